@@ -75,7 +75,7 @@ var buildInfo = prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 // +kubebuilder:rbac:groups=authentication.k8s.io,resources=tokenreviews,verbs=create
 // +kubebuilder:rbac:groups=authorization.k8s.io,resources=subjectaccessreviews,verbs=create
 // Read the authorization policies in order to copy them.
-// +kubebuilder:rbac:groups=admissionregistration.k8s.io,resources=validatingadmissionpolicies;validatingadmissionpolicybindings,resourceNames=caap5spot-system-scheduledmachine-authorization;caap5spot-system-sharedschedule-authorization;caap5spot-system-scheduleoverride-validation;caap5spot-system-scheduledpool-authorization;caap5spot-system-nodegate-authorization;caap5spot-system-scheduledmachine-orphaning,verbs=get
+// +kubebuilder:rbac:groups=admissionregistration.k8s.io,resources=validatingadmissionpolicies;validatingadmissionpolicybindings,resourceNames=caap5spot-system-scheduledmachine-authorization;caap5spot-system-sharedschedule-authorization;caap5spot-system-scheduleoverride-validation;caap5spot-system-scheduledpool-authorization;caap5spot-system-nodegate-authorization;caap5spot-system-booking-authorization;caap5spot-system-scheduledmachine-orphaning,verbs=get
 
 type config struct {
 	version             bool

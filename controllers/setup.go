@@ -45,6 +45,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/aetheraddon"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/aetherinstallation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/fleet"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/booking"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/heldnodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/nodegate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/pooltaints"
@@ -187,6 +188,13 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		}},
 		{scheduleoverride.ControllerName, lightConcurrency, &scheduleoverride.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
+		}},
+		{booking.ControllerName, lightConcurrency, &booking.Reconciler{
+			Client: mgr.GetClient(), Nodes: nodesFor(booking.ControllerName), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
+			VariableEnabled: feature.Gates.Enabled(feature.ScheduledPools),
+		}},
+		{booking.LifecycleControllerName, lightConcurrency, &booking.LifecycleReconciler{
+			Client: mgr.GetClient(), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 		}},
 		{heldnodes.ControllerName, lightConcurrency, &heldnodes.Reconciler{
 			Client: mgr.GetClient(), Clusters: clusterCache, Recorder: recorder, WatchFilterValue: o.WatchFilterValue,

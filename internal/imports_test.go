@@ -39,8 +39,8 @@ type layer struct{ name, pattern string }
 var layers = []layer{
 	{"API and basics", `api/.*|config|internal/(aether/names|capi|criconfig|feature|fields|lateness|queue|requeue|throttle|timezone|version|webpage)`},
 	{"rules", `internal/(gate(/.*)?|health|outcome|schedule|taints|variables)`},
-	{"cluster access", `internal/(access|availability|overrides|policies|prerequisites|schedule/inputs|status|workload(/.*)?)`},
-	{"shared features", `internal/(aether|diagnosis|index|nodes|overview|pool|shutdown)`},
+	{"cluster access", `internal/(access|availability|bookings|overrides|policies|prerequisites|schedule/inputs|status|workload(/.*)?)`},
+	{"shared features", `internal/(aether|bookings/targets|diagnosis|index|nodes|overview|pool|shutdown)`},
 	{"pool controllers", `internal/pool/(nodes|scaling|status)`},
 	{"Aether's components", `agent(/.*)?`},
 	{"controllers", `(controllers|exp)/.*`},

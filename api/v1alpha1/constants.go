@@ -120,6 +120,8 @@ const (
 	ForcedOnReason = "ForcedOnByException"
 	// ForcedOffReason: an exception makes the schedule inactive at this time.
 	ForcedOffReason = "ForcedOffByException"
+	// BookedReason: a Booking makes the schedule active at this time.
+	BookedReason = "Booked"
 	// OverriddenOnReason: a ScheduleOverride runs the Machine until a given time, regardless of the schedule.
 	OverriddenOnReason = "OverriddenOn"
 	// OverriddenOffReason: a ScheduleOverride stops the Machine until a given time, regardless of the

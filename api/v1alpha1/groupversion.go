@@ -29,6 +29,7 @@ var (
 	AddToScheme = (&scheme.Builder{GroupVersion: GroupVersion}).Register(
 		&ScheduledMachine{}, &ScheduledMachineList{}, &SharedSchedule{}, &SharedScheduleList{}, &ScheduleOverride{}, &ScheduleOverrideList{},
 		&ScheduledPool{}, &ScheduledPoolList{},
+		&Booking{}, &BookingList{},
 		&AetherAddon{}, &AetherAddonList{}, &AetherInstallation{}, &AetherInstallationList{},
 		&NodeGate{}, &NodeGateList{},
 	).AddToScheme

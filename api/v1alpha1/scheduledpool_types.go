@@ -19,15 +19,17 @@ package v1alpha1
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // ScheduledPoolSpec defines which pools are scaled, when, and to which sizes.
-// +kubebuilder:validation:XValidation:rule=`(has(self.machineDeployment) ? 1 : 0) + (has(self.machinePool) ? 1 : 0) + (has(self.selector) ? 1 : 0) == 1`,message=`set exactly one of machineDeployment, machinePool and selector`,fieldPath=.machineDeployment
-// +kubebuilder:validation:XValidation:rule=`has(self.clusterName) || has(self.selector) && (has(self.selector.matchLabels) && size(self.selector.matchLabels) > 0 || has(self.selector.matchExpressions) && size(self.selector.matchExpressions) > 0)`,message=`set clusterName to the Cluster of the pool; it can be omitted only with a selector that is not empty`,fieldPath=.clusterName
+// +kubebuilder:validation:XValidation:rule=`(has(self.machineDeployment) ? 1 : 0) + (has(self.machinePool) ? 1 : 0) + (has(self.selector) ? 1 : 0) == 1 || has(self.clusterSelector)`,message=`set exactly one of machineDeployment, machinePool and selector, or set clusterSelector`,fieldPath=.machineDeployment
+// +kubebuilder:validation:XValidation:rule=`has(self.clusterName) || has(self.selector) && (has(self.selector.matchLabels) && size(self.selector.matchLabels) > 0 || has(self.selector.matchExpressions) && size(self.selector.matchExpressions) > 0) || has(self.clusterSelector)`,message=`set clusterName to the Cluster of the pool; it can be omitted only with a selector that is not empty`,fieldPath=.clusterName
 // +kubebuilder:validation:XValidation:rule=`has(self.nodeDrainTimeout) || has(self.machinePool) || !has(self.outside) || (has(self.outside.replicas) ? self.outside.replicas > 0 : !has(self.outside.max) || self.outside.max > 0)`,message=`nodeDrainTimeout is required if outside is 0, because a PodDisruptionBudget can block the drain of the last Node: set a duration such as 10m, or 0s to wait forever`,fieldPath=.nodeDrainTimeout
 // +kubebuilder:validation:XValidation:rule=`!has(self.shutdownWhenIdle) || !self.shutdownWhenIdle || has(self.gracefulShutdownTimeout) && self.gracefulShutdownTimeout.matches('[1-9]')`,message=`shutdownWhenIdle needs a grace period: set gracefulShutdownTimeout to the longest time to wait for running Pods, such as 1h`,fieldPath=.gracefulShutdownTimeout
 // +kubebuilder:validation:XValidation:rule=`has(self.outside) || has(self.inside)`,message=`set outside, inside, or both`,fieldPath=.outside
+// +kubebuilder:validation:XValidation:rule=`!has(self.clusterSelector) || !has(self.clusterName) && !has(self.machineDeployment) && !has(self.machinePool) && !has(self.selector)`,message=`cannot be combined with clusterName, machineDeployment, machinePool or selector: use poolSelector to choose among the pools of the selected Clusters`,fieldPath=.clusterSelector
+// +kubebuilder:validation:XValidation:rule=`!has(self.poolSelector) || has(self.clusterSelector)`,message=`requires clusterSelector: without it, use selector`,fieldPath=.poolSelector
 type ScheduledPoolSpec struct {
 	// clusterName is the name of the Cluster, in the same namespace, that the pools belong to. It can be
-	// omitted only with a selector that is not empty. That selector then matches pools of all Clusters in the
-	// namespace.
+	// omitted only with clusterSelector, or with a selector that is not empty. That selector then matches pools of
+	// all Clusters in the namespace.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
@@ -35,7 +37,8 @@ type ScheduledPoolSpec struct {
 	ClusterName string `json:"clusterName,omitempty"`
 
 	// machineDeployment is the MachineDeployment to scale. The value is either the name of the object or its
-	// name in the Cluster's topology. Exactly one of machineDeployment, machinePool and selector must be set.
+	// name in the Cluster's topology. Exactly one of machineDeployment, machinePool, selector and clusterSelector
+	// must be set.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -53,6 +56,20 @@ type ScheduledPoolSpec struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, e.operator in ['In', 'NotIn'] ? has(e.values) && size(e.values) > 0 : e.operator in ['Exists', 'DoesNotExist'] && (!has(e.values) || size(e.values) == 0))`,fieldPath=`.matchExpressions`,message=`operator must be In or NotIn with values, or Exists or DoesNotExist without values`
 	Selector *metav1.LabelSelector `json:"selector,omitempty"`
+
+	// clusterSelector selects Clusters in the same namespace by their labels. All their MachineDeployments and
+	// MachinePools are scaled, unless poolSelector is set. It must not be empty, and cannot be combined with
+	// clusterName, machineDeployment, machinePool or selector.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule=`has(self.matchLabels) && size(self.matchLabels) > 0 || has(self.matchExpressions) && size(self.matchExpressions) > 0`,message=`must not be empty: select the Clusters by a label, such as matchLabels: {environment: dev}`
+	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, e.operator in ['In', 'NotIn'] ? has(e.values) && size(e.values) > 0 : e.operator in ['Exists', 'DoesNotExist'] && (!has(e.values) || size(e.values) == 0))`,fieldPath=`.matchExpressions`,message=`operator must be In or NotIn with values, or Exists or DoesNotExist without values`
+	ClusterSelector *metav1.LabelSelector `json:"clusterSelector,omitempty"`
+
+	// poolSelector chooses among the pools of the Clusters in clusterSelector by the pools' own labels, for example
+	// to leave out system pools. It requires clusterSelector. By default, all pools are selected.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, e.operator in ['In', 'NotIn'] ? has(e.values) && size(e.values) > 0 : e.operator in ['Exists', 'DoesNotExist'] && (!has(e.values) || size(e.values) == 0))`,fieldPath=`.matchExpressions`,message=`operator must be In or NotIn with values, or Exists or DoesNotExist without values`
+	PoolSelector *metav1.LabelSelector `json:"poolSelector,omitempty"`
 
 	// schedule defines when the pools have the size in inside.
 	// +required

@@ -43,17 +43,18 @@ var (
 	machineDeploymentKind = clusterv1.GroupVersion.WithKind("MachineDeployment")
 	machinePoolKind       = clusterv1.GroupVersion.WithKind("MachinePool")
 	clusterKind           = clusterv1.GroupVersion.WithKind("Cluster")
+	bookingKind           = v1alpha1.GroupVersion.WithKind("Booking")
 	nodeGateKind          = v1alpha1.GroupVersion.WithKind("NodeGate")
 
 	// scheduleKinds are the kinds that have a schedule.
 	scheduleKinds = []schema.GroupVersionKind{scheduledMachineKind, scheduledPoolKind, sharedScheduleKind}
 	// groupKinds are the kinds whose names stand for the schedules of a group of Machines.
 	groupKinds = []schema.GroupVersionKind{clusterKind, machineDeploymentKind, machinePoolKind}
-	allKinds   = slices.Concat(scheduleKinds, []schema.GroupVersionKind{machineKind, nodeKind, machineDeploymentKind, machinePoolKind, nodeGateKind, clusterKind})
+	allKinds   = slices.Concat(scheduleKinds, []schema.GroupVersionKind{machineKind, nodeKind, machineDeploymentKind, machinePoolKind, nodeGateKind, bookingKind, clusterKind})
 
 	shortNames = map[schema.GroupVersionKind]string{
 		scheduledMachineKind: "sm", scheduledPoolKind: "sp", sharedScheduleKind: "sharedschedule", machineKind: "ma", nodeKind: "no",
-		machineDeploymentKind: "md", machinePoolKind: "mp", nodeGateKind: "nodegate", clusterKind: "cluster",
+		machineDeploymentKind: "md", machinePoolKind: "mp", nodeGateKind: "nodegate", bookingKind: "booking", clusterKind: "cluster",
 	}
 )
 

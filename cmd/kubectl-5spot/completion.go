@@ -68,6 +68,20 @@ func (p plugin) completeObjects(kinds []schema.GroupVersionKind) cobra.Completio
 	}
 }
 
+// completeCluster completes the name of one Cluster.
+func (p plugin) completeCluster(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+	management, namespace, err := p.managementReader()
+	if err != nil || len(args) > 0 {
+		return nil, cobra.ShellCompDirectiveNoFileComp
+	}
+	clusters, _ := management.List(cmd.Context(), clusterKind, namespace, labels.Everything())
+	var names []string
+	for _, cluster := range clusters {
+		names = append(names, cluster.GetName())
+	}
+	return matchingCompletions(names, typed)
+}
+
 // completeGlobalFlags enables completion for the values of --context and --namespace.
 func (p plugin) completeGlobalFlags(root *cobra.Command) {
 	cobra.CheckErr(root.RegisterFlagCompletionFunc("context", func(_ *cobra.Command, _ []string, typed string) ([]string, cobra.ShellCompDirective) {

@@ -43,7 +43,7 @@ func (p plugin) explainCommand() *cobra.Command {
 		Long: "Explain why a Machine does or does not exist, and the state of its Node's taints.\n\n" +
 			"NAME is a ScheduledMachine, a Machine or Node that `kubectl 5spot nodes` lists, or else a ScheduledPool.\n" +
 			"Use TYPE/NAME, as in kubectl, to select the kind, or to explain a ScheduledPool (sp), a SharedSchedule,\n" +
-			"a MachineDeployment (md), a MachinePool (mp), a NodeGate, or all schedules of a Cluster.",
+			"a MachineDeployment (md), a MachinePool (mp), a NodeGate, a Booking, or all schedules of a Cluster.",
 		Example: `  # Find out why no Machine was created, or why a taint is missing
   kubectl 5spot explain batch-worker
 
@@ -135,6 +135,8 @@ func explainObject(ctx context.Context, management live.Reader, ref objectRef) (
 		answers, err = explainScheduledPool(ctx, management, ref)
 	case machineDeploymentKind, machinePoolKind:
 		answers, err = explainPool(ctx, management, ref)
+	case bookingKind:
+		answers, err = explainBooking(ctx, management, ref)
 	case nodeGateKind:
 		var o client.Object
 		if o, err = management.Get(ctx, ref.kind, ref.key()); err == nil {
@@ -168,6 +170,7 @@ func explainMachines(ctx context.Context, management live.Reader, ref objectRef)
 			all = append(all, newExplanation(refTo(machineKind, s.Machine), answers))
 			continue
 		}
+		answers = append(answers, explainBookingsOf(ctx, management, s.ScheduledMachine, s.ScheduledMachine)...)
 		ref := refTo(scheduledMachineKind, s.ScheduledMachine)
 		all = append(all, newExplanation(ref, append(answers, explainNoticeAndExceptions(ctx, management, ref)...)))
 	}

@@ -20,13 +20,16 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
@@ -40,6 +43,7 @@ func explainScheduledPool(ctx context.Context, management live.Reader, ref objec
 	if err != nil {
 		return nil, err
 	}
+	answers = append(answers, explainBookingsOf(ctx, management, pool, pool)...)
 	return append(answers, explainNoticeAndExceptions(ctx, management, ref)...), nil
 }
 
@@ -50,6 +54,11 @@ func explainPool(ctx context.Context, management live.Reader, ref objectRef) ([]
 		return nil, err
 	}
 	answers, schedules, err := management.ExplainSchedulesOf(ctx, o)
+	withSchedule := o
+	if len(schedules) > 0 {
+		withSchedule = schedules[0]
+	}
+	answers = append(answers, explainBookingsOf(ctx, management, o, withSchedule)...)
 	for _, sp := range schedules {
 		answers = append(answers, explainNoticeAndExceptions(ctx, management, refTo(scheduledPoolKind, sp))...)
 	}
@@ -100,7 +109,25 @@ func explainNoticeAndExceptions(ctx context.Context, management live.Reader, ref
 		return nil
 	}
 	plan := target.compile(nil, nil)
-	return append(explainNotice(target, plan), exceptionWarnings(plan)...)
+	return slices.Concat(explainNotice(target, plan), exceptionWarnings(plan))
+}
+
+// explainBookingsOf lists the Bookings of a ScheduledMachine, a ScheduledPool or a pool, in the time zone of a
+// schedule. The section is omitted if they cannot be read, because the conditions name a Booking that is in effect.
+func explainBookingsOf(ctx context.Context, management live.Reader, o, withSchedule client.Object) []explain.Answer {
+	all, err := management.BookingsOf(ctx, o, time.Now())
+	if err != nil || len(all) == 0 {
+		return nil
+	}
+	return []explain.Answer{{Says: "These Bookings add hours:", Because: bookings.Describe(all, management.ZoneOf(ctx, withSchedule))}}
+}
+
+func explainBooking(ctx context.Context, management live.Reader, ref objectRef) ([]explain.Answer, error) {
+	b, err := management.Get(ctx, ref.kind, ref.key())
+	if err != nil {
+		return nil, err
+	}
+	return []explain.Answer{explain.Booking(b.(*v1alpha1.Booking))}, nil
 }
 
 func explainNotice(target overrideTarget, plan *schedule.Plan) []explain.Answer {

@@ -19,6 +19,7 @@ limitations under the License.
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -32,6 +33,7 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	_ "k8s.io/client-go/plugin/pkg/client/auth" // Registers the same auth providers as kubectl, such as oidc.
+	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
@@ -69,26 +71,38 @@ func withoutControlCharacters(text string) string {
 const defaultRequestTimeout = "15s"
 
 // plugin holds the standard kubectl flags that all subcommands share.
-type plugin struct{ *genericclioptions.ConfigFlags }
+type plugin struct {
+	*genericclioptions.ConfigFlags
+	// requestTimeout is the value of --request-timeout.
+	requestTimeout *string
+}
+
+// newPlugin registers the standard kubectl flags.
+func newPlugin(flags *pflag.FlagSet) plugin {
+	p := plugin{ConfigFlags: genericclioptions.NewConfigFlags(true), requestTimeout: new(defaultRequestTimeout)}
+	p.Timeout = p.requestTimeout
+	p.AddFlags(flags)
+	// With a timeout, client-go would not fall back to the ServiceAccount of a Pod, such as that of a CI job.
+	p.Timeout = nil
+	return p
+}
 
 func newCommand() *cobra.Command {
-	p := plugin{genericclioptions.NewConfigFlags(true)}
-	*p.Timeout = defaultRequestTimeout
 	root := &cobra.Command{
 		Use:         "kubectl-5spot",
 		Annotations: map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl 5spot"},
-		Short:       "Preview, troubleshoot, start and stop ScheduledMachines and ScheduledPools",
-		Long: "Preview when ScheduledMachines and ScheduledPools run, explain the state of their Machines and taints,\nand start or stop them temporarily.\n\n" +
+		Short:       "Preview, troubleshoot, book, start and stop ScheduledMachines and ScheduledPools",
+		Long: "Preview when ScheduledMachines and ScheduledPools run, explain the state of their Machines and taints,\nand book, start or stop them temporarily.\n\n" +
 			"The plugin uses your own RBAC permissions. Select the management cluster with the same flags as in kubectl.",
 		Example: "  kubectl 5spot status --all-namespaces\n  kubectl 5spot preview -f machine.yaml\n  kubectl 5spot explain batch-worker\n  kubectl 5spot nodes --all-namespaces\n" +
-			"  kubectl 5spot start batch-worker --until 22:00",
+			"  kubectl 5spot book dev-1 --for 3h\n  kubectl 5spot start batch-worker --until 22:00",
 		Version:           version.Get().Version,
 		CompletionOptions: cobra.CompletionOptions{DisableDefaultCmd: true},
 		// main prints the error, so cobra must not print it as well.
 		SilenceErrors: true,
 		SilenceUsage:  true,
 	}
-	p.AddFlags(root.PersistentFlags())
+	p := newPlugin(root.PersistentFlags())
 	root.PersistentFlags().VisitAll(func(f *pflag.Flag) {
 		f.Hidden = !slices.Contains([]string{"context", "kubeconfig", "namespace"}, f.Name) // `kubectl options` documents the hidden flags.
 	})
@@ -96,7 +110,7 @@ func newCommand() *cobra.Command {
 		return fmt.Errorf("%w: see `%s --help`", err, cmd.CommandPath())
 	})
 	root.AddCommand(p.previewCommand(), p.explainCommand(), p.nodesCommand(), p.startCommand(), p.stopCommand(), p.resumeCommand(), p.holidaysCommand())
-	root.AddCommand(p.statusCommand(), p.convertCommand(), versionCommand())
+	root.AddCommand(p.bookCommand(), p.statusCommand(), p.convertCommand(), versionCommand())
 	for _, cmd := range root.Commands() { // On the root command, -v is short for --version.
 		addVerbosityFlag(cmd)
 	}
@@ -146,6 +160,10 @@ func (p plugin) managementReader() (live.Reader, string, error) {
 	cfg, err := p.ToRESTConfig()
 	if err != nil {
 		return live.Reader{}, namespace, err
+	}
+	cfg.Timeout, err = clientcmd.ParseTimeout(cmp.Or(*p.requestTimeout, "0"))
+	if err != nil {
+		return live.Reader{}, namespace, fmt.Errorf("--request-timeout: %w", err)
 	}
 	cfg.QPS = -1 // The default of 5 requests per second would slow down commands that select many objects.
 	reader, err := live.NewReader(cfg)

@@ -18,7 +18,6 @@ package main
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
@@ -123,9 +122,7 @@ func parseOverrideDuration(text string) (time.Duration, error) {
 func (p plugin) overrideCommand(decide decideFunc, cmd *cobra.Command) *cobra.Command {
 	flags := p.addSelectionFlags(cmd, slices.Concat(scheduleKinds, groupKinds)...)
 	run := &overrideRun{cmd: cmd, decide: decide, output: addOutputFlag(cmd, "name")}
-	cmd.Flags().StringVar(&run.dryRun, "dry-run", dryRunNone, "Show the result without changing anything: none, client or server. With server, the API server also checks the request")
-	cmd.Flag("dry-run").NoOptDefVal = dryRunClient
-	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("dry-run", cobra.FixedCompletions(dryRunModes, cobra.ShellCompDirectiveNoFileComp)))
+	addDryRunFlag(cmd, &run.dryRun)
 	shouldWait := cmd.Flags().Bool("wait", false, "Wait until the Machines are Ready or have been deleted")
 	timeout := cmd.Flags().Duration("timeout", 30*time.Minute, "Time after which --wait fails")
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
@@ -134,10 +131,9 @@ func (p plugin) overrideCommand(decide decideFunc, cmd *cobra.Command) *cobra.Co
 			return err
 		case len(run.selection.refs) == 0 && *flags.LabelSelector == "" && !*flags.All: // -A alone must not change everything.
 			return errors.New("specify a ScheduledMachine, -l or --all: list them with `kubectl get scheduledmachines`")
-		case !slices.Contains(dryRunModes, run.dryRun):
-			return fmt.Errorf("invalid --dry-run value %q: use none, client or server", run.dryRun)
-		case *timeout <= 0:
-			return errors.New("--timeout must be greater than zero, such as 10m")
+		}
+		if err := checkDryRunAndTimeout(run.dryRun, *timeout); err != nil {
+			return err
 		}
 		run.selection.starts = cmd.Name() == "start"
 		err = p.forEachSelected(cmd, run.selection, run.apply)

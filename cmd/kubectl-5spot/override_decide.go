@@ -125,7 +125,11 @@ func (o *overrideOptions) decide(target overrideTarget, now time.Time) (override
 	}
 	change := o.replaceOverride(target, now, end, longOverride)
 	if old := target.override; old != nil && old.Spec.State == o.state && old.Spec.Until.After(end) {
-		change.warnings = append(change.warnings, "this replaces a longer override, which lasted until "+plan.When(old.Spec.Until.Time))
+		warning := "this replaces a longer override, which lasted until " + plan.When(old.Spec.Until.Time)
+		if o.state == v1alpha1.OverrideStarted {
+			warning += ". To add hours without shortening those of another user, use `kubectl 5spot book`"
+		}
+		change.warnings = append(change.warnings, warning)
 	}
 	return change, nil
 }
@@ -149,7 +153,7 @@ func (o *overrideOptions) checkEffective(target overrideTarget, now time.Time) e
 }
 
 // decideStopWithoutEnd skips the current or next window, unless the user more likely means something else: to end an
-// earlier start, to remove Machines that were added by hand, or to stop a Machine that is already stopping.
+// earlier start or a Booking, to remove Machines that were added by hand, or to stop a Machine that is already stopping.
 func (o *overrideOptions) decideStopWithoutEnd(target overrideTarget, now time.Time) (overrideChange, error) {
 	current, plan := target.planWith(target.override), target.planWith(nil)
 	state, on := current.At(now), current.Active(now)
@@ -158,6 +162,10 @@ func (o *overrideOptions) decideStopWithoutEnd(target overrideTarget, now time.T
 		return overrideChange{}, fmt.Errorf("the override has no default end time while a SharedSchedule is missing: %w. %s", errEndRequired, state.Missing)
 	case on && !plan.Active(now):
 		return decideResume(target, now)
+	case !on && !schedule.Overridden(state.Reason) && target.bookedUntil(now).After(now):
+		change := o.replaceOverride(target, now, requeue.Earliest(target.bookedUntil(now), state.Until), longDefaultOverride)
+		change.details = []string{"This skips the rest of the running Bookings, and does not cancel the next window."}
+		return change, nil
 	case !on && target.hasExcess(now):
 		end := requeue.Earliest(now.Add(excessStop), state.Until)
 		if target.hasOwnOverride(now) {
@@ -203,6 +211,9 @@ func (o *overrideOptions) replaceOverride(target overrideTarget, now, end time.T
 	if length := end.Sub(now); length > long {
 		change.warnings = append(change.warnings, fmt.Sprintf("the override lasts %s, until %s. If that is too long, run the command again with an earlier --until, or use `kubectl 5spot resume`",
 			duration.HumanDuration(length), plan.When(end)))
+	}
+	if o.state == v1alpha1.OverrideStopped {
+		change.warnings = append(change.warnings, target.interruptedBookings(end, plan.Zone())...)
 	}
 	if missing := plan.At(now).Missing; missing != "" {
 		change.warnings = append(change.warnings, "the schedule cannot be followed after the override expires. "+missing)

@@ -62,7 +62,7 @@ func logInToFleet(t *testing.T, f *fleetfixture.Fleet) {
 		answers[strings.ToLower(kind)+"s/"+o.GetName()] = o
 	}
 	for version, kinds := range map[schema.GroupVersion][]string{
-		v1alpha1.GroupVersion:                           {"ScheduledMachine", "ScheduledPool", "ScheduleOverride"},
+		v1alpha1.GroupVersion:                           {"ScheduledMachine", "ScheduledPool", "ScheduleOverride", "Booking"},
 		clusterv1.GroupVersion:                          {"Cluster", "MachineDeployment", "MachinePool", "Machine", "MachineSet"},
 		{Group: "authentication.k8s.io", Version: "v1"}: {"SelfSubjectReview"},
 	} {

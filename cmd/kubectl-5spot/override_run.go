@@ -32,15 +32,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-// The values of --dry-run, as in kubectl.
-const (
-	dryRunNone   = "none"
-	dryRunClient = "client"
-	dryRunServer = "server"
-)
-
-var dryRunModes = []string{dryRunNone, dryRunClient, dryRunServer}
-
 // overrideRun is one execution of start, stop or resume.
 type overrideRun struct {
 	cmd       *cobra.Command
@@ -86,6 +77,7 @@ func (r *overrideRun) apply(management live.Reader, ref objectRef) error {
 		r.before, r.pending.Overrides = new(management.Snapshot(r.selection.allNamespaces)), map[client.ObjectKey]*v1alpha1.ScheduleOverride{}
 	}
 	target.readPools(r.cmd.Context(), *r.before, r.pending, now)
+	target.readBookings(r.cmd.Context(), *r.before, now)
 	change, err := r.decide(target, now)
 	var override *v1alpha1.ScheduleOverride
 	if err == nil {
@@ -116,7 +108,7 @@ func (r *overrideRun) apply(management live.Reader, ref objectRef) error {
 
 // report prints the result of each unreported change, given all changes so far, and collects the goals.
 func (r *overrideRun) report() {
-	suffix := map[string]string{dryRunClient: " (dry run)", dryRunServer: " (server dry run)"}[r.dryRun]
+	suffix := dryRunSuffixes[r.dryRun]
 	for _, a := range r.unreported {
 		a.target.readPools(r.cmd.Context(), *r.before, r.pending, a.at)
 		label, effects := r.label(a.target.ref), a.target.effectsOf(a.change, a.at)

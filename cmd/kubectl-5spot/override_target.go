@@ -55,6 +55,10 @@ type overrideTarget struct {
 	// pools holds the pools of a ScheduledPool after [overrideTarget.readPools], unless poolsErr is set.
 	pools    []preview.PoolChange
 	poolsErr error
+	// booked holds the Bookings that an override would affect, after [overrideTarget.readBookings]. If bookedErr is
+	// set, it may be incomplete.
+	booked    []*v1alpha1.Booking
+	bookedErr error
 
 	// The remaining fields are set for a SharedSchedule. members reference it in ref, and importers only in
 	// exceptionsFrom. If membersErr is set, these lists may be incomplete.

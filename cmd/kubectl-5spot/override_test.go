@@ -24,8 +24,8 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	"github.com/spf13/pflag"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/cli-runtime/pkg/genericclioptions"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -309,7 +309,7 @@ func TestWaitForGoalsReportsEachGoalAfterTimeout(t *testing.T) {
 	logIn(t, management(t))
 	ref := objectRef{kind: scheduledMachineKind, namespace: "default", name: "batch-worker"}
 	var out strings.Builder
-	err := plugin{genericclioptions.NewConfigFlags(true)}.waitForGoals(t.Context(), &out, []goal{{ref: ref, on: true}, {ref: ref}}, 0)
+	err := newPlugin(&pflag.FlagSet{}).waitForGoals(t.Context(), &out, []goal{{ref: ref, on: true}, {ref: ref}}, 0)
 	NewWithT(t).Expect(err).To(MatchError(HavePrefix("timed out after 0s waiting until ScheduledMachine default/batch-worker is Ready")))
 	NewWithT(t).Expect(out.String()).To(Equal("ScheduledMachine default/batch-worker has no Machine\n"))
 }

@@ -229,6 +229,7 @@ func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledM
 			notes = append(notes, fmt.Sprintf("ScheduleOverrides could not be read, so the calendar may be inaccurate: %v.", err))
 		}
 		result.See(current, notes)
+		result.SeeBookings(r.management.BookingsOf(ctx, sm, time.Now()))
 	}
 	if currentErr != nil {
 		result.Unseen = fmt.Sprintf("current cluster state: %v", currentErr)
@@ -260,5 +261,8 @@ func (r *previewRun) previewPool(ctx context.Context, sp *v1alpha1.ScheduledPool
 		result.SeeManifests(objects, r.unapplied)
 	}
 	result.SeePools(changes, readErr, func() []string { return r.management.PoolNames(ctx, sp.Namespace, sp.Spec.ClusterName) })
+	if readErr == nil {
+		result.SeeBookings(r.management.BookingsOf(ctx, sp, time.Now()))
+	}
 	return result, nil
 }

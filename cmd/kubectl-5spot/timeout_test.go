@@ -24,6 +24,8 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	"github.com/spf13/pflag"
+	"k8s.io/client-go/tools/clientcmd"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
@@ -109,4 +111,15 @@ func TestCtrlCEndsACommandAtOnce(t *testing.T) {
 			g.Eventually(ended, timeouts.Unit).Should(Receive(HaveOccurred()))
 		})
 	}
+}
+
+// client-go uses the ServiceAccount of a Pod only if the flags leave its default configuration unchanged.
+func TestPluginWithoutKubeconfigKeepsTheDefaultConfiguration(t *testing.T) {
+	g := NewWithT(t)
+	t.Setenv("KUBECONFIG", written(t, ""))
+	t.Setenv("KUBERNETES_SERVICE_HOST", "")
+	loader := newPlugin(&pflag.FlagSet{}).ToRawKubeConfigLoader()
+	cfg, err := loader.ClientConfig()
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(loader.ConfigAccess().(clientcmd.ClientConfigLoader).IsDefaultConfig(cfg)).To(BeTrue())
 }

@@ -5,6 +5,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
 - authorization.yaml
+- bookings.yaml
 - deletion.yaml
 - gaps.yaml
 - nodegates.yaml

@@ -36,14 +36,14 @@ spec:
   # A user who may delete the pools may also delete their ScheduledPool. The namespace controller needs this.
   validations:
   - expression: >-
-      !variables.specs.exists(s, has(s.machineDeployment) || has(s.selector)) ||
+      !variables.specs.exists(s, has(s.machineDeployment) || has(s.selector) || has(s.clusterSelector)) ||
       authorizer.group('cluster.x-k8s.io').resource('machinedeployments').namespace(request.namespace).check('patch').allowed() ||
       request.operation == 'DELETE' &&
       authorizer.group('cluster.x-k8s.io').resource('machinedeployments').namespace(request.namespace).check('delete').allowed()
     reason: Forbidden
     messageExpression: "'user ' + request.userInfo.username + ' may not patch all machinedeployments.cluster.x-k8s.io' + variables.remedy"
   - expression: >-
-      !variables.specs.exists(s, has(s.machinePool) || has(s.selector)) ||
+      !variables.specs.exists(s, has(s.machinePool) || has(s.selector) || has(s.clusterSelector)) ||
       authorizer.group('cluster.x-k8s.io').resource('machinepools').namespace(request.namespace).check('patch').allowed() ||
       request.operation == 'DELETE' &&
       authorizer.group('cluster.x-k8s.io').resource('machinepools').namespace(request.namespace).check('delete').allowed()

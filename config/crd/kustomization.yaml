@@ -8,6 +8,7 @@ labels:
 resources:
 - bases/5spot.finos.org_aetheraddons.yaml
 - bases/5spot.finos.org_aetherinstallations.yaml
+- bases/5spot.finos.org_bookings.yaml
 - bases/5spot.finos.org_nodegates.yaml
 - bases/5spot.finos.org_scheduledmachines.yaml
 - bases/5spot.finos.org_scheduledpools.yaml

@@ -9,6 +9,7 @@ rules:
 - apiGroups: [admissionregistration.k8s.io]
   resources: [validatingadmissionpolicies, validatingadmissionpolicybindings]
   resourceNames:
+  - caap5spot-system-booking-authorization-retained
   - caap5spot-system-nodegate-authorization-retained
   - caap5spot-system-scheduledmachine-authorization-retained
   - caap5spot-system-scheduledmachine-orphaning-retained

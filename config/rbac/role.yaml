@@ -55,6 +55,7 @@ rules:
 - apiGroups:
   - 5spot.finos.org
   resources:
+  - bookings
   - scheduledmachines
   verbs:
   - delete
@@ -62,6 +63,13 @@ rules:
   - list
   - patch
   - watch
+- apiGroups:
+  - 5spot.finos.org
+  resources:
+  - bookings/status
+  verbs:
+  - patch
+  - update
 - apiGroups:
   - 5spot.finos.org
   resources:
@@ -88,6 +96,7 @@ rules:
 - apiGroups:
   - admissionregistration.k8s.io
   resourceNames:
+  - caap5spot-system-booking-authorization
   - caap5spot-system-nodegate-authorization
   - caap5spot-system-scheduledmachine-authorization
   - caap5spot-system-scheduledmachine-orphaning

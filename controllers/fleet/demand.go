@@ -66,9 +66,10 @@ type demand struct {
 	activation, cleanup time.Time
 	taints              []v1alpha1.NodeTaint
 
-	// The demand is valid for this version of the object, from one time until another.
-	version     string
-	from, until time.Time
+	// The demand is valid for this version of the object and of its Cluster's Bookings, from one time until another.
+	bookingRevision uint64
+	version         string
+	from, until     time.Time
 }
 
 // noLimit is the limit while any number of hosts may run.

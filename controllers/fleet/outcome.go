@@ -21,6 +21,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -103,12 +104,32 @@ func (o scheduledObject) delayByPause(now time.Time) time.Duration {
 	}
 }
 
-func addWantedNodeTime(all []scheduledObject, elapsed time.Duration) {
+// nodeCounts compares wanted Nodes with the Ready ones among them.
+type nodeCounts struct{ wanted, ready int32 }
+
+// earlyNodes returns the Nodes of each ScheduledPool that only an early start asks for. Its conditions do not show
+// an early start for a Booking.
+func earlyNodes(usages []*usage) map[types.UID]nodeCounts {
+	all := map[types.UID]nodeCounts{}
+	for _, u := range usages {
+		for _, sp := range u.Schedules {
+			early := all[sp.UID]
+			early.wanted += u.wanted - u.due
+			early.ready += max(min(u.ready, u.wanted)-u.due, 0)
+			all[sp.UID] = early
+		}
+	}
+	return all
+}
+
+func addWantedNodeTime(all []scheduledObject, early map[types.UID]nodeCounts, elapsed time.Duration) {
 	ready, wanted := map[string]float64{}, map[string]float64{}
 	for _, o := range all {
 		if o.outcome != nil && !conditions.IsTrue(o, v1alpha1.PausedCondition) && conditions.GetReason(o, v1alpha1.ScheduleActiveCondition) != v1alpha1.StartingEarlyReason {
-			ready[o.kind] += float64(outcome.ReadyNodes(o.outcome))
-			wanted[o.kind] += float64(o.outcome.WantedNodes)
+			due := max(o.outcome.WantedNodes-early[o.GetUID()].wanted, 0)
+			usable := max(outcome.ReadyNodes(o.outcome)-early[o.GetUID()].ready, 0)
+			ready[o.kind] += float64(min(usable, due))
+			wanted[o.kind] += float64(due)
 		}
 	}
 	for _, kind := range scheduledKinds {

@@ -41,7 +41,7 @@ func objectsWithOutcomes() []scheduledObject {
 	paused := condition(v1alpha1.PausedCondition, metav1.ConditionTrue, "", 2*time.Hour)
 	killed := machine("killed", open, ready, time.Hour, paused)
 	killed.Spec.KillSwitch = true
-	pool := v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "office"}}
+	pool := v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "office", UID: "office"}}
 	pool.Status.Outcome = outcome.Measure(nil, outcome.Observation{WantedNodes: 5, ReadyNodes: 3, MissingSince: hourAgo}, now)
 	return scheduledObjects([]v1alpha1.ScheduledMachine{
 		{},
@@ -67,8 +67,10 @@ func TestOutcomeMetricsNameOnlyOverdueObjects(t *testing.T) {
 func TestWantedNodeTimeExcludesEarlyStartsAndPauses(t *testing.T) {
 	g := NewWithT(t)
 	wantedNodeSeconds.Reset()
-	addWantedNodeTime(objectsWithOutcomes(), time.Second)
-	for labels, seconds := range map[[2]string]float64{{machineKind, "ready"}: 1, {machineKind, "missing"}: 2, {poolKind, "ready"}: 3, {poolKind, "missing"}: 2} {
+	bookedSoon := &usage{demand: &demand{wanted: 2}, ready: 1}
+	bookedSoon.Schedules = []*v1alpha1.ScheduledPool{{ObjectMeta: metav1.ObjectMeta{UID: "office"}}}
+	addWantedNodeTime(objectsWithOutcomes(), earlyNodes([]*usage{bookedSoon}), time.Second)
+	for labels, seconds := range map[[2]string]float64{{machineKind, "ready"}: 1, {machineKind, "missing"}: 2, {poolKind, "ready"}: 2, {poolKind, "missing"}: 1} {
 		written := &dto.Metric{}
 		g.Expect(wantedNodeSeconds.WithLabelValues(labels[:]...).Write(written)).To(Succeed())
 		g.Expect(written.GetCounter().GetValue()).To(Equal(seconds), "%s", labels)

@@ -60,6 +60,8 @@ type snapshot struct {
 	total int
 	// revision changes with the objects that a schedule can depend on.
 	revision uint64
+	// bookingRevisions changes with the Bookings of each Cluster. They change often, and affect no other Cluster.
+	bookingRevisions map[client.ObjectKey]uint64
 	// incomplete is true if Machines or Clusters are unavailable, so that machine time cannot be measured.
 	incomplete bool
 }
@@ -73,6 +75,7 @@ func (c *Collector) read(ctx context.Context) (*snapshot, error) {
 		schedules    v1alpha1.ScheduledPoolList
 		shared       v1alpha1.SharedScheduleList
 		overrides    v1alpha1.ScheduleOverrideList
+		bookingList  v1alpha1.BookingList
 		gates        v1alpha1.NodeGateList
 		addons       v1alpha1.AetherAddonList
 		installed    v1alpha1.AetherInstallationList
@@ -81,7 +84,7 @@ func (c *Collector) read(ctx context.Context) (*snapshot, error) {
 		deployments  clusterv1.MachineDeploymentList
 		machinePools clusterv1.MachinePoolList
 	)
-	lists := []client.ObjectList{&scheduled, &schedules, &shared, &overrides, &addons, &installed, &clusterList, &machines, &deployments, &machinePools}
+	lists := []client.ObjectList{&scheduled, &schedules, &shared, &overrides, &bookingList, &addons, &installed, &clusterList, &machines, &deployments, &machinePools}
 	if feature.Gates.Enabled(feature.NodeGates) {
 		lists = append(lists, &gates)
 	}
@@ -96,6 +99,7 @@ func (c *Collector) read(ctx context.Context) (*snapshot, error) {
 	s.Now = c.now()
 	s.total = len(scheduled.Items) + len(schedules.Items) + len(shared.Items) + len(gates.Items) + len(addons.Items)
 	s.revision = revisionOf(schedules.Items) + revisionOf(shared.Items) + revisionOf(overrides.Items) + revisionOf(clusterList.Items)
+	s.bookingRevisions = revisionsByCluster(bookingList.Items)
 	s.clusters, s.machineByOwner = c.probe(ctx, clusterList.Items, s.Now), byOwner(machines.Items)
 	s.scheduledPoolByName = byName(schedules.Items)
 	sharedByName := byName(shared.Items)
@@ -177,4 +181,13 @@ func revisionOf[T any, P pointerTo[T]](all []T) (sum uint64) {
 		sum += maphash.Comparable(revisionSeed, version{o.GetUID(), o.GetGeneration(), annotations.HasPaused(o)})
 	}
 	return sum
+}
+
+func revisionsByCluster(all []v1alpha1.Booking) map[client.ObjectKey]uint64 {
+	revisions := map[client.ObjectKey]uint64{}
+	for i := range all {
+		cluster := client.ObjectKey{Namespace: all[i].Namespace, Name: all[i].Spec.ClusterName}
+		revisions[cluster] += revisionOf(all[i : i+1])
+	}
+	return revisions
 }

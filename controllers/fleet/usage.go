@@ -82,12 +82,16 @@ func (c *Collector) measure(ctx context.Context, s *snapshot, known demands) ([]
 	var all []*usage
 	var failure error
 	current := demands{s.revision, make(map[types.UID]*demand, len(known.byObject))}
-	demandOf := func(o client.Object, evaluate func() (*demand, error)) *demand {
+	demandOf := func(o client.Object, cluster string, evaluate func() (*demand, error)) *demand {
 		d := known.lookUp(s, o)
-		if d == nil {
+		bookingRevision := s.bookingRevisions[client.ObjectKey{Namespace: o.GetNamespace(), Name: cluster}]
+		if d == nil || d.bookingRevision != bookingRevision {
 			var err error
 			d, err = evaluate()
 			failure = cmp.Or(failure, availability.Ignore(err))
+			if d != nil {
+				d.bookingRevision = bookingRevision
+			}
 		}
 		current.byObject[o.GetUID()] = d
 		return d
@@ -95,12 +99,12 @@ func (c *Collector) measure(ctx context.Context, s *snapshot, known demands) ([]
 	evaluator := &pool.Evaluator{Reader: availability.Reader(c.Reader), Now: s.Now}
 	for i := range s.ScheduledMachines {
 		sm := &s.ScheduledMachines[i]
-		if d := demandOf(sm, func() (*demand, error) { return machineDemand(ctx, evaluator.Reader, s, sm) }); d != nil {
+		if d := demandOf(sm, sm.Spec.ClusterName, func() (*demand, error) { return machineDemand(ctx, evaluator.Reader, s, sm) }); d != nil {
 			all = append(all, s.machineUsage(sm, d))
 		}
 	}
 	for _, p := range s.pools {
-		d := demandOf(p, func() (*demand, error) { return poolDemand(ctx, evaluator, s, p) })
+		d := demandOf(p, p.ClusterName(), func() (*demand, error) { return poolDemand(ctx, evaluator, s, p) })
 		if d == nil || !d.scheduled {
 			continue
 		}

@@ -22,6 +22,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -45,6 +46,14 @@ var situations = map[string]struct {
 	},
 	"override": {
 		at: "19:00", change: func(o *office) { o.startByOverride() },
+		until: "21:00", used: 4,
+	},
+	"Booking": {
+		at: "19:00", change: func(o *office) {
+			until := metav1.NewTime(o.Clock.Now().Add(3 * time.Hour))
+			o.Apply(&v1alpha1.Booking{ObjectMeta: fleetmodel.Named("pools"), Spec: v1alpha1.BookingSpec{ClusterName: "dev", Until: until}})
+			o.Apply(&v1alpha1.Booking{ObjectMeta: fleetmodel.Named("desk"), Spec: v1alpha1.BookingSpec{ClusterName: "dev", ScheduledMachine: "desk", Until: until}})
+		},
 		until: "21:00", used: 4,
 	},
 	"scaling within bounds": {

@@ -41,6 +41,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -106,6 +107,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Watches(&clusterv1.Machine{},
 			handler.EnqueueRequestForOwner(mgr.GetScheme(), mgr.GetRESTMapper(), &v1alpha1.ScheduledMachine{}, handler.OnlyControllerOwner()),
 			builder.WithPredicates(nodes.MachineChanged())).
+		Watches(&v1alpha1.Booking{}, bookings.EnqueueMachine()).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(index.ScheduledMachinesOf(r.Client)),
 			builder.WithPredicates(filter, predicate.GenerationChangedPredicate{})),
 		r, index.ScheduledMachinesOf(r.Client), options.MaxConcurrentReconciles)

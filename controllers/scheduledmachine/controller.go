@@ -41,6 +41,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/preflight"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
@@ -132,6 +133,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 			builder.WithPredicates(filter, predicate.Or[client.Object](index.ClusterLifecycle(), preflight.ClusterChanged))).
 		Watches(&v1alpha1.ScheduleOverride{}, handler.EnqueueRequestsFromMapFunc(overrides.MapToTarget(v1alpha1.ScheduledMachineOverrideSuffix))).
 		Watches(&v1alpha1.ScheduleOverride{}, enqueueScheduleUsers(r.Client)).
+		Watches(&v1alpha1.Booking{}, bookings.EnqueueMachine()).
 		Watches(&v1alpha1.SharedSchedule{}, enqueueScheduleUsers(r.Client), builder.WithPredicates(predicate.GenerationChangedPredicate{})), r)
 	if err != nil {
 		return err

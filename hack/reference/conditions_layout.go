@@ -138,6 +138,13 @@ var conditionSections = []section{{
 	id:   "Reasons of Events on a ScheduleOverride",
 	add:  []string{"TargetNotFoundEvent"},
 }, {
+	text: "## Booking\n\n" +
+		"A Booking has the conditions `Ready` and `Stalled`. If something outranks the Booking, `Ready` has the reason `SchedulePaused` or a\n" +
+		"[reason of ScheduleActive](#scheduleactive), such as `OverriddenOff`. If a booked pool or ScheduledMachine has a problem, `Ready` has its reason.\n" +
+		"Both cases produce a Warning Event. Otherwise the reason is `InvalidSpec`, `ClusterNotFound`, `ClusterDeleting` or one of these.",
+	id:    "Reasons of Ready on a Booking",
+	block: "BookingNodesReadyReason",
+}, {
 	text: "## NodeGate\n\n" +
 		"A NodeGate has the conditions `Ready`, `Stalled` and `Paused`. `Ready` has one of these reasons, or `InvalidSelector`,\n" +
 		"`ClusterUnreachable`, `PatchFailed` or `Paused`.",

@@ -40,7 +40,12 @@ func (c guardedCache) List(ctx context.Context, list client.ObjectList, options 
 
 func (c guardedCache) IndexField(ctx context.Context, o client.Object, name string, values client.IndexerFunc) error {
 	add := func(ctx context.Context) error { return c.Cache.IndexField(ctx, o, name, values) }
-	if k := c.kinds.of(o); k != nil && k.postpone(add) {
+	k := c.kinds.of(o)
+	if k == nil {
+		return add(ctx)
+	}
+	k.indexes.Store(name, true)
+	if k.postpone(add) {
 		return nil
 	}
 	return add(ctx)

@@ -52,6 +52,8 @@ type kind struct {
 	object  client.Object
 	list    client.ObjectList
 	need    need
+	// indexes has the name of each index that was requested for the kind as a key.
+	indexes sync.Map
 
 	mu sync.RWMutex
 	// problem is nil while the kind is available.
@@ -81,6 +83,7 @@ func newKinds() kinds {
 		{version: own, object: &v1alpha1.ScheduledPool{}, list: &v1alpha1.ScheduledPoolList{}, need: optional},
 		{version: own, object: &v1alpha1.SharedSchedule{}, list: &v1alpha1.SharedScheduleList{}, need: optional},
 		{version: own, object: &v1alpha1.ScheduleOverride{}, list: &v1alpha1.ScheduleOverrideList{}, need: optional},
+		{version: own, object: &v1alpha1.Booking{}, list: &v1alpha1.BookingList{}, need: optional},
 		{version: own, object: &v1alpha1.AetherAddon{}, list: &v1alpha1.AetherAddonList{}, need: optional},
 		{version: own, object: &v1alpha1.AetherInstallation{}, list: &v1alpha1.AetherInstallationList{}, need: optional},
 	}

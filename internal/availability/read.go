@@ -60,6 +60,17 @@ func (c guardedClient) List(ctx context.Context, list client.ObjectList, options
 	return c.kinds.list(ctx, c.Client, list, options)
 }
 
+// HasIndex reports whether lists of a kind can use an index. A program that embeds only some of the controllers does
+// not have all indexes.
+func (c guardedClient) HasIndex(o client.Object, name string) bool {
+	k := c.kinds.of(o)
+	if k == nil {
+		return false
+	}
+	_, found := k.indexes.Load(name)
+	return found
+}
+
 // Explain returns why the kind of o is unavailable to the client of a [Manager], or "" if it is available.
 func Explain(c client.Client, o client.Object) string {
 	guarded, _ := c.(guardedClient)

@@ -53,6 +53,7 @@ var Reasons = []struct {
 		"OverriddenOff", "OverriddenOn", "Ready", "ReclaimAgentStarting", "Reclaimed", "RolledOut", "Running", "Selected", "StartingEarly",
 		"UpToDate", "Valid",
 	}},
+	{Rule{Health: OK}, []string{"Booked", "Ended", "NodesReady", "Upcoming"}},
 	{Rule{Health: OK, Suspended: true}, []string{"Disabled", "DryRun", "KillSwitch", "StoppedWhileDisabled"}},
 
 	{Rule{Health: Progressing, Delay: outcome.ProgressDeadline}, []string{
@@ -97,6 +98,7 @@ var Reasons = []struct {
 		"TaintConflict", "TaintOwnershipConflict",
 	}},
 	{Rule{Health: Problem, Stalls: true, Delay: time.Minute, Elsewhere: true}, []string{"ClusterNotFound"}},
+	{Rule{Health: Problem, Stalls: true, Delay: time.Minute}, []string{"NothingMatches", "TooManyBookings"}},
 	// A new Cluster needs time to install its add-ons.
 	{Rule{Health: Problem, Stalls: true, Delay: 10 * time.Minute, Remote: true}, []string{"DaemonSetNotFound"}},
 }

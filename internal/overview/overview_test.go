@@ -52,7 +52,7 @@ type office struct {
 func (f *office) reconcile(t *testing.T, settlingTime time.Duration) {
 	sources, err := (&pool.Evaluator{Reader: f.Client(), Now: f.Now}).Sources(t.Context(), pool.Of(f.md))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	d := pool.Decide(pool.Input{State: pool.Of(f.md).State(), Sources: pool.WithVariable(sources, f.cluster, pool.Of(f.md), f.Now), Now: f.Now, SettlingTime: settlingTime})
+	d := pool.Decide(pool.Input{State: pool.Of(f.md).State(), Sources: (&pool.Evaluator{Now: f.Now}).WithVariable(sources, f.cluster, pool.Of(f.md)), Now: f.Now, SettlingTime: settlingTime})
 	f.md.Annotations, f.md.Spec.Replicas = d.Annotations(), &d.Replicas
 }
 
@@ -114,6 +114,13 @@ func TestReportShowsTheHealthAndPlanOfEachObject(t *testing.T) {
 		{"hibernation", func(f *office) { f.sp.Spec.Inside = nil }, true, `200 machine-hours scheduled, 472 saved`},
 		{"a pool without a schedule", func(f *office) { f.Deployment("dev", "other", 5) }, true, `Objects: 2 OK`},
 		{"an override", func(f *office) { f.Start(f.sp, 10*time.Hour).Spec.By = "anna\x1b\tb" }, true, `OK 3 3 0 at Mon 22:00 started by anna b until Mon 22:00\n`},
+		{"Bookings", func(f *office) {
+			f.Book("dev", "late", 0, 10*time.Hour)
+			f.Book("dev", "saturday", 117*time.Hour, 8*time.Hour).Spec.ScheduledMachine = "batch"
+		}, true, `(?s)0 at Mon 22:00 booked by anna until Mon 22:00\n.* booked by anna from Sat 09:00 until Sat 17:00\n.* 223 machine-hours scheduled, 449 saved`},
+		{"a Booking that matches nothing", func(f *office) {
+			f.Book("prod", "typo", 0, time.Hour).Status.Conditions = f.Ready(isFalse, v1alpha1.ClusterNotFoundReason, "")
+		}, true, `prod booking/typo Warning: ClusterNotFound`},
 		{"a change after the week", func(f *office) { f.Start(f.sp, 202*time.Hour) }, true, `OK 3 3 0 at 2026-12-29 22:00 `},
 		{"an edit that settles", func(f *office) {
 			f.sp.Spec.Inside.Replicas, f.sp.Generation, f.sp.Status.ObservedGeneration = new(int32(1)), 2, 2

@@ -84,6 +84,7 @@ func (b *builder) addPool(ctx context.Context, evaluator *pool.Evaluator, p pool
 	if err = cmp.Or(err, clusterErr); err != nil {
 		item.Finding = unreadable(err)
 	} else {
+		item.addBookings(b.Now, d.Bookings())
 		b.forecastPool(&item, d, d.ObstacleOf(p, cluster))
 	}
 	staying := cluster != nil && cluster.DeletionTimestamp.IsZero() && p.GetDeletionTimestamp().IsZero()
@@ -112,7 +113,7 @@ func (b *builder) addPool(ctx context.Context, evaluator *pool.Evaluator, p pool
 // compare fills in the hosts from Cluster API's status of the pool, because the plugin reads no Machines.
 func (b *builder) compare(h *diagnosis.Hosts, p pool.Pool, d pool.Decision) {
 	h.LateEdge = d.PendingEdge()
-	h.LastTransition = d.Target.Since
+	h.LastTransition = lastActivation(d)
 	h.Excess = diagnosis.JudgeExcess(p, d)
 	h.LacksNodes = p.ReadyReplicas() < d.DueNodes()
 	mp, isMachinePool := p.Object.(*clusterv1.MachinePool)

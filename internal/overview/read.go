@@ -63,6 +63,7 @@ type builder struct {
 	machines       v1alpha1.ScheduledMachineList
 	scheduledPools v1alpha1.ScheduledPoolList
 	shared         v1alpha1.SharedScheduleList
+	bookings       v1alpha1.BookingList
 	gates          v1alpha1.NodeGateList
 	addons         v1alpha1.AetherAddonList
 	installations  v1alpha1.AetherInstallationList
@@ -84,6 +85,9 @@ func Read(ctx context.Context, c client.Reader, options Options) (*Report, error
 	for i := range b.shared.Items {
 		b.addSharedSchedule(ctx, &b.shared.Items[i])
 	}
+	for i := range b.bookings.Items {
+		b.addIneffectiveBooking(&b.bookings.Items[i])
+	}
 	for i := range b.gates.Items {
 		b.addGate(&b.gates.Items[i])
 	}
@@ -102,7 +106,8 @@ func Read(ctx context.Context, c client.Reader, options Options) (*Report, error
 func (b *builder) list(ctx context.Context) error {
 	clusters := &clusterv1.ClusterList{}
 	lists := []client.ObjectList{
-		&b.machines, clusters, &b.scheduledPools, &b.deployments, &b.machinePools, &b.shared, &v1alpha1.ScheduleOverrideList{}, &b.gates, &b.addons, &b.installations,
+		&b.machines, clusters, &b.scheduledPools, &b.deployments, &b.machinePools, &b.shared, &v1alpha1.ScheduleOverrideList{}, &b.bookings,
+		&b.gates, &b.addons, &b.installations,
 	}
 	errs := make([]error, len(lists))
 	var group sync.WaitGroup

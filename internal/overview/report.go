@@ -70,6 +70,7 @@ type Item struct {
 	// Schedules names the ScheduledPools of a pool, or the SharedSchedule of a ScheduledMachine, as TYPE/NAME.
 	Schedules []string                        `json:"schedules,omitempty"`
 	Overrides []v1alpha1.ScheduleOverrideSpec `json:"overrides,omitempty"`
+	Bookings  []Booking                       `json:"bookings,omitempty"`
 
 	// week holds the current size and each later one. It is empty if the schedule could not be read.
 	week []step

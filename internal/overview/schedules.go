@@ -46,6 +46,7 @@ func (b *builder) addMachine(ctx context.Context, sm *v1alpha1.ScheduledMachine)
 		item.Raise(unreadable(err))
 	} else {
 		item.addOverride(b.Now, objects.Override, objects.SharedOverride)
+		item.addBookings(b.Now, objects.Bookings)
 		b.hosts = append(b.hosts, compareMachine(sm, b.forecastMachine(&item, objects)))
 	}
 	b.add(item, sm.Labels)

@@ -82,7 +82,7 @@ func (r *Report) DescribeChange(i Item) string {
 	return text
 }
 
-// DescribeOverrides says who has overridden the schedules of an item, and until when.
+// DescribeOverrides says who has overridden or booked the schedules of an item, and until when.
 func (r *Report) DescribeOverrides(i Item, withReason bool) string {
 	var all []string
 	for _, o := range i.Overrides {
@@ -95,7 +95,7 @@ func (r *Report) DescribeOverrides(i Item, withReason bool) string {
 		}
 		all = append(all, text)
 	}
-	return strings.Join(all, ", ")
+	return strings.Join(append(all, r.describeBookings(i, withReason)...), ", ")
 }
 
 // Line describes one thing that needs attention.

@@ -22,6 +22,7 @@ import (
 	"slices"
 	"strings"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -30,14 +31,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
 // The lists in this file share memory with the reader's cache, so their items must not be modified.
 
-// IndexName is the name of the cache index of ScheduledPools and pools by scope, and of Machines and
-// MachineSets by pool.
-const IndexName = "5spot.pool"
+// IndexName is the name of the cache index of ScheduledPools and pools by scope, of Machines and MachineSets by
+// pool, and of Bookings by Cluster.
+const IndexName = bookings.IndexName
 
 // scopeOf returns a key for the pools that a ScheduledPool can match: one named pool or, with a selector, the
 // pools of a Cluster or of the namespace.
@@ -72,7 +75,7 @@ func isInScope(sp *v1alpha1.ScheduledPool, p Pool) bool {
 // AddIndexes registers the indexes that [Indexed] needs with the manager's cache.
 func AddIndexes(ctx context.Context, mgr manager.Manager) error {
 	for _, o := range []client.Object{
-		&v1alpha1.ScheduledPool{}, &clusterv1.MachineDeployment{}, &clusterv1.MachinePool{}, &clusterv1.MachineSet{}, &clusterv1.Machine{},
+		&v1alpha1.ScheduledPool{}, &v1alpha1.Booking{}, &clusterv1.MachineDeployment{}, &clusterv1.MachinePool{}, &clusterv1.MachineSet{}, &clusterv1.Machine{},
 	} {
 		if err := mgr.GetFieldIndexer().IndexField(ctx, o, IndexName, IndexKeys); err != nil {
 			return fmt.Errorf("indexing %T by pool: %w", o, err)
@@ -86,6 +89,8 @@ func IndexKeys(o client.Object) (keys []string) {
 	switch o := o.(type) {
 	case *v1alpha1.ScheduledPool:
 		return []string{scopeOf(o)}
+	case *v1alpha1.Booking:
+		return bookings.IndexKeys(o)
 	case *clusterv1.MachineDeployment, *clusterv1.MachinePool:
 		return Of(o).scopes()
 	}
@@ -99,6 +104,9 @@ func IndexKeys(o client.Object) (keys []string) {
 
 type indexedReader struct{ client.Reader }
 
+// HasIndex lets package bookings use the index.
+func (indexedReader) HasIndex(_ client.Object, name string) bool { return name == IndexName }
+
 // Indexed marks a reader whose cache has the indexes of [AddIndexes]. With any other reader, the functions of
 // this package list a whole namespace.
 func Indexed(c client.Reader) client.Reader { return indexedReader{c} }
@@ -111,27 +119,75 @@ func listByKey(ctx context.Context, c client.Reader, list client.ObjectList, nam
 	return c.List(ctx, list, append(options, client.InNamespace(namespace), client.UnsafeDisableDeepCopy)...)
 }
 
-// Matches reports whether a ScheduledPool selects a pool. An invalid selector matches nothing.
-func Matches(sp *v1alpha1.ScheduledPool, p Pool) bool {
-	if !isInScope(sp, p) {
-		return false
+// Matches reports whether a ScheduledPool selects a pool. An invalid selector matches nothing. Only a clusterSelector
+// makes it read the pool's Cluster.
+func Matches(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, p Pool) (bool, error) {
+	spec := &sp.Spec
+	switch {
+	case !isInScope(sp, p):
+		return false, nil
+	case spec.MachineDeployment != "" || spec.MachinePool != "":
+		return true, nil
+	case inputs.IsEmptySelector(spec.ClusterSelector):
+		return selects(spec.Selector, p), nil
+	case spec.PoolSelector != nil && !selects(spec.PoolSelector, p):
+		return false, nil
 	}
-	if sp.Spec.MachineDeployment != "" || sp.Spec.MachinePool != "" {
-		return true
+	cluster := &clusterv1.Cluster{}
+	err := c.Get(ctx, p.ClusterKey(), cluster, client.UnsafeDisableDeepCopy)
+	if apierrors.IsNotFound(err) {
+		return false, nil
 	}
-	selector, err := metav1.LabelSelectorAsSelector(sp.Spec.Selector)
-	return err == nil && selector.Matches(labels.Set(p.GetLabels()))
+	if err != nil {
+		return false, fmt.Errorf("reading the labels of Cluster %s: %w", p.ClusterName(), err)
+	}
+	return selects(spec.ClusterSelector, cluster), nil
+}
+
+// selects reports whether a selector is set and valid, and matches the labels of an object.
+func selects(selector *metav1.LabelSelector, o metav1.Object) bool {
+	parsed, err := metav1.LabelSelectorAsSelector(selector)
+	return err == nil && parsed.Matches(labels.Set(o.GetLabels()))
+}
+
+func hasInvalidSelector(sp *v1alpha1.ScheduledPool) bool {
+	for _, selector := range []*metav1.LabelSelector{sp.Spec.Selector, sp.Spec.ClusterSelector, sp.Spec.PoolSelector} {
+		if _, err := metav1.LabelSelectorAsSelector(selector); err != nil {
+			return true
+		}
+	}
+	return sp.Spec.ClusterSelector != nil && inputs.IsEmptySelector(sp.Spec.ClusterSelector)
 }
 
 // List returns the pools that a ScheduledPool matches, sorted by kind and name.
 func List(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool) ([]Pool, error) {
-	pools, err := Candidates(ctx, c, sp)
-	pools = slices.DeleteFunc(pools, func(p Pool) bool { return !Matches(sp, p) })
+	candidates, err := Candidates(ctx, c, sp)
+	if err != nil {
+		return nil, err
+	}
+	var pools []Pool
+	for _, p := range candidates {
+		matches, err := Matches(ctx, c, sp, p)
+		if err != nil {
+			return nil, err
+		}
+		if matches {
+			pools = append(pools, p)
+		}
+	}
 	slices.SortFunc(pools, func(a, b Pool) int { return strings.Compare(a.String(), b.String()) })
-	return pools, err
+	return pools, nil
 }
 
-// Candidates returns the pools that a ScheduledPool would match if they all had the labels of its selector.
+// OfCluster returns all pools of a Cluster, sorted by kind and name.
+func OfCluster(ctx context.Context, c client.Reader, cluster client.ObjectKey) ([]Pool, error) {
+	return List(ctx, c, &v1alpha1.ScheduledPool{
+		ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace},
+		Spec:       v1alpha1.ScheduledPoolSpec{ClusterName: cluster.Name, Selector: &metav1.LabelSelector{}},
+	})
+}
+
+// Candidates returns the pools that a ScheduledPool would match if they and their Clusters had the selected labels.
 func Candidates(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool) ([]Pool, error) {
 	deployments, machinePools := &clusterv1.MachineDeploymentList{}, &clusterv1.MachinePoolList{}
 	if sp.Spec.MachinePool == "" {
@@ -170,9 +226,14 @@ func Schedules(ctx context.Context, c client.Reader, p Pool) ([]*v1alpha1.Schedu
 			return nil, fmt.Errorf("listing ScheduledPools: %w", err)
 		}
 		for i := range list.Items {
-			if sp := &list.Items[i]; Matches(sp, p) {
+			sp := &list.Items[i]
+			matches, err := Matches(ctx, c, sp, p)
+			switch {
+			case err != nil:
+				return nil, err
+			case matches:
 				matching = append(matching, sp)
-			} else if _, err := metav1.LabelSelectorAsSelector(sp.Spec.Selector); err != nil && isInScope(sp, p) {
+			case isInScope(sp, p) && hasInvalidSelector(sp):
 				invalid = append(invalid, sp)
 			}
 		}

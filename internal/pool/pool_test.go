@@ -62,9 +62,9 @@ func TestMatchesSelectsPoolsByNameOrLabelsInOneNamespace(t *testing.T) {
 	} {
 		for _, spec := range specs {
 			g, sp := NewWithT(t), &v1alpha1.ScheduledPool{Spec: spec}
-			g.Expect(Matches(sp, officePool())).To(Equal(want), "%+v", spec)
+			g.Expect(Matches(t.Context(), nil, sp, officePool())).To(Equal(want), "%+v", spec)
 			sp.Namespace = "other"
-			g.Expect(Matches(sp, officePool())).To(BeFalse())
+			g.Expect(Matches(t.Context(), nil, sp, officePool())).To(BeFalse())
 		}
 	}
 }

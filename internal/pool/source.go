@@ -63,6 +63,11 @@ type Source struct {
 	LearnsLeadTime bool
 
 	plan *schedule.Plan
+	// regular is the plan without its Bookings, and regularSince is its previous transition. They are only set if
+	// the schedule has Bookings. isBooked is true if the schedule is active only because of them.
+	regular      *schedule.Plan
+	regularSince time.Time
+	isBooked     bool
 }
 
 // String names the schedule for messages.
@@ -98,6 +103,8 @@ type Evaluator struct {
 	Now    time.Time
 
 	known map[client.ObjectKey]Source
+	// booked holds the Bookings of each Cluster.
+	booked map[client.ObjectKey]clusterBookings
 }
 
 // Add evaluates objects that the caller has read and compiled.
@@ -110,8 +117,12 @@ func (e *Evaluator) Add(objects inputs.PoolObjects, plan *schedule.Plan, errs fi
 	return s
 }
 
-// Sources evaluates the ScheduledPools that match a pool and are not being deleted.
+// Sources evaluates the ScheduledPools that match a pool and are not being deleted, with the Bookings of its Cluster.
 func (e *Evaluator) Sources(ctx context.Context, p Pool) (sources []Source, err error) {
+	booked, err := e.readBookings(ctx, p.ClusterKey())
+	if err != nil {
+		return nil, err
+	}
 	matching, err := Schedules(ctx, e.Reader, p)
 	if err != nil {
 		return nil, err
@@ -129,7 +140,10 @@ func (e *Evaluator) Sources(ctx context.Context, p Pool) (sources []Source, err 
 			plan, errs := objects.Plan()
 			s = e.Add(objects, plan, errs)
 		}
-		sources = append(sources, s)
+		sources = append(sources, booked.addTo(s, e.Now))
+	}
+	if booked.unreadable != "" && (len(sources) > 0 || p.WasScheduled()) {
+		sources = append(sources, Source{Problem: booked.unreadable}) // A Booking may be the reason why the pool runs.
 	}
 	return sources, nil
 }
@@ -142,7 +156,7 @@ func (e *Evaluator) Decide(ctx context.Context, p Pool) (Decision, error) {
 	if _, found := findSchedule(in.State.seen.Schedules, ""); found && err == nil {
 		var cluster *clusterv1.Cluster
 		if cluster, err = inputs.ReadCluster(ctx, e.Reader, p.GetNamespace(), p.ClusterName()); cluster != nil {
-			in.Sources = WithVariable(sources, cluster, p, e.Now)
+			in.Sources = e.WithVariable(sources, cluster, p)
 		}
 	}
 	return Decide(in), err
@@ -179,12 +193,17 @@ func (s Source) at(t time.Time) Source {
 	if s.State = s.plan.At(t); s.State.Wants == schedule.Keep && !s.IsDisabled() {
 		s.Problem = fmt.Sprintf("%s: %s", s, s.State.Message)
 	}
+	if s.regular != nil {
+		s.regularSince, _ = s.regular.Previous(t)
+		s.isBooked = s.isActive() && !s.regular.Active(t)
+	}
 	return s
 }
 
 // WithVariable adds the ClusterClass variable named schedule to the sources, if it is set for the pool. The
-// variable applies only to the MachineDeployments of a topology.
-func WithVariable(sources []Source, cluster *clusterv1.Cluster, p Pool, now time.Time) []Source {
+// variable applies only to the MachineDeployments of a topology. It gets the Bookings that [Evaluator.Sources] has
+// read for the pool.
+func (e *Evaluator) WithVariable(sources []Source, cluster *clusterv1.Cluster, p Pool) []Source {
 	ref, _ := variables.PoolOf(p.Object)
 	if ref.Kind != variables.MachineDeployment {
 		return sources
@@ -198,7 +217,7 @@ func WithVariable(sources []Source, cluster *clusterv1.Cluster, p Pool, now time
 	}
 	root := field.NewPath("variable " + variables.Schedule + " of " + ref.String())
 	plan, errs := schedule.NewPlan(schedule.Inputs{Own: spec.Schedule}, root)
-	s := Source{State: plan.At(now), plan: plan, Revision: shortHash(encodeJSON(spec))}
+	s := Source{State: plan.At(e.Now), plan: plan, Revision: shortHash(encodeJSON(spec))}
 	switch errs = slices.Concat(errs, spec.Validate(root)); {
 	case s.IsDisabled():
 	case len(errs) > 0:
@@ -206,7 +225,7 @@ func WithVariable(sources []Source, cluster *clusterv1.Cluster, p Pool, now time
 	default:
 		s.Inside, s.Outside = ptr.To(Exactly(*spec.Replicas.Inside)), Exactly(*spec.Replicas.Outside)
 	}
-	return append(sources, s)
+	return append(sources, e.booked[p.ClusterKey()].addTo(s, e.Now))
 }
 
 func revisionOf(objects inputs.PoolObjects) string {

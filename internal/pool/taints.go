@@ -91,7 +91,7 @@ type TaintDecision struct {
 // taints are only added.
 func (p Pool) DecideTaints(schedules []*v1alpha1.ScheduledPool, now time.Time, settlingTime time.Duration) TaintDecision {
 	stored, _ := p.Taints() // An invalid value is replaced.
-	valid, obstacle := p.taintSources(schedules)
+	valid, obstacle := taintSources(schedules)
 	declared, conflict := declaredTaints(valid, stored.All())
 	d := TaintDecision{Taints: declared, Conflict: conflict}
 	switch {
@@ -107,13 +107,13 @@ func (p Pool) DecideTaints(schedules []*v1alpha1.ScheduledPool, now time.Time, s
 }
 
 // taintSources returns the ScheduledPools whose taints apply, and an obstacle if another one is paused or invalid.
-func (p Pool) taintSources(schedules []*v1alpha1.ScheduledPool) (valid []*v1alpha1.ScheduledPool, obstacle *Obstacle) {
+func taintSources(schedules []*v1alpha1.ScheduledPool) (valid []*v1alpha1.ScheduledPool, obstacle *Obstacle) {
 	for _, sp := range schedules {
 		switch {
 		case !sp.DeletionTimestamp.IsZero():
 		case annotations.HasPaused(sp):
 			obstacle = &Obstacle{SchedulePausedReason, "ScheduledPool " + sp.Name + " is paused: unpause it"}
-		case !Matches(sp, p), len(taints.Validate(sp.Spec.NodeTaints, nil)) > 0:
+		case hasInvalidSelector(sp), len(taints.Validate(sp.Spec.NodeTaints, nil)) > 0:
 			obstacle = &Obstacle{v1alpha1.InvalidTaintsReason, "ScheduledPool " + sp.Name + " is invalid: fix it"}
 		default:
 			valid = append(valid, sp)

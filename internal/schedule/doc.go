@@ -34,6 +34,7 @@ limitations under the License.
 //   - A time zone (zone.go) is a sequence of segments, each with a constant UTC offset.
 //   - The Plan (transitions.go) walks the segments to translate the timeline into Unix time. Transitions are
 //     therefore exact to the second, even if the UTC offset is not a whole number of hours or minutes.
+//   - Bookings (bookings.go) add windows in Unix time.
 //   - An early start (early.go) moves each activation to an earlier time.
 //   - ScheduleOverrides (override.go) take precedence over all of the above.
 //

@@ -34,36 +34,36 @@ import (
 // include a full year of DST changes and holidays, the schedule is treated as always active.
 const gapSearchLimit = 400 * secondsInDay
 
-// activeOnTimeline reports whether the schedule is active at the given Unix time, ignoring startEarly and
-// overrides.
+// activeOnTimeline reports whether the schedule is active at the given Unix time, ignoring Bookings, startEarly
+// and overrides.
 func (p *Plan) activeOnTimeline(unix int64) bool { return p.timeline.active(p.wallSeconds(unix)) }
 
 // activeWithEarlyStart reports whether the schedule is active at the given Unix time or becomes active within
 // startEarly.
 func (p *Plan) activeWithEarlyStart(unix int64) bool {
-	return p.activeOnTimeline(unix) || p.early > 0 && p.nextTimelineTransition(unix)-unix <= p.early
+	return p.inWindow(unix) || p.early > 0 && p.nextWindowTransition(unix)-unix <= p.early
 }
 
 // nextTransitionWithEarlyStart returns the first second after the given Unix time at which the result of
 // activeWithEarlyStart changes. If it never changes, the returned time is after the year 9999.
 func (p *Plan) nextTransitionWithEarlyStart(unix int64) int64 {
-	closes := p.nextTimelineTransition(unix)
+	closes := p.nextWindowTransition(unix)
 	if p.early == 0 {
 		return closes
 	}
-	if !p.activeOnTimeline(unix) {
+	if !p.inWindow(unix) {
 		opens := closes
 		if opens-unix > p.early {
 			return opens - p.early
 		}
-		closes = p.nextTimelineTransition(opens)
+		closes = p.nextWindowTransition(opens)
 	}
 	for last := min(closes+gapSearchLimit, lastUnix); closes <= last; {
-		opens := p.nextTimelineTransition(closes)
+		opens := p.nextWindowTransition(closes)
 		if opens-closes > p.early {
 			return closes
 		}
-		closes = p.nextTimelineTransition(opens)
+		closes = p.nextWindowTransition(opens)
 	}
 	return forever
 }
@@ -71,23 +71,23 @@ func (p *Plan) nextTransitionWithEarlyStart(unix int64) int64 {
 // previousTransitionWithEarlyStart returns the last second at or before the given Unix time at which the
 // result of activeWithEarlyStart changed.
 func (p *Plan) previousTransitionWithEarlyStart(unix int64) int64 {
-	opened := p.previousTimelineTransition(unix)
+	opened := p.previousWindowTransition(unix)
 	if p.early == 0 {
 		return opened
 	}
-	if !p.activeOnTimeline(unix) {
-		closed, opens := opened, p.nextTimelineTransition(unix)
+	if !p.inWindow(unix) {
+		closed, opens := opened, p.nextWindowTransition(unix)
 		if opens-unix > p.early {
 			return closed
 		}
 		opened = opens
 	}
 	for first := max(opened-gapSearchLimit, firstUnix); opened >= first; {
-		closed := p.previousTimelineTransition(opened - 1)
+		closed := p.previousWindowTransition(opened - 1)
 		if opened-closed > p.early {
 			return opened - p.early
 		}
-		opened = p.previousTimelineTransition(closed - 1)
+		opened = p.previousWindowTransition(closed - 1)
 	}
 	return -forever
 }
@@ -96,7 +96,7 @@ func (p *Plan) previousTransitionWithEarlyStart(unix int64) int64 {
 // The duration can be less than spec.startEarly if an override or the previous window ended shortly before
 // that time.
 func (p *Plan) describeEarlyStart(unix int64, state State) string {
-	since, opens := max(state.Since.Unix(), p.previousTimelineTransition(unix)), p.nextTimelineTransition(unix)
+	since, opens := max(state.Since.Unix(), p.previousWindowTransition(unix)), p.nextWindowTransition(unix)
 	return fmt.Sprintf("started %s early for the window that opens %s", formatSeconds(opens-since), timezone.Format(time.Unix(opens, 0).In(p.zone)))
 }
 
@@ -104,10 +104,10 @@ func (p *Plan) describeEarlyStart(unix int64, state State) string {
 // schedule is inactive and will next become active because of spec.startEarly. Otherwise it returns "".
 func (p *Plan) describeUpcomingEarlyStart(state State) string {
 	until := state.Until.Unix()
-	if state.Wants == On || state.Until.IsZero() || p.overrideAt(until) != nil || p.activeOnTimeline(until) {
+	if state.Wants == On || state.Until.IsZero() || p.overrideAt(until) != nil || p.inWindow(until) {
 		return ""
 	}
-	return fmt.Sprintf(", %s before the window opens", formatSeconds(p.nextTimelineTransition(until)-until))
+	return fmt.Sprintf(", %s before the window opens", formatSeconds(p.nextWindowTransition(until)-until))
 }
 
 func formatSeconds(n int64) string { return duration.HumanDuration(time.Duration(n) * time.Second) }

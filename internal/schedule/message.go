@@ -29,14 +29,16 @@ import (
 )
 
 // reasonAndMessage returns the condition reason and message for the state at the given Unix time. They
-// identify the override, early start, exception or window that causes the state.
+// identify the override, early start, Booking, exception or window that causes the state.
 func (p *Plan) reasonAndMessage(unix int64, state State) (reason, message string) {
 	var rule string
 	wall := p.wallSeconds(unix)
 	if o := p.overrideAt(unix); o != nil {
 		reason, rule = o.rule(state, p.zone)
-	} else if state.Wants == On && !p.activeOnTimeline(unix) {
+	} else if state.Wants == On && !p.inWindow(unix) {
 		reason, rule = v1alpha1.StartingEarlyReason, p.describeEarlyStart(unix, state)
+	} else if state.Wants == On && !p.activeOnTimeline(unix) {
+		reason, rule = v1alpha1.BookedReason, p.describeBooking(unix)
 	} else if cause, open := p.rules.causeAt(wall); cause != nil {
 		reason, rule = describeException(cause)
 	} else if state.Wants == On {

@@ -62,6 +62,7 @@ func (p *Plan) WithOverridesSince(t time.Time) *Plan {
 	for i := range changed.overrides {
 		changed.overrides[i].from = t.Unix()
 	}
+	changed.booked = mergeBookings(p.Bookings(), t)
 	return &changed
 }
 

@@ -34,8 +34,12 @@ type Inputs struct {
 	// SharedOverride is the ScheduleOverride of the SharedSchedule in Own.Ref, or nil. It applies whenever
 	// Override is not in effect.
 	SharedOverride *v1alpha1.ScheduleOverride
-	// Since is the time from which the overrides apply. Set it if the plan is also evaluated for the past. If it
-	// is zero, the overrides apply to all times before they expire.
+	// Bookings are additional windows. They take precedence over exceptions, but not over overrides.
+	Bookings []*v1alpha1.Booking
+	// UnreadableBookings explains why Bookings may be missing. If it is set, the end of a window keeps the Machine.
+	UnreadableBookings string
+	// Since is the time from which the overrides and the Bookings without a start apply. Set it if the plan is also
+	// evaluated for the past. If it is zero, they apply to all times before they expire.
 	Since time.Time
 	// Halt, if not nil, is a fixed desired state that replaces the schedule, for example because
 	// spec.killSwitch is set. A state that deletes the Machine always applies. Any other state is ignored if
@@ -76,6 +80,11 @@ type Plan struct {
 	rules     rules
 	// early is how many seconds before each window the schedule becomes active.
 	early int64
+	// booked holds the windows that Bookings add.
+	booked             bookedPeriods
+	unreadableBookings string
+	// hasWindows is false if the schedule is disabled, invalid or missing.
+	hasWindows bool
 }
 
 // NewPlan builds a plan and returns all validation errors of the schedule, even if the schedule is disabled. Each
@@ -106,6 +115,9 @@ func NewPlan(in Inputs, path *field.Path) (*Plan, field.ErrorList) {
 		plan.missingExceptions = in.MissingExceptions
 	}
 	plan.timeline, plan.rules, plan.early = resolved.timeline, resolved.rules, int64(in.Early/time.Second)
+	plan.hasWindows = true
+	plan.unreadableBookings = in.UnreadableBookings
+	plan.booked = mergeBookings(in.Bookings, in.Since)
 	return plan, nil
 }
 
@@ -157,7 +169,8 @@ func Invalid() *State {
 // Machines.
 func IsScheduleReason(reason string) bool {
 	switch reason {
-	case v1alpha1.InWindowReason, v1alpha1.OutOfWindowReason, v1alpha1.ForcedOnReason, v1alpha1.ForcedOffReason, v1alpha1.StartingEarlyReason:
+	case v1alpha1.InWindowReason, v1alpha1.OutOfWindowReason, v1alpha1.ForcedOnReason, v1alpha1.ForcedOffReason, v1alpha1.StartingEarlyReason,
+		v1alpha1.BookedReason:
 		return true
 	}
 	return Overridden(reason)
@@ -182,6 +195,10 @@ func (p *Plan) At(t time.Time) State {
 	}
 	state.Since, _ = p.Previous(t)
 	state.Until, _ = p.Next(t)
+	mayBeBooked := p.unreadableBookings != "" && p.overrideAt(t.Unix()) == nil
+	if mayBeBooked && state.Wants == Off {
+		return p.stateWhileBookingsAreUnreadable(state)
+	}
 	if p.missing != "" {
 		return p.stateWhileMissing(t.Unix(), state)
 	}
@@ -192,7 +209,7 @@ func (p *Plan) At(t time.Time) State {
 	}
 	state.Reason, state.Message = p.reasonAndMessage(t.Unix(), state)
 	if state.Reason == v1alpha1.StartingEarlyReason {
-		state.Opens, _ = timeInRange(p.nextTimelineTransition(t.Unix()))
+		state.Opens, _ = timeInRange(p.nextWindowTransition(t.Unix()))
 	}
 	return state
 }

@@ -54,7 +54,7 @@ func (p *Plan) wallSeconds(unix int64) int64 {
 }
 
 // nextTimelineTransition returns the first second after the given Unix time at which the schedule becomes
-// active or inactive, ignoring startEarly and overrides. It returns the constant forever if there is none.
+// active or inactive, ignoring Bookings, startEarly and overrides. It returns the constant forever if there is none.
 func (p *Plan) nextTimelineTransition(unix int64) int64 {
 	seg := zoneBounds(p.zone, unix)
 	current := p.timeline.intervalAt(unix+seg.offset, maxClockJump, forever)

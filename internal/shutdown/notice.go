@@ -99,6 +99,7 @@ func (all Notices) WholeWindowWarning(p Policy, plan *schedule.Plan, now time.Ti
 	if len(all) == 0 {
 		return ""
 	}
+	plan = plan.WithBookings(nil) // A short Booking is no mistake in the schedule.
 	opens, found := plan.Next(now)
 	if plan.Active(now) {
 		opens, found = plan.Previous(now)

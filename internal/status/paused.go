@@ -58,6 +58,8 @@ func observedGeneration(o Object) *int64 {
 		return &o.Status.ObservedGeneration
 	case *v1alpha1.SharedSchedule:
 		return &o.Status.ObservedGeneration
+	case *v1alpha1.Booking:
+		return &o.Status.ObservedGeneration
 	case *v1alpha1.AetherAddon:
 		return &o.Status.ObservedGeneration
 	case *v1alpha1.AetherInstallation:

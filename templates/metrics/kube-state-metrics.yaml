@@ -126,6 +126,20 @@ spec:
       help: Unix time at which the ScheduleOverride expires.
       each: {type: Gauge, gauge: {path: [spec], valueFrom: [until]}}
 
+  # CI jobs create many Bookings, so each has few series.
+  - groupVersionKind: {group: 5spot.finos.org, version: v1alpha1, kind: Booking}
+    metricNamePrefix: caap5spot_booking
+    errorLogV: 4
+    labelsFromPath: *object
+    metrics:
+    - name: info
+      help: Always 1. The label holds the booked Cluster.
+      each: {type: Info, info: {labelsFromPath: {cluster_name: [spec, clusterName]}}}
+    - name: spec_until
+      help: Unix time at which the Booking ends.
+      each: {type: Gauge, gauge: {path: [spec], valueFrom: [until]}}
+    - {name: status_condition, help: *condition, each: *conditions}
+
   - groupVersionKind: {group: 5spot.finos.org, version: v1alpha1, kind: NodeGate}
     metricNamePrefix: caap5spot_nodegate
     errorLogV: 4

@@ -24,6 +24,7 @@ import (
 	"slices"
 	"time"
 
+	dto "github.com/prometheus/client_model/go"
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/common/model"
 	corev1 "k8s.io/api/core/v1"
@@ -146,14 +147,18 @@ type gateMetrics struct {
 	medianDecision string
 }
 
-func scrapeGateMetrics(address string) (m gateMetrics, err error) {
+func scrapeManager(address string) (map[string]*dto.MetricFamily, error) {
 	response, err := http.Get("http://" + address + "/metrics")
 	if err != nil {
-		return m, err
+		return nil, err
 	}
 	defer func() { _ = response.Body.Close() }()
 	parser := expfmt.NewTextParser(model.LegacyValidation)
-	families, err := parser.TextToMetricFamilies(response.Body)
+	return parser.TextToMetricFamilies(response.Body)
+}
+
+func scrapeGateMetrics(address string) (m gateMetrics, err error) {
+	families, err := scrapeManager(address)
 	if err != nil {
 		return m, err
 	}

@@ -63,6 +63,7 @@ var benchmarks = []benchmark{
 	{"manyselector", "Scale many pools of one selector", 1000, "pools", false, poolLayout{selector: true}.measure},
 	{"spread", "Scale the pools of one selector, with 10 in each Cluster", 100, "pools", false, poolLayout{selector: true, perCluster: 10}.measure},
 	{"manyspread", "Scale many pools of one selector, with 10 in each Cluster", 1000, "pools", false, poolLayout{selector: true, perCluster: 10}.measure},
+	{"bookings", "Create and cancel many Bookings of one Cluster", 1000, "Bookings", false, bookCluster},
 	{"metrics", "Sample and scrape the metrics of a large fleet", 5000, "ScheduledMachines and pools", false, scrapeMetrics},
 	{"status", "Run kubectl 5spot status, compared with kubectl get", 5000, "objects", false, fleetStatus},
 	{"silent", "Close the windows of an unreachable cluster", 100, "windows", false, unreachableCluster},

@@ -35,7 +35,7 @@ import (
 )
 
 // statusKinds are the kinds that `kubectl 5spot status` lists.
-const statusKinds = "scheduledmachines,scheduledpools,sharedschedules,scheduleoverrides,nodegates,aetheraddons,aetherinstallations," +
+const statusKinds = "scheduledmachines,scheduledpools,sharedschedules,scheduleoverrides,bookings,nodegates,aetheraddons,aetherinstallations," +
 	"clusters,machinedeployments,machinepools"
 
 // fleetStatus compares `kubectl 5spot status` with `kubectl get -o json` for n objects.

@@ -71,9 +71,9 @@ func (s *scenario) shrinkPool(ctx context.Context) error {
 	return s.resetClock(ctx)
 }
 
-// showFleet starts the pool again, adds a pool without a schedule for the quick start, and prints the status.
+// showFleet wakes the pool with a Booking, adds a pool without a schedule for the quick start, and prints the status.
 func (s *scenario) showFleet(ctx context.Context) error {
-	if err := s.showKubectl(ctx, s.management, "5spot", "start", "sp/"+name, "--for", "3h", "--wait", "--timeout", "5m"); err != nil {
+	if err := s.showKubectl(ctx, s.management, "5spot", "book", "workload-1", "--schedule", "sp/"+name, "--for", "3h", "--wait", "--timeout", "5m"); err != nil {
 		return err
 	}
 	if err := s.env.Client.Create(ctx, environment.MachineDeployment("workload-1", "workers", name, 1)); err != nil {

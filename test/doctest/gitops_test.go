@@ -41,13 +41,15 @@ func TestArgoCDHealthCheck(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	var patch struct{ Data map[string]string }
 	g.Expect(yaml.UnmarshalStrict([]byte(page.Manifests["argocd-cm.yaml"]), &patch)).To(Succeed())
-	for _, kind := range []string{"ScheduledMachine", "ScheduledPool", "AetherAddon", "AetherInstallation"} {
+	for _, kind := range []string{"ScheduledMachine", "ScheduledPool", "Booking", "AetherAddon", "AetherInstallation"} {
 		script := patch.Data["resource.customizations.health."+v1alpha1.GroupVersion.Group+"_"+kind]
 		g.Expect(script).NotTo(BeEmpty(), kind)
 		for _, row := range []struct{ conditions, health string }{
 			{"", "Progressing: Waiting for the manager"},
 			{condition(v1alpha1.ReadyCondition, "True", v1alpha1.OutOfWindowReason, 1), "Progressing: Waiting for the manager"}, // The condition is from the previous generation.
 			{condition(v1alpha1.ReadyCondition, "True", v1alpha1.OutOfWindowReason, 2), "Healthy: why"},
+			{condition(v1alpha1.ReadyCondition, "False", v1alpha1.BookingUpcomingReason, 2), "Healthy: why"},
+			{condition(v1alpha1.ReadyCondition, "False", v1alpha1.BookingEndedReason, 2), "Healthy: why"},
 			{condition(v1alpha1.ReadyCondition, "False", v1alpha1.MachineNotReadyReason, 2), "Progressing: why"},
 			{condition(v1alpha1.ReadyCondition, "False", v1alpha1.ClusterNotFoundReason, 2), "Progressing: why"}, // The same sync may still create the Cluster.
 			{condition(v1alpha1.ReadyCondition, "Unknown", v1alpha1.ClusterUnreachableReason, 2), "Progressing: why"},

@@ -19,6 +19,7 @@ package environment
 import (
 	"context"
 	"errors"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -74,5 +75,13 @@ func MachineDeployment(cluster, name, templates string, replicas int32) *cluster
 				InfrastructureRef: clusterv1.ContractVersionedObjectReference{APIGroup: infrav1.GroupVersion.Group, Kind: "HostMachineTemplate", Name: templates},
 			}},
 		},
+	}
+}
+
+// Booking returns a Booking of all pools of a Cluster. If from is zero, it applies at once.
+func Booking(cluster, name string, from, until time.Time) *v1alpha1.Booking {
+	return &v1alpha1.Booking{
+		ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: name},
+		Spec:       v1alpha1.BookingSpec{ClusterName: cluster, From: metav1.NewTime(from), Until: metav1.NewTime(until), By: "anna"},
 	}
 }

@@ -103,6 +103,12 @@ func (f *Fleet) Start(target client.Object, length time.Duration) *v1alpha1.Sche
 	return add(f, o.Name, o)
 }
 
+// Book adds a Booking of a Cluster that starts after a delay.
+func (f *Fleet) Book(cluster, name string, delay, length time.Duration) *v1alpha1.Booking {
+	from := f.Now.Add(delay)
+	return add(f, name, environment.Booking(cluster, name, from, from.Add(length)))
+}
+
 // Client returns a client with copies of the objects.
 func (f *Fleet) Client() client.Client {
 	scheme := runtime.NewScheme()

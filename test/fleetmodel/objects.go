@@ -154,11 +154,12 @@ func (m *Model) reconcilePool(p *Pool) error {
 		m.Delete(md)
 		return nil
 	}
-	sources, err := (&pool.Evaluator{Reader: pool.Indexed(m.cache), Now: now}).Sources(m.ctx, pool.Of(md))
+	evaluator := &pool.Evaluator{Reader: pool.Indexed(m.cache), Now: now}
+	sources, err := evaluator.Sources(m.ctx, pool.Of(md))
 	if err != nil || p.Frozen {
 		return err
 	}
-	d := pool.Decide(pool.Of(md).Input(pool.WithVariable(sources, p.cluster, pool.Of(md), now), now))
+	d := pool.Decide(pool.Of(md).Input(evaluator.WithVariable(sources, p.cluster, pool.Of(md)), now))
 	if !annotations.IsPaused(p.cluster, md) && !pool.Of(md).Has(d.State) {
 		md.Spec.Replicas, md.Annotations = &d.Replicas, d.Annotations()
 		m.write(md)

@@ -15,7 +15,7 @@ limitations under the License.
 */
 
 // Package live reads objects from the management and workload clusters for the kubectl plugin, with the user's own
-// permissions. The only objects that it changes are ScheduleOverrides.
+// permissions. The only objects that it changes are ScheduleOverrides and Bookings.
 package live
 
 import (
@@ -24,6 +24,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	authenticationv1 "k8s.io/api/authentication/v1"
@@ -43,6 +44,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/prerequisites"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
@@ -86,6 +88,15 @@ func (r Reader) sharedTimezone(ctx context.Context, o client.Object) string {
 		_ = r.management.Get(ctx, schedule.ReferenceKey(*ref, o.GetNamespace()), shared) // On error, times are shown in UTC.
 	}
 	return shared.Spec.Timezone
+}
+
+// ZoneOf returns the time zone of an object's schedule, or UTC if it has no valid one.
+func (r Reader) ZoneOf(ctx context.Context, o client.Object) *time.Location {
+	zone, err := timezone.Load(cmp.Or(r.sharedTimezone(ctx, o), inputs.ScheduleOf(o).Timezone))
+	if err != nil {
+		return time.UTC
+	}
+	return zone
 }
 
 // Situation reads the ScheduledMachine and the Machine with the given key, and the Machine's Node. Objects that do

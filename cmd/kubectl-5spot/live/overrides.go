@@ -118,15 +118,24 @@ func (r Reader) PoolInputs(ctx context.Context, sp *v1alpha1.ScheduledPool, know
 // DryRun returns a Reader whose writes the API server checks but does not store.
 func (r Reader) DryRun() Reader { return Reader{management: client.NewDryRunClient(r.management)} }
 
-// NewOverride returns a ScheduleOverride for target with the current user in spec.by, without storing it.
-func (r Reader) NewOverride(ctx context.Context, target client.Object, spec v1alpha1.ScheduleOverrideSpec) (*v1alpha1.ScheduleOverride, error) {
+// UserName returns the name by which the API server knows the current user.
+func (r Reader) UserName(ctx context.Context) (string, error) {
 	review := &authenticationv1.SelfSubjectReview{}
 	if err := r.management.Create(ctx, review); err != nil {
-		return nil, wrapReadError("your user name (SelfSubjectReview)", err)
+		return "", wrapReadError("your user name (SelfSubjectReview)", err)
+	}
+	return review.Status.UserInfo.Username, nil
+}
+
+// NewOverride returns a ScheduleOverride for target with the current user in spec.by, without storing it.
+func (r Reader) NewOverride(ctx context.Context, target client.Object, spec v1alpha1.ScheduleOverrideSpec) (*v1alpha1.ScheduleOverride, error) {
+	user, err := r.UserName(ctx)
+	if err != nil {
+		return nil, err
 	}
 	override := newOverrideFor(target)
 	override.Spec = spec
-	override.Spec.By = review.Status.UserInfo.Username
+	override.Spec.By = user
 	return override, nil
 }
 

@@ -19,7 +19,6 @@ package live
 import (
 	"cmp"
 	"context"
-	"slices"
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -73,22 +72,22 @@ func (r Reader) listScheduledPoolMachines(ctx context.Context, namespace string)
 	}
 	var situations []explain.Situation
 	zoneOf := r.cachedTimezones(ctx)
+	clusters := r.Snapshot(namespace == "").management
 	for _, p := range pools {
-		first := slices.IndexFunc(list.Items, func(sp v1alpha1.ScheduledPool) bool { return pool.Matches(&sp, p) })
-		if first < 0 {
+		schedules, err := matchingSchedules(ctx, clusters, list, p)
+		if err != nil {
+			return nil, err
+		}
+		if len(schedules) == 0 {
 			continue
 		}
 		described := &explain.Pool{
 			Pool:     variables.Pool{Kind: p.Kind(), Name: cmp.Or(p.TopologyName(), p.GetName())},
-			Timezone: zoneOf(&list.Items[first]), Replicas: conditions.Get(p, pool.ReplicasScheduledCondition),
+			Timezone: zoneOf(schedules[0]), Replicas: conditions.Get(p, pool.ReplicasScheduledCondition),
 		}
 		stored, _ := p.Taints() // The manager replaces an invalid annotation.
 		described.ScheduledTaints = stored.All()
-		for i := range list.Items {
-			sp := &list.Items[i]
-			if !pool.Matches(sp, p) {
-				continue
-			}
+		for _, sp := range schedules {
 			if described.ScheduledBy = append(described.ScheduledBy, sp.Name); len(sp.Spec.NodeTaints) > 0 {
 				described.TaintedBy = append(described.TaintedBy, sp.Name)
 			}
@@ -101,6 +100,22 @@ func (r Reader) listScheduledPoolMachines(ctx context.Context, namespace string)
 		}
 	}
 	return situations, nil
+}
+
+// matchingSchedules returns the ScheduledPools that select a pool. A clusterSelector does not match a Cluster that the
+// user may not read.
+func matchingSchedules(ctx context.Context, clusters client.Reader, list *v1alpha1.ScheduledPoolList, p pool.Pool) ([]*v1alpha1.ScheduledPool, error) {
+	var matching []*v1alpha1.ScheduledPool
+	for i := range list.Items {
+		matches, err := pool.Matches(ctx, clusters, &list.Items[i], p)
+		if err != nil && !apierrors.IsForbidden(err) {
+			return nil, err
+		}
+		if matches {
+			matching = append(matching, &list.Items[i])
+		}
+	}
+	return matching, nil
 }
 
 // listPools returns the MachineDeployments and MachinePools. It omits a kind that the user may not list.

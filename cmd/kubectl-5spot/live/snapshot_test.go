@@ -113,7 +113,7 @@ func TestOverviewListsEachKindOnce(t *testing.T) {
 	}
 	c, requests := countingClient(g, objects)
 	g.Expect(Reader{management: c}.Overview(t.Context(), overview.Options{Now: time.Now()})).To(HaveField("Items", HaveLen(3*len(keys))))
-	g.Expect(requests).To(And(HaveLen(10), HaveEach(1)))
+	g.Expect(requests).To(And(HaveLen(11), HaveEach(1)))
 }
 
 func TestSnapshotGetsObjectsThatTheUserMayNotList(t *testing.T) {

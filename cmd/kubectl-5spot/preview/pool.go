@@ -102,7 +102,12 @@ func poolTarget(spec v1alpha1.ScheduledPoolSpec) string {
 		return "MachineDeployment " + spec.MachineDeployment
 	case spec.MachinePool != "":
 		return "MachinePool " + spec.MachinePool
-	case len(spec.Selector.MatchLabels)+len(spec.Selector.MatchExpressions) == 0:
+	case spec.ClusterSelector != nil && inputs.IsEmptySelector(spec.PoolSelector):
+		return "each pool of the Clusters with the labels " + metav1.FormatLabelSelector(spec.ClusterSelector)
+	case spec.ClusterSelector != nil:
+		return fmt.Sprintf("each pool with the labels %s of the Clusters with the labels %s",
+			metav1.FormatLabelSelector(spec.PoolSelector), metav1.FormatLabelSelector(spec.ClusterSelector))
+	case inputs.IsEmptySelector(spec.Selector):
 		return "each pool of the Cluster"
 	}
 	return "each pool with the labels " + metav1.FormatLabelSelector(spec.Selector)

@@ -76,10 +76,12 @@ func (c PoolChange) lowestLoad() pool.Load {
 	return pool.Idle
 }
 
-// combineHibernationSavings recomputes the time saved for each Machine if a pool has several schedules. The result
-// is the average of the pools that hibernate.
+// combineHibernationSavings recomputes the time saved for each Machine if a pool has several schedules or Bookings.
+// The result is the average of the pools that hibernate.
 func (p *Preview) combineHibernationSavings(pools []PoolChange) {
-	hasSeveral := func(c PoolChange) bool { return len(c.decision.Target.Sources)+len(c.decision.Target.Superseded) > 1 }
+	hasSeveral := func(c PoolChange) bool {
+		return len(c.decision.Target.Sources)+len(c.decision.Target.Superseded)+len(c.decision.Bookings()) > 1
+	}
 	if p.Pool.Inside != nil || !slices.ContainsFunc(pools, hasSeveral) {
 		return
 	}

@@ -96,6 +96,8 @@ type Preview struct {
 	Pools []PoolChange `json:"pools,omitempty"`
 	// Notices describes each taint of shutdownNotice.
 	Notices []string `json:"shutdownNotices,omitempty"`
+	// Bookings describes the running and upcoming Bookings.
+	Bookings []string `json:"bookings,omitempty"`
 
 	declared explain.Declaration
 	// planInputs holds the inputs from which the calendar is computed.

@@ -102,6 +102,9 @@ func (p *Preview) Text(w io.Writer, color bool) {
 	if len(p.Exceptions) > 0 {
 		fmt.Fprintf(w, "\nExceptions\n  %s\n", strings.Join(p.Exceptions, "\n  "))
 	}
+	if len(p.Bookings) > 0 {
+		fmt.Fprintf(w, "\n%s\n  %s\n", p.BookingsTitle(), strings.Join(p.Bookings, "\n  "))
+	}
 	if p.Pool != nil {
 		fmt.Fprintf(w, "\nSize of %s\n  %s\n", p.Pool.Target, strings.Join(p.Pool.Lines(), "\n  "))
 	}

@@ -84,8 +84,8 @@ spec:
               clusterName:
                 description: |-
                   clusterName is the name of the Cluster, in the same namespace, that the pools belong to. It can be
-                  omitted only with a selector that is not empty. That selector then matches pools of all Clusters in the
-                  namespace.
+                  omitted only with clusterSelector, or with a selector that is not empty. That selector then matches pools of
+                  all Clusters in the namespace.
                 maxLength: 63
                 minLength: 1
                 type: string
@@ -93,6 +93,67 @@ spec:
                 - message: 'must be the name of a Cluster: 1 to 63 letters, digits,
                     ''.'', ''_'' or ''-'', beginning with a letter or digit'
                   rule: self.matches(r'^[A-Za-z0-9][A-Za-z0-9._-]*$')
+              clusterSelector:
+                description: |-
+                  clusterSelector selects Clusters in the same namespace by their labels. All their MachineDeployments and
+                  MachinePools are scaled, unless poolSelector is set. It must not be empty, and cannot be combined with
+                  clusterName, machineDeployment, machinePool or selector.
+                properties:
+                  matchExpressions:
+                    description: matchExpressions is a list of label selector requirements.
+                      The requirements are ANDed.
+                    items:
+                      description: |-
+                        A label selector requirement is a selector that contains values, a key, and an operator that
+                        relates the key and values.
+                      properties:
+                        key:
+                          description: key is the label key that the selector applies
+                            to.
+                          type: string
+                        operator:
+                          description: |-
+                            operator represents a key's relationship to a set of values.
+                            Valid operators are In, NotIn, Exists and DoesNotExist.
+                          type: string
+                        values:
+                          description: |-
+                            values is an array of string values. If the operator is In or NotIn,
+                            the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                            the values array must be empty. This array is replaced during a strategic
+                            merge patch.
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - key
+                      - operator
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  matchLabels:
+                    additionalProperties:
+                      type: string
+                    description: |-
+                      matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                      map is equivalent to an element of matchExpressions, whose key field is "key", the
+                      operator is "In", and the values array contains only "value". The requirements are ANDed.
+                    type: object
+                type: object
+                x-kubernetes-map-type: atomic
+                x-kubernetes-validations:
+                - message: 'must not be empty: select the Clusters by a label, such
+                    as matchLabels: {environment: dev}'
+                  rule: has(self.matchLabels) && size(self.matchLabels) > 0 || has(self.matchExpressions)
+                    && size(self.matchExpressions) > 0
+                - fieldPath: .matchExpressions
+                  message: operator must be In or NotIn with values, or Exists or
+                    DoesNotExist without values
+                  rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                    e.operator in [''In'', ''NotIn''] ? has(e.values) && size(e.values)
+                    > 0 : e.operator in [''Exists'', ''DoesNotExist''] && (!has(e.values)
+                    || size(e.values) == 0))'
               gracefulShutdownTimeout:
                 description: |-
                   gracefulShutdownTimeout is the grace period between the end of the window and the scale-down. If the
@@ -141,7 +202,8 @@ spec:
               machineDeployment:
                 description: |-
                   machineDeployment is the MachineDeployment to scale. The value is either the name of the object or its
-                  name in the Cluster's topology. Exactly one of machineDeployment, machinePool and selector must be set.
+                  name in the Cluster's topology. Exactly one of machineDeployment, machinePool, selector and clusterSelector
+                  must be set.
                 maxLength: 253
                 minLength: 1
                 type: string
@@ -265,6 +327,62 @@ spec:
                 - fieldPath: .max
                   message: must not be less than min
                   rule: '!has(self.min) || !has(self.max) || self.min <= self.max'
+              poolSelector:
+                description: |-
+                  poolSelector chooses among the pools of the Clusters in clusterSelector by the pools' own labels, for example
+                  to leave out system pools. It requires clusterSelector. By default, all pools are selected.
+                properties:
+                  matchExpressions:
+                    description: matchExpressions is a list of label selector requirements.
+                      The requirements are ANDed.
+                    items:
+                      description: |-
+                        A label selector requirement is a selector that contains values, a key, and an operator that
+                        relates the key and values.
+                      properties:
+                        key:
+                          description: key is the label key that the selector applies
+                            to.
+                          type: string
+                        operator:
+                          description: |-
+                            operator represents a key's relationship to a set of values.
+                            Valid operators are In, NotIn, Exists and DoesNotExist.
+                          type: string
+                        values:
+                          description: |-
+                            values is an array of string values. If the operator is In or NotIn,
+                            the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                            the values array must be empty. This array is replaced during a strategic
+                            merge patch.
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - key
+                      - operator
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  matchLabels:
+                    additionalProperties:
+                      type: string
+                    description: |-
+                      matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                      map is equivalent to an element of matchExpressions, whose key field is "key", the
+                      operator is "In", and the values array contains only "value". The requirements are ANDed.
+                    type: object
+                type: object
+                x-kubernetes-map-type: atomic
+                x-kubernetes-validations:
+                - fieldPath: .matchExpressions
+                  message: operator must be In or NotIn with values, or Exists or
+                    DoesNotExist without values
+                  rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                    e.operator in [''In'', ''NotIn''] ? has(e.values) && size(e.values)
+                    > 0 : e.operator in [''Exists'', ''DoesNotExist''] && (!has(e.values)
+                    || size(e.values) == 0))'
               schedule:
                 description: schedule defines when the pools have the size in inside.
                 properties:
@@ -1027,15 +1145,16 @@ spec:
             type: object
             x-kubernetes-validations:
             - fieldPath: .machineDeployment
-              message: set exactly one of machineDeployment, machinePool and selector
+              message: set exactly one of machineDeployment, machinePool and selector,
+                or set clusterSelector
               rule: '(has(self.machineDeployment) ? 1 : 0) + (has(self.machinePool)
-                ? 1 : 0) + (has(self.selector) ? 1 : 0) == 1'
+                ? 1 : 0) + (has(self.selector) ? 1 : 0) == 1 || has(self.clusterSelector)'
             - fieldPath: .clusterName
               message: set clusterName to the Cluster of the pool; it can be omitted
                 only with a selector that is not empty
               rule: has(self.clusterName) || has(self.selector) && (has(self.selector.matchLabels)
                 && size(self.selector.matchLabels) > 0 || has(self.selector.matchExpressions)
-                && size(self.selector.matchExpressions) > 0)
+                && size(self.selector.matchExpressions) > 0) || has(self.clusterSelector)
             - fieldPath: .nodeDrainTimeout
               message: 'nodeDrainTimeout is required if outside is 0, because a PodDisruptionBudget
                 can block the drain of the last Node: set a duration such as 10m,
@@ -1051,6 +1170,15 @@ spec:
             - fieldPath: .outside
               message: set outside, inside, or both
               rule: has(self.outside) || has(self.inside)
+            - fieldPath: .clusterSelector
+              message: 'cannot be combined with clusterName, machineDeployment, machinePool
+                or selector: use poolSelector to choose among the pools of the selected
+                Clusters'
+              rule: '!has(self.clusterSelector) || !has(self.clusterName) && !has(self.machineDeployment)
+                && !has(self.machinePool) && !has(self.selector)'
+            - fieldPath: .poolSelector
+              message: 'requires clusterSelector: without it, use selector'
+              rule: '!has(self.poolSelector) || has(self.clusterSelector)'
           status:
             default:
               observedGeneration: -1

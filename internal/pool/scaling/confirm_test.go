@@ -45,12 +45,14 @@ func TestReconcileLowersTheReplicasOnlyIfTheLiveSchedulesAgree(t *testing.T) {
 		ObjectMeta: metav1.ObjectMeta{Name: "morning" + v1alpha1.ScheduledPoolOverrideSuffix},
 		Spec:       v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideStarted, Until: metav1.NewTime(noon.Add(time.Hour))},
 	}
+	booking := &v1alpha1.Booking{ObjectMeta: metav1.ObjectMeta{Name: "lunch"}, Spec: v1alpha1.BookingSpec{ClusterName: "office", Until: extension.Spec.Until}}
 	for name, row := range map[string]struct {
 		uncached []client.Object
 		replicas int32
 	}{
 		"the cache is current":         {nil, 1},
 		"the cache lacks an extension": {[]client.Object{extension}, 3},
+		"the cache lacks a Booking":    {[]client.Object{booking}, 3},
 		"the cache lacks a schedule":   {[]client.Object{newSchedule("day", "18:00")}, 3},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -60,6 +62,7 @@ func TestReconcileLowersTheReplicasOnlyIfTheLiveSchedulesAgree(t *testing.T) {
 			g.Expect(errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme))).To(Succeed())
 			newClient := func(more ...client.Object) client.Client {
 				return newClientBuilder(g).WithScheme(scheme).WithObjects(f.md, f.cluster, newSchedule("morning", "12:00")).WithObjects(more...).
+					WithIndex(booking, pool.IndexName, pool.IndexKeys).
 					WithIndex(&v1alpha1.ScheduledPool{}, pool.IndexName, pool.IndexKeys).WithIndex(&clusterv1.Machine{}, pool.IndexName, pool.IndexKeys).Build()
 			}
 			r := Reconciler{

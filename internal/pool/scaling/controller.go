@@ -159,15 +159,16 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 
 // readSources evaluates the schedules of a pool.
 func (r *Reconciler) readSources(ctx context.Context, c client.Reader, cluster *clusterv1.Cluster, p pool.Pool, now time.Time) (sources []pool.Source, err error) {
+	evaluator := &pool.Evaluator{Reader: c, Now: now}
 	var unreadable string
 	if r.ScheduledPools {
-		sources, err = (&pool.Evaluator{Reader: c, Now: now}).Sources(ctx, p)
+		sources, err = evaluator.Sources(ctx, p)
 		if unreadable, err = availability.Split(err); err != nil {
 			return nil, err
 		}
 	}
 	if !r.IgnoreVariable {
-		sources = pool.WithVariable(sources, cluster, p, now)
+		sources = evaluator.WithVariable(sources, cluster, p)
 	}
 	if unreadable != "" && (len(sources) > 0 || p.WasScheduled()) {
 		sources = append(sources, pool.Source{Problem: unreadable}) // A ScheduledPool may specify a larger size.

@@ -114,7 +114,7 @@ func (f *fixture) withMachines(names ...string) *fixture {
 
 func (f *fixture) observe() *observed {
 	p := pool.Of(f.md)
-	return newObserved(f.cluster, p, f.machines, p.Input(pool.WithVariable(f.sources, f.cluster, p, f.now), f.now))
+	return newObserved(f.cluster, p, f.machines, p.Input((&pool.Evaluator{Now: f.now}).WithVariable(f.sources, f.cluster, p), f.now))
 }
 
 // step stores one decision as the controller does: on the pool if that changes, and otherwise on the Machines.

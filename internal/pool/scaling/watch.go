@@ -39,6 +39,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -88,6 +89,8 @@ func (r *Reconciler) newBuilder(mgr ctrl.Manager, object client.Object, list cli
 	return b.
 		Watches(&v1alpha1.ScheduledPool{}, handler.EnqueueRequestsFromMapFunc(r.poolsOf(kind)), builder.WithPredicates(scheduledPoolChanged())).
 		Watches(&v1alpha1.SharedSchedule{}, ofSchedule, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&v1alpha1.Booking{}, bookings.EnqueueForCluster(r.poolsIn(list)), builder.WithPredicates(bookings.Changed())).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.poolsIn(list)), builder.WithPredicates(predicate.LabelChangedPredicate{})).
 		Watches(&v1alpha1.ScheduleOverride{}, ofSchedule)
 }
 

@@ -37,6 +37,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -99,7 +100,9 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		For(&v1alpha1.ScheduledPool{}, builder.WithPredicates(predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue))).
 		Watches(&v1alpha1.ScheduleOverride{}, users).
 		Watches(&v1alpha1.SharedSchedule{}, users, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.requestsForCluster), builder.WithPredicates(predicate.Or(index.ClusterLifecycle(), connectionChanged))).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.requestsForCluster),
+			builder.WithPredicates(predicate.Or[client.Object](index.ClusterLifecycle(), connectionChanged, predicate.LabelChangedPredicate{}))).
+		Watches(&v1alpha1.Booking{}, bookings.EnqueueForCluster(r.requestsForCluster), builder.WithPredicates(bookings.Changed())).
 		Watches(&clusterv1.MachineDeployment{}, enqueueBatched(r.schedulesOfPool)).
 		Watches(&clusterv1.MachinePool{}, enqueueBatched(r.schedulesOfPool)).
 		Watches(&clusterv1.MachineSet{}, enqueueBatched(r.schedulesOfMember)).

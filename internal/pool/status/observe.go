@@ -166,7 +166,7 @@ func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Clu
 		return observed, err
 	}
 	if r.VariableEnabled {
-		sources = pool.WithVariable(sources, cluster, p, r.Evaluator.Now)
+		sources = r.Evaluator.WithVariable(sources, cluster, p)
 	}
 	observed.decision = pool.Decide(p.Input(sources, r.Evaluator.Now))
 	observed.Progress, err = p.ReadProgress(ctx, r.Evaluator.Reader)

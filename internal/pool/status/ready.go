@@ -19,6 +19,7 @@ package status
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -82,7 +83,7 @@ func readyCondition(seen observation) metav1.Condition {
 	ready, found := firstMatch(seen.pools, readyChecks)
 	if !found {
 		desired, nodes, _ := totals(seen.pools)
-		return newReady(metav1.ConditionTrue, v1alpha1.PoolAtSizeReason, fmt.Sprintf("%d of %d Nodes are Ready. %s", nodes, desired, state.Message))
+		return newReady(metav1.ConditionTrue, v1alpha1.PoolAtSizeReason, fmt.Sprintf("%d of %d Nodes are Ready. %s", nodes, desired, state.Message+describeBookedClusters(seen.pools)))
 	}
 	var overdue *v1alpha1.Outcome
 	for i := range seen.pools {
@@ -94,6 +95,21 @@ func readyCondition(seen observation) metav1.Condition {
 		ready.Message = outcome.Overdue(overdue).Message + ". " + ready.Message
 	}
 	return ready
+}
+
+// describeBookedClusters returns a sentence that explains why pools run while their schedule is inactive, or "".
+func describeBookedClusters(all []observedPool) string {
+	var booked []string
+	for i := range all {
+		if all[i].decision.Target.IsBooked() {
+			booked = append(booked, all[i].ClusterName())
+		}
+	}
+	if len(booked) == 0 {
+		return ""
+	}
+	slices.Sort(booked)
+	return " Booked Clusters: " + status.JoinTruncated(slices.Compact(booked)) + "."
 }
 
 // overdueCheck finds the pools that are past their own deadline.
@@ -148,8 +164,10 @@ func explainNoPools(seen observation) (reason, message string) {
 		return v1alpha1.PoolNotFoundReason, seen.noMachinePools
 	case spec.MachinePool != "":
 		return v1alpha1.PoolNotFoundReason, fmt.Sprintf(missingPool, spec.ClusterName, "MachinePool", spec.MachinePool, "spec.machinePool")
+	case spec.ClusterSelector != nil:
+		return v1alpha1.PoolNotFoundReason, "spec.clusterSelector matches no Cluster that has a selected pool: label the Clusters, or correct spec.clusterSelector or spec.poolSelector"
 	default:
-		return v1alpha1.PoolNotFoundReason, "spec.selector matches no MachineDeployment or MachinePool: label the pools themselves, not their Cluster, or correct the selector"
+		return v1alpha1.PoolNotFoundReason, "spec.selector matches no MachineDeployment or MachinePool: label the pools themselves, not their Cluster, or use spec.clusterSelector"
 	}
 }
 

@@ -21,6 +21,7 @@ import (
 	"slices"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	metav1validation "k8s.io/apimachinery/pkg/apis/meta/v1/validation"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
@@ -88,9 +89,13 @@ func validatePool(spec v1alpha1.ScheduledPoolSpec) field.ErrorList {
 }
 
 func validatePoolTarget(root *field.Path, spec v1alpha1.ScheduledPoolSpec) field.ErrorList {
-	errs := metav1validation.ValidateLabelSelector(spec.Selector, metav1validation.LabelSelectorValidationOptions{}, root.Child("selector"))
-	// The labels are a map. Sort their errors so that the condition message is the same in every reconcile.
-	slices.SortFunc(errs, func(a, b *field.Error) int { return strings.Compare(a.Error(), b.Error()) })
+	if spec.ClusterSelector != nil {
+		return validateClusterSelection(root, spec)
+	}
+	errs := validateSelector(root.Child("selector"), spec.Selector)
+	if spec.PoolSelector != nil {
+		errs = append(errs, field.Forbidden(root.Child("poolSelector"), "requires clusterSelector: without it, use selector"))
+	}
 	targets := 0
 	for _, isSet := range []bool{spec.MachineDeployment != "", spec.MachinePool != "", spec.Selector != nil} {
 		if isSet {
@@ -98,11 +103,38 @@ func validatePoolTarget(root *field.Path, spec v1alpha1.ScheduledPoolSpec) field
 		}
 	}
 	if targets != 1 {
-		errs = append(errs, field.Invalid(root.Child("machineDeployment"), spec.MachineDeployment, "set exactly one of machineDeployment, machinePool and selector"))
+		errs = append(errs, field.Invalid(root.Child("machineDeployment"), spec.MachineDeployment, "set exactly one of machineDeployment, machinePool and selector, or set clusterSelector"))
 	}
-	if spec.ClusterName == "" && (spec.Selector == nil || len(spec.Selector.MatchLabels)+len(spec.Selector.MatchExpressions) == 0) {
+	if spec.ClusterName == "" && IsEmptySelector(spec.Selector) {
 		errs = append(errs, field.Required(root.Child("clusterName"), "set clusterName to the Cluster of the pool; it can be omitted only with a selector that is not empty"))
 	}
+	return errs
+}
+
+// validateClusterSelection checks a spec with a clusterSelector. An earlier release drops that field, so any other
+// way to select pools would then apply to all Clusters.
+func validateClusterSelection(root *field.Path, spec v1alpha1.ScheduledPoolSpec) field.ErrorList {
+	path := root.Child("clusterSelector")
+	errs := slices.Concat(validateSelector(path, spec.ClusterSelector), validateSelector(root.Child("poolSelector"), spec.PoolSelector))
+	if IsEmptySelector(spec.ClusterSelector) {
+		errs = append(errs, field.Required(path, "must not be empty: select the Clusters by a label, such as matchLabels: {environment: dev}"))
+	}
+	if spec.ClusterName != "" || spec.MachineDeployment != "" || spec.MachinePool != "" || spec.Selector != nil {
+		errs = append(errs, field.Forbidden(path, "cannot be combined with clusterName, machineDeployment, machinePool or selector: "+
+			"use poolSelector to choose among the pools of the selected Clusters"))
+	}
+	return errs
+}
+
+// IsEmptySelector reports whether a selector is nil or has no requirement.
+func IsEmptySelector(selector *metav1.LabelSelector) bool {
+	return selector == nil || len(selector.MatchLabels)+len(selector.MatchExpressions) == 0
+}
+
+func validateSelector(path *field.Path, selector *metav1.LabelSelector) field.ErrorList {
+	errs := metav1validation.ValidateLabelSelector(selector, metav1validation.LabelSelectorValidationOptions{}, path)
+	// The labels are a map. Sort their errors so that the condition message is the same in every reconcile.
+	slices.SortFunc(errs, func(a, b *field.Error) int { return strings.Compare(a.Error(), b.Error()) })
 	return errs
 }
 

@@ -32,6 +32,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -48,12 +49,16 @@ type Objects struct {
 	Shared schedule.Shared
 	// SharedOverride is the ScheduleOverride of the SharedSchedule in spec.schedule.ref, or nil if there is none.
 	SharedOverride *v1alpha1.ScheduleOverride
+	// Bookings holds the Bookings that apply to the ScheduledMachine.
+	Bookings []*v1alpha1.Booking
 	// unreadable explains why overrides or SharedSchedules may be missing from these objects. It is usually empty.
 	unreadable string
+	// unreadableBookings does the same for Bookings.
+	unreadableBookings string
 }
 
-// Read fetches the Cluster, SharedSchedules and ScheduleOverrides of a ScheduledMachine. It leaves the Machine
-// field unset, because the caller must first check who owns the Machine.
+// Read fetches the Cluster, SharedSchedules, ScheduleOverrides and Bookings of a ScheduledMachine. It leaves the
+// Machine field unset, because the caller must first check who owns the Machine.
 func Read(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine) (Objects, error) {
 	o := Objects{ScheduledMachine: sm, Shared: schedule.Shared{}}
 	var err error
@@ -61,6 +66,10 @@ func Read(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine) (
 		return o, err
 	}
 	o.Override, o.SharedOverride, err = readSchedule(ctx, c, sm, o.Shared)
+	if err == nil {
+		o.Bookings, err = bookings.OfMachine(ctx, c, sm)
+		o.unreadableBookings, err = availability.Split(err)
+	}
 	o.unreadable, err = availability.Split(err)
 	return o, err
 }
@@ -165,6 +174,7 @@ func (o Objects) Plan() (*schedule.Plan, field.ErrorList) {
 	plan, errs := schedule.NewPlan(schedule.Inputs{
 		Own: o.ScheduledMachine.Spec.Schedule, Override: o.Override, Halt: o.haltState(invalid), InvalidMachine: len(machineErrs) > 0,
 		Shared: o.Shared, SharedOverride: o.SharedOverride, Namespace: o.ScheduledMachine.Namespace,
+		Bookings: o.Bookings, UnreadableBookings: o.unreadableBookings,
 		Early: o.earlyStart(), MissingExceptions: missingExceptionsPolicy(o.ScheduledMachine),
 	}, field.NewPath("spec", "schedule"))
 	return plan, slices.Concat(errs, lifecycleErrs, machineErrs)

@@ -55,6 +55,7 @@ var overrideRules = []rule{
 		refuses: []refusal{
 			{"{until: null}", []string{"spec.until", "until is required: set it to the time at which the override expires, such as 2026-12-21T21:00:00Z"}},
 			{"{until: '22:00'}", []string{"spec.until", "must be of type date-time"}},
+			{"{until: '2026-12-21T21:00:00z'}", []string{"until"}}, // Go cannot decode it.
 		},
 	},
 	{

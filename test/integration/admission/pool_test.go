@@ -88,13 +88,40 @@ func poolRules() []rule {
 			{"{shutdownWhenIdle: true, gracefulShutdownTimeout: 0h0m}", needsGrace},
 			{"{gracefulShutdownTimeout: 1d}", []string{"spec.gracefulShutdownTimeout", durationRemedy}},
 		},
-	}, sizeRule("inside"), sizeRule("outside")}
+	}, clusterSelectorRule(), sizeRule("inside"), sizeRule("outside")}
 	for _, r := range rules {
 		if name, _, _ := strings.Cut(r.accepts[0][1:], ":"); slices.Contains([]string{"schedule", "startEarly", "shutdownNotice", "nodeTaints"}, name) {
 			all = append(all, r)
 		}
 	}
 	return all
+}
+
+// forDevClusters returns a change that selects Clusters by label, with further fields.
+func forDevClusters(fields string) string {
+	return "{clusterName: null, machineDeployment: null, clusterSelector: {matchLabels: {env: dev}}, " + fields + "}"
+}
+
+func clusterSelectorRule() rule {
+	const (
+		withoutTarget = "{clusterName: null, machineDeployment: null, "
+		lacksValues   = "{matchExpressions: [{key: env, operator: In}]}"
+	)
+	exclusive := []string{"spec.clusterSelector", "cannot be combined with clusterName, machineDeployment, machinePool or selector"}
+	return rule{
+		name:    "clusterSelector is not empty and excludes the other ways to select pools",
+		accepts: []string{forDevClusters(""), forDevClusters("poolSelector: {matchLabels: {role: worker}}")},
+		refuses: []refusal{
+			{"{machineDeployment: null, clusterSelector: {matchLabels: {env: dev}}}", exclusive},
+			{"{clusterName: null, clusterSelector: {matchLabels: {env: dev}}}", exclusive},
+			{forDevClusters("machinePool: office"), exclusive},
+			{forDevClusters("selector: {matchLabels: {role: worker}}"), exclusive},
+			{withoutTarget + "clusterSelector: {}}", []string{"spec.clusterSelector", "must not be empty"}},
+			{withoutTarget + "clusterSelector: " + lacksValues + "}", []string{"spec.clusterSelector.matchExpressions", "In or NotIn with values"}},
+			{forDevClusters("poolSelector: " + lacksValues), []string{"spec.poolSelector.matchExpressions", "In or NotIn with values"}},
+			{"{poolSelector: {}}", []string{"spec.poolSelector", "requires clusterSelector"}},
+		},
+	}
 }
 
 func sizeRule(name string) rule {
@@ -128,6 +155,8 @@ var _ = Describe("The authorization policy for ScheduledPools", func() {
 		Expect(try(ctx, c, changed(validPool, "{}"))).To(Succeed())
 		Expect(try(ctx, c, changed(validPool, forMachinePool))).To(mayNotPatch("machinepools"))
 		Expect(try(ctx, c, changed(validPool, forAllPools))).To(mayNotPatch("machinepools"))
+		Expect(try(ctx, c, changed(validPool, forDevClusters("")))).To(mayNotPatch("machinepools"))
+		Expect(try(ctx, partial, changed(validPool, forDevClusters("")))).To(mayNotPatch("machinedeployments"))
 		Expect(try(ctx, c, changed(validPool, "{schedule: {exceptionsFrom: [{name: holidays, namespace: kube-public}]}}"))).
 			To(MatchError(ContainSubstring("may not get at least one of these SharedSchedules: kube-public/holidays")))
 	})

@@ -539,6 +539,7 @@ type table struct {
 var tables = map[string]table{
 	"ScheduledMachine":   {valid, rules},
 	"AetherAddon":        {validAddon, append(addonRules, aetherRules...)},
+	"Booking":            {validBooking, bookingRules},
 	"NodeGate":           {validNodeGate, nodeGateRules},
 	"ScheduledPool":      {validPool, poolRules()},
 	"ScheduleOverride":   {validOverride, overrideRules},

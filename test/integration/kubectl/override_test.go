@@ -17,6 +17,7 @@ limitations under the License.
 package kubectl_test
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -55,6 +56,17 @@ func logInWithOverrideRole(user string) string {
 	return kubeconfig
 }
 
+// revoke removes resources from the Role of logInWithOverrideRole.
+func revoke(user string, resources ...string) {
+	GinkgoHelper()
+	role := &rbacv1.Role{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: user}}
+	expectations.Edit(ctx, env.Client, role, func(role *rbacv1.Role) {
+		for i, rule := range role.Rules {
+			role.Rules[i].Resources = slices.DeleteFunc(rule.Resources, func(name string) bool { return slices.Contains(resources, name) })
+		}
+	})
+}
+
 var _ = Describe("Overrides", func() {
 	onDemand := func(sm *v1alpha1.ScheduledMachine) {
 		sm.Labels, sm.Spec.Schedule, sm.Spec.GracefulShutdownTimeout = map[string]string{"team": "a"}, v1alpha1.Schedule{OnDemand: true}, "0s"
@@ -77,6 +89,8 @@ var _ = Describe("Overrides", func() {
 		Expect(out).To(MatchRegexp(`requested-a is Ready\n.*requested-b is Ready\nerror: there is no ScheduledMachine missing .*\n$`))
 
 		By("showing the override without permission to read Machines")
+		revoke("ben", "machines", "bookings") // The Role of earlier releases lacks them.
+		Eventually(ben).WithArguments("5spot explain requested-a").Should(ContainSubstring("exists, according to"))
 		Expect(ben("5spot resume requested-a --dry-run=server")).To(ContainSubstring("(server dry run)"))
 		Expect(ben("5spot preview requested-a -o jsonpath={.active}")).To(Equal("true"))
 		Expect(ben("5spot explain requested-a")).To(And(HavePrefix("Machine requested-a exists, according to"), ContainSubstring("started by ben")))

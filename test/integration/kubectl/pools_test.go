@@ -115,7 +115,11 @@ var _ = Describe("A pool", Ordered, func() {
 	})
 
 	It("is never reported as healthy to a user who may not list everything", func() {
-		out, err := kubectl(logInWithOverrideRole("cleo"), "5spot", "status", "--exit-code")
+		cleo := logInWithOverrideRole("cleo")
+		Expect(kubectl(cleo, "5spot", "status")).To(And(ContainSubstring("md/shared"), Not(ContainSubstring("may not list"))))
+		revoke("cleo", "clusters", "nodegates")
+		Eventually(kubectl).WithArguments(cleo, "5spot", "status").Should(ContainSubstring("may not list"))
+		out, err := kubectl(cleo, "5spot", "status", "--exit-code")
 		Expect(err).To(exitsWithProblem)
 		Expect(out).To(And(MatchRegexp(`You may not list Clusters, .*NodeGates`), ContainSubstring("md/shared")))
 	})

@@ -71,7 +71,7 @@ func startKubeStateMetrics() {
 	grant(user, rbacv1.Subject{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: user},
 		rbacv1.PolicyRule{APIGroups: []string{"apiextensions.k8s.io"}, Resources: []string{"customresourcedefinitions"}, Verbs: read},
 		rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupVersion.Group}, Resources: []string{
-			"scheduledmachines", "scheduledpools", "sharedschedules", "scheduleoverrides", "nodegates", "aetheraddons", "aetherinstallations",
+			"scheduledmachines", "scheduledpools", "sharedschedules", "scheduleoverrides", "bookings", "nodegates", "aetheraddons", "aetherinstallations",
 		}, Verbs: read})
 	path, err := binaries.EnsureKubeStateMetrics(ctx, GinkgoWriter)
 	Expect(err).NotTo(HaveOccurred())

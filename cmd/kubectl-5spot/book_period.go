@@ -1,0 +1,114 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/duration"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
+)
+
+// bookingPeriod holds the values of --from, --until and --for.
+type bookingPeriod struct {
+	from, until string
+	duration    time.Duration
+}
+
+func (p bookingPeriod) check() error {
+	switch {
+	case p.until != "" && p.duration != 0:
+		return errors.New("specify either --until or --for, not both")
+	case p.until == "" && p.duration == 0:
+		return errEndRequired
+	default:
+		return nil
+	}
+}
+
+// resolve parses the period in the time zone of a plan. from is zero for a Booking that applies at once.
+func (p bookingPeriod) resolve(plan *schedule.Plan, now time.Time) (from, until time.Time, err error) {
+	start := now
+	if p.from != "" {
+		from, err = plan.Instant(p.from, now)
+		if err != nil {
+			return from, until, fmt.Errorf("--from: %w", err)
+		}
+		start = from
+	}
+
+	flag := "--for"
+	until = start.Add(p.duration)
+	if p.until != "" {
+		flag = "--until"
+		until, err = plan.Instant(p.until, p.untilCountsFrom(start, now))
+	}
+	switch {
+	case err != nil:
+		err = fmt.Errorf("%s: %w", flag, err)
+	case !until.After(now):
+		err = fmt.Errorf("%s: the end, %s, is in the past: specify a future time", flag, plan.When(until))
+	case !until.After(start):
+		err = fmt.Errorf("%s: the end, %s, must be later than --from, %s", flag, plan.When(until), plan.When(start))
+	case until.Sub(start) > bookings.MaxDuration:
+		err = fmt.Errorf("%s: a Booking lasts at most 31 days, so it must end by %s", flag, plan.When(start.Add(bookings.MaxDuration)))
+	}
+	return from, until, err
+}
+
+// untilCountsFrom returns the time to which --until is relative. "17:00" follows the start, but "tomorrow" does not.
+func (p bookingPeriod) untilCountsFrom(start, now time.Time) time.Time {
+	text := strings.ToLower(p.until)
+	if strings.HasPrefix(text, "today") || strings.HasPrefix(text, "tomorrow") {
+		return now
+	}
+	return start
+}
+
+// planForTimes returns the plan in whose time zone times are parsed and printed: the first booked schedule, or
+// a plan in UTC if none could be read.
+func planForTimes(found targets.Result) *schedule.Plan {
+	for _, t := range found.Targets {
+		plans := t.Plans()
+		if len(plans) > 0 {
+			return plans[0]
+		}
+	}
+	plan, _ := schedule.NewPlan(schedule.Inputs{Own: v1alpha1.Schedule{OnDemand: true}}, field.NewPath("schedule"))
+	return plan
+}
+
+// describeBookedPeriod returns the first line of the command's output.
+func describeBookedPeriod(b *v1alpha1.Booking, plan *schedule.Plan, now time.Time) string {
+	start := bookings.StartAfter(b, now)
+	from := "now"
+	if start.After(now) {
+		from = timezone.Format(start.In(plan.Zone()))
+	}
+	return fmt.Sprintf("booking/%s: Cluster %s is booked for %s, from %s until %s",
+		cmp.Or(b.Name, b.GenerateName), b.Spec.ClusterName, duration.HumanDuration(b.Spec.Until.Sub(start)), from, plan.When(b.Spec.Until.Time))
+}

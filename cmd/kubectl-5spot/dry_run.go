@@ -1,0 +1,56 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+)
+
+// The values of --dry-run, as in kubectl.
+const (
+	dryRunNone   = "none"
+	dryRunClient = "client"
+	dryRunServer = "server"
+)
+
+var dryRunModes = []string{dryRunNone, dryRunClient, dryRunServer}
+
+// dryRunSuffixes follow the first line of a command's result.
+var dryRunSuffixes = map[string]string{dryRunClient: " (dry run)", dryRunServer: " (server dry run)"}
+
+func addDryRunFlag(cmd *cobra.Command, mode *string) {
+	cmd.Flags().StringVar(mode, "dry-run", dryRunNone, "Show the result without changing anything: none, client or server. With server, the API server also checks the request")
+	cmd.Flag("dry-run").NoOptDefVal = dryRunClient
+	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("dry-run", cobra.FixedCompletions(dryRunModes, cobra.ShellCompDirectiveNoFileComp)))
+}
+
+// checkDryRunAndTimeout checks the flags that all commands that change an object have.
+func checkDryRunAndTimeout(mode string, timeout time.Duration) error {
+	switch {
+	case !slices.Contains(dryRunModes, mode):
+		return fmt.Errorf("invalid --dry-run value %q: use none, client or server", mode)
+	case timeout <= 0:
+		return errors.New("--timeout must be greater than zero, such as 10m")
+	default:
+		return nil
+	}
+}

@@ -1,0 +1,174 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package live
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/util/retry"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// TargetsWithout returns the targets of a Booking as they would be if it did not exist. r must be a snapshot.
+func (r Reader) TargetsWithout(ctx context.Context, b *v1alpha1.Booking, now time.Time) (targets.Result, error) {
+	return findTargets(ctx, replacedBooking{Reader: r.management, name: b.Name}, b, now)
+}
+
+// TargetsWith returns the targets of a Booking as they would be if it were stored. If the Booking would exceed the
+// limit of its Cluster, the result is a mismatch. r must be a snapshot.
+func (r Reader) TargetsWith(ctx context.Context, b *v1alpha1.Booking, now time.Time) (targets.Result, error) {
+	c := replacedBooking{Reader: r.management, name: b.Name, replacement: b}
+	set, err := bookings.Read(ctx, c, client.ObjectKey{Namespace: b.Namespace, Name: b.Spec.ClusterName})
+	if err != nil {
+		return targets.Result{}, wrapReadError("Bookings", err)
+	}
+	if slices.ContainsFunc(set.BeyondLimit, func(other *v1alpha1.Booking) bool { return other.Name == b.Name }) {
+		return targets.Result{Mismatch: &pool.Obstacle{Reason: v1alpha1.BookingLimitExceededReason, Message: bookings.DescribeLimit(b.Spec.ClusterName)}}, nil
+	}
+	return findTargets(ctx, c, b, now)
+}
+
+func findTargets(ctx context.Context, c client.Reader, b *v1alpha1.Booking, now time.Time) (targets.Result, error) {
+	found, err := targets.Find(ctx, &pool.Evaluator{Reader: pool.Indexed(c), Now: now}, b)
+	if err != nil {
+		return found, wrapReadError("the schedules of Cluster "+b.Spec.ClusterName, err)
+	}
+	return found, nil
+}
+
+// replacedBooking reads a namespace as if the Booking of one name were replaced or, without a replacement, deleted.
+type replacedBooking struct {
+	client.Reader
+	name        string
+	replacement *v1alpha1.Booking
+}
+
+// List implements [client.Reader].
+func (c replacedBooking) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
+	err := c.Reader.List(ctx, list, options...)
+	all, isBookings := list.(*v1alpha1.BookingList)
+	if !isBookings || err != nil && !apierrors.IsForbidden(err) {
+		return err
+	}
+	all.Items = slices.DeleteFunc(all.Items, func(b v1alpha1.Booking) bool { return b.Name == c.name })
+	if c.replacement != nil {
+		all.Items = append(all.Items, *c.replacement)
+	}
+	return nil
+}
+
+// Book creates a Booking, or updates the user's Booking of the same name. It returns the stored object.
+func (r Reader) Book(ctx context.Context, desired *v1alpha1.Booking) (*v1alpha1.Booking, error) {
+	var stored *v1alpha1.Booking
+	err := retry.OnError(retry.DefaultBackoff, status.IsStaleWrite, func() (err error) {
+		stored, err = r.createOrUpdateBooking(ctx, desired)
+		return err
+	})
+	if meta.IsNoMatchError(err) {
+		return nil, wrapReadError("Bookings", err)
+	}
+	return stored, err
+}
+
+func (r Reader) createOrUpdateBooking(ctx context.Context, desired *v1alpha1.Booking) (*v1alpha1.Booking, error) {
+	existing := &v1alpha1.Booking{}
+	if desired.Name != "" {
+		if err := r.management.Get(ctx, client.ObjectKeyFromObject(desired), existing); client.IgnoreNotFound(err) != nil {
+			return nil, err
+		}
+	}
+	switch {
+	case existing.Name == "":
+		created := desired.DeepCopy()
+		return created, r.management.Create(ctx, created)
+	case existing.Spec.By != desired.Spec.By: // An administrator would otherwise replace it by accident.
+		return nil, fmt.Errorf("--name: Booking %s belongs to %s: choose another name", existing.Name, existing.Spec.By)
+	case existing.Spec.ClusterName != desired.Spec.ClusterName:
+		return nil, fmt.Errorf("--name: Booking %s is for Cluster %s: choose another name", existing.Name, existing.Spec.ClusterName)
+	}
+
+	reason := cmp.Or(desired.Spec.Reason, existing.Spec.Reason)
+	existing.Spec = desired.Spec
+	existing.Spec.Reason = reason
+	// A Booking that is renewed every day would exceed its maximum length after a month. The earliest possible start
+	// avoids a gap if the user's clock is ahead.
+	earliestStart := existing.Spec.Until.Add(-bookings.MaxDuration)
+	if existing.Spec.From.IsZero() && earliestStart.After(existing.CreationTimestamp.Time) {
+		existing.Spec.From = metav1.NewTime(earliestStart)
+	}
+	return existing, r.management.Update(ctx, existing)
+}
+
+// BookingsOf returns the running and upcoming Bookings of a ScheduledMachine, a ScheduledPool or a pool. It returns
+// an error if the user may not list Bookings.
+func (r Reader) BookingsOf(ctx context.Context, o client.Object, now time.Time) ([]*v1alpha1.Booking, error) {
+	r = r.Snapshot(false)
+	list := &v1alpha1.BookingList{}
+	err := r.management.List(ctx, list, client.InNamespace(o.GetNamespace()), client.UnsafeDisableDeepCopy)
+	if meta.IsNoMatchError(err) {
+		return nil, nil
+	}
+	if err != nil || len(list.Items) == 0 {
+		return nil, err
+	}
+
+	c := pool.Indexed(r.management)
+	switch o := o.(type) {
+	case *v1alpha1.ScheduledMachine:
+		all, err := bookings.OfMachine(ctx, c, o)
+		return bookings.Remaining(all, now), err
+	case *v1alpha1.ScheduledPool:
+		return bookingsOfScheduledPool(ctx, pool.Indexed(afterApply{r.management, Pending{ScheduledPools: []*v1alpha1.ScheduledPool{o}}}), o, now)
+	default:
+		decision, err := (&pool.Evaluator{Reader: c, Now: now}).Decide(ctx, pool.Of(o))
+		return decision.Bookings(), err
+	}
+}
+
+func bookingsOfScheduledPool(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, now time.Time) ([]*v1alpha1.Booking, error) {
+	pools, err := pool.List(ctx, c, sp)
+	if err != nil {
+		return nil, err
+	}
+	evaluator := &pool.Evaluator{Reader: c, Now: now}
+	var all []*v1alpha1.Booking
+	for _, p := range pools {
+		sources, err := evaluator.Sources(ctx, p)
+		if err != nil {
+			return nil, err
+		}
+		for _, s := range sources {
+			if s.Name == sp.Name {
+				all = append(all, s.Bookings()...)
+			}
+		}
+	}
+	return bookings.Remaining(all, now), nil
+}

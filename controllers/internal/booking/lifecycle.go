@@ -1,0 +1,132 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package booking
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/clock"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// LifecycleControllerName identifies the [LifecycleReconciler] in logs and metrics.
+const LifecycleControllerName = "bookinglifecycle"
+
+const (
+	// retention is how long an ended Booking is kept, so that users can find out why their Nodes are gone.
+	retention = 24 * time.Hour
+	// clusterPollInterval is how often a missing or paused Cluster is checked while a change waits for it.
+	clusterPollInterval = 30 * time.Second
+)
+
+// Make each Cluster the owner of its Bookings, and delete Bookings a day after their end.
+// +kubebuilder:rbac:groups=5spot.finos.org,resources=bookings,verbs=get;list;watch;patch;delete
+
+// The admission policy for Bookings requires this permission to change or delete the Booking of another user.
+// +kubebuilder:rbac:groups=5spot.finos.org,resources=bookings/status,verbs=update
+
+// LifecycleReconciler adds the Cluster as the owner of a Booking, and deletes the Booking after its end.
+type LifecycleReconciler struct {
+	// Client reads through the manager's cache.
+	Client client.Client
+	Clock  clock.PassiveClock
+	// WatchFilterValue limits the controller to the Bookings of Clusters whose cluster.x-k8s.io/watch-filter label
+	// has this value.
+	WatchFilterValue string
+}
+
+// SetupWithManager registers the controller with the manager.
+func (r *LifecycleReconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
+	return ctrl.NewControllerManagedBy(mgr).Named(LifecycleControllerName).WithOptions(options).For(&v1alpha1.Booking{}).Complete(r)
+}
+
+// Reconcile adopts or deletes one Booking.
+func (r *LifecycleReconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	b := &v1alpha1.Booking{}
+	if err := r.Client.Get(ctx, req.NamespacedName, b); err != nil {
+		return ctrl.Result{}, availability.Ignore(client.IgnoreNotFound(err))
+	}
+	cluster, err := inputs.ReadCluster(ctx, r.Client, b.Namespace, b.Spec.ClusterName)
+	if err != nil || !isOurs(cluster, r.WatchFilterValue) || !b.DeletionTimestamp.IsZero() {
+		return ctrl.Result{}, err
+	}
+
+	remaining := expiryOf(b).Sub(r.Clock.Now())
+	// If the owner is an earlier Cluster of the same name, the garbage collector deletes the Booking.
+	isOwned := slices.ContainsFunc(b.OwnerReferences, func(o metav1.OwnerReference) bool {
+		return o.Kind == clusterv1.ClusterKind && o.Name == b.Spec.ClusterName
+	})
+	switch {
+	case isOwned && remaining > 0:
+		return ctrl.Result{RequeueAfter: remaining}, nil
+	case cluster != nil && ptr.Deref(cluster.Spec.Paused, false): // A move fails if one of its objects disappears.
+		return ctrl.Result{RequeueAfter: clusterPollInterval}, nil
+	case remaining <= 0:
+		return ctrl.Result{}, r.delete(ctx, b)
+	case cluster == nil || !cluster.DeletionTimestamp.IsZero():
+		return ctrl.Result{RequeueAfter: clusterPollInterval}, nil
+	default:
+		return ctrl.Result{}, r.adopt(ctx, b, cluster)
+	}
+}
+
+// expiryOf returns the time at which a Booking is deleted. One that was created with an end in the past is kept
+// as long as any other, so that its status can report the mistake.
+func expiryOf(b *v1alpha1.Booking) time.Time {
+	if b.CreationTimestamp.After(b.Spec.Until.Time) {
+		return b.CreationTimestamp.Add(retention)
+	}
+	return b.Spec.Until.Add(retention)
+}
+
+// delete deletes a Booking, unless a user has changed it since it was read.
+func (r *LifecycleReconciler) delete(ctx context.Context, b *v1alpha1.Booking) error {
+	err := r.Client.Delete(ctx, b, client.Preconditions{UID: &b.UID, ResourceVersion: &b.ResourceVersion})
+	if err != nil && !status.IsStaleWrite(err) {
+		return fmt.Errorf("deleting the ended Booking: %w", err)
+	}
+	return nil
+}
+
+func (r *LifecycleReconciler) adopt(ctx context.Context, b *v1alpha1.Booking, cluster *clusterv1.Cluster) error {
+	owner := metav1.OwnerReference{APIVersion: clusterv1.GroupVersion.String(), Kind: clusterv1.ClusterKind, Name: cluster.Name, UID: cluster.UID}
+	_, err := status.Metadata(ctx, r.Client, b, func(b *v1alpha1.Booking) { b.OwnerReferences = append(b.OwnerReferences, owner) })
+	if err != nil {
+		return fmt.Errorf("adding Cluster %s as the owner: %w", cluster.Name, err)
+	}
+	return nil
+}
+
+// isOurs reports whether this manager handles the Bookings of a Cluster, which may be nil. Users need not know the
+// watch filter, so the Cluster's label decides. If the Cluster is missing, all managers write the same status.
+func isOurs(cluster *clusterv1.Cluster, filter string) bool {
+	return cluster == nil || index.Ours(cluster, filter)
+}

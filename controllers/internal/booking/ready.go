@@ -1,0 +1,180 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package booking
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	poolstatus "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
+)
+
+// observer computes the Ready conditions of the Bookings of one Cluster. It reads the targets once for all Bookings
+// that select the same schedules.
+type observer struct {
+	evaluator *pool.Evaluator
+	pools     poolstatus.Reader
+
+	found   map[targets.Selection]targets.Result
+	running map[targets.Selection]metav1.Condition
+	// nextChange is the next time at which a condition can change without an event.
+	nextChange time.Time
+}
+
+func newObserver(pools poolstatus.Reader) *observer {
+	return &observer{
+		evaluator: pools.Evaluator,
+		pools:     pools,
+		found:     map[targets.Selection]targets.Result{},
+		running:   map[targets.Selection]metav1.Condition{},
+	}
+}
+
+func (o *observer) changesAt(t time.Time) {
+	o.nextChange = requeue.Next(o.evaluator.Now, o.nextChange, t)
+}
+
+func notReady(reason, message string) metav1.Condition {
+	return metav1.Condition{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionFalse, Reason: reason, Message: message}
+}
+
+func nodesReady(message string) metav1.Condition {
+	return metav1.Condition{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.BookingNodesReadyReason, Message: message}
+}
+
+func formatTime(t metav1.Time) string { return t.UTC().Format(time.RFC3339) }
+
+// readyCondition returns the Ready condition of a Booking. isAccepted is false if it is invalid or beyond the limit.
+func (o *observer) readyCondition(ctx context.Context, b *v1alpha1.Booking, isAccepted bool) (metav1.Condition, error) {
+	o.changesAt(b.Spec.From.Time)
+	o.changesAt(b.Spec.Until.Time)
+	errs := bookings.Validate(b)
+	switch {
+	case len(errs) > 0:
+		return notReady(v1alpha1.InvalidSpecReason, errs.ToAggregate().Error()), nil
+	case !b.Spec.Until.After(o.evaluator.Now):
+		return notReady(v1alpha1.BookingEndedReason, "spec.until, "+formatTime(b.Spec.Until)+", is in the past. To book the Cluster again, set a later time"), nil
+	case !isAccepted:
+		return notReady(v1alpha1.BookingLimitExceededReason, bookings.DescribeLimit(b.Spec.ClusterName)), nil
+	}
+
+	found, err := o.findTargets(ctx, b)
+	switch {
+	case err != nil:
+		return metav1.Condition{}, err
+	case found.Mismatch != nil:
+		return notReady(found.Mismatch.Reason, found.Mismatch.Message), nil
+	case b.Spec.From.After(o.evaluator.Now):
+		return upcoming(b, found), nil
+	}
+
+	selection := targets.SelectionOf(b)
+	ready, isKnown := o.running[selection]
+	if !isKnown {
+		ready, err = o.summarize(ctx, found)
+		o.running[selection] = ready
+	}
+	return ready, err
+}
+
+func (o *observer) findTargets(ctx context.Context, b *v1alpha1.Booking) (targets.Result, error) {
+	selection := targets.SelectionOf(b)
+	found, isKnown := o.found[selection]
+	if isKnown {
+		return found, nil
+	}
+	found, err := targets.Find(ctx, o.evaluator, b)
+	unreadable, err := availability.Split(err)
+	if unreadable != "" {
+		found.Mismatch = &pool.Obstacle{Reason: v1alpha1.ScheduleNotFoundReason, Message: unreadable}
+	}
+	o.found[selection] = found
+	return found, err
+}
+
+func upcoming(b *v1alpha1.Booking, found targets.Result) metav1.Condition {
+	starts := "The Booking starts at " + formatTime(b.Spec.From)
+	for _, t := range found.Targets {
+		obstacle := t.ObstacleAt(b.Spec.From.Time)
+		if obstacle != nil {
+			return notReady(v1alpha1.BookingUpcomingReason, fmt.Sprintf("%s, but would not start %s: %s", starts, t, obstacle.Message))
+		}
+	}
+	return notReady(v1alpha1.BookingUpcomingReason, starts+" for "+found.Names())
+}
+
+// summarize returns the condition of a Booking that has begun: that of the target that most needs attention.
+func (o *observer) summarize(ctx context.Context, found targets.Result) (metav1.Condition, error) {
+	worst := nodesReady("The booked Nodes of " + found.Names() + " are usable")
+	worstRank := 0
+	for _, t := range found.Targets {
+		ready, err := o.judge(ctx, found.Cluster, t)
+		if err != nil {
+			return metav1.Condition{}, err
+		}
+		rank := rankOf(ready)
+		if rank > worstRank {
+			worstRank = rank
+			worst = ready
+			worst.Message = t.String() + ": " + ready.Message
+		}
+	}
+	return worst, nil
+}
+
+// rankOf orders the conditions of targets, from usable Nodes without a remark to a problem.
+func rankOf(ready metav1.Condition) int {
+	switch {
+	case ready.Status == metav1.ConditionTrue && ready.Message == "":
+		return 0
+	case ready.Status == metav1.ConditionTrue:
+		return 1
+	case ready.Reason == v1alpha1.BookingStartingReason:
+		return 2
+	default:
+		return 3
+	}
+}
+
+// judge returns the condition of one target.
+func (o *observer) judge(ctx context.Context, cluster *clusterv1.Cluster, t *targets.Target) (metav1.Condition, error) {
+	ready, err := o.judgeNodes(ctx, cluster, t)
+	if err != nil {
+		return metav1.Condition{}, err
+	}
+	obstacle := t.ObstacleAt(o.evaluator.Now)
+	if obstacle == nil {
+		return ready, nil
+	}
+	outranked := notReady(obstacle.Reason, obstacle.Message)
+	// These obstacles start nothing, but leave running Nodes usable.
+	switch obstacle.Reason {
+	case pool.SchedulePausedReason, pool.InvalidScheduleReason, v1alpha1.DisabledReason:
+		outranked.Status = ready.Status
+	}
+	return outranked, nil
+}

@@ -1,0 +1,87 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package overview
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+// Booking is a running or upcoming Booking of an item.
+type Booking struct {
+	Name string `json:"name"`
+	v1alpha1.BookingSpec
+}
+
+func (i *Item) addBookings(now time.Time, all []*v1alpha1.Booking) {
+	for _, b := range bookings.Remaining(all, now) {
+		i.Bookings = append(i.Bookings, Booking{Name: b.Name, BookingSpec: b.Spec})
+	}
+}
+
+// addIneffectiveBooking adds an item for a Booking that applies to no other item. The mistake of one user is only a
+// warning, so that it does not fail the checks of the whole fleet.
+func (b *builder) addIneffectiveBooking(booking *v1alpha1.Booking) {
+	reason := conditions.GetReason(booking, v1alpha1.ReadyCondition)
+	switch reason {
+	case v1alpha1.InvalidSpecReason, v1alpha1.ClusterNotFoundReason, v1alpha1.BookingNothingMatchesReason, v1alpha1.BookingLimitExceededReason:
+		item := newItem("Booking", booking, booking.Spec.ClusterName)
+		item.Finding = health.Warning.Because(reason, conditions.GetMessage(booking, v1alpha1.ReadyCondition))
+		item.addBookings(b.Now, []*v1alpha1.Booking{booking})
+		b.add(item, booking.Labels)
+	}
+}
+
+// lastActivation returns the last transition of a pool, or the start of the Booking that has woken it since.
+func lastActivation(d pool.Decision) time.Time {
+	booked := d.Bookings()
+	if !d.Target.IsBooked() || len(booked) == 0 {
+		return d.Target.Since
+	}
+	return slices.MaxFunc([]time.Time{d.Target.Since, booked[0].Spec.From.Time, booked[0].CreationTimestamp.Time}, time.Time.Compare)
+}
+
+// maxListedBookings keeps the Bookings of CI jobs from filling a row.
+const maxListedBookings = 3
+
+// describeBookings says who has booked an item, and for which period.
+func (r *Report) describeBookings(i Item, withReason bool) []string {
+	var all []string
+	for n, b := range i.Bookings {
+		if n == maxListedBookings {
+			return append(all, fmt.Sprintf("and %d more", len(i.Bookings)-n))
+		}
+		text := "booked by " + b.By
+		if b.From.After(r.At) {
+			text += " from " + r.when(b.From.In(r.At.Location()))
+		}
+		text += " until " + r.when(b.Until.In(r.At.Location()))
+		if withReason && b.Reason != "" {
+			text += " (" + b.Reason + ")"
+		}
+		all = append(all, text)
+	}
+	return all
+}

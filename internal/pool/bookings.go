@@ -1,0 +1,129 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package pool
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+)
+
+// clusterBookings is the result of reading the Bookings of a Cluster.
+type clusterBookings struct {
+	bookings.Set
+	// unreadable explains why Bookings may be missing from the set. It is usually empty.
+	unreadable string
+}
+
+// Bookings returns the Bookings with which the schedules of a Cluster are evaluated.
+func (e *Evaluator) Bookings(ctx context.Context, cluster client.ObjectKey) (bookings.Set, error) {
+	booked, err := e.readBookings(ctx, cluster)
+	return booked.Set, err
+}
+
+func (e *Evaluator) readBookings(ctx context.Context, cluster client.ObjectKey) (clusterBookings, error) {
+	booked, found := e.booked[cluster]
+	if found {
+		return booked, nil
+	}
+	set, err := bookings.Read(ctx, e.Reader, cluster)
+	unreadable, err := availability.Split(err)
+	if err != nil {
+		return clusterBookings{}, err
+	}
+	if e.booked == nil {
+		e.booked = map[client.ObjectKey]clusterBookings{}
+	}
+	e.booked[cluster] = clusterBookings{Set: set, unreadable: unreadable}
+	return e.booked[cluster], nil
+}
+
+// addTo returns the schedule with its Bookings as additional windows.
+func (c clusterBookings) addTo(s Source, now time.Time) Source {
+	if !s.counts() {
+		return s
+	}
+	var windows []*v1alpha1.Booking
+	for _, b := range c.Accepted {
+		if s.IsBookedBy(b.Spec) {
+			windows = append(windows, b)
+		}
+	}
+	if len(windows) == 0 {
+		return s
+	}
+	s.regular = s.plan
+	s.plan = s.plan.WithBookings(windows)
+	return s.at(now)
+}
+
+// IsBookedBy reports whether a Booking of the pool's Cluster is a window of the schedule.
+func (s Source) IsBookedBy(booking v1alpha1.BookingSpec) bool {
+	switch {
+	case booking.ScheduledMachine != "", s.ShrinksInWindow():
+		return false
+	case booking.ScheduledPool != "":
+		return booking.ScheduledPool == s.Name
+	default:
+		return !s.OnlyRaises
+	}
+}
+
+// ShrinksInWindow reports whether the inside size is below the outside size. Such a schedule cannot be booked,
+// because one more window would remove Nodes.
+func (s Source) ShrinksInWindow() bool { return s.Inside != nil && !s.Inside.Covers(s.Outside) }
+
+// Plan returns the compiled schedule with its Bookings. It can be nil if the schedule has a problem.
+func (s Source) Plan() *schedule.Plan { return s.plan }
+
+// lastTransition returns the previous transition that overrides manual scaling, or zero. The start and the end of a
+// Booking do not count, so a Booking that does not change the scheduled size leaves the pool alone.
+func (s Source) lastTransition() time.Time {
+	if s.regular == nil {
+		return s.State.Since
+	}
+	return s.regularSince
+}
+
+// Bookings returns the running and upcoming Bookings of the pool, sorted by their start.
+func (d Decision) Bookings() []*v1alpha1.Booking {
+	var all []*v1alpha1.Booking
+	for _, s := range d.Target.Sources {
+		all = append(all, s.Bookings()...)
+	}
+	return bookings.Remaining(all, d.Time())
+}
+
+// Bookings returns the Bookings that are windows of the schedule.
+func (s Source) Bookings() []*v1alpha1.Booking {
+	if s.regular == nil {
+		return nil
+	}
+	return s.plan.Bookings()
+}
+
+// IsBooked reports whether a schedule of the pool is active only because of a Booking.
+func (t Target) IsBooked() bool {
+	return slices.ContainsFunc(t.Sources, func(s Source) bool { return s.isBooked })
+}
