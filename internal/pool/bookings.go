@@ -27,6 +27,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
 // clusterBookings is the result of reading the Bookings of a Cluster.
@@ -126,4 +127,14 @@ func (s Source) Bookings() []*v1alpha1.Booking {
 // IsBooked reports whether a schedule of the pool is active only because of a Booking.
 func (t Target) IsBooked() bool {
 	return slices.ContainsFunc(t.Sources, func(s Source) bool { return s.isBooked })
+}
+
+// lostLeadTimeOfBooking reports whether a longer lead time, which the schedule has lost, had already started the pool
+// for a Booking. The stored next transition is then the end of that Booking instead of its start.
+func (s Source) lostLeadTimeOfBooking(stored State, now time.Time) bool {
+	if s.regular == nil || !s.LearnsLeadTime || s.isActive() || schedule.Overridden(s.State.Reason) {
+		return false
+	}
+	starts := s.State.Until
+	return starts.Sub(now) <= inputs.MaxAutoEarlyStart && stored.seen.Next.At.After(starts)
 }

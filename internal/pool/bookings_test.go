@@ -89,3 +89,30 @@ func TestEvaluatorAddsABookingOnlyToTheSchedulesThatItSelects(t *testing.T) {
 		g.Expect(active).To(Equal(want), "%+v", spec)
 	}
 }
+
+func TestDecideKeepsTheEarlyStartOfABookingIfAMoveLosesTheLeadTime(t *testing.T) {
+	g := NewWithT(t)
+	from := time.Date(2027, time.January, 9, 9, 0, 0, 0, time.UTC)
+	b := &v1alpha1.Booking{
+		ObjectMeta: metav1.ObjectMeta{Name: "saturday"},
+		Spec:       v1alpha1.BookingSpec{From: metav1.NewTime(from), Until: metav1.NewTime(from.Add(time.Hour)), ClusterName: "dev-1"},
+	}
+	sp := &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Name: "nightly"}, Spec: v1alpha1.ScheduledPoolSpec{
+		ClusterName: "dev-1", Selector: &metav1.LabelSelector{}, Schedule: v1alpha1.Schedule{OnDemand: true}, StartEarly: v1alpha1.StartEarlyAuto,
+		Inside: &v1alpha1.PoolSize{Replicas: new(int32(3))}, Outside: v1alpha1.PoolSize{Replicas: new(int32(0))},
+	}}
+	sp.Status.LastStarts = []v1alpha1.MachineStart{{Created: metav1.Unix(60, 0), Ready: metav1.Unix(41*60, 0)}}
+	var state State
+	replicasAt := func(minutesBefore int) int32 {
+		evaluator := Evaluator{Reader: readerOf(g, sp, b), Now: from.Add(-time.Duration(minutesBefore) * time.Minute)}
+		sources, err := evaluator.Sources(t.Context(), Of(&clusterv1.MachineDeployment{Spec: clusterv1.MachineDeploymentSpec{ClusterName: "dev-1"}}))
+		g.Expect(err).NotTo(HaveOccurred())
+		state = Decide(Input{State: state, Sources: sources, Now: evaluator.Now, SettlingTime: time.Minute}).State
+		return state.Replicas
+	}
+	g.Expect([]int32{replicasAt(50), replicasAt(40)}).To(Equal([]int32{0, 3}))
+
+	sp.UID = "moved"
+	sp.Status.LastStarts = nil
+	g.Expect([]int32{replicasAt(30), replicasAt(11), replicasAt(10)}).To(HaveEach(int32(3)))
+}

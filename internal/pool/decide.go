@@ -206,8 +206,8 @@ func (c situation) follow(s State) State {
 
 func (c situation) isStartedBelowMinimum(s State) bool { return c.started && s.Replicas < c.Wanted.Min }
 
-// apply starts to give the pool a new size. That overrides manual scaling, with two exceptions: neither waking nor the
-// opening of a window without an outside size lowers the replicas.
+// apply starts to give the pool a new size. That overrides manual scaling, with three exceptions: waking, the start of a
+// Booking and the opening of a window without an outside size do not lower the replicas.
 func (c situation) apply(s State) State {
 	next := c.recordAsApplied(c.saveOwnSize(s))
 	scaledUpByOthers := s.Replicas > c.Limit() && s.GracePeriod == nil
@@ -222,13 +222,14 @@ func (c situation) apply(s State) State {
 	}
 }
 
-// onlyRaiseBegins reports whether the only change is that a schedule without an outside size raises a scheduled size.
+// onlyRaiseBegins reports whether the only change is that a Booking, or a schedule without an outside size, raises a
+// scheduled size.
 func (c situation) onlyRaiseBegins(s State) bool {
 	if c.transition || s.seen.Settling.Transition {
 		return false
 	}
 	staysScheduled := s.Applied.Mode == Sized && !s.seen.Own && !c.Target.Own
-	raiseSetsSize := c.Target.Raise.Max >= max(c.Wanted.Max, 1)
+	raiseSetsSize := c.Target.Raise.Max >= max(c.Wanted.Max, 1) || c.Target.IsBooked()
 	return staysScheduled && raiseSetsSize && c.Wanted.Covers(s.Applied.Size)
 }
 

@@ -162,7 +162,7 @@ func settlingEnd(s State, t Target, in Input) time.Time {
 		state := source.State
 		lostLeadTime := source.LearnsLeadTime && state.Reason == v1alpha1.OutOfWindowReason
 		hadStarted := state.Since.Before(s.Applied.Since) && state.Until.Sub(s.Applied.Since) <= inputs.MaxAutoEarlyStart
-		if lostLeadTime && hadStarted {
+		if lostLeadTime && hadStarted || source.lostLeadTimeOfBooking(s, in.Now) {
 			end = latest(end, state.Until)
 		}
 	}

@@ -60,6 +60,7 @@ func generate(t *rapid.T, forModel bool) generator {
 		"change the size":      g.changeSize,
 		"advance the clock":    g.advanceClock,
 		"override":             g.changeOverride,
+		"book":                 g.changeBooking,
 		"interrupt":            g.interrupt,
 		"disturb":              g.disturb,
 		"change the timeouts":  g.changeTimeouts,
@@ -216,7 +217,7 @@ func (g generator) interrupt(t *rapid.T) {
 		},
 	}[rapid.IntRange(0, 3).Draw(t, "interruption")]
 	toggle(true)
-	for _, step := range []func(*rapid.T){g.changeOverride, g.advanceClock, g.changeSchedules} {
+	for _, step := range []func(*rapid.T){g.changeOverride, g.changeBooking, g.advanceClock, g.changeSchedules} {
 		if sometimes.Draw(t, "meanwhile") {
 			step(t)
 		}

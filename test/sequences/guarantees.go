@@ -36,6 +36,7 @@ type check struct {
 var (
 	stepChecks = []check{
 		{"no accidental removal", noAccidentalRemoval},
+		{"Bookings only add", bookingsOnlyAdd},
 		{"work is protected", workIsProtected},
 		{"work is protected", removedNodesHadNotice},
 		{"usable Nodes stay", usableNodesStay},
@@ -61,6 +62,7 @@ func noAccidentalRemoval(h *history) string {
 	from, to := h.startingReplicas(), h.now.Replicas
 	lost := len(slices.DeleteFunc(h.removed(), func(m machine) bool { return m.outdated || h.now.event == rollOut }))
 	wasIntended := slices.ContainsFunc(h.intended, func(s Setup) bool {
+		s.bookings = h.now.bookings
 		if s.Now = h.now.Now; h.allows(s.wish(), to) {
 			return true
 		}

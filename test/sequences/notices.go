@@ -36,7 +36,8 @@ func (h *history) mayHoldMaximum() bool {
 }
 
 func (h *history) trackNotices() {
-	if h.now.Text != "" || h.now.Replicas > h.before.Replicas { // In the model, new Machines look like the others at once.
+	grew := h.now.Replicas > h.before.Replicas || len(h.now.running()) > len(h.before.running())
+	if h.now.Text != "" || grew { // In the model, new Machines look like the others at once.
 		h.acted = h.now.Now
 	}
 	for _, m := range h.before.machines {

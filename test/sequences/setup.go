@@ -116,6 +116,7 @@ type Setup struct {
 
 	schedules                             [slots]spec
 	overrides                             [slots]override
+	bookings                              [bookers]booking
 	paused                                [slots]bool
 	sharedHours                           hours
 	clusterPaused, drainsBlocked, noBoots bool
@@ -150,7 +151,7 @@ func (s Setup) isOverridden(slot int) bool { return s.Now.Before(s.overrides[slo
 
 func (s Setup) isPaused() bool { return s.clusterPaused || slices.Contains(s.paused[:], true) }
 
-// nextTransition returns the next time at which a window opens or closes, or an override expires. If there is
+// nextTransition returns the next time at which a window or Booking opens or closes, or an override expires. If there is
 // none, it returns the same time tomorrow.
 func (s Setup) nextTransition() time.Time {
 	const day = 24 * time.Hour
@@ -163,7 +164,7 @@ func (s Setup) nextTransition() time.Time {
 			}
 		}
 	}
-	return next
+	return s.nextBookingEdge(next)
 }
 
 // wish is what the documentation promises for a setup. It is computed without the code under test.
@@ -188,7 +189,7 @@ func (s Setup) wish() wish {
 		if !one.exists() {
 			continue
 		}
-		on := one.hours.from <= s.Now.Hour() && s.Now.Hour() < one.hours.to
+		on := one.hours.from <= s.Now.Hour() && s.Now.Hour() < one.hours.to || s.isBooked(i, one)
 		if s.isOverridden(i) {
 			on = s.overrides[i].started
 		} else if one.hours == (hours{}) {

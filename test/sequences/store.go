@@ -124,6 +124,8 @@ func (s *store) List(_ context.Context, list client.ObjectList, options ...clien
 		list.Items = items(all[*clusterv1.Machine](s))
 	case *clusterv1.MachineDeploymentList:
 		list.Items = items(all[*clusterv1.MachineDeployment](s))
+	case *v1alpha1.BookingList:
+		list.Items = items(all[*v1alpha1.Booking](s))
 	case *v1alpha1.ScheduledPoolList:
 		list.Items = items(all[*v1alpha1.ScheduledPool](s))
 	}

@@ -78,6 +78,7 @@ func (u User) Perform(ctx context.Context, before Setup, a Action) (err error) {
 			err = errors.Join(err, u.writeOverride(ctx, a.Setup, slot))
 		}
 	}
+	err = errors.Join(err, u.writeBookings(ctx, before, a))
 	switch shared := (&v1alpha1.SharedSchedule{ObjectMeta: u.named(u.Pool)}); a.sharedHours {
 	case before.sharedHours:
 	case hours{}:

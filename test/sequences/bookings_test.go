@@ -1,0 +1,61 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"testing"
+	"time"
+)
+
+func TestPoolRunsUntilTheLastBookingEnds(t *testing.T) {
+	s := settled(3, Size{}, hibernation)
+	s.waitUntil("19:00:00")
+	s.book(0, 0, 3*time.Hour)
+	s.book(1, 0, time.Minute)
+	s.waitUntil("20:00:00")
+	s.book(1, 0, 8*time.Hour)
+	s.restore()
+	s.cancel(1)
+	s.book(1, 2*time.Hour, time.Hour)
+	s.waitUntil("08:00:00")
+	expectSizes(t, s, "18:00:00 0", "19:00:00 3", "23:00:00 0", "08:00:00 3")
+}
+
+func TestBookingInsideAWindowKeepsManualScaling(t *testing.T) {
+	s := settled(3, Size{}, sized(byDay, exactly(3)), sized(inTheEvening, exactly(1)))
+	s.scale(5)
+	s.book(0, time.Hour, time.Hour)
+	s.waitUntil("16:00:00")
+	expectSizes(t, s, "13:00:00 5")
+}
+
+func TestStartOfABookingKeepsMachinesThatAUserAdded(t *testing.T) {
+	s := settled(3, Size{}, sized(byDay, exactly(3)))
+	s.waitUntil("19:00:00")
+	s.scale(5)
+	s.book(0, time.Hour, time.Hour)
+	s.waitUntil("21:00:00")
+	expectSizes(t, s, "18:00:00 0", "19:00:00 5", "21:00:00 0")
+}
+
+func TestCancelledBookingGetsTheGracePeriod(t *testing.T) {
+	s := settled(3, Size{}, hibernation.withGracePeriod())
+	s.book(0, 0, 10*time.Hour)
+	s.waitUntil("20:00:00")
+	s.cancel(0)
+	expectSizes(t, s, "20:30:00 0")
+}
