@@ -24,6 +24,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -48,6 +49,13 @@ func (b *builder) addPools(ctx context.Context) {
 	for i := range b.machinePools.Items {
 		b.addPool(ctx, evaluator, pool.Of(&b.machinePools.Items[i]), matched)
 	}
+	// The problem of a ScheduledPool can belong to any of its pools, so selecting a pool also selects its schedules.
+	selected := sets.New[string]()
+	for _, item := range b.report.Items {
+		for _, ref := range item.Schedules {
+			selected.Insert(item.Namespace + "/" + ref)
+		}
+	}
 	for i := range b.scheduledPools.Items {
 		sp := &b.scheduledPools.Items[i]
 		item := newItem("ScheduledPool", sp, sp.Spec.ClusterName)
@@ -62,7 +70,11 @@ func (b *builder) addPools(ctx context.Context) {
 			item.Finding = health.Unknown.Because(unreadableReason,
 				"Its pools are not among those that you may list. The manager reports: "+conditions.GetMessage(sp, v1alpha1.ReadyCondition))
 		}
-		b.add(item, sp.Labels)
+		if selected.Has(item.Namespace + "/" + item.Ref()) {
+			b.report.Items = append(b.report.Items, item)
+		} else {
+			b.add(item, sp.Labels)
+		}
 	}
 	for _, objects := range matched { // The user may list ScheduledPools in their namespace, but not in all.
 		b.scheduledPools.Items = append(b.scheduledPools.Items, *objects.ScheduledPool)

@@ -17,6 +17,7 @@ limitations under the License.
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -34,6 +35,7 @@ import (
 // These options of the command line apply to all benchmarks.
 var (
 	managerCommit string
+	managerBinary string
 	managerFlags  []string
 )
 
@@ -46,7 +48,9 @@ func startFleet(ctx context.Context, options environment.Options) (*environment.
 // startFleetWith is like startFleet, but passes flags to the manager. If binary is not empty, it runs that manager
 // instead of the current one.
 func startFleetWith(ctx context.Context, options environment.Options, binary string, flags ...string) (_ *environment.Environment, manager *process.Process, err error) {
-	if flags = append(flags, managerFlags...); binary == "" && managerCommit != "" {
+	flags = append(flags, managerFlags...)
+	binary = cmp.Or(binary, managerBinary)
+	if binary == "" && managerCommit != "" {
 		if binary, err = released.Manager(ctx, os.Stderr, managerCommit); err != nil {
 			return nil, nil, err
 		}

@@ -88,6 +88,7 @@ func main() {
 	flags := pflag.NewFlagSet("bench", pflag.ExitOnError)
 	flags.SortFlags = false
 	flags.StringVar(&managerCommit, "manager-commit", "", "Measure the manager of this Git commit instead of the current one")
+	flags.StringVar(&managerBinary, "manager-binary", "", "Measure the manager at this path instead of the current one")
 	flags.StringArrayVar(&managerFlags, "manager-flag", nil, "Pass a flag to the manager, such as --profiler-address=localhost:6060")
 	var names []string
 	for i := range benchmarks {
