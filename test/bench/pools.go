@@ -61,7 +61,8 @@ var selectedPools = map[string]string{"scheduled": "true"}
 // that sends the same patches. The transition raises the autoscaler bounds of empty MachineDeployments. A change
 // of replicas uses the same request, but the result would mostly show how fast Cluster API creates Machines.
 func (l poolLayout) measure(ctx context.Context, n int) (_ []row, err error) {
-	env, manager, err := startFleet(ctx, environment.Options{})
+	// The end of the settling time would patch each pool once more, possibly during the measurement.
+	env, manager, err := startFleetWith(ctx, environment.Options{}, "", "--pool-settling-time=0s")
 	if err != nil {
 		return nil, err
 	}
@@ -71,22 +72,15 @@ func (l poolLayout) measure(ctx context.Context, n int) (_ []row, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, stop()) }()
-	setupBegan := time.Now()
 	if err := createPools(ctx, env, n, clusters); err != nil {
 		return nil, err
 	}
-	// Adding the schedules takes fewer writes than creating the pools, so this leaves enough time on a slow host too.
-	opensAt := time.Now().Add(10*time.Second + time.Since(setupBegan)).Truncate(time.Second)
-	if err := l.schedulePools(ctx, env, n, opensAt); err != nil {
+	override, err := l.schedulePools(ctx, env, n)
+	if err != nil {
 		return nil, err
 	}
-	if err := until(ctx, time.Second, "the windows open", func(context.Context) (bool, error) {
-		setActivity("the windows open in %.0f s", time.Until(opensAt).Seconds())
-		return time.Until(opensAt) < 2*time.Second, nil
-	}); err != nil {
-		return nil, err
-	}
-	cpu, err := cpuOfTransition(ctx, env, manager, opensAt)
+	opensAt := time.Now()
+	cpu, err := openPools(ctx, env, manager, override)
 	if err != nil {
 		return nil, err
 	}
@@ -115,24 +109,26 @@ func (l poolLayout) measure(ctx context.Context, n int) (_ []row, err error) {
 	}, memory...), err
 }
 
-// cpuOfTransition returns the manager's CPU time from now until all ScheduledPools report the open window.
-func cpuOfTransition(ctx context.Context, env *environment.Environment, manager *process.Process, opensAt time.Time) (time.Duration, error) {
+// openPools deletes the override, and returns the manager's CPU time until all ScheduledPools report the open window.
+func openPools(ctx context.Context, env *environment.Environment, manager *process.Process, override client.Object) (time.Duration, error) {
 	before, err := process.UsageOf(manager.Pid())
-	if err != nil {
+	if err = errors.Join(err, env.Client.Delete(ctx, override)); err != nil {
 		return 0, err
 	}
-	err = until(ctx, time.Second, "the ScheduledPools are Ready", func(ctx context.Context) (bool, error) {
-		if time.Now().Before(opensAt) {
-			return false, nil
-		}
+	err = untilPoolsAreReady(ctx, env, true)
+	after, usageErr := process.UsageOf(manager.Pid())
+	return after.CPU - before.CPU, errors.Join(err, usageErr)
+}
+
+// untilPoolsAreReady waits until the controllers are idle, and all ScheduledPools are Ready in the given state.
+func untilPoolsAreReady(ctx context.Context, env *environment.Environment, active bool) error {
+	return until(ctx, time.Second, "the ScheduledPools are Ready", func(ctx context.Context) (bool, error) {
 		list := &v1alpha1.ScheduledPoolList{}
 		err := errors.Join(untilWritesStop(ctx, env), env.Client.List(ctx, list))
 		return !slices.ContainsFunc(list.Items, func(sp v1alpha1.ScheduledPool) bool {
-			return !conditions.IsTrue(&sp, v1alpha1.ScheduleActiveCondition) || !conditions.IsTrue(&sp, v1alpha1.ReadyCondition)
+			return conditions.IsTrue(&sp, v1alpha1.ScheduleActiveCondition) != active || !conditions.IsTrue(&sp, v1alpha1.ReadyCondition)
 		}), err
 	})
-	after, usageErr := process.UsageOf(manager.Pid())
-	return after.CPU - before.CPU, errors.Join(err, usageErr)
 }
 
 // addClusters adds the Clusters for n pools.
@@ -177,12 +173,13 @@ func createPools(ctx context.Context, env *environment.Environment, n int, clust
 	return untilWritesStop(ctx, env)
 }
 
-// schedulePools creates the ScheduledPools of n MachineDeployments. All of them become active at opensAt.
-// The end of an override causes this transition, because a window could only open at a whole minute.
-func (l poolLayout) schedulePools(ctx context.Context, env *environment.Environment, n int, opensAt time.Time) error {
+// schedulePools creates the ScheduledPools of n MachineDeployments. It returns the override that keeps them
+// inactive, so that the transition can begin when the setup has ended, however long that takes.
+func (l poolLayout) schedulePools(ctx context.Context, env *environment.Environment, n int) (client.Object, error) {
 	hours := &v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "hours"}, Spec: environment.AlwaysOpen()}
-	if err := errors.Join(env.Client.Create(ctx, hours), env.Client.Create(ctx, environment.Override(hours, v1alpha1.OverrideStopped, opensAt))); err != nil {
-		return err
+	override := environment.Override(hours, v1alpha1.OverrideStopped, time.Now().Add(timeout))
+	if err := errors.Join(env.Client.Create(ctx, hours), env.Client.Create(ctx, override)); err != nil {
+		return nil, err
 	}
 	if l.selector {
 		n = 1
@@ -198,15 +195,9 @@ func (l poolLayout) schedulePools(ctx context.Context, env *environment.Environm
 			sp.Spec.Outside = v1alpha1.PoolSize{Min: ptr.To[int32](0), Max: ptr.To[int32](0)}
 		}))
 	}); err != nil {
-		return err
+		return nil, err
 	}
-	if err := untilWritesStop(ctx, env); err != nil {
-		return err
-	}
-	if !time.Now().Before(opensAt) {
-		return errors.New("the windows opened before the manager had reconciled all ScheduledPools; retry when this host is less busy")
-	}
-	return nil
+	return override, untilPoolsAreReady(ctx, env, false)
 }
 
 // patchPools sends each MachineDeployment the kind of server-side apply request that the manager sends.
