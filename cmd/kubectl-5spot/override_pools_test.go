@@ -128,7 +128,7 @@ func TestGoalLeavesOutPausedPools(t *testing.T) {
 			}
 			paused := &clusterv1.Cluster{Spec: clusterv1.ClusterSpec{Paused: new(true)}}
 			target := overrideTarget{pools: []preview.PoolChange{
-				preview.NewPoolChange(pool.Of(f.Deployment("dev", "paused", row.from)), paused, pool.Decision{Wanted: pool.Exactly(row.to)}),
+				preview.NewPoolChange(pool.Of(f.Deployment("dev", "paused", row.from)), paused, pool.Decision{Goal: pool.Goal{Wanted: pool.Exactly(row.to)}}),
 				{Resulting: v1alpha1.PoolSize{Replicas: &row.to}},
 			}}
 			sp := &v1alpha1.ScheduledPool{Status: v1alpha1.ScheduledPoolStatus{
