@@ -52,6 +52,11 @@ func (w *world) overrideAt(t time.Time) string {
 	return ""
 }
 
+func (w *world) isBookedAt(t time.Time) bool {
+	b := get[v1alpha1.Booking](w.management)
+	return b != nil && !b.Spec.From.After(t) && b.Spec.Until.After(t)
+}
+
 // hours returns the hours of the schedule, or nil if its SharedSchedule is missing.
 func (w *world) hours() []string {
 	if shared := get[v1alpha1.SharedSchedule](w.management); shared != nil && w.sm().Spec.Schedule.Ref != nil {
@@ -71,7 +76,7 @@ func (w *world) wishAt(t time.Time) wish {
 		return shouldStopNow
 	case w.restoring, w.isInvalid(), !ptr.Deref(sm.Spec.Schedule.Enabled, true), override == "" && w.hours() == nil:
 		return shouldStay
-	case override == "Started", override == "" && slices.Contains(w.hours(), strconv.Itoa(t.UTC().Hour())):
+	case override == "Started", override == "" && slices.Contains(w.hours(), strconv.Itoa(t.UTC().Hour())), override == "" && w.isBookedAt(t):
 		return shouldRun
 	default:
 		return shouldStop

@@ -139,6 +139,8 @@ func (s *server) Get(_ context.Context, key client.ObjectKey, o client.Object, _
 
 func (s *server) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
 	switch list := list.(type) {
+	case *v1alpha1.BookingList:
+		listBooking(s.objects["Booking"], list)
 	case *corev1.NodeList:
 		if node := get[corev1.Node](s); node != nil {
 			list.Items = []corev1.Node{*node}
@@ -237,6 +239,22 @@ func (w statusWriter) Patch(ctx context.Context, o client.Object, patch client.P
 type laggingClient struct {
 	*server
 	stale map[string]client.Object
+}
+
+func (c laggingClient) List(ctx context.Context, list client.ObjectList, _ ...client.ListOption) error {
+	old, isStale := c.stale["Booking"]
+	all, isBookings := list.(*v1alpha1.BookingList)
+	if isStale && isBookings {
+		listBooking(old, all)
+		return nil
+	}
+	return c.server.List(ctx, list)
+}
+
+func listBooking(stored client.Object, into *v1alpha1.BookingList) {
+	if stored != nil {
+		into.Items = []v1alpha1.Booking{*stored.(*v1alpha1.Booking)}
+	}
 }
 
 func (c laggingClient) Get(ctx context.Context, key client.ObjectKey, o client.Object, _ ...client.GetOption) error {

@@ -202,6 +202,13 @@ func (w *world) operatorSteps() map[string]func(*rapid.T) {
 			w.log("delete the override")
 			w.management.remove("ScheduleOverride")
 		},
+		"book": func(t *rapid.T) {
+			w.book(pick(t, 0, 20*time.Minute), pick(t, 10*time.Minute, 100*time.Minute))
+		},
+		"cancel": func(*rapid.T) {
+			w.log("delete the Booking")
+			w.management.remove("Booking")
+		},
 		"reclaim": func(*rapid.T) {
 			w.log("the Node requests a reclaim")
 			edit(w.workload, func(n *corev1.Node) {

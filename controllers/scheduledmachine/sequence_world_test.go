@@ -56,7 +56,7 @@ var (
 	editedTaint = corev1.Taint{Key: declaredTaint, Value: "edited", Effect: corev1.TaintEffectNoSchedule}
 
 	// managementKinds is in the order of a restore, which ends with the Cluster.
-	managementKinds = []string{"HostConfig", "HostMachine", "Machine", "SharedSchedule", "ScheduleOverride", "ScheduledMachine", "Cluster"}
+	managementKinds = []string{"HostConfig", "HostMachine", "Machine", "SharedSchedule", "ScheduleOverride", "Booking", "ScheduledMachine", "Cluster"}
 )
 
 // world runs the scheduledmachine, nodetaints and reclaim controllers for one ScheduledMachine, and plays Cluster API.
@@ -137,7 +137,7 @@ func (w *world) startManager() {
 			Client: cached, Cache: syncedCache{}, APIReader: w.management, StatusCache: statusCache, Recorder: recorder, Clock: clock.RealClock{},
 		}), watches: managementKinds},
 		{Reconciler: &nodetaints.Reconciler{Client: cached, Nodes: keeper, Clock: clock.RealClock{}}, minDelay: time.Minute,
-			watches: []string{"ScheduledMachine", "Machine", "Cluster", "Node"}},
+			watches: []string{"ScheduledMachine", "Machine", "Booking", "Cluster", "Node"}},
 		{Reconciler: &reclaim.Reconciler{Client: cached, Nodes: &keeper.Nodes, Status: writer, Clock: clock.RealClock{}}, minDelay: time.Hour,
 			watches: []string{"ScheduledMachine", "Machine", "ScheduleOverride", "Node"}},
 	}
@@ -335,4 +335,19 @@ func (w *world) restore(order []string, age time.Duration) {
 		w.restoring = kind != order[len(order)-1]
 		w.settle()
 	}
+}
+
+// book replaces the Booking of the ScheduledMachine.
+func (w *world) book(delay, length time.Duration) {
+	w.log("book %s, starting in %s", length, delay)
+	from := time.Now().Truncate(time.Minute).Add(delay)
+	b := &v1alpha1.Booking{
+		ObjectMeta: metav1.ObjectMeta{Namespace: worker.Namespace, Name: "late"},
+		Spec:       v1alpha1.BookingSpec{ClusterName: clusterKey.Name, ScheduledMachine: worker.Name, Until: metav1.NewTime(from.Add(length))},
+	}
+	if delay > 0 {
+		b.Spec.From = metav1.NewTime(from)
+	}
+	w.management.remove("Booking")
+	w.management.put(b)
 }
