@@ -41,7 +41,8 @@ func addPoolThatIsLeftOn() {
 	hours := &v1alpha1.SharedSchedule{ObjectMeta: inNamespace("hours"), Spec: environment.AlwaysOpen()}
 	md, sp := environment.MachineDeployment("one", leftOn, leftOn, 0), environment.ScheduledPool("one", leftOn)
 	sp.Spec.Schedule = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: hours.Name}}
-	for _, o := range []client.Object{hours, environment.Override(hours, v1alpha1.OverrideStopped, time.Now().Add(time.Hour)), md, sp} {
+	nextWeek := environment.Booking("one", "next-week", time.Now().AddDate(0, 0, 7), time.Now().AddDate(0, 0, 8))
+	for _, o := range []client.Object{hours, environment.Override(hours, v1alpha1.OverrideStopped, time.Now().Add(time.Hour)), md, sp, nextWeek} {
 		Expect(env.Client.Create(ctx, o)).To(Succeed())
 	}
 	Eventually(expectations.Condition(ctx, env.Client, sp, v1alpha1.ReadyCondition)).Should(Equal("True/" + v1alpha1.PoolAtSizeReason))
