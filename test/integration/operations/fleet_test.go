@@ -24,6 +24,7 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -55,6 +56,10 @@ type fleet struct {
 	awake, paused, hibernated     *clusterv1.MachineDeployment
 	base, peak, suspended, nights *v1alpha1.ScheduledPool
 	gate                          *v1alpha1.NodeGate
+	daemonSet                     *appsv1.DaemonSet
+	// booked and booking are nil until addBooking, because the last release has no Bookings.
+	booked  *clusterv1.MachineDeployment
+	booking *v1alpha1.Booking
 }
 
 // create creates an object that lasts as long as its cluster.
@@ -97,13 +102,13 @@ func createFleet() *fleet {
 	Eventually(condition(f.desk, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 	expectations.WaitForMachines(ctx, env.Client, f.hibernated, 0)
 
-	daemonSet := create(workload.Client, environment.DaemonSet("cni"))
+	f.daemonSet = create(workload.Client, environment.DaemonSet("cni"))
 	for _, node := range nodes() {
-		expectations.ReportReady(ctx, workload.Client, create(workload.Client, environment.DaemonPod(daemonSet, node.Name)), corev1.ConditionTrue, time.Now())
+		expectations.ReportReady(ctx, workload.Client, create(workload.Client, environment.DaemonPod(f.daemonSet, node.Name)), corev1.ConditionTrue, time.Now())
 	}
 	gated := map[string]string{"gated": "true"}
 	expectations.Edit(ctx, env.Client, workload.Cluster, func(c *clusterv1.Cluster) { c.Labels = gated })
-	f.gate = environment.NodeGate(daemonSet)
+	f.gate = environment.NodeGate(f.daemonSet)
 	f.gate.Spec.ClusterSelector.MatchLabels = gated
 	create(env.Client, f.gate)
 	Eventually(condition(f.gate, v1alpha1.ReadyCondition)).ShouldNot(BeEmpty())
@@ -138,7 +143,13 @@ func (f *fleet) describe() (lines []string) {
 	GinkgoHelper()
 	stopManager()
 	clearConditions(f.desk, f.early, f.closed, f.peak, f.nights, f.gate, f.awake, f.paused, f.hibernated)
+	if f.booking != nil {
+		clearConditions(f.booked, f.booking)
+	}
 	restartManager()
+	if f.booking != nil {
+		f.waitForBooking()
+	}
 	Eventually(condition(f.desk, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 	Eventually(condition(f.early, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 	Eventually(condition(f.closed, v1alpha1.ReadyCondition)).Should(Equal("True/OutOfWindow"))

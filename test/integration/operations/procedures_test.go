@@ -82,6 +82,13 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 	It("is unchanged by a rollback", func() { changeVersion("Rollback", earlier) })
 	It("is unchanged by a second upgrade", func() { changeVersion("Upgrade", later) })
 
+	It("gets one more Machine for a Booking", func() {
+		f.addBooking()
+		before = f.describe()
+		writes++
+		Expect(machineCreationsAndDeletions()).To(HaveLen(writes))
+	})
+
 	It("is unchanged by a restore, even if that is interrupted", func() {
 		pausedCluster := expectations.Create(ctx, env.Client, &clusterv1.Cluster{
 			ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespacePublic, Name: "maintenance"},
@@ -96,7 +103,7 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		stopManager()
 		machine := machineNamed(f.desk.Name)
 		expectations.Edit(ctx, env.Client, machine, func(m *clusterv1.Machine) { m.OwnerReferences = nil })
-		for _, o := range []client.Object{f.base, f.peak, f.suspended, f.nights, f.override, f.desk, f.closed, f.never, f.gate} {
+		for _, o := range []client.Object{f.base, f.peak, f.suspended, f.nights, f.override, f.booking, f.desk, f.closed, f.never, f.gate} {
 			expectations.Edit(ctx, env.Client, o, func(o client.Object) { o.SetFinalizers(nil) })
 			expectations.Delete(ctx, env.Client, o)
 		}
@@ -141,7 +148,7 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 
 		By("checking the target cluster")
 		run = onTarget
-		writes = 6 // clusterctl creates each Machine once.
+		writes = 7 // clusterctl creates each Machine once.
 		Eventually(condition(f.early, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 		expectUnchanged()
 		Expect(f.early.Status.LastStarts).To(BeEmpty(), "the Machine did not start there")

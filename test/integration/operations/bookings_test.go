@@ -1,0 +1,99 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package operations_test
+
+import (
+	"maps"
+	"path/filepath"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/crds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/images/released"
+)
+
+// addBooking adds a pool that runs only because of a Booking, and a Booking that has ended.
+func (f *fleet) addBooking() {
+	GinkgoHelper()
+	f.booked = create(env.Client, environment.MachineDeployment(clusterName, "booked", templates, 0))
+	create(env.Client, environment.ScheduledPool(clusterName, f.booked.Name, func(sp *v1alpha1.ScheduledPool) {
+		sp.Spec.Schedule = environment.NeverOpen()
+		sp.Spec.Inside.Replicas = new(int32(1))
+	}))
+	create(env.Client, environment.Booking(clusterName, "ended", time.Time{}, time.Now().Add(-time.Hour)))
+	f.booking = environment.Booking(clusterName, "late", time.Time{}, time.Now().Add(time.Hour))
+	f.booking.Spec.ScheduledPool = f.booked.Name
+	create(env.Client, f.booking)
+
+	for node := range expectations.WaitForMachines(ctx, env.Client, f.booked, 1) {
+		pod := create(workload.Client, environment.DaemonPod(f.daemonSet, node))
+		expectations.ReportReady(ctx, workload.Client, pod, corev1.ConditionTrue, time.Now())
+	}
+}
+
+// waitForBooking waits until the manager has reported on the Booking and its pool.
+func (f *fleet) waitForBooking() {
+	GinkgoHelper()
+	Eventually(condition(f.booked, pool.ReplicasScheduledCondition)).Should(Equal("True/Booked"))
+	Eventually(condition(f.booking, v1alpha1.ReadyCondition)).Should(Equal("True/NodesReady"))
+}
+
+var _ = It("A rollback with a clusterSelector scales down no pool of an unselected Cluster", func() {
+	start(environment.Options{})
+	nightly := map[string]string{"hibernate": "nightly"}
+	workers := map[string]string{"role": "worker"}
+	expectations.Edit(ctx, env.Client, must(env.Register(ctx, secondCluster, workload.Config())), func(c *clusterv1.Cluster) { c.Labels = nightly })
+	production := environment.MachineDeployment(clusterName, "production", templates, 1)
+	development := environment.MachineDeployment(secondCluster, "development", templates, 1)
+	for _, md := range []*clusterv1.MachineDeployment{production, development} {
+		md.Labels = maps.Clone(workers)
+		create(env.Client, md)
+	}
+	sp := create(env.Client, environment.ScheduledPool("", "nightly", func(sp *v1alpha1.ScheduledPool) {
+		sp.Spec.MachineDeployment = ""
+		sp.Spec.ClusterSelector = metav1.SetAsLabelSelector(nightly)
+		sp.Spec.PoolSelector = metav1.SetAsLabelSelector(workers)
+		sp.Spec.Schedule = environment.NeverOpen()
+		sp.Spec.Inside = nil
+	}))
+	create(env.Client, environment.Booking(secondCluster, "tomorrow", time.Now().Add(24*time.Hour), time.Now().Add(25*time.Hour)))
+	runManager(later)
+	Eventually(expectations.PoolSize(ctx, env.Client, development)).Should(Equal("0"))
+
+	stopManager()
+	sources := filepath.Join(dir, "earlier")
+	Expect(released.Unpack(ctx, released.Commit, sources)).To(Succeed())
+	Expect(crds.InstallFiles(ctx, env.Management.Config(), filepath.Join(sources, "config", "crd", "bases"))).To(Succeed())
+	Eventually(expectations.Get(ctx, env.Client, sp)).Should(HaveField("Spec.ClusterSelector", BeNil()))
+	runManager(earlier)
+
+	By("releasing the selected pool after the settling time, and reporting the lost selection")
+	Eventually(expectations.PoolSize(ctx, env.Client, development)).Should(Equal("1"))
+	Eventually(condition(sp, v1alpha1.ReadyCondition)).Should(Equal("False/InvalidSpec"))
+	Expect(expectations.PoolSize(ctx, env.Client, production)(Default)).To(Equal("1"))
+	Expect(expectations.Writes(env.Management, expectations.ByManager, "machinedeployments", client.ObjectKeyFromObject(production))).To(BeEmpty())
+})
