@@ -105,6 +105,7 @@ func TestCommandsShowWhoHasBookedWhat(t *testing.T) {
 		"explain sp/nightly":                               `add hours:\n  ` + late + `  ` + weekend,
 		"explain md/dev-2":                                 `add hours:\n  ` + weekend + `$`,
 		"explain sm/desk":                                  `add hours:\n  Booking render .*\n$`,
+		"status booking/late -o jsonpath={.items[*].name}": `^dev-1$`,
 		"explain booking/late":                             late,
 		"stop sp/nightly --for 3d --dry-run":               `interrupts ` + late + `.*interrupts ` + weekend,
 		"stop sp/nightly --dry-run":                        `skips the rest of the running Bookings.*\n.*interrupts ` + late + `$`,

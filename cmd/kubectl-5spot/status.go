@@ -33,7 +33,7 @@ var errUnhealthy = errors.New("the fleet has a problem, or a part of it could no
 
 const exitUnhealthy = 2
 
-var statusKinds = slices.Concat(scheduleKinds, groupKinds, []schema.GroupVersionKind{nodeGateKind})
+var statusKinds = slices.Concat(scheduleKinds, groupKinds, []schema.GroupVersionKind{nodeGateKind, bookingKind})
 
 func (p plugin) statusCommand() *cobra.Command {
 	cmd := &cobra.Command{
@@ -103,13 +103,16 @@ func (s selection) includesItem(item overview.Item) bool {
 	return len(s.refs) == 0 || slices.ContainsFunc(s.refs, func(ref objectRef) bool { return ref.includesItem(item) })
 }
 
-// includesItem reports whether the reference is to the object of a row, its Cluster or one of its ScheduledPools.
+// includesItem reports whether the reference is to the object of a row, its Cluster, or one of its ScheduledPools or
+// Bookings.
 func (ref objectRef) includesItem(item overview.Item) bool {
 	asPool := objectRef{kind: scheduledPoolKind, name: ref.name}
 	switch {
 	case ref.kind == clusterKind:
 		return item.Cluster == ref.name
 	case ref.matchesKind(scheduledPoolKind) && slices.Contains(item.Schedules, asPool.argument()):
+		return true
+	case ref.kind == bookingKind && slices.ContainsFunc(item.Bookings, func(b overview.Booking) bool { return b.Name == ref.name }):
 		return true
 	default:
 		return item.Name == ref.name && (ref.kind.Empty() || ref.kind.Kind == item.Kind)
