@@ -128,6 +128,27 @@ var _ = Describe("The manager", func() {
 		expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseInactive)
 	})
 
+	It("starts but does not stop Machines while it may not read Bookings", func() {
+		const remedy = "grant the manager get, list and watch on bookings.5spot.finos.org"
+		startManager(grant("no-bookings", released.Commit))
+		md := expectations.Create(ctx, env.Client, environment.MachineDeployment(clusterName, "maybe-booked", className, 0))
+		sp := expectations.Create(ctx, env.Client, environment.ScheduledPool(clusterName, md.Name))
+		sm := expectTaintedMachine("maybe-booked")
+		size := expectations.PoolSize(ctx, env.Client, md)
+		Eventually(size).Should(Equal("2"))
+
+		expectations.Edit(ctx, env.Client, sp, func(sp *v1alpha1.ScheduledPool) { sp.Spec.Schedule = environment.NeverOpen() })
+		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() })
+		Eventually(expectations.Message(ctx, env.Client, sp, v1alpha1.ReadyCondition)).Should(ContainSubstring(remedy))
+		Eventually(expectations.Message(ctx, env.Client, sm, v1alpha1.ReadyCondition)).Should(ContainSubstring(remedy))
+		Expect(sm.Status.MachineRef).NotTo(BeNil())
+		Expect(size(Default)).To(Equal("2"))
+
+		grant("no-bookings", thisTree)
+		Eventually(size).Should(Equal("0"))
+		expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseInactive)
+	})
+
 	It("is not ready without any permission, and stops on SIGTERM", func() {
 		cfg, err := env.Management.ConfigFor("nobody")
 		Expect(err).NotTo(HaveOccurred())
