@@ -26,7 +26,6 @@ import (
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/images/released"
@@ -51,6 +50,11 @@ func TestInstallFileReplacesThePoliciesThatAnotherInstallerApplied(t *testing.T)
 		g.Expect(err).NotTo(HaveOccurred(), string(out))
 	}
 
+	kubectl("apply", "--server-side", "-f", filepath.Join(dir, release.InstallFile))
+	fresh := &admissionregistrationv1.ValidatingAdmissionPolicyList{}
+	g.Expect(admin.List(ctx, fresh)).To(Succeed())
+	g.Expect(fresh.Items).NotTo(BeEmpty())
+
 	for _, commit := range []string{released.FirstCommit, released.SecondCommit, released.Commit, released.ThirdCommit} {
 		t.Logf("Upgrading from %.8s", commit)
 		sources := filepath.Join(dir, commit)
@@ -60,13 +64,9 @@ func TestInstallFileReplacesThePoliciesThatAnotherInstallerApplied(t *testing.T)
 		kubectl("apply", "--server-side", "--force-conflicts", "--field-manager=clusterctl", "-k", sources)
 		kubectl("apply", "--server-side", "--force-conflicts", "-f", filepath.Join(dir, release.InstallFile))
 
-		for _, object := range config.AdmissionPolicy() {
-			shipped, isPolicy := object.(*admissionregistrationv1.ValidatingAdmissionPolicy)
-			if !isPolicy {
-				continue
-			}
+		for _, shipped := range fresh.Items {
 			installed := &admissionregistrationv1.ValidatingAdmissionPolicy{}
-			g.Expect(admin.Get(ctx, client.ObjectKeyFromObject(shipped), installed)).To(Succeed())
+			g.Expect(admin.Get(ctx, client.ObjectKeyFromObject(&shipped), installed)).To(Succeed())
 			g.Expect(installed.Spec.MatchConditions).To(ConsistOf(shipped.Spec.MatchConditions), shipped.Name)
 			// v0.1.1 leaves variables behind. They are never evaluated, because no validation refers to them.
 			g.Expect(installed.Spec.Variables).To(ContainElements(shipped.Spec.Variables), shipped.Name)
