@@ -40,9 +40,14 @@ var _ = Describe("A ScheduledPool beside other actors", func() {
 			md.Annotations = map[string]string{capacityPrefix + "cpu": "4", capacityPrefix + "memory": "8Gi"}
 		})
 	}
+	taintsOf := func(node string) func(Gomega) []string {
+		return func(g Gomega) []string {
+			return blockingTaints(expectations.Get(ctx, workload.Client, expectations.NewNode(node))(g))
+		}
+	}
 	hasTaint := func(node, key string) {
 		GinkgoHelper()
-		Eventually(expectations.NodeTaints(ctx, workload.Client, node)).Should(ContainElement(HavePrefix(key)))
+		Eventually(taintsOf(node)).Should(ContainElement(key))
 	}
 
 	It("lets the autoscaler create only one Machine for the jobs that wait during a notice, until an extension", func() {
@@ -59,7 +64,7 @@ var _ = Describe("A ScheduledPool beside other actors", func() {
 		Expect(size(md)(Default)).To(Equal("1 in 1-1"))
 
 		expectations.Create(ctx, env.Client, environment.Override(sp, v1alpha1.OverrideStarted, closing.Add(time.Hour)))
-		Eventually(expectations.NodeTaints(ctx, workload.Client, poolNodes(md)(Default)[0])).Should(BeEmpty())
+		Eventually(taintsOf(poolNodes(md)(Default)[0])).Should(BeEmpty())
 		Eventually(autoscaler.run).Should(Equal(2))
 		Expect(size(md)(Default)).To(Equal("2 in 0-4"))
 	})
