@@ -123,8 +123,8 @@ func (c situation) mayRemove() bool {
 		return true
 	case !c.isScheduled(): // The last schedule may be about to return under another name.
 		return !c.in.State.isControlled()
-	case !c.due: // The size is unchanged, so a running grace period continues.
-		return true
+	case !c.due: // The size is unchanged, so a running grace period continues, unless the edit hides a window.
+		return !c.missedWindow
 	default:
 		return c.expected || c.requested
 	}

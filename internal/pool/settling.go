@@ -49,7 +49,7 @@ type news struct {
 	expected bool
 	// requested is true if a user has stopped or resumed a schedule, and no other schedule has an unsettled edit.
 	requested bool
-	// missedWindow is true if the pool may have been wanted at a larger size while the manager did not act on it.
+	// missedWindow is true if the settled schedules may have asked for a larger size since the manager last acted.
 	missedWindow bool
 }
 

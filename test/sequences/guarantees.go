@@ -90,7 +90,7 @@ func noAccidentalRemoval(h *history) string {
 		return "the pool shrank below its scheduled size"
 	case !h.hasCause:
 		return "the pool shrank without a transition, an override or an edit"
-	case h.before.Scheduled == pool.GracePeriodReason && h.now.Text == "": // The edits have not changed a running scale-down.
+	case h.before.Scheduled == pool.GracePeriodReason && h.now.Text == "" && !h.mayHideTransition(): // The edits have not changed a running scale-down.
 		return ""
 	case !h.isSettled() && !wasIntended:
 		return "the pool shrank before its schedules had settled"

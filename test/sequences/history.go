@@ -197,3 +197,8 @@ func (h *history) noteResult() {
 		}
 	}
 }
+
+// mayHideTransition reports whether the schedules from before an unsettled edit would have had a transition since.
+func (h *history) mayHideTransition() bool {
+	return slices.ContainsFunc(h.intended, func(s Setup) bool { return !s.nextTransition().After(h.now.Now) })
+}

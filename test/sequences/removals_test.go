@@ -158,3 +158,11 @@ func TestScaleDownAfterARestoreWaitsForTheNodesUntilTheDrainTimeout(t *testing.T
 		expectSizes(t, s, want)
 	}
 }
+
+func TestGracePeriodDoesNotEndWhileTheScheduleThatCancelsItIsRenamed(t *testing.T) {
+	late := sized(hours{19, 22}, exactly(3))
+	s := settled(3, Size{}, sized(byDay, exactly(3)).withGrace(time.Hour), late)
+	s.waitUntil("18:59:58")
+	s.apply(write{1, gone}, write{2, late})
+	expectSizes(t, s)
+}
