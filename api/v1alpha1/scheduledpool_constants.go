@@ -51,7 +51,7 @@ const (
 	PoolReplicasPinnedReason = "ReplicasPinned"
 	// PoolScaleFailedReason: the request to scale a pool, or to mark its surplus Machines, failed. The message contains the error.
 	PoolScaleFailedReason = "ScaleFailed"
-	// PoolInvalidScheduleReason: a pool keeps its size because another schedule that matches it is invalid.
+	// PoolInvalidScheduleReason: a pool does not shrink because another schedule that matches it is invalid.
 	PoolInvalidScheduleReason = "InvalidSchedule"
 	// PoolSchedulePausedReason: a pool has missed a transition because the pool, its Cluster or another
 	// ScheduledPool that matches it is paused. A paused ScheduledPool also blocks a new value of a taint.

@@ -87,7 +87,7 @@ type ScheduledPoolSpec struct {
 	Outside PoolSize `json:"outside,omitzero"`
 
 	// nodeDrainTimeout limits how long Cluster API drains the Node of a Machine that the schedule removes. It
-	// does not apply to rollouts or to MachinePools. The value is a duration of at most 24h, such as 10m. With
+	// does not apply to rollouts or to remediation. The value is a duration of at most 24h, such as 10m. With
 	// 0s or no value, the drain never times out. The field is required if outside is 0, unless machinePool is
 	// set.
 	// +optional

@@ -72,7 +72,7 @@ func readyCondition(seen observation) metav1.Condition {
 	state, errs := seen.state, seen.errs
 	switch {
 	case len(errs) > 0:
-		return notReady(v1alpha1.InvalidSpecReason, errs.ToAggregate().Error()+". The pools keep their current size")
+		return notReady(v1alpha1.InvalidSpecReason, errs.ToAggregate().Error()+". The pools do not shrink")
 	case state.Missing != "":
 		return notReady(v1alpha1.ScheduleNotFoundReason, state.Missing)
 	case state.Reason == v1alpha1.DisabledReason:
@@ -184,7 +184,7 @@ func messageWithReason(is metav1.ConditionStatus, reason string) func(observedPo
 
 func describeInvalidSchedule(p observedPool) string {
 	if problem := p.obstacle(pool.InvalidScheduleReason); problem != "" {
-		return "the pool keeps its size because another of its schedules cannot be evaluated. " + problem
+		return "the pool does not shrink because another of its schedules cannot be evaluated. " + problem
 	}
 	return ""
 }

@@ -93,7 +93,7 @@ func TestReadyCondition(t *testing.T) {
 			mp.Spec.ClusterName, mp.Spec.Replicas, mp.Status.ReadyReplicas = f.cluster.Name, ptr.To[int32](2), ptr.To[int32](2)
 			f.others = append(f.others, mp)
 		}, "False/ScalingUp: MachinePool office: 0 of 2", false},
-		{"the size is invalid", func(f *fixture) { f.sp.Spec.Inside, f.sp.Spec.Outside.Replicas = nil, nil }, "False/InvalidSpec: spec.outside: .*keep their current size", true},
+		{"the size is invalid", func(f *fixture) { f.sp.Spec.Inside, f.sp.Spec.Outside.Replicas = nil, nil }, "False/InvalidSpec: spec.outside: .*do not shrink", true},
 		{"the selector is invalid", func(f *fixture) {
 			f.sp.Spec.MachineDeployment, f.sp.Spec.Selector = "", &metav1.LabelSelector{MatchLabels: map[string]string{"env": "a b"}}
 		}, "False/InvalidSpec: spec.selector.matchLabels", true},
