@@ -71,7 +71,12 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 
 // PoolSize explains the size of a MachineDeployment or MachinePool. It omits facts that the earlier answer
 // already contains.
-func PoolSize(p pool.Pool, progress pool.Progress, earlier Answer, schedules ...*v1alpha1.ScheduledPool) Answer {
+func PoolSize(p pool.Pool, progress pool.Progress, earlier Answer) Answer {
+	return ReportedPoolSize(p, progress, earlier)
+}
+
+// ReportedPoolSize is like [PoolSize], and adds what the status of the pool's schedules reports about it.
+func ReportedPoolSize(p pool.Pool, progress pool.Progress, earlier Answer, schedules ...*v1alpha1.ScheduledPool) Answer {
 	a := Answer{Says: fmt.Sprintf("%s of Cluster %s has %d of %d Nodes Ready, according to Cluster API. That count includes cordoned and gated Nodes, which accept no Pods.",
 		p, p.ClusterName(), progress.ReadyNodes, p.Replicas())}
 	facts := []string{

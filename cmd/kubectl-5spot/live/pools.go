@@ -126,7 +126,7 @@ func (r Reader) explainPoolSizes(ctx context.Context, sp *v1alpha1.ScheduledPool
 		if err != nil {
 			return nil, clusters, err
 		}
-		answers = append(answers, explain.PoolSize(p, progress, summary, sp))
+		answers = append(answers, explain.ReportedPoolSize(p, progress, summary, sp))
 	}
 	return answers, clusters, nil
 }
@@ -144,7 +144,7 @@ func (r Reader) ExplainSchedulesOf(ctx context.Context, o client.Object) ([]expl
 	} else if err != nil {
 		return nil, nil, wrapReadError("the Machines of "+p.String(), err)
 	}
-	answers := append(r.ExplainOutages(ctx, p.GetNamespace(), p.ClusterName()), explain.PoolSize(p, progress, explain.Answer{}, schedules...))
+	answers := append(r.ExplainOutages(ctx, p.GetNamespace(), p.ClusterName()), explain.ReportedPoolSize(p, progress, explain.Answer{}, schedules...))
 	zone := ""
 	for _, sp := range schedules {
 		answers, zone = append(answers, explain.ScheduledPool(sp)), cmp.Or(zone, r.sharedTimezone(ctx, sp), sp.Spec.Schedule.Timezone)
