@@ -221,6 +221,9 @@ func decideRunning(o observed) step {
 	case schedule.Keep:
 		return step{}
 	case schedule.Gone:
+		if o.awaitsNodeLookup() {
+			return o.waitForNodeLookup()
+		}
 		return deleteBecause(o.message)
 	case schedule.WithCluster:
 		if isForegroundDeletion(o.cluster) {

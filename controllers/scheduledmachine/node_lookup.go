@@ -30,15 +30,27 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
-// awaitsNodeLookup reports whether a scheduled deletion must wait, because Cluster API would skip the drain.
+// mayWaitForNode reports whether the Machine is removed on schedule or with its ScheduledMachine, and nothing makes
+// that urgent.
+func (o observed) mayWaitForNode() bool {
+	isUrgent := o.sm.Spec.KillSwitch || schedule.Reclaimed(o.inputs.Override, o.now)
+	clusterStays := o.cluster != nil && !isDeleting(o.cluster)
+	return o.want == schedule.Off || isDeleting(o.sm) && clusterStays && !isUrgent
+}
+
+// awaitsNodeLookup reports whether a deletion must wait, because Cluster API would skip the drain.
 func (o observed) awaitsNodeLookup() bool {
-	return capi.IsNodeUnknown(o.machine) && o.realNow.Before(o.nodeLookupDeadline())
+	return o.mayWaitForNode() && capi.IsNodeUnknown(o.machine) && o.realNow.Before(o.nodeLookupDeadline())
 }
 
 // nodeLookupDeadline returns the real time until which a deletion waits for Cluster API to find the Node. A restored
 // grace period can have ended long ago, so the drain timeout does not start before the restore has finished.
 func (o observed) nodeLookupDeadline() time.Time {
-	starts := []time.Time{o.toRealTime(o.gracePeriodEnd()), o.machine.CreationTimestamp.Time, o.cluster.CreationTimestamp.Time}
+	due := o.toRealTime(o.gracePeriodEnd())
+	if isDeleting(o.sm) {
+		due = o.sm.DeletionTimestamp.Time
+	}
+	starts := []time.Time{due, o.machine.CreationTimestamp.Time, o.cluster.CreationTimestamp.Time}
 	unpaused := conditions.GetLastTransitionTime(o.sm, clusterv1.PausedCondition)
 	if unpaused != nil {
 		starts = append(starts, unpaused.Time)
@@ -55,9 +67,9 @@ func (o observed) waitForNodeLookup() step {
 	return next
 }
 
-// warnIfNodeIsUnknown emits a Warning for a scheduled deletion that has waited for its Node in vain.
+// warnIfNodeIsUnknown emits a Warning for a deletion that has waited for its Node in vain.
 func (r *Reconciler) warnIfNodeIsUnknown(o observed) {
-	if o.want == schedule.Off && capi.IsNodeUnknown(o.machine) {
+	if o.mayWaitForNode() && capi.IsNodeUnknown(o.machine) {
 		r.Recorder.Eventf(o.sm, corev1.EventTypeWarning, v1alpha1.DrainTimedOutEvent,
 			"Cluster API did not find the Node of Machine %s in time, so its host may be deleted without a drain. To wait longer, increase spec.nodeDrainTimeout", o.machine.Name)
 	}

@@ -24,12 +24,21 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-func TestScheduledDeletionWaitsForTheNodeLookupUntilTheDrainTimeout(t *testing.T) {
+func TestDeletionWaitsForTheNodeLookupUntilTheDrainTimeout(t *testing.T) {
 	restored := func(o *observed) { o.machine.Spec.ProviderID = "host://1" }
 	later := metav1.NewTime(noon.Add(time.Hour))
+	deletedAnd := func(more change) change {
+		return func(o *observed) {
+			o.want = schedule.Gone
+			o.sm.DeletionTimestamp = &later
+			more(o)
+		}
+	}
+	reclaim := &v1alpha1.ScheduleOverride{Spec: v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideReclaimed}}
 	for name, row := range map[string]struct {
 		change change
 		waits  time.Duration
@@ -45,6 +54,11 @@ func TestScheduledDeletionWaitsForTheNodeLookupUntilTheDrainTimeout(t *testing.T
 		"the Cluster was unpaused later": {func(o *observed) {
 			o.sm.Status.Conditions = []metav1.Condition{{Type: clusterv1.PausedCondition, Status: metav1.ConditionFalse, LastTransitionTime: later}}
 		}, 65 * time.Minute},
+		"the ScheduledMachine is deleted": {deletedAnd(func(*observed) {}), 65 * time.Minute},
+		"it is deleted with killSwitch":   {deletedAnd(func(o *observed) { o.sm.Spec.KillSwitch = true }), 0},
+		"it is deleted and reclaimed":     {deletedAnd(func(o *observed) { o.inputs.Override = reclaim }), 0},
+		"it is deleted with its Cluster":  {deletedAnd(func(o *observed) { o.cluster.DeletionTimestamp = &later }), 0},
+		"it is deleted after its Cluster": {deletedAnd(func(o *observed) { o.cluster = nil }), 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
