@@ -18,6 +18,7 @@ package sequences
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -155,7 +156,8 @@ func TestScaleDownAfterARestoreWaitsForTheNodesUntilTheDrainTimeout(t *testing.T
 	for disconnected, want := range map[time.Duration]string{4 * time.Minute: "20:04:00 0", time.Hour: "20:11:00 0"} {
 		s := settled(2, Size{}, hibernation)
 		s.restoreOldBackup(func() { s.waitUntil("20:00:00") }, disconnected)
-		expectSizes(t, s, want)
+		warned := slices.Contains(expectSizes(t, s, want), v1alpha1.DrainTimedOutEvent)
+		NewWithT(t).Expect(warned).To(Equal(disconnected > drainTimeout))
 	}
 }
 
