@@ -27,6 +27,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -64,9 +65,9 @@ func isOpen(b *v1alpha1.Booking) bool {
 // Set holds the Bookings of one Cluster whose end the manager has not reported. They share memory with the reader's
 // cache, and must not be modified.
 type Set struct {
-	// Accepted holds the Bookings that apply, sorted by their start.
+	// Accepted holds the Bookings that apply.
 	Accepted []*v1alpha1.Booking
-	// BeyondLimit holds the Bookings that start last, so that a new Booking cannot displace a running one.
+	// BeyondLimit holds the Bookings that start last among those that are not in use.
 	BeyondLimit []*v1alpha1.Booking
 	Invalid     []*v1alpha1.Booking
 }
@@ -81,6 +82,9 @@ func Read(ctx context.Context, c client.Reader, cluster client.ObjectKey) (Set, 
 		return Set{}, err
 	}
 	slices.SortFunc(all, compareStart)
+	if len(all) > Limit {
+		all = inUseFirst(all)
+	}
 
 	var set Set
 	for _, b := range all {
@@ -94,6 +98,21 @@ func Read(ctx context.Context, c client.Reader, cluster client.ObjectKey) (Set, 
 		}
 	}
 	return set, nil
+}
+
+// inUseFirst moves the Bookings whose Nodes are usable or starting to the front. The start alone does not protect them,
+// because a user can move the start of an older Booking.
+func inUseFirst(all []*v1alpha1.Booking) []*v1alpha1.Booking {
+	var inUse, others []*v1alpha1.Booking
+	for _, b := range all {
+		ready := meta.FindStatusCondition(b.Status.Conditions, v1alpha1.ReadyCondition)
+		if ready != nil && (ready.Status == metav1.ConditionTrue || ready.Reason == v1alpha1.BookingStartingReason) {
+			inUse = append(inUse, b)
+		} else {
+			others = append(others, b)
+		}
+	}
+	return append(inUse, others...)
 }
 
 // compareStart orders Bookings by the time at which they take effect, and then by name.

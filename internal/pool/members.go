@@ -42,6 +42,20 @@ func OfMember(ctx context.Context, c client.Reader, member client.Object) (Pool,
 	return p, err == nil, client.IgnoreNotFound(err)
 }
 
+// MachineSetsAreBelow reports whether the pool has MachineSets that together ask for fewer than the given replicas. Cluster
+// API then still deletes Machines for an earlier scale-down, even if the pool's replicas have been raised again.
+func (p Pool) MachineSetsAreBelow(ctx context.Context, c client.Reader, replicas int32) (bool, error) {
+	sets := &clusterv1.MachineSetList{}
+	if err := p.listMembers(ctx, c, sets); err != nil {
+		return false, fmt.Errorf("listing the MachineSets of %s: %w", p, err)
+	}
+	var total int32
+	for i := range sets.Items {
+		total += ptr.Deref(sets.Items[i].Spec.Replicas, 0)
+	}
+	return len(sets.Items) > 0 && total < replicas, nil
+}
+
 // Progress describes how far Cluster API has brought a pool toward its spec.replicas.
 type Progress struct {
 	// Hosts includes starting and terminating hosts.

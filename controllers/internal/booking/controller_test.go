@@ -40,6 +40,9 @@ func TestReconcilerReportsWhetherTheBookedNodesAreUsable(t *testing.T) {
 		f.workers.Annotations = pool.State{Applied: pool.Applied{Mode: pool.Sized, Since: evening}}.Annotations()
 		f.machine.Labels = nil
 	}
+	stillShrinking := func(f *fixture) {
+		f.others = append(f.others, &clusterv1.MachineSet{ObjectMeta: f.machine.ObjectMeta, Spec: clusterv1.MachineSetSpec{Replicas: new(int32(0))}})
+	}
 	cordoned := func(f *fixture) { f.nodeProblem = "Node a is cordoned" }
 	overdue := func(f *fixture) {
 		f.office.Status.Pools = new(int32(1))
@@ -73,6 +76,7 @@ func TestReconcilerReportsWhetherTheBookedNodesAreUsable(t *testing.T) {
 		"True/NodesReady: .*MachineDeployment workers":         nil,
 		"False/Starting: .*waiting for the manager":            {asleep},
 		"False/Starting: .*Node a is cordoned":                 {cordoned},
+		"False/Starting: .*scale the MachineSets up":           {stillShrinking},
 		"False/NodeMissing: .*Node a is cordoned":              {cordoned, overdue},
 		"False/ClusterUnreachable":                             {unreachable},
 		"False/Upcoming: .*21:00:00Z for MachineDeployment":    {later},
@@ -140,6 +144,24 @@ func TestReconcilerReportsTheLastBookingBeyondTheLimitUntilOthersEnd(t *testing.
 	f.reconcile()
 	f.reconcile() // The status of the ended Booking triggers it.
 	f.g.Expect(f.ready(f.booking)).To(HavePrefix("True/"))
+}
+
+func TestReadKeepsAReadyBookingWithinTheLimitIfOlderOnesAreMovedForward(t *testing.T) {
+	f := newFixture(t)
+	f.booking.Status.ObservedGeneration = 1
+	conditions.Set(f.booking, nodesReady(""))
+	for i := range bookings.Limit {
+		b := newBooking(fmt.Sprint("moved-", i))
+		b.CreationTimestamp = after(-time.Hour)
+		conditions.Set(b, notReady(v1alpha1.BookingUpcomingReason, ""))
+		f.others = append(f.others, b)
+	}
+	f.start()
+
+	set, err := bookings.Read(f.ctx, f.Client, client.ObjectKeyFromObject(f.cluster))
+
+	f.g.Expect(err).NotTo(HaveOccurred())
+	f.g.Expect(set.BeyondLimit).To(ConsistOf(HaveField("Name", HavePrefix("moved-"))))
 }
 
 func TestReconcilerIgnoresAnEndedBookingUntilItIsExtended(t *testing.T) {

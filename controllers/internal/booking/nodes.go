@@ -46,13 +46,20 @@ func (o *observer) judgeNodes(ctx context.Context, cluster *clusterv1.Cluster, t
 	if err != nil {
 		return metav1.Condition{}, err
 	}
+	stillShrinks, err := t.Pool.MachineSetsAreBelow(ctx, o.evaluator.Reader, report.WantedNodes)
+	if err != nil {
+		return metav1.Condition{}, err
+	}
 	o.changesAt(t.Decision.Until())
 	o.changesAt(outcome.NextDeadline(report.Outcome))
 
 	hasSize := !t.Decision.Due && t.Pool.Size().Max > 0
 	message := strings.Replace(report.Message, t.String()+": ", "", 1)
+	hasNodes := hasSize && report.ReadyNodes >= report.WantedNodes
 	switch {
-	case hasSize && report.ReadyNodes >= report.WantedNodes:
+	case hasNodes && stillShrinks:
+		return notReady(v1alpha1.BookingStartingReason, "waiting for Cluster API to scale the MachineSets up again"), nil
+	case hasNodes:
 		return nodesReady(t.Decision.DescribeNotice()), nil
 	case health.RuleOf(report.Reason).Health >= health.Warning:
 		return notReady(report.Reason, message), nil
