@@ -57,7 +57,12 @@ func decideSize(in Input) Decision {
 	current, happened := readNews(stored, goal, in)
 	c := situation{Goal: goal, news: happened, in: in}
 
-	d := Decision{Goal: goal, Obstacle: c.findObstacle(), in: in}
+	// The end of a Booking does not undo earlier manual scaling.
+	stored.seen.Manual = c.trackManualSize(stored)
+	current.seen.Manual = stored.seen.Manual
+	c.manualReplicas = stored.seen.Manual.replicasUnder(goal.Target)
+
+	d := Decision{Goal: c.Goal, Obstacle: c.findObstacle(), in: in}
 	switch {
 	case d.IsPaused():
 		d.State = in.State

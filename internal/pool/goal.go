@@ -24,6 +24,8 @@ type Goal struct {
 	// Wanted is the size that the schedules ask for. IsAwake is true if that is the pool's own size.
 	Wanted  Size
 	IsAwake bool
+	// manualReplicas is the number of replicas that a user had set before a Booking, or zero.
+	manualReplicas int32
 }
 
 func (g Goal) isScheduled() bool { return len(g.Target.Sources) > 0 }
@@ -37,6 +39,9 @@ func (g Goal) Limit() int32 {
 	}
 	return g.Wanted.Max
 }
+
+// Remaining returns the number of replicas that a scale-down leaves.
+func (g Goal) Remaining() int32 { return max(g.Limit(), g.manualReplicas) }
 
 // fewestReplicas returns the number of replicas to which a smaller pool grows.
 func (g Goal) fewestReplicas() int32 {

@@ -38,7 +38,7 @@ type surplus struct {
 
 // resize gives the pool its wanted size, except for the surplus replicas that must still wait.
 func (c situation) resize(s State) State {
-	periods := planSurplus(s.surplus(), s.Replicas, c.Limit(), c.in.Now)
+	periods := planSurplus(s.surplus(), s.Replicas, c.Remaining(), c.in.Now)
 	replicas := s.Replicas - c.in.idleReplicas
 	for _, period := range periods {
 		if !c.in.Now.Before(s.endOf(period)) {
@@ -46,10 +46,10 @@ func (c situation) resize(s State) State {
 		}
 	}
 	next := c.lower(s, replicas)
-	if next.Replicas <= c.Limit() {
+	if next.Replicas <= c.Remaining() {
 		return c.withWantedSize(next)
 	}
-	next.seen.Surplus = planSurplus(periods, next.Replicas, c.Limit(), c.in.Now)
+	next.seen.Surplus = planSurplus(periods, next.Replicas, c.Remaining(), c.in.Now)
 	start := periods[len(periods)-1].Start
 	continues := s.GracePeriod != nil && s.GracePeriod.Start.Equal(start)
 	if continues && !c.due && next.Replicas == s.Replicas {
@@ -179,14 +179,14 @@ func (s State) DescribeGracePeriod() string {
 // WithoutIdleReplicas returns the decision if only the given number of replicas are busy or wanted.
 func (d Decision) WithoutIdleReplicas(remaining int32) Decision {
 	in := d.in
-	in.idleReplicas = in.State.Replicas - max(remaining, d.Limit())
+	in.idleReplicas = in.State.Replicas - max(remaining, d.Remaining())
 	return Decide(in)
 }
 
 // EndGracePeriod gives the pool its wanted size, if it is in its grace period. It is meant for forecasts.
 func (d *Decision) EndGracePeriod() {
 	if d.GracePeriod != nil {
-		d.Replicas = min(d.Replicas, d.Limit())
+		d.Replicas = min(d.Replicas, d.Remaining())
 		d.State = d.withWantedSize(d.State)
 	}
 }

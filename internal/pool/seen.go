@@ -45,6 +45,8 @@ type seen struct {
 	Own bool `json:"own,omitempty"`
 	// RaisedTo is the size up to which the replicas come from a schedule without an outside size.
 	RaisedTo int32 `json:"raisedTo,omitempty"`
+	// Manual is set until the scale-down after the last Booking.
+	Manual manualSize `json:"manual,omitzero"`
 	// LostSize holds the replicas that became the pool's own size when its stored state was removed.
 	LostSize *int32 `json:"lostSize,omitempty"`
 

@@ -232,6 +232,9 @@ func (c situation) settle(s State) State {
 		s.seen.Gone = nil
 		s.seen.RaisedTo = c.Target.Raise.Max
 	}
+	if s.GracePeriod == nil && !c.Target.IsBooked() {
+		s.seen.Manual = manualSize{}
+	}
 	if (c.due || c.Target.Active) && !slices.ContainsFunc(c.in.Sources, Source.usesOwnSize) {
 		s.Saved.Replicas = nil // It would become outdated.
 	}

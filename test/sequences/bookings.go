@@ -60,6 +60,13 @@ func (s Setup) isBooked(slot int, one spec) bool {
 	return slices.ContainsFunc(s.bookings[:], func(b booking) bool { return b.isRunning(s.Now) && b.appliesTo(slot, one) })
 }
 
+// isRaisedByBooking reports whether a schedule is active only because of a Booking.
+func (s Setup) isRaisedByBooking() bool {
+	regular := s
+	regular.bookings = [bookers]booking{}
+	return s.wish().active != regular.wish().active
+}
+
 // nextBookingEdge returns the next start or end of a Booking, or limit if that is earlier.
 func (s Setup) nextBookingEdge(limit time.Time) time.Time {
 	for _, b := range s.bookings {

@@ -43,13 +43,40 @@ func TestBookingInsideAWindowKeepsManualScaling(t *testing.T) {
 	expectSizes(t, s, "13:00:00 5")
 }
 
-func TestStartOfABookingKeepsMachinesThatAUserAdded(t *testing.T) {
-	s := settled(3, Size{}, sized(byDay, exactly(3)))
-	s.waitUntil("19:00:00")
-	s.scale(5)
-	s.book(0, time.Hour, time.Hour)
-	s.waitUntil("21:00:00")
-	expectSizes(t, s, "18:00:00 0", "19:00:00 5", "21:00:00 0")
+func TestBookingKeepsMachinesThatAUserHadAdded(t *testing.T) {
+	for _, schedule := range []spec{sized(byDay, exactly(3)), hibernation, hibernation.withNotice()} {
+		s := settled(3, Size{}, schedule)
+		s.waitUntil("19:00:00")
+		s.scale(5)
+		s.book(0, time.Hour, time.Hour)
+		s.waitUntil("22:00:00")
+		s.book(1, 0, time.Hour)
+		s.cancel(1)
+		expectSizes(t, s, "18:00:00 0", "19:00:00 5")
+	}
+}
+
+func TestPoolReturnsToItsManualSizeAfterABooking(t *testing.T) {
+	for name, row := range map[string]struct {
+		act  func(*Sequence)
+		want []string
+	}{
+		"and keeps its own size":      {func(s *Sequence) { s.cancel(0); s.waitUntil("08:00:00") }, []string{"20:30:00 1", "08:00:00 3"}},
+		"if the Nodes are idle":       {func(s *Sequence) { s.do("finish all Pods").Busy = false; s.cancel(0) }, []string{"20:00:10 1"}},
+		"if its schedule is restored": {func(s *Sequence) { s.restore(); s.wait(time.Hour); s.cancel(0) }, []string{"21:30:00 1"}},
+		"unless it is stopped":        {func(s *Sequence) { s.override(0, false, 2*time.Hour) }, []string{"20:30:00 0"}},
+		"unless a window has passed":  {func(s *Sequence) { s.waitUntil("19:00:00") }, []string{"19:30:00 0"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := settled(3, Size{}, hibernation.withGracePeriod())
+			s.waitUntil("19:00:00")
+			s.scale(1)
+			s.waitUntil("20:00:00")
+			s.book(0, 0, 23*time.Hour)
+			row.act(s)
+			expectSizes(t, s, append([]string{"18:30:00 0", "19:00:00 1", "20:00:00 3"}, row.want...)...)
+		})
+	}
 }
 
 func TestCancelledBookingGetsTheGracePeriod(t *testing.T) {

@@ -148,7 +148,7 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 		h.disturbed, h.predicted = next.Now, next.predicted
 	}
 	h.raised = h.raised || h.wish.raised
-	onlyBookingRaises := h.wish.size.Max >= previous.size.Max && h.now.bookings != [bookers]booking{}
+	involvesBooking := h.now.isRaisedByBooking() || h.before.isRaisedByBooking()
 	switch {
 	case next.scale.Set:
 		if h.scaledByHand, h.ownMax = true, max(h.ownMax, next.scale.Min); h.wish.own || !wasAtRest {
@@ -156,7 +156,7 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 		}
 	case next.maximum.Set:
 		h.scaledByHand = true
-	case onlyBookingRaises && h.now.Replicas > h.wish.size.Max:
+	case involvesBooking: // The pool returns to its manual size afterwards.
 	case wasAtRest && !edited && !h.wish.frozen && !h.wish.raised && !h.wish.own && (previous.own && !previous.raised || !previous.own && h.wish.size != previous.size):
 		h.scaledByHand = false
 	}

@@ -108,7 +108,7 @@ func (o *observed) planIdleShutdown(starts []string, removeIdle bool) idleShutdo
 		why = forRemoval
 	}
 	sortByRank(members, why)
-	surplus := len(members) - int(o.scheduled.Limit())
+	surplus := len(members) - int(o.scheduled.Remaining())
 	counting := needsCounting(members, surplus)
 
 	plan := idleShutdown{shutdowns: map[string]pool.Shutdown{}, unmarked: int32(len(members))}
