@@ -24,6 +24,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
 // removals is what a user knows about the grace periods and drains of a pool.
@@ -94,6 +95,10 @@ func (s Setup) drainTimeoutAbove(replicas int32, w wish) (longest time.Duration)
 }
 
 func (h *history) trackGracePeriod(previous wish) {
+	wasAwake := previous.own && h.before.Scheduled != pool.GracePeriodReason && h.isUndisturbedSince(h.now.Now)
+	if wasAwake && !h.wish.own { // Waking has ended the earlier scale-down, with the grace periods of deleted schedules.
+		h.tooLargeSince = time.Time{}
+	}
 	tooLarge := h.startingReplicas() > h.wish.size.Max && (!h.wish.own || h.raised)
 	switch {
 	case tooLarge && h.tooLargeSince.IsZero():
