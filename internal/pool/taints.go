@@ -70,8 +70,8 @@ func (t *Taints) SetOn(all map[string]string) {
 // All returns the taints, also if t is nil.
 func (t *Taints) All() []v1alpha1.NodeTaint { return ptr.Deref(t, Taints{}).List }
 
-// Applied returns the start of the NodeTainted message of a Machine whose Node has these taints. A Machine's generation
-// does not change with them, so only the message shows whether the condition is current.
+// Applied returns the start of the NodeTainted message of a Machine whose Node has these taints. It changes with
+// them, so that the update of the Machine triggers a new status of its ScheduledPools.
 func (t *Taints) Applied() string {
 	return "The Node has the taints of its ScheduledPools (revision " + shortHash(encodeJSON(t.All())) + ")"
 }

@@ -37,11 +37,8 @@ import (
 // Nodes of its cluster. why is "" if the Node accepts Pods. If known is false, the Node could not be read,
 // and the caller should keep its last result and retry.
 func (n *Nodes) WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, name string, declared []v1alpha1.NodeTaint) (why string, known bool) {
-	node := &corev1.Node{}
-	read := func(ctx context.Context, cached client.Reader) error {
-		return client.IgnoreNotFound(cached.Get(ctx, client.ObjectKey{Name: name}, node))
-	}
-	if n.watchNodes(ctx, cluster) != nil || !n.Search(ctx, cluster, read) {
+	node, known := n.Cached(ctx, cluster, name)
+	if !known {
 		return "", false
 	}
 	if node.Name == "" {

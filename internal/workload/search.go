@@ -57,6 +57,15 @@ func (n *Nodes) List(ctx context.Context, cluster client.ObjectKey) (nodes []cor
 	return list.Items, known
 }
 
+// Cached is like [Nodes.List] for one Node. The result has no name if the Node does not exist.
+func (n *Nodes) Cached(ctx context.Context, cluster client.ObjectKey, name string) (node *corev1.Node, known bool) {
+	node = &corev1.Node{}
+	known = n.watchNodes(ctx, cluster) == nil && n.Search(ctx, cluster, func(ctx context.Context, cached client.Reader) error {
+		return client.IgnoreNotFound(cached.Get(ctx, client.ObjectKey{Name: name}, node, client.UnsafeDisableDeepCopy))
+	})
+	return node, known
+}
+
 // searchTimeouts holds the time at which a search last timed out in each workload cluster. The zero value is
 // ready to use.
 type searchTimeouts struct {

@@ -69,6 +69,8 @@ type Reconciler struct {
 	WhyUnschedulable WhyUnschedulableFunc
 	// ListNodes is set in the same way. If it is nil, Nodes without a Machine are not reported.
 	ListNodes ListNodesFunc
+	// ReadNode is set in the same way. Only ScheduledPools with nodeTaints need it.
+	ReadNode ReadNodeFunc
 	// Recorder emits Events on ScheduledPools.
 	Recorder record.EventRecorder
 	// Clock provides the time at which schedules are evaluated.
@@ -93,6 +95,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	r.Nodes.Requests = r.requestsForNodesOf
 	r.Nodes.NodeChanged = predicate.Or(workload.SchedulabilityChanged(), machineOfNodeChanged)
 	r.ListNodes = r.Nodes.List
+	r.ReadNode = r.Nodes.Cached
 	r.WhyUnschedulable = r.Nodes.WhyUnschedulable
 	watches := ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
@@ -132,6 +135,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, err
 	}
 	seen.excludeUnschedulable(ctx, r.WhyUnschedulable)
+	seen.confirmTaints(ctx, r.ReadNode)
 	if err := r.findNodesWithoutMachine(ctx, seen.pools); err != nil {
 		return ctrl.Result{}, err
 	}

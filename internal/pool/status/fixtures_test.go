@@ -105,6 +105,15 @@ func setCondition(o conditions.Setter, conditionType string, is metav1.Condition
 	conditions.Set(o, metav1.Condition{Type: conditionType, Status: is, Reason: reason, Message: message})
 }
 
+func (f *fixture) readNode(_ context.Context, _ client.ObjectKey, name string) (*corev1.Node, bool) {
+	for i := range f.nodes {
+		if f.nodes[i].Name == name {
+			return &f.nodes[i], !f.disconnected
+		}
+	}
+	return &corev1.Node{}, !f.disconnected
+}
+
 // update computes the status and its Warnings, and returns Ready as "Status/Reason: Message".
 func (f *fixture) update() string {
 	scheme := runtime.NewScheme()
@@ -121,6 +130,7 @@ func (f *fixture) update() string {
 	seen.excludeUnschedulable(context.Background(), func(context.Context, client.ObjectKey, string, []v1alpha1.NodeTaint) (string, bool) {
 		return f.unschedulable, !f.disconnected
 	})
+	seen.confirmTaints(context.Background(), f.readNode)
 	f.requeueAfter = computeStatus(seen, f.now).RequeueAfter
 	emitEvents(before, f.sp, func(eventType, reason, _ string) {
 		if eventType == corev1.EventTypeWarning {

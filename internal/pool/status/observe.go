@@ -70,6 +70,9 @@ type observedPool struct {
 	// taints are those that are declared for the pool. tainted has a message for each reason of NodeTainted that applies.
 	taints  []v1alpha1.NodeTaint
 	tainted map[string]string
+	// taintedNodes names the Nodes whose Machines report no problem with taints. awaitsTaints is true if one is outdated.
+	taintedNodes []string
+	awaitsTaints bool
 }
 
 func observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, variableEnabled bool, now time.Time) (seen observation, err error) {

@@ -83,6 +83,9 @@ func (o observation) nextChange(now time.Time) time.Time {
 		if o.pools[i].unsearched {
 			times = append(times, now.Add(searchRetry))
 		}
+		if o.pools[i].awaitsTaints {
+			times = append(times, now.Add(taintsRetry))
+		}
 	}
 	return requeue.Next(now, times...)
 }

@@ -21,9 +21,9 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -36,7 +36,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// observeTaints finds out whether the Nodes have the taints of the pool's ScheduledPools.
+const waitingForTaints = "waiting for the manager to update the taints of the Nodes"
+
+// taintsRetry covers a Node cache that lags behind the update of the Machine, which triggers the reconcile.
+const taintsRetry = 5 * time.Second
+
+// observeTaints reads what the pool and its Machines report about the taints of its ScheduledPools.
 func (p *observedPool) observeTaints(ctx context.Context, c client.Reader, now time.Time) error {
 	schedules, err := pool.Schedules(ctx, c, p.Pool)
 	machines, machinesErr := p.Machines(ctx, c)
@@ -55,22 +60,59 @@ func (p *observedPool) observeTaints(ctx context.Context, c client.Reader, now t
 	if slices.ContainsFunc(d.All(), func(t v1alpha1.NodeTaint) bool { return !slices.Contains(stored.All(), t) }) {
 		note(v1alpha1.TaintsNotObservedReason, "waiting for the manager to store the taints on the pool. If this lasts, check the pool's Events, pause and watch-filter label")
 	}
-	applied := stored.Applied()
 	for i := range machines {
 		m := &machines[i]
 		switch c := conditions.Get(m, v1alpha1.NodeTaintedCondition); {
 		case !m.DeletionTimestamp.IsZero(), !m.Status.NodeRef.IsDefined():
-		case c == nil, c.Status == metav1.ConditionTrue && !strings.HasPrefix(c.Message, applied):
-			note(v1alpha1.TaintsNotObservedReason, "waiting for the manager to update the taints of the Nodes")
+		case c == nil:
+			note(v1alpha1.TaintsNotObservedReason, waitingForTaints)
 		case c.Reason == v1alpha1.NoNodeYetReason, c.Reason == v1alpha1.NodeNotReadyReason:
 			if conditions.IsTrue(m, clusterv1.MachineNodeReadyCondition) { // A Node that is not Ready is no problem of its taints.
 				note(v1alpha1.TaintsNotObservedReason, "waiting for the manager to taint the Node of Machine "+m.Name)
 			}
 		case c.Status != metav1.ConditionTrue:
 			note(c.Reason, "Machine "+m.Name+": "+c.Message)
+		default:
+			p.taintedNodes = append(p.taintedNodes, m.Status.NodeRef.Name)
 		}
 	}
 	return errors.Join(err, machinesErr)
+}
+
+// ReadNodeFunc is like [ListNodesFunc] for one Node. The result has no name if the Node does not exist.
+type ReadNodeFunc func(ctx context.Context, cluster client.ObjectKey, name string) (node *corev1.Node, known bool)
+
+// confirmTaints reads the Nodes, because a Machine's condition does not show whether it is older than the pool's
+// taints. If a Node cannot be read, the last result for the current spec applies.
+func (o observation) confirmTaints(ctx context.Context, read ReadNodeFunc) {
+	last := conditions.Get(o.ScheduledPool, v1alpha1.NodeTaintedCondition)
+	confirmed := last != nil && last.Status == metav1.ConditionTrue && last.ObservedGeneration == o.ScheduledPool.Generation
+	for i := range o.pools {
+		p := &o.pools[i]
+		stored, _ := p.Taints()
+		p.awaitsTaints = slices.ContainsFunc(p.taintedNodes, func(name string) bool {
+			node, known := read(ctx, p.ClusterKey(), name)
+			if !known {
+				return !confirmed
+			}
+			return node.Name != "" && !hasTaints(node, stored.All(), p.taints)
+		})
+		if p.awaitsTaints {
+			p.tainted[v1alpha1.TaintsNotObservedReason] = cmp.Or(p.tainted[v1alpha1.TaintsNotObservedReason], waitingForTaints)
+		}
+	}
+}
+
+// hasTaints reports whether a Node has all wanted taints, and no taint of the manager that is no longer declared.
+func hasTaints(node *corev1.Node, wanted, declared []v1alpha1.NodeTaint) bool {
+	isMissing := func(want v1alpha1.NodeTaint) bool {
+		return !slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool {
+			return t.Key == want.Key && t.Value == want.Value && string(t.Effect) == string(want.Effect)
+		})
+	}
+	isObsolete := func(t v1alpha1.NodeTaint) bool { return taints.Index(declared, t) < 0 }
+	applied, _ := taints.DecodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation]) // The Machine reports an invalid one.
+	return !slices.ContainsFunc(wanted, isMissing) && !slices.ContainsFunc(applied, isObsolete)
 }
 
 func taintCheck(is metav1.ConditionStatus, reason string) poolCheck {

@@ -33,6 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 func TestTaintConditionsReportAMachinePoolWithoutMachines(t *testing.T) {
@@ -52,10 +53,14 @@ func TestTaintConditionsReportAMachinePoolWithoutMachines(t *testing.T) {
 // withTaint gives the ScheduledPool a taint that has reached the pool and all Nodes.
 func (f *fixture) withTaint() *fixture {
 	f.sp.Spec.NodeTaints = []v1alpha1.NodeTaint{{Key: "team", Value: "ci", Effect: "NoSchedule"}}
-	stored := f.storeTaints(f.sp)
+	f.storeTaints(f.sp)
 	for _, m := range f.machines {
 		m.Status.NodeRef.Name = m.Name
-		setCondition(m, v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, stored.Applied())
+		setCondition(m, v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, "")
+		f.nodes = append(f.nodes, corev1.Node{
+			ObjectMeta: metav1.ObjectMeta{Name: m.Name, Annotations: map[string]string{v1alpha1.AppliedTaintsAnnotation: taints.EncodeRecord(f.sp.Spec.NodeTaints)}},
+			Spec:       corev1.NodeSpec{Taints: []corev1.Taint{{Key: "team", Value: "ci", Effect: "NoSchedule"}}},
+		})
 	}
 	return f
 }
@@ -115,4 +120,28 @@ func TestTaintConditionsAnnounceTheRemovalOfTheLastTaint(t *testing.T) {
 	f.now = f.now.Add(time.Minute)
 	f.storeTaints(f.sp)
 	f.g.Expect(f.tainted()).To(BeEmpty())
+}
+
+func TestTaintConditionsWaitUntilAnEditHasReachedEveryNode(t *testing.T) {
+	f := newFixture(t).withTaint()
+	f.sp.Spec.NodeTaints[0].Value = "batch"
+	f.storeTaints(f.sp)
+	for _, node := range f.nodes {
+		f.g.Expect(f.tainted()).To(HavePrefix("Unknown/TaintsNotObserved"))
+		f.g.Expect(f.requeueAfter).To(Equal(taintsRetry))
+		node.Spec.Taints[0].Value = "batch"
+	}
+	f.g.Expect(f.tainted()).To(HavePrefix("True/Applied"))
+
+	f.nodes[0].Annotations[v1alpha1.AppliedTaintsAnnotation] = taints.EncodeRecord([]v1alpha1.NodeTaint{{Key: "removed", Effect: "NoSchedule"}})
+	f.g.Expect(f.tainted()).To(HavePrefix("Unknown/TaintsNotObserved"))
+}
+
+func TestTaintConditionsKeepTheirResultForUnreadableNodesUntilAnEdit(t *testing.T) {
+	f := newFixture(t).withTaint()
+	f.update()
+	f.disconnected = true
+	f.g.Expect(f.tainted()).To(HavePrefix("True/Applied"))
+	f.sp.Generation++
+	f.g.Expect(f.tainted()).To(HavePrefix("Unknown/TaintsNotObserved"))
 }
