@@ -42,6 +42,7 @@ type clusterReport struct {
 	// Each Node that the gate applies to or that has the taint is in one of these counts.
 	ready, waiting, gated, unprotected int32
 	longestGated                       time.Duration
+	allGatedTooLong                    bool
 	problems                           []v1alpha1.NodeGateProblem
 }
 
@@ -145,8 +146,6 @@ const allGatedWarningAfter = 5 * time.Minute
 
 const allGatedRemedy = "See status.problems for the Pods that they wait for"
 
-var allGatedTooLongMessage = fmt.Sprintf("Every Node has had the taint for more than %.0f minutes. %s", allGatedWarningAfter.Minutes(), allGatedRemedy)
-
 // reportAllGated reports that every Node is gated, unless they are all off. The caller must hold the lock.
 func (w *gatedCluster) reportAllGated(g *runningGate, r *clusterReport) {
 	var waits []time.Duration
@@ -160,7 +159,8 @@ func (w *gatedCluster) reportAllGated(g *runningGate, r *clusterReport) {
 	case slices.Min(waits) < allGatedWarningAfter:
 		r.addProblem(v1alpha1.GateAllNodesGatedReason, "Every Node has the taint. "+allGatedRemedy)
 	default:
-		r.addProblem(v1alpha1.GateAllNodesGatedReason, allGatedTooLongMessage)
+		r.allGatedTooLong = true
+		r.addProblem(v1alpha1.GateAllNodesGatedReason, fmt.Sprintf("Every Node has had the taint for more than %.0f minutes. %s", allGatedWarningAfter.Minutes(), allGatedRemedy))
 	}
 }
 

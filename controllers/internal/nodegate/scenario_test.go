@@ -135,7 +135,7 @@ func (s *scenario) gatedAfter(d time.Duration) (names []string) {
 func (s *scenario) ready() string {
 	before := s.gate.DeepCopy()
 	s.gate.Status = s.Status(s.gate)
-	ownedStatus.Events(before, s.gate, func(_, reason, _ string) { s.warnings = append(s.warnings, reason) })
+	emitWarnings(before, s.gate, s.reports(s.gate), func(_, reason, _ string) { s.warnings = append(s.warnings, reason) })
 	c := conditions.Get(s.gate, v1alpha1.ReadyCondition)
 	return fmt.Sprintf("%s/%s: %s", c.Status, c.Reason, c.Message)
 }

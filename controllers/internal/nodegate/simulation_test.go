@@ -192,11 +192,16 @@ func (s *simulation) DeleteGate(g *v1alpha1.NodeGate) {
 }
 
 func (s *simulation) Status(g *v1alpha1.NodeGate) v1alpha1.NodeGateStatus {
-	report, updated := &clusterReport{cluster: s.cluster.Name}, *g
+	updated := *g
+	setStatus(&updated, s.reports(g))
+	return updated.Status
+}
+
+func (s *simulation) reports(g *v1alpha1.NodeGate) []*clusterReport {
+	report := &clusterReport{cluster: s.cluster.Name}
 	_, err := s.manager.report(s.gates[s.indexOf(g)], report)
 	s.must(err)
-	setStatus(&updated, []*clusterReport{report})
-	return updated.Status
+	return []*clusterReport{report}
 }
 
 func (s *simulation) CreateNode(node *corev1.Node) {

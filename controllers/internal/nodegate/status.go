@@ -119,7 +119,7 @@ func (r *Reconciler) updateStatus(ctx context.Context, g selection, clusters []c
 	}
 	result := status.Stall(updated, ctrl.Result{RequeueAfter: statusInterval})
 	last.exportMetrics(updated, reports)
-	if err := status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, ownedStatus, g.NodeGate, updated); err != nil {
+	if err := status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, ownedStatus(reports), g.NodeGate, updated); err != nil {
 		return ctrl.Result{}, err
 	}
 	if updated.ResourceVersion != g.ResourceVersion {
@@ -141,19 +141,27 @@ func (r *reporter) isSettling(g *v1alpha1.NodeGate, now time.Time) bool {
 	return now.Sub(r.unsettledSince) < statusInterval
 }
 
-var ownedStatus = status.OwnedFields[*v1alpha1.NodeGate]{
-	Copy: func(from, to *v1alpha1.NodeGate) { to.Status = from.Status },
-	Events: func(before, updated *v1alpha1.NodeGate, emit status.EmitFunc) {
-		ready := conditions.Get(updated, v1alpha1.ReadyCondition)
-		if ready.Status == metav1.ConditionFalse && ready.Reason != v1alpha1.GateAllNodesGatedReason && ready.Reason != conditions.GetReason(before, v1alpha1.ReadyCondition) {
-			emit(corev1.EventTypeWarning, ready.Reason, ready.Message)
+func ownedStatus(reports []*clusterReport) status.OwnedFields[*v1alpha1.NodeGate] {
+	return status.OwnedFields[*v1alpha1.NodeGate]{
+		Copy: func(from, to *v1alpha1.NodeGate) { to.Status = from.Status },
+		Events: func(before, updated *v1alpha1.NodeGate, emit status.EmitFunc) {
+			emitWarnings(before, updated, reports, emit)
+		},
+	}
+}
+
+func emitWarnings(before, updated *v1alpha1.NodeGate, reports []*clusterReport, emit status.EmitFunc) {
+	ready := conditions.Get(updated, v1alpha1.ReadyCondition)
+	if ready.Status == metav1.ConditionFalse && ready.Reason != v1alpha1.GateAllNodesGatedReason && ready.Reason != conditions.GetReason(before, v1alpha1.ReadyCondition) {
+		emit(corev1.EventTypeWarning, ready.Reason, ready.Message)
+	}
+	for _, p := range updated.Status.Problems {
+		tooLong := p.Reason == v1alpha1.GateAllNodesGatedReason &&
+			slices.ContainsFunc(reports, func(r *clusterReport) bool { return r.cluster == p.Cluster && r.allGatedTooLong })
+		if (p.Reason == v1alpha1.GateTaintKeptReason || tooLong) && !slices.Contains(before.Status.Problems, p) {
+			emit(corev1.EventTypeWarning, p.Reason, "Cluster "+p.Cluster+": "+p.Message)
 		}
-		for _, p := range updated.Status.Problems {
-			if (p.Reason == v1alpha1.GateTaintKeptReason || p.Message == allGatedTooLongMessage) && !slices.Contains(before.Status.Problems, p) {
-				emit(corev1.EventTypeWarning, p.Reason, "Cluster "+p.Cluster+": "+p.Message)
-			}
-		}
-	},
+	}
 }
 
 // setStatus sets a gate's counts, problems, and Ready and Paused conditions.
