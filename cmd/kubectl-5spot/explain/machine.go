@@ -59,12 +59,12 @@ func Machine(s Situation) Answer {
 	a.addReason(scheduleMessage(active))
 	ready := conditions.Get(sm, v1alpha1.MachineReadyCondition)
 	for _, t := range []string{v1alpha1.ScheduleValidCondition, v1alpha1.ObjectsValidCondition, v1alpha1.MachineUpToDateCondition} {
-		if c := conditions.Get(sm, t); c != nil && c.Status == metav1.ConditionFalse && (ready == nil || c.Message != ready.Message) {
-			a.addReason(withPeriod(c.Message))
+		if conditions.IsFalse(sm, t) && conditions.GetReason(sm, t) != conditions.GetReason(sm, v1alpha1.MachineReadyCondition) {
+			a.addReason(withPeriod(conditions.GetMessage(sm, t)))
 		}
 	}
 	switch owned := s.Machine != nil && !s.Foreign(); {
-	case ready == nil, ready.Message != "" && ready.Message == active.Message:
+	case ready == nil, ready.Reason == v1alpha1.NoMachineReason: // It repeats the state of the schedule.
 	case ready.Status == metav1.ConditionTrue:
 		a.addReason(s.readyMessage())
 	case owned && conditions.GetReason(sm, v1alpha1.ReadyCondition) == v1alpha1.MachineStartingReason:
@@ -72,7 +72,7 @@ func Machine(s Situation) Answer {
 	case owned && s.Machine.DeletionTimestamp.IsZero() && !conditions.IsTrue(sm, v1alpha1.ReadyCondition):
 		a.addReason("The Machine is not Ready: " + withPeriod(ready.Message))
 	default: // Includes expected states, such as the grace period, in which the ScheduledMachine is still Ready.
-		a.addReason(withPeriod(ready.Message))
+		a.addFact(ready.Message)
 	}
 	a.Because = append(a.Because, describeOutcome(sm.Status.Outcome)...)
 	a.addFaults(sm)

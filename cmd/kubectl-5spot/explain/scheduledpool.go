@@ -63,8 +63,9 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 	if len(sp.Spec.ShutdownNotice) > 0 {
 		a.addReason("After an edit, the taints of shutdownNotice change when the schedules have settled, by default a minute later.")
 	}
-	if c := conditions.Get(sp, v1alpha1.NodeTaintedCondition); c != nil && c.Message != ready.Message {
-		a.addReason(describeCondition(c))
+	tainted := conditions.Get(sp, v1alpha1.NodeTaintedCondition)
+	if tainted != nil && (tainted.Status == metav1.ConditionTrue || tainted.Reason != ready.Reason) { // Ready can repeat a failure.
+		a.addReason(describeCondition(tainted))
 	}
 	return a
 }

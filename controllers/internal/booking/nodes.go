@@ -19,7 +19,6 @@ package booking
 import (
 	"cmp"
 	"context"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -54,7 +53,6 @@ func (o *observer) judgeNodes(ctx context.Context, cluster *clusterv1.Cluster, t
 	o.changesAt(outcome.NextDeadline(report.Outcome))
 
 	hasSize := !t.Decision.Due && t.Pool.Size().Max > 0
-	message := strings.Replace(report.Message, t.String()+": ", "", 1)
 	hasNodes := hasSize && report.ReadyNodes >= report.WantedNodes
 	switch {
 	case hasNodes && stillShrinks:
@@ -62,9 +60,9 @@ func (o *observer) judgeNodes(ctx context.Context, cluster *clusterv1.Cluster, t
 	case hasNodes:
 		return nodesReady(t.Decision.DescribeNotice()), nil
 	case health.RuleOf(report.Reason).Health >= health.Warning:
-		return notReady(report.Reason, message), nil
+		return notReady(report.Reason, report.Message), nil
 	default:
-		return notReady(v1alpha1.BookingStartingReason, cmp.Or(message, "the scheduled size is 0")), nil
+		return notReady(v1alpha1.BookingStartingReason, cmp.Or(report.Message, "the scheduled size is 0")), nil
 	}
 }
 

@@ -60,6 +60,8 @@ type observedPool struct {
 	paused      bool
 	unreachable bool
 	decision    pool.Decision
+	// unnamed is true if messages should omit the name of the pool.
+	unnamed bool
 	// previous is the last report about the pool. If it was not listed, it has the outcome of all unlisted pools.
 	previous v1alpha1.PoolStatus
 	listed   bool
@@ -134,6 +136,7 @@ type Reader struct {
 }
 
 // Read returns the status of a pool, apart from its taints. previous holds the running deadlines, and may be nil.
+// The message does not name the pool.
 func (r Reader) Read(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluster, previous *v1alpha1.Outcome) (v1alpha1.PoolStatus, error) {
 	observed, err := r.observe(ctx, p, cluster)
 	if err != nil {
@@ -141,6 +144,7 @@ func (r Reader) Read(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluste
 	}
 	observed.previous.Outcome = previous
 	observed.listed = true
+	observed.unnamed = true
 	seen := observation{pools: []observedPool{observed}}
 	seen.excludeUnschedulable(ctx, r.WhyUnschedulable)
 	measure(seen.pools, r.Evaluator.Now)

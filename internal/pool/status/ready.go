@@ -138,6 +138,8 @@ func describePools(all []observedPool, describe func(observedPool) string) (mess
 	for _, p := range all {
 		switch description := describe(p); {
 		case description == "":
+		case p.unnamed:
+			return description
 		case message == "":
 			message = p.String() + ": " + description
 		default:
