@@ -79,7 +79,7 @@ var Reasons = []struct {
 	{Rule{Health: Problem}, []string{
 		"ClusterNotWatched", "DeletionDeferred", "RequestsBlocked", "ScaledByOthers", "ScalingBlocked",
 	}},
-	// It also occurs during a normal upgrade, which Helm or Flux would roll back if an object stalled.
+	// It also occurs during an upgrade without a ClusterClass, which Helm or Flux would roll back if an object stalled.
 	{Rule{Health: Problem}, []string{"PoolVersionSkew"}},
 	{Rule{Health: Problem, Remote: true}, []string{
 		"BeingDeleted", "MaxGatedReached", "NoNodeYet", "NoReadyPods", "NodeHeldTooLong", "NodeNotReady", "NotInstalled", "NotReady",

@@ -57,6 +57,9 @@ const (
 	// PoolVersionSkewReason: the Kubernetes version of the pool does not fit its control plane, so a preflight check
 	// of Cluster API will block the next scale-up.
 	PoolVersionSkewReason = "PoolVersionSkew"
+	// ControlPlaneNotStableReason: the upgrade of a Cluster with a ClusterClass has not reached the pool yet, so new
+	// Machines wait. It ends without user action.
+	ControlPlaneNotStableReason = "ControlPlaneNotStable"
 	// NoDrainTimeoutReason: the pool is scaled to zero without a drain timeout, so a PodDisruptionBudget can
 	// keep a terminating Machine until the next window.
 	NoDrainTimeoutReason = "NoDrainTimeout"

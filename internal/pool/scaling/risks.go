@@ -45,12 +45,14 @@ func (o *observed) riskCondition(ctx context.Context, l *lookups) *metav1.Condit
 	if o.pool.IsMachinePool() {
 		infrastructure = l.infrastructure(ctx, o.pool)
 	}
+	lastingSkew, passingSkew := o.versionRisks(ctx, l)
 	var c *metav1.Condition
 	for _, risk := range []struct{ reason, message string }{
 		{pool.NoSizeToRestoreReason, o.savedSizeRisk()},
 		{pool.PoolTemplateMissingReason, o.templateRisk()},
-		{pool.PoolVersionSkewReason, o.versionSkewRisk(ctx, l)},
+		{pool.PoolVersionSkewReason, lastingSkew},
 
+		{pool.ControlPlaneNotStableReason, passingSkew},
 		{pool.ManagerOnPoolReason, o.managerRisk(ctx, l)},
 		{pool.HibernationSupersededReason, o.supersededRisk()},
 		{pool.ProviderLimitReason, o.providerLimitRisk(infrastructure)},

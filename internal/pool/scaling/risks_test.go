@@ -50,6 +50,7 @@ func TestRiskConditionWarnsUntilTheRemedyIsApplied(t *testing.T) {
 		pool.PoolVersionSkewReason: {
 			func(f *fixture) {
 				f.cluster.Spec.Topology.Version, f.md.Spec.Template.Spec.Version = "v1.36.4", "v1.36.3"
+				f.inTopology(alwaysFive).Metadata.Annotations = map[string]string{clusterv1.ClusterTopologyDeferUpgradeAnnotation: ""}
 			},
 			"skip-preflight-checks: ControlPlaneVersionSkew",
 			func(f *fixture) {

@@ -26,6 +26,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
 // This file predicts the version checks in Cluster API's core/reconcilers/machineset/machineset_preflight.go, which
@@ -37,6 +38,29 @@ const skipChecksKey = clusterv1.MachineSetSkipPreflightChecksAnnotation
 var sameVersionRule = capi.SkewRule{
 	Check: clusterv1.MachineSetPreflightCheckControlPlaneVersionSkew,
 	Text:  "the versions must be equal in a Cluster with a ClusterClass",
+}
+
+// versionRisks tells a version skew that a user must end from one that ends with the running upgrade.
+func (o *observed) versionRisks(ctx context.Context, l *lookups) (lasting, passing string) {
+	skew := o.versionSkewRisk(ctx, l)
+	if skew == "" || !o.isUpgradedByTopology() {
+		return skew, ""
+	}
+	return "", fmt.Sprintf("The Cluster is being upgraded to %s. A window that opens before Cluster API has upgraded the pool gets its Machines late", o.cluster.Spec.Topology.Version)
+}
+
+// isUpgradedByTopology reports whether Cluster API gives the pool the version of its Cluster without user action.
+// A hold also applies to all later pools of the topology.
+func (o *observed) isUpgradedByTopology() bool {
+	ref, inTopology := variables.PoolOf(o.pool.Object)
+	for _, entry := range o.cluster.Spec.Topology.Workers.MachineDeployments {
+		_, held := entry.Metadata.Annotations[clusterv1.ClusterTopologyHoldUpgradeSequenceAnnotation]
+		_, deferred := entry.Metadata.Annotations[clusterv1.ClusterTopologyDeferUpgradeAnnotation]
+		if held || entry.Name == ref.Name {
+			return inTopology && !held && !deferred
+		}
+	}
+	return false
 }
 
 // versionSkewRisk reports the first version check that will keep Cluster API from creating Machines.

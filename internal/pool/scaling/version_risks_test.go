@@ -103,3 +103,27 @@ func TestVersionSkewRiskUsesTheAnnotationOfTheBootstrapTemplateUnlessThePoolHasO
 	f.md.Annotations[skipChecksKey] = "ControlPlaneIsStable"
 	g.Expect(f.observe().versionSkewRisk(t.Context(), lookupsOf(template))).To(ContainSubstring("same minor version"))
 }
+
+func TestUpgradeOfATopologyIsAVersionSkewOnlyIfItLeavesThePoolBehind(t *testing.T) {
+	const deferred, held = clusterv1.ClusterTopologyDeferUpgradeAnnotation, clusterv1.ClusterTopologyHoldUpgradeSequenceAnnotation
+	for _, row := range []struct{ annotated, annotation, want string }{
+		{"", "", pool.ControlPlaneNotStableReason},
+		{"earlier", deferred, pool.ControlPlaneNotStableReason},
+		{"later", held, pool.ControlPlaneNotStableReason},
+		{"workers", deferred, pool.PoolVersionSkewReason},
+		{"workers", held, pool.PoolVersionSkewReason},
+		{"earlier", held, pool.PoolVersionSkewReason},
+	} {
+		f := newVersionFixture(kubeadmTemplate, "v1.37.0")
+		f.inTopology("")
+		entries := []clusterv1.MachineDeploymentTopology{{Name: "earlier"}, {Name: "workers"}, {Name: "later"}}
+		for i := range entries {
+			if entries[i].Name == row.annotated {
+				entries[i].Metadata.Annotations = map[string]string{row.annotation: ""}
+			}
+		}
+		f.cluster.Spec.Topology.Version = "v1.37.0"
+		f.cluster.Spec.Topology.Workers.MachineDeployments = entries
+		NewWithT(t).Expect(f.observe().riskCondition(t.Context(), nil)).To(HaveField("Reason", row.want), "%v", row)
+	}
+}
