@@ -36,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/fleetmodel"
 )
 
@@ -108,13 +109,75 @@ var faults = []func(*office){
 	func(o *office) { o.setRisk(pool.ClientSideApplyReason) },
 	func(o *office) { o.referTo(o.cluster.Name) },
 	func(o *office) { o.setSchedules(v1alpha1.Schedule{OnDemand: true, Enabled: new(false)}) },
+	func(o *office) { o.setRisk(pool.ControlPlaneNotStableReason) },
+	func(o *office) { o.disarmReclaim(v1alpha1.ReclaimAgentStartingReason) },
+	func(o *office) { o.disarmReclaim(v1alpha1.ReclaimAgentNotReadyReason) },
+	func(o *office) { o.addExpiringHolidays(0) },
+	func(o *office) { o.addExpiringHolidays(1) },
+	func(o *office) { o.addGate(false, v1alpha1.GateNotToleratedReason) },
+	func(o *office) { o.addGate(false, v1alpha1.GateSyncingReason) },
+	func(o *office) { o.addGate(false, v1alpha1.GateAllNodesGatedReason) },
+	func(o *office) { o.addGate(true, v1alpha1.GateNeverReadyReason) },
+	func(o *office) { o.addGate(true, v1alpha1.GateNodeGatedReason) }, // The host is off.
+	func(o *office) {
+		o.addGate(true, v1alpha1.GateNodeGatedReason).Status.Problems[0].Since.Time = o.Clock.Now()
+	},
+	func(o *office) { o.pause(o.addGate(true, v1alpha1.GateNodeGatedReason)) },
+	func(o *office) { o.addAether(v1alpha1.StartingReason, 0) },
+	func(o *office) { o.addAether(v1alpha1.StartingReason, 2) },
+	func(o *office) { o.addAether(v1alpha1.ApplyFailedReason, 2) },
+	func(o *office) { o.addAether(v1alpha1.WaitingForRolloutReason, 2) },
+	func(o *office) { o.addAddon(v1alpha1.RollingOutReason) },
+	func(o *office) { o.addAddon(v1alpha1.ClustersNotReadyReason) },
+}
+
+func (o *office) disarmReclaim(reason string) {
+	fleetmodel.SetCondition(o.desk.Object, v1alpha1.ReclaimArmedCondition, false, reason)
+}
+
+// addReconciled adds an object with the name of the Cluster, and a Ready condition that has just changed.
+func (o *office) addReconciled(object status.Object, ready bool, reason string) {
+	object.SetNamespace(o.cluster.Namespace)
+	object.SetName(o.cluster.Name)
+	fleetmodel.SetCondition(object, v1alpha1.ReadyCondition, ready, reason)
+	object.GetConditions()[0].LastTransitionTime.Time = o.Clock.Now()
+	o.Apply(object)
+}
+
+func (o *office) addExpiringHolidays(users int32) {
+	holidays := &v1alpha1.SharedSchedule{Status: v1alpha1.SharedScheduleStatus{ObservedGeneration: 1, Users: &users}}
+	o.addReconciled(holidays, true, v1alpha1.OutOfWindowReason)
+	fleetmodel.SetCondition(holidays, v1alpha1.ExceptionsCurrentCondition, false, v1alpha1.ExceptionsRunningOutReason)
+}
+
+// addGate adds a NodeGate for all Clusters, with one problem in this Cluster.
+func (o *office) addGate(ready bool, reason string) *v1alpha1.NodeGate {
+	gate := &v1alpha1.NodeGate{Status: v1alpha1.NodeGateStatus{ObservedGeneration: 1}}
+	gate.Status.Problems = []v1alpha1.NodeGateProblem{{Cluster: o.cluster.Name, Reason: reason}}
+	if ready {
+		reason = v1alpha1.GateActiveReason
+	}
+	o.addReconciled(gate, ready, reason)
+	return gate
+}
+
+func (o *office) addAether(reason string, agents int32) {
+	installation := &v1alpha1.AetherInstallation{Status: v1alpha1.AetherInstallationStatus{ObservedGeneration: 1}}
+	installation.Status.Agents.Desired = &agents
+	o.addReconciled(installation, false, reason)
+}
+
+func (o *office) addAddon(reason string) {
+	o.addReconciled(&v1alpha1.AetherAddon{Status: v1alpha1.AetherAddonStatus{ObservedGeneration: 1}}, false, reason)
 }
 
 // alertOf names the alert for each reason with which status reports one of the faults.
 var alertOf = map[string]string{
 	"NodeMissing": "NodeMissing", "HostNotDeleted": "HostNotDeleted", "TemplateNotFound": "MachineMissing", "StatusOutOfDate": "EdgeMissed",
 	"AboveScheduledSize": "PoolLeftOn", "SchedulePaused": "PausedTooLong", "ClusterUnreachable": "ClusterUnreachable",
-	"PoolTemplateMissing": "Stalled", "ScheduleNotFound": "ScheduleMissing",
+	"PoolTemplateMissing": "Stalled", "ScheduleNotFound": "ScheduleMissing", "ReclaimAgentNotReady": "ReclaimNotArmed",
+	"ExceptionsRunningOut": "HolidaysRunningOut", "NotTolerated": "NodeGateNotReady", "Syncing": "NodeGateNotReady", "Gated": "NotReady",
+	"Starting": "InstallationStuck", "ApplyFailed": "InstallationStuck", "ClustersNotReady": "NotReady",
 }
 
 // expectAgreement compares the problems of each Cluster, and the baseline of each object.
@@ -131,8 +194,8 @@ func (o *office) expectAgreement() {
 		}
 	}
 	for _, item := range o.status().Items {
-		if item.Health >= health.Unknown || item.Reason == v1alpha1.PoolAboveSizeReason {
-			printed.Insert(item.Cluster + " " + cmp.Or(alertOf[item.Reason], item.Reason))
+		if item.Health >= health.Unknown {
+			printed.Insert(cmp.Or(item.Cluster, item.Name) + " " + cmp.Or(alertOf[item.Reason], item.Reason))
 		}
 		if item.Nodes != nil {
 			baseline := sum(series, `,name="`+item.Name+`",object_namespace="team",state="baseline"`)
@@ -142,8 +205,31 @@ func (o *office) expectAgreement() {
 	o.g.Expect(sets.List(printed)).To(Equal(sets.List(exported)), "at %s: %q %q", o.Clock.Now(), o.rows(), problemsIn(series))
 }
 
+// expectMetricForEachProblem also holds before a deadline. The reverse does not, because the metric includes normal
+// startups whose deadline is in the alert rule.
+func (o *office) expectMetricForEachProblem() {
+	exported := o.currentProblems()
+	for _, item := range o.status().Items {
+		if item.Health >= health.Unknown {
+			place := cmp.Or(item.Cluster, item.Name)
+			o.g.Expect(exported).To(ContainElement(MatchRegexp(" %s/| /%[1]s$", place)), "%s %s", item.Ref(), item.State())
+		}
+	}
+}
+
+func TestLostNodeIsAProblemAtOnceAndAlertsAtItsDeadline(t *testing.T) {
+	o := newOffice(t)
+	o.runUntil("09:00")
+	o.workers.JoinFails = true
+	o.runUntil("09:10")
+	o.g.Expect(o.rows()).To(ContainElement("md/workers Problem: NodeMissing 0/3"))
+	o.g.Expect(o.currentProblems()).To(ConsistOf("NotReady MachineDeployment dev/workers"))
+	o.runUntil("09:30")
+	o.g.Expect(o.currentProblems()).To(ConsistOf("NodeMissing ScheduledPool dev/workers"))
+}
+
 func TestMetricsAndStatusAgreeOnGeneratedFleets(t *testing.T) {
-	for seed := range uint64(20) {
+	for seed := range uint64(30) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 0))
 			o := newOffice(t)
@@ -171,6 +257,9 @@ func TestMetricsAndStatusAgreeOnGeneratedFleets(t *testing.T) {
 				for _, inject := range faultsAt[at] {
 					inject()
 				}
+				o.Clock.SetTime(o.Clock.Now().Add(time.Minute))
+				o.g.Expect(o.Reconcile()).To(Succeed())
+				o.expectMetricForEachProblem()
 			}
 		})
 	}

@@ -27,8 +27,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -61,7 +59,7 @@ type demand struct {
 	// The fields up to taints apply only to pools. schedules names their enabled ScheduledPools.
 	schedules           []string
 	excess              int32
-	excessFinding       health.Finding
+	excessMessage       string
 	pendingEdge         string
 	activation, cleanup time.Time
 	taints              []v1alpha1.NodeTaint
@@ -142,7 +140,7 @@ func poolDemand(ctx context.Context, evaluator *pool.Evaluator, s *snapshot, p p
 	}
 	d.suspended = decision.Obstacle != nil && decision.Obstacle.Reason != pool.SchedulePausedReason
 	d.wanted, d.due, d.excess, d.pendingEdge = decision.WantedNodes(), decision.DueNodes(), decision.Excess(), decision.PendingEdge()
-	d.excessFinding = diagnosis.JudgeExcess(p, decision)
+	d.excessMessage = decision.DescribeExcess(p.GetNamespace())
 	d.activation, d.cleanup = decision.Edges()
 	if !d.suspended && !decision.AllowsSurplus() {
 		d.limit = decision.Limit()

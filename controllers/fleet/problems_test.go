@@ -111,7 +111,7 @@ func TestCollectorGivesEachClusterOfASelectorItsOwnDeadlineForNodes(t *testing.T
 	o.runUntil("09:00")
 	other.JoinFails = true
 	o.runUntil("09:20")
-	o.g.Expect(o.currentProblems()).To(ConsistOf(dev))
+	o.g.Expect(o.currentProblems()).To(ConsistOf(dev, "NotReady MachineDeployment prod/other"))
 	o.runUntil("09:35")
 	o.g.Expect(problemsIn(o.scrape())).To(ConsistOf(dev, prod))
 	o.StartManager()

@@ -176,7 +176,7 @@ func (s *snapshot) poolUsage(p pool.Pool, d *demand, progress pool.Progress) *us
 	u := s.newUsage(diagnosis.SubjectOf(p.Object, p.ClusterName()), p, d, progress.Hosts, progress.ReadyNodes)
 	u.failing = u.failing || diagnosis.IsScalingRefused(p)
 	u.LateEdge = d.pendingEdge
-	u.Excess = d.excessFinding
+	u.Excess = d.excessMessage
 	u.HasSurplus = progress.Surplus > 0
 	u.DeletionOverdue = s.isDeletionOverdue(progress.DeletingSince, progress.DeletionTimeout)
 	var withoutMachine int32

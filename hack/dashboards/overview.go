@@ -51,7 +51,7 @@ func withOverviewPanels(fleet *dashboard.DashboardBuilder) *dashboard.DashboardB
 			machineHours("saved", ""), "").Decimals(0)).
 		WithPanel(statPanel("Money saved", "The saved machine-hours times the price at the top of the dashboard, in the currency of that price.",
 			machineHours("saved", "")+" * $price", "").Decimals(2)).
-		WithPanel(tablePanel("Problems", "Current problems. Each raises the alert of the same name if it lasts.",
+		WithPanel(tablePanel("Problems", "Current problems. Except for NotReady, each raises the alert of the same name if it lasts.",
 			deduplicated(`caap5spot_object_problem{`+selected+`}`, objectLabels, "problem", "reason"), "", "problem", "kind", "object_namespace", "name", "cluster_name", "reason").
 			NoValue("None reported").Height(low).Span(full)).
 		WithRow(dashboard.NewRowBuilder("Machine time")).

@@ -36,7 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
 
-// Values of [Problem.Alert]. Each has a rule in templates/alerts/5spot.yaml.
+// Values of [Problem.Alert]. Except for notReady, each has a rule in templates/alerts/5spot.yaml.
 const (
 	clusterUnreachable     = "ClusterUnreachable"
 	edgeMissed             = "EdgeMissed"
@@ -47,6 +47,7 @@ const (
 	nodeGateNotReady       = "NodeGateNotReady"
 	nodeHeld               = "NodeHeld"
 	nodeMissing            = "NodeMissing"
+	notReady               = "NotReady"
 	notReconciled          = "NotReconciled"
 	pausedTooLong          = "PausedTooLong"
 	poolLeftOn             = "PoolLeftOn"
@@ -96,8 +97,7 @@ type Result struct {
 
 // Verdict returns the state of an object. An outage replaces every finding that it can have caused.
 func (r Result) Verdict(who Subject) Verdict {
-	inAnyCluster := Subject{who.Kind, who.Namespace, who.Name, ""}
-	v := *cmp.Or(r.verdicts[who], r.verdicts[inAnyCluster], &Verdict{})
+	v := *cmp.Or(r.verdicts[who], r.verdicts[who.inAnyCluster()], &Verdict{})
 	if !r.unreachable.Has(who.ClusterKey()) {
 		return v
 	}
@@ -121,7 +121,7 @@ type examiner struct {
 func Diagnose(f *Fleet, hosts []*Hosts) Result {
 	e := &examiner{f, Result{sets.New[Problem](), map[Subject]string{}, map[Subject]*Verdict{}, f.Unreachable}, map[Subject][]Problem{}}
 	for key := range f.Unreachable {
-		e.Problems.Insert(Problem{Subject{"Cluster", key.Namespace, key.Name, key.Name}, clusterUnreachable, ""})
+		e.Problems.Insert(Problem{clusterSubject(key), clusterUnreachable, ""})
 	}
 	each(f.ScheduledMachines, e.checkScheduledMachine)
 	each(f.SharedSchedules, e.checkSharedSchedule)
@@ -135,7 +135,40 @@ func Diagnose(f *Fleet, hosts []*Hosts) Result {
 			e.Problems.Insert(found...)
 		}
 	}
+	e.reportRemaining(hosts)
 	return e.Result
+}
+
+// reportRemaining adds a problem for each bad verdict that has none, such as a lost Node before its deadline.
+func (e *examiner) reportRemaining(hosts []*Hosts) {
+	reported := sets.New[Subject]()
+	inSomeCluster := sets.New[Subject]()
+	for p := range e.Problems {
+		reported.Insert(p.Subject)
+		inSomeCluster.Insert(p.inAnyCluster())
+	}
+	for _, h := range hosts {
+		for _, sp := range h.Schedules {
+			if reported.HasAny(SubjectOf(sp, ""), SubjectOf(sp, h.ClusterName)) {
+				reported.Insert(h.Subject)
+			}
+		}
+	}
+	for who, v := range e.verdicts {
+		hasProblem := inSomeCluster.Has(who) || reported.HasAny(who, who.inAnyCluster(), clusterSubject(who.ClusterKey()))
+		explained := hasProblem || v.Covered || v.Cause != ""
+		if v.Health >= health.Unknown && !explained {
+			e.Problems.Insert(Problem{who, notReady, v.Reason})
+		}
+	}
+}
+
+// blamePause reports that a pause delays a start or a stop of an object.
+func (e *examiner) blamePause(who, pause Subject) {
+	e.Problems.Insert(Problem{pause, pausedTooLong, ""})
+	v := e.verdict(who)
+	v.Cause = ""
+	v.Finding = health.Problem.Because(v1alpha1.PoolSchedulePausedReason, pause.Kind+" "+pause.Name+" is paused, which delays a start or a stop")
 }
 
 func each[T any](all []T, check func(*T)) {

@@ -41,6 +41,12 @@ func SubjectOf(o client.Object, clusterName string) Subject {
 	return Subject{reflect.TypeOf(o).Elem().Name(), o.GetNamespace(), o.GetName(), clusterName}
 }
 
+func clusterSubject(key client.ObjectKey) Subject {
+	return Subject{"Cluster", key.Namespace, key.Name, key.Name}
+}
+
+func (s Subject) inAnyCluster() Subject { return Subject{s.Kind, s.Namespace, s.Name, ""} }
+
 // ClusterKey returns the namespace and name of the subject's Cluster.
 func (s Subject) ClusterKey() client.ObjectKey {
 	return client.ObjectKey{Namespace: s.Namespace, Name: s.ClusterName}
@@ -76,21 +82,9 @@ type Hosts struct {
 	// The remaining fields apply only to pools. Schedules holds the enabled ScheduledPools.
 	Schedules                               []*v1alpha1.ScheduledPool
 	LacksNodes, HasSurplus, DeletionOverdue bool
-	// Excess is the result of [JudgeExcess], and LastTransition is zero if it is unknown.
-	Excess         health.Finding
+	// Excess describes the replicas above the scheduled size, and LastTransition is zero if it is unknown.
+	Excess         string
 	LastTransition time.Time
-}
-
-// JudgeExcess returns a finding if a pool is larger than scheduled. That is only a warning during its window.
-func JudgeExcess(p pool.Pool, d pool.Decision) health.Finding {
-	message := d.DescribeExcess(p.GetNamespace())
-	switch {
-	case message == "":
-		return health.Finding{}
-	case d.Target.Active:
-		return health.Warning.Because(v1alpha1.PoolAboveSizeReason, message)
-	}
-	return health.Problem.Because(v1alpha1.PoolAboveSizeReason, message)
 }
 
 // PausedBy returns the Cluster, the object or the ScheduledPool whose pause affects an object, or nil.

@@ -54,8 +54,9 @@ func (e *examiner) checkScheduledMachine(sm *v1alpha1.ScheduledMachine) {
 	case v.Stalls() && conditions.IsFalse(sm, v1alpha1.ObjectsValidCondition):
 		found = append(found, Problem{who, stalled, v.Reason})
 	}
-	if conditions.IsFalse(sm, v1alpha1.ReclaimArmedCondition) && !lacksNode {
-		found = append(found, Problem{who, reclaimNotArmed, conditions.GetReason(sm, v1alpha1.ReclaimArmedCondition)})
+	reclaim := conditions.GetReason(sm, v1alpha1.ReclaimArmedCondition)
+	if health.RuleOf(reclaim).Health == health.Problem && !lacksNode {
+		found = append(found, Problem{who, reclaimNotArmed, reclaim})
 	}
 	activation, cleanup := AnnouncedEdges(sm)
 	first := requeue.Earliest(activation, cleanup)
@@ -92,7 +93,7 @@ func taintProblems(who Subject, o status.Object) []Problem {
 
 func (e *examiner) checkSharedSchedule(s *v1alpha1.SharedSchedule) {
 	who := SubjectOf(s, "")
-	e.judge(who, s, s.Status.ObservedGeneration, s.Status.NextTransitionTime.Time, nil)
+	v := e.judge(who, s, s.Status.ObservedGeneration, s.Status.NextTransitionTime.Time, nil)
 	exceptions := conditions.GetReason(s, v1alpha1.ExceptionsCurrentCondition)
 	var found []Problem
 	switch {
@@ -100,6 +101,7 @@ func (e *examiner) checkSharedSchedule(s *v1alpha1.SharedSchedule) {
 		found = []Problem{e.blameSharedSchedule(s, e.stallOf(s, who))}
 	case ptr.Deref(s.Status.Users, 0) > 0 && health.RuleOf(exceptions).Health == health.Warning:
 		found = []Problem{{who, holidaysRunningOut, exceptions}}
+		v.Raise(health.Problem.Because(exceptions, conditions.GetMessage(s, v1alpha1.ExceptionsCurrentCondition)))
 	}
 	e.report(who, s, s.Status.ObservedGeneration, found)
 }
@@ -157,7 +159,7 @@ func (e *examiner) checkGate(g *v1alpha1.NodeGate) {
 		routine := p.Reason == v1alpha1.GateNodeGatedReason || p.Reason == v1alpha1.GateAllNodesGatedReason || f.Health == health.Warning
 		switch {
 		case pause != nil && waits:
-			e.Problems.Insert(Problem{*pause, pausedTooLong, ""})
+			e.blamePause(who, *pause)
 		case pause == nil && !routine && !conditions.IsTrue(g, v1alpha1.ReadyCondition):
 			found = append(found, Problem{who, nodeGateNotReady, p.Reason})
 		}

@@ -18,7 +18,6 @@ package diagnosis
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -49,8 +48,7 @@ func (e *examiner) checkHosts(all []*Hosts) {
 		switch {
 		case delay == nil:
 		case delay.Alert == pausedTooLong:
-			v.Cause = ""
-			v.Finding = health.Problem.Because(pool.SchedulePausedReason, fmt.Sprintf("%s %s is paused, which delays a start or a stop", delay.Kind, delay.Name))
+			e.blamePause(h.Subject, delay.Subject)
 		case v.Reason != v1alpha1.PoolScalingPendingReason:
 			v.Raise(health.Unknown.Because(staleReason, "The current schedule and overrides have not been applied"+staleRemedy))
 		}
@@ -84,11 +82,11 @@ func (e *examiner) checkPool(p pool.Pool, h *Hosts, v *Verdict) {
 	if e.hasOutlivedCluster(h.Subject, p) {
 		return
 	}
-	v.Raise(h.Excess)
-	v.Raise(health.JudgeFaults(p.GetConditions()))
-	if h.Excess.NeedsAttention() {
+	if h.Excess != "" {
 		e.Problems.Insert(Problem{h.Subject, poolLeftOn, ""})
+		v.Raise(health.Problem.Because(v1alpha1.PoolAboveSizeReason, h.Excess))
 	}
+	v.Raise(health.JudgeFaults(p.GetConditions()))
 	e.Problems.Insert(riskOf(h)...)
 	switch { // The ClusterClass variable has no ScheduledPool that reports these.
 	case len(h.Schedules) > 0, e.PausedBy(h.Subject, p) != nil:

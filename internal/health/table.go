@@ -71,7 +71,7 @@ var Reasons = []struct {
 		"AboveScheduledSize", "AutoscalerConflict", "ClientSideApply", "ControlPlaneNotStable", "ExceptionsExpired", "ExceptionsRunningOut",
 		"HibernationSuperseded", "IdleCheckFailed", "ManagerOnPool", "NeverReady", "NoDrainTimeout", "NoHostCleanup", "NodeCordoned",
 		"NodeWithoutProviderID", "NoticeIncomplete", "NoticeTooLong", "Paused", "PendingTaintMissing", "ProviderLimit", "ProviderSkipsDrain",
-		"ReclaimAgentNotReady", "ReclaimFailed", "ReclaimedHostReused", "ScaleFromZero", "SchedulePaused", "TaintKept", "TemplateWillGo",
+		"ReclaimedHostReused", "ScaleFromZero", "SchedulePaused", "TaintKept", "TemplateWillGo",
 		"UnknownFailureDomain", "WaitingForClusters",
 	}},
 	{Rule{Health: Unknown, Remote: true, Elsewhere: true}, []string{"ClusterUnreachable"}},
@@ -83,7 +83,7 @@ var Reasons = []struct {
 	{Rule{Health: Problem}, []string{"PoolVersionSkew"}},
 	{Rule{Health: Problem, Remote: true}, []string{
 		"BeingDeleted", "MaxGatedReached", "NoNodeYet", "NoReadyPods", "NodeHeldTooLong", "NodeNotReady", "NotInstalled", "NotReady",
-		"TimedOut", "WaitingForPreviousMachine",
+		"ReclaimAgentNotReady", "ReclaimFailed", "TimedOut", "WaitingForPreviousMachine",
 	}},
 	{Rule{Health: Problem, Stalls: true}, []string{"InvalidPatches", "InvalidSelector", "InvalidSpec"}},
 	{Rule{Health: Problem, Stalls: true, Remote: true}, []string{"HostNotDeleted", "InvalidTaints", "NodeMissing"}},
