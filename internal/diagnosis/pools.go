@@ -129,7 +129,7 @@ func (e *examiner) checkScheduledPool(sp *v1alpha1.ScheduledPool, pools []*Hosts
 		v := e.verdict(h.Subject)
 		report, listed := reports.Of(h.Object.(pool.Pool))
 		if !listed {
-			report = estimate(h, reports.Unlisted)
+			report = estimate(h, *report.Outcome)
 		}
 		if affectsAll {
 			cause := whole.Finding

@@ -27,18 +27,17 @@ import (
 
 // Reports holds what the status of a ScheduledPool says about each of its pools.
 type Reports struct {
-	// Unlisted is the part of the total outcome that belongs to the pools without a report. The list in the status is
+	// unlisted is the part of the total outcome that belongs to the pools without a report. The list in the status is
 	// bounded, and earlier managers and CRDs have none.
-	Unlisted v1alpha1.Outcome
-
-	status v1alpha1.ScheduledPoolStatus
-	ready  metav1.Condition
+	unlisted *v1alpha1.Outcome
+	status   v1alpha1.ScheduledPoolStatus
+	ready    metav1.Condition
 }
 
 // ReportsOf reads the status of a ScheduledPool.
 func ReportsOf(sp *v1alpha1.ScheduledPool) Reports {
 	r := Reports{
-		Unlisted: ptr.Deref(sp.Status.Outcome, v1alpha1.Outcome{}),
+		unlisted: new(ptr.Deref(sp.Status.Outcome, v1alpha1.Outcome{})),
 		status:   sp.Status,
 		ready:    ptr.Deref(conditions.Get(sp, v1alpha1.ReadyCondition), metav1.Condition{}),
 	}
@@ -47,10 +46,10 @@ func ReportsOf(sp *v1alpha1.ScheduledPool) Reports {
 	}
 	for _, listed := range r.status.PoolStatuses {
 		o := ptr.Deref(listed.Outcome, v1alpha1.Outcome{})
-		r.Unlisted.WantedNodes -= o.WantedNodes
-		r.Unlisted.MissingNodes = subtract(r.Unlisted.MissingNodes, o.MissingNodes)
-		r.Unlisted.UnwantedHosts = subtract(r.Unlisted.UnwantedHosts, o.UnwantedHosts)
-		r.Unlisted.NodeLost = o.NodeLost
+		r.unlisted.WantedNodes -= o.WantedNodes
+		r.unlisted.MissingNodes = subtract(r.unlisted.MissingNodes, o.MissingNodes)
+		r.unlisted.UnwantedHosts = subtract(r.unlisted.UnwantedHosts, o.UnwantedHosts)
+		r.unlisted.NodeLost = o.NodeLost
 	}
 	return r
 }
@@ -79,7 +78,8 @@ func subtract(total, listed *v1alpha1.Deviation) *v1alpha1.Deviation {
 	return &rest
 }
 
-// Of returns the report about a pool, if there is one. Without a list, the totals describe a single pool.
+// Of returns the report about a pool, or else only the outcome that all unlisted pools share. Without a list, the
+// totals describe a single pool.
 func (r Reports) Of(p Pool) (report v1alpha1.PoolStatus, found bool) {
 	for _, listed := range r.status.PoolStatuses {
 		if listed.Name == p.GetName() && listed.Kind == p.Kind() {
@@ -87,7 +87,7 @@ func (r Reports) Of(p Pool) (report v1alpha1.PoolStatus, found bool) {
 		}
 	}
 	if len(r.status.PoolStatuses) > 0 || ptr.Deref(r.status.Pools, 0) != 1 {
-		return report, false
+		return v1alpha1.PoolStatus{Outcome: r.unlisted}, false
 	}
 	return v1alpha1.PoolStatus{
 		Ready: r.ready.Status, Reason: r.ready.Reason, Message: r.ready.Message,

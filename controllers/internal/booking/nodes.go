@@ -70,8 +70,8 @@ func (o *observer) judgeNodes(ctx context.Context, cluster *clusterv1.Cluster, t
 func (o *observer) reportedOutcome(ctx context.Context, p pool.Pool) (*v1alpha1.Outcome, error) {
 	schedules, err := pool.Schedules(ctx, o.evaluator.Reader, p)
 	for _, sp := range schedules {
-		report, _ := pool.ReportsOf(sp).Of(p)
-		if report.Outcome != nil {
+		report, listed := pool.ReportsOf(sp).Of(p)
+		if listed && report.Outcome != nil {
 			return report.Outcome, nil
 		}
 	}

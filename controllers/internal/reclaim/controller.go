@@ -38,6 +38,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
@@ -103,7 +104,7 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 	Conditions: []string{v1alpha1.ReclaimArmedCondition},
 	Events: func(_, sm *v1alpha1.ScheduledMachine, emit status.EmitFunc) {
 		c := conditions.Get(sm, v1alpha1.ReclaimArmedCondition)
-		if c != nil && c.Status == metav1.ConditionFalse && c.Reason != v1alpha1.ReclaimAgentStartingReason {
+		if c != nil && health.RuleOf(c.Reason).Health == health.Problem {
 			emit(corev1.EventTypeWarning, c.Reason, c.Message)
 		}
 	},

@@ -26,7 +26,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -85,7 +85,7 @@ func ownedStatus[T status.Object]() status.OwnedFields[T] {
 		Conditions: []string{pool.ReplicasScheduledCondition, pool.ScheduleAtRiskCondition},
 		Events: func(before, p T, emit status.EmitFunc) {
 			c := conditions.Get(p, pool.ReplicasScheduledCondition)
-			if c != nil && c.Status == metav1.ConditionFalse && c.Reason != v1alpha1.DisabledReason && c.Reason != pool.SchedulePausedReason {
+			if c != nil && c.Status == metav1.ConditionFalse && health.RuleOf(c.Reason).Health == health.Problem {
 				emit(corev1.EventTypeWarning, c.Reason, c.Message)
 			}
 			if c != nil && c.Reason == pool.SettlingReason {

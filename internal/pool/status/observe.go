@@ -118,9 +118,6 @@ func observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, v
 			}
 		}
 		observed.previous, observed.listed = reports.Of(p)
-		if !observed.listed {
-			observed.previous.Outcome = &reports.Unlisted
-		}
 		seen.pools = append(seen.pools, observed)
 	}
 	err = seen.readLastCluster(ctx, c)
