@@ -25,7 +25,9 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/lateness"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
@@ -52,6 +54,17 @@ func (b *builder) addIneffectiveBooking(booking *v1alpha1.Booking) {
 		item.addBookings(b.Now, []*v1alpha1.Booking{booking})
 		b.add(item, booking.Labels)
 	}
+}
+
+// allowForHiddenBooking trusts the manager if it reports a reason that only a hidden Booking can explain.
+func (b *builder) allowForHiddenBooking(item *Item, h *diagnosis.Hosts, reason string) {
+	unexpectedStart := reason == v1alpha1.StartingEarlyReason && h.LateEdge == lateness.Cleanup
+	if !b.bookingsHidden || reason != v1alpha1.BookedReason && !unexpectedStart {
+		return
+	}
+	h.LateEdge = ""
+	h.Behind = false
+	item.Raise(health.Warning.Because(v1alpha1.BookedReason, "The wanted Nodes and the next change omit a Booking. Ask for the RBAC permission to list Bookings"))
 }
 
 // lastActivation returns the last transition of a pool, or the start of the Booking that has woken it since.

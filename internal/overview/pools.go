@@ -102,6 +102,7 @@ func (b *builder) addPool(ctx context.Context, evaluator *pool.Evaluator, p pool
 	staying := cluster != nil && cluster.DeletionTimestamp.IsZero() && p.GetDeletionTimestamp().IsZero()
 	if err == nil && staying && len(d.Target.Sources) > 0 {
 		b.compare(hosts, p, d)
+		b.allowForHiddenBooking(&item, hosts, conditions.GetReason(p, pool.ReplicasScheduledCondition))
 	}
 	var labelSets []labels.Set
 	for _, sp := range matching {

@@ -59,6 +59,8 @@ type builder struct {
 	report      Report
 	hosts       []*diagnosis.Hosts
 	unreachable sets.Set[client.ObjectKey]
+	// bookingsHidden is true if the user may not list Bookings, as with the Roles of earlier releases.
+	bookingsHidden bool
 
 	machines       v1alpha1.ScheduledMachineList
 	scheduledPools v1alpha1.ScheduledPoolList
@@ -119,6 +121,8 @@ func (b *builder) list(ctx context.Context) error {
 	group.Wait()
 	for i, err := range errs {
 		switch {
+		case apierrors.IsForbidden(err) && lists[i] == &b.bookings:
+			b.bookingsHidden = true
 		case apierrors.IsForbidden(err):
 			b.report.Forbidden = append(b.report.Forbidden, strings.TrimSuffix(reflect.TypeOf(lists[i]).Elem().Name(), "List"))
 		case meta.IsNoMatchError(err) && lists[i] != &b.machines && lists[i] != clusters:

@@ -47,7 +47,9 @@ func (b *builder) addMachine(ctx context.Context, sm *v1alpha1.ScheduledMachine)
 	} else {
 		item.addOverride(b.Now, objects.Override, objects.SharedOverride)
 		item.addBookings(b.Now, objects.Bookings)
-		b.hosts = append(b.hosts, compareMachine(sm, b.forecastMachine(&item, objects)))
+		hosts := compareMachine(sm, b.forecastMachine(&item, objects))
+		b.allowForHiddenBooking(&item, hosts, conditions.GetReason(sm, v1alpha1.ScheduleActiveCondition))
+		b.hosts = append(b.hosts, hosts)
 	}
 	b.add(item, sm.Labels)
 }
