@@ -131,6 +131,11 @@ func TestReportShowsTheHealthAndPlanOfEachObject(t *testing.T) {
 			f.reconcile(t, 0)
 			f.md.Spec.Replicas = new(int32(3))
 		}, false, `(?s)stop sp/office.*Problem: AboveScheduledSize 0 3 .* 180 machine-hours scheduled, 0 saved.* Problem or Unknown save nothing`},
+		{"a pool with an invalid schedule still grows", func(f *office) {
+			f.Schedule(f.md, "peak", fleetfixture.Weekdays("15:00", "16:00"), 5)
+			f.reconcile(t, 0)
+			f.sp.Spec.Schedule.Timezone = "Nowhere"
+		}, true, `(?s)The pool does not shrink.*md/workers Warning: InvalidSchedule \d 3 5 at Mon 14:00`},
 		{"a paused Cluster", func(f *office) { f.cluster.Spec.Paused = new(true) }, true, `(?s)Cluster dev is paused.*Warning: SchedulePaused 3 3 - .* 0 saved`},
 		{"a normal scale-up", func(f *office) { f.sp.Status.Conditions = f.Ready(isFalse, v1alpha1.PoolScalingUpReason, "") }, true, `md/workers ScalingUp`},
 		{"a slow early start", func(f *office) { f.startSlowly(v1alpha1.PoolScalingUpReason) }, true, `md/workers ScalingUp 3 0`},

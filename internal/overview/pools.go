@@ -150,7 +150,8 @@ func (b *builder) forecastPool(item *Item, d pool.Decision, obstacle *pool.Obsta
 	if !d.Waiting {
 		item.Nodes.Wanted, item.Nodes.Max = d.Wanted.Min, d.Wanted.Max
 	}
-	if obstacle != nil {
+	onlyGrows := obstacle != nil && obstacle.Reason == pool.InvalidScheduleReason
+	if obstacle != nil && !onlyGrows {
 		item.addStep(current, false)
 		item.Finding = health.Warning.Because(obstacle.Reason, "The pool keeps its size: "+obstacle.Message)
 		return
@@ -159,11 +160,14 @@ func (b *builder) forecastPool(item *Item, d pool.Decision, obstacle *pool.Obsta
 	if d.Announcement() != "" {
 		item.Finding = health.Progressing.Because(v1alpha1.PoolSettlingReason, d.Announcement())
 	}
+	if onlyGrows {
+		item.Finding = health.Warning.Because(obstacle.Reason, "The pool does not shrink: "+obstacle.Message)
+	}
 	// If nothing changes within the week, a limited search finds a later change.
 	then, waited := d, false
 	for i, more := 0, true; more && (then.Time().Sub(b.Now) < week || item.NextChange == nil && i < shutdown.MaxTransitions); i++ {
 		size := then.Wanted
-		if then.Waiting {
+		if then.Waiting || onlyGrows {
 			size = then.Size()
 		} else if then.Excess() > 0 {
 			size = pool.Exactly(then.Replicas)

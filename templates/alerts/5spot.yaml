@@ -182,7 +182,7 @@ groups:
     annotations:
       summary: "The schedule of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is not being applied."
       description: >-
-        The pools keep their current size at schedule transitions.
+        The pools do not follow this schedule at its transitions.
         Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/api/scheduledpool.md#troubleshooting
 
