@@ -56,9 +56,9 @@ const (
 	// GateTaintConflictReason: another controller keeps adding the taint to a Node. The message names its
 	// field manager. The taint is removed with exponential backoff.
 	GateTaintConflictReason = "TaintConflict"
-	// GateNoReadyPodsReason: a Node has waited for 10 minutes, and no comparable Node was ready. The NodeGate
-	// has removed its taint from the Node, in case the taint is the cause. The message names the Pods that the
-	// taint kept from being scheduled.
+	// GateNoReadyPodsReason: a Node has waited for 10 minutes in which no comparable Node was ready. The NodeGate
+	// has removed its taint from the Node, in case the taint is the cause. The message names the DaemonSets and
+	// Pods that the taint kept off the Node.
 	GateNoReadyPodsReason = "NoReadyPods"
 	// GateTimedOutReason: a Node has waited for spec.timeout, so the NodeGate has removed its taint from the Node.
 	GateTimedOutReason = "TimedOut"
@@ -87,6 +87,9 @@ const (
 	// GateTaintKeptReason: Nodes have a taint with the NodeGate's key, which the NodeGate does not remove because
 	// it is a dry run. The manager also emits a Warning Event.
 	GateTaintKeptReason = "TaintKept"
+	// GateBlocksDaemonSetsReason: a dry run has found DaemonSets that the taint would keep off new Nodes. They need
+	// a toleration only if the gate's agents depend on them.
+	GateBlocksDaemonSetsReason = "BlocksDaemonSets"
 	// GatePausedReason: the NodeGate or the Cluster is paused, so the taint is neither added nor removed.
 	GatePausedReason = "Paused"
 )
@@ -101,4 +104,13 @@ const (
 	// NodeUnprotectedEvent: a DaemonSet is unready on the Node, but the NodeGate did not add its taint. The
 	// message gives the reason.
 	NodeUnprotectedEvent = "NodeUnprotected"
+)
+
+// Reasons of a Machine's NodeGated condition while it is not True.
+const (
+	// NodeNotGatedReason: the Node has passed all gates, or none applies to it. The condition is False.
+	NodeNotGatedReason = "NotGated"
+	// GatesPendingReason: the Node has not passed a gate, but is not known to be waiting behind its taint. For
+	// example, the Cluster is unreachable or paused, or the deadline has released the Node. The condition is Unknown.
+	GatesPendingReason = "GatesPending"
 )

@@ -133,7 +133,7 @@ func withoutTaints(node *corev1.Node, temporary func(corev1.Taint) bool) *corev1
 // TaintAnnotations returns the annotations that a cache must keep for [WithoutTemporaryTaints]. It returns nil for
 // most Nodes.
 func TaintAnnotations(node *corev1.Node) map[string]string {
-	kept := metav1.ObjectMeta{Annotations: DeclaredAnnotations(node)}
+	kept := metav1.ObjectMeta{Annotations: declaredAnnotations(node)}
 	for _, t := range node.Spec.Taints {
 		if name := Key(t.Key).Annotation(); node.Annotations[name] != "" {
 			metav1.SetMetaDataAnnotation(&kept, name, node.Annotations[name])
@@ -142,18 +142,22 @@ func TaintAnnotations(node *corev1.Node) map[string]string {
 	return kept.Annotations
 }
 
-// DeclaredAnnotations returns the annotations that a cache must keep to tell a Node's declared taints from those of
+// declaredAnnotations returns the annotations that a cache must keep to tell a Node's declared taints from those of
 // gates. It returns nil for most Nodes.
-func DeclaredAnnotations(node *corev1.Node) map[string]string {
+func declaredAnnotations(node *corev1.Node) map[string]string {
 	if owned := node.Annotations[v1alpha1.AppliedTaintsAnnotation]; strings.Contains(owned, KeySuffix) {
 		return map[string]string{v1alpha1.AppliedTaintsAnnotation: owned}
 	}
 	return nil
 }
 
-// isDeclared reports whether a taint that looks like a gate's comes from nodeTaints, and so is meant to stay.
+// isDeclared reports whether a taint comes from nodeTaints, and so is meant to stay.
 func isDeclared(node *corev1.Node, key string) bool {
-	owned, _ := taints.DecodeRecord(DeclaredAnnotations(node)[v1alpha1.AppliedTaintsAnnotation])
+	record := node.Annotations[v1alpha1.AppliedTaintsAnnotation]
+	if !strings.Contains(record, key) {
+		return false // Most calls end here, without decoding JSON.
+	}
+	owned, _ := taints.DecodeRecord(record)
 	return slices.ContainsFunc(owned, func(t v1alpha1.NodeTaint) bool { return t.Key == key })
 }
 
@@ -168,9 +172,12 @@ func mayBelongToGate(node *corev1.Node, t corev1.Taint) bool {
 
 // isTransient reports whether the taint reflects a Node condition, or a stage of the Node's start or shutdown.
 func isTransient(t corev1.Taint) bool {
-	return strings.HasPrefix(t.Key, "node.kubernetes.io/") ||
-		t.Key == "node.cloudprovider.kubernetes.io/uninitialized" || t.Key == "node.cluster.x-k8s.io/uninitialized" ||
+	return strings.HasPrefix(t.Key, "node.kubernetes.io/") || isUninitialized(t) ||
 		t.Key == v1alpha1.PendingTaint || t.Key == v1alpha1.ClosingTaint || t.Key == v1alpha1.PoolClosingTaint || taints.IsNotice(t.Key)
+}
+
+func isUninitialized(t corev1.Taint) bool {
+	return t.Key == "node.cloudprovider.kubernetes.io/uninitialized" || t.Key == "node.cluster.x-k8s.io/uninitialized"
 }
 
 func blocksScheduling(t *corev1.Taint) bool {

@@ -115,7 +115,7 @@ func Decide(in Input) Decision {
 		d.Phase, d.RequeueAfter = PhaseClusterOutage, RecheckInterval
 	case d.State.Startup.expired:
 		d.Phase = PhaseExpired
-	case !in.Held && (!d.State.EverReady && in.Predates(agents) || d.State.Startup.finished && in.hasNewRequirement(d.State)):
+	case !in.Held && in.wasInUseBefore(d.State, agents):
 		// The Node was in use before the gate or the agent was installed. Do not taint it until it has had a Ready
 		// agent, so that an installation cannot take a working Node out of service.
 		d.Phase, d.RequeueAfter = PhaseNeverReady, max(remaining, 0)
@@ -155,6 +155,12 @@ func Decide(in Input) Decision {
 		}
 	}
 	return d
+}
+
+// wasInUseBefore reports whether the Node ran before the gate or one of its requirements was added, and has not been
+// ready since.
+func (in Input) wasInUseBefore(s NodeState, agents []Agent) bool {
+	return !s.EverReady && in.Predates(agents) || s.Startup.finished && in.hasNewRequirement(s)
 }
 
 // needsStartupTaint reports whether the Node must have the taint regardless of the grace period and MaxGated.

@@ -55,6 +55,10 @@ type Input struct {
 	Held bool
 	// PeerReady is the result of [Store.HasReadyPeer].
 	PeerReady bool
+	// PeersUnknown is true until all Nodes have been evaluated once.
+	PeersUnknown bool
+	// ClusterDaemonSets holds all DaemonSets of the cluster. Only messages use them.
+	ClusterDaemonSets []*appsv1.DaemonSet
 	// Requirements names all DaemonSets and Node conditions of the gate.
 	Requirements Names
 }

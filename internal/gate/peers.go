@@ -17,6 +17,7 @@ limitations under the License.
 package gate
 
 import (
+	"maps"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -54,7 +55,7 @@ func (c peerCounts) add(s NodeState, delta int) {
 }
 
 // HasReadyPeer reports whether the agents are ready on a Node that accepts Pods and has no lasting taint that the
-// given Node lacks. It returns true until the store is initialized, because a peer may not have been evaluated yet.
+// given Node lacks.
 func (store *Store) HasReadyPeer(s NodeState) bool {
 	store.mu.Lock()
 	defer store.mu.Unlock()
@@ -63,5 +64,17 @@ func (store *Store) HasReadyPeer(s NodeState) bool {
 			return true
 		}
 	}
-	return !store.Initialized.Load()
+	return false
+}
+
+// PeersChanged reports whether a result of [Store.HasReadyPeer] may have changed since the previous call.
+func (store *Store) PeersChanged() bool {
+	store.mu.Lock()
+	defer store.mu.Unlock()
+	ignoreCounts := func(int, int) bool { return true }
+	if maps.EqualFunc(store.peers, store.reportedPeers, ignoreCounts) {
+		return false
+	}
+	store.reportedPeers = maps.Clone(store.peers)
+	return true
 }

@@ -55,6 +55,13 @@ func (k Key) Annotation() string {
 // RemoveRecord removes the record of a NodeGate with this key from the Node.
 func (k Key) RemoveRecord(node *corev1.Node) { delete(node.Annotations, k.Annotation()) }
 
+// WasReady reports whether the Node's record shows that the Node has passed the NodeGate before.
+func (k Key) WasReady(node *corev1.Node) bool {
+	var s NodeState
+	s.restore(node.Annotations[k.Annotation()])
+	return s.EverReady
+}
+
 // Record returns the record that the Node should have after a NodeGate's decision, or "" if it needs none. A Node
 // gets a record only when it has to wait, so neither a new gate nor an upgrade writes healthy Nodes.
 func (in Input) Record(d Decision) string {

@@ -127,6 +127,8 @@ type Store struct {
 	counts       Counts
 	noAgentSince time.Time
 	peers        peerCounts
+	// reportedPeers is a copy of peers from the last time that PeersChanged returned true.
+	reportedPeers peerCounts
 }
 
 // Observe updates a Node's state from a watch event. It must be called, in order, for every version

@@ -27,7 +27,7 @@ type wait struct {
 	// unobserved is true if the Node started before the manager watched it. restored is true if the Node had a
 	// record at that time.
 	unobserved, restored bool
-	// since is the time from which the deadline counts, or zero if the Node is not waiting. pausedAt is set while
+	// since is the time from which the deadline counts, or zero if it does not count. pausedAt is set while
 	// the Node is unreachable. When the Node returns, since moves forward by the length of the pause.
 	since, pausedAt time.Time
 	// firstHeartbeat is the kubelet's time when it reported a reboot. Older Node conditions are outdated.
@@ -73,9 +73,20 @@ func (in Input) trackWait(s *NodeState, agents []Agent) {
 	if unknown && !s.GatedSince.IsZero() {
 		w.since = maxTime(s.Startup.At, s.GatedSince)
 	}
+	dependsOnPeers := in.Timeout == 0
+	if dependsOnPeers && in.PeerReady {
+		// Whatever the agent needs can run on the peer, so there is no deadlock. The clock is reset instead of paused,
+		// so that short outages of the peers do not add up.
+		w.since = time.Time{}
+		w.pausedAt = time.Time{}
+		return
+	}
 	w.runClock(in.Now, IsUnreachable(in.Node))
-	// If a peer is ready, whatever the agent needs can run there, so the taint is not the cause.
-	w.expired = w.expired || w.pausedAt.IsZero() && w.Waited(in.Now) >= in.Deadline() && (in.Timeout > 0 || !in.PeerReady)
+	if dependsOnPeers && in.PeersUnknown {
+		return
+	}
+	overdue := w.pausedAt.IsZero() && w.Waited(in.Now) >= in.Deadline()
+	w.expired = w.expired || overdue
 }
 
 // runClock starts, pauses or resumes the deadline.
@@ -93,14 +104,10 @@ func (w *wait) runClock(now time.Time, paused bool) {
 
 // untilDeadline returns when to check a Node's deadline again, or zero if it is not running.
 func (in Input) untilDeadline(s Startup) time.Duration {
-	switch remaining := in.Deadline() - s.Waited(in.Now); {
-	case s.since.IsZero(), !s.pausedAt.IsZero(), s.expired:
+	if s.since.IsZero() || !s.pausedAt.IsZero() || s.expired {
 		return 0
-	case remaining > 0:
-		return remaining
-	default:
-		return RecheckInterval // The last ready peer may go away.
 	}
+	return max(in.Deadline()-s.Waited(in.Now), 0)
 }
 
 // hasNewRequirement reports whether the gate has gained a DaemonSet or condition since the Node was last ready.

@@ -54,6 +54,7 @@ var Reasons = []struct {
 		"UpToDate", "Valid",
 	}},
 	{Rule{Health: OK}, []string{"Booked", "Ended", "NodesReady", "Upcoming"}},
+	{Rule{Health: OK}, []string{"NotGated"}},
 	{Rule{Health: OK, Suspended: true}, []string{"Disabled", "DryRun", "KillSwitch", "StoppedWhileDisabled"}},
 
 	{Rule{Health: Progressing, Delay: outcome.ProgressDeadline}, []string{
@@ -74,6 +75,7 @@ var Reasons = []struct {
 		"ReclaimedHostReused", "ScaleFromZero", "SchedulePaused", "TaintKept", "TemplateWillGo",
 		"UnknownFailureDomain", "WaitingForClusters",
 	}},
+	{Rule{Health: Warning}, []string{"BlocksDaemonSets", "GatesPending"}},
 	{Rule{Health: Unknown, Remote: true, Elsewhere: true}, []string{"ClusterUnreachable"}},
 
 	{Rule{Health: Problem}, []string{

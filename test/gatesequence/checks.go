@@ -87,7 +87,7 @@ func isExposed(a *agent, h *host, tainted bool) bool {
 
 func mayBeReleased(a *agent, h *host) bool {
 	p := h.agents[a]
-	return !p.ready && a.appliesTo(h) && p.elapsed >= a.deadline()-slack && (p.alone || a.gate.Spec.Timeout != nil)
+	return !p.ready && a.appliesTo(h) && p.overdue
 }
 
 func gatesNeedEvidence(_ *world, a *agent, h *host, tainted bool) error {

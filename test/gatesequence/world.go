@@ -101,8 +101,10 @@ type process struct {
 	everGated bool
 	// elapsed is how long the host has been reachable since it started, or since the agent's state changed.
 	elapsed time.Duration
-	// alone is true if no comparable Node was ready at some time after the deadline.
-	alone bool
+	// counted is the part of elapsed that counts toward the deadline. Without a timeout, a ready peer resets it.
+	counted time.Duration
+	// overdue is true once counted has reached the deadline.
+	overdue bool
 	// stuck is how long the Node has been due for release without interruption.
 	stuck time.Duration
 	// forgotten is the part of elapsed that preceded a restart of the manager, during which the Node had no taint.
@@ -220,13 +222,18 @@ func (w *world) tick() {
 	now := w.Now()
 	for _, h := range w.hosts {
 		for _, a := range w.gates() {
-			if p := h.agents[a]; h.reachable() {
-				p.elapsed += now.Sub(w.lastTick)
-				p.alone = p.alone || p.elapsed >= a.deadline()-slack && !w.hasReadyPeer(a, h)
-				if p.stuck = min(p.stuck+now.Sub(w.lastTick), p.elapsed-p.forgotten-a.deadline()); a.gate.Spec.Timeout == nil && w.hasReadyPeer(a, h) {
-					p.stuck = min(p.stuck, 0)
-				}
+			p := h.agents[a]
+			var passed time.Duration
+			if h.reachable() {
+				passed = now.Sub(w.lastTick)
 			}
+			p.elapsed += passed
+			p.counted += passed
+			if a.gate.Spec.Timeout == nil && w.hasReadyPeer(a, h) {
+				p.counted = 0
+			}
+			p.overdue = p.overdue || p.counted >= a.deadline()-slack
+			p.stuck = min(p.counted, p.elapsed-p.forgotten) - a.deadline()
 		}
 	}
 	w.lastTick = now

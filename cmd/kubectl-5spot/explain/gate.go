@@ -19,7 +19,9 @@ package explain
 import (
 	"fmt"
 	"slices"
+	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -28,29 +30,40 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
-// Gate explains whether a NodeGate keeps Pods off a Node, and what it waits for. agents holds the gate's
-// DaemonSets that apply to the Node.
+// Gate is like [GateInCluster], but names no blocked DaemonSets.
 func Gate(g *v1alpha1.NodeGate, cluster string, node *corev1.Node, agents []gate.Agent) Answer {
+	return GateInCluster(g, cluster, node, agents, nil)
+}
+
+// GateInCluster explains whether a NodeGate keeps Pods off a Node, and what it waits for. agents holds the gate's
+// DaemonSets, and all holds every DaemonSet of the Cluster.
+func GateInCluster(g *v1alpha1.NodeGate, cluster string, node *corev1.Node, agents []gate.Agent, all []*appsv1.DaemonSet) Answer {
 	tainted := gate.Key(g.Spec.Taint.Key).Tainted(node)
 	a := Answer{Says: fmt.Sprintf("NodeGate %s does not keep Pods off Node %s of Cluster %s.", g.Name, node.Name, cluster)}
 	if tainted {
 		a.Says = fmt.Sprintf("NodeGate %s keeps Pods off Node %s of Cluster %s with the taint %s.", g.Name, node.Name, cluster, g.Spec.Taint.Key)
 	}
 	policy, _ := gate.NodeGatePolicy(g) // The gate's Ready condition reports an invalid selector.
+	awaited := slices.DeleteFunc(slices.Clone(agents), func(a gate.Agent) bool { return !policy.Key.WaitsFor(a, node) })
 	switch exclusion := policy.Exclusion(node); {
 	case exclusion != "":
 		a.addReason("It does not apply, because " + exclusion + ".")
-	case !policy.Applies(node, agents):
+	case !policy.Applies(node, awaited):
 		a.addReason("None of its DaemonSets runs on the Node.")
 	default:
-		a.addEvidence(policy, node, agents)
+		a.addEvidence(policy, node, awaited, all)
+	}
+	if policy.Exclusion(node) == "" {
+		for _, u := range policy.Key.FindUntolerated(agents, node) {
+			a.addReason(withPeriod(u.String()))
+		}
 	}
 	a.addGateStatus(g, cluster, node.Name)
 	return a
 }
 
 // addEvidence describes the Pods and Node conditions that a gate requires on one of its Nodes.
-func (a *Answer) addEvidence(policy gate.Policy, node *corev1.Node, agents []gate.Agent) {
+func (a *Answer) addEvidence(policy gate.Policy, node *corev1.Node, agents []gate.Agent, all []*appsv1.DaemonSet) {
 	if len(agents) == 0 && !policy.ConditionsOnly {
 		a.addReason(withPeriod(gate.UntargetedMessage))
 	}
@@ -63,6 +76,10 @@ func (a *Answer) addEvidence(policy gate.Policy, node *corev1.Node, agents []gat
 		if !gate.HasCondition(node, required) {
 			a.addReason(withPeriod(gate.ExplainCondition(node, required)))
 		}
+	}
+	waitsForFirstStart := len(a.Because) > 0 && !policy.Key.WasReady(node)
+	if blocked := policy.Key.ExplainBlocked(all, node); blocked != "" && waitsForFirstStart {
+		a.addReason(withPeriod(blocked))
 	}
 	switch tainted := policy.Key.Tainted(node); {
 	case len(a.Because) > 0 && tainted:
@@ -88,7 +105,7 @@ func describeDeadline(policy gate.Policy, node *corev1.Node) string {
 	case policy.Timeout > 0:
 		return fmt.Sprintf("The gate releases a Node that has waited for %s (spec.timeout).", policy.Timeout)
 	default:
-		return fmt.Sprintf("The gate releases a Node that has waited for %.0f minutes, unless a comparable Node is ready.", policy.Deadline().Minutes())
+		return fmt.Sprintf("The gate releases the Node if no comparable Node is ready for %.0f minutes.", policy.Deadline().Minutes())
 	}
 }
 
@@ -106,7 +123,8 @@ func (a *Answer) addGateStatus(g *v1alpha1.NodeGate, cluster, node string) {
 		a.addReason("The NodeGate is a dry run, so it neither adds the taint nor removes one that others added.")
 	}
 	for _, p := range g.Status.Problems {
-		if p.Cluster == cluster && (p.Node == "" || p.Node == node) && !slices.Contains(a.Because, withPeriod(p.Message)) {
+		isRepetition := strings.Contains(strings.Join(a.Because, " "), withPeriod(p.Message))
+		if p.Cluster == cluster && (p.Node == "" || p.Node == node) && !isRepetition {
 			a.addReason(fmt.Sprintf("The controller reports %s: %s", p.Reason, withPeriod(p.Message)))
 		}
 	}

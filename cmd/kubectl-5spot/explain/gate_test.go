@@ -21,10 +21,13 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
 )
 
 func TestGateExplainsSelectorsConditionsAndTheDeadline(t *testing.T) {
@@ -42,4 +45,19 @@ func TestGateExplainsSelectorsConditionsAndTheDeadline(t *testing.T) {
 	g.Expect(reasons()).To(ConsistOf(ContainSubstring("new heartbeat")))
 	node.Annotations = map[string]string{v1alpha1.SkipGatesAnnotation: "gpu"}
 	g.Expect(reasons()).To(ConsistOf(ContainSubstring(v1alpha1.SkipGatesAnnotation)))
+}
+
+func TestGateNamesTheDaemonSetsThatLackAToleration(t *testing.T) {
+	g := NewWithT(t)
+	const key gate.Key = "a.io/not-ready"
+	object := &v1alpha1.NodeGate{Spec: v1alpha1.NodeGateSpec{Taint: v1alpha1.NodeGateTaint{Key: string(key)}}}
+	plugin := gatetest.NewDaemonSet(func(p *corev1.PodSpec) { p.Tolerations[0].Key = string(key) })
+	worker := &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: "nfd", Name: "worker"}}
+	reasonsWith := func(taint corev1.Taint) []string {
+		node := gatetest.NewNode(gatetest.WithTaints(taint))
+		return GateInCluster(object, "cluster", node, []gate.Agent{{DaemonSet: plugin}}, []*appsv1.DaemonSet{plugin, worker}).Because
+	}
+	g.Expect(reasonsWith(key.Taint())).To(ContainElement(ContainSubstring("gated Node: nfd/worker. ")))
+	batch := corev1.Taint{Key: "workload", Value: "batch", Effect: corev1.TaintEffectNoSchedule}
+	g.Expect(reasonsWith(batch)).To(HaveExactElements(HavePrefix("None of its"), ContainSubstring("does not tolerate the Node's taint workload=batch")))
 }

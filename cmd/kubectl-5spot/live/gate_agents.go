@@ -21,6 +21,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
@@ -66,4 +67,24 @@ func listAgentObjects(ctx context.Context, c client.Reader, namespace string, po
 		}
 	}
 	return objects, c.List(ctx, objects.daemonSets, client.InNamespace(namespace))
+}
+
+// listDaemonSets returns all DaemonSets of a workload cluster. They only add detail to an answer, so it returns none if
+// the user may not list them in all namespaces.
+func (r Reader) listDaemonSets(ctx context.Context, c client.Reader, cluster client.ObjectKey) ([]*appsv1.DaemonSet, error) {
+	read := func() ([]*appsv1.DaemonSet, error) {
+		list := &appsv1.DaemonSetList{}
+		if err := c.List(ctx, list); err != nil && !apierrors.IsForbidden(err) {
+			return nil, err
+		}
+		var all []*appsv1.DaemonSet
+		for i := range list.Items {
+			all = append(all, &list.Items[i])
+		}
+		return all, nil
+	}
+	if r.snapshot == nil {
+		return read()
+	}
+	return r.snapshot.daemonSets.get(cluster, read)
 }

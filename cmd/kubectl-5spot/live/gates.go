@@ -21,6 +21,7 @@ import (
 	"slices"
 
 	"golang.org/x/sync/errgroup"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -72,6 +73,10 @@ func (r Reader) explainGatesIn(ctx context.Context, cluster client.ObjectKey, na
 			return nil
 		}
 	}
+	var all []*appsv1.DaemonSet
+	if err == nil {
+		all, err = r.listDaemonSets(ctx, workload, cluster)
+	}
 	read := r.agentReader(ctx, workload, cluster, name)
 	for i := range gates {
 		var agents []gate.Agent
@@ -81,7 +86,7 @@ func (r Reader) explainGatesIn(ctx context.Context, cluster client.ObjectKey, na
 		if err != nil {
 			answers = append(answers, explain.UnreadableGate(&gates[i], cluster.Name, name, err))
 		} else {
-			answers = append(answers, explain.Gate(&gates[i], cluster.Name, node, agents))
+			answers = append(answers, explain.GateInCluster(&gates[i], cluster.Name, node, agents, all))
 		}
 	}
 	return answers
@@ -100,7 +105,7 @@ func readAgents(ctx context.Context, workload client.Reader, read func(namespace
 		}
 		daemonSets, pods := objects.daemonSets, objects.podsByNode[node.Name]
 		for i := range daemonSets.Items {
-			if ds := &daemonSets.Items[i]; gate.MatchesDaemonSet(entry, ds) && gate.Key(g.Spec.Taint.Key).WaitsFor(gate.NewAgent(ds, pods), node) {
+			if ds := &daemonSets.Items[i]; gate.MatchesDaemonSet(entry, ds) {
 				state := gate.NewAgent(ds, pods)
 				state.RequireCSIDriver(entry.CSIDriver, csiNode)
 				agents = append(agents, state)

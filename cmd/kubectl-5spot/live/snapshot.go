@@ -22,6 +22,7 @@ import (
 	"strings"
 	"sync"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -57,9 +58,10 @@ func (r Reader) Direct() Reader {
 type snapshot struct {
 	direct client.Client
 	// workloads holds the client of each Cluster, and machines holds the managed Machines of each namespace.
-	workloads memo[client.ObjectKey, client.Client]
-	machines  memo[string, []explain.Situation]
-	agents    memo[agentsKey, agentObjects]
+	workloads  memo[client.ObjectKey, client.Client]
+	machines   memo[string, []explain.Situation]
+	agents     memo[agentsKey, agentObjects]
+	daemonSets memo[client.ObjectKey, []*appsv1.DaemonSet]
 }
 
 // memo remembers a result for each key, including an error. It is safe for concurrent use.

@@ -108,7 +108,7 @@ func (r *Reconciler) ensureWorkload(cluster client.ObjectKey) *gatedCluster {
 			return r.Clusters.Do(ctx, cluster, do)
 		})
 		for range workersPerCluster {
-			go w.runWorker()
+			go w.runWorker(r.notify)
 		}
 		r.workloads[cluster] = w
 	}

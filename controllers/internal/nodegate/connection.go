@@ -153,6 +153,19 @@ func (c *connection) informersOf(g *runningGate) []*workload.Informer {
 	return slices.DeleteFunc(all, func(i *workload.Informer) bool { return i == nil })
 }
 
+// watchError returns the error of a failing watch that a gate needs, or nil. The caller must hold the lock.
+func (w *gatedCluster) watchError(g *runningGate) error {
+	if w.conn == nil {
+		return w.connectErr
+	}
+	for _, i := range w.conn.informersOf(g) {
+		if i.Err != nil {
+			return i.Err
+		}
+	}
+	return nil
+}
+
 func (c *connection) hasSynced(g *runningGate) bool {
 	return !slices.ContainsFunc(c.informersOf(g), func(i *workload.Informer) bool { return !i.Synced })
 }

@@ -24,7 +24,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -81,14 +80,11 @@ func (w *gatedCluster) diagnoseDeadlock(ctx context.Context, c *taintChange) {
 	}
 }
 
-// findBlockedPods names the unscheduled Pods that the taint keeps off the Node. Nothing declares which of them an
-// agent needs, so it prefers the namespace of the agent's DaemonSet, then similar names, then high priorities.
+// findBlockedPods names the unscheduled Pods in an agent's namespace that the taint keeps off the Node, such as its
+// operator. Nothing declares which of them the agent needs, so it prefers similar names, then high priorities.
 func findBlockedPods(ctx context.Context, live client.Reader, in gate.Input, d gate.Decision) (string, error) {
-	var agents []client.ObjectKey
 	for _, a := range d.WaitingFor {
-		agents = append(agents, client.ObjectKeyFromObject(a.DaemonSet))
-	}
-	for _, agent := range append(agents, client.ObjectKey{Namespace: metav1.NamespaceAll}) {
+		agent := a.DaemonSet
 		list := &corev1.PodList{}
 		if err := live.List(ctx, list, client.InNamespace(agent.Namespace), client.MatchingFields{"spec.nodeName": ""}, client.Limit(maxListedPods)); err != nil {
 			return "", err

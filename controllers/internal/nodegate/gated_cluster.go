@@ -188,6 +188,7 @@ func (w *gatedCluster) forgetNode(node *corev1.Node) {
 	for _, g := range w.gates {
 		g.store.Forget(node)
 		delete(g.writes, node.UID)
+		w.enqueueIfPeersChanged(g)
 	}
 }
 
@@ -201,6 +202,19 @@ func (w *gatedCluster) enqueueAll() {
 	}
 }
 
+// enqueueIfPeersChanged enqueues a gate's unready Nodes if their deadlines may have to start or stop. The caller must
+// hold the lock.
+func (w *gatedCluster) enqueueIfPeersChanged(g *runningGate) {
+	if !g.store.PeersChanged() {
+		return
+	}
+	for name, node := range w.nodes {
+		if state, _ := g.store.Get(node); state.Eligible && !state.AgentReady {
+			w.enqueue(name)
+		}
+	}
+}
+
 // input collects the facts for the decision of a synced gate about a Node. The caller must hold the lock.
 func (w *gatedCluster) input(g *runningGate, node *corev1.Node) gate.Input {
 	in := gate.Input{
@@ -209,6 +223,8 @@ func (w *gatedCluster) input(g *runningGate, node *corev1.Node) gate.Input {
 	}
 	in.State, _ = g.store.Get(node)
 	in.PeerReady = g.store.HasReadyPeer(in.State)
+	in.PeersUnknown = !g.store.Initialized.Load()
+	in.ClusterDaemonSets = g.clusterDaemonSets
 	in.Counts, _ = g.store.Summarize(g.policy, in.Now)
 	for _, ds := range g.daemonSets {
 		in.Agents = append(in.Agents, w.conn.agentOn(node, ds))

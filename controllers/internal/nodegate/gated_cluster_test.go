@@ -55,8 +55,15 @@ func TestGateKeepsABrokenNodeGatedWhileAPeerIsReady(t *testing.T) {
 	s.Advance(8 * time.Hour)
 	s.RestartManager(func() {})
 	s.Expect(s.gatedAfter(time.Minute)).To(ConsistOf(broken))
+	for range 3 {
+		s.setPods(peer, "False")
+		s.Expect(s.gatedAfter(9*time.Minute)).To(ContainElements(broken), "outages of the peer must not add up")
+		s.start(peer)
+	}
 	s.change(peer, func(n *corev1.Node) { n.Spec.Unschedulable = true })
-	s.Expect(s.gatedAfter(gate.RecheckInterval)).To(BeEmpty())
+	s.Expect(s.gatedAfter(9 * time.Minute)).To(ConsistOf(broken))
+	s.Expect(s.gatedAfter(time.Minute)).To(BeEmpty())
+	s.Expect(s.ready()).To(HavePrefix("False/NoReadyPods"))
 }
 
 func TestGateReleasesANodeAtItsTimeoutUntilItReboots(t *testing.T) {

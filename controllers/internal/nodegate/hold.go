@@ -60,7 +60,7 @@ func (w *gatedCluster) needsNoTaint(s selection, node *corev1.Node) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	g, cached := w.gateWithKey(s.key()), w.nodes[node.Name]
-	if g == nil || !g.synced || g.object.UID != s.UID || g.object.Generation != s.Generation {
+	if !g.runs(s) {
 		return false
 	}
 	if cached == nil || cached.UID != node.UID || gate.IsOlder(cached.ResourceVersion, node.ResourceVersion) {

@@ -48,7 +48,40 @@ func waitingFor(in gate.Input, d gate.Decision) (pod, message string) {
 	for _, c := range d.UnmetConditions {
 		causes = append(causes, gate.ExplainCondition(in.Node, c))
 	}
-	return pod, status.Shorten(strings.Join(causes, "; "), maxCauseBytes)
+	if len(causes) == 0 {
+		return "", ""
+	}
+	message = status.Shorten(strings.Join(causes, "; "), maxCauseBytes)
+	message += explainUntolerated(in.Key.FindUntolerated(in.Agents, in.Node))
+	if blocked := blockedDaemonSets(in); blocked != "" {
+		message += ". " + blocked
+	}
+	return pod, message
+}
+
+// blockedDaemonSets names the DaemonSets that the taint keeps off a Node. A Node that has been open has their Pods.
+func blockedDaemonSets(in gate.Input) string {
+	if in.State.EverReady {
+		return ""
+	}
+	return in.Key.ExplainBlocked(in.ClusterDaemonSets, in.Node)
+}
+
+// explainUntolerated returns sentences to append to a message, or "".
+func explainUntolerated(all []gate.Untolerated) string {
+	var text strings.Builder
+	for _, u := range all {
+		text.WriteString(". " + u.String())
+	}
+	return status.Shorten(text.String(), maxCauseBytes)
+}
+
+// skippedAgents returns the taints because of which a change releases a Node without one of the gate's agents.
+func (c taintChange) skippedAgents() []gate.Untolerated {
+	if !c.decision.Remove || c.in.Exclusion(c.in.Node) != "" {
+		return nil
+	}
+	return c.in.Key.FindUntolerated(c.in.Agents, c.in.Node)
 }
 
 func addedMessage(in gate.Input, d gate.Decision) string {
@@ -69,7 +102,7 @@ func (c taintChange) message() string {
 	case c.undo:
 		return fmt.Sprintf("Removed the taint %s because spec.dryRun was turned on", c.in.Key)
 	case c.decision.Remove:
-		return fmt.Sprintf("Removed the taint %s because %s", c.in.Key, whyNoTaint(c.in, c.decision))
+		return fmt.Sprintf("Removed the taint %s because %s", c.in.Key, whyNoTaint(c.in, c.decision)) + explainUntolerated(c.skippedAgents())
 	default:
 		return addedMessage(c.in, c.decision)
 	}
@@ -80,12 +113,17 @@ func unprotectedMessage(in gate.Input, d gate.Decision) string {
 	if d.Phase != gate.PhaseExpired {
 		return fmt.Sprintf("The taint was not added because %s. %s", whyNoTaint(in, d), cause)
 	}
-	remedy := "Check that everything that the agent depends on tolerates the taint"
-	if pods := d.State.Startup.BlockedPods; pods != "" {
-		remedy = fmt.Sprintf("The taint kept these Pods from being scheduled: %s. If the agent depends on one of them, "+
-			"add the toleration {key: %s, operator: Exists} to its Pod template", status.Shorten(pods, maxCauseBytes), in.Key)
+	message := fmt.Sprintf("The Node is not gated because %s. %s", whyNoTaint(in, d), cause)
+	switch pods := d.State.Startup.BlockedPods; {
+	case in.PeerReady && in.State.EverReady:
+		return message + ". Other Nodes are ready, so repair or replace this Node"
+	case pods != "":
+		return fmt.Sprintf("%s. The taint kept these Pods from being scheduled: %s. %s", message, status.Shorten(pods, maxCauseBytes), in.Key.TolerationAdvice())
+	case blockedDaemonSets(in) != "":
+		return message // The cause includes the remedy.
+	default:
+		return message + ". Check the agent, and that everything that it depends on tolerates the taint"
 	}
-	return fmt.Sprintf("The Node is not gated because %s. %s. %s", whyNoTaint(in, d), cause, remedy)
 }
 
 // whyNoTaint explains why a Node should not have the taint.
@@ -99,7 +137,7 @@ func whyNoTaint(in gate.Input, d gate.Decision) string {
 		if in.Timeout > 0 {
 			return fmt.Sprintf("spec.timeout of %s has passed", in.Timeout)
 		}
-		return fmt.Sprintf("%.0f minutes have passed and no comparable Node was ready", in.Deadline().Minutes())
+		return fmt.Sprintf("no comparable Node was ready for %.0f minutes", in.Deadline().Minutes())
 	case gate.PhaseNeverReady:
 		return "the Node was running before the NodeGate or one of its requirements was added, and has not been ready since"
 	case gate.PhaseLimitReached:

@@ -20,6 +20,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -72,8 +73,8 @@ func (c taintChange) apply(node *corev1.Node) {
 	metav1.SetMetaDataAnnotation(&node.ObjectMeta, key.Annotation(), c.in.Record(c.decision))
 }
 
-// runWorker reconciles Nodes until the workload is stopped.
-func (w *gatedCluster) runWorker() {
+// runWorker reconciles Nodes until the workload is stopped. It passes each of them to done.
+func (w *gatedCluster) runWorker(done NodeListener) {
 	for {
 		req, shutdown := w.queue.Get()
 		if shutdown {
@@ -89,6 +90,7 @@ func (w *gatedCluster) runWorker() {
 			w.queue.AddAfter(req, requeueAfter)
 		}
 		w.queue.Done(req)
+		done(w.cluster, req.Name)
 	}
 }
 
@@ -175,6 +177,7 @@ func (w *gatedCluster) evaluate(g *runningGate, node *corev1.Node) (change *tain
 		w.emit(g, node, corev1.EventTypeWarning, v1alpha1.NodeUnprotectedEvent, unprotectedMessage(in, d))
 	}
 	g.store.CompareAndSwap(node.Name, in.State, d.State)
+	w.enqueueIfPeersChanged(g)
 	return change, d.RequeueAfter
 }
 
@@ -251,6 +254,9 @@ func (w *gatedCluster) emitChange(node *corev1.Node, change taintChange) {
 	switch change.decision.AddReason {
 	case "":
 		reason = v1alpha1.NodeUngatedEvent
+		if slices.ContainsFunc(change.skippedAgents(), func(u gate.Untolerated) bool { return u.Declared }) {
+			eventType = corev1.EventTypeWarning
+		}
 	case gate.ReasonAgentMissing:
 		eventType = corev1.EventTypeWarning
 	}

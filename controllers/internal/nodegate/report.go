@@ -23,6 +23,7 @@ import (
 	"slices"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -128,16 +129,11 @@ func (w *gatedCluster) snapshot(s selection, r *clusterReport) (nodes []nodeProb
 	nodes = w.countNodes(g, r)
 	if s.Spec.DryRun {
 		w.reportKeptTaints(g, r)
+		w.reportBlockedDaemonSets(g, r)
 	} else if r.gated == r.nodes() {
 		w.reportAllGated(g, r)
 	}
-	if w.conn == nil {
-		return nodes, false, w.connectErr
-	}
-	for _, i := range w.conn.informersOf(g) {
-		err = cmp.Or(err, i.Err)
-	}
-	return nodes, g.synced && g.object.Generation == s.Generation, err
+	return nodes, g.runs(s), w.watchError(g)
 }
 
 // allGatedWarningAfter is how long all Nodes may be gated before a Warning is emitted. Every Node is gated for a
@@ -175,5 +171,19 @@ func (w *gatedCluster) reportKeptTaints(g *runningGate, r *clusterReport) {
 	if slices.Sort(names); len(names) > 0 {
 		r.addProblem(v1alpha1.GateTaintKeptReason, fmt.Sprintf("These Nodes keep the taint %s, because a dry run does not remove it: %s. "+
 			"Unless the agent removes it, set spec.dryRun to false, or remove it with kubectl taint", g.policy.Key, status.JoinTruncated(names)))
+	}
+}
+
+// reportBlockedDaemonSets reports the DaemonSets that the taint would keep off new Nodes like the current ones. A dry
+// run blocks none of them, so no Node waits long enough to show the problem. The caller must hold the lock.
+func (w *gatedCluster) reportBlockedDaemonSets(g *runningGate, r *clusterReport) {
+	var eligible []*corev1.Node
+	for _, node := range w.nodes {
+		if state, _ := g.store.Get(node); state.Eligible {
+			eligible = append(eligible, node)
+		}
+	}
+	if message := g.policy.Key.ExplainBlocked(g.clusterDaemonSets, eligible...); message != "" {
+		r.addProblem(v1alpha1.GateBlocksDaemonSetsReason, message)
 	}
 }

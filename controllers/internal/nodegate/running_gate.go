@@ -41,6 +41,8 @@ type runningGate struct {
 	synced       bool
 	daemonSets   []requiredDaemonSet
 	requirements gate.Names
+	// clusterDaemonSets holds all DaemonSets of the cluster. The gates share it.
+	clusterDaemonSets []*appsv1.DaemonSet
 	// notFound has a message for each entry of spec.daemonSets that matches no DaemonSet.
 	notFound []string
 	// notTolerated explains why the gate must not taint any Node, or is empty.
@@ -87,6 +89,11 @@ func (g *runningGate) configure(s selection, cluster *clusterv1.Cluster, nodes m
 	}
 }
 
+// runs reports whether the gate has synced, and uses the current spec of a NodeGate. g may be nil.
+func (g *runningGate) runs(s selection) bool {
+	return g != nil && g.synced && g.object.UID == s.UID && g.object.Generation == s.Generation
+}
+
 // view returns the Node as the gate sees it. In a dry run, the Node has the taint only if the gate would have added it.
 func (g *runningGate) view(node *corev1.Node) *corev1.Node {
 	if !g.object.Spec.DryRun {
@@ -108,6 +115,7 @@ func (g *runningGate) observe(node *corev1.Node, now time.Time) {
 // matchDaemonSets finds the gate's DaemonSets among all DaemonSets of the cluster.
 func (g *runningGate) matchDaemonSets(all []*appsv1.DaemonSet) {
 	g.daemonSets, g.notFound = nil, nil
+	g.clusterDaemonSets = all
 	var required []string
 	for _, c := range g.policy.Conditions {
 		required = append(required, c.Type+"="+string(c.Status))

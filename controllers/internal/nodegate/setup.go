@@ -84,6 +84,7 @@ type Reconciler struct {
 	clusterEvents chan event.GenericEvent
 
 	mu        sync.Mutex
+	listener  NodeListener
 	workloads map[client.ObjectKey]*gatedCluster
 	reporters map[client.ObjectKey]*reporter
 }

@@ -66,6 +66,7 @@ type simulation struct {
 	unscheduled           []corev1.Pod
 	version, writes       int
 	failNext              bool
+	events                record.FakeRecorder
 }
 
 func newSimulation(t fataler) *simulation {
@@ -91,7 +92,7 @@ func (s *simulation) must(err error) {
 func (s *simulation) RestartManager(whileDown func()) {
 	s.manager, s.due = nil, map[string]time.Time{}
 	whileDown()
-	events := &record.FakeRecorder{}
+	events := &s.events
 	s.manager = newGatedCluster(logr.NewContext(context.Background(), logr.Discard()), client.ObjectKeyFromObject(s.cluster), s, events,
 		func(_ context.Context, do func(client.Client) error) error { return do(simulatedAPI{s: s}) })
 	s.manager.queue.ShutDown()

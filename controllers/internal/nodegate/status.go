@@ -52,8 +52,11 @@ var notReadyReasons = []string{
 	v1alpha1.GateNoReadyPodsReason, v1alpha1.GateTimedOutReason, v1alpha1.GateLimitReachedReason, v1alpha1.GateAllNodesGatedReason,
 }
 
+// dryRunFindings lists the problems that the Ready message of a dry run repeats.
+var dryRunFindings = []string{v1alpha1.GateTaintKeptReason, v1alpha1.GateBlocksDaemonSetsReason}
+
 // problemOrder is the order of status.problems.
-var problemOrder = slices.Concat(notReadyReasons, []string{v1alpha1.GatePausedReason, v1alpha1.GateTaintKeptReason, v1alpha1.GateNodeGatedReason, v1alpha1.GateNeverReadyReason})
+var problemOrder = slices.Concat(notReadyReasons, []string{v1alpha1.GatePausedReason}, dryRunFindings, []string{v1alpha1.GateNodeGatedReason, v1alpha1.GateNeverReadyReason})
 
 // compareReasons orders the reasons of problems by importance.
 func compareReasons(a, b string) int {
@@ -213,7 +216,7 @@ func readyCondition(g *v1alpha1.NodeGate) metav1.Condition {
 		return condition(metav1.ConditionTrue, v1alpha1.GateNoClustersReason, "spec.clusterSelector matches no Cluster in namespace "+g.Namespace)
 	case g.Spec.DryRun:
 		message := fmt.Sprintf("%d of %d Nodes would have the taint", *s.GatedNodes, *s.Nodes)
-		if len(s.Problems) > 0 && s.Problems[0].Reason == v1alpha1.GateTaintKeptReason {
+		if len(s.Problems) > 0 && slices.Contains(dryRunFindings, s.Problems[0].Reason) {
 			message += ". Cluster " + s.Problems[0].Cluster + ": " + s.Problems[0].Message
 		}
 		return condition(metav1.ConditionTrue, v1alpha1.GateDryRunReason, message)

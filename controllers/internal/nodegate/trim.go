@@ -71,13 +71,13 @@ func trimMetadata(m metav1.ObjectMeta) metav1.ObjectMeta {
 // a gate's taint, it also keeps the managedFields entries that name that controller.
 func trimNode(node *corev1.Node) *corev1.Node {
 	kept := &corev1.Node{ObjectMeta: trimMetadata(node.ObjectMeta), Spec: corev1.NodeSpec{Taints: node.Spec.Taints, Unschedulable: node.Spec.Unschedulable}}
-	kept.Annotations, kept.Status.NodeInfo.BootID = gate.DeclaredAnnotations(node), node.Status.NodeInfo.BootID
+	kept.Status.NodeInfo.BootID = node.Status.NodeInfo.BootID
 	kept.Status.Conditions = make([]corev1.NodeCondition, len(node.Status.Conditions))
 	for i, c := range node.Status.Conditions {
 		kept.Status.Conditions[i] = corev1.NodeCondition{Type: intern(c.Type), Status: intern(c.Status), LastHeartbeatTime: c.LastHeartbeatTime}
 	}
 	for name, value := range node.Annotations {
-		if name == v1alpha1.SkipGatesAnnotation || strings.HasPrefix(name, v1alpha1.NodeGateRecordAnnotationPrefix) {
+		if name == v1alpha1.AppliedTaintsAnnotation || name == v1alpha1.SkipGatesAnnotation || strings.HasPrefix(name, v1alpha1.NodeGateRecordAnnotationPrefix) {
 			metav1.SetMetaDataAnnotation(&kept.ObjectMeta, intern(name), value)
 		}
 	}
