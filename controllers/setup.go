@@ -46,6 +46,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/aetherinstallation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/fleet"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/booking"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/gatedmachines"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/heldnodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/nodegate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/pooltaints"
@@ -199,6 +200,10 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		{heldnodes.ControllerName, lightConcurrency, &heldnodes.Reconciler{
 			Client: mgr.GetClient(), Clusters: clusterCache, Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
 			TopologyTaints: feature.Gates.Enabled(feature.TopologyTaints),
+		}},
+		{gatedmachines.ControllerName, lightConcurrency, &gatedmachines.Reconciler{
+			Status: status.Writer{Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Cache: statusCache},
+			Client: mgr.GetClient(), Gates: gates, Nodes: nodesFor(gatedmachines.ControllerName), WatchFilterValue: o.WatchFilterValue,
 		}},
 		{"nodetaints", o.NodeTaintsConcurrency, taints},
 		{reclaim.ControllerName, o.NodeTaintsConcurrency, &reclaim.Reconciler{

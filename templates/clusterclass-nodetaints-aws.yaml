@@ -23,6 +23,8 @@ spec:
   workers:
     machineDeployments:
     - class: default-worker
+      # With a NodeGate or Aether, this line stops a rollout at the first gated Node. See docs/how-to/gate-nodes.md.
+      # readinessGates: [{conditionType: NodeGated, polarity: Negative}]
       bootstrap:
         templateRef:
           apiVersion: bootstrap.cluster.x-k8s.io/v1beta2

@@ -38,12 +38,27 @@ type aetherAgent struct {
 	pods      corev1.PodList
 }
 
-// readAether reads the state of Aether's agent on a held Node. A kubeconfig that may not read the DaemonSet cannot
-// have installed Aether, so it does not keep the Node held.
-func (d *Declaration) readAether(ctx context.Context, live client.Reader, node *corev1.Node) error {
-	if !taints.IsHeld(node) {
-		return nil
+// readAether reads the state of Aether's agent on a held Node.
+func (d *Declaration) readAether(ctx context.Context, live client.Reader, node *corev1.Node) (err error) {
+	if taints.IsHeld(node) {
+		d.aether, err = readAetherAgent(ctx, live, node)
 	}
+	return err
+}
+
+// AwaitsAether reports whether a Node has joined since Aether was installed, and lacks a Ready agent that it should run.
+func AwaitsAether(ctx context.Context, live client.Reader, node *corev1.Node) (bool, error) {
+	a, err := readAetherAgent(ctx, live, node)
+	if a == nil {
+		return false, err
+	}
+	joinedEarlier := node.CreationTimestamp.Before(&a.daemonSet.CreationTimestamp)
+	return !joinedEarlier && gate.NeedsAetherTaint(&a.daemonSet, a.pods.Items, node), nil
+}
+
+// readAetherAgent returns nil if Aether is not installed. A kubeconfig that may not read the DaemonSet cannot have
+// installed it.
+func readAetherAgent(ctx context.Context, live client.Reader, node *corev1.Node) (*aetherAgent, error) {
 	a := &aetherAgent{}
 	err := live.Get(ctx, gate.AetherDaemonSet, &a.daemonSet)
 	if err == nil {
@@ -51,11 +66,11 @@ func (d *Declaration) readAether(ctx context.Context, live client.Reader, node *
 	}
 	switch {
 	case err == nil:
-		d.aether = a
+		return a, nil
 	case !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err):
-		return fmt.Errorf("checking whether Node %s must wait for Aether: %w", node.Name, err)
+		return nil, fmt.Errorf("checking whether Node %s must wait for Aether: %w", node.Name, err)
 	}
-	return nil
+	return nil, nil
 }
 
 // withAetherTaint adds Aether's startup taint to a plan that ends the hold before the agent is Ready. The guard

@@ -17,9 +17,15 @@ limitations under the License.
 package environment
 
 import (
+	"context"
+	"fmt"
+
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
@@ -56,5 +62,29 @@ func NodeGate(ds *appsv1.DaemonSet) *v1alpha1.NodeGate {
 			Taint:      v1alpha1.NodeGateTaint{Key: "example.com/" + ds.Name + "-not-ready"},
 			DaemonSets: []v1alpha1.NodeGateDaemonSet{{Namespace: ds.Namespace, Name: ds.Name}},
 		},
+	}
+}
+
+// ConditionGate returns a NodeGate for a Node condition in all Clusters, with the taint key example.com/NAME-not-ready.
+func ConditionGate(name, conditionType string) *v1alpha1.NodeGate {
+	return &v1alpha1.NodeGate{
+		ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: name},
+		Spec: v1alpha1.NodeGateSpec{
+			Taint:          v1alpha1.NodeGateTaint{Key: "example.com/" + name + "-not-ready"},
+			NodeConditions: []v1alpha1.NodeGateCondition{{Type: conditionType, Status: metav1.ConditionTrue}},
+		},
+	}
+}
+
+// ReportNodeCondition sets a condition of a Node to True, as an agent would.
+func ReportNodeCondition(ctx context.Context, c client.Client, node, conditionType string) error {
+	patch := fmt.Appendf(nil, `{"status":{"conditions":[{"type":%q,"status":"True"}]}}`, conditionType)
+	return c.Status().Patch(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: node}}, client.RawPatch(types.StrategicMergePatchType, patch))
+}
+
+// ReadyOnceUngated makes the Machines of a pool unavailable while their Nodes are gated.
+func ReadyOnceUngated(md *clusterv1.MachineDeployment) {
+	md.Spec.Template.Spec.ReadinessGates = []clusterv1.MachineReadinessGate{
+		{ConditionType: v1alpha1.NodeGatedCondition, Polarity: clusterv1.NegativePolarityCondition},
 	}
 }

@@ -26,6 +26,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
@@ -183,4 +184,12 @@ func TestScaleDownNamesTheMachineWhoseNodeIsUnknown(t *testing.T) {
 
 	f.md.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(600))
 	g.Expect(f.step().condition.Message).To(ContainSubstring("until 2026-12-17T12:10:00Z"))
+}
+
+func TestScaleDownRemovesAGatedNodeFirst(t *testing.T) {
+	f := newFixture(3, closed(nil, pool.Exactly(2))).withMachines("a", "b", "c")
+	for i, gated := range []metav1.ConditionStatus{"False", "Unknown", "True"} {
+		conditions.Set(&f.machines[i], metav1.Condition{Type: v1alpha1.NodeGatedCondition, Status: gated})
+	}
+	NewWithT(t).Expect(f.settle()).To(Equal("2 c:Removing"))
 }

@@ -27,6 +27,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
@@ -53,11 +54,12 @@ func (o *observed) members() (members []member) {
 	return members
 }
 
-// isUnusable reports whether a Machine is known to have no Node that can run Pods.
+// isUnusable reports whether a Machine is known to have no Node that accepts Pods.
 func isUnusable(m *clusterv1.Machine) bool {
 	kubeletIsUnreachable := conditions.GetReason(m, clusterv1.MachineNodeReadyCondition) == clusterv1.MachineNodeReadyUnknownReason
 	isUnhealthy := conditions.IsFalse(m, clusterv1.MachineNodeReadyCondition) || conditions.IsFalse(m, clusterv1.MachineHealthCheckSucceededCondition)
-	return capi.HasNoNode(m) || kubeletIsUnreachable || isUnhealthy
+	isGated := conditions.IsTrue(m, v1alpha1.NodeGatedCondition)
+	return capi.HasNoNode(m) || kubeletIsUnreachable || isUnhealthy || isGated
 }
 
 // rank orders Machines by how soon they should be removed.
