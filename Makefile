@@ -45,7 +45,7 @@ NODE_BINARIES := kube-scheduler kubelet kube-proxy
 ##@ Run and build
 
 .PHONY: demo
-demo: ## Run the demo on local control planes. NODES=kubelet uses real nodes; ARGS=--exit exits at the end
+demo: ## Run the demo on local control planes. NODES=kubelet adds real nodes and Aether; ARGS=--exit exits at the end
 	@exec $(PREPARE) demo kubectl-5spot $(CONTROL_PLANE_BINARIES) capi-core $(if $(filter kubelet,$(NODES)),$(NODE_BINARIES))
 	@exec $(BIN)/demo $(if $(NODES),--nodes=$(NODES)) $(ARGS)
 

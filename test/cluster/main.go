@@ -36,6 +36,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 	ctrl "sigs.k8s.io/controller-runtime"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/nodes"
@@ -146,8 +147,8 @@ func startPlain(ctx context.Context, network *nodes.Network, n int, failed func(
 			err = errors.Join(err, started.Stop())
 		}
 	}()
-	fmt.Println("building the pause and workload images")
-	built, err := images.Build(ctx)
+	fmt.Println("building the pause, workload and Aether images")
+	built, err := images.Build(ctx, agent.Name, agent.GuardName)
 	if err != nil {
 		return nil, err
 	}

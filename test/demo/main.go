@@ -16,7 +16,8 @@ limitations under the License.
 
 // Command demo shows the lifecycle of a ScheduledMachine on real control planes. A Machine is created and its
 // Node is tainted, an administrator's taints are preserved, an override extends the schedule, and the Machine
-// is deleted. A ScheduledPool then scales a MachineDeployment up and down, and the plugin shows the status.
+// is deleted. A ScheduledPool then scales a MachineDeployment up and down, a NodeGate gates and releases a Node,
+// and the plugin shows the status. On real nodes, Aether also gates a Node that reboots.
 //
 // The demo verifies each step, and exits with an error that names the step if one fails.
 package main
@@ -34,6 +35,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
@@ -42,7 +44,7 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
-const usage = `Show a ScheduledMachine and a ScheduledPool on real control planes.
+const usage = `Show a ScheduledMachine, a ScheduledPool and a NodeGate on real control planes.
 
 Usage: make demo [NODES=kubelet] [ARGS=--exit]
 
@@ -109,7 +111,7 @@ func (t *timeline) heading(title string) {
 }
 
 func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit bool, log *logTail) (err error) {
-	fmt.Fprintln(t.out, "This demo runs a ScheduledMachine and a ScheduledPool on real Kubernetes control planes.")
+	fmt.Fprintln(t.out, "This demo runs a ScheduledMachine, a ScheduledPool and a NodeGate on real Kubernetes control planes.")
 	t.heading("Setting up")
 	realNodes := backend == infrav1.KubeletBackend
 	required := []binaries.Name{binaries.Etcd, binaries.KubeAPIServer, binaries.KubeControllerManager, binaries.CAPICore, binaries.Kubectl}
@@ -122,7 +124,8 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	}
 	t.printf("using %s", bin.Versions())
 	e, err := environment.Start(ctx, environment.Options{
-		Nodes: realNodes, ControllerManager: true, Out: t.out, Step: func(what string) { t.printf("starting %s", what) },
+		Images: []string{agent.Name, agent.GuardName}, // They are built only for real nodes.
+		Nodes:  realNodes, ControllerManager: true, Out: t.out, Step: func(what string) { t.printf("starting %s", what) },
 	})
 	if err != nil {
 		return err

@@ -71,15 +71,11 @@ func (s *scenario) shrinkPool(ctx context.Context) error {
 	return s.resetClock(ctx)
 }
 
-// showFleet wakes the pool with a Booking, adds a pool without a schedule for the quick start, and prints the status.
+// showFleet wakes the pool with a Booking, and prints the status.
 func (s *scenario) showFleet(ctx context.Context) error {
 	if err := s.showKubectl(ctx, s.management, "5spot", "book", "workload-1", "--schedule", "sp/"+name, "--for", "3h", "--wait", "--timeout", "5m"); err != nil {
 		return err
 	}
-	if err := s.env.Client.Create(ctx, environment.MachineDeployment("workload-1", "workers", name, 1)); err != nil {
-		return fmt.Errorf("creating the MachineDeployment for the quick start: %w", err)
-	}
-	s.printf("MachineDeployment workers created without a schedule; the quick start adds one")
 	status := []string{"5spot", "status", "--exit-code"}
 	var out []byte
 	if err := s.waitFor(ctx, "the status of all objects to be current and healthy", func() (bool, error) {

@@ -35,7 +35,7 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
-// scenario takes one ScheduledMachine and one ScheduledPool through the steps of the demo.
+// scenario holds the state that the steps of the demo share.
 type scenario struct {
 	*timeline
 	// backend selects whether the Machine gets a simulated Node or a real kubelet.
@@ -57,6 +57,8 @@ type scenario struct {
 	overrideEnd time.Time
 	// poolWindowEnd is when the window of the ScheduledPool closes.
 	poolWindowEnd time.Time
+	// gatedNode is the name of the Node that the NodeGate has tainted.
+	gatedNode string
 }
 
 // name differs from the names in the README and the quick start, so that their manifests can be applied
@@ -73,11 +75,13 @@ func (s *scenario) writeKubeconfigs() (err error) {
 	return err
 }
 
+type step struct {
+	title string
+	run   func(context.Context) error
+}
+
 func (s *scenario) run(ctx context.Context) error {
-	for _, step := range []struct {
-		title string
-		run   func(context.Context) error
-	}{
+	steps := []step{
 		{"The schedule is active: a Machine is created", s.createMachine},
 		{"An administrator adds taints", s.addAdminTaints},
 		{"Taints are removed from the spec", s.removeTaints},
@@ -85,8 +89,17 @@ func (s *scenario) run(ctx context.Context) error {
 		{"The override expires: the Machine is deleted", s.expireOverride},
 		{"A window opens: a pool grows", s.growPool},
 		{"The window closes: the pool shrinks", s.shrinkPool},
+		{"A NodeGate keeps Pods off a new Node", s.gateNode},
+		{"The agent is ready: the Node is released", s.releaseNode},
 		{"The status of the fleet", s.showFleet},
-	} {
+	}
+	if s.backend == infrav1.KubeletBackend {
+		steps = append(steps,
+			step{"An AetherAddon installs Aether", s.installAether},
+			step{"A Node reboots: a Pod waits for Aether", s.rebootNode},
+		)
+	}
+	for _, step := range steps {
 		s.heading(step.title)
 		if err := step.run(ctx); err != nil {
 			return fmt.Errorf("step %q failed: %w", step.title, err)

@@ -19,13 +19,19 @@ package main
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 )
 
@@ -77,4 +83,42 @@ func (s *scenario) waitFor(ctx context.Context, what string, done func() (bool, 
 			return fmt.Errorf("timed out waiting for %s\nStatus:\n%s\nLast controller log lines:\n%s", what, s.status(ctx), s.log)
 		}
 	}
+}
+
+func (s *scenario) waitForReady(ctx context.Context, what string, o status.Object) error {
+	return s.waitFor(ctx, what+" to be Ready", func() (bool, error) {
+		err := s.env.Client.Get(ctx, client.ObjectKeyFromObject(o), o)
+		return conditions.IsTrue(o, v1alpha1.ReadyCondition), client.IgnoreNotFound(err)
+	})
+}
+
+// waitForMachine returns the first Machine that matches.
+func (s *scenario) waitForMachine(ctx context.Context, what string, matches func(clusterv1.Machine) bool) (*clusterv1.Machine, error) {
+	var machine *clusterv1.Machine
+	err := s.waitFor(ctx, what, func() (bool, error) {
+		list := &clusterv1.MachineList{}
+		err := s.env.Client.List(ctx, list)
+		if i := slices.IndexFunc(list.Items, matches); i >= 0 {
+			machine = &list.Items[i]
+		}
+		return machine != nil, err
+	})
+	return machine, err
+}
+
+// waitForTaint waits until a startup taint is added to a Node or removed from it, and prints that.
+func (s *scenario) waitForTaint(ctx context.Context, nodeName string, taint gate.Key, present bool) error {
+	change := "removed from Node " + nodeName
+	if present {
+		change = "added to Node " + nodeName
+	}
+	if err := s.waitFor(ctx, fmt.Sprintf("the taint %s to be %s", taint, change), func() (bool, error) {
+		node := &corev1.Node{}
+		err := s.workload.Client.Get(ctx, client.ObjectKey{Name: nodeName}, node)
+		return taint.Tainted(node) == present, err
+	}); err != nil {
+		return err
+	}
+	s.printf("the taint %s was %s", taint, change)
+	return nil
 }
