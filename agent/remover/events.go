@@ -101,5 +101,6 @@ func Unchained(recorder record.EventRecorder, node *corev1.Node, cause string) {
 // Bypassed emits an Event with the number of running Pods that did not go through aether-cni.
 func Bypassed(recorder record.EventRecorder, node *corev1.Node, count string) {
 	recorder.AnnotatedEventf(node, map[string]string{PodsAnnotation: count}, corev1.EventTypeNormal, PodsBypassedEvent,
-		"Number of Pods on this Node that are not attached to Aether, usually because they started before it was available: %s. Recreate these Pods to attach them", count)
+		"Number of Pods on this Node that are not attached to Aether, usually because they started before it was available: %s. "+
+			"On a new Node, this is normal for Pods that tolerate the startup taint. Recreate a Pod only if it needs Aether", count)
 }

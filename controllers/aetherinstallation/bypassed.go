@@ -110,5 +110,6 @@ func bypassedMessage(events []corev1.Event, now time.Time) string {
 		return ""
 	}
 	return fmt.Sprintf("%d Pod(s) on %d Node(s) are not attached to Aether, usually because they started before it. "+
-		"Restart them. The affected Nodes have a %s Event", pods, len(latest), agent.PodsBypassedEvent)
+		"On a new Node, this is normal for Pods that tolerate the startup taint. Recreate a Pod only if it needs Aether. "+
+		"The affected Nodes have a %s Event", pods, len(latest), agent.PodsBypassedEvent)
 }

@@ -47,7 +47,7 @@ func TestBypassedMessageSumsLatestEventPerNode(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(bypassedMessage([]corev1.Event{
 		event("a", "7", 20*time.Minute), event("a", "5", time.Minute), event("b", "1", 30*time.Minute), event("c", "9", 50*time.Minute),
-	}, now)).To(HavePrefix("6 Pod(s) on 2 Node(s)"))
+	}, now)).To(And(HavePrefix("6 Pod(s) on 2 Node(s)"), ContainSubstring("normal for Pods that tolerate the startup taint")))
 	g.Expect(bypassedMessage([]corev1.Event{event("a", "many", 0)}, now)).To(BeEmpty())
 }
 

@@ -1,6 +1,6 @@
 # Keeps Pods off a Node until flannel is ready on it. See docs/how-to/gate-nodes.md.
-# flannel tolerates only NoSchedule taints, so do not register Nodes with the NoExecute effect. The Pod has no
-# readiness probe, so it is Ready as soon as it starts. minReadySeconds covers the time until it works.
+# flannel tolerates only NoSchedule taints, so do not register Nodes with the NoExecute effect.
+# flannel v0.28.4 has no readiness probe, so minReadySeconds covers the time until it works. v0.28.9 has a probe.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: NodeGate
 metadata:

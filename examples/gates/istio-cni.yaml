@@ -11,4 +11,6 @@ spec:
   taint: {key: readiness.k8s.io/istio-cni-not-ready}
   daemonSets:
   - {namespace: istio-system, name: istio-cni-node}
+  # In ambient mode, add this entry. ztunnel depends on istiod, which must then tolerate the taint too.
+  # - {namespace: istio-system, name: ztunnel}
   dryRun: true # Remove this line after you have checked the status.

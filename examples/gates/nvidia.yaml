@@ -1,7 +1,10 @@
 # Keeps Pods off a Node until NVIDIA's device plugin is ready on it. See docs/how-to/gate-nodes.md.
-# Add a toleration for this key to the DaemonSet, and restrict the DaemonSet to GPU Nodes. Pods that request a
-# GPU wait for the plugin even without a gate. The Pod has no readiness probe, so it is Ready as soon as it
-# starts. minReadySeconds covers the time until it works.
+# The plugin, Node Feature Discovery and the driver's DaemonSet must all tolerate the taint. Add a toleration for
+# this key to these Helm values, and keep their default entries:
+#   GPU operator: daemonsets.tolerations, which covers the driver, and node-feature-discovery.worker.tolerations
+#   Device plugin chart: tolerations and nfd.worker.tolerations
+# With a chart, adjust the DaemonSet's namespace and name. Pods that request a GPU wait for the plugin even without
+# a gate. The Pod has no readiness probe, so minReadySeconds covers the time until it works.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: NodeGate
 metadata:
@@ -15,5 +18,6 @@ spec:
   taint: {key: readiness.k8s.io/nvidia-not-ready}
   daemonSets:
   - {namespace: kube-system, name: nvidia-device-plugin-daemonset, minReadySeconds: 10}
-  timeout: 30m # Installing the driver can take longer than the default of 10 minutes.
+  # Installing the driver can take longer than the default of 10 minutes. A timeout also opens a Node whose GPU has failed.
+  timeout: 30m
   dryRun: true # Remove this line after you have checked the status.

@@ -1,6 +1,6 @@
-# Keeps Pods off a Node until the SPIRE agent is ready on it. See docs/how-to/gate-nodes.md.
-# The name and namespace depend on your Helm release. Add a toleration for this key to the Helm values
-# spire-agent.tolerations and spire-server.tolerations.
+# Keeps Pods off a Node until the SPIRE agent and its CSI driver are ready on it. See docs/how-to/gate-nodes.md.
+# The names and namespace depend on your Helm release. Add a toleration for this key to the Helm values
+# spire-agent.tolerations, spiffe-csi-driver.tolerations and spire-server.tolerations.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: NodeGate
 metadata:
@@ -11,4 +11,5 @@ spec:
   taint: {key: readiness.k8s.io/spire-not-ready}
   daemonSets:
   - {namespace: spire-system, name: spire-agent}
+  - {namespace: spire-system, name: spire-spiffe-csi-driver, csiDriver: csi.spiffe.io}
   dryRun: true # Remove this line after you have checked the status.
