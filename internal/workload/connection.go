@@ -21,6 +21,9 @@ import (
 	"time"
 
 	"k8s.io/client-go/kubernetes"
+	typedappsv1 "k8s.io/client-go/kubernetes/typed/apps/v1"
+	typedcorev1 "k8s.io/client-go/kubernetes/typed/core/v1"
+	typedstoragev1 "k8s.io/client-go/kubernetes/typed/storage/v1"
 	"k8s.io/client-go/rest"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -46,11 +49,22 @@ func (c Clusters) HealthyConnection(ctx context.Context, cluster client.ObjectKe
 	return connection, err == nil && !c.Silent(ctx, cluster, time.Now())
 }
 
-// WatchClient returns a client for [StartInformer]. It has no timeout, which would cut watches short.
-func (c Connection) WatchClient() (kubernetes.Interface, error) {
+// WatchClient has clients for [StartInformer]. A complete clientset would hold more than 50 for each cluster.
+type WatchClient struct {
+	Core    typedcorev1.CoreV1Interface
+	Apps    typedappsv1.AppsV1Interface
+	Storage typedstoragev1.StorageV1Interface
+}
+
+// WatchClient returns clients without a timeout, which would cut watches short.
+func (c Connection) WatchClient() (WatchClient, error) {
 	config := rest.CopyConfig(c.config)
 	config.Timeout = 0
-	return kubernetes.NewForConfig(config)
+	all, err := kubernetes.NewForConfig(config)
+	if err != nil {
+		return WatchClient{}, err
+	}
+	return WatchClient{Core: all.CoreV1(), Apps: all.AppsV1(), Storage: all.StorageV1()}, nil
 }
 
 // StartWatchCache starts a low-memory cache that stops by itself after the connection has ended. That matters for

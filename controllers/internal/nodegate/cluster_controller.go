@@ -107,9 +107,7 @@ func (r *Reconciler) ensureWorkload(cluster client.ObjectKey) *gatedCluster {
 		w := newGatedCluster(r.lifetime, cluster, r.Clock, r.Recorder, func(ctx context.Context, do func(client.Client) error) error {
 			return r.Clusters.Do(ctx, cluster, do)
 		})
-		for range workersPerCluster {
-			go w.runWorker(r.notify)
-		}
+		go w.run(r.notify)
 		r.workloads[cluster] = w
 	}
 	return r.workloads[cluster]

@@ -28,11 +28,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"k8s.io/client-go/kubernetes"
-	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	typedcorev1 "k8s.io/client-go/kubernetes/typed/core/v1"
 	toolscache "k8s.io/client-go/tools/cache"
-	"k8s.io/client-go/tools/record"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
@@ -42,11 +39,11 @@ import (
 // connection holds the watches on a workload cluster, for the lifetime of one ClusterCache connection.
 type connection struct {
 	id      workload.Connection
-	api     kubernetes.Interface
+	api     workload.WatchClient
 	watches workload.Watches
 	stop    context.CancelFunc
 	// nodeEvents emits Events in the workload cluster.
-	nodeEvents record.EventRecorder
+	nodeEvents eventEmitter
 	// managerPod is the manager's own Pod if it runs in this cluster.
 	managerPod *corev1.Pod
 
@@ -80,18 +77,16 @@ func (w *gatedCluster) ensureConnection(ctx context.Context, id workload.Connect
 	}
 	c.watches = workload.Watches{Lock: &w.mu, OnSync: w.refresh}
 	c.watches.Lifetime, c.stop = context.WithCancel(w.lifetime)
-	broadcaster := record.NewBroadcaster(record.WithContext(c.watches.Lifetime))
-	broadcaster.StartRecordingToSink(&typedcorev1.EventSinkImpl{Interface: c.api.CoreV1().Events("")})
-	c.nodeEvents = broadcaster.NewRecorder(clientgoscheme.Scheme, corev1.EventSource{Component: fieldManager})
+	c.nodeEvents = &onDemandRecorder{lifetime: c.watches.Lifetime, sink: &typedcorev1.EventSinkImpl{Interface: c.api.Core.Events("")}}
 	w.conn = c
-	c.nodes = workload.StartInformer(c.watches, c.api.CoreV1().Nodes(), "", trimNode, nil, func(before, after *corev1.Node) {
+	c.nodes = workload.StartInformer(c.watches, c.api.Core.Nodes(), "", trimNode, nil, func(before, after *corev1.Node) {
 		if after == nil {
 			w.forgetNode(before)
 		} else {
 			w.observeNode(after)
 		}
 	})
-	c.daemonSets = workload.StartInformer(c.watches, c.api.AppsV1().DaemonSets(""), "", trimDaemonSet, nil, func(before, after *appsv1.DaemonSet) {
+	c.daemonSets = workload.StartInformer(c.watches, c.api.Apps.DaemonSets(""), "", trimDaemonSet, nil, func(before, after *appsv1.DaemonSet) {
 		if before == nil || after == nil || before.UID != after.UID || before.Generation != after.Generation || !maps.Equal(before.Labels, after.Labels) {
 			w.refresh()
 		}
@@ -120,7 +115,7 @@ func (w *gatedCluster) updateWatches() {
 			required.Insert(ds.UID)
 			needCSINodes = needCSINodes || ds.csiDriver != ""
 			if c.pods[ds.UID] == nil {
-				c.pods[ds.UID] = workload.StartInformer(c.watches, c.api.CoreV1().Pods(ds.Namespace), metav1.FormatLabelSelector(ds.Spec.Selector), trimPod, podIndexers,
+				c.pods[ds.UID] = workload.StartInformer(c.watches, c.api.Core.Pods(ds.Namespace), metav1.FormatLabelSelector(ds.Spec.Selector), trimPod, podIndexers,
 					func(before, after *cachedPod) { w.enqueue(cmp.Or(after, before).node) })
 			}
 		}
@@ -133,7 +128,7 @@ func (w *gatedCluster) updateWatches() {
 	}
 	switch {
 	case needCSINodes && c.csiNodes == nil:
-		c.csiNodes = workload.StartInformer(c.watches, c.api.StorageV1().CSINodes(), "", trimCSINode, nil,
+		c.csiNodes = workload.StartInformer(c.watches, c.api.Storage.CSINodes(), "", trimCSINode, nil,
 			func(before, after *storagev1.CSINode) { w.enqueue(cmp.Or(after, before).Name) })
 	case !needCSINodes && c.csiNodes != nil:
 		c.csiNodes.Stop()

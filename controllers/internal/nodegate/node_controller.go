@@ -24,6 +24,7 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
+	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -73,24 +74,34 @@ func (c taintChange) apply(node *corev1.Node) {
 	metav1.SetMetaDataAnnotation(&node.ObjectMeta, key.Annotation(), c.in.Record(c.decision))
 }
 
-// runWorker reconciles Nodes until the workload is stopped. It passes each of them to done.
-func (w *gatedCluster) runWorker(done NodeListener) {
+// run reconciles Nodes until the workload is stopped, and passes each of them to done. An idle cluster has no workers.
+func (w *gatedCluster) run(done NodeListener) {
+	var workers errgroup.Group
+	workers.SetLimit(workersPerCluster)
 	for {
 		req, shutdown := w.queue.Get()
 		if shutdown {
 			return
 		}
-		requeueAfter, err := w.reconcileNode(w.lifetime, req.Name)
-		if err == nil {
-			w.queue.Forget(req)
-		} else {
-			w.queue.AddRateLimited(req)
-		}
-		if requeueAfter > 0 {
-			w.queue.AddAfter(req, requeueAfter)
-		}
-		w.queue.Done(req)
-		done(w.cluster, req.Name)
+		workers.Go(func() error {
+			w.process(req)
+			done(w.cluster, req.Name)
+			return nil
+		})
+	}
+}
+
+// process reconciles a Node from the queue, and requeues it if needed.
+func (w *gatedCluster) process(req ctrl.Request) {
+	defer w.queue.Done(req)
+	requeueAfter, err := w.reconcileNode(w.lifetime, req.Name)
+	if err == nil {
+		w.queue.Forget(req)
+	} else {
+		w.queue.AddRateLimited(req)
+	}
+	if requeueAfter > 0 {
+		w.queue.AddAfter(req, requeueAfter)
 	}
 }
 
