@@ -375,9 +375,9 @@ spec:
               timeout:
                 description: |-
                   timeout is how long a Node may wait after it started or after a failure. The taint is then removed, and
-                  Ready is False. The time does not count while the Node is unreachable. By default, a Node is released
-                  after 10 minutes, and only if no comparable Node is ready. The value must be longer than gracePeriod and
-                  minReadySeconds, and at most 24h.
+                  Ready is False. This also opens a Node that is broken. The time does not count while the Node is unreachable.
+                  By default, a Node is released only after 10 minutes in which no comparable Node was ready. The value must be
+                  longer than gracePeriod and minReadySeconds, and at most 24h.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
