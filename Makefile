@@ -266,6 +266,7 @@ generate: $(TOOLS)/controller-gen $(TOOLS)/crd-ref-docs ## Regenerate deepcopy f
 	@mkdir -p docs/reference
 	$(TOOLS)/crd-ref-docs --source-path=api/v1alpha1 --config=hack/crd-ref-docs/config.yaml --templates-dir=hack/crd-ref-docs --renderer=markdown --output-path=docs/reference/api.md --log-level=ERROR
 	$(GO) run ./hack/dashboards
+	$(GO) run ./hack/patchschema
 	$(GO) run ./hack/reference
 
 .PHONY: verify

@@ -158,6 +158,9 @@ func main() {
 	if manifests.Version == version.Unreleased {
 		klog.Background().Info(unreleasedNotice)
 	}
+	if err := aether.UseCompactSchema(); err != nil {
+		fatal(err)
+	}
 	if err := c.run(ctrl.SetupSignalHandler()); err != nil {
 		fatal(err)
 	}
