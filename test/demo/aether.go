@@ -95,6 +95,8 @@ func (s *scenario) machineWithoutGuard(ctx context.Context) (*clusterv1.Machine,
 	if err := s.workload.Client.List(ctx, guards, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: agent.GuardName}); err != nil {
 		return nil, fmt.Errorf("listing the guard's Pods: %w", err)
 	}
+	// The installation ends with a rollout of the guard, whose earlier Pods may still be terminating.
+	guards.Items = slices.DeleteFunc(guards.Items, func(p corev1.Pod) bool { return !p.DeletionTimestamp.IsZero() })
 	return s.waitForMachine(ctx, "an ungated Node without a guard", func(m clusterv1.Machine) bool {
 		runsGuard := slices.ContainsFunc(guards.Items, func(p corev1.Pod) bool { return p.Spec.NodeName == m.Status.NodeRef.Name })
 		return !runsGuard && conditions.IsFalse(&m, v1alpha1.NodeGatedCondition)

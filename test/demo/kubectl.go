@@ -27,7 +27,7 @@ import (
 )
 
 func (s *scenario) status(ctx context.Context) string {
-	out, err := s.runKubectl(ctx, s.management, "describe", "scheduledmachines,scheduledpools,nodegates,aetherinstallations")
+	out, err := s.runKubectl(ctx, s.management, "describe", "scheduledmachines,scheduledpools,machines,nodegates,aetherinstallations")
 	return fmt.Sprint(string(out), errText(err))
 }
 
