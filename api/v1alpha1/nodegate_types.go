@@ -185,6 +185,12 @@ type NodeGateStatus struct {
 	// +optional
 	UnprotectedNodes *int32 `json:"unprotectedNodes,omitempty"`
 
+	// clusterStatuses describes up to 2,000 of the Clusters, in the order of their names.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=2000
+	ClusterStatuses []NodeGateClusterStatus `json:"clusterStatuses,omitempty"`
+
 	// problems lists up to 20 problems: first those that make Ready False, then other gated and
 	// unprotected Nodes.
 	// +optional
@@ -197,6 +203,28 @@ type NodeGateStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+}
+
+// NodeGateClusterStatus is the state of a NodeGate in one Cluster.
+type NodeGateClusterStatus struct {
+	// name is the name of the Cluster.
+	// +required
+	// +kubebuilder:validation:MaxLength=253
+	Name string `json:"name,omitempty"`
+
+	// gatedNodes is the number of Nodes that have the taint, or would have it in a dry run. It is absent if it is 0.
+	// +optional
+	GatedNodes int32 `json:"gatedNodes,omitempty"`
+
+	// reason is the reason of the Cluster's most important problem, even if the list of problems omits it. It is
+	// absent if the Cluster has no problem.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	Reason string `json:"reason,omitempty"`
+
+	// since is the time from which the Node with that problem has waited, if it is gated.
+	// +optional
+	Since metav1.Time `json:"since,omitzero"`
 }
 
 // NodeGateProblem describes a problem with a Cluster or with one of its Nodes.

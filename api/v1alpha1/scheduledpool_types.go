@@ -205,6 +205,12 @@ type ScheduledPoolStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	OmittedPools int32 `json:"omittedPools,omitempty"`
 
+	// omittedPoolGroups names up to 2,000 of the omitted pools, grouped by their state.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=2000
+	OmittedPoolGroups []PoolGroup `json:"omittedPoolGroups,omitempty"`
+
 	// lastMatchedCluster is the Cluster of the first pool that matches or last matched. If that Cluster has been
 	// deleted, a ScheduledPool without pools is not reported as stalled.
 	// +optional
@@ -294,6 +300,47 @@ type PoolStatus struct {
 	// outcome reports the missing Nodes and surplus hosts of this pool, with their deadlines.
 	// +optional
 	Outcome *Outcome `json:"outcome,omitempty"`
+}
+
+// PoolGroup is a short form of PoolStatus for pools that have the same state. It has no messages or deadlines.
+type PoolGroup struct {
+	// kind is MachineDeployment or MachinePool.
+	// +required
+	// +kubebuilder:validation:MaxLength=63
+	Kind string `json:"kind,omitempty"`
+
+	// names are the names of the pools.
+	// +required
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=2000
+	// +kubebuilder:validation:items:MaxLength=253
+	Names []string `json:"names,omitempty"`
+
+	// wantedNodes is the number of Ready, schedulable Nodes that the schedules require now in each pool.
+	// +optional
+	WantedNodes int32 `json:"wantedNodes"`
+
+	// readyNodes is the number of Ready, schedulable Nodes in each pool.
+	// +optional
+	ReadyNodes int32 `json:"readyNodes"`
+
+	// nodesWithoutMachine is the number of Ready Nodes in each pool whose Machine does not exist.
+	// +optional
+	NodesWithoutMachine int32 `json:"nodesWithoutMachine,omitempty"`
+
+	// nextChange is the next transition of any schedule of each pool.
+	// +optional
+	NextChange metav1.Time `json:"nextChange,omitzero"`
+
+	// ready is the status that the Ready condition would have if these were the only pools.
+	// +required
+	// +kubebuilder:validation:Enum=True;False;Unknown
+	Ready metav1.ConditionStatus `json:"ready,omitempty"`
+
+	// reason is the reason that the Ready condition would have if these were the only pools.
+	// +required
+	// +kubebuilder:validation:MaxLength=63
+	Reason string `json:"reason,omitempty"`
 }
 
 // PoolStart records the progress of a scheduled scale-up.

@@ -408,6 +408,40 @@ spec:
               observedGeneration: -1
             description: status is the observed state of the NodeGate.
             properties:
+              clusterStatuses:
+                description: clusterStatuses describes up to 2,000 of the Clusters,
+                  in the order of their names.
+                items:
+                  description: NodeGateClusterStatus is the state of a NodeGate in
+                    one Cluster.
+                  properties:
+                    gatedNodes:
+                      description: gatedNodes is the number of Nodes that have the
+                        taint, or would have it in a dry run. It is absent if it is
+                        0.
+                      format: int32
+                      type: integer
+                    name:
+                      description: name is the name of the Cluster.
+                      maxLength: 253
+                      type: string
+                    reason:
+                      description: |-
+                        reason is the reason of the Cluster's most important problem, even if the list of problems omits it. It is
+                        absent if the Cluster has no problem.
+                      maxLength: 63
+                      type: string
+                    since:
+                      description: since is the time from which the Node with that
+                        problem has waited, if it is gated.
+                      format: date-time
+                      type: string
+                  required:
+                  - name
+                  type: object
+                maxItems: 2000
+                type: array
+                x-kubernetes-list-type: atomic
               clusters:
                 description: clusters is the number of selected Clusters.
                 format: int32

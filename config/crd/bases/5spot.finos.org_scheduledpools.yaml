@@ -1321,6 +1321,67 @@ spec:
                 format: int64
                 minimum: -1
                 type: integer
+              omittedPoolGroups:
+                description: omittedPoolGroups names up to 2,000 of the omitted pools,
+                  grouped by their state.
+                items:
+                  description: PoolGroup is a short form of PoolStatus for pools that
+                    have the same state. It has no messages or deadlines.
+                  properties:
+                    kind:
+                      description: kind is MachineDeployment or MachinePool.
+                      maxLength: 63
+                      type: string
+                    names:
+                      description: names are the names of the pools.
+                      items:
+                        maxLength: 253
+                        type: string
+                      maxItems: 2000
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    nextChange:
+                      description: nextChange is the next transition of any schedule
+                        of each pool.
+                      format: date-time
+                      type: string
+                    nodesWithoutMachine:
+                      description: nodesWithoutMachine is the number of Ready Nodes
+                        in each pool whose Machine does not exist.
+                      format: int32
+                      type: integer
+                    ready:
+                      description: ready is the status that the Ready condition would
+                        have if these were the only pools.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    readyNodes:
+                      description: readyNodes is the number of Ready, schedulable
+                        Nodes in each pool.
+                      format: int32
+                      type: integer
+                    reason:
+                      description: reason is the reason that the Ready condition would
+                        have if these were the only pools.
+                      maxLength: 63
+                      type: string
+                    wantedNodes:
+                      description: wantedNodes is the number of Ready, schedulable
+                        Nodes that the schedules require now in each pool.
+                      format: int32
+                      type: integer
+                  required:
+                  - kind
+                  - names
+                  - ready
+                  - reason
+                  type: object
+                maxItems: 2000
+                type: array
+                x-kubernetes-list-type: atomic
               omittedPools:
                 description: omittedPools is the number of pools that poolStatuses
                   does not list.

@@ -184,7 +184,7 @@ func setStatus(g *v1alpha1.NodeGate, reports []*clusterReport) {
 		problems[i].Message = status.Message(problems[i].Message)
 	}
 	g.Status = v1alpha1.NodeGateStatus{
-		Conditions: g.Status.Conditions, ObservedGeneration: g.Generation, Problems: problems,
+		Conditions: g.Status.Conditions, ObservedGeneration: g.Generation, Problems: problems, ClusterStatuses: listClusters(reports),
 		Clusters: new(int32(len(reports))), Nodes: &nodes, GatedNodes: &gated, UnprotectedNodes: &unprotected,
 	}
 	status.Set(g, readyCondition(g))

@@ -103,8 +103,10 @@ func totals(all []observedPool) (desired, ready int32, measured *v1alpha1.Outcom
 	return desired, ready, measured
 }
 
-// listPools returns status.poolStatuses. Pools with a deadline come first, because only the list stores it.
-func listPools(seen observation) (list []v1alpha1.PoolStatus) {
+// listPools returns status.poolStatuses and the remaining pools. Pools with a deadline come first, because only the
+// list stores it.
+func listPools(seen observation) (listed, omitted []v1alpha1.PoolStatus) {
+	var list []v1alpha1.PoolStatus
 	single := seen
 	for i := range seen.pools {
 		single.pools = seen.pools[i : i+1]
@@ -118,7 +120,8 @@ func listPools(seen observation) (list []v1alpha1.PoolStatus) {
 			cmp.Compare(health.RuleOf(b.Reason).Health, health.RuleOf(a.Reason).Health),
 		)
 	})
-	return list[:min(len(list), maxListedPools)]
+	count := min(len(list), maxListedPools)
+	return list[:count], list[count:]
 }
 
 func (p observedPool) report(ready metav1.Condition) v1alpha1.PoolStatus {

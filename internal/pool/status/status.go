@@ -47,10 +47,10 @@ func computeStatus(seen observation, now time.Time) ctrl.Result {
 	}
 	measure(controlled, now)
 	desired, ready, measured := totals(seen.pools)
-	listed := listPools(seen)
+	listed, omitted := listPools(seen)
 	sp.Status = v1alpha1.ScheduledPoolStatus{
 		Conditions: before.Conditions, LastStarts: before.LastStarts, ObservedGeneration: sp.Generation,
-		Pools: new(int32(len(seen.pools))), PoolStatuses: listed, OmittedPools: int32(len(seen.pools) - len(listed)),
+		Pools: new(int32(len(seen.pools))), PoolStatuses: listed, OmittedPools: int32(len(omitted)), OmittedPoolGroups: groupPools(omitted),
 		DesiredReplicas: &desired, ReadyNodes: &ready, Outcome: measured, LastMatchedCluster: seen.lastCluster,
 	}
 	setScheduleStatus(sp, seen.plan, *state, now)
