@@ -63,6 +63,31 @@ build: ## Build the manager as bin/manager
 plugin: ## Build the kubectl plugin as bin/kubectl-5spot. Put it on your PATH to use it
 	env $(BUILD_ENV) $(GO) build -ldflags "-s -w" -o $(BIN)/kubectl-5spot ./cmd/kubectl-5spot
 
+##@ Headlamp plugin (these targets need Node.js 22 or micromamba)
+
+HEADLAMP_NPM := hack/scripts/with-node.sh npm --prefix exp/headlamp
+HEADLAMP_MODULES := exp/headlamp/node_modules/.package-lock.json
+HEADLAMP_ARCHIVE := $(BIN)/headlamp-5spot.tar.gz
+
+$(HEADLAMP_MODULES): exp/headlamp/package.json exp/headlamp/package-lock.json
+	$(HEADLAMP_NPM) ci
+
+.PHONY: headlamp-plugin
+headlamp-plugin: $(HEADLAMP_MODULES) ## Build the Headlamp plugin as bin/headlamp-5spot.tar.gz
+	$(HEADLAMP_NPM) run package -- "$(CURDIR)/$(HEADLAMP_ARCHIVE)" $(VERSION)
+
+.PHONY: check-headlamp
+check-headlamp: $(HEADLAMP_MODULES) ## Run the type checker, the linter and the component tests of the plugin
+	$(HEADLAMP_NPM) run check
+
+.PHONY: test-headlamp
+test-headlamp: ## Test the plugin in Chromium, with the Headlamp in HEADLAMP_SERVER and HEADLAMP_FRONTEND
+	$(if $(and $(HEADLAMP_SERVER),$(HEADLAMP_FRONTEND)),,$(error This test needs Headlamp. Set HEADLAMP_SERVER to its \
+		headlamp-server binary, and HEADLAMP_FRONTEND to the directory with its index.html))
+	@$(MAKE) --no-print-directory headlamp-plugin
+	HEADLAMP_SERVER="$$(realpath "$(HEADLAMP_SERVER)")" HEADLAMP_FRONTEND="$$(realpath "$(HEADLAMP_FRONTEND)")" \
+		$(GO_TEST) -count=1 -timeout 45m -tags headlamp ./test/headlamp $(GOTEST_ARGS)
+
 ##@ Release (these targets accept VERSION, REGISTRY and TAG)
 
 # Without VERSION, these targets build a development version whose images are tagged dev.
@@ -90,17 +115,18 @@ local-repository: ## Add a release to a local clusterctl repository in bin/repos
 	@$(GO) run ./hack/release-artifacts --repository=bin/repository $(RELEASE_FLAGS)
 
 .PHONY: release-draft
-release-draft: release-artifacts ## Create a draft GitHub release with the release files (needs gh and a pushed tag)
+release-draft: release-artifacts headlamp-plugin ## Create a draft GitHub release with the release files (needs gh and a pushed tag)
 	$(if $(VERSION),,$(error VERSION is not set. Set it to the tag of the release, for example VERSION=v0.2.0))
-	gh release create $(VERSION) --draft --verify-tag --generate-notes $(BIN)/release/*
+	gh release create $(VERSION) --draft --verify-tag --generate-notes $(BIN)/release/* $(HEADLAMP_ARCHIVE)
 
 ##@ Test
 
-TEST_FILES := $(shell find . \( -path ./bin -o -name '.?*' -o -name testdata \) -prune -o -name '*_test.go' -print)
+TEST_FILES := $(shell find . \( -path ./bin -o -name '.?*' -o -name testdata -o -name node_modules \) -prune -o -name '*_test.go' -print)
 packages-of = $(sort $(patsubst %/,%,$(dir $(1))))
 # marked TIER returns the packages in which a test file has the line //tier:TIER.
 marked = $(call packages-of,$(shell grep -lx '//tier:$(1)' $(TEST_FILES)))
-TEST_PACKAGES := $(call packages-of,$(TEST_FILES))
+# Only `make test-headlamp` runs test/headlamp, because the caller must supply Headlamp.
+TEST_PACKAGES := $(filter-out ./test/headlamp,$(call packages-of,$(TEST_FILES)))
 MARKED_PERIODIC := $(call marked,periodic)
 
 # Every test package belongs to the first of these five groups that matches it.
@@ -268,6 +294,7 @@ generate: $(TOOLS)/controller-gen $(TOOLS)/crd-ref-docs ## Regenerate deepcopy f
 	$(GO) run ./hack/dashboards
 	$(GO) run ./hack/patchschema
 	$(GO) run ./hack/reference
+	$(GO) run ./hack/headlamp-reasons
 
 .PHONY: verify
 verify: generate ## Check that generated files are up to date and that no released interface is broken
@@ -310,7 +337,7 @@ time-zones: ## Update the embedded time zone rules, which change several times a
 
 .PHONY: clean
 clean: ## Delete all build output
-	rm -rf $(BIN)
+	rm -rf $(BIN) exp/headlamp/dist exp/headlamp/node_modules
 
 .PHONY: help
 help: ## Show this help

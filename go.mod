@@ -2,6 +2,9 @@ module github.com/5spot/cluster-api-addon-provider-5spot
 
 go 1.26.0
 
+// Some npm packages of the Headlamp plugin contain Go files.
+ignore node_modules
+
 require (
 	github.com/arran4/golang-ical v0.3.8
 	github.com/chromedp/cdproto v0.160.1

@@ -7,6 +7,10 @@ updates:
   groups:
     actions:
       patterns: ["*"]
+- package-ecosystem: npm
+  directory: /exp/headlamp
+  schedule:
+    interval: monthly
 - package-ecosystem: gomod
   directories: [/, /hack/tools]
   schedule:

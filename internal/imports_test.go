@@ -94,7 +94,7 @@ func forEachImport(t *testing.T, visit func(file, imported string)) {
 		switch {
 		case err != nil || name == ".":
 			return err
-		case entry.IsDir() && (name[0] == '.' || slices.Contains([]string{"bin", "hack", "test", "vendor"}, name)):
+		case entry.IsDir() && (name[0] == '.' || slices.Contains([]string{"bin", "exp/headlamp", "hack", "test", "vendor"}, name)):
 			return fs.SkipDir
 		case !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go"):
 			return nil

@@ -18,7 +18,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        step: [verify, lint, test, demo, extended, nodes]
+        step: [verify, lint, headlamp, test, demo, extended, nodes]
     uses: ./.github/workflows/run.yaml
     with:
       name: ${{ matrix.step }}

@@ -33,6 +33,9 @@ jobs:
       with:
         go-version: "1.26"
         cache: false
+    - uses: actions/setup-node@v5
+      with:
+        node-version: "22"
     - uses: docker/login-action@v3
       with:
         registry: ghcr.io

@@ -75,6 +75,9 @@ func writeMarkers(page *strings.Builder) error {
 	}
 	for _, root := range append(roots, "controllers", "exp", "internal") {
 		if err := filepath.WalkDir(root, func(path string, _ fs.DirEntry, err error) error {
+			if filepath.Base(path) == "node_modules" {
+				return fs.SkipDir
+			}
 			if err != nil || filepath.Ext(path) != ".go" {
 				return err
 			}

@@ -50,8 +50,10 @@ func Start(ctx context.Context, out io.Writer) (tab context.Context, stop func()
 		return nil, nil, err
 	}
 	options = append(chromedp.DefaultExecAllocatorOptions[:], options...)
-	// Chromium's sandbox does not work as root. The tests only open pages that they generated.
+	// Chromium's sandbox does not work as root. The tests only open pages that they generate or serve.
 	options = append(options, chromedp.NoSandbox, chromedp.DisableGPU)
+	// No page may depend on the internet.
+	options = append(options, chromedp.Flag("no-proxy-server", true), chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"))
 	for attempt := 1; ; attempt++ {
 		browser, stopBrowser := chromedp.NewExecAllocator(ctx, options...)
 		tab, closeTab := chromedp.NewContext(browser)

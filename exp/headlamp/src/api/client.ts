@@ -1,0 +1,38 @@
+import { ApiProxy } from '@kinvolk/headlamp-plugin/lib';
+import type { Kind } from './types';
+
+export const clusterApiGroup = 'cluster.x-k8s.io';
+export const providerGroup = '5spot.finos.org';
+export const providerVersion = `${providerGroup}/v1alpha1`;
+
+const clusterApiKinds: Kind[] = ['Cluster', 'MachineDeployment', 'MachinePool', 'Machine'];
+
+/** Returns the path of a collection. An empty namespace stands for all namespaces. */
+export function pathOf(kind: Kind, namespace: string): string {
+  const version = clusterApiKinds.includes(kind) ? `${clusterApiGroup}/v1beta2` : providerVersion;
+  const scope = namespace && `/namespaces/${encodeURIComponent(namespace)}`;
+  return `/apis/${version}${scope}/${kind.toLowerCase()}s`;
+}
+
+/** Sends a request to Headlamp's current cluster, as the signed-in user. */
+export function send<T>(
+  method: 'GET' | 'POST' | 'PATCH' | 'DELETE',
+  path: string,
+  body?: object
+): Promise<T> {
+  const contentType = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json';
+  return ApiProxy.request(path, {
+    method,
+    body: body && JSON.stringify(body),
+    headers: { Accept: 'application/json', 'Content-Type': contentType },
+  });
+}
+
+export function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}
+
+/** Returns the HTTP status of a failed request. */
+export function statusOf(error: unknown): unknown {
+  return error instanceof Error && 'status' in error ? error.status : undefined;
+}

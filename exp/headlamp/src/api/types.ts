@@ -1,0 +1,152 @@
+// The fields of the Kubernetes objects that the plugin reads. docs/reference/api.md describes them.
+
+export type ConditionStatus = 'True' | 'False' | 'Unknown';
+
+export interface Condition {
+  type: string;
+  status: ConditionStatus;
+  reason: string;
+  message?: string;
+  lastTransitionTime?: string;
+}
+
+export interface Resource<Spec = object, Status = object> {
+  metadata: {
+    namespace: string;
+    name: string;
+    uid: string;
+    generation?: number;
+    deletionTimestamp?: string;
+    labels?: Record<string, string>;
+    annotations?: Record<string, string>;
+  };
+  spec: Spec;
+  status?: Partial<Status> & { conditions?: Condition[]; observedGeneration?: number };
+}
+
+export interface Taint {
+  key: string;
+  value?: string;
+  effect: string;
+}
+
+interface Deviation {
+  count: number;
+  deadline: string;
+  overdue?: boolean;
+}
+
+export interface Outcome {
+  wantedNodes?: number;
+  missingNodes?: Deviation;
+  unwantedHosts?: Deviation;
+  nodeLost?: boolean;
+}
+
+interface Variable {
+  name: string;
+  value: unknown;
+}
+
+interface PoolTopology {
+  name: string;
+  variables?: { overrides?: Variable[] };
+}
+
+export type Cluster = Resource<
+  {
+    topology?: {
+      variables?: Variable[];
+      workers?: { machineDeployments?: PoolTopology[]; machinePools?: PoolTopology[] };
+    };
+  },
+  { initialization: { controlPlaneInitialized?: boolean } }
+>;
+
+export const poolKinds = ['MachineDeployment', 'MachinePool'] as const;
+export type PoolKind = (typeof poolKinds)[number];
+
+export type Pool = Resource<{ clusterName: string; replicas?: number }, { readyReplicas: number }>;
+
+export type Machine = Resource<object, { nodeRef: { name: string } }>;
+
+/** An entry of poolStatuses or omittedPoolGroups, without the names. */
+export interface PoolReport {
+  kind: PoolKind;
+  wantedNodes: number;
+  readyNodes: number;
+  nodesWithoutMachine?: number;
+  nextChange?: string;
+  ready: ConditionStatus;
+  reason: string;
+  message?: string;
+  outcome?: Outcome;
+}
+
+export type ScheduledPool = Resource<
+  { clusterName?: string; outside?: object; nodeTaints?: Taint[] },
+  {
+    pools: number;
+    readyNodes: number;
+    nextChange: string;
+    poolStatuses: (PoolReport & { name: string })[];
+    omittedPoolGroups: (PoolReport & { names: string[] })[];
+  }
+>;
+
+export type ScheduledMachine = Resource<
+  { clusterName: string; nodeTaints?: Taint[] },
+  { nextChange: string; outcome: Outcome; machineRef: object; appliedNodeTaints: Taint[] }
+>;
+
+/** The schedules that a Booking applies to. Without fields, it selects the Cluster's pools. */
+export interface BookingTarget {
+  scheduledPool?: string;
+  scheduledMachine?: string;
+}
+
+export type Booking = Resource<
+  BookingTarget & {
+    clusterName: string;
+    from?: string;
+    until: string;
+    by?: string;
+    reason?: string;
+  }
+>;
+
+export interface GateReport {
+  name: string;
+  gatedNodes?: number;
+  reason?: string;
+  since?: string;
+}
+
+export type NodeGate = Resource<
+  { taint: { key: string }; dryRun?: boolean },
+  {
+    clusters: number;
+    gatedNodes: number;
+    clusterStatuses: GateReport[];
+    problems: { cluster: string; node?: string; reason: string; message?: string }[];
+  }
+>;
+
+export type AetherInstallation = Resource<
+  { clusterName: string; addonName?: string },
+  { agents: { desired?: number; ready?: number } }
+>;
+
+export interface Kinds {
+  Cluster: Cluster;
+  MachineDeployment: Pool;
+  MachinePool: Pool;
+  Machine: Machine;
+  ScheduledPool: ScheduledPool;
+  ScheduledMachine: ScheduledMachine;
+  Booking: Booking;
+  NodeGate: NodeGate;
+  AetherInstallation: AetherInstallation;
+}
+
+export type Kind = keyof Kinds;

@@ -1,0 +1,146 @@
+//go:build headlamp
+
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package headlamp_test
+
+import (
+	"fmt"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
+	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
+)
+
+const (
+	longName    = "payments-integration-europe-west3-release-candidate"
+	failingName = "staging"
+)
+
+var (
+	nightlyLabels   = map[string]string{"hibernate": "nightly"}
+	workloadOptions = controlplane.Options{ExtraArgs: []string{"--disable-admission-plugins=TaintNodesByCondition"}}
+)
+
+func create(objects ...client.Object) {
+	GinkgoHelper()
+	for _, o := range objects {
+		Expect(env.Client.Create(ctx, o)).To(Succeed())
+	}
+}
+
+func named(name string) metav1.ObjectMeta {
+	return metav1.ObjectMeta{Namespace: environment.Namespace, Name: name}
+}
+
+// documented reads a manifest of the guide for development clusters.
+func documented[T client.Object](o T, file string) T {
+	page, err := doctest.Read("docs/how-to/development-clusters.md")
+	Expect(err).NotTo(HaveOccurred())
+	Expect(yaml.UnmarshalStrict([]byte(page.Manifests[file]), o)).To(Succeed())
+	o.SetNamespace(environment.Namespace)
+	return o
+}
+
+// addWorkers labels a Cluster, and gives it an empty pool.
+func addWorkers(name string, labels map[string]string) {
+	cluster := &clusterv1.Cluster{ObjectMeta: named(name)}
+	Expect(environment.Edit(ctx, env.Client, cluster, func(c *clusterv1.Cluster) { c.Labels = labels })).To(Succeed())
+	// The delay lets the browser see the Nodes start.
+	host := infrav1.HostMachineSpec{Simulated: infrav1.SimulatedMachine{ReadyAfter: &metav1.Duration{Duration: 20 * time.Second}}}
+	Expect(env.AddMachineTemplates(ctx, name, host)).To(Succeed())
+	create(environment.MachineDeployment(name, name+"-workers", name, 0))
+}
+
+// addSleepingClusters adds three Clusters that share an API server. Another user has booked one of them.
+func addSleepingClusters() {
+	server, err := env.AddWorkload(ctx, "dev-1", workloadOptions)
+	Expect(err).NotTo(HaveOccurred())
+	addWorkers("dev-1", nightlyLabels)
+	for _, name := range []string{"dev-2", longName} {
+		Expect(env.Register(ctx, name, server.Config())).Error().NotTo(HaveOccurred())
+		addWorkers(name, nightlyLabels)
+	}
+
+	booking := environment.Booking(longName, "load-test", time.Time{}, time.Now().Add(6*time.Hour))
+	booking.Spec.By = "system:serviceaccount:ci:runner"
+	booking.Spec.Reason = "Load test of <release-candidate>"
+	create(nightlySchedule(), booking)
+}
+
+func nightlySchedule() *v1alpha1.ScheduledPool {
+	nightly := documented(&v1alpha1.ScheduledPool{}, "nightly.yaml")
+	nightly.Spec.Inside = &v1alpha1.PoolSize{Replicas: new(int32(2))}
+	nightly.Spec.NodeTaints = environment.ParseTaints("environment=dev:PreferNoSchedule")
+	// Holidays keep the pools off, at whatever time the suite runs.
+	nightly.Spec.Schedule.Exceptions = []v1alpha1.Exception{{
+		From:   time.Now().AddDate(0, 0, -2).Format(time.DateOnly),
+		To:     time.Now().AddDate(0, 0, 2).Format(time.DateOnly),
+		Active: new(false),
+	}}
+	return nightly
+}
+
+// addFailingCluster adds a Cluster whose schedules disagree about a taint, and whose Node waits at a gate.
+func addFailingCluster() {
+	server, err := env.AddWorkload(ctx, failingName, workloadOptions)
+	Expect(err).NotTo(HaveOccurred())
+	agent := environment.DaemonSet("cni")
+	Expect(expectations.Client(server.Config()).Create(ctx, agent)).To(Succeed())
+	gate := environment.NodeGate(agent)
+	gate.Spec.ClusterSelector.MatchLabels = map[string]string{"gate": "cni"}
+	gate.Spec.Timeout = &metav1.Duration{Duration: time.Hour}
+	create(gate)
+	addWorkers(failingName, gate.Spec.ClusterSelector.MatchLabels)
+	for _, name := range []string{"batch", "web"} {
+		create(environment.ScheduledPool(failingName, name, func(sp *v1alpha1.ScheduledPool) {
+			sp.Spec.MachineDeployment = failingName + "-workers"
+			sp.Spec.Inside.Replicas = new(int32(1))
+			sp.Spec.NodeTaints = environment.ParseTaints("workload=" + name + ":NoSchedule")
+		}))
+	}
+}
+
+// useLargeFleet moves the spec to a namespace with many sleeping Clusters. To save time, they have no infrastructure,
+// and Cluster API does not watch that namespace.
+func useLargeFleet(count int) {
+	previous := environment.Namespace
+	DeferCleanup(func() { environment.Namespace = previous })
+	environment.Namespace = "large"
+	create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: environment.Namespace}})
+	Expect(env.AddMachineTemplates(ctx, "workers", infrav1.HostMachineSpec{})).To(Succeed())
+	for i := range count {
+		cluster := &clusterv1.Cluster{ObjectMeta: named(fmt.Sprintf("team-%03d", i))}
+		cluster.Labels = nightlyLabels
+		cluster.Spec.InfrastructureRef = clusterv1.ContractVersionedObjectReference{APIGroup: infrav1.GroupVersion.Group, Kind: "HostCluster", Name: cluster.Name}
+		workers := environment.MachineDeployment(cluster.Name, cluster.Name+"-workers", "workers", 0)
+		create(cluster, workers)
+	}
+	create(nightlySchedule())
+}
