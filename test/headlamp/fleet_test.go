@@ -128,18 +128,19 @@ func addFailingCluster() {
 }
 
 // useLargeFleet moves the spec to a namespace with many sleeping Clusters. To save time, they have no infrastructure,
-// and Cluster API does not watch that namespace.
+// and paused rollouts keep Cluster API from creating MachineSets.
 func useLargeFleet(count int) {
 	previous := environment.Namespace
 	DeferCleanup(func() { environment.Namespace = previous })
 	environment.Namespace = "large"
 	create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: environment.Namespace}})
-	Expect(env.AddMachineTemplates(ctx, "workers", infrav1.HostMachineSpec{})).To(Succeed())
 	for i := range count {
 		cluster := &clusterv1.Cluster{ObjectMeta: named(fmt.Sprintf("team-%03d", i))}
 		cluster.Labels = nightlyLabels
 		cluster.Spec.InfrastructureRef = clusterv1.ContractVersionedObjectReference{APIGroup: infrav1.GroupVersion.Group, Kind: "HostCluster", Name: cluster.Name}
-		workers := environment.MachineDeployment(cluster.Name, cluster.Name+"-workers", "workers", 0)
+		workers := environment.MachineDeployment(cluster.Name, cluster.Name+"-workers", cluster.Name, 0)
+		workers.Spec.Paused = new(true)
+		Expect(env.AddMachineTemplates(ctx, cluster.Name, infrav1.HostMachineSpec{})).To(Succeed())
 		create(cluster, workers)
 	}
 	create(nightlySchedule())

@@ -117,7 +117,7 @@ var _ = Describe("The Headlamp plugin", Ordered, ContinueOnFailure, func() {
 		grantDocumentedRole()
 		open("light")
 		element("//input[@id='table-search-field']").fill("team-499")
-		const setupTimeout = 6 * time.Minute
+		const setupTimeout = 10 * time.Minute
 		Eventually(row("team-499").text, setupTimeout, time.Second).Should(ContainSubstring("Asleep OK 0 of 0"))
 		Eventually(body.text, setupTimeout, time.Second).Should(ContainSubstring("need attention: 0 of 500"))
 		screenshot("search")

@@ -60,7 +60,7 @@ var _ = BeforeSuite(func() {
 	artifacts = cmp.Or(os.Getenv("ARTIFACTS"), GinkgoT().TempDir())
 	Expect(os.MkdirAll(artifacts, 0o755)).To(Succeed())
 
-	ctx, env = expectations.Start(environment.Options{ControllerManager: true, CoreArgs: []string{"--namespace=" + environment.Namespace}})
+	ctx, env = expectations.Start(environment.Options{ControllerManager: true})
 	addSleepingClusters()
 	addFailingCluster()
 	expectations.StartManager(env, environment.ManagerOptions{})

@@ -15,7 +15,11 @@ export const timeZone = format.resolvedOptions().timeZone;
 
 export function formatTime(time: string | number): string {
   const date = new Date(time);
-  return Number.isNaN(date.getTime()) ? String(time) : format.format(date);
+  if (Number.isNaN(date.getTime())) {
+    return String(time);
+  }
+  // A line must not break between the time and AM or PM.
+  return format.format(date).replace(/(:\d\d) /, '$1\u00a0');
 }
 
 /** Converts the timestamps in a message of the manager. */
