@@ -222,7 +222,7 @@ type NodeGateClusterStatus struct {
 	// +kubebuilder:validation:MaxLength=63
 	Reason string `json:"reason,omitempty"`
 
-	// since is the time from which the Node with that problem has waited, if it is gated.
+	// since is the start of the longest wait among the Cluster's gated Nodes.
 	// +optional
 	Since metav1.Time `json:"since,omitzero"`
 }

@@ -94,7 +94,7 @@ var _ = Describe("The Headlamp plugin", Ordered, ContinueOnFailure, func() {
 		own.button("Book").click()
 		element("(//input[@type='datetime-local'])[2]").fill(time.Now().AddDate(0, 2, 0).Format("2006-01-02T15:04"))
 		dialog.button("Book").click()
-		Eventually(dialog.text).Should(ContainSubstring("must be at most 31 days"))
+		Eventually(dialog.text).Should(ContainSubstring("The request failed: spec.until: must be at most 31 days"))
 		screenshot("rejected")
 		dialog.button("Back").click()
 	})

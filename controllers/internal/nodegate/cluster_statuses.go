@@ -31,11 +31,8 @@ func listClusters(reports []*clusterReport) (list []v1alpha1.NodeGateClusterStat
 	for _, r := range reports {
 		entry := v1alpha1.NodeGateClusterStatus{Name: r.cluster, GatedNodes: r.gated}
 		if len(r.problems) > 0 {
-			first := slices.MinFunc(r.problems, func(a, b v1alpha1.NodeGateProblem) int {
-				return cmp.Or(compareReasons(a.Reason, b.Reason), compareWaits(a.Since, b.Since))
-			})
-			entry.Reason = first.Reason
-			entry.Since = first.Since
+			entry.Reason = slices.MinFunc(r.problems, func(a, b v1alpha1.NodeGateProblem) int { return compareReasons(a.Reason, b.Reason) }).Reason
+			entry.Since = slices.MinFunc(r.problems, func(a, b v1alpha1.NodeGateProblem) int { return compareWaits(a.Since, b.Since) }).Since
 		}
 		list = append(list, entry)
 	}

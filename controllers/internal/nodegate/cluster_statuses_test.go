@@ -20,6 +20,7 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
@@ -30,7 +31,8 @@ func TestStatusDescribesAClusterWhoseProblemsAreNotListed(t *testing.T) {
 		failing.addProblem(v1alpha1.GateNotToleratedReason, "")
 	}
 	limited := &clusterReport{cluster: "limited", gated: 3}
-	limited.addProblem(v1alpha1.GateNodeGatedReason, "")
+	since := metav1.Unix(1, 0)
+	limited.problems = []v1alpha1.NodeGateProblem{{Reason: v1alpha1.GateNodeGatedReason, Since: since}}
 	limited.addProblem(v1alpha1.GateLimitReachedReason, "")
 
 	gate := &v1alpha1.NodeGate{}
@@ -38,6 +40,6 @@ func TestStatusDescribesAClusterWhoseProblemsAreNotListed(t *testing.T) {
 	NewWithT(t).Expect(gate.Status.ClusterStatuses).To(Equal([]v1alpha1.NodeGateClusterStatus{
 		{Name: "failing", Reason: v1alpha1.GateNotToleratedReason},
 		{Name: "healthy"},
-		{Name: "limited", GatedNodes: 3, Reason: v1alpha1.GateLimitReachedReason},
+		{Name: "limited", GatedNodes: 3, Reason: v1alpha1.GateLimitReachedReason, Since: since},
 	}))
 }

@@ -29,7 +29,9 @@ export function send<T>(
 }
 
 export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
+  const message = error instanceof Error ? error.message : String(error);
+  // The names of an admission policy and its binding would bury the remedy.
+  return message.replace(/^.*? denied request: /, '');
 }
 
 /** Returns the HTTP status of a failed request. */

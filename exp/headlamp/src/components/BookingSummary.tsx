@@ -1,7 +1,7 @@
 import { Box, Link } from '@mui/material';
 import type { Booking } from '../api/types';
 import type { ClusterRow } from '../status/fleet';
-import { needsAttention } from '../status/health';
+import { type Finding, needsAttention } from '../status/health';
 import { BookingActions } from './actions';
 import { FindingLabel, Note } from './labels';
 import { usePage } from './page';
@@ -12,6 +12,12 @@ const maxShown = 2;
 export function describeBooking({ spec }: Booking): string {
   const from = spec.from ? `from ${formatTime(spec.from)} ` : '';
   return `${spec.by ?? 'Unknown user'},\n${from}until ${formatTime(spec.until)}`;
+}
+
+/** Drops a routine message. That of an upcoming Booking can announce that it will have no effect. */
+function shorten(finding: Finding): Finding {
+  const matters = needsAttention(finding) || finding.reason === 'Upcoming';
+  return matters ? finding : { ...finding, message: '' };
 }
 
 /** The first Bookings of a Cluster, with their progress. */
@@ -30,10 +36,7 @@ export function BookingSummary({ row }: { row: ClusterRow }) {
           {describeBooking(booking)}
           {booking.spec.reason && <Note lines={1}>{booking.spec.reason}</Note>}
           <Box display="flex" flexWrap="wrap" alignItems="center" gap={0.5} my={0.5}>
-            <FindingLabel
-              finding={needsAttention(finding) ? finding : { ...finding, message: '' }}
-              lines={2}
-            />
+            <FindingLabel finding={shorten(finding)} lines={3} />
             <BookingActions rowKey={row.key} booking={booking} />
           </Box>
         </Box>

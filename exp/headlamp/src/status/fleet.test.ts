@@ -142,7 +142,7 @@ describe('viewFleet', () => {
   it('blames a long wait at a gate only on its own Cluster', () => {
     const clusterStatuses = [
       { name: 'a' },
-      { name: 'b', gatedNodes: 30, reason: 'Gated', since: '2027-01-11T20:00:00Z' },
+      { name: 'b', gatedNodes: 30, reason: 'AllNodesGated', since: '2027-01-11T20:00:00Z' },
     ];
     const items = {
       ...fleet({ a: {}, b: {} }),
@@ -158,6 +158,11 @@ describe('viewFleet', () => {
     expect(view({ NodeGate: [gate({ clusters: 1 })] }).rows).toMatchObject([
       { gatedNodes: undefined, finding: { health: 'Unknown' } },
     ]);
+  });
+
+  it('warns about a Booking that has no effect', () => {
+    const outranked = booking({}, condition('Ready', 'False', 'OverriddenOff'));
+    expect(summaries({ Booking: [outranked] })).toEqual(['Asleep, Warning, OverriddenOff']);
   });
 
   it('expects an upcoming Booking to start, and drops it at its end', () => {

@@ -174,6 +174,7 @@ function summarize(members: Members, failures: ListFailure[], now: number): Clus
     checkInputs(members, unreadable, now),
     ...members.unmatched,
     ...[...capacity, ...members.gates, ...members.aether].map(withSubject),
+    ...members.bookings.map(checkBooking),
   ]);
   const total = totalOf(capacity);
   const hasUnseenNodes =
@@ -187,6 +188,17 @@ function summarize(members: Members, failures: ListFailure[], now: number): Clus
     gatedNodes:
       unreadable.includes('NodeGate') || gated.includes(undefined) ? undefined : sum(gated),
     unreadable,
+  };
+}
+
+/** A Booking without Nodes is only a warning, so that it does not hide the pool's own problem. */
+function checkBooking({ booking, finding }: BookingView): Finding | undefined {
+  if (finding.health !== 'Problem') {
+    return undefined;
+  }
+  return {
+    ...withSubject({ kind: 'Booking', name: booking.metadata.name, finding }),
+    health: 'Warning',
   };
 }
 

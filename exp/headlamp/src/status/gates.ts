@@ -1,6 +1,6 @@
 import { sumBy } from 'lodash';
 import type { AetherInstallation, GateReport, NodeGate } from '../api/types';
-import { conditionOf, type Finding, lookUp, lookUpReady } from './health';
+import { conditionOf, type Finding, lookUp, lookUpReady, worst } from './health';
 import { checkOutdated, outdated } from './outdated';
 
 /** The state of a NodeGate in one Cluster. */
@@ -68,8 +68,13 @@ function lookUpGate(
   if (!reason) {
     return lookUpReady({ status: 'True', reason: gate.spec.dryRun ? 'DryRun' : 'Active' }, now);
   }
-  const lastTransitionTime = ready?.reason === reason ? ready.lastTransitionTime : since;
-  return lookUpReady({ status: 'False', reason, message, lastTransitionTime }, now);
+  const lastTransitionTime = ready?.reason === reason ? ready.lastTransitionTime : undefined;
+  return worst([
+    lookUpReady({ status: 'False', reason, message, lastTransitionTime }, now),
+    since
+      ? lookUpReady({ status: 'False', reason: 'Gated', message, lastTransitionTime: since }, now)
+      : undefined,
+  ]);
 }
 
 export function viewAether(installation: AetherInstallation, now: number): AetherView {
