@@ -432,8 +432,8 @@ spec:
                       maxLength: 63
                       type: string
                     since:
-                      description: since is the time from which the Node with that
-                        problem has waited, if it is gated.
+                      description: since is the start of the longest wait among the
+                        Cluster's gated Nodes.
                       format: date-time
                       type: string
                   required:
