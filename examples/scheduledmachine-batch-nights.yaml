@@ -1,4 +1,4 @@
-# A Machine that is reserved for nightly batch jobs. See docs/how-to/recipes.md.
+# A Machine that is reserved for nightly batch jobs. See docs/how-to/calendar-recipes.md.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledMachine
 metadata:

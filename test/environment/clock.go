@@ -49,6 +49,13 @@ func (c *Clock) Jump(to time.Time) {
 	}
 }
 
+// NewClockAt returns a running clock that starts at the given time, which can be in the past.
+func NewClockAt(start time.Time) *Clock {
+	c := &Clock{}
+	c.set(time.Now(), start)
+	return c
+}
+
 // Reset sets the clock back to real time. Pending timers keep their deadlines, so they fire later.
 func (c *Clock) Reset() {
 	c.mu.Lock()

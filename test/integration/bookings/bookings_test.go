@@ -31,12 +31,11 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
 
-const recipes = "docs/how-to/book-a-cluster.md"
+const recipes = "docs/how-to/recipes.md"
 
 var _ = Describe("Development clusters", Ordered, func() {
 	const asleep, firstAwake = "0 0 0 1", "2 0 0 1"
@@ -44,54 +43,44 @@ var _ = Describe("Development clusters", Ordered, func() {
 
 	BeforeAll(func() {
 		Eventually(expectations.Message(ctx, env.Client, nightly, v1alpha1.ReadyCondition)).Should(ContainSubstring("spec.clusterSelector"))
-		admin.runs("kubectl label clusters dev-1 dev-2 dev-3 hibernate=nightly")
+		admin.Runs("kubectl label clusters dev-1 dev-2 dev-3 hibernate=nightly")
 		Eventually(sizes).Should(Equal(asleep))
 	})
 
 	It("can be booked for a Saturday without waking now", func() {
-		anna.follows(recipes, "Book a Saturday")
-		Eventually(anna.tries).WithArguments("kubectl get bookings").Should(MatchRegexp(`anna +False +Upcoming`))
-		Eventually(anna.tries).WithArguments("kubectl 5spot status --exit-code").Should(MatchRegexp(`md/dev-1-workers .* booked by anna from `))
-		Expect(anna.runs("kubectl 5spot status -o html")).To(ContainSubstring("(load test)"))
+		anna.Runs("kubectl 5spot book dev-1 --from 'saturday 09:00' --until 17:00 --reason 'load test'")
+		Eventually(anna.Tries).WithArguments("kubectl get bookings").Should(MatchRegexp(`anna +False +Upcoming`))
+		Eventually(anna.Tries).WithArguments("kubectl 5spot status --exit-code").Should(MatchRegexp(`md/dev-1-workers .* booked by anna from `))
+		Expect(anna.Runs("kubectl 5spot status -o html")).To(ContainSubstring("(load test)"))
 		for _, command := range []string{"preview cluster/dev-1", "explain md/dev-1-workers"} {
-			Expect(anna.runs("kubectl 5spot " + command)).To(MatchRegexp(`by anna, "load test": Cluster dev-1 from Sat \S+ 09:00 CES?T`))
+			Expect(anna.Runs("kubectl 5spot " + command)).To(MatchRegexp(`by anna, "load test": Cluster dev-1 from Sat \S+ 09:00 CES?T`))
 		}
-		anna.runs("kubectl delete bookings --all")
-	})
-
-	It("follow the recipes for working late and for CI jobs", expectations.Periodic, func() {
-		anna.follows(recipes, "Work late")
-		scripts, err := doctest.Scripts(recipes, "Book from a CI job")
-		Expect(err).NotTo(HaveOccurred())
-		Expect(ben.runs("JOB_ID=7\n" + scripts[0])).To(MatchRegexp(`are usable\n.*"ci-7" deleted`))
-		Eventually(sizes).Should(Equal(asleep))
+		anna.Runs("kubectl delete bookings --all")
 	})
 
 	It("get one Booking for each cheap hour from the CronJob, even if it is repeated", expectations.Periodic, func() {
 		expectations.Shell(ctx, env.Management, directory)("jq --version")
-		page, err := doctest.Read(recipes)
-		Expect(err).NotTo(HaveOccurred())
 		job := &batchv1.CronJob{}
-		Expect(yaml.UnmarshalStrict([]byte(page.Manifests["cheap-hours.yaml"]), job)).To(Succeed())
+		Expect(yaml.UnmarshalStrict(documentedManifest(recipes, "cheap-hours.yaml"), job)).To(Succeed())
 		var hours []string
 		for hour, price := range []int{9, 1, 2, 8, 3, 4} {
 			hours = append(hours, fmt.Sprintf(`{"start": "2099-01-01T%02d:00:00Z", "price": %d}`, hour, price))
 		}
 		priceService := fmt.Sprintf("PRICES_URL=; curl() { echo '[%s]'; }\n", strings.Join(hours, ","))
 		for range 2 {
-			ben.runs(priceService + job.Spec.JobTemplate.Spec.Template.Spec.Containers[0].Args[0])
+			ben.Runs(priceService + job.Spec.JobTemplate.Spec.Template.Spec.Containers[0].Args[0])
 		}
-		Expect(ben.runs("kubectl get bookings -o jsonpath={..spec.from}")).To(MatchRegexp(`^\S+T01\S+ \S+T02\S+ \S+T04\S+ \S+T05\S+$`))
-		ben.runs("kubectl delete bookings --all")
+		Expect(ben.Runs("kubectl get bookings -o jsonpath={..spec.from}")).To(MatchRegexp(`^\S+T01\S+ \S+T02\S+ \S+T04\S+ \S+T05\S+$`))
+		ben.Runs("kubectl delete bookings --all")
 	})
 
 	It("wake only the booked Cluster, and once for overlapping Bookings", func() {
-		Expect(anna.runs("kubectl 5spot book dev-1 --for 3h --name late --wait")).To(ContainSubstring("dev-1-workers: 6.0 extra machine-hours"))
+		Expect(anna.Runs("kubectl 5spot book dev-1 --for 3h --name late --wait")).To(ContainSubstring("dev-1-workers: 6.0 extra machine-hours"))
 		machines = expectations.MachineUIDs(ctx, env.Client, workers["dev-1"])(Default)
 		Expect(machines).To(HaveLen(2))
-		Expect(ben.runs("kubectl 5spot book dev-1 --for 1h --name short")).To(ContainSubstring(": 0.0 extra machine-hours"))
-		Expect(ben.runs("kubectl 5spot book dev-1 --for 5h --name long")).To(MatchRegexp(`: 4\.\d extra machine-hours`))
-		ben.runs("kubectl wait --for=condition=Ready booking/short booking/long --timeout=3m")
+		Expect(ben.Runs("kubectl 5spot book dev-1 --for 1h --name short")).To(ContainSubstring(": 0.0 extra machine-hours"))
+		Expect(ben.Runs("kubectl 5spot book dev-1 --for 5h --name long")).To(MatchRegexp(`: 4\.\d extra machine-hours`))
+		ben.Runs("kubectl wait --for=condition=Ready booking/short booking/long --timeout=3m")
 		Expect(sizes(Default)).To(Equal(firstAwake))
 		Eventually(expectations.Message(ctx, env.Client, nightly, v1alpha1.ReadyCondition)).Should(HaveSuffix("Booked Clusters: dev-1."))
 	})
@@ -107,12 +96,12 @@ var _ = Describe("Development clusters", Ordered, func() {
 			"5spot book dev-9 --for 1h":                            "spec.clusterName: there is no Cluster dev-9",
 			"5spot book dev-1 --for 1h --schedule sp/gpu":          "spec.scheduledPool: no pool of Cluster dev-1 has a ScheduledPool gpu",
 		} {
-			Expect(ben.failsToRun("kubectl " + command)).To(ContainSubstring(message))
+			Expect(ben.FailsToRun("kubectl " + command)).To(ContainSubstring(message))
 		}
 	})
 
 	It("keep the same Machines until the last Booking ends, and then sleep with their saved size", func() {
-		ben.runs("kubectl delete booking long")
+		ben.Runs("kubectl delete booking long")
 		now.Jump(booking("short").Spec.Until.Time)
 		Eventually(readiness("short")).Should(Equal("False/Ended"))
 		Eventually(expectations.Message(ctx, env.Client, workers["dev-1"], pool.ReplicasScheduledCondition)).Should(ContainSubstring("Booking late by anna"))
@@ -127,7 +116,7 @@ var _ = Describe("Development clusters", Ordered, func() {
 
 	It("have Ready Nodes at the start of a Booking on a holiday, with startEarly", func() {
 		from := now.Now().Add(48 * time.Hour).Truncate(time.Second)
-		anna.runs("kubectl 5spot book dev-1 --name holiday --for 8h --from " + from.Format(time.RFC3339))
+		anna.Runs("kubectl 5spot book dev-1 --name holiday --for 8h --from " + from.Format(time.RFC3339))
 		Eventually(readiness("holiday")).Should(Equal("False/Upcoming"))
 		Expect(sizes(Default)).To(Equal(asleep))
 
@@ -138,11 +127,11 @@ var _ = Describe("Development clusters", Ordered, func() {
 		Eventually(readiness("holiday")).Should(Equal("True/NodesReady"))
 
 		By("having deleted the Bookings that ended a day ago")
-		Eventually(anna.tries).WithArguments("kubectl get bookings -o name").Should(Equal("booking.5spot.finos.org/holiday\n"))
+		Eventually(anna.Tries).WithArguments("kubectl get bookings -o name").Should(Equal("booking.5spot.finos.org/holiday\n"))
 	})
 
 	It("are stopped by an administrator despite a Booking, which reports that", func() {
-		Expect(admin.runs("kubectl 5spot stop sp/nightly --for 5d")).To(ContainSubstring("this interrupts Booking holiday by anna"))
+		Expect(admin.Runs("kubectl 5spot stop sp/nightly --for 5d")).To(ContainSubstring("this interrupts Booking holiday by anna"))
 		Eventually(readiness("holiday")).Should(Equal("False/OverriddenOff"))
 		Eventually(sizes).Should(Equal(asleep))
 	})
@@ -154,10 +143,10 @@ var _ = Describe("Development clusters", Ordered, func() {
 		}))
 		active := expectations.Condition(ctx, env.Client, desk, v1alpha1.ScheduleActiveCondition)
 		Eventually(active).Should(Equal("False/OutOfWindow"))
-		Expect(ben.runs("kubectl 5spot book dev-1 --schedule sm/desk --for 5d --name desk --wait")).To(ContainSubstring("ScheduledMachine desk: 120.0 extra"))
+		Expect(ben.Runs("kubectl 5spot book dev-1 --schedule sm/desk --for 5d --name desk --wait")).To(ContainSubstring("ScheduledMachine desk: 120.0 extra"))
 		Expect(active(Default)).To(Equal("True/Booked"))
 		Expect(desk.Status.NodeRef).NotTo(BeNil())
-		ben.runs("kubectl delete booking desk")
+		ben.Runs("kubectl delete booking desk")
 		Eventually(expectations.ChildKinds(ctx, env.Client, desk)).Should(BeEmpty())
 	})
 

@@ -22,7 +22,6 @@ import (
 	"context"
 	"maps"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -37,9 +36,9 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest/terminal"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
@@ -52,7 +51,7 @@ var (
 	// directory holds kubectl, the plugin and the documented manifests.
 	directory string
 
-	admin, anna, ben user
+	admin, anna, ben terminal.User
 	clusters         = map[string]*clusterv1.Cluster{}
 	workers          = map[string]*clusterv1.MachineDeployment{}
 	nightly          = &v1alpha1.ScheduledPool{}
@@ -62,26 +61,20 @@ func TestBookings(t *testing.T) { expectations.Run(t, "Bookings") }
 
 var _ = BeforeSuite(func() {
 	ctx, env = expectations.Start(environment.Options{Shared: true, ControllerManager: true})
-	directory = GinkgoT().TempDir()
-	bin, err := binaries.Ensure(ctx, GinkgoWriter, binaries.Kubectl, binaries.Plugin)
-	Expect(err).NotTo(HaveOccurred())
-	for _, program := range []binaries.Name{binaries.Kubectl, binaries.Plugin} {
-		Expect(os.Symlink(bin.Path(program), filepath.Join(directory, string(program)))).To(Succeed())
-	}
+	directory = terminal.NewDirectory(ctx)
 	addClusters()
 	expectations.StartManager(env, environment.ManagerOptions{Clock: now})
 
-	page, err := doctest.Read("docs/how-to/development-clusters.md")
-	Expect(err).NotTo(HaveOccurred())
-	Expect(page.Save(directory)).To(Succeed())
-	admin = logIn("administrator", "system:masters")
-	anna = logIn("anna", "team-1")
-	ben = logIn("ben", "team-1")
-	admin.follows("docs/how-to/development-clusters.md", "Let teams wake their own cluster")
-	Eventually(anna.tries).WithArguments("kubectl auth can-i create bookings").Should(Equal("yes\n"))
+	admin = terminal.LogIn(ctx, env.Management, directory, "administrator", "system:masters")
+	anna = terminal.LogIn(ctx, env.Management, directory, "anna", "team-1")
+	ben = terminal.LogIn(ctx, env.Management, directory, "ben", "team-1")
+	role := documentedManifest("docs/how-to/git-to-production.md", "booking-role.yaml")
+	Expect(os.WriteFile(filepath.Join(directory, "role.yaml"), role, 0o600)).To(Succeed())
+	admin.Runs("kubectl apply -f role.yaml")
+	Eventually(anna.Tries).WithArguments("kubectl auth can-i create bookings").Should(Equal("yes\n"))
 
 	// Holidays keep the pools off, at whatever time the suite runs.
-	Expect(yaml.UnmarshalStrict([]byte(page.Manifests["nightly.yaml"]), nightly)).To(Succeed())
+	Expect(yaml.UnmarshalStrict(documentedManifest(recipes, "nightly.yaml"), nightly)).To(Succeed())
 	nightly.Namespace = environment.Namespace
 	nightly.Spec.Schedule.Exceptions = []v1alpha1.Exception{{
 		From:   time.Now().AddDate(0, 0, -2).Format(time.DateOnly),
@@ -107,52 +100,13 @@ func addClusters() {
 	}
 }
 
-// user is the path of a kubeconfig.
-type user string
-
-func logIn(name, group string) user {
+// documentedManifest returns a manifest of a page, with dev-1 in place of the demo's Cluster.
+func documentedManifest(path, name string) []byte {
 	GinkgoHelper()
-	cfg, err := env.Management.ConfigFor(name, group)
+	page, err := doctest.Read(path)
 	Expect(err).NotTo(HaveOccurred())
-	kubeconfig, err := env.Management.WriteKubeconfig("bookings-"+name, cfg)
-	Expect(err).NotTo(HaveOccurred())
-	user(kubeconfig).runs("kubectl config set-context --current --namespace=" + environment.Namespace)
-	return user(kubeconfig)
-}
-
-// tries runs a shell script, and returns all its output.
-func (u user) tries(script string) (string, error) {
-	cmd := exec.CommandContext(ctx, "timeout", "3m", "bash", "-euo", "pipefail", "-c", script)
-	cmd.Dir = directory
-	cmd.Env = append(os.Environ(), "PATH="+directory+":"+os.Getenv("PATH"), "KUBECONFIG="+string(u), "KUBECACHEDIR="+directory)
-	out, err := cmd.CombinedOutput()
-	GinkgoWriter.Printf("$ %s\n%s\n", script, out)
-	return string(out), err
-}
-
-func (u user) runs(script string) string {
-	GinkgoHelper()
-	out, err := u.tries(script)
-	Expect(err).NotTo(HaveOccurred(), out)
-	return out
-}
-
-func (u user) failsToRun(script string) string {
-	GinkgoHelper()
-	out, err := u.tries(script)
-	Expect(err).To(HaveOccurred(), out)
-	return out
-}
-
-// follows runs the commands under a heading, and expects their documented output.
-func (u user) follows(page, heading string) {
-	GinkgoHelper()
-	section, err := doctest.ReadSection(page, heading)
-	Expect(err).NotTo(HaveOccurred())
-	Expect(section.Commands).NotTo(BeEmpty())
-	for _, command := range section.Commands {
-		Expect(u.runs(command.Line)).To(MatchRegexp(command.Pattern()))
-	}
+	Expect(page.Manifests).To(HaveKey(name))
+	return []byte(strings.ReplaceAll(page.Manifests[name], "workload-1", "dev-1"))
 }
 
 func booking(name string) *v1alpha1.Booking {

@@ -39,4 +39,12 @@ var _ = It("The quick start's commands produce the documented output", expectati
 	for _, command := range page.Commands[1:] {
 		enter(command.Line, "../../..", management, command.Pattern())
 	}
+
+	By("causing and resolving a taint conflict in the same demo")
+	conflict, err := doctest.ReadSection("docs/api/node-taints.md", "Try a conflict in the demo")
+	Expect(err).NotTo(HaveOccurred())
+	Expect(conflict.Commands).NotTo(BeEmpty())
+	for _, command := range conflict.Commands {
+		enter(command.Line, "../../..", management, command.Pattern())
+	}
 })

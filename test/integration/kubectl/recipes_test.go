@@ -36,19 +36,14 @@ var (
 	overrides = regexp.MustCompile(`^kubectl 5spot (start|stop|resume) `)
 	// template is that of a provider which is not here.
 	template = regexp.MustCompile(`(bootstrap|infrastructure)Ref: {apiGroup: (\S+), kind: (?:Kubeadm|Dev)(\w+)Template, name: \S+}`)
-	// sometime is what in their documented output depends on when one looks.
-	sometime = regexp.MustCompile(`\b(Mon|Wed|2026-12-\d\d|GMT|4h10m|35h)\b`)
 )
 
-var _ = It("The recipes work as documented, with the documented Role for overrides", expectations.Periodic, func() {
+var _ = It("The calendar recipes work as documented, with the documented Role for overrides", expectations.Periodic, func() {
 	anna := logInWithOverrideRole("anna")
-	page, err := doctest.Read("docs/how-to/recipes.md")
+	page, err := doctest.Read("docs/how-to/calendar-recipes.md")
 	Expect(err).NotTo(HaveOccurred())
 	folder := GinkgoT().TempDir()
 	Expect(page.Save(folder)).To(Succeed())
-	calendars, err := doctest.Read("docs/how-to/calendar-recipes.md")
-	Expect(err).NotTo(HaveOccurred())
-	Expect(calendars.Save(folder)).To(Succeed())
 	examples, err := filepath.Glob("../../../examples/*.yaml")
 	Expect(err).NotTo(HaveOccurred())
 	Expect(os.Mkdir(filepath.Join(folder, "examples"), 0o700)).To(Succeed())
@@ -64,14 +59,11 @@ var _ = It("The recipes work as documented, with the documented Role for overrid
 		who, output := management, command.Pattern()
 		switch {
 		case overrides.MatchString(command.Line):
-			who, output = anna, sometime.ReplaceAllString(output, `\S+`)
+			who = anna
 		case strings.HasPrefix(command.Line, "kubectl 5spot holidays "):
 			output = "" // It tells of days to come alone.
 		}
 		enter(command.Line, folder, who, output)
-	}
-	for _, command := range calendars.Commands {
-		enter(command.Line, folder, management, command.Pattern())
 	}
 	all := &v1alpha1.ScheduledMachineList{}
 	Expect(env.Client.List(ctx, all, client.InNamespace(environment.Namespace))).To(Succeed())

@@ -1,0 +1,148 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package guide_test
+
+import (
+	"path/filepath"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest/terminal"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/crds"
+)
+
+const guide = "docs/how-to/git-to-production.md"
+
+var _ = Describe("The guide from Git to production", Ordered, func() {
+	var (
+		// The manager's clock starts on a past working day before a holiday, so that the manifests need no changes.
+		// It catches up before the team books, because the plugin uses the real time.
+		now       *environment.Clock
+		developer terminal.User
+		original  map[string]types.UID
+		builders  = &clusterv1.MachineDeployment{ObjectMeta: named("builders")}
+		office    = &v1alpha1.ScheduledPool{ObjectMeta: named("office")}
+	)
+	waitForNodes := func(count int) {
+		GinkgoHelper()
+		expectations.WaitForMachines(ctx, env.Client, builders, count)
+		Eventually(expectations.Get(ctx, env.Client, office)).Should(HaveField("Status.ReadyNodes", HaveValue(BeEquivalentTo(count))))
+	}
+
+	BeforeAll(func() {
+		now = environment.NewClockAt(winterInBerlin("2025-12-31 10:00"))
+		expectations.StartManager(env, environment.ManagerOptions{Clock: now, PoolSettlingTime: pool.DefaultSettlingTime})
+		developer = terminal.LogIn(ctx, env.Management, directory, "developer", "team-1")
+		saveManifests(guide)
+		admin.Follows(guide, "Before you begin")
+		DeferCleanup(func() { admin.Runs("kubectl delete bookings,scheduledpools,machinedeployments --all") })
+		original = expectations.WaitForMachines(ctx, env.Client, builders, 3)
+	})
+
+	It("hands the replicas over without replacing a Machine", func() {
+		admin.Follows(guide, "1. Preview the schedule")
+		admin.Follows(guide, "2. Apply the schedule")
+		editAndFollow("3. Hand over the replicas")
+		Expect(expectations.PoolSize(ctx, env.Client, builders)(Default)).To(Equal("3"))
+		Expect(expectations.MachineUIDs(ctx, env.Client, builders)(Default)).To(Equal(original))
+	})
+
+	It("keeps the pool at zero for the night and the holiday, despite another sync", func() {
+		editAndFollow("4. Add holidays")
+		Eventually(expectations.Get(ctx, env.Client, office)).Should(HaveField("Status.NextActivation.Time", BeTemporally("==", winterInBerlin("2026-01-02 07:50"))))
+		now.Jump(winterInBerlin("2025-12-31 18:00"))
+		waitForNodes(0)
+		admin.Runs("kubectl apply --server-side --force-conflicts -f builders.yaml -f office.yaml")
+		Expect(expectations.PoolSize(ctx, env.Client, builders)(Default)).To(Equal("0"))
+	})
+
+	It("restores the three Nodes before 08:00", func() {
+		now.Jump(winterInBerlin("2026-01-02 07:50"))
+		waitForNodes(3)
+	})
+
+	It("lets the team book only its own Cluster", func() {
+		now.Reset()
+		admin.Follows(guide, "5. Let a team wake its own Cluster")
+		Eventually(developer.Tries).WithArguments("kubectl auth can-i create bookings").Should(Equal("yes\n"))
+		developer.Follows(guide, "6. Book an evening or a Saturday")
+
+		const bookAnotherCluster = "kubectl patch booking load-test --type merge -p 'spec: {clusterName: workload-2}' --dry-run=client -o yaml | kubectl create -f -"
+		Expect(developer.FailsToRun(bookAnotherCluster)).To(ContainSubstring("user developer may not book Cluster workload-2"))
+		Expect(admin.Runs("kubectl 5spot book workload-1 --for 1h --dry-run=server -o yaml --as developer --as-group team-1")).To(ContainSubstring("by: developer"))
+	})
+
+	It("lets a CI job wait for the Nodes, and cancels its Booking at the end", func() {
+		scripts, err := doctest.Scripts(guide, "7. Wake the Cluster from CI")
+		Expect(err).NotTo(HaveOccurred())
+		Expect(developer.Runs("JOB_ID=7\n" + scripts[0])).To(MatchRegexp(`are usable\n.*"ci-7" deleted`))
+	})
+
+	It("creates alert rules that the CRDs of Prometheus Operator accept", expectations.Periodic, func() {
+		_, operator, err := release.FindModule(ctx, filepath.Join(root, "hack", "providers"), "github.com/prometheus-operator/prometheus-operator")
+		Expect(err).NotTo(HaveOccurred())
+		prefix := filepath.Join(operator, "example", "prometheus-operator-crd", "monitoring.coreos.com_")
+		Expect(crds.InstallFiles(ctx, env.Management.Config(), prefix+"podmonitors.yaml", prefix+"prometheusrules.yaml")).To(Succeed())
+		admin.Follows(guide, "8. Set up alerts")
+		Expect(admin.Runs("kubectl -n caap5spot-system get prometheusrule 5spot -o jsonpath={..alert}")).To(ContainSubstring("FiveSpotNodeMissing"))
+	})
+
+	It("shows the savings to the team", func() {
+		developer.Follows(guide, "9. Find the savings")
+	})
+
+	It("runs the pool on the booked Saturday, and shows the team why a Node is missing", func() {
+		saturday := expectations.Get(ctx, env.Client, &v1alpha1.Booking{ObjectMeta: named("load-test")})(Default)
+		now.Jump(saturday.Spec.From.Time)
+		developer.Runs("kubectl wait booking/load-test --for=condition=Ready --timeout=3m")
+		waitForNodes(3)
+
+		node := &corev1.Node{}
+		node.Name = developer.Runs("kubectl get machines -l pool=builders -o jsonpath={.items[0].status.nodeRef.name}")
+		expectations.Edit(ctx, workload.Client, node, func(node *corev1.Node) { node.Spec.Unschedulable = true })
+		Eventually(developer.Tries).WithArguments("kubectl 5spot explain sp/office").Should(ContainSubstring("Node %s is cordoned", node.Name))
+	})
+})
+
+func editAndFollow(heading string) {
+	GinkgoHelper()
+	Expect(doctest.ApplyEdit(guide, heading, directory)).To(Succeed())
+	admin.Follows(guide, heading)
+}
+
+func named(name string) metav1.ObjectMeta {
+	return metav1.ObjectMeta{Namespace: environment.Namespace, Name: name}
+}
+
+func winterInBerlin(text string) time.Time {
+	GinkgoHelper()
+	at, err := time.Parse("2006-01-02 15:04 -07", text+" +01")
+	Expect(err).NotTo(HaveOccurred())
+	return at
+}
