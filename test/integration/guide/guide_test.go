@@ -126,7 +126,7 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 		node := &corev1.Node{}
 		node.Name = developer.Runs("kubectl get machines -l pool=builders -o jsonpath={.items[0].status.nodeRef.name}")
 		expectations.Edit(ctx, workload.Client, node, func(node *corev1.Node) { node.Spec.Unschedulable = true })
-		Eventually(developer.Tries).WithArguments("kubectl 5spot explain sp/office").Should(ContainSubstring("Node %s is cordoned", node.Name))
+		Eventually(developer.Tries).WithArguments("kubectl 5spot explain ScheduledPool/office").Should(ContainSubstring("Node %s is cordoned", node.Name))
 	})
 })
 
