@@ -31,9 +31,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest/terminal"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations/terminal"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/crds"
 )
 
@@ -88,7 +88,7 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 	})
 
 	It("lets the team book only its own Cluster", func() {
-		now.Reset()
+		now.Jump(time.Now())
 		admin.Follows(guide, "5. Let a team wake its own Cluster")
 		Eventually(developer.Tries).WithArguments("kubectl auth can-i create bookings").Should(Equal("yes\n"))
 		developer.Follows(guide, "6. Book an evening or a Saturday")
