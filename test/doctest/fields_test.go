@@ -34,7 +34,7 @@ func TestScheduledPoolPageShowsEveryField(t *testing.T) {
 	for _, spec := range []any{v1alpha1.ScheduledPoolSpec{}, v1alpha1.Schedule{}, v1alpha1.PoolSize{}} {
 		for _, field := range reflect.VisibleFields(reflect.TypeOf(spec)) {
 			name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
-			g.Expect(page.Manifests["all-fields.yaml"]).To(MatchRegexp(`\b%s: `, name))
+			g.Expect(page.Manifests["all-fields.yaml"]).To(MatchRegexp(`\b%s:\s`, name))
 		}
 	}
 }
