@@ -172,6 +172,6 @@ func (s State) DescribeOpeningHold() string {
 	if !s.isOpening() {
 		return ""
 	}
-	return fmt.Sprintf("The autoscaler maximum is held at %d until these Nodes are Ready, at the latest %s, and then rises to %d",
+	return fmt.Sprintf("The autoscaler maximum is limited to %d until these Nodes are Ready, at the latest %s, and then rises to %d",
 		s.hold.HeldAt, s.hold.Until.UTC().Format(time.RFC3339), s.hold.Max)
 }

@@ -19,11 +19,12 @@ package pool
 import "fmt"
 
 // WithProviderHint adds where to look to the description of a MachinePool that does not reach its size. Its provider
-// may reject a size without reporting that to Cluster API.
+// may reject or ignore a size without reporting that to Cluster API.
 func (p Pool) WithProviderHint(description string) string {
 	if !p.IsMachinePool() || description == "" {
 		return description
 	}
 	ref := p.MachineSpec().InfrastructureRef
-	return fmt.Sprintf("%s. Check the status of %s %s, and that its size limits allow %d replicas", description, ref.Kind, ref.Name, p.Replicas())
+	return fmt.Sprintf("%s. Check the status of %s %s, and that its size limits allow %d replicas. If the cloud's own autoscaler manages the pool, turn it off",
+		description, ref.Kind, ref.Name, p.Replicas())
 }

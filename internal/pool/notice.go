@@ -97,7 +97,7 @@ func (d Decision) DescribeNotice() string {
 		replicas = r.Remaining
 	}
 	if d.isHeld() && !d.isOpening() {
-		parts = append(parts, fmt.Sprintf("the autoscaler bounds are held at %s instead of %s", d.Size(), d.withoutHold().Size()))
+		parts = append(parts, fmt.Sprintf("the autoscaler bounds are %s instead of %s", d.Size(), d.withoutHold().Size()))
 	}
 	if len(parts) == 0 {
 		return ""
