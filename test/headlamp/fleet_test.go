@@ -20,6 +20,7 @@ package headlamp_test
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -59,11 +60,13 @@ func named(name string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{Namespace: environment.Namespace, Name: name}
 }
 
-// documented reads a manifest of the guide for development clusters.
-func documented[T client.Object](o T, file string) T {
-	page, err := doctest.Read("docs/how-to/development-clusters.md")
+// documented reads the first object of a manifest in the docs, for the Cluster dev-1.
+func documented[T client.Object](o T, path, file string) T {
+	page, err := doctest.Read(path)
 	Expect(err).NotTo(HaveOccurred())
-	Expect(yaml.UnmarshalStrict([]byte(page.Manifests[file]), o)).To(Succeed())
+	Expect(page.Manifests).To(HaveKey(file))
+	manifest := strings.ReplaceAll(page.Manifests[file], "workload-1", "dev-1")
+	Expect(yaml.UnmarshalStrict([]byte(manifest), o)).To(Succeed())
 	o.SetNamespace(environment.Namespace)
 	return o
 }
@@ -95,7 +98,7 @@ func addSleepingClusters() {
 }
 
 func nightlySchedule() *v1alpha1.ScheduledPool {
-	nightly := documented(&v1alpha1.ScheduledPool{}, "nightly.yaml")
+	nightly := documented(&v1alpha1.ScheduledPool{}, "docs/how-to/recipes.md", "nightly.yaml")
 	nightly.Spec.Inside = &v1alpha1.PoolSize{Replicas: new(int32(2))}
 	nightly.Spec.NodeTaints = environment.ParseTaints("environment=dev:PreferNoSchedule")
 	// Holidays keep the pools off, at whatever time the suite runs.

@@ -70,7 +70,7 @@ var _ = BeforeSuite(func() {
 })
 
 func grantDocumentedRole() {
-	role := documented(&rbacv1.Role{}, "booking-role.yaml")
+	role := documented(&rbacv1.Role{}, "docs/how-to/git-to-production.md", "booking-role.yaml")
 	create(role, &rbacv1.RoleBinding{
 		ObjectMeta: role.ObjectMeta,
 		RoleRef:    rbacv1.RoleRef{Kind: "Role", Name: role.Name},
