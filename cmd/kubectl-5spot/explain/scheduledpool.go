@@ -78,7 +78,7 @@ func PoolSize(p pool.Pool, progress pool.Progress, earlier Answer) Answer {
 
 // ReportedPoolSize is like [PoolSize], and adds what the status of the pool's schedules reports about it.
 func ReportedPoolSize(p pool.Pool, progress pool.Progress, earlier Answer, schedules ...*v1alpha1.ScheduledPool) Answer {
-	a := Answer{Says: fmt.Sprintf("%s of Cluster %s has %d of %d Nodes Ready, according to Cluster API. That count includes cordoned and gated Nodes, which accept no Pods.",
+	a := Answer{Says: fmt.Sprintf("%s of Cluster %s has %d of %d Nodes Ready, according to Cluster API. That count can include cordoned and gated Nodes, which accept no Pods.",
 		p, p.ClusterName(), progress.ReadyNodes, p.Replicas())}
 	facts := []string{
 		conditions.GetMessage(p, pool.ReplicasScheduledCondition), conditions.GetMessage(p, pool.ScheduleAtRiskCondition),

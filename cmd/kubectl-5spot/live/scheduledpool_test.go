@@ -63,7 +63,7 @@ func TestExplainPoolNamesThePodThatBlocksADrain(t *testing.T) {
 			"Due since Mon 2026-12-21 18:00 CET.", "Off until Tuesday.", "Each pool should have its previous size inside the schedule and size 0 outside it.",
 		},
 	}, {
-		Says:    "MachineDeployment office of Cluster dev has 0 of 0 Nodes Ready, according to Cluster API. That count includes cordoned and gated Nodes, which accept no Pods.",
+		Says:    "MachineDeployment office of Cluster dev has 0 of 0 Nodes Ready, according to Cluster API. That count can include cordoned and gated Nodes, which accept no Pods.",
 		Because: []string{"Machine office: Pod default/db: cannot evict pod.", "When no schedule sets the size of the pool, its replicas will return to 3."},
 	}}))
 
