@@ -83,7 +83,7 @@ func (w costWorkload) measureWindow(ctx context.Context, n int) (_ []row, err er
 		return nil, err
 	}
 
-	var ours, theirs []time.Duration
+	var ours, theirs []process.Usage
 	var began time.Time
 	for phase, hours := range []v1alpha1.Schedule{shared.Spec, environment.AlwaysOpen(), environment.NeverOpen()} {
 		if err := errors.Join(environment.Edit(ctx, env.Client, shared, func(s *v1alpha1.SharedSchedule) { s.Spec = hours }),
@@ -100,19 +100,23 @@ func (w costWorkload) measureWindow(ctx context.Context, n int) (_ []row, err er
 		if err := errors.Join(err, coreErr); err != nil {
 			return nil, err
 		}
-		ours, theirs, began = append(ours, own.CPU), append(theirs, core.CPU), cmp.Or(began, time.Now())
+		ours = append(ours, own)
+		theirs = append(theirs, core)
+		began = cmp.Or(began, time.Now())
 	}
 	requests, err := env.Management.Audit(func(e controlplane.AuditEvent) bool {
 		return e.Received.After(began) && strings.Contains(e.User, config.Namespace)
 	})
 	compare := func(since int) string {
-		own, core := ours[2]-ours[since], theirs[2]-theirs[since]
+		own := ours[2].CPU - ours[since].CPU
+		core := theirs[2].CPU - theirs[since].CPU
 		return fmt.Sprintf("%s and %s (ratio %.2f)", formatDuration(own), formatDuration(core), own.Seconds()/core.Seconds())
 	}
 	sample := fmt.Sprintf("%d %s", n, w.unit)
 	return []row{
 		{"CPU time for a window: this provider and Cluster API", compare(0), sample},
 		{"CPU time to close it: this provider and Cluster API", compare(1), sample},
+		{"Peak memory: this provider and Cluster API", fmt.Sprintf("%d MiB and %d MiB", ours[2].Peak>>20, theirs[2].Peak>>20), sample},
 		{"Requests per Machine", describeRequests(requests, n), sample},
 	}, err
 }
