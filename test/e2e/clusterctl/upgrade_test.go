@@ -75,10 +75,14 @@ func upgrade() {
 	publish(root, second)
 	Expect(clusterctl(source, "upgrade", "plan")).To(MatchRegexp(`addon-5spot +caap5spot-system +AddonProvider +%s +%s`, first, second))
 	unnoticed(second, "upgraded:NoSchedule", func() {
+		ctx, cancel := context.WithCancel(ctx)
+		defer cancel()
 		killed := make(chan error, 1)
-		go func() { killed <- killLeader(source, second) }()
+		go func() { killed <- killLeader(ctx, source, second) }()
 		clusterctl(source, "upgrade", "apply", "--contract", "v1beta2", "--wait-providers")
-		Expect(<-killed).To(Succeed())
+		var killErr error
+		Eventually(killed).Should(Receive(&killErr), "the new manager must become the leader")
+		Expect(killErr).NotTo(HaveOccurred())
 	})
 	Expect(source.Client.Get(ctx, client.ObjectKeyFromObject(obsolete()), obsolete())).To(Satisfy(apierrors.IsNotFound), "the first version alone had it")
 }
@@ -153,10 +157,10 @@ func scheduledMachine(name string) *v1alpha1.ScheduledMachine {
 }
 
 // killLeader waits until the manager of a version leads, and kills it where it is.
-func killLeader(on *management.Cluster, version string) error {
+func killLeader(ctx context.Context, on *management.Cluster, version string) error {
 	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: config.Namespace, Name: "controller-leader-election-caap5spot"}}
 	container := ""
-	err := wait.PollUntilContextTimeout(ctx, 20*time.Millisecond, 90*time.Second, true, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextCancel(ctx, 200*time.Millisecond, true, func(ctx context.Context) (bool, error) {
 		pods := &corev1.PodList{}
 		if err := errors.Join(on.Client.Get(ctx, client.ObjectKeyFromObject(lease), lease),
 			on.Client.List(ctx, pods, client.MatchingLabels{clusterv1.ProviderNameLabel: config.ProviderName})); err != nil {
