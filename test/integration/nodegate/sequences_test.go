@@ -42,6 +42,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/gatesequence"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/fault"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 var firstSeed = flag.Int("seed", 1, "The seed of the first sequence.")
@@ -105,7 +106,7 @@ func (*servers) Advance(d time.Duration) {
 }
 
 func (*servers) Verify(timed bool, check func() error) (violation error) {
-	timeout := wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, time.Minute, true, func(context.Context) (bool, error) {
+	timeout := wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, timeouts.Suite, true, func(context.Context) (bool, error) {
 		if violation = check(); violation != nil && timed {
 			advance(statusStep)
 		}
