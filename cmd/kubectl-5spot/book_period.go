@@ -23,7 +23,6 @@ import (
 	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/util/duration"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -110,5 +109,5 @@ func describeBookedPeriod(b *v1alpha1.Booking, plan *schedule.Plan, now time.Tim
 		from = timezone.Format(start.In(plan.Zone()))
 	}
 	return fmt.Sprintf("booking/%s: Cluster %s is booked for %s, from %s until %s",
-		cmp.Or(b.Name, b.GenerateName), b.Spec.ClusterName, duration.HumanDuration(b.Spec.Until.Sub(start)), from, plan.When(b.Spec.Until.Time))
+		cmp.Or(b.Name, b.GenerateName), b.Spec.ClusterName, timezone.FormatDuration(b.Spec.Until.Sub(start)), from, plan.When(b.Spec.Until.Time))
 }

@@ -111,7 +111,7 @@ func TestCommandsShowWhoHasBookedWhat(t *testing.T) {
 		"stop sp/nightly --dry-run":                        `skips the rest of the running Bookings.*\n.*interrupts ` + late + `$`,
 		"stop sp/nightly --dry-run -o jsonpath={..until}":  f.Now.Add(2 * time.Hour).UTC().Format(time.RFC3339),
 		"start sm/desk --for 1m --dry-run":                 "replaces a longer override.*`kubectl 5spot book`",
-		"book cluster/dev-2 --for 90m --dry-run":           `UTC \(dry run\)\n  MachineDeployment dev-2: 3.0 extra machine-hours\n$`,
+		"book cluster/dev-2 --for 90m --dry-run":           `booked for 1h30m, .*UTC \(dry run\)\n  MachineDeployment dev-2: 3.0 extra machine-hours\n$`,
 	} {
 		t.Run(line, func(t *testing.T) {
 			out, warnings, err := executeLine(t, line)

@@ -23,7 +23,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/duration"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
@@ -210,7 +209,7 @@ func (o *overrideOptions) replaceOverride(target overrideTarget, now, end time.T
 	}
 	if length := end.Sub(now); length > long {
 		change.warnings = append(change.warnings, fmt.Sprintf("the override lasts %s, until %s. If that is too long, run the command again with an earlier --until, or use `kubectl 5spot resume`",
-			duration.HumanDuration(length), plan.When(end)))
+			timezone.FormatDuration(length), plan.When(end)))
 	}
 	if o.state == v1alpha1.OverrideStopped {
 		change.warnings = append(change.warnings, target.interruptedBookings(end, plan.Zone())...)
@@ -234,5 +233,5 @@ func describeState(plan *schedule.Plan, now time.Time) string {
 	if state.Until.IsZero() {
 		return label + " indefinitely, according to the schedule"
 	}
-	return fmt.Sprintf("%s until %s, %s from now", label, plan.When(state.Until), duration.HumanDuration(state.Until.Sub(now)))
+	return fmt.Sprintf("%s until %s, %s from now", label, plan.When(state.Until), timezone.FormatDuration(state.Until.Sub(now)))
 }
