@@ -78,8 +78,7 @@ func PoolSize(p pool.Pool, progress pool.Progress, earlier Answer) Answer {
 
 // ReportedPoolSize is like [PoolSize], and adds what the status of the pool's schedules reports about it.
 func ReportedPoolSize(p pool.Pool, progress pool.Progress, earlier Answer, schedules ...*v1alpha1.ScheduledPool) Answer {
-	a := Answer{Says: fmt.Sprintf("%s of Cluster %s has %d of %d Nodes Ready, according to Cluster API. That count can include cordoned and gated Nodes, which accept no Pods.",
-		p, p.ClusterName(), progress.ReadyNodes, p.Replicas())}
+	a := countReadyNodes(p, progress, schedules)
 	facts := []string{
 		conditions.GetMessage(p, pool.ReplicasScheduledCondition), conditions.GetMessage(p, pool.ScheduleAtRiskCondition),
 		progress.Shortfall, progress.Removal,
@@ -87,16 +86,30 @@ func ReportedPoolSize(p pool.Pool, progress pool.Progress, earlier Answer, sched
 	if state := p.State(); state.Saved.Replicas != nil && state.InvalidSavedSize() == "" {
 		facts = append(facts, fmt.Sprint("When no schedule sets the size of the pool, its replicas will return to ", *state.Saved.Replicas))
 	}
-	for _, sp := range schedules {
-		report, found := pool.ReportsOf(sp).Of(p)
-		if found && report.ReadyNodes != progress.ReadyNodes {
-			facts = append(facts, fmt.Sprint("The manager's count of Ready, schedulable Nodes is ", report.ReadyNodes))
-		}
-	}
 	for _, fact := range facts {
 		if !earlier.mentions(fact) {
 			a.addFact(fact)
 		}
 	}
 	return a
+}
+
+// countReadyNodes reports how many Nodes of a pool are Ready. It prefers the manager's count, which omits the Nodes
+// that accept no Pods.
+func countReadyNodes(p pool.Pool, progress pool.Progress, schedules []*v1alpha1.ScheduledPool) Answer {
+	const caveat = "That count can include cordoned and gated Nodes, which accept no Pods."
+	subject := fmt.Sprintf("%s of Cluster %s", p, p.ClusterName())
+	for _, sp := range schedules {
+		report, found := pool.ReportsOf(sp).Of(p)
+		isCounting := sp.Status.ReadyNodes != nil && !conditions.IsTrue(sp, v1alpha1.PausedCondition)
+		if !found || !isCounting {
+			continue
+		}
+		a := Answer{Says: fmt.Sprintf("%s has %d of %d Nodes Ready and schedulable, according to the manager.", subject, report.ReadyNodes, p.Replicas())}
+		if report.ReadyNodes != progress.ReadyNodes {
+			a.addReason(fmt.Sprintf("Cluster API counts %d. %s", progress.ReadyNodes, caveat))
+		}
+		return a
+	}
+	return Answer{Says: fmt.Sprintf("%s has %d of %d Nodes Ready, according to Cluster API. %s", subject, progress.ReadyNodes, p.Replicas(), caveat)}
 }

@@ -72,6 +72,24 @@ func TestExplainPoolNamesThePodThatBlocksADrain(t *testing.T) {
 	g.Expect(r.ExplainPool(t.Context(), sp)).To(ContainElement(HaveField("Because", ContainElement(HaveSuffix("The deadline is Tue 2026-12-22 08:20 CET.")))))
 }
 
+func TestExplainPoolLeadsWithTheManagersCountUnlessPaused(t *testing.T) {
+	g, scheme := NewWithT(t), runtime.NewScheme()
+	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
+	meta := metav1.ObjectMeta{Namespace: "team", Name: "office"}
+	sp := &v1alpha1.ScheduledPool{ObjectMeta: meta, Spec: v1alpha1.ScheduledPoolSpec{ClusterName: "dev", MachineDeployment: "office"}}
+	sp.Status.Pools = new(int32(1))
+	sp.Status.ReadyNodes = new(int32(1))
+	md := &clusterv1.MachineDeployment{ObjectMeta: meta, Spec: clusterv1.MachineDeploymentSpec{ClusterName: "dev", Replicas: new(int32(2))}}
+	r := Reader{management: fake.NewClientBuilder().WithScheme(scheme).WithObjects(md).Build()}
+	g.Expect(r.ExplainPool(t.Context(), sp)).To(ContainElement(And(
+		HaveField("Says", ContainSubstring("has 1 of 2 Nodes Ready and schedulable")),
+		HaveField("Because", ContainElement(HavePrefix("Cluster API counts 0."))),
+	)))
+
+	sp.Status.Conditions = []metav1.Condition{{Type: v1alpha1.PausedCondition, Status: metav1.ConditionTrue}}
+	g.Expect(r.ExplainPool(t.Context(), sp)).To(ContainElement(HaveField("Says", ContainSubstring("has 0 of 2 Nodes Ready, according to Cluster API"))))
+}
+
 func TestListScheduledPoolMachinesListsEachKindOnce(t *testing.T) {
 	g, scheme, lists := NewWithT(t), runtime.NewScheme(), 0
 	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
