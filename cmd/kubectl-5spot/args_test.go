@@ -139,7 +139,7 @@ func TestCommandsRejectUnknownAndInvalidNames(t *testing.T) {
 		"explain 50%":                   `"50%" is not a valid argument`,
 		"preview machine/batch-worker":  `"machine/batch-worker" is not a valid argument for this command: use NAME, or sm/NAME for a ScheduledMachine`,
 		"preview sharedschedule/a":      "there is no SharedSchedule a in namespace default: ",
-		"resume workers":                "there is no ScheduledMachine workers in namespace default: list them with `kubectl get scheduledmachines --all-namespaces`, or select another namespace with -n. No ScheduledPool has that name either",
+		"resume workers":                "there is no ScheduledMachine workers in namespace default: list them with `kubectl get scheduledmachines --all-namespaces`, or select another namespace with -n. No ScheduledPool has that name either. For a MachineDeployment or MachinePool, specify md/workers or mp/workers",
 		"preview sp/a":                  "this cluster has no ScheduledPool CRD: ",
 		"stop machine batch-worker":     `"machine batch-worker" is not a valid argument`,
 		"nodes nobody":                  "no Node found for nobody in namespace default: run `kubectl 5spot explain nobody`",

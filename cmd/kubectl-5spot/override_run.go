@@ -23,6 +23,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/cli-runtime/pkg/printers"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -149,7 +150,11 @@ func (r *overrideRun) write(management live.Reader, target overrideTarget, chang
 	case change.override != nil && r.dryRun == dryRunClient:
 		return management.NewOverride(ctx, target.Object, change.override.Spec)
 	case change.override != nil:
-		return management.Override(ctx, target.Object, change.override.Spec)
+		override, err := management.Override(ctx, target.Object, change.override.Spec)
+		if apierrors.IsForbidden(err) && change.override.Spec.State == v1alpha1.OverrideStarted {
+			return nil, fmt.Errorf("%w. If you may book the Cluster, run `kubectl 5spot book CLUSTER` instead", err)
+		}
+		return override, err
 	}
 	removed := target.override.DeepCopy()
 	removed.DeletionTimestamp = new(metav1.Now())

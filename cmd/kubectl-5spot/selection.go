@@ -252,7 +252,7 @@ func visitOrFallBack(ctx context.Context, management live.Reader, ref objectRef,
 	case poolErr == nil:
 		return visit(management, ref)
 	case isNotFound(poolErr), meta.IsNoMatchError(poolErr):
-		return fmt.Errorf("%w. No ScheduledPool has that name either", err)
+		return fmt.Errorf("%w. No ScheduledPool has that name either. For a MachineDeployment or MachinePool, specify md/%[2]s or mp/%[2]s", err, ref.name)
 	default:
 		return errors.Join(err, poolErr)
 	}
