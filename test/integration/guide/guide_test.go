@@ -95,13 +95,15 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 
 		const bookAnotherCluster = "kubectl patch booking load-test --type merge -p 'spec: {clusterName: workload-2}' --dry-run=client -o yaml | kubectl create -f -"
 		Expect(developer.FailsToRun(bookAnotherCluster)).To(ContainSubstring("user developer may not book Cluster workload-2"))
+		Expect(developer.FailsToRun("kubectl 5spot start sp/office --for 1h")).To(ContainSubstring("kubectl 5spot book CLUSTER"))
+		Expect(developer.FailsToRun("kubectl 5spot stop sp/office --for 1h")).NotTo(ContainSubstring("kubectl 5spot book"))
 		Expect(admin.Runs("kubectl 5spot book workload-1 --for 1h --dry-run=server -o yaml --as developer --as-group team-1")).To(ContainSubstring("by: developer"))
 	})
 
 	It("lets a CI job wait for the Nodes, and cancels its Booking at the end", func() {
 		scripts, err := doctest.Scripts(guide, "7. Wake the Cluster from CI")
 		Expect(err).NotTo(HaveOccurred())
-		Expect(developer.Runs("JOB_ID=7\n" + scripts[0])).To(MatchRegexp(`are usable\n.*"ci-7" deleted`))
+		Expect(developer.Runs("JOB_ID=7\n" + scripts[0])).To(MatchRegexp(`(?s)booked for 2h,.*are usable\n[^\n]*"ci-7" deleted`))
 	})
 
 	It("creates alert rules that the CRDs of Prometheus Operator accept", expectations.Periodic, func() {
@@ -127,6 +129,7 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 		node.Name = developer.Runs("kubectl get machines -l pool=builders -o jsonpath={.items[0].status.nodeRef.name}")
 		expectations.Edit(ctx, workload.Client, node, func(node *corev1.Node) { node.Spec.Unschedulable = true })
 		Eventually(developer.Tries).WithArguments("kubectl 5spot explain ScheduledPool/office").Should(ContainSubstring("Node %s is cordoned", node.Name))
+		Eventually(developer.Tries).WithArguments("kubectl 5spot explain md/builders").Should(ContainSubstring("has 2 of 3 Nodes Ready and schedulable"))
 	})
 })
 
