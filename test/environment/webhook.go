@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 // HostWebhook returns the configuration of a webhook NAME.example.com at an address. It validates the creation
@@ -62,7 +63,7 @@ func (e *Environment) StartHangingWebhook(ctx context.Context, labels map[string
 		return nil, errors.Join(err, listener.Close())
 	}
 	stop = sync.OnceValue(func() error { return errors.Join(e.Client.Delete(ctx, webhook), listener.Close()) })
-	if err := wait.PollUntilContextTimeout(ctx, 50*time.Millisecond, time.Minute, true, func(ctx context.Context) (bool, error) {
+	if err := wait.PollUntilContextTimeout(ctx, 50*time.Millisecond, timeouts.Suite, true, func(ctx context.Context) (bool, error) {
 		ctx, cancel := context.WithTimeout(ctx, time.Second)
 		defer cancel()
 		err := e.Client.Create(ctx, &infrav1.HostMachine{ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: "probe", Labels: labels}}, client.DryRunAll)

@@ -75,7 +75,10 @@ func blockDeletion(node string) *corev1.Pod {
 var _ = Describe("A Machine whose deletion is blocked", func() {
 	DescribeTable("is deleted within its timeouts, and its successor runs Pods", func(name string, silent bool) {
 		sm := create(name, embedded(registration), func(sm *v1alpha1.ScheduledMachine) {
-			sm.Spec.GracefulShutdownTimeout, sm.Spec.NodeDrainTimeout, sm.Spec.NodeVolumeDetachTimeout = "1s", "5s", "10s"
+			sm.Spec.GracefulShutdownTimeout = "1s"
+			// Cluster API must try an eviction before this timeout, also on a busy machine.
+			sm.Spec.NodeDrainTimeout = "35s"
+			sm.Spec.NodeVolumeDetachTimeout = "10s"
 		})
 		ready := expectations.Condition(ctx, env.Client, sm, v1alpha1.ReadyCondition)
 		Eventually(ready).Should(Equal("True/Ready"))
@@ -96,7 +99,7 @@ var _ = Describe("A Machine whose deletion is blocked", func() {
 		// Cluster API looks every 20 s, or within half a minute of a bound where the cluster is silent.
 		host := &infrav1.HostMachine{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name}}
 		Eventually(expectations.Gone(ctx, env.Client, host)).Should(BeTrue())
-		Expect(time.Since(closed)).To(BeNumerically(">=", 6*time.Second), "the grace, and the drain's time")
+		Expect(time.Since(closed)).To(BeNumerically(">=", 35*time.Second), "the drain must use its whole timeout")
 		AddReportEntry("host gone after", time.Since(closed).String())
 		Eventually(expectations.ChildKinds(ctx, env.Client, sm)).Should(BeEmpty())
 

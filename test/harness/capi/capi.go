@@ -44,6 +44,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/ports"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/process"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/workdir"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 // User is the name under which the core manager appears in the audit log.
@@ -311,7 +312,7 @@ func featureGates(options Options) string {
 
 const (
 	pollInterval = 50 * time.Millisecond
-	readyTimeout = 90 * time.Second
+	readyTimeout = timeouts.Suite
 )
 
 // waitFor polls check until it returns nil. It fails if the manager exits, ctx is done or readyTimeout expires.

@@ -24,12 +24,12 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/process"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 const (
 	pollInterval = 25 * time.Millisecond
-	// readyTimeout is generous: machines that run several suites at once are slow.
-	readyTimeout = 90 * time.Second
+	readyTimeout = timeouts.Suite
 )
 
 // waitFor polls check until it returns nil. It fails if the server exits, ctx is done or readyTimeout expires.

@@ -41,11 +41,13 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/yaml"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
 const (
 	pollInterval = 100 * time.Millisecond
-	timeout      = time.Minute
+	timeout      = timeouts.Suite
 )
 
 // Install creates or updates the CRDs concurrently and waits until all are usable.
