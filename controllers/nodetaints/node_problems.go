@@ -53,7 +53,7 @@ func reportGate(sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) {
 	case d.StartupTaint != "" && d.NodeRef != nil:
 		status.Set(sm, metav1.Condition{
 			Type: v1alpha1.NodeGatedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.NodeHasStartupTaintReason,
-			Message: fmt.Sprintf("The startup taint %s keeps new Pods off Node %s. If the taint stays, check the DaemonSet Pods on that Node", d.StartupTaint, d.NodeRef.Name),
+			Message: fmt.Sprintf("The startup taint %s keeps new Pods off Node %s. If the taint stays, check the conditions and DaemonSet Pods of that Node", d.StartupTaint, d.NodeRef.Name),
 		})
 	case d.Seen:
 		conditions.Delete(sm, v1alpha1.NodeGatedCondition)

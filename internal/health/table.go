@@ -115,6 +115,7 @@ var Conditions = []struct {
 	{"TaintOwnershipConflict", metav1.ConditionTrue},
 	{"Paused", metav1.ConditionTrue},
 	{"NodeCordoned", metav1.ConditionTrue},
+	{"NodeGated", metav1.ConditionTrue},
 	{"NodeLeftBehind", metav1.ConditionTrue},
 	{"IdleCheckFailed", metav1.ConditionTrue},
 	{"ReclaimArmed", metav1.ConditionFalse},

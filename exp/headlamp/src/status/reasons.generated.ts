@@ -7,6 +7,7 @@ export const table: ReasonTable = {
     "ExceptionsCurrent": "False",
     "IdleCheckFailed": "True",
     "NodeCordoned": "True",
+    "NodeGated": "True",
     "NodeLeftBehind": "True",
     "ObjectsValid": "False",
     "Paused": "True",
