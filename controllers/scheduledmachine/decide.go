@@ -161,15 +161,16 @@ func (o observed) needsUpdateBeforeDeletion() bool {
 // decideAbsent returns the next step if the ScheduledMachine has no Machine.
 func decideAbsent(o observed) step {
 	obsolete := o.obsoleteChildren()
+	keptUntil := o.restoreDeadline(obsolete)
 	switch {
 	case o.readErr != nil:
 		return step{err: o.readErr}
 	case o.want == schedule.On && o.nameConflict != nil:
 		return step{problem: nameTaken(o.nameConflict)}
-	case o.restoreDeadline(obsolete).After(o.realNow):
-		next := waitFor(v1alpha1.WaitingForPreviousReason, "%s %s has no Machine. It is kept for %.0f minutes, in case its Machine is being restored from a backup",
-			obsolete[0].GetKind(), obsolete[0].GetName(), restoreTime.Minutes())
-		next.requeueAt = o.now.Add(o.restoreDeadline(obsolete).Sub(o.realNow))
+	case keptUntil.After(o.realNow):
+		next := waitFor(v1alpha1.WaitingForPreviousReason, "%s %s has no Machine, and will be deleted without a drain at %s: "+
+			"restore its Machine from the backup, or drain its Node", obsolete[0].GetKind(), obsolete[0].GetName(), keptUntil.UTC().Format(time.RFC3339))
+		next.requeueAt = o.now.Add(keptUntil.Sub(o.realNow))
 		return next
 	case len(obsolete) > 0:
 		next := waitForDeletion(obsolete[0])

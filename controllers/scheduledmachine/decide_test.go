@@ -19,6 +19,7 @@ package scheduledmachine
 import (
 	"errors"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -40,6 +41,8 @@ func updateFailed(o *observed) {
 }
 
 func justRestored(o *observed) { o.children.Infrastructure.SetCreationTimestamp(metav1.NewTime(noon)) }
+
+func drainsForAnHour(o *observed) { o.sm.Spec.NodeDrainTimeout = "1h" }
 
 // The table lists each state of a ScheduledMachine with the expected action.
 func TestDecideChoosesTheActionForEachState(t *testing.T) {
@@ -95,6 +98,9 @@ func TestDecideChoosesTheActionForEachState(t *testing.T) {
 		{"killed: a failed update does not block the deletion", newObserved(schedule.Gone, running, shortDrainTimeout, updateFailed), actionDeleteMachine, deleting},
 		{"closed: objects were restored before their Machine", newObserved(schedule.Off, withChildren, justRestored), actionNone, waits},
 		{"closed: the Machine of restored objects never arrives", newObserved(schedule.Off, withChildren, justRestored, after(restoreTime)), actionDeleteChildren, waits},
+		{"closed: the backup omitted a Machine that was being drained", newObserved(schedule.Off, withChildren, justRestored, drainsForAnHour, after(restoreTime)), actionNone, waits},
+		{"closed: the drain timeout of restored objects has expired", newObserved(schedule.Off, withChildren, justRestored, drainsForAnHour, after(time.Hour)), actionDeleteChildren, waits},
+		{"killed: restored objects do not get the drain timeout", newObserved(schedule.Gone, withChildren, justRestored, drainsForAnHour, after(restoreTime)), actionDeleteChildren, waits},
 		{"closed: an unhealthy Machine in its grace period", newObserved(schedule.Off, unhealthy), actionDeleteMachine, deleting},
 		{"closed: the grace period has expired", newObserved(schedule.Off, running, gracePeriodExpired), actionDeleteMachine, deleting},
 		{"closed: a terminating Machine", newObserved(schedule.Off, terminating), actionNone, deleting},

@@ -33,6 +33,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // ownsMachine reports whether the ScheduledMachine controls the Machine with its name, or can adopt it.
@@ -64,8 +66,13 @@ const restoreTime = 10 * time.Minute
 // restoreDeadline returns the time until which objects without a Machine must be kept, or the zero time. A new
 // object without our owner reference comes from a backup. Deleting it would stop its host without a drain.
 func (o observed) restoreDeadline(objects []*unstructured.Unstructured) (deadline time.Time) {
+	wait := restoreTime
+	if o.want == schedule.Off {
+		// Velero omits a Machine that is being drained, so its host may still run Pods.
+		wait = max(wait, *shutdown.ForMachine(o.sm.Spec).DrainTimeout)
+	}
 	for _, obj := range objects {
-		if end := obj.GetCreationTimestamp().Add(restoreTime); !o.isOwnerOf(obj) && !isDeleting(obj) && !isDeleting(o.sm) && end.After(deadline) {
+		if end := obj.GetCreationTimestamp().Add(wait); !o.isOwnerOf(obj) && !isDeleting(obj) && !isDeleting(o.sm) && end.After(deadline) {
 			deadline = end
 		}
 	}

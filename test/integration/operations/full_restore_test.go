@@ -34,10 +34,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
 
-// backUpEverything exports the namespace as Velero restores it: without status, UIDs and owners, and with the Cluster last.
-const backUpEverything = `kubectl get -o json secrets,hostclusters,hostcontrolplanes,hostconfigtemplates,hostmachinetemplates,hostconfigs,hostmachines,` +
+// backUpEverything exports the namespace as Velero restores it: without status, UIDs, owners and terminating objects.
+const backUpEverything = `kubectl get -o json --show-managed-fields secrets,hostclusters,hostcontrolplanes,hostconfigtemplates,hostmachinetemplates,hostconfigs,hostmachines,` +
 	`machinedeployments,machines,machinesets,scheduledmachines,scheduledpools,clusters |
-	jq '.items[] | del(.status, .metadata.uid, .metadata.resourceVersion, .metadata.ownerReferences)' > everything.json`
+	jq '.items[] | select(.metadata.deletionTimestamp == null) | del(.status, .metadata.uid, .metadata.resourceVersion, .metadata.ownerReferences)' > everything.json`
+
+// restorePoolFieldOwners gives the fields of pools back to their previous managers, as Velero does after it creates an object.
+const restorePoolFieldOwners = `jq -r 'select(.kind == "MachineDeployment") | .metadata | "\(.name) \({metadata: {managedFields}})"' everything.json |
+	while read -r name patch; do kubectl patch machinedeployment "$name" --type=merge -p "$patch"; done`
 
 var _ = It("A full restore from before a transition drains the surplus Machines, and reports the hosts that the backup lacks", func() {
 	start(environment.Options{})
@@ -49,6 +53,7 @@ var _ = It("A full restore from before a transition drains the surplus Machines,
 
 	By("backing up during the day")
 	busy := createPair("busy", day, "0s")
+	draining := createPair("draining", day, "0s")
 	steady := createPair("steady", environment.AlwaysOpen(), "0s")
 	idle := create(env.Client, environment.ScheduledMachine(clusterName, "idle", func(sm *v1alpha1.ScheduledMachine) {
 		sm.Spec.Schedule = day
@@ -59,11 +64,16 @@ var _ = It("A full restore from before a transition drains the surplus Machines,
 		sp.Spec.Schedule = environment.Window(evening, evening.Add(time.Hour))
 	}))
 	busy.waitUntilReady()
+	draining.waitUntilReady()
 	steady.waitUntilReady()
 	Eventually(condition(idle, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 	waitUntilSettled(night)
-	for _, name := range busy.machines {
+	for _, name := range slices.Concat(busy.machines, draining.machines) {
 		protect(name)
+	}
+	draining.stop()
+	for _, name := range draining.machines {
+		waitForBlockedDrain(name)
 	}
 	run(backUpEverything)
 
@@ -79,8 +89,10 @@ var _ = It("A full restore from before a transition drains the surplus Machines,
 	run = expectations.Shell(ctx, env.Management, dir)
 	expectations.StartManager(env, options)
 	// Unlike a real provider, the host provider would start the deleted host again.
-	run(`jq 'select(.metadata.name != "shop-kubeconfig") |
+	run(`jq 'select(.metadata.name != "shop-kubeconfig" and .kind != "Cluster") |
 		if .kind == "HostMachine" and .metadata.name == "idle" then .spec.simulated.joinAfter = "24h" else . end' everything.json | kubectl create -f -`)
+	run(restorePoolFieldOwners)
+	run(`jq 'select(.kind == "Cluster")' everything.json | kubectl create -f -`)
 	Eventually(expectations.Message(ctx, env.Client, busy.sm, v1alpha1.ReadyCondition)).Should(ContainSubstring("Cluster API has not found"))
 	Eventually(expectations.Message(ctx, env.Client, busy.md, pool.ReplicasScheduledCondition)).Should(ContainSubstring("Cluster API has not found"))
 	Expect(machineCreationsAndDeletions()).NotTo(ContainElement(HaveField("Verb", "delete")))
@@ -91,6 +103,7 @@ var _ = It("A full restore from before a transition drains the surplus Machines,
 	differences := strings.Split(strings.TrimSpace(string(must(os.ReadFile(filepath.Join(dir, "differences.txt"))))), "\n")
 	isStarting := func(line string) bool { return strings.HasPrefix(line, "Machine night-") }
 	Expect(slices.DeleteFunc(differences, isStarting)).To(ConsistOf(
+		HavePrefix("Node %s has no Machine", draining.machines[0]), HavePrefix("Node %s has no Machine", draining.machines[1]),
 		HavePrefix("Node %s has no Machine", unknownHosts[0]), HavePrefix("Node %s has no Machine", unknownHosts[1]), HavePrefix("Machine idle has no Node")))
 
 	By("connecting")
@@ -105,5 +118,7 @@ var _ = It("A full restore from before a transition drains the surplus Machines,
 	Eventually(expectations.ChildKinds(ctx, env.Client, idle)).Should(BeEmpty())
 	expectations.WaitForMachines(ctx, env.Client, night, 2)
 	Eventually(expectations.Message(ctx, env.Client, nights, v1alpha1.NodeLeftBehindCondition)).Should(And(ContainSubstring(unknownHosts[0]), ContainSubstring(unknownHosts[1])))
+	Eventually(expectations.Message(ctx, env.Client, draining.sp, v1alpha1.NodeLeftBehindCondition)).Should(ContainSubstring(draining.machines[1]))
+	Eventually(expectations.Message(ctx, env.Client, draining.sm, v1alpha1.ReadyCondition)).Should(ContainSubstring("has no Machine, and will be deleted without a drain"))
 	Expect(nodes()).To(ContainElements(HaveField("Name", unknownHosts[0]), HaveField("Name", unknownHosts[1])))
 })
