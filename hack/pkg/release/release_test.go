@@ -26,6 +26,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	"golang.org/x/mod/semver"
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
@@ -129,6 +130,15 @@ func TestWriteRepositoryKeepsEarlierVersions(t *testing.T) {
 			MatchRegexp(`image: registry\.k8s\.io/cluster-api/\S+:%s\n`, capi.Version),
 			ContainSubstring("imagePullPolicy: IfNotPresent")))
 	}
+}
+
+// The documented installation with Cluster API Operator does not compress the files. ConfigMaps have the size limit of Secrets.
+func TestFilesForClusterAPIOperatorFitInOneConfigMap(t *testing.T) {
+	g := NewWithT(t)
+	files, err := release.Files(options())
+	g.Expect(err).NotTo(HaveOccurred())
+	size := len(files[release.ComponentsFile]) + len(files["metadata.yaml"])
+	g.Expect(size).To(BeNumerically("<", corev1.MaxSecretSize))
 }
 
 func TestNextReleaseSortsAboveTheDocumentedBuilds(t *testing.T) {
