@@ -116,7 +116,7 @@ var _ = Describe("A ScheduledMachine with a RemoteMachine", Ordered, ContinueOnF
 	})
 
 	It("keeps a Machine without a host for the next window, and deletes it if it gets a host before then", func() {
-		sm := create("no-host", remote(`{"pool": "empty"}`))
+		sm := create("empty-host-pool", remote(`{"pool": "empty"}`))
 		addFinalizer(sm)
 		Eventually(message(sm, machineReady)).Should(ContainSubstring("check that pool empty has a free host"))
 		override := stop(sm)
