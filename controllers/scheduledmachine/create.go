@@ -38,6 +38,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/preflight"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
@@ -50,6 +51,8 @@ import (
 // finish deleting an infrastructure object that had no Machine, which would block all later windows.
 func (r *Reconciler) createNext(ctx context.Context, o observed) (observed, error) {
 	switch {
+	case o.hasHostWithoutMachine():
+		return r.recreateMachine(ctx, o)
 	case o.isMissing(o.sources.Bootstrap):
 		return r.createChild(ctx, o, o.sources.Bootstrap)
 	case o.isMissing(o.sources.Infrastructure):
@@ -58,7 +61,7 @@ func (r *Reconciler) createNext(ctx context.Context, o observed) (observed, erro
 		}
 		return r.createChild(ctx, o, o.sources.Infrastructure)
 	default:
-		return r.createMachine(ctx, o)
+		return r.createMachine(ctx, o, o.newMachine(), o.message)
 	}
 }
 
@@ -124,8 +127,7 @@ func (r *Reconciler) newChild(ctx context.Context, o observed, c providers.Sourc
 	return obj, template, err
 }
 
-func (r *Reconciler) createMachine(ctx context.Context, o observed) (observed, error) {
-	machine := o.newMachine()
+func (r *Reconciler) createMachine(ctx context.Context, o observed, machine *clusterv1.Machine, cause string) (observed, error) {
 	r.expectations.expect(o.sm.UID)
 	err := r.Client.Create(ctx, machine, client.FieldOwner(v1alpha1.FieldManager))
 	if err != nil {
@@ -138,8 +140,10 @@ func (r *Reconciler) createMachine(ctx context.Context, o observed) (observed, e
 		return o, fmt.Errorf("creating Machine %s: %w", machine.Name, err)
 	}
 	o.machine = machine
-	observeLateness("activation", o, r.Clock.Now())
-	r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineCreatedEvent, "Created Machine %s: %s", machine.Name, o.message)
+	if o.want == schedule.On {
+		observeLateness("activation", o, r.Clock.Now())
+	}
+	r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineCreatedEvent, "Created Machine %s: %s", machine.Name, cause)
 	ctrl.LoggerFrom(ctx).Info("Created Machine", "Machine", machine.Name, "reason", o.reason)
 	return o, nil
 }

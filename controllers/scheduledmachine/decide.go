@@ -167,11 +167,10 @@ func decideAbsent(o observed) step {
 		return step{err: o.readErr}
 	case o.want == schedule.On && o.nameConflict != nil:
 		return step{problem: nameTaken(o.nameConflict)}
-	case keptUntil.After(o.realNow):
-		next := waitFor(v1alpha1.WaitingForPreviousReason, "%s %s has no Machine, and will be deleted without a drain at %s: "+
-			"restore its Machine from the backup, or drain its Node", obsolete[0].GetKind(), obsolete[0].GetName(), keptUntil.UTC().Format(time.RFC3339))
-		next.requeueAt = o.now.Add(keptUntil.Sub(o.realNow))
-		return next
+	case keptUntil.After(o.now):
+		return o.waitForRestore(obsolete[0], keptUntil)
+	case o.hasHostWithoutMachine():
+		return o.createOrWaitForHost() // Deleting the objects would stop the host without a drain.
 	case len(obsolete) > 0:
 		next := waitForDeletion(obsolete[0])
 		if slices.ContainsFunc(obsolete, func(obj *unstructured.Unstructured) bool { return !isDeleting(obj) }) {

@@ -19,7 +19,6 @@ package scheduledmachine
 import (
 	"errors"
 	"testing"
-	"time"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -42,7 +41,11 @@ func updateFailed(o *observed) {
 
 func justRestored(o *observed) { o.children.Infrastructure.SetCreationTimestamp(metav1.NewTime(noon)) }
 
-func drainsForAnHour(o *observed) { o.sm.Spec.NodeDrainTimeout = "1h" }
+// restoredHost adds the objects of a Machine that had a host, and that a backup omitted.
+func restoredHost(o *observed) {
+	withChildren(o)
+	o.restoredProviderID = "host://1"
+}
 
 // The table lists each state of a ScheduledMachine with the expected action.
 func TestDecideChoosesTheActionForEachState(t *testing.T) {
@@ -98,13 +101,21 @@ func TestDecideChoosesTheActionForEachState(t *testing.T) {
 		{"killed: a failed update does not block the deletion", newObserved(schedule.Gone, running, shortDrainTimeout, updateFailed), actionDeleteMachine, deleting},
 		{"closed: objects were restored before their Machine", newObserved(schedule.Off, withChildren, justRestored), actionNone, waits},
 		{"closed: the Machine of restored objects never arrives", newObserved(schedule.Off, withChildren, justRestored, after(restoreTime)), actionDeleteChildren, waits},
-		{"closed: the backup omitted a Machine that was being drained", newObserved(schedule.Off, withChildren, justRestored, drainsForAnHour, after(restoreTime)), actionNone, waits},
-		{"closed: the drain timeout of restored objects has expired", newObserved(schedule.Off, withChildren, justRestored, drainsForAnHour, after(time.Hour)), actionDeleteChildren, waits},
-		{"killed: restored objects do not get the drain timeout", newObserved(schedule.Gone, withChildren, justRestored, drainsForAnHour, after(restoreTime)), actionDeleteChildren, waits},
 		{"closed: an unhealthy Machine in its grace period", newObserved(schedule.Off, unhealthy), actionDeleteMachine, deleting},
 		{"closed: the grace period has expired", newObserved(schedule.Off, running, gracePeriodExpired), actionDeleteMachine, deleting},
 		{"closed: a terminating Machine", newObserved(schedule.Off, terminating), actionNone, deleting},
 		{"closed: a name conflict", newObserved(schedule.Off, withNameConflict), actionNone, ""},
+
+		{"closed: a host was restored before its Machine", newObserved(schedule.Off, restoredHost, justRestored), actionNone, waits},
+		{"closed: a restored host has no Machine", newObserved(schedule.Off, restoredHost), actionCreate, ""},
+		{"closed: another Machine uses the restored host", newObserved(schedule.Off, restoredHost, func(o *observed) { o.hostBusy = "in use" }), actionNone, waits},
+		{"closed: a restored host and a name conflict", newObserved(schedule.Off, restoredHost, withNameConflict), actionDeleteChildren, waits},
+		{"open: a restored host is outdated", newObserved(schedule.On, restoredHost, outdatedInfrastructure), actionCreate, ""},
+		{"killed: a restored host", newObserved(schedule.Gone, restoredHost), actionCreate, ""},
+		{"deleted: a restored host", newObserved(schedule.Gone, deleted, restoredHost, justRestored), actionCreate, ""},
+		{"its Cluster is being deleted: a restored host", newObserved(schedule.WithCluster, restoredHost, func(o *observed) {
+			o.cluster.DeletionTimestamp = timeOrNil(noon)
+		}), actionDeleteChildren, waits},
 
 		{"killed: its Machine", newObserved(schedule.Gone, running), actionDeleteMachine, deleting},
 		{"killed: no objects exist", newObserved(schedule.Gone), actionNone, ""},

@@ -46,7 +46,7 @@ func TestLatenessIncludesChildCreation(t *testing.T) {
 		return is.GetHistogram().GetSampleSum()
 	}
 	before := seconds()
-	g.Expect(r.createMachine(t.Context(), o)).Error().NotTo(HaveOccurred())
+	g.Expect(r.createMachine(t.Context(), o, o.newMachine(), o.message)).Error().NotTo(HaveOccurred())
 	g.Expect(seconds() - before).To(BeNumerically("~", 40, 0.001))
 }
 

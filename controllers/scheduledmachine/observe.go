@@ -56,6 +56,8 @@ type observed struct {
 	// previousKindChildren are bootstrap or infrastructure objects left over because the kind in the spec
 	// changed before the Machine was created.
 	previousKindChildren []*unstructured.Unstructured
+	// restoredProviderID is the spec.providerID of an infrastructure object that was restored without its Machine.
+	restoredProviderID string
 	// nameConflict is an unrelated object that has a name this ScheduledMachine needs, or nil if there is
 	// none.
 	nameConflict client.Object
@@ -174,7 +176,11 @@ func (r *Reconciler) readObjects(ctx context.Context, o observed, live bool) (ob
 	if o.want == schedule.On && machine == nil && o.readErr == nil {
 		o.leftover, o.readErr = r.findLeftover(ctx, o)
 	}
-	if o.want == schedule.On && (machine == nil || lacksRequiredVersion(machine)) && o.readErr == nil {
+	if o.mayRecreateMachine() && o.readErr == nil {
+		o.restoredProviderID, o.readErr = r.objects().ProviderID(ctx, o.children.Infrastructure)
+	}
+	needsVersion := o.want == schedule.On && (machine == nil || lacksRequiredVersion(machine)) || o.hasHostWithoutMachine()
+	if needsVersion && o.readErr == nil {
 		o.version, o.readErr = r.preflight.MachineVersion(ctx, r.subject(o))
 	}
 	if o.want == schedule.On && machine == nil && o.readErr == nil && r.subject(o).WaitsForControlPlane() {

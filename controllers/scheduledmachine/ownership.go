@@ -20,12 +20,10 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -33,8 +31,6 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/providers"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // ownsMachine reports whether the ScheduledMachine controls the Machine with its name, or can adopt it.
@@ -58,25 +54,6 @@ func (o observed) ownsChild(obj metav1.Object) bool {
 
 func (o observed) isOwnerOf(obj metav1.Object) bool {
 	return slices.ContainsFunc(obj.GetOwnerReferences(), func(ref metav1.OwnerReference) bool { return ref.UID == o.sm.UID })
-}
-
-// restoreTime is how long a restore may take between a bootstrap or infrastructure object and its Machine.
-const restoreTime = 10 * time.Minute
-
-// restoreDeadline returns the time until which objects without a Machine must be kept, or the zero time. A new
-// object without our owner reference comes from a backup. Deleting it would stop its host without a drain.
-func (o observed) restoreDeadline(objects []*unstructured.Unstructured) (deadline time.Time) {
-	wait := restoreTime
-	if o.want == schedule.Off {
-		// Velero omits a Machine that is being drained, so its host may still run Pods.
-		wait = max(wait, *shutdown.ForMachine(o.sm.Spec).DrainTimeout)
-	}
-	for _, obj := range objects {
-		if end := obj.GetCreationTimestamp().Add(wait); !o.isOwnerOf(obj) && !isDeleting(obj) && !isDeleting(o.sm) && end.After(deadline) {
-			deadline = end
-		}
-	}
-	return deadline
 }
 
 // isAdoptable reports whether an object has this ScheduledMachine's labels, is not owned by any

@@ -84,6 +84,22 @@ func (r Client) Get(ctx context.Context, gk schema.GroupKind, sm *v1alpha1.Sched
 	return &unstructured.Unstructured{Object: content}, err
 }
 
+// ProviderID reads the spec.providerID of an infrastructure object from the API server. The result is empty if the
+// object has no host yet, is being deleted or no longer exists.
+func (r Client) ProviderID(ctx context.Context, infrastructure *unstructured.Unstructured) (string, error) {
+	obj := &unstructured.Unstructured{}
+	obj.SetGroupVersionKind(infrastructure.GroupVersionKind())
+	err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(infrastructure), obj)
+	if client.IgnoreNotFound(err) != nil {
+		return "", fmt.Errorf("reading %s %s: %w", infrastructure.GetKind(), infrastructure.GetName(), err)
+	}
+	if err != nil || obj.GetDeletionTimestamp() != nil {
+		return "", nil
+	}
+	id, _, err := unstructured.NestedString(obj.Object, "spec", "providerID")
+	return id, err
+}
+
 // ServedVersion returns the API version to use for a kind. It prefers the version in the contract labels
 // of the CRD, because the RESTMapper caches the preferred version, which a provider upgrade may have
 // removed.

@@ -27,6 +27,7 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -94,6 +95,8 @@ var _ = It("A full restore from before a transition drains the surplus Machines,
 	run(restorePoolFieldOwners)
 	run(`jq 'select(.kind == "Cluster")' everything.json | kubectl create -f -`)
 	Eventually(expectations.Message(ctx, env.Client, busy.sm, v1alpha1.ReadyCondition)).Should(ContainSubstring("Cluster API has not found"))
+	// The backup lacks this Machine. The manager has recreated it, because its clock is past the wait for a restore.
+	Eventually(expectations.Message(ctx, env.Client, draining.sm, v1alpha1.ReadyCondition)).Should(ContainSubstring("Cluster API has not found"))
 	Eventually(expectations.Message(ctx, env.Client, busy.md, pool.ReplicasScheduledCondition)).Should(ContainSubstring("Cluster API has not found"))
 	Expect(machineCreationsAndDeletions()).NotTo(ContainElement(HaveField("Verb", "delete")))
 
@@ -103,7 +106,7 @@ var _ = It("A full restore from before a transition drains the surplus Machines,
 	differences := strings.Split(strings.TrimSpace(string(must(os.ReadFile(filepath.Join(dir, "differences.txt"))))), "\n")
 	isStarting := func(line string) bool { return strings.HasPrefix(line, "Machine night-") }
 	Expect(slices.DeleteFunc(differences, isStarting)).To(ConsistOf(
-		HavePrefix("Node %s has no Machine", draining.machines[0]), HavePrefix("Node %s has no Machine", draining.machines[1]),
+		HavePrefix("Node %s has no Machine", draining.machines[1]),
 		HavePrefix("Node %s has no Machine", unknownHosts[0]), HavePrefix("Node %s has no Machine", unknownHosts[1]), HavePrefix("Machine idle has no Node")))
 
 	By("connecting")
@@ -115,10 +118,16 @@ var _ = It("A full restore from before a transition drains the surplus Machines,
 	for _, name := range busy.machines {
 		waitForBlockedDrain(name)
 	}
+	waitForBlockedDrain(draining.sm.Name)
 	Eventually(expectations.ChildKinds(ctx, env.Client, idle)).Should(BeEmpty())
 	expectations.WaitForMachines(ctx, env.Client, night, 2)
 	Eventually(expectations.Message(ctx, env.Client, nights, v1alpha1.NodeLeftBehindCondition)).Should(And(ContainSubstring(unknownHosts[0]), ContainSubstring(unknownHosts[1])))
 	Eventually(expectations.Message(ctx, env.Client, draining.sp, v1alpha1.NodeLeftBehindCondition)).Should(ContainSubstring(draining.machines[1]))
-	Eventually(expectations.Message(ctx, env.Client, draining.sm, v1alpha1.ReadyCondition)).Should(ContainSubstring("has no Machine, and will be deleted without a drain"))
 	Expect(nodes()).To(ContainElements(HaveField("Name", unknownHosts[0]), HaveField("Name", unknownHosts[1])))
+
+	By("finishing the drain of the recreated Machine")
+	pod := expectations.NewPod(draining.sm.Name, draining.sm.Name)
+	Expect(workload.Client.Delete(ctx, pod, client.GracePeriodSeconds(0))).To(Succeed())
+	Eventually(expectations.ChildKinds(ctx, env.Client, draining.sm)).Should(BeEmpty())
+	Expect(nodes()).NotTo(ContainElement(HaveField("Name", draining.sm.Name)))
 })
