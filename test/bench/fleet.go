@@ -102,7 +102,7 @@ func untilRunning(ctx context.Context, env *environment.Environment, cluster str
 				run++
 			}
 		}
-		setActivity("%d of %d Machines are running", run, n)
+		setActivity("%d Machines are running, waiting for %d", run, n)
 		return run == n && len(all) == n, err
 	})
 }
