@@ -51,7 +51,7 @@ import (
 // finish deleting an infrastructure object that had no Machine, which would block all later windows.
 func (r *Reconciler) createNext(ctx context.Context, o observed) (observed, error) {
 	switch {
-	case o.hasHostWithoutMachine():
+	case o.hostNeedsMachine():
 		return r.recreateMachine(ctx, o)
 	case o.isMissing(o.sources.Bootstrap):
 		return r.createChild(ctx, o, o.sources.Bootstrap)

@@ -169,8 +169,8 @@ func decideAbsent(o observed) step {
 		return step{problem: nameTaken(o.nameConflict)}
 	case keptUntil.After(o.now):
 		return o.waitForRestore(obsolete[0], keptUntil)
-	case o.hasHostWithoutMachine():
-		return o.createOrWaitForHost() // Deleting the objects would stop the host without a drain.
+	case o.hostNeedsMachine():
+		return decideRestoredHost(o)
 	case len(obsolete) > 0:
 		next := waitForDeletion(obsolete[0])
 		if slices.ContainsFunc(obsolete, func(obj *unstructured.Unstructured) bool { return !isDeleting(obj) }) {

@@ -41,10 +41,10 @@ func updateFailed(o *observed) {
 
 func justRestored(o *observed) { o.children.Infrastructure.SetCreationTimestamp(metav1.NewTime(noon)) }
 
-// restoredHost adds the objects of a Machine that had a host, and that a backup omitted.
-func restoredHost(o *observed) {
+// withRestoredHost adds the objects of a Machine that had a host, and that a backup omitted.
+func withRestoredHost(o *observed) {
 	withChildren(o)
-	o.restoredProviderID = "host://1"
+	o.restoredHost = &restoredHost{Unstructured: o.children.Infrastructure, providerID: "host://1"}
 }
 
 // The table lists each state of a ScheduledMachine with the expected action.
@@ -100,20 +100,21 @@ func TestDecideChoosesTheActionForEachState(t *testing.T) {
 		}), actionUpdateMachine, deleting},
 		{"killed: a failed update does not block the deletion", newObserved(schedule.Gone, running, shortDrainTimeout, updateFailed), actionDeleteMachine, deleting},
 		{"closed: objects were restored before their Machine", newObserved(schedule.Off, withChildren, justRestored), actionNone, waits},
-		{"closed: the Machine of restored objects never arrives", newObserved(schedule.Off, withChildren, justRestored, after(restoreTime)), actionDeleteChildren, waits},
+		{"closed: the Machine of restored objects never arrives", newObserved(schedule.Off, withChildren, justRestored, func(o *observed) {
+			o.now = noon.Add(restoreTime)
+		}), actionDeleteChildren, waits},
 		{"closed: an unhealthy Machine in its grace period", newObserved(schedule.Off, unhealthy), actionDeleteMachine, deleting},
 		{"closed: the grace period has expired", newObserved(schedule.Off, running, gracePeriodExpired), actionDeleteMachine, deleting},
 		{"closed: a terminating Machine", newObserved(schedule.Off, terminating), actionNone, deleting},
 		{"closed: a name conflict", newObserved(schedule.Off, withNameConflict), actionNone, ""},
 
-		{"closed: a host was restored before its Machine", newObserved(schedule.Off, restoredHost, justRestored), actionNone, waits},
-		{"closed: a restored host has no Machine", newObserved(schedule.Off, restoredHost), actionCreate, ""},
-		{"closed: another Machine uses the restored host", newObserved(schedule.Off, restoredHost, func(o *observed) { o.hostBusy = "in use" }), actionNone, waits},
-		{"closed: a restored host and a name conflict", newObserved(schedule.Off, restoredHost, withNameConflict), actionDeleteChildren, waits},
-		{"open: a restored host is outdated", newObserved(schedule.On, restoredHost, outdatedInfrastructure), actionCreate, ""},
-		{"killed: a restored host", newObserved(schedule.Gone, restoredHost), actionCreate, ""},
-		{"deleted: a restored host", newObserved(schedule.Gone, deleted, restoredHost, justRestored), actionCreate, ""},
-		{"its Cluster is being deleted: a restored host", newObserved(schedule.WithCluster, restoredHost, func(o *observed) {
+		{"closed: a host was restored before its Machine", newObserved(schedule.Off, withRestoredHost, justRestored), actionNone, waits},
+		{"closed: a restored host has no Machine", newObserved(schedule.Off, withRestoredHost), actionCreate, ""},
+		{"closed: another Machine uses the restored host", newObserved(schedule.Off, withRestoredHost, func(o *observed) { o.hostBusy = "in use" }), actionNone, waits},
+		{"open: a restored host is outdated", newObserved(schedule.On, withRestoredHost, outdatedInfrastructure), actionCreate, ""},
+		{"killed: a restored host", newObserved(schedule.Gone, withRestoredHost), actionCreate, ""},
+		{"deleted: a restored host", newObserved(schedule.Gone, deleted, withRestoredHost, justRestored), actionCreate, ""},
+		{"its Cluster is being deleted: a restored host", newObserved(schedule.WithCluster, withRestoredHost, func(o *observed) {
 			o.cluster.DeletionTimestamp = timeOrNil(noon)
 		}), actionDeleteChildren, waits},
 

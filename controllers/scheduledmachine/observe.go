@@ -56,8 +56,8 @@ type observed struct {
 	// previousKindChildren are bootstrap or infrastructure objects left over because the kind in the spec
 	// changed before the Machine was created.
 	previousKindChildren []*unstructured.Unstructured
-	// restoredProviderID is the spec.providerID of an infrastructure object that was restored without its Machine.
-	restoredProviderID string
+	// restoredHost is nil unless an infrastructure object with a host was restored without its Machine.
+	restoredHost *restoredHost
 	// nameConflict is an unrelated object that has a name this ScheduledMachine needs, or nil if there is
 	// none.
 	nameConflict client.Object
@@ -176,10 +176,10 @@ func (r *Reconciler) readObjects(ctx context.Context, o observed, live bool) (ob
 	if o.want == schedule.On && machine == nil && o.readErr == nil {
 		o.leftover, o.readErr = r.findLeftover(ctx, o)
 	}
-	if o.mayRecreateMachine() && o.readErr == nil {
-		o.restoredProviderID, o.readErr = r.objects().ProviderID(ctx, o.children.Infrastructure)
+	if machine == nil && o.readErr == nil {
+		o.restoredHost, o.readErr = r.findRestoredHost(ctx, o)
 	}
-	needsVersion := o.want == schedule.On && (machine == nil || lacksRequiredVersion(machine)) || o.hasHostWithoutMachine()
+	needsVersion := o.want == schedule.On && (machine == nil || lacksRequiredVersion(machine)) || o.hostNeedsMachine()
 	if needsVersion && o.readErr == nil {
 		o.version, o.readErr = r.preflight.MachineVersion(ctx, r.subject(o))
 	}

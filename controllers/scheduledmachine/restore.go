@@ -51,7 +51,7 @@ func (o observed) restoreDeadline(objects []*unstructured.Unstructured) (deadlin
 
 func (o observed) waitForRestore(obj *unstructured.Unstructured, deadline time.Time) step {
 	afterwards := "The " + obj.GetKind() + " will then be deleted"
-	if o.hasHostWithoutMachine() {
+	if o.hostNeedsMachine() {
 		afterwards = "The Machine will then be recreated, so that its Node can be drained"
 	}
 	next := waitFor(v1alpha1.WaitingForPreviousReason, "%s %s has no Machine. Waiting until %s for a restore to create it. %s",
@@ -60,27 +60,62 @@ func (o observed) waitForRestore(obj *unstructured.Unstructured, deadline time.T
 	return next
 }
 
-// mayRecreateMachine reports whether the infrastructure object was restored without its Machine, and a new Machine
-// would get the Node drained. For example, Velero omits a Machine that is being drained, but keeps its objects.
-func (o observed) mayRecreateMachine() bool {
-	lostMachine := o.machine == nil && o.isRestored(o.children.Infrastructure)
-	skipsDrain := o.cluster == nil || isDeleting(o.cluster) || schedule.Reclaimed(o.inputs.Override, o.now)
-	return lostMachine && !skipsDrain && o.nameConflict == nil
+// restoredHost is an infrastructure object that has a host, but was restored without its Machine. For example, Velero
+// omits a Machine that is being drained, but keeps its objects.
+type restoredHost struct {
+	*unstructured.Unstructured
+	providerID string
 }
 
-func (o observed) hasHostWithoutMachine() bool {
-	return o.mayRecreateMachine() && o.restoredProviderID != ""
+// findRestoredHost returns the restored host of a ScheduledMachine that has no Machine, or nil.
+func (r *Reconciler) findRestoredHost(ctx context.Context, o observed) (*restoredHost, error) {
+	candidates := append([]*unstructured.Unstructured{o.children.Infrastructure}, o.previousKindChildren...)
+	for _, obj := range candidates {
+		if !o.isRestored(obj) {
+			continue
+		}
+		id, err := r.objects().ProviderID(ctx, obj)
+		if err != nil {
+			return nil, err
+		}
+		if id != "" {
+			return &restoredHost{Unstructured: obj, providerID: id}, nil
+		}
+	}
+	return nil, nil
+}
+
+// hostNeedsMachine reports whether a restored host must get a Machine, without which its Node cannot be drained.
+func (o observed) hostNeedsMachine() bool {
+	skipsDrain := o.cluster == nil || isDeleting(o.cluster) || schedule.Reclaimed(o.inputs.Override, o.now)
+	return o.machine == nil && o.restoredHost != nil && !skipsDrain
+}
+
+// decideRestoredHost returns the step that recreates the Machine. The host is kept for as long as that is impossible.
+func decideRestoredHost(o observed) step {
+	if o.nameConflict == nil {
+		return o.createOrWaitForHost()
+	}
+	problem := nameTaken(o.nameConflict)
+	problem.Message += "; " + o.restoredHost.manualRemoval()
+	return step{problem: problem}
+}
+
+func (h *restoredHost) manualRemoval() string {
+	return fmt.Sprintf("to remove the restored host without a Machine, drain its Node and delete %s %s", h.GetKind(), h.GetName())
 }
 
 // recreateMachine creates the Machine of a restored host, which then has the lifecycle of a restored Machine. The
 // provider ID lets Cluster API find the Node before the provider has rebuilt its status.
 func (r *Reconciler) recreateMachine(ctx context.Context, o observed) (observed, error) {
-	host := o.children.Infrastructure
+	host := o.restoredHost
 	machine := o.newMachine()
-	machine.Spec.ProviderID = o.restoredProviderID
+	machine.Spec.ProviderID = host.providerID
+	machine.Spec.InfrastructureRef.APIGroup = host.GroupVersionKind().Group
+	machine.Spec.InfrastructureRef.Kind = host.GetKind()
 	o, err := r.createMachine(ctx, o, machine, fmt.Sprintf("%s %s has a host, but was restored without its Machine", host.GetKind(), host.GetName()))
 	if err != nil {
-		return o, fmt.Errorf("%w; to remove the restored host without a Machine, drain its Node and delete %s %s", err, host.GetKind(), host.GetName())
+		return o, fmt.Errorf("%w; %s", err, host.manualRemoval())
 	}
 	return o, nil
 }
