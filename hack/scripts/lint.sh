@@ -13,9 +13,14 @@ fi
 GOLANGCI_LINT_CACHE="$("${GO:-go}" env GOCACHE)/lint"
 export GOLANGCI_LINT_CACHE
 
+# names_this_checkout ENTRY succeeds if a cache entry has our path, and not as the end of a longer one.
+names_this_checkout() {
+  grep -qsF "$PWD/" "$1" && ! LC_ALL=C grep -qsP "/[\w.-]+\Q$PWD/\E" "$1"
+}
+
 # Delete cached findings of other checkouts. They contain absolute paths that may no longer exist.
 grep -rlsF FromLinter "$GOLANGCI_LINT_CACHE" | while read -r entry; do
-  if grep -qsF .go "$entry" && ! grep -qsF "$PWD/" "$entry"; then
+  if grep -qsF .go "$entry" && ! names_this_checkout "$entry"; then
     rm -f "$entry"
   fi
 done || true
