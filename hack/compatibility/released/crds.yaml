@@ -1220,6 +1220,241 @@ metadata:
     cluster.x-k8s.io/v1beta2: v1alpha1
     clusterctl.cluster.x-k8s.io: ""
     clusterctl.cluster.x-k8s.io/move: ""
+  name: bookings.5spot.finos.org
+spec:
+  group: 5spot.finos.org
+  names:
+    categories:
+    - cluster-api
+    kind: Booking
+    listKind: BookingList
+    plural: bookings
+    singular: booking
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.clusterName
+      name: Cluster
+      type: string
+    - jsonPath: .spec.from
+      name: From
+      type: string
+    - jsonPath: .spec.until
+      name: Until
+      type: string
+    - jsonPath: .spec.by
+      name: By
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .spec.reason
+      name: Purpose
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Why
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: |-
+          Booking keeps the scheduled Nodes of one Cluster running for a period, as one more window of their schedules.
+          Bookings only add hours, so any number of users can hold the same Cluster. The command `kubectl 5spot book`
+          creates Bookings.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: spec defines which Cluster is needed, and when.
+            properties:
+              by:
+                description: |-
+                  by is the user who holds the Booking. It must be the caller or a user the caller may impersonate. Only this
+                  user and the administrators of the Cluster can change or delete the Booking.
+                maxLength: 1024
+                type: string
+              clusterName:
+                description: |-
+                  clusterName is the name of the Cluster, in the same namespace. By default, the Booking applies to each
+                  schedule of this Cluster's pools that has an outside size. The field cannot be changed.
+                maxLength: 63
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - message: 'must be the name of a Cluster: 1 to 63 letters, digits,
+                    ''.'', ''_'' or ''-'', beginning with a letter or digit'
+                  rule: self.matches(r'^[A-Za-z0-9][A-Za-z0-9._-]*$')
+                - message: 'cannot be changed: create another Booking for the other
+                    Cluster'
+                  rule: self == oldSelf
+              from:
+                description: from is the start of the Booking. By default, the Booking
+                  applies at once.
+                format: date-time
+                type: string
+                x-kubernetes-validations:
+                - message: must be a time such as 2027-01-09T08:00:00Z
+                  rule: self >= timestamp('1970-01-01T00:00:00Z')
+              reason:
+                description: reason explains to other users why the Cluster is needed.
+                maxLength: 256
+                type: string
+              scheduledMachine:
+                description: |-
+                  scheduledMachine books the Cluster's ScheduledMachine of this name, instead of its pools. It cannot be
+                  combined with scheduledPool.
+                maxLength: 253
+                minLength: 1
+                type: string
+              scheduledPool:
+                description: |-
+                  scheduledPool limits the Booking to the ScheduledPool of this name. Its pools in other Clusters are not
+                  booked. A ScheduledPool without an outside size is booked only by name.
+                maxLength: 253
+                minLength: 1
+                type: string
+              until:
+                description: |-
+                  until is the end of the Booking. It must be at most 31 days after from or, without from, after the
+                  creation of the Booking. The manager deletes the Booking a day after its end.
+                format: date-time
+                type: string
+                x-kubernetes-validations:
+                - message: must be a time such as 2027-01-09T14:00:00Z
+                  rule: self >= timestamp('1970-01-01T00:00:00Z')
+            required:
+            - clusterName
+            - until
+            type: object
+            x-kubernetes-validations:
+            - fieldPath: .until
+              message: must be later than from
+              rule: '!has(self.from) || !has(self.until) || self.until > self.from'
+            - fieldPath: .until
+              message: 'must be at most 31 days after from: shorten the Booking, or
+                change the schedule'
+              rule: '!has(self.from) || !has(self.until) || self.until <= self.from
+                + duration(''744h'')'
+            - fieldPath: .scheduledMachine
+              message: 'cannot be combined with scheduledPool: create one Booking
+                for each'
+              rule: '!has(self.scheduledPool) || !has(self.scheduledMachine)'
+          status:
+            default:
+              observedGeneration: -1
+            description: status is the observed state of the Booking.
+            properties:
+              conditions:
+                description: |-
+                  conditions describe the state in detail. The condition types are Ready and Stalled. Ready is True while the
+                  booked Nodes are usable.
+                items:
+                  description: Condition contains details for one aspect of the current
+                    state of this API Resource.
+                  properties:
+                    lastTransitionTime:
+                      description: |-
+                        lastTransitionTime is the last time the condition transitioned from one status to another.
+                        This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
+                      format: date-time
+                      type: string
+                    message:
+                      description: |-
+                        message is a human readable message indicating details about the transition.
+                        This may be an empty string.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: |-
+                        observedGeneration represents the .metadata.generation that the condition was set based upon.
+                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
+                        with respect to the current state of the instance.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: |-
+                        reason contains a programmatic identifier indicating the reason for the condition's last transition.
+                        Producers of specific condition types may define expected values and meanings for this field,
+                        and whether the values are considered a guaranteed API.
+                        The value should be a CamelCase string.
+                        This field may not be empty.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: status of the condition, one of True, False, Unknown.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: type of condition in CamelCase or in foo.example.com/CamelCase.
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: |-
+                  observedGeneration is the generation of the spec that this status describes. It is -1 until the
+                  controller has reconciled the object.
+                format: int64
+                minimum: -1
+                type: integer
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.21.0
+  labels:
+    cluster.x-k8s.io/v1beta2: v1alpha1
+    clusterctl.cluster.x-k8s.io: ""
+    clusterctl.cluster.x-k8s.io/move: ""
   name: nodegates.5spot.finos.org
 spec:
   group: 5spot.finos.org
@@ -1587,9 +1822,9 @@ spec:
               timeout:
                 description: |-
                   timeout is how long a Node may wait after it started or after a failure. The taint is then removed, and
-                  Ready is False. The time does not count while the Node is unreachable. By default, a Node is released
-                  after 10 minutes, and only if no comparable Node is ready. The value must be longer than gracePeriod and
-                  minReadySeconds, and at most 24h.
+                  Ready is False. This also opens a Node that is broken. The time does not count while the Node is unreachable.
+                  By default, a Node is released only after 10 minutes in which no comparable Node was ready. The value must be
+                  longer than gracePeriod and minReadySeconds, and at most 24h.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -1620,6 +1855,40 @@ spec:
               observedGeneration: -1
             description: status is the observed state of the NodeGate.
             properties:
+              clusterStatuses:
+                description: clusterStatuses describes up to 2,000 of the Clusters,
+                  in the order of their names.
+                items:
+                  description: NodeGateClusterStatus is the state of a NodeGate in
+                    one Cluster.
+                  properties:
+                    gatedNodes:
+                      description: gatedNodes is the number of Nodes that have the
+                        taint, or would have it in a dry run. It is absent if it is
+                        0.
+                      format: int32
+                      type: integer
+                    name:
+                      description: name is the name of the Cluster.
+                      maxLength: 253
+                      type: string
+                    reason:
+                      description: |-
+                        reason is the reason of the Cluster's most important problem, even if the list of problems omits it. It is
+                        absent if the Cluster has no problem.
+                      maxLength: 63
+                      type: string
+                    since:
+                      description: since is the start of the longest wait among the
+                        Cluster's gated Nodes.
+                      format: date-time
+                      type: string
+                  required:
+                  - name
+                  type: object
+                maxItems: 2000
+                type: array
+                x-kubernetes-list-type: atomic
               clusters:
                 description: clusters is the number of selected Clusters.
                 format: int32
@@ -1735,6 +2004,12 @@ spec:
                       description: reason identifies the kind of problem, such as
                         Gated or DaemonSetNotFound.
                       maxLength: 63
+                      type: string
+                    since:
+                      description: |-
+                        since is the time from which a gated Node has waited. It is absent for other problems, in a dry run, and
+                        while the Node is unreachable, for example because its host is off.
+                      format: date-time
                       type: string
                   required:
                   - cluster
@@ -3003,7 +3278,7 @@ spec:
               version:
                 description: |-
                   version is the Kubernetes version of the Machine, such as v1.36.4. A change applies to the next Machine.
-                  With the kubeadm, k0s, RKE2 and EKS bootstrap providers, it defaults to the control plane's version.
+                  It defaults to the control plane's version, unless bootstrapSpec.spec has its own version field.
                 maxLength: 256
                 minLength: 1
                 type: string
@@ -3549,8 +3824,8 @@ spec:
               clusterName:
                 description: |-
                   clusterName is the name of the Cluster, in the same namespace, that the pools belong to. It can be
-                  omitted only with a selector that is not empty. That selector then matches pools of all Clusters in the
-                  namespace.
+                  omitted only with clusterSelector, or with a selector that is not empty. That selector then matches pools of
+                  all Clusters in the namespace.
                 maxLength: 63
                 minLength: 1
                 type: string
@@ -3558,6 +3833,67 @@ spec:
                 - message: 'must be the name of a Cluster: 1 to 63 letters, digits,
                     ''.'', ''_'' or ''-'', beginning with a letter or digit'
                   rule: self.matches(r'^[A-Za-z0-9][A-Za-z0-9._-]*$')
+              clusterSelector:
+                description: |-
+                  clusterSelector selects Clusters in the same namespace by their labels. All their MachineDeployments and
+                  MachinePools are scaled, unless poolSelector is set. It must not be empty, and cannot be combined with
+                  clusterName, machineDeployment, machinePool or selector.
+                properties:
+                  matchExpressions:
+                    description: matchExpressions is a list of label selector requirements.
+                      The requirements are ANDed.
+                    items:
+                      description: |-
+                        A label selector requirement is a selector that contains values, a key, and an operator that
+                        relates the key and values.
+                      properties:
+                        key:
+                          description: key is the label key that the selector applies
+                            to.
+                          type: string
+                        operator:
+                          description: |-
+                            operator represents a key's relationship to a set of values.
+                            Valid operators are In, NotIn, Exists and DoesNotExist.
+                          type: string
+                        values:
+                          description: |-
+                            values is an array of string values. If the operator is In or NotIn,
+                            the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                            the values array must be empty. This array is replaced during a strategic
+                            merge patch.
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - key
+                      - operator
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  matchLabels:
+                    additionalProperties:
+                      type: string
+                    description: |-
+                      matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                      map is equivalent to an element of matchExpressions, whose key field is "key", the
+                      operator is "In", and the values array contains only "value". The requirements are ANDed.
+                    type: object
+                type: object
+                x-kubernetes-map-type: atomic
+                x-kubernetes-validations:
+                - message: 'must not be empty: select the Clusters by a label, such
+                    as matchLabels: {environment: dev}'
+                  rule: has(self.matchLabels) && size(self.matchLabels) > 0 || has(self.matchExpressions)
+                    && size(self.matchExpressions) > 0
+                - fieldPath: .matchExpressions
+                  message: operator must be In or NotIn with values, or Exists or
+                    DoesNotExist without values
+                  rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                    e.operator in [''In'', ''NotIn''] ? has(e.values) && size(e.values)
+                    > 0 : e.operator in [''Exists'', ''DoesNotExist''] && (!has(e.values)
+                    || size(e.values) == 0))'
               gracefulShutdownTimeout:
                 description: |-
                   gracefulShutdownTimeout is the grace period between the end of the window and the scale-down. If the
@@ -3606,7 +3942,8 @@ spec:
               machineDeployment:
                 description: |-
                   machineDeployment is the MachineDeployment to scale. The value is either the name of the object or its
-                  name in the Cluster's topology. Exactly one of machineDeployment, machinePool and selector must be set.
+                  name in the Cluster's topology. Exactly one of machineDeployment, machinePool, selector and clusterSelector
+                  must be set.
                 maxLength: 253
                 minLength: 1
                 type: string
@@ -3620,7 +3957,7 @@ spec:
               nodeDrainTimeout:
                 description: |-
                   nodeDrainTimeout limits how long Cluster API drains the Node of a Machine that the schedule removes. It
-                  does not apply to rollouts or to MachinePools. The value is a duration of at most 24h, such as 10m. With
+                  does not apply to rollouts or to remediation. The value is a duration of at most 24h, such as 10m. With
                   0s or no value, the drain never times out. The field is required if outside is 0, unless machinePool is
                   set.
                 maxLength: 32
@@ -3730,6 +4067,62 @@ spec:
                 - fieldPath: .max
                   message: must not be less than min
                   rule: '!has(self.min) || !has(self.max) || self.min <= self.max'
+              poolSelector:
+                description: |-
+                  poolSelector chooses among the pools of the Clusters in clusterSelector by the pools' own labels, for example
+                  to leave out system pools. It requires clusterSelector. By default, all pools are selected.
+                properties:
+                  matchExpressions:
+                    description: matchExpressions is a list of label selector requirements.
+                      The requirements are ANDed.
+                    items:
+                      description: |-
+                        A label selector requirement is a selector that contains values, a key, and an operator that
+                        relates the key and values.
+                      properties:
+                        key:
+                          description: key is the label key that the selector applies
+                            to.
+                          type: string
+                        operator:
+                          description: |-
+                            operator represents a key's relationship to a set of values.
+                            Valid operators are In, NotIn, Exists and DoesNotExist.
+                          type: string
+                        values:
+                          description: |-
+                            values is an array of string values. If the operator is In or NotIn,
+                            the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                            the values array must be empty. This array is replaced during a strategic
+                            merge patch.
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - key
+                      - operator
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  matchLabels:
+                    additionalProperties:
+                      type: string
+                    description: |-
+                      matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                      map is equivalent to an element of matchExpressions, whose key field is "key", the
+                      operator is "In", and the values array contains only "value". The requirements are ANDed.
+                    type: object
+                type: object
+                x-kubernetes-map-type: atomic
+                x-kubernetes-validations:
+                - fieldPath: .matchExpressions
+                  message: operator must be In or NotIn with values, or Exists or
+                    DoesNotExist without values
+                  rule: '!has(self.matchExpressions) || self.matchExpressions.all(e,
+                    e.operator in [''In'', ''NotIn''] ? has(e.values) && size(e.values)
+                    > 0 : e.operator in [''Exists'', ''DoesNotExist''] && (!has(e.values)
+                    || size(e.values) == 0))'
               schedule:
                 description: schedule defines when the pools have the size in inside.
                 properties:
@@ -4492,15 +4885,16 @@ spec:
             type: object
             x-kubernetes-validations:
             - fieldPath: .machineDeployment
-              message: set exactly one of machineDeployment, machinePool and selector
+              message: set exactly one of machineDeployment, machinePool and selector,
+                or set clusterSelector
               rule: '(has(self.machineDeployment) ? 1 : 0) + (has(self.machinePool)
-                ? 1 : 0) + (has(self.selector) ? 1 : 0) == 1'
+                ? 1 : 0) + (has(self.selector) ? 1 : 0) == 1 || has(self.clusterSelector)'
             - fieldPath: .clusterName
               message: set clusterName to the Cluster of the pool; it can be omitted
                 only with a selector that is not empty
               rule: has(self.clusterName) || has(self.selector) && (has(self.selector.matchLabels)
                 && size(self.selector.matchLabels) > 0 || has(self.selector.matchExpressions)
-                && size(self.selector.matchExpressions) > 0)
+                && size(self.selector.matchExpressions) > 0) || has(self.clusterSelector)
             - fieldPath: .nodeDrainTimeout
               message: 'nodeDrainTimeout is required if outside is 0, because a PodDisruptionBudget
                 can block the drain of the last Node: set a duration such as 10m,
@@ -4516,6 +4910,15 @@ spec:
             - fieldPath: .outside
               message: set outside, inside, or both
               rule: has(self.outside) || has(self.inside)
+            - fieldPath: .clusterSelector
+              message: 'cannot be combined with clusterName, machineDeployment, machinePool
+                or selector: use poolSelector to choose among the pools of the selected
+                Clusters'
+              rule: '!has(self.clusterSelector) || !has(self.clusterName) && !has(self.machineDeployment)
+                && !has(self.machinePool) && !has(self.selector)'
+            - fieldPath: .poolSelector
+              message: 'requires clusterSelector: without it, use selector'
+              rule: '!has(self.poolSelector) || has(self.clusterSelector)'
           status:
             default:
               observedGeneration: -1
@@ -4524,7 +4927,8 @@ spec:
               conditions:
                 description: |-
                   conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
-                  ScheduleAtRisk and Paused. Ready is True if every pool follows the schedule and its Nodes are Ready.
+                  ScheduleAtRisk, NodeLeftBehind and Paused. Ready is True if every pool follows the schedule and its Nodes are
+                  Ready.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -4657,6 +5061,73 @@ spec:
                 format: int64
                 minimum: -1
                 type: integer
+              omittedPoolGroups:
+                description: omittedPoolGroups names up to 2,000 of the omitted pools,
+                  grouped by their state.
+                items:
+                  description: PoolGroup is a short form of PoolStatus for pools that
+                    have the same state. It has no messages or deadlines.
+                  properties:
+                    kind:
+                      description: kind is MachineDeployment or MachinePool.
+                      maxLength: 63
+                      type: string
+                    names:
+                      description: names are the names of the pools.
+                      items:
+                        maxLength: 253
+                        type: string
+                      maxItems: 2000
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    nextChange:
+                      description: nextChange is the next transition of any schedule
+                        of each pool.
+                      format: date-time
+                      type: string
+                    nodesWithoutMachine:
+                      description: nodesWithoutMachine is the number of Ready Nodes
+                        in each pool whose Machine does not exist.
+                      format: int32
+                      type: integer
+                    ready:
+                      description: ready is the status that the Ready condition would
+                        have if these were the only pools.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    readyNodes:
+                      description: readyNodes is the number of Ready, schedulable
+                        Nodes in each pool.
+                      format: int32
+                      type: integer
+                    reason:
+                      description: reason is the reason that the Ready condition would
+                        have if these were the only pools.
+                      maxLength: 63
+                      type: string
+                    wantedNodes:
+                      description: wantedNodes is the number of Ready, schedulable
+                        Nodes that the schedules require now in each pool.
+                      format: int32
+                      type: integer
+                  required:
+                  - kind
+                  - names
+                  - ready
+                  - reason
+                  type: object
+                maxItems: 2000
+                type: array
+                x-kubernetes-list-type: atomic
+              omittedPools:
+                description: omittedPools is the number of pools that poolStatuses
+                  does not list.
+                format: int32
+                minimum: 0
+                type: integer
               outcome:
                 description: |-
                   outcome reports how long wanted Nodes have been missing, and how long surplus hosts have been due for
@@ -4739,6 +5210,158 @@ spec:
                     minimum: 0
                     type: integer
                 type: object
+              poolStatuses:
+                description: |-
+                  poolStatuses describes up to 100 of these pools. Pools with missing Nodes or surplus hosts come first, in the
+                  order of their deadlines, and then pools with other problems. The totals in this status include all pools.
+                items:
+                  description: PoolStatus is the observed state of one pool under
+                    all its schedules.
+                  properties:
+                    clusterName:
+                      description: clusterName is the name of the pool's Cluster.
+                      maxLength: 63
+                      type: string
+                    kind:
+                      description: kind is MachineDeployment or MachinePool.
+                      maxLength: 63
+                      type: string
+                    message:
+                      description: message explains the reason. It is absent if the
+                        pool has its desired size.
+                      maxLength: 1024
+                      type: string
+                    name:
+                      description: name is the name of the pool.
+                      maxLength: 253
+                      type: string
+                    nextChange:
+                      description: nextChange is the next transition of any schedule
+                        of the pool.
+                      format: date-time
+                      type: string
+                    nodesWithoutMachine:
+                      description: nodesWithoutMachine is the number of Ready Nodes
+                        of the pool whose Machine does not exist.
+                      format: int32
+                      type: integer
+                    outcome:
+                      description: outcome reports the missing Nodes and surplus hosts
+                        of this pool, with their deadlines.
+                      properties:
+                        missingNodes:
+                          description: missingNodes is set while fewer than wantedNodes
+                            Nodes are Ready and schedulable.
+                          properties:
+                            count:
+                              description: count is the number of affected Nodes or
+                                hosts.
+                              format: int32
+                              minimum: 1
+                              type: integer
+                            deadline:
+                              description: deadline is the time by which a normal
+                                startup or deletion has finished.
+                              format: date-time
+                              type: string
+                            overdue:
+                              description: overdue is true after the deadline. The
+                                Ready condition is then False.
+                              type: boolean
+                            since:
+                              description: |-
+                                since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
+                                change it.
+                              format: date-time
+                              type: string
+                          required:
+                          - count
+                          - deadline
+                          - since
+                          type: object
+                        nodeLost:
+                          description: nodeLost is true if a missing Node was Ready
+                            and schedulable earlier, so that this is not a normal
+                            startup.
+                          type: boolean
+                        replacements:
+                          description: |-
+                            replacements is the number of Machines that were replaced before their Node became Ready and schedulable.
+                            It is reset when no Node is missing.
+                          format: int32
+                          minimum: 0
+                          type: integer
+                        unwantedHosts:
+                          description: |-
+                            unwantedHosts is set while hosts that should be deleted still exist. A host in its grace period does not
+                            count.
+                          properties:
+                            count:
+                              description: count is the number of affected Nodes or
+                                hosts.
+                              format: int32
+                              minimum: 1
+                              type: integer
+                            deadline:
+                              description: deadline is the time by which a normal
+                                startup or deletion has finished.
+                              format: date-time
+                              type: string
+                            overdue:
+                              description: overdue is true after the deadline. The
+                                Ready condition is then False.
+                              type: boolean
+                            since:
+                              description: |-
+                                since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
+                                change it.
+                              format: date-time
+                              type: string
+                          required:
+                          - count
+                          - deadline
+                          - since
+                          type: object
+                        wantedNodes:
+                          description: wantedNodes is the number of Ready, schedulable
+                            Nodes that the schedule requires now.
+                          format: int32
+                          minimum: 0
+                          type: integer
+                      type: object
+                    ready:
+                      description: ready is the status that the Ready condition would
+                        have if this were the only pool.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    readyNodes:
+                      description: readyNodes is the number of Ready, schedulable
+                        Nodes. It is 0 while the Cluster is unreachable.
+                      format: int32
+                      type: integer
+                    reason:
+                      description: reason is the reason that the Ready condition would
+                        have if this were the only pool.
+                      maxLength: 63
+                      type: string
+                    wantedNodes:
+                      description: wantedNodes is the number of Ready, schedulable
+                        Nodes that the schedules require now.
+                      format: int32
+                      type: integer
+                  required:
+                  - clusterName
+                  - kind
+                  - name
+                  - ready
+                  - reason
+                  type: object
+                maxItems: 100
+                type: array
+                x-kubernetes-list-type: atomic
               pools:
                 description: pools is the number of MachineDeployments and MachinePools
                   that match.
