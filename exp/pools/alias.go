@@ -19,6 +19,7 @@ package pools
 
 import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaling"
 )
 
@@ -31,7 +32,7 @@ const (
 	RecordAnnotation = pool.RecordAnnotation
 
 	// FieldManager is the server-side apply field manager that writes replicas and RecordAnnotation.
-	FieldManager = scaling.FieldManager
+	FieldManager = ownership.FieldManager
 )
 
 // The condition type, reasons and Event of a scheduled pool. docs/reference/conditions.md describes them.

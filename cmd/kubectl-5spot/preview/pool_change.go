@@ -25,7 +25,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaling"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -52,7 +52,7 @@ type PoolChange struct {
 
 // NewPoolChange describes the manager's decision for a pool. cluster may be nil.
 func NewPoolChange(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) PoolChange {
-	conflict := scaling.PredictOwnerConflict(p, cluster, d.Target)
+	conflict := ownership.PredictConflict(p, cluster, d.Target)
 	d.Obstacle = cmp.Or(d.ObstacleOf(p, cluster), conflict.Obstacle)
 	current, result := p.State(), d.Result()
 	message := fmt.Sprintf("changes from %s to %s", current.Describe(), result.Describe())

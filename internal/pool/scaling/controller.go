@@ -39,6 +39,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 )
 
@@ -139,7 +140,7 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 	if err != nil {
 		return nil, err
 	}
-	leftTopology := p.TopologyName() != "" && topologyOf(cluster, p) == nil
+	leftTopology := p.TopologyName() != "" && ownership.TopologyOf(cluster, p) == nil
 	if leftTopology || annotations.IsPaused(cluster, p) || !cluster.DeletionTimestamp.IsZero() || !p.GetDeletionTimestamp().IsZero() {
 		return nil, nil
 	}

@@ -25,6 +25,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 )
 
 // observed holds all inputs of a decision. The Machines are shared with the cache.
@@ -40,20 +41,24 @@ type observed struct {
 	current   pool.State
 	scheduled pool.Decision
 	target    pool.Target
-	topology  *topologyEntry
-	owners    owners
+	topology  *ownership.TopologyEntry
+	owners    ownership.Owners
 }
 
 func newObserved(cluster *clusterv1.Cluster, p pool.Pool, machines []clusterv1.Machine, in pool.Input) *observed {
-	o := &observed{cluster: cluster, pool: p, machines: machines, sources: in.Sources, now: in.Now, current: in.State, topology: topologyOf(cluster, p)}
+	o := &observed{cluster: cluster, pool: p, machines: machines, sources: in.Sources, now: in.Now, current: in.State, topology: ownership.TopologyOf(cluster, p)}
 	if len(in.Sources) > 0 || p.WasScheduled() { // Most pools have no schedule, and parsing managedFields is slow.
-		o.owners = ownersOf(p)
+		o.owners = ownership.Of(p)
 	}
 	in.Reset = o.wasResetToDefault()
 	in.UnknownNodes = o.machineWithUnknownNode() != ""
 	o.scheduled = pool.Decide(in)
 	o.target = o.scheduled.Target
 	return o
+}
+
+func (o *observed) claims() ownership.Claims {
+	return ownership.Claims{Cluster: o.cluster, Pool: o.pool, Target: o.target, Topology: o.topology, Owners: o.owners}
 }
 
 // decision is the desired state of a pool and its Machines.
@@ -80,11 +85,11 @@ func decide(o *observed, realNow time.Time) decision {
 			d.shutdowns[m.machine.Name] = m.Shutdown
 		}
 	}
-	var boundsPin *pin
+	var boundsPin *ownership.Pin
 	if o.target.HasScheduledPool() { // The variable never sets bounds.
-		boundsPin = o.boundsPin()
+		boundsPin = o.claims().BoundsPin()
 	}
-	replicasPin := o.replicasPin()
+	replicasPin := o.claims().ReplicasPin()
 	pinned := replicasPin != nil || boundsPin != nil
 	switch {
 	case d.Obstacle != nil:
@@ -128,7 +133,7 @@ func replicasScheduled(status metav1.ConditionStatus, reason, message string) *m
 }
 
 // release completes the decision for a pool without an enabled schedule.
-func (o *observed) release(d decision, replicasPin *pin) decision {
+func (o *observed) release(d decision, replicasPin *ownership.Pin) decision {
 	d.cause = "the pool no longer has an enabled schedule"
 	announcement := d.Announcement()
 	if announcement != "" {
@@ -139,7 +144,7 @@ func (o *observed) release(d decision, replicasPin *pin) decision {
 	if replicasPin != nil {
 		d.Replicas = o.current.Replicas
 	}
-	if o.boundsPin() != nil {
+	if o.claims().BoundsPin() != nil {
 		d.Bounds = o.current.Bounds
 	}
 	return d
@@ -147,20 +152,21 @@ func (o *observed) release(d decision, replicasPin *pin) decision {
 
 // leaveToOwner keeps the size that another controller sets, and co-owns it. Without a second owner, removing
 // replicas from a manifest would delete the field, and Cluster API's webhook would default it to 1.
-func (o *observed) leaveToOwner(d decision, replicasPin, boundsPin *pin) decision {
+func (o *observed) leaveToOwner(d decision, replicasPin, boundsPin *ownership.Pin) decision {
 	first := cmp.Or(replicasPin, boundsPin)
 	d.State = o.current
 	d.shutdowns = o.pendingRemovals()
 	d.cause = "another controller sets the size"
-	d.condition = replicasScheduled(metav1.ConditionFalse, pool.ReplicasPinnedReason, "Not scaling on schedule "+first.message)
-	if first.temporary {
+	d.condition = replicasScheduled(metav1.ConditionFalse, pool.ReplicasPinnedReason, "Not scaling on schedule "+first.Message)
+	if first.Temporary {
 		d.condition.Status = metav1.ConditionUnknown
 	}
-	if first.noWrite {
+	if first.NoWrite {
 		return d
 	}
-	d.claim = replicasPin != nil && o.owners.ofReplicas().areOthers() ||
-		boundsPin != nil && (o.owners.ofAnnotations(minSizeKey).areOthers() || o.owners.ofAnnotations(maxSizeKey).areOthers())
+	d.claim = replicasPin != nil && o.owners.OfReplicas().AreOthers() ||
+		boundsPin != nil && (o.owners.OfAnnotations(clusterv1.AutoscalerMinSizeAnnotation).AreOthers() ||
+			o.owners.OfAnnotations(clusterv1.AutoscalerMaxSizeAnnotation).AreOthers())
 	if d.claim || d.Applied.Mode != pool.Pinned {
 		d.State = o.current.Pin()
 	}
@@ -177,7 +183,7 @@ func (o *observed) followSchedule(d decision) decision {
 	d.condition = replicasScheduled(metav1.ConditionTrue, o.target.Deciding.State.Reason, o.describeTarget()+". "+d.cause)
 	announcement := d.Announcement()
 	hold := d.DescribeOpeningHold()
-	revert := o.describeRevert()
+	revert := o.claims().DescribeRevert(o.scheduled, o.current)
 	notice := d.DescribeNotice()
 	switch {
 	case announcement != "":
@@ -201,13 +207,13 @@ func (o *observed) followSchedule(d decision) decision {
 //
 // A pool without any managedFields does not count: the API server drops them from objects near the size limit.
 func (o *observed) hasUnownedReplicas() bool {
-	return len(o.owners) > 0 && len(o.owners.ofReplicas()) == 0 && !o.current.Bounds.Exist()
+	return len(o.owners) > 0 && len(o.owners.OfReplicas()) == 0 && !o.current.Bounds.Exist()
 }
 
 // wasResetToDefault reports whether the last owner of replicas stopped applying the field, so that Cluster
 // API's webhook defaulted it to 1.
 func (o *observed) wasResetToDefault() bool {
-	return o.current.Replicas == 1 && o.hasUnownedReplicas() && o.owners.othersAppliedLast()
+	return o.current.Replicas == 1 && o.hasUnownedReplicas() && o.owners.OthersAppliedLast()
 }
 
 func (o *observed) describeTarget() string {

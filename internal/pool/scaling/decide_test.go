@@ -29,6 +29,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -150,11 +151,11 @@ func TestDecideDependsOnTheOwnersOfReplicas(t *testing.T) {
 		{name: "no owner, scaled to 0 and then to 1", appliedLast: true, replicas: 1, seen: 2, record: "5", message: "Scheduled replicas: 5", claim: true},
 		{name: "unknown owner: the API server dropped managedFields", unknown: true, replicas: 1, seen: 2, record: "5", message: "Scheduled replicas: 5"},
 		{name: "no owner, value other than the default", claim: true, replicas: 3, seen: 2, record: "5", message: "Scheduled replicas: 5"},
-		{name: "Cluster API, which may write them once more", owners: []string{topologyManager, FieldManager}, replicas: 3, seen: 1, record: "3 pinned", message: gone},
-		{name: "Cluster API, which leaves a pool alone that waits for its upgrade", owners: []string{topologyManager, FieldManager}, replicas: 3, seen: 2, record: "5", message: "Scheduled replicas: 5"},
-		{name: "Cluster API alone, which has not released the field yet", owners: []string{topologyManager}, replicas: 3, seen: 2, record: "3 pinned", message: gone, claim: true},
-		{name: "the topology", owners: []string{topologyManager, FieldManager}, replicas: 3, pinned: true, seen: 2, record: "3 pinned", message: "remove spec.topology"},
-		{name: "only the topology owns replicas after an external change", owners: []string{topologyManager}, replicas: 3, pinned: true, seen: 2, record: "3 pinned", message: "remove spec.topology", claim: true},
+		{name: "Cluster API, which may write them once more", owners: []string{ownership.TopologyManager, ownership.FieldManager}, replicas: 3, seen: 1, record: "3 pinned", message: gone},
+		{name: "Cluster API, which leaves a pool alone that waits for its upgrade", owners: []string{ownership.TopologyManager, ownership.FieldManager}, replicas: 3, seen: 2, record: "5", message: "Scheduled replicas: 5"},
+		{name: "Cluster API alone, which has not released the field yet", owners: []string{ownership.TopologyManager}, replicas: 3, seen: 2, record: "3 pinned", message: gone, claim: true},
+		{name: "the topology", owners: []string{ownership.TopologyManager, ownership.FieldManager}, replicas: 3, pinned: true, seen: 2, record: "3 pinned", message: "remove spec.topology"},
+		{name: "only the topology owns replicas after an external change", owners: []string{ownership.TopologyManager}, replicas: 3, pinned: true, seen: 2, record: "3 pinned", message: "remove spec.topology", claim: true},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -166,10 +167,10 @@ func TestDecideDependsOnTheOwnersOfReplicas(t *testing.T) {
 			conditions.Set(f.cluster, metav1.Condition{Type: clusterv1.ClusterTopologyReconciledCondition, Status: metav1.ConditionFalse})
 			f.cluster.Generation = 2
 			if !row.unknown {
-				f.own(topologyManager, otherField)
+				f.own(ownership.TopologyManager, otherField)
 			}
 			if row.appliedLast {
-				f.own(FieldManager, otherField).Time.Time = noon.Add(time.Hour)
+				f.own(ownership.FieldManager, otherField).Time.Time = noon.Add(time.Hour)
 			}
 			for _, owner := range row.owners {
 				f.own(owner, replicasField)
@@ -264,7 +265,7 @@ func TestDecideNamesTheOwnerOfTheSize(t *testing.T) {
 		}, ""},
 		"bounds in the ClusterClass": {func(f *fixture) {
 			f.inTopology("")
-			f.own(topologyManager, boundsFields)
+			f.own(ownership.TopologyManager, boundsFields)
 		}, "from spec.workers.machineDeployments[worker].metadata of ClusterClass standard"},
 	} {
 		t.Run(name, func(t *testing.T) {

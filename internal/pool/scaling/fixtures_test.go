@@ -30,6 +30,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
+const minSizeKey, maxSizeKey = clusterv1.AutoscalerMinSizeAnnotation, clusterv1.AutoscalerMaxSizeAnnotation
+
 // noon is on a Thursday.
 var noon = time.Date(2026, 12, 17, 12, 0, 0, 0, time.UTC)
 

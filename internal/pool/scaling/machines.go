@@ -32,6 +32,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -81,11 +82,11 @@ func (r *Reconciler) limitDeletion(ctx context.Context, o *observed, m *clusterv
 	var reason, message string
 	switch stage {
 	case shutdown.DrainOverdue:
-		shutdown.SkipDrain(&desired, FieldManager)
+		shutdown.SkipDrain(&desired, ownership.FieldManager)
 		reason = v1alpha1.DrainTimedOutEvent
 		message = fmt.Sprintf("nodeDrainTimeout expired, so Machine %s is deleted with its remaining Pods", m.Name)
 	case shutdown.VolumesOverdue:
-		shutdown.SkipVolumeWait(&desired, FieldManager)
+		shutdown.SkipVolumeWait(&desired, ownership.FieldManager)
 		reason = pool.VolumeDetachTimedOutEvent
 		message = fmt.Sprintf("Machine %s is deleted although its volumes did not detach within %s. To wait longer, set deletion.nodeVolumeDetachTimeoutSeconds for the pool",
 			m.Name, limit.Policy().VolumeTimeout(m))
@@ -133,8 +134,8 @@ func setShutdown(machine *metav1.ObjectMeta, desired pool.Shutdown) {
 	markedBy, isMarked := machine.Annotations[clusterv1.DeleteMachineAnnotation]
 	switch {
 	case desired.Stage == pool.Removing && !isMarked:
-		metav1.SetMetaDataAnnotation(machine, clusterv1.DeleteMachineAnnotation, FieldManager)
-	case desired.Stage != pool.Removing && markedBy == FieldManager:
+		metav1.SetMetaDataAnnotation(machine, clusterv1.DeleteMachineAnnotation, ownership.FieldManager)
+	case desired.Stage != pool.Removing && markedBy == ownership.FieldManager:
 		delete(machine.Annotations, clusterv1.DeleteMachineAnnotation)
 	}
 }

@@ -17,9 +17,7 @@ limitations under the License.
 package scaling
 
 import (
-	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -57,7 +55,7 @@ func (o *observed) riskCondition(ctx context.Context, l *lookups) *metav1.Condit
 		{pool.HibernationSupersededReason, o.supersededRisk()},
 		{pool.ProviderLimitReason, o.providerLimitRisk(infrastructure)},
 		{pool.ProviderSkipsDrainReason, o.providerDrainRisk(infrastructure)},
-		{pool.ClientSideApplyReason, o.clientSideApplyRisk()},
+		{pool.ClientSideApplyReason, o.claims().ClientSideApplyRisk()},
 		{pool.AutoscalerConflictReason, o.autoscalerRisk()},
 		{pool.NoDrainTimeoutReason, o.drainRisk()},
 		{pool.NoticeIncompleteReason, o.noticeRisk()},
@@ -86,24 +84,6 @@ func (o *observed) needsPolling(risk *metav1.Condition) bool {
 	return o.pool.IsMachinePool() || o.needsCapacity() || o.needsControlPlaneLookup()
 }
 
-func (o *observed) clientSideApplyRisk() string {
-	var applied struct {
-		Metadata struct{ Annotations map[string]string }
-		Spec     struct{ Replicas *int32 }
-	}
-	if json.Unmarshal([]byte(o.pool.GetAnnotations()[corev1.LastAppliedConfigAnnotation]), &applied) != nil || o.isHandedOver() {
-		return ""
-	}
-	_, hasBounds := pool.BoundsOf(applied.Metadata.Annotations).Size()
-	lines := describeFields(applied.Spec.Replicas != nil, hasBounds && o.target.HasScheduledPool())
-	if lines == "" {
-		return ""
-	}
-	return fmt.Sprintf("The next apply by %s will reset the size of the pool: remove %s from the manifest of %s. "+
-		"Run `kubectl apply set-last-applied` with the new manifest before it is applied, or the pool can drop to 1 replica",
-		cmp.Or(o.owners.ofAnnotations(corev1.LastAppliedConfigAnnotation).String(), "kubectl"), lines, o.pool)
-}
-
 func (o *observed) autoscalerRisk() string {
 	if o.target.HasScheduledPool() || !o.current.Bounds.Exist() {
 		return ""
@@ -118,7 +98,7 @@ func (o *observed) drainRisk() string {
 		return ""
 	}
 	return fmt.Sprintf("The pool is scaled to 0 without a drain timeout, so a PodDisruptionBudget can keep a terminating Machine until the next window, "+
-		"where it takes the place of a new one: set %s.deletion.nodeDrainTimeoutSeconds in Cluster %s", o.topology.path(), o.cluster.Name)
+		"where it takes the place of a new one: set %s.deletion.nodeDrainTimeoutSeconds in Cluster %s", o.topology.Path(), o.cluster.Name)
 }
 
 // closesCompletely reports whether the pool has no replicas while all its schedules are inactive.

@@ -43,6 +43,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
@@ -168,7 +169,7 @@ func updated[T client.Object](changed func(before, after T) bool) predicate.Pred
 // up with the spec.
 func topologyChanged() predicate.Predicate {
 	return updated(func(before, after *clusterv1.Cluster) bool {
-		return before.Generation != after.Generation || topologyObserved(before) != topologyObserved(after)
+		return before.Generation != after.Generation || ownership.TopologyObserved(before) != ownership.TopologyObserved(after)
 	})
 }
 

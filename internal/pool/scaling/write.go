@@ -32,6 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/lateness"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -67,8 +68,8 @@ func (r *Reconciler) writePool(ctx context.Context, o *observed, d decision) err
 // those that have another owner, for example after a restore from a backup.
 func (o *observed) canApply(d decision) bool {
 	for _, key := range o.pool.DroppedAnnotations(d.State) {
-		owners := o.owners.ofAnnotations(key)
-		if len(owners) != 1 || !owners.has(FieldManager) || !owners[0].isApplier() {
+		owners := o.owners.OfAnnotations(key)
+		if len(owners) != 1 || !owners.Has(ownership.FieldManager) || !owners[0].IsApplier() {
 			return false
 		}
 	}
@@ -78,7 +79,7 @@ func (o *observed) canApply(d decision) bool {
 // wouldHideRevert reports whether server-side apply would co-own a size that a tool has reverted, after which the
 // revert could no longer be detected.
 func (o *observed) wouldHideRevert(d decision) bool {
-	return !d.claim && d.Replicas == o.current.Replicas && d.Bounds == o.current.Bounds && o.isHandedOver() && o.describeRevert() != ""
+	return !d.claim && d.Replicas == o.current.Replicas && d.Bounds == o.current.Bounds && o.claims().IsHandedOver() && o.claims().DescribeRevert(o.scheduled, o.current) != ""
 }
 
 // apply writes the decision with server-side apply. It forces ownership, because at a transition the schedule
@@ -89,13 +90,13 @@ func (r *Reconciler) apply(ctx context.Context, o *observed, d decision) error {
 	annotations := d.Annotations()
 	for _, key := range pool.BoundKeys {
 		// The variable must not co-own the user's bounds, or the user could no longer remove them.
-		if !o.target.HasScheduledPool() && annotations[key] == o.pool.GetAnnotations()[key] && !o.owners.ofAnnotations(key).has(FieldManager) {
+		if !o.target.HasScheduledPool() && annotations[key] == o.pool.GetAnnotations()[key] && !o.owners.OfAnnotations(key).Has(ownership.FieldManager) {
 			delete(annotations, key)
 		}
 	}
 	request := newRequest(o.pool, d.Replicas)
 	request.SetAnnotations(annotations)
-	return r.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(request), client.ForceOwnership, client.FieldOwner(FieldManager))
+	return r.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(request), client.ForceOwnership, client.FieldOwner(ownership.FieldManager))
 }
 
 // patch writes the decision with a merge patch. To release the pool, it edits managedFields directly. An empty
@@ -114,9 +115,9 @@ func (r *Reconciler) patch(ctx context.Context, o *observed, d decision) error {
 		return err
 	}
 	if !d.Released {
-		return r.Client.Patch(ctx, request, client.Merge, client.FieldOwner(FieldManager))
+		return r.Client.Patch(ctx, request, client.Merge, client.FieldOwner(ownership.FieldManager))
 	}
-	request.SetManagedFields(slices.DeleteFunc(slices.Clone(o.pool.GetManagedFields()), func(e metav1.ManagedFieldsEntry) bool { return e.Manager == FieldManager }))
+	request.SetManagedFields(slices.DeleteFunc(slices.Clone(o.pool.GetManagedFields()), func(e metav1.ManagedFieldsEntry) bool { return e.Manager == ownership.FieldManager }))
 	return r.Client.Patch(ctx, request, client.Merge, client.FieldOwner(v1alpha1.FieldManager)) // The admission policy for pools exempts this name.
 }
 

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scaling
+package ownership
 
 import (
 	"cmp"
@@ -28,34 +28,34 @@ import (
 const handoverOrder = ". Do this only after you have applied the schedule and the pool has the " + pool.ReplicasScheduledCondition +
 	" condition, or Machines can be deleted"
 
-// OwnerConflict describes another owner of a pool's size, and how to hand the size over.
-type OwnerConflict struct {
+// Conflict describes another owner of a pool's size, and how to hand the size over.
+type Conflict struct {
 	// Obstacle is set if the controller will leave the size to that owner.
 	Obstacle *pool.Obstacle
 	// Warning is set if the controller will scale the pool, but the next client-side apply will reset it.
 	Warning string
 }
 
-// PredictOwnerConflict returns what the controller will report about other owners once the pool has the schedules
+// PredictConflict returns what the controller will report about other owners once the pool has the schedules
 // of the target. cluster may be nil.
-func PredictOwnerConflict(p pool.Pool, cluster *clusterv1.Cluster, target pool.Target) OwnerConflict {
+func PredictConflict(p pool.Pool, cluster *clusterv1.Cluster, target pool.Target) Conflict {
 	if !target.HasScheduledPool() {
-		return OwnerConflict{}
+		return Conflict{}
 	}
 	cluster = cmp.Or(cluster, &clusterv1.Cluster{})
-	o := &observed{cluster: cluster, pool: p, target: target, topology: topologyOf(cluster, p), owners: ownersOf(p)}
+	claims := Claims{Cluster: cluster, Pool: p, Target: target, Topology: TopologyOf(cluster, p), Owners: Of(p)}
 	var order string
 	if !p.WasScheduled() {
 		order = handoverOrder
 	}
-	for _, pin := range []*pin{o.replicasPin(), o.boundsPin()} {
-		if pin != nil && !pin.temporary {
-			return OwnerConflict{Obstacle: &pool.Obstacle{Reason: pool.ReplicasPinnedReason, Message: "Not scaling on schedule " + pin.message + order}}
+	for _, pin := range []*Pin{claims.ReplicasPin(), claims.BoundsPin()} {
+		if pin != nil && !pin.Temporary {
+			return Conflict{Obstacle: &pool.Obstacle{Reason: pool.ReplicasPinnedReason, Message: "Not scaling on schedule " + pin.Message + order}}
 		}
 	}
-	risk := o.clientSideApplyRisk()
+	risk := claims.ClientSideApplyRisk()
 	if risk == "" {
-		return OwnerConflict{}
+		return Conflict{}
 	}
-	return OwnerConflict{Warning: risk + order}
+	return Conflict{Warning: risk + order}
 }

@@ -1,0 +1,168 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package ownership
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+const minSizeKey, maxSizeKey = clusterv1.AutoscalerMinSizeAnnotation, clusterv1.AutoscalerMaxSizeAnnotation
+
+// Claims holds the schedules of a pool, and everything else that can set its size.
+type Claims struct {
+	Cluster *clusterv1.Cluster
+	Pool    pool.Pool
+	Target  pool.Target
+	// Topology is nil if the pool is not part of its Cluster's topology.
+	Topology *TopologyEntry
+	Owners   Owners
+}
+
+// Pin describes another controller that would revert a change to a pool's replicas or bounds.
+type Pin struct {
+	// Message follows the words "Not scaling on schedule". It names the owner and the remedy.
+	Message string
+	// Temporary is true if the pin ends without user action.
+	Temporary bool
+	// NoWrite is true if the controller must not even co-own the current values.
+	NoWrite bool
+}
+
+// ReplicasPin returns nil if the schedule may set the replicas.
+func (c Claims) ReplicasPin() *Pin {
+	owners, entry := c.Owners.OfReplicas(), c.Topology
+	switch {
+	case c.Pool.IsMachinePool() && annotations.ReplicasManagedByExternalAutoscaler(c.Pool):
+		return &Pin{NoWrite: true, Message: "because an external autoscaler sets replicas: turn off autoscaling at the infrastructure provider, " +
+			"and remove the annotation " + clusterv1.ReplicasManagedByAnnotation}
+	case entry != nil && entry.replicas != nil:
+		return &Pin{NoWrite: *entry.replicas != c.Pool.Replicas(), Message: fmt.Sprintf(
+			"because the topology sets replicas: remove %s.replicas from Cluster %s so that %s takes effect", entry.Path(), c.Cluster.Name, c.Target.Deciding)}
+	// After replicas is removed from the topology, Cluster API may apply the old value once more, which would
+	// overwrite the scheduled value. So wait until it has observed the change. Also wait until this controller
+	// is a field manager of spec.replicas. Otherwise, server-side apply would delete the field when Cluster API
+	// stops setting it.
+	case entry != nil && owners.Has(TopologyManager) && (!TopologyObserved(c.Cluster) || !owners.Has(FieldManager)):
+		return &Pin{Temporary: true, Message: fmt.Sprintf("until Cluster API has observed that %s.replicas was removed from Cluster %s", entry.Path(), c.Cluster.Name)}
+	}
+	return c.applierPin(owners)
+}
+
+// BoundsPin returns nil if the schedule may set the autoscaler bounds.
+func (c Claims) BoundsPin() *Pin {
+	owners, entry := c.Owners.OfAnnotations(pool.BoundKeys...), c.Topology
+	if entry == nil || !owners.Has(TopologyManager) {
+		return c.applierPin(owners)
+	}
+	if entry.annotations[minSizeKey] != "" || entry.annotations[maxSizeKey] != "" {
+		return &Pin{Message: fmt.Sprintf("because the topology sets the autoscaler bounds: remove %s from %s.metadata of Cluster %s",
+			describeFields(false, true), entry.Path(), c.Cluster.Name)}
+	}
+	return &Pin{Temporary: !TopologyObserved(c.Cluster), Message: fmt.Sprintf(
+		"because the topology sets the autoscaler bounds: remove %s from spec.workers.%s[%s].metadata of ClusterClass %s. "+
+			"If they are already removed, check the Cluster's %s condition",
+		describeFields(false, true), entry.list, entry.class, c.Cluster.Spec.Topology.ClassRef.Name, clusterv1.ClusterTopologyReconciledCondition)}
+}
+
+// applierPin returns a pin if a tool such as Flux is among the owners of a field.
+//
+// The remedy includes an annotation because removing the line is not enough. This controller co-owns the
+// value, so Flux would see no difference, skip the apply, and remain an owner.
+func (c Claims) applierPin(ofField Owners) *Pin {
+	tools := ofField.where(Owner.isTool)
+	if len(tools) == 0 || c.IsHandedOver() {
+		return nil
+	}
+	hasBounds := c.Target.HasScheduledPool() && len(tools.OfAnnotations(pool.BoundKeys...)) > 0
+	return &Pin{Message: fmt.Sprintf("because field manager %s applies the size of the pool: in the manifest of %s, remove %s, and add the annotation %s: %s",
+		tools, c.Pool, describeFields(len(tools.OfReplicas()) > 0, hasBounds), v1alpha1.ReplicasOwnerAnnotation, v1alpha1.ReplicasOwnerSchedule)}
+}
+
+// DescribeRevert names a tool that has overwritten the scheduled size although the pool is handed over, or
+// returns "". Only the sole owner of a field has changed it. A tool that ignores the field applies its current
+// value, and so shares it with the last writer.
+func (c Claims) DescribeRevert(scheduled pool.Decision, current pool.State) string {
+	if scheduled.IsAwake {
+		return ""
+	}
+	var tools Owners
+	reverted := func(ofField Owners, differs bool) bool {
+		if !differs || len(ofField) != 1 || !ofField[0].isTool() {
+			return false
+		}
+		tools = append(tools, ofField[0])
+		return true
+	}
+	revertedBound := func(key string, bound int32) bool {
+		return c.Target.HasScheduledPool() && reverted(c.Owners.OfAnnotations(key), c.Pool.GetAnnotations()[key] != fmt.Sprint(bound))
+	}
+	size := scheduled.Wanted
+	lines := describeFields(reverted(c.Owners.OfReplicas(), size.Clamp(current.Replicas) != current.Replicas),
+		revertedBound(minSizeKey, size.Min) || revertedBound(maxSizeKey, size.Max))
+	if lines == "" {
+		return ""
+	}
+	// Without the annotation, this controller co-owns the size. Only then is it safe to remove the lines.
+	return fmt.Sprintf("Field manager %s overwrote the scheduled size of %s: first remove the annotation %s from %s. "+
+		"In a second change, remove %s from its manifest, and add that annotation again", tools, size, v1alpha1.ReplicasOwnerAnnotation, c.Pool, lines)
+}
+
+// ClientSideApplyRisk returns a warning if the next client-side apply will reset the size, or "".
+func (c Claims) ClientSideApplyRisk() string {
+	var applied struct {
+		Metadata struct{ Annotations map[string]string }
+		Spec     struct{ Replicas *int32 }
+	}
+	if json.Unmarshal([]byte(c.Pool.GetAnnotations()[corev1.LastAppliedConfigAnnotation]), &applied) != nil || c.IsHandedOver() {
+		return ""
+	}
+	_, hasBounds := pool.BoundsOf(applied.Metadata.Annotations).Size()
+	lines := describeFields(applied.Spec.Replicas != nil, hasBounds && c.Target.HasScheduledPool())
+	if lines == "" {
+		return ""
+	}
+	return fmt.Sprintf("The next apply by %s will reset the size of the pool: remove %s from the manifest of %s. "+
+		"Run `kubectl apply set-last-applied` with the new manifest before it is applied, or the pool can drop to 1 replica",
+		cmp.Or(c.Owners.OfAnnotations(corev1.LastAppliedConfigAnnotation).String(), "kubectl"), lines, c.Pool)
+}
+
+// IsHandedOver reports whether the user has declared that the schedule owns the size of the pool.
+func (c Claims) IsHandedOver() bool {
+	return c.Pool.GetAnnotations()[v1alpha1.ReplicasOwnerAnnotation] == v1alpha1.ReplicasOwnerSchedule
+}
+
+// describeFields names the lines of a manifest that set the replicas, the bounds, or both.
+func describeFields(replicas, bounds bool) string {
+	var names []string
+	if replicas {
+		names = append(names, "spec.replicas")
+	}
+	if bounds {
+		names = append(names, "the annotations "+minSizeKey, maxSizeKey)
+	}
+	return strings.Join(names, " and ")
+}
