@@ -40,7 +40,7 @@ var layers = []layer{
 	{"API and basics", `api/.*|config|internal/(aether/names|capi|criconfig|feature|fields|lateness|queue|requeue|throttle|timezone|version|webpage)`},
 	{"rules", `internal/(gate(/.*)?|health|outcome|schedule|taints|variables)`},
 	{"cluster access", `internal/(access|availability|bookings|overrides|policies|prerequisites|schedule/inputs|status|workload(/.*)?)`},
-	{"shared features", `internal/(aether|bookings/targets|diagnosis|index|nodes|overview|pool|pool/ownership|shutdown)`},
+	{"shared features", `internal/(aether|bookings/targets|diagnosis|index|nodes|overview|pool|pool/ownership|pool/report|shutdown)`},
 	{"pool controllers", `internal/pool/(nodes|scaling|status)`},
 	{"Aether's components", `agent(/.*)?`},
 	{"controllers", `(controllers|exp)/.*`},

@@ -26,7 +26,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	poolstatus "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
@@ -175,7 +175,7 @@ func (m *Model) reconcilePool(p *Pool) error {
 
 // reportPools updates the status of all ScheduledPools.
 func (m *Model) reportPools() error {
-	reader := poolstatus.Reader{
+	reader := report.Reader{
 		Evaluator: &pool.Evaluator{Reader: m.Reader(), Now: m.Clock.Now()}, VariableEnabled: true, WhyUnschedulable: workloadClusters{model: m}.WhyUnschedulable,
 	}
 	for _, stored := range m.storeOf(&v1alpha1.ScheduledPool{}).List() {

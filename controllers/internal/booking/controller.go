@@ -38,7 +38,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	poolstatus "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -76,7 +76,7 @@ type Reconciler struct {
 	VariableEnabled bool
 
 	// whyUnschedulable reads one Node through Nodes.
-	whyUnschedulable poolstatus.WhyUnschedulableFunc
+	whyUnschedulable report.WhyUnschedulableFunc
 	// booked has the key of each Cluster that had Bookings at its last reconcile.
 	booked sync.Map
 }
@@ -105,7 +105,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, nil
 	}
 
-	observer := newObserver(poolstatus.Reader{Evaluator: evaluator, VariableEnabled: r.VariableEnabled, WhyUnschedulable: r.whyUnschedulable})
+	observer := newObserver(report.Reader{Evaluator: evaluator, VariableEnabled: r.VariableEnabled, WhyUnschedulable: r.whyUnschedulable})
 	var result ctrl.Result
 	var newStates, newMessages []update
 	for i, b := range all {

@@ -29,7 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	poolstatus "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 )
 
@@ -37,7 +37,7 @@ import (
 // that select the same schedules.
 type observer struct {
 	evaluator *pool.Evaluator
-	pools     poolstatus.Reader
+	pools     report.Reader
 
 	found   map[targets.Selection]targets.Result
 	running map[targets.Selection]metav1.Condition
@@ -45,7 +45,7 @@ type observer struct {
 	nextChange time.Time
 }
 
-func newObserver(pools poolstatus.Reader) *observer {
+func newObserver(pools report.Reader) *observer {
 	return &observer{
 		evaluator: pools.Evaluator,
 		pools:     pools,

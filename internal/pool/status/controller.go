@@ -41,6 +41,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
@@ -66,11 +67,11 @@ type Reconciler struct {
 	// Nodes reads the Nodes of workload clusters.
 	Nodes *workload.Nodes
 	// WhyUnschedulable reads one Node. SetupWithManager sets it to read through Nodes.
-	WhyUnschedulable WhyUnschedulableFunc
+	WhyUnschedulable report.WhyUnschedulableFunc
 	// ListNodes is set in the same way. If it is nil, Nodes without a Machine are not reported.
 	ListNodes ListNodesFunc
 	// ReadNode is set in the same way. Only ScheduledPools with nodeTaints need it.
-	ReadNode ReadNodeFunc
+	ReadNode report.ReadNodeFunc
 	// Recorder emits Events on ScheduledPools.
 	Recorder record.EventRecorder
 	// Clock provides the time at which schedules are evaluated.
@@ -82,10 +83,16 @@ type Reconciler struct {
 	VariableEnabled bool
 
 	progress status.Combiner
-	// nodeIndexes holds a function that returns the nodeIndex of each Cluster.
+	// nodeIndexes holds a function that returns the index of the Nodes of each Cluster.
 	nodeIndexes sync.Map
 	// measuredAt holds the time at which the pools of each ScheduledPool were last read.
 	measuredAt sync.Map
+}
+
+// ownedStatus covers the whole status of a ScheduledPool.
+var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledPool]{
+	Copy:   func(from, to *v1alpha1.ScheduledPool) { to.Status = *from.Status.DeepCopy() },
+	Events: report.EmitEvents,
 }
 
 // SetupWithManager registers the controller with the manager.
@@ -127,21 +134,23 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{RequeueAfter: rest}, nil
 	}
 	now := r.Clock.Now()
-	seen, err := observe(ctx, pool.Indexed(r.Client), sp, r.VariableEnabled, now)
+	seen, err := report.Observe(ctx, pool.Indexed(r.Client), sp, r.VariableEnabled, now)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	if stop, err := status.Paused(ctx, r.Client, seen.cluster, sp); stop || err != nil {
+	if stop, err := status.Paused(ctx, r.Client, seen.Cluster, sp); stop || err != nil {
 		return ctrl.Result{}, err
 	}
-	seen.excludeUnschedulable(ctx, r.WhyUnschedulable)
-	seen.confirmTaints(ctx, r.ReadNode)
-	if err := r.findNodesWithoutMachine(ctx, seen.pools); err != nil {
-		return ctrl.Result{}, err
+	seen.ExcludeUnschedulable(ctx, r.WhyUnschedulable)
+	seen.ConfirmTaints(ctx, r.ReadNode)
+	if r.ListNodes != nil {
+		if err := seen.FindNodesWithoutMachine(ctx, r.Client, r.indexOf); err != nil {
+			return ctrl.Result{}, err
+		}
 	}
-	seen.noMachinePools = availability.Explain(r.Client, &clusterv1.MachinePool{})
+	seen.NoMachinePools = availability.Explain(r.Client, &clusterv1.MachinePool{})
 	before := sp.DeepCopy()
-	result := computeStatus(seen, now)
+	result := report.ComputeStatus(seen, now)
 	result, err = status.WriteCombined(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, &r.progress, ownedStatus, before, sp, result)
 	if o := seen.Override; o != nil {
 		err = errors.Join(err, overrides.Reconcile(ctx, r.Client, o, sp, !o.Spec.Until.After(now)))

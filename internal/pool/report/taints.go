@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package status
+package report
 
 import (
 	"cmp"
@@ -79,12 +79,13 @@ func (p *observedPool) observeTaints(ctx context.Context, c client.Reader, now t
 	return errors.Join(err, machinesErr)
 }
 
-// ReadNodeFunc is like [ListNodesFunc] for one Node. The result has no name if the Node does not exist.
+// ReadNodeFunc returns a Node, which must not be modified. The result has no name if the Node does not exist. known is
+// false if it cannot be read.
 type ReadNodeFunc func(ctx context.Context, cluster client.ObjectKey, name string) (node *corev1.Node, known bool)
 
-// confirmTaints reads the Nodes, because a Machine's condition does not show whether it is older than the pool's
+// ConfirmTaints reads the Nodes, because a Machine's condition does not show whether it is older than the pool's
 // taints. If a Node cannot be read, the last result for the current spec applies.
-func (o observation) confirmTaints(ctx context.Context, read ReadNodeFunc) {
+func (o Observation) ConfirmTaints(ctx context.Context, read ReadNodeFunc) {
 	last := conditions.Get(o.ScheduledPool, v1alpha1.NodeTaintedCondition)
 	confirmed := last != nil && last.Status == metav1.ConditionTrue && last.ObservedGeneration == o.ScheduledPool.Generation
 	for i := range o.pools {
@@ -140,7 +141,7 @@ func removalCheck(name string) poolCheck {
 }
 
 // taintedCondition returns the NodeTainted condition, or nil if the ScheduledPool has no taints.
-func taintedCondition(seen observation) *metav1.Condition {
+func taintedCondition(seen Observation) *metav1.Condition {
 	sp := seen.ScheduledPool
 	tainted, found := firstMatch(seen.pools, append(slices.Clip(taintChecks), removalCheck(sp.Name)))
 	errs := taints.Validate(sp.Spec.NodeTaints, field.NewPath("spec", "nodeTaints"))

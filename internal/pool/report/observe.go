@@ -14,7 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package status
+// Package report computes the status of ScheduledPools, and of each of their pools. It writes nothing. The controllers of
+// ScheduledPools and Bookings both use it.
+package report
 
 import (
 	"context"
@@ -34,8 +36,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
-// observation holds everything from which the status of a ScheduledPool is computed.
-type observation struct {
+// Observation holds everything from which the status of a ScheduledPool is computed.
+type Observation struct {
 	inputs.PoolObjects
 	// plan and errs are the result of compiling these objects, and state is the plan's current state.
 	plan  *schedule.Plan
@@ -45,12 +47,12 @@ type observation struct {
 	// that Cluster was deleted.
 	lastCluster     string
 	clustersDeleted bool
-	// cluster is nil if spec.clusterName is empty or that Cluster does not exist.
-	cluster *clusterv1.Cluster
+	// Cluster is nil if spec.clusterName is empty or that Cluster does not exist.
+	Cluster *clusterv1.Cluster
 	// pools excludes pools that are being deleted, alone or with their Cluster.
 	pools []observedPool
-	// noMachinePools explains why MachinePools are unavailable. It is empty if they can be read.
-	noMachinePools string
+	// NoMachinePools explains why MachinePools are unavailable. It is empty if they can be read.
+	NoMachinePools string
 }
 
 // observedPool is a pool with all of its schedules, which can include other ScheduledPools.
@@ -77,7 +79,8 @@ type observedPool struct {
 	awaitsTaints bool
 }
 
-func observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, variableEnabled bool, now time.Time) (seen observation, err error) {
+// Observe reads a ScheduledPool's schedule and pools from the management cluster.
+func Observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, variableEnabled bool, now time.Time) (seen Observation, err error) {
 	if seen.PoolObjects, err = inputs.ReadPool(ctx, c, sp); err != nil {
 		return seen, err
 	}
@@ -85,7 +88,7 @@ func observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, v
 	seen.plan, seen.errs = seen.Plan()
 	seen.state = evaluator.Add(seen.PoolObjects, seen.plan, seen.errs).State
 	if sp.Spec.ClusterName != "" {
-		if seen.cluster, err = inputs.ReadCluster(ctx, c, sp.Namespace, sp.Spec.ClusterName); err != nil {
+		if seen.Cluster, err = inputs.ReadCluster(ctx, c, sp.Namespace, sp.Spec.ClusterName); err != nil {
 			return seen, err
 		}
 	}
@@ -95,7 +98,7 @@ func observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, v
 	}
 	reader := Reader{Evaluator: &evaluator, VariableEnabled: variableEnabled}
 	reports := pool.ReportsOf(sp)
-	clusters := map[string]*clusterv1.Cluster{sp.Spec.ClusterName: seen.cluster}
+	clusters := map[string]*clusterv1.Cluster{sp.Spec.ClusterName: seen.Cluster}
 	seen.pools = make([]observedPool, 0, len(matching))
 	for _, p := range matching {
 		cluster, known := clusters[p.ClusterName()]
@@ -124,7 +127,7 @@ func observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, v
 	return seen, err
 }
 
-// Reader measures pools outside the controller.
+// Reader measures pools for callers that store no status of a ScheduledPool.
 type Reader struct {
 	Evaluator *pool.Evaluator
 	// VariableEnabled is true if the ClusterClass variable named schedule also affects the size of pools.
@@ -142,20 +145,20 @@ func (r Reader) Read(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluste
 	observed.previous.Outcome = previous
 	observed.listed = true
 	observed.unnamed = true
-	seen := observation{pools: []observedPool{observed}}
-	seen.excludeUnschedulable(ctx, r.WhyUnschedulable)
+	seen := Observation{pools: []observedPool{observed}}
+	seen.ExcludeUnschedulable(ctx, r.WhyUnschedulable)
 	measure(seen.pools, r.Evaluator.Now)
 	return seen.pools[0].report(readyCondition(seen)), nil
 }
 
 // SetStatus computes the status of a ScheduledPool without writing it. It does not look for Nodes without a Machine.
 func (r Reader) SetStatus(ctx context.Context, sp *v1alpha1.ScheduledPool) error {
-	seen, err := observe(ctx, r.Evaluator.Reader, sp, r.VariableEnabled, r.Evaluator.Now)
+	seen, err := Observe(ctx, r.Evaluator.Reader, sp, r.VariableEnabled, r.Evaluator.Now)
 	if err != nil {
 		return err
 	}
-	seen.excludeUnschedulable(ctx, r.WhyUnschedulable)
-	computeStatus(seen, r.Evaluator.Now)
+	seen.ExcludeUnschedulable(ctx, r.WhyUnschedulable)
+	ComputeStatus(seen, r.Evaluator.Now)
 	return nil
 }
 
@@ -178,7 +181,7 @@ func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Clu
 }
 
 // readLastCluster tells a ScheduledPool that has outlived its Clusters from one that matches nothing by mistake.
-func (o *observation) readLastCluster(ctx context.Context, c client.Reader) error {
+func (o *Observation) readLastCluster(ctx context.Context, c client.Reader) error {
 	switch sp, last := o.ScheduledPool, o.ScheduledPool.Status.LastMatchedCluster; {
 	case len(o.pools) > 0:
 		o.lastCluster = o.pools[0].ClusterName()
@@ -193,9 +196,9 @@ func (o *observation) readLastCluster(ctx context.Context, c client.Reader) erro
 // WhyUnschedulableFunc explains why a Node accepts no Pods. known is false if the Node cannot be read.
 type WhyUnschedulableFunc func(ctx context.Context, cluster client.ObjectKey, node string, declared []v1alpha1.NodeTaint) (reason string, known bool)
 
-// excludeUnschedulable stops counting the Nodes that accept no Pods. Nodes that were missing stay
+// ExcludeUnschedulable stops counting the Nodes that accept no Pods. Nodes that were missing stay
 // missing until they can be read.
-func (o observation) excludeUnschedulable(ctx context.Context, why WhyUnschedulableFunc) {
+func (o Observation) ExcludeUnschedulable(ctx context.Context, why WhyUnschedulableFunc) {
 	// This counts the Nodes of each previous outcome that are still missing. Unlisted pools share one outcome.
 	explained := map[*v1alpha1.Outcome]int32{}
 	for i := range o.pools {

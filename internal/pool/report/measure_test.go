@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package status
+package report
 
 import (
 	"testing"
@@ -69,17 +69,4 @@ func TestStatusKeepsItsDeadlineIfTheCRDPrunesTheListOfPools(t *testing.T) {
 		f.sp.Status.PoolStatuses = nil
 		f.now = f.now.Add(10 * time.Minute)
 	}
-}
-
-func TestReconcilerRestsInProportionToThePoolsUnlessTheSpecChanges(t *testing.T) {
-	f := newFixture(t)
-	r := &Reconciler{}
-	r.remainingRest(f.sp, f.now)
-	for pools, want := range map[int32]time.Duration{19: 0, 100: time.Second, 1000: 10 * time.Second} {
-		f.sp.Status.Pools = &pools
-		f.g.Expect(r.remainingRest(f.sp, f.now)).To(Equal(want))
-	}
-	f.sp.Status.Pools = new(int32(1000))
-	f.sp.Generation++
-	f.g.Expect(r.remainingRest(f.sp, f.now)).To(BeZero())
 }

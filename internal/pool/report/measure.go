@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package status
+package report
 
 import (
 	"cmp"
@@ -105,7 +105,7 @@ func totals(all []observedPool) (desired, ready int32, measured *v1alpha1.Outcom
 
 // listPools returns status.poolStatuses and the remaining pools. Pools with a deadline come first, because only the
 // list stores it.
-func listPools(seen observation) (listed, omitted []v1alpha1.PoolStatus) {
+func listPools(seen Observation) (listed, omitted []v1alpha1.PoolStatus) {
 	var list []v1alpha1.PoolStatus
 	single := seen
 	for i := range seen.pools {

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package status
+package report
 
 import (
 	"context"
@@ -114,6 +114,13 @@ func (f *fixture) readNode(_ context.Context, _ client.ObjectKey, name string) (
 	return &corev1.Node{}, !f.disconnected
 }
 
+func (f *fixture) indexNodes(context.Context, client.ObjectKey) NodeIndex {
+	if f.disconnected {
+		return nil
+	}
+	return IndexNodes(f.nodes)
+}
+
 // update computes the status and its Warnings, and returns Ready as "Status/Reason: Message".
 func (f *fixture) update() string {
 	scheme := runtime.NewScheme()
@@ -122,17 +129,17 @@ func (f *fixture) update() string {
 	for _, m := range f.machines {
 		objects.WithObjects(m)
 	}
-	r := &Reconciler{Client: objects.Build(), ListNodes: func(context.Context, client.ObjectKey) ([]corev1.Node, bool) { return f.nodes, !f.disconnected }}
-	seen, err := observe(context.Background(), r.Client, f.sp, false, f.now)
+	c := objects.Build()
+	seen, err := Observe(context.Background(), c, f.sp, false, f.now)
 	f.g.Expect(err).NotTo(HaveOccurred())
-	f.g.Expect(r.findNodesWithoutMachine(context.Background(), seen.pools)).To(Succeed())
+	f.g.Expect(seen.FindNodesWithoutMachine(context.Background(), c, f.indexNodes)).To(Succeed())
 	before := f.sp.DeepCopy()
-	seen.excludeUnschedulable(context.Background(), func(context.Context, client.ObjectKey, string, []v1alpha1.NodeTaint) (string, bool) {
+	seen.ExcludeUnschedulable(context.Background(), func(context.Context, client.ObjectKey, string, []v1alpha1.NodeTaint) (string, bool) {
 		return f.unschedulable, !f.disconnected
 	})
-	seen.confirmTaints(context.Background(), f.readNode)
-	f.requeueAfter = computeStatus(seen, f.now).RequeueAfter
-	emitEvents(before, f.sp, func(eventType, reason, _ string) {
+	seen.ConfirmTaints(context.Background(), f.readNode)
+	f.requeueAfter = ComputeStatus(seen, f.now).RequeueAfter
+	EmitEvents(before, f.sp, func(eventType, reason, _ string) {
 		if eventType == corev1.EventTypeWarning {
 			f.warnings = append(f.warnings, reason)
 		}

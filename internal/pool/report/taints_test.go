@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package status
+package report
 
 import (
 	"errors"
@@ -42,7 +42,7 @@ func TestTaintConditionsReportAMachinePoolWithoutMachines(t *testing.T) {
 	sp, mp := &v1alpha1.ScheduledPool{ObjectMeta: named("ci")}, &clusterv1.MachinePool{ObjectMeta: named("group")}
 	sp.Spec.MachinePool, sp.Spec.NodeTaints = mp.Name, []v1alpha1.NodeTaint{{Key: "ci", Effect: "NoSchedule"}}
 	mp.Status.NodeRefs = []corev1.ObjectReference{{Name: "node"}}
-	seen := observation{PoolObjects: inputs.PoolObjects{ScheduledPool: sp}, pools: []observedPool{{Pool: pool.Of(mp)}}}
+	seen := Observation{PoolObjects: inputs.PoolObjects{ScheduledPool: sp}, pools: []observedPool{{Pool: pool.Of(mp)}}}
 	g.Expect(seen.pools[0].observeTaints(t.Context(), fake.NewClientBuilder().WithScheme(scheme).WithObjects(sp).Build(), time.Now())).To(Succeed())
 
 	setTaintConditions(seen.ScheduledPool, taintedCondition(seen))
@@ -114,7 +114,7 @@ func TestTaintConditionsAnnounceTheRemovalOfTheLastTaint(t *testing.T) {
 	f.storeTaints(f.sp)
 	f.g.Expect(f.tainted()).To(MatchRegexp("^True/Settling: .* removed at 2026-12-21T08:01:00Z"))
 	var events []string
-	emitEvents(f.sp, f.sp, func(_, reason, _ string) { events = append(events, reason) })
+	EmitEvents(f.sp, f.sp, func(_, reason, _ string) { events = append(events, reason) })
 	f.g.Expect(events).To(ConsistOf(v1alpha1.PoolSettlingReason))
 
 	f.now = f.now.Add(time.Minute)

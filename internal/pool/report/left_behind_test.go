@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package status
+package report
 
 import (
 	"strings"
@@ -59,6 +59,6 @@ func TestStatusReportsRunningNodesWithoutAMachine(t *testing.T) {
 
 func TestNodeIndexFindsThePoolOfAMachineSetWithAShortenedName(t *testing.T) {
 	name := strings.Repeat("long-name", 7)
-	byPool := indexNodes([]corev1.Node{readyNode("a", name[:58]+"abcde")})
+	byPool := IndexNodes([]corev1.Node{readyNode("a", name[:58]+"abcde")})
 	NewWithT(t).Expect(byPool.nodesOf(pool.Of(&clusterv1.MachineDeployment{ObjectMeta: named(name)}))).To(HaveKey("a"))
 }

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package status
+package report
 
 import (
 	"time"
@@ -35,9 +35,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// computeStatus stores the status for the given time in the observed ScheduledPool. The result requeues at the
+// ComputeStatus stores the status for the given time in the observed ScheduledPool. The result requeues at the
 // next time at which the status can change without an event.
-func computeStatus(seen observation, now time.Time) ctrl.Result {
+func ComputeStatus(seen Observation, now time.Time) ctrl.Result {
 	state, sp := &seen.state, seen.ScheduledPool
 	before := sp.Status
 	controlled := seen.pools
@@ -71,7 +71,7 @@ func computeStatus(seen observation, now time.Time) ctrl.Result {
 }
 
 // nextChange returns the next transition, deadline, start of a window after an early start, or end of an override.
-func (o observation) nextChange(now time.Time) time.Time {
+func (o Observation) nextChange(now time.Time) time.Time {
 	times := []time.Time{o.state.Until, o.state.Opens}
 	for _, override := range []*v1alpha1.ScheduleOverride{o.Override, o.SharedOverride} {
 		if override != nil {
@@ -152,15 +152,9 @@ func recordStart(before v1alpha1.ScheduledPoolStatus, sp *v1alpha1.ScheduledPool
 
 func hasMissingNodes(o *v1alpha1.Outcome) bool { return o != nil && o.MissingNodes != nil }
 
-// ownedStatus covers the whole status of a ScheduledPool.
-var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledPool]{
-	Copy:   func(from, to *v1alpha1.ScheduledPool) { to.Status = *from.Status.DeepCopy() },
-	Events: emitEvents,
-}
-
-// emitEvents emits an Event for an override, an announced change or an excess, and a Warning when a problem begins. Cluster API's
+// EmitEvents emits an Event for an override, an announced change or an excess, and a Warning when a problem begins. Cluster API's
 // messages change often, so a new message alone is not a new problem.
-func emitEvents(before, sp *v1alpha1.ScheduledPool, emit status.EmitFunc) {
+func EmitEvents(before, sp *v1alpha1.ScheduledPool, emit status.EmitFunc) {
 	if active := conditions.Get(sp, v1alpha1.ScheduleActiveCondition); schedule.Overridden(active.Reason) {
 		emit(corev1.EventTypeNormal, v1alpha1.OverriddenEvent, active.Message)
 	}

@@ -14,14 +14,13 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package status
+package report
 
 import (
 	"context"
 	"fmt"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -44,15 +43,12 @@ const (
 	maxSetPrefix, setSuffix = 58, 5
 )
 
-// ListNodesFunc returns the Nodes of a Cluster, which must not be modified. known is false if they cannot be read.
-type ListNodesFunc func(ctx context.Context, cluster client.ObjectKey) (nodes []corev1.Node, known bool)
+// NodeIndex maps the key of each pool to the names of its Ready Nodes, and those to the names of their Machines.
+type NodeIndex map[string]map[string]string
 
-// nodeIndex maps the key of each pool to the names of its Ready Nodes, and those to the names of their Machines.
-type nodeIndex map[string]map[string]string
-
-// indexNodes relies on Cluster API's annotations, because a Node's MachineSet can be lost with its Machine.
-func indexNodes(nodes []corev1.Node) nodeIndex {
-	byPool := nodeIndex{}
+// IndexNodes relies on Cluster API's annotations, because a Node's MachineSet can be lost with its Machine.
+func IndexNodes(nodes []corev1.Node) NodeIndex {
+	byPool := NodeIndex{}
 	for i := range nodes {
 		node := &nodes[i]
 		machine := node.Annotations[clusterv1.MachineAnnotation]
@@ -77,7 +73,7 @@ func indexNodes(nodes []corev1.Node) nodeIndex {
 	return byPool
 }
 
-func (byPool nodeIndex) nodesOf(p pool.Pool) map[string]string {
+func (byPool NodeIndex) nodesOf(p pool.Pool) map[string]string {
 	if p.IsMachinePool() {
 		return byPool["MachinePool/"+p.GetName()]
 	}
@@ -85,30 +81,20 @@ func (byPool nodeIndex) nodesOf(p pool.Pool) map[string]string {
 	return byPool["MachineSet/"+prefix[:min(len(prefix), maxSetPrefix)]]
 }
 
-// indexOf returns nil if the Nodes cannot be read. All pools of a Cluster share the result until a Node changes.
-func (r *Reconciler) indexOf(ctx context.Context, cluster client.ObjectKey) nodeIndex {
-	read, _ := r.nodeIndexes.LoadOrStore(cluster, sync.OnceValue(func() nodeIndex {
-		nodes, known := r.ListNodes(ctx, cluster)
-		if !known {
-			r.nodeIndexes.Delete(cluster)
-			return nil
-		}
-		return indexNodes(nodes)
-	}))
-	return read.(func() nodeIndex)()
-}
+// NodeIndexFunc returns the index of a Cluster's Nodes, or nil if they cannot be read.
+type NodeIndexFunc func(ctx context.Context, cluster client.ObjectKey) NodeIndex
 
-// findNodesWithoutMachine skips paused pools, because a move or a restore may not have created their Machines yet.
-func (r *Reconciler) findNodesWithoutMachine(ctx context.Context, all []observedPool) error {
-	for i := range all {
-		p := &all[i]
-		if p.paused || r.ListNodes == nil {
+// FindNodesWithoutMachine skips paused pools, because a move or a restore may not have created their Machines yet.
+func (o Observation) FindNodesWithoutMachine(ctx context.Context, c client.Reader, indexOf NodeIndexFunc) error {
+	for i := range o.pools {
+		p := &o.pools[i]
+		if p.paused {
 			continue
 		}
-		byPool := r.indexOf(ctx, p.ClusterKey())
+		byPool := indexOf(ctx, p.ClusterKey())
 		p.unsearched = byPool == nil
 		for node, machine := range byPool.nodesOf(p.Pool) {
-			err := r.Client.Get(ctx, client.ObjectKey{Namespace: p.GetNamespace(), Name: machine}, &clusterv1.Machine{}, client.UnsafeDisableDeepCopy)
+			err := c.Get(ctx, client.ObjectKey{Namespace: p.GetNamespace(), Name: machine}, &clusterv1.Machine{}, client.UnsafeDisableDeepCopy)
 			if apierrors.IsNotFound(err) {
 				p.withoutMachine = append(p.withoutMachine, node)
 			} else if err != nil {

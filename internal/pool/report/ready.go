@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package status
+package report
 
 import (
 	"cmp"
@@ -68,7 +68,7 @@ var readyChecks = []poolCheck{
 }
 
 // readyCondition returns the Ready condition. The pools must have been measured.
-func readyCondition(seen observation) metav1.Condition {
+func readyCondition(seen Observation) metav1.Condition {
 	state, errs := seen.state, seen.errs
 	switch {
 	case len(errs) > 0:
@@ -152,18 +152,18 @@ func describePools(all []observedPool, describe func(observedPool) string) (mess
 	return message
 }
 
-func explainNoPools(seen observation) (reason, message string) {
+func explainNoPools(seen Observation) (reason, message string) {
 	const missingPool = "Cluster %s has no %s with the name or topology name %s: create it, or correct %s"
 	switch spec := seen.ScheduledPool.Spec; {
-	case spec.ClusterName != "" && seen.cluster == nil:
+	case spec.ClusterName != "" && seen.Cluster == nil:
 		return v1alpha1.ClusterNotFoundReason, fmt.Sprintf("There is no Cluster %s in namespace %s: create it, correct spec.clusterName, or delete this ScheduledPool",
 			spec.ClusterName, seen.ScheduledPool.Namespace)
-	case seen.cluster != nil && !seen.cluster.DeletionTimestamp.IsZero():
+	case seen.Cluster != nil && !seen.Cluster.DeletionTimestamp.IsZero():
 		return v1alpha1.ClusterDeletingReason, fmt.Sprintf("Cluster %s is being deleted", spec.ClusterName)
 	case spec.MachineDeployment != "":
 		return v1alpha1.PoolNotFoundReason, fmt.Sprintf(missingPool, spec.ClusterName, "MachineDeployment", spec.MachineDeployment, "spec.machineDeployment")
-	case spec.MachinePool != "" && seen.noMachinePools != "":
-		return v1alpha1.PoolNotFoundReason, seen.noMachinePools
+	case spec.MachinePool != "" && seen.NoMachinePools != "":
+		return v1alpha1.PoolNotFoundReason, seen.NoMachinePools
 	case spec.MachinePool != "":
 		return v1alpha1.PoolNotFoundReason, fmt.Sprintf(missingPool, spec.ClusterName, "MachinePool", spec.MachinePool, "spec.machinePool")
 	case spec.ClusterSelector != nil:

@@ -1,0 +1,43 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package status
+
+import (
+	"context"
+	"sync"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
+)
+
+// ListNodesFunc returns the Nodes of a Cluster, which must not be modified. known is false if they cannot be read.
+type ListNodesFunc func(ctx context.Context, cluster client.ObjectKey) (nodes []corev1.Node, known bool)
+
+// indexOf returns nil if the Nodes cannot be read. All pools of a Cluster share the result until a Node changes.
+func (r *Reconciler) indexOf(ctx context.Context, cluster client.ObjectKey) report.NodeIndex {
+	read, _ := r.nodeIndexes.LoadOrStore(cluster, sync.OnceValue(func() report.NodeIndex {
+		nodes, known := r.ListNodes(ctx, cluster)
+		if !known {
+			r.nodeIndexes.Delete(cluster)
+			return nil
+		}
+		return report.IndexNodes(nodes)
+	}))
+	return read.(func() report.NodeIndex)()
+}
