@@ -44,16 +44,14 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/aetheraddon"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/aetherinstallation"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/booking"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/fleet"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/booking"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/gatedmachines"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/heldnodes"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/nodegate"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/pooltaints"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/reclaim"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/scheduleoverride"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/machine"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodegate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodetaints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduleoverride"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/sharedschedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/extension"
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/topology"
@@ -63,9 +61,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	poolnodes "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/nodes"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaling"
-	poolstatus "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/queue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -174,18 +169,18 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		{"sharedschedule", lightConcurrency, &sharedschedule.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 		}},
-		{"pools", lightConcurrency, &scaling.Reconciler{
+		{"pools", lightConcurrency, &scheduledpool.ScalingReconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 			ScheduledPools: true, IgnoreVariable: !feature.Gates.Enabled(feature.ScheduledPools),
 			SettlingTime: ptr.Deref(o.PoolSettlingTime, pool.DefaultSettlingTime),
 		}},
-		{"scheduledpool", poolStatusConcurrency, &poolstatus.Reconciler{
+		{"scheduledpool", poolStatusConcurrency, &scheduledpool.StatusReconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 			Nodes: poolNodes, VariableEnabled: feature.Gates.Enabled(feature.ScheduledPools),
 		}},
-		{poolnodes.ControllerName, o.NodeTaintsConcurrency, &poolnodes.Reconciler{
+		{"poolnodes", o.NodeTaintsConcurrency, &scheduledpool.NodesReconciler{
 			Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder,
-			Nodes: nodesFor(poolnodes.ControllerName), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
+			Nodes: nodesFor("poolnodes"), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 		}},
 		{scheduleoverride.ControllerName, lightConcurrency, &scheduleoverride.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
@@ -197,18 +192,18 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		{booking.LifecycleControllerName, lightConcurrency, &booking.LifecycleReconciler{
 			Client: mgr.GetClient(), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 		}},
-		{heldnodes.ControllerName, lightConcurrency, &heldnodes.Reconciler{
+		{"heldnodes", lightConcurrency, &machine.HeldNodesReconciler{
 			Client: mgr.GetClient(), Clusters: clusterCache, Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
 			TopologyTaints: feature.Gates.Enabled(feature.TopologyTaints),
 		}},
-		{gatedmachines.ControllerName, lightConcurrency, &gatedmachines.Reconciler{
+		{"gatedmachines", lightConcurrency, &machine.GatedReconciler{
 			Status: status.Writer{Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Cache: statusCache},
-			Client: mgr.GetClient(), Gates: gates, Nodes: nodesFor(gatedmachines.ControllerName), WatchFilterValue: o.WatchFilterValue,
+			Client: mgr.GetClient(), Gates: gates, Nodes: nodesFor("gatedmachines"), WatchFilterValue: o.WatchFilterValue,
 		}},
 		{"nodetaints", o.NodeTaintsConcurrency, taints},
-		{reclaim.ControllerName, o.NodeTaintsConcurrency, &reclaim.Reconciler{
+		{"reclaim", o.NodeTaintsConcurrency, &scheduledmachine.ReclaimReconciler{
 			Status: status.Writer{Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Cache: statusCache, Recorder: recorder},
-			Client: mgr.GetClient(), Nodes: nodesFor(reclaim.ControllerName), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
+			Client: mgr.GetClient(), Nodes: nodesFor("reclaim"), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 		}},
 		{"aetheraddon", o.AetherAddonConcurrency, &aetheraddon.Reconciler{
 			Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
@@ -224,7 +219,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 			Client: mgr.GetClient(), Nodes: newKeeper(topology.ControllerName), WatchFilterValue: o.WatchFilterValue,
 			ScheduledPools: true, IgnoreVariable: !feature.Gates.Enabled(feature.TopologyTaints),
 		}},
-		{pooltaints.ControllerName, lightConcurrency, &pooltaints.Reconciler{
+		{"autoscalertaints", lightConcurrency, &scheduledpool.TaintsReconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 			SettlingTime: ptr.Deref(o.PoolSettlingTime, pool.DefaultSettlingTime), IgnoreVariable: !feature.Gates.Enabled(feature.TopologyTaints),
 		}},

@@ -41,7 +41,6 @@ var layers = []layer{
 	{"rules", `internal/(gate(/.*)?|health|outcome|schedule|taints|variables)`},
 	{"cluster access", `internal/(access|availability|bookings|overrides|policies|prerequisites|schedule/inputs|status|workload(/.*)?)`},
 	{"shared features", `internal/(aether|bookings/targets|diagnosis|index|nodes|overview|pool|pool/ownership|pool/report|shutdown)`},
-	{"pool controllers", `internal/pool/(nodes|scaling|status)`},
 	{"Aether's components", `agent(/.*)?`},
 	{"controllers", `(controllers|exp)/.*`},
 	{"controller setup", `controllers`},
@@ -51,7 +50,7 @@ var layers = []layer{
 // forwarders maps each package that exists only for programs that embed this provider to its implementation.
 var forwarders = map[string]string{
 	"controllers/index": "internal/index",
-	"exp/pools":         "internal/pool/scaling",
+	"exp/pools":         "controllers/scheduledpool",
 	"exp/variables":     "internal/variables",
 }
 

@@ -18,13 +18,13 @@ limitations under the License.
 package pools
 
 import (
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaling"
 )
 
 // Reconciler scales pools according to their schedules. By default, it follows only the schedule variable.
-type Reconciler = scaling.Reconciler
+type Reconciler = scheduledpool.ScalingReconciler
 
 const (
 	// RecordAnnotation records on a pool the last scaling decision that was applied, such as "5 since

@@ -35,9 +35,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaling"
-	poolstatus "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/status"
 )
 
 // modelName is the name of the model's Cluster and pool.
@@ -97,8 +96,8 @@ func (m *model) restartManager() {
 	clear(m.timers)
 	m.scalerDue = true
 	m.reported = 0
-	m.scaler = &scaling.Reconciler{Client: m.store, APIReader: m.store, Recorder: m.events, Clock: clock.RealClock{}, ScheduledPools: true, SettlingTime: SettlingTime}
-	m.reporter = &poolstatus.Reconciler{
+	m.scaler = &scheduledpool.ScalingReconciler{Client: m.store, APIReader: m.store, Recorder: m.events, Clock: clock.RealClock{}, ScheduledPools: true, SettlingTime: SettlingTime}
+	m.reporter = &scheduledpool.StatusReconciler{
 		Client: m.store, Recorder: m.events, Clock: clock.RealClock{}, VariableEnabled: true,
 		WhyUnschedulable: m.whyUnschedulable,
 	}

@@ -37,7 +37,7 @@ import (
 	ctrlevent "sigs.k8s.io/controller-runtime/pkg/event"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaling"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
 // store is the model's API server. It implements only the requests that the pool controllers and User send.
@@ -159,7 +159,7 @@ func isMachine(o client.Object) bool {
 func wakesScaler(before, after client.Object) bool {
 	switch after.(type) {
 	case *clusterv1.Machine:
-		return scaling.MachineChanged().Update(ctrlevent.UpdateEvent{ObjectOld: before, ObjectNew: after})
+		return pool.MachineChanged().Update(ctrlevent.UpdateEvent{ObjectOld: before, ObjectNew: after})
 	case *v1alpha1.ScheduledPool:
 		return before.GetGeneration() != after.GetGeneration() || !maps.Equal(before.GetAnnotations(), after.GetAnnotations())
 	default:

@@ -53,8 +53,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
-// ControllerName is the name of the controller in logs and metrics.
-const ControllerName = "autoscalertaints"
+// controllerName is the name of the controller in logs and metrics.
+const controllerName = "autoscalertaints"
 
 // Reasons of Events on a MachineDeployment or MachinePool.
 const (
@@ -91,7 +91,7 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 	changed := builder.WithPredicates(predicate.Or[client.Object](
 		predicate.GenerationChangedPredicate{}, predicate.LabelChangedPredicate{}, predicate.AnnotationChangedPredicate{}))
 	b := ctrl.NewControllerManagedBy(mgr).
-		Named(ControllerName).
+		Named(controllerName).
 		WithOptions(options).
 		Watches(&clusterv1.MachineDeployment{}, &handler.EnqueueRequestForObject{}, changed).
 		Watches(&clusterv1.MachinePool{}, &handler.EnqueueRequestForObject{}, changed).

@@ -31,7 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/nodegate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodegate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
@@ -39,8 +39,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
-// ControllerName is the name of the controller in logs and metrics.
-const ControllerName = "gatedmachines"
+// controllerName is the name of the controller in logs and metrics.
+const controllerName = "gatedmachines"
 
 // Report on a Machine whether its Node is gated.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines/status,verbs=patch

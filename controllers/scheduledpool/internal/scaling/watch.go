@@ -18,11 +18,9 @@ package scaling
 
 import (
 	"context"
-	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/cache"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -40,12 +38,10 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // SetupWithManager registers the controller with the manager. With ScheduledPools, it registers a second one
@@ -65,14 +61,14 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 			return err
 		}
 		b := r.newBuilder(mgr, &clusterv1.MachinePool{}, &clusterv1.MachinePoolList{}).
-			Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachinePoolNameLabel), builder.WithPredicates(predicate.Or[client.Object](predicate.AnnotationChangedPredicate{}, MachineChanged())))
+			Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachinePoolNameLabel), builder.WithPredicates(predicate.Or[client.Object](predicate.AnnotationChangedPredicate{}, pool.MachineChanged())))
 		if _, err := requeue.Build(b.Named("machinepools").WithOptions(options), reconcile.Func(r.reconcileMachinePool)); err != nil {
 			return err
 		}
 	}
 	b := r.newBuilder(mgr, &clusterv1.MachineDeployment{}, &clusterv1.MachineDeploymentList{})
 	_, err = requeue.Build(b.Named("pools").WithOptions(options).
-		Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachineDeploymentNameLabel), builder.WithPredicates(MachineChanged())).
+		Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachineDeploymentNameLabel), builder.WithPredicates(pool.MachineChanged())).
 		Watches(&clusterv1.MachineSet{}, poolInLabel(clusterv1.MachineDeploymentNameLabel), builder.WithPredicates(scalingUpChanged())), r)
 	return err
 }
@@ -154,10 +150,6 @@ func poolInLabel(label string) handler.EventHandler {
 	})
 }
 
-func isShuttingDown(machine client.Object) bool {
-	return !machine.GetDeletionTimestamp().IsZero() || metav1.HasAnnotation(machine.(*clusterv1.Machine).ObjectMeta, pool.ShutdownAnnotation)
-}
-
 // updated returns a predicate that accepts an update only if changed returns true.
 func updated[T client.Object](changed func(before, after T) bool) predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
@@ -185,23 +177,6 @@ func scheduledPoolChanged() predicate.Predicate {
 		return before.Generation != after.Generation || annotations.HasPaused(before) != annotations.HasPaused(after) ||
 			!equality.Semantic.DeepEqual(before.Status.LastStarts, after.Status.LastStarts)
 	})
-}
-
-// MachineChanged accepts the events of Machines on which a shutdown depends. It ignores most updates of a terminating
-// Machine, because each reconcile reads all Machines of the pool. Only the drain and the wait for volumes have deadlines.
-// The pool's status reports when a Machine is gone.
-func MachineChanged() predicate.Predicate {
-	return predicate.Funcs{
-		CreateFunc: func(e event.CreateEvent) bool { return isShuttingDown(e.Object) },
-		DeleteFunc: func(event.DeleteEvent) bool { return false },
-		UpdateFunc: func(e event.UpdateEvent) bool {
-			before := e.ObjectOld.(*clusterv1.Machine)
-			after := e.ObjectNew.(*clusterv1.Machine)
-			stage, _ := shutdown.Policy{}.At(shutdown.Progress{Machine: after}, time.Time{})
-			nodeLookupEnded := capi.IsNodeUnknown(before) && !capi.IsNodeUnknown(after)
-			return nodeLookupEnded || isShuttingDown(after) && stage != shutdown.Terminating
-		},
-	}
 }
 
 func scalingUpChanged() predicate.Predicate {

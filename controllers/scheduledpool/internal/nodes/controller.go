@@ -47,8 +47,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
-// ControllerName is the name of the controller in logs and metrics.
-const ControllerName = "poolnodes"
+// controllerName is the name of the controller in logs and metrics.
+const controllerName = "poolnodes"
 
 // Record on the surplus Machines of a pool how many Pods keep their Nodes from being idle.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines,verbs=get;list;watch;patch
@@ -77,7 +77,7 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 	ofCluster := nodes.MachinesOfCluster(r.Client, hasPendingStep)
 	r.Nodes.Requests = nodes.MachinesOf(r.Client, func(machine *clusterv1.Machine) bool { return hasPendingStep(machine) })
 	return r.Nodes.Build(ctrl.NewControllerManagedBy(mgr).
-		Named(ControllerName).
+		Named(controllerName).
 		WithOptions(options).
 		For(&clusterv1.Machine{}, builder.WithPredicates(predicate.NewPredicateFuncs(hasPendingStep))).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(ofCluster), builder.WithPredicates(index.ClusterLifecycle())),

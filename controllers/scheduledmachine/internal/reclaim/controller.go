@@ -48,8 +48,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
-// ControllerName identifies the controller in logs and metrics.
-const ControllerName = "reclaim"
+// controllerName identifies the controller in logs and metrics.
+const controllerName = "reclaim"
 
 // checkInterval is how often the agent's Pod and ConfigMap are checked. They are not watched, because that would
 // cache all Pods and ConfigMaps of the workload cluster. Reclaim requests arrive through the Node watch.
@@ -79,7 +79,7 @@ type Reconciler struct {
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
 	r.Nodes.Requests, r.Nodes.NodeChanged = nodes.MachinesOf(r.Client, nodes.OfScheduledMachine), agentMetadataChanged()
 	return r.Nodes.Build(ctrl.NewControllerManagedBy(mgr).
-		Named(ControllerName).
+		Named(controllerName).
 		WithOptions(options).
 		// Status updates also trigger a reconcile. They follow the adoption of a Machine and the end of a pause.
 		For(&v1alpha1.ScheduledMachine{}, builder.WithPredicates(predicate.NewPredicateFuncs(needsReconcile))).

@@ -46,8 +46,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
-// ControllerName is the name of the controller in logs and metrics.
-const ControllerName = "heldnodes"
+// controllerName is the name of the controller in logs and metrics.
+const controllerName = "heldnodes"
 
 // readTimeout limits the wait for the Node cache of a workload cluster.
 const readTimeout = 5 * time.Second
@@ -66,7 +66,7 @@ type Reconciler struct {
 
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
-	return ctrl.NewControllerManagedBy(mgr).Named(ControllerName).WithOptions(options).
+	return ctrl.NewControllerManagedBy(mgr).Named(controllerName).WithOptions(options).
 		For(&clusterv1.Cluster{}, builder.WithPredicates(predicate.LabelChangedPredicate{})).Complete(r)
 }
 
