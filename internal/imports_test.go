@@ -37,10 +37,10 @@ type layer struct{ name, pattern string }
 // layers is ordered from bottom to top. A package belongs to the first layer that matches it, and may import only
 // that layer and those below it. docs/development/code-layout.md has the diagram.
 var layers = []layer{
-	{"API and basics", `api/.*|config|internal/(aether/names|capi|criconfig|feature|fields|lateness|queue|requeue|throttle|timezone|version|webpage)`},
+	{"API and basics", `api/.*|config|internal/(aether(/names)?|capi|criconfig|feature|fields|lateness|queue|requeue|throttle|timezone|version|webpage)`},
 	{"rules", `internal/(gate(/.*)?|health|outcome|schedule|taints|variables)`},
-	{"cluster access", `internal/(access|availability|bookings|overrides|policies|prerequisites|schedule/inputs|status|workload(/.*)?)`},
-	{"shared features", `internal/(aether|bookings/targets|diagnosis|index|nodes|overview|pool|pool/ownership|pool/report|shutdown)`},
+	{"cluster access", `internal/(access|availability|overrides|policies|prerequisites|schedule/(bookings|inputs)|status|workload(/.*)?)`},
+	{"shared features", `internal/(bookings/targets|diagnosis|index|nodes|overview|pool(/.*)?|shutdown)`},
 	{"Aether's components", `agent(/.*)?`},
 	{"controllers", `(controllers|exp)/.*`},
 	{"controller setup", `controllers`},
@@ -76,6 +76,23 @@ func TestPackagesDoNotImportHigherLayers(t *testing.T) {
 	if i := slices.Index(used, false); i >= 0 {
 		t.Errorf("the layer %q has no packages", layers[i].name)
 	}
+}
+
+// A subpackage must not hide a cycle between two directories of internal.
+func TestDirectoriesOfInternalDoNotImportEachOther(t *testing.T) {
+	directoryOf := regexp.MustCompile(`^internal/\w+`).FindString
+	importers := map[[2]string]string{}
+	forEachImport(t, func(file, imported string) {
+		from, to := directoryOf(file), directoryOf(imported)
+		if from == "" || to == "" || from == to {
+			return
+		}
+		importers[[2]string{from, to}] = file
+		other := importers[[2]string{to, from}]
+		if other != "" {
+			t.Errorf("%s imports %s, and %s imports %s: move one of them", file, to, other, from)
+		}
+	})
 }
 
 func TestPackagesDoNotImportForwarders(t *testing.T) {

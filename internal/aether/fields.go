@@ -27,7 +27,6 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether/names"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
 // Container and volume names in the agent DaemonSet. Only WithCleanupDirs adds rootVolume.
@@ -78,7 +77,7 @@ func (r *Renderer) agentSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
 		container["resources"] = replaceResources(resources)
 	}
 	if t := spec.Agent.Tolerations; t != nil {
-		pod["tolerations"] = append([]corev1.Toleration{{Key: gate.TaintKey, Operator: corev1.TolerationOpExists}}, t...)
+		pod["tolerations"] = append([]corev1.Toleration{{Key: names.TaintKey, Operator: corev1.TolerationOpExists}}, t...)
 	}
 	var volumes, env []jsonObject
 	// Keep the order fixed. A different order would change the Pod template and restart all agents.
@@ -130,7 +129,7 @@ func (r *Renderer) guardSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
 	if extra := spec.Guard.Tolerations; extra != nil {
 		// A strategic merge patch replaces the whole list, so repeat the tolerations of guard.yaml.
 		pod["tolerations"] = append([]corev1.Toleration{
-			{Key: gate.TaintKey, Operator: corev1.TolerationOpExists},
+			{Key: names.TaintKey, Operator: corev1.TolerationOpExists},
 			{Key: "node-role.kubernetes.io/control-plane", Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoSchedule},
 		}, *extra...)
 	}

@@ -26,12 +26,14 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether/names"
 )
 
 // TaintKey is the key of Aether's startup taint. Every gate adds its taint with TaintEffect and TaintValue.
 // Kubelets register it without a value.
 const (
-	TaintKey    = "aether.io/agent-not-ready"
+	TaintKey    = names.TaintKey
 	TaintEffect = corev1.TaintEffectNoSchedule
 	TaintValue  = "true"
 )

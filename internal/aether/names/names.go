@@ -25,6 +25,9 @@ const (
 	Guard     = "aether-guard"
 )
 
+// TaintKey is the key of Aether's startup taint.
+const TaintKey = "aether.io/agent-not-ready"
+
 // The environment variables that pass CNI directories to the agent and its installer.
 const (
 	ConfDirVariable      = "CNI_CONF_DIR"
