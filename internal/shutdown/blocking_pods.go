@@ -65,7 +65,7 @@ func (n Node) blockingPods(ctx context.Context, now time.Time) ([]string, error)
 }
 
 func (n Node) readNamespaceLabels(ctx context.Context, now time.Time) (map[string]labels.Set, error) {
-	return n.Lists.namespaces.get(client.ObjectKeyFromObject(n.Cluster).String(), now, func() (map[string]labels.Set, error) {
+	return readOncePerPoll(&n.Lists.namespaces, client.ObjectKeyFromObject(n.Cluster).String(), now, func() (map[string]labels.Set, error) {
 		namespaces, err := n.listMetadata(ctx, "NamespaceList")
 		byName := map[string]labels.Set{}
 		for _, namespace := range namespaces {
@@ -103,7 +103,7 @@ type drainRules []clusterv1.MachineDrainRule
 // readDrainRules returns the rules that select a Machine. It returns none if they cannot be read, which can only
 // delay a shutdown until the end of its grace period.
 func (n Node) readDrainRules(ctx context.Context, now time.Time) drainRules {
-	all, err := n.Lists.rules.get(n.Machine.Namespace, now, func() (drainRules, error) {
+	all, err := readOncePerPoll(&n.Lists.rules, n.Machine.Namespace, now, func() (drainRules, error) {
 		list := &clusterv1.MachineDrainRuleList{}
 		err := n.APIReader.List(ctx, list, client.InNamespace(n.Machine.Namespace))
 		return list.Items, err

@@ -17,42 +17,26 @@ limitations under the License.
 package shutdown
 
 import (
-	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/memo"
 )
 
 // Lists lets the idle checks of all Nodes share one list of MachineDrainRules and one list of Namespaces in each
 // poll interval. The zero value is ready to use.
 type Lists struct {
-	rules      recent[drainRules]
-	namespaces recent[map[string]labels.Set]
+	rules      memo.Cache[string, drainRules]
+	namespaces memo.Cache[string, map[string]labels.Set]
 }
 
-// recent holds the results of successful reads for one poll interval.
-type recent[T any] struct {
-	mu     sync.Mutex
-	since  time.Time
-	values map[string]T
-}
-
-func (r *recent[T]) get(key string, now time.Time, read func() (T, error)) (T, error) {
-	r.mu.Lock()
-	if r.values == nil || now.Sub(r.since).Abs() >= idlePollInterval {
-		r.since, r.values = now, map[string]T{}
-	}
-	values := r.values
-	value, found := values[key]
-	r.mu.Unlock() // A read from one cluster must not block the others.
-	if found {
-		return value, nil
-	}
-	value, err := read()
-	if err == nil {
-		r.mu.Lock()
-		defer r.mu.Unlock()
-		values[key] = value
+// readOncePerPoll shares the result of a successful read for one poll interval.
+func readOncePerPoll[T any](results *memo.Cache[string, T], key string, now time.Time, read func() (T, error)) (T, error) {
+	results.Expire(now, idlePollInterval)
+	value, err := results.Get(key, read)
+	if err != nil {
+		results.Forget(key)
 	}
 	return value, err
 }

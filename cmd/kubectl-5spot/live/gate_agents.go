@@ -25,6 +25,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/memo"
 )
 
 // agentsKey identifies a namespace in a workload cluster.
@@ -42,13 +43,13 @@ type agentObjects struct {
 // agentReader returns a function that reads each namespace once, however many gates refer to it. A snapshot reads the
 // Pods of all Nodes. Any other Reader reads only those that can belong to the given Node.
 func (r Reader) agentReader(ctx context.Context, c client.Reader, cluster client.ObjectKey, node string) func(namespace string) (agentObjects, error) {
-	results := &memo[agentsKey, agentObjects]{}
+	results := &memo.Cache[agentsKey, agentObjects]{}
 	podFilters := []client.ListOption{client.MatchingFields{"spec.nodeName": node}, client.MatchingFields{"spec.nodeName": ""}}
 	if r.snapshot != nil {
 		results, podFilters = &r.snapshot.agents, []client.ListOption{&client.ListOptions{}}
 	}
 	return func(namespace string) (agentObjects, error) {
-		return results.get(agentsKey{cluster, namespace}, func() (agentObjects, error) {
+		return results.Get(agentsKey{cluster, namespace}, func() (agentObjects, error) {
 			return listAgentObjects(ctx, c, namespace, podFilters)
 		})
 	}
@@ -86,5 +87,5 @@ func (r Reader) listDaemonSets(ctx context.Context, c client.Reader, cluster cli
 	if r.snapshot == nil {
 		return read()
 	}
-	return r.snapshot.daemonSets.get(cluster, read)
+	return r.snapshot.daemonSets.Get(cluster, read)
 }

@@ -144,7 +144,7 @@ func (r Reader) workloadClient(ctx context.Context, cluster client.ObjectKey) (c
 	if r.snapshot == nil {
 		return workload.Clusters{Secrets: r.management, Scheme: r.management.Scheme(), Controller: "kubectl-5spot"}.Connect(ctx, cluster)
 	}
-	return r.snapshot.workloads.get(cluster, func() (client.Client, error) {
+	return r.snapshot.workloads.Get(cluster, func() (client.Client, error) {
 		c, err := r.Direct().workloadClient(ctx, cluster)
 		if err != nil {
 			return nil, err

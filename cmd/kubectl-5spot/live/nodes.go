@@ -46,7 +46,7 @@ func (r Reader) listMachines(ctx context.Context, namespace string, include func
 	if r.snapshot == nil {
 		return r.readMachines(ctx, namespace, include)
 	}
-	all, err := r.snapshot.machines.get(namespace, func() ([]explain.Situation, error) {
+	all, err := r.snapshot.machines.Get(namespace, func() ([]explain.Situation, error) {
 		return r.readMachines(ctx, namespace, func(explain.Situation) bool { return true })
 	})
 	return slices.DeleteFunc(slices.Clone(all), func(s explain.Situation) bool { return !include(s) }), err

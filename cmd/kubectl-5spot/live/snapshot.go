@@ -20,7 +20,6 @@ import (
 	"context"
 	"reflect"
 	"strings"
-	"sync"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -33,6 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
@@ -58,18 +58,10 @@ func (r Reader) Direct() Reader {
 type snapshot struct {
 	direct client.Client
 	// workloads holds the client of each Cluster, and machines holds the managed Machines of each namespace.
-	workloads  memo[client.ObjectKey, client.Client]
-	machines   memo[string, []explain.Situation]
-	agents     memo[agentsKey, agentObjects]
-	daemonSets memo[client.ObjectKey, []*appsv1.DaemonSet]
-}
-
-// memo remembers a result for each key, including an error. It is safe for concurrent use.
-type memo[K comparable, V any] struct{ results sync.Map }
-
-func (m *memo[K, V]) get(key K, compute func() (V, error)) (V, error) {
-	result, _ := m.results.LoadOrStore(key, sync.OnceValues(compute))
-	return result.(func() (V, error))()
+	workloads  memo.Cache[client.ObjectKey, client.Client]
+	machines   memo.Cache[string, []explain.Situation]
+	agents     memo.Cache[agentsKey, agentObjects]
+	daemonSets memo.Cache[client.ObjectKey, []*appsv1.DaemonSet]
 }
 
 // listingClient answers reads from one list of each kind. Unlike an informer cache, it needs no watch permission,
@@ -78,8 +70,8 @@ type listingClient struct {
 	client.Client
 	// allNamespaces selects one list for the cluster instead of one for each namespace.
 	allNamespaces bool
-	lists         memo[listKey, listedObjects]
-	gets          memo[getKey, client.Object]
+	lists         memo.Cache[listKey, listedObjects]
+	gets          memo.Cache[getKey, client.Object]
 }
 
 type getKey struct {
@@ -107,7 +99,7 @@ func (c *listingClient) Get(ctx context.Context, key client.ObjectKey, o client.
 	listed, err := c.listIncluding(ctx, kind, key.Namespace)
 	found := listed.byKey[key]
 	if apierrors.IsForbidden(err) {
-		found, err = c.gets.get(getKey{kind, key}, func() (client.Object, error) {
+		found, err = c.gets.Get(getKey{kind, key}, func() (client.Object, error) {
 			single := o.DeepCopyObject().(client.Object)
 			return single, c.Client.Get(ctx, key, single, options...)
 		})
@@ -177,7 +169,7 @@ func (c *listingClient) listIncluding(ctx context.Context, kind schema.GroupVers
 }
 
 func (c *listingClient) listOnce(ctx context.Context, kind schema.GroupVersionKind, namespace string) (listedObjects, error) {
-	return c.lists.get(listKey{kind, namespace}, func() (listedObjects, error) {
+	return c.lists.Get(listKey{kind, namespace}, func() (listedObjects, error) {
 		objects, err := listObjects(ctx, c.Client, kind, client.InNamespace(namespace))
 		listed := listedObjects{ordered: objects, byKey: make(map[client.ObjectKey]client.Object, len(objects)), byPool: map[string][]client.Object{}}
 		for _, o := range objects {

@@ -22,12 +22,12 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
-	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -83,25 +83,18 @@ func isSameSource(a, b pool.Source) bool {
 
 // recentReads holds the live reads that began less than shareTime ago.
 type recentReads struct {
-	mu      sync.Mutex
-	since   time.Time
-	current *sharingReader
+	results memo.Cache[string, runtime.Object]
 }
 
 func (r *recentReads) reader(live client.Reader, now time.Time) client.Reader {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if r.current == nil || now.Sub(r.since).Abs() >= shareTime {
-		r.since = now
-		r.current = &sharingReader{live: live}
-	}
-	return r.current
+	r.results.Expire(now, shareTime)
+	return &sharingReader{live: live, results: &r.results}
 }
 
 // sharingReader sends each request once. Its results share memory, so they must not be modified.
 type sharingReader struct {
 	live    client.Reader
-	results sync.Map
+	results *memo.Cache[string, runtime.Object]
 }
 
 func (s *sharingReader) Get(ctx context.Context, key client.ObjectKey, into client.Object, options ...client.GetOption) error {
@@ -115,11 +108,10 @@ func (s *sharingReader) List(ctx context.Context, into client.ObjectList, option
 }
 
 func (s *sharingReader) once(request string, into runtime.Object, read func(runtime.Object) error) error {
-	fresh := into.DeepCopyObject()
-	result, _ := s.results.LoadOrStore(fmt.Sprintf("%T %s", into, request), sync.OnceValues(func() (runtime.Object, error) {
+	found, err := s.results.Get(fmt.Sprintf("%T %s", into, request), func() (runtime.Object, error) {
+		fresh := into.DeepCopyObject()
 		return fresh, read(fresh)
-	}))
-	found, err := result.(func() (runtime.Object, error))()
+	})
 	if err == nil {
 		reflect.ValueOf(into).Elem().Set(reflect.ValueOf(found).Elem())
 	}

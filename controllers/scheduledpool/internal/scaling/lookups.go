@@ -25,15 +25,15 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/util/cache"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
-// lookupInterval is how long the result of a lookup is reused.
+// lookupInterval is the longest time for which the result of a lookup is reused.
 const lookupInterval = 5 * time.Minute
 
 // lookupTimeout limits the read of a provider's object, so that a hanging conversion webhook does not block a worker.
@@ -44,22 +44,22 @@ const lookupTimeout = 3 * time.Second
 type lookups struct {
 	live    client.Reader
 	mapper  meta.RESTMapper
-	results *cache.Expiring
+	results memo.Cache[string, any]
 }
 
 func lookUp[T any](ctx context.Context, l *lookups, subject string, read func() (T, error)) (result T) {
 	if l == nil {
 		return result
 	}
-	if cached, found := l.results.Get(subject); found {
-		return cached.(T)
-	}
-	result, err := read()
-	if err != nil {
-		ctrl.LoggerFrom(ctx).Info("Could not read "+subject+", so the pool's warnings may be inaccurate", "error", err.Error())
-	}
-	l.results.Set(subject, result, lookupInterval)
-	return result
+	l.results.Expire(time.Now(), lookupInterval)
+	found, _ := l.results.Get(subject, func() (any, error) {
+		value, err := read()
+		if err != nil {
+			ctrl.LoggerFrom(ctx).Info("Could not read "+subject+", so the pool's warnings may be inaccurate", "error", err.Error())
+		}
+		return value, nil
+	})
+	return found.(T)
 }
 
 // infrastructure returns the content of a MachineDeployment's infrastructure template or of a MachinePool's

@@ -25,7 +25,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -119,7 +118,7 @@ func lookupsOf(o client.Object) *lookups {
 	kind := o.GetObjectKind().GroupVersionKind()
 	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{kind.GroupVersion()})
 	mapper.Add(kind, meta.RESTScopeNamespace)
-	return &lookups{live: fake.NewClientBuilder().WithObjects(o).Build(), mapper: mapper, results: cache.NewExpiring()}
+	return &lookups{live: fake.NewClientBuilder().WithObjects(o).Build(), mapper: mapper}
 }
 
 func TestRiskConditionWarnsAboutAnEmptyHibernatingPoolUnlessItsTemplateReportsCapacity(t *testing.T) {

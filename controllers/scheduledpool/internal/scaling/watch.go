@@ -22,7 +22,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/util/cache"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -55,7 +54,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		r.APIReader = mgr.GetAPIReader()
 	}
 	r.recent = &recentReads{}
-	r.lookups = &lookups{live: mgr.GetAPIReader(), mapper: mgr.GetRESTMapper(), results: cache.NewExpiring()}
+	r.lookups = &lookups{live: mgr.GetAPIReader(), mapper: mgr.GetRESTMapper()}
 	if r.ScheduledPools {
 		if err := pool.AddIndexes(ctx, mgr); err != nil {
 			return err

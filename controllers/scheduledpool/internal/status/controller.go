@@ -38,6 +38,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
@@ -83,8 +84,8 @@ type Reconciler struct {
 	VariableEnabled bool
 
 	progress status.Combiner
-	// nodeIndexes holds a function that returns the index of the Nodes of each Cluster.
-	nodeIndexes sync.Map
+	// nodeIndexes holds the index of the Nodes of each Cluster.
+	nodeIndexes memo.Cache[client.ObjectKey, report.NodeIndex]
 	// measuredAt holds the time at which the pools of each ScheduledPool were last read.
 	measuredAt sync.Map
 }

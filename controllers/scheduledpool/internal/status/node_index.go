@@ -18,7 +18,6 @@ package status
 
 import (
 	"context"
-	"sync"
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -31,13 +30,13 @@ type ListNodesFunc func(ctx context.Context, cluster client.ObjectKey) (nodes []
 
 // indexOf returns nil if the Nodes cannot be read. All pools of a Cluster share the result until a Node changes.
 func (r *Reconciler) indexOf(ctx context.Context, cluster client.ObjectKey) report.NodeIndex {
-	read, _ := r.nodeIndexes.LoadOrStore(cluster, sync.OnceValue(func() report.NodeIndex {
+	index, _ := r.nodeIndexes.Get(cluster, func() (report.NodeIndex, error) {
 		nodes, known := r.ListNodes(ctx, cluster)
 		if !known {
-			r.nodeIndexes.Delete(cluster)
-			return nil
+			r.nodeIndexes.Forget(cluster)
+			return nil, nil
 		}
-		return report.IndexNodes(nodes)
-	}))
-	return read.(func() report.NodeIndex)()
+		return report.IndexNodes(nodes), nil
+	})
+	return index
 }

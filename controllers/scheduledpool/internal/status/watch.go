@@ -102,7 +102,7 @@ func (r *Reconciler) requestsForCluster(ctx context.Context, cluster client.Obje
 // requestsForNodesOf returns a function that maps any Node of a Cluster to all ScheduledPools of that Cluster.
 func (r *Reconciler) requestsForNodesOf(cluster client.ObjectKey) handler.MapFunc {
 	return func(ctx context.Context, _ client.Object) (requests []reconcile.Request) {
-		r.nodeIndexes.Delete(cluster)
+		r.nodeIndexes.Forget(cluster)
 		list := &v1alpha1.ScheduledPoolList{}
 		if err := r.Client.List(ctx, list, client.InNamespace(cluster.Namespace), client.UnsafeDisableDeepCopy); availability.Ignore(err) != nil {
 			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the ScheduledPools of a Cluster", "Cluster", cluster)
