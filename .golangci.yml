@@ -10,6 +10,7 @@ linters:
   enable:
     - bodyclose
     - copyloopvar
+    - depguard
     - dupl
     - errorlint
     - gocritic
@@ -20,6 +21,13 @@ linters:
     - unparam
     - usestdlibvars
   settings:
+    depguard:
+      rules:
+        all:
+          list-mode: lax
+          deny:
+            - pkg: k8s.io/client-go/util/retry
+              desc: it returns nil if a request times out or is canceled; use internal/retry
     dupl:
       threshold: 100
     errcheck:

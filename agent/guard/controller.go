@@ -29,13 +29,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/tools/record"
-	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/retry"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -189,7 +189,7 @@ func (r *Reconciler) updateTaint(ctx context.Context, in *gate.Input, cause gate
 	}
 	var updated *corev1.Node
 	d := gate.Decision{State: in.State}
-	err := retry.RetryOnConflict(retry.DefaultBackoff, func() (err error) {
+	err := retry.OnConflict(retry.DefaultBackoff, func() (err error) {
 		if err := r.readNodeAndPods(ctx, r.live, in.Node.Name, in); err != nil {
 			return err
 		}

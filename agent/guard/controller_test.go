@@ -105,6 +105,34 @@ func TestReconcileMarksBootHandledAfterWrite(t *testing.T) {
 	g.Expect(all).To(Equal(gate.Counts{Nodes: 1, GatedNodes: 1}))
 }
 
+func TestReconcileStillNeedsTheTaintIfTheWriteTimesOut(t *testing.T) {
+	g := NewWithT(t)
+	pod := AgentPod(onNode, ReadyForAnHour())
+	c := interceptor.NewClient(holding(NewNode(WithBootID("b")), agentsDaemonSet(), &pod), interceptor.Funcs{
+		Patch: func(context.Context, client.WithWatch, client.Object, client.Patch, ...client.PatchOption) error {
+			return context.DeadlineExceeded
+		},
+	})
+	r, events := leading(c, c)
+	r.store.Observe(gate.Aether, NewNode(WithBootID("a")), Now)
+	r.store.Observe(gate.Aether, NewNode(WithBootID("b")), Now)
+	_, err := r.Reconcile(t.Context(), requestFor("node"))
+	g.Expect(err).To(MatchError(context.DeadlineExceeded))
+	g.Expect(events.Events).To(BeEmpty())
+	s, _ := r.store.Get(NewNode())
+	g.Expect(s.Startup.NeedsTaint(Now)).To(BeTrue())
+}
+
+func TestSyncHistoryFailsIfTheRequestTimesOut(t *testing.T) {
+	c := interceptor.NewClient(holding(), interceptor.Funcs{
+		Get: func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error {
+			return context.DeadlineExceeded
+		},
+	})
+	r, _ := leading(c, c)
+	NewWithT(t).Expect(r.syncHistory(t.Context())).To(MatchError(context.DeadlineExceeded))
+}
+
 // The cost of one reconcile must not grow with the size of the cluster.
 func TestReconcileReadsOnlyThePodsOfOneNode(t *testing.T) {
 	g := NewWithT(t)

@@ -27,11 +27,11 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
-	"k8s.io/client-go/util/retry"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/retry"
 )
 
 const (
@@ -95,7 +95,7 @@ func (r *Reconciler) loadHistory(ctx context.Context) (*corev1.ConfigMap, error)
 func (r *Reconciler) syncHistory(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, reconcileTimeout)
 	defer cancel()
-	return retry.RetryOnConflict(retry.DefaultBackoff, func() error {
+	return retry.OnConflict(retry.DefaultBackoff, func() error {
 		stored, err := r.loadHistory(ctx)
 		if err != nil {
 			return err

@@ -30,7 +30,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/record"
-	"k8s.io/client-go/util/retry"
 	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -42,6 +41,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/retry"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -160,7 +160,7 @@ func (r *Reconciler) removeTaint(ctx context.Context) error {
 	defer cancel()
 	var node *corev1.Node
 	var reader client.Reader = r.Client
-	err := retry.RetryOnConflict(retry.DefaultRetry, func() error {
+	err := retry.OnConflict(retry.DefaultRetry, func() error {
 		node = &corev1.Node{}
 		if err := reader.Get(ctx, client.ObjectKey{Name: r.Node}, node); err != nil {
 			return fmt.Errorf("reading Node %s: %w", r.Node, err)

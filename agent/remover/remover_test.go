@@ -97,6 +97,25 @@ func TestReconcileReadsTheLiveNodeOnlyAfterAConflict(t *testing.T) {
 	}
 }
 
+func TestReconcileReportsNoRemovalIfTheWriteTimesOut(t *testing.T) {
+	g := NewWithT(t)
+	node := &corev1.Node{
+		ObjectMeta: metav1.ObjectMeta{Name: "a"},
+		Spec:       corev1.NodeSpec{Taints: []corev1.Taint{{Key: gate.TaintKey, Effect: gate.TaintEffect}}},
+	}
+	pod := servingPod()
+	c := fake.NewClientBuilder().WithObjects(node, pod).WithInterceptorFuncs(interceptor.Funcs{
+		Patch: func(context.Context, client.WithWatch, client.Object, client.Patch, ...client.PatchOption) error {
+			return context.DeadlineExceeded
+		},
+	}).Build()
+	events := record.NewFakeRecorder(1)
+	r := &Reconciler{Node: "a", Pod: pod.Name, Clock: clocktesting.NewFakePassiveClock(time.Now()), Recorder: events, Client: c, APIReader: c}
+	_, err := r.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(node)})
+	g.Expect(err).To(MatchError(context.DeadlineExceeded))
+	g.Expect(events.Events).To(BeEmpty())
+}
+
 // servingPod is an agent's.
 func servingPod() *corev1.Pod {
 	return &corev1.Pod{

@@ -26,12 +26,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/wait"
-	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/retry"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -114,7 +114,7 @@ var conflictBackoff = wait.Backoff{Duration: 20 * time.Millisecond, Jitter: 1, F
 
 // Edit reads an object, applies the change and updates it, retrying on conflicts.
 func Edit[T client.Object](ctx context.Context, c client.Client, o T, change func(T)) error {
-	return retry.RetryOnConflict(conflictBackoff, func() error {
+	return retry.OnConflict(conflictBackoff, func() error {
 		if err := c.Get(ctx, client.ObjectKeyFromObject(o), o); err != nil {
 			return err
 		}

@@ -28,12 +28,12 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/retry"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -167,7 +167,7 @@ func (r Reader) Override(ctx context.Context, target client.Object, spec v1alpha
 // RemoveOverride deletes a ScheduleOverride that the caller has read. It fails if the spec has changed since then,
 // for example because the manager has recorded a reclaim.
 func (r Reader) RemoveOverride(ctx context.Context, seen *v1alpha1.ScheduleOverride) error {
-	return client.IgnoreNotFound(retry.RetryOnConflict(retry.DefaultBackoff, func() error {
+	return client.IgnoreNotFound(retry.OnConflict(retry.DefaultBackoff, func() error {
 		current := &v1alpha1.ScheduleOverride{}
 		if err := r.management.Get(ctx, client.ObjectKeyFromObject(seen), current); err != nil {
 			return err

@@ -39,9 +39,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/yaml"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/retry"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
 )
 
@@ -160,7 +160,7 @@ func apply(ctx context.Context, client clientset.Interface, crd *apiextensionsv1
 	if !apierrors.IsAlreadyExists(err) {
 		return err
 	}
-	return retry.RetryOnConflict(retry.DefaultBackoff, func() error {
+	return retry.OnConflict(retry.DefaultBackoff, func() error {
 		existing, err := api.Get(ctx, crd.Name, metav1.GetOptions{})
 		if err != nil {
 			return err
