@@ -35,6 +35,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 )
 
 // bookOptions holds the flags of the book command.
@@ -54,6 +55,7 @@ func (p plugin) bookCommand() *cobra.Command {
 		Long: "Keep the scheduled pools of one Cluster running for a period of at most 31 days, by creating a Booking.\n" +
 			"Bookings only add hours: if several users book a Cluster, it runs until the last Booking ends. Other Clusters\n" +
 			"with the same schedule are not affected.\n\n" +
+			"To stay longer, repeat the command with the same --name. That never moves or shortens a running Booking.\n" +
 			"Times are in the time zone of the booked schedule, or in UTC if you may not read it.\n" +
 			"To cancel, run `kubectl delete booking NAME`.",
 		Example: `  # Use the Cluster for three hours, and wait until its Nodes are Ready
@@ -62,7 +64,7 @@ func (p plugin) bookCommand() *cobra.Command {
   # Book next Saturday
   kubectl 5spot book dev-1 --from 'saturday 09:00' --until 17:00 --reason "load test"
 
-  # Book only one ScheduledPool. Repeating the command updates the Booking
+  # Book only one ScheduledPool. Repeating the command extends the Booking
   kubectl 5spot book dev-1 --schedule sp/gpu --for 2h --name training`,
 		ValidArgsFunction: p.completeCluster,
 	}
@@ -75,7 +77,7 @@ func (p plugin) bookCommand() *cobra.Command {
 		return err
 	})
 	flags.StringVar(&o.schedule, "schedule", "", "Book only this schedule of the Cluster: sp/NAME for a ScheduledPool, or sm/NAME for a ScheduledMachine")
-	flags.StringVar(&o.name, "name", "", "Name of the Booking. If you have a Booking of this name, it is updated. By default, a name is generated")
+	flags.StringVar(&o.name, "name", "", "Name of the Booking. If you have a Booking of this name, it is extended. By default, a name is generated")
 	flags.StringVar(&o.reason, "reason", "", "Reason to show to other users")
 	flags.BoolVar(&o.wait, "wait", false, "Wait until the booked Nodes are usable")
 	flags.DurationVar(&o.timeout, "timeout", 30*time.Minute, "Time after which --wait fails")
@@ -132,9 +134,23 @@ func (o *bookOptions) newBooking(args []string) (*v1alpha1.Booking, error) {
 	return b, nil
 }
 
-func (o *bookOptions) run(cmd *cobra.Command, management live.Reader, b *v1alpha1.Booking) error {
+func (o *bookOptions) run(cmd *cobra.Command, management live.Reader, requested *v1alpha1.Booking) error {
 	ctx := cmd.Context()
 	now := time.Now().Truncate(time.Second) // Bookings store whole seconds.
+	user, err := management.UserName(ctx)
+	if err != nil {
+		return err
+	}
+	requested.Spec.By = user
+	existing, err := readBooking(ctx, management, requested)
+	if err != nil {
+		return err
+	}
+	// The times depend on the time zone of the booked schedule, which can be that of the existing Booking.
+	b, err := applyRequest(existing, requested, now)
+	if err != nil {
+		return err
+	}
 	snapshot := management.Snapshot(false)
 	before, unreadable := snapshot.TargetsWithout(ctx, b, now)
 	if unreadable != nil && !apierrors.IsForbidden(unreadable) {
@@ -145,16 +161,29 @@ func (o *bookOptions) run(cmd *cobra.Command, management live.Reader, b *v1alpha
 	}
 
 	plan := planForTimes(before)
-	from, until, err := o.period.resolve(plan, now)
+	period := o.period
+	if existing != nil && existing.Spec.Until.After(now) {
+		period.extended = existing
+	}
+	from, until, err := period.resolve(plan, now)
 	if err != nil {
 		return err
 	}
-	if o.wait && from.After(now.Add(o.timeout)) {
-		return fmt.Errorf("--wait would time out before the Booking starts %s: omit --wait, or increase --timeout", plan.When(from))
+	requested.Spec.From = metav1.NewTime(from)
+	requested.Spec.Until = metav1.NewTime(until)
+	b, err = applyRequest(existing, requested, now)
+	if err != nil {
+		return err
 	}
-	b.Spec.From = metav1.NewTime(from)
-	b.Spec.Until = metav1.NewTime(until)
-	b, err = o.store(ctx, management, b)
+	if o.wait && b.Spec.From.After(now.Add(o.timeout)) {
+		return fmt.Errorf("--wait would time out before the Booking starts %s: omit --wait, or increase --timeout", plan.When(b.Spec.From.Time))
+	}
+	switch o.dryRun {
+	case dryRunServer:
+		b, err = management.DryRun().Book(ctx, requested)
+	case dryRunNone:
+		b, err = management.Book(ctx, requested)
+	}
 	if err != nil {
 		return err
 	}
@@ -164,6 +193,9 @@ func (o *bookOptions) run(cmd *cobra.Command, management live.Reader, b *v1alpha
 		messages = cmd.ErrOrStderr()
 	}
 	fmt.Fprintln(messages, describeBookedPeriod(b, plan, now)+dryRunSuffixes[o.dryRun])
+	for _, warning := range describeKeptPeriod(requested, b, now) {
+		fmt.Fprintln(cmd.ErrOrStderr(), "Warning: "+warning)
+	}
 	after, err := snapshot.TargetsWith(ctx, b, now)
 	if err != nil {
 		fmt.Fprintf(cmd.ErrOrStderr(), "Warning: the booked pools cannot be shown: %s\n", withoutControlCharacters(err.Error()))
@@ -179,21 +211,28 @@ func (o *bookOptions) run(cmd *cobra.Command, management live.Reader, b *v1alpha
 	return waitForBooking(ctx, messages, management, b, o.timeout)
 }
 
-// store writes the Booking in the name of the current user, as far as --dry-run allows.
-func (o *bookOptions) store(ctx context.Context, management live.Reader, b *v1alpha1.Booking) (*v1alpha1.Booking, error) {
-	user, err := management.UserName(ctx)
-	if err != nil {
+// readBooking returns the stored Booking that has the requested name, or nil.
+func readBooking(ctx context.Context, management live.Reader, requested *v1alpha1.Booking) (*v1alpha1.Booking, error) {
+	if requested.Name == "" {
+		return nil, nil
+	}
+	o, err := management.Get(ctx, bookingKind, client.ObjectKeyFromObject(requested))
+	switch {
+	case isNotFound(err):
+		return nil, nil
+	case err != nil:
 		return nil, err
-	}
-	b.Spec.By = user
-	switch o.dryRun {
-	case dryRunClient:
-		return b, nil
-	case dryRunServer:
-		return management.DryRun().Book(ctx, b)
 	default:
-		return management.Book(ctx, b)
+		return o.(*v1alpha1.Booking), nil
 	}
+}
+
+// applyRequest returns the Booking that results from a request. existing may be nil.
+func applyRequest(existing, requested *v1alpha1.Booking, now time.Time) (*v1alpha1.Booking, error) {
+	if existing == nil {
+		return requested, nil
+	}
+	return bookings.Repeat(existing, requested.Spec, now)
 }
 
 // print writes the Booking in the format of -o.

@@ -19,6 +19,7 @@ package main
 import (
 	"fmt"
 	"io"
+	"slices"
 	"time"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -33,6 +34,10 @@ import (
 func printBookingEffects(out, warnings io.Writer, b *v1alpha1.Booking, before, after targets.Result, now time.Time) {
 	if after.Mismatch != nil {
 		fmt.Fprintf(warnings, "Warning: %s\n", after.Mismatch.Message)
+		return
+	}
+	isSameTarget := func(a, b *targets.Target) bool { return a.String() == b.String() }
+	if !slices.EqualFunc(before.Targets, after.Targets, isSameTarget) { // Another command has changed the Booking's schedule.
 		return
 	}
 	// The range includes the longest early start and grace period.

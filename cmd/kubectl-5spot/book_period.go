@@ -36,6 +36,8 @@ import (
 type bookingPeriod struct {
 	from, until string
 	duration    time.Duration
+	// extended is the running or upcoming Booking that the command repeats, or nil.
+	extended *v1alpha1.Booking
 }
 
 func (p bookingPeriod) check() error {
@@ -49,17 +51,16 @@ func (p bookingPeriod) check() error {
 	}
 }
 
-// resolve parses the period in the time zone of a plan. from is zero for a Booking that applies at once.
+// resolve parses the period in the time zone of a plan. from is zero if the user specified no start.
 func (p bookingPeriod) resolve(plan *schedule.Plan, now time.Time) (from, until time.Time, err error) {
-	start := now
 	if p.from != "" {
 		from, err = plan.Instant(p.from, now)
 		if err != nil {
 			return from, until, fmt.Errorf("--from: %w", err)
 		}
-		start = from
 	}
 
+	start := p.countsFrom(from, now)
 	flag := "--for"
 	until = start.Add(p.duration)
 	if p.until != "" {
@@ -77,6 +78,21 @@ func (p bookingPeriod) resolve(plan *schedule.Plan, now time.Time) (from, until 
 		err = fmt.Errorf("%s: a Booking lasts at most 31 days, so it must end by %s", flag, plan.When(start.Add(bookings.MaxDuration)))
 	}
 	return from, until, err
+}
+
+// countsFrom returns the time to which --for and --until are relative.
+func (p bookingPeriod) countsFrom(from, now time.Time) time.Time {
+	isRunning := p.extended != nil && bookings.IsRunning(p.extended, now)
+	switch {
+	case from.IsZero() && p.extended != nil:
+		return bookings.StartAfter(p.extended, now)
+	case from.IsZero():
+		return now
+	case isRunning && from.After(now): // If --from 09:00 is repeated after 09:00, it resolves to tomorrow.
+		return now
+	default:
+		return from
+	}
 }
 
 // untilCountsFrom returns the time to which --until is relative. "17:00" follows the start, but "tomorrow" does not.
@@ -110,4 +126,16 @@ func describeBookedPeriod(b *v1alpha1.Booking, plan *schedule.Plan, now time.Tim
 	}
 	return fmt.Sprintf("booking/%s: Cluster %s is booked for %s, from %s until %s",
 		cmp.Or(b.Name, b.GenerateName), b.Spec.ClusterName, timezone.FormatDuration(b.Spec.Until.Sub(start)), from, plan.When(b.Spec.Until.Time))
+}
+
+// describeKeptPeriod returns a warning for each time that the user requested, but the stored Booking does not have.
+func describeKeptPeriod(requested, stored *v1alpha1.Booking, now time.Time) []string {
+	var warnings []string
+	if requested.Spec.From.After(now) && bookings.IsRunning(stored, now) {
+		warnings = append(warnings, fmt.Sprintf("Booking %s has begun, so --from does not move it. To book another period, choose another --name", stored.Name))
+	}
+	if stored.Spec.Until.After(requested.Spec.Until.Time) {
+		warnings = append(warnings, fmt.Sprintf("Booking %s keeps its later end. To leave earlier, book with another --name, and then delete this Booking", stored.Name))
+	}
+	return warnings
 }

@@ -17,17 +17,12 @@ limitations under the License.
 package main
 
 import (
-	"encoding/json"
-	"net/http"
-	"net/http/httptest"
-	"reflect"
 	"strings"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -48,47 +43,6 @@ func logInToPool(t *testing.T) {
 	a.Status.Conditions = append(f.Ready(metav1.ConditionFalse, v1alpha1.NodeMissingReason, "no host\x1b[2J"), metav1.Condition{Type: v1alpha1.ScheduleActiveCondition})
 	f.Cluster("dev")
 	logInToFleet(t, &f)
-}
-
-// logInToFleet serves the objects of a fleet for reading. It ignores namespaces and label selectors.
-func logInToFleet(t *testing.T, f *fleetfixture.Fleet) {
-	t.Helper()
-	groups := &metav1.APIGroupList{}
-	answers := map[string]any{"apis": groups} // The key is the end of the path.
-	items := map[string][]any{}
-	for _, o := range f.Objects {
-		kind := reflect.TypeOf(o).Elem().Name()
-		items[kind] = append(items[kind], o)
-		answers[strings.ToLower(kind)+"s/"+o.GetName()] = o
-	}
-	for version, kinds := range map[schema.GroupVersion][]string{
-		v1alpha1.GroupVersion:                           {"ScheduledMachine", "ScheduledPool", "ScheduleOverride", "Booking"},
-		clusterv1.GroupVersion:                          {"Cluster", "MachineDeployment", "MachinePool", "Machine", "MachineSet"},
-		{Group: "authentication.k8s.io", Version: "v1"}: {"SelfSubjectReview"},
-	} {
-		groups.Groups = append(groups.Groups, metav1.APIGroup{Name: version.Group, Versions: []metav1.GroupVersionForDiscovery{{GroupVersion: version.String(), Version: version.Version}}})
-		var resources metav1.APIResourceList
-		for _, kind := range kinds {
-			name := strings.ToLower(kind) + "s"
-			resources.APIResources = append(resources.APIResources, metav1.APIResource{Name: name, Kind: kind, Namespaced: kind != "SelfSubjectReview"})
-			answers[name] = map[string]any{"items": items[kind]}
-		}
-		answers[version.Version] = resources
-	}
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		w.Header().Set("Content-Type", "application/json")
-		for end, answer := range answers {
-			if strings.HasSuffix(r.URL.Path, "/"+end) {
-				if err := json.NewEncoder(w).Encode(answer); err != nil {
-					t.Error(err)
-				}
-				return
-			}
-		}
-		http.NotFound(w, r)
-	}))
-	t.Cleanup(server.Close)
-	logIn(t, server.URL)
 }
 
 func TestStopWarnsOnlyAboutSchedulesThatItDoesNotStop(t *testing.T) {

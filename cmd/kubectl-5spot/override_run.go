@@ -30,7 +30,9 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/retry"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 // overrideRun is one execution of start, stop or resume.
@@ -68,30 +70,30 @@ func (r *overrideRun) messages() io.Writer {
 
 // apply changes the override of one object. The caller must call [overrideRun.report] after the last one.
 func (r *overrideRun) apply(management live.Reader, ref objectRef) error {
-	target, err := findTarget(r.cmd.Context(), management, ref)
+	var applied appliedChange
+	var override *v1alpha1.ScheduleOverride
+	// If another user has written the override since it was read, the decision and its warnings are outdated.
+	isOutdated := func(err error) bool { return applied.change.override != nil && status.IsStaleWrite(err) }
+	err := retry.OnError(retry.DefaultBackoff, isOutdated, func() (err error) {
+		applied, err = r.readAndDecide(management, ref)
+		if err != nil {
+			return err
+		}
+		override, err = r.write(management, applied.target, applied.change)
+		if err != nil {
+			return fmt.Errorf("%s: %w", r.label(applied.target.ref), err)
+		}
+		return nil
+	})
 	if err != nil {
 		return err
 	}
-	target.bySelector = !r.selection.names(ref)
-	now := time.Now().Truncate(time.Second) // ScheduleOverrides store whole seconds.
-	if r.before == nil {
-		r.before, r.pending.Overrides = new(management.Snapshot(r.selection.allNamespaces)), map[client.ObjectKey]*v1alpha1.ScheduleOverride{}
-	}
-	target.readPools(r.cmd.Context(), *r.before, r.pending, now)
-	target.readBookings(r.cmd.Context(), *r.before, now)
-	change, err := r.decide(target, now)
-	var override *v1alpha1.ScheduleOverride
-	if err == nil {
-		override, err = r.write(management, target, change)
-	}
-	if err != nil {
-		return fmt.Errorf("%s: %w", r.label(target.ref), err)
-	}
-	key := inputs.OverrideKey(target.Object)
-	if r.pending.Overrides[key] = override; change.override == nil {
+	key := inputs.OverrideKey(applied.target.Object)
+	r.pending.Overrides[key] = override
+	if applied.change.override == nil {
 		r.pending.Overrides[key] = nil
 	}
-	r.unreported = append(r.unreported, appliedChange{target, change, now})
+	r.unreported = append(r.unreported, applied)
 	if r.unreported[0].target.ref.kind == scheduledMachineKind { // The size of a pool can depend on the remaining objects.
 		r.report()
 	}
@@ -105,6 +107,27 @@ func (r *overrideRun) apply(management live.Reader, ref objectRef) error {
 		return (&printers.NamePrinter{}).PrintObj(override, r.cmd.OutOrStdout())
 	}
 	return nil
+}
+
+// readAndDecide reads one object, and chooses its change.
+func (r *overrideRun) readAndDecide(management live.Reader, ref objectRef) (appliedChange, error) {
+	target, err := findTarget(r.cmd.Context(), management, ref)
+	if err != nil {
+		return appliedChange{}, err
+	}
+	target.bySelector = !r.selection.names(ref)
+	now := time.Now().Truncate(time.Second) // ScheduleOverrides store whole seconds.
+	if r.before == nil {
+		r.before = new(management.Snapshot(r.selection.allNamespaces))
+		r.pending.Overrides = map[client.ObjectKey]*v1alpha1.ScheduleOverride{}
+	}
+	target.readPools(r.cmd.Context(), *r.before, r.pending, now)
+	target.readBookings(r.cmd.Context(), *r.before, now)
+	change, err := r.decide(target, now)
+	if err != nil {
+		return appliedChange{}, fmt.Errorf("%s: %w", r.label(target.ref), err)
+	}
+	return appliedChange{target, change, now}, nil
 }
 
 // report prints the result of each unreported change, given all changes so far, and collects the goals.
@@ -150,7 +173,7 @@ func (r *overrideRun) write(management live.Reader, target overrideTarget, chang
 	case change.override != nil && r.dryRun == dryRunClient:
 		return management.NewOverride(ctx, target.Object, change.override.Spec)
 	case change.override != nil:
-		override, err := management.Override(ctx, target.Object, change.override.Spec)
+		override, err := management.ReplaceOverride(ctx, target.Object, target.override, change.override.Spec)
 		if apierrors.IsForbidden(err) && change.override.Spec.State == v1alpha1.OverrideStarted {
 			return nil, fmt.Errorf("%w. If you may book the Cluster, run `kubectl 5spot book CLUSTER` instead", err)
 		}

@@ -17,15 +17,12 @@ limitations under the License.
 package live
 
 import (
-	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -84,46 +81,36 @@ func (c replacedBooking) List(ctx context.Context, list client.ObjectList, optio
 	return nil
 }
 
-// Book creates a Booking, or updates the user's Booking of the same name. It returns the stored object.
+// Book creates a Booking, or extends the user's Booking of the same name as [bookings.Repeat] describes. It returns
+// the stored object.
 func (r Reader) Book(ctx context.Context, desired *v1alpha1.Booking) (*v1alpha1.Booking, error) {
 	var stored *v1alpha1.Booking
 	err := retry.OnError(retry.DefaultBackoff, status.IsStaleWrite, func() (err error) {
 		stored, err = r.createOrUpdateBooking(ctx, desired)
 		return err
 	})
-	if meta.IsNoMatchError(err) {
-		return nil, wrapReadError("Bookings", err)
+	if err != nil {
+		return nil, err
 	}
-	return stored, err
+	return stored, nil
 }
 
 func (r Reader) createOrUpdateBooking(ctx context.Context, desired *v1alpha1.Booking) (*v1alpha1.Booking, error) {
 	existing := &v1alpha1.Booking{}
 	if desired.Name != "" {
 		if err := r.management.Get(ctx, client.ObjectKeyFromObject(desired), existing); client.IgnoreNotFound(err) != nil {
-			return nil, err
+			return nil, wrapReadError("Booking "+desired.Name, err)
 		}
 	}
-	switch {
-	case existing.Name == "":
+	if existing.Name == "" {
 		created := desired.DeepCopy()
-		return created, r.management.Create(ctx, created)
-	case existing.Spec.By != desired.Spec.By: // An administrator would otherwise replace it by accident.
-		return nil, fmt.Errorf("--name: Booking %s belongs to %s: choose another name", existing.Name, existing.Spec.By)
-	case existing.Spec.ClusterName != desired.Spec.ClusterName:
-		return nil, fmt.Errorf("--name: Booking %s is for Cluster %s: choose another name", existing.Name, existing.Spec.ClusterName)
+		return created, r.wrapWriteError("Booking", desired, r.management.Create(ctx, created))
 	}
-
-	reason := cmp.Or(desired.Spec.Reason, existing.Spec.Reason)
-	existing.Spec = desired.Spec
-	existing.Spec.Reason = reason
-	// A Booking that is renewed every day would exceed its maximum length after a month. The earliest possible start
-	// avoids a gap if the user's clock is ahead.
-	earliestStart := existing.Spec.Until.Add(-bookings.MaxDuration)
-	if existing.Spec.From.IsZero() && earliestStart.After(existing.CreationTimestamp.Time) {
-		existing.Spec.From = metav1.NewTime(earliestStart)
+	updated, err := bookings.Repeat(existing, desired.Spec, time.Now())
+	if err != nil {
+		return nil, err
 	}
-	return existing, r.management.Update(ctx, existing)
+	return updated, r.wrapWriteError("Booking", desired, r.management.Update(ctx, updated))
 }
 
 // BookingsOf returns the running and upcoming Bookings of a ScheduledMachine, a ScheduledPool or a pool. It returns

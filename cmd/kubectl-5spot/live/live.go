@@ -24,6 +24,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
+	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -55,6 +57,8 @@ type Reader struct {
 	snapshot *snapshot
 	// warnings, if not nil, is notified of incomplete results.
 	warnings rest.WarningHandler
+	// dryRun is true if the Reader comes from [Reader.DryRun].
+	dryRun bool
 }
 
 // NewReader returns a Reader for the management cluster. It does not contact the API server.
@@ -173,6 +177,27 @@ func wrapReadError(subject string, err error) error {
 		return fmt.Errorf("the management cluster cannot be reached; check --context and --kubeconfig: %w", err)
 	}
 	return fmt.Errorf("reading %s: %w", subject, err)
+}
+
+// wrapWriteError adds context to the result of a write. Unless the API server has rejected the request, it may have
+// stored the change, so the error names the command that shows the outcome. It returns nil if err is nil.
+func (r Reader) wrapWriteError(kind string, o client.Object, err error) error {
+	switch {
+	case err == nil, isRejection(err):
+		return err
+	case meta.IsNoMatchError(err), r.dryRun:
+		return wrapReadError(kind+"s", err)
+	}
+	object := strings.TrimSpace(strings.ToLower(kind) + "s " + o.GetName()) // A generated name is not known yet.
+	return fmt.Errorf("the management cluster did not confirm the change of the %s, so the outcome is unknown: "+
+		"check with `kubectl get %s -n %s`, and repeat the command if necessary: %w", kind, object, o.GetNamespace(), err)
+}
+
+// isRejection reports whether the API server has answered with a client error. After a server error, such as a timeout
+// of etcd, a write can still take effect.
+func isRejection(err error) bool {
+	var response apierrors.APIStatus
+	return errors.As(err, &response) && response.Status().Code < http.StatusInternalServerError
 }
 
 // isConnectionError reports whether a request failed without a status response from the API server.

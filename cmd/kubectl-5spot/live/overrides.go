@@ -116,7 +116,9 @@ func (r Reader) PoolInputs(ctx context.Context, sp *v1alpha1.ScheduledPool, know
 }
 
 // DryRun returns a Reader whose writes the API server checks but does not store.
-func (r Reader) DryRun() Reader { return Reader{management: client.NewDryRunClient(r.management)} }
+func (r Reader) DryRun() Reader {
+	return Reader{management: client.NewDryRunClient(r.management), dryRun: true}
+}
 
 // UserName returns the name by which the API server knows the current user.
 func (r Reader) UserName(ctx context.Context) (string, error) {
@@ -139,29 +141,67 @@ func (r Reader) NewOverride(ctx context.Context, target client.Object, spec v1al
 	return override, nil
 }
 
-// Override creates or replaces the ScheduleOverride of target. It records the current user in spec.by. It does not
-// replace an override with the state Reclaimed, which the manager can write at any time.
+// Override creates or replaces the ScheduleOverride of target.
+//
+// Deprecated: Use ReplaceOverride, which does not replace an override that the caller has not seen.
 func (r Reader) Override(ctx context.Context, target client.Object, spec v1alpha1.ScheduleOverrideSpec) (override *v1alpha1.ScheduleOverride, err error) {
+	err = retry.OnError(retry.DefaultBackoff, status.IsStaleWrite, func() error {
+		seen, err := inputs.ReadOverride(ctx, r.management, target)
+		if err != nil {
+			return err
+		}
+		override, err = r.ReplaceOverride(ctx, target, seen, spec)
+		return err
+	})
+	return override, err
+}
+
+// ReplaceOverride writes the ScheduleOverride of target, with the current user in spec.by. seen is the override that
+// the caller has read, or nil if there was none. If that is outdated, the error is a conflict, or reports that the
+// object exists or does not exist. An override with the state Reclaimed is never replaced.
+func (r Reader) ReplaceOverride(ctx context.Context, target client.Object, seen *v1alpha1.ScheduleOverride, spec v1alpha1.ScheduleOverrideSpec) (*v1alpha1.ScheduleOverride, error) {
 	desired, err := r.NewOverride(ctx, target, spec)
 	if err != nil {
 		return nil, err
 	}
-	err = retry.OnError(retry.DefaultBackoff, status.IsStaleWrite, func() error {
-		override = newOverrideFor(target)
-		_, err := controllerutil.CreateOrUpdate(ctx, r.management, override, func() error {
-			if schedule.Reclaimed(override, time.Now()) {
-				return errors.New("the host was just reclaimed: run `kubectl 5spot explain` for details")
-			}
-			_, isMachine := target.(*v1alpha1.ScheduledMachine)
-			if !isMachine && override.Spec.State == spec.State && override.Spec.Until.Equal(&spec.Until) {
-				metav1.SetMetaDataAnnotation(&override.ObjectMeta, pool.RequestedAnnotation, time.Now().UTC().Format(time.RFC3339))
-			}
-			override.Spec = desired.Spec
-			return controllerutil.SetOwnerReference(target, override, r.management.Scheme())
-		})
-		return err
-	})
-	return override, err
+	override := seen.DeepCopy()
+	if seen == nil {
+		override, err = r.unusedOverride(ctx, target)
+		if err != nil {
+			return nil, err
+		}
+	}
+	if schedule.Reclaimed(override, time.Now()) {
+		return nil, errors.New("the host was just reclaimed: run `kubectl 5spot explain` for details")
+	}
+	_, isMachine := target.(*v1alpha1.ScheduledMachine)
+	isRepeated := override.Spec.State == spec.State && override.Spec.Until.Equal(&spec.Until)
+	if isRepeated && !isMachine {
+		metav1.SetMetaDataAnnotation(&override.ObjectMeta, pool.RequestedAnnotation, time.Now().UTC().Format(time.RFC3339))
+	}
+	override.Spec = desired.Spec
+	if err := controllerutil.SetOwnerReference(target, override, r.management.Scheme()); err != nil {
+		return nil, err
+	}
+	if override.ResourceVersion == "" {
+		err = r.management.Create(ctx, override)
+	} else {
+		err = r.management.Update(ctx, override)
+	}
+	return override, r.wrapWriteError("ScheduleOverride", desired, err)
+}
+
+// unusedOverride returns the object to write for a target without an override: the override that a deleted target of
+// the same name has left behind, or else a new one.
+func (r Reader) unusedOverride(ctx context.Context, target client.Object) (*v1alpha1.ScheduleOverride, error) {
+	stored := newOverrideFor(target)
+	if err := r.management.Get(ctx, client.ObjectKeyFromObject(stored), stored); client.IgnoreNotFound(err) != nil {
+		return nil, wrapReadError("ScheduleOverride "+stored.Name, err)
+	}
+	if inputs.IsLeftOver(stored, target) {
+		return stored, nil
+	}
+	return newOverrideFor(target), nil
 }
 
 // RemoveOverride deletes a ScheduleOverride that the caller has read. It fails if the spec has changed since then,
@@ -170,12 +210,13 @@ func (r Reader) RemoveOverride(ctx context.Context, seen *v1alpha1.ScheduleOverr
 	return client.IgnoreNotFound(retry.OnConflict(retry.DefaultBackoff, func() error {
 		current := &v1alpha1.ScheduleOverride{}
 		if err := r.management.Get(ctx, client.ObjectKeyFromObject(seen), current); err != nil {
-			return err
+			return wrapReadError("ScheduleOverride "+seen.Name, err)
 		}
 		if !equality.Semantic.DeepEqual(current.Spec, seen.Spec) {
 			return fmt.Errorf("the override was not removed, because %s just set it to %s: run `kubectl 5spot explain` for details", current.Spec.By, current.Spec.State)
 		}
-		return r.management.Delete(ctx, current, client.Preconditions{ResourceVersion: &current.ResourceVersion})
+		err := r.management.Delete(ctx, current, client.Preconditions{ResourceVersion: &current.ResourceVersion})
+		return r.wrapWriteError("ScheduleOverride", current, err)
 	}))
 }
 

@@ -148,18 +148,22 @@ func OverrideKey(target client.Object) client.ObjectKey {
 func ReadOverride(ctx context.Context, c client.Reader, target client.Object) (*v1alpha1.ScheduleOverride, error) {
 	override := &v1alpha1.ScheduleOverride{}
 	err := c.Get(ctx, OverrideKey(target), override)
-	kind, _ := kindAndOverrideSuffix(target)
-	// A target that the kubectl plugin read from a file has no UID to compare.
-	isPreviousOwner := func(owner metav1.OwnerReference) bool {
-		return owner.Kind == kind && target.GetUID() != "" && owner.UID != target.GetUID()
-	}
 	switch {
-	case apierrors.IsNotFound(err), err == nil && slices.ContainsFunc(override.OwnerReferences, isPreviousOwner):
+	case apierrors.IsNotFound(err), err == nil && IsLeftOver(override, target):
 		return nil, nil
 	case err != nil:
 		return nil, fmt.Errorf("reading ScheduleOverride %s: %w", OverrideKey(target).Name, err)
 	}
 	return override, nil
+}
+
+// IsLeftOver reports whether an override is owned by a deleted object that had the same name as target.
+func IsLeftOver(override *v1alpha1.ScheduleOverride, target client.Object) bool {
+	kind, _ := kindAndOverrideSuffix(target)
+	// A target that the kubectl plugin read from a file has no UID to compare.
+	return slices.ContainsFunc(override.OwnerReferences, func(owner metav1.OwnerReference) bool {
+		return owner.Kind == kind && target.GetUID() != "" && owner.UID != target.GetUID()
+	})
 }
 
 // Plan compiles the objects into a [schedule.Plan], which computes when the Machine should exist. It also
