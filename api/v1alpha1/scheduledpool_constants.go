@@ -56,7 +56,7 @@ const (
 	// PoolSchedulePausedReason: a pool has missed a transition because the pool, its Cluster or another
 	// ScheduledPool that matches it is paused. A paused ScheduledPool also blocks a new value of a taint.
 	PoolSchedulePausedReason = "SchedulePaused"
-	// PoolNotFoundReason: no MachineDeployment or MachinePool matches the ScheduledPool.
+	// PoolNotFoundReason: no MachineDeployment or MachinePool of workers matches the ScheduledPool.
 	PoolNotFoundReason = "PoolNotFound"
 )
 

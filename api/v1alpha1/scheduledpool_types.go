@@ -57,8 +57,8 @@ type ScheduledPoolSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`!has(self.matchExpressions) || self.matchExpressions.all(e, e.operator in ['In', 'NotIn'] ? has(e.values) && size(e.values) > 0 : e.operator in ['Exists', 'DoesNotExist'] && (!has(e.values) || size(e.values) == 0))`,fieldPath=`.matchExpressions`,message=`operator must be In or NotIn with values, or Exists or DoesNotExist without values`
 	Selector *metav1.LabelSelector `json:"selector,omitempty"`
 
-	// clusterSelector selects Clusters in the same namespace by their labels. All their MachineDeployments and
-	// MachinePools are scaled, unless poolSelector is set. It must not be empty, and cannot be combined with
+	// clusterSelector selects Clusters in the same namespace by their labels. All their worker pools
+	// are scaled, unless poolSelector is set. It must not be empty, and cannot be combined with
 	// clusterName, machineDeployment, machinePool or selector.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`has(self.matchLabels) && size(self.matchLabels) > 0 || has(self.matchExpressions) && size(self.matchExpressions) > 0`,message=`must not be empty: select the Clusters by a label, such as matchLabels: {environment: dev}`
@@ -354,7 +354,7 @@ type PoolStart struct {
 }
 
 // ScheduledPool scales existing MachineDeployments or MachinePools on a schedule. It sets either their
-// replicas or their cluster-autoscaler bounds.
+// replicas or their cluster-autoscaler bounds. It leaves pools alone that run a control plane or etcd.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status

@@ -133,6 +133,7 @@ func (p plugin) previewLive(cmd *cobra.Command, run *previewRun, s selection) er
 func (p plugin) previewFiles(cmd *cobra.Command, run *previewRun, files []string, s selection) error {
 	var namespace string
 	run.management, namespace, run.clusterErr = p.managementReader()
+	run.management = run.management.WithWarnings(cmd.ErrOrStderr())
 	m, err := readManifests(cmd, files, cmp.Or(*p.Namespace, namespace, metav1.NamespaceDefault))
 	if err != nil {
 		return err

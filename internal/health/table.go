@@ -55,7 +55,7 @@ var Reasons = []struct {
 	}},
 	{Rule{Health: OK}, []string{"Booked", "Ended", "NodesReady", "Upcoming"}},
 	{Rule{Health: OK}, []string{"NotGated"}},
-	{Rule{Health: OK, Suspended: true}, []string{"Disabled", "DryRun", "KillSwitch", "StoppedWhileDisabled"}},
+	{Rule{Health: OK, Suspended: true}, []string{"ControlPlanePool", "Disabled", "DryRun", "KillSwitch", "StoppedWhileDisabled"}},
 
 	{Rule{Health: Progressing, Delay: outcome.ProgressDeadline}, []string{
 		"Deleting", "GracePeriod", "Removing", "RemovingTaint", "Settling", "StartupTaint", "Syncing", "WaitingForTaints",

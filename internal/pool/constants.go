@@ -42,6 +42,9 @@ const (
 	InvalidScheduleReason = "InvalidSchedule"
 	// SchedulePausedReason: a ScheduledPool that matches the pool is paused, so the size is left unchanged.
 	SchedulePausedReason = "SchedulePaused"
+	// ControlPlanePoolReason: the schedule variable is set for a pool whose Machines run the control plane or etcd.
+	// Only workers are scheduled.
+	ControlPlanePoolReason = "ControlPlanePool"
 	// ScaleFailedReason: the pool could not be scaled. The message contains the error.
 	ScaleFailedReason = "ScaleFailed"
 	// ScalingBlockedReason: the schedule variable has set the replicas, but Cluster API cannot create or drain

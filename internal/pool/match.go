@@ -119,9 +119,17 @@ func listByKey(ctx context.Context, c client.Reader, list client.ObjectList, nam
 	return c.List(ctx, list, append(options, client.InNamespace(namespace), client.UnsafeDisableDeepCopy)...)
 }
 
-// Matches reports whether a ScheduledPool selects a pool. An invalid selector matches nothing. Only a clusterSelector
-// makes it read the pool's Cluster.
+// Matches reports whether a ScheduledPool applies to a pool: it selects the pool, and the pool is no control plane.
 func Matches(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, p Pool) (bool, error) {
+	if p.IsControlPlane() {
+		return false, nil
+	}
+	return isSelected(ctx, c, sp, p)
+}
+
+// isSelected reports whether a ScheduledPool selects a pool. An invalid selector selects nothing. Only a clusterSelector
+// makes it read the pool's Cluster.
+func isSelected(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, p Pool) (bool, error) {
 	spec := &sp.Spec
 	switch {
 	case !isInScope(sp, p):
@@ -161,25 +169,34 @@ func hasInvalidSelector(sp *v1alpha1.ScheduledPool) bool {
 
 // List returns the pools that a ScheduledPool matches, sorted by kind and name.
 func List(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool) ([]Pool, error) {
-	candidates, err := Candidates(ctx, c, sp)
-	if err != nil {
-		return nil, err
-	}
-	var pools []Pool
-	for _, p := range candidates {
-		matches, err := Matches(ctx, c, sp, p)
-		if err != nil {
-			return nil, err
-		}
-		if matches {
-			pools = append(pools, p)
-		}
-	}
-	slices.SortFunc(pools, func(a, b Pool) int { return strings.Compare(a.String(), b.String()) })
-	return pools, nil
+	workers, _, err := Selected(ctx, c, sp)
+	return workers, err
 }
 
-// OfCluster returns all pools of a Cluster, sorted by kind and name.
+// Selected is like [List], and also returns the control planes that the ScheduledPool selects but leaves alone.
+func Selected(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool) (workers, controlPlanes []Pool, err error) {
+	candidates, err := Candidates(ctx, c, sp)
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, p := range candidates {
+		selected, err := isSelected(ctx, c, sp, p)
+		switch {
+		case err != nil:
+			return nil, nil, err
+		case selected && p.IsControlPlane():
+			controlPlanes = append(controlPlanes, p)
+		case selected:
+			workers = append(workers, p)
+		}
+	}
+	byName := func(a, b Pool) int { return strings.Compare(a.String(), b.String()) }
+	slices.SortFunc(workers, byName)
+	slices.SortFunc(controlPlanes, byName)
+	return workers, controlPlanes, nil
+}
+
+// OfCluster returns all worker pools of a Cluster, sorted by kind and name.
 func OfCluster(ctx context.Context, c client.Reader, cluster client.ObjectKey) ([]Pool, error) {
 	return List(ctx, c, &v1alpha1.ScheduledPool{
 		ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace},
@@ -215,6 +232,14 @@ func Candidates(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool
 // It includes those with an invalid selector that may have matched before, because such a mistake must not change
 // the pool's size or taints.
 func Schedules(ctx context.Context, c client.Reader, p Pool) ([]*v1alpha1.ScheduledPool, error) {
+	if p.IsControlPlane() {
+		return nil, nil
+	}
+	return Selecting(ctx, c, p)
+}
+
+// Selecting is like [Schedules], but also returns the ScheduledPools that select a control plane.
+func Selecting(ctx context.Context, c client.Reader, p Pool) ([]*v1alpha1.ScheduledPool, error) {
 	scopes := p.scopes()
 	if _, indexed := c.(indexedReader); !indexed {
 		scopes = scopes[:1] // Without the index, one list returns the objects of all scopes.
@@ -227,7 +252,7 @@ func Schedules(ctx context.Context, c client.Reader, p Pool) ([]*v1alpha1.Schedu
 		}
 		for i := range list.Items {
 			sp := &list.Items[i]
-			matches, err := Matches(ctx, c, sp, p)
+			matches, err := isSelected(ctx, c, sp, p)
 			switch {
 			case err != nil:
 				return nil, err

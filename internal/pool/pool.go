@@ -99,9 +99,11 @@ func (p Pool) Size() Size {
 }
 
 // MachineSpec returns the template for the pool's Machines. It must not be modified.
-func (p Pool) MachineSpec() *clusterv1.MachineSpec {
+func (p Pool) MachineSpec() *clusterv1.MachineSpec { return &p.machineTemplate().Spec }
+
+func (p Pool) machineTemplate() *clusterv1.MachineTemplateSpec {
 	if mp, ok := p.Object.(*clusterv1.MachinePool); ok {
-		return &mp.Spec.Template.Spec
+		return &mp.Spec.Template
 	}
-	return &p.Object.(*clusterv1.MachineDeployment).Spec.Template.Spec
+	return &p.Object.(*clusterv1.MachineDeployment).Spec.Template
 }

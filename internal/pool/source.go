@@ -118,12 +118,20 @@ func (e *Evaluator) Add(objects inputs.PoolObjects, plan *schedule.Plan, errs fi
 }
 
 // Sources evaluates the ScheduledPools that match a pool and are not being deleted, with the Bookings of its Cluster.
-func (e *Evaluator) Sources(ctx context.Context, p Pool) (sources []Source, err error) {
+func (e *Evaluator) Sources(ctx context.Context, p Pool) ([]Source, error) {
+	sources, err := e.evaluateSelecting(ctx, p)
+	if p.IsControlPlane() {
+		return p.restoreControlPlane(sources), err
+	}
+	return sources, err
+}
+
+func (e *Evaluator) evaluateSelecting(ctx context.Context, p Pool) (sources []Source, err error) {
 	booked, err := e.readBookings(ctx, p.ClusterKey())
 	if err != nil {
 		return nil, err
 	}
-	matching, err := Schedules(ctx, e.Reader, p)
+	matching, err := Selecting(ctx, e.Reader, p)
 	if err != nil {
 		return nil, err
 	}
@@ -204,16 +212,32 @@ func (s Source) at(t time.Time) Source {
 // variable applies only to the MachineDeployments of a topology. It gets the Bookings that [Evaluator.Sources] has
 // read for the pool.
 func (e *Evaluator) WithVariable(sources []Source, cluster *clusterv1.Cluster, p Pool) []Source {
+	s, found := e.evaluateVariable(cluster, p)
+	if !found {
+		return sources
+	}
+	if !p.IsControlPlane() {
+		return append(sources, s)
+	}
+	restoring := p.restoreControlPlane([]Source{s})
+	if len(restoring) > 0 {
+		return append(sources, restoring...)
+	}
+	// The variable has no status, so it stays a disabled schedule, which the pool's condition reports.
+	return append(sources, Source{State: schedule.State{Wants: schedule.Keep, Reason: v1alpha1.DisabledReason}})
+}
+
+func (e *Evaluator) evaluateVariable(cluster *clusterv1.Cluster, p Pool) (Source, bool) {
 	ref, _ := variables.PoolOf(p.Object)
 	if ref.Kind != variables.MachineDeployment {
-		return sources
+		return Source{}, false
 	}
 	spec, err := variables.ScheduleOf(cluster, ref)
 	if err != nil {
-		return append(sources, Source{Problem: err.Error()})
+		return Source{Problem: err.Error()}, true
 	}
 	if spec == nil {
-		return sources
+		return Source{}, false
 	}
 	root := field.NewPath("variable " + variables.Schedule + " of " + ref.String())
 	plan, errs := schedule.NewPlan(schedule.Inputs{Own: spec.Schedule}, root)
@@ -225,7 +249,7 @@ func (e *Evaluator) WithVariable(sources []Source, cluster *clusterv1.Cluster, p
 	default:
 		s.Inside, s.Outside = ptr.To(Exactly(*spec.Replicas.Inside)), Exactly(*spec.Replicas.Outside)
 	}
-	return append(sources, e.booked[p.ClusterKey()].addTo(s, e.Now))
+	return e.booked[p.ClusterKey()].addTo(s, e.Now), true
 }
 
 func revisionOf(objects inputs.PoolObjects) string {

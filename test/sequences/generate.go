@@ -243,6 +243,7 @@ func (g generator) disturb(t *rapid.T) {
 			func() { g.do("replace the pool with its manifest").event = replacePool },
 			func() { g.restoreOldBackup(func() { g.advanceClock(t) }, anyWait.Draw(t, "disconnected")) },
 			func() { g.actOnNodes(t) },
+			g.makeControlPlane,
 			func() { g.do("copy the pool").event = copyPool },
 			func() { g.do("finish the Pod on one Node").event = finishPod },
 			func() { g.do("start a rollout").event = rollOut },

@@ -40,6 +40,7 @@ var (
 		{"work is protected", workIsProtected},
 		{"work is protected", removedNodesHadNotice},
 		{"usable Nodes stay", usableNodesStay},
+		{"no accidental removal", controlPlanesAreLeftAlone},
 		{"sizes are not lost", noOutdatedSize},
 		{"it converges", transitionsDoNotWait},
 		{"it converges", validSchedulesStillAdd},
@@ -98,6 +99,15 @@ func noAccidentalRemoval(h *history) string {
 	return ""
 }
 
+// controlPlanesAreLeftAlone checks the Nodes. noAccidentalRemoval checks the replicas, as for any pool without a schedule.
+func controlPlanesAreLeftAlone(h *history) string {
+	tainted := h.now.NotifiedNodes > h.before.NotifiedNodes || h.now.ClosedNodes > h.before.ClosedNodes+h.before.NotifiedNodes
+	if h.now.controlPlane && tainted {
+		return "a Node of a control plane got a shutdown taint"
+	}
+	return ""
+}
+
 func workIsProtected(h *history) string {
 	if h.now.isPaused() && (h.before.ClosedNodes != h.now.ClosedNodes || h.before.NotifiedNodes != h.now.NotifiedNodes) {
 		return "a pause changed which Nodes accept Pods"
@@ -106,7 +116,13 @@ func workIsProtected(h *history) string {
 }
 
 func noOutdatedSize(h *history) string {
-	if h.now.Replicas > max(h.ownMax, h.wish.size.Min, h.ownBounds.Min) {
+	allowed := max(h.ownMax, h.wish.size.Min, h.ownBounds.Min)
+	if h.now.controlPlane { // It returns to its daytime size.
+		for _, one := range h.now.schedules {
+			allowed = max(allowed, one.inside.Min)
+		}
+	}
+	if h.now.Replicas > allowed {
 		return "the pool grew to a size that is neither scheduled nor its own"
 	}
 	return ""

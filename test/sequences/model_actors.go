@@ -54,6 +54,10 @@ func (m *model) inject(a Action) Size {
 		m.editAll(m.machines(), repair)
 	case dropStatus:
 		m.dropStatus()
+	case labelControlPlane:
+		md := m.pool().DeepCopy()
+		md.Spec.Template.Labels = map[string]string{clusterv1.MachineControlPlaneLabel: "true"}
+		m.put(md)
 	case addNode:
 		return m.autoscale(1, nil)
 	case removeNode:

@@ -122,10 +122,15 @@ type Setup struct {
 	clusterPaused, drainsBlocked, noBoots bool
 	// disconnected is true if Cluster API cannot look up the Nodes of restored Machines.
 	disconnected bool
+	// controlPlane is true if the pool's Machine template has the label of a control plane.
+	controlPlane bool
 }
 
-// enabled returns the enabled schedules, with the hours of the SharedSchedule filled in.
+// enabled returns the enabled schedules, with the hours of the SharedSchedule filled in. A control plane has none.
 func (s Setup) enabled() (all [slots]spec) {
+	if s.controlPlane {
+		return all
+	}
 	for i, one := range s.schedules {
 		if one.shared {
 			one.hours = s.sharedHours

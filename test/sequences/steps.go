@@ -54,6 +54,7 @@ const (
 	replacePool
 	copyPool
 	dropStatus
+	labelControlPlane
 )
 
 // Sequence is a pool and the actions that happen to it.
@@ -133,6 +134,13 @@ func (s *Sequence) togglePause(slot int) {
 
 func (s *Sequence) toggleManager() {
 	s.toggle("stop the manager", "start the manager", func(s *Setup) *bool { return &s.ManagerDown })
+}
+
+// makeControlPlane has the same effect as an upgrade from a release that scheduled control planes.
+func (s *Sequence) makeControlPlane() {
+	a := s.do("label the pool's Machines as a control plane")
+	a.event = labelControlPlane
+	a.controlPlane = true
 }
 
 // restore follows docs/operations/backup.md.

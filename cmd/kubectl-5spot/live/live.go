@@ -72,10 +72,17 @@ func NewReader(management *rest.Config) (Reader, error) {
 	return Reader{management: c}, err
 }
 
-// WithWarnings returns a Reader that writes a warning to w if missing permissions make a result incomplete.
+// WithWarnings returns a Reader that writes a warning to w if a result is incomplete, such as for missing permissions.
 func (r Reader) WithWarnings(w io.Writer) Reader {
 	r.warnings = rest.NewWarningWriter(w, rest.WarningWriterOptions{Deduplicate: true})
 	return r
+}
+
+func (r Reader) warn(message string) {
+	const persistentWarning = 299 // The only code that client-go prints.
+	if r.warnings != nil {
+		r.warnings.HandleWarningHeader(persistentWarning, "", message)
+	}
 }
 
 // Shared reads the SharedSchedules that a ScheduledMachine references and adds them to the map named

@@ -42,12 +42,15 @@ type Pending struct {
 }
 
 // PoolChanges returns the current and the resulting size of each pool that a ScheduledPool matches, under all the
-// schedules of that pool.
+// schedules of that pool. It warns about selected control planes, which are not scheduled.
 func (r Reader) PoolChanges(ctx context.Context, sp *v1alpha1.ScheduledPool, pending Pending, now time.Time) ([]preview.PoolChange, error) {
 	c := pool.Indexed(afterApply{r.Snapshot(false).management, pending})
-	matching, err := pool.List(ctx, c, sp)
+	matching, controlPlanes, err := pool.Selected(ctx, c, sp)
 	if err != nil {
 		return nil, wrapReadError("the pools of ScheduledPool "+sp.Name, err)
+	}
+	if len(controlPlanes) > 0 {
+		r.warn(pool.DescribeControlPlanes(controlPlanes...))
 	}
 	evaluator := pool.Evaluator{Reader: c, Now: now}
 	changes := make([]preview.PoolChange, len(matching))
@@ -69,6 +72,9 @@ func (r Reader) PoolNames(ctx context.Context, namespace, cluster string) []stri
 	var first, others []string
 	for _, p := range pools {
 		name := fmt.Sprintf("%s %s of Cluster %s", p.Kind(), cmp.Or(p.TopologyName(), p.GetName()), p.ClusterName())
+		if p.IsControlPlane() {
+			name += " (a control plane, which is not scheduled)"
+		}
 		if p.ClusterName() == cluster {
 			first = append(first, name)
 		} else {

@@ -142,9 +142,8 @@ func (r Reader) listOrWarn(ctx context.Context, list client.ObjectList, namespac
 		return err
 	}
 	kind, err := r.management.GroupVersionKindFor(list)
-	if err == nil && r.warnings != nil {
-		const persistentWarning = 299 // The only code that client-go prints.
-		r.warnings.HandleWarningHeader(persistentWarning, "", "you may not list "+strings.TrimSuffix(kind.Kind, "List")+
+	if err == nil {
+		r.warn("you may not list " + strings.TrimSuffix(kind.Kind, "List") +
 			"s, so Machines and Nodes of scheduled pools may be missing: ask for that RBAC permission")
 	}
 	return err

@@ -149,7 +149,10 @@ func (r Reader) ExplainSchedulesOf(ctx context.Context, o client.Object) ([]expl
 	for _, sp := range schedules {
 		answers, zone = append(answers, explain.ScheduledPool(sp)), cmp.Or(zone, r.sharedTimezone(ctx, sp), sp.Spec.Schedule.Timezone)
 	}
-	if len(schedules) == 0 {
+	switch {
+	case p.IsControlPlane():
+		answers = append(answers, explain.Answer{Says: pool.DescribeControlPlanes(p) + "."})
+	case len(schedules) == 0:
 		answers = append(answers, explain.Answer{Says: "No ScheduledPool matches it."})
 	}
 	return explain.InZone(zone, answers...), schedules, nil

@@ -20,6 +20,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -133,4 +134,24 @@ func TestPoolChangesCombinesManifestsWithTheSchedulesInTheCluster(t *testing.T) 
 	g.Expect(fmt.Sprint(see(scheduled("office", "dev", 0)).Pools)).To(Equal("[MachineDeployment workers of Cluster dev changes from 5 to 2 (ScheduledPool base sets the size)]"))
 	g.Expect(see(scheduled("new", "dve", 0)).Notes).To(ContainElement(MatchRegexp("^No pool matches.* has MachineDeployment workers of Cluster dev.$")))
 	g.Expect(see(scheduled("new", "dve", 0)).Pool.Lines()).NotTo(ContainElement(ContainSubstring("saved")))
+}
+
+func TestPreviewAndExplainNameAControlPlaneThatIsNotScheduled(t *testing.T) {
+	g := NewWithT(t)
+	const notScheduled = "MachineDeployment etcd is not scheduled, because the label rke.cattle.io/etcd-role"
+	sp := &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Name: "nightly"}}
+	sp.Spec.ClusterName = "dev"
+	sp.Spec.Selector = &metav1.LabelSelector{}
+	md := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Name: "etcd"}}
+	md.Spec.ClusterName = "dev"
+	md.Spec.Template.Labels = map[string]string{"rke.cattle.io/etcd-role": "true"}
+	c, _ := countingClient(g, []client.Object{sp, md})
+	var warnings strings.Builder
+	r := Reader{management: c}.WithWarnings(&warnings)
+
+	g.Expect(r.PoolChanges(t.Context(), sp, Pending{}, time.Now())).To(BeEmpty())
+	g.Expect(warnings.String()).To(ContainSubstring(notScheduled))
+	answers, _, err := r.ExplainSchedulesOf(t.Context(), md)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(answers).To(ContainElement(HaveField("Says", HavePrefix(notScheduled))))
 }

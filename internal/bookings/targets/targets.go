@@ -211,7 +211,7 @@ func explainNoPools(spec v1alpha1.BookingSpec, schedules []pool.Source) Result {
 	named := slices.IndexFunc(schedules, func(s pool.Source) bool { return s.Name == spec.ScheduledPool })
 	switch {
 	case spec.ScheduledPool == "":
-		return mismatch(reason, "spec.clusterName: no pool of Cluster %s is scaled down outside a schedule. "+
+		return mismatch(reason, "spec.clusterName: no worker pool of Cluster %s is scaled down outside a schedule. "+
 			"To book a peak or a ScheduledMachine, name it in spec.scheduledPool or spec.scheduledMachine, or with --schedule", spec.ClusterName)
 	case named < 0:
 		return mismatch(reason, "spec.scheduledPool: no pool of Cluster %s has a ScheduledPool %s: list them with `kubectl 5spot status -o wide`",

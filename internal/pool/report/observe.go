@@ -51,6 +51,8 @@ type Observation struct {
 	Cluster *clusterv1.Cluster
 	// pools excludes pools that are being deleted, alone or with their Cluster.
 	pools []observedPool
+	// controlPlanes names the selected pools that are not scheduled. It is usually empty.
+	controlPlanes string
 	// NoMachinePools explains why MachinePools are unavailable. It is empty if they can be read.
 	NoMachinePools string
 }
@@ -92,10 +94,11 @@ func Observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, v
 			return seen, err
 		}
 	}
-	matching, err := pool.List(ctx, c, sp)
+	matching, controlPlanes, err := pool.Selected(ctx, c, sp)
 	if err != nil {
 		return seen, err
 	}
+	seen.controlPlanes = pool.DescribeControlPlanes(controlPlanes...)
 	reader := Reader{Evaluator: &evaluator, VariableEnabled: variableEnabled}
 	reports := pool.ReportsOf(sp)
 	clusters := map[string]*clusterv1.Cluster{sp.Spec.ClusterName: seen.Cluster}

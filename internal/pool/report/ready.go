@@ -97,6 +97,14 @@ func readyCondition(seen Observation) metav1.Condition {
 	return ready
 }
 
+// withControlPlanes adds the selected pools that are not scheduled to the message of Ready.
+func withControlPlanes(ready metav1.Condition, seen Observation) metav1.Condition {
+	if seen.controlPlanes != "" {
+		ready.Message = strings.TrimSuffix(ready.Message, ".") + ". " + seen.controlPlanes
+	}
+	return ready
+}
+
 // describeBookedClusters returns a sentence that explains why pools run while their schedule is inactive, or "".
 func describeBookedClusters(all []observedPool) string {
 	var booked []string
@@ -160,6 +168,8 @@ func explainNoPools(seen Observation) (reason, message string) {
 			spec.ClusterName, seen.ScheduledPool.Namespace)
 	case seen.Cluster != nil && !seen.Cluster.DeletionTimestamp.IsZero():
 		return v1alpha1.ClusterDeletingReason, fmt.Sprintf("Cluster %s is being deleted", spec.ClusterName)
+	case seen.controlPlanes != "":
+		return v1alpha1.PoolNotFoundReason, "No pool of workers matches: select one, or delete this ScheduledPool"
 	case spec.MachineDeployment != "":
 		return v1alpha1.PoolNotFoundReason, fmt.Sprintf(missingPool, spec.ClusterName, "MachineDeployment", spec.MachineDeployment, "spec.machineDeployment")
 	case spec.MachinePool != "" && seen.NoMachinePools != "":

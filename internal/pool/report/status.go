@@ -56,7 +56,7 @@ func ComputeStatus(seen Observation, now time.Time) ctrl.Result {
 	setScheduleStatus(sp, seen.plan, *state, now)
 	tainted := taintedCondition(seen)
 	setTaintConditions(sp, tainted)
-	status.Set(sp, withTaints(readyCondition(seen), tainted))
+	status.Set(sp, withControlPlanes(withTaints(readyCondition(seen), tainted), seen))
 	setRiskCondition(sp, controlled)
 	setLeftBehindCondition(sp, controlled)
 	if sp.Spec.StartEarly == v1alpha1.StartEarlyAuto {

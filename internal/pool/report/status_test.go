@@ -97,6 +97,17 @@ func TestReadyCondition(t *testing.T) {
 		{"the selector is invalid", func(f *fixture) {
 			f.sp.Spec.MachineDeployment, f.sp.Spec.Selector = "", &metav1.LabelSelector{MatchLabels: map[string]string{"env": "a b"}}
 		}, "False/InvalidSpec: spec.selector.matchLabels", true},
+		{"a selector also selects a control plane", func(f *fixture) {
+			f.sp.Spec.MachineDeployment = ""
+			f.sp.Spec.Selector = &metav1.LabelSelector{}
+			etcd := f.md.DeepCopy()
+			etcd.Name = "etcd"
+			etcd.Spec.Template.Labels = map[string]string{"rke.cattle.io/etcd-role": "true"}
+			f.others = append(f.others, etcd)
+		}, "True/AtDesiredSize: 2 of 2 Nodes.* MachineDeployment etcd is not scheduled, because the label rke.cattle.io/etcd-role", false},
+		{"the only pool is a control plane", func(f *fixture) {
+			f.md.Spec.Template.Labels = map[string]string{clusterv1.MachineControlPlaneLabel: ""}
+		}, "False/PoolNotFound: No pool of workers matches.* MachineDeployment office is not scheduled", true},
 		{"the schedule is disabled", func(f *fixture) { f.sp.Spec.Schedule.Enabled = ptr.To(false) }, "True/Disabled", false},
 		{"the Cluster is missing", func(f *fixture) { f.cluster.Name = "other" }, "False/ClusterNotFound", true},
 		{"the pool is missing", func(f *fixture) { f.md.Name = "other" }, "False/PoolNotFound: .*spec.machineDeployment", true},

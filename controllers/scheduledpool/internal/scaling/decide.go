@@ -136,9 +136,12 @@ func replicasScheduled(status metav1.ConditionStatus, reason, message string) *m
 func (o *observed) release(d decision, replicasPin *ownership.Pin) decision {
 	d.cause = "the pool no longer has an enabled schedule"
 	announcement := d.Announcement()
-	if announcement != "" {
+	switch {
+	case announcement != "":
 		d.condition = replicasScheduled(metav1.ConditionTrue, pool.SettlingReason, announcement)
-	} else if len(o.sources) > 0 {
+	case len(o.sources) > 0 && o.pool.IsControlPlane():
+		d.condition = replicasScheduled(metav1.ConditionFalse, pool.ControlPlanePoolReason, pool.DescribeControlPlanes(o.pool))
+	case len(o.sources) > 0:
 		d.condition = notScaling(v1alpha1.DisabledReason, "enabled is false in "+o.sources[0].String())
 	}
 	if replicasPin != nil {

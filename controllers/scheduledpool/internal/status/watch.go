@@ -117,7 +117,7 @@ func (r *Reconciler) requestsForNodesOf(cluster client.ObjectKey) handler.MapFun
 }
 
 func (r *Reconciler) schedulesOfPool(ctx context.Context, o client.Object) ([]*v1alpha1.ScheduledPool, error) {
-	return pool.Schedules(ctx, pool.Indexed(r.Client), pool.Of(o))
+	return pool.Selecting(ctx, pool.Indexed(r.Client), pool.Of(o))
 }
 
 // schedulesOfMember returns the ScheduledPools that match the pool of a Machine or MachineSet.

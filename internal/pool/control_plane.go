@@ -1,0 +1,91 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package pool
+
+import (
+	"fmt"
+
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// Only workers are scheduled. Rancher runs the control plane and etcd in MachineDeployments, and removing their Machines
+// destroys the cluster.
+
+// rancherRoleLabels have the value "true" in the Machine template of a pool with that role.
+var rancherRoleLabels = []string{"rke.cattle.io/control-plane-role", "rke.cattle.io/etcd-role"}
+
+// IsControlPlane reports whether the pool's Machines run the control plane or etcd.
+func (p Pool) IsControlPlane() bool { return p.controlPlaneLabel() != "" }
+
+// controlPlaneLabel returns the label of the Machine template that marks a control plane, or "".
+func (p Pool) controlPlaneLabel() string {
+	labels := p.machineTemplate().Labels
+	_, found := labels[clusterv1.MachineControlPlaneLabel]
+	if found { // Cluster API ignores the value, which is usually empty.
+		return clusterv1.MachineControlPlaneLabel
+	}
+	for _, key := range rancherRoleLabels {
+		value, found := labels[key]
+		if found && value != "false" {
+			return key
+		}
+	}
+	return ""
+}
+
+// DescribeControlPlanes explains why pools of control planes are not scheduled. It returns "" if there are none.
+func DescribeControlPlanes(pools ...Pool) string {
+	if len(pools) == 0 {
+		return ""
+	}
+	message := fmt.Sprintf("%s is not scheduled, because the label %s of its Machine template marks a control plane", pools[0], pools[0].controlPlaneLabel())
+	if len(pools) == 1 {
+		return message
+	}
+	var others []string
+	for _, p := range pools[1:] {
+		others = append(others, p.String())
+	}
+	return message + ". The same applies to " + status.JoinTruncated(others)
+}
+
+// restoreControlPlane returns the schedules that keep a control plane below their inside size, changed so that they ask
+// for that size at all times. The result is empty unless the pool was scaled down by an earlier release, or before it got
+// its label. It is empty again once the pool has grown, and the manager then releases the pool.
+//
+// A hibernated pool needs no schedule for this, because the release restores its saved size.
+func (p Pool) restoreControlPlane(sources []Source) (restoring []Source) {
+	state := p.State()
+	if state.Applied.Mode != Sized {
+		return nil
+	}
+	for _, s := range sources {
+		if !s.counts() || s.usesOwnSize() {
+			continue
+		}
+		if max(state.Replicas, state.Applied.Size.Min) >= s.Inside.Min {
+			continue
+		}
+		s.Outside = Largest(*s.Inside, state.Size())
+		s.Inside = new(s.Outside)
+		s.Notices = nil
+		restoring = append(restoring, s)
+	}
+	return restoring
+}
