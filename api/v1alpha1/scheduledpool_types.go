@@ -81,8 +81,9 @@ type ScheduledPoolSpec struct {
 	// +optional
 	Inside *PoolSize `json:"inside,omitempty"`
 
-	// outside is the size of each pool while the schedule is inactive. If it is omitted, the schedule only raises
-	// each pool to the size in inside while it is active. At least one of inside and outside must be set.
+	// outside is the size of each pool while the schedule is inactive. Without inside, it is a ceiling: it lowers
+	// the pool's own replicas and autoscaler bounds, and never raises them. If outside is omitted, the schedule
+	// only raises each pool to the size in inside while it is active. At least one of inside and outside must be set.
 	// +optional
 	Outside PoolSize `json:"outside,omitzero"`
 
@@ -149,12 +150,13 @@ type ScheduledPoolSpec struct {
 // +kubebuilder:validation:XValidation:rule=`!has(self.min) || !has(self.max) || self.min <= self.max`,message=`must not be less than min`,fieldPath=.max
 type PoolSize struct {
 	// replicas is the number of Machines. If the pool has cluster-autoscaler annotations, both bounds are set
-	// to this number. It cannot be combined with min or max.
+	// to this number, except that hibernation raises neither. It cannot be combined with min or max.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Replicas *int32 `json:"replicas,omitempty"`
 
-	// min is the lower bound for the cluster-autoscaler. A smaller pool is scaled up to it. It requires max.
+	// min is the lower bound for the cluster-autoscaler. A smaller pool is scaled up to it, unless it hibernates.
+	// It requires max.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Min *int32 `json:"min,omitempty"`

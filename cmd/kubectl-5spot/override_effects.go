@@ -27,6 +27,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -170,12 +171,13 @@ func machineEffect(sm *v1alpha1.ScheduledMachine, on bool, plan *schedule.Plan, 
 }
 
 // poolEffect describes the size in the spec, for pools that could not be read.
-func poolEffect(pool *v1alpha1.ScheduledPool, on bool) []string {
-	switch {
-	case on:
-		return []string{"The scheduled size of each pool is " + preview.FormatSize(pool.Spec.Inside) + "."}
-	case shutdown.ForPool(pool.Spec).GracePeriod > 0:
-		return []string{fmt.Sprintf("The scheduled size of each pool is %s. Surplus Machines have a grace period of %s.", preview.FormatSize(&pool.Spec.Outside), pool.Spec.GracefulShutdownTimeout)}
+func poolEffect(sp *v1alpha1.ScheduledPool, on bool) []string {
+	if on {
+		return []string{"The scheduled size of each pool is " + preview.FormatSize(sp.Spec.Inside) + "."}
 	}
-	return []string{"The scheduled size of each pool is " + preview.FormatSize(&pool.Spec.Outside) + "."}
+	effect := "The scheduled size of each pool is " + preview.FormatSize(&sp.Spec.Outside) + pool.CeilingSuffix(sp.Spec.Inside, sp.Spec.Outside) + "."
+	if shutdown.ForPool(sp.Spec).GracePeriod > 0 {
+		effect += fmt.Sprintf(" Surplus Machines have a grace period of %s.", sp.Spec.GracefulShutdownTimeout)
+	}
+	return []string{effect}
 }

@@ -88,7 +88,7 @@ func wanted(s State, sources []Source) Goal {
 	goal := Goal{Target: combine(sources), Own: s.ownSize()}
 	switch {
 	case !goal.needsOwnSize():
-		goal.Wanted = goal.Target.Size
+		goal.Wanted = goal.Target.sizeFor(s)
 	case goal.Own.Size().Covers(goal.Target.Size):
 		goal.Wanted = goal.Own.Size()
 		goal.IsAwake = true

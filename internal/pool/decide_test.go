@@ -103,3 +103,17 @@ func TestDecideKeepsAnEarlyStartIfARestoreLosesTheLeadTime(t *testing.T) {
 	in.State, in.Now = Decide(in).State, source.State.Until.Add(-time.Second)
 	g.Expect(Decide(in).Replicas).To(BeEquivalentTo(3))
 }
+
+func TestDecideKeepsTheMachineThatAnEarlierReleaseAddedToAParkedPool(t *testing.T) {
+	g := NewWithT(t)
+	source := off(nil)
+	source.Outside = Exactly(1)
+	state := Decide(Input{State: State{Replicas: 3}, Sources: []Source{source}, Now: morning}).State
+	state.Saved.Replicas = new(int32(0))
+
+	d := Decide(Input{State: state, Sources: []Source{source}, Now: morning})
+
+	g.Expect(d.Annotations()).To(Equal(state.Annotations()))
+	g.Expect(d.Replicas).To(BeEquivalentTo(1))
+	g.Expect(d.Excess()).To(BeZero())
+}

@@ -34,10 +34,14 @@ func (g Goal) needsOwnSize() bool { return g.Target.Own || !g.isScheduled() }
 
 // Limit returns the largest number of replicas that the schedules allow.
 func (g Goal) Limit() int32 {
-	if g.needsOwnSize() {
+	switch {
+	case g.needsOwnSize():
 		return max(g.Wanted.Max, g.Own.Replicas)
+	case g.Target.isCeiling():
+		return max(g.Wanted.Max, min(g.Own.Replicas, g.Target.Outside.Max))
+	default:
+		return g.Wanted.Max
 	}
-	return g.Wanted.Max
 }
 
 // Remaining returns the number of replicas that a scale-down leaves.

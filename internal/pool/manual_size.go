@@ -42,8 +42,8 @@ func (c situation) trackManualSize(s State) manualSize {
 		return s.seen.Manual
 	}
 	regular := c.Target.withoutBookings()
-	hasRegularSize := !s.seen.Own && s.Applied.Size == regular.Size
-	if !hasRegularSize {
+	hasRegularSize := s.Applied.Size == regular.sizeFor(s) || regular.hasWholeCeiling(s)
+	if s.seen.Own || !hasRegularSize {
 		return s.seen.Manual
 	}
 	return manualSize{Replicas: s.Replicas, Scheduled: regular.Size.Max, Since: regular.Since}

@@ -98,7 +98,9 @@ func (g Goal) isDue(s State, transition bool) bool {
 	switch {
 	case transition, s.seen.Settling.Transition, s.seen.Settling.Due:
 		return true
-	case s.Applied.Mode != record.Mode, s.Applied.Size != record.Size:
+	case s.Applied.Mode != record.Mode:
+		return true
+	case s.Applied.Size != record.Size && !g.Target.hasWholeCeiling(s):
 		return true
 	case g.IsAwake:
 		return false

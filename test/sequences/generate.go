@@ -29,6 +29,8 @@ var (
 	anyHours   = rapid.SampledFrom(allHours)
 	anyInside  = rapid.SampledFrom([]Size{{}, exactly(3), exactly(1), exactly(4), between(2, 5), between(0, 3)})
 	anyOutside = rapid.SampledFrom([]Size{exactly(0), exactly(1), {}, between(0, 2)})
+	// anyCeiling can exceed the replicas and the bounds of a pool.
+	anyCeiling = rapid.SampledFrom([]Size{exactly(2), exactly(4), between(2, 5)})
 	anyBounds  = rapid.SampledFrom([]Size{{}, {}, between(1, 3), between(0, 4)})
 	anyWait    = rapid.SampledFrom([]time.Duration{time.Hour, 20 * time.Second, 2 * time.Minute, 12 * time.Hour, 26 * time.Hour})
 	anyGrace   = rapid.SampledFrom([]time.Duration{0, 4 * time.Hour, 0, gracePeriod, 5 * time.Minute})
@@ -81,6 +83,9 @@ func (g generator) spec(t *rapid.T, slot int) spec {
 	}
 	if !s.inside.Set && !s.outside.Set {
 		s.outside = exactly(0)
+	}
+	if g.forModel && !s.inside.Set && sometimes.Draw(t, "high ceiling") {
+		s.outside = anyCeiling.Draw(t, "ceiling")
 	}
 	if s.shared = sometimes.Draw(t, "shared"); s.shared {
 		s.hours = hours{}

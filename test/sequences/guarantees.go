@@ -47,6 +47,7 @@ var (
 	}
 	atRestChecks = []check{
 		{"sizes are not lost", sizesAreNotLost},
+		{"sizes are not lost", hibernationOnlyLowers},
 		{"it converges", itConverges},
 		{"taints have one owner", noticesHaveACause},
 		{"status is true", statusIsTrue},
@@ -54,9 +55,17 @@ var (
 	}
 )
 
+// surelyWanted returns the replicas that a wish protects. The end of a raise can take a pool below its ceiling.
+func (h *history) surelyWanted(w wish) int32 {
+	if w.ceiling.Set && h.raised {
+		return max(w.raisedTo, min(h.ownMin, w.ceiling.Max))
+	}
+	return w.size.Max
+}
+
 // allows reports whether a wish lets the manager shrink the pool to the given replicas.
 func (h *history) allows(w wish, replicas int32) bool {
-	return w.scheduled && replicas >= w.size.Max && (!w.own || h.raised && replicas >= h.ownMin)
+	return w.scheduled && replicas >= h.surelyWanted(w) && (!w.own || h.raised && replicas >= h.ownMin)
 }
 
 func noAccidentalRemoval(h *history) string {
@@ -174,8 +183,28 @@ func itConverges(h *history) string {
 	case h.wish.own || h.scaledByHand:
 	case h.now.Replicas < size.Min, h.now.Replicas > size.Max && !h.wish.raised:
 		return "the pool does not have its scheduled size of " + size.String()
+	case h.wish.ceiling.Set:
 	case size.Bounds && h.now.Bounds != size && !h.mayHoldMaximum() && !h.wish.raised:
 		return "the pool does not have its scheduled bounds of " + size.String()
+	}
+	return ""
+}
+
+// hibernationOnlyLowers compares a hibernating pool with its own size. noOutdatedSize checks that it does not grow.
+func hibernationOnlyLowers(h *history) string {
+	ceiling := h.wish.ceiling
+	fewest := min(h.ownMin, ceiling.Min)
+	if h.ownBounds.Set {
+		fewest = min(fewest, h.ownBounds.Min)
+	}
+	switch {
+	case !ceiling.Set, h.scaledByHand, h.wish.raised:
+	case h.now.Replicas < fewest:
+		return "the pool is below both its own size and its outside size"
+	case h.now.Bounds.Max > ceiling.Max:
+		return "the autoscaler can exceed the outside size of " + ceiling.String()
+	case h.ownBounds.Set && h.now.Bounds.Min > h.ownBounds.Min && !h.mayHoldMaximum():
+		return "hibernation raised the minimum of the bounds " + h.ownBounds.String()
 	}
 	return ""
 }

@@ -192,7 +192,7 @@ func (h *history) noteResult() {
 		for _, m := range h.removed() {
 			h.drains[m.uid] = h.newDrain()
 		}
-		if h.now.Replicas <= h.wish.size.Max {
+		if h.now.Replicas <= h.surelyWanted(h.wish) {
 			h.tooLargeSince = time.Time{}
 		}
 	}

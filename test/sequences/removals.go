@@ -69,8 +69,8 @@ func (h *history) trackRemovals(previous wish) {
 	}
 	for i := range h.replicas {
 		r := &h.replicas[i]
-		wasWanted := previous.size.Max > int32(i)
-		if wasWanted || previous.own || h.wasScaledByHand {
+		wasWanted := h.surelyWanted(previous) > int32(i)
+		if previous.size.Max > int32(i) || previous.own || h.wasScaledByHand {
 			r.maybeWanted = h.now.Now
 		}
 		if wasWanted && h.isUndisturbedSince(h.now.Now) {
@@ -99,7 +99,7 @@ func (h *history) trackGracePeriod(previous wish) {
 	if wasAwake && !h.wish.own { // Waking has ended the earlier scale-down, with the grace periods of deleted schedules.
 		h.tooLargeSince = time.Time{}
 	}
-	tooLarge := h.startingReplicas() > h.wish.size.Max && (!h.wish.own || h.raised)
+	tooLarge := h.startingReplicas() > h.surelyWanted(h.wish) && (!h.wish.own || h.raised)
 	switch {
 	case tooLarge && h.tooLargeSince.IsZero():
 		h.tooLargeSince = h.now.Now

@@ -179,6 +179,10 @@ type wish struct {
 	// own is true if the pool should have its own size, or size if that is larger.
 	own  bool
 	size Size
+	// ceiling is set while the pool hibernates. It is part of the maximum of size, but only applies to a larger pool.
+	// raisedTo is the maximum of the active schedules without outside.
+	ceiling  Size
+	raisedTo int32
 	// usesOwn is true if a schedule omits a size, and raised is true if one without outside is active.
 	usesOwn, raised bool
 	// explicit is true if a schedule has both sizes.
@@ -212,11 +216,13 @@ func (s Setup) wish() wish {
 			w.size, w.raised = w.size.orLarger(one.inside), true
 		}
 	}
+	w.raisedTo = w.size.Max
 	switch {
 	case explicit.Set:
 		w.size, w.explicit = w.size.orLarger(explicit), true
 	case asleep.Set && !awake:
-		w.size = w.size.orLarger(asleep)
+		w.ceiling = asleep
+		w.size = w.size.orLarger(Size{Max: asleep.Max, Set: true})
 	default:
 		w.own = true
 	}

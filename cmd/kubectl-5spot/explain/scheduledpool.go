@@ -55,7 +55,8 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 	if sp.Spec.Outside == (v1alpha1.PoolSize{}) {
 		a.addReason(fmt.Sprintf("Each pool should have at least %s inside the schedule.", inside))
 	} else {
-		a.addReason(fmt.Sprintf("Each pool should have %s inside the schedule and size %s outside it.", inside, pool.SizeOf(sp.Spec.Outside)))
+		a.addReason(fmt.Sprintf("Each pool should have %s inside the schedule and size %s outside it%s.",
+			inside, pool.SizeOf(sp.Spec.Outside), pool.CeilingSuffix(sp.Spec.Inside, sp.Spec.Outside)))
 	}
 	for _, taint := range sp.Spec.NodeTaints {
 		a.addReason("Each Node should have the taint " + taints.Format(taint) + ".")

@@ -141,7 +141,7 @@ func FormatSize(size *v1alpha1.PoolSize) string {
 
 // Lines returns the sizes and machine-hours as lines of text.
 func (s *PoolSizes) Lines() []string {
-	lines := []string{"On: " + FormatSize(s.Inside), "Off: " + FormatSize(&s.Outside)}
+	lines := []string{"On: " + FormatSize(s.Inside), "Off: " + FormatSize(&s.Outside) + pool.CeilingSuffix(s.Inside, s.Outside)}
 	basis := s.hoursBasis()
 	if len(basis.schedules) > 1 {
 		lines = append(lines, "The machine-hours result from "+strings.Join(basis.schedules, " and ")+" together")

@@ -32,6 +32,27 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/fleetfixture"
 )
 
+func TestPreviewOfHibernationSavesNothingOnAPoolBelowTheOutsideSize(t *testing.T) {
+	g := NewWithT(t)
+	f := fleetfixture.Fleet{Now: time.Date(2026, 12, 6, 12, 0, 0, 0, time.UTC)} // A Sunday.
+	md := f.Deployment("dev", "workers", 1)
+	sp := f.Schedule(md, "office", fleetfixture.Weekdays("08:00", "18:00"), 0)
+	sp.Spec.Inside = nil
+	sp.Spec.Outside.Replicas = new(int32(2))
+	decision, err := (&pool.Evaluator{Reader: f.Client(), Now: f.Now}).Decide(t.Context(), pool.Of(md))
+	g.Expect(err).NotTo(HaveOccurred())
+	p, err := Pool(inputs.PoolObjects{ScheduledPool: sp}, nil, f.Now, "", 1)
+	g.Expect(err).NotTo(HaveOccurred())
+
+	p.SeePools([]PoolChange{NewPoolChange(pool.Of(md), nil, decision)}, nil, nil)
+
+	g.Expect(p.Pools).To(HaveExactElements(HaveField("Message", "stays at 1")))
+	g.Expect(p.Pool.Lines()).To(ContainElements(
+		"Off: 2 Machines, or its own size if that is smaller",
+		"Machine-hours: 168, compared with 168 if always on",
+	))
+}
+
 func TestPreviewOfANewScheduledPoolNamesAnotherOwnerOfTheSize(t *testing.T) {
 	const order = ".*only after you have applied the schedule"
 	flux := []metav1.ManagedFieldsEntry{{

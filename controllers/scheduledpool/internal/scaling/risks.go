@@ -158,13 +158,13 @@ func (o *observed) templateRisk() string {
 // needsCapacity reports whether only the autoscaler creates the first Node of a window, and the pool has no
 // capacity annotations for it.
 func (o *observed) needsCapacity() bool {
-	inside := o.target.Outside
+	var inside pool.Size
 	for _, source := range o.target.Sources {
 		switch own := o.scheduled.Own; {
 		case source.Inside == nil:
 			inside = pool.Largest(inside, pool.Size{Min: own.Replicas, Max: own.Size().Max})
 		case !source.OnlyRaises:
-			inside = pool.Largest(inside, *source.Inside)
+			inside = pool.Largest(inside, pool.Largest(*source.Inside, source.Outside))
 		}
 	}
 	all := o.pool.GetAnnotations()

@@ -1,0 +1,72 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+func hibernationTo(ceiling Size) spec { return spec{hours: byDay, outside: ceiling} }
+
+func TestHibernationOnlyLowersThePool(t *testing.T) {
+	for name, row := range map[string]struct {
+		replicas        int32
+		bounds, outside Size
+		want            []string
+	}{
+		"a parked pool":                    {0, Size{}, exactly(1), nil},
+		"a parked pool with bounds":        {0, between(0, 4), exactly(1), []string{"18:00:00 0 in 0-1", "08:00:00 0 in 0-4"}},
+		"a pool at the ceiling":            {1, Size{}, exactly(1), nil},
+		"a pool above the ceiling":         {3, Size{}, exactly(1), []string{"18:00:00 1", "08:00:00 3"}},
+		"bounds above the ceiling":         {3, between(2, 4), exactly(1), []string{"18:00:00 1 in 1-1", "08:00:00 3 in 2-4"}},
+		"bounds below the outside bounds":  {1, between(1, 3), between(2, 5), nil},
+		"bounds around the outside bounds": {1, between(0, 5), between(2, 3), []string{"18:00:00 1 in 0-3", "08:00:00 1 in 0-5"}},
+		"a pool below the outside bounds":  {1, Size{}, between(2, 5), []string{"18:00:00 1 in 1-5", "08:00:00 1"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := settled(row.replicas, row.bounds, hibernationTo(row.outside))
+			s.waitUntil("23:00:00")
+			night := verify(t, t, s)
+			NewWithT(t).Expect(night[len(night)-1].Ready[0]).To(Equal("True/" + v1alpha1.PoolAtSizeReason))
+			s.waitUntil("08:00:00")
+			expectSizes(t, s, row.want...)
+		})
+	}
+}
+
+func TestRaisedPoolReturnsToItsOwnSizeBelowTheCeiling(t *testing.T) {
+	for replicas, raised := range map[int32]string{2: "20:00:00 2", 3: "20:00:00 3", 4: "20:00:00 4"} {
+		s := settled(1, Size{}, hibernationTo(exactly(3)), peak(hours{20, 21}, replicas))
+		s.waitUntil("08:00:00")
+		expectSizes(t, s, raised, "21:00:00 1")
+	}
+}
+
+func TestParkedPoolKeepsTheMachinesThatAUserAddsAtNight(t *testing.T) {
+	s := settled(0, Size{}, hibernationTo(exactly(1)))
+	s.waitUntil("20:00:00")
+	s.scale(3)
+	s.wait(time.Hour)
+	s.book(0, 0, time.Hour)
+	s.waitUntil("08:00:00")
+	expectSizes(t, s, "20:00:00 3")
+}
