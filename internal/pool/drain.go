@@ -75,13 +75,30 @@ func longestDrain(schedules []seenSchedule) (limit DrainLimit) {
 	return limit
 }
 
-// DrainLimitOf returns the limit for one of the Machines from [State.ScaledAway].
+// DrainLimitOf returns the limit for one of the Machines from [State.ScaledAway]. A Machine keeps the limit of the
+// scale-down that removed it. If that has none, a later scale-down to zero sets one.
 func (s State) DrainLimitOf(m *clusterv1.Machine) DrainLimit {
-	recorded := cmp.Or(ShutdownOf(m).DrainLimit, s.seen.Drain)
-	if recorded == nil { // An earlier release lowered the replicas.
+	recorded := ShutdownOf(m).DrainLimit
+	if recorded == nil {
+		return s.latestDrainLimit()
+	}
+	limit := s.withEditedTimeout(*recorded)
+	if limit.Timeout.Duration == 0 && s.isScaledToZero() {
+		return s.latestDrainLimit()
+	}
+	return limit
+}
+
+// latestDrainLimit returns the limit of the pool's latest scale-down.
+func (s State) latestDrainLimit() DrainLimit {
+	if s.seen.Drain == nil { // An earlier release lowered the replicas.
 		return s.drainLimitFor(ptr.Deref(s.ScaleDown, ScaleDown{}).Remaining)
 	}
-	limit := *recorded
+	return s.withEditedTimeout(*s.seen.Drain)
+}
+
+// withEditedTimeout returns the limit with the current timeouts of its schedules.
+func (s State) withEditedTimeout(limit DrainLimit) DrainLimit {
 	current := longestDrain(schedulesWith(s.seen.Schedules, func(one seenSchedule) bool {
 		return !one.Superseded && slices.Contains(limit.Schedules, one.Name)
 	}))

@@ -28,6 +28,7 @@ import (
 // honor PodDisruptionBudgets. Cluster API chooses these Machines and does not record why it deletes one. The
 // manager therefore notes which Machines existed at the scale-down, and how many of them remain. The others
 // are the ones that are deleted first. Machines that were already terminating for another cause are excluded by name.
+// A scale-down to zero excludes none, because no Node will come for their Pods.
 //
 // Later scaling makes that count too low, so it only serves until a Machine has its own [DrainLimit].
 
@@ -85,9 +86,13 @@ func (s State) existedAtScaleDown(m *clusterv1.Machine) bool {
 	if s.ScaleDown == nil {
 		return false
 	}
-	createdUntil := s.ScaleDown.CreatedUntil
-	if s.ScaleDown.Remaining == 0 && s.Replicas == 0 {
-		createdUntil = createdUntil.Add(creationLag)
+	if s.isScaledToZero() {
+		return !m.CreationTimestamp.After(s.ScaleDown.CreatedUntil.Add(creationLag))
 	}
-	return !m.CreationTimestamp.After(createdUntil) && !slices.Contains(s.ScaleDown.Excluded, m.Name)
+	return !m.CreationTimestamp.After(s.ScaleDown.CreatedUntil) && !slices.Contains(s.ScaleDown.Excluded, m.Name)
+}
+
+// isScaledToZero reports whether the pool is empty after a scheduled scale-down to zero.
+func (s State) isScaledToZero() bool {
+	return s.ScaleDown != nil && s.ScaleDown.Remaining == 0 && s.Replicas == 0
 }

@@ -68,7 +68,8 @@ type history struct {
 // Check returns the first violation of a guarantee, with the steps that led to it.
 func (trace Trace) Check() error {
 	first := trace[0]
-	h := &history{now: first, wish: first.wish(), removals: removals{drains: map[types.UID]drain{}}, openUntil: map[types.UID]time.Time{}}
+	h := &history{now: first, wish: first.wish(), openUntil: map[types.UID]time.Time{}}
+	h.removals = removals{drains: map[types.UID]drain{}, runningUntil: map[types.UID]time.Time{}}
 	for i := 1; i < len(trace); i++ {
 		next := trace[i]
 		violation := removalsEnd(h, next.Now)
@@ -191,6 +192,9 @@ func (h *history) noteResult() {
 	if h.now.Replicas < h.startingReplicas() {
 		for _, m := range h.removed() {
 			h.drains[m.uid] = h.newDrain()
+		}
+		if h.shrankToZero() {
+			h.limitAllDrains()
 		}
 		if h.now.Replicas <= h.surelyWanted(h.wish) {
 			h.tooLargeSince = time.Time{}

@@ -39,6 +39,8 @@ type removals struct {
 	replicas [12]replica
 	// drains has an entry for each Machine that the schedule removed.
 	drains map[types.UID]drain
+	// runningUntil holds the time at which the deletion of each terminating Machine began, for any cause.
+	runningUntil map[types.UID]time.Time
 	// disconnectedAt is the last time at which Cluster API could not look up Nodes, and restoredAt the first.
 	disconnectedAt, restoredAt time.Time
 }
@@ -63,6 +65,9 @@ func (h *history) trackRemovals(previous wish) {
 	h.longestGrace = max(h.longestGrace, h.now.longest().grace)
 	if h.now.event == dropStatus {
 		h.restoredAt = h.now.Now
+	}
+	for _, uid := range h.before.running() {
+		h.runningUntil[uid] = h.now.Now
 	}
 	if h.before.disconnected {
 		h.disconnectedAt = h.now.Now
@@ -138,6 +143,23 @@ func (h *history) newDrain() drain {
 	return d
 }
 
+// limitAllDrains notes that a scale-down to zero also applies to the Machines that were already terminating.
+func (h *history) limitAllDrains() {
+	for _, m := range h.before.machines {
+		if !m.terminating {
+			continue
+		}
+		d := h.newDrain()
+		_, bySchedule := h.drains[m.uid]
+		if bySchedule { // It may keep the timeout of an earlier scale-down.
+			d.atMost = max(d.atMost, longDrainTimeout)
+		}
+		h.drains[m.uid] = d
+	}
+}
+
+func (h *history) shrankToZero() bool { return h.shrank() && h.now.Replicas == 0 }
+
 func (h *history) shrank() bool { return h.now.Replicas < h.startingReplicas() }
 
 // onlyScheduleRemoved reports whether the pool shrank while no user or rollout deleted Machines.
@@ -171,11 +193,12 @@ func drainsAreNotCutShort(h *history) string {
 			return "a restored Machine was deleted without a drain"
 		}
 		d, bySchedule := h.drains[m.uid]
-		if !h.isUndisturbedSince(d.start) {
+		if !h.isUndisturbedSince(d.start) || h.shrankToZero() {
 			d.atLeast = drainTimeout
 		}
+		mayEnd := bySchedule || h.shrankToZero()
 		blocked := m.terminating && (h.now.drainsBlocked || m.protected)
-		if blocked && (!bySchedule || h.now.Now.Sub(d.start) < d.atLeast) {
+		if blocked && (!mayEnd || h.now.Now.Sub(h.runningUntil[m.uid]) < d.atLeast) {
 			return "a drain was ended early, or for a Machine that the schedule did not remove"
 		}
 	}
@@ -198,7 +221,8 @@ func removalsEnd(h *history, until time.Time) string {
 	}
 	for _, m := range h.now.machines {
 		d, bySchedule := h.drains[m.uid]
-		if !bySchedule || m.outdated || !h.isUndisturbedSince(d.start) {
+		rollsOut := m.outdated && h.now.Replicas > 0
+		if !bySchedule || rollsOut || !h.isUndisturbedSince(d.start) {
 			continue
 		}
 		if until.Sub(d.start) > d.atMost {

@@ -108,6 +108,25 @@ func TestDrainKeepsItsDeadline(t *testing.T) {
 	}
 }
 
+func TestScaleDownToZeroEndsTheDrainOfARollout(t *testing.T) {
+	for start, want := range map[string][]string{
+		"17:00:00": {"17:00 3", "18:00 0"},
+		"17:55:00": {"17:55 3", "18:00 1", "18:05 0"},
+	} {
+		s := settled(2, Size{}, hibernation)
+		s.onNode(protectNode, 0)
+		s.waitUntil(start)
+		s.do("start a rollout").event = rollOut
+		expectHosts(t, s, want...)
+	}
+}
+
+func TestScaleDownToZeroEndsADrainThatHadNoLimit(t *testing.T) {
+	s := settled(6, Size{}, spec{hours: byDay, inside: exactly(6)}, sized(hours{6, 20}, exactly(3)))
+	s.onNode(protectNode, 5)
+	expectHosts(t, s, "18:00 4", "20:00 0")
+}
+
 func TestScheduleThatTookNoPartInAScaleDownNeitherAddsNorRemovesItsDrainTimeout(t *testing.T) {
 	office := spec{hours: byDay, inside: exactly(6), outside: exactly(3)}
 	s := settled(6, Size{}, office, sized(hours{2, 5}, exactly(8)))

@@ -104,8 +104,8 @@ func TestScaledAwayExcludesTheMachinesOfARollout(t *testing.T) {
 	g.Expect(f.scaledAway()).To(BeEmpty(), "only the rollout remains")
 }
 
-func TestScaledAwayExcludesAMachineThatWasAlreadyTerminating(t *testing.T) {
-	for remaining, removed := range [][]string{{"b", "c"}, {"b"}, nil} {
+func TestScaledAwayExcludesAMachineThatWasAlreadyTerminatingUnlessNoneRemain(t *testing.T) {
+	for remaining, removed := range [][]string{{"a", "b", "c"}, {"b"}, nil} {
 		g, f := NewWithT(t), newFixture(3, closed(ptr.To(pool.Exactly(3)), pool.Exactly(int32(remaining)))).withMachines("a", "b", "c")
 		names := func() (all []string) {
 			for _, m := range f.scaledAway() {
@@ -115,7 +115,7 @@ func TestScaledAwayExcludesAMachineThatWasAlreadyTerminating(t *testing.T) {
 		}
 		setDeleting(&f.machines[0], clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
 		f.settle()
-		for i := range removed {
+		for i := range 2 - remaining {
 			setDeleting(&f.machines[i+1], clusterv1.MachineDeletingDrainingNodeReason, 0)
 		}
 		g.Expect(names()).To(Equal(removed))
@@ -126,7 +126,7 @@ func TestScaledAwayExcludesAMachineThatWasAlreadyTerminating(t *testing.T) {
 		g.Expect(names()).To(Equal(removed), "the window opens during the drains")
 
 		f.machines = f.machines[1:]
-		g.Expect(names()).To(Equal(removed), "the other deletion finishes")
+		g.Expect(names()).To(ConsistOf(slices.DeleteFunc(removed, func(name string) bool { return name == "a" })), "the other deletion finishes")
 	}
 }
 
