@@ -19,6 +19,8 @@ package availability
 import (
 	"errors"
 	"fmt"
+
+	"k8s.io/apimachinery/pkg/runtime"
 )
 
 // The states of a kind. They are also label values of caap5spot_api_state.
@@ -35,6 +37,9 @@ type Error struct {
 	state string
 	cause error
 }
+
+// Forbidden returns the error for a watched kind that the manager may not read. Models of the API server inject it.
+func Forbidden(o runtime.Object) *Error { return &Error{kind: newKinds().of(o), state: forbidden} }
 
 // Error names the kind, the problem and the remedy.
 func (e *Error) Error() string {

@@ -294,6 +294,23 @@ func TestPoolGrowsButDoesNotShrinkWhileAnotherScheduleIsInvalid(t *testing.T) {
 	}
 }
 
+func TestPoolDoesNotShrinkWhileItsBookingsOrOverridesAreUnreadable(t *testing.T) {
+	for name, row := range map[string]struct{ keepRunning, togglePermission func(*Sequence) }{
+		"a Booking":   {func(s *Sequence) { s.book(0, 0, 8*time.Hour) }, (*Sequence).toggleBookingPermission},
+		"an override": {func(s *Sequence) { s.override(0, true, 8*time.Hour) }, (*Sequence).toggleOverridePermission},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := settled(3, Size{}, hibernation)
+			row.keepRunning(s)
+			row.togglePermission(s)
+			s.waitUntil("20:00:00")
+			row.togglePermission(s)
+			s.waitUntil("21:00:00")
+			expectSizes(t, s, "21:00:00 0")
+		})
+	}
+}
+
 func TestCopyOfAHibernatedPoolKeepsItsSize(t *testing.T) {
 	s := settled(8, between(5, 30), hibernation)
 	s.waitUntil("20:00:00")

@@ -205,7 +205,7 @@ func (g generator) changeOverride(t *rapid.T) {
 // interrupt keeps the manager from scaling for a while, during which other steps can happen.
 func (g generator) interrupt(t *rapid.T) {
 	slot, _ := g.scheduledPool(t)
-	toggle := []func(begin bool){
+	toggles := []func(begin bool){
 		func(bool) { g.toggleManager() },
 		func(bool) { g.toggleClusterPause() },
 		func(begin bool) {
@@ -220,7 +220,11 @@ func (g generator) interrupt(t *rapid.T) {
 				g.applyShared(t)
 			}
 		},
-	}[rapid.IntRange(0, 3).Draw(t, "interruption")]
+	}
+	if g.forModel {
+		toggles = append(toggles, func(bool) { g.toggleBookingPermission() }, func(bool) { g.toggleOverridePermission() })
+	}
+	toggle := toggles[rapid.IntRange(0, len(toggles)-1).Draw(t, "interruption")]
 	toggle(true)
 	for _, step := range []func(*rapid.T){g.changeOverride, g.changeBooking, g.advanceClock, g.changeSchedules} {
 		if sometimes.Draw(t, "meanwhile") {

@@ -96,9 +96,10 @@ func (m *model) restartManager() {
 	clear(m.timers)
 	m.scalerDue = true
 	m.reported = 0
-	m.scaler = &scheduledpool.ScalingReconciler{Client: m.store, APIReader: m.store, Recorder: m.events, Clock: clock.RealClock{}, ScheduledPools: true, SettlingTime: SettlingTime}
+	c := managerClient{m.store, &m.setup.unreadable}
+	m.scaler = &scheduledpool.ScalingReconciler{Client: c, APIReader: c, Recorder: m.events, Clock: clock.RealClock{}, ScheduledPools: true, SettlingTime: SettlingTime}
 	m.reporter = &scheduledpool.StatusReconciler{
-		Client: m.store, Recorder: m.events, Clock: clock.RealClock{}, VariableEnabled: true,
+		Client: c, Recorder: m.events, Clock: clock.RealClock{}, VariableEnabled: true,
 		WhyUnschedulable: m.whyUnschedulable,
 	}
 }
@@ -117,7 +118,7 @@ func (m *model) nextTimer(limit time.Time) time.Time {
 func (m *model) perform(ctx context.Context, a Action) error {
 	<-time.After(time.Until(a.Now))
 	err := m.user.Perform(ctx, m.setup, a)
-	if m.setup.ManagerDown != a.ManagerDown {
+	if m.setup.ManagerDown != a.ManagerDown || m.setup.unreadable != a.unreadable { // Both make it reconcile everything.
 		m.restartManager()
 	}
 	m.setup = a.Setup

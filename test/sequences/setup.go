@@ -124,6 +124,7 @@ type Setup struct {
 	disconnected bool
 	// controlPlane is true if the pool's Machine template has the label of a control plane.
 	controlPlane bool
+	unreadable   unreadable
 }
 
 // enabled returns the enabled schedules, with the hours of the SharedSchedule filled in. A control plane has none.
@@ -191,7 +192,7 @@ type wish struct {
 }
 
 func (s Setup) wish() wish {
-	w := wish{frozen: s.isPaused() || s.ManagerDown}
+	w := wish{frozen: s.isPaused() || s.ManagerDown || s.lacksInputs()}
 	var explicit, asleep Size
 	awake := false
 	for i, one := range s.enabled() {
