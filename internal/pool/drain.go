@@ -97,14 +97,14 @@ func (s State) latestDrainLimit() DrainLimit {
 	return s.withEditedTimeout(*s.seen.Drain)
 }
 
-// withEditedTimeout returns the limit with the current timeouts of its schedules.
+// withEditedTimeout returns the limit with the timeouts that [seen.withSchedules] has recorded for its schedules.
 func (s State) withEditedTimeout(limit DrainLimit) DrainLimit {
 	current := longestDrain(schedulesWith(s.seen.Schedules, func(one seenSchedule) bool {
 		return !one.Superseded && slices.Contains(limit.Schedules, one.Name)
 	}))
 	switch {
 	case len(current.Schedules) == 0:
-	case len(current.Schedules) < len(limit.Schedules), s.seen.Settling.inProgress():
+	case len(current.Schedules) < len(limit.Schedules):
 		limit.Timeout.Duration = longerTimeout(limit.Timeout.Duration, current.Timeout.Duration)
 	default:
 		limit.Timeout = current.Timeout

@@ -79,8 +79,8 @@ func (s seen) withSchedules(t Target, unsettled bool) seen {
 	current := t.schedules()
 	for i, one := range current {
 		before, _ := findSchedule(s.Schedules, one.Name)
-		if unsettled { // A shorter timeout must settle too.
-			current[i].storedPolicy = one.orLonger(before.storedPolicy)
+		if unsettled {
+			current[i].storedPolicy = s.unsettledPolicy(one)
 		}
 		highest := max(before.Asks, before.Asked)
 		if highest > one.Asks {
@@ -99,6 +99,18 @@ func (s seen) withSchedules(t Target, unsettled bool) seen {
 	}
 	s.Schedules = current
 	return s
+}
+
+// unsettledPolicy returns the timeouts of a schedule until the schedules have settled. A shorter timeout waits for
+// that, and so does a first limit for the drain.
+func (s seen) unsettledPolicy(current seenSchedule) storedPolicy {
+	before, found := findSchedule(slices.Concat(s.Schedules, s.Gone), current.Name)
+	policy := current.orLonger(before.storedPolicy)
+	hadNoLimit := found && !before.Superseded && before.DrainTimeout == nil
+	if hadNoLimit && policy.DrainTimeout != nil {
+		policy.DrainTimeout = &metav1.Duration{}
+	}
+	return policy
 }
 
 // seenOverride identifies a ScheduleOverride by its content, which survives a restore.

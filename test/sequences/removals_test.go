@@ -97,6 +97,11 @@ func TestDrainKeepsItsDeadline(t *testing.T) {
 		"if its schedule is deleted":       {func(s *Sequence) { s.apply(write{0, gone}) }, []string{"18:00 4", "18:30 3"}},
 		"if another schedule is added":     {func(s *Sequence) { s.apply(write{1, longer}) }, []string{"18:00 4", "18:30 3"}},
 		"unless its timeout is edited":     {func(s *Sequence) { s.apply(write{0, longer}) }, []string{"18:00 4", "19:00 3"}},
+		"if a later scale-down has a shorter timeout": {func(s *Sequence) {
+			s.apply(write{0, gone}, write{1, spec{hours: byDay, inside: exactly(6), outside: exactly(2), drain: drainTimeout}})
+			s.waitUntil("18:12:00")
+			s.apply(write{1, spec{hours: byDay, inside: exactly(6), outside: exactly(1), drain: drainTimeout}})
+		}, []string{"18:00 4", "18:11 3", "18:13 2", "18:30 1"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := settled(6, Size{}, office)
@@ -104,6 +109,28 @@ func TestDrainKeepsItsDeadline(t *testing.T) {
 			s.waitUntil("18:10:00")
 			row.act(s)
 			expectHosts(t, s, row.want...)
+		})
+	}
+}
+
+func TestShorterDrainTimeoutAppliesWhenItHasSettled(t *testing.T) {
+	office := func(timeout time.Duration) spec {
+		return spec{hours: byDay, inside: exactly(6), outside: exactly(3), drain: timeout}
+	}
+	for name, row := range map[string]struct {
+		before time.Duration
+		edits  []write
+	}{
+		"a longer timeout is edited": {longDrainTimeout, []write{{0, office(drainTimeout)}}},
+		"the first timeout is added": {0, []write{{0, office(drainTimeout)}}},
+		"the schedule is recreated":  {longDrainTimeout, []write{{0, gone}, {0, office(drainTimeout)}}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := settled(6, Size{}, office(row.before))
+			s.onNode(protectNode, 5)
+			s.waitUntil("18:30:00")
+			s.apply(row.edits...)
+			expectHosts(t, s, "18:00 4", "18:31 3")
 		})
 	}
 }
