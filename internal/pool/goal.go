@@ -16,6 +16,19 @@ limitations under the License.
 
 package pool
 
+// A goal has five sizes. In the example, a pool has 4 replicas and the bounds 1-5. A hibernation schedule is active, and
+// so is a schedule without an outside size that asks for 2-3.
+//
+//	Size            Meaning                                                   Example
+//	Target.Size     What the schedules specify, without the pool's own size   2-3
+//	Wanted          Target.Size combined with the pool's own size             2-5
+//	Limit           The most replicas that the schedules allow                5
+//	Remaining       The replicas that a scale-down leaves                     5
+//	fewestReplicas  The replicas to which a smaller pool grows                4
+//
+// Limit exceeds the maximum of Wanted if the pool's own replicas do. Remaining exceeds Limit only after a Booking, if a
+// user had scaled the pool up before it. ceiling.go has the rule for Wanted while the pool hibernates.
+
 // Goal is the size that the valid and enabled schedules of a pool ask for at one time.
 type Goal struct {
 	Target Target

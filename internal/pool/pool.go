@@ -16,6 +16,8 @@ limitations under the License.
 
 // Package pool provides a common view of MachineDeployments and MachinePools. It matches them to their
 // schedules, computes their scheduled size, and explains missing Nodes. It never writes to the API server.
+//
+// The examples for its decisions are tests in test/sequences, starting with examples_test.go. Run them after a change.
 package pool
 
 import (
