@@ -142,6 +142,27 @@ var _ = Describe("Scaling by a ScheduledPool", func() {
 		}
 	})
 
+	It("hibernates only workers, and does not raise a parked pool", func() {
+		opening, closing := window()
+		labels := map[string]string{"hibernate": "workers"}
+		selected := func(md *clusterv1.MachineDeployment) { md.Labels = maps.Clone(labels) }
+		workers := addDeployment("only-workers", 2, selected)
+		parked := addDeployment("parked", 0, selected)
+		etcd := addDeployment("etcd", 2, selected, func(md *clusterv1.MachineDeployment) {
+			md.Spec.Template.Labels = map[string]string{"rke.cattle.io/etcd-role": "true"}
+		})
+		sp := addSchedule("keep-one", opening, closing, sizes(nil, exactly(1)), func(sp *v1alpha1.ScheduledPool) {
+			sp.Spec.MachineDeployment = ""
+			sp.Spec.Selector = &metav1.LabelSelector{MatchLabels: labels}
+		})
+
+		Eventually(size(workers)).Should(Equal("1"))
+		Eventually(expectations.Condition(ctx, env.Client, sp, v1alpha1.ReadyCondition)).Should(Equal("True/" + v1alpha1.PoolAtSizeReason))
+		Eventually(expectations.Message(ctx, env.Client, sp, v1alpha1.ReadyCondition)).Should(ContainSubstring("MachineDeployment etcd is not scheduled"))
+		Expect(size(parked)(Default)).To(Equal("0"))
+		Expect(size(etcd)(Default)).To(Equal("2"))
+	})
+
 	It("leaves bounds to the topology, and takes them over without losing a Machine", expectations.Periodic, func() {
 		opening, closing := openWindow()
 		md := addPool("bounded", func(entry *clusterv1.MachineDeploymentTopology) {
