@@ -59,7 +59,7 @@ spec:
       openAPIV3Schema:
         description: |-
           ScheduledPool scales existing MachineDeployments or MachinePools on a schedule. It sets either their
-          replicas or their cluster-autoscaler bounds.
+          replicas or their cluster-autoscaler bounds. It leaves pools alone that run a control plane or etcd.
         properties:
           apiVersion:
             description: |-
@@ -95,8 +95,8 @@ spec:
                   rule: self.matches(r'^[A-Za-z0-9][A-Za-z0-9._-]*$')
               clusterSelector:
                 description: |-
-                  clusterSelector selects Clusters in the same namespace by their labels. All their MachineDeployments and
-                  MachinePools are scaled, unless poolSelector is set. It must not be empty, and cannot be combined with
+                  clusterSelector selects Clusters in the same namespace by their labels. All their worker pools
+                  are scaled, unless poolSelector is set. It must not be empty, and cannot be combined with
                   clusterName, machineDeployment, machinePool or selector.
                 properties:
                   matchExpressions:
@@ -179,15 +179,16 @@ spec:
                     minimum: 0
                     type: integer
                   min:
-                    description: min is the lower bound for the cluster-autoscaler.
-                      A smaller pool is scaled up to it. It requires max.
+                    description: |-
+                      min is the lower bound for the cluster-autoscaler. A smaller pool is scaled up to it, unless it hibernates.
+                      It requires max.
                     format: int32
                     minimum: 0
                     type: integer
                   replicas:
                     description: |-
                       replicas is the number of Machines. If the pool has cluster-autoscaler annotations, both bounds are set
-                      to this number. It cannot be combined with min or max.
+                      to this number, except that hibernation raises neither. It cannot be combined with min or max.
                     format: int32
                     minimum: 0
                     type: integer
@@ -217,9 +218,9 @@ spec:
               nodeDrainTimeout:
                 description: |-
                   nodeDrainTimeout limits how long Cluster API drains the Node of a Machine that the schedule removes. It
-                  does not apply to rollouts or to remediation. The value is a duration of at most 24h, such as 10m. With
-                  0s or no value, the drain never times out. The field is required if outside is 0, unless machinePool is
-                  set.
+                  applies to the Machines of a rollout or a remediation only if the schedule scales their pool to 0. The value
+                  is a duration of at most 24h, such as 10m. With 0s or no value, the drain never times out. The field is
+                  required if outside is 0, unless machinePool is set.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -297,8 +298,9 @@ spec:
                     has(u.key) && has(u.effect) && u.key == t.key && u.effect == t.effect))
               outside:
                 description: |-
-                  outside is the size of each pool while the schedule is inactive. If it is omitted, the schedule only raises
-                  each pool to the size in inside while it is active. At least one of inside and outside must be set.
+                  outside is the size of each pool while the schedule is inactive. Without inside, it is a ceiling: it lowers
+                  the pool's own replicas and autoscaler bounds, and never raises them. If outside is omitted, the schedule
+                  only raises each pool to the size in inside while it is active. At least one of inside and outside must be set.
                 properties:
                   max:
                     description: max is the upper bound for the cluster-autoscaler.
@@ -307,15 +309,16 @@ spec:
                     minimum: 0
                     type: integer
                   min:
-                    description: min is the lower bound for the cluster-autoscaler.
-                      A smaller pool is scaled up to it. It requires max.
+                    description: |-
+                      min is the lower bound for the cluster-autoscaler. A smaller pool is scaled up to it, unless it hibernates.
+                      It requires max.
                     format: int32
                     minimum: 0
                     type: integer
                   replicas:
                     description: |-
                       replicas is the number of Machines. If the pool has cluster-autoscaler annotations, both bounds are set
-                      to this number. It cannot be combined with min or max.
+                      to this number, except that hibernation raises neither. It cannot be combined with min or max.
                     format: int32
                     minimum: 0
                     type: integer

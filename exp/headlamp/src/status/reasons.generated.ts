@@ -52,6 +52,7 @@ export const table: ReasonTable = {
         "NodesReady",
         "Upcoming",
         "NotGated",
+        "ControlPlanePool",
         "Disabled",
         "DryRun",
         "KillSwitch",
