@@ -39,7 +39,7 @@ import (
 var groups = map[string]func(context.Context) error{
 	"latest-release": func(ctx context.Context) error { return buildManagers(ctx, released.Commit) },
 	"earlier-releases": func(ctx context.Context) error {
-		return buildManagers(ctx, released.FirstCommit, released.SecondCommit)
+		return buildManagers(ctx, released.FirstCommit, released.SecondCommit, released.FourthCommit)
 	},
 	"neighbors": buildNeighbors,
 	"nodes":     buildForNodes,

@@ -41,15 +41,17 @@ import (
 
 const (
 	// Commit is the commit of the latest release.
-	Commit = "03a4bd5a2dd78bec5bdf90607d97135edbc97aaf"
+	Commit = "85369df7ce6b8022079784de2d33c9890cce522c"
 	// Version is the version that tests give to the latest release.
-	Version = "v0.1.3"
+	Version = "v0.1.4"
 	// FirstCommit is the commit of the first release. The manager migrates the Machines that it created.
 	FirstCommit = "20a59b764f26f7cb750f274993b2a4441843e4ad"
 	// SecondCommit is the commit of the last release without ScheduledPools and NodeGates.
 	SecondCommit = "38af5ea27a387d09f9e2f31019200d6b5fc703f2"
 	// ThirdCommit is the commit of the last release without settling and shutdown notices.
 	ThirdCommit = "c888d9c197c4c95967ab4999e28cb02773f8a73c"
+	// FourthCommit is the commit of the last release without Bookings and clusterSelector.
+	FourthCommit = "03a4bd5a2dd78bec5bdf90607d97135edbc97aaf"
 )
 
 // Unpack creates dir and writes the sources of a released commit into it.

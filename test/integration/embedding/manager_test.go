@@ -130,7 +130,7 @@ var _ = Describe("The manager", func() {
 
 	It("starts but does not stop Machines while it may not read Bookings", func() {
 		const remedy = "grant the manager get, list and watch on bookings.5spot.finos.org"
-		startManager(grant("no-bookings", released.Commit))
+		startManager(grant("no-bookings", released.FourthCommit))
 		md := expectations.Create(ctx, env.Client, environment.MachineDeployment(clusterName, "maybe-booked", className, 0))
 		sp := expectations.Create(ctx, env.Client, environment.ScheduledPool(clusterName, md.Name))
 		sm := expectTaintedMachine("maybe-booked")

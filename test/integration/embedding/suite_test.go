@@ -52,6 +52,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/integration/embedding/testdata/v011"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/integration/embedding/testdata/v012"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/integration/embedding/testdata/v013"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/integration/embedding/testdata/v014"
 )
 
 const (
@@ -71,6 +72,7 @@ var (
 // programs run in a copy of the test process, because feature gates and metrics are global.
 var programs = map[string]func(context.Context, *rest.Config) error{
 	"v0.1.0": v010.Run, "v0.1.0-single": v010.RunSingleReconcilers, "v0.1.1": v011.Run, "v0.1.2": v012.Run, "v0.1.3": v013.Run,
+	"v0.1.4": v014.Run,
 }
 
 func TestMain(m *testing.M) {

@@ -62,8 +62,10 @@ func (f *fleet) waitForBooking() {
 	Eventually(condition(f.booking, v1alpha1.ReadyCondition)).Should(Equal("True/NodesReady"))
 }
 
-var _ = It("A rollback with a clusterSelector scales down no pool of an unselected Cluster", func() {
+var _ = It("A rollback with a clusterSelector scales down no pool of an unselected Cluster", expectations.Periodic, func() {
+	const withoutBookings = "v0.1.3"
 	start(environment.Options{})
+	managerBinaries[withoutBookings] = must(released.Manager(ctx, GinkgoWriter, released.FourthCommit))
 	nightly := map[string]string{"hibernate": "nightly"}
 	workers := map[string]string{"role": "worker"}
 	expectations.Edit(ctx, env.Client, must(env.Register(ctx, secondCluster, workload.Config())), func(c *clusterv1.Cluster) { c.Labels = nightly })
@@ -86,10 +88,10 @@ var _ = It("A rollback with a clusterSelector scales down no pool of an unselect
 
 	stopManager()
 	sources := filepath.Join(dir, "earlier")
-	Expect(released.Unpack(ctx, released.Commit, sources)).To(Succeed())
+	Expect(released.Unpack(ctx, released.FourthCommit, sources)).To(Succeed())
 	Expect(crds.InstallFiles(ctx, env.Management.Config(), filepath.Join(sources, "config", "crd", "bases"))).To(Succeed())
 	Eventually(expectations.Get(ctx, env.Client, sp)).Should(HaveField("Spec.ClusterSelector", BeNil()))
-	runManager(earlier)
+	runManager(withoutBookings)
 
 	By("releasing the selected pool after the settling time, and reporting the lost selection")
 	Eventually(expectations.PoolSize(ctx, env.Client, development)).Should(Equal("1"))

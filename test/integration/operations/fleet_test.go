@@ -57,7 +57,7 @@ type fleet struct {
 	base, peak, suspended, nights *v1alpha1.ScheduledPool
 	gate                          *v1alpha1.NodeGate
 	daemonSet                     *appsv1.DaemonSet
-	// booked and booking are nil until addBooking, because the last release has no Bookings.
+	// booked runs only because of booking.
 	booked  *clusterv1.MachineDeployment
 	booking *v1alpha1.Booking
 }
@@ -113,6 +113,7 @@ func createFleet() *fleet {
 	create(env.Client, f.gate)
 	Eventually(condition(f.gate, v1alpha1.ReadyCondition)).ShouldNot(BeEmpty())
 	Eventually(expectations.NodeTaints(ctx, workload.Client, create(workload.Client, expectations.NewNode("gated")).Name)).Should(HaveLen(1))
+	f.addBooking()
 	return f
 }
 
@@ -142,14 +143,9 @@ func waitUntilSettled(md *clusterv1.MachineDeployment) {
 func (f *fleet) describe() (lines []string) {
 	GinkgoHelper()
 	stopManager()
-	clearConditions(f.desk, f.early, f.closed, f.peak, f.nights, f.gate, f.awake, f.paused, f.hibernated)
-	if f.booking != nil {
-		clearConditions(f.booked, f.booking)
-	}
+	clearConditions(f.desk, f.early, f.closed, f.peak, f.nights, f.gate, f.awake, f.paused, f.hibernated, f.booked, f.booking)
 	restartManager()
-	if f.booking != nil {
-		f.waitForBooking()
-	}
+	f.waitForBooking()
 	Eventually(condition(f.desk, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 	Eventually(condition(f.early, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 	Eventually(condition(f.closed, v1alpha1.ReadyCondition)).Should(Equal("True/OutOfWindow"))

@@ -82,13 +82,6 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 	It("is unchanged by a rollback", func() { changeVersion("Rollback", earlier) })
 	It("is unchanged by a second upgrade", func() { changeVersion("Upgrade", later) })
 
-	It("gets one more Machine for a Booking", func() {
-		f.addBooking()
-		before = f.describe()
-		writes++
-		Expect(machineCreationsAndDeletions()).To(HaveLen(writes))
-	})
-
 	It("is unchanged by a restore, even if that is interrupted", func() {
 		pausedCluster := expectations.Create(ctx, env.Client, &clusterv1.Cluster{
 			ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespacePublic, Name: "maintenance"},
