@@ -48,8 +48,13 @@ func (f *fleet) addBooking() {
 	f.booking = environment.Booking(clusterName, "late", time.Time{}, time.Now().Add(time.Hour))
 	f.booking.Spec.ScheduledPool = f.booked.Name
 	create(env.Client, f.booking)
+	f.startAgents(f.booked, 1)
+}
 
-	for node := range expectations.WaitForMachines(ctx, env.Client, f.booked, 1) {
+// startAgents waits for the new Nodes of a pool, and lets them pass the gate.
+func (f *fleet) startAgents(md *clusterv1.MachineDeployment, count int) {
+	GinkgoHelper()
+	for node := range expectations.WaitForMachines(ctx, env.Client, md, count) {
 		pod := create(workload.Client, environment.DaemonPod(f.daemonSet, node))
 		expectations.ReportReady(ctx, workload.Client, pod, corev1.ConditionTrue, time.Now())
 	}

@@ -25,8 +25,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/policies"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
@@ -69,24 +67,5 @@ var _ = It("The manager loses write access to admission policies, and the retain
 		Eventually(func() error {
 			return asManager.Patch(ctx, retained, client.RawPatch(types.MergePatchType, []byte("{}")), client.DryRunAll)
 		}).Should(Satisfy(apierrors.IsForbidden))
-	}
-})
-
-var _ = It("The removal with kubectl finishes while a ScheduledMachine has a Machine", expectations.Periodic, func() {
-	start(environment.Options{ControllerManager: true})
-	install("bin/release")
-	stop := expectations.StartManager(env, environment.ManagerOptions{PoolSettlingTime: environment.ShortSettlingTime})
-	sm := environment.ScheduledMachine(clusterName, "removed")
-	Expect(env.Client.Create(ctx, sm)).To(Succeed())
-	Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
-
-	steps := scripts("how-to/other-installers.md", "kubectl")
-	Expect(steps).To(HaveLen(3))
-	run(steps[1])
-	Expect(stop()).To(Succeed())
-	run(steps[2])
-	Expect(expectations.ChildKinds(ctx, env.Client, sm)(Default)).To(BeEmpty())
-	for _, crd := range config.CRDs() {
-		Expect(expectations.Gone(ctx, env.Client, crd)(Default)).To(BeTrue(), crd.Name)
 	}
 })

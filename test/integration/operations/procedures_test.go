@@ -167,16 +167,23 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 	})
 
 	It("keeps its pools after an uninstall, without a finalizer or taint that nobody would remove", func() {
-		steps := scripts(upgradePage, "Uninstall")
-		follow(steps[:len(steps)-1]...)
+		steps := readUninstall()
+		follow(steps.book)
+		expectations.Edit(ctx, env.Client, f.suspended, func(sp *v1alpha1.ScheduledPool) {
+			sp.Spec.Inside = exactly(2)
+			delete(sp.Annotations, clusterv1.PausedAnnotation)
+		})
+		f.startAgents(f.hibernated, 2)
+		follow(steps.resume, steps.waitForPools, steps.listAether, steps.keepSizes, steps.deleteSchedules, steps.waitForRelease, steps.deleteRest)
 		stopManager()
-		follow(steps[len(steps)-1])
+		follow(steps.removeByClusterctl)
 		for _, crd := range config.CRDs() {
 			Eventually(expectations.Gone(ctx, env.Client, crd)).Should(BeTrue(), crd.Name)
 		}
 		for _, md := range []*clusterv1.MachineDeployment{f.awake, f.paused, f.hibernated} {
 			expectations.WaitForMachines(ctx, env.Client, md, 2)
 		}
+		expectations.WaitForMachines(ctx, env.Client, f.booked, 1)
 		for _, node := range nodes() {
 			Expect(expectations.TaintsOf(&node)).To(BeEmpty(), node.Name)
 			Expect(environment.TaintTexts(&node)).NotTo(ContainElement(ContainSubstring("5spot")), node.Name)
