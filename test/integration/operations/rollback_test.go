@@ -19,9 +19,11 @@ package operations_test
 import (
 	"path/filepath"
 	"strings"
+	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
@@ -30,9 +32,56 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations/terminal"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/crds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/images/released"
 )
+
+// providerKinds returns the kinds of this provider among the CRDs.
+func providerKinds(all []*apiextensionsv1.CustomResourceDefinition) (kinds []string) {
+	for _, crd := range all {
+		if crd.Spec.Group == v1alpha1.GroupVersion.Group {
+			kinds = append(kinds, crd.Spec.Names.Kind)
+		}
+	}
+	return kinds
+}
+
+func installedCRDs() (all []*apiextensionsv1.CustomResourceDefinition) {
+	GinkgoHelper()
+	list := &apiextensionsv1.CustomResourceDefinitionList{}
+	Expect(env.Client.List(ctx, list)).To(Succeed())
+	for i := range list.Items {
+		all = append(all, &list.Items[i])
+	}
+	return all
+}
+
+var _ = It("A rollback to any release leaves no kind that its manager ignores", func() {
+	start(environment.Options{})
+	create(env.Client, environment.MachineDeployment(clusterName, "office", templates, 0))
+	office := create(env.Client, environment.ScheduledPool(clusterName, "office"))
+	create(env.Client, environment.Override(office, v1alpha1.OverrideStarted, time.Now().Add(time.Hour)))
+	developer := terminal.LogIn(ctx, env.Management, terminal.NewDirectory(ctx), "anna", "system:masters")
+	const book = "kubectl 5spot book " + clusterName + " --for 2h"
+	developer.Runs(book)
+
+	commands := scripts("operations/upgrade-checks.md", "After a rollback")
+	rollBackTo := func(commit string, missingFeatures int) {
+		GinkgoHelper()
+		sources := filepath.Join(dir, commit)
+		Expect(released.Unpack(ctx, commit, sources)).To(Succeed())
+		known := must(crds.ReadFiles(filepath.Join(sources, "config", "crd", "bases")))
+		run(strings.Join(commands[:missingFeatures], "\n"))
+		Expect(providerKinds(installedCRDs())).To(ConsistOf(providerKinds(known)), "the kinds after a rollback to %.8s", commit)
+	}
+	rollBackTo(released.Commit, 0)
+	rollBackTo(released.FourthCommit, 1)
+	Expect(developer.FailsToRun(book)).To(ContainSubstring("this cluster has no Booking CRD"))
+	rollBackTo(released.ThirdCommit, 1)
+	rollBackTo(released.SecondCommit, 2)
+	rollBackTo(released.FirstCommit, len(commands))
+})
 
 var _ = It("A restore brings back the fields that a rollback erased", expectations.Periodic, func() {
 	start(environment.Options{})
