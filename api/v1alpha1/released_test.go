@@ -60,6 +60,16 @@ func TestReleasedObjectsRoundTripWithoutLoss(t *testing.T) {
 		"03a4bd5a/draining-scheduledpool": {&v1alpha1.ScheduledPool{}, nil},
 		"03a4bd5a/draining-override":      {&v1alpha1.ScheduleOverride{}, nil},
 		"03a4bd5a/nodegate":               {&v1alpha1.NodeGate{}, []string{v1alpha1.NodeGateFinalizer}},
+
+		"85369df7/scheduledmachine":       {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+		"85369df7/running-booking":        {&v1alpha1.Booking{}, nil},
+		"85369df7/upcoming-booking":       {&v1alpha1.Booking{}, nil},
+		"85369df7/booked-scheduledpool":   {&v1alpha1.ScheduledPool{}, nil},
+		"85369df7/closing-scheduledpool":  {&v1alpha1.ScheduledPool{}, nil},
+		"85369df7/notified-scheduledpool": {&v1alpha1.ScheduledPool{}, nil},
+		"85369df7/draining-scheduledpool": {&v1alpha1.ScheduledPool{}, nil},
+		"85369df7/draining-override":      {&v1alpha1.ScheduleOverride{}, nil},
+		"85369df7/nodegate":               {&v1alpha1.NodeGate{}, []string{v1alpha1.NodeGateFinalizer}},
 	} {
 		t.Run(file, func(t *testing.T) {
 			const impact = "an upgrade or rollback would lose part of this object"

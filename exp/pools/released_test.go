@@ -140,9 +140,8 @@ var (
 	windowEnd   = time.Date(2026, time.December, 29, 8, 0, 0, 0, time.UTC)
 )
 
-// loadRunningPool returns a pool of 03a4bd5a, and the first of its two Machines.
+// loadRunningPool returns a stored pool, and the first of its two Machines.
 func loadRunningPool(t *testing.T, name string, others ...client.Object) (storedPool, *clusterv1.Machine) {
-	name = "03a4bd5a/" + name
 	first := readStored(t, name+"-machine-1", &clusterv1.Machine{})
 	s := loadPool(t, name, append(others, first, readStored(t, name+"-machine-2", &clusterv1.Machine{}))...)
 	s.settlingTime = pool.DefaultSettlingTime
@@ -157,7 +156,7 @@ func (s storedPool) annotationsOf(machine *clusterv1.Machine) map[string]string 
 
 func TestReconcilerContinuesTheSettlingTimeOfARelease(t *testing.T) {
 	g := NewWithT(t)
-	s, _ := loadRunningPool(t, "settling")
+	s, _ := loadRunningPool(t, "03a4bd5a/settling")
 	g.Expect(s.sizeAt(settlingEnd.Add(-time.Second))).To(Equal("2"))
 	g.Expect(s.pool.Annotations["5spot.finos.org/schedules"]).To(ContainSubstring(`"until":"2026-12-29T06:40:33Z"`), "a rollback needs this time")
 	g.Expect(s.sizeAt(settlingEnd)).To(Equal("1"))
@@ -165,7 +164,7 @@ func TestReconcilerContinuesTheSettlingTimeOfARelease(t *testing.T) {
 
 func TestReconcilerRemovesTheMachineThatAReleaseNotified(t *testing.T) {
 	g := NewWithT(t)
-	s, notified := loadRunningPool(t, "notified")
+	s, notified := loadRunningPool(t, "03a4bd5a/notified")
 	g.Expect(s.sizeAt(windowEnd.Add(-time.Second))).To(Equal("2"))
 	g.Expect(s.annotationsOf(notified)).To(Equal(notified.Annotations), "a rollback needs the notice")
 	g.Expect(s.sizeAt(windowEnd)).To(Equal("1"))
@@ -173,27 +172,72 @@ func TestReconcilerRemovesTheMachineThatAReleaseNotified(t *testing.T) {
 }
 
 func TestReconcilerEndsTheDrainOfAReleaseAtItsTimeout(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) { // Drains follow the real clock, which Sleep advances at once here.
-		g := NewWithT(t)
-		s, draining := loadRunningPool(t, "draining", readStored(t, "03a4bd5a/draining-override", &v1alpha1.ScheduleOverride{}))
-		time.Sleep(time.Until(draining.Status.Deletion.NodeDrainStartTime.Add(10*time.Minute - time.Second)))
-		g.Expect(s.sizeAt(time.Now())).To(Equal("1"))
-		g.Expect(s.annotationsOf(draining)).NotTo(HaveKey(clusterv1.ExcludeNodeDrainingAnnotation))
-		g.Expect(s.pool.Annotations).To(HaveKeyWithValue("5spot.finos.org/scale-down", HavePrefix("1 since ")), "a rollback needs this annotation")
-		time.Sleep(time.Second)
-		g.Expect(s.sizeAt(time.Now())).To(Equal("1"))
-		g.Expect(s.annotationsOf(draining)).To(HaveKey(clusterv1.ExcludeNodeDrainingAnnotation))
-	})
+	for _, release := range []string{"03a4bd5a", "85369df7"} {
+		t.Run(release, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) { // Drains follow the real clock, which Sleep advances at once here.
+				g := NewWithT(t)
+				s, draining := loadRunningPool(t, release+"/draining", readStored(t, release+"/draining-override", &v1alpha1.ScheduleOverride{}))
+				time.Sleep(time.Until(draining.Status.Deletion.NodeDrainStartTime.Add(10*time.Minute - time.Second)))
+				g.Expect(s.sizeAt(time.Now())).To(Equal("1"))
+				g.Expect(s.annotationsOf(draining)).NotTo(HaveKey(clusterv1.ExcludeNodeDrainingAnnotation))
+				g.Expect(s.pool.Annotations).To(HaveKeyWithValue("5spot.finos.org/scale-down", HavePrefix("1 since ")), "a rollback needs this annotation")
+				time.Sleep(time.Second)
+				g.Expect(s.sizeAt(time.Now())).To(Equal("1"))
+				g.Expect(s.annotationsOf(draining)).To(HaveKey(clusterv1.ExcludeNodeDrainingAnnotation))
+			})
+		})
+	}
 }
 
 func TestPoolTaintsOfAReleaseAreReadAndWrittenUnchanged(t *testing.T) {
 	const key = "5spot.finos.org/pool-taints"
 	g := NewWithT(t)
-	s, _ := loadRunningPool(t, "notified")
+	s, _ := loadRunningPool(t, "03a4bd5a/notified")
 	taints, err := pool.Of(s.pool).Taints()
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(taints.All()).To(Equal(s.schedule.Spec.NodeTaints))
 	written := map[string]string{}
 	taints.SetOn(written)
 	g.Expect(written).To(HaveKeyWithValue(key, s.pool.Annotations[key]))
+}
+
+// at returns a time of the day on which the objects of 85369df7 were stored.
+func at(hour, minute, second int) time.Time {
+	return time.Date(2026, time.December, 30, hour, minute, second, 0, time.UTC)
+}
+
+// A clusterSelector selects the pool, whose window opens at 13:00. A user had scaled it to 1 before the first Booking.
+func TestReconcilerFollowsTheBookingsOfARelease(t *testing.T) {
+	g := NewWithT(t)
+	running := readStored(t, "85369df7/running-booking", &v1alpha1.Booking{})
+	upcoming := readStored(t, "85369df7/upcoming-booking", &v1alpha1.Booking{})
+	s := loadPool(t, "85369df7/booked", running, upcoming)
+	s.settlingTime = pool.DefaultSettlingTime
+	g.Expect(s.sizeAt(running.Spec.Until.Add(-time.Second))).To(Equal("3"))
+	g.Expect(s.sizeAt(running.Spec.Until.Time)).To(Equal("1"))
+	g.Expect(s.sizeAt(upcoming.Spec.From.Add(-time.Second))).To(Equal("1"))
+	g.Expect(s.sizeAt(upcoming.Spec.From.Time)).To(Equal("3"))
+	g.Expect(s.sizeAt(upcoming.Spec.Until.Time)).To(Equal("1"))
+	g.Expect(s.sizeAt(at(13, 0, 0))).To(Equal("3"))
+	g.Expect(s.sizeAt(at(21, 0, 0))).To(Equal("0"))
+}
+
+func TestReconcilerKeepsTheGracePeriodOfAScheduleThatAReleaseSawDeleted(t *testing.T) {
+	g := NewWithT(t)
+	s, _ := loadRunningPool(t, "85369df7/closing")
+	graceEnd := at(3, 52, 18).Add(time.Hour)
+	g.Expect(s.sizeAt(graceEnd.Add(-time.Second))).To(Equal("2"))
+	g.Expect(s.pool.Annotations["5spot.finos.org/schedules"]).To(ContainSubstring(`"gone":[{"name":"peak","gracePeriod":"1h0m0s"`), "a rollback needs this period")
+	g.Expect(s.sizeAt(graceEnd)).To(Equal("1"))
+}
+
+func TestReconcilerRestoresTheBoundsThatAReleaseHeldForANotice(t *testing.T) {
+	g := NewWithT(t)
+	s, notified := loadRunningPool(t, "85369df7/notified")
+	g.Expect(s.sizeAt(at(4, 0, 0))).To(Equal("2 in 2-2"))
+	g.Expect(s.annotationsOf(notified)).To(Equal(notified.Annotations), "a rollback needs the notice")
+
+	s.schedule.Spec.ShutdownNotice = nil
+	g.Expect(s.Update(t.Context(), s.schedule)).To(Succeed())
+	g.Expect(s.sizeAt(at(4, 10, 0))).To(Equal("2 in 1-5"))
 }

@@ -1,0 +1,48 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodetaints
+
+import (
+	"os"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	clocktesting "k8s.io/utils/clock/testing"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/yaml"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+)
+
+func TestNoticeOfAReleaseOutlastsAMissingSchedule(t *testing.T) {
+	g := NewWithT(t)
+	objects := inputs.Objects{ScheduledMachine: &v1alpha1.ScheduledMachine{}, Machine: &clusterv1.Machine{}, Cluster: &clusterv1.Cluster{}}
+	for file, o := range map[string]any{"scheduledmachine": objects.ScheduledMachine, "machine": objects.Machine, "cluster": objects.Cluster} {
+		data, err := os.ReadFile("../../hack/compatibility/released/stored/85369df7/" + file + ".yaml")
+		g.Expect(err).NotTo(HaveOccurred())
+		g.Expect(yaml.UnmarshalStrict(data, o)).To(Succeed())
+	}
+	objects.ScheduledMachine.Spec.Schedule = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: "missing"}}
+	announced := time.Date(2026, time.December, 30, 5, 0, 0, 0, time.UTC)
+	r := &Reconciler{Clock: clocktesting.NewFakePassiveClock(announced.Add(-time.Hour))}
+
+	n := r.noticeOf(objects)
+	g.Expect(n.drain).To(BeTemporally("==", announced))
+	g.Expect(n.keys).To(ConsistOf(HaveSuffix("closes-within-3h")))
+}
