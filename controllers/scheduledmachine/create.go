@@ -38,6 +38,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/preflight"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/lateness"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
@@ -141,7 +142,7 @@ func (r *Reconciler) createMachine(ctx context.Context, o observed, machine *clu
 	}
 	o.machine = machine
 	if o.want == schedule.On {
-		observeLateness("activation", o, r.Clock.Now())
+		observeLateness(lateness.Activation, o.activationDue(), r.Clock.Now())
 	}
 	r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineCreatedEvent, "Created Machine %s: %s", machine.Name, cause)
 	ctrl.LoggerFrom(ctx).Info("Created Machine", "Machine", machine.Name, "reason", o.reason)

@@ -114,8 +114,8 @@ func describeFinalizers(o metav1.Object) string {
 // creating, updating and deleting the Machine.
 func decide(o observed) step {
 	next := decideMachine(o)
-	// The shutdown is recorded last, and even if another action has failed. Its start is derived from the status that
-	// this reconcile is about to replace.
+	// The shutdown is recorded last, and even if another action has failed. Otherwise each retry of that action
+	// would restart the grace period.
 	if (next.action == actionNone || o.attempted.has(next.action)) && o.hasUnrecordedShutdown() {
 		next.action = actionRecordShutdown
 	}

@@ -17,6 +17,7 @@ limitations under the License.
 package scheduledmachine
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"hash/fnv"
@@ -34,6 +35,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/lateness"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -58,7 +60,7 @@ func (r *Reconciler) deleteMachine(ctx context.Context, o observed, cause string
 	}
 	if err == nil {
 		if o.want == schedule.Off && !o.wasDeletionDeferred() {
-			observeLateness("cleanup", o, r.Clock.Now())
+			observeLateness(lateness.Cleanup, cmp.Or(o.unhandledWindowEnd(), o.deletionDue()), r.Clock.Now())
 		}
 		r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineDeletedEvent, "Deleting Machine %s: %s", machine.Name, cause)
 		r.warnIfNodeIsUnknown(o)

@@ -62,9 +62,6 @@ func newObserved(w schedule.Wants, changes ...change) observed {
 		desiredState: desiredState{want: w},
 	}
 	o.sm.Generation = 1
-	if w == schedule.Off {
-		o.sm.Status.NextCleanup = timeOrNil(o.lastTransition)
-	}
 	for _, c := range changes {
 		c(&o)
 	}
@@ -148,7 +145,7 @@ func shortDrainTimeout(o *observed) { o.sm.Spec.NodeDrainTimeout = "1s" }
 
 func withReadError(o *observed) { o.readErr = errors.New("no answer") }
 
-func gracePeriodExpired(o *observed) { o.sm.Spec.GracefulShutdownTimeout = "1m" }
+func gracePeriodExpired(o *observed) { o.sm.Spec.GracefulShutdownTimeout = "0s" }
 
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 

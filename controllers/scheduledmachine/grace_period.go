@@ -20,7 +20,6 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"slices"
 	"strings"
 	"time"
 
@@ -32,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/lateness"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -54,41 +54,51 @@ func (o observed) gracePeriodEnd() time.Time {
 }
 
 // shutdownSince returns the start of the grace period, and whether that time is already stored in the
-// shutdown-since annotation. Without a usable annotation, the grace period starts at status.nextCleanup.
-//
-// The result is never in the future, so that setting the clock back cannot extend the grace period
-// indefinitely. Times from an earlier shutdown, for example from a restored backup, are ignored because they
-// would skip the grace period. A time counts as such if the schedule has turned on or off since then, or if
-// status.nextActivation has passed since then. The second check detects a window that opened while the
-// manager was down, even if the schedule has been edited or overridden since.
+// shutdown-since annotation. Without a usable annotation, the grace period starts when the manager first sees the
+// shutdown, because the Node has accepted Pods until then.
 func (o observed) shutdownSince() (since time.Time, recorded bool) {
-	notBefore := o.lastTransition
-	if opened := o.sm.Status.NextActivation; opened != nil && opened.After(notBefore) && !opened.After(o.now) {
-		notBefore = opened.Time
+	stored := o.recordedShutdown()
+	if o.isInCurrentShutdown(stored) {
+		return stored, true
 	}
-	if t := o.recordedShutdown(); !t.IsZero() && !t.Before(notBefore) {
-		if t.After(o.now) {
-			// The clock was set back, so restart the grace period now. Starting at the last schedule transition could
-			// skip the grace period if the schedule has been edited.
-			return o.now, false
-		}
-		return t, true
+	reported := o.failingSince()
+	if o.isInCurrentShutdown(reported) {
+		return reported, false
 	}
-	switch announced := o.sm.Status.NextCleanup; {
-	case announced != nil && !announced.After(o.now) && (notBefore.Equal(o.lastTransition) || announced.After(notBefore)):
-		// status.nextCleanup is outdated if another schedule window ended while the manager was down. Start the
-		// grace period at the end of the most recent window.
-		return slices.MaxFunc([]time.Time{announced.Time, o.lastTransition}, time.Time.Compare), false
-	case conditions.IsFalse(o.sm, v1alpha1.ScheduleActiveCondition) && conditions.GetReason(o.sm, v1alpha1.MachineReadyCondition) == v1alpha1.DeleteFailedReason:
-		// The annotation could not be written, for example because a webhook is down. Start at the time at which the
-		// status first reported the shutdown. Otherwise each retry would restart the grace period.
-		reported := min(o.conditionAge(v1alpha1.ScheduleActiveCondition), o.conditionAge(v1alpha1.MachineReadyCondition))
-		return slices.MaxFunc([]time.Time{o.now.Add(-reported), notBefore}, time.Time.Compare), false
-	default:
-		// A spec edit or an override closed the window, or a move or restore lost the status. The grace period starts
-		// now, because the last schedule transition may be so long ago that none would remain.
-		return o.now, false
+	return o.now, false
+}
+
+// isInCurrentShutdown reports whether t can be the start of the running grace period.
+//
+// A time in the future cannot, so that setting the clock back does not extend the grace period indefinitely. Neither
+// can a time from an earlier shutdown, for example from a restored backup, which would skip the grace period. A time
+// counts as such if the schedule has turned on or off since then, or if status.nextActivation has passed since then.
+// The second check detects a window that opened while the manager was down, even if the schedule has been edited or
+// overridden since.
+func (o observed) isInCurrentShutdown(t time.Time) bool {
+	if t.IsZero() || t.After(o.now) {
+		return false
 	}
+	opened := o.sm.Status.NextActivation
+	hasReopened := o.hasArrived(opened) && opened.After(t)
+	return !hasReopened && !o.lastTransition.After(t)
+}
+
+// hasArrived reports whether a time in the status is set and is not in the future.
+func (o observed) hasArrived(t *metav1.Time) bool {
+	return t != nil && !t.After(o.now)
+}
+
+// failingSince returns when the status first reported a shutdown that fails, or the zero time. It stands in for an
+// annotation that cannot be written, for example because a webhook is down. Otherwise each retry would restart the
+// grace period.
+func (o observed) failingSince() time.Time {
+	fails := conditions.GetReason(o.sm, v1alpha1.MachineReadyCondition) == v1alpha1.DeleteFailedReason
+	if !fails || !conditions.IsFalse(o.sm, v1alpha1.ScheduleActiveCondition) {
+		return time.Time{}
+	}
+	age := min(o.conditionAge(v1alpha1.ScheduleActiveCondition), o.conditionAge(v1alpha1.MachineReadyCondition))
+	return o.now.Add(-max(age-time.Second, 0)) // A condition's time is rounded down to a second.
 }
 
 // conditionAge returns how long an existing condition of the ScheduledMachine has had its status.
@@ -97,7 +107,7 @@ func (o observed) conditionAge(conditionType string) time.Duration {
 }
 
 // shutdownAnnotations returns the Machine's annotations with the start of the grace period set or removed. The
-// start stays after the grace period, because status.nextCleanup already refers to the next window by then.
+// start stays after the grace period, so that a deletion that has to wait does not start another one.
 func (o observed) shutdownAnnotations() map[string]string {
 	desired := &metav1.ObjectMeta{Annotations: maps.Clone(o.machine.Annotations)}
 	switch {
@@ -122,7 +132,7 @@ func (o observed) hasUnrecordedShutdown() bool {
 }
 
 // recordShutdown stores the start or the cancellation of the grace period on the Machine. If a cached object was
-// stale, it sets awaitingCache, so that the status from which the start is derived stays unchanged.
+// stale, it sets awaitingCache, so that the status still shows which window has ended.
 func (r *Reconciler) recordShutdown(ctx context.Context, o observed, next step) (observed, error) {
 	legacy := o.hasLegacyShutdown()
 	if o.hasOutdatedShutdownAnnotation() {
@@ -135,6 +145,7 @@ func (r *Reconciler) recordShutdown(ctx context.Context, o observed, next step) 
 		if o.awaitingCache = !written; o.awaitingCache {
 			return o, nil
 		}
+		observeLateness(lateness.Cleanup, o.unhandledWindowEnd(), o.now)
 		o.machine = &machine
 		r.emitShutdownEvent(ctx, o, next)
 	}

@@ -33,7 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
-func TestGracePeriodStartsAtTheTransitionOrTheEdit(t *testing.T) {
+func TestGracePeriodStartsWhenTheManagerSeesTheShutdown(t *testing.T) {
 	edge, later := noon.Add(-time.Hour), noon.Add(time.Hour)
 	for _, row := range []struct {
 		name       string
@@ -45,17 +45,17 @@ func TestGracePeriodStartsAtTheTransitionOrTheEdit(t *testing.T) {
 		want      time.Time
 		recorded  bool
 	}{
-		{"the clock ended the window", "", edge, 7, &edge, edge, false},
-		{"several windows ended while no manager ran", "", edge, 7, ptr.To(edge.Add(-48 * time.Hour)), edge, false},
+		{"the window ended while no manager ran", "", edge, 7, &edge, noon, false},
+		{"several windows ended while no manager ran", "", edge, 7, ptr.To(edge.Add(-48 * time.Hour)), noon, false},
 		{"a move lost the status", "", edge, 1, nil, noon, false},
 		{"an edit or override closed the window", "", edge, 7, &later, noon, false},
-		{"an override expired and was deleted", "", edge, 7, ptr.To(noon.Add(-time.Minute)), noon.Add(-time.Minute), false},
+		{"an override expired and was deleted", "", edge, 7, ptr.To(noon.Add(-time.Minute)), noon, false},
 		{"an edit closed the window before the first status", "", edge, 2, nil, noon, false},
 		{"the schedule has no past transition", "", time.Time{}, 7, &later, noon, false},
 		{"recorded", "2026-12-01T11:58:00Z", edge, 7, &later, noon.Add(-2 * time.Minute), true},
 		{"recorded in the future: the clock was set back", "2026-12-01T13:00:00Z", edge, 7, &edge, noon, false},
 		{"recorded in an earlier shutdown and restored from a backup", "2026-11-30T11:58:00Z", edge, 1, nil, noon, false},
-		{"the annotation is invalid", "yesterday", edge, 7, &edge, edge, false},
+		{"the annotation is invalid", "yesterday", edge, 7, &edge, noon, false},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -120,7 +120,8 @@ func TestMachineShutsDownOnScheduleDespiteAnInvalidTaint(t *testing.T) {
 	g.Expect(reconcileAt(0, o.machine).machine.Annotations).To(HaveKey(v1alpha1.ShutdownSinceAnnotation), "the grace period starts")
 	g.Expect(reconcileAt(time.Hour, o.machine).machine.Annotations).NotTo(HaveKey(v1alpha1.ShutdownSinceAnnotation), "the second window cancels the shutdown")
 	g.Expect(reconcileAt(3*time.Hour, o.machine).next.action).To(Equal(actionRecordShutdown))
-	g.Expect(reconcileAt(4*time.Hour, o.machine).next.action).To(Equal(actionDeleteMachine))
+	g.Expect(reconcileAt(4*time.Hour, o.machine).next.action).To(Equal(actionNone))
+	g.Expect(reconcileAt(5*time.Hour, o.machine).next.action).To(Equal(actionDeleteMachine))
 	g.Expect(reconcileAt(22*time.Hour, nil).next).To(BeZero(), "no Machine is created the next morning")
 }
 
@@ -131,7 +132,10 @@ func TestGracePeriodEndsIfMachineCannotBeAnnotated(t *testing.T) {
 		{Type: v1alpha1.ScheduleActiveCondition, Status: metav1.ConditionFalse, LastTransitionTime: reported},
 		{Type: v1alpha1.MachineReadyCondition, Reason: v1alpha1.DeleteFailedReason, LastTransitionTime: reported},
 	}
-	g.Expect(o.gracePeriodEnd()).To(BeTemporally("==", noon))
+	g.Expect(o.gracePeriodEnd()).To(BeTemporally("==", noon.Add(time.Second)))
+
+	o.lastTransition = noon.Add(-time.Minute)
+	g.Expect(o.gracePeriodEnd()).To(BeTemporally("==", noon.Add(shutdown.DefaultTimeout)), "the failure belongs to an earlier shutdown")
 }
 
 func TestPostponedDeletionContinuesWhileExceptionsAreMissing(t *testing.T) {

@@ -54,7 +54,7 @@ func TestDecideWithShutdownWhenIdle(t *testing.T) {
 		does action
 		says string
 	}{
-		{"shutdownWhenIdle is false", newObserved(schedule.Off, running, shutdownRecorded, found(0, since)), actionNone, "Machine worker will be deleted at 2026-12-01T12:04:00Z unless the window opens again"},
+		{"shutdownWhenIdle is false", newObserved(schedule.Off, running, shutdownRecorded, found(0, noon)), actionNone, "Machine worker will be deleted at 2026-12-01T12:05:00Z unless the window opens again"},
 		{"the Pods are not counted yet", newObserved(schedule.Off, running, asked), actionNone, waits + "for the Pods on the Node to be counted"},
 		{"one Pod runs", newObserved(schedule.Off, running, asked, found(1, since)), actionNone, waits + "for Pod jobs/a"},
 		{"several Pods run", newObserved(schedule.Off, running, asked, found(3, since)), actionNone, waits + "for Pod jobs/a and 2 more"},

@@ -39,27 +39,43 @@ func init() {
 	timeZoneRules.WithLabelValues(timezone.Version()).Set(1)
 }
 
-// observeLateness records how late a Machine was created or deleted. It only records actions triggered by
-// a schedule transition, not those triggered by a spec edit, an override or a manual deletion.
-func observeLateness(edge string, o observed, now time.Time) {
-	if due := o.scheduledActionTime(); !due.IsZero() {
+// observeLateness records how late the manager has taken a step. It does nothing if due is zero.
+func observeLateness(edge string, due, now time.Time) {
+	if !due.IsZero() {
 		lateness.Observe(edge, due, now)
 	}
 }
 
-// scheduledActionTime returns the time at which the last schedule transition required the Machine to be
-// created or deleted. It returns the zero time if the action has another cause: status.nextActivation did
-// not predict the creation, the grace period did not start at the transition, or an idle Node ended the
-// grace period early.
-func (o observed) scheduledActionTime() time.Time {
-	if o.want == schedule.Off {
-		if since, _ := o.shutdownSince(); !since.Equal(o.lastTransition) || o.now.Before(o.gracePeriodEnd()) {
-			return time.Time{}
-		}
-		return o.gracePeriodEnd()
-	}
-	if announced := o.sm.Status.NextActivation; announced == nil || announced.After(o.lastTransition) {
+// activationDue returns the start of the window. It returns the zero time if status.nextActivation did not predict
+// it, for example after a spec edit, an override or a manual deletion.
+func (o observed) activationDue() time.Time {
+	announced := o.sm.Status.NextActivation
+	if announced == nil || announced.After(o.lastTransition) {
 		return time.Time{}
 	}
 	return o.lastTransition
+}
+
+// unhandledWindowEnd returns the end of the last window, if status.nextCleanup predicted it and the grace period has
+// yet to start. Otherwise it returns the zero time.
+func (o observed) unhandledWindowEnd() time.Time {
+	_, recorded := o.shutdownSince()
+	announced := o.sm.Status.NextCleanup
+	if o.want != schedule.Off || recorded || !o.hasArrived(announced) {
+		return time.Time{}
+	}
+	if announced.After(o.lastTransition) {
+		return announced.Time // An override has expired and was deleted.
+	}
+	return o.lastTransition
+}
+
+// deletionDue returns the end of the grace period. It returns the zero time if the deletion has another cause, such as
+// an idle Node, or an edit that may have moved that end into the past.
+func (o observed) deletionDue() time.Time {
+	isEdited := o.sm.Status.ObservedGeneration != o.sm.Generation
+	if isEdited || o.now.Before(o.gracePeriodEnd()) {
+		return time.Time{}
+	}
+	return o.gracePeriodEnd()
 }

@@ -29,6 +29,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/lateness"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // The time taken to create the bootstrap and infrastructure objects counts as lateness.
@@ -40,37 +41,70 @@ func TestLatenessIncludesChildCreation(t *testing.T) {
 		Client: fake.NewClientBuilder().WithScheme(newScheme()).Build(), Recorder: record.NewFakeRecorder(1),
 		Clock: clocktesting.NewFakePassiveClock(noon.Add(40 * time.Second)), expectations: newExpectations(),
 	}
-	seconds := func() float64 {
-		is := &dto.Metric{}
-		g.Expect(lateness.Seconds.WithLabelValues("activation").(prometheus.Metric).Write(is)).To(Succeed())
-		return is.GetHistogram().GetSampleSum()
-	}
-	before := seconds()
+	before := secondsLate(g, lateness.Activation)
 	g.Expect(r.createMachine(t.Context(), o, o.newMachine(), o.message)).Error().NotTo(HaveOccurred())
-	g.Expect(seconds() - before).To(BeNumerically("~", 40, 0.001))
+	g.Expect(secondsLate(g, lateness.Activation) - before).To(BeNumerically("~", 40, 0.001))
 }
 
-// Lateness is only measured for transitions that the status predicted.
-func TestLatenessIsMeasuredOnlyForAnnouncedTransitions(t *testing.T) {
+func TestActivationDueIsSetOnlyForAnAnnouncedWindow(t *testing.T) {
 	edge, never := noon.Add(-time.Hour), time.Time{}
-	for _, row := range []struct {
-		name      string
-		want      schedule.Wants
-		announced time.Time // the next activation, or the next cleanup
-		due       time.Time
-	}{
-		{"the window opened", schedule.On, edge, edge},
-		{"several windows opened while the manager was down", schedule.On, edge.Add(-24 * time.Hour), edge},
-		{"an override ended, or the Machine was deleted, within the window", schedule.On, edge.Add(24 * time.Hour), never},
-		{"it was created within its window", schedule.On, never, never},
-		{"the window closed", schedule.Off, edge, edge.Add(time.Minute)},
-		{"it was edited, or stopped", schedule.Off, edge.Add(24 * time.Hour), never},
+	for name, row := range map[string]struct{ announced, due time.Time }{
+		"the window opened": {edge, edge},
+		"several windows opened while the manager was down":                {edge.Add(-24 * time.Hour), edge},
+		"an override ended, or the Machine was deleted, within the window": {edge.Add(24 * time.Hour), never},
+		"it was created within its window":                                 {never, never},
 	} {
-		t.Run(row.name, func(t *testing.T) {
-			o := newObserved(row.want, gracePeriodExpired)
-			o.lastTransition, o.sm.Generation = edge, 7
-			o.sm.Status.NextActivation, o.sm.Status.NextCleanup = timeOrNil(row.announced), timeOrNil(row.announced)
-			NewWithT(t).Expect(o.scheduledActionTime()).To(BeTemporally("==", row.due))
+		t.Run(name, func(t *testing.T) {
+			o := newObserved(schedule.On)
+			o.lastTransition = edge
+			o.sm.Status.NextActivation = timeOrNil(row.announced)
+			NewWithT(t).Expect(o.activationDue()).To(BeTemporally("==", row.due))
 		})
 	}
+}
+
+func TestLatenessCoversTheStartAndTheEndOfAGracePeriod(t *testing.T) {
+	closed, tomorrow := noon.Add(-time.Hour), noon.Add(23*time.Hour)
+	started := func(o *observed) { shutdown.Start{Time: closed}.SetOn(&o.machine.ObjectMeta) }
+	edited := func(o *observed) { o.sm.Generation++ }
+	for name, row := range map[string]struct {
+		announced time.Time
+		changes   []change
+		late      time.Duration
+	}{
+		"the grace period starts late":             {closed, nil, time.Hour},
+		"several windows ended in the meantime":    {closed.Add(-24 * time.Hour), nil, time.Hour},
+		"an override has expired and was deleted":  {noon.Add(-time.Minute), nil, time.Minute},
+		"a Machine without a grace period is late": {closed, []change{gracePeriodExpired}, time.Hour},
+		"the grace period ends late":               {tomorrow, []change{started}, 55 * time.Minute},
+		"an edit or an override closed the window": {tomorrow, nil, 0},
+		"an edit shortened a running grace period": {tomorrow, []change{started, edited}, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			o := newObserved(schedule.Off, running)
+			o.lastTransition = closed
+			o.sm.Status.ObservedGeneration = o.sm.Generation
+			o.sm.Status.NextCleanup = timeOrNil(row.announced)
+			for _, c := range row.changes {
+				c(&o)
+			}
+			r := &Reconciler{
+				Client: fake.NewClientBuilder().WithScheme(newScheme()).WithObjects(o.machine).Build(), Recorder: &record.FakeRecorder{},
+				Clock: clocktesting.NewFakePassiveClock(noon), expectations: newExpectations(),
+			}
+			before := secondsLate(g, lateness.Cleanup)
+			next := decide(o)
+			g.Expect(next.action).To(BeElementOf(actionRecordShutdown, actionDeleteMachine))
+			g.Expect(r.runStep(t.Context(), o, next)).Error().NotTo(HaveOccurred())
+			g.Expect(secondsLate(g, lateness.Cleanup) - before).To(BeNumerically("~", row.late.Seconds(), 0.001))
+		})
+	}
+}
+
+// secondsLate returns the sum of all delays that were observed for an edge.
+func secondsLate(g Gomega, edge string) float64 {
+	metric := &dto.Metric{}
+	g.Expect(lateness.Seconds.WithLabelValues(edge).(prometheus.Metric).Write(metric)).To(Succeed())
+	return metric.GetHistogram().GetSampleSum()
 }

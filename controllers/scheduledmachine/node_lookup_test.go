@@ -63,7 +63,7 @@ func TestDeletionWaitsForTheNodeLookupUntilTheDrainTimeout(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			stepAfter := func(d time.Duration) step {
-				o := newObserved(schedule.Off, running, gracePeriodExpired, restored, row.change, after(d))
+				o := newObserved(schedule.Off, running, gracePeriodExpired, shutdownRecorded, restored, row.change, after(d))
 				o.now = o.realNow
 				return decideRunning(o)
 			}

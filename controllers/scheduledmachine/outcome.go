@@ -87,7 +87,7 @@ func (o observed) replacedFailedMachine() bool {
 func (o observed) nodeMissingSince() (since time.Time) {
 	switch {
 	case o.previousOutcome().WantedNodes == 0 && conditions.IsFalse(o.sm, v1alpha1.ScheduleActiveCondition):
-		since = o.toRealTime(o.scheduledActionTime()) // The window has opened since the previous status.
+		since = o.toRealTime(o.activationDue()) // The window has opened since the previous status.
 	case o.machine == nil:
 	case !o.machine.Status.NodeRef.IsDefined():
 		since = o.machine.CreationTimestamp.Time
@@ -124,7 +124,7 @@ func (o observed) hostUnwantedSince() (since time.Time) {
 		return since
 	}
 	if o.want == schedule.Off && !o.wasDeletionDeferred() {
-		since = o.toRealTime(o.scheduledActionTime())
+		since = o.toRealTime(o.deletionDue())
 	}
 	if isDeleting(o.machine) {
 		since = requeue.Earliest(since, o.machine.DeletionTimestamp.Time)

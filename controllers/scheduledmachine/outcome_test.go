@@ -55,7 +55,8 @@ type simulation struct {
 	machine *clusterv1.Machine
 
 	rejectsWrites, neverJoins, neverDeletes, cordoned, gated, managerDown bool
-	// The times since which the window has really been closed, the Node missing and the host unwanted.
+	// closedSince is when a manager first saw that the window has closed. The other times are since when the Node has
+	// really been missing and the host unwanted.
 	closedSince, missingSince, unwantedSince time.Time
 }
 
@@ -181,12 +182,14 @@ func (w *simulation) trueDeadline() (deadline time.Time) {
 		}
 		return holds
 	}
-	closed := track(&w.closedSince, w.now.Hour()%4 >= 2)
+	closed := w.now.Hour()%4 >= 2
+	seen := !w.closedSince.IsZero() || !w.managerDown && !w.sm.Spec.KillSwitch
+	inGracePeriod := track(&w.closedSince, closed && seen)
 	usable := w.hasNode() && !isDeleting(w.machine) && !w.cordoned && !w.gated && conditions.IsTrue(w.machine, clusterv1.MachineReadyCondition)
 	if track(&w.missingSince, !closed && !w.sm.Spec.KillSwitch && !usable) {
 		deadline = w.missingSince.Add(documentedDeadline)
 	}
-	graceOver := closed && w.now.Sub(w.closedSince) >= documentedGracePeriod
+	graceOver := inGracePeriod && w.now.Sub(w.closedSince) >= documentedGracePeriod
 	if track(&w.unwantedSince, w.machine != nil && (isDeleting(w.machine) || w.sm.Spec.KillSwitch || graceOver)) {
 		allowed := documentedDeadline
 		if w.hasNode() {

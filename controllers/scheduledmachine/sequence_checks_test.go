@@ -114,8 +114,12 @@ func (w *world) trackTimes() {
 		}
 	}
 	wanted := w.wish()
-	if wanted == shouldRun && w.canAct() {
-		w.lastWanted = time.Now()
+	switch {
+	case !w.canAct():
+	case wanted == shouldRun:
+		w.stopSeen = time.Time{}
+	case wanted == shouldStop && w.stopSeen.IsZero():
+		w.stopSeen = time.Now()
 	}
 	track(&w.offSince, wanted == shouldStop)
 	track(&w.idleSince, wanted == shouldStop && w.isIdle() && !w.refusesPodList && w.isNodeManaged())
@@ -191,7 +195,7 @@ func (w *world) checkWorkIsProtected() {
 	if w.wish() != shouldStop {
 		return // killSwitch and a reclaim are the documented exceptions.
 	}
-	waited := time.Since(w.lastWanted) + time.Second // Status stores whole seconds.
+	waited := time.Since(w.stopSeen)
 	w.require(waited >= duration(spec.GracefulShutdownTimeout) || w.isIdle(), guarantee, "the grace period lasted only %s", waited)
 	lookedUp := !w.isNodeUnknown() || time.Since(w.restored)+time.Second >= duration(spec.NodeDrainTimeout)
 	w.require(lookedUp, guarantee, "Cluster API has not found the Node, so it skips the drain")

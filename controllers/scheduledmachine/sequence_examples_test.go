@@ -115,3 +115,40 @@ func TestCordonOfAFailedReclaimIsRemovedWithoutKillIfCommands(t *testing.T) {
 		g.Expect(w.node().Spec.Unschedulable).To(BeFalse())
 	})
 }
+
+func TestJobGetsTheWholeGracePeriodAfterAnOutageOfTheManager(t *testing.T) {
+	for name, outage := range map[string]time.Duration{
+		"the window closes":               45 * time.Minute,
+		"another window opens and closes": 2*time.Hour + 45*time.Minute,
+	} {
+		t.Run(name, func(t *testing.T) {
+			runExample(t, func(g Gomega, w *world) {
+				edit(w.management, func(sm *v1alpha1.ScheduledMachine) {
+					sm.Spec.GracefulShutdownTimeout = "20m"
+					sm.Spec.ShutdownWhenIdle = true
+				})
+				w.run(time.Second)
+				w.managerDown = true
+				w.run(outage)
+				w.startManager()
+				w.run(20*time.Minute - time.Second)
+				g.Expect(w.machine()).NotTo(BeNil())
+				g.Expect(w.hasTaint(v1alpha1.ClosingTaint)).To(BeTrue())
+				w.run(2 * time.Second)
+				g.Expect(w.machine()).To(BeNil())
+			})
+		})
+	}
+}
+
+func TestStoredGracePeriodContinuesDuringAnOutageOfTheManager(t *testing.T) {
+	runExample(t, func(g Gomega, w *world) {
+		edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.GracefulShutdownTimeout = "20m" })
+		w.run(11 * time.Minute)
+		w.managerDown = true
+		w.run(30 * time.Minute)
+		w.startManager()
+		w.run(time.Second)
+		g.Expect(w.machine()).To(BeNil())
+	})
+}

@@ -85,9 +85,11 @@ type world struct {
 	// noticeUntil is the time until which the Node must keep its notice if the schedule is lost.
 	noticeUntil time.Time
 
-	// lastWanted is when the manager could last see that the Machine should run. The other times are since when it
-	// has been able to see that the Machine should stop, and that the Node is idle, unreadable or missing.
-	lastWanted, offSince, idleSince, refusedSince, missingSince time.Time
+	// stopSeen is when the manager could first see that the Machine should stop, after it last saw that it should run.
+	stopSeen time.Time
+	// These times are since when the manager has been able to see, without interruption, that the Machine should stop,
+	// and that the Node is idle, unreadable or missing.
+	offSince, idleSince, refusedSince, missingSince time.Time
 	// pausedNode is the Node after the previous step, if the manager was not allowed to change it.
 	pausedNode *corev1.Node
 }

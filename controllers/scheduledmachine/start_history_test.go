@@ -90,6 +90,6 @@ func TestEvaluateScheduleWithStartEarly(t *testing.T) {
 	o.sm.Status.NextActivation = timeOrNil(early)
 	o = evaluateSchedule(inputs.Objects{ScheduledMachine: o.sm, Cluster: o.cluster}, early.Add(time.Second))
 	g.Expect(o.want).To(Equal(schedule.On))
-	g.Expect(o.scheduledActionTime()).To(BeTemporally("==", early), "it is late after that, and not before the window")
+	g.Expect(o.activationDue()).To(BeTemporally("==", early), "it is late after that, and not before the window")
 	g.Expect((&statusBuilder{observed: o}).nextRequeueTime()).To(BeTemporally("==", noon), "status is looked at again when the window opens")
 }

@@ -34,7 +34,7 @@ const (
 var Seconds = prometheus.NewHistogramVec(prometheus.HistogramOpts{
 	Namespace: "caap5spot",
 	Name:      "edge_lateness_seconds",
-	Help:      "How many seconds late Machines are created or deleted, and pools are scaled. If the edge label is 'activation', this is the time from the scheduled start to the creation. If it is 'cleanup', this is the time from the end of the grace period to the deletion.",
+	Help:      "How many seconds late Machines are created or deleted, and pools are scaled. If the edge label is 'activation', this is the time from the scheduled start to the creation. If it is 'cleanup', this is the time from the scheduled end to the start of the grace period, or from the end of the grace period to the deletion.",
 	Buckets:   []float64{0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 300, 3600},
 }, []string{"edge"})
 

@@ -58,8 +58,8 @@ const (
 
 // Progress is what is known about one shutdown.
 type Progress struct {
-	// Since is the start of the grace period, or zero if it has not started. For a ScheduledMachine, that is the end
-	// of the window. For a pool, it is the time at which the manager noticed the surplus.
+	// Since is the start of the grace period, or zero if it has not started. It starts when the manager first sees
+	// that the Machine is no longer scheduled.
 	Since time.Time
 	// Idle is true if the Node is known to run no Pods that delay the shutdown.
 	Idle bool

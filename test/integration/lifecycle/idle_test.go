@@ -120,9 +120,10 @@ var _ = Describe("shutdownWhenIdle", func() {
 
 		now.Jump(until)
 		Eventually(nodeTaints(sm)).Should(Equal([]string{closing}))
-		now.Jump(until.Add(2 * time.Hour))
+		due := expectGracePeriodAfter(sm, until).Add(2 * time.Hour)
+		now.Jump(due)
 		waitForPhase(sm, v1alpha1.PhaseInactive)
-		expectOnce(sm, "delete", "machines", until.Add(2*time.Hour))
+		expectOnce(sm, "delete", "machines", due)
 		Eventually(expectations.Gone(ctx, env.Client, override)).Should(BeTrue())
 	})
 })

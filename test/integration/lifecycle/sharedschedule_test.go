@@ -149,9 +149,7 @@ var _ = Describe("A SharedSchedule", func() {
 		edited := now.Now()
 		expectations.Edit(ctx, env.Client, office, func(s *v1alpha1.SharedSchedule) { s.Spec = environment.NeverOpen() })
 		waitForPhase(sm, v1alpha1.PhaseShuttingDown)
-		since, err := time.Parse(time.RFC3339Nano, machine(sm)(Default).Annotations[v1alpha1.ShutdownSinceAnnotation])
-		Expect(err).NotTo(HaveOccurred())
-		Expect(since).To(BeTemporally(">=", edited.Truncate(time.Second)))
+		expectGracePeriodAfter(sm, edited)
 		expectations.Edit(ctx, env.Client, office, func(s *v1alpha1.SharedSchedule) { s.Spec = declared.Spec })
 		waitForPhase(sm, v1alpha1.PhaseActive)
 

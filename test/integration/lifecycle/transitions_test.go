@@ -62,6 +62,15 @@ func expectOnce(sm *v1alpha1.ScheduledMachine, verb, resource string, due time.T
 	Expect(at).To(HaveLen(1), "%s %s", verb, resource)
 }
 
+// expectGracePeriodAfter checks that the stored grace period has started between a time and now, and returns its start.
+func expectGracePeriodAfter(sm *v1alpha1.ScheduledMachine, earliest time.Time) time.Time {
+	GinkgoHelper()
+	since, err := time.Parse(time.RFC3339Nano, machine(sm)(Default).Annotations[v1alpha1.ShutdownSinceAnnotation])
+	Expect(err).NotTo(HaveOccurred())
+	Expect(since).To(And(BeTemporally(">=", earliest), BeTemporally("<=", now.Now())))
+	return since
+}
+
 func expectTransitions(sm *v1alpha1.ScheduledMachine, activation, cleanup time.Time) {
 	GinkgoHelper()
 	at := func(t time.Time) any {
@@ -115,14 +124,14 @@ var _ = Describe("Schedule transitions", func() {
 		By("starting the grace period when the window closes")
 		now.Jump(end)
 		waitForPhase(sm, v1alpha1.PhaseShuttingDown)
-		Expect(machine(sm)(Default).Annotations).To(HaveKeyWithValue(v1alpha1.ShutdownSinceAnnotation, end.UTC().Format(time.RFC3339Nano)))
+		due := expectGracePeriodAfter(sm, end).Add(3 * time.Second)
 		Expect(writes(sm, "machines", "delete")).To(BeEmpty())
 		expectTransitions(sm, second, last)
 
 		By("ending the grace period")
-		now.Jump(end.Add(3 * time.Second))
+		now.Jump(due)
 		waitForPhase(sm, v1alpha1.PhaseInactive)
-		expectOnce(sm, "delete", "machines", end.Add(3*time.Second))
+		expectOnce(sm, "delete", "machines", due)
 		Expect(existingKinds(sm)(Default)).To(BeEmpty())
 		Expect(sm.Status).To(And(HaveField("MachineRef", BeNil()), HaveField("InfrastructureRef", BeNil()), HaveField("BootstrapRef", BeNil())))
 		Eventually(expectations.Get(ctx, env.Client, sm)).Should(HaveField("Status.NodeRef", BeNil()), "or the next Machine waits for the Node to be gone")
@@ -149,7 +158,8 @@ var _ = Describe("Schedule transitions", func() {
 		uid := machine(sm)(Default).UID
 		now.Jump(end)
 		waitForPhase(sm, v1alpha1.PhaseShuttingDown)
-		Expect(message(sm, v1alpha1.MachineReadyCondition)(Default)).To(ContainSubstring(end.Add(10 * time.Minute).UTC().Format(time.RFC3339)))
+		due := expectGracePeriodAfter(sm, end).Add(10 * time.Minute)
+		Expect(message(sm, v1alpha1.MachineReadyCondition)(Default)).To(ContainSubstring(due.UTC().Format(time.RFC3339)))
 
 		now.Jump(again)
 		waitForPhase(sm, v1alpha1.PhaseActive)
@@ -157,7 +167,7 @@ var _ = Describe("Schedule transitions", func() {
 		Eventually(events(sm, v1alpha1.ShutdownCancelledEvent)).Should(HaveLen(1))
 
 		By("ignoring the deadline of the cancelled shutdown")
-		now.Jump(end.Add(10 * time.Minute))
+		now.Jump(due)
 		expectNoMoreWrites(sm)
 		Expect(machine(sm)(Default)).To(And(HaveField("UID", uid), HaveField("DeletionTimestamp", BeNil())))
 	})

@@ -94,6 +94,8 @@ var _ = DescribeTable("The migration page keeps running Machines, in both direct
 
 	By("closing the window and opening the next one")
 	now.Jump(noon.Add(7 * time.Hour))
+	expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseShuttingDown)
+	now.Jump(noon.Add(8 * time.Hour))
 	expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseInactive)
 	Expect(expectations.ChildKinds(ctx, env.Client, sm)(Default)).To(BeEmpty())
 	now.Jump(noon.Add(21 * time.Hour))
