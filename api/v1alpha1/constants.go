@@ -313,7 +313,7 @@ const (
 	// TaintConflictEvent: another user or controller has set a declared taint with a different value. The
 	// message lists the taints.
 	TaintConflictEvent = "TaintOwnershipConflict"
-	// MachineCreatedEvent: the Machine was created, because the window opened or a restored host had no Machine.
+	// MachineCreatedEvent: the window opened and the Machine was created.
 	MachineCreatedEvent = "MachineCreated"
 	// OverriddenEvent: a ScheduleOverride started or stopped the Machine. The message gives the user, the end
 	// time and the reason.

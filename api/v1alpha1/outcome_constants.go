@@ -24,7 +24,7 @@ const (
 	// NodeGatedCondition is True if the Node of a running Machine has a startup taint, such as that of Aether or a
 	// NodeGate. The Node counts as missing until the taint is removed.
 	NodeGatedCondition = "NodeGated"
-	// NodeLeftBehindCondition is True if an earlier Machine appears to have left a Node that has no providerID.
+	// NodeLeftBehindCondition is True if an earlier Machine appears to have left a Node or a host behind.
 	NodeLeftBehindCondition = "NodeLeftBehind"
 	// IdleCheckFailedCondition is True if shutdownWhenIdle cannot update the Node or count its Pods. The Node then
 	// counts as busy.

@@ -60,6 +60,6 @@ const (
 	PoolNotFoundReason = "PoolNotFound"
 )
 
-// NodeWithoutMachineReason means that a pool has Ready Nodes whose Machines do not exist, for example after a restore from
-// an older backup. Nothing deletes their hosts. Drain the Nodes, and delete the hosts and the Nodes manually.
+// NodeWithoutMachineReason means that Ready Nodes of a pool, or the infrastructure object of a ScheduledMachine, have no Machine,
+// for example after a restore. Nothing deletes their hosts. Drain the Nodes, and delete the hosts and the Nodes manually.
 const NodeWithoutMachineReason = "NodeWithoutMachine"

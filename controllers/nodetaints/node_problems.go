@@ -63,6 +63,9 @@ func reportGate(sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) {
 // reportLeftNode updates the NodeLeftBehind condition. It returns the delay until the next check, or zero if
 // none is needed.
 func (r *Reconciler) reportLeftNode(ctx context.Context, sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) time.Duration {
+	if conditions.GetReason(sm, v1alpha1.NodeLeftBehindCondition) == v1alpha1.NodeWithoutMachineReason {
+		return 0 // The scheduledmachine controller reports a restored host, which matters more.
+	}
 	name, known := "", true
 	if d.Cluster != nil && sm.Status.LastScheduledTime != nil {
 		name, known = r.Nodes.FindNodeWithoutProviderID(ctx, d)

@@ -78,7 +78,7 @@ func (r *Reconciler) attempt(ctx context.Context, o observed, next step) (_ obse
 func (r *Reconciler) runStep(ctx context.Context, o observed, next step) (observed, error) {
 	switch next.action {
 	case actionCreate:
-		isFirstMachine := o.machine == nil && o.sm.Status.LastScheduledTime == nil && !o.hostNeedsMachine()
+		isFirstMachine := o.machine == nil && o.sm.Status.LastScheduledTime == nil && !o.adoptsRestoredHost()
 		if r.DeletePredecessorNodes != nil && isFirstMachine && o.children.Bootstrap == nil {
 			if err := r.DeletePredecessorNodes(ctx, o.sm); err != nil {
 				return o, err

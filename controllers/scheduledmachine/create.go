@@ -39,7 +39,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/preflight"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/lateness"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
@@ -52,8 +51,8 @@ import (
 // finish deleting an infrastructure object that had no Machine, which would block all later windows.
 func (r *Reconciler) createNext(ctx context.Context, o observed) (observed, error) {
 	switch {
-	case o.hostNeedsMachine():
-		return r.recreateMachine(ctx, o)
+	case o.adoptsRestoredHost():
+		return r.adoptRestoredHost(ctx, o)
 	case o.isMissing(o.sources.Bootstrap):
 		return r.createChild(ctx, o, o.sources.Bootstrap)
 	case o.isMissing(o.sources.Infrastructure):
@@ -141,9 +140,7 @@ func (r *Reconciler) createMachine(ctx context.Context, o observed, machine *clu
 		return o, fmt.Errorf("creating Machine %s: %w", machine.Name, err)
 	}
 	o.machine = machine
-	if o.want == schedule.On {
-		observeLateness(lateness.Activation, o.activationDue(), r.Clock.Now())
-	}
+	observeLateness(lateness.Activation, o.activationDue(), r.Clock.Now())
 	r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineCreatedEvent, "Created Machine %s: %s", machine.Name, cause)
 	ctrl.LoggerFrom(ctx).Info("Created Machine", "Machine", machine.Name, "reason", o.reason)
 	return o, nil

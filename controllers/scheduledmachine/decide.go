@@ -131,6 +131,8 @@ func decideMachine(o observed) step {
 		// The user passed --cascade=orphan. The policy in config/admission/deletion.yaml keeps the garbage collector
 		// from removing that finalizer before this controller has seen it.
 		return step{action: actionRemoveFinalizer}
+	case o.keepsRestoredHost():
+		return waitFor(v1alpha1.NodeWithoutMachineReason, "%s", o.describeRestoredHost())
 	case o.machine == nil && o.want == schedule.Keep:
 		return step{}
 	case o.machine == nil:
@@ -169,8 +171,8 @@ func decideAbsent(o observed) step {
 		return step{problem: nameTaken(o.nameConflict)}
 	case keptUntil.After(o.now):
 		return o.waitForRestore(obsolete[0], keptUntil)
-	case o.hostNeedsMachine():
-		return decideRestoredHost(o)
+	case o.adoptsRestoredHost():
+		return o.createOrWaitForHost()
 	case len(obsolete) > 0:
 		next := waitForDeletion(obsolete[0])
 		if slices.ContainsFunc(obsolete, func(obj *unstructured.Unstructured) bool { return !isDeleting(obj) }) {

@@ -50,6 +50,7 @@ func withRestoredHost(o *observed) {
 // The table lists each state of a ScheduledMachine with the expected action.
 func TestDecideChoosesTheActionForEachState(t *testing.T) {
 	const waits, deleting, shutsDown = v1alpha1.WaitingForPreviousReason, v1alpha1.MachineDeletingReason, v1alpha1.WaitingForShutdownGraceReason
+	const keepsHost = v1alpha1.NodeWithoutMachineReason
 	for _, row := range []struct {
 		there  string
 		o      observed
@@ -108,12 +109,23 @@ func TestDecideChoosesTheActionForEachState(t *testing.T) {
 		{"closed: a terminating Machine", newObserved(schedule.Off, terminating), actionNone, deleting},
 		{"closed: a name conflict", newObserved(schedule.Off, withNameConflict), actionNone, ""},
 
-		{"closed: a host was restored before its Machine", newObserved(schedule.Off, withRestoredHost, justRestored), actionNone, waits},
-		{"closed: a restored host has no Machine", newObserved(schedule.Off, withRestoredHost), actionCreate, ""},
-		{"closed: another Machine uses the restored host", newObserved(schedule.Off, withRestoredHost, func(o *observed) { o.hostBusy = "in use" }), actionNone, waits},
+		{"closed: a restored host", newObserved(schedule.Off, withRestoredHost), actionNone, keepsHost},
+		{"closed: a restored host whose name is taken", newObserved(schedule.Off, withRestoredHost, withNameConflict), actionNone, keepsHost},
+		{"open: a restored host", newObserved(schedule.On, withRestoredHost), actionCreate, ""},
+		{"open: a restored host whose name is taken", newObserved(schedule.On, withRestoredHost, outdatedInfrastructure, withNameConflict), actionNone, ""},
+		{"open: another Machine uses the restored host", newObserved(schedule.On, withRestoredHost, func(o *observed) { o.hostBusy = "in use" }), actionNone, waits},
 		{"open: a restored host is outdated", newObserved(schedule.On, withRestoredHost, outdatedInfrastructure), actionCreate, ""},
-		{"killed: a restored host", newObserved(schedule.Gone, withRestoredHost), actionCreate, ""},
-		{"deleted: a restored host", newObserved(schedule.Gone, deleted, withRestoredHost, justRestored), actionCreate, ""},
+		{"open: an outdated host was restored before its Machine", newObserved(schedule.On, withRestoredHost, outdatedInfrastructure, justRestored), actionNone, waits},
+		{"killed: a restored host", newObserved(schedule.Gone, withRestoredHost), actionNone, keepsHost},
+		{"killed: a host was restored before its Cluster", newObserved(schedule.Gone, withRestoredHost, func(o *observed) { o.cluster = nil }), actionNone, keepsHost},
+		{"deleted: a restored host", newObserved(schedule.Gone, deleted, withRestoredHost), actionNone, keepsHost},
+		{"deleted after its Cluster: a restored host", newObserved(schedule.Gone, deleted, withRestoredHost, func(o *observed) {
+			o.cluster = nil
+			o.sm.Status.ClusterRef = clusterReference(o.sm)
+		}), actionDeleteChildren, waits},
+		{"reclaimed: a restored host", newObserved(schedule.Gone, withRestoredHost, func(o *observed) {
+			o.inputs.Override = &v1alpha1.ScheduleOverride{Spec: v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideReclaimed}}
+		}), actionDeleteChildren, waits},
 		{"its Cluster is being deleted: a restored host", newObserved(schedule.WithCluster, withRestoredHost, func(o *observed) {
 			o.cluster.DeletionTimestamp = timeOrNil(noon)
 		}), actionDeleteChildren, waits},

@@ -56,7 +56,7 @@ type observed struct {
 	// previousKindChildren are bootstrap or infrastructure objects left over because the kind in the spec
 	// changed before the Machine was created.
 	previousKindChildren []*unstructured.Unstructured
-	// restoredHost is nil unless an infrastructure object with a host was restored without its Machine.
+	// restoredHost is nil unless an infrastructure object with a provider ID was restored without its Machine.
 	restoredHost *restoredHost
 	// nameConflict is an unrelated object that has a name this ScheduledMachine needs, or nil if there is
 	// none.
@@ -170,7 +170,7 @@ func (r *Reconciler) readObjects(ctx context.Context, o observed, live bool) (ob
 	if machine != nil && (neverHadHost(machine) || isDeleting(machine)) {
 		o.obstacle, o.obstacleErr = r.objects().FindObstacle(ctx, machine)
 	}
-	if o.want != schedule.Keep && (machine == nil || o.want == schedule.On && !isProvisioned(machine)) {
+	if o.needsChildren() {
 		o = r.readChildren(ctx, o)
 	}
 	if o.want == schedule.On && machine == nil && o.readErr == nil {
@@ -179,7 +179,7 @@ func (r *Reconciler) readObjects(ctx context.Context, o observed, live bool) (ob
 	if machine == nil && o.readErr == nil {
 		o.restoredHost, o.readErr = r.findRestoredHost(ctx, o)
 	}
-	needsVersion := o.want == schedule.On && (machine == nil || lacksRequiredVersion(machine)) || o.hostNeedsMachine()
+	needsVersion := o.want == schedule.On && (machine == nil || lacksRequiredVersion(machine))
 	if needsVersion && o.readErr == nil {
 		o.version, o.readErr = r.preflight.MachineVersion(ctx, r.subject(o))
 	}
@@ -187,6 +187,14 @@ func (r *Reconciler) readObjects(ctx context.Context, o observed, live bool) (ob
 		o.versionBlocker, o.readErr = r.preflight.VersionProblem(ctx, r.subject(o))
 	}
 	return o, nil
+}
+
+// needsChildren reports whether the decision or the status depends on the bootstrap and infrastructure objects.
+func (o observed) needsChildren() bool {
+	if o.machine != nil {
+		return o.want == schedule.On && !isProvisioned(o.machine)
+	}
+	return o.want != schedule.Keep || o.reason == v1alpha1.DisabledReason // A disabled schedule still reports a restored host.
 }
 
 func isProvisioned(machine *clusterv1.Machine) bool {

@@ -104,6 +104,8 @@ func (o observed) nodeMissingSince() (since time.Time) {
 // for deletion.
 func (o observed) hasUnwantedHost() bool {
 	switch {
+	case o.keepsRestoredHost(), o.machine == nil && o.want == schedule.Keep:
+		return false
 	case o.machine == nil && o.readErr != nil: // A failed read must not restart the measurement.
 		return o.previousOutcome().UnwantedHosts != nil
 	case o.machine == nil:

@@ -21,7 +21,9 @@ import (
 	"fmt"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -51,8 +53,8 @@ func (o observed) restoreDeadline(objects []*unstructured.Unstructured) (deadlin
 
 func (o observed) waitForRestore(obj *unstructured.Unstructured, deadline time.Time) step {
 	afterwards := "The " + obj.GetKind() + " will then be deleted"
-	if o.hostNeedsMachine() {
-		afterwards = "The Machine will then be recreated, so that its Node can be drained"
+	if o.adoptsRestoredHost() {
+		afterwards = "A new Machine will then adopt its host"
 	}
 	next := waitFor(v1alpha1.WaitingForPreviousReason, "%s %s has no Machine. Waiting until %s for a restore to create it. %s",
 		obj.GetKind(), obj.GetName(), deadline.UTC().Format(time.RFC3339), afterwards)
@@ -60,8 +62,8 @@ func (o observed) waitForRestore(obj *unstructured.Unstructured, deadline time.T
 	return next
 }
 
-// restoredHost is an infrastructure object that has a host, but was restored without its Machine. For example, Velero
-// omits a Machine that is being drained, but keeps its objects.
+// restoredHost is an infrastructure object that has a provider ID, but was restored without its Machine. For example,
+// Velero omits a Machine that is being drained, but keeps its objects. The host may or may not still exist.
 type restoredHost struct {
 	*unstructured.Unstructured
 	providerID string
@@ -85,37 +87,61 @@ func (r *Reconciler) findRestoredHost(ctx context.Context, o observed) (*restore
 	return nil, nil
 }
 
-// hostNeedsMachine reports whether a restored host must get a Machine, without which its Node cannot be drained.
-func (o observed) hostNeedsMachine() bool {
-	skipsDrain := o.cluster == nil || isDeleting(o.cluster) || schedule.Reclaimed(o.inputs.Override, o.now)
-	return o.machine == nil && o.restoredHost != nil && !skipsDrain
+// keepsRestoredHost reports whether a restored host is left alone. Deleting its objects could stop the host without a
+// drain, and with a Machine the provider could start a new host outside the schedule.
+func (o observed) keepsRestoredHost() bool {
+	return o.restoredHost != nil && o.want != schedule.On && !o.skipsDrain()
 }
 
-// decideRestoredHost returns the step that recreates the Machine. The host is kept for as long as that is impossible.
-func decideRestoredHost(o observed) step {
-	if o.nameConflict == nil {
-		return o.createOrWaitForHost()
+// skipsDrain reports whether the host was reclaimed or its Cluster was deleted. A Cluster that has never been seen may
+// still be restored.
+func (o observed) skipsDrain() bool {
+	switch {
+	case schedule.Reclaimed(o.inputs.Override, o.now):
+		return true
+	case o.cluster == nil:
+		return hadCluster(o.sm)
+	default:
+		return isDeleting(o.cluster)
 	}
-	problem := nameTaken(o.nameConflict)
-	problem.Message += "; " + o.restoredHost.manualRemoval()
-	return step{problem: problem}
 }
 
-func (h *restoredHost) manualRemoval() string {
-	return fmt.Sprintf("to remove the restored host without a Machine, drain its Node and delete %s %s", h.GetKind(), h.GetName())
+// describeRestoredHost returns the message about a restored host that is kept.
+func (o observed) describeRestoredHost() string {
+	next := "The next window adopts the host. To remove it now"
+	if isDeleting(o.sm) {
+		next = "To finish the deletion of the ScheduledMachine"
+	}
+	host := o.restoredHost
+	return fmt.Sprintf("%[1]s %[2]s was restored without its Machine, so host %[3]s may still be running. "+
+		"%[4]s, drain its Node, delete the host and the Node if they exist, and then delete %[1]s %[2]s", host.GetKind(), host.GetName(), host.providerID, next)
 }
 
-// recreateMachine creates the Machine of a restored host, which then has the lifecycle of a restored Machine. The
-// provider ID lets Cluster API find the Node before the provider has rebuilt its status.
-func (r *Reconciler) recreateMachine(ctx context.Context, o observed) (observed, error) {
+// reportRestoredHost updates the NodeLeftBehind condition, unless the objects could not be read. The nodetaints
+// controller manages the other reason of that condition.
+func (s *statusBuilder) reportRestoredHost() {
+	isReported := conditions.GetReason(s.sm, v1alpha1.NodeLeftBehindCondition) == v1alpha1.NodeWithoutMachineReason
+	switch {
+	case s.keepsRestoredHost():
+		s.setCondition(newCondition(v1alpha1.NodeLeftBehindCondition, metav1.ConditionTrue, v1alpha1.NodeWithoutMachineReason, s.describeRestoredHost()))
+	case isReported && s.readErr == nil:
+		conditions.Delete(s.sm, v1alpha1.NodeLeftBehindCondition)
+	}
+}
+
+// adoptsRestoredHost reports whether the Machine of an open window should get the restored host, even if the spec has
+// changed since the backup.
+func (o observed) adoptsRestoredHost() bool {
+	return o.machine == nil && o.restoredHost != nil && o.want == schedule.On
+}
+
+// adoptRestoredHost creates a Machine for the restored host. The provider ID lets Cluster API find the Node before the
+// provider has rebuilt its status.
+func (r *Reconciler) adoptRestoredHost(ctx context.Context, o observed) (observed, error) {
 	host := o.restoredHost
 	machine := o.newMachine()
 	machine.Spec.ProviderID = host.providerID
 	machine.Spec.InfrastructureRef.APIGroup = host.GroupVersionKind().Group
 	machine.Spec.InfrastructureRef.Kind = host.GetKind()
-	o, err := r.createMachine(ctx, o, machine, fmt.Sprintf("%s %s has a host, but was restored without its Machine", host.GetKind(), host.GetName()))
-	if err != nil {
-		return o, fmt.Errorf("%w; %s", err, host.manualRemoval())
-	}
-	return o, nil
+	return r.createMachine(ctx, o, machine, fmt.Sprintf("it adopts %s %s, which was restored without its Machine", host.GetKind(), host.GetName()))
 }

@@ -22,19 +22,13 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/tools/record"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-func TestDecideKeepsARestoredHostWhileItsNameIsTaken(t *testing.T) {
-	g := NewWithT(t)
-	next := decide(newObserved(schedule.Off, withRestoredHost, withNameConflict))
-	g.Expect(next.action).To(Equal(actionNone))
-	g.Expect(next.problem.Message).To(HaveSuffix("drain its Node and delete DockerMachine worker"))
-}
-
-func TestRecreateMachineRefersToARestoredHostOfThePreviousKind(t *testing.T) {
+func TestCreateNextAdoptsARestoredHostOfThePreviousKind(t *testing.T) {
 	g := NewWithT(t)
 	host := &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "infrastructure.example.com/v1",
@@ -43,8 +37,8 @@ func TestRecreateMachineRefersToARestoredHostOfThePreviousKind(t *testing.T) {
 		"spec":       map[string]any{"providerID": "host://1"},
 	}}
 	c := fake.NewClientBuilder().WithScheme(newScheme()).WithObjects(host).Build()
-	r := &Reconciler{Client: c, APIReader: c, Recorder: record.NewFakeRecorder(1), expectations: newExpectations()}
-	o := newObserved(schedule.Off)
+	r := &Reconciler{Client: c, APIReader: c, Recorder: record.NewFakeRecorder(1), Clock: clock.RealClock{}, expectations: newExpectations()}
+	o := newObserved(schedule.On)
 	o.previousKindChildren = []*unstructured.Unstructured{host}
 
 	var err error

@@ -98,7 +98,7 @@ func (w *world) canAct() bool { return !w.managerDown && !w.restoring && !w.isPa
 
 // isNodeManaged reports false if the state of the Machine keeps the manager away from the Node.
 func (w *world) isNodeManaged() bool {
-	return !w.isMachinePaused() && !w.isNodeUnknown() && !w.isTerminating()
+	return !w.isMachinePaused() && !w.isNodeUnknown() && !w.isTerminating() && !w.hasHostWithoutMachine()
 }
 
 func (w *world) isIdle() bool {
@@ -163,6 +163,9 @@ func (w *world) checkWrite(verb, kind string) {
 	if verb == "delete" && kind == "Machine" {
 		w.checkWorkIsProtected()
 	}
+	if verb == "create" && kind == "Machine" && !w.isCacheBehind() {
+		w.require(w.wish() == shouldRun, "It converges", "the manager starts a host that should %s", w.wish())
+	}
 }
 
 // checkQuietState runs after each step, when the manager has had time to react.
@@ -184,8 +187,10 @@ func (w *world) checkNoAccidentalRemoval(kind string) {
 		w.require(!w.isPaused(), guarantee, "the ScheduledMachine is paused")
 	case "ScheduleOverride":
 		w.require(w.overrideAt(time.Now()) == "", guarantee, "the manager deleted an override that has not expired")
-	case "ScheduledMachine", "HostMachine", "Node":
-		w.require(kind == "HostMachine" && w.node() == nil, guarantee, "the manager deleted the %s", kind)
+	case "HostMachine":
+		w.require(!w.hasHostObject() || w.overrideAt(time.Now()) == "Reclaimed", guarantee, "the manager deleted a host without a drain")
+	case "ScheduledMachine", "Node":
+		w.require(false, guarantee, "the manager deleted the %s", kind)
 	}
 }
 
@@ -290,7 +295,12 @@ func (w *world) checkStatusIsTrue() {
 	sm := w.sm()
 	ready, message := conditions.Get(sm, v1alpha1.ReadyCondition), conditions.GetMessage(sm, v1alpha1.MachineReadyCondition)
 	w.require(ready != nil && sm.Status.ObservedGeneration == sm.Generation, guarantee, "the status does not describe the current spec")
+	isLeftBehind := conditions.GetReason(sm, v1alpha1.NodeLeftBehindCondition) == v1alpha1.NodeWithoutMachineReason
+	w.require(!isLeftBehind || w.hasHostWithoutMachine(), guarantee, "no host is left behind")
 	switch wanted := w.wish(); {
+	case w.hasHostWithoutMachine():
+		isKept := wanted != shouldStay && w.overrideAt(time.Now()) != "Reclaimed" && w.hours() != nil
+		w.require(!isKept || isLeftBehind && ready.Status == metav1.ConditionFalse, guarantee, "the host without a Machine is not reported: %v", ready)
 	case exceeds(w.missingSince, 20*time.Minute), wanted == shouldStopNow && w.machine() != nil, w.isInvalid():
 		w.require(ready.Status == metav1.ConditionFalse, guarantee, "a problem is not reported: %v", ready)
 	case w.hours() == nil:

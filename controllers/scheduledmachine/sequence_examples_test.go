@@ -24,6 +24,7 @@ import (
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
@@ -150,5 +151,70 @@ func TestStoredGracePeriodContinuesDuringAnOutageOfTheManager(t *testing.T) {
 		w.startManager()
 		w.run(time.Second)
 		g.Expect(w.machine()).To(BeNil())
+	})
+}
+
+// restoreWithoutMachine restores a backup that was taken during a drain, at 01:05. The next window opens at 02:00.
+func (w *world) restoreWithoutMachine(hostIsGone bool) {
+	w.loseMachine(hostIsGone)
+	w.restore(managementKinds, 15*time.Minute)
+}
+
+func (w *world) expectHostLeftBehind(g Gomega) {
+	g.Expect(w.hasHostWithoutMachine()).To(BeTrue())
+	g.Expect(w.management.objects).To(HaveKey("HostConfig"))
+	for _, conditionType := range []string{v1alpha1.NodeLeftBehindCondition, v1alpha1.StalledCondition} {
+		g.Expect(conditions.Get(w.sm(), conditionType)).To(And(
+			HaveField("Status", metav1.ConditionTrue), HaveField("Reason", v1alpha1.NodeWithoutMachineReason),
+			HaveField("Message", ContainSubstring("HostMachine worker was restored without its Machine, so host host://1 may still be running"))))
+	}
+	g.Expect(w.sm().Status.Outcome).To(Or(BeNil(), HaveField("UnwantedHosts", BeNil())), "the host may not exist")
+}
+
+func TestRestoredHostIsReportedUntilTheNextWindowAdoptsIt(t *testing.T) {
+	for name, row := range map[string]struct {
+		hostIsGone bool
+		change     func(*v1alpha1.ScheduledMachineSpec)
+		lasts      time.Duration
+	}{
+		"the host is gone":         {true, func(*v1alpha1.ScheduledMachineSpec) {}, 50 * time.Minute},
+		"the host still runs":      {false, func(*v1alpha1.ScheduledMachineSpec) {}, 50 * time.Minute},
+		"killSwitch is set":        {true, func(s *v1alpha1.ScheduledMachineSpec) { s.KillSwitch = true }, 80 * time.Minute},
+		"the schedule is disabled": {false, func(s *v1alpha1.ScheduledMachineSpec) { s.Schedule.Enabled = new(false) }, 80 * time.Minute},
+	} {
+		t.Run(name, func(t *testing.T) {
+			runExample(t, func(g Gomega, w *world) {
+				original := *w.sm().Spec.DeepCopy()
+				edit(w.management, func(sm *v1alpha1.ScheduledMachine) { row.change(&sm.Spec) })
+				w.restoreWithoutMachine(row.hostIsGone)
+				host := w.management.objects["HostMachine"].GetUID()
+				w.run(row.lasts)
+				w.expectHostLeftBehind(g)
+				g.Expect(w.node() == nil).To(Equal(row.hostIsGone))
+
+				edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.Spec = original })
+				w.run(10 * time.Minute)
+				g.Expect(w.machine()).To(HaveField("Spec.ProviderID", "host://1"))
+				g.Expect(w.management.objects["HostMachine"].GetUID()).To(Equal(host))
+				g.Expect(conditions.IsTrue(w.sm(), v1alpha1.ReadyCondition)).To(BeTrue())
+				g.Expect(conditions.Has(w.sm(), v1alpha1.NodeLeftBehindCondition)).To(BeFalse())
+			})
+		})
+	}
+}
+
+func TestDeletionOfAScheduledMachineWaitsUntilItsRestoredHostIsRemoved(t *testing.T) {
+	runExample(t, func(g Gomega, w *world) {
+		w.restoreWithoutMachine(false)
+		edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.DeletionTimestamp = new(metav1.Now()) })
+		w.run(3 * time.Hour)
+		w.expectHostLeftBehind(g)
+		g.Expect(conditions.GetMessage(w.sm(), v1alpha1.ReadyCondition)).To(ContainSubstring("To finish the deletion of the ScheduledMachine, drain its Node"))
+		g.Expect(w.sm().Finalizers).NotTo(BeEmpty())
+
+		w.management.remove("HostMachine")
+		w.run(time.Second)
+		g.Expect(w.management.objects).NotTo(HaveKey("HostConfig"))
+		g.Expect(w.sm().Finalizers).To(BeEmpty())
 	})
 }

@@ -239,6 +239,9 @@ func (w *world) operatorSteps() map[string]func(*rapid.T) {
 			age := pick(t, 0, time.Hour, 26*time.Hour)
 			w.disconnected = pick(t, false, true)
 			w.log("export everything, and after %s restore %v and then the Cluster; Cluster API is disconnected: %t", age, order, w.disconnected)
+			if w.hasHostObject() && pick(t, false, true) {
+				w.loseMachine(pick(t, false, true))
+			}
 			w.restore(append(order, "Cluster"), age)
 		},
 	}

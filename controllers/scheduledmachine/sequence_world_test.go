@@ -30,6 +30,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/record"
@@ -264,11 +265,15 @@ func (w *world) reconcile(c *loop) {
 // playClusterAPI gives a new Machine a Node, finds the Node of a restored Machine, and finishes deletions.
 func (w *world) playClusterAPI() {
 	switch m := w.machine(); {
-	case m == nil, w.restoring, w.isMachinePaused():
+	case w.restoring, w.isMachinePaused():
+	case m == nil:
+		if w.node() != nil && !w.hasHostObject() { // Some providers stop a host when its object is deleted.
+			w.removeHost()
+		}
 	case w.isDrainBlocked():
 	case m.DeletionTimestamp != nil:
 		w.management.remove("Machine", "HostConfig", "HostMachine")
-		w.workload.remove("Node", "Pod", "ConfigMap")
+		w.removeHost()
 	case w.node() == nil && !w.hostsFail:
 		w.workload.put(&corev1.Node{
 			ObjectMeta: metav1.ObjectMeta{Name: "node"},
@@ -276,12 +281,42 @@ func (w *world) playClusterAPI() {
 			Status:     corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}},
 		})
 		w.startPod()
+		w.reportProviderID()
 		fallthrough
 	case w.isNodeUnknown() && !w.disconnected:
 		edit(w.management, func(m *clusterv1.Machine) {
 			m.Spec.ProviderID, m.Status.NodeRef.Name, m.Status.Initialization.InfrastructureProvisioned = "host://1", "node", ptr.To(true)
 			conditions.Set(m, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionTrue, Reason: "Ready"})
 		})
+	}
+}
+
+func (w *world) removeHost() { w.workload.remove("Node", "Pod", "ConfigMap") }
+
+func (w *world) reportProviderID() {
+	host := clone(w.management.objects["HostMachine"]).(*unstructured.Unstructured)
+	host.Object["spec"] = map[string]any{"providerID": "host://1"}
+	w.management.put(host)
+}
+
+// hasHostObject reports whether there is an infrastructure object that has had a host.
+func (w *world) hasHostObject() bool {
+	host, exists := w.management.objects["HostMachine"].(*unstructured.Unstructured)
+	if !exists {
+		return false
+	}
+	id, _, _ := unstructured.NestedString(host.Object, "spec", "providerID")
+	return id != ""
+}
+
+func (w *world) hasHostWithoutMachine() bool { return w.machine() == nil && w.hasHostObject() }
+
+// loseMachine leaves the objects that Velero backs up during a drain.
+func (w *world) loseMachine(hostIsGone bool) {
+	w.log("the backup lacks the Machine; its host is gone: %t", hostIsGone)
+	w.management.remove("Machine")
+	if hostIsGone {
+		w.removeHost()
 	}
 }
 

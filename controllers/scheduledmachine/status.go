@@ -52,6 +52,7 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 		v1alpha1.ObjectsValidCondition,
 		v1alpha1.MachineReadyCondition,
 		v1alpha1.MachineUpToDateCondition,
+		v1alpha1.NodeLeftBehindCondition,
 	},
 	Copy: func(from, to *v1alpha1.ScheduledMachine) {
 		existing := to.Status
@@ -157,6 +158,7 @@ func (s *statusBuilder) computeStatus(servedVersion func(schema.GroupKind) (sche
 	s.setCondition(s.scheduleActiveCondition())
 	s.setCondition(s.machineReadyCondition())
 	s.setCondition(s.readyCondition())
+	s.reportRestoredHost()
 	s.recordStart()
 	if delay := status.Stall(s.sm, ctrl.Result{}).RequeueAfter; delay != 0 {
 		s.scheduleRefresh(s.now.Add(delay))

@@ -68,7 +68,7 @@ var conditionSections = []section{{
 		"If none of these reasons applies, the condition mirrors the Machine's `Ready` condition, including its reason.",
 	id:    "Reasons of MachineReady",
 	block: "NoMachineReason",
-	add:   []string{"VersionSkewReason", "ControlPlaneNotStableReason", "RequestsBlockedReason"},
+	add:   []string{"VersionSkewReason", "ControlPlaneNotStableReason", "RequestsBlockedReason", "NodeWithoutMachineReason"},
 }, {
 	text:  "### MachineUpToDate",
 	id:    "Reasons of MachineUpToDate",
@@ -89,7 +89,7 @@ var conditionSections = []section{{
 }, {
 	text: "### NodeCordoned, NodeGated and NodeLeftBehind",
 	id:   "Reasons of NodeCordoned, NodeGated and NodeLeftBehind",
-	add:  []string{"NodeCordonedReason", "NodeHasStartupTaintReason", "NodeWithoutProviderIDReason"},
+	add:  []string{"NodeCordonedReason", "NodeHasStartupTaintReason", "NodeWithoutProviderIDReason", "NodeWithoutMachineReason"},
 }, {
 	text: "### IdleCheckFailed",
 	id:   "Reasons of IdleCheckFailed",

@@ -95,8 +95,7 @@ var _ = It("A full restore from before a transition drains the surplus Machines,
 	run(restorePoolFieldOwners)
 	run(`jq 'select(.kind == "Cluster")' everything.json | kubectl create -f -`)
 	Eventually(expectations.Message(ctx, env.Client, busy.sm, v1alpha1.ReadyCondition)).Should(ContainSubstring("Cluster API has not found"))
-	// The backup lacks this Machine. The manager has recreated it, because its clock is past the wait for a restore.
-	Eventually(expectations.Message(ctx, env.Client, draining.sm, v1alpha1.ReadyCondition)).Should(ContainSubstring("Cluster API has not found"))
+	Eventually(condition(draining.sm, v1alpha1.NodeLeftBehindCondition)).Should(Equal("True/NodeWithoutMachine"))
 	Eventually(expectations.Message(ctx, env.Client, busy.md, pool.ReplicasScheduledCondition)).Should(ContainSubstring("Cluster API has not found"))
 	Expect(machineCreationsAndDeletions()).NotTo(ContainElement(HaveField("Verb", "delete")))
 
@@ -106,7 +105,7 @@ var _ = It("A full restore from before a transition drains the surplus Machines,
 	differences := strings.Split(strings.TrimSpace(string(must(os.ReadFile(filepath.Join(dir, "differences.txt"))))), "\n")
 	isStarting := func(line string) bool { return strings.HasPrefix(line, "Machine night-") }
 	Expect(slices.DeleteFunc(differences, isStarting)).To(ConsistOf(
-		HavePrefix("Node %s has no Machine", draining.machines[1]),
+		HavePrefix("Node %s has no Machine", draining.machines[0]), HavePrefix("Node %s has no Machine", draining.machines[1]),
 		HavePrefix("Node %s has no Machine", unknownHosts[0]), HavePrefix("Node %s has no Machine", unknownHosts[1]), HavePrefix("Machine idle has no Node")))
 
 	By("connecting")
@@ -118,14 +117,24 @@ var _ = It("A full restore from before a transition drains the surplus Machines,
 	for _, name := range busy.machines {
 		waitForBlockedDrain(name)
 	}
-	waitForBlockedDrain(draining.sm.Name)
 	Eventually(expectations.ChildKinds(ctx, env.Client, idle)).Should(BeEmpty())
 	expectations.WaitForMachines(ctx, env.Client, night, 2)
 	Eventually(expectations.Message(ctx, env.Client, nights, v1alpha1.NodeLeftBehindCondition)).Should(And(ContainSubstring(unknownHosts[0]), ContainSubstring(unknownHosts[1])))
 	Eventually(expectations.Message(ctx, env.Client, draining.sp, v1alpha1.NodeLeftBehindCondition)).Should(ContainSubstring(draining.machines[1]))
 	Expect(nodes()).To(ContainElements(HaveField("Name", unknownHosts[0]), HaveField("Name", unknownHosts[1])))
 
-	By("finishing the drain of the recreated Machine")
+	By("creating no Machine for the restored host while its schedule is off")
+	now.Jump(now.Now().Add(15 * time.Minute))
+	Consistently(machines, time.Second).ShouldNot(ContainElement(HaveField("Name", draining.sm.Name)))
+	Expect(condition(draining.sm, v1alpha1.ReadyCondition)(Default)).To(Equal("False/NodeWithoutMachine"))
+
+	By("adopting the restored host with an override, and draining it afterwards")
+	until := now.Now().Add(10 * time.Minute)
+	create(env.Client, environment.Override(draining.sm, v1alpha1.OverrideStarted, until))
+	Eventually(condition(draining.sm, v1alpha1.MachineReadyCondition)).Should(HavePrefix("True/"))
+	Eventually(condition(draining.sm, v1alpha1.NodeLeftBehindCondition)).Should(BeEmpty())
+	now.Jump(until)
+	waitForBlockedDrain(draining.sm.Name)
 	pod := expectations.NewPod(draining.sm.Name, draining.sm.Name)
 	Expect(workload.Client.Delete(ctx, pod, client.GracePeriodSeconds(0))).To(Succeed())
 	Eventually(expectations.ChildKinds(ctx, env.Client, draining.sm)).Should(BeEmpty())
