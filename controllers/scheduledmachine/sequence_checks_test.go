@@ -53,8 +53,9 @@ func (w *world) overrideAt(t time.Time) string {
 }
 
 func (w *world) isBookedAt(t time.Time) bool {
-	b := get[v1alpha1.Booking](w.management)
-	return b != nil && !b.Spec.From.After(t) && b.Spec.Until.After(t)
+	return slices.ContainsFunc(bookingsIn(w.management.objects), func(b v1alpha1.Booking) bool {
+		return b.Spec.ScheduledMachine == worker.Name && !b.Spec.From.After(t) && b.Spec.Until.After(t)
+	})
 }
 
 // hours returns the hours of the schedule, or nil if its SharedSchedule is missing.

@@ -56,7 +56,7 @@ func TestFrozenManagerKeepsAMachineThatIsWantedAgain(t *testing.T) {
 	for name, change := range map[string]func(*world){
 		"an override":                       func(w *world) { w.overrideForAnHour("worker.scheduledmachine", v1alpha1.OverrideStarted) },
 		"an override of the SharedSchedule": func(w *world) { w.overrideForAnHour("office.sharedschedule", v1alpha1.OverrideStarted) },
-		"a Booking":                         func(w *world) { w.book(0, time.Hour) },
+		"a Booking":                         func(w *world) { w.book(bookingNames[0], worker.Name, 0, time.Hour) },
 		"an edit of the SharedSchedule": func(w *world) {
 			edit(w.management, func(s *v1alpha1.SharedSchedule) { s.Spec = everyOtherHour("odd") })
 		},

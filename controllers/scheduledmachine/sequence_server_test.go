@@ -21,6 +21,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"maps"
 	"reflect"
 	"strconv"
 
@@ -43,8 +44,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// server is an in-memory API server that holds one object of each kind. controller-runtime's fake client encodes
-// every object that it returns, which is too slow for thousands of sequences.
+// server is an in-memory API server that holds one object of each kind, and two Bookings. controller-runtime's fake
+// client encodes every object that it returns, which is too slow for thousands of sequences.
 type server struct {
 	client.Client // This client only provides the scheme and the RESTMapper.
 	objects       map[string]client.Object
@@ -76,6 +77,17 @@ func kindOf(o runtime.Object) string {
 	return cmp.Or(o.GetObjectKind().GroupVersionKind().Kind, reflect.TypeOf(o).Elem().Name())
 }
 
+// bookingNames lists the Bookings that a server can hold.
+var bookingNames = []string{"first-booking", "second-booking"}
+
+// keyOf returns the key of an object in server.objects, which is the name of a Booking and otherwise the kind.
+func keyOf(o client.Object) string {
+	if kindOf(o) == "Booking" {
+		return o.GetName()
+	}
+	return kindOf(o)
+}
+
 func fieldOf(o client.Object, name string) reflect.Value {
 	return reflect.ValueOf(o).Elem().FieldByName(name)
 }
@@ -100,14 +112,14 @@ func edit[T any](s *server, change func(*T)) {
 func (s *server) put(o client.Object) {
 	s.version++
 	o.SetResourceVersion(strconv.Itoa(s.version))
-	if old := s.objects[kindOf(o)]; old == nil {
+	if old := s.objects[keyOf(o)]; old == nil {
 		o.SetUID(types.UID(o.GetResourceVersion()))
 		o.SetCreationTimestamp(metav1.Now().Rfc3339Copy())
 		o.SetGeneration(1)
 	} else if spec := fieldOf(o, "Spec"); spec.IsValid() && !reflect.DeepEqual(spec.Interface(), fieldOf(old, "Spec").Interface()) {
 		o.SetGeneration(old.GetGeneration() + 1)
 	}
-	s.objects[kindOf(o)] = o
+	s.objects[keyOf(o)] = o
 }
 
 func (s *server) remove(kinds ...string) {
@@ -140,7 +152,7 @@ func (s *server) Get(_ context.Context, key client.ObjectKey, o client.Object, _
 func (s *server) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
 	switch list := list.(type) {
 	case *v1alpha1.BookingList:
-		listBooking(s.objects["Booking"], list)
+		list.Items = bookingsIn(s.objects)
 	case *corev1.NodeList:
 		if node := get[corev1.Node](s); node != nil {
 			list.Items = []corev1.Node{*node}
@@ -242,19 +254,24 @@ type laggingClient struct {
 }
 
 func (c laggingClient) List(ctx context.Context, list client.ObjectList, _ ...client.ListOption) error {
-	old, isStale := c.stale["Booking"]
 	all, isBookings := list.(*v1alpha1.BookingList)
-	if isStale && isBookings {
-		listBooking(old, all)
-		return nil
+	if !isBookings {
+		return c.server.List(ctx, list)
 	}
-	return c.server.List(ctx, list)
+	cached := maps.Clone(c.objects)
+	maps.Copy(cached, c.stale)
+	all.Items = bookingsIn(cached)
+	return nil
 }
 
-func listBooking(stored client.Object, into *v1alpha1.BookingList) {
-	if stored != nil {
-		into.Items = []v1alpha1.Booking{*stored.(*v1alpha1.Booking)}
+func bookingsIn(objects map[string]client.Object) (all []v1alpha1.Booking) {
+	for _, name := range bookingNames {
+		b, exists := objects[name].(*v1alpha1.Booking)
+		if exists {
+			all = append(all, *b)
+		}
 	}
+	return all
 }
 
 func (c laggingClient) Get(ctx context.Context, key client.ObjectKey, o client.Object, _ ...client.GetOption) error {

@@ -203,11 +203,15 @@ func (w *world) operatorSteps() map[string]func(*rapid.T) {
 			w.management.remove("ScheduleOverride")
 		},
 		"book": func(t *rapid.T) {
-			w.book(pick(t, 0, 20*time.Minute), pick(t, 10*time.Minute, 100*time.Minute))
+			w.book(bookingNames[0], worker.Name, pick(t, 0, 20*time.Minute), pick(t, 10*time.Minute, 100*time.Minute))
+			if pick(t, true, false) {
+				w.book(bookingNames[1], pick(t, "neighbor", worker.Name), pick(t, 0, 20*time.Minute), pick(t, 100*time.Minute, 10*time.Minute))
+			}
 		},
-		"cancel": func(*rapid.T) {
-			w.log("delete the Booking")
-			w.management.remove("Booking")
+		"cancel": func(t *rapid.T) {
+			name := pick(t, bookingNames...)
+			w.log("delete %s", name)
+			w.management.remove(name)
 		},
 		"reclaim": func(*rapid.T) {
 			w.log("the Node requests a reclaim")

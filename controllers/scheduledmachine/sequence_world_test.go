@@ -57,7 +57,7 @@ var (
 	editedTaint = corev1.Taint{Key: declaredTaint, Value: "edited", Effect: corev1.TaintEffectNoSchedule}
 
 	// managementKinds is in the order of a restore, which ends with the Cluster.
-	managementKinds = []string{"HostConfig", "HostMachine", "Machine", "SharedSchedule", "ScheduleOverride", "Booking", "ScheduledMachine", "Cluster"}
+	managementKinds = slices.Concat(bookingNames, []string{"HostConfig", "HostMachine", "Machine", "SharedSchedule", "ScheduleOverride", "ScheduledMachine", "Cluster"})
 )
 
 // world runs the scheduledmachine, nodetaints and reclaim controllers for one ScheduledMachine, and plays Cluster API.
@@ -140,7 +140,7 @@ func (w *world) startManager() {
 			Client: cached, Cache: syncedCache{}, APIReader: w.management, StatusCache: statusCache, Recorder: recorder, Clock: clock.RealClock{},
 		}), watches: managementKinds},
 		{Reconciler: &nodetaints.Reconciler{Client: cached, Nodes: keeper, Clock: clock.RealClock{}}, minDelay: time.Minute,
-			watches: []string{"ScheduledMachine", "Machine", "Booking", "Cluster", "Node"}},
+			watches: append([]string{"ScheduledMachine", "Machine", "Cluster", "Node"}, bookingNames...)},
 		{Reconciler: &reclaim.Reconciler{Client: cached, Nodes: &keeper.Nodes, Status: writer, Clock: clock.RealClock{}}, minDelay: time.Hour,
 			watches: []string{"ScheduledMachine", "Machine", "ScheduleOverride", "Node"}},
 	}
@@ -374,17 +374,17 @@ func (w *world) restore(order []string, age time.Duration) {
 	}
 }
 
-// book replaces the Booking of the ScheduledMachine.
-func (w *world) book(delay, length time.Duration) {
-	w.log("book %s, starting in %s", length, delay)
+// book creates or replaces a Booking of a ScheduledMachine in the Cluster.
+func (w *world) book(name, scheduledMachine string, delay, length time.Duration) {
+	w.log("%s books %s for %s, starting in %s", name, scheduledMachine, length, delay)
 	from := time.Now().Truncate(time.Minute).Add(delay)
 	b := &v1alpha1.Booking{
-		ObjectMeta: metav1.ObjectMeta{Namespace: worker.Namespace, Name: "late"},
-		Spec:       v1alpha1.BookingSpec{ClusterName: clusterKey.Name, ScheduledMachine: worker.Name, Until: metav1.NewTime(from.Add(length))},
+		ObjectMeta: metav1.ObjectMeta{Namespace: worker.Namespace, Name: name},
+		Spec:       v1alpha1.BookingSpec{ClusterName: clusterKey.Name, ScheduledMachine: scheduledMachine, Until: metav1.NewTime(from.Add(length))},
 	}
 	if delay > 0 {
 		b.Spec.From = metav1.NewTime(from)
 	}
-	w.management.remove("Booking")
+	w.management.remove(name)
 	w.management.put(b)
 }
