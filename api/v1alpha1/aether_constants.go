@@ -135,6 +135,10 @@ const (
 	// ChangedByOthersReason: another field manager keeps changing fields of Aether's objects. The message
 	// names the manager and the fields. They are restored with exponential backoff.
 	ChangedByOthersReason = "ChangedByOthers"
+	// OwnedByOthersReason: nothing is applied, because the workload cluster has another Aether agent, such as
+	// that of the Aether service mesh, or another owner's object has a name that Aether needs. The message names
+	// the object and its owner.
+	OwnedByOthersReason = "OwnedByOthers"
 	// RemovingReason: Aether is being uninstalled from the workload cluster.
 	RemovingReason = "Removing"
 	// RunningReason: all of Aether's Pods are up to date and Ready.
@@ -163,7 +167,8 @@ const (
 	InstallationFailedEvent = "Failed"
 	// LeftOnNodesEvent: an uninstall may have left Aether's plugin on some Nodes. The Event names either CNI
 	// configuration files that could not be edited, in which case Pods still start, or Nodes that were skipped
-	// because a patch excludes them. If a skipped Node ever had an agent, it cannot start Pods.
+	// because a patch excludes them. If a skipped Node ever had an agent, it cannot start Pods. All Nodes are
+	// skipped if another Aether agent has replaced this provider's.
 	LeftOnNodesEvent = "LeftOnNodes"
 	// RemovedEvent: Aether has been uninstalled from the workload cluster.
 	RemovedEvent = "Removed"

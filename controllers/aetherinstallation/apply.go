@@ -25,10 +25,12 @@ import (
 	"slices"
 	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -105,7 +107,7 @@ func (r *Reconciler) applyAndPrune(ctx context.Context, s *scope, live client.Cl
 			}
 		}
 	}
-	if _, err := deleteObjects(ctx, live, obsolete, "pruned"); err != nil {
+	if _, err := removeMembers(ctx, live, obsolete, nil, "pruned"); err != nil {
 		return err
 	}
 	for id := range obsolete {
@@ -150,27 +152,56 @@ func (s *scope) specWasApplied() bool {
 	return !s.deleting && applied != nil && applied.ObservedGeneration == s.installation.Generation && applied.Reason == v1alpha1.AetherAppliedReason
 }
 
-// deleteObjects deletes objects in reverse stage order, and returns the display name of the last one.
+// removeMembers deletes members of the ApplySet in reverse stage order, and returns the display name of the last one.
 // Within a stage, sorting by ID deletes RBAC permissions before the admission policies that restrict them.
-// Objects that are already terminating are skipped.
-func deleteObjects(ctx context.Context, live client.Client, objects map[string]client.Object, reason string) (last string, err error) {
+// Objects that are already terminating are skipped, and those that must be kept only leave the ApplySet.
+// foreignAgent may be nil.
+func removeMembers(ctx context.Context, live client.Client, objects map[string]client.Object, foreignAgent *appsv1.DaemonSet, reason string) (last string, err error) {
 	stage := func(id string) int { return applyStage(objects[id].GetObjectKind().GroupVersionKind()) }
 	order := func(a, b string) int { return cmp.Or(stage(b)-stage(a), strings.Compare(a, b)) }
 	for _, id := range slices.SortedFunc(maps.Keys(objects), order) {
 		o := objects[id]
+		keep := mustKeep(o, foreignAgent)
+		if cached, ok := o.(cachedObject); ok {
+			o = cached.DeepCopyObject().(client.Object)
+		}
+		if keep {
+			if err := releaseMember(ctx, live, o); err != nil {
+				return "", err
+			}
+			continue
+		}
 		last = displayName(o)
 		if !o.GetDeletionTimestamp().IsZero() {
 			continue
 		}
-		if cached, ok := o.(cachedObject); ok {
-			o = cached.DeepCopyObject().(client.Object)
+		if err := deleteObject(ctx, live, o, reason); err != nil {
+			return "", err
 		}
-		uid := o.GetUID()
-		if err := live.Delete(ctx, o, client.Preconditions{UID: &uid}); client.IgnoreNotFound(err) != nil {
-			return "", fmt.Errorf("deleting %s: %w", last, err)
-		}
-		ctrl.LoggerFrom(ctx).Info("Deleted an object from the workload cluster", "kind", o.GetObjectKind().GroupVersionKind().Kind, "object", client.ObjectKeyFromObject(o), "reason", reason)
-		writesTotal.WithLabelValues(reason).Inc()
 	}
 	return last, nil
+}
+
+// deleteObject deletes an object whose kind is set, unless it has been replaced since it was read.
+func deleteObject(ctx context.Context, live client.Client, o client.Object, reason string) error {
+	name := displayName(o)
+	log := ctrl.LoggerFrom(ctx, "kind", o.GetObjectKind().GroupVersionKind().Kind, "object", client.ObjectKeyFromObject(o))
+	if err := live.Delete(ctx, o, client.Preconditions{UID: new(o.GetUID())}); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("deleting %s: %w", name, err)
+	}
+	log.Info("Deleted an object from the workload cluster", "reason", reason)
+	writesTotal.WithLabelValues(reason).Inc()
+	return nil
+}
+
+// releaseMember removes an object from the ApplySet without deleting it. It keeps the other applied fields, such as the
+// Pod Security level of the Namespace, because the Pods of others may depend on them.
+func releaseMember(ctx context.Context, live client.Client, o client.Object) error {
+	name := displayName(o)
+	patch := fmt.Appendf(nil, `{"metadata": {"labels": {%q: null}, "annotations": {%q: null}}}`, memberLabel, v1alpha1.SourceHashAnnotation)
+	if err := live.Patch(ctx, o, client.RawPatch(types.MergePatchType, patch)); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("removing the label %s from %s: %w", memberLabel, name, err)
+	}
+	ctrl.LoggerFrom(ctx).Info("Left an object in the workload cluster, because others may use it", "object", name)
+	return nil
 }

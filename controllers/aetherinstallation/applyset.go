@@ -179,13 +179,22 @@ func parentData(key, value string) *corev1ac.ConfigMapApplyConfiguration {
 	return corev1ac.ConfigMap(parentKey.Name, parentKey.Namespace).WithData(map[string]string{key: value})
 }
 
-// getParent reads the ApplySet parent from the API server. It returns nil if the parent does not exist.
+// getParent reads the ApplySet parent from the API server. It returns nil if the parent does not exist, or if
+// another owner's ConfigMap has its name.
 func getParent(ctx context.Context, live client.Reader) (*corev1.ConfigMap, error) {
 	stored := &corev1.ConfigMap{}
 	if err := live.Get(ctx, parentKey, stored); err != nil {
 		return nil, client.IgnoreNotFound(fmt.Errorf("reading ConfigMap %s: %w", parentKey, err))
 	}
+	if !isParent(stored) {
+		return nil, nil
+	}
 	return stored, nil
+}
+
+// isParent reports whether this controller has written a ConfigMap that has the name of the ApplySet parent.
+func isParent(o client.Object) bool {
+	return o.GetLabels()[parentLabel] == applySetID || slices.ContainsFunc(o.GetManagedFields(), isOwnManager)
 }
 
 // writeParent applies one field manager's part of the ApplySet parent, and returns the whole parent.

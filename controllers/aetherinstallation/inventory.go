@@ -40,9 +40,9 @@ import (
 
 // memberKinds lists the kinds that occur in Aether's manifests.
 var memberKinds = []schema.GroupVersionKind{
-	corev1.SchemeGroupVersion.WithKind("Namespace"),
+	namespaceKind,
 	corev1.SchemeGroupVersion.WithKind("ResourceQuota"),
-	corev1.SchemeGroupVersion.WithKind("ServiceAccount"),
+	serviceAccountKind,
 	rbacv1.SchemeGroupVersion.WithKind("ClusterRole"),
 	rbacv1.SchemeGroupVersion.WithKind("ClusterRoleBinding"),
 	rbacv1.SchemeGroupVersion.WithKind("Role"),
@@ -55,9 +55,11 @@ var memberKinds = []schema.GroupVersionKind{
 }
 
 var (
-	configMapKind  = corev1.SchemeGroupVersion.WithKind("ConfigMap")
-	daemonSetKind  = appsv1.SchemeGroupVersion.WithKind("DaemonSet")
-	deploymentKind = appsv1.SchemeGroupVersion.WithKind("Deployment")
+	namespaceKind      = corev1.SchemeGroupVersion.WithKind("Namespace")
+	serviceAccountKind = corev1.SchemeGroupVersion.WithKind("ServiceAccount")
+	configMapKind      = corev1.SchemeGroupVersion.WithKind("ConfigMap")
+	daemonSetKind      = appsv1.SchemeGroupVersion.WithKind("DaemonSet")
+	deploymentKind     = appsv1.SchemeGroupVersion.WithKind("Deployment")
 
 	agentsID = objectID(daemonSetKind.GroupKind(), &metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name})
 	guardID  = objectID(deploymentKind.GroupKind(), &metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.GuardName})

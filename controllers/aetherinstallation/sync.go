@@ -21,6 +21,8 @@ import (
 	"fmt"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -45,6 +47,8 @@ type syncResult struct {
 	outcome syncOutcome
 	// inventory holds the objects after a complete sync.
 	inventory *inventory
+	// foreignAgent is set if an uninstall has skipped the Nodes, because that agent has replaced this provider's.
+	foreignAgent *appsv1.DaemonSet
 	// reason and message explain a blocked sync in the Applied condition.
 	reason, message string
 	// retryAfter is the delay before the next attempt. It is zero if a watch event will trigger it.
@@ -56,6 +60,12 @@ func (s *scope) reportIncompleteSync(result syncResult) statusAction {
 	s.requeueAfter(result.retryAfter)
 	if result.outcome == syncThrottled {
 		return skipStatusUpdate
+	}
+	if result.reason == v1alpha1.OwnedByOthersReason {
+		// The last report on the Pods may be that of an agent that has been replaced.
+		for _, conditionType := range []string{v1alpha1.AgentsReadyCondition, v1alpha1.GuardReadyCondition} {
+			s.setCondition(conditionType, metav1.ConditionUnknown, result.reason, "See the condition "+v1alpha1.AppliedCondition)
+		}
 	}
 	s.markNotApplied(result.reason, result.message)
 	return updateStatus
@@ -129,6 +139,22 @@ func (r *Reconciler) syncLive(ctx context.Context, s *scope, live client.Client,
 	desired, inSync, err := s.compare(inv, rendered)
 	if err != nil || inSync || s.deleting && !s.hadAgents(inv) {
 		return complete, err
+	}
+	agents, err := readAgents(ctx, live)
+	if err != nil {
+		return syncResult{}, err
+	}
+	replaced := agents.foreign != nil && agents.own == nil
+	if s.deleting && replaced {
+		complete.foreignAgent = agents.foreign
+		return complete, nil
+	}
+	conflict, err := s.findConflict(ctx, live, inv, agents, desired)
+	if err != nil {
+		return syncResult{}, err
+	}
+	if conflict != "" {
+		return syncResult{outcome: syncBlocked, reason: v1alpha1.OwnedByOthersReason, message: conflict, retryAfter: ownerRecheckInterval}, nil
 	}
 	if o := inv.firstTerminating(desired); o != nil {
 		return syncResult{

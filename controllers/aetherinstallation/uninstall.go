@@ -17,15 +17,18 @@ limitations under the License.
 package aetherinstallation
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
@@ -58,7 +61,7 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) (statusActio
 	if _, done := i.Annotations[v1alpha1.AetherUninstalledAnnotation]; !done {
 		return r.uninstallFromNodes(ctx, s)
 	}
-	remaining, err := r.deleteRemainingObjects(ctx, s)
+	remaining, otherAgent, err := r.deleteRemainingObjects(ctx, s)
 	if err != nil {
 		return updateStatus, err
 	}
@@ -66,12 +69,15 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) (statusActio
 		s.markAllUnknown(v1alpha1.RemovingReason, "Waiting for "+remaining+" to be deleted. "+skipUninstallHint)
 		return updateStatus, nil // The deletion triggers the next reconcile.
 	}
-	if err := r.removeStartupTaints(ctx, s); err != nil {
+	message := "Aether was uninstalled from Cluster " + i.Spec.ClusterName
+	if otherAgent != nil {
+		message = fmt.Sprintf("The manager's objects were removed from Cluster %s. %s and its taints were not changed", i.Spec.ClusterName, displayName(otherAgent))
+	} else if err := r.removeStartupTaints(ctx, s); err != nil {
 		return updateStatus, err
 	}
 	removed, err := r.removeFinalizer(ctx, s)
 	if removed {
-		r.Recorder.Eventf(i, corev1.EventTypeNormal, v1alpha1.RemovedEvent, "Aether was uninstalled from Cluster %s", i.Spec.ClusterName)
+		r.Recorder.Event(i, corev1.EventTypeNormal, v1alpha1.RemovedEvent, message)
 	}
 	return skipStatusUpdate, err
 }
@@ -122,6 +128,12 @@ func (r *Reconciler) uninstallFromNodes(ctx context.Context, s *scope) (statusAc
 	done, err := r.patchMetadata(ctx, s, func(i *v1alpha1.AetherInstallation) {
 		metav1.SetMetaDataAnnotation(&i.ObjectMeta, v1alpha1.AetherUninstalledAnnotation, "true")
 	})
+	if done && result.foreignAgent != nil {
+		r.Recorder.Eventf(s.installation, corev1.EventTypeWarning, v1alpha1.LeftOnNodesEvent,
+			"The uninstall did not clean the Nodes, because %s now installs the CNI plugin %s. "+
+				"Nodes without that agent may still have the plugin, and then cannot start Pods. Replace them, or remove the plugin from their CNI configuration",
+			displayName(result.foreignAgent), agent.PluginType)
+	}
 	if files := leftoverFiles(s.snapshot.pods); done && len(files) > 0 {
 		r.Recorder.Event(s.installation, corev1.EventTypeWarning, v1alpha1.LeftOnNodesEvent, status.Message(
 			"Some CNI configuration files could not be edited and still reference "+agent.PluginType+". Pods start normally. "+
@@ -243,26 +255,46 @@ func (s *scope) hadAgents(inv *inventory) bool {
 	return inv.members[agentsID] != nil || inv.recordedDigest(agentsID) != "" || parentDeleted || s.installation.Status.ReadyGeneration > 0
 }
 
-// deleteRemainingObjects deletes all of Aether's objects. It returns the display name of an object to
-// wait for, or "" if none is left.
-func (r *Reconciler) deleteRemainingObjects(ctx context.Context, s *scope) (remaining string, err error) {
+// deleteRemainingObjects deletes Aether's objects, except for the Namespace. It returns the display name of an object
+// to wait for. If none is left, it returns "" and the agent that the cluster still has, which may be nil.
+func (r *Reconciler) deleteRemainingObjects(ctx context.Context, s *scope) (remaining string, otherAgent *appsv1.DaemonSet, err error) {
 	err = r.Clusters.Do(ctx, s.key, func(live client.Client) error {
 		inv, err := readInventory(ctx, live, true)
 		if err != nil {
 			return err
 		}
-		if remaining, err = deleteObjects(ctx, live, inv.members, "removed"); err != nil || remaining == "" {
+		agents, err := readAgents(ctx, live)
+		if err != nil {
 			return err
 		}
-		// The uninstall may have skipped Nodes that are down. No kubelet would confirm the deletion of
-		// their Pods, which would block the deletion of the Namespace.
-		if err := live.DeleteAllOf(ctx, &corev1.Pod{}, client.InNamespace(agent.Namespace), client.GracePeriodSeconds(0),
-			client.MatchingLabels{agent.NameLabel: agent.Name}, client.MatchingFields{"status.phase": string(corev1.PodPending)}); err != nil {
-			return fmt.Errorf("deleting Pending agent Pods: %w", err)
+		if remaining, err = removeMembers(ctx, live, inv.members, agents.foreign, "removed"); err != nil || remaining != "" {
+			return err
 		}
-		return nil
+		otherAgent = cmp.Or(agents.foreign, agents.own) // An installation from the kustomize base may never have been adopted.
+		return s.deleteState(ctx, live, inv)
 	})
-	return remaining, err
+	return remaining, otherAgent, err
+}
+
+// deleteState deletes the objects that are not members of the ApplySet: those that the guard has created, and then the
+// ApplySet parent. A later installation would otherwise take their content for its own.
+func (s *scope) deleteState(ctx context.Context, live client.Client, inv *inventory) error {
+	if s.hadAgents(inv) {
+		for _, kind := range []schema.GroupVersionKind{configMapKind, coordinationv1.SchemeGroupVersion.WithKind("Lease")} {
+			o, err := getMetadata(ctx, live, kind, client.ObjectKey{Namespace: agent.Namespace, Name: agent.GuardName})
+			if o != nil {
+				err = deleteObject(ctx, live, o, "removed")
+			}
+			if err != nil {
+				return err
+			}
+		}
+	}
+	if inv.parent == nil {
+		return nil
+	}
+	inv.parent.SetGroupVersionKind(configMapKind)
+	return deleteObject(ctx, live, inv.parent, "removed")
 }
 
 // removeStartupTaints removes the startup taint from all Nodes. Some Nodes had no agent to remove it,

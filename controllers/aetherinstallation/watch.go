@@ -101,6 +101,8 @@ type cachedObject struct {
 	client.Object
 	// digest is used to detect drift. It was computed before the managedFields were emptied.
 	digest string
+	// belongsToChart is the result of the function of that name for the complete object.
+	belongsToChart bool
 }
 
 // decodeForCache decodes an object and drops the data that the controller never reads from the cache.
@@ -126,7 +128,7 @@ func decodeForCache(kind schema.GroupVersionKind, data []byte) (client.Object, e
 	for i := range o.GetManagedFields() {
 		o.GetManagedFields()[i].FieldsV1 = nil
 	}
-	return cachedObject{o, appliedDigest(complete)}, err
+	return cachedObject{Object: o, digest: appliedDigest(complete), belongsToChart: belongsToChart(complete)}, err
 }
 
 // inventory returns the cached objects. They are shared and must not be modified.

@@ -96,8 +96,8 @@ var Reasons = []struct {
 		"TaintKeyInUse", "TemplateNotFound", "UnknownField", "UnsupportedCluster", "VersionMissing", "VersionSkew", "WriteFailed",
 	}},
 	{Rule{Health: Problem, Stalls: true, Delay: time.Minute, Remote: true}, []string{
-		"ApplyFailed", "ChangedByOthers", "NodesLostAgent", "NodesWouldLoseAgent", "NotTolerated", "PatchFailed", "PodRejected",
-		"TaintConflict", "TaintOwnershipConflict",
+		"ApplyFailed", "ChangedByOthers", "NodesLostAgent", "NodesWouldLoseAgent", "NotTolerated", "OwnedByOthers", "PatchFailed",
+		"PodRejected", "TaintConflict", "TaintOwnershipConflict",
 	}},
 	{Rule{Health: Problem, Stalls: true, Delay: time.Minute, Elsewhere: true}, []string{"ClusterNotFound"}},
 	{Rule{Health: Problem, Stalls: true, Delay: time.Minute}, []string{"NothingMatches", "TooManyBookings"}},

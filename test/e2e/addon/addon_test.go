@@ -78,7 +78,7 @@ var _ = Describe("An AetherAddon", Ordered, func() {
 			g.Expect(expectations.Get(ctx, env.Client, first)(g).Status.ReadyGeneration).To(BeZero())
 			for _, s := range []*site{south, west} {
 				g.Expect(s.state()).To(Equal(string(metav1.StatusReasonNotFound)))
-				g.Expect(s.namespace()).To(BeFalse())
+				g.Expect(s.hasAether()).To(BeFalse())
 			}
 		}).Should(Succeed())
 
@@ -138,7 +138,7 @@ var _ = Describe("An AetherAddon", Ordered, func() {
 		south.label(false)
 		pause(false)
 		Eventually(south.state).Should(Equal(string(metav1.StatusReasonNotFound)))
-		Expect(south.namespace()).To(BeFalse())
+		Expect(south.hasAether()).To(BeFalse())
 		for _, file := range files {
 			Expect(south.node.Path(file)).NotTo(BeAnExistingFile())
 		}
@@ -182,6 +182,6 @@ var _ = Describe("An AetherAddon", Ordered, func() {
 		Expect(env.Client.Create(ctx, i)).To(Succeed())
 		Eventually(expectations.Message(ctx, env.Client, i, v1alpha1.ReadyCondition)).Should(ContainSubstring("InvalidImageName"))
 		expectations.Delete(ctx, env.Client, i)
-		Expect(south.namespace()).To(BeFalse())
+		Expect(south.hasAether()).To(BeFalse())
 	})
 })

@@ -106,10 +106,10 @@ func (s *site) phase(pod *corev1.Pod) func() corev1.PodPhase {
 	}
 }
 
-// namespace says whether the cluster has Aether's Namespace.
-func (s *site) namespace() bool {
+// hasAether reports whether the cluster has the ApplySet parent, which is created before the agents and deleted last.
+func (s *site) hasAether() bool {
 	GinkgoHelper()
-	err := s.Client.Get(ctx, client.ObjectKey{Name: agent.Namespace}, &corev1.Namespace{})
+	err := s.Client.Get(ctx, client.ObjectKey{Namespace: agent.Namespace, Name: "aether"}, &corev1.ConfigMap{})
 	Expect(client.IgnoreNotFound(err)).To(Succeed())
 	return err == nil
 }

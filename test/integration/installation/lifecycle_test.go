@@ -199,9 +199,9 @@ var _ = Describe("Aether in a workload cluster", func() {
 
 	It("prunes the objects of an earlier release", expectations.Periodic, func() {
 		// The annotation and the labels of an ApplySet.
-		const kinds, member, id = "applyset.kubernetes.io/contains-group-kinds", "applyset.kubernetes.io/part-of", "applyset.kubernetes.io/id"
+		const kinds, id = "applyset.kubernetes.io/contains-group-kinds", "applyset.kubernetes.io/id"
 		parent := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: "aether"}}
-		labels := map[string]string{member: expectations.Get(ctx, c.Client, parent)(Default).Labels[id]}
+		labels := map[string]string{memberLabel: expectations.Get(ctx, c.Client, parent)(Default).Labels[id]}
 		// Of a kind that this release does not have.
 		lease := expectations.Create(ctx, c.Client, &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "earlier", Labels: labels}})
 		edit(parent, func(parent *corev1.ConfigMap) {
@@ -411,6 +411,10 @@ var _ = Describe("Aether in a workload cluster", func() {
 		By("uninstalling with one Node that cannot be cleaned and one without an agent")
 		addNode(one, down, "linux")
 		addNode(one, "elsewhere", "windows")
+		pullSecret := expectations.Create(ctx, c.Client, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: "registry"}})
+		for _, o := range guardState() {
+			expectations.Create(ctx, c.Client, o)
+		}
 		Expect(env.Client.Delete(ctx, i)).To(Succeed())
 		Eventually(func(g Gomega) {
 			pods := &corev1.PodList{}
@@ -430,6 +434,8 @@ var _ = Describe("Aether in a workload cluster", func() {
 		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.LeftOnNodesEvent)).Should(ConsistOf(HaveSuffix("Node down: /etc/cni/net.d/10-half.conflist")))
 		written := c.takeWrites()
 		Expect(remainingObjects(one)).To(BeEmpty())
+		Expect(expectations.Gone(ctx, c.Client, pullSecret)(Default)).To(BeFalse())
+		Expect(written).NotTo(ContainElement("delete namespaces/aether-system"))
 		nodes := &corev1.NodeList{}
 		Expect(c.Client.List(ctx, nodes)).To(Succeed())
 		for n := range nodes.Items {
@@ -437,9 +443,9 @@ var _ = Describe("Aether in a workload cluster", func() {
 		}
 		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.RemovedEvent)).Should(ConsistOf("Aether was uninstalled from Cluster life"))
 
-		By("checking the order: node cleanup, Pods, RBAC, Namespace")
+		By("checking the order: node cleanup, Pods, RBAC, the ApplySet parent")
 		place := func(request string) int { return slices.Index(written, request) }
-		order := []int{place("patch daemonsets/aether-agent"), place("delete daemonsets/aether-agent"), place("delete clusterroles/aether-agent"), place("delete namespaces/aether-system")}
+		order := []int{place("patch daemonsets/aether-agent"), place("delete daemonsets/aether-agent"), place("delete clusterroles/aether-agent"), place("delete configmaps/aether")}
 		Expect(order[0]).To(BeNumerically(">=", 0), strings.Join(written, "\n"))
 		Expect(slices.IsSorted(order)).To(BeTrue(), strings.Join(written, "\n"))
 

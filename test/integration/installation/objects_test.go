@@ -20,7 +20,10 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
+	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
@@ -110,15 +113,35 @@ func guard() *appsv1.Deployment {
 	return &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.GuardName}}
 }
 
-// remainingObjects lists Aether's objects that exist in a workload cluster.
-func remainingObjects(w *environment.Workload) []string {
+// rendered returns the objects that install Aether with the default spec.
+func rendered() []*unstructured.Unstructured {
 	GinkgoHelper()
 	all, err := aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version).Install(v1alpha1.AetherSpec{})
 	Expect(err).NotTo(HaveOccurred())
+	return all
+}
+
+// guardState returns the objects that a running guard creates.
+func guardState() []client.Object {
+	return []client.Object{
+		&corev1.ConfigMap{ObjectMeta: guard().ObjectMeta},
+		&coordinationv1.Lease{ObjectMeta: guard().ObjectMeta},
+	}
+}
+
+// remainingObjects lists Aether's objects that exist in a workload cluster, except for the Namespace.
+func remainingObjects(w *environment.Workload) []string {
+	GinkgoHelper()
+	all := append(guardState(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: "aether"}})
+	for _, o := range rendered() {
+		all = append(all, o)
+	}
 	var found []string
 	for _, o := range all {
-		if !expectations.Gone(ctx, w.Client, o)(Default) {
-			found = append(found, o.GetKind()+" "+client.ObjectKeyFromObject(o).String())
+		kind, err := w.Client.GroupVersionKindFor(o)
+		Expect(err).NotTo(HaveOccurred())
+		if kind.Kind != "Namespace" && !expectations.Gone(ctx, w.Client, o)(Default) {
+			found = append(found, kind.Kind+" "+client.ObjectKeyFromObject(o).String())
 		}
 	}
 	return found

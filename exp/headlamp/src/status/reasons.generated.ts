@@ -311,6 +311,7 @@ export const table: ReasonTable = {
         "NodesLostAgent",
         "NodesWouldLoseAgent",
         "NotTolerated",
+        "OwnedByOthers",
         "PatchFailed",
         "PodRejected",
         "TaintConflict",
