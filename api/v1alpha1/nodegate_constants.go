@@ -51,7 +51,7 @@ const (
 	// GateNotToleratedReason: the taint would block a Pod that is needed to remove it, so the NodeGate
 	// keeps no Node of that Cluster tainted. The message names the missing toleration.
 	GateNotToleratedReason = "NotTolerated"
-	// GateKeyInUseReason: another NodeGate manages the same taint key in a Cluster.
+	// GateKeyInUseReason: another NodeGate or an AetherInstallation manages the same taint key in a Cluster.
 	GateKeyInUseReason = "TaintKeyInUse"
 	// GateTaintConflictReason: another controller keeps adding the taint to a Node. The message names its
 	// field manager. The taint is removed with exponential backoff.

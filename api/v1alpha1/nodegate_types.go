@@ -104,7 +104,7 @@ type NodeGateTaint struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=317
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/([A-Za-z0-9][-A-Za-z0-9_.]{0,53})?not-ready$') && self.indexOf('/') <= 253`,message=`must be a domain, a slash and a name of at most 63 characters that ends in not-ready, such as example.com/cni-not-ready`
-	// +kubebuilder:validation:XValidation:rule=`self.startsWith('startup-taint.cluster-autoscaler.kubernetes.io/') || self.startsWith('readiness.k8s.io/') || !self.matches(r'^(5spot\.finos\.org|aether\.io|node\.cluster\.x-k8s\.io|([^/]*\.)?(kubernetes\.io|k8s\.io))/')`,message=`this prefix is reserved: use a domain of your own, the domain of the agent, startup-taint.cluster-autoscaler.kubernetes.io or readiness.k8s.io`
+	// +kubebuilder:validation:XValidation:rule=`self.startsWith('startup-taint.cluster-autoscaler.kubernetes.io/') || self.startsWith('readiness.k8s.io/') || !self.matches(r'^(5spot\.finos\.org|aether\.io|node\.cluster\.x-k8s\.io|([^/]*\.)?(kubernetes\.io|k8s\.io))/') || self == 'aether.io/agent-not-ready'`,message=`this prefix is reserved: use a domain of your own, the agent's own key such as aether.io/agent-not-ready, startup-taint.cluster-autoscaler.kubernetes.io or readiness.k8s.io`
 	// +kubebuilder:validation:XValidation:rule=`self == oldSelf`,message=`is immutable: create a NodeGate with the new key, then delete this one`
 	Key string `json:"key,omitempty"`
 }

@@ -31,21 +31,24 @@ import (
 )
 
 // cleanUp removes the taint and the records of a gate that no longer runs from all Nodes, and records the result.
+// If an AetherInstallation manages the key, its agents and its guard take over the taints.
 func (w *gatedCluster) cleanUp(ctx context.Context, g selection) error {
 	remove := func(node *corev1.Node) {
-		g.key().RemoveRecord(node)
-		if g.Spec.DryRun {
-			g.key().RemoveOwnTaint(node)
-		} else {
+		switch {
+		case g.aetherConflict != "":
+		case !g.Spec.DryRun:
 			g.key().RemoveTaint(node)
+		case g.key().TaintedByNodeGate(node):
+			g.key().RemoveOwnTaint(node)
 		}
+		g.key().RemoveRecord(node)
 	}
 	err := w.withClient(ctx, func(live client.Client) error { return nodes.UpdateAll(ctx, live, fieldManager, remove) })
 	w.recordCleanup(g.UID, err)
 	if err != nil {
 		return fmt.Errorf("removing the taint of NodeGate %s: %w", g.Name, err)
 	}
-	ctrl.LoggerFrom(ctx).Info("Removed the taint from all Nodes", "NodeGate", g.Name, "taint", g.key())
+	ctrl.LoggerFrom(ctx).Info("Removed the NodeGate from all Nodes", "NodeGate", g.Name, "taint", g.key())
 	return nil
 }
 

@@ -45,7 +45,7 @@ func (r *Reconciler) reconcileCluster(ctx context.Context, req ctrl.Request) (ct
 	if err := r.Client.Get(ctx, req.NamespacedName, cluster); client.IgnoreNotFound(err) != nil {
 		return ctrl.Result{}, err
 	}
-	gates, err := r.listGates(ctx, req.Namespace)
+	gates, err := r.listGatesIn(ctx, req.NamespacedName)
 	if err != nil {
 		return ctrl.Result{}, availability.Ignore(err)
 	}

@@ -183,6 +183,33 @@ func TestGateYieldsIfItAndAetherBlockEachOther(t *testing.T) {
 	s.Expect(s.ready()).To(And(HavePrefix("False/NotTolerated"), ContainSubstring("spec.agent.tolerations")))
 }
 
+func TestGateWithAethersKeyYieldsIfItsDaemonSetDoesNotTolerateIt(t *testing.T) {
+	s := newScenario(t, func(p *corev1.PodSpec) { p.Tolerations = nil })
+	s.edit(func(spec *v1alpha1.NodeGateSpec) { spec.Taint.Key = gate.TaintKey })
+	s.Expect(s.ready()).To(HavePrefix("False/NotTolerated"))
+}
+
+func TestGateWithAethersKeyKeepsTheTaintOfAGuardInADryRun(t *testing.T) {
+	s := newScenario(t)
+	s.edit(func(spec *v1alpha1.NodeGateSpec) { spec.Taint.Key = gate.TaintKey })
+	ofGate := s.join(1)[0]
+	s.Expect(s.Node(ofGate)).To(Satisfy(gate.Tainted))
+	s.edit(func(spec *v1alpha1.NodeGateSpec) { spec.DryRun = true })
+	ofGuard := s.join(1, gate.Aether.AddTaint(s.Now()))[0]
+	s.Advance(time.Minute)
+	s.DeleteGate(s.gate)
+	s.Expect(s.Node(ofGate)).NotTo(Satisfy(gate.Tainted))
+	s.Expect(s.Node(ofGuard)).To(Satisfy(gate.Tainted))
+}
+
+func TestGateThatYieldsToAnAetherInstallationHoldsNoNode(t *testing.T) {
+	s := newScenario(t)
+	held := gatetest.NewNode()
+	s.Expect(s.manager.pendingGates(s.gates, s.cluster, held)).To(ConsistOf(s.gate.Name))
+	s.gates[0].aetherConflict = "An AetherInstallation manages the taint"
+	s.Expect(s.manager.pendingGates(s.gates, s.cluster, held)).To(BeEmpty())
+}
+
 func TestGateTaintsAHeldNodeThatRegisteredDuringADryRun(t *testing.T) {
 	s := newScenario(t)
 	s.start(s.join(1))

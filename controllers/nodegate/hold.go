@@ -34,7 +34,7 @@ func (r *Reconciler) PendingGates(ctx context.Context, cluster *clusterv1.Cluste
 	if r == nil {
 		return nil, nil
 	}
-	gates, err := r.listGates(ctx, cluster.Namespace)
+	gates, err := r.listGatesIn(ctx, client.ObjectKeyFromObject(cluster))
 	if err != nil {
 		return nil, err
 	}

@@ -206,10 +206,10 @@ func (w *gatedCluster) simulate(g *runningGate, node *corev1.Node, change *taint
 		w.emitChange(node, *change)
 		w.enqueue(node.Name)
 	}
-	if !key.TaintedByGate(node) && node.Annotations[key.Annotation()] == "" {
+	if !key.TaintedByNodeGate(node) && node.Annotations[key.Annotation()] == "" {
 		return nil
 	}
-	return &taintChange{owner: g, in: gate.Input{Policy: g.policy}, undo: true, recordOnly: !key.TaintedByGate(node)}
+	return &taintChange{owner: g, in: gate.Input{Policy: g.policy}, undo: true, recordOnly: !key.TaintedByNodeGate(node)}
 }
 
 // checkConflict returns how long a removal must wait because another controller keeps adding the taint, and

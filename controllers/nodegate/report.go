@@ -70,6 +70,7 @@ func (r *Reconciler) reportCluster(ctx context.Context, g selection, all []selec
 		unreachable = "The Cluster is unreachable, so the taint is neither added nor removed: " + r.Clusters.WhyUnreachable(ctx, key)
 	}
 	const paused = "The NodeGate or the Cluster is paused, so the taint is neither added nor removed"
+	aetherConflict := r.findAetherConflict(ctx, g, key)
 	switch owner, owned := keyOwners(all, cluster)[g.key()]; {
 	case !g.selects(cluster):
 		message := cmp.Or(unreachable, "The taint is being removed from all Nodes")
@@ -81,6 +82,8 @@ func (r *Reconciler) reportCluster(ctx context.Context, g selection, all []selec
 		report.addProblem(v1alpha1.GateRemovingTaintReason, message+". "+abandon)
 	case isPaused(cluster, g):
 		report.addProblem(v1alpha1.GatePausedReason, paused)
+	case aetherConflict != "":
+		report.addProblem(v1alpha1.GateKeyInUseReason, aetherConflict)
 	case owned && owner.UID != g.UID:
 		report.addProblem(v1alpha1.GateKeyInUseReason,
 			fmt.Sprintf("NodeGate %s already manages the taint %s. Delete one of the two NodeGates, or change its clusterSelector", owner.Name, g.key()))
@@ -164,7 +167,7 @@ func (w *gatedCluster) reportAllGated(g *runningGate, r *clusterReport) {
 func (w *gatedCluster) reportKeptTaints(g *runningGate, r *clusterReport) {
 	var names []string
 	for name, node := range w.nodes {
-		if g.policy.Key.Tainted(node) && !g.policy.Key.TaintedByGate(node) {
+		if g.policy.Key.Tainted(node) && !g.policy.Key.TaintedByNodeGate(node) {
 			names = append(names, name)
 		}
 	}

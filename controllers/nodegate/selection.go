@@ -19,11 +19,13 @@ package nodegate
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/validation"
 	"k8s.io/apimachinery/pkg/labels"
@@ -31,6 +33,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
@@ -77,6 +80,8 @@ type selection struct {
 	listed clusterList
 	// selector is nil if spec.clusterSelector is invalid.
 	selector labels.Selector
+	// aetherConflict explains why the gate must leave its taint to Aether in a Cluster. Only listGatesIn sets it.
+	aetherConflict string
 }
 
 func newSelection(g *v1alpha1.NodeGate) selection {
@@ -122,6 +127,33 @@ func (r *Reconciler) listGates(ctx context.Context, namespace string) ([]selecti
 	return append(gates, dryRuns...), nil
 }
 
+// listGatesIn returns the result of listGates for a Cluster's namespace, with each gate's conflict in that Cluster.
+func (r *Reconciler) listGatesIn(ctx context.Context, cluster client.ObjectKey) ([]selection, error) {
+	gates, err := r.listGates(ctx, cluster.Namespace)
+	for i := range gates {
+		gates[i].aetherConflict = r.findAetherConflict(ctx, gates[i], cluster)
+	}
+	return gates, err
+}
+
+// findAetherConflict explains why a gate must not touch its taint in a Cluster, or returns "". An AetherInstallation owns
+// Aether's taint key from its creation until the end of its uninstall, because its guard cannot yield to a gate.
+func (r *Reconciler) findAetherConflict(ctx context.Context, g selection, cluster client.ObjectKey) string {
+	if g.key() != gate.Aether {
+		return ""
+	}
+	// An AetherInstallation has the same name as its Cluster.
+	switch err := r.Client.Get(ctx, cluster, &v1alpha1.AetherInstallation{}); {
+	case apierrors.IsNotFound(err):
+		return ""
+	case err != nil:
+		return fmt.Sprintf("An AetherInstallation may manage the taint %s, so the NodeGate neither adds nor removes it: %v", g.key(), err)
+	default:
+		return fmt.Sprintf("AetherInstallation %s manages the taint %s, so the NodeGate neither adds nor removes it. "+
+			"Exclude the Cluster from the clusterSelector of the NodeGate or of the AetherAddon, or use a NodeGate with another key", cluster.Name, g.key())
+	}
+}
+
 // wasMoved reports whether clusterctl has moved the NodeGate to another management cluster, which now manages
 // its taints.
 func wasMoved(g *v1alpha1.NodeGate) bool {
@@ -129,11 +161,12 @@ func wasMoved(g *v1alpha1.NodeGate) bool {
 }
 
 // keyOwners returns the gate that manages each taint key in a Cluster: the first one that selects the Cluster.
-// A paused gate does not start in new Clusters.
+// A paused gate does not start in new Clusters. A gate that has an aetherConflict manages no key.
 func keyOwners(gates []selection, cluster *clusterv1.Cluster) map[gate.Key]selection {
 	owners := map[gate.Key]selection{}
 	for _, g := range slices.Backward(gates) {
-		if g.selects(cluster) && (g.listed.has(cluster.Name) || !annotations.HasPaused(g)) {
+		started := g.listed.has(cluster.Name) || !annotations.HasPaused(g)
+		if g.selects(cluster) && started && g.aetherConflict == "" {
 			owners[g.key()] = g
 		}
 	}

@@ -63,6 +63,8 @@ const ControllerName = "nodegate"
 // Read NodeGates, manage their finalizer and their list of Clusters, and update their status.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=nodegates,verbs=get;list;watch;patch
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=nodegates/status,verbs=patch
+// Check whether an AetherInstallation manages the taint key of a NodeGate.
+// +kubebuilder:rbac:groups=5spot.finos.org,resources=aetherinstallations,verbs=get;list;watch
 
 // Reconciler runs all NodeGates.
 type Reconciler struct {
@@ -108,6 +110,9 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 		For(&clusterv1.Cluster{}, builder.WithPredicates(predicate.Or(index.ClusterLifecycle(), metadataChanged))).
 		Watches(&v1alpha1.NodeGate{}, r.enqueueNamespace(&clusterv1.ClusterList{}),
 			builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, metadataChanged))).
+		// An AetherInstallation has the same name as its Cluster. Only its existence matters.
+		Watches(&v1alpha1.AetherInstallation{}, &handler.EnqueueRequestForObject{},
+			builder.WithPredicates(predicate.Funcs{UpdateFunc: func(event.UpdateEvent) bool { return false }})).
 		WatchesRawSource(r.Clusters.Source(func(_ context.Context, cluster client.Object) []reconcile.Request {
 			return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(cluster)}}
 		})).

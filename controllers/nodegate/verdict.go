@@ -52,7 +52,8 @@ func (r *Reconciler) Judge(ctx context.Context, cluster *clusterv1.Cluster, node
 	if r == nil {
 		return gate.Verdict{}, nil
 	}
-	gates, err := r.listGates(ctx, cluster.Namespace)
+	key := client.ObjectKeyFromObject(cluster)
+	gates, err := r.listGatesIn(ctx, key)
 	if err != nil {
 		return gate.Verdict{}, err
 	}
@@ -61,7 +62,6 @@ func (r *Reconciler) Judge(ctx context.Context, cluster *clusterv1.Cluster, node
 	if len(gates) == 0 {
 		return gate.Verdict{}, nil
 	}
-	key := client.ObjectKeyFromObject(cluster)
 	if _, reachable := r.Clusters.HealthyConnection(ctx, key); !reachable && !r.Clusters.Untried(ctx, cluster) {
 		return gate.Verdict{Standing: gate.Pending, Message: capi.DescribeOutage(cluster.Name)}, nil
 	}

@@ -165,7 +165,7 @@ func isTemporary(node *corev1.Node, t corev1.Taint) bool {
 	return isTransient(t) || mayBelongToGate(node, t)
 }
 
-// mayBelongToGate reports whether a NodeGate can have the key of the taint.
+// mayBelongToGate reports whether a NodeGate can have the key of the taint. Callers handle Aether's key themselves.
 func mayBelongToGate(node *corev1.Node, t corev1.Taint) bool {
 	return t.Key != TaintKey && strings.HasSuffix(t.Key, KeySuffix) && !isDeclared(node, t.Key)
 }

@@ -65,6 +65,13 @@ func (k Key) TaintedByGate(node *corev1.Node) bool {
 	return slices.ContainsFunc(node.Spec.Taints, k.addedByGate)
 }
 
+// TaintedByNodeGate reports whether the Node has a startup taint that a NodeGate added. With Aether's key, only the
+// NodeGate's record tells that taint from the guard's.
+func (k Key) TaintedByNodeGate(node *corev1.Node) bool {
+	hasRecord := node.Annotations[k.Annotation()] != ""
+	return k.TaintedByGate(node) && (k != Aether || hasRecord)
+}
+
 func (k Key) addedByGate(t corev1.Taint) bool {
 	return k.Matches(t) && t.Effect == TaintEffect && t.TimeAdded != nil
 }

@@ -40,6 +40,10 @@ func Gate(g *v1alpha1.NodeGate, cluster string, node *corev1.Node, agents []gate
 func GateInCluster(g *v1alpha1.NodeGate, cluster string, node *corev1.Node, agents []gate.Agent, all []*appsv1.DaemonSet) Answer {
 	tainted := gate.Key(g.Spec.Taint.Key).Tainted(node)
 	a := Answer{Says: fmt.Sprintf("NodeGate %s does not keep Pods off Node %s of Cluster %s.", g.Name, node.Name, cluster)}
+	if keyIsInUse(g, cluster) {
+		a.addGateStatus(g, cluster, node.Name)
+		return a
+	}
 	if tainted {
 		a.Says = fmt.Sprintf("NodeGate %s keeps Pods off Node %s of Cluster %s with the taint %s.", g.Name, node.Name, cluster, g.Spec.Taint.Key)
 	}
@@ -60,6 +64,13 @@ func GateInCluster(g *v1alpha1.NodeGate, cluster string, node *corev1.Node, agen
 	}
 	a.addGateStatus(g, cluster, node.Name)
 	return a
+}
+
+// keyIsInUse reports whether another NodeGate or an AetherInstallation manages the gate's taint in a Cluster.
+func keyIsInUse(g *v1alpha1.NodeGate, cluster string) bool {
+	return slices.ContainsFunc(g.Status.Problems, func(p v1alpha1.NodeGateProblem) bool {
+		return p.Cluster == cluster && p.Reason == v1alpha1.GateKeyInUseReason
+	})
 }
 
 // addEvidence describes the Pods and Node conditions that a gate requires on one of its Nodes.

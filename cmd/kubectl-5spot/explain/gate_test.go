@@ -47,6 +47,17 @@ func TestGateExplainsSelectorsConditionsAndTheDeadline(t *testing.T) {
 	g.Expect(reasons()).To(ConsistOf(ContainSubstring(v1alpha1.SkipGatesAnnotation)))
 }
 
+func TestGateDoesNotClaimATaintThatAnAetherInstallationManages(t *testing.T) {
+	g := NewWithT(t)
+	object := &v1alpha1.NodeGate{Spec: v1alpha1.NodeGateSpec{Taint: v1alpha1.NodeGateTaint{Key: gate.TaintKey}}}
+	object.Status.Problems = []v1alpha1.NodeGateProblem{{Cluster: "a", Reason: v1alpha1.GateKeyInUseReason, Message: "AetherInstallation a manages the taint"}}
+	node := gatetest.NewNode(gatetest.WithTaints(gate.Aether.Taint()))
+	answer := Gate(object, "a", node, nil)
+	g.Expect(answer.Says).To(ContainSubstring("does not keep Pods off"))
+	g.Expect(answer.Because).To(ConsistOf(ContainSubstring("AetherInstallation a manages the taint")))
+	g.Expect(Gate(object, "b", node, nil).Says).To(ContainSubstring("keeps Pods off"))
+}
+
 func TestGateNamesTheDaemonSetsThatLackAToleration(t *testing.T) {
 	g := NewWithT(t)
 	const key gate.Key = "a.io/not-ready"

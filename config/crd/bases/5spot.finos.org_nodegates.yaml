@@ -362,10 +362,11 @@ spec:
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/([A-Za-z0-9][-A-Za-z0-9_.]{0,53})?not-ready$')
                         && self.indexOf('/') <= 253
                     - message: 'this prefix is reserved: use a domain of your own,
-                        the domain of the agent, startup-taint.cluster-autoscaler.kubernetes.io
+                        the agent''s own key such as aether.io/agent-not-ready, startup-taint.cluster-autoscaler.kubernetes.io
                         or readiness.k8s.io'
                       rule: self.startsWith('startup-taint.cluster-autoscaler.kubernetes.io/')
                         || self.startsWith('readiness.k8s.io/') || !self.matches(r'^(5spot\.finos\.org|aether\.io|node\.cluster\.x-k8s\.io|([^/]*\.)?(kubernetes\.io|k8s\.io))/')
+                        || self == 'aether.io/agent-not-ready'
                     - message: 'is immutable: create a NodeGate with the new key,
                         then delete this one'
                       rule: self == oldSelf

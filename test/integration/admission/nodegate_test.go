@@ -48,11 +48,14 @@ var nodeGateRules = []rule{{
 		{"{taint: {key: a.io/" + x(55) + "not-ready}}", []string{"spec.taint.key", "at most 63"}},
 	},
 }, {
-	name:    "reserved prefixes are rejected, except those that autoscalers know",
-	accepts: []string{"{taint: {key: readiness.k8s.io/not-ready}}", "{taint: {key: startup-taint.cluster-autoscaler.kubernetes.io/cni-not-ready}}"},
+	name: "reserved prefixes are rejected, except those that autoscalers know and the key of the Aether mesh",
+	accepts: []string{
+		"{taint: {key: readiness.k8s.io/not-ready}}", "{taint: {key: startup-taint.cluster-autoscaler.kubernetes.io/cni-not-ready}}",
+		"{taint: {key: aether.io/agent-not-ready}}",
+	},
 	refuses: []refusal{
 		{"{taint: {key: node.kubernetes.io/not-ready}}", []string{"spec.taint.key", "reserved"}},
-		{"{taint: {key: aether.io/agent-not-ready}}", []string{"spec.taint.key", "reserved"}},
+		{"{taint: {key: aether.io/other-not-ready}}", []string{"spec.taint.key", "reserved"}},
 	},
 }, {
 	name:    "DaemonSets are selected either by name or by label",
