@@ -190,16 +190,21 @@ func itConverges(h *history) string {
 	return ""
 }
 
+// fewestWhileHibernating returns the Nodes that a hibernating pool surely needs, or zero for any other pool.
+func (h *history) fewestWhileHibernating() int32 {
+	fewest := min(h.ownMin, h.wish.ceiling.Min)
+	if h.ownBounds.Set {
+		return min(fewest, h.ownBounds.Min)
+	}
+	return fewest
+}
+
 // hibernationOnlyLowers compares a hibernating pool with its own size. noOutdatedSize checks that it does not grow.
 func hibernationOnlyLowers(h *history) string {
 	ceiling := h.wish.ceiling
-	fewest := min(h.ownMin, ceiling.Min)
-	if h.ownBounds.Set {
-		fewest = min(fewest, h.ownBounds.Min)
-	}
 	switch {
 	case !ceiling.Set, h.scaledByHand, h.wish.raised:
-	case h.now.Replicas < fewest:
+	case h.now.Replicas < h.fewestWhileHibernating():
 		return "the pool is below both its own size and its outside size"
 	case h.now.Bounds.Max > ceiling.Max:
 		return "the autoscaler can exceed the outside size of " + ceiling.String()
@@ -217,7 +222,7 @@ func statusIsTrue(h *history) string {
 	})
 	for slot, ready := range h.now.Ready {
 		hibernationIsActive := h.wish.own && h.wish.active[slot] && !enabled[slot].inside.Set
-		tooFew := h.now.ReadyNodes < h.wish.size.Min || hibernationIsActive && h.now.ReadyNodes == 0 && !h.now.Bounds.Set
+		tooFew := h.now.ReadyNodes < max(h.wish.size.Min, h.fewestWhileHibernating()) || hibernationIsActive && h.now.ReadyNodes == 0 && !h.now.Bounds.Set
 		healthy := h.now.ReadyNodes == h.now.Replicas && h.now.Replicas >= h.now.Bounds.Min && (h.now.Replicas > 0 || !h.wish.own)
 		switch {
 		case enabled[slot].hours == hours{}, stuck && ready == "False/"+v1alpha1.HostNotDeletedReason:
@@ -227,6 +232,7 @@ func statusIsTrue(h *history) string {
 			}
 		case !h.wish.own && h.now.Replicas > h.wish.size.Max && ready == "True/"+v1alpha1.PoolAtSizeReason:
 			return "the pool is larger than scheduled, but Ready is " + ready
+		case h.scaledByHand && h.now.Replicas < h.wish.ceiling.Min: // The pool may be below the size that it had for the night.
 		case healthy && !h.wish.raised && !strings.HasPrefix(ready, "True/"):
 			return "the pool has its Nodes, but Ready is " + ready
 		}
