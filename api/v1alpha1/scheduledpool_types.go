@@ -87,6 +87,13 @@ type ScheduledPoolSpec struct {
 	// +optional
 	Outside PoolSize `json:"outside,omitzero"`
 
+	// takeOver lets the schedule scale pools whose replicas or autoscaler bounds are set by a chart, a GitOps tool or the
+	// Cluster's topology. While the schedule holds a pool at another size, such a tool changes only the size to which
+	// the pool returns. It requires the admission policy in the release file take-over-policy.yaml. Without that policy,
+	// the pools keep their own size. Defaults to false.
+	// +optional
+	TakeOver bool `json:"takeOver,omitempty"`
+
 	// nodeDrainTimeout limits how long Cluster API drains the Node of a Machine that the schedule removes. It
 	// applies to the Machines of a rollout or a remediation only if the schedule scales their pool to 0. The value
 	// is a duration of at most 24h, such as 10m. With 0s or no value, the drain never times out. The field is

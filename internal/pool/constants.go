@@ -35,7 +35,7 @@ const (
 	// expired yet.
 	GracePeriodReason = "GracePeriod"
 	// ReplicasPinnedReason: the Cluster's topology, a GitOps tool or an external autoscaler sets the size of
-	// the pool, so the schedule is not applied. The message names the owner and the line to change.
+	// the pool, or takeOver lacks its admission policy, so the schedule is not applied. The message names the remedies.
 	ReplicasPinnedReason = "ReplicasPinned"
 	// InvalidScheduleReason: a schedule of the pool is invalid or refers to a missing SharedSchedule, so the
 	// pool does not shrink. It still grows for its other schedules.
@@ -131,6 +131,9 @@ const (
 	OpeningAnnotation = "5spot.finos.org/opening"
 	// NoticeAnnotation is present while the autoscaler bounds are held for a shutdown notice.
 	NoticeAnnotation = "5spot.finos.org/notice"
+	// TakeOverAnnotation is present while the pool is taken over. It tells the admission policy what to keep, for
+	// example [HoldsSize].
+	TakeOverAnnotation = "5spot.finos.org/take-over"
 )
 
 // RequestedAnnotation holds the time at which a user repeated a ScheduleOverride without changing its spec. The

@@ -113,7 +113,7 @@ func (d Decision) ObstacleOf(p Pool, cluster *clusterv1.Cluster) *Obstacle {
 		return &Obstacle{SchedulePausedReason, p.String() + " is paused"}
 	case cluster != nil && annotations.IsPaused(cluster, p):
 		return &Obstacle{SchedulePausedReason, "Cluster " + cluster.Name + " is paused"}
-	case d.Obstacle == nil && d.in.State.Applied.Mode == Pinned:
+	case d.Obstacle == nil && d.in.State.Applied.Mode == Pinned && !d.in.State.TakenOver:
 		return &Obstacle{ReplicasPinnedReason, conditions.GetMessage(p, ReplicasScheduledCondition)}
 	}
 	return d.Obstacle

@@ -70,7 +70,8 @@ func (s State) hasNoticeHold(now time.Time) bool {
 // withoutHold returns the state as it is after the hold. An awake pool has its own bounds again, unless a grace period
 // has replaced them.
 func (s State) withoutHold() State {
-	if s.isHeld() {
+	wasHeld := s.isHeld()
+	if wasHeld {
 		s.Bounds.Max = fmt.Sprint(s.hold.Max)
 	}
 	if s.hold.Minimum != nil {
@@ -80,10 +81,20 @@ func (s State) withoutHold() State {
 		}
 	}
 	if !s.hold.Until.IsZero() && s.Applied.Mode == Awake && s.GracePeriod == nil {
+		if s.TakenOver && wasHeld { // The admission policy saves the bounds that a tool writes during the hold.
+			s.Bounds = s.savedBoundsOrCurrent()
+		}
 		s.Saved.Bounds = nil
 	}
 	s.hold = hold{}
 	return s
+}
+
+func (s State) savedBoundsOrCurrent() Bounds {
+	if s.Saved.Bounds == nil || s.Saved.Bounds == invalidBounds {
+		return s.Bounds
+	}
+	return *s.Saved.Bounds
 }
 
 // heldAt narrows the bounds. The pool's own bounds stay saved meanwhile, so that an earlier release does not take the

@@ -237,7 +237,7 @@ func (c situation) settle(s State) State {
 	if s.GracePeriod == nil && !c.Target.IsBooked() {
 		s.seen.Manual = manualSize{}
 	}
-	if (c.due || c.Target.Active) && !slices.ContainsFunc(c.in.Sources, Source.usesOwnSize) {
+	if (c.due || c.Target.Active) && !slices.ContainsFunc(c.in.Sources, Source.needsSavedSize) {
 		s.Saved.Replicas = nil // It would become outdated.
 	}
 	return c.withoutUnusedBounds(s)

@@ -52,6 +52,8 @@ type Source struct {
 	Outside Size
 	// OnlyRaises is true if the schedule has no outside size.
 	OnlyRaises bool
+	// TakeOver is true if the schedule applies even if a tool writes the size.
+	TakeOver bool
 	shutdown.Policy
 	Notices shutdown.Notices
 
@@ -177,6 +179,7 @@ func sourceOf(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorL
 		Policy: shutdown.ForPool(sp.Spec), Notices: shutdown.ParseNotices(sp.Spec.ShutdownNotice),
 		OnlyRaises: sp.Spec.Outside == v1alpha1.PoolSize{}, LearnsLeadTime: sp.Spec.StartEarly == v1alpha1.StartEarlyAuto && len(sp.Status.LastStarts) == 0,
 	}
+	s.TakeOver = sp.Spec.TakeOver
 	if sp.Spec.Inside != nil {
 		s.Inside = ptr.To(SizeOf(*sp.Spec.Inside))
 	}

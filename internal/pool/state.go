@@ -30,7 +30,7 @@ var (
 	BoundKeys = []string{clusterv1.AutoscalerMinSizeAnnotation, clusterv1.AutoscalerMaxSizeAnnotation}
 	ownKeys   = []string{
 		RecordAnnotation, SavedReplicasAnnotation, SavedBoundsAnnotation, GracePeriodAnnotation, ScaleDownAnnotation, ScaleDownExcludesAnnotation,
-		SchedulesAnnotation, OpeningAnnotation, NoticeAnnotation,
+		SchedulesAnnotation, OpeningAnnotation, NoticeAnnotation, TakeOverAnnotation,
 	}
 	stateKeys = slices.Concat(BoundKeys, ownKeys)
 )
@@ -45,6 +45,8 @@ type State struct {
 	// GracePeriod and ScaleDown are nil if their annotations are absent.
 	GracePeriod *GracePeriod
 	ScaleDown   *ScaleDown
+	// TakenOver is true if the pool has [TakeOverAnnotation]. The controller that scales pools sets it.
+	TakenOver bool
 
 	seen seen
 	hold hold
@@ -143,7 +145,8 @@ func (p Pool) State() State {
 	}
 	for _, key := range stateKeys {
 		text, found := all[key]
-		if !found || key == SchedulesAnnotation && s.seen.exists() { // Only the manager writes that one.
+		onlyManagerWrites := key == TakeOverAnnotation || key == SchedulesAnnotation && s.seen.exists()
+		if !found || onlyManagerWrites {
 			continue
 		}
 		if encoding := s.encode(key); text != encoding || text == "" {

@@ -63,6 +63,8 @@ func (s *State) parse(key, text string) {
 	case OpeningAnnotation, NoticeAnnotation:
 		s.hold = decodeOrZero[hold](text)
 		s.hold.annotation = key
+	case TakeOverAnnotation:
+		s.TakenOver = true
 	}
 }
 
@@ -87,6 +89,10 @@ func (s *State) encode(key string) string {
 		return encodeIfSet(s.ScaleDown, func(d ScaleDown) string { return strings.Join(d.Excluded, ",") })
 	case SchedulesAnnotation:
 		return s.encodeSeen()
+	case TakeOverAnnotation:
+		if s.TakenOver {
+			return s.held()
+		}
 	}
 	if key == s.hold.annotation && !s.hold.Until.IsZero() {
 		return encodeJSON(s.hold)

@@ -38,7 +38,8 @@ func FuzzStateKeepsTheTextOfUnchangedAnnotations(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		for _, key := range stateKeys {
 			p := officePool()
-			if p.GetAnnotations()[key] = text; key == SchedulesAnnotation {
+			p.GetAnnotations()[key] = text
+			if key == SchedulesAnnotation || key == TakeOverAnnotation { // The manager rewrites these in its own format.
 				p.SetAnnotations(p.State().Annotations())
 			}
 			NewWithT(t).Expect(p.State().Annotations()).To(Equal(p.GetAnnotations()))

@@ -53,12 +53,16 @@ func (r Reader) PoolChanges(ctx context.Context, sp *v1alpha1.ScheduledPool, pen
 		r.warn(pool.DescribeControlPlanes(controlPlanes...))
 	}
 	evaluator := pool.Evaluator{Reader: c, Now: now}
+	policy := policyCheck{reader: r}
 	changes := make([]preview.PoolChange, len(matching))
 	for i, p := range matching {
 		d, err := evaluator.Decide(ctx, p)
 		cluster, clusterErr := inputs.ReadCluster(ctx, c, p.GetNamespace(), p.ClusterName())
 		if err = cmp.Or(err, clusterErr); err != nil {
 			return nil, wrapReadError("the schedules of "+p.String(), err)
+		}
+		if d.Obstacle == nil {
+			d.Obstacle = policy.obstacle(ctx, p, d)
 		}
 		changes[i] = preview.NewPoolChange(p, cluster, d)
 	}

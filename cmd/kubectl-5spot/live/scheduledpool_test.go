@@ -36,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -109,6 +110,43 @@ func TestListScheduledPoolMachinesListsEachKindOnce(t *testing.T) {
 	r := Reader{management: objects.Build()}
 	g.Expect(r.listScheduledPoolMachines(t.Context(), "")).To(ConsistOf(HaveField("Machine.Namespace", "a"), HaveField("Machine.Namespace", "b")))
 	g.Expect(lists).To(Equal(4))
+}
+
+func TestPoolChangesChecksThePolicyForTakeOver(t *testing.T) {
+	for name, row := range map[string]struct {
+		answer           string
+		err              error
+		message, warning string
+	}{
+		"in effect":     {answer: ownership.PolicyAnswer, message: "changes from 5 to 1"},
+		"missing":       {answer: ownership.PolicyProbe, message: "stays at 5: .*takeOver needs the admission policy"},
+		"no permission": {err: errors.New("forbidden"), message: "changes from 5 to 1", warning: "assumes that the admission policy"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, scheme, warnings := NewWithT(t), runtime.NewScheme(), &strings.Builder{}
+			g.Expect(errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme))).To(Succeed())
+			meta := metav1.ObjectMeta{Namespace: "team", Name: "workers"}
+			sp := &v1alpha1.ScheduledPool{ObjectMeta: meta, Spec: v1alpha1.ScheduledPoolSpec{
+				ClusterName: "dev", MachineDeployment: "workers", TakeOver: true,
+				Schedule: v1alpha1.Schedule{OnDemand: true}, Outside: v1alpha1.PoolSize{Replicas: new(int32(1))},
+			}}
+			md := &clusterv1.MachineDeployment{ObjectMeta: meta, Spec: clusterv1.MachineDeploymentSpec{ClusterName: "dev", Replicas: new(int32(5))}}
+			c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(md).WithInterceptorFuncs(interceptor.Funcs{
+				Patch: func(_ context.Context, _ client.WithWatch, o client.Object, _ client.Patch, options ...client.PatchOption) error {
+					g.Expect(options).To(ContainElement(client.DryRunAll))
+					o.SetAnnotations(map[string]string{pool.TakeOverAnnotation: row.answer})
+					return row.err
+				},
+			}).Build()
+
+			r := Reader{management: c}.WithWarnings(warnings)
+			changes, err := r.PoolChanges(t.Context(), sp, Pending{ScheduledPools: []*v1alpha1.ScheduledPool{sp}}, time.Now())
+
+			g.Expect(changes, err).To(ConsistOf(HaveField("Message", MatchRegexp(row.message))))
+			g.Expect(warnings.String()).To(ContainSubstring(row.warning))
+			g.Expect(warnings.Len() > 0).To(Equal(row.err != nil))
+		})
+	}
 }
 
 func TestPoolChangesCombinesManifestsWithTheSchedulesInTheCluster(t *testing.T) {

@@ -52,13 +52,16 @@ type PoolChange struct {
 
 // NewPoolChange describes the manager's decision for a pool. cluster may be nil.
 func NewPoolChange(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) PoolChange {
-	conflict := ownership.PredictConflict(p, cluster, d.Target)
-	d.Obstacle = cmp.Or(d.ObstacleOf(p, cluster), conflict.Obstacle)
+	conflict := ownership.PredictConflict(p, cluster, d)
+	d.Obstacle = cmp.Or(lastingObstacle(p, cluster, d), conflict.Obstacle)
 	current, result := p.State(), d.Result()
 	message := fmt.Sprintf("changes from %s to %s", current.Describe(), result.Describe())
 	switch period := result.Policy().GracePeriod; {
 	case d.Obstacle != nil && d.Obstacle.Reason == pool.InvalidScheduleReason && current.Describe() != result.Describe():
 		message += ", and cannot shrink: " + d.Obstacle.Message
+	case isHandedBack(current, d):
+		result = d.HandedBack()
+		message = fmt.Sprintf("returns from %s to its own size of %s: %s", current.Describe(), result.Describe(), d.Obstacle.Message)
 	case d.Obstacle != nil:
 		result, message = current, fmt.Sprintf("stays at %s: %s", current.Describe(), d.Obstacle.Message)
 	case current.Describe() == result.Describe():
@@ -77,6 +80,23 @@ func NewPoolChange(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) Poo
 		Paused: d.Obstacle != nil && d.Obstacle.Reason == pool.SchedulePausedReason, decision: d, readyNodes: p.ReadyReplicas(),
 		warning: conflict.Warning,
 	}
+}
+
+// lastingObstacle is like [pool.Decision.ObstacleOf], but ignores a reported pin that takeOver will end.
+func lastingObstacle(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) *pool.Obstacle {
+	obstacle := d.ObstacleOf(p, cluster)
+	_, takesOver := d.TakesOver()
+	if takesOver && obstacle != nil && obstacle.Reason == pool.ReplicasPinnedReason {
+		return d.Obstacle
+	}
+	return obstacle
+}
+
+// isHandedBack reports whether a pool will leave its scheduled size, because takeOver ends or lacks its policy.
+func isHandedBack(current pool.State, d pool.Decision) bool {
+	_, takesOver := d.TakesOver()
+	isPinned := d.Obstacle != nil && d.Obstacle.Reason == pool.ReplicasPinnedReason
+	return isPinned && current.HasScheduledSize() && (current.TakenOver || takesOver)
 }
 
 // MissingNodes returns the number of wanted Nodes that Cluster API does not report as Ready.

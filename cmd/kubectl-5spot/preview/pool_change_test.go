@@ -60,22 +60,32 @@ func TestPreviewOfANewScheduledPoolNamesAnotherOwnerOfTheSize(t *testing.T) {
 	}}
 	for name, row := range map[string]struct {
 		metadata metav1.ObjectMeta
+		takeOver bool
 		want     string
 		saved    float64
 	}{
-		"no owner": {metav1.ObjectMeta{}, "changes from 1 to 0", 118},
-		"Flux":     {metav1.ObjectMeta{ManagedFields: flux}, "stays at 1: .*kustomize-controller.*remove spec.replicas" + order, 0},
+		"no owner": {metav1.ObjectMeta{}, false, "changes from 1 to 0", 118},
+		"Flux":     {metav1.ObjectMeta{ManagedFields: flux}, false, "stays at 1: .*kustomize-controller.*remove spec.replicas" + order + ".*takeOver", 0},
+		"Flux with takeOver": {
+			metav1.ObjectMeta{ManagedFields: flux, Annotations: map[string]string{pool.RecordAnnotation: "1 pinned"}}, true, "changes from 1 to 0", 118,
+		},
+		"Flux when takeOver ends": {
+			metav1.ObjectMeta{ManagedFields: flux, Annotations: map[string]string{
+				pool.RecordAnnotation: "1", pool.SavedReplicasAnnotation: "3", pool.TakeOverAnnotation: pool.HoldsSize,
+			}},
+			false, "returns from 1 to its own size of 3: .*kustomize-controller", 0,
+		},
 		"Flux after the handover": {
 			metav1.ObjectMeta{ManagedFields: flux, Annotations: map[string]string{v1alpha1.ReplicasOwnerAnnotation: v1alpha1.ReplicasOwnerSchedule}},
-			"changes from 1 to 0", 118,
+			false, "changes from 1 to 0", 118,
 		},
 		"the topology": {
 			metav1.ObjectMeta{Labels: map[string]string{clusterv1.ClusterTopologyOwnedLabel: "", clusterv1.ClusterTopologyMachineDeploymentNameLabel: "workers"}},
-			"stays at 1: .*the topology sets replicas" + order, 0,
+			false, "stays at 1: .*the topology sets replicas" + order, 0,
 		},
 		"kubectl apply": {
 			metav1.ObjectMeta{Annotations: map[string]string{corev1.LastAppliedConfigAnnotation: `{"spec":{"replicas":1}}`}},
-			"(?s)The next apply by kubectl will reset.*set-last-applied" + order + ".*changes from 1 to 0", 118,
+			false, "(?s)The next apply by kubectl will reset.*set-last-applied" + order + ".*changes from 1 to 0", 118,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -86,6 +96,7 @@ func TestPreviewOfANewScheduledPoolNamesAnotherOwnerOfTheSize(t *testing.T) {
 			md := f.Deployment("dev", "workers", 1)
 			sp := f.Schedule(md, "office", fleetfixture.Weekdays("08:00", "18:00"), 0)
 			sp.Spec.Inside = nil
+			sp.Spec.TakeOver = row.takeOver
 			evaluator := pool.Evaluator{Reader: f.Client(), Now: f.Now}
 			md.Labels = row.metadata.Labels
 			md.Annotations = row.metadata.Annotations

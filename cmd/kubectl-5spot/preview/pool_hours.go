@@ -59,12 +59,20 @@ func (p *Preview) constantHours(size pool.Size) HourRange {
 func (p *Preview) hoursOf(c PoolChange) Hours {
 	d := c.decision
 	if d.Obstacle != nil {
-		kept := p.constantHours(pool.SizeOf(c.Current))
+		kept := p.constantHours(pool.SizeOf(c.keptSize()))
 		return newHours(kept, kept)
 	}
 	used := HourRange{Min: d.MachineHours(p.From, p.To, c.lowestLoad()), Max: d.MachineHours(p.From, p.To, pool.AtMaximum)}
 	baseline := HourRange{Min: d.BaselineHours(p.From, p.To, c.lowestLoad()), Max: d.BaselineHours(p.From, p.To, pool.AtMaximum)}
 	return newHours(used, baseline)
+}
+
+// keptSize returns the size of a pool that does not follow its schedules.
+func (c PoolChange) keptSize() v1alpha1.PoolSize {
+	if c.decision.Obstacle.Reason == pool.ReplicasPinnedReason {
+		return c.Resulting
+	}
+	return c.Current
 }
 
 const machinePoolKind = "MachinePool"

@@ -1143,6 +1143,13 @@ spec:
                     and seconds, such as 10m
                   rule: self == 'auto' || self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
                     && self != '' && duration(self) <= duration('24h')
+              takeOver:
+                description: |-
+                  takeOver lets the schedule scale pools whose replicas or autoscaler bounds are set by a chart, a GitOps tool or the
+                  Cluster's topology. While the schedule holds a pool at another size, such a tool changes only the size to which
+                  the pool returns. It requires the admission policy in the release file take-over-policy.yaml. Without that policy,
+                  the pools keep their own size. Defaults to false.
+                type: boolean
             required:
             - schedule
             type: object

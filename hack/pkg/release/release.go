@@ -28,6 +28,8 @@ import (
 	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 	"sigs.k8s.io/yaml"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/policies"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
 )
 
@@ -44,6 +46,10 @@ const (
 	InstallFile = "install.yaml"
 	// PoliciesFile is the name of the manifest with the retained copies of the authorization policies.
 	PoliciesFile = "authorization-policies.yaml"
+	// TakeOverFile is the name of the manifest with the policies that takeOver needs. TakeOverBetaFile has the same
+	// policies for Kubernetes 1.34 and 1.35.
+	TakeOverFile     = ownership.PolicyFile
+	TakeOverBetaFile = "take-over-policy-v1beta1.yaml"
 	// metadataFile maps each release series to the Cluster API contract that it implements.
 	metadataFile = "metadata.yaml"
 	// ImageName is the name of the manager image that hack/pkg/image builds.
@@ -88,6 +94,14 @@ func Files(o Options) (map[string][]byte, error) {
 		return nil, err
 	}
 	files := map[string][]byte{ComponentsFile: components, InstallFile: install, PoliciesFile: retained, metadataFile: metadata}
+	takeOver, err := os.ReadFile(filepath.Join(o.Root, policies.TakeOverSource))
+	switch {
+	case err == nil:
+		files[TakeOverFile] = takeOver
+		files[TakeOverBetaFile] = policies.ForBetaAPI(takeOver)
+	case !errors.Is(err, os.ErrNotExist): // The upgrade tests also build releases that have no takeOver.
+		return nil, fmt.Errorf("reading the policies for takeOver: %w", err)
+	}
 	for _, pattern := range []string{"cluster-template*.yaml", "clusterclass-*.yaml"} {
 		templates, err := filepath.Glob(filepath.Join(o.Root, "templates", pattern))
 		if err != nil {

@@ -65,7 +65,10 @@ func TestWriteProducesClusterctlFiles(t *testing.T) {
 
 	g.Expect(release.Write(out, o)).To(Succeed())
 	g.Expect(names(g, out)).To(ConsistOf("addon-components.yaml", "install.yaml", "authorization-policies.yaml", "metadata.yaml",
-		"cluster-template.yaml", "cluster-template-night.yaml", "clusterclass-quick.yaml"))
+		"take-over-policy.yaml", "take-over-policy-v1beta1.yaml", "cluster-template.yaml", "cluster-template-night.yaml", "clusterclass-quick.yaml"))
+	g.Expect(os.ReadFile(filepath.Join(out, "install.yaml"))).NotTo(ContainSubstring("kind: MutatingAdmissionPolicy"))
+	g.Expect(os.ReadFile(filepath.Join(out, "take-over-policy-v1beta1.yaml"))).To(MatchRegexp(
+		"(?s)/v1beta1\nkind: MutatingAdmissionPolicy\n.*/v1beta1\nkind: MutatingAdmissionPolicyBinding\n.*/v1\nkind: ValidatingAdmissionPolicy\n"))
 	g.Expect(os.ReadFile(filepath.Join(out, "clusterclass-quick.yaml"))).To(BeEquivalentTo("clusterclass-quick.yaml"))
 	g.Expect(os.ReadFile(filepath.Join(out, "addon-components.yaml"))).To(ContainSubstring(
 		"image: registry.example.com/team/cluster-api-addon-provider-5spot:v0.1.0\n"))

@@ -40,6 +40,8 @@ type Claims struct {
 	// Topology is nil if the pool is not part of its Cluster's topology.
 	Topology *TopologyEntry
 	Owners   Owners
+	// TakenOver is true if the admission policy keeps tools and the topology from undoing the scheduled size.
+	TakenOver bool
 }
 
 // Pin describes another controller that would revert a change to a pool's replicas or bounds.
@@ -52,13 +54,34 @@ type Pin struct {
 	NoWrite bool
 }
 
+// Explain returns the message of the ReplicasScheduled condition for a pin. caution follows the pin's own remedy.
+func (c Claims) Explain(pin *Pin, caution string) string {
+	message := "Not scaling on schedule " + pin.Message + caution
+	if pin.Temporary || HasExternalAutoscaler(c.Pool) {
+		return message
+	}
+	if c.Target.HasScheduledPool() {
+		message += ". " + takeOverRemedy
+	}
+	return message + c.Owners.helmHint()
+}
+
+const takeOverRemedy = "To keep the size where it is written, set takeOver: true in the ScheduledPool instead"
+
+// HasExternalAutoscaler reports whether the infrastructure provider sets the replicas of a pool.
+func HasExternalAutoscaler(p pool.Pool) bool {
+	return p.IsMachinePool() && annotations.ReplicasManagedByExternalAutoscaler(p)
+}
+
 // ReplicasPin returns nil if the schedule may set the replicas.
 func (c Claims) ReplicasPin() *Pin {
 	owners, entry := c.Owners.OfReplicas(), c.Topology
 	switch {
-	case c.Pool.IsMachinePool() && annotations.ReplicasManagedByExternalAutoscaler(c.Pool):
+	case HasExternalAutoscaler(c.Pool):
 		return &Pin{NoWrite: true, Message: "because an external autoscaler sets replicas: turn off autoscaling at the infrastructure provider, " +
 			"and remove the annotation " + clusterv1.ReplicasManagedByAnnotation}
+	case c.TakenOver:
+		return nil
 	case entry != nil && entry.replicas != nil:
 		return &Pin{NoWrite: *entry.replicas != c.Pool.Replicas(), Message: fmt.Sprintf(
 			"because the topology sets replicas: remove %s.replicas from Cluster %s so that %s takes effect", entry.Path(), c.Cluster.Name, c.Target.Deciding)}
@@ -74,6 +97,9 @@ func (c Claims) ReplicasPin() *Pin {
 
 // BoundsPin returns nil if the schedule may set the autoscaler bounds.
 func (c Claims) BoundsPin() *Pin {
+	if c.TakenOver {
+		return nil
+	}
 	owners, entry := c.Owners.OfAnnotations(pool.BoundKeys...), c.Topology
 	if entry == nil || !owners.Has(TopologyManager) {
 		return c.applierPin(owners)
@@ -106,7 +132,7 @@ func (c Claims) applierPin(ofField Owners) *Pin {
 // returns "". Only the sole owner of a field has changed it. A tool that ignores the field applies its current
 // value, and so shares it with the last writer.
 func (c Claims) DescribeRevert(scheduled pool.Decision, current pool.State) string {
-	if scheduled.IsAwake {
+	if scheduled.IsAwake || c.TakenOver {
 		return ""
 	}
 	var tools Owners
@@ -128,11 +154,14 @@ func (c Claims) DescribeRevert(scheduled pool.Decision, current pool.State) stri
 	}
 	// Without the annotation, this controller co-owns the size. Only then is it safe to remove the lines.
 	return fmt.Sprintf("Field manager %s overwrote the scheduled size of %s: first remove the annotation %s from %s. "+
-		"In a second change, remove %s from its manifest, and add that annotation again", tools, size, v1alpha1.ReplicasOwnerAnnotation, c.Pool, lines)
+		"In a second change, remove %s from its manifest, and add that annotation again. %s", tools, size, v1alpha1.ReplicasOwnerAnnotation, c.Pool, lines, takeOverRemedy)
 }
 
 // ClientSideApplyRisk returns a warning if the next client-side apply will reset the size, or "".
 func (c Claims) ClientSideApplyRisk() string {
+	if c.TakenOver {
+		return ""
+	}
 	var applied struct {
 		Metadata struct{ Annotations map[string]string }
 		Spec     struct{ Replicas *int32 }

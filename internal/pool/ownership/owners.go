@@ -36,6 +36,9 @@ const (
 	// TopologyManager is the field manager of Cluster API's topology controller. It matches TopologyManagerName
 	// in Cluster API's core/reconcilers/topology/cluster/structuredmerge package.
 	TopologyManager = "capi-topology"
+
+	// helmManager is the field manager of Helm, which does not force its server-side apply by default.
+	helmManager = "helm"
 )
 
 // Owner is a parsed entry of a pool's managedFields.

@@ -37,25 +37,26 @@ type Conflict struct {
 }
 
 // PredictConflict returns what the controller will report about other owners once the pool has the schedules
-// of the target. cluster may be nil.
-func PredictConflict(p pool.Pool, cluster *clusterv1.Cluster, target pool.Target) Conflict {
-	if !target.HasScheduledPool() {
+// of the decision. It assumes that takeOver has its admission policy. cluster may be nil.
+func PredictConflict(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) Conflict {
+	if !d.Target.HasScheduledPool() {
 		return Conflict{}
 	}
 	cluster = cmp.Or(cluster, &clusterv1.Cluster{})
-	claims := Claims{Cluster: cluster, Pool: p, Target: target, Topology: TopologyOf(cluster, p), Owners: Of(p)}
+	claims := Claims{Cluster: cluster, Pool: p, Target: d.Target, Topology: TopologyOf(cluster, p), Owners: Of(p)}
+	_, claims.TakenOver = d.TakesOver()
 	var order string
 	if !p.WasScheduled() {
 		order = handoverOrder
 	}
 	for _, pin := range []*Pin{claims.ReplicasPin(), claims.BoundsPin()} {
 		if pin != nil && !pin.Temporary {
-			return Conflict{Obstacle: &pool.Obstacle{Reason: pool.ReplicasPinnedReason, Message: "Not scaling on schedule " + pin.Message + order}}
+			return Conflict{Obstacle: &pool.Obstacle{Reason: pool.ReplicasPinnedReason, Message: claims.Explain(pin, order)}}
 		}
 	}
 	risk := claims.ClientSideApplyRisk()
 	if risk == "" {
 		return Conflict{}
 	}
-	return Conflict{Warning: risk + order}
+	return Conflict{Warning: risk + order + ". " + takeOverRemedy}
 }

@@ -80,8 +80,9 @@ type Reconciler struct {
 	// APIReader confirms the inputs of a removal without the cache. SetupWithManager defaults it to that of the manager.
 	APIReader client.Reader
 
-	recent  *recentReads
-	lookups *lookups
+	recent    *recentReads
+	lookups   *lookups
+	lastProbe *lastProbe
 }
 
 // reader returns the reader for the functions of package pool.
@@ -126,6 +127,9 @@ func (r *Reconciler) reconcilePool(ctx context.Context, req ctrl.Request, p pool
 		result, err = util.LowestNonZeroResult(result, again), errors.Join(err, reportErr)
 	}
 	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: requeue.AfterReconcile(started, r.Clock.Now(), d.Until(), d.noticeExpiry)})
+	if o.dependsOnPolicy() && r.lastProbe != nil { // Polling is cheap only if the pools share its result.
+		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: policyInterval})
+	}
 	result.Priority = ptr.To(0) // A transition must not inherit the low priority of the initial list or a resync.
 	return result, err
 }
@@ -155,7 +159,9 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 	}
 	in := p.Input(sources, now)
 	in.SettlingTime = r.SettlingTime
-	return newObserved(cluster, p, machines, in), nil
+	o := newObserved(cluster, p, machines, in)
+	o.policyMissing = r.isPolicyMissing(ctx, o)
+	return o, nil
 }
 
 // readSources evaluates the schedules of a pool.

@@ -43,6 +43,9 @@ type observed struct {
 	target    pool.Target
 	topology  *ownership.TopologyEntry
 	owners    ownership.Owners
+
+	// policyMissing is true if the pool should be taken over, but the admission policy has no effect on it.
+	policyMissing bool
 }
 
 func newObserved(cluster *clusterv1.Cluster, p pool.Pool, machines []clusterv1.Machine, in pool.Input) *observed {
@@ -58,13 +61,13 @@ func newObserved(cluster *clusterv1.Cluster, p pool.Pool, machines []clusterv1.M
 }
 
 func (o *observed) claims() ownership.Claims {
-	return ownership.Claims{Cluster: o.cluster, Pool: o.pool, Target: o.target, Topology: o.topology, Owners: o.owners}
+	return ownership.Claims{Cluster: o.cluster, Pool: o.pool, Target: o.target, Topology: o.topology, Owners: o.owners, TakenOver: o.isTakenOver()}
 }
 
 // decision is the desired state of a pool and its Machines.
 type decision struct {
 	pool.Decision
-	// claim forces a write even if no value changes, to become a field manager of the size.
+	// claim forces a write even if no value changes, to become a field manager of the size, or to cease to be one.
 	claim bool
 	// cause explains a change of size in the Event.
 	cause string
@@ -90,7 +93,7 @@ func decide(o *observed, realNow time.Time) decision {
 		boundsPin = o.claims().BoundsPin()
 	}
 	replicasPin := o.claims().ReplicasPin()
-	pinned := replicasPin != nil || boundsPin != nil
+	pinned := replicasPin != nil || boundsPin != nil || o.policyMissing
 	switch {
 	case d.Obstacle != nil:
 		d.condition = notScaling(d.Obstacle.Reason, d.Obstacle.Message)
@@ -106,6 +109,7 @@ func decide(o *observed, realNow time.Time) decision {
 	default:
 		d = o.followSchedule(d)
 	}
+	d.TakenOver = o.isTakenOver()
 	d.ScaleDown = o.current.TrackScaleDown(d.Replicas, o.machines, realNow)
 	if d.Replicas < o.current.Replicas {
 		return o.markFirst(d)
@@ -156,13 +160,21 @@ func (o *observed) release(d decision, replicasPin *ownership.Pin) decision {
 // leaveToOwner keeps the size that another controller sets, and co-owns it. Without a second owner, removing
 // replicas from a manifest would delete the field, and Cluster API's webhook would default it to 1.
 func (o *observed) leaveToOwner(d decision, replicasPin, boundsPin *ownership.Pin) decision {
-	first := cmp.Or(replicasPin, boundsPin)
+	first := cmp.Or(replicasPin, boundsPin, &ownership.Pin{})
 	d.State = o.current
 	d.shutdowns = o.pendingRemovals()
 	d.cause = "another controller sets the size"
-	d.condition = replicasScheduled(metav1.ConditionFalse, pool.ReplicasPinnedReason, "Not scaling on schedule "+first.Message)
-	if first.Temporary {
+	d.condition = replicasScheduled(metav1.ConditionFalse, pool.ReplicasPinnedReason, o.claims().Explain(first, ""))
+	switch {
+	case o.policyMissing:
+		d.condition.Message = o.describeMissingPolicy()
+	case first.Temporary:
 		d.condition.Status = metav1.ConditionUnknown
+	}
+	if o.mustHandBack() {
+		d.State = d.HandedBack()
+		d.cause = "the pool is not taken over, so it returns to its own size"
+		return d
 	}
 	if first.NoWrite {
 		return d
@@ -183,6 +195,9 @@ func (o *observed) leaveToOwner(d decision, replicasPin, boundsPin *ownership.Pi
 func (o *observed) followSchedule(d decision) decision {
 	d.cause = o.target.Deciding.State.Message
 	d.claim = o.hasUnownedReplicas()
+	if o.isTakenOver() {
+		d.claim = o.ownsFields()
+	}
 	d.condition = replicasScheduled(metav1.ConditionTrue, o.target.Deciding.State.Reason, o.describeTarget()+". "+d.cause)
 	announcement := d.Announcement()
 	hold := d.DescribeOpeningHold()
@@ -216,6 +231,9 @@ func (o *observed) hasUnownedReplicas() bool {
 // wasResetToDefault reports whether the last owner of replicas stopped applying the field, so that Cluster
 // API's webhook defaulted it to 1.
 func (o *observed) wasResetToDefault() bool {
+	if o.current.TakenOver { // The admission policy prevents this.
+		return false
+	}
 	return o.current.Replicas == 1 && o.hasUnownedReplicas() && o.owners.OthersAppliedLast()
 }
 

@@ -42,6 +42,8 @@ type fixture struct {
 	machines []clusterv1.Machine
 	sources  []pool.Source
 	now      time.Time
+
+	policyMissing bool
 }
 
 func newFixture(replicas int32, sources ...pool.Source) *fixture {
@@ -116,7 +118,9 @@ func (f *fixture) withMachines(names ...string) *fixture {
 
 func (f *fixture) observe() *observed {
 	p := pool.Of(f.md)
-	return newObserved(f.cluster, p, f.machines, p.Input((&pool.Evaluator{Now: f.now}).WithVariable(f.sources, f.cluster, p), f.now))
+	o := newObserved(f.cluster, p, f.machines, p.Input((&pool.Evaluator{Now: f.now}).WithVariable(f.sources, f.cluster, p), f.now))
+	o.policyMissing = f.policyMissing
+	return o
 }
 
 // step stores one decision as the controller does: on the pool if that changes, and otherwise on the Machines.

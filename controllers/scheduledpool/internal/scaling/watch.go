@@ -54,6 +54,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		r.APIReader = mgr.GetAPIReader()
 	}
 	r.recent = &recentReads{}
+	r.lastProbe = &lastProbe{}
 	r.lookups = &lookups{live: mgr.GetAPIReader(), mapper: mgr.GetRESTMapper()}
 	if r.ScheduledPools {
 		if err := pool.AddIndexes(ctx, mgr); err != nil {

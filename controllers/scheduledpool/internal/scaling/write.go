@@ -44,8 +44,11 @@ func (r *Reconciler) writePool(ctx context.Context, o *observed, d decision) err
 			return fmt.Errorf("confirming the schedules before a scale-down: %w", err)
 		}
 	}
-	var err error
-	if d.Released || !o.canApply(d) || o.wouldHideRevert(d) {
+	err := r.confirmPolicy(ctx, o, d)
+	if err != nil {
+		return err
+	}
+	if d.Released || o.writesThroughPolicy(d) || !o.canApply(d) || o.wouldHideRevert(d) {
 		err = r.patch(ctx, o, d)
 	} else {
 		err = r.apply(ctx, o, d)
@@ -114,11 +117,17 @@ func (r *Reconciler) patch(ctx context.Context, o *observed, d decision) error {
 	if err := unstructured.SetNestedMap(request.Object, annotations, "metadata", "annotations"); err != nil {
 		return err
 	}
-	if !d.Released {
-		return r.Client.Patch(ctx, request, client.Merge, client.FieldOwner(ownership.FieldManager))
+	manager := ownership.FieldManager
+	if d.Released {
+		manager = v1alpha1.FieldManager // The admission policy for pools exempts this name.
+		request.SetManagedFields(slices.DeleteFunc(slices.Clone(o.pool.GetManagedFields()), func(e metav1.ManagedFieldsEntry) bool {
+			return e.Manager == ownership.FieldManager || e.Manager == ownership.TakeOverManager
+		}))
 	}
-	request.SetManagedFields(slices.DeleteFunc(slices.Clone(o.pool.GetManagedFields()), func(e metav1.ManagedFieldsEntry) bool { return e.Manager == ownership.FieldManager }))
-	return r.Client.Patch(ctx, request, client.Merge, client.FieldOwner(v1alpha1.FieldManager)) // The admission policy for pools exempts this name.
+	if o.writesThroughPolicy(d) {
+		manager = ownership.TakeOverManager
+	}
+	return r.Client.Patch(ctx, request, client.Merge, client.FieldOwner(manager))
 }
 
 // newRequest returns a partial object that sets the replicas of exactly this version of the pool.

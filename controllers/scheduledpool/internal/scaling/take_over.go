@@ -1,0 +1,140 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scaling
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+)
+
+// With takeOver, the schedule sets the size of a pool whoever else writes it, as long as the admission policy in
+// config/take-over is in effect. Without the policy, the pool gets its own size back and is left alone.
+
+// policyInterval is the time between the checks of the policy, which the manager may not watch.
+const policyInterval = 30 * time.Second
+
+// wantsTakeOver reports whether the pool should be taken over. It stays so until its schedules are valid and have
+// settled, so that renaming a ScheduledPool does not wake it.
+func (o *observed) wantsTakeOver() bool {
+	if ownership.HasExternalAutoscaler(o.pool) {
+		return false
+	}
+	_, requested := o.scheduled.TakesOver()
+	undecided := o.scheduled.IsSettling() || o.scheduled.Obstacle != nil || len(o.target.Sources) == 0
+	return requested || o.current.TakenOver && undecided
+}
+
+func (o *observed) isTakenOver() bool { return o.wantsTakeOver() && !o.policyMissing }
+
+// dependsOnPolicy reports whether the decision differs with and without the policy.
+func (o *observed) dependsOnPolicy() bool {
+	hasSchedule := len(o.target.Sources) > 0 || o.scheduled.Obstacle != nil
+	return o.wantsTakeOver() && hasSchedule && !o.scheduled.IsPaused()
+}
+
+// mustHandBack reports whether a pool that is left to another owner needs its own size first.
+func (o *observed) mustHandBack() bool {
+	return o.current.TakenOver || o.policyMissing && o.current.HasScheduledSize()
+}
+
+// writesThroughPolicy reports whether a write must leave the fields to their owners. That includes the last write.
+func (o *observed) writesThroughPolicy(d decision) bool { return d.TakenOver || o.current.TakenOver }
+
+// ownsFields reports whether the manager is among the pool's field managers. The next write through the policy ends that.
+func (o *observed) ownsFields() bool {
+	return o.owners.Has(ownership.FieldManager) || o.owners.Has(ownership.TakeOverManager)
+}
+
+func (o *observed) describeMissingPolicy() string {
+	schedule, requested := o.scheduled.TakesOver()
+	if !requested { // It has just been removed.
+		schedule = o.target.Deciding
+	}
+	return ownership.DescribeMissingPolicy(schedule, o.owners)
+}
+
+// lastProbe holds the latest result of [ownership.PolicyApplies] for any pool. A nil value holds none.
+type lastProbe struct {
+	mu      sync.Mutex
+	applies bool
+	at      time.Time
+}
+
+func (l *lastProbe) confirms(applies bool, now time.Time) bool {
+	if l == nil {
+		return false
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.applies == applies && now.Sub(l.at).Abs() < policyInterval/2
+}
+
+func (l *lastProbe) record(applies bool, now time.Time) {
+	if l == nil {
+		return
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.applies = applies
+	l.at = now
+}
+
+// isPolicyMissing reports whether the policy has no effect on a pool that needs it. Pools share a recent result, but only
+// if it leaves them as they are, because a binding may cover only some of them. A failed check wakes no pool.
+func (r *Reconciler) isPolicyMissing(ctx context.Context, o *observed) bool {
+	if !o.dependsOnPolicy() {
+		return false
+	}
+	expected := o.current.Applied.Mode != pool.Pinned || o.current.TakenOver
+	if r.lastProbe.confirms(expected, r.Clock.Now()) {
+		return !expected
+	}
+	applies, err := r.probePolicy(ctx, o.pool)
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Info("Could not check the admission policy for takeOver", "error", err.Error())
+		return false
+	}
+	return !applies
+}
+
+// confirmPolicy precedes the writes that a tool would undo without the policy. It returns errStale if that is missing.
+func (r *Reconciler) confirmPolicy(ctx context.Context, o *observed, d decision) error {
+	begins := d.TakenOver && !o.current.TakenOver
+	shrinks := d.TakenOver && (d.Replicas < o.current.Replicas || !d.Size().Covers(o.current.Size()))
+	if !begins && !shrinks {
+		return nil
+	}
+	applies, err := r.probePolicy(ctx, o.pool)
+	if err == nil && !applies {
+		return errStale
+	}
+	return err
+}
+
+func (r *Reconciler) probePolicy(ctx context.Context, p pool.Pool) (bool, error) {
+	applies, err := ownership.PolicyApplies(ctx, r.Client, p)
+	if err == nil {
+		r.lastProbe.record(applies, r.Clock.Now())
+	}
+	return applies, err
+}
