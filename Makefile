@@ -173,7 +173,7 @@ test-unit: ## Run only the unit and property tests
 	@$(GO_TEST) $(GOTEST_ARGS) $(UNIT_PACKAGES)
 
 .PHONY: test-extended
-test-extended: prebuild-latest-release ## Test upgrades, crash recovery, embedding, alert rules and the tooling, as CI does
+test-extended: prebuild-latest-release prebuild-flux ## Test upgrades, crash recovery, embedding, alert rules and the tooling, as CI does
 	@$(call run-suites,!periodic,$(EXTENDED_PACKAGES))
 
 .PHONY: test-nodes
@@ -205,7 +205,7 @@ test-specs: prebuild-latest-release prebuild-earlier-releases ## Run all specs o
 	@$(call run-suites,,$(INTEGRATION_PACKAGES))
 
 .PHONY: test-recovery
-test-recovery: prebuild-latest-release prebuild-earlier-releases ## Run all specs of the suites of `make test-extended`
+test-recovery: prebuild-latest-release prebuild-earlier-releases prebuild-neighbors ## Run all specs of the suites of `make test-extended`
 	@$(call run-suites,,$(EXTENDED_PACKAGES))
 
 .PHONY: test-slow
@@ -278,7 +278,7 @@ prebuild-%: binaries runner
 	@$(PREBUILD) $*
 
 .PHONY: prebuild
-prebuild: prebuild-latest-release prebuild-nodes $(addprefix $(TOOLS)/,controller-gen crd-ref-docs golangci-lint) ## Build everything that CI runs
+prebuild: prebuild-latest-release prebuild-flux prebuild-nodes $(addprefix $(TOOLS)/,controller-gen crd-ref-docs golangci-lint) ## Build everything that CI runs
 	@$(call compile,$(filter-out $(MARKED_PERIODIC),$(TEST_PACKAGES)))
 
 ##@ Develop

@@ -143,7 +143,7 @@ func Start(ctx context.Context, options Options) (_ *Environment, err error) {
 func (e *Environment) startManagement(ctx context.Context, options Options) (err error) {
 	options.Step("management cluster: etcd and kube-apiserver")
 	e.Management, err = controlplane.Start(ctx, controlplane.Options{
-		Name: "management", Audit: true, ControllerManager: options.ControllerManager, Out: options.Out,
+		Name: "management", Audit: true, MutatingPolicies: true, ControllerManager: options.ControllerManager, Out: options.Out,
 	})
 	if err != nil {
 		return err

@@ -41,6 +41,10 @@ var groups = map[string]func(context.Context) error{
 	"earlier-releases": func(ctx context.Context) error {
 		return buildManagers(ctx, released.FirstCommit, released.SecondCommit, released.FourthCommit)
 	},
+	"flux": func(ctx context.Context) error {
+		_, err := binaries.EnsureGitOps(ctx, os.Stderr, binaries.Flux)
+		return err
+	},
 	"neighbors": buildNeighbors,
 	"nodes":     buildForNodes,
 }
@@ -83,6 +87,9 @@ func buildNeighbors(ctx context.Context) error {
 		if _, err := binaries.EnsureGitOps(ctx, os.Stderr, name); err != nil {
 			return err
 		}
+	}
+	if _, err := binaries.EnsureHelm(ctx, os.Stderr); err != nil {
+		return err
 	}
 	_, err := binaries.EnsureKubeStateMetrics(ctx, os.Stderr)
 	return err

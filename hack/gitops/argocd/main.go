@@ -47,19 +47,22 @@ const (
 	application = "fleet"
 	// tracking is the annotation that says so.
 	tracking = "argocd.argoproj.io/tracking-id"
+	// fieldManager is the name under which Argo CD applies.
+	fieldManager = "argocd-controller"
 )
 
 func main() {
 	settings := flag.String("settings", os.DevNull, "the ConfigMap argocd-cm")
+	applicationFile := flag.String("application", "", "a manifest of the Application; if set, sync only if the objects are OutOfSync, as automated sync does")
 	timeout := flag.Duration("timeout", time.Minute, "how long all of it may take")
 	flag.Parse()
-	if err := run(context.Background(), flag.Arg(0), *settings, *timeout); err != nil {
+	if err := run(context.Background(), flag.Arg(0), *settings, *applicationFile, *timeout); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
 }
 
-func run(ctx context.Context, manifests, settings string, timeout time.Duration) error {
+func run(ctx context.Context, manifests, settings, applicationFile string, timeout time.Duration) error {
 	cfg, err := clientcmd.BuildConfigFromFlags("", os.Getenv(clientcmd.RecommendedConfigPathEnvVar))
 	if err != nil {
 		return err
@@ -92,6 +95,17 @@ func run(ctx context.Context, manifests, settings string, timeout time.Duration)
 	if err := live.EnsureSynced(); err != nil {
 		return err
 	}
+	if applicationFile != "" {
+		synced, err := isSynced(cfg, live, objects, applicationFile)
+		if err != nil {
+			return err
+		}
+		if synced {
+			fmt.Println("Synced")
+			return nil
+		}
+		fmt.Println("OutOfSync")
+	}
 	return reconcile(ctx, cfg, live, objects, checks, timeout)
 }
 
@@ -106,7 +120,7 @@ func reconcile(ctx context.Context, cfg *rest.Config, live cache.ClusterCache, o
 	phase, message, began := common.OperationRunning, "", metav1.Now()
 	var results []common.ResourceSyncResult
 	err := wait.PollUntilContextTimeout(ctx, 200*time.Millisecond, timeout, true, func(context.Context) (bool, error) {
-		found, err := live.GetManagedLiveObjs(objects, func(r *cache.Resource) bool { return r.Info == true })
+		found, err := live.GetManagedLiveObjs(objects, isTracked)
 		if err != nil {
 			return false, err
 		}
@@ -119,7 +133,7 @@ func reconcile(ctx context.Context, cfg *rest.Config, live cache.ClusterCache, o
 			sync.WithLogr(logr.Discard()),
 			sync.WithInitialState(phase, message, results, began),
 			sync.WithPrune(true),
-			sync.WithServerSideApplyManager("argocd-controller"),
+			sync.WithServerSideApplyManager(fieldManager),
 			sync.WithHealthOverride(checks),
 			sync.WithSyncWaveHook(pause),
 		)

@@ -87,7 +87,7 @@ plugins:
 `
 
 // prepareAPIServer computes the command line, which is reused for restarts.
-func (cp *ControlPlane) prepareAPIServer() error {
+func (cp *ControlPlane) prepareAPIServer(ctx context.Context) error {
 	args := []string{
 		"--etcd-servers=" + cp.etcd.url,
 		"--etcd-prefix=" + cp.etcd.nextPrefix(),
@@ -147,6 +147,13 @@ func (cp *ControlPlane) prepareAPIServer() error {
 	}
 	if cp.options.Kubeadm {
 		args = append(args, "--enable-bootstrap-token-auth=true")
+	}
+	if cp.options.MutatingPolicies {
+		beta, err := cp.mutatingPolicyArgs(ctx)
+		if err != nil {
+			return err
+		}
+		args = append(args, beta...)
 	}
 	cp.apiServer.args = slices.Concat(args, cp.options.ExtraArgs)
 	return nil

@@ -65,6 +65,8 @@ type Options struct {
 	// Kubeadm prepares the cluster for `kubeadm join`. It requires ControllerManager, which signs the node
 	// certificates.
 	Kubeadm bool
+	// MutatingPolicies turns on MutatingAdmissionPolicies in the versions that have them as beta.
+	MutatingPolicies bool
 	// Audit makes the API server log requests, for ControlPlane.Audit.
 	Audit bool
 	// SharedEtcd, if set, is another control plane whose etcd is reused with a separate key prefix. That etcd runs
@@ -178,7 +180,7 @@ func start(ctx context.Context, options Options, bin binaries.Dir) (_ *ControlPl
 	if err != nil {
 		return nil, err
 	}
-	if err := cp.prepareAPIServer(); err != nil {
+	if err := cp.prepareAPIServer(ctx); err != nil {
 		return nil, err
 	}
 	if err := cp.StartAPIServer(ctx); err != nil {

@@ -1,0 +1,47 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package binaries
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os/exec"
+	"path/filepath"
+)
+
+const helmVersion = "4.2.0"
+
+// EnsureHelm installs Helm from conda-forge if necessary, and returns its path.
+func EnsureHelm(ctx context.Context, out io.Writer) (path string, err error) {
+	root, err := Repository()
+	if err != nil {
+		return "", err
+	}
+	prefix := filepath.Join(root, "bin", "helm-"+helmVersion)
+	path = filepath.Join(prefix, "bin", "helm")
+	if executable(path) {
+		return path, nil
+	}
+	printLine(out, "fetching Helm %s from conda-forge", helmVersion)
+	output, err := exec.CommandContext(ctx, "micromamba", "create", "--yes", "--quiet", "--prefix", prefix,
+		"--override-channels", "--channel", "conda-forge", "kubernetes-helm="+helmVersion).CombinedOutput()
+	if err != nil {
+		return "", fmt.Errorf("installing Helm with micromamba, which must be on the PATH: %w: %s", err, output)
+	}
+	return path, nil
+}
