@@ -42,6 +42,7 @@ var (
 		{"usable Nodes stay", usableNodesStay},
 		{"no accidental removal", controlPlanesAreLeftAlone},
 		{"sizes are not lost", noOutdatedSize},
+		{"it converges", toolsDoNotResize},
 		{"it converges", transitionsDoNotWait},
 		{"it converges", validSchedulesStillAdd},
 	}

@@ -121,7 +121,7 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 		h.intended, h.overridden = nil, [slots]bool{}
 	}
 	settled := h.isSettled()
-	if settled && previous.scheduled && !previous.usesOwn {
+	if settled && previous.scheduled && !previous.usesOwn && !h.before.hasTakeOver() {
 		h.ownMin = 0 // Schedules with both sizes have replaced the pool's own size.
 	}
 	edited := next.enabled() != h.before.enabled()
@@ -161,6 +161,7 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 	case wasAtRest && !edited && !h.wish.frozen && !h.wish.raised && !h.wish.own && (previous.own && !previous.raised || !previous.own && h.wish.size != previous.size):
 		h.scaledByHand = false
 	}
+	h.noteManifest()
 	h.trackRemovals(previous)
 	h.trackNotices()
 }

@@ -65,6 +65,8 @@ func (m *model) inject(a Action) Size {
 		return m.autoscale(-int32(len(removable)), removable)
 	case replacePool:
 		return m.replacePool()
+	case applyManifest:
+		return m.admit(a.manifest)
 	}
 	return a.scale
 }

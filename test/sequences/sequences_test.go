@@ -47,3 +47,7 @@ func verify(t *testing.T, report rapid.TB, s *Sequence) Trace {
 func TestSequences(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) { verify(t, rt, generate(rt, true).Sequence) })
 }
+
+func TestSequencesWithTakeOver(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) { verify(t, rt, generateWithTakeOver(rt)) })
+}

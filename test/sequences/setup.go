@@ -125,6 +125,8 @@ type Setup struct {
 	// controlPlane is true if the pool's Machine template has the label of a control plane.
 	controlPlane bool
 	unreadable   unreadable
+	// takeOver is true if the ScheduledPools have that field.
+	takeOver bool
 }
 
 // enabled returns the enabled schedules, with the hours of the SharedSchedule filled in. A control plane has none.

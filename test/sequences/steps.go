@@ -30,7 +30,9 @@ type Action struct {
 	Setup
 	// scale sets the replicas, and maximum raises the autoscaler's upper bound.
 	scale, maximum Size
-	event          event
+	// manifest is the size that a tool applies.
+	manifest Size
+	event    event
 	// node selects the Node of an event. It counts from the oldest one, and wraps around.
 	node int
 }
@@ -55,6 +57,7 @@ const (
 	copyPool
 	dropStatus
 	labelControlPlane
+	applyManifest
 )
 
 // Sequence is a pool and the actions that happen to it.

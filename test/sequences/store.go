@@ -38,6 +38,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 )
 
 // store is the model's API server. It implements only the requests that the pool controllers and User send.
@@ -195,7 +196,11 @@ func (s *store) Delete(_ context.Context, o client.Object, _ ...client.DeleteOpt
 }
 
 // Patch stores the whole object, which is equivalent to a patch with an optimistic lock.
-func (s *store) Patch(_ context.Context, o client.Object, _ client.Patch, _ ...client.PatchOption) error {
+func (s *store) Patch(_ context.Context, o client.Object, _ client.Patch, options ...client.PatchOption) error {
+	if slices.Contains(options, client.PatchOption(client.DryRunAll)) { // The manager checks the policy for takeOver.
+		o.SetAnnotations(map[string]string{pool.TakeOverAnnotation: ownership.PolicyAnswer})
+		return nil
+	}
 	if partial, ok := o.(runtime.Unstructured); ok {
 		o = s.mergeIntoPool(partial.UnstructuredContent())
 	}

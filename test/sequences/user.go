@@ -110,7 +110,7 @@ func (u User) writeSchedule(ctx context.Context, setup Setup, slot int) error {
 	return u.put(ctx, sp, func() {
 		sp.Annotations, sp.Spec = nil, v1alpha1.ScheduledPoolSpec{
 			ClusterName: u.Cluster, MachineDeployment: u.Pool, Schedule: s.schedule(u.Pool), Outside: s.outside.poolSize(),
-			ShutdownWhenIdle: s.whenIdle,
+			ShutdownWhenIdle: s.whenIdle, TakeOver: setup.takeOver,
 		}
 		if s.inside.Set {
 			sp.Spec.Inside = new(s.inside.poolSize())

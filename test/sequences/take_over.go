@@ -1,0 +1,136 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+// In these sequences, all ScheduledPools have takeOver, and a tool applies the pool's manifest at any time. The model
+// stands in for the admission policy, which test/integration/takeover runs in a real API server.
+
+// generateWithTakeOver draws such a sequence. The manifest has autoscaler bounds if the pool starts with some, and
+// replicas otherwise.
+func generateWithTakeOver(t *rapid.T) *Sequence {
+	g := generator{newSequence(rapid.Int32Range(1, 3).Draw(t, "replicas"), anyBounds.Draw(t, "bounds")), true}
+	g.lazyStatus = true
+	g.Actions[0].takeOver = true
+	g.apply(write{0, g.spec(t, 0)})
+	t.Repeat(map[string]func(*rapid.T){
+		"apply the manifest":        g.applyManifest,
+		"apply around a transition": g.applyAroundTransition,
+		"change the schedules":      g.changeSchedules,
+		"try a change":              g.tryChange,
+		"scale":                     func(t *rapid.T) { g.scale(anyCount.Draw(t, "replicas")) },
+		"advance the clock":         g.advanceClock,
+		"override":                  g.changeOverride,
+		"book":                      g.changeBooking,
+		"interrupt":                 g.interrupt,
+		"restore":                   func(t *rapid.T) { g.restoreOldBackup(func() { g.advanceClock(t) }, 0) },
+		"copy":                      func(*rapid.T) { g.do("copy the pool").event = copyPool },
+	})
+	g.do("preview the pool").event = predict
+	g.wait(g.restTime() + 26*time.Hour)
+	return g.Sequence
+}
+
+func (g generator) applyManifest(t *rapid.T) {
+	size := exactly(anyCount.Draw(t, "replicas"))
+	if g.Bounds.Set {
+		size = rapid.SampledFrom([]Size{g.Bounds, between(0, 2), between(2, 6)}).Draw(t, "bounds")
+	}
+	a := g.do("a tool applies the size %s", size)
+	a.event = applyManifest
+	a.manifest = size
+}
+
+func (g generator) applyAroundTransition(t *rapid.T) {
+	transition := g.setup().nextTransition()
+	for _, offset := range []time.Duration{-20 * time.Minute, 0, 7 * time.Minute} {
+		g.wait(transition.Add(offset).Sub(g.setup().Now))
+		if rapid.Bool().Draw(t, "apply") {
+			g.applyManifest(t)
+		}
+	}
+}
+
+// admit writes the size of a manifest through the admission policy. It returns the replicas if it has set them.
+func (m *model) admit(size Size) Size {
+	md := m.pool().DeepCopy()
+	defer m.put(md)
+	held := md.Annotations[pool.TakeOverAnnotation]
+	holdsBounds := held == pool.HoldsSize || held == pool.HoldsBounds
+	switch {
+	case size.Bounds && !holdsBounds:
+		maps.Copy(md.Annotations, size.Annotations())
+	case size.Bounds && pool.BoundsOf(md.Annotations) != pool.BoundsOf(size.Annotations()):
+		md.Annotations[pool.SavedBoundsAnnotation] = fmt.Sprintf(`{"min":"%d","max":"%d"}`, size.Min, size.Max)
+	case size.Bounds, size.Min == *md.Spec.Replicas:
+	case held == pool.HoldsSize:
+		md.Annotations[pool.SavedReplicasAnnotation] = size.String()
+	default:
+		*md.Spec.Replicas = size.Min
+		return size
+	}
+	return Size{}
+}
+
+// noteManifest makes an applied size the pool's own one, unless the pool has that size already.
+func (h *history) noteManifest() {
+	switch size := h.now.manifest; {
+	case !size.Set:
+	case size.Bounds && size != h.before.Bounds:
+		h.scaledByHand = h.scaledByHand || h.now.Bounds != h.before.Bounds
+		h.ownBounds = size
+		h.ownMax = max(h.ownMax, size.Min)
+	case !size.Bounds && size.Min != h.before.Replicas:
+		h.ownMin = size.Min
+		h.ownMax = max(h.ownMax, size.Min)
+	}
+}
+
+func toolsDoNotResize(h *history) string {
+	follows := h.wish.scheduled && !h.wish.own && !h.wish.frozen && h.now.Now.Sub(h.runningSince) >= SettlingTime
+	schedulesBounds := !h.now.enabled()[variableSlot].exists() // The variable sets none, and can supersede the others.
+	changed := h.now.Replicas != h.before.Replicas || schedulesBounds && h.now.Bounds != h.before.Bounds
+	belowCeiling := !h.wish.explicit && max(h.now.Replicas, h.now.Bounds.Max) <= h.now.largestOutside()
+	if h.now.manifest.Set && h.now.hasTakeOver() && follows && changed && !belowCeiling {
+		return "a tool has resized a pool that its schedules hold"
+	}
+	return ""
+}
+
+// largestOutside returns the size up to which a hibernating pool follows its own size.
+func (s Setup) largestOutside() (largest int32) {
+	for _, one := range s.enabled() {
+		largest = max(largest, one.outside.Max)
+	}
+	return largest
+}
+
+// hasTakeOver reports whether an enabled ScheduledPool takes the pool over.
+func (s Setup) hasTakeOver() bool {
+	enabled := s.enabled()
+	return s.takeOver && slices.ContainsFunc(enabled[:variableSlot], spec.exists)
+}
