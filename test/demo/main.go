@@ -136,6 +136,12 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 			t.printf("all processes stopped")
 		}
 	}()
+	policyErr := e.InstallTakeOverPolicy(ctx)
+	if errors.Is(policyErr, environment.ErrNoMutatingPolicies) {
+		t.printf("the demo runs without takeOver, because %v", policyErr)
+	} else if policyErr != nil {
+		return policyErr
+	}
 	t.printf("starting workload cluster workload-1, with kube-controller-manager")
 	add := e.AddWorkload
 	if realNodes {
@@ -161,7 +167,7 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	}
 	kubectl := bin.Path(binaries.Kubectl)
 	s := &scenario{
-		timeline: t, backend: backend, env: e, workload: w, clock: clock, log: log, managerExited: managerExited,
+		timeline: t, backend: backend, env: e, workload: w, clock: clock, log: log, managerExited: managerExited, takeOver: policyErr == nil,
 		kubectl: kubectl, path: filepath.Dir(bin.Path(binaries.Plugin)) + ":" + filepath.Dir(kubectl), metricsURL: "http://" + metrics.Address() + "/metrics",
 	}
 	if err := s.writeKubeconfigs(); err != nil {

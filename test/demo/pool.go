@@ -18,57 +18,100 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
-// poolSize is the number of Machines in the demo's MachineDeployment while its window is open.
+// poolSize is the number of replicas in the manifest of the demo's MachineDeployment.
 const poolSize = 2
 
-// growPool creates an empty MachineDeployment and a ScheduledPool for it, and opens the window.
-func (s *scenario) growPool(ctx context.Context) error {
+// schedulePool applies a MachineDeployment, and creates a ScheduledPool for it during its window.
+func (s *scenario) schedulePool(ctx context.Context) error {
 	if err := s.env.AddMachineTemplates(ctx, name, infrav1.HostMachineSpec{Backend: s.backend}); err != nil {
 		return fmt.Errorf("creating the templates: %w", err)
 	}
-	if err := s.env.Client.Create(ctx, environment.MachineDeployment("workload-1", name, name, 0)); err != nil {
+	if err := s.addPool(ctx); err != nil {
 		return fmt.Errorf("creating the MachineDeployment: %w", err)
 	}
 	opens := s.clock.TransitionTime().UTC()
 	s.poolWindowEnd = opens.Add(time.Hour)
+	s.clock.Jump(opens)
+	s.printf("advancing the manager's clock to %s", opens.Format("15:04"))
 	if err := s.env.Client.Create(ctx, environment.ScheduledPool("workload-1", name, func(sp *v1alpha1.ScheduledPool) {
-		sp.Spec.Schedule, sp.Spec.Inside.Replicas = environment.Window(opens, s.poolWindowEnd), ptr.To[int32](poolSize)
+		sp.Spec.Schedule = environment.Window(opens, s.poolWindowEnd)
+		sp.Spec.Inside = nil
+		sp.Spec.TakeOver = s.takeOver
 	})); err != nil {
 		return fmt.Errorf("creating the ScheduledPool: %w", err)
 	}
-	s.printf("ScheduledPool %s created: its MachineDeployment has %d replicas from %s to %s UTC, and none at other times",
-		name, poolSize, opens.Format("15:04"), s.poolWindowEnd.Format("15:04"))
-	if err := s.showPoolAtSize(ctx, 0); err != nil {
-		return err
-	}
-	s.clock.Jump(opens)
-	s.printf("advancing the manager's clock to %s, the start of the window", opens.Format("15:04"))
+	s.printf("ScheduledPool %s created with takeOver: %t. The pool keeps its size from %s to %s UTC, and has no Machines at other times",
+		name, s.takeOver, opens.Format("15:04"), s.poolWindowEnd.Format("15:04"))
 	if err := s.showPoolAtSize(ctx, poolSize); err != nil {
 		return err
 	}
 	return s.showKubectl(ctx, s.management, "5spot", "explain", "scheduledpool/"+name)
 }
 
-// shrinkPool closes the window.
+// addPool creates the MachineDeployment. Without takeOver, no tool may own its size.
+func (s *scenario) addPool(ctx context.Context) error {
+	if s.takeOver {
+		return s.applyPool(ctx)
+	}
+	return s.env.Client.Create(ctx, environment.MachineDeployment("workload-1", name, name, poolSize))
+}
+
+// applyPool applies the manifest of the MachineDeployment on the server side, as a GitOps tool does.
+func (s *scenario) applyPool(ctx context.Context) error {
+	md := environment.MachineDeployment("workload-1", name, name, poolSize)
+	md.SetGroupVersionKind(clusterv1.GroupVersion.WithKind("MachineDeployment"))
+	md.Spec.Selector.MatchLabels = map[string]string{clusterv1.ClusterNameLabel: "workload-1", clusterv1.MachineDeploymentNameLabel: name}
+	md.Spec.Template.Labels = md.Spec.Selector.MatchLabels
+	manifest, err := json.Marshal(md)
+	if err != nil {
+		return err
+	}
+	s.printf("a GitOps tool applies MachineDeployment %s with replicas: %d", name, poolSize)
+	return s.env.Client.Patch(ctx, md, client.RawPatch(types.ApplyPatchType, manifest), client.FieldOwner("gitops"))
+}
+
+// shrinkPool closes the window, and applies the pool's manifest again.
 func (s *scenario) shrinkPool(ctx context.Context) error {
 	s.clock.Jump(s.poolWindowEnd)
 	s.printf("advancing the manager's clock to %s, the end of the window", s.poolWindowEnd.Format("15:04"))
 	if err := s.showPoolAtSize(ctx, 0); err != nil {
 		return err
 	}
+	if s.takeOver {
+		if err := s.showSyncAtNight(ctx); err != nil {
+			return err
+		}
+	}
 	return s.resetClock(ctx)
+}
+
+func (s *scenario) showSyncAtNight(ctx context.Context) error {
+	md := &clusterv1.MachineDeployment{}
+	if err := errors.Join(s.applyPool(ctx), s.env.Client.Get(ctx, key, md)); err != nil {
+		return fmt.Errorf("applying the MachineDeployment again: %w", err)
+	}
+	if *md.Spec.Replicas != 0 {
+		return fmt.Errorf("the apply scaled the sleeping pool to %d", *md.Spec.Replicas)
+	}
+	s.printf("the pool stays at 0, and will wake with %s", md.Annotations[pool.SavedReplicasAnnotation])
+	return nil
 }
 
 // showFleet wakes the pool with a Booking, and prints the status.

@@ -55,6 +55,8 @@ type scenario struct {
 	management, cluster string
 	// overrideEnd is when the start override expires.
 	overrideEnd time.Time
+	// takeOver is true if the management cluster has the admission policy for takeOver.
+	takeOver bool
 	// poolWindowEnd is when the window of the ScheduledPool closes.
 	poolWindowEnd time.Time
 	// gatedNode is the name of the Node that the NodeGate has tainted.
@@ -87,7 +89,7 @@ func (s *scenario) run(ctx context.Context) error {
 		{"Taints are removed from the spec", s.removeTaints},
 		{"An override keeps the Machine running", s.startOverride},
 		{"The override expires: the Machine is deleted", s.expireOverride},
-		{"A window opens: a pool grows", s.growPool},
+		{"A running pool gets a schedule", s.schedulePool},
 		{"The window closes: the pool shrinks", s.shrinkPool},
 		{"A NodeGate keeps Pods off a new Node", s.gateNode},
 		{"The agent is ready: the Node is released", s.releaseNode},

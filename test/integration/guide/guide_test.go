@@ -37,7 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/crds"
 )
 
-const guide = "docs/how-to/git-to-production.md"
+const guide, handover = "docs/how-to/git-to-production.md", "docs/how-to/hand-over.md"
 
 var _ = Describe("The guide from Git to production", Ordered, func() {
 	var (
@@ -66,19 +66,32 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 	})
 
 	It("hands the replicas over without replacing a Machine", func() {
+		editAndFollow(handover, "1. Apply the schedule")
+		editAndFollow(handover, "2. Remove the replicas")
+		Expect(expectations.PoolSize(ctx, env.Client, builders)(Default)).To(Equal("3"))
+		Expect(expectations.MachineUIDs(ctx, env.Client, builders)(Default)).To(Equal(original))
+	})
+
+	It("takes the pool over without replacing a Machine", func() {
+		saveManifests(guide)
+		admin.Follows(guide, "Before you begin")
+		Eventually(expectations.Condition(ctx, env.Client, office, v1alpha1.ReadyCondition)).Should(Equal("False/ReplicasPinned"))
+		Expect(admin.Runs("kubectl 5spot preview -f office.yaml")).To(MatchRegexp(`(?s)saved: 0\n.*takeOver needs the admission policy`))
+
+		Expect(env.InstallTakeOverPolicy(ctx)).To(Succeed())
+		Eventually(admin.Tries).WithArguments("kubectl 5spot preview -f office.yaml").Should(MatchRegexp(`saved: [1-9]`))
 		admin.Follows(guide, "1. Preview the schedule")
 		admin.Follows(guide, "2. Apply the schedule")
-		editAndFollow("3. Hand over the replicas")
 		Expect(expectations.PoolSize(ctx, env.Client, builders)(Default)).To(Equal("3"))
 		Expect(expectations.MachineUIDs(ctx, env.Client, builders)(Default)).To(Equal(original))
 	})
 
 	It("keeps the pool at zero for the night and the holiday, despite another sync", func() {
-		editAndFollow("4. Add holidays")
+		editAndFollow(guide, "4. Add holidays")
 		Eventually(expectations.Get(ctx, env.Client, office)).Should(HaveField("Status.NextActivation.Time", BeTemporally("==", winterInBerlin("2026-01-02 07:50"))))
 		now.Jump(winterInBerlin("2025-12-31 18:00"))
 		waitForNodes(0)
-		admin.Runs("kubectl apply --server-side --force-conflicts -f builders.yaml -f office.yaml")
+		admin.Runs("kubectl apply --server-side -f builders.yaml -f office.yaml")
 		Expect(expectations.PoolSize(ctx, env.Client, builders)(Default)).To(Equal("0"))
 	})
 
@@ -133,10 +146,10 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 	})
 })
 
-func editAndFollow(heading string) {
+func editAndFollow(page, heading string) {
 	GinkgoHelper()
-	Expect(doctest.ApplyEdit(guide, heading, directory)).To(Succeed())
-	admin.Follows(guide, heading)
+	Expect(doctest.ApplyEdit(page, heading, directory)).To(Succeed())
+	admin.Follows(page, heading)
 }
 
 func named(name string) metav1.ObjectMeta {
