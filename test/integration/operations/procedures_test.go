@@ -50,6 +50,8 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		target *environment.Environment
 		before []string
 		writes int
+		// charted is added after the last upgrade, because the earlier release has no takeOver.
+		charted chartedPool
 	)
 	expectUnchanged := func() {
 		GinkgoHelper()
@@ -83,6 +85,7 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 	It("is unchanged by a second upgrade", func() { changeVersion("Upgrade", later) })
 
 	It("is unchanged by a restore, even if that is interrupted", func() {
+		charted = addChartedPool()
 		pausedCluster := expectations.Create(ctx, env.Client, &clusterv1.Cluster{
 			ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespacePublic, Name: "maintenance"},
 			Spec: clusterv1.ClusterSpec{Paused: new(true), InfrastructureRef: clusterv1.ContractVersionedObjectReference{
@@ -96,7 +99,7 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		stopManager()
 		machine := machineNamed(f.desk.Name)
 		expectations.Edit(ctx, env.Client, machine, func(m *clusterv1.Machine) { m.OwnerReferences = nil })
-		for _, o := range []client.Object{f.base, f.peak, f.suspended, f.nights, f.override, f.booking, f.desk, f.closed, f.never, f.gate} {
+		for _, o := range []client.Object{f.base, f.peak, f.suspended, f.nights, f.override, f.booking, f.desk, f.closed, f.never, f.gate, charted.schedule} {
 			expectations.Edit(ctx, env.Client, o, func(o client.Object) { o.SetFinalizers(nil) })
 			expectations.Delete(ctx, env.Client, o)
 		}
@@ -111,6 +114,7 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		By("starting the procedure again")
 		follow(steps...)
 		expectUnchanged()
+		charted.expectAsleep()
 		Expect(metav1.IsControlledBy(expectations.Get(ctx, env.Client, machine)(Default), f.desk)).To(BeTrue())
 		Expect(expectations.Get(ctx, env.Client, pausedCluster)(Default).Spec.Paused).To(HaveValue(BeTrue()))
 	})
@@ -125,6 +129,7 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		run = onTarget
 		manager = nil
 		initialize(later)
+		Expect(env.InstallTakeOverPolicy(ctx)).To(Succeed())
 		restartManager()
 		run(`cp "$KUBECONFIG" target.kubeconfig`)
 		run = onSource
@@ -150,6 +155,7 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		Eventually(condition(f.awake, pool.ReplicasScheduledCondition)).Should(Equal("True/InWindow"))
 		Eventually(condition(f.hibernated, pool.ReplicasScheduledCondition)).Should(Equal("True/OutOfWindow"))
 		Expect([]int64{f.awake.Generation, f.hibernated.Generation}).To(HaveEach(BeEquivalentTo(1)), "the move scaled no pool")
+		charted.expectAsleep()
 	})
 
 	It("wakes the pool that hibernated during the move", func() {
@@ -167,6 +173,8 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 	})
 
 	It("keeps its pools after an uninstall, without a finalizer or taint that nobody would remove", func() {
+		follow(scripts(upgradePage, "Stop using takeOver")...)
+		f.startAgents(charted.md, 1)
 		steps := readUninstall()
 		follow(steps.book)
 		expectations.Edit(ctx, env.Client, f.suspended, func(sp *v1alpha1.ScheduledPool) {
@@ -184,6 +192,7 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 			expectations.WaitForMachines(ctx, env.Client, md, 2)
 		}
 		expectations.WaitForMachines(ctx, env.Client, f.booked, 1)
+		expectations.WaitForMachines(ctx, env.Client, charted.md, 1)
 		for _, node := range nodes() {
 			Expect(expectations.TaintsOf(&node)).To(BeEmpty(), node.Name)
 			Expect(environment.TaintTexts(&node)).NotTo(ContainElement(ContainSubstring("5spot")), node.Name)
