@@ -104,9 +104,9 @@ type ScheduledPoolSpec struct {
 	NodeDrainTimeout string `json:"nodeDrainTimeout,omitempty"`
 
 	// startEarly scales the pools up this long before the window opens, so that their Nodes are Ready in time.
-	// The value is either auto or a duration of at most 24h, such as 10m. With auto, the lead time is based on
-	// how long recent scale-ups took, and is at most one hour. By default, the pools are scaled when the window
-	// opens.
+	// The value is either auto or a duration of at most 24h, such as 10m. With auto, each pool has its own lead
+	// time, which is based on how long its recent scale-ups took, and is at most one hour. By default, the pools are
+	// scaled when the window opens.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self == 'auto' || self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$') && self != '' && duration(self) <= duration('24h')`,message=`must be auto, or a duration of at most 24h in hours, minutes and seconds, such as 10m`
@@ -241,8 +241,8 @@ type ScheduledPoolStatus struct {
 	Outcome *Outcome `json:"outcome,omitempty"`
 
 	// lastStarts records when each of the last five scheduled scale-ups began and when all Nodes were Ready,
-	// oldest first. Entries are added while spec.startEarly is auto, to estimate how long the next scale-up
-	// will take.
+	// oldest first. It is updated while spec.startEarly is auto. With several pools, it describes the slowest one,
+	// and sets the lead time of the pools that have not measured their own.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=5

@@ -150,7 +150,7 @@ func (e *Evaluator) evaluateSelecting(ctx context.Context, p Pool) (sources []So
 			plan, errs := objects.Plan()
 			s = e.Add(objects, plan, errs)
 		}
-		sources = append(sources, booked.addTo(s, e.Now))
+		sources = append(sources, booked.addTo(s.withLeadTimeOf(p, sp, e.Now), e.Now))
 	}
 	if booked.unreadable != "" && (len(sources) > 0 || p.WasScheduled()) {
 		sources = append(sources, Source{Problem: booked.unreadable}) // A Booking may be the reason why the pool runs.

@@ -34,6 +34,17 @@ import (
 // include a full year of DST changes and holidays, the schedule is treated as always active.
 const gapSearchLimit = 400 * secondsInDay
 
+// WithEarlyStart returns a plan with another value of [Inputs.Early]. The schedule is not compiled again, so the pools
+// that share it can cheaply have a lead time each.
+func (p *Plan) WithEarlyStart(early time.Duration) *Plan {
+	if !p.hasWindows {
+		return p
+	}
+	changed := *p
+	changed.early = int64(early / time.Second)
+	return &changed
+}
+
 // activeOnTimeline reports whether the schedule is active at the given Unix time, ignoring Bookings, startEarly
 // and overrides.
 func (p *Plan) activeOnTimeline(unix int64) bool { return p.timeline.active(p.wallSeconds(unix)) }

@@ -1133,9 +1133,9 @@ spec:
               startEarly:
                 description: |-
                   startEarly scales the pools up this long before the window opens, so that their Nodes are Ready in time.
-                  The value is either auto or a duration of at most 24h, such as 10m. With auto, the lead time is based on
-                  how long recent scale-ups took, and is at most one hour. By default, the pools are scaled when the window
-                  opens.
+                  The value is either auto or a duration of at most 24h, such as 10m. With auto, each pool has its own lead
+                  time, which is based on how long its recent scale-ups took, and is at most one hour. By default, the pools are
+                  scaled when the window opens.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -1289,8 +1289,8 @@ spec:
               lastStarts:
                 description: |-
                   lastStarts records when each of the last five scheduled scale-ups began and when all Nodes were Ready,
-                  oldest first. Entries are added while spec.startEarly is auto, to estimate how long the next scale-up
-                  will take.
+                  oldest first. It is updated while spec.startEarly is auto. With several pools, it describes the slowest one,
+                  and sets the lead time of the pools that have not measured their own.
                 items:
                   description: MachineStart records how long a Machine took to start.
                   properties:

@@ -121,15 +121,20 @@ func (f *fixture) indexNodes(context.Context, client.ObjectKey) NodeIndex {
 	return IndexNodes(f.nodes)
 }
 
-// update computes the status and its Warnings, and returns Ready as "Status/Reason: Message".
-func (f *fixture) update() string {
+// client returns a client with copies of the objects.
+func (f *fixture) client() client.Client {
 	scheme := runtime.NewScheme()
 	f.g.Expect(errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme))).To(Succeed())
 	objects := fake.NewClientBuilder().WithScheme(scheme).WithObjects(f.sp, f.cluster, f.md).WithObjects(f.others...)
 	for _, m := range f.machines {
 		objects.WithObjects(m)
 	}
-	c := objects.Build()
+	return objects.Build()
+}
+
+// update computes the status and its Warnings, and returns Ready as "Status/Reason: Message".
+func (f *fixture) update() string {
+	c := f.client()
 	seen, err := Observe(context.Background(), c, f.sp, false, f.now)
 	f.g.Expect(err).NotTo(HaveOccurred())
 	f.g.Expect(seen.FindNodesWithoutMachine(context.Background(), c, f.indexNodes)).To(Succeed())

@@ -61,6 +61,7 @@ func ComputeStatus(seen Observation, now time.Time) ctrl.Result {
 	setLeftBehindCondition(sp, controlled)
 	if sp.Spec.StartEarly == v1alpha1.StartEarlyAuto {
 		recordStart(before, sp, now)
+		adoptSlowestStarts(sp, seen.pools)
 	}
 	result := ctrl.Result{RequeueAfter: requeue.After(now, seen.nextChange(now))}
 	if seen.clustersDeleted && len(seen.errs) == 0 {

@@ -28,6 +28,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
@@ -66,6 +67,7 @@ var _ = Describe("The status of a ScheduledPool", func() {
 		expectNodes(1, v1alpha1.StartingEarlyReason)
 		now.Jump(opens)
 		expectNodes(1, v1alpha1.InWindowReason)
+		Eventually(expectations.Get(ctx, env.Client, md)).Should(HaveField("Annotations", HaveKey(pool.LastStartsAnnotation)))
 
 		By("stopping the pool, and declaring a holiday before the override expires")
 		stop := expectations.Create(ctx, env.Client, environment.Override(sp, v1alpha1.OverrideStopped, now.TransitionTime()))
@@ -101,6 +103,10 @@ var _ = Describe("The status of a ScheduledPool", func() {
 		Expect(ready(Default)).To(Equal("False/" + v1alpha1.PoolScalingUpReason))
 		setNode(false, "team=a:NoSchedule")
 		expectNodes(1, v1alpha1.OverriddenOnReason)
+
+		By("removing the startup times with the last schedule")
+		expectations.Delete(ctx, env.Client, sp)
+		Eventually(expectations.Get(ctx, env.Client, md)).ShouldNot(HaveField("Annotations", HaveKey(pool.LastStartsAnnotation)))
 	})
 
 	It("is stalled with Cluster API's reason if the Nodes do not join", expectations.Periodic, func() {

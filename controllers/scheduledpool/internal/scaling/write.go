@@ -113,6 +113,9 @@ func (r *Reconciler) patch(ctx context.Context, o *observed, d decision) error {
 	for key, value := range d.Annotations() {
 		annotations[key] = value
 	}
+	if d.Released {
+		annotations[pool.LastStartsAnnotation] = nil
+	}
 	request := newRequest(o.pool, d.Replicas)
 	if err := unstructured.SetNestedMap(request.Object, annotations, "metadata", "annotations"); err != nil {
 		return err

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package status reports the status of ScheduledPools and manages their ScheduleOverrides. It never
-// writes to a pool. Package scaling does that, because several schedules can apply to one pool.
+// Package status reports the status of ScheduledPools and manages their ScheduleOverrides. On a pool, it
+// stores only the startup times. Package scaling sets the size, because several schedules can apply to one pool.
 package status
 
 import (
@@ -88,6 +88,8 @@ type Reconciler struct {
 	nodeIndexes memo.Cache[client.ObjectKey, report.NodeIndex]
 	// measuredAt holds the time at which the pools of each ScheduledPool were last read.
 	measuredAt sync.Map
+	// startTimers holds a [report.StartTimer] for each ScheduledPool with startEarly set to auto.
+	startTimers sync.Map
 }
 
 // ownedStatus covers the whole status of a ScheduledPool.
@@ -128,6 +130,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := r.Client.Get(ctx, req.NamespacedName, sp); err != nil || !index.Ours(sp, r.WatchFilterValue) || !sp.DeletionTimestamp.IsZero() {
 		r.progress.Forget(req.NamespacedName)
 		r.measuredAt.Delete(req.NamespacedName)
+		r.startTimers.Delete(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	rest := r.remainingRest(sp, time.Now())
@@ -140,6 +143,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, err
 	}
 	if stop, err := status.Paused(ctx, r.Client, seen.Cluster, sp); stop || err != nil {
+		r.startTimers.Delete(req.NamespacedName)
 		return ctrl.Result{}, err
 	}
 	seen.ExcludeUnschedulable(ctx, r.WhyUnschedulable)
@@ -156,5 +160,5 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if o := seen.Override; o != nil {
 		err = errors.Join(err, overrides.Reconcile(ctx, r.Client, o, sp, !o.Spec.Until.After(now)))
 	}
-	return result, err
+	return result, errors.Join(err, r.recordStarts(ctx, seen, now))
 }
