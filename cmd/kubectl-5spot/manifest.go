@@ -26,6 +26,7 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -41,6 +42,8 @@ type manifests struct {
 	shared schedule.Shared
 	// namespace is the current namespace.
 	namespace string
+	// withoutNamespace holds the objects whose manifests name no namespace.
+	withoutNamespace sets.Set[*unstructured.Unstructured]
 	// needsConversion is true if the files have kinds that only FINOS 5-Spot serves.
 	needsConversion bool
 }
@@ -52,9 +55,13 @@ func readManifests(cmd *cobra.Command, files []string, namespace string) (*manif
 		return nil, err
 	}
 	m := &manifests{source: inputName(strings.Join(files, " with ")), shared: schedule.Shared{}, namespace: namespace}
+	m.withoutNamespace = sets.New[*unstructured.Unstructured]()
 	for _, info := range infos {
 		object := info.Object.(*unstructured.Unstructured)
-		object.SetNamespace(cmp.Or(object.GetNamespace(), namespace))
+		if object.GetNamespace() == "" {
+			m.withoutNamespace.Insert(object)
+			object.SetNamespace(namespace)
+		}
 		kind := manifestKind(object)
 		m.needsConversion = m.needsConversion || strings.HasSuffix(kind.Group, "."+v1alpha1.GroupVersion.Group)
 		if kind.Group == v1alpha1.GroupVersion.Group && crdSchemas()[kind.Kind] == nil {
@@ -70,6 +77,21 @@ func readManifests(cmd *cobra.Command, files []string, namespace string) (*manif
 		}
 	}
 	return m, nil
+}
+
+// copyTo returns a copy of a manifest in a namespace. Like `kubectl apply -n`, it also puts the SharedSchedules that
+// name no namespace there.
+func (m *manifests) copyTo(namespace string, manifest *unstructured.Unstructured) *unstructured.Unstructured {
+	for object := range m.withoutNamespace {
+		key := client.ObjectKey{Namespace: namespace, Name: object.GetName()}
+		if manifestKind(object) == sharedScheduleKind && m.shared[key] == nil {
+			m.shared[key] = m.shared[client.ObjectKeyFromObject(object)].DeepCopy()
+			m.shared[key].Namespace = namespace
+		}
+	}
+	copied := manifest.DeepCopy()
+	copied.SetNamespace(namespace)
+	return copied
 }
 
 // manifestKind returns the kind of a manifest regardless of its API version, which is validated later.

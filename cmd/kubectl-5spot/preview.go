@@ -38,6 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -59,6 +60,12 @@ func (p plugin) previewCommand() *cobra.Command {
   # Include a SharedSchedule from another file
   kubectl 5spot preview -f machine.yaml -f holidays.yaml
 
+  # Preview a ScheduledPool in each namespace in which it matches a pool
+  kubectl 5spot preview -f nightly.yaml --all-namespaces
+
+  # Show what it would save on all pools that have no schedule
+  kubectl 5spot preview -f nightly.yaml --all-namespaces --unscheduled
+
   # Get the totals of all ScheduledMachines and ScheduledPools as JSON
   kubectl 5spot preview sm,sp --all-namespaces -o json
 
@@ -70,6 +77,7 @@ func (p plugin) previewCommand() *cobra.Command {
 	addFilenameFlag(cmd, &files)
 	cmd.Flags().StringVar(&run.at, "at", "", "Start of the preview in the schedule's time zone, such as 2026-12-24, monday, 22:00 or 2026-12-24T18:00 (default now)")
 	cmd.Flags().IntVar(&run.weeks, "weeks", 2, "Number of weeks to show in the calendar")
+	cmd.Flags().BoolVar(&run.onlyUnscheduled, "unscheduled", false, "Preview the ScheduledPool of -f on the pools that have no schedule, instead of the pools that it selects. Its poolSelector still applies")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if len(files) > 0 { // The arguments then name manifests.
 			flags.kinds = scheduleKinds
@@ -80,6 +88,8 @@ func (p plugin) previewCommand() *cobra.Command {
 			return err
 		case len(files) > 0:
 			err = p.previewFiles(cmd, run, files, s)
+		case run.onlyUnscheduled:
+			return errors.New("--unscheduled needs a schedule to try: pass the manifest of a ScheduledPool with -f")
 		case s.empty():
 			return errors.New("specify a ScheduledMachine, or a manifest file with -f")
 		default:
@@ -139,6 +149,22 @@ func (p plugin) previewFiles(cmd *cobra.Command, run *previewRun, files []string
 		return err
 	}
 	run.shared = m.shared
+	if s.allNamespaces || run.onlyUnscheduled {
+		run.management = run.management.Snapshot(s.allNamespaces)
+	}
+	if run.onlyUnscheduled {
+		found, err := m.find(s, *p.Namespace != "")
+		if err != nil {
+			return err
+		}
+		return run.previewUnscheduled(cmd, m, found, s.allNamespaces)
+	}
+	if s.allNamespaces {
+		err := run.read(func() error { return run.placeInAllNamespaces(cmd.Context(), m) })
+		if err != nil && run.clusterErr == nil { // Otherwise each preview reports the error.
+			cmd.PrintErrf("Warning: manifests without a namespace are previewed only in namespace %s: %v\n", m.namespace, err)
+		}
+	}
 	// A ScheduledPool that is not selected still affects the pools. Only a selected one reports its errors.
 	all := m.matching(selection{selector: labels.Everything(), kinds: []schema.GroupVersionKind{scheduledPoolKind}})
 	for _, manifest := range all {
@@ -165,6 +191,9 @@ func (p plugin) previewFiles(cmd *cobra.Command, run *previewRun, files []string
 type previewRun struct {
 	at    string
 	weeks int
+	// onlyUnscheduled limits the previews to the pools in unscheduled.
+	onlyUnscheduled bool
+	unscheduled     []overview.UnscheduledPool
 
 	management live.Reader
 	// clusterErr is set if the cluster is not configured or is unreachable. No further requests are sent then.
@@ -258,6 +287,7 @@ func (r *previewRun) previewPool(ctx context.Context, sp *v1alpha1.ScheduledPool
 		changes, err = r.management.PoolChanges(ctx, sp, live.Pending{ScheduledPools: r.unapplied, Shared: r.shared}, time.Now())
 		return err
 	})
+	changes = r.withoutScheduledPools(sp.Namespace, changes)
 	if readErr != nil {
 		result.SeeManifests(objects, r.unapplied)
 	}

@@ -39,7 +39,8 @@ func (p plugin) statusCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "status [NAME... | TYPE/NAME...] [-A] [-l SELECTOR] [--cluster NAME]",
 		Short: "Show what runs, what is wrong and what changes next, by Cluster",
-		Long: "Show ScheduledMachines, scheduled pools, SharedSchedules, NodeGates and Aether by Cluster, with problems first.\n\n" +
+		Long: "Show ScheduledMachines, scheduled pools, SharedSchedules, NodeGates and Aether by Cluster, with problems first.\n" +
+			"The last line counts the pools that have no schedule, and -o wide lists them.\n\n" +
 			"-l matches the labels of an object, its Cluster and its ScheduledPools. Times are in your local time zone.",
 		Example: `  # Show the whole fleet
   kubectl 5spot status --all-namespaces
@@ -75,8 +76,8 @@ func (p plugin) statusCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		empty := len(report.Items)+len(report.Forbidden) == 0
-		if empty {
+		foundNothing := report.IsEmpty() && len(report.UnscheduledPools) == 0
+		if foundNothing {
 			fmt.Fprintf(cmd.ErrOrStderr(), "No resources found%s.\n", scope)
 		}
 		switch w := cmd.OutOrStdout(); {
@@ -84,13 +85,14 @@ func (p plugin) statusCommand() *cobra.Command {
 			err = output.print(w, report)
 		case output.format == "html":
 			err = report.HTML(w)
-		case !empty:
-			err = report.Text(w, s.allNamespaces, output.format == "wide")
+		case !foundNothing:
+			wide := output.format == "wide"
+			err = report.Text(w, overview.TextOptions{Namespaces: s.allNamespaces, Wide: wide, UnscheduledPools: wide || len(s.refs) > 0})
 		}
 		if err == nil && len(report.Forbidden) == 0 {
-			err = s.checkAllShown(report.Items, scope)
+			err = s.checkAllShown(report, scope)
 		}
-		if err == nil && *exitCode && (empty || !report.Healthy) {
+		if err == nil && *exitCode && (report.IsEmpty() || !report.Healthy || len(s.refsWithoutItem(report.Items)) > 0) {
 			return errUnhealthy
 		}
 		return err
@@ -119,13 +121,20 @@ func (ref objectRef) includesItem(item overview.Item) bool {
 	}
 }
 
+// refsWithoutItem returns the arguments that select none of the items.
+func (s selection) refsWithoutItem(items []overview.Item) []objectRef {
+	return slices.DeleteFunc(slices.Clone(s.refs), func(ref objectRef) bool { return slices.ContainsFunc(items, ref.includesItem) })
+}
+
 // checkAllShown returns an error for each argument without a row, so that a misspelled name does not look healthy.
-func (s selection) checkAllShown(items []overview.Item, scope string) error {
+func (s selection) checkAllShown(report *overview.Report, scope string) error {
+	shown := slices.Clone(report.Items)
+	for _, p := range report.UnscheduledPools {
+		shown = append(shown, p.Item())
+	}
 	var errs []error
-	for _, ref := range s.refs {
-		if !slices.ContainsFunc(items, ref.includesItem) {
-			errs = append(errs, fmt.Errorf("nothing found for %s%s: list the names with `kubectl 5spot status -A -o wide`", ref.argument(), scope))
-		}
+	for _, ref := range s.refsWithoutItem(shown) {
+		errs = append(errs, fmt.Errorf("nothing found for %s%s: list the names with `kubectl 5spot status -A -o wide`", ref.argument(), scope))
 	}
 	return errors.Join(errs...)
 }

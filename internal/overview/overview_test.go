@@ -112,7 +112,11 @@ func TestReportShowsTheHealthAndPlanOfEachObject(t *testing.T) {
 		{"a pool with two schedules counts once", func(f *office) { f.Schedule(f.md, "base", environment.AlwaysOpen(), 2) }, true,
 			`(?s)md/workers OK 3 3 2 at Mon 17:00.* 436 machine-hours scheduled, 236 saved`},
 		{"hibernation", func(f *office) { f.sp.Spec.Inside = nil }, true, `200 machine-hours scheduled, 472 saved`},
-		{"a pool without a schedule", func(f *office) { f.Deployment("dev", "other", 5) }, true, `Objects: 2 OK`},
+		{"a pool without a schedule", func(f *office) { f.Deployment("dev", "other", 5) }, true, `(?s)Objects: 2 OK.*\n1 pool with 5 Machines has no schedule`},
+		{"a pool without a schedule that is being deleted", func(f *office) {
+			md := f.Deployment("dev", "other", 5)
+			md.DeletionTimestamp, md.Finalizers = new(metav1.NewTime(f.Now)), []string{clusterv1.MachineDeploymentFinalizer}
+		}, true, `always on.\n$`},
 		{"an override", func(f *office) { f.Start(f.sp, 10*time.Hour).Spec.By = "anna\x1b\tb" }, true, `OK 3 3 0 at Mon 22:00 started by anna b until Mon 22:00\n`},
 		{"Bookings", func(f *office) {
 			f.Book("dev", "late", 0, 10*time.Hour)
@@ -236,7 +240,7 @@ func TestReportShowsTheHealthAndPlanOfEachObject(t *testing.T) {
 			report, err := Read(t.Context(), f.Client(), f.options)
 			g.Expect(err).NotTo(HaveOccurred())
 			var out strings.Builder
-			g.Expect(report.Text(&out, false, false)).To(Succeed())
+			g.Expect(report.Text(&out, TextOptions{})).To(Succeed())
 			g.Expect(regexp.MustCompile(" +").ReplaceAllString(out.String(), " ")).To(MatchRegexp(row.want))
 			g.Expect(report.Healthy).To(Equal(row.healthy))
 		})

@@ -39,7 +39,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
-// addPools adds each pool that has a schedule, and each ScheduledPool.
+// addPools adds each pool and each ScheduledPool.
 func (b *builder) addPools(ctx context.Context) {
 	evaluator := &pool.Evaluator{Reader: b.reader, Now: b.Now}
 	matched := map[client.ObjectKey]inputs.PoolObjects{}
@@ -81,10 +81,13 @@ func (b *builder) addPools(ctx context.Context) {
 	}
 }
 
-// addPool adds a pool if it has a schedule, and stores its ScheduledPools in matched.
+// addPool adds a pool as an item or as an unscheduled pool, and stores its ScheduledPools in matched.
 func (b *builder) addPool(ctx context.Context, evaluator *pool.Evaluator, p pool.Pool, matched map[client.ObjectKey]inputs.PoolObjects) {
-	matching, _ := pool.Schedules(ctx, b.reader, p) // Decide returns the same error.
+	matching, matchErr := pool.Schedules(ctx, b.reader, p) // Decide returns the same error.
 	if len(matching) == 0 && !p.WasScheduled() && !conditions.Has(p, pool.ReplicasScheduledCondition) {
+		if matchErr == nil {
+			b.addUnscheduledPool(p)
+		}
 		return
 	}
 	item := newItem(p.Kind(), p, p.ClusterName())

@@ -101,6 +101,7 @@ func Read(ctx context.Context, c client.Reader, options Options) (*Report, error
 	}
 	b.diagnose(ctx)
 	b.report.summarize()
+	b.report.summarizeUnscheduled()
 	return &b.report, nil
 }
 
@@ -146,8 +147,14 @@ func newItem(kind string, o client.Object, cluster string) Item {
 
 // add adds an item if the options select it with one of the sets of labels.
 func (b *builder) add(item Item, labelSets ...labels.Set) {
+	if b.selects(item, labelSets...) {
+		b.report.Items = append(b.report.Items, item)
+	}
+}
+
+func (b *builder) selects(item Item, labelSets ...labels.Set) bool {
 	if b.Includes != nil && !b.Includes(item) {
-		return
+		return false
 	}
 	var inherited labels.Set
 	if cluster := b.clusters[item.clusterKey()]; cluster != nil {
@@ -156,9 +163,7 @@ func (b *builder) add(item Item, labelSets ...labels.Set) {
 	matches := func(set labels.Set) bool {
 		return b.Selector == nil || b.Selector.Matches(labels.Merge(inherited, set))
 	}
-	if (b.Cluster == "" || b.Cluster == item.Cluster) && slices.ContainsFunc(labelSets, matches) {
-		b.report.Items = append(b.report.Items, item)
-	}
+	return (b.Cluster == "" || b.Cluster == item.Cluster) && slices.ContainsFunc(labelSets, matches)
 }
 
 // addGate adds one item for each Cluster of a NodeGate, or a single one if it has none.

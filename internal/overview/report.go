@@ -41,7 +41,12 @@ type Report struct {
 	Totals    Totals   `json:"totals"`
 	// Items is grouped by Cluster. The least healthy Clusters, and their least healthy items, come first.
 	Items []Item `json:"items"`
+	// UnscheduledPools holds the pools that have no schedule, largest first. They do not affect Healthy.
+	UnscheduledPools []UnscheduledPool `json:"unscheduledPools,omitempty"`
 }
+
+// IsEmpty reports whether the report has no item, and no kind that could not be listed.
+func (r *Report) IsEmpty() bool { return len(r.Items)+len(r.Forbidden) == 0 }
 
 // Totals sums the ScheduledMachines and pools.
 type Totals struct {
@@ -53,6 +58,9 @@ type Totals struct {
 	// or Unknown save nothing.
 	MachineHours      float64 `json:"machineHours"`
 	SavedMachineHours float64 `json:"savedMachineHours"`
+	// UnscheduledPools and UnscheduledMachines count the pools without a schedule, which are in none of the other totals.
+	UnscheduledPools    int32 `json:"unscheduledPools"`
+	UnscheduledMachines int32 `json:"unscheduledMachines"`
 }
 
 // Item is one object in one Cluster. Cluster is empty for an object that belongs to none, such as a SharedSchedule.

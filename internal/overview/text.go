@@ -129,8 +129,19 @@ func (r *Report) Attention() (lines []Line) {
 	return lines
 }
 
-// Summary returns one line about the present and one about the coming week.
-func (r *Report) Summary() []string {
+// Summary returns the lines about the schedules, and one about the pools that have none.
+func (r *Report) Summary() (lines []string) {
+	if !r.IsEmpty() || len(r.UnscheduledPools) == 0 {
+		lines = r.summarizeSchedules()
+	}
+	if len(r.UnscheduledPools) > 0 {
+		lines = append(lines, r.describeUnscheduled())
+	}
+	return lines
+}
+
+// summarizeSchedules returns one line about the present and one about the coming week.
+func (r *Report) summarizeSchedules() []string {
 	var counts [health.Problem + 1]int
 	for _, i := range r.Items {
 		counts[i.Health]++
@@ -155,9 +166,18 @@ func (r *Report) Summary() []string {
 	}
 }
 
-// Text writes the problems, a table and the summary. wide adds the schedules and the message of each item.
-func (r *Report) Text(w io.Writer, withNamespace, wide bool) error {
-	out := bufio.NewWriter(w)
+// TextOptions selects the optional parts of the text.
+type TextOptions struct {
+	Namespaces bool
+	// Wide adds the schedules and the message of each item.
+	Wide bool
+	// UnscheduledPools adds a table of the pools without a schedule.
+	UnscheduledPools bool
+}
+
+// Text writes the problems, the tables and the summary.
+func (r *Report) Text(w io.Writer, options TextOptions) error {
+	out := bufio.NewWriter(w) // It keeps the first error until it is flushed.
 	if lines := r.Attention(); len(lines) > 0 {
 		fmt.Fprintln(out, "Needs attention")
 		for _, line := range lines {
@@ -165,11 +185,52 @@ func (r *Report) Text(w io.Writer, withNamespace, wide bool) error {
 		}
 		fmt.Fprintln(out)
 	}
-	table := tabwriter.NewWriter(out, 0, 0, 3, ' ', 0)
-	printRow := func(cells ...string) {
-		if !wide {
-			cells = cells[:len(cells)-2]
+	if !r.IsEmpty() {
+		writeTable(out, r.itemRows(options.Wide), options.Namespaces)
+	}
+	summary := strings.Join(r.Summary(), "\n")
+	switch {
+	case len(r.UnscheduledPools) == 0:
+	case options.UnscheduledPools:
+		writeTable(out, r.unscheduledRows(), options.Namespaces)
+	default:
+		summary += " For a list, add -o wide."
+	}
+	fmt.Fprintln(out, summary)
+	return out.Flush()
+}
+
+func (r *Report) itemRows(wide bool) [][]string {
+	rows := [][]string{{"NAMESPACE", "CLUSTER", "NAME", "STATUS", "WANTED", "READY", "NEXT CHANGE", "OVERRIDE"}}
+	if wide {
+		rows[0] = append(rows[0], "SCHEDULES", "MESSAGE")
+	}
+	for _, i := range r.Items {
+		var wanted, ready string
+		if i.Nodes != nil {
+			wanted, ready = i.Nodes.Size(), fmt.Sprint(i.Nodes.Ready)
 		}
+		cells := []string{i.Namespace, i.Cluster, i.Ref(), i.State(), wanted, ready, r.DescribeChange(i), r.DescribeOverrides(i, wide)}
+		if wide {
+			cells = append(cells, strings.Join(i.Schedules, ","), i.Message)
+		}
+		rows = append(rows, cells)
+	}
+	return rows
+}
+
+func (r *Report) unscheduledRows() [][]string {
+	rows := [][]string{{"NAMESPACE", "CLUSTER", "POOL WITHOUT A SCHEDULE", "MACHINES"}}
+	for _, p := range r.UnscheduledPools {
+		rows = append(rows, []string{p.Namespace, p.Cluster, p.Item().Ref(), fmt.Sprint(p.Machines)})
+	}
+	return rows
+}
+
+// writeTable writes rows that begin with a namespace, and an empty line.
+func writeTable(out *bufio.Writer, rows [][]string, withNamespace bool) {
+	table := tabwriter.NewWriter(out, 0, 0, 3, ' ', 0)
+	for _, cells := range rows {
 		if !withNamespace {
 			cells = cells[1:]
 		}
@@ -178,17 +239,8 @@ func (r *Report) Text(w io.Writer, withNamespace, wide bool) error {
 		}
 		fmt.Fprintln(table, strings.Join(cells, "\t"))
 	}
-	printRow("NAMESPACE", "CLUSTER", "NAME", "STATUS", "WANTED", "READY", "NEXT CHANGE", "OVERRIDE", "SCHEDULES", "MESSAGE")
-	for _, i := range r.Items {
-		var wanted, ready string
-		if i.Nodes != nil {
-			wanted, ready = i.Nodes.Size(), fmt.Sprint(i.Nodes.Ready)
-		}
-		printRow(i.Namespace, i.Cluster, i.Ref(), i.State(), wanted, ready, r.DescribeChange(i), r.DescribeOverrides(i, wide), strings.Join(i.Schedules, ","), i.Message)
-	}
-	err := table.Flush()
-	fmt.Fprintf(out, "\n%s\n", strings.Join(r.Summary(), "\n"))
-	return cmp.Or(err, out.Flush())
+	_ = table.Flush() // The caller gets the error when it flushes out.
+	fmt.Fprintln(out)
 }
 
 // singleLine replaces the characters that would break the table or that a terminal would interpret.

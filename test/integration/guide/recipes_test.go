@@ -31,6 +31,8 @@ var _ = It("The recipes start and stop the demo's pool, with the documented Role
 	const recipes = "docs/how-to/recipes.md"
 	expectations.StartManager(env, environment.ManagerOptions{})
 	workers := expectations.Create(ctx, env.Client, environment.MachineDeployment("workload-1", "workers", "demo", 1))
+	saveManifests(recipes)
+	admin.Follows(recipes, "Find what is left to save")
 	admin.Follows(recipes, "Before you begin")
 	DeferCleanup(func() { admin.Runs("kubectl delete sp/workers md/workers") })
 
