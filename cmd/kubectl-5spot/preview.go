@@ -63,8 +63,8 @@ func (p plugin) previewCommand() *cobra.Command {
   # Preview a ScheduledPool in each namespace in which it matches a pool
   kubectl 5spot preview -f nightly.yaml --all-namespaces
 
-  # Show what it would save on all pools that have no schedule
-  kubectl 5spot preview -f nightly.yaml --all-namespaces --unscheduled
+  # Show what it would save on all pools that have no schedule, at 0.12 per machine-hour
+  kubectl 5spot preview -f nightly.yaml --all-namespaces --unscheduled --price 0.12
 
   # Get the totals of all ScheduledMachines and ScheduledPools as JSON
   kubectl 5spot preview sm,sp --all-namespaces -o json
@@ -75,6 +75,7 @@ func (p plugin) previewCommand() *cobra.Command {
 	flags, output := p.addSelectionFlags(cmd, slices.Concat(scheduleKinds, groupKinds)...), addOutputFlag(cmd, "html", "text")
 	cmd.Flag("output").Usage += " (default text)"
 	addFilenameFlag(cmd, &files)
+	price := addPriceFlag(cmd)
 	cmd.Flags().StringVar(&run.at, "at", "", "Start of the preview in the schedule's time zone, such as 2026-12-24, monday, 22:00 or 2026-12-24T18:00 (default now)")
 	cmd.Flags().IntVar(&run.weeks, "weeks", 2, "Number of weeks to show in the calendar")
 	cmd.Flags().BoolVar(&run.onlyUnscheduled, "unscheduled", false, "Preview the ScheduledPool of -f on the pools that have no schedule, instead of the pools that it selects. Its poolSelector still applies")
@@ -94,6 +95,9 @@ func (p plugin) previewCommand() *cobra.Command {
 			return errors.New("specify a ScheduledMachine, or a manifest file with -f")
 		default:
 			err = p.previewLive(cmd, run, s)
+		}
+		for _, result := range run.results {
+			result.SeePrice(*price)
 		}
 		if output.structured() {
 			return printResults(output, cmd.OutOrStdout(), run.results, s.single() || s.empty(), err)

@@ -59,6 +59,7 @@ func (p plugin) statusCommand() *cobra.Command {
 	// This flag hides kubectl's --cluster, which selects an entry of the kubeconfig.
 	cluster := cmd.Flags().String("cluster", "", "Show only the Cluster API Cluster with this `name`")
 	exitCode := cmd.Flags().Bool("exit-code", false, "Exit with status 2 if there is a problem, if something could not be checked, or if nothing is selected")
+	price := addPriceFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		s, err := flags.parse(args)
 		if err != nil {
@@ -76,6 +77,7 @@ func (p plugin) statusCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
+		report.SetPrice(*price)
 		foundNothing := report.IsEmpty() && len(report.UnscheduledPools) == 0
 		if foundNothing {
 			fmt.Fprintf(cmd.ErrOrStderr(), "No resources found%s.\n", scope)

@@ -35,7 +35,7 @@ func fleetDashboard() *dashboard.DashboardBuilder {
 		"Management cluster", "caap5spot_scheduledmachines").Time("now-7d", "now").Refresh("5m").
 		WithVariable(filterVariable("namespace", "Namespace", `caap5spot_object_machines{cluster=~"$cluster"}`, "object_namespace")).
 		WithVariable(filterVariable("workload", "Cluster", `caap5spot_object_machines{cluster=~"$cluster", object_namespace=~"$namespace"}`, "cluster_name")).
-		WithVariable(dashboard.NewTextBoxVariableBuilder("price").Label("Price per machine-hour").DefaultValue(dashboard.StringOrMap{String: new("0.10")}))
+		WithVariable(dashboard.NewTextBoxVariableBuilder("price").Label("Price per machine-hour").DefaultValue(dashboard.StringOrMap{String: new("")}))
 	fleet = withObjectPanels(withNodeGatePanels(withOverviewPanels(fleet))).
 		WithRow(dashboard.NewRowBuilder("Current state" + unfiltered)).
 		WithPanel(statPanel("ScheduledMachines", "Number of ScheduledMachines by phase.",

@@ -28,6 +28,9 @@ const selected = `cluster=~"$cluster", object_namespace=~"$namespace", cluster_n
 // objectLabels identify an object within a management cluster.
 const objectLabels = "object_namespace, cluster_name, kind, name"
 
+// enteredPrice has no value while the price is empty. The sum keeps the query valid in that case.
+const enteredPrice = `(vector($price + 0) > 0)`
+
 // machineHours returns the hours in the given accounts during the selected range, summed by the labels.
 func machineHours(accounts, labels string) string {
 	increase := `increase(caap5spot_object_machine_seconds_total{` + selected + `, account=~"` + accounts + `"}[$__range])`
@@ -50,7 +53,7 @@ func withOverviewPanels(fleet *dashboard.DashboardBuilder) *dashboard.DashboardB
 		WithPanel(statPanel("Machine-hours saved", "Hours in the selected range for which a schedule kept hosts off. Failures, pauses and gaps in the data save nothing.",
 			machineHours("saved", ""), "").Decimals(0)).
 		WithPanel(statPanel("Money saved", "The saved machine-hours times the price at the top of the dashboard, in the currency of that price.",
-			machineHours("saved", "")+" * $price", "").Decimals(2)).
+			machineHours("saved", "")+" * "+enteredPrice, "").NoValue("Enter a price").Decimals(2)).
 		WithPanel(tablePanel("Problems", "Current problems. Except for NotReady, each raises the alert of the same name if it lasts.",
 			deduplicated(`caap5spot_object_problem{`+selected+`}`, objectLabels, "problem", "reason"), "", "problem", "kind", "object_namespace", "name", "cluster_name", "reason").
 			NoValue("None reported").Height(low).Span(full)).

@@ -28,6 +28,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/money"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -43,6 +44,26 @@ type Report struct {
 	Items []Item `json:"items"`
 	// UnscheduledPools holds the pools that have no schedule, largest first. They do not affect Healthy.
 	UnscheduledPools []UnscheduledPool `json:"unscheduledPools,omitempty"`
+	// Money is nil unless the user gave a price.
+	Money *Money `json:"money,omitempty"`
+}
+
+// Money is the cost of the machine-hours in the next seven days.
+type Money struct {
+	Price money.Price  `json:"price"`
+	Spent money.Amount `json:"spent"`
+	Saved money.Amount `json:"saved"`
+	// Unscheduled is the cost of the pools without a schedule, which Spent excludes.
+	Unscheduled money.Amount `json:"unscheduled"`
+}
+
+// SetPrice adds money to the report, unless the price is zero.
+func (r *Report) SetPrice(price money.Price) {
+	if price == 0 {
+		return
+	}
+	t := r.Totals
+	r.Money = &Money{Price: price, Spent: price.Of(t.MachineHours), Saved: price.Of(t.SavedMachineHours), Unscheduled: price.Of(t.unscheduledHours())}
 }
 
 // IsEmpty reports whether the report has no item, and no kind that could not be listed.

@@ -140,7 +140,7 @@ func (r *Report) Summary() (lines []string) {
 	return lines
 }
 
-// summarizeSchedules returns one line about the present and one about the coming week.
+// summarizeSchedules returns one line about the present, one about the coming week, and one about its cost.
 func (r *Report) summarizeSchedules() []string {
 	var counts [health.Problem + 1]int
 	for _, i := range r.Items {
@@ -160,10 +160,14 @@ func (r *Report) summarizeSchedules() []string {
 		note = " Objects with Problem or Unknown save nothing."
 	}
 	t := r.Totals
-	return []string{
+	lines := []string{
 		fmt.Sprintf("%s: %d of %d wanted Nodes are Ready. Objects: %s.", r.At.Format("Mon 2006-01-02 15:04 MST"), t.ReadyNodes, t.WantedNodes, cmp.Or(strings.Join(parts, ", "), "none")),
 		fmt.Sprintf("Next 7 days: %.0f machine-hours scheduled, %.0f saved compared with always on.%s", t.MachineHours, t.SavedMachineHours, note),
 	}
+	if m := r.Money; m != nil {
+		lines = append(lines, fmt.Sprintf("At %s per machine-hour: %s spent, %s saved.", m.Price, m.Spent, m.Saved))
+	}
+	return lines
 }
 
 // TextOptions selects the optional parts of the text.

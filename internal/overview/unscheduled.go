@@ -80,5 +80,9 @@ func (r *Report) describeUnscheduled() string {
 	if t.UnscheduledPools == 1 {
 		subject = "1 pool with " + machines + " has"
 	}
-	return fmt.Sprintf("%s no schedule: %.0f machine-hours in 7 days.", subject, t.unscheduledHours())
+	var cost string
+	if r.Money != nil {
+		cost = ", which cost " + r.Money.Unscheduled.String()
+	}
+	return fmt.Sprintf("%s no schedule: %.0f machine-hours in 7 days%s.", subject, t.unscheduledHours(), cost)
 }

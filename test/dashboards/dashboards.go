@@ -36,7 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/chromium"
 )
 
-// Substitute replaces Grafana's variables with their defaults, for a time range of the given length.
+// Substitute replaces Grafana's variables with their defaults and a price of 0.10, for a time range of the given length.
 func Substitute(text string, length time.Duration) string {
 	seconds := strconv.Itoa(int(length.Seconds()))
 	return strings.NewReplacer(

@@ -174,11 +174,25 @@ func (s *PoolSizes) setHours(pools []PoolChange) {
 	basis.schedules = slices.Compact(slices.Sorted(slices.Values(basis.schedules)))
 }
 
-// Total returns a line with the machine-hours of all previews, which counts each pool once. It returns "" if they
-// have fewer than two results.
+// Total returns a line with the machine-hours of all previews, which counts each pool once. If they have a price, a
+// second line has the money. It returns "" if they have fewer than two results.
 func Total(previews []*Preview) string {
-	var all []Hours
-	results, counted := 0, map[[4]string]bool{}
+	all, results := distinctHours(previews)
+	if results < 2 {
+		return ""
+	}
+	total := sumHours(all, 1)
+	text := fmt.Sprintf("Total machine-hours: %s, compared with %s if always on. Saved: %s", total.Used, total.AlwaysOn, total.Saved)
+	priced := slices.IndexFunc(previews, func(p *Preview) bool { return p.Money != nil })
+	if priced >= 0 {
+		text += "\n" + total.at(previews[priced].Money.Price).String()
+	}
+	return text
+}
+
+// distinctHours returns the hours of each ScheduledMachine and each pool. results counts a pool once for each preview.
+func distinctHours(previews []*Preview) (all []Hours, results int) {
+	counted := map[[4]string]bool{}
 	for _, p := range previews {
 		if len(p.Creates) > 0 {
 			used := HourRange{Min: p.Totals.OnHours, Max: p.Totals.OnHours}
@@ -194,9 +208,5 @@ func Total(previews []*Preview) string {
 			}
 		}
 	}
-	if results < 2 {
-		return ""
-	}
-	total := sumHours(all, 1)
-	return fmt.Sprintf("Total machine-hours: %s, compared with %s if always on. Saved: %s", total.Used, total.AlwaysOn, total.Saved)
+	return all, results
 }

@@ -33,6 +33,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/money"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
@@ -98,6 +99,8 @@ type Preview struct {
 	Notices []string `json:"shutdownNotices,omitempty"`
 	// Bookings describes the running and upcoming Bookings.
 	Bookings []string `json:"bookings,omitempty"`
+	// Money is nil unless the user gave a price.
+	Money *money.Estimate `json:"money,omitempty"`
 
 	declared explain.Declaration
 	// planInputs holds the inputs from which the calendar is computed.

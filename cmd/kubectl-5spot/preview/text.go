@@ -138,4 +138,7 @@ func (p *Preview) Text(w io.Writer, color bool) {
 		fmt.Fprintf(w, "\nNot checked\n  %s\n", p.Unseen)
 	}
 	fmt.Fprintf(w, "\nTime zone database: %s\n%s\n", p.Rules, p.Sum())
+	if p.Money != nil {
+		fmt.Fprintln(w, p.Money)
+	}
 }
