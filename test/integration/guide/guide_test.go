@@ -114,6 +114,8 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 	})
 
 	It("lets a CI job wait for the Nodes, and cancels its Booking at the end", func() {
+		Expect(doctest.ApplyEdit(guide, "7. Wake the Cluster from CI", directory)).To(Succeed())
+		admin.Runs("kubectl apply --server-side -f office.yaml")
 		scripts, err := doctest.Scripts(guide, "7. Wake the Cluster from CI")
 		Expect(err).NotTo(HaveOccurred())
 		Expect(developer.Runs("JOB_ID=7\n" + scripts[0])).To(MatchRegexp(`(?s)booked for 2h,.*are usable\n[^\n]*"ci-7" deleted`))

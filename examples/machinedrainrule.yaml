@@ -1,0 +1,18 @@
+# Keeps CoreDNS and the CSI controller running while the last workers of a Cluster are drained. No other Node can take
+# their Pods, so a PodDisruptionBudget would block the drain, and an evicted CSI controller could not detach volumes.
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachineDrainRule
+metadata:
+  name: skip-dns-and-csi
+spec:
+  drain: {behavior: Skip}
+  machines:
+  - clusterSelector:
+      matchLabels: {hibernate: nightly}
+    selector:
+      matchExpressions: [{key: cluster.x-k8s.io/control-plane, operator: DoesNotExist}]
+  pods:
+  - selector:
+      matchLabels: {k8s-app: kube-dns}
+  - selector:     # For another storage driver, use the label of its controller's Pods.
+      matchExpressions: [{key: app, operator: In, values: [ebs-csi-controller, csi-azuredisk-controller]}]

@@ -1,0 +1,158 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package guide_test
+
+import (
+	"strings"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	admissionv1 "k8s.io/api/admissionregistration/v1"
+	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
+	storagev1 "k8s.io/api/storage/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations/terminal"
+)
+
+var _ = Describe("The guide for a Cluster without other workers", func() {
+	var applyDrainRule, listWebhooks string
+	BeforeEach(func() {
+		scripts, err := doctest.Scripts(guide, "Prepare a Cluster without other workers")
+		Expect(err).NotTo(HaveOccurred())
+		Expect(scripts).To(HaveLen(2))
+		applyDrainRule, listWebhooks = scripts[0], scripts[1]
+	})
+
+	// Cluster API checks the volumes of a Node only every 20 seconds.
+	It("removes the last Node without waiting for the budgets of CoreDNS and the CSI controller", expectations.Periodic, func() {
+		expectations.StartManager(env, environment.ManagerOptions{})
+		admin.Runs(applyDrainRule)
+		DeferCleanup(func() {
+			admin.Runs("kubectl delete machinedrainrules --all; kubectl label cluster workload-1 hibernate-")
+		})
+		md := expectations.Create(ctx, env.Client, environment.MachineDeployment("workload-1", "last", "demo", 1))
+		sp := expectations.Create(ctx, env.Client, environment.ScheduledPool("workload-1", md.Name, func(sp *v1alpha1.ScheduledPool) {
+			sp.Spec.Inside = nil
+			sp.Spec.NodeDrainTimeout = "1h" // Only the rule can end the drain in time.
+		}))
+		admin.Runs("kubectl wait sp/last --for=condition=Ready --timeout=2m")
+		machine := &clusterv1.Machine{}
+		for name := range expectations.WaitForMachines(ctx, env.Client, md, 1) {
+			machine.ObjectMeta = named(name)
+		}
+		node := expectations.Get(ctx, env.Client, machine)(Default).Status.NodeRef.Name
+		expectations.Create(ctx, workload.Client, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: "default"}})
+		dns := runProtectedPod("coredns", node, map[string]string{"k8s-app": "kube-dns"})
+		csi := runProtectedPod("ebs-csi-controller", node, map[string]string{"app": "ebs-csi-controller"})
+		database := expectations.Create(ctx, workload.Client, expectations.NewPod("database", node))
+		volume := attachVolume(node)
+
+		expectations.Create(ctx, env.Client, environment.Override(sp, v1alpha1.OverrideStopped, time.Now().Add(time.Hour)))
+		Eventually(expectations.Condition(ctx, env.Client, machine, clusterv1.MachineDeletingCondition)).Should(
+			Equal("True/" + clusterv1.MachineDeletingWaitingForVolumeDetachReason))
+		Expect(expectations.Gone(ctx, workload.Client, database)(Default)).To(BeTrue())
+		for _, pod := range []*corev1.Pod{dns, csi} {
+			Expect(expectations.Get(ctx, workload.Client, pod)(Default).DeletionTimestamp).To(BeNil(), pod.Name)
+		}
+
+		By("detaching the volume, as the CSI controller that still runs would")
+		expectations.Delete(ctx, workload.Client, volume)
+		Eventually(expectations.Gone(ctx, env.Client, machine)).Should(BeTrue())
+	})
+
+	It("lists the webhooks in the cluster that would block Pods or Nodes", func() {
+		ignored, external := failingWebhook("ignored", "", "pods"), failingWebhook("external", "", "pods")
+		ignored.FailurePolicy = new(admissionv1.Ignore)
+		external.ClientConfig = admissionv1.WebhookClientConfig{URL: new("https://policy.example.com")}
+		withoutRules := failingWebhook("without-rules", "", "pods")
+		withoutRules.Rules = nil
+		expectations.Create(ctx, workload.Client, &admissionv1.ValidatingWebhookConfiguration{
+			ObjectMeta: metav1.ObjectMeta{Name: "policy"},
+			Webhooks: []admissionv1.ValidatingWebhook{
+				failingWebhook("everything", "*", "*"), failingWebhook("nodes", "", "nodes/status"), failingWebhook("leases", "coordination.k8s.io", "leases"),
+				failingWebhook("certificates", "cert-manager.io", "*/*"), failingWebhook("exec", "", "pods/exec"), ignored, external, withoutRules,
+			},
+		})
+		pods := failingWebhook("pods", "", "pods")
+		expectations.Create(ctx, workload.Client, &admissionv1.MutatingWebhookConfiguration{
+			ObjectMeta: metav1.ObjectMeta{Name: "sidecars"},
+			Webhooks: []admissionv1.MutatingWebhook{{
+				Name: pods.Name, ClientConfig: pods.ClientConfig, Rules: pods.Rules, ObjectSelector: pods.ObjectSelector,
+				SideEffects: pods.SideEffects, AdmissionReviewVersions: pods.AdmissionReviewVersions,
+			}},
+		})
+		owner := terminal.LogIn(ctx, workload.ControlPlane, directory, "owner", "system:masters")
+		Expect(strings.Split(strings.TrimSpace(owner.Runs(listWebhooks)), "\n")).To(ConsistOf(
+			"policy: everything.example.com, served by policy/webhook", "policy: nodes.example.com, served by policy/webhook",
+			"policy: leases.example.com, served by policy/webhook", "sidecars: pods.example.com, served by policy/webhook"))
+	})
+})
+
+// runProtectedPod runs a Pod on a Node, with a PodDisruptionBudget that needs this Pod.
+func runProtectedPod(name, node string, labels map[string]string) *corev1.Pod {
+	GinkgoHelper()
+	pod := expectations.NewPod(name, node)
+	pod.Namespace = metav1.NamespaceSystem
+	pod.Labels = labels
+	expectations.Create(ctx, workload.Client, pod)
+	pod.Status = corev1.PodStatus{Phase: corev1.PodRunning, Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}}
+	Expect(workload.Client.Status().Update(ctx, pod)).To(Succeed())
+	budget := expectations.Create(ctx, workload.Client, &policyv1.PodDisruptionBudget{
+		ObjectMeta: metav1.ObjectMeta{Namespace: pod.Namespace, Name: name},
+		Spec:       policyv1.PodDisruptionBudgetSpec{MinAvailable: new(intstr.FromInt32(1)), Selector: metav1.SetAsLabelSelector(labels)},
+	})
+	budget.Status = policyv1.PodDisruptionBudgetStatus{ObservedGeneration: budget.Generation, CurrentHealthy: 1, DesiredHealthy: 1, ExpectedPods: 1}
+	Expect(workload.Client.Status().Update(ctx, budget)).To(Succeed())
+	eviction := workload.Client.SubResource("eviction").Create(ctx, pod, &policyv1.Eviction{})
+	Expect(eviction).To(MatchError(ContainSubstring("disruption budget")))
+	return pod
+}
+
+func attachVolume(node string) *storagev1.VolumeAttachment {
+	GinkgoHelper()
+	attachment := expectations.Create(ctx, workload.Client, &storagev1.VolumeAttachment{
+		ObjectMeta: metav1.ObjectMeta{Name: "database"},
+		Spec:       storagev1.VolumeAttachmentSpec{Attacher: "ebs.csi.aws.com", NodeName: node, Source: storagev1.VolumeAttachmentSource{PersistentVolumeName: new("database")}},
+	})
+	attachment.Status.Attached = true
+	Expect(workload.Client.Status().Update(ctx, attachment)).To(Succeed())
+	return attachment
+}
+
+// failingWebhook returns a webhook with the default failurePolicy, Fail. It selects no object, so it is never called.
+func failingWebhook(name, group, resource string) admissionv1.ValidatingWebhook {
+	return admissionv1.ValidatingWebhook{
+		Name:         name + ".example.com",
+		ClientConfig: admissionv1.WebhookClientConfig{Service: &admissionv1.ServiceReference{Namespace: "policy", Name: "webhook"}},
+		Rules: []admissionv1.RuleWithOperations{{
+			Operations: []admissionv1.OperationType{admissionv1.OperationAll},
+			Rule:       admissionv1.Rule{APIGroups: []string{group}, APIVersions: []string{"*"}, Resources: []string{resource}},
+		}},
+		ObjectSelector:          metav1.SetAsLabelSelector(map[string]string{"example.com/unused": "true"}),
+		SideEffects:             new(admissionv1.SideEffectClassNone),
+		AdmissionReviewVersions: []string{"v1"},
+	}
+}
