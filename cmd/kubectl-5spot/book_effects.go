@@ -18,7 +18,6 @@ package main
 
 import (
 	"fmt"
-	"io"
 	"slices"
 	"time"
 
@@ -27,18 +26,18 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
-// printBookingEffects prints the machine-hours that a Booking adds to each target, and warns about what outranks it.
-// before and after hold the same targets, without and with the Booking.
-func printBookingEffects(out, warnings io.Writer, b *v1alpha1.Booking, before, after targets.Result, now time.Time) {
+// describeBookingEffects returns the machine-hours that a Booking adds to each target, and warnings about what outranks
+// it. before and after hold the same targets, without and with the Booking.
+func describeBookingEffects(b *v1alpha1.Booking, before, after targets.Result, now time.Time) (effects, warnings []string) {
 	if after.Mismatch != nil {
-		fmt.Fprintf(warnings, "Warning: %s\n", after.Mismatch.Message)
-		return
+		return nil, []string{after.Mismatch.Message}
 	}
 	isSameTarget := func(a, b *targets.Target) bool { return a.String() == b.String() }
 	if !slices.EqualFunc(before.Targets, after.Targets, isSameTarget) { // Another command has changed the Booking's schedule.
-		return
+		return nil, nil
 	}
 	// The range includes the longest early start and grace period.
 	start := bookings.StartAfter(b, now)
@@ -48,15 +47,72 @@ func printBookingEffects(out, warnings io.Writer, b *v1alpha1.Booking, before, a
 	for i, t := range after.Targets {
 		obstacle := t.ObstacleAt(start)
 		if obstacle != nil {
-			fmt.Fprintf(warnings, "Warning: the Booking does not start %s: %s\n", t, withoutControlCharacters(obstacle.Message))
+			warnings = append(warnings, fmt.Sprintf("the Booking does not start %s: %s", t, obstacle.Message))
 			continue
 		}
 		extraAt := func(load pool.Load) float64 {
 			return max(machineHours(t, from, to, load)-machineHours(before.Targets[i], from, to, load), 0)
 		}
 		extra := formatHourRange(extraAt(pool.AtMinimum), extraAt(pool.AtMaximum))
-		fmt.Fprintf(out, "  %s: %s extra machine-hours\n", t, extra)
+		effects = append(effects, fmt.Sprintf("%s: %s extra machine-hours", t, extra))
 	}
+	return effects, warnings
+}
+
+// describeCoveringNotices returns a warning for each target whose shutdown notice has begun at the start of a Booking.
+func describeCoveringNotices(found targets.Result, start time.Time) []string {
+	var warnings []string
+	for _, t := range found.Targets {
+		notices, policy := shutdownOf(t)
+		if len(notices) == 0 || t.ObstacleAt(start) != nil {
+			continue
+		}
+		longest := notices[0]
+		drain := lastDrain(t, policy, start)
+		if drain.IsZero() || longest.Start(drain).After(start) || !givesNoticeAt(t, drain) {
+			continue
+		}
+		warnings = append(warnings, fmt.Sprintf("Pods without a toleration for %s cannot start on the booked Nodes of %s, "+
+			"because its shutdown notice covers the whole Booking. Book for more than %s, and add the time in which Pods must start",
+			longest.Key(), t, shutdown.Notice(time.Duration(longest)-policy.GracePeriod)))
+	}
+	return warnings
+}
+
+func shutdownOf(t *targets.Target) (shutdown.Notices, shutdown.Policy) {
+	if t.Machine != nil {
+		return shutdown.ParseNotices(t.Machine.Spec.ShutdownNotice), shutdown.ForMachine(t.Machine.Spec)
+	}
+	return t.Decision.Target.Notices(), t.Decision.Policy()
+}
+
+// lastDrain returns the time at which the last booked schedule drains the Nodes that run at start, or zero.
+func lastDrain(t *targets.Target, policy shutdown.Policy, start time.Time) time.Time {
+	var last time.Time
+	for _, plan := range t.Plans() {
+		drain := policy.NextDrain(plan, time.Time{}, start)
+		if drain.IsZero() {
+			return drain
+		}
+		if drain.After(last) {
+			last = drain
+		}
+	}
+	return last
+}
+
+// givesNoticeAt reports whether Nodes get a notice for a drain. Another schedule can keep a pool from shrinking, and a
+// MachinePool gives notice only if it shrinks to 0.
+func givesNoticeAt(t *targets.Target, drain time.Time) bool {
+	if t.Machine != nil {
+		return true
+	}
+	before := t.Decision.MachineHours(drain.Add(-time.Second), drain, pool.AtMaximum)
+	after := t.Decision.MachineHours(drain, drain.Add(time.Second), pool.AtMaximum)
+	if t.Pool.Kind() == machinePoolKind.Kind && after > 0 {
+		return false
+	}
+	return after < before
 }
 
 // machineHours returns the running time of a target's Machines between two times.

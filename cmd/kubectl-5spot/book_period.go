@@ -139,3 +139,12 @@ func describeKeptPeriod(requested, stored *v1alpha1.Booking, now time.Time) []st
 	}
 	return warnings
 }
+
+// describeExcludedDay explains an --until that is a day without a time. For any other end, it returns "".
+func (p bookingPeriod) describeExcludedDay(plan *schedule.Plan, until time.Time) string {
+	if p.until == "" || strings.Contains(p.until, ":") {
+		return ""
+	}
+	return fmt.Sprintf("%s is not included, because a day without a time means 00:00. To book until the end of a day, use --until '%s 24:00'",
+		until.In(plan.Zone()).Format("Mon 2006-01-02"), p.until)
+}

@@ -119,3 +119,14 @@ func TestCommandsShowWhoHasBookedWhat(t *testing.T) {
 		})
 	}
 }
+
+func TestBookSaysThatADayWithoutATimeIsNotIncluded(t *testing.T) {
+	g := NewWithT(t)
+	f, _ := sleepingCluster()
+	logInToFleet(t, f)
+	g.Expect(execute(t, "book", "dev", "--from", "saturday", "--until", "sunday")).To(
+		MatchRegexp(`booked for (1d|24h), .*\n  Sun \S+ is not included, .* use --until 'sunday 24:00'\n`))
+	g.Expect(execute(t, "book", "dev", "--from", "saturday", "--until", "sunday 24:00")).To(
+		And(MatchRegexp(`until Mon \S+ 00:00`), Not(ContainSubstring("not included"))))
+	g.Expect(execute(t, "book", "--help")).To(ContainSubstring("--until sunday excludes Sunday"))
+}

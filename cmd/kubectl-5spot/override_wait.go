@@ -109,7 +109,7 @@ func (p plugin) waitForGoals(ctx context.Context, w io.Writer, goals []goal, tim
 		// Read with ctx, so that each goal is checked at least once, even after the deadline.
 		err := wait.PollUntilContextCancel(deadline, time.Second, true, func(context.Context) (bool, error) {
 			o, err := management.Get(ctx, g.ref.kind, g.ref.key())
-			if isUnreachable(err) {
+			if isTemporary(err) {
 				progress = err.Error()
 				return false, nil
 			}

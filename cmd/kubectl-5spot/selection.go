@@ -22,6 +22,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"net/http"
 	"slices"
 	"strings"
 
@@ -303,6 +304,13 @@ func (p plugin) forEachSelected(cmd *cobra.Command, s selection, visit func(live
 		}
 	}
 	return errors.Join(errs...)
+}
+
+// isTemporary reports whether a request failed because the API server is unreachable, overloaded or restarting.
+func isTemporary(err error) bool {
+	var response apierrors.APIStatus
+	isServerError := errors.As(err, &response) && response.Status().Code >= http.StatusInternalServerError
+	return isUnreachable(err) || isServerError || apierrors.IsTooManyRequests(err)
 }
 
 // isUnreachable reports whether a request received no response.

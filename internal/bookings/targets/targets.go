@@ -96,6 +96,13 @@ func (r Result) Names() string {
 	return status.JoinTruncated(names)
 }
 
+// IsUnscheduled reports whether a Booking names no schedule, and its Cluster has none that it could extend. That is no
+// mistake, because a CI job books every Cluster in the same way.
+func (r Result) IsUnscheduled(b *v1alpha1.Booking) bool {
+	matchesNothing := r.Mismatch != nil && r.Mismatch.Reason == v1alpha1.BookingNothingMatchesReason
+	return matchesNothing && SelectionOf(b) == Selection{}
+}
+
 func mismatch(reason, format string, args ...any) Result {
 	return Result{Mismatch: &pool.Obstacle{Reason: reason, Message: fmt.Sprintf(format, args...)}}
 }
@@ -211,7 +218,7 @@ func explainNoPools(spec v1alpha1.BookingSpec, schedules []pool.Source) Result {
 	named := slices.IndexFunc(schedules, func(s pool.Source) bool { return s.Name == spec.ScheduledPool })
 	switch {
 	case spec.ScheduledPool == "":
-		return mismatch(reason, "spec.clusterName: no worker pool of Cluster %s is scaled down outside a schedule. "+
+		return mismatch(reason, "no schedule scales the pools of Cluster %s down, so the Booking changes nothing. "+
 			"To book a peak or a ScheduledMachine, name it in spec.scheduledPool or spec.scheduledMachine, or with --schedule", spec.ClusterName)
 	case named < 0:
 		return mismatch(reason, "spec.scheduledPool: no pool of Cluster %s has a ScheduledPool %s: list them with `kubectl 5spot status -o wide`",

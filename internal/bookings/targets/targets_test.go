@@ -117,7 +117,7 @@ func TestFindNamesTheFieldThatMatchesNothing(t *testing.T) {
 		},
 		"a Cluster without scheduled pools": {
 			func(s *scene) { s.booking.Spec.ClusterName = s.Cluster("prod").Name },
-			nothing, "spec.clusterName: no worker pool of Cluster prod is scaled down",
+			nothing, "no schedule scales the pools of Cluster prod down",
 		},
 		"a missing ScheduledPool": {
 			func(s *scene) { s.booking.Spec.ScheduledPool = "nights" },

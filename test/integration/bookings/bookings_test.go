@@ -132,6 +132,8 @@ var _ = Describe("Development clusters", Ordered, func() {
 
 	It("are stopped by an administrator despite a Booking, which reports that", func() {
 		Expect(admin.Runs("kubectl 5spot stop sp/nightly --for 5d")).To(ContainSubstring("this interrupts Booking holiday by anna"))
+		Expect(ben.FailsToRun("kubectl 5spot book dev-1 --for 4d --name job --wait --timeout 1h")).To(ContainSubstring("cannot start before the timeout"))
+		ben.Runs("kubectl delete booking job")
 		Eventually(readiness("holiday")).Should(Equal("False/OverriddenOff"))
 		Eventually(sizes).Should(Equal(asleep))
 	})

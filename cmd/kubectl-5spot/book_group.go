@@ -1,0 +1,104 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/rand"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// groupLabel marks the Bookings that book has created with -l or --all. Its value is that of --name.
+const groupLabel = "5spot.finos.org/booking-group"
+
+// maxUnanswered is the number of Clusters in a row without a response after which book gives up. Each of them has
+// taken a whole request timeout.
+const maxUnanswered = 3
+
+var errNotAttempted = errors.New("not attempted, because the management cluster is unreachable")
+
+// bookGroup books each Cluster that the selector matches. The error names each Cluster that it could not book.
+func (r *bookRun) bookGroup(ctx context.Context) error {
+	namespace, scope := r.clusters.scope(r.namespace)
+	clusters, err := r.clusters.resolve(ctx, r.snapshot, r.namespace)
+	if err != nil {
+		return err
+	}
+	if len(clusters) == 0 {
+		return fmt.Errorf("no Cluster%s is selected, so nothing was booked: list them with `kubectl get clusters --all-namespaces --show-labels`", scope)
+	}
+	r.group = cmp.Or(r.name, "group-"+rand.String(5))
+	if err := r.checkGroupIsOwn(ctx, namespace); err != nil {
+		return err
+	}
+
+	var errs []error
+	unanswered := 0
+	mayHaveStored := false
+	for _, cluster := range clusters {
+		err := errNotAttempted
+		if unanswered < maxUnanswered {
+			err = r.book(ctx, cluster.key())
+			unanswered++
+			if !isUnreachable(err) {
+				unanswered = 0
+			}
+		}
+		mayHaveStored = mayHaveStored || err == nil || isTemporary(err)
+		if err != nil {
+			errs = append(errs, fmt.Errorf("  %s: %w", cluster.describe(namespace), err))
+		}
+	}
+	if mayHaveStored && r.dryRun == dryRunNone {
+		r.printUndo()
+	}
+	if len(errs) == 0 {
+		return nil
+	}
+	return fmt.Errorf("could not book %d of %d Clusters:\n%w", len(errs), len(clusters), errors.Join(errs...))
+}
+
+// checkGroupIsOwn returns an error if the command that deletes the group would also delete another user's Booking.
+func (r *bookRun) checkGroupIsOwn(ctx context.Context, namespace string) error {
+	members, err := r.snapshot.List(ctx, bookingKind, namespace, labels.SelectorFromSet(labels.Set{groupLabel: r.group}))
+	if err != nil && !apierrors.IsForbidden(err) {
+		return err
+	}
+	for _, o := range members {
+		b := o.(*v1alpha1.Booking)
+		if b.Spec.By != r.spec.By {
+			return fmt.Errorf("--name: %s uses %s for Booking %s in namespace %s: choose another name", b.Spec.By, r.group, b.Name, b.Namespace)
+		}
+	}
+	return nil
+}
+
+func (r *bookRun) printUndo() {
+	scope := "-n " + r.namespace
+	if r.clusters.allNamespaces {
+		scope = "-A"
+	}
+	fmt.Fprintf(r.messages(), "To extend these Bookings, repeat the command with --name %s. To cancel them, run:\n", r.group)
+	fmt.Fprintf(r.messages(), "  kubectl delete bookings %s -l %s=%s\n", scope, groupLabel, r.group)
+}

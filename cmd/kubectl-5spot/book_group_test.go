@@ -1,0 +1,147 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/fleetfixture"
+)
+
+// twoNamespaces returns a Cluster dev in each of the namespaces default and team, and the Cluster production, which has
+// no schedule. Each Cluster dev also has a peak and an on-demand ScheduledMachine.
+func twoNamespaces() *fleetfixture.Fleet {
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	for _, namespace := range []string{"default", "team"} {
+		dev, _ := sleepingCluster()
+		dev.Schedule(dev.Deployment("dev", "batch", 1), "peak", v1alpha1.Schedule{OnDemand: true}, 3).Spec.Outside = v1alpha1.PoolSize{}
+		for _, o := range dev.Objects {
+			o.SetNamespace(namespace)
+		}
+		f.Objects = append(f.Objects, dev.Objects...)
+	}
+	f.Cluster("production")
+	return f
+}
+
+// bookingKeys returns the stored Bookings as NAMESPACE/NAME.
+func (s *fleetServer) bookingKeys() []string {
+	var keys []string
+	for _, o := range s.find("bookings", "", "") {
+		keys = append(keys, o.GetNamespace()+"/"+o.GetName())
+	}
+	return keys
+}
+
+func TestBookSelectsClustersAndPrintsTheCommandThatCancels(t *testing.T) {
+	for flags, want := range map[string]struct {
+		bookings []string
+		scope    string
+	}{
+		"--all":          {[]string{"default/x-dev", "default/x-production"}, "-n default"},
+		"--all -n team":  {[]string{"team/x-dev"}, "-n team"},
+		"--all -A":       {[]string{"default/x-dev", "team/x-dev", "default/x-production"}, "-A"},
+		"-l name=dev -A": {[]string{"default/x-dev", "team/x-dev"}, "-A"},
+	} {
+		t.Run(flags, func(t *testing.T) {
+			g := NewWithT(t)
+			server := logInToFleet(t, twoNamespaces())
+			for _, length := range []string{"1h", "2h"} {
+				out, _, err := executeLine(t, "book --name x --for "+length+" "+flags)
+				g.Expect(out, err).To(HaveSuffix("\n  kubectl delete bookings " + want.scope + " -l 5spot.finos.org/booking-group=x\n"))
+				g.Expect(out).To(And(ContainSubstring("booked for "+length), ContainSubstring("MachineDeployment workers: ")))
+				g.Expect(out).NotTo(Or(ContainSubstring("batch"), ContainSubstring("desk")), "peaks and ScheduledMachines are booked only by name")
+				g.Expect(server.bookingKeys()).To(Equal(want.bookings))
+			}
+			g.Expect(server.find("bookings", "", "")).To(HaveEach(HaveField("Labels", HaveKeyWithValue(groupLabel, "x"))))
+		})
+	}
+}
+
+func TestBookPrintsAListForASelector(t *testing.T) {
+	g := NewWithT(t)
+	server := logInToFleet(t, twoNamespaces())
+	out, messages, err := executeLine(t, "book -l name=dev --for 1h --dry-run -o jsonpath={.items[*].metadata.name}")
+	g.Expect(out, err).To(MatchRegexp(`^group-\w{5}-dev$`))
+	g.Expect(messages).NotTo(ContainSubstring("kubectl delete"))
+	g.Expect(server.bookingKeys()).To(BeEmpty())
+}
+
+func TestBookContinuesAfterAClusterFailsAndThenReportsIt(t *testing.T) {
+	g := NewWithT(t)
+	f := twoNamespaces()
+	f.Book("dev", "x-dev", 0, time.Minute)
+	server := logInToFleet(t, f)
+	server.beforeWrite = func(w http.ResponseWriter, r *http.Request) bool {
+		isDenied := strings.Contains(r.URL.Path, "/team/")
+		if isDenied {
+			respond(w, apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("may not book")))
+		}
+		return !isDenied
+	}
+	out, _, err := executeLine(t, "book --all -A --for 1h --name x")
+	g.Expect(err).To(MatchError(MatchRegexp(`^could not book 2 of 3 Clusters:\n` +
+		`  Cluster default/dev: --name: Booking x-dev was created by another command.*\n  Cluster team/dev: .*may not book$`)))
+	g.Expect(out).To(And(HavePrefix("default: booking/x-production: "), ContainSubstring("kubectl delete bookings -A")))
+	g.Expect(server.bookingKeys()).To(Equal([]string{"default/x-dev", "default/x-production"}))
+}
+
+func TestBookNamesEachClusterIfTheServerStopsAnswering(t *testing.T) {
+	g := NewWithT(t)
+	f := &fleetfixture.Fleet{}
+	for i := range maxUnanswered + 1 {
+		f.Cluster(fmt.Sprint("dev-", i))
+	}
+	logInToFleet(t, f).beforeWrite = func(_ http.ResponseWriter, r *http.Request) bool {
+		<-r.Context().Done()
+		return false
+	}
+	out, _, err := executeLine(t, "book --all --for 1h --request-timeout=1s")
+	g.Expect(err).To(MatchError(MatchRegexp(`^could not book 4 of 4 Clusters:\n(  Cluster dev-\d: .*the outcome is unknown.*\n){3}  Cluster dev-3: not attempted`)))
+	g.Expect(out).To(And(ContainSubstring("kubectl delete bookings"), Not(ContainSubstring("is booked"))))
+}
+
+func TestBookStoresNothingForAWrongSelection(t *testing.T) {
+	f := twoNamespaces()
+	ofBen := f.Book("other", "x-other", 0, time.Hour)
+	ofBen.Labels = map[string]string{groupLabel: "x"}
+	ofBen.Spec.By = "ben"
+	server := logInToFleet(t, f)
+	for flags, want := range map[string]string{
+		"-A":             "specify one Cluster, -l or --all",
+		"dev --all":      "cannot be combined with -l, --all or -A",
+		"dev -A":         "cannot be combined with -l, --all or -A",
+		"--all -l a=b":   "either -l or --all",
+		"-l name=typo":   "no Cluster in namespace default is selected",
+		"--all --name x": "--name: ben uses x for Booking x-other",
+		"--all --name " + strings.Repeat("x", 64): "use at most 63",
+	} {
+		_, _, err := executeLine(t, "book --for 1h "+flags)
+		NewWithT(t).Expect(err).To(MatchError(ContainSubstring(want)), flags)
+	}
+	NewWithT(t).Expect(server.bookingKeys()).To(HaveLen(1))
+}
