@@ -21,6 +21,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -40,6 +41,8 @@ type manifests struct {
 	objects []*unstructured.Unstructured
 	// shared holds all SharedSchedules, because the selected objects may reference them.
 	shared schedule.Shared
+	// bookings holds all Bookings, which add hours to the selected objects.
+	bookings []*unstructured.Unstructured
 	// namespace is the current namespace.
 	namespace string
 	// withoutNamespace holds the objects whose manifests name no namespace.
@@ -69,6 +72,9 @@ func readManifests(cmd *cobra.Command, files []string, namespace string) (*manif
 		}
 		if slices.Contains(scheduleKinds, kind) {
 			m.objects = append(m.objects, object)
+		}
+		if kind == bookingKind {
+			m.bookings = append(m.bookings, object)
 		}
 		if kind == sharedScheduleKind {
 			if m.shared[client.ObjectKeyFromObject(object)], err = decodeSharedSchedule(object); err != nil {
@@ -194,4 +200,22 @@ func (m *manifests) decode(object *unstructured.Unstructured) (decoded client.Ob
 		return nil, m.wrapError(object, err)
 	}
 	return decoded, nil
+}
+
+// decodeBookings returns the valid Bookings, and an error for each of the others.
+func (m *manifests) decodeBookings() ([]*v1alpha1.Booking, error) {
+	var valid []*v1alpha1.Booking
+	var errs []error
+	for i, object := range m.bookings {
+		if object.GetName() == "" && object.GetGenerateName() != "" {
+			object.SetName(object.GetGenerateName() + strconv.Itoa(i+1))
+		}
+		b, err := decodeBooking(object)
+		if err != nil {
+			errs = append(errs, m.wrapError(object, err))
+			continue
+		}
+		valid = append(valid, b)
+	}
+	return valid, errors.Join(errs...)
 }

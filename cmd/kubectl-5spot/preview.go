@@ -52,8 +52,9 @@ func (p plugin) previewCommand() *cobra.Command {
 		Long: "Show a calendar of when a ScheduledMachine will run, in the schedule's time zone and in UTC. The preview also lists\n" +
 			"the objects it creates, the taints it applies, and any conflicts with the taints on its current Node.\n\n" +
 			"With -f, preview a manifest without applying it. This also works without a cluster; the output then lists the\n" +
-			"checks that were skipped. For a ScheduledPool (sp/NAME), the preview shows sizes and machine-hours. For a\n" +
-			"SharedSchedule, it shows only the calendar. cluster/NAME, md/NAME and mp/NAME select all schedules of a Cluster or pool.",
+			"checks that were skipped. The calendar includes the Bookings in the files.\n\n" +
+			"For a ScheduledPool (sp/NAME), the preview shows sizes and machine-hours. For a SharedSchedule, it shows only\n" +
+			"the calendar. cluster/NAME, md/NAME and mp/NAME select all schedules of a Cluster or pool.",
 		Example: `  # Preview a manifest before applying it
   kubectl 5spot preview -f machine.yaml
 
@@ -153,6 +154,9 @@ func (p plugin) previewFiles(cmd *cobra.Command, run *previewRun, files []string
 		return err
 	}
 	run.shared = m.shared
+	var invalidBookings error
+	run.bookings, invalidBookings = m.decodeBookings()
+	run.management = run.management.WithBookings(run.bookings)
 	if s.allNamespaces || run.onlyUnscheduled {
 		run.management = run.management.Snapshot(s.allNamespaces)
 	}
@@ -161,7 +165,7 @@ func (p plugin) previewFiles(cmd *cobra.Command, run *previewRun, files []string
 		if err != nil {
 			return err
 		}
-		return run.previewUnscheduled(cmd, m, found, s.allNamespaces)
+		return errors.Join(invalidBookings, run.previewUnscheduled(cmd, m, found, s.allNamespaces))
 	}
 	if s.allNamespaces {
 		err := run.read(func() error { return run.placeInAllNamespaces(cmd.Context(), m) })
@@ -180,13 +184,16 @@ func (p plugin) previewFiles(cmd *cobra.Command, run *previewRun, files []string
 		run.management = run.management.Snapshot(false)
 	}
 	found, err := m.find(s, *p.Namespace != "")
-	errs := []error{err}
+	errs := []error{invalidBookings, err}
 	for _, manifest := range found {
 		object, err := m.decode(manifest)
 		if err == nil {
 			err = run.add(cmd.Context(), object)
 		}
 		errs = append(errs, err)
+	}
+	if len(run.results) > 0 && s.empty() {
+		run.warnAboutUnusedBookings(cmd.ErrOrStderr(), m.source)
 	}
 	return errors.Join(errs...)
 }
@@ -206,6 +213,8 @@ type previewRun struct {
 	shared schedule.Shared
 	// unapplied holds the ScheduledPools from files.
 	unapplied []*v1alpha1.ScheduledPool
+	// bookings holds the Bookings from files, and shownBookings holds the Bookings that any result includes.
+	bookings, shownBookings []*v1alpha1.Booking
 
 	results []*preview.Preview
 }
@@ -256,6 +265,7 @@ func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledM
 	if err != nil {
 		return nil, err
 	}
+	booked := r.fileBookingsOfMachine(sm, result.From)
 	// A user who may not read Machines can often read the overrides.
 	if r.clusterErr == nil && (currentErr == nil || apierrors.IsForbidden(currentErr)) {
 		notes := r.management.Missing(ctx, sm)
@@ -263,8 +273,9 @@ func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledM
 			notes = append(notes, fmt.Sprintf("ScheduleOverrides could not be read, so the calendar may be inaccurate: %v.", err))
 		}
 		result.See(current, notes)
-		result.SeeBookings(r.management.BookingsOf(ctx, sm, time.Now()))
+		booked = r.readBookings(ctx, result, sm, booked)
 	}
+	r.showBookings(result, booked)
 	if currentErr != nil {
 		result.Unseen = fmt.Sprintf("current cluster state: %v", currentErr)
 	}
@@ -293,11 +304,14 @@ func (r *previewRun) previewPool(ctx context.Context, sp *v1alpha1.ScheduledPool
 	})
 	changes = r.withoutScheduledPools(sp.Namespace, changes)
 	if readErr != nil {
+		objects.ClusterBookings = r.fileBookingsOfCluster(sp.Namespace, sp.Spec.ClusterName)
 		result.SeeManifests(objects, r.unapplied)
 	}
 	result.SeePools(changes, readErr, func() []string { return r.management.PoolNames(ctx, sp.Namespace, sp.Spec.ClusterName) })
-	if readErr == nil {
-		result.SeeBookings(r.management.BookingsOf(ctx, sp, time.Now()))
+	booked := r.fileBookingsOfPool(objects, result.From)
+	if len(changes) > 0 {
+		booked = r.readBookings(ctx, result, sp, booked)
 	}
+	r.showBookings(result, booked)
 	return result, nil
 }

@@ -34,6 +34,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -63,6 +64,11 @@ func decodeSharedSchedule(object *unstructured.Unstructured) (*v1alpha1.SharedSc
 		_, errs := inputs.SharedObjects{SharedSchedule: shared}.Plan()
 		return errs
 	})
+}
+
+func decodeBooking(object *unstructured.Unstructured) (*v1alpha1.Booking, error) {
+	b := &v1alpha1.Booking{}
+	return b, decodeAndValidate(object, b, func() field.ErrorList { return bookings.Validate(b) })
 }
 
 // decodeAndValidate converts a manifest to a typed object and returns the errors that the API server would report.

@@ -79,6 +79,11 @@ func (c clusterBookings) addTo(s Source, now time.Time) Source {
 	return s.at(now)
 }
 
+// WithBookings returns the schedule with those of its Cluster's Bookings that apply to it.
+func (s Source) WithBookings(all []*v1alpha1.Booking, now time.Time) Source {
+	return clusterBookings{Set: bookings.Set{Accepted: all}}.addTo(s, now)
+}
+
 // IsBookedBy reports whether a Booking of the pool's Cluster is a window of the schedule.
 func (s Source) IsBookedBy(booking v1alpha1.BookingSpec) bool {
 	switch {

@@ -159,3 +159,36 @@ func bookingsOfScheduledPool(ctx context.Context, c client.Reader, sp *v1alpha1.
 	}
 	return bookings.Remaining(all, now), nil
 }
+
+// WithBookings returns a Reader that reads the cluster as if the given Bookings had been applied. r must not be a
+// snapshot.
+func (r Reader) WithBookings(unapplied []*v1alpha1.Booking) Reader {
+	if len(unapplied) > 0 {
+		r.management = appliedBookings{Client: r.management, bookings: unapplied}
+	}
+	return r
+}
+
+// appliedBookings adds Bookings to those of the cluster, and replaces those of the same name.
+type appliedBookings struct {
+	client.Client
+	bookings []*v1alpha1.Booking
+}
+
+// List implements [client.Reader] for requests that select only a namespace.
+func (c appliedBookings) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
+	err := c.Client.List(ctx, list, options...)
+	all, isBookings := list.(*v1alpha1.BookingList)
+	if !isBookings || err != nil && !meta.IsNoMatchError(err) {
+		return err
+	}
+	namespace := (&client.ListOptions{}).ApplyOptions(options).Namespace
+	for _, b := range c.bookings {
+		if namespace != "" && namespace != b.Namespace {
+			continue
+		}
+		all.Items = slices.DeleteFunc(all.Items, func(stored v1alpha1.Booking) bool { return stored.Namespace == b.Namespace && stored.Name == b.Name })
+		all.Items = append(all.Items, *b.DeepCopy())
+	}
+	return nil
+}

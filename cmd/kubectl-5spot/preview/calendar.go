@@ -63,7 +63,8 @@ type Day struct {
 	On          []Span
 	Hours       [24]Hour
 	ClockChange *ClockChange
-	// Exceptions lists the names of the exceptions that apply on the day, separated by commas.
+	// Exceptions lists the names of the exceptions that apply on the day, separated by commas. In a calendar of several
+	// Clusters, the booked Clusters follow.
 	Exceptions string
 }
 

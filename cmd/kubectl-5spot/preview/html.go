@@ -29,7 +29,12 @@ var page string
 var pageTemplate = webpage.MustParse(page)
 
 // HTML writes the preview as a self-contained HTML page.
-func (p *Preview) HTML(w io.Writer) error { return pageTemplate.Execute(w, p) }
+func (p *Preview) HTML(w io.Writer) error {
+	return pageTemplate.Execute(w, struct {
+		*Preview
+		ShowsBookedHours bool
+	}{p, p.showsBookedHours()})
+}
 
 // HoursOn returns the number of hours of the day in which the schedule is fully or partly active.
 //
@@ -37,7 +42,7 @@ func (p *Preview) HTML(w io.Writer) error { return pageTemplate.Execute(w, p) }
 func (d Day) HoursOn() int {
 	n := 0
 	for _, hour := range d.Hours {
-		if hour != Off && hour != Skipped && hour != Grace {
+		if hour != Off && hour != Skipped && hour != Grace && hour != bookedHour {
 			n++
 		}
 	}

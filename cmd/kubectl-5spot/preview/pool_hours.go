@@ -128,6 +128,9 @@ func (p *Preview) SeeManifests(objects inputs.PoolObjects, others []*v1alpha1.Sc
 			sources = append(sources, evaluator.Add(objects, plan, errs))
 		}
 	}
+	for i, s := range sources {
+		sources[i] = s.WithBookings(objects.ClusterBookings, evaluator.Now)
+	}
 	c := PoolChange{decision: pool.Decide(pool.Input{Sources: sources, Now: evaluator.Now})}
 	c.decision.Obstacle = nil // Like the calendar, the result shows the schedule as if it were in effect.
 	if sp.Spec.MachinePool != "" {

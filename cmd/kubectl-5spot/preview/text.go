@@ -26,8 +26,8 @@ import (
 
 // The character and the ANSI color code for each state of an hour in the text calendar.
 var (
-	glyphs     = map[Hour]string{Off: "·", Part: "▒", On: "█", Skipped: " ", Early: "░", Grace: "▄"}
-	hourColors = map[Hour]string{Off: "2", Part: "33", On: "32", Early: "36", Grace: "33"}
+	glyphs     = map[Hour]string{Off: "·", Part: "▒", On: "█", Skipped: " ", Early: "░", Grace: "▄", bookedHour: "+"}
+	hourColors = map[Hour]string{Off: "2", Part: "33", On: "32", Early: "36", Grace: "33", bookedHour: "32"}
 )
 
 const (
@@ -96,6 +96,9 @@ func (p *Preview) Text(w io.Writer, color bool) {
 	}
 	if p.ShowsGrace() {
 		fmt.Fprintf(w, "  %s grace period", colorize(glyphs[Grace], hourColors[Grace]))
+	}
+	if p.showsBookedHours() {
+		fmt.Fprintf(w, "  %s booked for some Clusters", colorize(glyphs[bookedHour], hourColors[bookedHour]))
 	}
 	fmt.Fprintln(w)
 

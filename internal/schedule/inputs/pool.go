@@ -41,6 +41,8 @@ type PoolObjects struct {
 	Shared schedule.Shared
 	// SharedOverride is the ScheduleOverride of the SharedSchedule in spec.schedule.ref, or nil if there is none.
 	SharedOverride *v1alpha1.ScheduleOverride
+	// ClusterBookings holds Bookings from files, for a preview without a cluster. [PoolObjects.Plan] does not use them.
+	ClusterBookings []*v1alpha1.Booking
 	// unreadable explains why overrides or SharedSchedules may be missing from these objects. It is usually empty.
 	unreadable string
 }
