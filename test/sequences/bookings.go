@@ -62,9 +62,7 @@ func (s Setup) isBooked(slot int, one spec) bool {
 
 // isRaisedByBooking reports whether a schedule is active only because of a Booking.
 func (s Setup) isRaisedByBooking() bool {
-	regular := s
-	regular.bookings = [bookers]booking{}
-	return s.wish().active != regular.wish().active
+	return s.wish().active != s.withoutBookings().wish().active
 }
 
 // nextBookingEdge returns the next start or end of a Booking, or limit if that is earlier.

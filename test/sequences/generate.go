@@ -73,6 +73,9 @@ func generate(t *rapid.T, forModel bool) generator {
 	t.Repeat(steps)
 	g.do("preview the pool").event = predict
 	g.wait(max(g.restTime(), 3*time.Hour))
+	if forModel {
+		g.waitForBookings()
+	}
 	return g
 }
 

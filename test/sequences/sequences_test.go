@@ -41,6 +41,17 @@ func verify(t *testing.T, report rapid.TB, s *Sequence) Trace {
 	if err := trace.Check(); err != nil {
 		report.Fatal(err)
 	}
+	regular, hasBookings := s.withoutBookings()
+	if !hasBookings {
+		return trace
+	}
+	regularTrace, err := regular.Run(t)
+	if err != nil {
+		report.Fatalf("without Bookings: %v, after these steps:\n%s", err, regularTrace)
+	}
+	if err := trace.checkAgainst(regularTrace); err != nil {
+		report.Fatal(err)
+	}
 	return trace
 }
 

@@ -1,0 +1,110 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"fmt"
+	"slices"
+	"time"
+)
+
+// Bookings must never make a pool smaller. One run cannot show that, so each sequence with Bookings runs again without them.
+
+// withoutBookings returns the same actions without their Bookings. It returns false if there are none.
+func (s *Sequence) withoutBookings() (*Sequence, bool) {
+	regular := *s
+	regular.Actions = slices.Clone(s.Actions)
+	found := false
+	for i, a := range s.Actions {
+		found = found || a.bookings != [bookers]booking{}
+		regular.Actions[i].Setup = a.withoutBookings()
+	}
+	return &regular, found
+}
+
+func (s Setup) withoutBookings() Setup {
+	s.bookings = [bookers]booking{}
+	return s
+}
+
+// waitForBookings advances the clock until all Bookings have ended.
+func (s *Sequence) waitForBookings() {
+	for _, b := range s.setup().bookings {
+		if b.until.After(s.setup().Now) {
+			s.wait(b.until.Sub(s.setup().Now))
+		}
+	}
+}
+
+// checkAgainst returns an error if the pool ever has fewer replicas than in the run without Bookings.
+//
+// Scaling during booked time means something else than scaling at the same time without it. For example, it changes the
+// own size of a pool that is awake, and lasts only until the Booking ends. From then on, only the scheduled minimum counts.
+func (trace Trace) checkAgainst(regular Trace) error {
+	var times []time.Time
+	for _, m := range slices.Concat(trace, regular) {
+		times = append(times, m.Now)
+	}
+	slices.SortFunc(times, time.Time.Compare)
+	for _, now := range slices.Compact(times) {
+		with := trace.until(now)
+		without := regular.until(now)
+		got := with.last().Replicas
+		want := without.last().Replicas
+		if with.differsWhenScaled(without) {
+			want = min(want, without.last().wish().size.Min)
+		}
+		if got < want {
+			return fmt.Errorf("a Booking made the pool smaller: at %s, it has %d replicas instead of %d. With Bookings:\n%sWithout them:\n%s",
+				now.Format("Mon 15:04:05"), got, want, with, without)
+		}
+	}
+	return nil
+}
+
+// differsWhenScaled reports whether a user or the autoscaler acted while Bookings had an effect on the pool.
+func (trace Trace) differsWhenScaled(regular Trace) bool {
+	actions := trace.scalings()
+	for i, without := range regular.scalings() {
+		with := actions[i]
+		if with.isRaisedByBooking() || with.size() != without.size() || with.Scheduled != without.Scheduled {
+			return true
+		}
+	}
+	return false
+}
+
+// scalings returns the moment before each attempt to scale the pool.
+func (trace Trace) scalings() (before Trace) {
+	for i, m := range trace {
+		if m.scale.Set || m.maximum.Set || m.event == addNode || m.event == removeNode {
+			before = append(before, trace[i-1])
+		}
+	}
+	return before
+}
+
+func (trace Trace) last() Moment { return trace[len(trace)-1] }
+
+// until returns the moments up to and including a time.
+func (trace Trace) until(now time.Time) Trace {
+	later := slices.IndexFunc(trace, func(m Moment) bool { return m.Now.After(now) })
+	if later < 0 {
+		return trace
+	}
+	return trace[:later]
+}
