@@ -25,10 +25,17 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
+
+// A Booking is a lower limit on the regular schedule. That schedule has its transitions as if there were no Bookings.
+// During a Booking, they act like `kubectl 5spot start`: they restore the minimum, and remove no Machine.
+//
+// For example, a pool has 3 replicas from 08:00 to 18:00, and is booked from 17:00 until 14:00 on the next day. If a user
+// scales it to 1 in the afternoon, it has 3 replicas again at 18:00. If the user does so at night, it has them at 08:00.
 
 // clusterBookings is the result of reading the Bookings of a Cluster.
 type clusterBookings struct {
@@ -112,6 +119,18 @@ func (s Source) lastTransition() time.Time {
 	return s.regularSince
 }
 
+// nextTransition returns the next time at which the schedule must be evaluated again, or zero. Unlike State.Until, it
+// includes a regular transition during a Booking.
+func (s Source) nextTransition() time.Time { return requeue.Earliest(s.State.Until, s.regularUntil) }
+
+// isBridged reports whether a Booking has kept the schedule active across its previous regular transition.
+func (s Source) isBridged() bool { return s.State.Since.Before(s.lastTransition()) }
+
+// hasBegunBooking reports whether an active schedule of the pool has a Booking that is running or has just ended.
+func (t Target) hasBegunBooking(now time.Time) bool {
+	return slices.ContainsFunc(t.Sources, func(s Source) bool { return s.regular != nil && s.isActive() && s.plan.IsBookedBefore(now) })
+}
+
 // Bookings returns the running and upcoming Bookings of the pool, sorted by their start.
 func (d Decision) Bookings() []*v1alpha1.Booking {
 	var all []*v1alpha1.Booking
@@ -135,11 +154,14 @@ func (t Target) IsBooked() bool {
 }
 
 // lostLeadTimeOfBooking reports whether a longer lead time, which the schedule has lost, had already started the pool
-// for a Booking. The stored next transition is then the end of that Booking instead of its start.
+// for a Booking. The stored next transition is then not the start of that Booking, but a later one or one that adds nothing.
 func (s Source) lostLeadTimeOfBooking(stored State, now time.Time) bool {
 	if s.regular == nil || !s.LearnsLeadTime || s.isActive() || schedule.Overridden(s.State.Reason) {
 		return false
 	}
 	starts := s.State.Until
-	return starts.Sub(now) <= inputs.MaxAutoEarlyStart && stored.seen.Next.At.After(starts)
+	next := stored.seen.Next
+	addsNothing := next.At.After(now) && next.Own == stored.seen.Own && stored.appliedSize().Covers(next.size())
+	hadStarted := next.At.After(starts) || addsNothing
+	return starts.Sub(now) <= inputs.MaxAutoEarlyStart && hadStarted
 }

@@ -116,3 +116,28 @@ func TestDecideKeepsTheEarlyStartOfABookingIfAMoveLosesTheLeadTime(t *testing.T)
 	sp.Status.LastStarts = nil
 	g.Expect([]int32{replicasAt(30), replicasAt(11), replicasAt(10)}).To(HaveEach(int32(3)))
 }
+
+// Release v0.1.4 stores the end of the booked time as the next transition.
+func TestDecideContinuesTheStateThatAnEarlierReleaseStoredDuringABooking(t *testing.T) {
+	monday := func(hour int) time.Time { return time.Date(2027, time.January, 4, hour, 0, 0, 0, time.UTC) }
+	b := &v1alpha1.Booking{ObjectMeta: metav1.ObjectMeta{Name: "night"}, Spec: v1alpha1.BookingSpec{ClusterName: "dev-1", Until: metav1.NewTime(monday(38))}}
+	sp := &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Name: "office"}, Spec: v1alpha1.ScheduledPoolSpec{
+		ClusterName: "dev-1", Selector: &metav1.LabelSelector{}, Schedule: v1alpha1.Schedule{DaysOfWeek: []string{"mon-fri"}, HoursOfDay: []string{"8-17"}},
+		Inside: &v1alpha1.PoolSize{Replicas: new(int32(3))}, Outside: v1alpha1.PoolSize{Replicas: new(int32(0))},
+	}}
+	for scaledTo, want := range map[int32][]int32{1: {1, 3, 0}, 5: {5, 5, 0}} {
+		g := NewWithT(t)
+		var state State
+		replicasAt := func(hour int) int32 {
+			evaluator := Evaluator{Reader: readerOf(g, sp, b), Now: monday(hour)}
+			sources, err := evaluator.Sources(t.Context(), Of(&clusterv1.MachineDeployment{Spec: clusterv1.MachineDeploymentSpec{ClusterName: "dev-1"}}))
+			g.Expect(err).NotTo(HaveOccurred())
+			state = Decide(Input{State: state, Sources: sources, Now: evaluator.Now}).State
+			return state.Replicas
+		}
+		g.Expect(replicasAt(17)).To(Equal(int32(3)))
+		state.Replicas = scaledTo
+		state.seen.Next = nextTransition{At: metav1.NewTime(monday(42))}
+		g.Expect([]int32{replicasAt(20), replicasAt(32), replicasAt(42)}).To(Equal(want))
+	}
+}

@@ -122,12 +122,12 @@ func (t Target) largestSource() Source {
 	})
 }
 
-// afterTransition returns the sizes that apply at t.Until.
-func (t Target) afterTransition() Target {
+// afterTransition returns the sizes that apply after the next transition, which is at the given time.
+func (t Target) afterTransition(at time.Time) Target {
 	sources := slices.Clone(t.Sources)
 	for i, s := range sources {
 		switch {
-		case !s.State.Until.Equal(t.Until):
+		case !s.State.Until.Equal(at):
 		case s.isActive():
 			sources[i].State.Wants = schedule.Off
 		default:

@@ -200,16 +200,22 @@ func (c situation) growEarly(s State, size Size, replicas int32) State {
 func (c situation) follow(s State) State {
 	switch {
 	case c.due:
-		return c.apply(s)
+		s = c.apply(s)
 	case s.GracePeriod != nil, c.in.Reset:
-		return c.resize(s)
-	case c.isStartedBelowMinimum(s):
-		s.Replicas = c.Wanted.Min
+		s = c.resize(s)
+	}
+	if c.isStartedBelowMinimum(s) {
+		s.Replicas = c.startedReplicas()
 	}
 	return s
 }
 
-func (c situation) isStartedBelowMinimum(s State) bool { return c.started && s.Replicas < c.Wanted.Min }
+func (c situation) isStartedBelowMinimum(s State) bool {
+	return c.started && s.Replicas < c.startedReplicas()
+}
+
+// startedReplicas returns the minimum that a start restores. It includes the pool's own replicas if a schedule only raises them.
+func (c situation) startedReplicas() int32 { return max(c.Wanted.Min, c.fewestReplicas()) }
 
 // apply starts to give the pool a new size. That overrides manual scaling, with three exceptions: waking, the start of a
 // Booking and the opening of a window without an outside size do not lower the replicas.

@@ -106,7 +106,7 @@ func (d Decision) IsSettling() bool { return d.in.Now.Before(d.seen.Settling.Unt
 func (d Decision) Until() time.Time {
 	times := []time.Time{d.GraceEnd(), d.NodeLookupEnd(), d.seen.Settling.Until.Time, d.hold.Until.Time, d.nextNotice}
 	for _, s := range d.in.Sources {
-		times = append(times, s.State.Until)
+		times = append(times, s.nextTransition())
 	}
 	return requeue.Next(d.in.Now, times...)
 }

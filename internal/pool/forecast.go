@@ -49,7 +49,7 @@ func (d Decision) nextInput() Input {
 func decideLater(in Input) Decision {
 	in.Sources = slices.Clone(in.Sources)
 	for i, s := range in.Sources {
-		if s.State.Until.Equal(in.Now) {
+		if s.nextTransition().Equal(in.Now) {
 			in.Sources[i] = s.at(in.Now)
 		}
 	}

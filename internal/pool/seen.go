@@ -24,6 +24,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
@@ -121,7 +122,8 @@ type seenOverride struct {
 	Until int64 `json:"until"`
 }
 
-// nextTransition is the time and the size of the next transition of the settled schedules.
+// nextTransition is the time and the size of the next transition of the settled schedules. During a Booking, a regular
+// transition counts although it may keep the size. Earlier releases store the end of the Booking instead.
 type nextTransition struct {
 	At  metav1.Time `json:"at"`
 	Min int32       `json:"min,omitempty"`
@@ -130,12 +132,18 @@ type nextTransition struct {
 }
 
 func (t Target) nextTransition() nextTransition {
-	if t.Until.IsZero() {
+	var at time.Time
+	for _, s := range t.Sources {
+		at = requeue.Earliest(at, s.nextTransition())
+	}
+	if at.IsZero() {
 		return nextTransition{}
 	}
-	then := t.afterTransition()
-	return nextTransition{At: metav1.NewTime(t.Until), Min: then.Size.Min, Max: then.Size.Max, Own: then.Own}
+	then := t.afterTransition(at)
+	return nextTransition{At: metav1.NewTime(at), Min: then.Size.Min, Max: then.Size.Max, Own: then.Own}
 }
+
+func (n nextTransition) size() Size { return Size{Min: n.Min, Max: n.Max} }
 
 func (n nextTransition) hasPassed(now time.Time) bool {
 	return !n.At.IsZero() && !now.Before(n.At.Time)
@@ -148,7 +156,7 @@ func (n nextTransition) isNow(now time.Time) bool {
 
 // allows reports whether the target is at least as large as this size.
 func (n nextTransition) allows(t Target) bool {
-	return t.Own == n.Own && t.Size.Covers(Size{Min: n.Min, Max: n.Max})
+	return t.Own == n.Own && t.Size.Covers(n.size())
 }
 
 // isLatest reports whether the target results from this transition, and not from a later one.

@@ -43,7 +43,7 @@ type news struct {
 	due bool
 	// transition is true if a schedule with an outside size has opened or closed, or a user has stopped the pool.
 	transition bool
-	// started is true if a user has started a schedule.
+	// started is true if a user has started a schedule, or a regular window may have opened or closed during a Booking.
 	started bool
 	// expected is true if the settled schedules would have asked for this size, or a smaller one, from this minute on.
 	expected bool
@@ -79,7 +79,9 @@ func readNews(stored State, goal Goal, in Input) (State, news) {
 	s.seen.Overrides = overrides.current
 	n.requested = len(edits) == 0 && overrides.confirm(s.seen.Settling.Changed, target)
 	if known {
-		n.started = overrides.started
+		settles := s.seen.Settling.inProgress() && !n.unsettled
+		regularMayHaveChanged := stored.seen.Next.hasPassed(in.Now) || overrides.resumed || settles
+		n.started = overrides.started || regularMayHaveChanged && target.hasBegunBooking(in.Now)
 		n.transition = n.transition || overrides.stopPool(s, target)
 	}
 	n.due = goal.isDue(s, n.transition)
@@ -89,7 +91,13 @@ func readNews(stored State, goal Goal, in Input) (State, news) {
 // hasNewTransition reports whether the clock has passed a transition. An edit can move the previous transition, which
 // is no new one. Earlier releases do not store the next one.
 func (s State) hasNewTransition(t Target) bool {
-	return t.Since.After(s.Applied.Since) && (!s.seen.exists() || s.seen.Next.hasPassed(t.Since))
+	var since time.Time
+	for _, source := range t.Sources {
+		if !source.OnlyRaises && !source.isBridged() {
+			since = latest(since, source.lastTransition())
+		}
+	}
+	return since.After(s.Applied.Since) && (!s.seen.exists() || s.seen.Next.hasPassed(since))
 }
 
 // isDue reports whether the wanted size has yet to be applied.

@@ -65,11 +65,11 @@ type Source struct {
 	LearnsLeadTime bool
 
 	plan *schedule.Plan
-	// regular is the plan without its Bookings, and regularSince is its previous transition. They are only set if
-	// the schedule has Bookings. isBooked is true if the schedule is active only because of them.
-	regular      *schedule.Plan
-	regularSince time.Time
-	isBooked     bool
+	// regular is the plan without its Bookings, and regularSince and regularUntil are its previous and next transition.
+	// They are only set if the schedule has Bookings. isBooked is true if the schedule is active only because of them.
+	regular                    *schedule.Plan
+	regularSince, regularUntil time.Time
+	isBooked                   bool
 }
 
 // String names the schedule for messages.
@@ -206,6 +206,7 @@ func (s Source) at(t time.Time) Source {
 	}
 	if s.regular != nil {
 		s.regularSince, _ = s.regular.Previous(t)
+		s.regularUntil, _ = s.regular.Next(t)
 		s.isBooked = s.isActive() && !s.regular.Active(t)
 	}
 	return s

@@ -94,6 +94,11 @@ func (p *Plan) Bookings() []*v1alpha1.Booking {
 	return all
 }
 
+// IsBookedBefore reports whether a Booking of the plan begins at or before t.
+func (p *Plan) IsBookedBefore(t time.Time) bool {
+	return len(p.booked) > 0 && p.booked[0].from <= t.Unix()
+}
+
 // inWindow reports whether the timeline or a Booking is active at the given Unix time.
 func (p *Plan) inWindow(unix int64) bool {
 	_, isBooked := p.booked.search(unix)

@@ -145,3 +145,21 @@ func bookingsOnlyAdd(h *history) string {
 	}
 	return "the pool shrank although no Booking that it needed was withdrawn"
 }
+
+// bookingsRestoreTheMinimum checks the regular transitions during a Booking, including the one after which only the
+// Booking keeps the pool running.
+func bookingsRestoreTheMinimum(h *history) string {
+	if h.wish.frozen || !h.isUndisturbedSince(h.now.Now) {
+		return ""
+	}
+	before := h.before.withoutBookings().wish()
+	regular := h.now.withoutBookings().wish()
+	for slot, one := range h.now.enabled() {
+		isSuperseded := h.wish.explicit && !one.inside.Set
+		isBooked := h.wish.active[slot] && h.now.isBooked(slot, one) && !isSuperseded
+		if isBooked && before.active[slot] != regular.active[slot] && h.now.Replicas < h.wish.size.Min {
+			return "a regular transition during a Booking has not restored the scheduled minimum"
+		}
+	}
+	return ""
+}

@@ -86,3 +86,74 @@ func TestCancelledBookingGetsTheGracePeriod(t *testing.T) {
 	s.cancel(0)
 	expectSizes(t, s, "20:30:00 0")
 }
+
+func TestRegularTransitionsDuringABookingRestoreTheMinimum(t *testing.T) {
+	office := sized(byDay, exactly(3))
+	for name, row := range map[string]struct {
+		schedule spec
+		scaleAt  string
+		replicas int32
+		want     []string
+	}{
+		"the closing restores the minimum":    {office, "17:30:00", 1, []string{"17:30:00 1", "18:00:00 3", "18:00:00 0"}},
+		"the closing wakes an empty pool":     {office, "17:30:00", 0, []string{"17:30:00 0", "18:00:00 3", "18:00:00 0"}},
+		"the opening restores the minimum":    {office, "20:00:00", 1, []string{"20:00:00 1", "08:00:00 3", "18:00:00 0"}},
+		"added Machines stay until the end":   {office, "17:30:00", 5, []string{"17:30:00 5", "18:00:00 0"}},
+		"a hibernating pool keeps its growth": {hibernation, "17:30:00", 5, []string{"17:30:00 5", "18:00:00 0"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := settled(3, Size{}, row.schedule)
+			s.waitUntil("17:00:00")
+			s.book(0, 0, 21*time.Hour)
+			s.waitUntil(row.scaleAt)
+			s.scale(row.replicas)
+			s.waitForBookings()
+			s.waitUntil("18:00:00")
+			expectSizes(t, s, row.want...)
+		})
+	}
+}
+
+func TestStartOfBookedTimeRestoresTheMinimum(t *testing.T) {
+	for name, row := range map[string]struct {
+		act  func(*Sequence)
+		want string
+	}{
+		"after a start is resumed": {func(s *Sequence) { s.do("resume").overrides[0] = override{} }, "19:00:00 3"},
+		"after a start expires":    {func(s *Sequence) { s.waitUntil("20:00:00") }, "20:00:00 3"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := settled(3, Size{}, sized(byDay, exactly(3)))
+			s.override(0, true, 7*time.Hour)
+			s.scale(0)
+			s.book(0, 0, 21*time.Hour)
+			s.waitUntil("19:00:00")
+			row.act(s)
+			expectSizes(t, s, "13:00:00 0", row.want)
+		})
+	}
+	t.Run("after an edit closes the window", func(t *testing.T) {
+		s := settled(3, Size{}, sized(byDay, exactly(3)))
+		s.scale(0)
+		s.book(0, 0, 21*time.Hour)
+		s.apply(write{0, sized(inTheEvening, exactly(3))})
+		expectSizes(t, s, "13:00:00 0", "13:01:00 3")
+	})
+}
+
+func TestOpeningRestoresTheMinimumIfABookingEndsAtTheSameTime(t *testing.T) {
+	s := settled(3, Size{}, sized(byDay, exactly(3)))
+	s.book(0, 0, 19*time.Hour)
+	s.waitUntil("20:00:00")
+	s.scale(1)
+	s.waitForBookings()
+	expectSizes(t, s, "20:00:00 1", "08:00:00 3")
+}
+
+func TestBookedPeakRestoresTheOwnSizeWhenItsWindowCloses(t *testing.T) {
+	s := settled(4, between(0, 4), peak(byDay, 3))
+	s.book(0, 0, 7*time.Hour).bookings[0].byName = true
+	s.scale(0)
+	s.waitUntil("18:00:00")
+	expectSizes(t, s, "12:00:00 4 in 3-4", "13:00:00 0 in 3-4", "18:00:00 4 in 3-4")
+}

@@ -37,6 +37,7 @@ var (
 	stepChecks = []check{
 		{"no accidental removal", noAccidentalRemoval},
 		{"Bookings only add", bookingsOnlyAdd},
+		{"Bookings only add", bookingsRestoreTheMinimum},
 		{"work is protected", workIsProtected},
 		{"work is protected", removedNodesHadNotice},
 		{"usable Nodes stay", usableNodesStay},

@@ -145,7 +145,8 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 		h.overridden[slot] = h.overridden[slot] || overridden && next.overrides[slot] != h.before.overrides[slot]
 	}
 	h.hasCause = h.hasCause || edited || overridden || transition
-	if next.Text != "" || transition {
+	regularTransition := next.withoutBookings().wish().active != h.before.withoutBookings().wish().active
+	if next.Text != "" || transition || regularTransition {
 		h.disturbed, h.predicted = next.Now, next.predicted
 	}
 	h.raised = h.raised || h.wish.raised

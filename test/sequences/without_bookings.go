@@ -53,7 +53,8 @@ func (s *Sequence) waitForBookings() {
 // checkAgainst returns an error if the pool ever has fewer replicas than in the run without Bookings.
 //
 // Scaling during booked time means something else than scaling at the same time without it. For example, it changes the
-// own size of a pool that is awake, and lasts only until the Booking ends. From then on, only the scheduled minimum counts.
+// own size of a pool that is awake, and lasts only until the Booking ends. From then on, the pool must only get its
+// scheduled minimum whenever a transition restores it in the other run.
 func (trace Trace) checkAgainst(regular Trace) error {
 	var times []time.Time
 	for _, m := range slices.Concat(trace, regular) {
@@ -65,7 +66,10 @@ func (trace Trace) checkAgainst(regular Trace) error {
 		without := regular.until(now)
 		got := with.last().Replicas
 		want := without.last().Replicas
-		if with.differsWhenScaled(without) {
+		if with.differsWhenScaled(without) || with.hadLongerGracePeriod() && without.last().hasSurplus() {
+			if !without.growsAtTransition(now) {
+				continue
+			}
 			want = min(want, without.last().wish().size.Min)
 		}
 		if got < want {
@@ -96,6 +100,24 @@ func (trace Trace) scalings() (before Trace) {
 		}
 	}
 	return before
+}
+
+// hadLongerGracePeriod reports whether an edit has shortened the grace period. A scale-down that a Booking delayed then
+// gets the shorter one, whereas the other run may keep its surplus Machines for the period that had begun.
+func (trace Trace) hadLongerGracePeriod() bool {
+	return slices.ContainsFunc(trace, func(m Moment) bool { return m.longest().grace > trace.last().longest().grace })
+}
+
+func (m Moment) hasSurplus() bool { return m.Replicas > m.wish().size.Max }
+
+// growsAtTransition reports whether the trace ends with a transition at the given time that raised the replicas.
+func (trace Trace) growsAtTransition(now time.Time) bool {
+	last := trace.last()
+	if last.Text != "" || !last.Now.Equal(now) {
+		return false
+	}
+	before := trace[len(trace)-2]
+	return last.wish().active != before.wish().active && last.Replicas > before.Replicas
 }
 
 func (trace Trace) last() Moment { return trace[len(trace)-1] }
