@@ -72,7 +72,7 @@ const (
 	// ScaleFromZeroReason: the window opens with zero replicas, and neither the pool nor its infrastructure
 	// template has capacity data for the cluster-autoscaler.
 	ScaleFromZeroReason = "ScaleFromZero"
-	// NoSizeToRestoreReason: the saved size of a hibernating pool is zero, missing or invalid, so its window has no Nodes.
+	// NoSizeToRestoreReason: the saved size of a hibernating pool is missing or invalid, so its window has no Nodes.
 	// Or the own size of a pool was lost, because the pool was replaced, or lost its last schedule while that had raised it.
 	NoSizeToRestoreReason = "NoSizeToRestore"
 	// HibernationSupersededReason: a schedule without inside has no effect, because another one has both sizes.

@@ -25,18 +25,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// IsEmptyWhileAwake reports whether a hibernating pool has no size during its window.
-func (d Decision) IsEmptyWhileAwake() bool { return d.IsAwake && d.Target.Hibernates && d.Limit() == 0 }
-
 // WantedNodes returns the number of Nodes without which the pool is not Ready. This is the scheduled minimum, so
 // that Ready does not change whenever the autoscaler adds a Node. If the minimum is zero, the first Node that the
 // autoscaler requests also counts.
 func (d Decision) WantedNodes() int32 {
 	wanted := max(d.Wanted.Min, min(d.in.State.Replicas, d.Wanted.Max, 1))
-	switch {
-	case d.IsEmptyWhileAwake():
-		return 1
-	case d.Waiting && d.Target.Own:
+	if d.Waiting && d.Target.Own {
 		return min(wanted, d.Replicas)
 	}
 	return wanted

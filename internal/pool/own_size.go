@@ -113,14 +113,18 @@ func (g Goal) withoutUnusedBounds(s State) State {
 }
 
 // trackLostSize returns the value for [seen.LostSize]. Replacing a pool removes its stored state, and Cluster API sets
-// omitted replicas to a default. That default stands in for the pool's own size until someone scales the pool.
+// omitted replicas to a default. That default stands in for the pool's own size until someone scales the pool. A
+// sleeping pool without a saved size has lost it too, whereas a saved size of 0 is a size like any other.
 func (g Goal) trackLostSize(in Input) *int32 {
 	bounds, _ := in.State.Bounds.Size()
+	sleepsUnsaved := g.Target.Hibernates && in.State.Applied.Mode == Sized && in.State.Saved.Replicas == nil
 	switch {
 	case g.Target.precedence == bothSizes:
 		return nil
 	case in.stateLost && in.State.Replicas <= max(bounds.Min, 1):
 		return new(in.State.Replicas)
+	case sleepsUnsaved && max(g.Own.Replicas, g.Own.Size().Max) == 0:
+		return new(int32(0))
 	case ptr.Equal(in.State.seen.LostSize, &g.Own.Replicas):
 		return in.State.seen.LostSize
 	default:
@@ -132,6 +136,9 @@ func (g Goal) trackLostSize(in Input) *int32 {
 func (s State) LostSizeWarning() string {
 	if s.seen.LostSize == nil {
 		return ""
+	}
+	if *s.seen.LostSize == 0 {
+		return "The pool has no size to return to, because its saved size is missing: scale it up, set spec.inside, or exclude it from the schedule"
 	}
 	return fmt.Sprintf("The pool's own size is lost and is now %d, because an update removed the manager's annotations: "+
 		"scale the pool to the size that it needs, and do not update it with `kubectl replace` or Argo CD's Replace=true", *s.seen.LostSize)

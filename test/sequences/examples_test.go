@@ -335,3 +335,23 @@ func TestReplacedPoolReportsItsLostSizeUntilAUserScalesIt(t *testing.T) {
 		NewWithT(t).Expect([]string{trace[len(trace)-2].risk, trace[len(trace)-1].risk}).To(Equal([]string{pool.NoSizeToRestoreReason, ""}))
 	}
 }
+
+func TestPoolWhoseOwnSizeIsZeroIsAtItsSize(t *testing.T) {
+	s := settled(0, Size{}, hibernation)
+	s.waitUntil("19:00:00")
+	s.book(0, 0, time.Hour)
+	s.waitUntil("09:00:00")
+	g := NewWithT(t)
+	g.Expect(expectSizes(t, s)).To(BeEmpty())
+	g.Expect(verify(t, t, s)[1:]).To(HaveEach(HaveField("Ready", ContainElement("True/AtDesiredSize"))))
+}
+
+func TestPoolReportsAMissingSavedSizeUntilAUserScalesIt(t *testing.T) {
+	s := settled(3, Size{}, sized(byDay, exactly(3)))
+	s.waitUntil("20:00:00")
+	s.apply(write{0, hibernation})
+	s.waitUntil("09:00:00")
+	s.scale(3)
+	trace := verify(t, t, s)
+	NewWithT(t).Expect([]string{trace[len(trace)-2].risk, trace[len(trace)-1].risk}).To(Equal([]string{pool.NoSizeToRestoreReason, ""}))
+}

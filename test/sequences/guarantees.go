@@ -224,8 +224,9 @@ func statusIsTrue(h *history) string {
 	})
 	for slot, ready := range h.now.Ready {
 		hibernationIsActive := h.wish.own && h.wish.active[slot] && !enabled[slot].inside.Set
-		tooFew := h.now.ReadyNodes < max(h.wish.size.Min, h.fewestWhileHibernating()) || hibernationIsActive && h.now.ReadyNodes == 0 && !h.now.Bounds.Set
-		healthy := h.now.ReadyNodes == h.now.Replicas && h.now.Replicas >= h.now.Bounds.Min && (h.now.Replicas > 0 || !h.wish.own)
+		hasNoNode := h.now.Replicas > 0 && h.now.ReadyNodes == 0
+		tooFew := h.now.ReadyNodes < max(h.wish.size.Min, h.fewestWhileHibernating()) || hibernationIsActive && hasNoNode && !h.now.Bounds.Set
+		healthy := h.now.ReadyNodes == h.now.Replicas && h.now.Replicas >= h.now.Bounds.Min
 		switch {
 		case enabled[slot].hours == hours{}, stuck && ready == "False/"+v1alpha1.HostNotDeletedReason:
 		case tooFew:

@@ -242,11 +242,8 @@ func describePause(p observedPool) string {
 }
 
 func describeManualScaleDown(p observedPool) string {
-	switch {
-	case p.decision.Due || p.decision.Replicas >= p.decision.WantedNodes():
+	if p.decision.Due || p.decision.Replicas >= p.decision.WantedNodes() {
 		return ""
-	case p.decision.IsEmptyWhileAwake():
-		return "the pool has 0 replicas while the schedule is active, and hibernation only restores the previous size. Scale the pool up, or set spec.inside"
 	}
 	return fmt.Sprintf("a user or another controller set the replicas to %d, below the scheduled size of %s. Scale the pool up, or wait for the next schedule transition",
 		p.Replicas(), p.decision.Wanted)

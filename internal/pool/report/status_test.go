@@ -62,14 +62,14 @@ func TestReadyCondition(t *testing.T) {
 			empty := f.md.DeepCopy()
 			empty.Name, *empty.Spec.Replicas = "empty", 0
 			f.others = append(f.others, empty)
-		}, "False/ScaledByOthers: MachineDeployment empty: the pool has 0 replicas", false},
+		}, "True/AtDesiredSize: 2 of 2 Nodes", false},
 		{"the grace period has started", func(f *fixture) {
 			f.now = evening
 			f.apply("0", 2)
 			f.md.Annotations[pool.GracePeriodAnnotation] = "2"
 		}, "True/ScalingDown: .*grace period", false},
 		{"a hibernated pool is waking up", func(f *fixture) { f.sp.Spec.Inside = nil; f.apply("awake", 5) }, "False/ScalingUp: .*2 of 5", false},
-		{"hibernation has no size to restore", func(f *fixture) { f.sp.Spec.Inside = nil; f.apply("awake", 0) }, "False/ScaledByOthers: .*set spec.inside", false},
+		{"the pool's own size is 0", func(f *fixture) { f.sp.Spec.Inside = nil; f.apply("awake", 0); f.setReadyMachines(0) }, "True/AtDesiredSize", false},
 		{"a closing taint cannot be removed", func(f *fixture) {
 			pool.Shutdown{Stage: pool.Reopening, Problem: "rejected"}.SetOn(&f.machines[0].ObjectMeta)
 		}, "False/ScalingUp: .*shutdown taints .* office-0: rejected", false},
@@ -182,9 +182,8 @@ func TestRecordStartLearnsTheLeadTimeWhenTheWindowCloses(t *testing.T) {
 
 func TestStatusWarnsAboutAWindowWithoutNodes(t *testing.T) {
 	for cause, change := range map[string]func(*fixture){
-		"hibernation only restores": func(f *fixture) { f.sp.Spec.Inside = nil; f.apply("awake", 0) },
-		"is paused":                 func(f *fixture) { f.apply("0", 0); f.md.Annotations[clusterv1.PausedAnnotation] = "" },
-		"set the replicas to 0":     func(f *fixture) { f.apply("2", 0) },
+		"is paused":             func(f *fixture) { f.apply("0", 0); f.md.Annotations[clusterv1.PausedAnnotation] = "" },
+		"set the replicas to 0": func(f *fixture) { f.apply("2", 0) },
 	} {
 		f := newFixture(t)
 		f.setReadyMachines(0)

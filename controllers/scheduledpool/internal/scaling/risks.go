@@ -135,17 +135,11 @@ func (o *observed) supersededRisk() string {
 }
 
 func (o *observed) savedSizeRisk() string {
-	switch own, invalid := o.scheduled.Own, o.current.InvalidSavedSize(); {
-	case o.scheduled.LostSizeWarning() != "":
-		return o.scheduled.LostSizeWarning()
-	case !o.target.Hibernates:
-		return ""
-	case invalid != "":
+	invalid := o.current.InvalidSavedSize()
+	if o.target.Hibernates && invalid != "" {
 		return "The pool cannot wake, because the " + invalid
-	case own.Replicas > 0 || own.Size().Max > 0:
-		return ""
 	}
-	return "The pool has no size to return to, so its windows have no Nodes: scale it up, set spec.inside, or exclude it from the schedule"
+	return o.scheduled.LostSizeWarning()
 }
 
 func (o *observed) templateRisk() string {

@@ -149,7 +149,7 @@ func TestRiskConditionPutsARiskThatPreventsTheStartBeforeLesserOnes(t *testing.T
 	l := lookupsOf(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "manager"}, Spec: corev1.PodSpec{NodeName: "a"}})
 	for reason, cause := range map[string]func(*fixture){
 		pool.PoolVersionSkewReason: func(f *fixture) { f.md.Spec.Template.Spec.Version = "v1.35.0" },
-		pool.NoSizeToRestoreReason: func(f *fixture) { *f.md.Spec.Replicas = 0 },
+		pool.NoSizeToRestoreReason: func(f *fixture) { f.md.Annotations[pool.SavedReplicasAnnotation] = "many" },
 		pool.PoolTemplateMissingReason: func(f *fixture) {
 			conditions.Set(f.md, metav1.Condition{Type: clusterv1.ScalingUpCondition, Message: "Scaling up would be blocked because HostMachineTemplate does not exist"})
 		},
