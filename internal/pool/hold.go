@@ -34,7 +34,8 @@ import (
 //   - While the first Nodes of a pool start. It counts starting Nodes only if it requested them itself, so it would
 //     add the same number again: https://github.com/kubernetes/autoscaler/issues/9360.
 //   - During a shutdown notice. It does not know that a new Node would get the same taints. The minimum is held up
-//     too, because it would remove such a Node as unneeded, and then add another one for the same Pods.
+//     too, because it would remove such a Node as unneeded, and then add another one for the same Pods. A pool
+//     that wakes during its notice has no Node to protect, and keeps its bounds for the Pods that tolerate the taints.
 
 // hold is the value of [OpeningAnnotation] or [NoticeAnnotation].
 type hold struct {
@@ -42,7 +43,7 @@ type hold struct {
 	HeldAt int32       `json:"heldAt"`
 	Max    int32       `json:"max"`
 	Until  metav1.Time `json:"until"`
-	// Lifted is true if a user has ended the hold, so that it must not start again.
+	// Lifted is true if the hold must not start, because a user has ended it or the pool woke during the notice.
 	Lifted bool `json:"lifted,omitempty"`
 	// Minimum is nil if only the maximum is held.
 	Minimum *heldMinimum `json:"minimum,omitempty"`
@@ -162,12 +163,24 @@ func (d Decision) heldDuringNotice() State {
 	}
 	last := slices.MinFunc(removals, func(a, b Removal) int { return cmp.Compare(a.Remaining, b.Remaining) })
 	upper := max(s.Replicas, s.Size().Min, last.Remaining, 1)
+	if d.wakesFrom(last.Remaining) {
+		s.hold = hold{HeldAt: upper, Max: s.Size().Max, Until: metav1.NewTime(last.Drain), Lifted: true, annotation: NoticeAnnotation}
+		return s
+	}
 	// A user may have scaled the pool above its scheduled size. A rollback must not apply that size again.
 	withinAppliedSize := s.Replicas <= s.appliedSize().Max && s.GracePeriod == nil
 	if s.Replicas > last.Remaining && withinAppliedSize {
 		return s.heldAt(s.Replicas, upper, last.Drain, NoticeAnnotation)
 	}
 	return s.heldAt(0, upper, last.Drain, NoticeAnnotation)
+}
+
+// wakesFrom reports whether the first Nodes of the pool have just started, or its maximum rises while it has at most the
+// given replicas.
+func (d Decision) wakesFrom(replicas int32) bool {
+	before := d.in.State
+	maximumRises := d.Size().Max > before.withoutHold().Size().Max
+	return before.isOpening() || maximumRises && before.Replicas <= replicas
 }
 
 // removal returns a removal that continues the hold.

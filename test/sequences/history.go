@@ -63,6 +63,8 @@ type history struct {
 	// acted is the time of the last action, and openUntil the last time at which each Machine had no notice.
 	acted     time.Time
 	openUntil map[types.UID]time.Time
+	// wokeDuringNotice is true if the pool had no Node to protect when its notice began.
+	wokeDuringNotice bool
 }
 
 // Check returns the first violation of a guarantee, with the steps that led to it.

@@ -40,6 +40,9 @@ func (h *history) trackNotices() {
 	if h.now.Text != "" || grew { // In the model, new Machines look like the others at once.
 		h.acted = h.now.Now
 	}
+	fewest, mayHaveBegun := h.now.fewestReplicasSoon()
+	woke := h.before.ReadyNodes <= fewest && (h.now.Bounds.Max > h.before.Bounds.Max || h.now.Replicas > h.before.Replicas)
+	h.wokeDuringNotice = mayHaveBegun && (h.wokeDuringNotice || woke)
 	for _, m := range h.before.machines {
 		if !m.notified {
 			h.openUntil[m.uid] = h.now.Now
@@ -74,6 +77,7 @@ func noticesHaveACause(h *history) string {
 	case h.now.NotifiedNodes == 0:
 	case !found || h.now.NotifiedNodes > h.now.Replicas-fewest:
 		return "a Node that stays has a notice"
+	case h.wokeDuringNotice:
 	case h.now.Bounds.Max > max(h.now.Replicas, h.now.Bounds.Min) && !h.scaledByHand:
 		return "the autoscaler can replace the Nodes that have a notice"
 	case h.now.Bounds.Set && h.now.Bounds.Min < h.now.Replicas && !h.scaledByHand && h.now.Replicas <= h.now.Bounds.Max:

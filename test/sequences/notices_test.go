@@ -103,3 +103,23 @@ func TestNoticeStaysOnOneOfTwoClosedNodes(t *testing.T) {
 	s := settled(2, Size{}, hibernation.withNotice().withGracePeriod().withGrace(4*time.Hour), peak(hours{21, 23}, 1))
 	expectNotices(t, s, "20:00 1 of 2", "22:00 0 of 1")
 }
+
+func TestPoolThatWakesDuringItsNoticeKeepsItsScheduledMaximum(t *testing.T) {
+	for _, row := range []struct {
+		inside Size
+		want   []string
+	}{
+		{between(0, 5), []string{"19:00:00 0 in 0-5", "19:30:00 4 in 0-5"}},
+		{between(2, 5), []string{"19:00:00 2 in 2-5", "19:30:00 4 in 2-5"}},
+	} {
+		s := newSequence(0, Size{})
+		s.waitUntil("18:30:00")
+		s.apply(write{0, sized(byDay, row.inside).withNotice()})
+		s.waitUntil("19:00:00")
+		s.book(0, 0, notice)
+		s.waitUntil("19:30:00")
+		s.scale(4)
+		s.waitUntil("21:00:00")
+		expectSizes(t, s, append(row.want, "21:00:00 0 in 0-0")...)
+	}
+}
