@@ -41,6 +41,7 @@ func (o observed) measureOutcome() *v1alpha1.Outcome {
 	if o.isScheduledToRun() {
 		seen.WantedNodes, seen.MissingSince = 1, o.nodeMissingSince()
 		seen.Window = outcome.Window{Start: o.toRealTime(o.lastTransition), Opens: o.toRealTime(o.windowOpens), End: o.toRealTime(o.nextCleanup)}
+		seen.Window.LeadTime = o.earlyStart()
 	}
 	if o.hasUsableNode() {
 		seen.ReadyNodes = 1

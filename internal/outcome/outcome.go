@@ -68,6 +68,10 @@ func Measure(previous *v1alpha1.Outcome, seen Observation, now time.Time) *v1alp
 	if before.MissingNodes != nil && before.MissingNodes.Overdue {
 		seen.Window.Opens = time.Time{} // The next early start does not excuse a failure that was already reported.
 	}
+	nodeLost := before.NodeLost || seen.ReadyNodes < ReadyNodes(previous)
+	if nodeLost {
+		seen.Window.LeadTime = 0 // It is the time for a start, and must not delay the report of a failure.
+	}
 	deletionDeadline := func(since time.Time) time.Time { return since.Add(seen.DeletionTimeout + ProgressDeadline) }
 	o := &v1alpha1.Outcome{
 		WantedNodes:   seen.WantedNodes,
@@ -75,7 +79,7 @@ func Measure(previous *v1alpha1.Outcome, seen Observation, now time.Time) *v1alp
 		UnwantedHosts: track(before.UnwantedHosts, seen.UnwantedHosts, seen.UnwantedSince, deletionDeadline, now),
 	}
 	if o.MissingNodes != nil {
-		o.NodeLost = before.NodeLost || seen.ReadyNodes < ReadyNodes(previous)
+		o.NodeLost = nodeLost
 		o.Replacements = before.Replacements + seen.Replacements
 	}
 	return o

@@ -83,9 +83,17 @@ func TestMeasureFitsTheDeadlineToTheWindow(t *testing.T) {
 		"the end of a short window": {Window{Start: at(-10), End: at(1)}, 1},
 		"the end of a long window":  {Window{Start: at(-60), End: at(5)}, 20},
 		"a window without an end":   {Window{Start: start}, 20},
+		"a long lead time":          {Window{LeadTime: 30 * time.Minute}, 30},
+		"a short lead time":         {Window{LeadTime: 5 * time.Minute}, 20},
 	} {
 		NewWithT(t).Expect(NextDeadline(Measure(nil, Observation{WantedNodes: 1, Window: row.window}, start))).To(Equal(at(row.deadline)), name)
 	}
 	overdue := Measure(nil, Observation{WantedNodes: 1, MissingSince: start}, at(30))
 	NewWithT(t).Expect(Overdue(Measure(overdue, Observation{WantedNodes: 1, Window: Window{Opens: at(60)}}, at(31)))).NotTo(BeNil())
+}
+
+func TestMeasureDoesNotAllowTheLeadTimeForALostNode(t *testing.T) {
+	running := Measure(nil, Observation{WantedNodes: 1, ReadyNodes: 1}, start)
+	lost := Measure(running, Observation{WantedNodes: 1, Window: Window{LeadTime: time.Hour}}, start)
+	NewWithT(t).Expect(NextDeadline(lost)).To(Equal(start.Add(ProgressDeadline)))
 }

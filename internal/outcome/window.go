@@ -27,6 +27,9 @@ type Window struct {
 	Start, End time.Time
 	// Opens is the end of an early start that is in progress.
 	Opens time.Time
+	// LeadTime is the value of startEarly. Hosts need that long even if they could not start early, as for a Booking
+	// that applies at once.
+	LeadTime time.Duration
 }
 
 // deadline returns the time at which a Node that has been missing since the given time is overdue.
@@ -36,5 +39,5 @@ func (w Window) deadline(since time.Time) time.Time {
 		// The usual deadline would never be reached.
 		allowed = min(max(w.End.Sub(since)-reportTime, reportTime), allowed)
 	}
-	return since.Add(max(allowed, w.Opens.Sub(since)))
+	return since.Add(max(allowed, w.LeadTime, w.Opens.Sub(since)))
 }

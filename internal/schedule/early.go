@@ -45,6 +45,9 @@ func (p *Plan) WithEarlyStart(early time.Duration) *Plan {
 	return &changed
 }
 
+// LeadTime returns how long before each window the schedule becomes active.
+func (p *Plan) LeadTime() time.Duration { return time.Duration(p.early) * time.Second }
+
 // activeOnTimeline reports whether the schedule is active at the given Unix time, ignoring Bookings, startEarly
 // and overrides.
 func (p *Plan) activeOnTimeline(unix int64) bool { return p.timeline.active(p.wallSeconds(unix)) }

@@ -27,6 +27,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -67,16 +68,24 @@ func measure(all []observedPool, now time.Time) {
 
 // window combines the active schedules of the pool. An early start or a short window changes the deadline of missing
 // Nodes only if no other schedule needs them now, or for longer.
-func (p observedPool) window() (w outcome.Window) {
-	if p.ReadyNodes < p.decision.Target.Outside.Min {
-		return w
+func (p observedPool) window() outcome.Window {
+	active := slices.DeleteFunc(slices.Clone(p.decision.Target.Sources), func(s pool.Source) bool { return s.State.Wants != schedule.On })
+	if len(active) == 0 || p.ReadyNodes < p.decision.Target.Outside.Min {
+		return outcome.Window{}
 	}
+	w := combinedPeriod(active)
+	w.LeadTime = active[0].Plan().LeadTime()
+	for _, source := range active {
+		w.LeadTime = min(w.LeadTime, source.Plan().LeadTime())
+	}
+	return w
+}
+
+// combinedPeriod returns the times of a window that covers active schedules. They are zero if one has no start or no end.
+func combinedPeriod(active []pool.Source) (w outcome.Window) {
 	early := true
-	for _, source := range p.decision.Target.Sources {
+	for _, source := range active {
 		state := source.State
-		if state.Wants != schedule.On {
-			continue
-		}
 		if state.Opens.IsZero() && (state.Since.IsZero() || state.Until.IsZero()) {
 			return outcome.Window{}
 		}

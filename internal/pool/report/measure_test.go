@@ -38,6 +38,13 @@ func TestStatusReportsMissingNodesAtTheDeadlineOfTheirWindow(t *testing.T) {
 			other.Name, other.Spec.StartEarly, other.Spec.Schedule.HoursOfDay = "dawn", "", []string{"5-9"}
 			f.others = append(f.others, other)
 		}, 20 * time.Minute},
+		"a Booking without a start": {func(f *fixture) {
+			f.sp.Spec.Schedule = v1alpha1.Schedule{OnDemand: true}
+			f.others = append(f.others, &v1alpha1.Booking{
+				ObjectMeta: named("job"),
+				Spec:       v1alpha1.BookingSpec{ClusterName: f.md.Spec.ClusterName, Until: metav1.NewTime(morning.Add(time.Hour))},
+			})
+		}, 45 * time.Minute},
 		"a short window": {func(f *fixture) {
 			f.sp.Spec.StartEarly, f.sp.Spec.Schedule = "", v1alpha1.Schedule{Windows: []v1alpha1.Window{{Days: []string{"mon-sun"}, Start: "07:15", End: "07:30"}}}
 		}, 14 * time.Minute},
