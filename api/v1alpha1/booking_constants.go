@@ -18,16 +18,16 @@ package v1alpha1
 
 // Reasons of Ready on a Booking.
 const (
-	// BookingNodesReadyReason: the Booking has begun, and its Nodes are Ready and accept Pods. Ready is True.
+	// BookingNodesReadyReason: the Booking has begun, and the Nodes that it adds, if any, accept Pods. Ready is True.
 	BookingNodesReadyReason = "NodesReady"
 	// BookingUpcomingReason: spec.from is in the future. The message names what will run, or what would prevent it.
 	BookingUpcomingReason = "Upcoming"
-	// BookingStartingReason: the Booking has begun, and its Nodes are not usable yet.
+	// BookingStartingReason: the Booking has begun, and its Nodes are not usable yet. This wait has no deadline.
 	BookingStartingReason = "Starting"
 	// BookingEndedReason: spec.until has passed. The manager deletes the Booking a day later.
 	BookingEndedReason = "Ended"
-	// BookingNothingMatchesReason: the Cluster has no schedule to which the Booking can add hours. The message
-	// names the field to correct.
+	// BookingNothingMatchesReason: the Cluster has no schedule to which the Booking can add hours. Ready is True if
+	// the Booking names no schedule. Otherwise, the message names the field to correct.
 	BookingNothingMatchesReason = "NothingMatches"
 	// BookingLimitExceededReason: the Cluster has 1,000 other Bookings that start earlier and have not ended. This
 	// Booking has no effect until enough of them end or are deleted.

@@ -38,6 +38,7 @@ func TestReconcilerReportsWhetherTheBookedNodesAreUsable(t *testing.T) {
 	asleep := func(f *fixture) {
 		f.workers.Spec.Replicas = new(int32(0))
 		f.workers.Annotations = pool.State{Applied: pool.Applied{Mode: pool.Sized, Since: evening}}.Annotations()
+		f.workers.Status.ReadyReplicas = nil
 		f.machine.Labels = nil
 	}
 	stillShrinking := func(f *fixture) {
@@ -77,26 +78,26 @@ func TestReconcilerReportsWhetherTheBookedNodesAreUsable(t *testing.T) {
 		"False/Starting: .*waiting for the manager":            {asleep},
 		"False/Starting: .*Node a is cordoned":                 {cordoned},
 		"False/Starting: .*scale the MachineSets up":           {stillShrinking},
-		"False/NodeMissing: .*Node a is cordoned":              {cordoned, overdue},
+		"False/Starting: .*missing since .*a is cordoned":      {cordoned, overdue},
 		"False/ClusterUnreachable":                             {unreachable},
 		"False/Upcoming: .*21:00:00Z for MachineDeployment":    {later},
 		"False/Upcoming: .*would not start .* stopped by root": {later, stopped},
 		"False/OverriddenOff: .*stopped by root":               {stopped},
 		"True/SchedulePaused: .*Cluster dev-1 is paused":       {paused},
 		"False/SchedulePaused: .*Cluster dev-1 is paused":      {paused, asleep},
-		"True/Disabled":                                         {disabled},
-		"False/Disabled":                                        {disabled, asleep},
-		"False/InvalidSchedule: .*timezone":                     {asleep, func(f *fixture) { f.office.Spec.Schedule.Timezone = "Mars" }},
-		"False/Ended: spec.until, .* is in the past":            {func(f *fixture) { f.booking.Spec.Until = after(-time.Hour) }},
-		"False/InvalidSpec: spec.until: .*later than from":      {func(f *fixture) { f.booking.Spec.From = after(5 * time.Hour) }},
-		"False/InvalidSpec: spec.until: .*31 days":              {func(f *fixture) { f.booking.Spec.Until = after(745 * time.Hour) }},
-		"False/ClusterNotFound: spec.clusterName":               {func(f *fixture) { f.booking.Spec.ClusterName = "dev-9" }},
-		"False/NothingMatches: spec.clusterName: .*book a peak": {func(f *fixture) { f.office.Spec.Outside.Replicas = nil }},
-		"False/NothingMatches: spec.scheduledPool: no pool":     {byName, func(f *fixture) { f.office.Name = "renamed" }},
-		"False/NothingMatches: .*would remove Nodes":            {byName, func(f *fixture) { f.office.Spec.Outside.Replicas = new(int32(5)) }},
-		"False/NothingMatches: spec.scheduledMachine":           {desk(v1alpha1.ScheduledMachineSpec{ClusterName: "dev-2"})},
-		"False/KillSwitch":                                      {desk(v1alpha1.ScheduledMachineSpec{ClusterName: "dev-1", KillSwitch: true})},
-		"False/Reclaimed":                                       {desk(v1alpha1.ScheduledMachineSpec{ClusterName: "dev-1"}), reclaimed},
+		"True/Disabled":                                     {disabled},
+		"False/Disabled":                                    {disabled, asleep},
+		"False/InvalidSchedule: .*timezone":                 {asleep, func(f *fixture) { f.office.Spec.Schedule.Timezone = "Mars" }},
+		"False/Ended: spec.until, .* is in the past":        {func(f *fixture) { f.booking.Spec.Until = after(-time.Hour) }},
+		"False/InvalidSpec: spec.until: .*later than from":  {func(f *fixture) { f.booking.Spec.From = after(5 * time.Hour) }},
+		"False/InvalidSpec: spec.until: .*31 days":          {func(f *fixture) { f.booking.Spec.Until = after(745 * time.Hour) }},
+		"False/ClusterNotFound: spec.clusterName":           {func(f *fixture) { f.booking.Spec.ClusterName = "dev-9" }},
+		"True/NothingMatches: .*no schedule .*book a peak":  {func(f *fixture) { f.office.Spec.Outside.Replicas = nil }},
+		"False/NothingMatches: spec.scheduledPool: no pool": {byName, func(f *fixture) { f.office.Name = "renamed" }},
+		"False/NothingMatches: .*would remove Nodes":        {byName, func(f *fixture) { f.office.Spec.Outside.Replicas = new(int32(5)) }},
+		"False/NothingMatches: spec.scheduledMachine":       {desk(v1alpha1.ScheduledMachineSpec{ClusterName: "dev-2"})},
+		"False/KillSwitch":                                  {desk(v1alpha1.ScheduledMachineSpec{ClusterName: "dev-1", KillSwitch: true})},
+		"False/Reclaimed":                                   {desk(v1alpha1.ScheduledMachineSpec{ClusterName: "dev-1"}), reclaimed},
 	} {
 		t.Run(want, func(t *testing.T) {
 			f := newFixture(t)

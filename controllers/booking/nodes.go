@@ -19,6 +19,8 @@ package booking
 import (
 	"cmp"
 	"context"
+	"fmt"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -27,46 +29,134 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
-// judgeNodes reports whether the Nodes of a target are usable. The message is empty if there is nothing to add.
-func (o *observer) judgeNodes(ctx context.Context, cluster *clusterv1.Cluster, t *targets.Target) (metav1.Condition, error) {
+// A Booking's Ready condition answers the question of a job: have the Nodes that I woke arrived, and may my Pods use them?
+// The health of the other pools, and all deadlines, belong to the status of the ScheduledPool.
+
+// raisedSize returns the size that a Booking gives a pool. It returns false if the Booking has no Nodes to wait for there.
+func raisedSize(t *targets.Target, asked request) (pool.Size, bool) {
+	if t.Machine != nil { // The Booking names it.
+		return pool.Size{}, true
+	}
+	hasNoNode := t.Pool.ReadyReplicas() == 0
+	if len(t.Plans()) == 0 { // The schedule is invalid or disabled, and may have left the pool asleep.
+		return pool.Size{}, hasNoNode && t.Pool.State().Applied.Mode == pool.Sized
+	}
+	size, isRaised := t.Decision.RaisedSize(v1alpha1.BookingSpec{ScheduledPool: asked.ScheduledPool}, asked.waitsSince)
+	if isPinnedAndRunning(t) {
+		return size, isRaised && hasNoNode
+	}
+	return size, isRaised
+}
+
+// isPinnedAndRunning reports whether another owner keeps a pool above 0 replicas, like a pool without a schedule.
+func isPinnedAndRunning(t *targets.Target) bool {
+	return t.Suspension != nil && t.Suspension.Reason == pool.ReplicasPinnedReason && t.Pool.Replicas() > 0
+}
+
+// remarkOn returns the condition of a target whose Nodes are usable or not awaited. Its message is usually empty.
+func remarkOn(t *targets.Target) metav1.Condition {
+	if t.Suspension == nil {
+		return nodesReady(describeNotice(t.Decision))
+	}
+	ready := nodesReady(t.Suspension.Message)
+	ready.Reason = t.Suspension.Reason
+	return ready
+}
+
+// describeNotice explains which Pods a shutdown notice keeps off the Nodes of a pool, or returns "".
+func describeNotice(d pool.Decision) string {
+	notice := d.DescribeNotice()
+	if notice == "" {
+		return ""
+	}
+	return notice + ". " + adviseOnNotice(d.Target.Notices()[0], d.Policy())
+}
+
+// describeMachineNotice is like describeNotice for a ScheduledMachine.
+func (o *observer) describeMachineNotice(sm *v1alpha1.ScheduledMachine, plan *schedule.Plan) string {
+	notices := shutdown.ParseNotices(sm.Spec.ShutdownNotice)
+	policy := shutdown.ForMachine(sm.Spec)
+	now := o.evaluator.Now
+	begun, next := notices.At(policy.NextDrain(plan, time.Time{}, now), now)
+	o.changesAt(next)
+	if len(begun) == 0 {
+		return ""
+	}
+	return "The shutdown notice has begun. " + adviseOnNotice(notices[0], policy)
+}
+
+// adviseOnNotice names the toleration that Pods need, and the shortest Booking that starts without a notice.
+func adviseOnNotice(longest shutdown.Notice, policy shutdown.Policy) string {
+	advice := fmt.Sprintf("Pods that do not tolerate %s cannot start on the Nodes that shut down", longest.Key())
+	shortest := time.Duration(longest) - policy.GracePeriod
+	if shortest <= 0 {
+		return advice
+	}
+	return fmt.Sprintf("%s: book for more than %s", advice, shutdown.Notice(shortest))
+}
+
+// judge returns the condition of a target that a Booking raises to the given size.
+func (o *observer) judge(ctx context.Context, cluster *clusterv1.Cluster, t *targets.Target, size pool.Size) (metav1.Condition, error) {
+	var ready metav1.Condition
 	if t.Machine != nil {
-		return judgeMachine(t.Machine), nil
+		ready = judgeMachine(t.Machine, o.describeMachineNotice(t.Machine, t.Plans()[0]))
+	} else {
+		nodes, err := o.measure(ctx, cluster, t)
+		if err != nil {
+			return metav1.Condition{}, err
+		}
+		ready = judgePool(t, nodes, size)
+	}
+	obstacle := t.ObstacleAt(o.evaluator.Now)
+	if obstacle == nil || isPinnedAndRunning(t) {
+		return ready, nil
+	}
+	outranked := notReady(obstacle.Reason, obstacle.Message)
+	// These obstacles start nothing, but leave running Nodes usable.
+	switch obstacle.Reason {
+	case pool.SchedulePausedReason, pool.InvalidScheduleReason, v1alpha1.DisabledReason:
+		outranked.Status = ready.Status
+	}
+	return outranked, nil
+}
+
+// poolNodes is the measured state of a pool.
+type poolNodes struct {
+	v1alpha1.PoolStatus
+	// stillShrinks is true if Cluster API still deletes Machines for an earlier scale-down.
+	stillShrinks bool
+}
+
+// measure reads the Machines and Nodes of a pool, once for all Bookings.
+func (o *observer) measure(ctx context.Context, cluster *clusterv1.Cluster, t *targets.Target) (poolNodes, error) {
+	nodes, isKnown := o.measured[t.String()]
+	if isKnown {
+		return nodes, nil
 	}
 	previous, err := o.reportedOutcome(ctx, t.Pool)
 	if err != nil {
-		return metav1.Condition{}, err
+		return poolNodes{}, err
 	}
-	report, err := o.pools.Read(ctx, t.Pool, cluster, previous)
+	nodes.PoolStatus, err = o.pools.Read(ctx, t.Pool, cluster, previous)
 	if err != nil {
-		return metav1.Condition{}, err
+		return poolNodes{}, err
 	}
-	stillShrinks, err := t.Pool.MachineSetsAreBelow(ctx, o.evaluator.Reader, report.WantedNodes)
+	nodes.stillShrinks, err = t.Pool.MachineSetsAreBelow(ctx, o.evaluator.Reader, min(nodes.WantedNodes, t.Pool.Replicas()))
 	if err != nil {
-		return metav1.Condition{}, err
+		return poolNodes{}, err
 	}
-	o.changesAt(t.Decision.Until())
-	o.changesAt(outcome.NextDeadline(report.Outcome))
-
-	hasSize := !t.Decision.Due && t.Pool.Size().Max > 0
-	hasNodes := hasSize && report.ReadyNodes >= report.WantedNodes
-	switch {
-	case hasNodes && stillShrinks:
-		return notReady(v1alpha1.BookingStartingReason, "waiting for Cluster API to scale the MachineSets up again"), nil
-	case hasNodes:
-		return nodesReady(t.Decision.DescribeNotice()), nil
-	case health.RuleOf(report.Reason).Health >= health.Warning:
-		return notReady(report.Reason, report.Message), nil
-	default:
-		return notReady(v1alpha1.BookingStartingReason, cmp.Or(report.Message, "the scheduled size is 0")), nil
-	}
+	o.changesAt(outcome.NextDeadline(nodes.Outcome)) // The message then says since when Nodes are missing.
+	o.measured[t.String()] = nodes
+	return nodes, nil
 }
 
-// reportedOutcome returns the deadlines that a ScheduledPool of the pool tracks, or nil.
+// reportedOutcome returns the missing Nodes that a ScheduledPool of the pool tracks, or nil.
 func (o *observer) reportedOutcome(ctx context.Context, p pool.Pool) (*v1alpha1.Outcome, error) {
 	schedules, err := pool.Schedules(ctx, o.evaluator.Reader, p)
 	for _, sp := range schedules {
@@ -78,19 +168,51 @@ func (o *observer) reportedOutcome(ctx context.Context, p pool.Pool) (*v1alpha1.
 	return nil, err
 }
 
+// judgePool reports whether a pool has the Nodes of the booked size, or those of its replicas if a user has lowered them.
+func judgePool(t *targets.Target, nodes poolNodes, size pool.Size) metav1.Condition {
+	d := t.Decision
+	awaited := min(nodes.WantedNodes, max(size.Min, 1), d.Replicas)
+	isApplied := !d.Due || isPinnedAndRunning(t)
+	hasNodes := isApplied && t.Pool.Size().Max > 0 && nodes.ReadyNodes >= awaited
+	isEmptied := isApplied && !d.Waiting && d.Replicas == 0 && nodes.WantedNodes > 0
+	switch {
+	case d.Limit() == 0 && d.LostSizeWarning() != "":
+		return notReady(pool.NoSizeToRestoreReason, d.LostSizeWarning())
+	case isEmptied:
+		return notReady(v1alpha1.PoolScaledByOthersReason, "a user or another controller has scaled the booked pool to 0: scale it up again")
+	case hasNodes && nodes.stillShrinks:
+		return starting("waiting for Cluster API to scale the MachineSets up again")
+	case hasNodes:
+		return nodesReady(describeNotice(d))
+	case isPinnedAndRunning(t):
+		return starting("waiting for its first Node")
+	}
+	switch nodes.Reason {
+	case v1alpha1.PoolScaleFailedReason, v1alpha1.PoolScalingBlockedReason, v1alpha1.ClusterUnreachableReason:
+		return notReady(nodes.Reason, nodes.Message)
+	default:
+		return starting(cmp.Or(nodes.Message, "waiting for the manager to apply the scheduled size"))
+	}
+}
+
 // judgeMachine reports whether the Node of a ScheduledMachine is usable, according to its status.
-func judgeMachine(sm *v1alpha1.ScheduledMachine) metav1.Condition {
+func judgeMachine(sm *v1alpha1.ScheduledMachine, notice string) metav1.Condition {
 	ready := ptr.Deref(conditions.Get(sm, v1alpha1.ReadyCondition), metav1.Condition{})
 	staysOn := conditions.IsTrue(sm, v1alpha1.ScheduleActiveCondition) ||
 		conditions.GetReason(sm, v1alpha1.ScheduleActiveCondition) == v1alpha1.DisabledReason
+	isOverdue := ready.Reason == v1alpha1.NodeMissingReason || ready.Reason == v1alpha1.HostNotDeletedReason
 	switch {
 	case staysOn && outcome.ReadyNodes(sm.Status.Outcome) > 0 && conditions.IsTrue(sm, v1alpha1.NodeTaintedCondition):
-		return nodesReady("")
-	case ready.Status == metav1.ConditionFalse:
+		return nodesReady(notice)
+	case ready.Status == metav1.ConditionFalse && !isOverdue:
 		return notReady(ready.Reason, ready.Message)
 	case !staysOn:
-		return notReady(v1alpha1.BookingStartingReason, "waiting for the manager to start the Machine")
+		return starting("waiting for the manager to start the Machine")
 	default:
-		return notReady(v1alpha1.BookingStartingReason, cmp.Or(ready.Message, "waiting for its Node"))
+		return starting(cmp.Or(ready.Message, "waiting for its Node"))
 	}
+}
+
+func starting(message string) metav1.Condition {
+	return notReady(v1alpha1.BookingStartingReason, message)
 }

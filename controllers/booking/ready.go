@@ -22,7 +22,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
@@ -40,9 +40,28 @@ type observer struct {
 	pools     report.Reader
 
 	found   map[targets.Selection]targets.Result
-	running map[targets.Selection]metav1.Condition
+	running map[request]metav1.Condition
+	// measured holds the Nodes of each pool, by its kind and name.
+	measured map[string]poolNodes
 	// nextChange is the next time at which a condition can change without an event.
 	nextChange time.Time
+}
+
+// request is what a running Booking asks for. Bookings with the same request have the same Ready condition.
+type request struct {
+	targets.Selection
+	// waitsSince is the start of a Booking whose Nodes have not arrived, and otherwise the current time. A job thus keeps
+	// waiting for the Nodes that it woke, even if their regular window opens meanwhile.
+	waitsSince time.Time
+}
+
+func requestOf(b *v1alpha1.Booking, now time.Time) request {
+	r := request{Selection: targets.SelectionOf(b), waitsSince: now}
+	switch conditions.GetReason(b, v1alpha1.ReadyCondition) {
+	case v1alpha1.BookingStartingReason, v1alpha1.PoolScalingBlockedReason, v1alpha1.ClusterUnreachableReason:
+		r.waitsSince = bookings.StartAfter(b, b.CreationTimestamp.Time)
+	}
+	return r
 }
 
 func newObserver(pools report.Reader) *observer {
@@ -50,7 +69,8 @@ func newObserver(pools report.Reader) *observer {
 		evaluator: pools.Evaluator,
 		pools:     pools,
 		found:     map[targets.Selection]targets.Result{},
-		running:   map[targets.Selection]metav1.Condition{},
+		running:   map[request]metav1.Condition{},
+		measured:  map[string]poolNodes{},
 	}
 }
 
@@ -78,25 +98,27 @@ func (o *observer) readyCondition(ctx context.Context, b *v1alpha1.Booking, isAc
 		return notReady(v1alpha1.InvalidSpecReason, errs.ToAggregate().Error()), nil
 	case !b.Spec.Until.After(o.evaluator.Now):
 		return notReady(v1alpha1.BookingEndedReason, "spec.until, "+formatTime(b.Spec.Until)+", is in the past. To book the Cluster again, set a later time"), nil
-	case !isAccepted:
-		return notReady(v1alpha1.BookingLimitExceededReason, bookings.DescribeLimit(b.Spec.ClusterName)), nil
 	}
 
 	found, err := o.findTargets(ctx, b)
 	switch {
 	case err != nil:
 		return metav1.Condition{}, err
+	case found.IsUnscheduled(b):
+		return unscheduled(b, found, o.evaluator.Now), nil
 	case found.Mismatch != nil:
 		return notReady(found.Mismatch.Reason, found.Mismatch.Message), nil
+	case !isAccepted:
+		return notReady(v1alpha1.BookingLimitExceededReason, bookings.DescribeLimit(b.Spec.ClusterName)), nil
 	case b.Spec.From.After(o.evaluator.Now):
 		return upcoming(b, found), nil
 	}
 
-	selection := targets.SelectionOf(b)
-	ready, isKnown := o.running[selection]
+	asked := requestOf(b, o.evaluator.Now)
+	ready, isKnown := o.running[asked]
 	if !isKnown {
-		ready, err = o.summarize(ctx, found)
-		o.running[selection] = ready
+		ready, err = o.summarize(ctx, found, asked)
+		o.running[asked] = ready
 	}
 	return ready, err
 }
@@ -116,6 +138,16 @@ func (o *observer) findTargets(ctx context.Context, b *v1alpha1.Booking) (target
 	return found, err
 }
 
+// unscheduled returns the condition of a Booking whose Cluster never sleeps, so that a job has nothing to wait for.
+func unscheduled(b *v1alpha1.Booking, found targets.Result, now time.Time) metav1.Condition {
+	if b.Spec.From.After(now) {
+		return notReady(v1alpha1.BookingUpcomingReason, "The Booking starts at "+formatTime(b.Spec.From)+", but "+found.Mismatch.Message)
+	}
+	ready := nodesReady("There are no Nodes to wait for: " + found.Mismatch.Message)
+	ready.Reason = found.Mismatch.Reason
+	return ready
+}
+
 func upcoming(b *v1alpha1.Booking, found targets.Result) metav1.Condition {
 	starts := "The Booking starts at " + formatTime(b.Spec.From)
 	for _, t := range found.Targets {
@@ -128,13 +160,20 @@ func upcoming(b *v1alpha1.Booking, found targets.Result) metav1.Condition {
 }
 
 // summarize returns the condition of a Booking that has begun: that of the target that most needs attention.
-func (o *observer) summarize(ctx context.Context, found targets.Result) (metav1.Condition, error) {
-	worst := nodesReady("The booked Nodes of " + found.Names() + " are usable")
+func (o *observer) summarize(ctx context.Context, found targets.Result, asked request) (metav1.Condition, error) {
+	var worst metav1.Condition
+	var raised targets.Result
 	worstRank := 0
 	for _, t := range found.Targets {
-		ready, err := o.judge(ctx, found.Cluster, t)
-		if err != nil {
-			return metav1.Condition{}, err
+		o.changesAt(t.Decision.Until())
+		ready := remarkOn(t)
+		size, isRaised := raisedSize(t, asked)
+		if isRaised {
+			raised.Targets = append(raised.Targets, t)
+			var err error
+			if ready, err = o.judge(ctx, found.Cluster, t, size); err != nil {
+				return metav1.Condition{}, err
+			}
 		}
 		rank := rankOf(ready)
 		if rank > worstRank {
@@ -143,7 +182,14 @@ func (o *observer) summarize(ctx context.Context, found targets.Result) (metav1.
 			worst.Message = t.String() + ": " + ready.Message
 		}
 	}
-	return worst, nil
+	switch {
+	case worstRank > 0:
+		return worst, nil
+	case len(raised.Targets) > 0:
+		return nodesReady("The booked Nodes of " + raised.Names() + " are usable"), nil
+	default:
+		return nodesReady("The Booking adds no Nodes to " + found.Names() + " now, and does not check whether the others are usable"), nil
+	}
 }
 
 // rankOf orders the conditions of targets, from usable Nodes without a remark to a problem.
@@ -158,23 +204,4 @@ func rankOf(ready metav1.Condition) int {
 	default:
 		return 3
 	}
-}
-
-// judge returns the condition of one target.
-func (o *observer) judge(ctx context.Context, cluster *clusterv1.Cluster, t *targets.Target) (metav1.Condition, error) {
-	ready, err := o.judgeNodes(ctx, cluster, t)
-	if err != nil {
-		return metav1.Condition{}, err
-	}
-	obstacle := t.ObstacleAt(o.evaluator.Now)
-	if obstacle == nil {
-		return ready, nil
-	}
-	outranked := notReady(obstacle.Reason, obstacle.Message)
-	// These obstacles start nothing, but leave running Nodes usable.
-	switch obstacle.Reason {
-	case pool.SchedulePausedReason, pool.InvalidScheduleReason, v1alpha1.DisabledReason:
-		outranked.Status = ready.Status
-	}
-	return outranked, nil
 }

@@ -140,7 +140,7 @@ var conditionSections = []section{{
 }, {
 	text: "## Booking\n\n" +
 		"A Booking has the conditions `Ready` and `Stalled`. If something outranks the Booking, `Ready` has the reason `SchedulePaused` or a\n" +
-		"[reason of ScheduleActive](#scheduleactive), such as `OverriddenOff`. If a booked pool or ScheduledMachine has a problem, `Ready` has its reason.\n" +
+		"[reason of ScheduleActive](#scheduleactive), such as `OverriddenOff`. If a problem keeps the booked Nodes from starting, `Ready` has its reason.\n" +
 		"Both cases produce a Warning Event. Otherwise the reason is `InvalidSpec`, `ClusterNotFound`, `ClusterDeleting` or one of these.",
 	id:    "Reasons of Ready on a Booking",
 	block: "BookingNodesReadyReason",

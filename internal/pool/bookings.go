@@ -17,6 +17,7 @@ limitations under the License.
 package pool
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -151,6 +152,34 @@ func (s Source) Bookings() []*v1alpha1.Booking {
 // IsBooked reports whether a schedule of the pool is active only because of a Booking.
 func (t Target) IsBooked() bool {
 	return slices.ContainsFunc(t.Sources, func(s Source) bool { return s.isBooked })
+}
+
+// RaisedSize returns the size to which a running Booking raises the pool, unless something outranks it. It returns false
+// if the regular schedules alone ask for that size, both now and at an earlier time. Other Bookings do not count.
+func (d Decision) RaisedSize(booking v1alpha1.BookingSpec, earlier time.Time) (Size, bool) {
+	regular := slices.Clone(d.Target.Sources)
+	booked := slices.Clone(d.Target.Sources)
+	for i, s := range d.Target.Sources {
+		plan := cmp.Or(s.regular, s.plan)
+		isOpen := plan.IsOpen(earlier) && plan.IsOpen(d.in.Now)
+		regular[i] = s.withActive(isOpen)
+		booked[i] = s.withActive(isOpen || s.IsBookedBy(booking))
+	}
+	without := wanted(d.Own, regular)
+	with := wanted(d.Own, booked)
+
+	wakes := with.Target.Own && !without.Target.Own
+	ownSizeIsUnknown := d.seen.LostSize != nil || d.InvalidSavedSize() != ""
+	return with.Wanted, !without.Wanted.Covers(with.Wanted) || wakes && ownSizeIsUnknown
+}
+
+// withActive returns the schedule as if it were active or inactive.
+func (s Source) withActive(active bool) Source {
+	s.State.Wants = schedule.Off
+	if active {
+		s.State.Wants = schedule.On
+	}
+	return s
 }
 
 // lostLeadTimeOfBooking reports whether a longer lead time, which the schedule has lost, had already started the pool

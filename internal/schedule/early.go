@@ -48,6 +48,15 @@ func (p *Plan) WithEarlyStart(early time.Duration) *Plan {
 // LeadTime returns how long before each window the schedule becomes active.
 func (p *Plan) LeadTime() time.Duration { return time.Duration(p.early) * time.Second }
 
+// IsOpen is like [Plan.Active], but does not count an early start, during which the Nodes are still booting.
+func (p *Plan) IsOpen(t time.Time) bool {
+	unix := t.Unix()
+	if p.overrideAt(unix) != nil {
+		return p.active(unix)
+	}
+	return p.inWindow(unix)
+}
+
 // activeOnTimeline reports whether the schedule is active at the given Unix time, ignoring Bookings, startEarly
 // and overrides.
 func (p *Plan) activeOnTimeline(unix int64) bool { return p.timeline.active(p.wallSeconds(unix)) }

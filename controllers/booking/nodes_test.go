@@ -1,0 +1,169 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package booking
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+)
+
+// sized gives the pool replicas, after the manager has applied a size.
+func sized(mode pool.Mode, applied, replicas int32) func(*fixture) {
+	return func(f *fixture) {
+		f.office.Spec.Inside.Replicas = &applied
+		f.workers.Spec.Replicas = &replicas
+		f.workers.Annotations = pool.State{Applied: pool.Applied{Mode: mode, Size: pool.Exactly(applied), Since: evening}}.Annotations()
+		if mode == pool.Pinned {
+			conditions.Set(f.workers, metav1.Condition{Type: pool.ReplicasScheduledCondition, Status: metav1.ConditionFalse, Message: "Helm sets the replicas"})
+		}
+	}
+}
+
+func withoutNodes(f *fixture) {
+	f.workers.Status.ReadyReplicas = nil
+	f.machine.Labels = nil
+}
+
+// withSparePool adds a hibernated pool without replicas. saved is the value of its annotation, or empty if it is missing.
+func withSparePool(saved string) func(*fixture) {
+	return func(f *fixture) {
+		spare := &clusterv1.MachineDeployment{ObjectMeta: named("spare"), Spec: clusterv1.MachineDeploymentSpec{ClusterName: "dev-1", Replicas: new(int32(0))}}
+		spare.Annotations = pool.State{Applied: pool.Applied{Mode: pool.Sized, Since: evening}}.Annotations()
+		if saved != "" {
+			spare.Annotations[pool.SavedReplicasAnnotation] = saved
+		}
+		hibernation := f.office.DeepCopy()
+		hibernation.Name = "nightly"
+		hibernation.Spec.MachineDeployment = "spare"
+		hibernation.Spec.Inside = nil
+		f.others = append(f.others, spare, hibernation)
+	}
+}
+
+func TestReconcilerJudgesOnlyThePoolsThatABookingRaises(t *testing.T) {
+	type changes = []func(*fixture)
+	officeHours := func(f *fixture) { f.office.Spec.Schedule.HoursOfDay = []string{"9-22"} }
+	startingEarly := func(f *fixture) {
+		f.office.Spec.Schedule.HoursOfDay = []string{"21-22"}
+		f.office.Spec.StartEarly = "90m"
+	}
+	cordoned := func(f *fixture) { f.nodeProblem = "Node a is cordoned" }
+	unscheduled := func(f *fixture) { f.office.Spec.ClusterName = "dev-2" }
+	later := func(f *fixture) { f.booking.Spec.From = after(time.Hour) }
+	notices := func(f *fixture) { f.office.Spec.ShutdownNotice = []string{"2h", "15m"} }
+	longer := func(f *fixture) { f.booking.Spec.Until = after(4 * time.Hour) }
+	grace := func(f *fixture) { f.office.Spec.GracefulShutdownTimeout = "30m" }
+	shorter := func(f *fixture) { f.booking.Spec.Until = after(time.Hour) }
+	peakBookedByOthers := func(f *fixture) {
+		peak := f.office.DeepCopy()
+		peak.Name = "peak"
+		peak.Spec.Inside.Replicas = new(int32(9))
+		peak.Spec.Outside.Replicas = nil
+		other := newBooking("load-test")
+		other.Spec.ScheduledPool = "peak"
+		f.others = append(f.others, peak, other)
+		sized(pool.Sized, 9, 9)(f)
+		f.office.Spec.Inside.Replicas = new(int32(1))
+	}
+	const nothingToWaitFor = "True/NodesReady: The Booking adds no Nodes"
+	const usable = "True/NodesReady: The booked Nodes of MachineDeployment workers are usable"
+
+	for name, row := range map[string]struct {
+		changes changes
+		want    string
+		stalls  bool
+	}{
+		"a spare pool in office hours":       {changes{officeHours, withSparePool("0")}, nothingToWaitFor, false},
+		"a spare pool at night":              {changes{withSparePool("0")}, usable, false},
+		"a pool that has lost its size":      {changes{withSparePool("")}, "False/NoSizeToRestore: MachineDeployment spare", true},
+		"a pool with an invalid saved size":  {changes{withSparePool("many")}, "False/ScaleFailed: MachineDeployment spare", true},
+		"a cordoned Node in office hours":    {changes{officeHours, cordoned}, nothingToWaitFor, false},
+		"a lowered pool in office hours":     {changes{officeHours, sized(pool.Sized, 2, 1)}, nothingToWaitFor, false},
+		"a lowered pool at night":            {changes{sized(pool.Sized, 2, 1)}, usable, false},
+		"an emptied pool at night":           {changes{sized(pool.Sized, 2, 0), withoutNodes}, "False/ScaledByOthers: .*scale it up", false},
+		"Nodes that boot for the window":     {changes{startingEarly, withoutNodes}, "False/Starting", false},
+		"a peak that another user booked":    {changes{peakBookedByOthers}, usable, false},
+		"a running pinned pool":              {changes{sized(pool.Pinned, 3, 3)}, "True/ReplicasPinned", false},
+		"a pinned pool without its Nodes":    {changes{sized(pool.Pinned, 3, 3), withoutNodes}, "False/Starting", false},
+		"an empty pinned pool":               {changes{sized(pool.Pinned, 3, 0), withoutNodes}, "False/ReplicasPinned", true},
+		"a Cluster without a schedule":       {changes{unscheduled}, "True/NothingMatches: .*no schedule scales the pools of Cluster dev-1 down", false},
+		"that Cluster before the start":      {changes{unscheduled, later}, "False/Upcoming: .*no schedule", false},
+		"a notice for the whole Booking":     {changes{notices}, "True/NodesReady: .*do not tolerate .*within-2h cannot start.*more than 2h$", false},
+		"a notice that ends a grace period":  {changes{notices, grace, shorter}, "True/NodesReady: .*more than 1h30m$", false},
+		"a Booking that outlasts the notice": {changes{notices, longer}, usable, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(t)
+			for _, change := range row.changes {
+				change(f)
+			}
+			f.start()
+			f.reconcile()
+			f.g.Expect(f.ready(f.booking)).To(MatchRegexp("^" + row.want))
+			f.g.Expect(conditions.Has(f.booking, v1alpha1.StalledCondition)).To(Equal(row.stalls))
+		})
+	}
+}
+
+func TestReconcilerWaitsForWokenNodesWithoutADeadlineEvenIfTheirWindowOpens(t *testing.T) {
+	f := newFixture(t)
+	f.office.Spec.Schedule.HoursOfDay = []string{"21-22"}
+	f.office.Status.Pools = new(int32(1))
+	f.office.Status.Outcome = &v1alpha1.Outcome{WantedNodes: 1, MissingNodes: &v1alpha1.Deviation{Count: 1, Since: after(0), Deadline: after(20 * time.Minute)}}
+	f.workers.Annotations = pool.State{Applied: pool.Applied{Mode: pool.Sized, Size: pool.Exactly(1), Since: after(time.Hour).Time}}.Annotations()
+	conditions.Set(f.machine, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionFalse})
+	f.start()
+	for _, elapsed := range []time.Duration{0, 25 * time.Minute, 65 * time.Minute} {
+		f.clock.SetTime(evening.Add(elapsed))
+		f.reconcile()
+		f.g.Expect(f.ready(f.booking)).To(HavePrefix("False/Starting"), "after %s", elapsed)
+		f.g.Expect(conditions.Has(f.booking, v1alpha1.StalledCondition)).To(BeFalse())
+	}
+}
+
+func TestReconcilerWaitsForAScheduledMachinePastItsDeadline(t *testing.T) {
+	f := newFixture(t)
+	desk := &v1alpha1.ScheduledMachine{}
+	conditions.Set(desk, metav1.Condition{Type: v1alpha1.ScheduleActiveCondition, Status: metav1.ConditionTrue})
+	conditions.Set(desk, notReady(v1alpha1.NodeMissingReason, "The host is being installed"))
+	f.g.Expect(judgeMachine(desk, "")).To(Equal(starting("The host is being installed")))
+}
+
+func TestReconcilerReportsTheNoticeOfABookedScheduledMachine(t *testing.T) {
+	f := newFixture(t)
+	desk := &v1alpha1.ScheduledMachine{ObjectMeta: named("desk")}
+	desk.Spec.Schedule.OnDemand = true
+	desk.Spec.ShutdownNotice = []string{"3h"}
+	desk.Spec.GracefulShutdownTimeout = "30m"
+	plan, _ := schedule.NewPlan(schedule.Inputs{Own: desk.Spec.Schedule, Bookings: []*v1alpha1.Booking{f.booking}}, field.NewPath("spec"))
+	o := newObserver(report.Reader{Evaluator: &pool.Evaluator{Now: evening}})
+	f.g.Expect(o.describeMachineNotice(desk, plan)).To(MatchRegexp("do not tolerate .*within-3h .*book for more than 2h30m$"))
+	o.evaluator.Now = evening.Add(-time.Hour)
+	f.g.Expect(o.describeMachineNotice(desk, plan)).To(BeEmpty())
+	f.g.Expect(o.nextChange).To(BeTemporally("==", evening.Add(-30*time.Minute)))
+}
