@@ -30,6 +30,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 )
 
@@ -145,6 +146,30 @@ func TestReconcilerReportsTheLastBookingBeyondTheLimitUntilOthersEnd(t *testing.
 	f.reconcile()
 	f.reconcile() // The status of the ended Booking triggers it.
 	f.g.Expect(f.ready(f.booking)).To(HavePrefix("True/"))
+}
+
+func TestReconcilerDoesNotCountBookingsThatMatchNothingTowardTheLimit(t *testing.T) {
+	f := newFixture(t)
+	for i := range bookings.Limit {
+		b := newBooking(fmt.Sprint("typo-", i))
+		b.CreationTimestamp = after(-time.Minute)
+		b.Spec.ScheduledPool = "ofice"
+		if i > 0 {
+			b.Status.ObservedGeneration = 1
+			conditions.Set(b, notReady(v1alpha1.BookingNothingMatchesReason, ""))
+		}
+		f.others = append(f.others, b)
+	}
+	f.start()
+	f.reconcile()
+	f.g.Expect(f.ready(f.booking)).To(HavePrefix("True/NodesReady"))
+
+	set, err := bookings.Read(f.ctx, f.Client, client.ObjectKeyFromObject(f.cluster))
+	f.g.Expect(err).NotTo(HaveOccurred())
+	f.g.Expect(set.BeyondLimit).To(HaveLen(1))
+	observer := newObserver(report.Reader{Evaluator: &pool.Evaluator{Reader: f.Client, Now: evening}})
+	f.g.Expect(observer.readyCondition(f.ctx, set.BeyondLimit[0], false)).
+		To(HaveField("Reason", v1alpha1.BookingNothingMatchesReason), "with another reason, it would count again")
 }
 
 func TestReadKeepsAReadyBookingWithinTheLimitIfOlderOnesAreMovedForward(t *testing.T) {

@@ -33,7 +33,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// Limit is the largest number of Bookings that apply to one Cluster. Ended Bookings do not count.
+// Limit is the largest number of Bookings that apply to one Cluster. Bookings that have ended or match
+// nothing do not count.
 const Limit = 1000
 
 // IndexName is the name of the cache index whose keys [IndexKeys] returns. Package pool registers it, and uses the
@@ -67,7 +68,7 @@ func isOpen(b *v1alpha1.Booking) bool {
 type Set struct {
 	// Accepted holds the Bookings that apply.
 	Accepted []*v1alpha1.Booking
-	// BeyondLimit holds the Bookings that start last among those that are not in use.
+	// BeyondLimit holds the Bookings that match nothing, and then those that start last among the ones not in use.
 	BeyondLimit []*v1alpha1.Booking
 	Invalid     []*v1alpha1.Booking
 }
@@ -83,7 +84,7 @@ func Read(ctx context.Context, c client.Reader, cluster client.ObjectKey) (Set, 
 	}
 	slices.SortFunc(all, compareStart)
 	if len(all) > Limit {
-		all = inUseFirst(all)
+		slices.SortStableFunc(all, func(a, b *v1alpha1.Booking) int { return cmp.Compare(claimOf(a), claimOf(b)) })
 	}
 
 	var set Set
@@ -100,19 +101,30 @@ func Read(ctx context.Context, c client.Reader, cluster client.ObjectKey) (Set, 
 	return set, nil
 }
 
-// inUseFirst moves the Bookings whose Nodes are usable or starting to the front. The start alone does not protect them,
-// because a user can move the start of an older Booking.
-func inUseFirst(all []*v1alpha1.Booking) []*v1alpha1.Booking {
-	var inUse, others []*v1alpha1.Booking
-	for _, b := range all {
-		ready := meta.FindStatusCondition(b.Status.Conditions, v1alpha1.ReadyCondition)
-		if ready != nil && (ready.Status == metav1.ConditionTrue || ready.Reason == v1alpha1.BookingStartingReason) {
-			inUse = append(inUse, b)
-		} else {
-			others = append(others, b)
-		}
+// claim orders the Bookings of a Cluster that has more than the limit.
+type claim int
+
+const (
+	// inUse means that the Nodes are usable or starting. The start alone does not protect such a Booking, because a user
+	// can move the start of an older one.
+	inUse claim = iota
+	waiting
+	// unmatched Bookings take no place from another one.
+	unmatched
+)
+
+func claimOf(b *v1alpha1.Booking) claim {
+	ready := meta.FindStatusCondition(b.Status.Conditions, v1alpha1.ReadyCondition)
+	switch {
+	case ready == nil:
+		return waiting
+	case ready.Reason == v1alpha1.BookingNothingMatchesReason:
+		return unmatched
+	case ready.Status == metav1.ConditionTrue, ready.Reason == v1alpha1.BookingStartingReason:
+		return inUse
+	default:
+		return waiting
 	}
-	return append(inUse, others...)
 }
 
 // compareStart orders Bookings by the time at which they take effect, and then by name.

@@ -36,18 +36,21 @@ import (
 // so one for each change would make the cost of many Bookings quadratic.
 const BatchDelay = 250 * time.Millisecond
 
-// Changed accepts the events of Bookings that can change a schedule. That includes the end of a Booking, which can
-// bring another one within the limit.
+// Changed accepts the events of Bookings that can change a schedule. That includes a report that a Booking has ended
+// or matches nothing, which can bring another one within the limit.
 func Changed() predicate.Predicate {
 	return predicate.Funcs{
 		CreateFunc: func(e event.CreateEvent) bool { return isOpen(e.Object.(*v1alpha1.Booking)) },
 		DeleteFunc: func(e event.DeleteEvent) bool { return isOpen(e.Object.(*v1alpha1.Booking)) },
 		UpdateFunc: func(e event.UpdateEvent) bool {
 			before, after := e.ObjectOld.(*v1alpha1.Booking), e.ObjectNew.(*v1alpha1.Booking)
-			return before.UID != after.UID || before.Generation != after.Generation || isOpen(before) != isOpen(after)
+			isEdited := before.UID != after.UID || before.Generation != after.Generation
+			return isEdited || countsTowardLimit(before) != countsTowardLimit(after) || isOpen(before) != isOpen(after)
 		},
 	}
 }
+
+func countsTowardLimit(b *v1alpha1.Booking) bool { return claimOf(b) != unmatched }
 
 // EnqueueForCluster enqueues the requests that ofCluster returns for the Cluster of a Booking. That Cluster has only
 // its name and namespace set.
