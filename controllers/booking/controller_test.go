@@ -206,10 +206,10 @@ func TestReconcilerIgnoresAnEndedBookingUntilItIsExtended(t *testing.T) {
 	f.g.Expect(f.ready(f.booking)).To(HavePrefix("True/"))
 }
 
-func TestLifecycleReconcilerAdoptsABookingAndDeletesItADayAfterItsEnd(t *testing.T) {
+func TestLifecycleReconcilerDeletesABookingADayAfterItsEnd(t *testing.T) {
 	f := newFixture(t)
 	f.start()
-	r := &LifecycleReconciler{Client: f.Client, Clock: f.clock}
+	r := &LifecycleReconciler{Client: f.Client, Clock: f.clock, apiReader: f.Client}
 	existsAfter := func(d time.Duration) bool {
 		f.clock.SetTime(evening.Add(d))
 		key := client.ObjectKeyFromObject(f.booking)
@@ -222,9 +222,26 @@ func TestLifecycleReconcilerAdoptsABookingAndDeletesItADayAfterItsEnd(t *testing
 	}
 
 	f.g.Expect(existsAfter(26*time.Hour - time.Second)).To(BeTrue())
-	f.g.Expect(f.booking.OwnerReferences).To(ConsistOf(HaveField("Name", "dev-1")))
 	pause(true)
 	f.g.Expect(existsAfter(26 * time.Hour)).To(BeTrue())
 	pause(false)
 	f.g.Expect(existsAfter(26 * time.Hour)).To(BeFalse())
+}
+
+func TestLifecycleReconcilerRemovesTheOwnerOfABookingAndDeletesItWithItsCluster(t *testing.T) {
+	f := newFixture(t)
+	f.booking.OwnerReferences = []metav1.OwnerReference{{Kind: clusterv1.ClusterKind, Name: f.cluster.Name, UID: f.cluster.UID}}
+	f.start()
+	r := &LifecycleReconciler{Client: f.Client, Clock: f.clock, apiReader: f.Client}
+	reconcileAndRead := func() error {
+		requests := r.bookingsOf(f.ctx, f.cluster)
+		f.g.Expect(requests).To(HaveLen(1))
+		f.g.Expect(r.Reconcile(f.ctx, requests[0])).Error().NotTo(HaveOccurred())
+		return f.Get(f.ctx, requests[0].NamespacedName, f.booking)
+	}
+
+	f.g.Expect(reconcileAndRead()).To(Succeed())
+	f.g.Expect(f.booking.OwnerReferences).To(BeEmpty())
+	f.g.Expect(f.Delete(f.ctx, f.cluster)).To(Succeed())
+	f.g.Expect(reconcileAndRead()).To(MatchError(ContainSubstring("not found")))
 }

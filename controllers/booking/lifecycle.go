@@ -19,20 +19,22 @@ package booking
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/parent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -40,20 +42,17 @@ import (
 // LifecycleControllerName identifies the [LifecycleReconciler] in logs and metrics.
 const LifecycleControllerName = "bookinglifecycle"
 
-const (
-	// retention is how long an ended Booking is kept, so that users can find out why their Nodes are gone.
-	retention = 24 * time.Hour
-	// clusterPollInterval is how often a missing or paused Cluster is checked while a change waits for it.
-	clusterPollInterval = 30 * time.Second
-)
+// retention is how long an ended Booking is kept, so that users can find out why their Nodes are gone.
+const retention = 24 * time.Hour
 
-// Make each Cluster the owner of its Bookings, and delete Bookings a day after their end.
+// Record the Cluster of each Booking, and delete Bookings with that Cluster or a day after their end.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=bookings,verbs=get;list;watch;patch;delete
 
 // The admission policy for Bookings requires this permission to change or delete the Booking of another user.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=bookings/status,verbs=update
 
-// LifecycleReconciler adds the Cluster as the owner of a Booking, and deletes the Booking after its end.
+// LifecycleReconciler deletes a Booking after its end, or with its Cluster. The Cluster is not its owner, so that
+// GitOps tools can prune it.
 type LifecycleReconciler struct {
 	// Client reads through the manager's cache.
 	Client client.Client
@@ -61,14 +60,39 @@ type LifecycleReconciler struct {
 	// WatchFilterValue limits the controller to the Bookings of Clusters whose cluster.x-k8s.io/watch-filter label
 	// has this value.
 	WatchFilterValue string
+
+	// apiReader reads without the cache.
+	apiReader client.Reader
 }
 
 // SetupWithManager registers the controller with the manager.
 func (r *LifecycleReconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
-	return ctrl.NewControllerManagedBy(mgr).Named(LifecycleControllerName).WithOptions(options).For(&v1alpha1.Booking{}).Complete(r)
+	r.apiReader = mgr.GetAPIReader()
+	return ctrl.NewControllerManagedBy(mgr).
+		Named(LifecycleControllerName).
+		WithOptions(options).
+		For(&v1alpha1.Booking{}).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.bookingsOf), builder.WithPredicates(index.ClusterLifecycle())).
+		Complete(r)
 }
 
-// Reconcile adopts or deletes one Booking.
+// bookingsOf maps a Cluster to its Bookings, including those that have ended.
+func (r *LifecycleReconciler) bookingsOf(ctx context.Context, cluster client.Object) []reconcile.Request {
+	list := &v1alpha1.BookingList{}
+	err := r.Client.List(ctx, list, client.InNamespace(cluster.GetNamespace()), client.UnsafeDisableDeepCopy)
+	if availability.Ignore(err) != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the Bookings of a Cluster", "Cluster", client.ObjectKeyFromObject(cluster))
+	}
+	var requests []reconcile.Request
+	for i := range list.Items {
+		if list.Items[i].Spec.ClusterName == cluster.GetName() {
+			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])})
+		}
+	}
+	return requests
+}
+
+// Reconcile records the Cluster of one Booking, or deletes the Booking.
 func (r *LifecycleReconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	b := &v1alpha1.Booking{}
 	if err := r.Client.Get(ctx, req.NamespacedName, b); err != nil {
@@ -78,23 +102,23 @@ func (r *LifecycleReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 	if err != nil || !isOurs(cluster, r.WatchFilterValue) || !b.DeletionTimestamp.IsZero() {
 		return ctrl.Result{}, err
 	}
+	if cluster != nil && ptr.Deref(cluster.Spec.Paused, false) { // A move fails if one of its objects disappears.
+		return ctrl.Result{}, nil
+	}
+	collector := parent.Collector{Client: r.Client, APIReader: r.apiReader}
+	isOrphan, err := collector.DeleteIfOrphan(ctx, b, &clusterv1.Cluster{}, b.Spec.ClusterName)
+	if isOrphan || err != nil {
+		return ctrl.Result{}, err
+	}
 
 	remaining := expiryOf(b).Sub(r.Clock.Now())
-	// If the owner is an earlier Cluster of the same name, the garbage collector deletes the Booking.
-	isOwned := slices.ContainsFunc(b.OwnerReferences, func(o metav1.OwnerReference) bool {
-		return o.Kind == clusterv1.ClusterKind && o.Name == b.Spec.ClusterName
-	})
 	switch {
-	case isOwned && remaining > 0:
-		return ctrl.Result{RequeueAfter: remaining}, nil
-	case cluster != nil && ptr.Deref(cluster.Spec.Paused, false): // A move fails if one of its objects disappears.
-		return ctrl.Result{RequeueAfter: clusterPollInterval}, nil
 	case remaining <= 0:
 		return ctrl.Result{}, r.delete(ctx, b)
-	case cluster == nil || !cluster.DeletionTimestamp.IsZero():
-		return ctrl.Result{RequeueAfter: clusterPollInterval}, nil
+	case cluster == nil || parent.IsRecorded(b, cluster):
+		return ctrl.Result{RequeueAfter: remaining}, nil
 	default:
-		return ctrl.Result{}, r.adopt(ctx, b, cluster)
+		return ctrl.Result{}, r.recordCluster(ctx, b, cluster)
 	}
 }
 
@@ -116,11 +140,11 @@ func (r *LifecycleReconciler) delete(ctx context.Context, b *v1alpha1.Booking) e
 	return nil
 }
 
-func (r *LifecycleReconciler) adopt(ctx context.Context, b *v1alpha1.Booking, cluster *clusterv1.Cluster) error {
-	owner := metav1.OwnerReference{APIVersion: clusterv1.GroupVersion.String(), Kind: clusterv1.ClusterKind, Name: cluster.Name, UID: cluster.UID}
-	_, err := status.Metadata(ctx, r.Client, b, func(b *v1alpha1.Booking) { b.OwnerReferences = append(b.OwnerReferences, owner) })
+// recordCluster also removes the owner reference that an earlier release added.
+func (r *LifecycleReconciler) recordCluster(ctx context.Context, b *v1alpha1.Booking, cluster *clusterv1.Cluster) error {
+	_, err := status.Metadata(ctx, r.Client, b, func(b *v1alpha1.Booking) { parent.Record(b, cluster) })
 	if err != nil {
-		return fmt.Errorf("adding Cluster %s as the owner: %w", cluster.Name, err)
+		return fmt.Errorf("recording Cluster %s on the Booking: %w", cluster.Name, err)
 	}
 	return nil
 }

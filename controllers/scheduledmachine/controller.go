@@ -59,7 +59,7 @@ const controllerName = "scheduledmachine"
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduledmachines,verbs=delete
 // Set blockOwnerDeletion on owner references to a ScheduledMachine if OwnerReferencesPermissionEnforcement is enabled.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduledmachines/finalizers,verbs=update
-// Watch ScheduleOverrides, add the ScheduledMachine as the owner of manually created ones, and delete expired ones.
+// Watch ScheduleOverrides, record their ScheduledMachine, and delete them with it or when they expire.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduleoverrides,verbs=get;list;watch;patch;delete
 // Watch the SharedSchedules that ScheduledMachines refer to.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=sharedschedules,verbs=get;list;watch
@@ -121,6 +121,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	r.expectations = newExpectations()
 	r.writes.Workers = cmp.Or(options.MaxConcurrentReconciles, mgr.GetControllerOptions().MaxConcurrentReconciles)
 
+	reconciler := overrides.DeletingOrphans(r, r.Client, mgr.GetAPIReader(), &v1alpha1.ScheduledMachine{})
 	c, err := requeue.Build(ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(options).
@@ -134,7 +135,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Watches(&v1alpha1.ScheduleOverride{}, handler.EnqueueRequestsFromMapFunc(overrides.MapToTarget(v1alpha1.ScheduledMachineOverrideSuffix))).
 		Watches(&v1alpha1.ScheduleOverride{}, enqueueScheduleUsers(r.Client)).
 		Watches(&v1alpha1.Booking{}, bookings.EnqueueMachine()).
-		Watches(&v1alpha1.SharedSchedule{}, enqueueScheduleUsers(r.Client), builder.WithPredicates(predicate.GenerationChangedPredicate{})), r)
+		Watches(&v1alpha1.SharedSchedule{}, enqueueScheduleUsers(r.Client), builder.WithPredicates(predicate.GenerationChangedPredicate{})), reconciler)
 	if err != nil {
 		return err
 	}

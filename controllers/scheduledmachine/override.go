@@ -26,7 +26,7 @@ import (
 
 // reconcileOverride deletes the ScheduledMachine's override after it expires, unless it was modified
 // concurrently. An expired override is kept during a shutdown, because it determines the start of the
-// grace period. A manually created override gets the ScheduledMachine as its owner.
+// grace period. A manually created override is marked for deletion with the ScheduledMachine.
 //
 // The sharedschedule controller manages the override of a SharedSchedule. For that override, this function
 // only requests a reconcile when it expires.

@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/parent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -71,7 +72,7 @@ func TestReconcileOverrideDeletesExpiredOverride(t *testing.T) {
 			err := r.Client.Get(t.Context(), client.ObjectKeyFromObject(now), now)
 			g.Expect(client.IgnoreNotFound(err)).To(Succeed())
 			g.Expect(err == nil).To(Equal(row.there))
-			g.Expect(err == nil && len(now.OwnerReferences) == 1 && now.OwnerReferences[0].UID == s.sm.UID).To(Equal(row.itsOwn))
+			g.Expect(err == nil && parent.IsRecorded(now, s.sm)).To(Equal(row.itsOwn))
 		})
 	}
 }

@@ -93,7 +93,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	result := ctrl.Result{RequeueAfter: recheckInterval}
 	switch err := r.Client.Get(ctx, client.ObjectKey{Namespace: override.Namespace, Name: name}, target.(client.Object)); {
 	case err == nil:
-		return result, nil // A paused target does not adopt its override, and can be deleted later.
+		return result, nil // The target can be deleted later.
 	case !apierrors.IsNotFound(err) && !meta.IsNoMatchError(err):
 		return ctrl.Result{}, fmt.Errorf("reading %s %s: %w", kind, name, err)
 	}

@@ -54,7 +54,7 @@ const controllerName = "sharedschedule"
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=sharedschedules,verbs=get;list;watch
 // Report whether a SharedSchedule is active and when it changes next.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=sharedschedules/status,verbs=patch
-// Read overrides of SharedSchedules, add missing owner references, and delete them a day after they expire.
+// Read overrides of SharedSchedules, record their target, and delete them with it or a day after they expire.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduleoverrides,verbs=get;list;watch;patch;delete
 // Emit Events when a SharedSchedule is invalid or overridden.
 // +kubebuilder:rbac:groups="",resources=events,verbs=create;patch
@@ -88,7 +88,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Watches(&v1alpha1.SharedSchedule{}, enqueueReferenced()).
 		Watches(&v1alpha1.ScheduledMachine{}, enqueueReferenced()).
 		Watches(&v1alpha1.ScheduledPool{}, enqueueReferenced()).
-		Complete(r)
+		Complete(overrides.DeletingOrphans(r, r.Client, mgr.GetAPIReader(), &v1alpha1.SharedSchedule{}))
 }
 
 // dependentSchedules maps a SharedSchedule to the SharedSchedules that list it in exceptionsFrom.

@@ -19,19 +19,20 @@ package overrides
 
 import (
 	"context"
+	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/parent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -47,26 +48,56 @@ func MapToTarget(suffix string) handler.MapFunc {
 	}
 }
 
-// Reconcile deletes an expired ScheduleOverride, unless it has changed since it was read. If an unexpired override has
-// no owner reference to its target, for example because a user created it from a manifest, Reconcile adds one so that
-// the override is deleted with the target.
+// Reconcile deletes an expired ScheduleOverride, unless it has changed since it was read. On an unexpired one, it records
+// the target, so that [DeletingOrphans] deletes the override with it. An override that the plugin or the manager created
+// has the target as its owner instead.
 func Reconcile(ctx context.Context, c client.Client, override *v1alpha1.ScheduleOverride, target client.Object, ended bool) error {
 	var err error
-	switch owned := slices.ContainsFunc(override.OwnerReferences, func(owner metav1.OwnerReference) bool { return owner.UID == target.GetUID() }); {
+	keepsOwner := parent.Owns(target, override) && !mayBeInGit(override)
+	switch {
 	case ended:
 		err = c.Delete(ctx, override, client.Preconditions{UID: ptr.To(override.UID), ResourceVersion: ptr.To(override.ResourceVersion)})
 		if err == nil {
 			ctrl.LoggerFrom(ctx).Info("Deleted expired ScheduleOverride", "ScheduleOverride", override.Name)
 		}
-	case !owned:
+	case !keepsOwner && !parent.IsRecorded(override, target):
 		updated := override.DeepCopy()
-		err = controllerutil.SetOwnerReference(target, updated, c.Scheme())
-		if err == nil {
-			err = c.Patch(ctx, updated, client.MergeFromWithOptions(override, client.MergeFromWithOptimisticLock{}))
-		}
+		parent.Record(updated, target)
+		err = c.Patch(ctx, updated, client.MergeFromWithOptions(override, client.MergeFromWithOptimisticLock{}))
 	}
 	if err != nil && !status.IsStaleWrite(err) {
 		return fmt.Errorf("reconciling ScheduleOverride %s: %w", override.Name, err)
 	}
 	return nil
+}
+
+// mayBeInGit reports whether an override has a label or an annotation of another program. GitOps tools track their
+// objects with one, and its key can be configured.
+func mayBeInGit(override *v1alpha1.ScheduleOverride) bool {
+	for key := range override.Annotations {
+		if !strings.HasPrefix(key, v1alpha1.GroupVersion.Group+"/") {
+			return true
+		}
+	}
+	return len(override.Labels) > 0
+}
+
+// DeletingOrphans wraps the reconciler of a kind that has a schedule. After each reconcile, it deletes the override of the
+// requested object if that override belongs to a deleted one. kind is an empty object.
+func DeletingOrphans(next reconcile.Reconciler, c client.Client, apiReader client.Reader, kind client.Object) reconcile.Reconciler {
+	collector := parent.Collector{Client: c, APIReader: apiReader}
+	return reconcile.Func(func(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
+		result, err := next.Reconcile(ctx, req)
+		return result, errors.Join(err, deleteOrphan(ctx, collector, kind, req.NamespacedName))
+	})
+}
+
+func deleteOrphan(ctx context.Context, collector parent.Collector, kind client.Object, target client.ObjectKey) error {
+	key := client.ObjectKey{Namespace: target.Namespace, Name: target.Name + inputs.OverrideSuffix(kind)}
+	override := &v1alpha1.ScheduleOverride{}
+	err := collector.Client.Get(ctx, key, override)
+	if err == nil {
+		_, err = collector.DeleteIfOrphan(ctx, override, kind, target.Name)
+	}
+	return availability.Ignore(client.IgnoreNotFound(err))
 }

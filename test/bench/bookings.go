@@ -27,6 +27,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/parent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/ports"
@@ -115,7 +116,7 @@ func bookAndCancel(ctx context.Context, env *environment.Environment, n int) err
 		return err
 	}
 	isWaiting := func(b v1alpha1.Booking) bool {
-		return !conditions.IsTrue(&b, v1alpha1.ReadyCondition) || len(b.OwnerReferences) == 0
+		return !conditions.IsTrue(&b, v1alpha1.ReadyCondition) || b.Annotations[parent.Annotation] == ""
 	}
 	if err := until(ctx, time.Second, "all Bookings are Ready", func(ctx context.Context) (bool, error) {
 		list := &v1alpha1.BookingList{}

@@ -32,6 +32,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/parent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 )
@@ -136,15 +137,19 @@ func kindAndOverrideSuffix(target client.Object) (kind, suffix string) {
 	}
 }
 
+// OverrideSuffix returns what the name of a ScheduleOverride adds to the name of its target.
+func OverrideSuffix(target client.Object) string {
+	_, suffix := kindAndOverrideSuffix(target)
+	return suffix
+}
+
 // OverrideKey returns the namespace and name of the ScheduleOverride for an object that has a schedule.
 func OverrideKey(target client.Object) client.ObjectKey {
-	_, suffix := kindAndOverrideSuffix(target)
-	return client.ObjectKey{Namespace: target.GetNamespace(), Name: target.GetName() + suffix}
+	return client.ObjectKey{Namespace: target.GetNamespace(), Name: target.GetName() + OverrideSuffix(target)}
 }
 
 // ReadOverride returns the ScheduleOverride of an object that has a schedule, or nil if there is none. It
-// ignores an override that is owned by a deleted object of the same name, because that override is about to be
-// garbage collected.
+// ignores an override that belongs to a deleted object of the same name, because that override is about to be deleted.
 func ReadOverride(ctx context.Context, c client.Reader, target client.Object) (*v1alpha1.ScheduleOverride, error) {
 	override := &v1alpha1.ScheduleOverride{}
 	err := c.Get(ctx, OverrideKey(target), override)
@@ -157,13 +162,14 @@ func ReadOverride(ctx context.Context, c client.Reader, target client.Object) (*
 	return override, nil
 }
 
-// IsLeftOver reports whether an override is owned by a deleted object that had the same name as target.
+// IsLeftOver reports whether an override belongs to a deleted object that had the same name as target.
 func IsLeftOver(override *v1alpha1.ScheduleOverride, target client.Object) bool {
+	if target.GetUID() == "" { // The kubectl plugin has read the target from a file.
+		return false
+	}
 	kind, _ := kindAndOverrideSuffix(target)
-	// A target that the kubectl plugin read from a file has no UID to compare.
-	return slices.ContainsFunc(override.OwnerReferences, func(owner metav1.OwnerReference) bool {
-		return owner.Kind == kind && target.GetUID() != "" && owner.UID != target.GetUID()
-	})
+	isPreviousOwner := func(owner metav1.OwnerReference) bool { return owner.Kind == kind && owner.UID != target.GetUID() }
+	return slices.ContainsFunc(override.OwnerReferences, isPreviousOwner) || parent.IsOrphan(override, target)
 }
 
 // Plan compiles the objects into a [schedule.Plan], which computes when the Machine should exist. It also

@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/parent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
@@ -138,6 +139,17 @@ var _ = Describe("Development clusters", Ordered, func() {
 		Eventually(sizes).Should(Equal(asleep))
 	})
 
+	It("lose an override from a manifest together with its schedule", func() {
+		sp := expectations.Create(ctx, env.Client, &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Namespace: nightly.Namespace, Name: "trial"}, Spec: v1alpha1.ScheduledPoolSpec{
+			ClusterName: "dev-2", MachineDeployment: "absent", Schedule: v1alpha1.Schedule{OnDemand: true}, Inside: &v1alpha1.PoolSize{Replicas: new(int32(1))},
+		}})
+		override := expectations.Create(ctx, env.Client, environment.Override(sp, v1alpha1.OverrideStarted, now.Now().Add(time.Hour)))
+		Eventually(expectations.Get(ctx, env.Client, override)).Should(HaveField("Annotations", HaveKey(parent.Annotation)))
+		Expect(override.OwnerReferences).To(BeEmpty())
+		expectations.Delete(ctx, env.Client, sp)
+		Eventually(expectations.Gone(ctx, env.Client, override)).Should(BeTrue())
+	})
+
 	It("run a ScheduledMachine only while it is booked by name", func() {
 		desk := expectations.Create(ctx, env.Client, environment.ScheduledMachine("dev-1", "desk", func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.Schedule = v1alpha1.Schedule{OnDemand: true}
@@ -154,6 +166,7 @@ var _ = Describe("Development clusters", Ordered, func() {
 
 	It("can be deleted with their Bookings, alone or with their namespace", func() {
 		holiday := booking("holiday")
+		Expect(holiday.OwnerReferences).To(BeEmpty(), "Argo CD does not prune an object that has an owner")
 		expectations.Delete(ctx, env.Client, clusters["dev-1"])
 		Eventually(expectations.Gone(ctx, env.Client, holiday)).Should(BeTrue())
 

@@ -23,6 +23,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/parent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
@@ -39,7 +40,7 @@ var _ = Describe("An override", func() {
 		override := expectations.Create(ctx, env.Client, environment.Override(sm, v1alpha1.OverrideStarted, until))
 		Eventually(condition(sm, v1alpha1.ScheduleActiveCondition)).Should(Equal("True/OverriddenOn"))
 		expectTransitions(sm, opened.Add(24*time.Hour), until)
-		Eventually(expectations.Get(ctx, env.Client, override)).Should(WithTransform(owners, ConsistOf("ScheduledMachine/overridden")))
+		Eventually(expectations.Get(ctx, env.Client, override)).Should(beTiedWithoutOwner())
 
 		By("applying the manifest again")
 		apply(declared, "ScheduledMachine")
@@ -62,3 +63,8 @@ var _ = Describe("An override", func() {
 		Eventually(events(sm, v1alpha1.OverriddenEvent)).Should(HaveLen(1))
 	})
 })
+
+// beTiedWithoutOwner matches an override that is deleted with its target, and that Argo CD can prune.
+func beTiedWithoutOwner() OmegaMatcher {
+	return And(HaveField("Annotations", HaveKey(parent.Annotation)), HaveField("OwnerReferences", BeEmpty()))
+}

@@ -183,7 +183,7 @@ var _ = Describe("A SharedSchedule", func() {
 		waitForPhase(follows, v1alpha1.PhaseShuttingDown)
 		Expect(message(follows, v1alpha1.ScheduleActiveCondition)(Default)).To(HaveSuffix("stopped by anna (SharedSchedule stopped)."))
 		Eventually(expectations.Condition(ctx, env.Client, office, v1alpha1.ReadyCondition)).Should(Equal("True/OverriddenOff"))
-		Eventually(expectations.Get(ctx, env.Client, override)).Should(WithTransform(owners, ConsistOf("SharedSchedule/stopped")))
+		Eventually(expectations.Get(ctx, env.Client, override)).Should(beTiedWithoutOwner())
 		expectNoMoreWrites(started)
 		Expect(condition(started, v1alpha1.ScheduleActiveCondition)(Default)).To(Equal("True/OverriddenOn"))
 

@@ -53,7 +53,7 @@ const controllerName = "scheduledpool"
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduledpools;sharedschedules,verbs=get;list;watch
 // Report whether the pools follow the schedule and have their Nodes.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduledpools/status,verbs=patch
-// Read overrides of ScheduledPools, add missing owner references, and delete them when they expire.
+// Read overrides of ScheduledPools, record their target, and delete them with it or when they expire.
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduleoverrides,verbs=get;list;watch;patch;delete
 // Count the Nodes of a ScheduledPool, and find out why some are missing or have not been removed.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=clusters;machinedeployments;machinepools;machinesets;machines,verbs=get;list;watch
@@ -120,7 +120,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Watches(&clusterv1.MachinePool{}, enqueueBatched(r.schedulesOfPool)).
 		Watches(&clusterv1.MachineSet{}, enqueueBatched(r.schedulesOfMember)).
 		Watches(&clusterv1.Machine{}, enqueueBatched(r.schedulesOfMember))
-	return r.Nodes.Build(watches, r, r.requestsForCluster, options.MaxConcurrentReconciles)
+	reconciler := overrides.DeletingOrphans(r, r.Client, mgr.GetAPIReader(), &v1alpha1.ScheduledPool{})
+	return r.Nodes.Build(watches, reconciler, r.requestsForCluster, options.MaxConcurrentReconciles)
 }
 
 // Reconcile updates the status of one ScheduledPool. It requeues at the next time at which the status can
