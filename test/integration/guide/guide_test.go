@@ -118,7 +118,7 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 		admin.Runs("kubectl apply --server-side -f office.yaml")
 		scripts, err := doctest.Scripts(guide, "7. Wake the Cluster from CI")
 		Expect(err).NotTo(HaveOccurred())
-		Expect(developer.Runs("JOB_ID=7\n" + scripts[0])).To(MatchRegexp(`(?s)booked for 2h,.*are usable\n[^\n]*"ci-7" deleted`))
+		Expect(developer.Runs("JOB_ID=7\n" + scripts[0])).To(MatchRegexp(`(?s)booked for 4h,.*are usable\n[^\n]*"ci-7" deleted`))
 	})
 
 	It("creates alert rules that the CRDs of Prometheus Operator accept", expectations.Periodic, func() {
