@@ -99,7 +99,7 @@ func (w *bookingWait) poll(ctx context.Context) (bool, error) {
 	switch {
 	case ready.Status == metav1.ConditionTrue, isUnscheduled:
 		return true, nil
-	case ready.Reason == v1alpha1.BookingEndedReason, isStalled:
+	case ready.Reason == v1alpha1.BookingEndedReason, ready.Reason == v1alpha1.PoolScaledByOthersReason, isStalled:
 		return false, fmt.Errorf("the Nodes of Booking %s are not usable (%s): %s", b.Name, ready.Reason, ready.Message)
 	case isStopped && isNews && w.staysStopped(ctx, b):
 		return false, fmt.Errorf("the Nodes of Booking %s cannot start before the timeout (%s): %s. "+

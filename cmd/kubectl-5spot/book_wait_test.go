@@ -61,6 +61,7 @@ func TestBookWaitsUntilTheTimeoutUnlessWaitingCannotHelp(t *testing.T) {
 		"a late drain, by an earlier one":    {reason: v1alpha1.HostNotDeletedReason, stalled: true, timeout: "1ms", want: waits},
 		"no schedule, by an earlier manager": {reason: v1alpha1.BookingNothingMatchesReason, stalled: true, timeout: "1ms"},
 		"stalled":                            {reason: v1alpha1.InvalidSpecReason, stalled: true, timeout: "1ms", want: "are not usable (InvalidSpec)"},
+		"a pool that a user has emptied":     {reason: v1alpha1.PoolScaledByOthersReason, timeout: "1ms", want: "are not usable (ScaledByOthers)"},
 		"ended":                              {reason: v1alpha1.BookingEndedReason, timeout: "1ms", want: "are not usable (Ended)"},
 		"a stop beyond the timeout":          {reason: v1alpha1.OverriddenOffReason, stop: time.Hour, timeout: "20s", want: "cannot start before the timeout (OverriddenOff)"},
 	} {
