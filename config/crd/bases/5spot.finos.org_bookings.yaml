@@ -158,7 +158,7 @@ spec:
               conditions:
                 description: |-
                   conditions describe the state in detail. The condition types are Ready and Stalled. Ready is True while the
-                  booked Nodes are usable.
+                  Nodes that the Booking adds are usable.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
