@@ -21,9 +21,11 @@ export async function createBooking(
 
 // The UID keeps the next two requests from changing a new Booking with the same name.
 
+/** Fails if the Booking has changed since it was read, because its end may now be later. */
 export async function extendBooking(booking: Booking, until: string): Promise<void> {
+  const { uid, resourceVersion } = booking.metadata;
   await send('PATCH', pathOfBooking(booking), {
-    metadata: { uid: booking.metadata.uid },
+    metadata: { uid, resourceVersion },
     spec: { until },
   });
 }

@@ -15,6 +15,7 @@ export interface Resource<Spec = object, Status = object> {
     namespace: string;
     name: string;
     uid: string;
+    resourceVersion: string;
     generation?: number;
     deletionTimestamp?: string;
     labels?: Record<string, string>;

@@ -144,7 +144,10 @@ describe('ClustersPage', () => {
       await click(label);
     }
     expect(server.writes).toMatchObject([
-      { method: 'PATCH', body: { spec: { until: '2027-01-12T07:00:00Z' } } },
+      {
+        method: 'PATCH',
+        body: { metadata: { resourceVersion: '1' }, spec: { until: '2027-01-12T07:00:00Z' } },
+      },
       { method: 'DELETE', body: { preconditions: { uid: 'late' } } },
     ]);
   });

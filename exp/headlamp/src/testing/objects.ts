@@ -30,7 +30,7 @@ export function object<Spec, Status>(
   ...conditions: Condition[]
 ): Resource<Spec, Status> {
   return {
-    metadata: { namespace: 'team', name, uid: name, generation: 1 },
+    metadata: { namespace: 'team', name, uid: name, resourceVersion: '1', generation: 1 },
     spec,
     status: { observedGeneration: 1, conditions, ...status },
   };
