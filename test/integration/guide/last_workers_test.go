@@ -64,7 +64,9 @@ var _ = Describe("The guide for a Cluster without other workers", func() {
 			machine.ObjectMeta = named(name)
 		}
 		node := expectations.Get(ctx, env.Client, machine)(Default).Status.NodeRef.Name
-		expectations.Create(ctx, workload.Client, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: "default"}})
+		for _, namespace := range []string{metav1.NamespaceSystem, metav1.NamespaceDefault} {
+			expectations.Create(ctx, workload.Client, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "default"}})
+		}
 		dns := runProtectedPod("coredns", node, map[string]string{"k8s-app": "kube-dns"})
 		csi := runProtectedPod("ebs-csi-controller", node, map[string]string{"app": "ebs-csi-controller"})
 		database := expectations.Create(ctx, workload.Client, expectations.NewPod("database", node))
