@@ -59,6 +59,7 @@ func isSynced(cfg *rest.Config, live cache.ClusterCache, objects []*unstructured
 	pairs := sync.Reconcile(objects, found, "", live)
 	result, err := diff.DiffArray(pairs.Target, pairs.Live,
 		diff.WithLogr(logr.Discard()),
+		diff.WithNormalizer(withoutStatus{}),
 		diff.WithManager(fieldManager),
 		diff.WithGVKParser(live.GetGVKParser()),
 		diff.WithServerSideDryRunner(diff.NewK8sServerSideDryRunner(applier)),
@@ -69,6 +70,15 @@ func isSynced(cfg *rest.Config, live cache.ClusterCache, objects []*unstructured
 		return false, err
 	}
 	return !result.Modified, nil
+}
+
+// withoutStatus ignores the status of all objects, as Argo CD does by default.
+type withoutStatus struct{}
+
+// Normalize implements [diff.Normalizer].
+func (withoutStatus) Normalize(o *unstructured.Unstructured) error {
+	unstructured.RemoveNestedField(o.Object, "status")
+	return nil
 }
 
 func isTracked(r *cache.Resource) bool { return r.Info == true }

@@ -19,6 +19,7 @@ package takeover_test
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -28,34 +29,34 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 )
 
+var syncStatus = regexp.MustCompile(`(?m)^(Synced|OutOfSync)$`)
+
 var _ = Describe("A pool in an Argo CD Application", expectations.Periodic, func() {
-	It("is in sync while it sleeps, and is resized at night, with the compare options of the guide", func() {
+	DescribeTable("is in sync while it sleeps, and is resized at night, with the compare options of the guide", func(s *source) {
 		guide, err := doctest.Read("docs/how-to/git-to-production.md")
 		Expect(err).NotTo(HaveOccurred())
 		dir := GinkgoT().TempDir()
 		Expect(guide.Save(dir)).To(Succeed())
 		documented := filepath.Join(dir, "application-patch.yaml")
-		program := gitOpsTool(binaries.ArgoCD)
-		autoSync := func(application string, s *source) string { return run(program, "-application", application, s.file()) }
-		withArgoCD := func(s *source) { autoSync(documented, s) }
-
-		f := startFleet("argocd",
-			&source{name: "client-side", apply: withArgoCD},
-			&source{name: "server-side", apply: withArgoCD, bounds: true, syncOptions: "ServerSideApply=true"},
-		)
-		f.sleep()
-		for _, s := range f.pools {
-			Expect(autoSync(os.DevNull, s)).To(HavePrefix("OutOfSync"), "with the default options")
-			Expect(autoSync(documented, s)).To(HavePrefix("Synced"))
-			s.size = 2
-			Expect(autoSync(documented, s)).To(HavePrefix("OutOfSync"))
-			Expect(autoSync(documented, s)).To(HavePrefix("Synced"))
+		// autoSync returns the status from before the sync.
+		autoSync := func(application string) string {
+			return syncStatus.FindString(run(gitOpsTool(binaries.ArgoCD), "-application", application, s.file()))
 		}
+		s.apply = func(*source) { autoSync(documented) }
+
+		f := startFleet("argocd-"+s.name, s)
+		f.sleep()
+		Expect(autoSync(os.DevNull)).To(Equal("OutOfSync"), "with the default options")
+		Expect(autoSync(documented)).To(Equal("Synced"))
+		s.size = 2
+		Expect(autoSync(documented)).To(Equal("OutOfSync"))
+		Expect(autoSync(documented)).To(Equal("Synced"))
 		f.haveSaved(Default)
 		f.areAsleep(Default)
 		f.wake()
-		for _, s := range f.pools {
-			Expect(autoSync(documented, s)).To(HavePrefix("Synced"))
-		}
-	})
+		Expect(autoSync(documented)).To(Equal("Synced"))
+	},
+		Entry("for replicas that it applies on the client side", &source{name: "client"}),
+		Entry("for bounds that it applies on the server side", &source{name: "server", bounds: true, syncOptions: "ServerSideApply=true"}),
+	)
 })

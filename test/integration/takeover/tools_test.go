@@ -125,11 +125,17 @@ func withoutEntry(t *clusterv1.Topology, name string) []clusterv1.MachineDeploym
 	return slices.DeleteFunc(t.Workers.MachineDeployments, func(md clusterv1.MachineDeploymentTopology) bool { return md.Name == name })
 }
 
+// gitOpsTools holds the path of each program, because even a build without changes takes seconds.
+var gitOpsTools = map[binaries.Name]string{}
+
 func gitOpsTool(name binaries.Name) string {
 	GinkgoHelper()
-	program, err := binaries.EnsureGitOps(ctx, GinkgoWriter, name)
-	Expect(err).NotTo(HaveOccurred())
-	return program
+	if gitOpsTools[name] == "" {
+		program, err := binaries.EnsureGitOps(ctx, GinkgoWriter, name)
+		Expect(err).NotTo(HaveOccurred())
+		gitOpsTools[name] = program
+	}
+	return gitOpsTools[name]
 }
 
 func withFlux(s *source) { run(gitOpsTool(binaries.Flux), s.file()) }
