@@ -40,11 +40,10 @@ spec:
   - name: start
     expression: "has(object.spec.from) ? timestamp(object.spec.from) : variables.created"
   # A Booking that names no schedule covers all pools of its Cluster.
-  - name: forbidden
+  - name: covered
     expression: >-
       variables.reserved[?object.spec.clusterName].orValue([]).filter(name,
-      !has(object.spec.scheduledMachine) && object.spec.?scheduledPool.orValue(name) == name &&
-      !authorizer.group('5spot.finos.org').resource('scheduledpools').namespace(request.namespace).name(name).check('book').allowed())
+      !has(object.spec.scheduledMachine) && object.spec.?scheduledPool.orValue(name) == name)
   validations:
   - expression: timestamp(object.spec.until) <= variables.start + duration(string(variables.maxHours) + 'h')
     messageExpression: >-
@@ -54,9 +53,11 @@ spec:
     messageExpression: >-
       'spec.until: a Booking must end within ' + string(variables.maxDaysAhead) + ' days of its creation: book closer to the date'
     reason: Forbidden
-  - expression: variables.forbidden.size() == 0
+  - expression: >-
+      variables.covered.all(name,
+      authorizer.group('5spot.finos.org').resource('scheduledpools').namespace(request.namespace).name(name).check('book').allowed())
     messageExpression: >-
-      'spec.scheduledPool: ScheduledPool ' + variables.forbidden[0] +
+      'spec.scheduledPool: ScheduledPool ' + variables.covered.join(' or ') +
       ' is reserved: name another schedule with --schedule, or ask an administrator for the verb book on this ScheduledPool'
     reason: Forbidden
 ---
