@@ -66,7 +66,7 @@ func (trace Trace) checkAgainst(regular Trace) error {
 		without := regular.until(now)
 		got := with.last().Replicas
 		want := without.last().Replicas
-		if with.differsWhenScaled(without) || with.hadLongerGracePeriod() && without.last().hasSurplus() {
+		if with.differsWhenScaled(without) || with.hadLongerGracePeriod() && without.hasKeptSurplus() {
 			if !without.growsAtTransition(now) {
 				continue
 			}
@@ -108,7 +108,18 @@ func (trace Trace) hadLongerGracePeriod() bool {
 	return slices.ContainsFunc(trace, func(m Moment) bool { return m.longest().grace > trace.last().longest().grace })
 }
 
-func (m Moment) hasSurplus() bool { return m.Replicas > m.wish().size.Max }
+// hasKeptSurplus reports whether the current replicas are too many, or were so before a window opened for them.
+func (trace Trace) hasKeptSurplus() bool {
+	for _, m := range slices.Backward(trace) {
+		if m.Replicas != trace.last().Replicas {
+			return false
+		}
+		if m.Replicas > m.wish().size.Max {
+			return true
+		}
+	}
+	return false
+}
 
 // growsAtTransition reports whether the trace ends with a transition at the given time that raised the replicas.
 func (trace Trace) growsAtTransition(now time.Time) bool {
