@@ -76,6 +76,7 @@ var _ = BeforeSuite(func() {
 	// Holidays keep the pools off, at whatever time the suite runs.
 	Expect(yaml.UnmarshalStrict(documentedManifest(recipes, "nightly.yaml"), nightly)).To(Succeed())
 	nightly.Namespace = environment.Namespace
+	nightly.Spec.StartEarly = "10m" // With auto, a pool would learn a shorter lead time from its first Booking.
 	nightly.Spec.Schedule.Exceptions = []v1alpha1.Exception{{
 		From:   time.Now().AddDate(0, 0, -2).Format(time.DateOnly),
 		To:     time.Now().AddDate(0, 0, 20).Format(time.DateOnly),

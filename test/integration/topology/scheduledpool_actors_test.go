@@ -54,6 +54,7 @@ var _ = Describe("A ScheduledPool beside other actors", func() {
 		opening, closing := openWindow()
 		md := addEmptyPool("waiting-jobs")
 		sp := addSchedule(md.Name, opening, closing, sizes(between(0, 4), exactly(0)), withNotice)
+		Eventually(size(md)).Should(Equal("0 in 0-4"))
 		now.Jump(closing.Add(-10 * time.Minute))
 		Eventually(size(md)).Should(Equal("0 in 0-1"))
 
