@@ -80,7 +80,7 @@ func (trace Trace) checkAgainst(regular Trace) error {
 	return nil
 }
 
-// differsWhenScaled reports whether a user or the autoscaler acted while Bookings had an effect on the pool.
+// differsWhenScaled reports whether a user, a tool or the autoscaler acted while Bookings had an effect on the pool.
 func (trace Trace) differsWhenScaled(regular Trace) bool {
 	actions := trace.scalings()
 	for i, without := range regular.scalings() {
@@ -95,7 +95,8 @@ func (trace Trace) differsWhenScaled(regular Trace) bool {
 // scalings returns the moment before each attempt to scale the pool.
 func (trace Trace) scalings() (before Trace) {
 	for i, m := range trace {
-		if m.scale.Set || m.maximum.Set || m.event == addNode || m.event == removeNode {
+		byUser := m.scale.Set || m.maximum.Set || m.manifest.Set
+		if byUser || m.event == addNode || m.event == removeNode {
 			before = append(before, trace[i-1])
 		}
 	}
