@@ -65,9 +65,11 @@ func (s State) beforeHibernation() State {
 
 // hasWholeCeiling reports whether the pool was given the whole outside size of unchanged schedules. Earlier releases
 // do that even for a smaller pool. It keeps that size for the night, because an upgrade must remove no Machine.
+//
+// If the pool is taken over, a tool has lowered its own size instead. Waking would not apply that size.
 func (t Target) hasWholeCeiling(s State) bool {
 	unchanged := !s.seen.Settling.inProgress() && s.seen.RaisedTo == t.Raise.Max
-	return t.isCeiling() && unchanged && s.Applied.Size == t.Size
+	return t.isCeiling() && unchanged && !s.TakenOver && s.Applied.Size == t.Size
 }
 
 // CeilingSuffix returns the words that follow a description of the outside size if a smaller pool keeps its size, or "".

@@ -86,6 +86,9 @@ func decideSize(in Input) Decision {
 // wanted returns the size that the valid and enabled schedules ask for now.
 func wanted(s State, sources []Source) Goal {
 	goal := Goal{Target: combine(sources), Own: s.ownSize()}
+	if goal.Target.isCeiling() && s.wasResizedBelowHeldSize() {
+		goal.Own.Replicas = *s.Saved.Replicas
+	}
 	switch {
 	case !goal.needsOwnSize():
 		goal.Wanted = goal.Target.sizeFor(s)

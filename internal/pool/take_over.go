@@ -44,6 +44,16 @@ func (s State) held() string {
 	}
 }
 
+// wasResizedBelowHeldSize reports whether a tool has asked for fewer replicas than the schedule has left the pool with. Those
+// replicas then do not count as the pool's own, unlike ones that a user has added.
+func (s State) wasResizedBelowHeldSize() bool {
+	if !s.TakenOver || s.Saved.Replicas == nil || s.Saved.Replicas == invalidReplicas {
+		return false
+	}
+	hasHeldReplicas := s.Applied.Mode == Sized && s.Applied.Size == Exactly(s.Replicas)
+	return hasHeldReplicas && *s.Saved.Replicas < s.Replicas && !s.Bounds.Exist()
+}
+
 // HasScheduledSize reports whether a schedule has replaced the pool's own replicas or bounds.
 func (s State) HasScheduledSize() bool { return s.Applied.Mode != Pinned && s.held() != HoldsNothing }
 

@@ -70,3 +70,14 @@ func TestParkedPoolKeepsTheMachinesThatAUserAddsAtNight(t *testing.T) {
 	s.waitUntil("08:00:00")
 	expectSizes(t, s, "20:00:00 3")
 }
+
+func TestTakenOverPoolGetsAnOwnSizeBelowItsCeilingAtNight(t *testing.T) {
+	s := newSequence(5, Size{})
+	s.Actions[0].takeOver = true
+	s.apply(write{0, hibernationTo(exactly(2))})
+	s.waitUntil("22:00:00")
+	s.applySize(exactly(1))
+	s.wait(12 * time.Hour)
+	trace := verify(t, t, s)
+	NewWithT(t).Expect(trace.last().Replicas).To(Equal(int32(1)), trace.String())
+}

@@ -57,9 +57,10 @@ var (
 	}
 )
 
-// surelyWanted returns the replicas that a wish protects. The end of a raise can take a pool below its ceiling.
+// surelyWanted returns the replicas that a wish protects. The end of a raise, or a tool that lowers the own size,
+// can take a pool below its ceiling.
 func (h *history) surelyWanted(w wish) int32 {
-	if w.ceiling.Set && h.raised {
+	if w.ceiling.Set && (h.raised || h.now.takeOver) {
 		return max(w.raisedTo, min(h.ownMin, w.ceiling.Max))
 	}
 	return w.size.Max

@@ -60,7 +60,11 @@ func (g generator) applyManifest(t *rapid.T) {
 	if g.Bounds.Set {
 		size = rapid.SampledFrom([]Size{g.Bounds, between(0, 2), between(2, 6)}).Draw(t, "bounds")
 	}
-	a := g.do("a tool applies the size %s", size)
+	g.applySize(size)
+}
+
+func (s *Sequence) applySize(size Size) {
+	a := s.do("a tool applies the size %s", size)
 	a.event = applyManifest
 	a.manifest = size
 }
@@ -105,6 +109,7 @@ func (h *history) noteManifest() {
 		h.ownBounds = size
 		h.ownMax = max(h.ownMax, size.Min)
 	case !size.Bounds && size.Min != h.before.Replicas:
+		h.hasCause = h.hasCause || size.Min < h.wish.ceiling.Max
 		h.ownMin = size.Min
 		h.ownMax = max(h.ownMax, size.Min)
 	}
