@@ -51,7 +51,16 @@ func raisedSize(t *targets.Target, asked request) (pool.Size, bool) {
 	if isPinnedAndRunning(t) {
 		return size, isRaised && hasNoNode
 	}
-	return size, isRaised
+	stillStarts := asked.wasWaiting && hasNoNode && t.Pool.Replicas() > 0
+	return size, isRaised || stillStarts || hasNotWoken(t)
+}
+
+// hasNotWoken reports whether a pool lacks replicas that the manager should have given it. It then counts as asleep even
+// in its regular window, for example after a stop, or during a pause that began at night.
+func hasNotWoken(t *targets.Target) bool {
+	isBehind := t.Decision.Due || t.Suspension != nil
+	lacksReplicas := t.Pool.Replicas() < t.Decision.WantedNodes() || t.Decision.InvalidSavedSize() != ""
+	return isBehind && lacksReplicas
 }
 
 // isPinnedAndRunning reports whether another owner keeps a pool above 0 replicas, like a pool without a schedule.

@@ -90,6 +90,12 @@ func TestReconcilerJudgesOnlyThePoolsThatABookingRaises(t *testing.T) {
 		sized(pool.Sized, 9, 9)(f)
 		f.office.Spec.Inside.Replicas = new(int32(1))
 	}
+	paused := func(f *fixture) { f.cluster.Spec.Paused = new(true) }
+	asleep := func(f *fixture) {
+		sized(pool.Sized, 0, 0)(f)
+		f.office.Spec.Inside.Replicas = new(int32(1))
+	}
+	wasStopped := func(f *fixture) { conditions.Set(f.booking, notReady(v1alpha1.OverriddenOffReason, "")) }
 	const nothingToWaitFor = "True/NodesReady: The Booking adds no Nodes"
 	const usable = "True/NodesReady: The booked Nodes of MachineDeployment workers are usable"
 
@@ -104,6 +110,10 @@ func TestReconcilerJudgesOnlyThePoolsThatABookingRaises(t *testing.T) {
 		"a pool with an invalid saved size":  {changes{withSparePool("many")}, "False/ScaleFailed: MachineDeployment spare", true},
 		"a cordoned Node in office hours":    {changes{officeHours, cordoned}, nothingToWaitFor, false},
 		"a lowered pool in office hours":     {changes{officeHours, sized(pool.Sized, 2, 1)}, nothingToWaitFor, false},
+		"an emptied pool in office hours":    {changes{officeHours, sized(pool.Sized, 2, 0), withoutNodes}, nothingToWaitFor, false},
+		"a pool that is about to wake":       {changes{officeHours, asleep, withoutNodes}, "False/Starting", false},
+		"a pool that a pause keeps asleep":   {changes{officeHours, asleep, withoutNodes, paused}, "False/SchedulePaused", false},
+		"Nodes that boot after a stop":       {changes{officeHours, wasStopped, withoutNodes}, "False/Starting", false},
 		"a lowered pool at night":            {changes{sized(pool.Sized, 2, 1)}, usable, false},
 		"an emptied pool at night":           {changes{sized(pool.Sized, 2, 0), withoutNodes}, "False/ScaledByOthers: .*scale it up", false},
 		"Nodes that boot for the window":     {changes{startingEarly, withoutNodes}, "False/Starting", false},

@@ -53,11 +53,16 @@ type request struct {
 	// waitsSince is the start of a Booking whose Nodes have not arrived, and otherwise the current time. A job thus keeps
 	// waiting for the Nodes that it woke, even if their regular window opens meanwhile.
 	waitsSince time.Time
+	// wasWaiting is true if the Booking was running but not Ready at the last reconcile, for whatever reason.
+	wasWaiting bool
 }
 
 func requestOf(b *v1alpha1.Booking, now time.Time) request {
 	r := request{Selection: targets.SelectionOf(b), waitsSince: now}
-	switch conditions.GetReason(b, v1alpha1.ReadyCondition) {
+	reason := conditions.GetReason(b, v1alpha1.ReadyCondition)
+	wasRunning := reason != v1alpha1.BookingUpcomingReason && reason != v1alpha1.BookingEndedReason
+	r.wasWaiting = wasRunning && conditions.IsFalse(b, v1alpha1.ReadyCondition)
+	switch reason {
 	case v1alpha1.BookingStartingReason, v1alpha1.PoolScalingBlockedReason, v1alpha1.ClusterUnreachableReason:
 		r.waitsSince = bookings.StartAfter(b, b.CreationTimestamp.Time)
 	}
