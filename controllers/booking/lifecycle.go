@@ -115,7 +115,7 @@ func (r *LifecycleReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 	switch {
 	case remaining <= 0:
 		return ctrl.Result{}, r.delete(ctx, b)
-	case cluster == nil || parent.IsRecorded(b, cluster):
+	case cluster == nil || !parent.ShouldRecord(b, cluster):
 		return ctrl.Result{RequeueAfter: remaining}, nil
 	default:
 		return ctrl.Result{}, r.recordCluster(ctx, b, cluster)

@@ -60,7 +60,7 @@ func Reconcile(ctx context.Context, c client.Client, override *v1alpha1.Schedule
 		if err == nil {
 			ctrl.LoggerFrom(ctx).Info("Deleted expired ScheduleOverride", "ScheduleOverride", override.Name)
 		}
-	case !keepsOwner && !parent.IsRecorded(override, target):
+	case !keepsOwner && parent.ShouldRecord(override, target):
 		updated := override.DeepCopy()
 		parent.Record(updated, target)
 		err = c.Patch(ctx, updated, client.MergeFromWithOptions(override, client.MergeFromWithOptimisticLock{}))
@@ -82,13 +82,14 @@ func mayBeInGit(override *v1alpha1.ScheduleOverride) bool {
 	return len(override.Labels) > 0
 }
 
-// DeletingOrphans wraps the reconciler of a kind that has a schedule. After each reconcile, it deletes the override of the
+// DeletingOrphans wraps the reconciler of a kind that has a schedule. Before each reconcile, it deletes the override of the
 // requested object if that override belongs to a deleted one. kind is an empty object.
 func DeletingOrphans(next reconcile.Reconciler, c client.Client, apiReader client.Reader, kind client.Object) reconcile.Reconciler {
 	collector := parent.Collector{Client: c, APIReader: apiReader}
 	return reconcile.Func(func(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
+		orphanErr := deleteOrphan(ctx, collector, kind, req.NamespacedName) // The reconcile may remove the last finalizer.
 		result, err := next.Reconcile(ctx, req)
-		return result, errors.Join(err, deleteOrphan(ctx, collector, kind, req.NamespacedName))
+		return result, errors.Join(err, orphanErr)
 	})
 }
 

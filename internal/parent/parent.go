@@ -58,6 +58,12 @@ func IsRecorded(o, parent metav1.Object) bool {
 	return recordedUID(o) == parent.GetUID() && !Owns(parent, o)
 }
 
+// ShouldRecord reports whether [Record] is due. A terminating parent is not recorded, because the object may be meant for
+// its successor.
+func ShouldRecord(o, parent metav1.Object) bool {
+	return parent.GetDeletionTimestamp().IsZero() && !IsRecorded(o, parent)
+}
+
 // Record sets the annotation, and removes an owner reference to the parent.
 func Record(o, parent metav1.Object) {
 	annotations := o.GetAnnotations()
@@ -86,6 +92,8 @@ type Collector struct {
 
 // DeleteIfOrphan deletes an object whose recorded parent is gone, unless the object has changed since it was read. It
 // reports whether the object is an orphan. kind is an empty object of the parent's kind.
+//
+// If the parent is being deleted with --cascade=orphan, the object loses the annotation instead, and so it stays.
 func (c Collector) DeleteIfOrphan(ctx context.Context, o, kind client.Object, name string) (bool, error) {
 	if recordedUID(o) == "" {
 		return false, nil
@@ -96,6 +104,9 @@ func (c Collector) DeleteIfOrphan(ctx context.Context, o, kind client.Object, na
 		if client.IgnoreNotFound(err) != nil {
 			return false, fmt.Errorf("checking whether %s still exists: %w", name, err)
 		}
+		if recordedUID(o) == current.GetUID() && keepsDependents(current) {
+			return false, c.release(ctx, o)
+		}
 		if !IsOrphan(o, current) {
 			return false, nil
 		}
@@ -105,4 +116,17 @@ func (c Collector) DeleteIfOrphan(ctx context.Context, o, kind client.Object, na
 		return true, fmt.Errorf("deleting %s after the deletion of %s: %w", o.GetName(), name, err)
 	}
 	return true, nil
+}
+
+func keepsDependents(parent metav1.Object) bool {
+	return !parent.GetDeletionTimestamp().IsZero() && slices.Contains(parent.GetFinalizers(), metav1.FinalizerOrphanDependents)
+}
+
+func (c Collector) release(ctx context.Context, o client.Object) error {
+	patch := fmt.Appendf(nil, `{"metadata": {"annotations": {%q: null}}}`, Annotation)
+	err := c.Client.Patch(ctx, o, client.RawPatch(types.MergePatchType, patch))
+	if client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("removing the annotation %s from %s: %w", Annotation, o.GetName(), err)
+	}
+	return nil
 }

@@ -81,3 +81,19 @@ func TestCollectorDeletesAnObjectOnlyIfItsRecordedParentIsGone(t *testing.T) {
 		})
 	}
 }
+
+func TestCollectorKeepsAnObjectWhoseParentIsDeletedWithoutItsDependents(t *testing.T) {
+	g := NewWithT(t)
+	parent := object("parent", "first")
+	child := object("child", "child")
+	Record(child, parent)
+	parent.DeletionTimestamp = new(metav1.Now())
+	parent.Finalizers = []string{metav1.FinalizerOrphanDependents}
+	server := fake.NewClientBuilder().WithObjects(parent, child).Build()
+	c := Collector{Client: server, APIReader: server}
+
+	g.Expect(c.DeleteIfOrphan(t.Context(), child, &corev1.ConfigMap{}, "parent")).To(BeFalse())
+	g.Expect(server.Get(t.Context(), client.ObjectKeyFromObject(child), child)).To(Succeed())
+	g.Expect(ShouldRecord(child, parent)).To(BeFalse())
+	g.Expect(IsOrphan(child, object("parent", "second"))).To(BeFalse())
+}
