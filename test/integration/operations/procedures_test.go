@@ -173,16 +173,17 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 	})
 
 	It("keeps its pools after an uninstall, without a finalizer or taint that nobody would remove", func() {
-		follow(scripts(upgradePage, "Stop using takeOver")...)
-		f.startAgents(charted.md, 1)
 		steps := readUninstall()
 		follow(steps.book)
+		f.startAgents(charted.md, 1)
 		expectations.Edit(ctx, env.Client, f.suspended, func(sp *v1alpha1.ScheduledPool) {
 			sp.Spec.Inside = exactly(2)
 			delete(sp.Annotations, clusterv1.PausedAnnotation)
 		})
 		f.startAgents(f.hibernated, 2)
-		follow(steps.resume, steps.waitForPools, steps.listAether, steps.keepSizes, steps.deleteSchedules, steps.waitForRelease, steps.deleteRest)
+		follow(steps.resume, steps.waitForPools)
+		follow(scripts(upgradePage, "Stop using takeOver")...)
+		follow(steps.listAether, steps.keepSizes, steps.deleteSchedules, steps.waitForRelease, steps.deleteRest)
 		stopManager()
 		follow(steps.removeByClusterctl)
 		for _, crd := range config.CRDs() {
