@@ -46,9 +46,9 @@ const (
 	InstallFile = "install.yaml"
 	// PoliciesFile is the name of the manifest with the retained copies of the authorization policies.
 	PoliciesFile = "authorization-policies.yaml"
-	// TakeOverFile is the name of the manifest with the policies that takeOver needs. TakeOverBetaFile has the same
-	// policies for Kubernetes 1.34 and 1.35.
-	TakeOverFile     = ownership.PolicyFile
+	// TakeOverFile is the name of the manifest with the policies that takeOver needs.
+	TakeOverFile = ownership.PolicyFile
+	// TakeOverBetaFile has the same policies for Kubernetes 1.34 and 1.35.
 	TakeOverBetaFile = "take-over-policy-v1beta1.yaml"
 	// metadataFile maps each release series to the Cluster API contract that it implements.
 	metadataFile = "metadata.yaml"
