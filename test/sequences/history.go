@@ -65,6 +65,8 @@ type history struct {
 	openUntil map[types.UID]time.Time
 	// wokeDuringNotice is true if the pool had no Node to protect when its notice began.
 	wokeDuringNotice bool
+	// wakingNoticeEnd is the latest end of that notice, which continues if its schedule is removed and applied again.
+	wakingNoticeEnd time.Time
 }
 
 // Check returns the first violation of a guarantee, with the steps that led to it.

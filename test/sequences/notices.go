@@ -42,7 +42,10 @@ func (h *history) trackNotices() {
 	}
 	fewest, mayHaveBegun := h.now.fewestReplicasSoon()
 	woke := h.before.ReadyNodes <= fewest && (h.now.Bounds.Max > h.before.Bounds.Max || h.now.Replicas > h.before.Replicas)
-	h.wokeDuringNotice = mayHaveBegun && (h.wokeDuringNotice || woke)
+	if woke && mayHaveBegun {
+		h.wakingNoticeEnd = h.now.Now.Add(h.now.longest().notice)
+	}
+	h.wokeDuringNotice = mayHaveBegun && (h.wokeDuringNotice || h.now.Now.Before(h.wakingNoticeEnd))
 	for _, m := range h.before.machines {
 		if !m.notified {
 			h.openUntil[m.uid] = h.now.Now
