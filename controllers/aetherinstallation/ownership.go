@@ -177,7 +177,7 @@ func mustKeep(o client.Object, foreignAgent *appsv1.DaemonSet) bool {
 	case kind == namespaceKind:
 		return true // It may hold the objects of others, such as a pull Secret.
 	case isWorkloadKind(kind):
-		return false // It runs this provider's Pods, whoever created it.
+		return false // It runs this provider's Pods, even if another tool created it.
 	case belongsToChart(o):
 		return true
 	case foreignAgent == nil:

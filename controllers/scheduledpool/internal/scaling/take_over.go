@@ -27,7 +27,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 )
 
-// With takeOver, the schedule sets the size of a pool whoever else writes it, as long as the admission policy in
+// With takeOver, the schedule sets the size of a pool even if a tool writes it, as long as the admission policy in
 // config/take-over is in effect. Without the policy, the pool gets its own size back and is left alone.
 
 // policyInterval is the time between the checks of the policy, which the manager may not watch.

@@ -82,7 +82,12 @@ func (o *observed) canApply(d decision) bool {
 // wouldHideRevert reports whether server-side apply would co-own a size that a tool has reverted, after which the
 // revert could no longer be detected.
 func (o *observed) wouldHideRevert(d decision) bool {
-	return !d.claim && d.Replicas == o.current.Replicas && d.Bounds == o.current.Bounds && o.claims().IsHandedOver() && o.claims().DescribeRevert(o.scheduled, o.current) != ""
+	keepsSize := d.Replicas == o.current.Replicas && d.Bounds == o.current.Bounds
+	claims := o.claims()
+	if d.claim || !keepsSize || !claims.IsHandedOver() {
+		return false
+	}
+	return claims.DescribeRevert(o.scheduled, o.current) != ""
 }
 
 // apply writes the decision with server-side apply. It forces ownership, because at a transition the schedule
