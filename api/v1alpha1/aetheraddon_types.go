@@ -271,6 +271,10 @@ type AetherAddonStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+
+	// verdict is the most important fact about the AetherAddon.
+	// +optional
+	Verdict Verdict `json:"verdict,omitzero"`
 }
 
 // AetherAddon installs Aether in every Cluster that it selects and keeps it up to date.

@@ -75,6 +75,10 @@ type AetherInstallationStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+
+	// verdict is the most important fact about the AetherInstallation.
+	// +optional
+	Verdict Verdict `json:"verdict,omitzero"`
 }
 
 // AgentCount counts the Nodes of the agent DaemonSet.

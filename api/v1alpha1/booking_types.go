@@ -89,6 +89,11 @@ type BookingStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+
+	// verdict is the most important fact about the Booking. Its severity is at most Warning, because the pools
+	// report their own problems, and one user's mistake is no problem of the fleet.
+	// +optional
+	Verdict Verdict `json:"verdict,omitzero"`
 }
 
 // Booking keeps the scheduled Nodes of one Cluster running for a period, as one more window of their schedules.

@@ -203,6 +203,10 @@ type NodeGateStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+
+	// verdict is the most important fact about the NodeGate in any Cluster.
+	// +optional
+	Verdict Verdict `json:"verdict,omitzero"`
 }
 
 // NodeGateClusterStatus is the state of a NodeGate in one Cluster.
@@ -225,6 +229,10 @@ type NodeGateClusterStatus struct {
 	// since is the start of the longest wait among the Cluster's gated Nodes.
 	// +optional
 	Since metav1.Time `json:"since,omitzero"`
+
+	// verdict is the most important fact about the NodeGate in this Cluster.
+	// +optional
+	Verdict Verdict `json:"verdict,omitzero"`
 }
 
 // NodeGateProblem describes a problem with a Cluster or with one of its Nodes.

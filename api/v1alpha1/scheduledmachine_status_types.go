@@ -47,7 +47,7 @@ const (
 type ScheduledMachineStatus struct {
 	// conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
 	// ScheduleValid, ObjectsValid, MachineReady, MachineUpToDate, NodeTainted, NodeHeld, NodeCordoned,
-	// NodeGated, NodeLeftBehind, IdleCheckFailed, ReclaimArmed, TaintOwnershipConflict and Paused.
+	// NodeGated, NodeLeftBehind, IdleCheckFailed, ReclaimArmed, ExceptionsCurrent, TaintOwnershipConflict and Paused.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -138,6 +138,19 @@ type ScheduledMachineStatus struct {
 	// It is absent if no Node is scheduled and no host is due for deletion.
 	// +optional
 	Outcome *Outcome `json:"outcome,omitempty"`
+
+	// verdict is the most important fact about the ScheduledMachine.
+	// +optional
+	Verdict Verdict `json:"verdict,omitzero"`
+
+	// nextSize is the number of Machines from nextChange on, "0" or "1". It is absent if the schedule is not in effect.
+	// +optional
+	// +kubebuilder:validation:MaxLength=32
+	NextSize string `json:"nextSize,omitempty"`
+
+	// override is the ScheduleOverride that is in effect, either on this object or on its SharedSchedule.
+	// +optional
+	Override *ActiveOverride `json:"override,omitempty"`
 }
 
 // NodeWork describes the Pods that keep a Node from being idle.

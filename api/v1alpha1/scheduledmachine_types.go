@@ -361,6 +361,8 @@ type NodeTaint struct {
 // +kubebuilder:printcolumn:name="Next Change",type=string,JSONPath=".status.nextChange"
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=".metadata.creationTimestamp"
 // +kubebuilder:printcolumn:name="Because",type=string,JSONPath=".status.conditions[?(@.type==\"ScheduleActive\")].reason"
+// +kubebuilder:printcolumn:name="Severity",type=string,JSONPath=".status.verdict.severity"
+// +kubebuilder:printcolumn:name="Verdict",type=string,JSONPath=".status.verdict.reason"
 // +kubebuilder:printcolumn:name="Ready",type=string,priority=1,JSONPath=".status.conditions[?(@.type==\"Ready\")].status"
 // +kubebuilder:printcolumn:name="Paused",type=string,priority=1,JSONPath=".status.conditions[?(@.type==\"Paused\")].status"
 // +kubebuilder:printcolumn:name="Why",type=string,priority=1,JSONPath=".status.conditions[?(@.type==\"Ready\")].message"

@@ -177,8 +177,8 @@ type PoolSize struct {
 // ScheduledPoolStatus is the observed state of a ScheduledPool and its pools.
 type ScheduledPoolStatus struct {
 	// conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
-	// ScheduleAtRisk, NodeLeftBehind and Paused. Ready is True if every pool follows the schedule and its Nodes are
-	// Ready.
+	// ScheduleAtRisk, NodeLeftBehind, ExceptionsCurrent and Paused. Ready is True if every pool follows the schedule
+	// and its Nodes are Ready.
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
 	// inSchedule reports whether the schedule is active now. It is absent if the schedule is not evaluated,
@@ -256,6 +256,14 @@ type ScheduledPoolStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+
+	// verdict is the most important fact about the ScheduledPool or any of its pools.
+	// +optional
+	Verdict Verdict `json:"verdict,omitzero"`
+
+	// override is the ScheduleOverride that is in effect, either on this object or on its SharedSchedule.
+	// +optional
+	Override *ActiveOverride `json:"override,omitempty"`
 }
 
 // PoolStatus is the observed state of one pool under all its schedules.
@@ -309,9 +317,15 @@ type PoolStatus struct {
 	// outcome reports the missing Nodes and surplus hosts of this pool, with their deadlines.
 	// +optional
 	Outcome *Outcome `json:"outcome,omitempty"`
+
+	// verdict is the most important fact about the pool.
+	// +optional
+	Verdict Verdict `json:"verdict,omitzero"`
+
+	PoolSizes `json:",inline"`
 }
 
-// PoolGroup is a short form of PoolStatus for pools that have the same state. It has no messages or deadlines.
+// PoolGroup is a short form of PoolStatus for pools that have the same state. It has no details or deadlines.
 type PoolGroup struct {
 	// kind is MachineDeployment or MachinePool.
 	// +required
@@ -350,6 +364,35 @@ type PoolGroup struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=63
 	Reason string `json:"reason,omitempty"`
+
+	// verdict is the most important fact about each pool.
+	// +optional
+	Verdict Verdict `json:"verdict,omitzero"`
+
+	PoolSizes `json:",inline"`
+}
+
+// PoolSizes holds the scheduled sizes of a pool. Each is a number of replicas, such as "3", or autoscaler bounds, such
+// as "2-20".
+type PoolSizes struct {
+	// size is the size that the schedules specify now, or the current size if they cannot be applied.
+	// +optional
+	// +kubebuilder:validation:MaxLength=32
+	Size string `json:"size,omitempty"`
+
+	// nextSize is the next different size. It is absent if no change is in sight, for example during a pause.
+	// +optional
+	// +kubebuilder:validation:MaxLength=32
+	NextSize string `json:"nextSize,omitempty"`
+
+	// nextSizeTime is the time at which nextSize applies. A grace period starts then.
+	// +optional
+	NextSizeTime metav1.Time `json:"nextSizeTime,omitzero"`
+
+	// bookedSize is the size during a Booking of this ScheduledPool. It is absent if the schedule cannot be booked.
+	// +optional
+	// +kubebuilder:validation:MaxLength=32
+	BookedSize string `json:"bookedSize,omitempty"`
 }
 
 // PoolStart records the progress of a scheduled scale-up.
@@ -380,6 +423,8 @@ type PoolStart struct {
 // +kubebuilder:printcolumn:name="Reason",type=string,JSONPath=".status.conditions[?(@.type==\"Ready\")].reason"
 // +kubebuilder:printcolumn:name="Next Change",type=string,JSONPath=".status.nextChange"
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=".metadata.creationTimestamp"
+// +kubebuilder:printcolumn:name="Severity",type=string,JSONPath=".status.verdict.severity"
+// +kubebuilder:printcolumn:name="Verdict",type=string,JSONPath=".status.verdict.reason"
 // +kubebuilder:printcolumn:name="Why",type=string,priority=1,JSONPath=".status.conditions[?(@.type==\"Ready\")].message"
 type ScheduledPool struct {
 	metav1.TypeMeta `json:",inline"`

@@ -36,6 +36,8 @@ const (
 	// ExceptionsExpiredReason: the last day that the exceptions cover has passed, so later holidays are treated as
 	// working days. Add later dates, or set spec.coversUntil.
 	ExceptionsExpiredReason = "ExceptionsExpired"
+	// ExceptionsUnusedReason: the exceptions have run out, but no schedule uses them. Only status.verdict has this reason.
+	ExceptionsUnusedReason = "ExceptionsUnused"
 )
 
 // SharedScheduleStatus reports the current state of the schedule to users and other tools.
@@ -85,6 +87,10 @@ type SharedScheduleStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	CoversUntil string `json:"coversUntil,omitempty"`
+
+	// verdict is the most important fact about the SharedSchedule.
+	// +optional
+	Verdict Verdict `json:"verdict,omitzero"`
 }
 
 // SharedSchedule is a schedule that many ScheduledMachines can use. A ScheduledMachine uses the whole

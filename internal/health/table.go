@@ -70,7 +70,7 @@ var Reasons = []struct {
 
 	{Rule{Health: Warning}, []string{
 		"AboveScheduledSize", "AutoscalerConflict", "ClientSideApply", "ControlPlaneNotStable", "ExceptionsExpired", "ExceptionsRunningOut",
-		"HibernationSuperseded", "IdleCheckFailed", "ManagerOnPool", "NeverReady", "NoDrainTimeout", "NoHostCleanup", "NodeCordoned",
+		"ExceptionsUnused", "HibernationSuperseded", "IdleCheckFailed", "ManagerOnPool", "NeverReady", "NoDrainTimeout", "NoHostCleanup", "NodeCordoned",
 		"NodeWithoutProviderID", "NoticeIncomplete", "NoticeTooLong", "Paused", "PendingTaintMissing", "ProviderLimit", "ProviderSkipsDrain",
 		"ReclaimedHostReused", "ScaleFromZero", "SchedulePaused", "TaintKept", "TemplateWillGo",
 		"UnknownFailureDomain", "WaitingForClusters",

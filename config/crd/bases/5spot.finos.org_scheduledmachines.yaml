@@ -47,6 +47,12 @@ spec:
     - jsonPath: .status.conditions[?(@.type=="ScheduleActive")].reason
       name: Because
       type: string
+    - jsonPath: .status.verdict.severity
+      name: Severity
+      type: string
+    - jsonPath: .status.verdict.reason
+      name: Verdict
+      type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].status
       name: Ready
       priority: 1
@@ -1367,7 +1373,7 @@ spec:
                 description: |-
                   conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
                   ScheduleValid, ObjectsValid, MachineReady, MachineUpToDate, NodeTainted, NodeHeld, NodeCordoned,
-                  NodeGated, NodeLeftBehind, IdleCheckFailed, ReclaimArmed, TaintOwnershipConflict and Paused.
+                  NodeGated, NodeLeftBehind, IdleCheckFailed, ReclaimArmed, ExceptionsCurrent, TaintOwnershipConflict and Paused.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -1530,6 +1536,11 @@ spec:
                   inactive.
                 format: date-time
                 type: string
+              nextSize:
+                description: nextSize is the number of Machines from nextChange on,
+                  "0" or "1". It is absent if the schedule is not in effect.
+                maxLength: 32
+                type: string
               nodeRef:
                 description: nodeRef refers to the Machine's Node once it has registered.
                 properties:
@@ -1680,6 +1691,33 @@ spec:
                     minimum: 0
                     type: integer
                 type: object
+              override:
+                description: override is the ScheduleOverride that is in effect, either
+                  on this object or on its SharedSchedule.
+                properties:
+                  by:
+                    description: by is the user who requested the override.
+                    maxLength: 1024
+                    type: string
+                  reason:
+                    description: reason is that user's explanation.
+                    maxLength: 256
+                    type: string
+                  state:
+                    description: state is Started, Stopped or Reclaimed.
+                    enum:
+                    - Started
+                    - Stopped
+                    - Reclaimed
+                    type: string
+                  until:
+                    description: until is the time at which the schedule applies again.
+                      It can be absent if state is Reclaimed.
+                    format: date-time
+                    type: string
+                required:
+                - state
+                type: object
               phase:
                 description: phase summarizes the lifecycle state of the ScheduledMachine.
                 enum:
@@ -1696,6 +1734,38 @@ spec:
                   assigned to the Machine.
                 maxLength: 512
                 type: string
+              verdict:
+                description: verdict is the most important fact about the ScheduledMachine.
+                properties:
+                  basis:
+                    description: |-
+                      basis is a checksum of the conditions, and is set only in status.verdict. If it does not match them, an earlier
+                      manager has updated the status since, and all verdicts of the object are outdated. It is the 32-bit FNV-1a hash
+                      of the type, status and reason of each condition, as 8 hexadecimal digits.
+                    maxLength: 8
+                    type: string
+                  message:
+                    description: message explains the reason. In an entry of poolStatuses,
+                      it is absent if the entry has the same message.
+                    maxLength: 1024
+                    type: string
+                  reason:
+                    description: reason names the fact, such as NodeMissing.
+                    maxLength: 1024
+                    type: string
+                  severity:
+                    description: severity is OK, Progressing, Warning, Unknown or
+                      Problem, from best to worst.
+                    enum:
+                    - OK
+                    - Progressing
+                    - Warning
+                    - Unknown
+                    - Problem
+                    type: string
+                required:
+                - severity
+                type: object
             type: object
         required:
         - spec

@@ -50,6 +50,12 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .status.verdict.severity
+      name: Severity
+      type: string
+    - jsonPath: .status.verdict.reason
+      name: Verdict
+      type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].message
       name: Why
       priority: 1
@@ -1197,8 +1203,8 @@ spec:
               conditions:
                 description: |-
                   conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
-                  ScheduleAtRisk, NodeLeftBehind and Paused. Ready is True if every pool follows the schedule and its Nodes are
-                  Ready.
+                  ScheduleAtRisk, NodeLeftBehind, ExceptionsCurrent and Paused. Ready is True if every pool follows the schedule
+                  and its Nodes are Ready.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -1336,8 +1342,13 @@ spec:
                   grouped by their state.
                 items:
                   description: PoolGroup is a short form of PoolStatus for pools that
-                    have the same state. It has no messages or deadlines.
+                    have the same state. It has no details or deadlines.
                   properties:
+                    bookedSize:
+                      description: bookedSize is the size during a Booking of this
+                        ScheduledPool. It is absent if the schedule cannot be booked.
+                      maxLength: 32
+                      type: string
                     kind:
                       description: kind is MachineDeployment or MachinePool.
                       maxLength: 63
@@ -1353,6 +1364,16 @@ spec:
                     nextChange:
                       description: nextChange is the next transition of any schedule
                         of each pool.
+                      format: date-time
+                      type: string
+                    nextSize:
+                      description: nextSize is the next different size. It is absent
+                        if no change is in sight, for example during a pause.
+                      maxLength: 32
+                      type: string
+                    nextSizeTime:
+                      description: nextSizeTime is the time at which nextSize applies.
+                        A grace period starts then.
                       format: date-time
                       type: string
                     nodesWithoutMachine:
@@ -1378,6 +1399,43 @@ spec:
                         have if these were the only pools.
                       maxLength: 63
                       type: string
+                    size:
+                      description: size is the size that the schedules specify now,
+                        or the current size if they cannot be applied.
+                      maxLength: 32
+                      type: string
+                    verdict:
+                      description: verdict is the most important fact about each pool.
+                      properties:
+                        basis:
+                          description: |-
+                            basis is a checksum of the conditions, and is set only in status.verdict. If it does not match them, an earlier
+                            manager has updated the status since, and all verdicts of the object are outdated. It is the 32-bit FNV-1a hash
+                            of the type, status and reason of each condition, as 8 hexadecimal digits.
+                          maxLength: 8
+                          type: string
+                        message:
+                          description: message explains the reason. In an entry of
+                            poolStatuses, it is absent if the entry has the same message.
+                          maxLength: 1024
+                          type: string
+                        reason:
+                          description: reason names the fact, such as NodeMissing.
+                          maxLength: 1024
+                          type: string
+                        severity:
+                          description: severity is OK, Progressing, Warning, Unknown
+                            or Problem, from best to worst.
+                          enum:
+                          - OK
+                          - Progressing
+                          - Warning
+                          - Unknown
+                          - Problem
+                          type: string
+                      required:
+                      - severity
+                      type: object
                     wantedNodes:
                       description: wantedNodes is the number of Ready, schedulable
                         Nodes that the schedules require now in each pool.
@@ -1480,6 +1538,33 @@ spec:
                     minimum: 0
                     type: integer
                 type: object
+              override:
+                description: override is the ScheduleOverride that is in effect, either
+                  on this object or on its SharedSchedule.
+                properties:
+                  by:
+                    description: by is the user who requested the override.
+                    maxLength: 1024
+                    type: string
+                  reason:
+                    description: reason is that user's explanation.
+                    maxLength: 256
+                    type: string
+                  state:
+                    description: state is Started, Stopped or Reclaimed.
+                    enum:
+                    - Started
+                    - Stopped
+                    - Reclaimed
+                    type: string
+                  until:
+                    description: until is the time at which the schedule applies again.
+                      It can be absent if state is Reclaimed.
+                    format: date-time
+                    type: string
+                required:
+                - state
+                type: object
               poolStatuses:
                 description: |-
                   poolStatuses describes up to 100 of these pools. Pools with missing Nodes or surplus hosts come first, in the
@@ -1488,6 +1573,11 @@ spec:
                   description: PoolStatus is the observed state of one pool under
                     all its schedules.
                   properties:
+                    bookedSize:
+                      description: bookedSize is the size during a Booking of this
+                        ScheduledPool. It is absent if the schedule cannot be booked.
+                      maxLength: 32
+                      type: string
                     clusterName:
                       description: clusterName is the name of the pool's Cluster.
                       maxLength: 63
@@ -1508,6 +1598,16 @@ spec:
                     nextChange:
                       description: nextChange is the next transition of any schedule
                         of the pool.
+                      format: date-time
+                      type: string
+                    nextSize:
+                      description: nextSize is the next different size. It is absent
+                        if no change is in sight, for example during a pause.
+                      maxLength: 32
+                      type: string
+                    nextSizeTime:
+                      description: nextSizeTime is the time at which nextSize applies.
+                        A grace period starts then.
                       format: date-time
                       type: string
                     nodesWithoutMachine:
@@ -1617,6 +1717,43 @@ spec:
                         have if this were the only pool.
                       maxLength: 63
                       type: string
+                    size:
+                      description: size is the size that the schedules specify now,
+                        or the current size if they cannot be applied.
+                      maxLength: 32
+                      type: string
+                    verdict:
+                      description: verdict is the most important fact about the pool.
+                      properties:
+                        basis:
+                          description: |-
+                            basis is a checksum of the conditions, and is set only in status.verdict. If it does not match them, an earlier
+                            manager has updated the status since, and all verdicts of the object are outdated. It is the 32-bit FNV-1a hash
+                            of the type, status and reason of each condition, as 8 hexadecimal digits.
+                          maxLength: 8
+                          type: string
+                        message:
+                          description: message explains the reason. In an entry of
+                            poolStatuses, it is absent if the entry has the same message.
+                          maxLength: 1024
+                          type: string
+                        reason:
+                          description: reason names the fact, such as NodeMissing.
+                          maxLength: 1024
+                          type: string
+                        severity:
+                          description: severity is OK, Progressing, Warning, Unknown
+                            or Problem, from best to worst.
+                          enum:
+                          - OK
+                          - Progressing
+                          - Warning
+                          - Unknown
+                          - Problem
+                          type: string
+                      required:
+                      - severity
+                      type: object
                     wantedNodes:
                       description: wantedNodes is the number of Ready, schedulable
                         Nodes that the schedules require now.
@@ -1643,6 +1780,39 @@ spec:
                   counted.
                 format: int32
                 type: integer
+              verdict:
+                description: verdict is the most important fact about the ScheduledPool
+                  or any of its pools.
+                properties:
+                  basis:
+                    description: |-
+                      basis is a checksum of the conditions, and is set only in status.verdict. If it does not match them, an earlier
+                      manager has updated the status since, and all verdicts of the object are outdated. It is the 32-bit FNV-1a hash
+                      of the type, status and reason of each condition, as 8 hexadecimal digits.
+                    maxLength: 8
+                    type: string
+                  message:
+                    description: message explains the reason. In an entry of poolStatuses,
+                      it is absent if the entry has the same message.
+                    maxLength: 1024
+                    type: string
+                  reason:
+                    description: reason names the fact, such as NodeMissing.
+                    maxLength: 1024
+                    type: string
+                  severity:
+                    description: severity is OK, Progressing, Warning, Unknown or
+                      Problem, from best to worst.
+                    enum:
+                    - OK
+                    - Progressing
+                    - Warning
+                    - Unknown
+                    - Problem
+                    type: string
+                required:
+                - severity
+                type: object
             type: object
         required:
         - spec

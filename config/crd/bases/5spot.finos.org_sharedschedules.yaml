@@ -841,6 +841,38 @@ spec:
                 format: int32
                 minimum: 0
                 type: integer
+              verdict:
+                description: verdict is the most important fact about the SharedSchedule.
+                properties:
+                  basis:
+                    description: |-
+                      basis is a checksum of the conditions, and is set only in status.verdict. If it does not match them, an earlier
+                      manager has updated the status since, and all verdicts of the object are outdated. It is the 32-bit FNV-1a hash
+                      of the type, status and reason of each condition, as 8 hexadecimal digits.
+                    maxLength: 8
+                    type: string
+                  message:
+                    description: message explains the reason. In an entry of poolStatuses,
+                      it is absent if the entry has the same message.
+                    maxLength: 1024
+                    type: string
+                  reason:
+                    description: reason names the fact, such as NodeMissing.
+                    maxLength: 1024
+                    type: string
+                  severity:
+                    description: severity is OK, Progressing, Warning, Unknown or
+                      Problem, from best to worst.
+                    enum:
+                    - OK
+                    - Progressing
+                    - Warning
+                    - Unknown
+                    - Problem
+                    type: string
+                required:
+                - severity
+                type: object
             type: object
         required:
         - spec

@@ -245,10 +245,10 @@ var _ = Describe("kubectl", func() {
 
 		table := kubectl("get", "sm")
 		header, _, _ := strings.Cut(table, "\n")
-		Expect(strings.Fields(header)).To(Equal(strings.Fields("NAME PHASE IN SCHEDULE CLUSTER NODE TAINTED NEXT CHANGE AGE BECAUSE")))
+		Expect(strings.Fields(header)).To(Equal(strings.Fields("NAME PHASE IN SCHEDULE CLUSTER NODE TAINTED NEXT CHANGE AGE BECAUSE SEVERITY VERDICT")))
 		next := end.UTC().Format("2006-01-02T15:04:05Z")
-		Expect(table).To(MatchRegexp(`(?m)^glance-on +Active +true +life +glance-on +True +%s +\d+s +InWindow$`, next))
-		Expect(table).To(MatchRegexp(`(?m)^glance-off +Inactive +false +life +Unknown +%s +\d+s +OutOfWindow$`, next))
+		Expect(table).To(MatchRegexp(`(?m)^glance-on +Active +true +life +glance-on +True +%s +\d+s +InWindow +OK +\w+$`, next))
+		Expect(table).To(MatchRegexp(`(?m)^glance-off +Inactive +false +life +Unknown +%s +\d+s +OutOfWindow +OK +OutOfWindow$`, next))
 		Expect(kubectl("get", "sm", "-o", "wide")).To(MatchRegexp(`READY +PAUSED +WHY\n(?s:.*)glance-off .*True +False +Inactive until `))
 		Expect(kubectl("get", "cluster-api", "-o", "name")).To(And(
 			ContainSubstring("scheduledmachine.5spot.finos.org/glance-on\n"), ContainSubstring("machine.cluster.x-k8s.io/glance-on\n")))
