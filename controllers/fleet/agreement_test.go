@@ -351,7 +351,9 @@ func TestScheduleThatOnlyRaisesSavesNothing(t *testing.T) {
 }
 
 func TestFaultThatPreventsTheNextStartIsAProblemAtOnce(t *testing.T) {
-	for reason, stalls := range map[string]bool{pool.PoolTemplateMissingReason: true, pool.NoSizeToRestoreReason: true, pool.PoolVersionSkewReason: false} {
+	for reason, stalls := range map[string]bool{
+		pool.PoolTemplateMissingReason: true, pool.NoSizeToRestoreReason: true, pool.PoolVersionSkewReason: false, pool.RolloutGatedReason: false,
+	} {
 		o := newOffice(t)
 		fleetmodel.SetCondition(o.selectSecondCluster().Deployment, pool.ScheduleAtRiskCondition, true, pool.ClientSideApplyReason)
 		o.setRisk(reason)

@@ -24,6 +24,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 )
 
+// GatedLimit is how long a Node may be gated before that is a problem. The alert FiveSpotNodeGated has the same delay.
+const GatedLimit = 10 * time.Minute
+
 // Rule describes how to judge a reason.
 type Rule struct {
 	Health Health
@@ -63,8 +66,7 @@ var Reasons = []struct {
 	{Rule{Health: Progressing, Delay: outcome.ProgressDeadline, Frequent: true}, []string{
 		"ClustersNotReady", "ScalingDown", "ScalingPending", "ScalingUp", "ShuttingDown", "Starting", "TaintsNotObserved",
 	}},
-	// The delay is that of the alert FiveSpotNodeGated.
-	{Rule{Health: Progressing, Delay: 10 * time.Minute}, []string{"Gated"}},
+	{Rule{Health: Progressing, Delay: GatedLimit}, []string{"Gated"}},
 	{Rule{Health: Progressing, Elsewhere: true}, []string{"AllNodesGated", "ClusterDeleting", "WaitingForRollout"}},
 	{Rule{Health: Progressing, Frequent: true}, []string{"RollingOut"}},
 
@@ -83,6 +85,8 @@ var Reasons = []struct {
 	}},
 	// It also occurs during an upgrade without a ClusterClass, which Helm or Flux would roll back if an object stalled.
 	{Rule{Health: Problem}, []string{"PoolVersionSkew"}},
+	// It does not stall, because it outlasts a repair of the agent until the next start.
+	{Rule{Health: Problem}, []string{"RolloutGated"}},
 	{Rule{Health: Problem, Remote: true}, []string{
 		"BeingDeleted", "MaxGatedReached", "NoNodeYet", "NoReadyPods", "NodeHeldTooLong", "NodeNotReady", "NotInstalled", "NotReady",
 		"ReclaimAgentNotReady", "ReclaimFailed", "TimedOut", "WaitingForPreviousMachine",

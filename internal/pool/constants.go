@@ -60,6 +60,9 @@ const (
 	// PoolVersionSkewReason: the Kubernetes version of the pool does not fit its control plane, so a preflight check
 	// of Cluster API will block the next scale-up.
 	PoolVersionSkewReason = "PoolVersionSkew"
+	// RolloutGatedReason: during a rollout, a Node of the new template stayed gated for longer than a start takes, and none
+	// has passed. It lasts until the template changes or one of its Nodes passes, even while the pool has no Machines.
+	RolloutGatedReason = "RolloutGated"
 	// ControlPlaneNotStableReason: the upgrade of a Cluster with a ClusterClass has not reached the pool yet, so new
 	// Machines wait. It ends without user action.
 	ControlPlaneNotStableReason = "ControlPlaneNotStable"
@@ -96,8 +99,9 @@ const (
 const (
 	// ScaledEvent: the schedule changed the replicas or the autoscaler bounds.
 	ScaledEvent = "ScaledBySchedule"
-	// RolloutInterruptedEvent: the pool was scaled to zero during a rollout, so all Machines of the next window
-	// will use the new template.
+	// RolloutInterruptedEvent: only earlier releases emit it, when they scale a pool to zero during a rollout.
+	//
+	// Deprecated: ScheduleAtRisk has the reason RolloutGated before the scale-down.
 	RolloutInterruptedEvent = "RolloutInterrupted"
 	// LeftEmptyEvent: the pool lost its last schedule while it had no replicas, so nothing will scale it up.
 	LeftEmptyEvent = "LeftEmpty"

@@ -45,15 +45,24 @@ func OfMember(ctx context.Context, c client.Reader, member client.Object) (Pool,
 // MachineSetsAreBelow reports whether the pool has MachineSets that together ask for fewer than the given replicas. Cluster
 // API then still deletes Machines for an earlier scale-down, even if the pool's replicas have been raised again.
 func (p Pool) MachineSetsAreBelow(ctx context.Context, c client.Reader, replicas int32) (bool, error) {
-	sets := &clusterv1.MachineSetList{}
-	if err := p.listMembers(ctx, c, sets); err != nil {
-		return false, fmt.Errorf("listing the MachineSets of %s: %w", p, err)
+	sets, err := p.MachineSets(ctx, c)
+	if err != nil {
+		return false, err
 	}
 	var total int32
-	for i := range sets.Items {
-		total += ptr.Deref(sets.Items[i].Spec.Replicas, 0)
+	for i := range sets {
+		total += ptr.Deref(sets[i].Spec.Replicas, 0)
 	}
-	return len(sets.Items) > 0 && total < replicas, nil
+	return len(sets) > 0 && total < replicas, nil
+}
+
+// MachineSets returns the MachineSets of the pool. They must not be modified.
+func (p Pool) MachineSets(ctx context.Context, c client.Reader) ([]clusterv1.MachineSet, error) {
+	list := &clusterv1.MachineSetList{}
+	if err := p.listMembers(ctx, c, list); err != nil {
+		return nil, fmt.Errorf("listing the MachineSets of %s: %w", p, err)
+	}
+	return list.Items, nil
 }
 
 // Progress describes how far Cluster API has brought a pool toward its spec.replicas.

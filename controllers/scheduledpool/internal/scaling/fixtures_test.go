@@ -26,8 +26,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
 const minSizeKey, maxSizeKey = clusterv1.AutoscalerMinSizeAnnotation, clusterv1.AutoscalerMaxSizeAnnotation
@@ -161,4 +163,20 @@ func (f *fixture) String() string {
 		}
 	}
 	return strings.Join(parts, " ")
+}
+
+// dayShift returns a ScheduledPool that gives the fixture's pool 3 replicas from 08:00 to 18:00, and none otherwise.
+func dayShift(name string) *v1alpha1.ScheduledPool {
+	return &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: v1alpha1.ScheduledPoolSpec{
+		ClusterName: "office", MachineDeployment: "workers",
+		Inside: &v1alpha1.PoolSize{Replicas: new(int32(3))}, Outside: v1alpha1.PoolSize{Replicas: new(int32(0))},
+		Schedule: v1alpha1.Schedule{Windows: []v1alpha1.Window{{Days: []string{"mon-sun"}, Start: "08:00", End: "18:00"}}},
+	}}
+}
+
+// evaluate returns the schedule of a ScheduledPool at a time.
+func evaluate(sp *v1alpha1.ScheduledPool, now time.Time) pool.Source {
+	objects := inputs.PoolObjects{ScheduledPool: sp}
+	plan, errs := objects.Plan()
+	return (&pool.Evaluator{Now: now}).Add(objects, plan, errs)
 }

@@ -34,21 +34,22 @@ import (
 const capacityPrefix = "capacity.cluster-autoscaler.kubernetes.io/"
 
 // riskCondition returns the ScheduleAtRisk condition, or nil if there is nothing to warn about. The first
-// problem determines the reason, so the problems that prevent the next start come first.
-func (o *observed) riskCondition(ctx context.Context, l *lookups) *metav1.Condition {
+// problem determines the reason, so the problems that prevent the next start come first. rolloutWarning is the
+// warning of [Reconciler.checkRollout].
+func (o *observed) riskCondition(ctx context.Context, l *lookups, rolloutWarning string) *metav1.Condition {
 	if len(o.target.Sources) == 0 {
-		return nil
+		return combineRisks([]risk{{pool.RolloutGatedReason, rolloutWarning}})
 	}
 	var infrastructure map[string]any
 	if o.pool.IsMachinePool() {
 		infrastructure = l.infrastructure(ctx, o.pool)
 	}
 	lastingSkew, passingSkew := o.versionRisks(ctx, l)
-	var c *metav1.Condition
-	for _, risk := range []struct{ reason, message string }{
+	return combineRisks([]risk{
 		{pool.NoSizeToRestoreReason, o.savedSizeRisk()},
 		{pool.PoolTemplateMissingReason, o.templateRisk()},
 		{pool.PoolVersionSkewReason, lastingSkew},
+		{pool.RolloutGatedReason, rolloutWarning},
 
 		{pool.ControlPlaneNotStableReason, passingSkew},
 		{pool.ManagerOnPoolReason, o.managerRisk(ctx, l)},
@@ -61,7 +62,14 @@ func (o *observed) riskCondition(ctx context.Context, l *lookups) *metav1.Condit
 		{pool.NoticeIncompleteReason, o.noticeRisk()},
 		{pool.NoticeTooLongReason, o.scheduled.WholeWindowWarning()},
 		{pool.ScaleFromZeroReason, o.scaleFromZeroRisk(ctx, l)},
-	} {
+	})
+}
+
+// risk is a reason of ScheduleAtRisk. Its message is empty if it does not apply.
+type risk struct{ reason, message string }
+
+func combineRisks(all []risk) (c *metav1.Condition) {
+	for _, risk := range all {
 		switch {
 		case risk.message == "":
 		case c == nil:

@@ -105,9 +105,9 @@ func TestRiskConditionWarnsUntilTheRemedyIsApplied(t *testing.T) {
 			f.inTopology(alwaysFive)
 			f.md.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds = ptr.To[int32](600)
 			row.cause(f)
-			g.Expect(f.observe().riskCondition(t.Context(), nil)).To(And(HaveField("Reason", reason), HaveField("Message", ContainSubstring(row.message))))
+			g.Expect(f.observe().riskCondition(t.Context(), nil, "")).To(And(HaveField("Reason", reason), HaveField("Message", ContainSubstring(row.message))))
 			row.remedy(f)
-			g.Expect(f.observe().riskCondition(t.Context(), nil)).To(BeNil())
+			g.Expect(f.observe().riskCondition(t.Context(), nil, "")).To(BeNil())
 		})
 	}
 }
@@ -128,9 +128,9 @@ func TestRiskConditionWarnsAboutAnEmptyHibernatingPoolUnlessItsTemplateReportsCa
 	template.SetGroupVersionKind(templateKind)
 	template.SetName("large")
 	f.settle()
-	g.Expect(f.observe().riskCondition(t.Context(), lookupsOf(template))).To(HaveField("Reason", pool.ScaleFromZeroReason))
+	g.Expect(f.observe().riskCondition(t.Context(), lookupsOf(template), "")).To(HaveField("Reason", pool.ScaleFromZeroReason))
 	template.Object["status"] = map[string]any{"capacity": map[string]any{"cpu": "4", "memory": "8Gi"}}
-	g.Expect(f.observe().riskCondition(t.Context(), lookupsOf(template))).To(BeNil())
+	g.Expect(f.observe().riskCondition(t.Context(), lookupsOf(template), "")).To(BeNil())
 }
 
 func TestRiskConditionWarnsBeforeTheManagerRemovesItsOwnNode(t *testing.T) {
@@ -139,8 +139,8 @@ func TestRiskConditionWarnsBeforeTheManagerRemovesItsOwnNode(t *testing.T) {
 	g, f := NewWithT(t), newFixture(1, closed(nil, pool.Exactly(0))).withMachines("a")
 	l := lookupsOf(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "manager"}, Spec: corev1.PodSpec{NodeName: "b"}})
 	f.transition(schedule.On)
-	g.Expect(f.observe().riskCondition(t.Context(), l)).To(BeNil())
-	g.Expect(f.withMachines("b").observe().riskCondition(t.Context(), l)).To(HaveField("Reason", pool.ManagerOnPoolReason))
+	g.Expect(f.observe().riskCondition(t.Context(), l, "")).To(BeNil())
+	g.Expect(f.withMachines("b").observe().riskCondition(t.Context(), l, "")).To(HaveField("Reason", pool.ManagerOnPoolReason))
 }
 
 func TestRiskConditionPutsARiskThatPreventsTheStartBeforeLesserOnes(t *testing.T) {
@@ -158,7 +158,7 @@ func TestRiskConditionPutsARiskThatPreventsTheStartBeforeLesserOnes(t *testing.T
 			f := newVersionFixture(kubeadmTemplate, "v1.36.3").withMachines("a")
 			f.md.Annotations[corev1.LastAppliedConfigAnnotation] = `{"spec":{"replicas":2}}`
 			cause(f)
-			NewWithT(t).Expect(f.observe().riskCondition(t.Context(), l)).To(And(
+			NewWithT(t).Expect(f.observe().riskCondition(t.Context(), l, "")).To(And(
 				HaveField("Reason", reason), HaveField("Message", MatchRegexp(`\. The manager runs on Node a .*\. The next apply`))))
 		})
 	}

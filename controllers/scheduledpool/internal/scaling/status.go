@@ -19,6 +19,7 @@ package scaling
 import (
 	"context"
 	"errors"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -28,6 +29,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -36,12 +38,16 @@ func (r *Reconciler) report(ctx context.Context, o *observed, d decision, writeE
 	if writeErr != nil {
 		d.condition = replicasScheduled(metav1.ConditionFalse, pool.ScaleFailedReason, writeErr.Error())
 	}
-	risk := o.riskCondition(ctx, r.lookups)
+	realNow := time.Now()
+	rollout, rolloutErr := r.checkRollout(ctx, o, realNow)
+	risk := o.riskCondition(ctx, r.lookups, rollout.warning)
+	var nextLookup time.Time
 	if o.needsPolling(risk) {
-		result.RequeueAfter = lookupInterval
+		nextLookup = realNow.Add(lookupInterval)
 	}
+	result.RequeueAfter = requeue.After(realNow, nextLookup, rollout.recheckAt)
 	scheduled, err := r.withOutcome(ctx, o, d.condition)
-	return result, errors.Join(err, r.writeConditions(ctx, o, scheduled, risk))
+	return result, errors.Join(rolloutErr, err, r.writeConditions(ctx, o, scheduled, risk))
 }
 
 // withOutcome turns a True ReplicasScheduled condition False if Cluster API cannot reach the size that the

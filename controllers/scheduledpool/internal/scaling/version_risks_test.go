@@ -124,6 +124,6 @@ func TestUpgradeOfATopologyIsAVersionSkewOnlyIfItLeavesThePoolBehind(t *testing.
 		}
 		f.cluster.Spec.Topology.Version = "v1.37.0"
 		f.cluster.Spec.Topology.Workers.MachineDeployments = entries
-		NewWithT(t).Expect(f.observe().riskCondition(t.Context(), nil)).To(HaveField("Reason", row.want), "%v", row)
+		NewWithT(t).Expect(f.observe().riskCondition(t.Context(), nil, "")).To(HaveField("Reason", row.want), "%v", row)
 	}
 }

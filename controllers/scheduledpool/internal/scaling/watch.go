@@ -68,7 +68,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	}
 	b := r.newBuilder(mgr, &clusterv1.MachineDeployment{}, &clusterv1.MachineDeploymentList{})
 	_, err = requeue.Build(b.Named("pools").WithOptions(options).
-		Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachineDeploymentNameLabel), builder.WithPredicates(pool.MachineChanged())).
+		Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachineDeploymentNameLabel), builder.WithPredicates(predicate.Or(pool.MachineChanged(), gateChanged()))).
 		Watches(&clusterv1.MachineSet{}, poolInLabel(clusterv1.MachineDeploymentNameLabel), builder.WithPredicates(scalingUpChanged())), r)
 	return err
 }
@@ -177,6 +177,22 @@ func scheduledPoolChanged() predicate.Predicate {
 		return before.Generation != after.Generation || annotations.HasPaused(before) != annotations.HasPaused(after) ||
 			!equality.Semantic.DeepEqual(before.Status.LastStarts, after.Status.LastStarts)
 	})
+}
+
+// gateChanged accepts the events of a Machine with the NodeGated condition on which [Reconciler.checkRollout] depends.
+func gateChanged() predicate.Predicate {
+	hasGate := func(o client.Object) bool { return !hasNoGate(o.(*clusterv1.Machine)) }
+	changed := predicate.NewPredicateFuncs(hasGate)
+	changed.UpdateFunc = func(e event.UpdateEvent) bool {
+		before := e.ObjectOld.(*clusterv1.Machine)
+		after := e.ObjectNew.(*clusterv1.Machine)
+		if hasNoGate(before) && hasNoGate(after) {
+			return false
+		}
+		return !equality.Semantic.DeepEqual(conditions.Get(before, v1alpha1.NodeGatedCondition), conditions.Get(after, v1alpha1.NodeGatedCondition)) ||
+			conditions.GetReason(before, clusterv1.MachineUpToDateCondition) != conditions.GetReason(after, clusterv1.MachineUpToDateCondition)
+	}
+	return changed
 }
 
 func scalingUpChanged() predicate.Predicate {

@@ -25,7 +25,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -169,10 +168,6 @@ func (r *Reconciler) emitScalingEvents(o *observed, d decision) {
 	if hasBounds && before != after && d.Replicas > after.Max && d.Saved.Bounds == nil {
 		r.Recorder.Eventf(o.pool.Object, corev1.EventTypeWarning, pool.AboveMaximumEvent,
 			"The pool keeps %d replicas, which exceeds its restored autoscaler bounds of %s: scale it down, or raise the maximum", d.Replicas, after)
-	}
-	if d.Replicas == 0 && o.current.Replicas > 0 && conditions.IsTrue(o.pool, clusterv1.RollingOutCondition) {
-		r.Recorder.Event(o.pool.Object, corev1.EventTypeWarning, pool.RolloutInterruptedEvent,
-			"Scaled to 0 during a rollout, so all Machines of the next window will use the new template. If the rollout was stuck, fix or revert the template before then")
 	}
 }
 

@@ -268,6 +268,7 @@ export const table: ReasonTable = {
         "ScaledByOthers",
         "ScalingBlocked",
         "PoolVersionSkew",
+        "RolloutGated",
         "BeingDeleted",
         "MaxGatedReached",
         "NoNodeYet",
