@@ -25,6 +25,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -82,7 +83,7 @@ func ReportedPoolSize(p pool.Pool, progress pool.Progress, earlier Answer, sched
 	a := countReadyNodes(p, progress, schedules)
 	facts := []string{
 		conditions.GetMessage(p, pool.ReplicasScheduledCondition), conditions.GetMessage(p, pool.ScheduleAtRiskCondition),
-		progress.Shortfall, progress.Removal,
+		ownership.DescribeManualScaling(p), progress.Shortfall, progress.Removal,
 	}
 	if state := p.State(); state.Saved.Replicas != nil && state.InvalidSavedSize() == "" {
 		facts = append(facts, fmt.Sprint("When no schedule sets the size of the pool, its replicas will return to ", *state.Saved.Replicas))
