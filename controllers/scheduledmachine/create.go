@@ -127,7 +127,7 @@ func (r *Reconciler) newChild(ctx context.Context, o observed, c providers.Sourc
 	return obj, template, err
 }
 
-func (r *Reconciler) createMachine(ctx context.Context, o observed, machine *clusterv1.Machine, cause string) (observed, error) {
+func (r *Reconciler) createMachine(ctx context.Context, o observed, machine *clusterv1.Machine, why string) (observed, error) {
 	r.expectations.expect(o.sm.UID)
 	err := r.Client.Create(ctx, machine, client.FieldOwner(v1alpha1.FieldManager))
 	if err != nil {
@@ -141,8 +141,9 @@ func (r *Reconciler) createMachine(ctx context.Context, o observed, machine *clu
 	}
 	o.machine = machine
 	observeLateness(lateness.Activation, o.activationDue(), r.Clock.Now())
-	r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineCreatedEvent, "Created Machine %s: %s", machine.Name, cause)
-	ctrl.LoggerFrom(ctx).Info("Created Machine", "Machine", machine.Name, "reason", o.reason)
+	cause := o.causeFor(why)
+	r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineCreatedEvent, "Created Machine %s: %s", machine.Name, cause.Text)
+	logCause(ctx, "Created Machine", machine.Name, cause, "reason", o.reason)
 	return o, nil
 }
 

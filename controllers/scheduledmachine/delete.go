@@ -42,7 +42,7 @@ import (
 
 // deleteMachine requests the deletion of the Machine. Cluster API drains the Node and deletes the
 // bootstrap and infrastructure objects.
-func (r *Reconciler) deleteMachine(ctx context.Context, o observed, cause string) (observed, error) {
+func (r *Reconciler) deleteMachine(ctx context.Context, o observed, why string) (observed, error) {
 	machine := o.machine.DeepCopy()
 	r.expectations.expectDeletion(machine.UID)
 	// The UID precondition prevents the deletion of a different Machine that has taken the same name.
@@ -62,9 +62,10 @@ func (r *Reconciler) deleteMachine(ctx context.Context, o observed, cause string
 		if o.want == schedule.Off && !o.wasDeletionDeferred() {
 			observeLateness(lateness.Cleanup, cmp.Or(o.unhandledWindowEnd(), o.deletionDue()), r.Clock.Now())
 		}
-		r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineDeletedEvent, "Deleting Machine %s: %s", machine.Name, cause)
+		cause := o.causeFor(why)
+		r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineDeletedEvent, "Deleting Machine %s: %s", machine.Name, cause.Text)
 		r.warnIfNodeIsUnknown(o)
-		ctrl.LoggerFrom(ctx).Info("Deleting Machine", "Machine", machine.Name, "why", cause)
+		logCause(ctx, "Deleting Machine", machine.Name, cause)
 	}
 	// Treat the Machine as terminating. If it has already been removed, a watch event triggers another
 	// reconcile.

@@ -27,7 +27,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -163,10 +162,10 @@ func (r *Reconciler) emitShutdownEvent(ctx context.Context, o observed, next ste
 	switch {
 	case o.want == schedule.Off:
 		r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.ShutdownStartedEvent, "%s; %s", strings.TrimSuffix(o.message, "."), next.message)
-		ctrl.LoggerFrom(ctx).Info("Shutdown started", "Machine", o.machine.Name, "deadline", next.requeueAt)
+		logCause(ctx, "Shutdown started", o.machine.Name, o.causeFor(o.message), "deadline", next.requeueAt)
 	case o.isScheduledToRun():
 		r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.ShutdownCancelledEvent, "Cancelled the shutdown of Machine %s because the schedule window opened again", o.machine.Name)
-		ctrl.LoggerFrom(ctx).Info("Cancelled the shutdown because the schedule window opened again", "Machine", o.machine.Name)
+		logCause(ctx, "Cancelled the shutdown because the schedule window opened again", o.machine.Name, o.causeFor(o.message))
 	}
 }
 

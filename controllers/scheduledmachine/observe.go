@@ -100,6 +100,8 @@ type evaluation struct {
 	// nextActivation and nextCleanup are the next times at which the schedule becomes active and inactive.
 	// They are zero if there is no such transition.
 	nextActivation, nextCleanup time.Time
+	// request is the user and the reason of the Booking or override that causes the desired state, if any.
+	request schedule.Request
 	// inputs are the objects from which the schedule was evaluated.
 	inputs inputs.Objects
 	// windowOpens is the start of the upcoming window while a Machine is starting early, and zero otherwise.
@@ -134,6 +136,7 @@ func evaluateSchedule(in inputs.Objects, now time.Time) observed {
 		desiredState: desiredState{state.Wants, state.Reason, state.Message}, sources: providers.Sources(in.ScheduledMachine.Spec),
 	}
 	o.nextActivation, o.nextCleanup = plan.Edges(now)
+	o.request = plan.RequestAt(now, state)
 	return o
 }
 

@@ -138,13 +138,29 @@ func findEdits(stored []seenSchedule, t Target) (edits []edit) {
 	return edits
 }
 
+func (e edit) String() string { return Source{Name: e.name}.String() + " " + e.change }
+
+// LastEdit describes the last change to the schedules, such as "ScheduledPool office changed". It returns "" if they had
+// settled before this decision.
+func (d Decision) LastEdit() string {
+	stored := d.in.State.seen
+	if d.Obstacle != nil || !stored.exists() {
+		return ""
+	}
+	edits := findEdits(stored.Schedules, d.Target)
+	if len(edits) == 0 {
+		return stored.Settling.Cause
+	}
+	return edits[len(edits)-1].String()
+}
+
 // nextSettling starts the settling time again if there are edits.
 func nextSettling(s State, edits []edit, t Target, in Input) settling {
 	next := s.seen.Settling
 	end := metav1.NewTime(settlingEnd(s, t, in))
 	for _, e := range edits {
 		next.Until = end
-		next.Cause = Source{Name: e.name}.String() + " " + e.change
+		next.Cause = e.String()
 		if !slices.Contains(next.Changed, e.name) {
 			next.Changed = append(slices.Clip(next.Changed), e.name)
 		}

@@ -162,9 +162,9 @@ func (p *Plan) stateWhileBookingsAreUnreadable(state State) State {
 	return state
 }
 
-// describeBooking names a Booking that covers the given Unix time. It chooses the one that ends last, so that short
+// bookingAt returns a Booking that covers the given Unix time. It chooses the one that ends last, so that short
 // Bookings do not keep changing the message.
-func (p *Plan) describeBooking(unix int64) string {
+func (p *Plan) bookingAt(unix int64) *v1alpha1.Booking {
 	i, _ := p.booked.search(unix)
 	candidates := p.booked[i].bookings
 	longest := candidates[0]
@@ -173,7 +173,17 @@ func (p *Plan) describeBooking(unix int64) string {
 			longest = b
 		}
 	}
-	return DescribeBooking(longest)
+	return longest
+}
+
+// bookingAhead returns the Booking that opens the next window, or nil if the regular schedule opens it.
+func (p *Plan) bookingAhead(unix int64) *v1alpha1.Booking {
+	opens := p.nextWindowTransition(unix)
+	_, isBooked := p.booked.search(opens)
+	if !isBooked || p.activeOnTimeline(opens) {
+		return nil
+	}
+	return p.bookingAt(opens)
 }
 
 // DescribeBooking returns message text such as `Booking load-test by anna, "release 2.0"`.

@@ -120,7 +120,12 @@ func (p *Plan) previousTransitionWithEarlyStart(unix int64) int64 {
 // that time.
 func (p *Plan) describeEarlyStart(unix int64, state State) string {
 	since, opens := max(state.Since.Unix(), p.previousWindowTransition(unix)), p.nextWindowTransition(unix)
-	return fmt.Sprintf("started %s early for the window that opens %s", formatSeconds(opens-since), timezone.Format(time.Unix(opens, 0).In(p.zone)))
+	text := fmt.Sprintf("started %s early for the window that opens %s", formatSeconds(opens-since), timezone.Format(time.Unix(opens, 0).In(p.zone)))
+	booking := p.bookingAhead(unix)
+	if booking != nil {
+		text += " (" + DescribeBooking(booking) + ")"
+	}
+	return text
 }
 
 // describeUpcomingEarlyStart returns a message suffix such as ", 10m before the window opens" if the

@@ -38,7 +38,7 @@ func (p *Plan) reasonAndMessage(unix int64, state State) (reason, message string
 	} else if state.Wants == On && !p.inWindow(unix) {
 		reason, rule = v1alpha1.StartingEarlyReason, p.describeEarlyStart(unix, state)
 	} else if state.Wants == On && !p.activeOnTimeline(unix) {
-		reason, rule = v1alpha1.BookedReason, p.describeBooking(unix)
+		reason, rule = v1alpha1.BookedReason, DescribeBooking(p.bookingAt(unix))
 	} else if cause, open := p.rules.causeAt(wall); cause != nil {
 		reason, rule = describeException(cause)
 	} else if state.Wants == On {

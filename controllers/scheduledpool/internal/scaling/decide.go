@@ -69,7 +69,7 @@ type decision struct {
 	pool.Decision
 	// claim forces a write even if no value changes, to become a field manager of the size, or to cease to be one.
 	claim bool
-	// cause explains a change of size in the Event.
+	// cause explains a change of size. [observed.causeOf] completes it for the Event and the log.
 	cause string
 	// shutdowns has an entry for each Machine that takes part in shutdownNotice or shutdownWhenIdle, by name.
 	shutdowns map[string]pool.Shutdown

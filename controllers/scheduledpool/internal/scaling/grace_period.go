@@ -58,7 +58,7 @@ func (o *observed) continueGracePeriod(d decision) decision {
 		d.condition.Message += ". " + detail
 	}
 	if obstacle == "" && !idle.marking && idle.unmarked < d.Replicas {
-		d.cause = "the surplus Machines are idle"
+		d.cause = "the surplus Machines are idle. " + d.cause
 		d.Decision = d.WithoutIdleReplicas(idle.unmarked)
 	}
 	return d

@@ -47,6 +47,7 @@ func (r *Reconciler) report(ctx context.Context, o *observed, d decision, writeE
 	}
 	result.RequeueAfter = requeue.After(realNow, nextLookup, rollout.recheckAt)
 	scheduled, err := r.withOutcome(ctx, o, d.condition)
+	o.logRequestChange(ctx, d, scheduled)
 	return result, errors.Join(rolloutErr, err, r.writeConditions(ctx, o, scheduled, risk))
 }
 

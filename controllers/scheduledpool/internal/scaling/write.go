@@ -25,7 +25,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -58,7 +57,7 @@ func (r *Reconciler) writePool(ctx context.Context, o *observed, d decision) err
 	case err != nil:
 		return fmt.Errorf("scaling the %s to %d replicas: %w", o.pool.Kind(), d.Replicas, err)
 	}
-	ctrl.LoggerFrom(ctx).Info("Updated the pool", "before", o.current.Replicas, "now", d.Replicas, "annotations", d.Annotations())
+	o.logWrite(ctx, d)
 	r.emitScalingEvents(o, d)
 	if edge, due := d.PendingEdge(), d.DueSince(); edge != "" && !due.IsZero() && d.Obstacle == nil {
 		lateness.Observe(edge, due, r.Clock.Now())
@@ -153,9 +152,9 @@ func (r *Reconciler) emitScalingEvents(o *observed, d decision) {
 	after, hasBounds := d.Bounds.Size()
 	switch object := o.pool.Object; {
 	case d.Replicas != o.current.Replicas:
-		r.Recorder.Eventf(object, corev1.EventTypeNormal, pool.ScaledEvent, "Scaled from %d to %d: %s", o.current.Replicas, d.Replicas, d.cause)
+		r.Recorder.Eventf(object, corev1.EventTypeNormal, pool.ScaledEvent, "Scaled from %d to %d: %s", o.current.Replicas, d.Replicas, o.causeOf(d).Text)
 	case hasBounds && before != after:
-		r.Recorder.Eventf(object, corev1.EventTypeNormal, pool.ScaledEvent, "Set the autoscaler bounds to %s: %s", after, d.cause)
+		r.Recorder.Eventf(object, corev1.EventTypeNormal, pool.ScaledEvent, "Set the autoscaler bounds to %s: %s", after, o.causeOf(d).Text)
 	}
 	unknown := o.machineWithUnknownNode()
 	if d.Replicas < o.current.Replicas && unknown != "" {

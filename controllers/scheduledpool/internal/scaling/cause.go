@@ -1,0 +1,97 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scaling
+
+import (
+	"cmp"
+	"context"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// Events expire and Bookings are deleted, so only the log can explain an earlier size. docs/monitoring.md has the query.
+
+// causeOf completes the cause of a decision with the stops, the edit and the ended request that led to it.
+func (o *observed) causeOf(d decision) schedule.Cause {
+	cause := schedule.Cause{Text: d.cause}
+	deciding := o.target.Deciding
+	if strings.Contains(d.cause, deciding.State.Message) {
+		cause.Request = deciding.Plan().RequestAt(o.now, deciding.State)
+	}
+	for _, s := range o.target.Sources {
+		isOtherStop := s.Name != deciding.Name && s.State.Reason == v1alpha1.OverriddenOffReason
+		if isOtherStop && d.Replicas <= o.current.Replicas {
+			cause = cause.And(s.String() + ": " + s.State.Message)
+			cause.Request = cmp.Or(cause.Request, s.Plan().RequestAt(o.now, s.State))
+		}
+	}
+	edit := d.LastEdit()
+	if edit != "" {
+		cause = cause.And("Last edit: " + edit)
+	}
+	previous := conditions.Get(o.pool, pool.ReplicasScheduledCondition)
+	if previous == nil {
+		return cause
+	}
+	_, state, _ := strings.Cut(previous.Message, ". ") // The first sentence is that of describeTarget.
+	return cause.After(previous.Reason, state)
+}
+
+// logWrite logs a write to the pool. It adds the cause if the size changes or a grace period begins, because an edit or
+// a cancelled Booking is no longer known when that period ends.
+func (o *observed) logWrite(ctx context.Context, d decision) {
+	values := []any{"before", o.current.Replicas, "now", d.Replicas}
+	resizes := d.Replicas != o.current.Replicas || d.Bounds != o.current.Bounds
+	message := "Updated the pool"
+	switch {
+	case startsGracePeriod(o.current, d.State):
+		message = "Started the grace period of the pool"
+		values = append(values, o.causeOf(d).LogValues()...)
+	case resizes:
+		values = append(values, o.causeOf(d).LogValues()...)
+	}
+	ctrl.LoggerFrom(ctx).Info(message, append(values, "annotations", d.Annotations())...)
+}
+
+func startsGracePeriod(before, after pool.State) bool {
+	if after.GracePeriod == nil || after.GracePeriod.Start.IsZero() {
+		return false
+	}
+	return before.GracePeriod == nil || !before.GracePeriod.Start.Equal(after.GracePeriod.Start)
+}
+
+// logRequestChange logs the start, the change and the end of a Booking or override that decides the size. It names the
+// user who keeps a pool up after its window, for which nothing is written.
+func (o *observed) logRequestChange(ctx context.Context, d decision, next *metav1.Condition) {
+	if next == nil {
+		return
+	}
+	previousReason := conditions.GetReason(o.pool, pool.ReplicasScheduledCondition)
+	involvesRequest := schedule.IsRequested(previousReason) || schedule.IsRequested(next.Reason)
+	changes := previousReason != next.Reason || conditions.GetMessage(o.pool, pool.ReplicasScheduledCondition) != status.Message(next.Message)
+	if involvesRequest && changes {
+		ctrl.LoggerFrom(ctx).Info("A Booking or override of the pool began, changed or ended", append([]any{"now", d.Replicas}, o.causeOf(d).LogValues()...)...)
+	}
+}

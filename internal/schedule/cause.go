@@ -1,0 +1,94 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package schedule
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// Request is the user and the reason of a Booking or ScheduleOverride. Both are optional.
+type Request struct{ User, Reason string }
+
+// RequestAt returns the request that causes a state, which [Plan.At] returned for t. It is zero if there is none, or if
+// the plan is nil.
+func (p *Plan) RequestAt(t time.Time, state State) Request {
+	if p == nil {
+		return Request{}
+	}
+	switch state.Reason {
+	case v1alpha1.ReclaimedReason:
+		return Request{User: p.reclaim.Spec.By, Reason: p.reclaim.Spec.Reason}
+	case v1alpha1.OverriddenOnReason, v1alpha1.OverriddenOffReason:
+		o := p.overrideAt(t.Unix())
+		return Request{User: o.By, Reason: o.Reason}
+	case v1alpha1.BookedReason:
+		return requestOf(p.bookingAt(t.Unix()))
+	case v1alpha1.StartingEarlyReason:
+		return requestOf(p.bookingAhead(t.Unix()))
+	default:
+		return Request{}
+	}
+}
+
+func requestOf(b *v1alpha1.Booking) Request {
+	if b == nil {
+		return Request{}
+	}
+	return Request{User: b.Spec.By, Reason: b.Spec.Reason}
+}
+
+// IsRequested reports whether a ScheduleActive reason comes from a Booking or a ScheduleOverride.
+func IsRequested(reason string) bool {
+	return reason == v1alpha1.BookedReason || reason == v1alpha1.ReclaimedReason || Overridden(reason)
+}
+
+// Cause explains why Machines are created or deleted. Events and the log have the same text.
+type Cause struct {
+	Text string
+	Request
+}
+
+// And returns the cause with another sentence.
+func (c Cause) And(sentence string) Cause {
+	c.Text = strings.TrimSuffix(c.Text, ".") + ". " + sentence
+	return c
+}
+
+// After adds the previous state, if that came from a Booking or an override. The reason and the message are those of the
+// last condition, which is the only trace of a request that was deleted.
+func (c Cause) After(reason, message string) Cause {
+	if !IsRequested(reason) || strings.Contains(c.Text, message) {
+		return c
+	}
+	return c.And(fmt.Sprintf("Previously %s: %s", reason, message))
+}
+
+// LogValues returns the keys and values of a log line. The query in docs/monitoring.md searches for the first key.
+func (c Cause) LogValues() []any {
+	values := []any{"cause", c.Text}
+	if c.User != "" {
+		values = append(values, "user", c.User)
+	}
+	if c.Reason != "" {
+		values = append(values, "userReason", c.Reason)
+	}
+	return values
+}
