@@ -23,7 +23,7 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	dto "github.com/prometheus/client_model/go"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -89,14 +89,12 @@ func createSleepingClusters(ctx context.Context, env *environment.Environment) e
 	if _, err := env.Register(ctx, "other", workload.Config()); err != nil {
 		return err
 	}
-	if err := createPools(ctx, env, unbookedPools, []string{"other"}); err != nil {
+	if err := createPools(ctx, env, unbookedPools, "other"); err != nil {
 		return err
 	}
 	sp := environment.ScheduledPool("", "nightly", func(sp *v1alpha1.ScheduledPool) {
 		sp.Spec.MachineDeployment = ""
-		sp.Spec.ClusterSelector = &metav1.LabelSelector{
-			MatchExpressions: []metav1.LabelSelectorRequirement{{Key: "always-on", Operator: metav1.LabelSelectorOpDoesNotExist}},
-		}
+		sp.Spec.ClusterSelector = allClusters()
 		sp.Spec.Schedule = v1alpha1.Schedule{OnDemand: true}
 		sp.Spec.Inside = &v1alpha1.PoolSize{Min: new(int32(0)), Max: new(int32(10))}
 	})
@@ -143,13 +141,17 @@ func readBookingCost(manager *process.Process, metricsAddress string) (bookingCo
 		return bookingCost{}, err
 	}
 	families, err := scrapeManager(metricsAddress)
-	cost := bookingCost{cpu: usage.CPU}
+	return bookingCost{cpu: usage.CPU, poolReconciles: reconcilesOf(families, "pools")}, err
+}
+
+// reconcilesOf returns how often a controller has reconciled.
+func reconcilesOf(families map[string]*dto.MetricFamily, controller string) (count float64) {
 	for _, series := range families["controller_runtime_reconcile_total"].GetMetric() {
 		for _, label := range series.GetLabel() {
-			if label.GetName() == "controller" && label.GetValue() == "pools" {
-				cost.poolReconciles += series.GetCounter().GetValue()
+			if label.GetName() == "controller" && label.GetValue() == controller {
+				count += series.GetCounter().GetValue()
 			}
 		}
 	}
-	return cost, err
+	return count
 }

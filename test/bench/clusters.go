@@ -20,11 +20,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"slices"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -33,104 +31,45 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 )
 
-// installInClusters connects the manager to many workload clusters and installs Aether in all of them.
+// installInClusters installs Aether in many workload clusters.
 func installInClusters(ctx context.Context, n int) (_ []row, err error) {
 	env, manager, err := startFleet(ctx, environment.Options{CoreUnlimited: true})
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, env.Stop()) }()
-	virtualClusters, stop, err := startClusters(ctx, env, n)
+	workloads, err := startVirtualClusters(ctx, env, n)
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, stop()) }()
-	registered, began := make([]*clusterv1.Cluster, n), time.Now()
-	if err := each(n, "registering Clusters", func(i int) (err error) {
-		registered[i], err = env.Register(ctx, virtualClusters[i].name, virtualClusters[i].config)
-		return err
-	}); err != nil {
-		return nil, err
-	}
-	if err := until(ctx, 100*time.Millisecond, "the manager is connected to all Clusters", func(context.Context) (bool, error) {
-		connected := 0
-		for _, s := range virtualClusters {
-			// The first probe validates the kubeconfig, and the second checks the established connection.
-			if s.probes.Load() >= 2 {
-				connected++
-			}
-		}
-		setActivity("the manager is connected to %d of %d Clusters", connected, n)
-		return connected == n, nil
-	}); err != nil {
-		return nil, err
-	}
-	connected := time.Since(began)
-	sample := fmt.Sprintf("%d Clusters", n)
-	before, err := peakMemory(env, manager, sample+" without Aether")
+	defer func() { err = errors.Join(err, workloads.stop()) }()
+	registered, err := workloads.register(ctx, env)
 	if err != nil {
 		return nil, err
 	}
-	for _, s := range virtualClusters {
+	if err := untilWritesStop(ctx, env); err != nil {
+		return nil, err
+	}
+	for _, s := range workloads.all {
 		s.requests.Store(0)
 	}
 	installed, err := install(ctx, env, registered)
 	if err != nil {
 		return nil, err
 	}
-	after, err := peakMemory(env, manager, sample+" with Aether")
-	if err != nil {
-		return nil, err
-	}
+	sample := fmt.Sprintf("%d Clusters with Aether", n)
+	memory, err := peakMemory(env, manager, sample)
 	var requests []int64
-	for _, s := range virtualClusters {
+	for _, s := range workloads.all {
 		requests = append(requests, s.requests.Load())
 	}
 	slices.Sort(requests)
-	return slices.Concat([]row{
-		{"Time to connect to all Clusters", formatDuration(connected), sample},
+	return append([]row{
 		{"Time to install Aether in all Clusters", formatDuration(installed), sample},
 		{"Requests per Cluster to install Aether", fmt.Sprint(requests[n/2]), "Median of " + sample},
-	}, before, after), nil
-}
-
-// startClusters starts one API server and the given number of virtual clusters on it.
-func startClusters(ctx context.Context, env *environment.Environment, size int) (_ []*virtualCluster, stop func() error, err error) {
-	server, err := controlplane.Start(ctx, controlplane.Options{Name: "clusters", SharedEtcd: env.Management, Out: os.Stderr})
-	if err != nil {
-		return nil, nil, err
-	}
-	var virtualClusters []*virtualCluster
-	play := func() {}
-	stop = func() error {
-		play()
-		return errors.Join(closeAll(virtualClusters), server.Stop())
-	}
-	defer func() {
-		if err != nil {
-			err = errors.Join(err, stop())
-		}
-	}()
-	c, err := client.NewWithWatch(server.Config(), client.Options{Scheme: environment.NewScheme()})
-	if err != nil {
-		return nil, nil, err
-	}
-	if play, err = environment.SimulateRollouts(ctx, c, 3); err != nil {
-		return nil, nil, err
-	}
-	for i := range size {
-		s, err := startVirtualCluster(server.Config(), fmt.Sprintf("c%03d", i))
-		if err != nil {
-			return nil, nil, err
-		}
-		virtualClusters = append(virtualClusters, s)
-	}
-	return virtualClusters, stop, each(size, "creating Namespaces", func(i int) error {
-		return c.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceDefault + virtualClusters[i].suffix}})
-	})
+	}, memory...), err
 }
 
 // install labels all Clusters and waits until Aether runs in them.

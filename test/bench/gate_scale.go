@@ -44,6 +44,8 @@ const (
 	gateCount = 5
 	// gateRestPeriod covers two status intervals of a NodeGate.
 	gateRestPeriod = 21 * time.Second
+	// withoutPodAndNodeAdmission is the flag for an API server that has simulated Pods and Nodes, but no controllers.
+	withoutPodAndNodeAdmission = "--disable-admission-plugins=PodSecurity,ServiceAccount,TaintNodesByCondition"
 )
 
 // scaleGates measures five NodeGates in a cluster with a tenth of the given number of Nodes, and in one with all of them.
@@ -67,7 +69,7 @@ func measureGates(ctx context.Context, n int) (_ []row, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, env.Stop()) }()
-	workload, err := env.AddWorkload(ctx, "bench", controlplane.Options{ExtraArgs: []string{"--disable-admission-plugins=PodSecurity,ServiceAccount,TaintNodesByCondition"}})
+	workload, err := env.AddWorkload(ctx, "bench", controlplane.Options{ExtraArgs: []string{withoutPodAndNodeAdmission}})
 	if err != nil {
 		return nil, err
 	}
@@ -114,12 +116,7 @@ func populateGatedCluster(ctx context.Context, c client.Client, n int) (gates []
 			return nil, err
 		}
 		if err := each(n, "starting the Pods of "+ds.Name, func(i int) error {
-			pod := environment.DaemonPod(ds, nodeName(i))
-			if err := c.Create(ctx, pod); err != nil {
-				return err
-			}
-			pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue, LastTransitionTime: metav1.Now()}}
-			return c.Status().Update(ctx, pod)
+			return createReadyPod(ctx, c, environment.DaemonPod(ds, nodeName(i)))
 		}); err != nil {
 			return nil, err
 		}

@@ -61,8 +61,8 @@ var benchmarks = []benchmark{
 	{"manypools", "Scale many pools at one transition, compared with a plain client", 1000, "pools", false, poolLayout{}.measure},
 	{"selector", "Scale the pools of one selector", 100, "pools", false, poolLayout{selector: true}.measure},
 	{"manyselector", "Scale many pools of one selector", 1000, "pools", false, poolLayout{selector: true}.measure},
-	{"spread", "Scale the pools of one selector, with 10 in each Cluster", 100, "pools", false, poolLayout{selector: true, perCluster: 10}.measure},
-	{"manyspread", "Scale many pools of one selector, with 10 in each Cluster", 1000, "pools", false, poolLayout{selector: true, perCluster: 10}.measure},
+	{"fleet", "Hibernate a fleet and a tenth of it, compared with Cluster API", 100, "Clusters", false, compareFleets},
+	{"empty-fleet", "Hibernate a fleet of empty pools, with only Cluster API's webhooks", 1000, "Clusters", false, measureEmptyFleet},
 	{"bookings", "Create and cancel many Bookings of one Cluster", 1000, "Bookings", false, bookCluster},
 	{"metrics", "Sample and scrape the metrics of a large fleet", 5000, "ScheduledMachines and pools", false, scrapeMetrics},
 	{"status", "Run kubectl 5spot status, compared with kubectl get", 5000, "objects", false, fleetStatus},
@@ -73,12 +73,14 @@ var benchmarks = []benchmark{
 	{"reboots", "Reboot Nodes that run Aether", 10, "reboots of each of two Nodes", true, rebootNodes},
 	{"gate-reboots", "Reboot a Node that runs flannel", 10, "reboots in each of two setups", true, rebootGatedNode},
 	{"gates", "Run five NodeGates in a large cluster", 5000, "Nodes", false, scaleGates},
-	{"gate-clusters", "Run a NodeGate in many Clusters", 200, "Clusters", false, gateClusters},
 	{"guard", "Reconcile Nodes with Aether's guard", 5000, "Nodes", false, guardDecisions},
 	{"nodes", "Measure Aether's memory in a large cluster", 5000, "Nodes", true, aetherMemory},
 	{"open", "Measure the manager's memory with many open windows", 1000, "windows", false, managerMemory},
 	{"clusters", "Install Aether in many Clusters", 200, "Clusters", false, installInClusters},
 }
+
+// replacedByFleet are the names of earlier benchmarks. They now select fleet.
+var replacedByFleet = []string{"spread", "manyspread", "gate-clusters"}
 
 // timeout is the time after which a benchmark fails.
 const timeout = time.Hour
@@ -90,6 +92,12 @@ func main() {
 	flags.StringVar(&managerCommit, "manager-commit", "", "Measure the manager of this Git commit instead of the current one")
 	flags.StringVar(&managerBinary, "manager-binary", "", "Measure the manager at this path instead of the current one")
 	flags.StringArrayVar(&managerFlags, "manager-flag", nil, "Pass a flag to the manager, such as --profiler-address=localhost:6060")
+	flags.StringVar(&profileDir, "profiles", "", "Save the manager's CPU, heap and goroutine profiles for each phase of fleet and empty-fleet in this directory")
+	flags.BoolVar(&singleSize, "single-size", false, "Run fleet only at its full size, and not also at a tenth")
+	for _, name := range replacedByFleet {
+		flags.Int(name, 0, "")
+		_ = flags.MarkDeprecated(name, "it has no effect; use --fleet") // The flag exists.
+	}
 	var names []string
 	for i := range benchmarks {
 		b := &benchmarks[i]
@@ -106,14 +114,20 @@ NAME selects a benchmark. --NAME=SIZE sets its size, and a size of 0 skips it.
 %s`, flags.FlagUsages())
 	}
 	_ = flags.Parse(os.Args[1:]) // Parse exits on an error.
-	for _, name := range flags.Args() {
+	selected := flags.Args()
+	for i, name := range selected {
+		if slices.Contains(replacedByFleet, name) {
+			fmt.Fprintf(os.Stderr, "bench: fleet has replaced %s\n", name)
+			selected[i] = "fleet"
+			continue
+		}
 		if !slices.Contains(names, name) {
 			fmt.Fprintf(os.Stderr, "bench: unknown benchmark %q; choose from %s\n", name, strings.Join(names, ", "))
 			os.Exit(2)
 		}
 	}
 	chosen := slices.DeleteFunc(benchmarks, func(b benchmark) bool {
-		return b.size <= 0 || flags.NArg() > 0 && !slices.Contains(flags.Args(), b.name)
+		return b.size <= 0 || flags.NArg() > 0 && !slices.Contains(selected, b.name)
 	})
 	ctrl.SetLogger(logr.Discard())
 	klog.SetLogger(logr.Discard())

@@ -22,6 +22,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"time"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -47,32 +48,40 @@ func startFleet(ctx context.Context, options environment.Options) (*environment.
 
 // startFleetWith is like startFleet, but passes flags to the manager. If binary is not empty, it runs that manager
 // instead of the current one.
-func startFleetWith(ctx context.Context, options environment.Options, binary string, flags ...string) (_ *environment.Environment, manager *process.Process, err error) {
-	flags = append(flags, managerFlags...)
-	binary = cmp.Or(binary, managerBinary)
-	if binary == "" && managerCommit != "" {
-		if binary, err = released.Manager(ctx, os.Stderr, managerCommit); err != nil {
-			return nil, nil, err
-		}
-	}
-	options.ControllerManager, options.Out = true, os.Stderr
-	options.Step = func(what string) { setActivity("starting %s", what) }
-	env, err := environment.Start(ctx, options)
+func startFleetWith(ctx context.Context, options environment.Options, binary string, flags ...string) (*environment.Environment, *process.Process, error) {
+	options.ControllerManager = true
+	env, err := startManagement(ctx, options)
 	if err != nil {
 		return nil, nil, err
 	}
-	defer func() {
-		if err != nil {
-			err = errors.Join(err, env.Stop())
+	manager, err := startManager(ctx, env, binary, flags...)
+	if err != nil {
+		return nil, nil, errors.Join(err, env.Stop())
+	}
+	return env, manager, nil
+}
+
+// startManagement starts a management cluster without this provider's manager.
+func startManagement(ctx context.Context, options environment.Options) (*environment.Environment, error) {
+	options.Out = os.Stderr
+	options.Step = func(what string) { setActivity("starting %s", what) }
+	return environment.Start(ctx, options)
+}
+
+// startManager starts the given binary, the manager that the command line names, or the current one.
+func startManager(ctx context.Context, env *environment.Environment, binary string, flags ...string) (_ *process.Process, err error) {
+	flags = slices.Concat(flags, managerFlags)
+	binary = cmp.Or(binary, managerBinary)
+	if binary == "" && managerCommit != "" {
+		if binary, err = released.Manager(ctx, os.Stderr, managerCommit); err != nil {
+			return nil, err
 		}
-	}()
+	}
 	if binary != "" {
-		manager, err = env.StartManagerBinary(ctx, binary, nil, flags...)
-		return env, manager, err
+		return env.StartManagerBinary(ctx, binary, nil, flags...)
 	}
 	setActivity("compiling and starting the manager")
-	manager, err = env.StartManagerProcess(ctx, nil, flags...)
-	return env, manager, err
+	return env.StartManagerProcess(ctx, nil, flags...)
 }
 
 // peakMemory returns one row each for the peak memory of this provider's manager and Cluster API's.

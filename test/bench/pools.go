@@ -47,12 +47,10 @@ const poolWorkers = 10
 
 func poolName(i int) string { return fmt.Sprintf("pool-%d", i) }
 
-// poolLayout describes how the pools are scheduled and distributed.
+// poolLayout describes how the pools are scheduled.
 type poolLayout struct {
 	// selector replaces the ScheduledPool of each pool with one for all.
 	selector bool
-	// perCluster is the number of pools in each Cluster. With 0, all pools are in one.
-	perCluster int
 }
 
 var selectedPools = map[string]string{"scheduled": "true"}
@@ -67,12 +65,10 @@ func (l poolLayout) measure(ctx context.Context, n int) (_ []row, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, env.Stop()) }()
-	clusters, stop, err := l.addClusters(ctx, env, n)
-	if err != nil {
+	if _, err := env.AddWorkload(ctx, "bench", controlplane.Options{}); err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, stop()) }()
-	if err := createPools(ctx, env, n, clusters); err != nil {
+	if err := createPools(ctx, env, n, "bench"); err != nil {
 		return nil, err
 	}
 	override, err := l.schedulePools(ctx, env, n)
@@ -90,7 +86,7 @@ func (l poolLayout) measure(ctx context.Context, n int) (_ []row, err error) {
 	}
 	sample := fmt.Sprintf("%d ScheduledPools, each with one MachineDeployment", n)
 	if l.selector {
-		sample = fmt.Sprintf("One selector for %d MachineDeployments, %d in each Cluster", n, n/len(clusters))
+		sample = fmt.Sprintf("One selector for %d MachineDeployments", n)
 	}
 	memory, err := peakMemory(env, manager, sample)
 	if err = errors.Join(err, manager.Stop()); err != nil {
@@ -131,46 +127,28 @@ func untilPoolsAreReady(ctx context.Context, env *environment.Environment, activ
 	})
 }
 
-// addClusters adds the Clusters for n pools.
-func (l poolLayout) addClusters(ctx context.Context, env *environment.Environment, n int) (names []string, stop func() error, err error) {
-	if l.perCluster == 0 {
-		_, err := env.AddWorkload(ctx, "bench", controlplane.Options{})
-		return []string{"bench"}, func() error { return nil }, err
-	}
-	virtualClusters, stop, err := startClusters(ctx, env, max(n/l.perCluster, 1))
-	if err != nil {
-		return nil, nil, err
-	}
-	names = make([]string, len(virtualClusters))
-	if err := each(len(names), "registering Clusters", func(i int) error {
-		names[i] = virtualClusters[i].name
-		_, err := env.Register(ctx, names[i], virtualClusters[i].config)
+// createPools creates n empty MachineDeployments in a Cluster.
+func createPools(ctx context.Context, env *environment.Environment, n int, cluster string) error {
+	if err := env.AddMachineTemplates(ctx, cluster, infrav1.HostMachineSpec{}); err != nil {
 		return err
-	}); err != nil {
-		return nil, nil, errors.Join(err, stop())
-	}
-	return names, stop, nil
-}
-
-// createPools creates n empty MachineDeployments that the cluster-autoscaler could scale from zero.
-func createPools(ctx context.Context, env *environment.Environment, n int, clusters []string) error {
-	for _, cluster := range clusters {
-		if err := env.AddMachineTemplates(ctx, cluster, infrav1.HostMachineSpec{}); err != nil {
-			return err
-		}
 	}
 	if err := each(n, "creating MachineDeployments", func(i int) error {
-		cluster := clusters[i%len(clusters)]
-		md := environment.MachineDeployment(cluster, poolName(i), cluster, 0)
+		md := emptyPool(cluster, poolName(i), cluster)
 		md.Labels = labels.Merge(md.Labels, selectedPools)
-		md.Annotations = map[string]string{
-			"capacity.cluster-autoscaler.kubernetes.io/cpu": "2", "capacity.cluster-autoscaler.kubernetes.io/memory": "8G",
-		}
 		return env.Client.Create(ctx, md)
 	}); err != nil {
 		return err
 	}
 	return untilWritesStop(ctx, env)
+}
+
+// emptyPool returns a MachineDeployment that the cluster-autoscaler could scale from zero.
+func emptyPool(cluster, name, templates string) *clusterv1.MachineDeployment {
+	md := environment.MachineDeployment(cluster, name, templates, 0)
+	md.Annotations = map[string]string{
+		"capacity.cluster-autoscaler.kubernetes.io/cpu": "2", "capacity.cluster-autoscaler.kubernetes.io/memory": "8G",
+	}
+	return md
 }
 
 // schedulePools creates the ScheduledPools of n MachineDeployments. It returns the override that keeps them

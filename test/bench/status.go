@@ -32,6 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 )
 
 // statusKinds are the kinds that `kubectl 5spot status` lists.
@@ -92,11 +93,10 @@ func createStatusFleet(ctx context.Context, env *environment.Environment, stopMa
 	newMachine := func(i int) *v1alpha1.ScheduledMachine {
 		return environment.ScheduledMachine("bench", fmt.Sprint("machine-", i), func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = hours })
 	}
-	clusters, _, err := poolLayout{}.addClusters(ctx, env, pools) // A single Cluster stops with env.
-	if err != nil {
+	if _, err := env.AddWorkload(ctx, "bench", controlplane.Options{}); err != nil {
 		return err
 	}
-	if err := createPools(ctx, env, pools, clusters); err != nil {
+	if err := createPools(ctx, env, pools, "bench"); err != nil {
 		return err
 	}
 	first := newMachine(0)

@@ -21,7 +21,7 @@ import (
 	"bytes"
 	"crypto/tls"
 	"crypto/x509"
-	"errors"
+	"encoding/json"
 	"fmt"
 	"io"
 	"log"
@@ -32,9 +32,14 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/fault"
@@ -48,8 +53,10 @@ type virtualCluster struct {
 	name, suffix string
 	config       *rest.Config
 	server       *http.Server
-	// probes and requests count only the traffic of this provider's manager, not Cluster API's.
-	probes, requests atomic.Int64
+	// These fields cover only the traffic of this provider's manager, not Cluster API's. requests excludes probes, and
+	// connections has the remote address of each open connection.
+	requests, probes, openWatches atomic.Int64
+	connections                   sync.Map
 }
 
 // virtualClusterLabel identifies the virtual cluster that an object belongs to.
@@ -111,6 +118,11 @@ func startVirtualCluster(config *rest.Config, name string) (*virtualCluster, err
 			Certificates: []tls.Certificate{certificate}, ClientAuth: tls.RequireAndVerifyClientCert, ClientCAs: clients, MinVersion: tls.VersionTLS12,
 		},
 		ErrorLog: quiet,
+		ConnState: func(c net.Conn, state http.ConnState) {
+			if state == http.StateClosed {
+				s.connections.Delete(c.RemoteAddr().String())
+			}
+		},
 	}
 	go func() { _ = s.server.ServeTLS(listener, "", "") }()
 	return s, nil
@@ -119,10 +131,15 @@ func startVirtualCluster(config *rest.Config, name string) (*virtualCluster, err
 func (s *virtualCluster) counted(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if strings.Contains(r.UserAgent(), "5spot") {
+			s.connections.Store(r.RemoteAddr, true)
 			if r.URL.Path == "/" {
 				s.probes.Add(1)
 			} else {
 				s.requests.Add(1)
+			}
+			if fault.Describe(r).Verb == "watch" {
+				s.openWatches.Add(1)
+				defer s.openWatches.Add(-1)
 			}
 		}
 		body, err := s.rewriteBody(r)
@@ -135,16 +152,40 @@ func (s *virtualCluster) counted(next http.Handler) http.Handler {
 	})
 }
 
-// rewriteBody returns the request body. For a write, it adds the virtual cluster's suffix and label to the object.
+// rewriteBody returns the request body. If it is a whole object, it gets the virtual cluster's suffix and label.
 func (s *virtualCluster) rewriteBody(r *http.Request) ([]byte, error) {
 	body, err := io.ReadAll(r.Body)
-	if err != nil || !slices.Contains([]string{"create", "update", "patch"}, fault.Describe(r).Verb) {
+	verb := fault.Describe(r).Verb
+	contentType := r.Header.Get("Content-Type")
+	isWholeObject := verb == "create" || verb == "update" || contentType == string(types.ApplyYAMLPatchType)
+	if err != nil || !isWholeObject {
 		return body, err
+	}
+	if contentType == runtime.ContentTypeProtobuf {
+		if body, err = protobufToJSON(body); err != nil {
+			return nil, err
+		}
+		r.Header.Set("Content-Type", runtime.ContentTypeJSON)
 	}
 	o := &unstructured.Unstructured{}
 	if err := o.UnmarshalJSON(body); err != nil {
-		return nil, fmt.Errorf("a virtual cluster only accepts writes of complete JSON objects: %w", err)
+		return nil, fmt.Errorf("a virtual cluster only accepts objects in JSON or Protobuf: %w", err)
 	}
+	s.adopt(o)
+	return o.MarshalJSON()
+}
+
+func protobufToJSON(body []byte) ([]byte, error) {
+	o, kind, err := scheme.Codecs.UniversalDeserializer().Decode(body, nil, nil)
+	if err != nil {
+		return nil, err
+	}
+	o.GetObjectKind().SetGroupVersionKind(*kind)
+	return json.Marshal(o)
+}
+
+// adopt changes an object so that the API server stores it as part of this virtual cluster.
+func (s *virtualCluster) adopt(o metav1.Object) {
 	if namespace := o.GetNamespace(); namespace != "" {
 		o.SetNamespace(namespace + s.suffix)
 	} else {
@@ -156,7 +197,6 @@ func (s *virtualCluster) rewriteBody(r *http.Request) ([]byte, error) {
 	}
 	labels[virtualClusterLabel] = s.name
 	o.SetLabels(labels)
-	return o.MarshalJSON()
 }
 
 // scoped matches an API path up to the namespace, or up to the name of a cluster-scoped object.
@@ -209,12 +249,4 @@ func (l *strippingReader) Read(p []byte) (int, error) {
 	n := copy(p, l.rest)
 	l.rest = l.rest[n:]
 	return n, nil
-}
-
-func closeAll(virtualClusters []*virtualCluster) error {
-	var errs []error
-	for _, s := range virtualClusters {
-		errs = append(errs, s.server.Close())
-	}
-	return errors.Join(errs...)
 }
