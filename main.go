@@ -25,8 +25,6 @@ import (
 	"fmt"
 	"os"
 	"runtime"
-	"runtime/debug"
-	runtimemetrics "runtime/metrics"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -50,6 +48,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/memlimit"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/policies"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/prerequisites"
@@ -132,9 +131,7 @@ func (c *config) addFlags(fs *pflag.FlagSet) {
 }
 
 func main() {
-	if os.Getenv("GOGC") == "" {
-		go tuneGCPercent()
-	}
+	memlimit.Apply()
 	c := &config{logs: logs.NewOptions()}
 	c.addFlags(pflag.CommandLine)
 	pflag.CommandLine.SetNormalizeFunc(cliflag.WordSepNormalizeFunc)
@@ -163,19 +160,6 @@ func main() {
 	}
 	if err := c.run(ctrl.SetupSignalHandler()); err != nil {
 		fatal(err)
-	}
-}
-
-// tuneGCPercent periodically adjusts the garbage collection target, so that the heap grows by about 32 MiB
-// between collections. The live heap consists mostly of caches, which grow with the number of clusters; the
-// headroom does not need to grow with them. The target stays between 20% and 200%. The lower bound limits CPU
-// use, because collections take longer on a large heap.
-func tuneGCPercent() {
-	liveHeap := []runtimemetrics.Sample{{Name: "/gc/heap/live:bytes"}}
-	for {
-		runtimemetrics.Read(liveHeap)
-		debug.SetGCPercent(int(max(20, min(200, 100*(32<<20)/max(1, liveHeap[0].Value.Uint64())))))
-		time.Sleep(5 * time.Second)
 	}
 }
 

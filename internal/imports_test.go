@@ -37,7 +37,7 @@ type layer struct{ name, pattern string }
 // layers is ordered from bottom to top. A package belongs to the first layer that matches it, and may import only
 // that layer and those below it. docs/development/code-layout.md has the diagram.
 var layers = []layer{
-	{"API and basics", `api/.*|config|internal/(aether(/names)?|capi|criconfig|feature|fields|lateness|memo|money|parent|queue|requeue|retry|throttle|timezone|version|webpage)`},
+	{"API and basics", `api/.*|config|internal/(aether(/names)?|capi|criconfig|events|feature|fields|lateness|memlimit|memo|money|parent|queue|requeue|retry|throttle|timezone|version|webpage)`},
 	{"rules", `internal/(gate(/.*)?|health|outcome|schedule|taints|variables)`},
 	{"cluster access", `internal/(access|availability|overrides|policies|prerequisites|schedule/(bookings|inputs)|status|workload(/.*)?)`},
 	{"shared features", `internal/(bookings/targets|diagnosis|index|nodes|overview|pool(/.*)?|shutdown)`},
