@@ -19,13 +19,14 @@ package controllers
 import (
 	"context"
 	"fmt"
+	"time"
 
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/client-go/kubernetes"
 	typedcorev1 "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/tools/record"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/events"
 )
 
 // Per-object limits for Events. By default, client-go aggregates Events after ten with the same reason,
@@ -41,21 +42,31 @@ const (
 // newRecorder returns an Event recorder that does not aggregate or drop Events under normal load. It uses the
 // core/v1 API, because the events.k8s.io recorder merges Events with the same reason into a series and keeps
 // only the first message.
-func newRecorder(mgr ctrl.Manager) (record.EventRecorder, error) {
-	api, err := kubernetes.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
+func newRecorder(ctx context.Context, mgr ctrl.Manager) (record.EventRecorder, error) {
+	api, err := typedcorev1.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
 		return nil, fmt.Errorf("creating the client for Events: %w", err)
 	}
-	broadcaster := record.NewBroadcaster(record.WithCorrelatorOptions(record.CorrelatorOptions{
-		MaxEvents: eventsBeforeAggregation, BurstSize: eventBurst, QPS: eventsPerSecond,
-	}))
-	broadcaster.StartRecordingToSink(&typedcorev1.EventSinkImpl{Interface: api.CoreV1().Events("")})
-	if err := mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {
-		<-ctx.Done()
-		broadcaster.Shutdown()
-		return nil
-	})); err != nil {
-		return nil, err
+	lifetime, stop := context.WithCancel(context.WithoutCancel(ctx))
+	recorder := &events.Recorder{
+		Lifetime:  lifetime,
+		Sink:      &typedcorev1.EventSinkImpl{Interface: api.Events("")},
+		Scheme:    mgr.GetScheme(),
+		Component: "5spot",
+		Limits:    record.CorrelatorOptions{MaxEvents: eventsBeforeAggregation, BurstSize: eventBurst, QPS: eventsPerSecond},
 	}
-	return broadcaster.NewRecorder(mgr.GetScheme(), corev1.EventSource{Component: "5spot"}), nil
+	return recorder, mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {
+		<-ctx.Done()
+		flush(recorder)
+		stop()
+		flush(recorder) // This logs the Events that are left.
+		return nil
+	}))
+}
+
+// flush waits for the queued Events, but only briefly, because it delays the release of the leader's Lease.
+func flush(recorder *events.Recorder) {
+	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
+	defer cancel()
+	recorder.Flush(ctx)
 }

@@ -138,7 +138,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	clusters := func(controller string) workload.Clusters {
 		return workload.Clusters{ClusterCache: clusterCache, Secrets: secrets, Live: mgr.GetAPIReader(), Scheme: mgr.GetScheme(), Controller: controller}
 	}
-	recorder, err := newRecorder(mgr)
+	recorder, err := newRecorder(ctx, mgr)
 	if err != nil {
 		return err
 	}
