@@ -115,7 +115,7 @@ func (c *config) addFlags(fs *pflag.FlagSet) {
 	fs.IntVar(&c.controllers.NodeTaintsConcurrency, "nodetaints-concurrency", 20, "Number of Nodes whose taints are reconciled concurrently. The limit applies separately to ScheduledMachines and to Machines of ClusterClass-based Clusters.")
 	fs.IntVar(&c.controllers.AetherAddonConcurrency, "aetheraddon-concurrency", 10, "Number of AetherAddons to reconcile concurrently.")
 	fs.IntVar(&c.controllers.AetherInstallationConcurrency, "aetherinstallation-concurrency", 20, "Number of AetherInstallations (one per workload cluster) to reconcile concurrently.")
-	fs.IntVar(&c.controllers.ClusterCacheConcurrency, "clustercache-concurrency", 100, "Number of workload clusters to connect to or health-check concurrently.")
+	fs.IntVar(&c.controllers.ClusterCacheConcurrency, "clustercache-concurrency", 100, "Number of workload clusters to connect to concurrently.")
 	fs.Float32Var(&c.qps, "kube-api-qps", 500, "Maximum number of requests per second to the management cluster's API server.")
 	fs.IntVar(&c.burst, "kube-api-burst", 1000, "Maximum burst of requests to the management cluster's API server.")
 	fs.Float32Var(&c.controllers.ClusterCacheClientQPS, "clustercache-client-qps", 100, "Maximum number of requests per second to each workload cluster's API server.")

@@ -21,13 +21,11 @@ import (
 	"strings"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	capicontroller "sigs.k8s.io/cluster-api/util/controller"
 	"sigs.k8s.io/cluster-api/util/secret"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -36,7 +34,6 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
 )
 
 // ManagerOptions returns the scheme, cache and client options that the controllers require. The caller sets
@@ -87,37 +84,4 @@ func trimManagedFields(in any) (any, error) {
 		o.SetManagedFields(nil)
 	}
 	return in, nil
-}
-
-// workloadCacheOptions returns cache options for workload clusters that drop a Node's managedFields and all
-// of its status except the Ready condition. No controller reads them, and managedFields and the image list
-// make up most of a Node's size.
-func workloadCacheOptions() clustercache.CacheOptions {
-	return clustercache.CacheOptions{ByObject: map[client.Object]ctrlcache.ByObject{&corev1.Node{}: {Transform: func(in any) (any, error) {
-		if node, ok := in.(*corev1.Node); ok {
-			node.ManagedFields = nil
-			node.Status = corev1.NodeStatus{Conditions: readyConditionOnly(node.Status.Conditions)}
-		}
-		return in, nil
-	}}}}
-}
-
-func readyConditionOnly(all []corev1.NodeCondition) []corev1.NodeCondition {
-	for _, c := range all {
-		if c.Type == corev1.NodeReady {
-			return []corev1.NodeCondition{{Type: c.Type, Status: c.Status}}
-		}
-	}
-	return nil
-}
-
-func workloadClientOptions(o Options) clustercache.ClientOptions {
-	// A cached read would start a watch on all objects of its kind in the workload cluster.
-	uncached := []client.Object{&corev1.Secret{}, &corev1.ConfigMap{}, &corev1.Pod{}, &appsv1.DaemonSet{}}
-	return clustercache.ClientOptions{
-		QPS:       o.ClusterCacheClientQPS,
-		Burst:     o.ClusterCacheClientBurst,
-		UserAgent: version.UserAgent(o.Name),
-		Cache:     clustercache.ClientCacheOptions{DisableFor: uncached},
-	}
 }

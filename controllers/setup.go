@@ -28,6 +28,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/record"
 	"k8s.io/client-go/util/workqueue"
 	"k8s.io/component-base/featuregate"
@@ -35,8 +36,8 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	runtimev1 "sigs.k8s.io/cluster-api/api/runtime/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -63,7 +64,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/queue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
 )
 
 // Options configures the controllers. Most fields correspond to a flag of the manager.
@@ -121,19 +124,15 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		return err
 	}
 	secrets := workload.KubeconfigReader{Reader: mgr.GetCache()} // The manager's client reads Secrets without the cache.
-	// The ClusterCache is deliberately not limited to Clusters that have a ScheduledMachine. It evaluates a
-	// ClusterFilter only on Cluster events, so the first ScheduledMachine of a Cluster could wait for a
-	// connection until the next resync.
-	cacheController := o.controllerOptions(o.ClusterCacheConcurrency)
-	cacheController.NewQueue = queue.New // The ClusterCache computes its delays from the real clock, not from o.Clock.
-	clusterCache, err := clustercache.SetupWithManager(ctx, mgr, clustercache.Options{
-		SecretClient:     secrets,
+	clusterCache := connections.New(ctx, connections.Options{
+		Clusters:         mgr.GetClient(),
+		Scheme:           mgr.GetScheme(),
+		Config:           o.workloadConfig(workload.Clusters{Secrets: secrets}),
 		WatchFilterValue: o.WatchFilterValue,
-		Cache:            workloadCacheOptions(),
-		Client:           workloadClientOptions(o),
-	}, cacheController)
-	if err != nil {
-		return fmt.Errorf("setting up the ClusterCache: %w", err)
+		Concurrency:      o.ClusterCacheConcurrency,
+	})
+	if err := clusterCache.SetupWithManager(mgr, o.controllerOptions(1)); err != nil {
+		return fmt.Errorf("setting up the connections to workload clusters: %w", err)
 	}
 	clusters := func(controller string) workload.Clusters {
 		return workload.Clusters{ClusterCache: clusterCache, Secrets: secrets, Live: mgr.GetAPIReader(), Scheme: mgr.GetScheme(), Controller: controller}
@@ -252,6 +251,21 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		return fmt.Errorf("registering the fleet metrics collector: %w", err)
 	}
 	return mgr.Add(collector)
+}
+
+// workloadConfig returns a function that reads the kubeconfig of a Cluster, and adds the manager's name and limits.
+func (o Options) workloadConfig(clusters workload.Clusters) func(context.Context, client.ObjectKey) (*rest.Config, error) {
+	const defaultQPS, defaultBurst = 20, 30 // These are the defaults of Cluster API's ClusterCache.
+	return func(ctx context.Context, cluster client.ObjectKey) (*rest.Config, error) {
+		config, err := clusters.LoadKubeconfig(ctx, cluster)
+		if err != nil {
+			return nil, err
+		}
+		config.UserAgent = version.UserAgent(o.Name)
+		config.QPS = cmp.Or(o.ClusterCacheClientQPS, defaultQPS)
+		config.Burst = cmp.Or(o.ClusterCacheClientBurst, defaultBurst)
+		return config, nil
+	}
 }
 
 // setupNodeGates adds the NodeGate controller to the manager. It returns nil if NodeGates are disabled.

@@ -22,6 +22,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
@@ -29,7 +30,7 @@ import (
 )
 
 var clusters = prometheus.NewDesc("caap5spot_clusters",
-	"Number of workload clusters by connection state: up, down or pending. Pending means that the cluster is not provisioned or has not been probed yet.", []string{"connection"}, nil)
+	"Number of workload clusters by connection state: up, down or pending. If the manager needs no connection to a cluster, Cluster API's probe decides. Pending means that the cluster is not provisioned or has not been probed yet.", []string{"connection"}, nil)
 
 // Values of the connection label.
 const connectionUp, connectionDown, connectionPending = "up", "down", "pending"
@@ -44,17 +45,14 @@ type cluster struct {
 
 func (c cluster) isDeleting() bool { return c.object != nil && !c.object.DeletionTimestamp.IsZero() }
 
-// isUnreachable relies on Cluster API until the manager's first probe, so that a restart does not end an outage.
-func (c cluster) isUnreachable() bool {
-	return c.connection == connectionDown || c.connection == connectionPending && capi.IsUnreachable(c.object)
-}
+func (c cluster) isUnreachable() bool { return c.connection == connectionDown }
 
-func (c *Collector) probe(ctx context.Context, all []clusterv1.Cluster, now time.Time) map[client.ObjectKey]cluster {
+func (c *Collector) probe(ctx context.Context, all []clusterv1.Cluster) map[client.ObjectKey]cluster {
 	states := make(map[client.ObjectKey]cluster, len(all))
 	for key, object := range byName(all) {
 		state := cluster{object: object}
 		if !state.isDeleting() && index.Ours(object, c.WatchFilterValue) {
-			state.connection = c.connectionState(ctx, key, now)
+			state.connection = c.connectionState(ctx, object)
 		}
 		states[key] = state
 	}
@@ -69,12 +67,19 @@ func clusterMetrics(all map[client.ObjectKey]cluster) []prometheus.Metric {
 	return gaugesByState(clusters, counts, []string{connectionUp, connectionDown, connectionPending})
 }
 
-func (c *Collector) connectionState(ctx context.Context, cluster client.ObjectKey, now time.Time) string {
-	if c.Clusters.GetHealthCheckingState(ctx, cluster).LastProbeTime.IsZero() {
+// connectionState does not connect. It relies on Cluster API unless the manager has tried the Cluster, so a restart does
+// not end an outage.
+func (c *Collector) connectionState(ctx context.Context, object *clusterv1.Cluster) string {
+	key := client.ObjectKeyFromObject(object)
+	wasTried := !c.Clusters.GetHealthCheckingState(ctx, key).LastProbeTime.IsZero()
+	switch {
+	case wasTried && c.Clusters.Silent(ctx, key, time.Now()):
+		return connectionDown
+	case wasTried, conditions.IsTrue(object, clusterv1.ClusterRemoteConnectionProbeCondition):
+		return connectionUp
+	case capi.IsUnreachable(object):
+		return connectionDown
+	default:
 		return connectionPending
 	}
-	if _, err := c.Clusters.GetClient(ctx, cluster); err != nil || c.Clusters.Silent(ctx, cluster, now) {
-		return connectionDown
-	}
-	return connectionUp
 }

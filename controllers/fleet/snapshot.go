@@ -100,7 +100,7 @@ func (c *Collector) read(ctx context.Context) (*snapshot, error) {
 	s.total = len(scheduled.Items) + len(schedules.Items) + len(shared.Items) + len(gates.Items) + len(addons.Items)
 	s.revision = revisionOf(schedules.Items) + revisionOf(shared.Items) + revisionOf(overrides.Items) + revisionOf(clusterList.Items)
 	s.bookingRevisions = revisionsByCluster(bookingList.Items)
-	s.clusters, s.machineByOwner = c.probe(ctx, clusterList.Items, s.Now), byOwner(machines.Items)
+	s.clusters, s.machineByOwner = c.probe(ctx, clusterList.Items), byOwner(machines.Items)
 	s.scheduledPoolByName = byName(schedules.Items)
 	sharedByName := byName(shared.Items)
 	s.SharedSchedule = func(key client.ObjectKey) *v1alpha1.SharedSchedule { return sharedByName[key] }

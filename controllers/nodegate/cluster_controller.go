@@ -80,7 +80,7 @@ func (r *Reconciler) reconcileCluster(ctx context.Context, req ctrl.Request) (ct
 		return ctrl.Result{RequeueAfter: workload.RetryInterval}, nil
 	}
 	if len(running) > 0 {
-		err = w.ensureConnection(ctx, id)
+		err = w.ensureConnection(ctx, r.Clusters, id)
 	}
 	for _, g := range leaving {
 		err = errors.Join(err, w.cleanUp(ctx, g))

@@ -28,12 +28,16 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
+	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	typedcorev1 "k8s.io/client-go/kubernetes/typed/core/v1"
 	toolscache "k8s.io/client-go/tools/cache"
+	"k8s.io/client-go/tools/record"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/events"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
 )
 
 // connection holds the watches on a workload cluster, for the lifetime of one ClusterCache connection.
@@ -43,7 +47,7 @@ type connection struct {
 	watches workload.Watches
 	stop    context.CancelFunc
 	// nodeEvents emits Events in the workload cluster.
-	nodeEvents eventEmitter
+	nodeEvents record.EventRecorder
 	// managerPod is the manager's own Pod if it runs in this cluster.
 	managerPod *corev1.Pod
 
@@ -55,7 +59,7 @@ type connection struct {
 }
 
 // ensureConnection starts the watches, or restarts them if the ClusterCache has reconnected.
-func (w *gatedCluster) ensureConnection(ctx context.Context, id workload.Connection) (err error) {
+func (w *gatedCluster) ensureConnection(ctx context.Context, clusters workload.Clusters, id workload.Connection) (err error) {
 	w.mu.Lock()
 	connected := w.conn != nil && w.conn.id == id
 	w.mu.Unlock()
@@ -66,7 +70,7 @@ func (w *gatedCluster) ensureConnection(ctx context.Context, id workload.Connect
 	c := &connection{id: id, pods: map[types.UID]*workload.Informer{}}
 	if c.api, err = id.WatchClient(); err == nil {
 		err = w.withClient(ctx, func(live client.Client) (err error) {
-			c.managerPod, err = findManagerPod(ctx, live)
+			c.managerPod, err = connections.FindManagerPod(ctx, live)
 			return err
 		})
 	}
@@ -77,9 +81,11 @@ func (w *gatedCluster) ensureConnection(ctx context.Context, id workload.Connect
 	}
 	c.watches = workload.Watches{Lock: &w.mu, OnSync: w.refresh}
 	c.watches.Lifetime, c.stop = context.WithCancel(w.lifetime)
-	c.nodeEvents = &onDemandRecorder{lifetime: c.watches.Lifetime, sink: &typedcorev1.EventSinkImpl{Interface: c.api.Core.Events("")}}
+	c.nodeEvents = &events.Recorder{
+		Lifetime: c.watches.Lifetime, Sink: &typedcorev1.EventSinkImpl{Interface: c.api.Core.Events("")}, Scheme: clientgoscheme.Scheme, Component: fieldManager,
+	}
 	w.conn = c
-	c.nodes = workload.StartInformer(c.watches, c.api.Core.Nodes(), "", trimNode, nil, func(before, after *corev1.Node) {
+	c.nodes = clusters.StartNodeInformer(c.watches, w.cluster, c.api, trimNode, func(before, after *corev1.Node) {
 		if after == nil {
 			w.forgetNode(before)
 		} else {

@@ -26,7 +26,7 @@ limitations under the License.
 // `clusterctl move` therefore knows every Cluster that may have the taint.
 //
 // The package runs its own informers on the ClusterCache's connection, because the ClusterCache can neither
-// stop a watch nor restrict it to the Pods of one DaemonSet.
+// stop a watch nor restrict it to the Pods of one DaemonSet. Only the Node watch is shared with other controllers.
 package nodegate
 
 import (

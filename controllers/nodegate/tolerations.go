@@ -17,9 +17,7 @@ limitations under the License.
 package nodegate
 
 import (
-	"context"
 	"fmt"
-	"os"
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -96,21 +94,4 @@ func (g *runningGate) daemonSetBlockedBy(other *runningGate) string {
 		}
 	}
 	return ""
-}
-
-// findManagerPod returns the manager's own Pod if it runs in the workload cluster, and nil otherwise. The
-// manager's Deployment sets the environment variables.
-func findManagerPod(ctx context.Context, live client.Reader) (*corev1.Pod, error) {
-	key := client.ObjectKey{Namespace: os.Getenv("POD_NAMESPACE"), Name: os.Getenv("POD_NAME")}
-	if key.Namespace == "" || key.Name == "" {
-		return nil, nil
-	}
-	pod := &corev1.Pod{}
-	if err := live.Get(ctx, key, pod); client.IgnoreNotFound(err) != nil {
-		return nil, fmt.Errorf("checking whether the manager runs in the Cluster: %w", err)
-	}
-	if pod.UID == "" || string(pod.UID) != os.Getenv("POD_UID") {
-		return nil, nil
-	}
-	return pod, nil
 }

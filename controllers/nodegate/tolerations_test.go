@@ -23,7 +23,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
@@ -76,17 +75,4 @@ func TestCheckTolerations(t *testing.T) {
 			}
 		})
 	}
-}
-
-func TestFindManagerPodComparesTheUID(t *testing.T) {
-	g := NewWithT(t)
-	c := fake.NewClientBuilder().WithObjects(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "manager", UID: "1"}}).Build()
-	t.Setenv("POD_NAMESPACE", "ns")
-	t.Setenv("POD_NAME", "manager")
-	t.Setenv("POD_UID", "1")
-	g.Expect(findManagerPod(t.Context(), c)).NotTo(BeNil())
-	t.Setenv("POD_UID", "2")
-	g.Expect(findManagerPod(t.Context(), c)).To(BeNil())
-	t.Setenv("POD_NAME", "other")
-	g.Expect(findManagerPod(t.Context(), c)).To(BeNil())
 }

@@ -39,7 +39,8 @@ import (
 // otherwise take over a cordoned Node.
 func (k *Keeper) DeletePredecessorNodes(ctx context.Context, sm *v1alpha1.ScheduledMachine) error {
 	cluster := client.ObjectKey{Namespace: sm.Namespace, Name: sm.Spec.ClusterName}
-	all := &corev1.NodeList{} // The items share memory with the cache and must not be modified.
+	k.Clusters.AwaitConnection(ctx, cluster) // This can be the first use of the Cluster.
+	all := &corev1.NodeList{}                // The items share memory with the cache and must not be modified.
 	k.Search(ctx, cluster, func(ctx context.Context, cached client.Reader) error {
 		return cached.List(ctx, all, client.UnsafeDisableDeepCopy)
 	})

@@ -16,7 +16,8 @@ limitations under the License.
 
 // Package workload gives controllers access to workload clusters: connections, reachability, limits and watches.
 //
-// [Clusters] connects through Cluster API's ClusterCache. [Nodes] adds a Node watch and a concurrency limit, and
+// [Clusters] connects through a ClusterCache. The manager uses [connections.Cache], and a program that embeds single
+// controllers can use Cluster API's. [Nodes] adds Node events and a concurrency limit, and
 // reports how each operation ended in a [Result].
 package workload
 
@@ -43,19 +44,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
 )
 
 const (
-	// UnreachableAfter is how long Cluster API's health probes must fail before a workload cluster counts as
-	// unreachable. Probes run every 10 seconds, so this allows for two missed probes.
+	// UnreachableAfter is how long the health probes of a ClusterCache must fail before a workload cluster counts as
+	// unreachable. Cluster API's probes run every 10 seconds, so this allows for two missed probes.
 	UnreachableAfter = 25 * time.Second
 	// RetryInterval is the requeue interval while a workload cluster is unreachable. Polling is needed because the
 	// ClusterCache sends no event if a cluster recovers without a reconnect.
 	RetryInterval = 5 * time.Second
-
-	// directClientTimeout is the request timeout of the clients that Connect creates. It matches the ClusterCache's
-	// timeout.
-	directClientTimeout = 10 * time.Second
 )
 
 // ErrKubeconfig means that a Cluster's kubeconfig Secret is missing, unreadable or invalid.
@@ -95,17 +93,17 @@ func (c Clusters) Do(ctx context.Context, cluster client.ObjectKey, do func(clie
 
 // Connect creates a client from the current content of the kubeconfig Secret, without using the ClusterCache.
 func (c Clusters) Connect(ctx context.Context, cluster client.ObjectKey) (client.Client, error) {
-	cfg, err := c.restConfig(ctx, cluster)
+	cfg, err := c.LoadKubeconfig(ctx, cluster)
 	if err != nil {
 		return nil, err
 	}
 	cfg.UserAgent = version.UserAgent(c.Controller)
-	cfg.Timeout = directClientTimeout
+	cfg.Timeout = connections.RequestTimeout
 	return client.New(cfg, client.Options{Scheme: c.Scheme})
 }
 
-// restConfig builds a client configuration from the kubeconfig Secret. Its errors never include credentials.
-func (c Clusters) restConfig(ctx context.Context, cluster client.ObjectKey) (*rest.Config, error) {
+// LoadKubeconfig builds a client configuration from the kubeconfig Secret. Its errors never include credentials.
+func (c Clusters) LoadKubeconfig(ctx context.Context, cluster client.ObjectKey) (*rest.Config, error) {
 	data, err := kubeconfig.FromSecret(ctx, KubeconfigReader{c.Secrets}, cluster)
 	if errors.Is(err, ErrKubeconfig) {
 		return nil, err
@@ -154,13 +152,13 @@ func SecretName(cluster client.ObjectKey) string { return secret.Name(cluster.Na
 // WhyUnreachable returns a message for users about an unreachable workload cluster: the problem with its
 // kubeconfig if there is one, and otherwise what to check.
 func (c Clusters) WhyUnreachable(ctx context.Context, cluster client.ObjectKey) string {
-	if _, err := c.restConfig(ctx, cluster); err != nil {
+	if _, err := c.LoadKubeconfig(ctx, cluster); err != nil {
 		return err.Error()
 	}
 	return fmt.Sprintf("check that its API server is running and that Secret %s has valid credentials", SecretName(cluster))
 }
 
-// Silent reports whether a workload cluster has failed Cluster API's health probes for longer than
+// Silent reports whether a workload cluster has failed the ClusterCache's health probes for longer than
 // [UnreachableAfter].
 func (c Clusters) Silent(ctx context.Context, cluster client.ObjectKey, now time.Time) bool {
 	state := c.GetHealthCheckingState(ctx, cluster)
@@ -181,6 +179,23 @@ func (c Clusters) Untried(ctx context.Context, cluster *clusterv1.Cluster) bool 
 	}
 	_, err := c.GetReader(ctx, key)
 	return err != nil // A disconnect after just one failed probe means that the credentials were rejected and no reconnect was tried yet.
+}
+
+// AwaitsNodes reports whether Nodes that could not be read are about to arrive. [Clusters.Source] then sends an event,
+// even if the attempt fails. It is false for Cluster API's ClusterCache, whose reads wait for the Nodes.
+func (c Clusters) AwaitsNodes(cluster client.ObjectKey) bool {
+	own, isOwn := c.ClusterCache.(*connections.Cache)
+	return isOwn && !own.HasFailed(cluster)
+}
+
+// AwaitConnection waits for the first attempt to connect to a Cluster, for at most [RequestTimeout]. It is for an action
+// that cannot be repeated later. A status must not wait.
+func (c Clusters) AwaitConnection(ctx context.Context, cluster client.ObjectKey) {
+	if own, isOwn := c.ClusterCache.(*connections.Cache); isOwn {
+		ctx, cancel := context.WithTimeout(ctx, RequestTimeout)
+		defer cancel()
+		own.AwaitFirstAttempt(ctx, cluster)
+	}
 }
 
 // Answers sends a request to a workload cluster and reports whether the API server responds, even with an error.

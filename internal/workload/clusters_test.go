@@ -49,14 +49,14 @@ func holding(kubeconfig string) *corev1.Secret {
 }
 
 func configOf(secrets, live client.Reader) (*rest.Config, error) {
-	return Clusters{Secrets: secrets, Live: live}.restConfig(context.Background(), prod)
+	return Clusters{Secrets: secrets, Live: live}.LoadKubeconfig(context.Background(), prod)
 }
 
 func reader(secrets ...client.Object) client.Reader {
 	return fake.NewClientBuilder().WithObjects(secrets...).Build()
 }
 
-func TestRestConfigExplainsInvalidKubeconfig(t *testing.T) {
+func TestLoadKubeconfigExplainsInvalidKubeconfig(t *testing.T) {
 	for name, c := range map[string]struct{ kubeconfig, message string }{
 		"no YAML":                       {"users: [{name: a, user: {token: hunter2}}", "the value in Secret prod-kubeconfig is not a kubeconfig"},
 		"another document":              {"token: hunter2", "the value in Secret prod-kubeconfig is not a kubeconfig"},
@@ -122,7 +122,7 @@ func TestUntriedIsTrueUntilAConnectionIsAttempted(t *testing.T) {
 	}
 }
 
-func TestRestConfigDistinguishesUnlabeledFromMissingSecret(t *testing.T) {
+func TestLoadKubeconfigDistinguishesUnlabeledFromMissingSecret(t *testing.T) {
 	g := NewWithT(t)
 	none := reader()
 	_, err := configOf(none, none)

@@ -18,9 +18,9 @@ package workload
 
 import (
 	"context"
+	"errors"
 	"time"
 
-	"k8s.io/client-go/kubernetes"
 	typedappsv1 "k8s.io/client-go/kubernetes/typed/apps/v1"
 	typedcorev1 "k8s.io/client-go/kubernetes/typed/core/v1"
 	typedstoragev1 "k8s.io/client-go/kubernetes/typed/storage/v1"
@@ -60,11 +60,10 @@ type WatchClient struct {
 func (c Connection) WatchClient() (WatchClient, error) {
 	config := rest.CopyConfig(c.config)
 	config.Timeout = 0
-	all, err := kubernetes.NewForConfig(config)
-	if err != nil {
-		return WatchClient{}, err
-	}
-	return WatchClient{Core: all.CoreV1(), Apps: all.AppsV1(), Storage: all.StorageV1()}, nil
+	core, coreErr := typedcorev1.NewForConfig(config)
+	apps, appsErr := typedappsv1.NewForConfig(config)
+	storage, storageErr := typedstoragev1.NewForConfig(config)
+	return WatchClient{Core: core, Apps: apps, Storage: storage}, errors.Join(coreErr, appsErr, storageErr)
 }
 
 // StartWatchCache starts a low-memory cache that stops by itself after the connection has ended. That matters for

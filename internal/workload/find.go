@@ -18,6 +18,7 @@ package workload
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -26,9 +27,11 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
 )
 
-// cacheSyncTimeout limits how long an operation waits for the cluster's Node cache to sync.
+// cacheSyncTimeout limits how long an operation waits for Cluster API's ClusterCache to sync the Nodes.
 const cacheSyncTimeout = 250 * time.Millisecond
 
 // Find returns the Node of a Machine from the cache, or nil if there is none. The Node must not be modified. Call
@@ -46,6 +49,10 @@ func (n *Nodes) Find(ctx context.Context, machine *clusterv1.Machine) (*corev1.N
 		return node, nil
 	case apierrors.IsNotFound(err):
 		return nil, nil
+	case apierrors.IsForbidden(err):
+		return nil, nodesForbidden(cluster, err)
+	case errors.Is(err, connections.ErrStale):
+		return nil, errNotSynced
 	case cacheCtx.Err() != nil:
 		return nil, n.whyNotSynced(ctx, cluster)
 	default:
@@ -57,12 +64,16 @@ func (n *Nodes) Find(ctx context.Context, machine *clusterv1.Machine) (*corev1.N
 func (n *Nodes) whyNotSynced(ctx context.Context, cluster client.ObjectKey) error {
 	switch err := n.Clusters.Do(ctx, cluster, func(live client.Client) error { return live.List(ctx, &corev1.NodeList{}, client.Limit(1)) }); {
 	case apierrors.IsForbidden(err):
-		return fmt.Errorf("the credentials in Secret %s are %w: %w", SecretName(cluster), errNodesForbidden, err)
+		return nodesForbidden(cluster, err)
 	case err != nil:
 		return fmt.Errorf("listing the Nodes of Cluster %s: %w", cluster.Name, err)
 	default:
 		return errNotSynced
 	}
+}
+
+func nodesForbidden(cluster client.ObjectKey, err error) error {
+	return fmt.Errorf("the credentials in Secret %s are %w: %w", SecretName(cluster), errNodesForbidden, err)
 }
 
 // findNode returns the Machine's Node, or nil if there is none yet. If status.nodeRef is not set, it searches by

@@ -20,10 +20,14 @@ import (
 	"context"
 	"sync"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/watch"
 	toolscache "k8s.io/client-go/tools/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
 )
 
 // Watches is what the informers of one controller in one workload cluster share. Unlike those of the ClusterCache,
@@ -58,26 +62,10 @@ type resourceClient[List runtime.Object] interface {
 func StartInformer[Object, Cached any, List runtime.Object](
 	w Watches, objects resourceClient[List], selector string, trim func(*Object) *Cached, indexers toolscache.Indexers, onChange func(before, after *Cached),
 ) *Informer {
-	ctx, stop := context.WithCancel(w.Lifetime)
-	i := &Informer{Stop: stop}
-	unlessStopped := func(do func()) {
-		w.Lock.Lock()
-		defer w.Lock.Unlock()
-		if ctx.Err() == nil {
-			do()
-		}
-	}
-	notify := func(oldObject, newObject any) {
-		if tombstone, ok := oldObject.(toolscache.DeletedFinalStateUnknown); ok {
-			oldObject = tombstone.Obj
-		}
-		before, _ := oldObject.(*Cached)
-		after, _ := newObject.(*Cached)
-		unlessStopped(func() { onChange(before, after) })
-	}
+	i := newInformer(w)
 	var runner toolscache.Controller
 	i.Store, runner = toolscache.NewInformerWithOptions(toolscache.InformerOptions{
-		ListerWatcher: listWatch(objects, selector, func(err error) { unlessStopped(func() { i.Err = err }) }),
+		ListerWatcher: listWatch(objects, selector, i.setErr),
 		ObjectType:    any(new(Object)).(runtime.Object),
 		Indexers:      indexers,
 		Transform: func(in any) (any, error) {
@@ -86,22 +74,99 @@ func StartInformer[Object, Cached any, List runtime.Object](
 			}
 			return in, nil
 		},
-		Handler: toolscache.ResourceEventHandlerFuncs{
-			AddFunc: func(o any) { notify(nil, o) }, UpdateFunc: notify, DeleteFunc: func(o any) { notify(o, nil) },
-		},
+		Handler: handlerOf(i, onChange),
 	})
-	go runner.RunWithContext(ctx)
+	go runner.RunWithContext(i.lifetime)
 	go func() {
 		select {
 		case <-runner.HasSyncedChecker().Done():
-			unlessStopped(func() {
-				i.Synced = true
-				w.OnSync()
-			})
-		case <-ctx.Done():
+			i.setSynced()
+		case <-i.lifetime.Done():
 		}
 	}()
-	return i
+	return i.Informer
+}
+
+// StartNodeInformer is like [StartInformer] for all Nodes, but shares the watch of the connection. Its Store may hold
+// Nodes that are not trimmed. With Cluster API's ClusterCache, which may drop the fields that trim keeps, it watches
+// through api instead.
+func (c Clusters) StartNodeInformer(
+	w Watches, cluster client.ObjectKey, api WatchClient, trim func(*corev1.Node) *corev1.Node, onChange func(before, after *corev1.Node),
+) *Informer {
+	own, isOwn := c.ClusterCache.(*connections.Cache)
+	if !isOwn {
+		return StartInformer(w, api.Core.Nodes(), "", trim, nil, onChange)
+	}
+	i := newInformer(w)
+	nodes, err := own.Nodes(cluster)
+	if err != nil {
+		i.Err = err // The connection has just ended, so the caller is about to get an event.
+		return i.Informer
+	}
+	i.Store = nodes.Store
+	subscriber := connections.Subscriber{
+		Handler: handlerOf(i, func(before, after *corev1.Node) {
+			if after != nil {
+				after = trim(after)
+			}
+			onChange(before, after)
+		}),
+		OnProblem: func(err error) {
+			i.setErr(err)
+			if err == nil {
+				i.setSynced()
+			}
+		},
+	}
+	go func() { // The callbacks need the lock that the caller holds.
+		context.AfterFunc(i.lifetime, nodes.Subscribe(subscriber))
+	}()
+	return i.Informer
+}
+
+// runningInformer updates an Informer until it is stopped.
+type runningInformer struct {
+	*Informer
+	watches  Watches
+	lifetime context.Context
+}
+
+func newInformer(w Watches) runningInformer {
+	lifetime, stop := context.WithCancel(w.Lifetime)
+	return runningInformer{Informer: &Informer{Stop: stop}, watches: w, lifetime: lifetime}
+}
+
+func (i runningInformer) unlessStopped(do func()) {
+	i.watches.Lock.Lock()
+	defer i.watches.Lock.Unlock()
+	if i.lifetime.Err() == nil {
+		do()
+	}
+}
+
+func (i runningInformer) setErr(err error) {
+	i.unlessStopped(func() { i.Err = err })
+}
+
+func (i runningInformer) setSynced() {
+	i.unlessStopped(func() {
+		i.Synced = true
+		i.watches.OnSync()
+	})
+}
+
+func handlerOf[Cached any](i runningInformer, onChange func(before, after *Cached)) toolscache.ResourceEventHandler {
+	notify := func(oldObject, newObject any) {
+		if tombstone, ok := oldObject.(toolscache.DeletedFinalStateUnknown); ok {
+			oldObject = tombstone.Obj
+		}
+		before, _ := oldObject.(*Cached)
+		after, _ := newObject.(*Cached)
+		i.unlessStopped(func() { onChange(before, after) })
+	}
+	return toolscache.ResourceEventHandlerFuncs{
+		AddFunc: func(o any) { notify(nil, o) }, UpdateFunc: notify, DeleteFunc: func(o any) { notify(o, nil) },
+	}
 }
 
 // listWatch lists and watches the objects that match a label selector, and passes the result of each request

@@ -89,6 +89,8 @@ func (n *Nodes) Do(ctx context.Context, req reconcile.Request, cluster *clusterv
 	key := client.ObjectKeyFromObject(cluster)
 	// A watch ends when its cluster disconnects, so every operation makes sure that the Node watch exists.
 	switch err := n.watchNodes(ctx, key); {
+	case errors.Is(err, clustercache.ErrClusterNotConnected) && n.Clusters.AwaitsNodes(key):
+		return Result{Outcome: Waiting, RetryAfter: RetryInterval}
 	case errors.Is(err, clustercache.ErrClusterNotConnected) && n.Clusters.Untried(ctx, cluster):
 		return Result{Outcome: NotConnected, Message: n.explain(ctx, key), RetryAfter: RetryInterval}
 	case errors.Is(err, clustercache.ErrClusterNotConnected):

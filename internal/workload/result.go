@@ -37,7 +37,7 @@ const (
 	// Done means that the operation succeeded.
 	Done Outcome = "Done"
 	// Waiting means that the operation must be repeated although the cluster is healthy, for example because of the
-	// concurrency limit or a write conflict. Callers keep their previous status.
+	// concurrency limit, a write conflict or the first attempt to connect. Callers keep their previous status.
 	Waiting Outcome = "Waiting"
 	// NotConnected means that the manager is still connecting, as after a restart. Callers keep their previous
 	// status.

@@ -27,7 +27,8 @@ import (
 )
 
 const (
-	// searchTimeout limits how long a search waits for the Node cache of a workload cluster to sync.
+	// searchTimeout limits how long a search waits for Cluster API's ClusterCache to sync the Nodes. The manager's own
+	// cache never waits.
 	searchTimeout = time.Second
 	// searchBackoff is how long searches in a workload cluster are skipped after one has timed out.
 	searchBackoff = time.Minute

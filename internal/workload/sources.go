@@ -57,8 +57,8 @@ func KubeconfigChanged() predicate.Predicate {
 // Source enqueues the requests for a Cluster when the ClusterCache connects to it or disconnects from it, and when
 // its health probes have failed for [UnreachableAfter].
 //
-// The source keeps running after the controller stops. The ClusterCache blocks until each event is received, so a
-// stopped source would prevent the manager from exiting and releasing its leader election lease.
+// The source keeps running after the controller stops. Cluster API's ClusterCache blocks until each event is received,
+// so a stopped source would prevent the manager from exiting and releasing its leader election lease.
 func (c Clusters) Source(requests handler.MapFunc) source.Source {
 	events := c.GetClusterSource(c.Controller, requests, clustercache.WatchForProbeFailure(UnreachableAfter))
 	return source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {

@@ -140,15 +140,12 @@ type workloadClusters struct {
 	model *Model
 }
 
-func (w workloadClusters) GetHealthCheckingState(context.Context, client.ObjectKey) clustercache.HealthCheckingState {
-	return clustercache.HealthCheckingState{LastProbeTime: w.model.Clock.Now()}
-}
-
-func (w workloadClusters) GetClient(_ context.Context, cluster client.ObjectKey) (_ client.Client, err error) {
+func (w workloadClusters) GetHealthCheckingState(_ context.Context, cluster client.ObjectKey) clustercache.HealthCheckingState {
+	state := clustercache.HealthCheckingState{LastProbeTime: w.model.Clock.Now()}
 	if w.model.Unreachable.Has(cluster.Name) {
-		err = clustercache.ErrClusterNotConnected
+		state.ConsecutiveFailures = 1
 	}
-	return nil, err
+	return state
 }
 
 func (w workloadClusters) WhyUnschedulable(_ context.Context, _ client.ObjectKey, node string, _ []v1alpha1.NodeTaint) (why string, known bool) {

@@ -125,7 +125,7 @@ func register(w *environment.Workload, name string) *cluster {
 	return c
 }
 
-// recordRequest records the manager's requests, except for watches, discovery and health probes.
+// recordRequest records the manager's requests, except for watches and discovery.
 func (c *cluster) recordRequest(r *http.Request) fault.Action {
 	d := fault.Describe(r)
 	if d.Resource != "" && d.Verb != "watch" && strings.Contains(r.UserAgent(), managerAgent) {

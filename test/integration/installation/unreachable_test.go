@@ -76,9 +76,9 @@ var _ = Describe("An AetherInstallation with connection failures", expectations.
 		proxy := expectations.Proxy(one.Config())
 		kubeconfig, err := proxy.Kubeconfig()
 		Expect(err).NotTo(HaveOccurred())
-		// The ClusterCache would take new credentials when its next health probe is refused.
+		// The manager would reconnect with the new credentials if its Node watch was rejected.
 		far.proxy.OnRequest(func(r *http.Request) fault.Action {
-			if r.URL.Path == "/" {
+			if d := fault.Describe(r); r.URL.Path == "/" || d.Resource == "nodes" && d.Verb == "watch" {
 				return fault.Pass
 			}
 			return fault.Fail(http.StatusUnauthorized)

@@ -169,8 +169,7 @@ var _ = Describe("With failing workload clusters, the manager", Ordered, Continu
 		grant("powerless", rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"nodes"}, Verbs: []string{"patch", "delete"}})
 		write("broken", serviceAccount("broken-1"))
 
-		// Cluster API's ClusterCache connects again every 30 s; errors are retried as often.
-		// A watch that was refused is tried again after up to 60 s: 30, and as much by chance.
+		// The manager connects again at least every 30 s; errors are retried as often.
 		for _, r := range []struct {
 			server *environment.Workload
 			sms    []*v1alpha1.ScheduledMachine

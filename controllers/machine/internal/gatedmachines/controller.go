@@ -52,7 +52,7 @@ type Reconciler struct {
 	Status status.Writer
 	// Gates is nil if NodeGates are disabled.
 	Gates *nodegate.Reconciler
-	// Nodes is used only for Clusters with Aether. NodeGates have their own cache of Nodes.
+	// Nodes is used only for Clusters with Aether. NodeGates judge their Nodes themselves.
 	Nodes *workload.Nodes
 	// WatchFilterValue limits the controller to Clusters whose cluster.x-k8s.io/watch-filter label has this value.
 	WatchFilterValue string

@@ -44,6 +44,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // controllerName is the name of the controller in logs and metrics.
@@ -66,7 +67,10 @@ type Reconciler struct {
 
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
-	return ctrl.NewControllerManagedBy(mgr).Named(controllerName).WithOptions(options).
+	connected := workload.Clusters{ClusterCache: r.Clusters, Controller: controllerName}.Source(func(_ context.Context, cluster client.Object) []ctrl.Request {
+		return []ctrl.Request{{NamespacedName: client.ObjectKeyFromObject(cluster)}}
+	})
+	return ctrl.NewControllerManagedBy(mgr).Named(controllerName).WithOptions(options).WatchesRawSource(connected).
 		For(&clusterv1.Cluster{}, builder.WithPredicates(predicate.LabelChangedPredicate{})).Complete(r)
 }
 
@@ -80,7 +84,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	if usesHold { // The Nodes of other Clusters need not be cached.
+	if usesHold { // Other Clusters need no connection.
 		r.warn(cluster, owners, r.listNodes(ctx, req.NamespacedName))
 	}
 	return ctrl.Result{RequeueAfter: nodes.HoldWarningAfter}, nil

@@ -1,0 +1,271 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package connections_test
+
+import (
+	"context"
+	"encoding/json"
+	"net"
+	"net/http"
+	"strconv"
+	"sync"
+	"sync/atomic"
+	"syscall"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/go-logr/logr"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/util/workqueue"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
+)
+
+var prod = client.ObjectKey{Namespace: "default", Name: "prod"}
+
+// These faults of an API server are not HTTP status codes.
+const hangs, refuses = 1, 2
+
+// apiServer serves Nodes in memory. The version of the list is the number of Nodes that were ever added.
+type apiServer struct {
+	fault                          atomic.Int64
+	token                          atomic.Value
+	sockets, watches, lists, other atomic.Int64
+	accepted                       chan net.Conn
+
+	mu    sync.Mutex
+	nodes []string
+	// oldest is the first version at which a watch can start. Watches of an earlier epoch deliver nothing.
+	oldest, epoch int
+	// changed is closed and replaced when the watches have something to do.
+	changed chan struct{}
+}
+
+func (s *apiServer) Accept() (net.Conn, error) {
+	if socket, open := <-s.accepted; open {
+		return socket, nil
+	}
+	return nil, net.ErrClosed
+}
+
+func (s *apiServer) Close() error {
+	close(s.accepted)
+	return nil
+}
+
+func (s *apiServer) Addr() net.Addr { return &net.TCPAddr{} }
+
+func (s *apiServer) dial(context.Context, string, string) (net.Conn, error) {
+	if s.fault.Load() == refuses {
+		return nil, syscall.ECONNREFUSED
+	}
+	near, far := net.Pipe()
+	s.accepted <- far
+	return near, nil
+}
+
+func (s *apiServer) change(do func()) {
+	s.mu.Lock()
+	do()
+	close(s.changed)
+	s.changed = make(chan struct{})
+	s.mu.Unlock()
+	synctest.Wait()
+}
+
+func (s *apiServer) add(name string) { s.change(func() { s.nodes = append(s.nodes, name) }) }
+
+// fail starts a fault, or ends it with 0. Only a server that refuses connections closes its watches.
+func (s *apiServer) fail(fault int64) { s.change(func() { s.fault.Store(fault) }) }
+
+func newNode(name string, version int) corev1.Node {
+	node := corev1.Node{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Node"}, ObjectMeta: metav1.ObjectMeta{Name: name, ResourceVersion: strconv.Itoa(version)}}
+	node.Status.Images = []corev1.ContainerImage{{SizeBytes: 1}}
+	node.Status.NodeInfo.BootID = "boot"
+	return node
+}
+
+func (s *apiServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	w.Header().Set("Content-Type", "application/json")
+	switch fault := s.fault.Load(); {
+	case fault == hangs:
+		<-r.Context().Done()
+	case fault == refuses:
+		panic(http.ErrAbortHandler)
+	case fault != 0:
+		w.WriteHeader(int(fault))
+	case r.Header.Get("Authorization") != "Bearer "+s.token.Load().(string):
+		w.WriteHeader(http.StatusUnauthorized)
+	case r.URL.Path == "/apis/admissionregistration.k8s.io/v1":
+		s.other.Add(1)
+		_ = json.NewEncoder(w).Encode(metav1.APIResourceList{APIResources: []metav1.APIResource{
+			{Name: "webhooks/status", Kind: "Webhook"}, {Name: "webhooks", Kind: "Webhook"},
+		}})
+	case r.URL.Path != "/api/v1/nodes":
+		s.other.Add(1)
+		w.WriteHeader(http.StatusNotFound)
+	case r.URL.Query().Has("watch"):
+		s.watch(w, r)
+	default:
+		s.lists.Add(1)
+		list := corev1.NodeList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "NodeList"}}
+		s.mu.Lock()
+		list.ResourceVersion = strconv.Itoa(len(s.nodes))
+		for i := s.oldest; i < len(s.nodes); i++ {
+			list.Items = append(list.Items, newNode(s.nodes[i], i+1))
+		}
+		s.mu.Unlock()
+		_ = json.NewEncoder(w).Encode(list)
+	}
+}
+
+func (s *apiServer) watch(w http.ResponseWriter, r *http.Request) {
+	s.watches.Add(1)
+	defer s.watches.Add(-1)
+	version, _ := strconv.Atoi(r.URL.Query().Get("resourceVersion"))
+	send := func(change string, object any) {
+		_ = json.NewEncoder(w).Encode(map[string]any{"type": change, "object": object})
+	}
+	s.mu.Lock()
+	epoch := s.epoch
+	s.mu.Unlock()
+	for s.fault.Load() != refuses {
+		s.mu.Lock()
+		nodes, changed, isExpired, isStuck := s.nodes, s.changed, version < s.oldest, epoch != s.epoch
+		s.mu.Unlock()
+		if isExpired {
+			send("ERROR", metav1.Status{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Status"}, Code: http.StatusGone})
+			return
+		}
+		for ; !isStuck && version < len(nodes); version++ {
+			send("ADDED", newNode(nodes[version], version+1))
+		}
+		w.(http.Flusher).Flush()
+		select {
+		case <-changed:
+		case <-r.Context().Done():
+			return
+		}
+	}
+}
+
+type fixture struct {
+	*WithT
+	*connections.Cache
+	ctx        context.Context
+	server     *apiServer
+	management client.Client
+	cluster    *clusterv1.Cluster
+	clusters   workload.Clusters
+	// token is that of the kubeconfig.
+	token atomic.Value
+	// events counts the events of a source. If isNeeded is true, its controller uses the Cluster for each.
+	events   atomic.Int64
+	isNeeded atomic.Bool
+}
+
+// test runs with simulated time, and one Cluster that has the Node a.
+func test(t *testing.T, run func(*fixture)) {
+	synctest.Test(t, func(t *testing.T) {
+		f := &fixture{WithT: NewWithT(t), ctx: logr.NewContext(t.Context(), logr.Discard())}
+		f.server = &apiServer{accepted: make(chan net.Conn), changed: make(chan struct{}), nodes: []string{"a"}}
+		f.server.token.Store("first")
+		f.token.Store("first")
+		server := &http.Server{Handler: f.server, ConnState: func(_ net.Conn, state http.ConnState) {
+			f.server.sockets.Add(map[http.ConnState]int64{http.StateNew: 1, http.StateClosed: -1}[state])
+		}}
+		go func() { _ = server.Serve(f.server) }()
+		t.Cleanup(func() {
+			synctest.Wait()
+			_ = server.Close()
+		})
+
+		scheme := runtime.NewScheme()
+		f.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
+		f.cluster = &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{
+			Namespace: prod.Namespace, Name: prod.Name, UID: "1", Labels: map[string]string{clusterv1.WatchLabel: "ours"},
+		}}
+		f.cluster.Status.Initialization.InfrastructureProvisioned = new(true)
+		f.management = fake.NewClientBuilder().WithScheme(scheme).WithObjects(f.cluster).Build()
+		f.Cache = connections.New(f.ctx, connections.Options{
+			Clusters: f.management, Scheme: clientgoscheme.Scheme, WatchFilterValue: "ours",
+			Config: func(context.Context, client.ObjectKey) (*rest.Config, error) {
+				return &rest.Config{Host: "http://prod.example.com", BearerToken: f.token.Load().(string), Dial: f.server.dial}, nil
+			},
+		})
+		f.clusters = workload.Clusters{ClusterCache: f.Cache}
+		go func() { _ = f.Start(f.ctx) }()
+		f.Expect(f.clusters.Source(func(context.Context, client.Object) []ctrl.Request {
+			f.events.Add(1)
+			if f.isNeeded.Load() {
+				_, _ = f.nodes()
+			}
+			return nil
+		}).Start(f.ctx, workqueue.TypedRateLimitingInterface[ctrl.Request](nil))).To(Succeed())
+		run(f)
+	})
+}
+
+// nodes returns the names of the cached Nodes.
+func (f *fixture) nodes() (names []string, err error) {
+	cached, err := f.GetReader(f.ctx, prod)
+	if err != nil {
+		return nil, err
+	}
+	list := &corev1.NodeList{}
+	err = cached.List(f.ctx, list)
+	for _, node := range list.Items {
+		names = append(names, node.Name)
+	}
+	return names, err
+}
+
+func (f *fixture) connect() {
+	f.AwaitFirstAttempt(f.ctx, prod)
+	synctest.Wait()
+	f.events.Store(0)
+}
+
+// edit changes the Cluster.
+func (f *fixture) edit(change func(*clusterv1.Cluster)) {
+	change(f.cluster)
+	f.Expect(f.management.Update(f.ctx, f.cluster)).To(Succeed())
+	f.reconcile()
+}
+
+func (f *fixture) reconcile() {
+	f.Expect(f.Reconcile(f.ctx, ctrl.Request{NamespacedName: prod})).To(BeZero())
+	synctest.Wait()
+}
+
+func (f *fixture) isUnreachable() bool { return f.clusters.Silent(f.ctx, prod, time.Now()) }
+
+func pass(duration time.Duration) {
+	<-time.After(duration)
+	synctest.Wait()
+}
