@@ -77,6 +77,8 @@ type Reconciler struct {
 
 	// whyUnschedulable reads one Node through Nodes.
 	whyUnschedulable report.WhyUnschedulableFunc
+	// awaitsNodes reports whether the unread Nodes of a Cluster are about to arrive. It is optional.
+	awaitsNodes func(client.ObjectKey) bool
 	// booked has the key of each Cluster that had Bookings at its last reconcile.
 	booked sync.Map
 }
@@ -105,7 +107,15 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, nil
 	}
 
-	observer := newObserver(report.Reader{Evaluator: evaluator, VariableEnabled: r.VariableEnabled, WhyUnschedulable: r.whyUnschedulable})
+	nodesAreAwaited := false
+	whyUnschedulable := func(ctx context.Context, cluster client.ObjectKey, node string, declared []v1alpha1.NodeTaint) (string, bool) {
+		why, known := r.whyUnschedulable(ctx, cluster, node, declared)
+		if !known && r.awaitsNodes != nil && r.awaitsNodes(cluster) {
+			nodesAreAwaited = true
+		}
+		return why, known
+	}
+	observer := newObserver(report.Reader{Evaluator: evaluator, VariableEnabled: r.VariableEnabled, WhyUnschedulable: whyUnschedulable})
 	var result ctrl.Result
 	var newStates, newMessages []update
 	for i, b := range all {
@@ -114,6 +124,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 			return ctrl.Result{}, err
 		}
 		ready.Message = status.Message(ready.Message)
+		turnsReady := ready.Status == metav1.ConditionTrue && !conditions.IsTrue(b, ready.Type)
+		if turnsReady && nodesAreAwaited {
+			continue // The Nodes may be cordoned. Their arrival triggers the next reconcile.
+		}
 		if isCurrent(b, ready) {
 			continue
 		}

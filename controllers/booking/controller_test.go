@@ -112,6 +112,19 @@ func TestReconcilerReportsWhetherTheBookedNodesAreUsable(t *testing.T) {
 	}
 }
 
+func TestReconcilerNeitherSetsNorClearsReadyWhileNodesAreAwaited(t *testing.T) {
+	f := newFixture(t)
+	f.start()
+	for _, step := range []struct {
+		isConnecting bool
+		ready        string
+	}{{true, "/: "}, {false, "True/"}, {true, "True/"}} {
+		f.isConnecting = step.isConnecting
+		f.reconcile()
+		f.g.Expect(f.ready(f.booking)).To(HavePrefix(step.ready))
+	}
+}
+
 func TestReconcilerReportsAnInvalidBookingOnceAndLeavesOthersReady(t *testing.T) {
 	f := newFixture(t)
 	invalid := newBooking("forever")

@@ -53,6 +53,8 @@ type fixture struct {
 	others  []client.Object
 	// nodeProblem explains why the Node accepts no Pods.
 	nodeProblem string
+	// isConnecting is true while the Nodes have not arrived.
+	isConnecting bool
 
 	client.Client
 	g        *WithT
@@ -108,8 +110,9 @@ func (f *fixture) start() {
 func (f *fixture) reconcile() ctrl.Result {
 	r := &Reconciler{Client: f.Client, Clock: f.clock, Recorder: f.recorder}
 	r.whyUnschedulable = func(context.Context, client.ObjectKey, string, []v1alpha1.NodeTaint) (string, bool) {
-		return f.nodeProblem, true
+		return f.nodeProblem, !f.isConnecting
 	}
+	r.awaitsNodes = func(client.ObjectKey) bool { return true }
 	result, err := r.Reconcile(f.ctx, ctrl.Request{NamespacedName: client.ObjectKey{Namespace: "default", Name: f.booking.Spec.ClusterName}})
 	f.g.Expect(err).NotTo(HaveOccurred())
 	return result

@@ -36,6 +36,7 @@ import (
 
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
+	r.awaitsNodes = r.Nodes.Clusters.AwaitsNodes
 	r.whyUnschedulable = r.Nodes.WhyUnschedulable
 	r.Nodes.NodeChanged = workload.SchedulabilityChanged()
 	r.Nodes.Requests = func(cluster client.ObjectKey) handler.MapFunc {

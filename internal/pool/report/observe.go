@@ -231,6 +231,16 @@ func (o Observation) ExcludeUnschedulable(ctx context.Context, why WhyUnschedula
 	}
 }
 
+// UnreadClusters returns the Clusters whose Nodes [Observation.ExcludeUnschedulable] could not read.
+func (o Observation) UnreadClusters() (unread []client.ObjectKey) {
+	for i := range o.pools {
+		if p := &o.pools[i]; p.UnreadNodes {
+			unread = append(unread, p.ClusterKey())
+		}
+	}
+	return unread
+}
+
 // obstacle returns the message of the obstacle that keeps the pool from being scaled, if it has the given reason.
 func (p observedPool) obstacle(reason string) string {
 	if o := p.decision.Obstacle; o != nil && o.Reason == reason {

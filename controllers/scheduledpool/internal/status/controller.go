@@ -21,12 +21,14 @@ package status
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/cluster-api/util/predicates"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -83,6 +85,9 @@ type Reconciler struct {
 	// VariableEnabled is true if the ClusterClass variable named schedule also affects the size of pools.
 	VariableEnabled bool
 
+	// awaitsNodes reports whether the unread Nodes of a Cluster are about to arrive. It is optional.
+	awaitsNodes func(client.ObjectKey) bool
+
 	progress status.Combiner
 	// nodeIndexes holds the index of the Nodes of each Cluster.
 	nodeIndexes memo.Cache[client.ObjectKey, report.NodeIndex]
@@ -104,6 +109,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	users := handler.EnqueueRequestsFromMapFunc(index.ScheduledPoolsUsing(r.Client))
 	r.Nodes.Requests = r.requestsForNodesOf
 	r.Nodes.NodeChanged = predicate.Or(workload.SchedulabilityChanged(), machineOfNodeChanged)
+	r.awaitsNodes = r.Nodes.Clusters.AwaitsNodes
 	r.ListNodes = r.Nodes.List
 	r.ReadNode = r.Nodes.Cached
 	r.WhyUnschedulable = r.Nodes.WhyUnschedulable
@@ -157,6 +163,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	seen.NoMachinePools = availability.Explain(r.Client, &clusterv1.MachinePool{})
 	before := sp.DeepCopy()
 	result := report.ComputeStatus(seen, now)
+	turnsReady := conditions.IsTrue(sp, v1alpha1.ReadyCondition) && !conditions.IsTrue(before, v1alpha1.ReadyCondition)
+	if turnsReady && r.awaitsNodes != nil && slices.ContainsFunc(seen.UnreadClusters(), r.awaitsNodes) {
+		return result, nil // The Nodes may be cordoned. Their arrival triggers the next reconcile.
+	}
 	result, err = status.WriteCombined(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, &r.progress, ownedStatus, before, sp, result)
 	if o := seen.Override; o != nil {
 		err = errors.Join(err, overrides.Reconcile(ctx, r.Client, o, sp, !o.Spec.Until.After(now)))
