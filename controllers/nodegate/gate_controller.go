@@ -46,6 +46,7 @@ func (r *Reconciler) reconcileGate(ctx context.Context, req ctrl.Request) (ctrl.
 	err := r.Client.Get(ctx, req.NamespacedName, g)
 	if err != nil || !index.Ours(g, r.WatchFilterValue) || wasMoved(g) {
 		r.forgetReporter(req.NamespacedName)
+		r.selections.Delete(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	clusters := &clusterv1.ClusterList{}

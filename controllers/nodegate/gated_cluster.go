@@ -83,8 +83,7 @@ type gatedCluster struct {
 func newGatedCluster(ctx context.Context, cluster client.ObjectKey, c clock.PassiveClock, gateEvents record.EventRecorder, withClient clientFunc) *gatedCluster {
 	w := &gatedCluster{
 		cluster: cluster, clock: c, withClient: withClient, gateEvents: gateEvents,
-		// A queue without a name exports no metrics.
-		queue: queue.WithClock(c)("", workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay)),
+		queue: queue.Small(c, workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay)),
 		nodes: map[string]*corev1.Node{}, written: sets.New[string](), readyNodes: sets.New[string](), cleanups: map[types.UID]error{},
 	}
 	w.lifetime, w.stop = context.WithCancel(ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx, "controller", ControllerName, "Cluster", cluster)))

@@ -80,7 +80,7 @@ func (w *gatedCluster) run(done NodeListener) {
 	workers.SetLimit(workersPerCluster)
 	for {
 		req, shutdown := w.queue.Get()
-		if shutdown {
+		if shutdown || w.lifetime.Err() != nil {
 			return
 		}
 		workers.Go(func() error {

@@ -89,6 +89,19 @@ func newSelection(g *v1alpha1.NodeGate) selection {
 	return selection{NodeGate: g, listed: listedClusters(g), selector: selector}
 }
 
+// selectionOf is like newSelection, but parses each version of a NodeGate once instead of once for each Cluster. The
+// result must not be modified.
+func (r *Reconciler) selectionOf(g *v1alpha1.NodeGate) selection {
+	key := client.ObjectKeyFromObject(g)
+	stored, _ := r.selections.Load(key)
+	parsed, found := stored.(selection)
+	if !found || parsed.UID != g.UID || parsed.ResourceVersion != g.ResourceVersion {
+		parsed = newSelection(g)
+		r.selections.Store(key, parsed)
+	}
+	return parsed
+}
+
 func (s selection) key() gate.Key { return gate.Key(s.Spec.Taint.Key) }
 
 // selects reports whether the gate should run in the Cluster. While its selector is invalid, a gate keeps the
@@ -119,9 +132,9 @@ func (r *Reconciler) listGates(ctx context.Context, namespace string) ([]selecti
 		switch g := &list.Items[i]; {
 		case wasMoved(g):
 		case g.Spec.DryRun:
-			dryRuns = append(dryRuns, newSelection(g))
+			dryRuns = append(dryRuns, r.selectionOf(g))
 		default:
-			gates = append(gates, newSelection(g))
+			gates = append(gates, r.selectionOf(g))
 		}
 	}
 	return append(gates, dryRuns...), nil

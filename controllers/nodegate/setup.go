@@ -33,6 +33,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"sync"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -85,6 +86,9 @@ type Reconciler struct {
 	// clusterEvents triggers the NodeGates in a Cluster's namespace after the Cluster was reconciled.
 	clusterEvents chan event.GenericEvent
 
+	// selections holds the last selection of each NodeGate.
+	selections sync.Map
+
 	mu        sync.Mutex
 	listener  NodeListener
 	workloads map[client.ObjectKey]*gatedCluster
@@ -108,7 +112,7 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 		Named(ControllerName+"-cluster").
 		WithOptions(options).
 		For(&clusterv1.Cluster{}, builder.WithPredicates(predicate.Or(index.ClusterLifecycle(), metadataChanged))).
-		Watches(&v1alpha1.NodeGate{}, r.enqueueNamespace(&clusterv1.ClusterList{}),
+		Watches(&v1alpha1.NodeGate{}, changedEntries{r.enqueueNamespace(&clusterv1.ClusterList{})},
 			builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, metadataChanged))).
 		// An AetherInstallation has the same name as its Cluster. Only its existence matters.
 		Watches(&v1alpha1.AetherInstallation{}, &handler.EnqueueRequestForObject{},
@@ -135,6 +139,38 @@ func (r *Reconciler) enqueueNamespace(kind client.ObjectList) handler.EventHandl
 		}
 		return requests
 	})
+}
+
+// changedEntries handles the update of a NodeGate's list of Clusters, and passes on all other events. The list changes
+// many times while a fleet connects, and each change concerns only a few Clusters.
+type changedEntries struct{ handler.EventHandler }
+
+func (h changedEntries) Update(ctx context.Context, e event.UpdateEvent, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) {
+	before := e.ObjectOld.(*v1alpha1.NodeGate)
+	after := e.ObjectNew.(*v1alpha1.NodeGate)
+	sameSpec := before.UID == after.UID && before.Generation == after.Generation
+	sameMetadata := maps.Equal(before.Labels, after.Labels) && maps.Equal(otherAnnotations(before), otherAnnotations(after))
+	if !sameSpec || !sameMetadata {
+		h.EventHandler.Update(ctx, e, queue)
+		return
+	}
+	enqueueMissing := func(from, in clusterList) {
+		for name, since := range from {
+			if !in.has(name) || !in[name].Equal(since) {
+				queue.Add(reconcile.Request{NamespacedName: client.ObjectKey{Namespace: after.Namespace, Name: name}})
+			}
+		}
+	}
+	oldList := listedClusters(before)
+	newList := listedClusters(after)
+	enqueueMissing(oldList, newList)
+	enqueueMissing(newList, oldList)
+}
+
+func otherAnnotations(g *v1alpha1.NodeGate) map[string]string {
+	others := maps.Clone(g.Annotations)
+	delete(others, v1alpha1.NodeGateClustersAnnotation)
+	return others
 }
 
 // list lists the objects in a namespace that match the watch filter. The items are shared with the cache and

@@ -51,6 +51,15 @@ func WithClock(c clock.PassiveClock) func(string, workqueue.TypedRateLimiter[req
 	}
 }
 
+// Small is like [WithClock] for one of thousands of queues. It has no priorities and no metrics, and with the real
+// clock it runs one goroutine instead of five.
+func Small(c clock.PassiveClock, rateLimiter workqueue.TypedRateLimiter[request]) workqueue.TypedRateLimitingInterface[request] {
+	if _, isReal := c.(clock.RealClock); isReal {
+		return workqueue.NewTypedRateLimitingQueue(rateLimiter)
+	}
+	return WithClock(c)("", rateLimiter)
+}
+
 func newPriorityQueue(controllerName string, rateLimiter workqueue.TypedRateLimiter[request]) priorityqueue.PriorityQueue[request] {
 	return priorityqueue.New(controllerName, func(o *priorityqueue.Opts[request]) { o.RateLimiter = rateLimiter })
 }
