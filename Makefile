@@ -9,7 +9,7 @@ TOOLS := $(BIN)/tools
 PREPARE := hack/scripts/prepare.sh
 export GO ?= go
 
-# Arguments for the targets demo, cluster, images and bench, for example ARGS=--help.
+# Arguments for the targets demo, cluster, conformance, images and bench, for example ARGS=--help.
 ARGS ?=
 # Arguments for go test, for example GOTEST_ARGS='-run TestPlan -v'.
 GOTEST_ARGS ?=
@@ -54,6 +54,12 @@ cluster: ## Run a local cluster with real nodes until Ctrl-C (needs root). NODES
 	@exec $(PREPARE) cluster $(CONTROL_PLANE_BINARIES) $(NODE_BINARIES) clusterctl \
 		$(if $(findstring management,$(ARGS)),capi-core capi-kubeadm-bootstrap kubeadm)
 	@exec $(BIN)/cluster $(if $(NODES),--nodes=$(NODES)) $(ARGS)
+
+.PHONY: conformance
+conformance: ## Test schedules with your providers. It creates hosts. ARGS='--kubeconfig FILE --machine-deployment NAME'
+	@echo "compiling the test (the first time takes a few minutes)"
+	@env $(BUILD_ENV) $(GO) -C test/conformance build -ldflags "-s -w" -o $(CURDIR)/$(BIN)/conformance ./cmd/conformance
+	@exec $(BIN)/conformance $(ARGS)
 
 .PHONY: build
 build: ## Build the manager as bin/manager
@@ -121,7 +127,8 @@ release-draft: release-artifacts headlamp-plugin ## Create a draft GitHub releas
 
 ##@ Test
 
-TEST_FILES := $(shell find . \( -path ./bin -o -name '.?*' -o -name testdata -o -name node_modules \) -prune -o -name '*_test.go' -print)
+# test/conformance has its own modules, which test/integration/conformance builds and runs.
+TEST_FILES := $(shell find . \( -path ./bin -o -path ./test/conformance -o -name '.?*' -o -name testdata -o -name node_modules \) -prune -o -name '*_test.go' -print)
 packages-of = $(sort $(patsubst %/,%,$(dir $(1))))
 # marked TIER returns the packages in which a test file has the line //tier:TIER.
 marked = $(call packages-of,$(shell grep -lx '//tier:$(1)' $(TEST_FILES)))

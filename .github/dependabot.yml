@@ -12,7 +12,7 @@ updates:
   schedule:
     interval: monthly
 - package-ecosystem: gomod
-  directories: [/, /hack/tools]
+  directories: [/, /hack/tools, /test/conformance/example]
   schedule:
     interval: weekly
   groups:

@@ -42,7 +42,7 @@ jobs:
     - uses: actions/cache@v4
       with:
         path: /go/cache
-        key: go-${{ inputs.name }}-${{ hashFiles('go.sum', 'hack/*/go.sum') }}
+        key: go-${{ inputs.name }}-${{ hashFiles('go.sum', 'hack/*/go.sum', 'test/conformance/**/go.sum') }}
     - uses: mamba-org/setup-micromamba@v2
       with:
         init-shell: none

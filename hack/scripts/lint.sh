@@ -26,4 +26,11 @@ grep -rlsF FromLinter "$GOLANGCI_LINT_CACHE" | while read -r entry; do
 done || true
 
 echo "running golangci-lint (the first run takes several minutes)"
-exec bin/tools/golangci-lint run --allow-parallel-runners
+linter="$PWD/bin/tools/golangci-lint"
+status=0
+"$linter" run --allow-parallel-runners || status=1
+cd test/conformance
+"$linter" run --allow-parallel-runners || status=1
+# The other linters would analyze Cluster API's test framework again, which takes minutes for this one file.
+"$linter" run --allow-parallel-runners --fast-only ./example/... || status=1
+exit "$status"

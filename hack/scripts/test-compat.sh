@@ -32,6 +32,9 @@ if [ ! -x "$KUBEBUILDER_ASSETS/capi-core" ]; then
   "$go" -C "$CLUSTER_API_MODULE" build -v -buildvcs=false -ldflags "-s -w" -o "$KUBEBUILDER_ASSETS/capi-core" sigs.k8s.io/cluster-api
 fi
 
+echo "compiling the conformance spec with the oldest libraries that its go.mod allows"
+GOWORK=off "$go" -C test/conformance build ./...
+
 echo "testing with $("$KUBEBUILDER_ASSETS/kube-apiserver" --version) and Cluster API $cluster_api"
 "$go" test -vet=off -count=1 -v -run '^TestInstallFile' ./test/integration/release
 "${MAKE:-make}" --no-print-directory demo ARGS=--exit

@@ -5,12 +5,12 @@ set -euo pipefail
 
 go=${GO:-go}
 
-for module in . hack/binaries hack/gitops hack/flannel hack/runtimes; do
+for module in . hack/binaries hack/gitops hack/flannel hack/runtimes test/conformance test/conformance/example; do
   echo "tidying the Go module in $module"
   "$go" -C "$module" mod tidy
 done
 
-generated=(api config docs exp/headlamp/src/status/reasons.generated.ts templates test/infrastructure go.mod go.sum hack)
+generated=(api config docs exp/headlamp/src/status/reasons.generated.ts templates test/conformance test/infrastructure go.mod go.sum hack)
 changes=$(git status --porcelain -- "${generated[@]}")
 if [ -n "$changes" ]; then
   echo "These files are out of date or not committed. Run 'make generate' and commit the result:"

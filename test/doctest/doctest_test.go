@@ -134,18 +134,22 @@ func validationErrors(g Gomega, crd *apiextensionsv1.CustomResourceDefinition, a
 	return field.ErrorList{field.NotFound(field.NewPath("apiVersion"), apiVersion)}
 }
 
-func TestE2EFrameworkSnippetsComeFromARealTest(t *testing.T) {
+func TestProviderPageShowsTheWholeSuiteThatCIRuns(t *testing.T) {
 	g := NewWithT(t)
 	page, err := os.ReadFile("../../docs/how-to/e2e-framework.md")
 	g.Expect(err).NotTo(HaveOccurred())
-	test, err := os.ReadFile("../integration/templates/e2e_framework_test.go")
+	file, err := os.ReadFile("../conformance/example/schedule_test.go")
 	g.Expect(err).NotTo(HaveOccurred())
-	indented := regexp.MustCompile(`(?m)^\s+`)
-	snippets := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllSubmatch(page, -1)
-	g.Expect(snippets).NotTo(BeEmpty())
-	for _, snippet := range snippets {
-		g.Expect(string(indented.ReplaceAll(test, nil))).To(ContainSubstring(string(indented.ReplaceAll(snippet[1], nil))))
-	}
+	_, suite, _ := strings.Cut(string(file), "*/\n\n")
+	g.Expect(regexp.MustCompile("(?s)```go\n.*?```").FindAllString(string(page), -1)).To(ConsistOf("```go\n" + suite + "```"))
+}
+
+// These modules would be forced on every provider that imports the spec.
+func TestConformanceModuleRequiresNeitherThisModuleNorClusterAPI(t *testing.T) {
+	g := NewWithT(t)
+	file, err := os.ReadFile("../conformance/go.mod")
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(string(file)).NotTo(MatchRegexp(`(cluster-api|controller-runtime)\S* v[0-9]`))
 }
 
 func TestPagesLinkToPluginBeforeUsingIt(t *testing.T) {

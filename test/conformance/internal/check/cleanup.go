@@ -1,0 +1,83 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package check
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// CleanUpTimeout returns how long CleanUp waits. Even after a short timeout, a drain has time to end.
+func (r *Run) CleanUpTimeout() time.Duration { return drainTimeout + r.options.Timeout }
+
+// CleanUp deletes the objects of the run, and waits until they and their Machines are gone. If ctx has ended, it
+// still requests the deletion of the hosts.
+func (r *Run) CleanUp(ctx context.Context) error {
+	// The ScheduledPool is deleted last. Without it, a hibernated pool would wake, and the manager would neither report
+	// nor end a deletion that hangs.
+	err := r.waitAtMost(ctx, r.CleanUpTimeout(), "the deletion of the objects of this run", scheduledPoolKind,
+		r.deleteHosts, r.noMachineRemains, r.deleteAll(scheduledPoolKind))
+	if err != nil {
+		return fmt.Errorf("the cleanup is incomplete, so a host may still run: %w\n"+
+			"To finish it, run: kubectl delete machinedeployments,scheduledmachines,scheduledpools,bookings,scheduleoverrides --namespace %s --selector %s",
+			err, r.options.Namespace, r.selector())
+	}
+	r.printf("All objects of this run are deleted")
+	return nil
+}
+
+// deleteHosts deletes the objects that keep a host running, including the hook of an interrupted step.
+func (r *Run) deleteHosts(ctx context.Context) error {
+	hookErr := r.releaseDeletion(ctx)
+	if apierrors.IsNotFound(hookErr) {
+		hookErr = nil
+	}
+	return errors.Join(hookErr, r.deleteAll(machineDeploymentKind, scheduledMachineKind, bookingKind, overrideKind)(ctx))
+}
+
+// deleteAll returns an expectation that requests the missing deletions, and is met once no object of the kinds remains.
+func (r *Run) deleteAll(kinds ...kind) expectation {
+	return func(ctx context.Context) error {
+		ctx = context.WithoutCancel(ctx)
+		var problems []error
+		for _, k := range kinds {
+			objects, err := r.management.list(ctx, k, r.selector())
+			problems = append(problems, err)
+			for _, object := range objects {
+				problems = append(problems, remains(k, object.GetName()))
+				if object.GetDeletionTimestamp() == nil {
+					problems = append(problems, r.delete(ctx, k, object.GetName()))
+				}
+			}
+		}
+		return errors.Join(problems...)
+	}
+}
+
+func (r *Run) delete(ctx context.Context, k kind, name string) error {
+	err := r.management.client(k).Delete(ctx, name, metav1.DeleteOptions{})
+	if err != nil && !apierrors.IsNotFound(err) {
+		return fmt.Errorf("deleting %s %s: %w", k.name, name, err)
+	}
+	r.printf("Deleting %s %s", k.name, name)
+	return nil
+}
