@@ -73,13 +73,16 @@ func (p plugin) statusCommand() *cobra.Command {
 			return err
 		}
 		namespace, scope := s.scope(namespace)
-		report, err := management.Overview(cmd.Context(), overview.Options{Namespace: namespace, Cluster: *cluster, Selector: s.selector, Includes: s.includesItem, Now: time.Now().Truncate(time.Second)})
+		report, err := management.Overview(cmd.Context(), overview.Options{
+			Namespace: namespace, Cluster: *cluster, Selector: s.selector, Includes: s.includesItem, CheckManager: true, Now: time.Now().Truncate(time.Second),
+		})
 		if err != nil {
 			return err
 		}
 		report.SetPrice(*price)
 		foundNothing := report.IsEmpty() && len(report.UnscheduledPools) == 0
-		if foundNothing {
+		controlPlanes := s.namedControlPlanes(report)
+		if foundNothing && len(controlPlanes) == 0 {
 			fmt.Fprintf(cmd.ErrOrStderr(), "No resources found%s.\n", scope)
 		}
 		switch w := cmd.OutOrStdout(); {
@@ -90,6 +93,13 @@ func (p plugin) statusCommand() *cobra.Command {
 		case !foundNothing:
 			wide := output.format == "wide"
 			err = report.Text(w, overview.TextOptions{Namespaces: s.allNamespaces, Wide: wide, UnscheduledPools: wide || len(s.refs) > 0})
+		}
+		notes := cmd.OutOrStdout()
+		if output.structured() || output.format == "html" {
+			notes = cmd.ErrOrStderr()
+		}
+		for _, p := range controlPlanes {
+			fmt.Fprintln(notes, p.Message+".")
 		}
 		if err == nil && len(report.Forbidden) == 0 {
 			err = s.checkAllShown(report, scope)
@@ -123,6 +133,13 @@ func (ref objectRef) includesItem(item overview.Item) bool {
 	}
 }
 
+// namedControlPlanes returns the pools of control planes that the arguments name.
+func (s selection) namedControlPlanes(report *overview.Report) []overview.Item {
+	return slices.DeleteFunc(slices.Clone(report.ControlPlanes), func(p overview.Item) bool {
+		return !slices.ContainsFunc(s.refs, func(ref objectRef) bool { return ref.kind != clusterKind && ref.includesItem(p) })
+	})
+}
+
 // refsWithoutItem returns the arguments that select none of the items.
 func (s selection) refsWithoutItem(items []overview.Item) []objectRef {
 	return slices.DeleteFunc(slices.Clone(s.refs), func(ref objectRef) bool { return slices.ContainsFunc(items, ref.includesItem) })
@@ -130,7 +147,7 @@ func (s selection) refsWithoutItem(items []overview.Item) []objectRef {
 
 // checkAllShown returns an error for each argument without a row, so that a misspelled name does not look healthy.
 func (s selection) checkAllShown(report *overview.Report, scope string) error {
-	shown := slices.Clone(report.Items)
+	shown := slices.Concat(report.Items, s.namedControlPlanes(report))
 	for _, p := range report.UnscheduledPools {
 		shown = append(shown, p.Item())
 	}

@@ -87,6 +87,14 @@ func TestStatusCountsAndListsThePoolsWithoutASchedule(t *testing.T) {
 	}
 }
 
+func TestStatusExplainsWhyANamedControlPlaneIsNotScheduled(t *testing.T) {
+	logInToPartlyScheduledFleet(t)
+	g := NewWithT(t)
+	g.Expect(execute(t, "status", "-n", "team-b", "md/etcd")).To(Equal(
+		"MachineDeployment etcd is not scheduled, because the label cluster.x-k8s.io/control-plane of its Machine template marks a control plane.\n"))
+	g.Expect(execute(t, "status", "-n", "team-b")).NotTo(ContainSubstring("etcd"))
+}
+
 func TestStatusKeepsItsExitCodeForPoolsWithoutASchedule(t *testing.T) {
 	g := NewWithT(t)
 	f := &fleetfixture.Fleet{Now: time.Now()}

@@ -24,9 +24,9 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/record"
@@ -129,14 +129,16 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 			continue // The Nodes may be cordoned. Their arrival triggers the next reconcile.
 		}
 		if isCurrent(b, ready) {
+			result = util.LowestNonZeroResult(result, status.RequeueForVerdict(b))
 			continue
 		}
 		after := b.DeepCopy()
 		after.Status.ObservedGeneration = b.Generation
 		conditions.Set(after, ready)
-		result = status.Stall(after, result)
+		result = status.Stall(after, util.LowestNonZeroResult(result, status.RequeueForVerdict(after)))
+		status.Publish(after, time.Now())
 		switch {
-		case equality.Semantic.DeepEqual(b.Status, after.Status):
+		case !status.Differs(b, after):
 		case b.Status.ObservedGeneration == b.Generation && conditions.GetReason(b, ready.Type) == ready.Reason:
 			newMessages = append(newMessages, update{b, after})
 		default:
@@ -148,13 +150,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return util.LowestNonZeroResult(result, next), err
 }
 
-// isCurrent reports whether a Booking has the given Ready condition, and is not waiting to become stalled.
+// isCurrent reports whether a Booking has the given Ready condition and its verdict, and is not waiting to become stalled.
 func isCurrent(b *v1alpha1.Booking, ready metav1.Condition) bool {
 	stored := meta.FindStatusCondition(b.Status.Conditions, ready.Type)
 	if stored == nil || b.Status.ObservedGeneration != b.Generation || meta.IsStatusConditionFalse(b.Status.Conditions, v1alpha1.StalledCondition) {
 		return false
 	}
-	return stored.Status == ready.Status && stored.Reason == ready.Reason && stored.Message == ready.Message
+	isSame := stored.Status == ready.Status && stored.Reason == ready.Reason && stored.Message == ready.Message
+	return isSame && status.HasCurrentVerdict(b)
 }
 
 // write stores the first updates. Their watch events cause another reconcile for the rest.

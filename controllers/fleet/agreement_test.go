@@ -112,8 +112,8 @@ var faults = []func(*office){
 	func(o *office) { o.setRisk(pool.ControlPlaneNotStableReason) },
 	func(o *office) { o.disarmReclaim(v1alpha1.ReclaimAgentStartingReason) },
 	func(o *office) { o.disarmReclaim(v1alpha1.ReclaimAgentNotReadyReason) },
-	func(o *office) { o.addExpiringHolidays(0) },
-	func(o *office) { o.addExpiringHolidays(1) },
+	func(o *office) { o.addExpiredHolidays(0) },
+	func(o *office) { o.addExpiredHolidays(1) },
 	func(o *office) { o.addGate(false, v1alpha1.GateNotToleratedReason) },
 	func(o *office) { o.addGate(false, v1alpha1.GateSyncingReason) },
 	func(o *office) { o.addGate(false, v1alpha1.GateAllNodesGatedReason) },
@@ -144,10 +144,10 @@ func (o *office) addReconciled(object status.Object, ready bool, reason string) 
 	o.Apply(object)
 }
 
-func (o *office) addExpiringHolidays(users int32) {
+func (o *office) addExpiredHolidays(users int32) {
 	holidays := &v1alpha1.SharedSchedule{Status: v1alpha1.SharedScheduleStatus{ObservedGeneration: 1, Users: &users}}
 	o.addReconciled(holidays, true, v1alpha1.OutOfWindowReason)
-	fleetmodel.SetCondition(holidays, v1alpha1.ExceptionsCurrentCondition, false, v1alpha1.ExceptionsRunningOutReason)
+	fleetmodel.SetCondition(holidays, v1alpha1.ExceptionsCurrentCondition, false, v1alpha1.ExceptionsExpiredReason)
 }
 
 // addGate adds a NodeGate for all Clusters, with one problem in this Cluster.
@@ -176,7 +176,7 @@ var alertOf = map[string]string{
 	"NodeMissing": "NodeMissing", "HostNotDeleted": "HostNotDeleted", "TemplateNotFound": "MachineMissing", "StatusOutOfDate": "EdgeMissed",
 	"AboveScheduledSize": "PoolLeftOn", "SchedulePaused": "PausedTooLong", "ClusterUnreachable": "ClusterUnreachable",
 	"PoolTemplateMissing": "Stalled", "ScheduleNotFound": "ScheduleMissing", "ReclaimAgentNotReady": "ReclaimNotArmed",
-	"ExceptionsRunningOut": "HolidaysRunningOut", "NotTolerated": "NodeGateNotReady", "Syncing": "NodeGateNotReady", "Gated": "NotReady",
+	"ExceptionsExpired": "HolidaysRunningOut", "NotTolerated": "NodeGateNotReady", "Syncing": "NodeGateNotReady", "Gated": "NotReady",
 	"Starting": "InstallationStuck", "ApplyFailed": "InstallationStuck", "ClustersNotReady": "NotReady",
 }
 
@@ -233,6 +233,7 @@ func TestMetricsAndStatusAgreeOnGeneratedFleets(t *testing.T) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 0))
 			o := newOffice(t)
+			o.PublishesVerdicts = seed%2 == 0
 			o.useSelector()
 			o.workers.Deployment.Labels = map[string]string{"selected": ""}
 			o.workers.Schedule.Spec.Selector = &metav1.LabelSelector{MatchLabels: o.workers.Deployment.Labels}

@@ -18,8 +18,10 @@ package fleet
 
 import (
 	"github.com/prometheus/client_golang/prometheus"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
 var (
@@ -36,6 +38,11 @@ func problemMetrics(s *snapshot, usages []*usage) (metrics []prometheus.Metric) 
 		u.LacksNodes = u.missed() > 0
 		u.Behind = u.pendingEdge != "" || u.existing < u.wanted || u.LacksNodes || u.wasted > u.excess
 		hosts[i] = &u.Hosts
+	}
+	for _, p := range s.pools {
+		if !conditions.Has(p, pool.ReplicasScheduledCondition) && conditions.Has(p, pool.ScheduleVerdictCondition) {
+			s.UnscheduledPools = append(s.UnscheduledPools, p)
+		}
 	}
 	result := diagnosis.Diagnose(&s.Fleet, hosts)
 	for who, reason := range result.Stalls {

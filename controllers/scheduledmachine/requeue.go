@@ -20,12 +20,14 @@ import (
 	"time"
 
 	"k8s.io/utils/ptr"
+	"sigs.k8s.io/cluster-api/util"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 func requeuePriority(sm *v1alpha1.ScheduledMachine) *int { return ptr.To(priorityOf(sm)) }
@@ -35,7 +37,10 @@ const cacheRetry = 500 * time.Millisecond
 
 // result returns when to reconcile again.
 func (s *statusBuilder) result(now time.Time) ctrl.Result {
-	return ctrl.Result{Priority: requeuePriority(s.sm), RequeueAfter: requeue.AfterReconcile(s.now, now, s.nextRequeueTime())}
+	result := ctrl.Result{RequeueAfter: requeue.AfterReconcile(s.now, now, s.nextRequeueTime())}
+	result = util.LowestNonZeroResult(result, status.RequeueForVerdict(s.sm))
+	result.Priority = requeuePriority(s.sm)
+	return result
 }
 
 // resultForStatus returns the result of a reconcile that has only its status left to write. That gets a low

@@ -53,6 +53,7 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 		v1alpha1.MachineReadyCondition,
 		v1alpha1.MachineUpToDateCondition,
 		v1alpha1.NodeLeftBehindCondition,
+		v1alpha1.ExceptionsCurrentCondition,
 	},
 	Copy: func(from, to *v1alpha1.ScheduledMachine) {
 		existing := to.Status
@@ -160,6 +161,7 @@ func (s *statusBuilder) computeStatus(servedVersion func(schema.GroupKind) (sche
 	s.setCondition(s.readyCondition())
 	s.reportRestoredHost()
 	s.recordStart()
+	s.describeSchedule()
 	if delay := status.Stall(s.sm, ctrl.Result{}).RequeueAfter; delay != 0 {
 		s.scheduleRefresh(s.now.Add(delay))
 	}

@@ -130,7 +130,8 @@ var conditionSections = []section{{
 	id:    "Additional conditions of a SharedSchedule",
 	block: "ExceptionsCurrentCondition",
 }, {
-	text:  "### ExceptionsCurrent\n\nIf this condition is False, the manager emits a Warning Event with the same reason.",
+	text: "### ExceptionsCurrent\n\nIf this condition is False, the manager emits a Warning Event with the same reason.\n" +
+		"The ScheduledMachines and ScheduledPools that use the list repeat the condition while it is False.",
 	id:    "Reasons of ExceptionsCurrent",
 	block: "ExceptionsCurrentReason",
 }, {

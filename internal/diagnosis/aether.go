@@ -19,7 +19,6 @@ package diagnosis
 import (
 	"time"
 
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -33,14 +32,10 @@ func (e *examiner) checkAddon(a *v1alpha1.AetherAddon) {
 
 func (e *examiner) checkInstallation(i *v1alpha1.AetherInstallation) {
 	who := SubjectOf(i, i.Name)
-	v := e.judge(who, i, i.Status.ObservedGeneration, time.Time{}, nil)
+	e.judge(who, i, i.Status.ObservedGeneration, time.Time{}, nil)
 	reason := conditions.GetReason(i, v1alpha1.ReadyCondition)
-	allNodesOff := reason == v1alpha1.StartingReason && ptr.Deref(i.Status.Agents.Desired, 1) == 0
-	if allNodesOff && v.Reason == reason {
-		v.Health = health.Progressing
-	}
 	var found []Problem
-	if !allNodesOff && !conditions.IsTrue(i, v1alpha1.ReadyCondition) && !health.RuleOf(reason).Elsewhere {
+	if !health.WaitsForNodes(i) && !conditions.IsTrue(i, v1alpha1.ReadyCondition) && !health.RuleOf(reason).Elsewhere {
 		found = []Problem{{who, installationStuck, reason}}
 	}
 	e.report(who, i, i.Status.ObservedGeneration, found)

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package diagnosis turns objects into problems by cause. The metrics export the result, and `kubectl 5spot status`
-// prints it.
+// Package diagnosis reads the manager's verdicts, decides whether they are current, and groups the problems by cause.
+// The metrics export the result, and `kubectl 5spot status` prints it. Without a verdict, it uses the conditions.
 package diagnosis
 
 import (
@@ -30,10 +30,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
 
 // Values of [Problem.Alert]. Except for notReady, each has a rule in templates/alerts/5spot.yaml.
@@ -61,12 +58,6 @@ const (
 // lastingProblems do not pass with time, so they remain valid while a pause keeps the status from being updated.
 var lastingProblems = sets.New(holidaysRunningOut, machineMissing, nodeHeld, poolScheduleNotApplied, scheduleMissing, stalled, taintConflict)
 
-const (
-	// staleReason is the reason of a finding about a status that the manager should have updated.
-	staleReason = "StatusOutOfDate"
-	staleRemedy = ". Check that the manager is running, and that it watches this object"
-)
-
 // Problem names the object that a user must fix, so that objects with a common cause share one.
 type Problem struct {
 	Subject
@@ -77,6 +68,10 @@ type Problem struct {
 // Verdict is the state of one object.
 type Verdict struct {
 	health.Finding
+	// Published is true if the manager has published a verdict on the object.
+	Published bool
+	// lagging is the finding about an update that the manager owes. It is empty if the status is current.
+	lagging health.Finding
 	// Cause describes the fault of another object that explains the finding, or is empty.
 	Cause string
 	// ReadyNodes is the manager's count for a pool, or nil if there is no current one.
@@ -102,10 +97,9 @@ func (r Result) Verdict(who Subject) Verdict {
 		return v
 	}
 	v.ReadyNodes = new(int32)
-	rule := health.RuleOf(v.Reason)
-	if v.Health < health.Problem || rule.Health < health.Problem || rule.Remote {
+	if !v.SurvivesOutage() {
 		v.Cause = capi.DescribeOutage(who.ClusterKey().String())
-		v.Finding = health.Unknown.Because(v1alpha1.ClusterUnreachableReason, v.Cause)
+		v.Finding = health.Of(v1alpha1.ClusterUnreachableReason, v.Cause)
 	}
 	return v
 }
@@ -128,7 +122,10 @@ func Diagnose(f *Fleet, hosts []*Hosts) Result {
 	each(f.Gates, e.checkGate)
 	each(f.Addons, e.checkAddon)
 	each(f.Installations, e.checkInstallation)
+	each(f.Bookings, e.checkBooking)
 	e.checkHosts(hosts)
+	e.checkUnscheduledPools()
+	e.blameExceptions()
 	e.checkMachines(hosts)
 	for cause, found := range e.paused {
 		if !e.Problems.Has(Problem{cause, pausedTooLong, ""}) {
@@ -168,7 +165,7 @@ func (e *examiner) blamePause(who, pause Subject) {
 	e.Problems.Insert(Problem{pause, pausedTooLong, ""})
 	v := e.verdict(who)
 	v.Cause = ""
-	v.Finding = health.Problem.Because(v1alpha1.PoolSchedulePausedReason, pause.Kind+" "+pause.Name+" is paused, which delays a start or a stop")
+	v.Finding = health.OfPause(pause.Kind+" "+pause.Name+" is paused, which delays a start or a stop", true)
 }
 
 func each[T any](all []T, check func(*T)) {
@@ -188,24 +185,20 @@ func (e *examiner) verdict(who Subject) *Verdict {
 // judge sets the verdict on an object from its status. nextChange and measured are zero for kinds that lack them.
 func (e *examiner) judge(who Subject, o status.Object, observedGeneration int64, nextChange time.Time, measured *v1alpha1.Outcome) *Verdict {
 	v := e.verdict(who)
-	v.Finding = health.Judge(o.GetConditions(), measured, e.Now)
-	due := requeue.Earliest(nextChange, outcome.NextDeadline(measured))
-	var stale string
-	switch {
-	case !conditions.Has(o, v1alpha1.ReadyCondition):
-		stale = "The object has no status yet"
-	case observedGeneration != o.GetGeneration():
-		stale = "The status describes an earlier spec"
-	case !due.IsZero() && due.Before(e.Now):
-		stale = "The status should have changed at " + timezone.Format(due.In(e.Now.Location()))
+	v.Finding, v.Published = health.Read(o, e.Now)
+	if v.Published && conditions.IsTrue(o, v1alpha1.PausedCondition) { // The verdict is updated, but the times are not.
+		nextChange = time.Time{}
+		measured = nil
 	}
+	owed := e.findLag(o, observedGeneration, nextChange, measured)
 	switch {
-	case stale == "":
+	case owed.message == "":
 	case e.PausedBy(who, o) == nil:
-		v.Finding = health.Unknown.Because(staleReason, stale+staleRemedy)
+		v.lagging = e.findingOf(owed)
 	case !v.Stalls(): // The hosts show whether the pause delays anything.
-		v.Finding = health.Warning.Because(staleReason, stale+". Unpause the object or its Cluster")
+		v.lagging = health.Warning.Because(StaleReason, owed.message+". Unpause the object or its Cluster")
 	}
+	v.allowFor(v.lagging)
 	if e.hasOutlivedCluster(who, o) && v.Reason != v1alpha1.HostNotDeletedReason {
 		v.Health = min(v.Health, health.Warning)
 	}

@@ -61,9 +61,11 @@ type Fleet struct {
 	Gates             []v1alpha1.NodeGate
 	Addons            []v1alpha1.AetherAddon
 	Installations     []v1alpha1.AetherInstallation
-	// Machines is optional.
-	Machines    []clusterv1.Machine
-	Unreachable sets.Set[client.ObjectKey]
+	// UnscheduledPools holds pools that have no [Hosts]. Bookings and Machines are optional.
+	UnscheduledPools []pool.Pool
+	Bookings         []v1alpha1.Booking
+	Machines         []clusterv1.Machine
+	Unreachable      sets.Set[client.ObjectKey]
 	// Cluster and SharedSchedule resolve references. They return nil if the object does not exist.
 	Cluster        func(client.ObjectKey) *clusterv1.Cluster
 	SharedSchedule func(client.ObjectKey) *v1alpha1.SharedSchedule
@@ -76,6 +78,8 @@ type Hosts struct {
 	Object status.Object
 	// LateEdge is the direction of a change on which the manager has not acted, or "".
 	LateEdge string
+	// LateSince is the time of that change. It is zero if it is unknown.
+	LateSince time.Time
 	// Behind is true if a start or a stop has not begun or finished.
 	Behind bool
 
@@ -85,6 +89,8 @@ type Hosts struct {
 	// Excess describes the replicas above the scheduled size, and LastTransition is zero if it is unknown.
 	Excess         string
 	LastTransition time.Time
+	// ReadyReplicas is Cluster API's count, against which the manager's count is checked. It may be nil.
+	ReadyReplicas *int32
 }
 
 // PausedBy returns the Cluster, the object or the ScheduledPool whose pause affects an object, or nil.
@@ -114,21 +120,15 @@ func (f *Fleet) hasOutlivedCluster(who Subject, o client.Object) bool {
 	case *v1alpha1.ScheduledMachine:
 		return o.Status.LastScheduledTime != nil
 	case *v1alpha1.ScheduledPool:
-		return hasOutlivedPools(o)
+		return health.HasOutlivedPools(o)
 	}
 	return who.Kind == "AetherInstallation"
-}
-
-// hasOutlivedPools reports whether the manager has found that the Clusters of a ScheduledPool were deleted.
-func hasOutlivedPools(sp *v1alpha1.ScheduledPool) bool {
-	stalls := status.NeedsUserAction(conditions.GetReason(sp, v1alpha1.ReadyCondition))
-	return stalls && sp.Status.LastMatchedCluster != "" && !conditions.Has(sp, v1alpha1.StalledCondition)
 }
 
 // IsNotApplied reports whether a pool does not get its size from the ScheduledPool.
 func IsNotApplied(sp *v1alpha1.ScheduledPool) bool {
 	rule := health.RuleOf(conditions.GetReason(sp, v1alpha1.ReadyCondition))
-	if rule.Remote || conditions.IsTrue(sp, v1alpha1.PausedCondition) || hasOutlivedPools(sp) {
+	if rule.Remote || conditions.IsTrue(sp, v1alpha1.PausedCondition) || health.HasOutlivedPools(sp) {
 		return false
 	}
 	return rule.Stalls || conditions.IsUnknown(sp, v1alpha1.ReadyCondition)

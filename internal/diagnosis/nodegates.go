@@ -21,41 +21,37 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 )
 
-// maxGateProblems is the length at which status.problems of a NodeGate is cut off.
-const maxGateProblems = 20
-
-// checkGate judges each Cluster separately, so that the outage of one does not hide a problem in another.
+// checkGate reads the verdict on each Cluster, so that the problem of one neither hides nor spreads to another.
 func (e *examiner) checkGate(g *v1alpha1.NodeGate) {
 	whole := SubjectOf(g, "")
 	elsewhere := e.judge(whole, g, g.Status.ObservedGeneration, time.Time{}, nil)
-	overall := elsewhere.Finding
-	located := slices.ContainsFunc(g.Status.Problems, func(p v1alpha1.NodeGateProblem) bool { return p.Reason == overall.Reason })
-	if located && len(g.Status.Problems) < maxGateProblems {
-		elsewhere.Finding = health.OK.Because(v1alpha1.GateActiveReason, "")
-	}
+	overall := *elsewhere
 	var found []Problem
-	for _, p := range g.Status.Problems {
-		who := SubjectOf(g, p.Cluster)
-		f := e.judgeGateProblem(p, overall)
-		pause := e.PausedBy(who, g)
-		waits := p.Reason == v1alpha1.GateNodeGatedReason && !g.Spec.DryRun || p.Reason == v1alpha1.GateRemovingTaintReason
-		// Nodes that stay gated have their own metric and alert.
-		routine := p.Reason == v1alpha1.GateNodeGatedReason || p.Reason == v1alpha1.GateAllNodesGatedReason || f.Health == health.Warning
-		switch {
-		case pause != nil && waits:
-			e.blamePause(who, *pause)
-		case pause == nil && !routine && !conditions.IsTrue(g, v1alpha1.ReadyCondition):
-			found = append(found, Problem{who, nodeGateNotReady, p.Reason})
+	for _, entry := range gateEntries(g, overall.Published) {
+		who := SubjectOf(g, entry.Name)
+		v := e.verdict(who)
+		v.Published = overall.Published && entry.Verdict.Severity != ""
+		if v.Published {
+			v.Finding = health.FindingOf(entry.Verdict)
+		} else {
+			v.Finding = health.JudgeGateIn(g, entry, e.Now)
 		}
-		e.verdict(who).Raise(elsewhere.Finding)
-		e.verdict(who).Raise(f)
+		if v.Reason == overall.Reason {
+			v.Message = cmp.Or(v.Message, overall.Message)
+		}
+		if v.Health > health.OK && v.Health >= overall.Health { // This Cluster explains the verdict on the whole gate.
+			elsewhere.Finding = health.JudgeGateIn(g, v1alpha1.NodeGateClusterStatus{}, e.Now)
+			elsewhere.allowFor(overall.lagging)
+		}
+		v.allowFor(overall.lagging)
+		found = append(found, e.problemsOfGate(g, who, entry)...)
 	}
 	if conditions.GetReason(g, v1alpha1.ReadyCondition) == v1alpha1.InvalidSelectorReason {
 		found = []Problem{{whole, nodeGateNotReady, v1alpha1.InvalidSelectorReason}}
@@ -63,13 +59,44 @@ func (e *examiner) checkGate(g *v1alpha1.NodeGate) {
 	e.report(whole, g, g.Status.ObservedGeneration, found)
 }
 
-func (e *examiner) judgeGateProblem(p v1alpha1.NodeGateProblem, overall health.Finding) health.Finding {
-	if p.Node != "" {
-		p.Message = "Node " + p.Node + ": " + p.Message
+func (e *examiner) problemsOfGate(g *v1alpha1.NodeGate, who Subject, entry v1alpha1.NodeGateClusterStatus) (found []Problem) {
+	pause := e.PausedBy(who, g)
+	for _, p := range health.GateProblems(g, entry) {
+		// Nodes that stay gated have their own metric and alert.
+		isGated := p.Reason == v1alpha1.GateNodeGatedReason || p.Reason == v1alpha1.GateAllNodesGatedReason
+		routine := isGated || health.RuleOf(p.Reason).Health == health.Warning
+		switch {
+		case pause != nil && health.KeepsNodeWaiting(g, p):
+			e.blamePause(who, *pause)
+		case pause == nil && !routine && !conditions.IsTrue(g, v1alpha1.ReadyCondition):
+			found = append(found, Problem{who, nodeGateNotReady, p.Reason})
+		}
 	}
-	if p.Reason == overall.Reason {
-		return overall.Health.Because(p.Reason, p.Message)
+	return found
+}
+
+// gateEntries returns status.clusterStatuses, and an empty entry for each other Cluster that has a listed problem.
+func gateEntries(g *v1alpha1.NodeGate, published bool) (entries []v1alpha1.NodeGateClusterStatus) {
+	if published || listMatchesTotals(g.Status) {
+		entries = slices.Clip(g.Status.ClusterStatuses)
 	}
-	since := cmp.Or(p.Since, metav1.NewTime(e.Now))
-	return health.JudgeReady(metav1.Condition{Status: metav1.ConditionFalse, Reason: p.Reason, Message: p.Message, LastTransitionTime: since}, nil, e.Now)
+	for _, p := range g.Status.Problems {
+		if !slices.ContainsFunc(entries, func(entry v1alpha1.NodeGateClusterStatus) bool { return entry.Name == p.Cluster }) {
+			entries = append(entries, v1alpha1.NodeGateClusterStatus{Name: p.Cluster})
+		}
+	}
+	return entries
+}
+
+// listMatchesTotals detects a list that an earlier manager has not updated, after a rollback that kept the CRD.
+func listMatchesTotals(st v1alpha1.NodeGateStatus) bool {
+	var gated int32
+	hasProblem := false
+	for _, entry := range st.ClusterStatuses {
+		gated += entry.GatedNodes
+		hasProblem = hasProblem || entry.Reason != ""
+	}
+	isComplete := len(st.ClusterStatuses) == int(ptr.Deref(st.Clusters, 0))
+	sumMatches := !isComplete || gated == ptr.Deref(st.GatedNodes, gated)
+	return sumMatches && (!hasProblem || len(st.Problems) > 0)
 }

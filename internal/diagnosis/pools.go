@@ -50,7 +50,7 @@ func (e *examiner) checkHosts(all []*Hosts) {
 		case delay.Alert == pausedTooLong:
 			e.blamePause(h.Subject, delay.Subject)
 		case v.Reason != v1alpha1.PoolScalingPendingReason:
-			v.Raise(health.Unknown.Because(staleReason, "The current schedule and overrides have not been applied"+staleRemedy))
+			v.Raise(e.findingOf(lag{h.LateSince, "The current schedule and overrides have not been applied"}))
 		}
 		if delay != nil {
 			e.Problems.Insert(*delay)
@@ -78,13 +78,18 @@ func (e *examiner) delayOf(h *Hosts) *Problem {
 	return nil
 }
 
+// checkPool adds the facts that are on the pool itself. They stand in for a verdict that is absent or has not caught up.
 func (e *examiner) checkPool(p pool.Pool, h *Hosts, v *Verdict) {
 	if e.hasOutlivedCluster(h.Subject, p) {
 		return
 	}
+	if len(h.Schedules) == 0 {
+		e.readPoolVerdict(p, v)
+	}
+	e.reportInvalidTaints(h.Subject, h.Schedules)
 	if h.Excess != "" {
 		e.Problems.Insert(Problem{h.Subject, poolLeftOn, ""})
-		v.Raise(health.Problem.Because(v1alpha1.PoolAboveSizeReason, h.Excess))
+		v.Raise(health.Of(v1alpha1.PoolAboveSizeReason, h.Excess))
 	}
 	v.Raise(health.JudgeFaults(p.GetConditions()))
 	e.Problems.Insert(riskOf(h)...)
@@ -95,12 +100,41 @@ func (e *examiner) checkPool(p pool.Pool, h *Hosts, v *Verdict) {
 	case h.LateEdge != "": // It has its own alert.
 	case h.DeletionOverdue:
 		e.Problems.Insert(Problem{h.Subject, hostNotDeleted, ""})
-		v.Raise(health.Problem.Because(v1alpha1.HostNotDeletedReason, conditions.GetMessage(p, clusterv1.ScalingDownCondition)))
+		v.Raise(health.Of(v1alpha1.HostNotDeletedReason, conditions.GetMessage(p, clusterv1.ScalingDownCondition)))
 	case h.LacksNodes:
 		e.Problems.Insert(Problem{h.Subject, nodeMissing, ""}) // The alert has the deadline.
 		if e.Now.Sub(h.LastTransition) > outcome.ProgressDeadline {
-			v.Raise(health.Problem.Because(v1alpha1.NodeMissingReason, "The pool has fewer Ready Nodes than its schedule requires"))
+			v.Raise(health.Of(v1alpha1.NodeMissingReason, "The pool has fewer Ready Nodes than its schedule requires"))
 		}
+	}
+}
+
+// readPoolVerdict raises the verdict by the one in the pool's own condition.
+func (e *examiner) readPoolVerdict(p pool.Pool, v *Verdict) {
+	published, found := p.Verdict()
+	v.Published = found
+	v.Raise(published)
+}
+
+// checkUnscheduledPools reads the verdicts on the pools that have only the nodeTaints variable.
+func (e *examiner) checkUnscheduledPools() {
+	for _, p := range e.UnscheduledPools {
+		who := SubjectOf(p.Object, p.ClusterName())
+		_, found := p.Verdict()
+		if found && !e.hasOutlivedCluster(who, p) {
+			e.readPoolVerdict(p, e.verdict(who))
+			e.reportInvalidTaints(who, nil)
+		}
+	}
+}
+
+// reportInvalidTaints gives an invalid nodeTaints variable an alert. A conflict has one for each Machine.
+func (e *examiner) reportInvalidTaints(who Subject, schedules []*v1alpha1.ScheduledPool) {
+	reportsIt := func(sp *v1alpha1.ScheduledPool) bool {
+		return conditions.GetReason(sp, v1alpha1.ReadyCondition) == v1alpha1.InvalidTaintsReason
+	}
+	if e.verdict(who).Reason == v1alpha1.InvalidTaintsReason && !slices.ContainsFunc(schedules, reportsIt) {
+		e.Problems.Insert(Problem{who, stalled, v1alpha1.InvalidTaintsReason})
 	}
 }
 
@@ -123,28 +157,49 @@ func (e *examiner) checkScheduledPool(sp *v1alpha1.ScheduledPool, pools []*Hosts
 	if IsNotApplied(sp) && !late {
 		found = append(found, e.blameSharedSchedule(faultySchedule(sp, pools), Problem{who, poolScheduleNotApplied, reason}))
 	}
-	affectsAll := whole.Reason == staleReason || isUnusable(sp)
+	isStale := whole.Reason == StaleReason
 	reports := pool.ReportsOf(sp)
+	verdicts := pool.VerdictsOf(sp)
 	for _, h := range pools {
+		p := h.Object.(pool.Pool)
 		v := e.verdict(h.Subject)
-		report, listed := reports.Of(h.Object.(pool.Pool))
+		report, listed := reports.Of(p)
 		if !listed {
 			report = estimate(h, *report.Outcome)
 		}
-		if affectsAll {
+		published, isPublished := verdicts[p.String()]
+		v.Published = v.Published || isPublished
+		switch {
+		case isStale || isUnusable(sp):
 			cause := whole.Finding
 			cause.Raise(v.Finding) // Another schedule of the pool reports only the symptom.
 			v.Finding = cause
 			v.Cause = cmp.Or(v.Cause, whole.Cause)
-		} else {
+		case isPublished:
+			v.Raise(withRiskMessage(published, p))
+		default:
 			v.Raise(e.judgeReport(sp, report))
 		}
-		if listed && whole.Reason != staleReason && !conditions.IsTrue(sp, v1alpha1.PausedCondition) {
-			v.ReadyNodes = new(report.ReadyNodes)
+		v.Raise(whole.lagging)
+		if listed && !isStale && !conditions.IsTrue(sp, v1alpha1.PausedCondition) {
+			lagging := e.findingOf(findCountLag(h, sp, report.ReadyNodes))
+			v.allowFor(lagging)
+			if lagging.Reason != StaleReason {
+				v.ReadyNodes = new(report.ReadyNodes)
+			}
 		}
 		found = append(found, e.problemsOfPool(sp, h, report)...)
 	}
 	e.report(who, sp, sp.Status.ObservedGeneration, found)
+}
+
+// withRiskMessage prefers the pool's own message about a risk, because the verdict on a group of pools has no details.
+func withRiskMessage(f health.Finding, p pool.Pool) health.Finding {
+	risk := p.Risk()
+	if risk.Reason == f.Reason {
+		f.Message = risk.Message
+	}
+	return f
 }
 
 // isUnusable reports whether the manager cannot evaluate a ScheduledPool.
@@ -179,11 +234,12 @@ func estimate(h *Hosts, unlisted v1alpha1.Outcome) v1alpha1.PoolStatus {
 	return v1alpha1.PoolStatus{Ready: metav1.ConditionFalse, Reason: overdue.Reason, Message: overdue.Message + ", in this and possibly other pools", Outcome: &unlisted}
 }
 
+// judgeReport stands in for the verdict on a pool if the manager has published none.
 func (e *examiner) judgeReport(sp *v1alpha1.ScheduledPool, report v1alpha1.PoolStatus) health.Finding {
 	since := ptr.Deref(conditions.GetLastTransitionTime(sp, v1alpha1.ReadyCondition), metav1.Time{})
 	f := health.JudgeReady(metav1.Condition{Status: report.Ready, Reason: report.Reason, Message: report.Message, LastTransitionTime: since}, report.Outcome, e.Now)
 	if report.NodesWithoutMachine > 0 {
-		f.Raise(health.Problem.Because(v1alpha1.NodeWithoutMachineReason, conditions.GetMessage(sp, v1alpha1.NodeLeftBehindCondition)))
+		f.Raise(health.Of(v1alpha1.NodeWithoutMachineReason, conditions.GetMessage(sp, v1alpha1.NodeLeftBehindCondition)))
 	}
 	return f
 }

@@ -25,24 +25,35 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
 func (e *examiner) checkSharedSchedule(s *v1alpha1.SharedSchedule) {
 	who := SubjectOf(s, "")
-	v := e.judge(who, s, s.Status.ObservedGeneration, s.Status.NextTransitionTime.Time, nil)
+	e.judge(who, s, s.Status.ObservedGeneration, s.Status.NextTransitionTime.Time, nil)
 	exceptions := conditions.GetReason(s, v1alpha1.ExceptionsCurrentCondition)
 	var found []Problem
 	switch {
 	case conditions.IsTrue(s, v1alpha1.StalledCondition):
 		found = []Problem{e.blameSharedSchedule(s, e.stallOf(s, who))}
-	case ptr.Deref(s.Status.Users, 0) > 0 && health.RuleOf(exceptions).Health == health.Warning:
+	case ptr.Deref(s.Status.Users, 0) > 0 && runsOut(exceptions):
 		found = []Problem{{who, holidaysRunningOut, exceptions}}
-		v.Raise(health.Problem.Because(exceptions, conditions.GetMessage(s, v1alpha1.ExceptionsCurrentCondition)))
 	}
 	e.report(who, s, s.Status.ObservedGeneration, found)
+}
+
+func runsOut(reason string) bool {
+	return reason == v1alpha1.ExceptionsRunningOutReason || reason == v1alpha1.ExceptionsExpiredReason
+}
+
+// blameExceptions notes a list of exceptions that runs out as the cause for its users. Their messages name the list.
+func (e *examiner) blameExceptions() {
+	for who, v := range e.verdicts {
+		if who.Kind != "SharedSchedule" && runsOut(v.Reason) {
+			v.Cause = v.Message
+		}
+	}
 }
 
 // stallOf returns the problem of a stalled SharedSchedule, and notes it as the cause for an affected object.

@@ -18,6 +18,8 @@ limitations under the License.
 package fields
 
 import (
+	"time"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -43,4 +45,25 @@ func Managers(o metav1.Object, path ...any) sets.Set[string] {
 		}
 	}
 	return managers
+}
+
+// EditedAt returns the time at which an object was created or its spec was last written.
+func EditedAt(o metav1.Object) time.Time {
+	spec := fieldpath.MakePathOrDie("spec")[0]
+	return latest(o, func(entry metav1.ManagedFieldsEntry) bool { return !Of(entry.FieldsV1).WithPrefix(spec).Empty() })
+}
+
+// WrittenAt returns the time at which any part of an object was last written.
+func WrittenAt(o metav1.Object) time.Time {
+	return latest(o, func(metav1.ManagedFieldsEntry) bool { return true })
+}
+
+func latest(o metav1.Object, counts func(metav1.ManagedFieldsEntry) bool) time.Time {
+	last := o.GetCreationTimestamp().Time
+	for _, entry := range o.GetManagedFields() {
+		if entry.Time != nil && entry.Time.After(last) && counts(entry) {
+			last = entry.Time.Time
+		}
+	}
+	return last
 }

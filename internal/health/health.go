@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package health judges conditions by one table of reasons. The Stalled condition, the metrics and the kubectl plugin
-// all use it.
+// Package health judges conditions by one table of reasons. The manager publishes the result as a verdict, and
+// sets the Stalled condition from it. Readers use the same functions for an object that has no verdict.
 package health
 
 import (
@@ -45,7 +45,7 @@ const (
 )
 
 func (h Health) String() string {
-	return [...]string{"OK", "Progressing", "Warning", "Unknown", "Problem"}[h]
+	return string(severities[h])
 }
 
 // MarshalText encodes the health as its name.
@@ -87,6 +87,25 @@ var rules = func() map[string]Rule {
 // RuleOf returns the rule of a reason. It is zero for a reason of Cluster API or of a later release.
 func RuleOf(reason string) Rule { return rules[reason] }
 
+// Of returns a finding with the rank of its reason.
+func Of(reason, message string) Finding { return Finding{rules[reason].Health, reason, message} }
+
+// OfPause returns the finding about a pause, which may delay a start or a stop.
+func OfPause(message string, delays bool) Finding {
+	f := Of(v1alpha1.PoolSchedulePausedReason, message)
+	if delays {
+		f.Health = rules[f.Reason].WhileDelaying
+	}
+	return f
+}
+
+// SurvivesOutage reports whether the finding is a problem that an unreachable Cluster cannot have caused. The outage
+// replaces any other finding.
+func (f Finding) SurvivesOutage() bool {
+	rule := rules[f.Reason]
+	return f.Health == Problem && rule.Health == Problem && !rule.Remote
+}
+
 // Judge returns the most important finding in the conditions of an object. measured may be nil.
 func Judge(all []metav1.Condition, measured *v1alpha1.Outcome, now time.Time) Finding {
 	var f Finding
@@ -125,6 +144,7 @@ func JudgeReady(ready metav1.Condition, measured *v1alpha1.Outcome, now time.Tim
 	starting := outcome.IsStarting(measured) && ready.Reason != v1alpha1.PoolScalingPendingReason
 	inTime := starting || rule.Delay == 0 || now.Sub(ready.LastTransitionTime.Time) < rule.Delay
 	switch {
+	case rule.DespiteReady:
 	case ready.Status == metav1.ConditionTrue:
 		f.Health = min(rule.Health, Warning)
 	case rule.Health == Progressing && inTime && !lostNode, rule.Health == Warning && !lostNode:

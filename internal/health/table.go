@@ -43,6 +43,10 @@ type Rule struct {
 	Frequent bool
 	// Suspended is true if the reason explains why a healthy object has no effect.
 	Suspended bool
+	// DespiteReady is true if the reason is a problem even as the reason of a Ready condition that is True.
+	DespiteReady bool
+	// WhileDelaying replaces Health while the state delays a start or a stop.
+	WhileDelaying Health
 }
 
 // Reasons has one rule for each reason that the manager reports in a status.
@@ -71,18 +75,22 @@ var Reasons = []struct {
 	{Rule{Health: Progressing, Frequent: true}, []string{"RollingOut"}},
 
 	{Rule{Health: Warning}, []string{
-		"AboveScheduledSize", "AutoscalerConflict", "ClientSideApply", "ControlPlaneNotStable", "ExceptionsExpired", "ExceptionsRunningOut",
+		"AutoscalerConflict", "CapacityUnknown", "ClientSideApply", "ControlPlaneNotStable", "ExceptionsRunningOut",
 		"ExceptionsUnused", "HibernationSuperseded", "IdleCheckFailed", "ManagerOnPool", "NeverReady", "NoDrainTimeout", "NoHostCleanup", "NodeCordoned",
 		"NodeWithoutProviderID", "NoticeIncomplete", "NoticeTooLong", "Paused", "PendingTaintMissing", "ProviderLimit", "ProviderSkipsDrain",
-		"ReclaimedHostReused", "ScaleFromZero", "SchedulePaused", "TaintKept", "TemplateWillGo",
+		"ReclaimedHostReused", "TaintKept", "TemplateWillGo",
 		"UnknownFailureDomain", "WaitingForClusters",
 	}},
+	{Rule{Health: Warning, WhileDelaying: Problem}, []string{"SchedulePaused"}},
 	{Rule{Health: Warning}, []string{"BlocksDaemonSets", "GatesPending"}},
 	{Rule{Health: Unknown, Remote: true, Elsewhere: true}, []string{"ClusterUnreachable"}},
 
 	{Rule{Health: Problem}, []string{
 		"ClusterNotWatched", "DeletionDeferred", "RequestsBlocked", "ScaledByOthers", "ScalingBlocked",
 	}},
+	{Rule{Health: Problem, DespiteReady: true}, []string{"AboveScheduledSize"}},
+	// These do not stall, because the object itself is valid, and its size is applied.
+	{Rule{Health: Problem}, []string{"ExceptionsExpired", "ScaleFromZero"}},
 	// It also occurs during an upgrade without a ClusterClass, which Helm or Flux would roll back if an object stalled.
 	{Rule{Health: Problem}, []string{"PoolVersionSkew"}},
 	// It does not stall, because it outlasts a repair of the agent until the next start.
@@ -109,6 +117,10 @@ var Reasons = []struct {
 	{Rule{Health: Problem, Stalls: true, Delay: 10 * time.Minute, Remote: true}, []string{"DaemonSetNotFound"}},
 }
 
+// worstOfBooking limits the rank of a Booking's reasons. Its pools report their own problems, and the mistake of one
+// user must not fail the checks of the whole fleet.
+const worstOfBooking = Warning
+
 // Conditions lists the conditions that can report a fault while Ready is True, with the status in which they do.
 var Conditions = []struct {
 	Type  string
@@ -123,6 +135,6 @@ var Conditions = []struct {
 	{"NodeLeftBehind", metav1.ConditionTrue},
 	{"IdleCheckFailed", metav1.ConditionTrue},
 	{"ReclaimArmed", metav1.ConditionFalse},
-	{"ExceptionsCurrent", metav1.ConditionFalse},
 	{"ScheduleAtRisk", metav1.ConditionTrue},
+	{"ExceptionsCurrent", metav1.ConditionFalse},
 }

@@ -43,17 +43,30 @@ func (i *Item) addBookings(now time.Time, all []*v1alpha1.Booking) {
 	}
 }
 
-// addIneffectiveBooking adds an item for a Booking that applies to no other item. The mistake of one user is only a
-// warning, so that it does not fail the checks of the whole fleet.
-func (b *builder) addIneffectiveBooking(booking *v1alpha1.Booking) {
-	reason := conditions.GetReason(booking, v1alpha1.ReadyCondition)
-	switch reason {
+// addBooking adds an item for a Booking that applies to no other item, or whose status may be out of date.
+func (b *builder) addBooking(booking *v1alpha1.Booking) {
+	item := newItem("Booking", booking, booking.Spec.ClusterName)
+	item.addBookings(b.Now, []*v1alpha1.Booking{booking})
+	switch conditions.GetReason(booking, v1alpha1.ReadyCondition) {
 	case v1alpha1.InvalidSpecReason, v1alpha1.ClusterNotFoundReason, v1alpha1.BookingNothingMatchesReason, v1alpha1.BookingLimitExceededReason:
-		item := newItem("Booking", booking, booking.Spec.ClusterName)
-		item.Finding = health.Warning.Because(reason, conditions.GetMessage(booking, v1alpha1.ReadyCondition))
-		item.addBookings(b.Now, []*v1alpha1.Booking{booking})
+	default:
+		item.onlyIfStale = true
+	}
+	hasEnded := len(item.Bookings) == 0
+	if !item.onlyIfStale || !hasEnded {
 		b.add(item, booking.Labels)
 	}
+}
+
+// staleBooking returns the finding about a Booking of the item whose status is out of date, or an empty one.
+func staleBooking(item Item, result diagnosis.Result) health.Finding {
+	for _, booking := range item.Bookings {
+		v := result.Verdict(diagnosis.Subject{Kind: "Booking", Namespace: item.Namespace, Name: booking.Name, ClusterName: item.Cluster})
+		if v.Reason == diagnosis.StaleReason {
+			return v.Health.Because(v.Reason, "Booking "+booking.Name+": "+v.Message)
+		}
+	}
+	return health.Finding{}
 }
 
 // allowForHiddenBooking trusts the manager if it reports a reason that only a hidden Booking can explain.

@@ -26,6 +26,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/webpage"
 )
 
@@ -130,7 +131,7 @@ func (r *Report) chart(steps []step) (c chart) {
 	var lower, upper, sizes []string
 	for _, s := range steps {
 		lower, upper = append(lower, fmt.Sprintf("H%.2fV%d", r.percent(s.from), -s.min)), append(upper, fmt.Sprintf("H%.2fV%d", r.percent(s.from), -s.max))
-		sizes, c.Peak = append(sizes, formatSize(s.min, s.max)+" from "+r.when(s.from.In(r.At.Location()))), max(c.Peak, s.max)
+		sizes, c.Peak = append(sizes, pool.Range(s.min, s.max).String()+" from "+r.when(s.from.In(r.At.Location()))), max(c.Peak, s.max)
 	}
 	path := func(parts []string) string { return "M0 0" + strings.Join(parts, "") + "H100V0Z" }
 	c.Min, c.Max, c.Label = path(lower), path(upper), "Nodes: "+strings.Join(sizes, ", ")

@@ -105,6 +105,9 @@ func (b *builder) addPool(ctx context.Context, evaluator *pool.Evaluator, p pool
 	staying := cluster != nil && cluster.DeletionTimestamp.IsZero() && p.GetDeletionTimestamp().IsZero()
 	if err == nil && staying && len(d.Target.Sources) > 0 {
 		b.compare(hosts, p, d)
+		if hosts.LateEdge != "" {
+			hosts.LateSince = b.lastChangeOfPool(ctx, p, cluster, d, matching)
+		}
 		b.allowForHiddenBooking(&item, hosts, conditions.GetReason(p, pool.ReplicasScheduledCondition))
 	}
 	var labelSets []labels.Set
@@ -132,6 +135,7 @@ func (b *builder) compare(h *diagnosis.Hosts, p pool.Pool, d pool.Decision) {
 	h.LastTransition = lastActivation(d)
 	h.Excess = d.DescribeExcess(p.GetNamespace())
 	h.LacksNodes = p.ReadyReplicas() < d.DueNodes()
+	h.ReadyReplicas = countedReplicas(p)
 	mp, isMachinePool := p.Object.(*clusterv1.MachinePool)
 	switch {
 	case isMachinePool: // It has no ScalingDown condition.
@@ -142,8 +146,16 @@ func (b *builder) compare(h *diagnosis.Hosts, p pool.Pool, d pool.Decision) {
 		h.HasSurplus = true
 		h.DeletionOverdue = b.Now.Sub(conditions.GetLastTransitionTime(p, clusterv1.ScalingDownCondition).Time) > drain+outcome.ProgressDeadline
 	}
-	tooLarge := h.HasSurplus || p.Replicas() > d.Limit()+d.Excess() && !d.AllowsSurplus()
-	h.Behind = h.LateEdge != "" || h.LacksNodes || tooLarge
+	h.Behind = d.IsBehind(p.ReadyReplicas(), h.HasSurplus)
+}
+
+// countedReplicas returns status.readyReplicas, which is nil until Cluster API has counted them.
+func countedReplicas(p pool.Pool) *int32 {
+	mp, isMachinePool := p.Object.(*clusterv1.MachinePool)
+	if isMachinePool {
+		return mp.Status.ReadyReplicas
+	}
+	return p.Object.(*clusterv1.MachineDeployment).Status.ReadyReplicas
 }
 
 // forecastPool adds the wanted size and the coming week to the item.
@@ -169,12 +181,7 @@ func (b *builder) forecastPool(item *Item, d pool.Decision, obstacle *pool.Obsta
 	// If nothing changes within the week, a limited search finds a later change.
 	then, waited := d, false
 	for i, more := 0, true; more && (then.Time().Sub(b.Now) < week || item.NextChange == nil && i < shutdown.MaxTransitions); i++ {
-		size := then.Wanted
-		if then.Waiting || onlyGrows {
-			size = then.Size()
-		} else if then.Excess() > 0 {
-			size = pool.Exactly(then.Replicas)
-		}
+		size := then.ExpectedSize()
 		next := step{from: then.Time(), min: size.Min, max: size.Max}
 		if !then.Target.Own && !then.IsAwake {
 			next.saved = max(item.Nodes.Baseline-size.Min, 0)

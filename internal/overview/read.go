@@ -38,6 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
 
@@ -49,15 +50,19 @@ type Options struct {
 	Selector labels.Selector
 	// Includes selects items by their names and schedules. If it is nil, it selects all.
 	Includes func(Item) bool
-	Now      time.Time
+	// CheckManager asks the caller of [Read] to call [Report.CheckManager] too.
+	CheckManager bool
+	Now          time.Time
 }
 
 // builder holds the objects from which a report is built. They must not be modified.
 type builder struct {
 	Options
-	reader      client.Reader
-	report      Report
-	hosts       []*diagnosis.Hosts
+	reader client.Reader
+	report Report
+	hosts  []*diagnosis.Hosts
+	// unscheduled holds the pools that have a verdict but no schedule.
+	unscheduled []pool.Pool
 	unreachable sets.Set[client.ObjectKey]
 	// bookingsHidden is true if the user may not list Bookings, as with the Roles of earlier releases.
 	bookingsHidden bool
@@ -88,7 +93,7 @@ func Read(ctx context.Context, c client.Reader, options Options) (*Report, error
 		b.addSharedSchedule(ctx, &b.shared.Items[i])
 	}
 	for i := range b.bookings.Items {
-		b.addIneffectiveBooking(&b.bookings.Items[i])
+		b.addBooking(&b.bookings.Items[i])
 	}
 	for i := range b.gates.Items {
 		b.addGate(&b.gates.Items[i])
@@ -190,21 +195,28 @@ func (b *builder) diagnose(ctx context.Context) {
 	result := diagnosis.Diagnose(&diagnosis.Fleet{
 		Now: b.Now, ScheduledMachines: b.machines.Items, ScheduledPools: b.scheduledPools.Items, SharedSchedules: b.shared.Items,
 		Gates: b.gates.Items, Addons: b.addons.Items, Installations: b.installations.Items, Unreachable: b.unreachable,
+		UnscheduledPools: b.unscheduled, Bookings: b.bookings.Items,
 		Cluster: resolver[clusterv1.Cluster](ctx, b.reader), SharedSchedule: resolver[v1alpha1.SharedSchedule](ctx, b.reader),
 	}, b.hosts)
 	items := b.report.Items[:0]
 	for _, item := range b.report.Items {
 		v := result.Verdict(diagnosis.Subject{Kind: item.Kind, Namespace: item.Namespace, Name: item.Name, ClusterName: item.Cluster})
-		if v.Covered || item.hasPoolItems && !v.NeedsAttention() {
+		addsNothing := item.hasPoolItems && !v.NeedsAttention() || item.onlyIfStale && v.Reason != diagnosis.StaleReason
+		if v.Covered || addsNothing {
 			continue
 		}
-		v.Raise(item.Finding)
+		if !v.Published || item.NeedsAttention() {
+			v.Raise(item.Finding)
+		}
+		v.Raise(staleBooking(item, result))
 		if item.Nodes != nil {
 			item.Nodes.Ready = ptr.Deref(v.ReadyNodes, item.Nodes.Ready)
 		}
 		if item.limit != nil {
 			size := describeSize(*item.Nodes, *item.limit)
-			v.Raise(size)
+			if !v.Published {
+				v.Raise(size)
+			}
 			v.Message = cmp.Or(v.Message, size.Message)
 		}
 		item.Finding = v.Finding

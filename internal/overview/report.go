@@ -29,14 +29,17 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/money"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 // Report describes the fleet at one time. All its times are in the zone of At.
 type Report struct {
 	At time.Time `json:"at"`
-	// Healthy is false if a kind could not be listed, or an item has the health Problem or Unknown.
+	// Healthy is false if no manager is running, a kind could not be listed, or an item has the health Problem or Unknown.
 	Healthy bool `json:"healthy"`
+	// Manager explains why no manager seems to be running. It is usually empty.
+	Manager string `json:"manager,omitempty"`
 	// Forbidden names the kinds that the user may not list.
 	Forbidden []string `json:"forbidden,omitempty"`
 	Totals    Totals   `json:"totals"`
@@ -44,6 +47,8 @@ type Report struct {
 	Items []Item `json:"items"`
 	// UnscheduledPools holds the pools that have no schedule, largest first. They do not affect Healthy.
 	UnscheduledPools []UnscheduledPool `json:"unscheduledPools,omitempty"`
+	// ControlPlanes holds the selected pools that cannot have a schedule. The message of each says why.
+	ControlPlanes []Item `json:"-"`
 	// Money is nil unless the user gave a price.
 	Money *Money `json:"money,omitempty"`
 }
@@ -107,6 +112,8 @@ type Item struct {
 	limit *int32
 	// hasPoolItems is true for a ScheduledPool whose pools have their own items.
 	hasPoolItems bool
+	// onlyIfStale is true for a Booking that is shown only if its status is out of date.
+	onlyIfStale bool
 }
 
 // Nodes compares the scheduled Nodes with the Ready ones. Max exceeds Wanted if the autoscaler may add Nodes.
@@ -145,7 +152,7 @@ func (i *Item) addStep(s step, edit bool) {
 		}
 		now := i.week[0].from
 		if i.NextChange == nil {
-			i.NextChange = &Change{At: s.from.In(now.Location()), To: formatSize(s.min, s.max), Edit: edit}
+			i.NextChange = &Change{At: s.from.In(now.Location()), To: pool.Range(s.min, s.max).String(), Edit: edit}
 		}
 		if s.from.Sub(now) >= week {
 			return

@@ -47,7 +47,11 @@ func (b *builder) addMachine(ctx context.Context, sm *v1alpha1.ScheduledMachine)
 	} else {
 		item.addOverride(b.Now, objects.Override, objects.SharedOverride)
 		item.addBookings(b.Now, objects.Bookings)
-		hosts := compareMachine(sm, b.forecastMachine(&item, objects))
+		state := b.forecastMachine(&item, objects)
+		hosts := compareMachine(sm, state)
+		if hosts.LateEdge != "" {
+			hosts.LateSince = lastChangeOfMachine(objects, state)
+		}
 		b.allowForHiddenBooking(&item, hosts, conditions.GetReason(sm, v1alpha1.ScheduleActiveCondition))
 		b.hosts = append(b.hosts, hosts)
 	}

@@ -56,11 +56,7 @@ func (i Item) State() string {
 }
 
 // Size formats the wanted Nodes, such as "3" or "2-20".
-func (n Nodes) Size() string { return formatSize(n.Wanted, n.Max) }
-
-func formatSize(lower, upper int32) string {
-	return pool.Size{Min: lower, Max: upper, Bounds: lower != upper}.String()
-}
+func (n Nodes) Size() string { return pool.Range(n.Wanted, n.Max).String() }
 
 // when formats a time, with its date if the weekday would be ambiguous.
 func (r *Report) when(t time.Time) string {
@@ -106,9 +102,12 @@ type Line struct {
 
 func (l Line) String() string { return l.Text }
 
-// Attention returns a line about the kinds that could not be listed, one for each common cause, and one for each other
-// item that needs attention.
+// Attention returns lines about a stopped manager and the kinds that could not be listed, one for each common cause, and
+// one for each other item that needs attention.
 func (r *Report) Attention() (lines []Line) {
+	if r.Manager != "" {
+		lines = append(lines, Line{health.Problem, r.Manager})
+	}
 	if len(r.Forbidden) > 0 {
 		lines = append(lines, Line{health.Unknown, "You may not list " + strings.Join(r.Forbidden, "s, ") + "s, so this report is incomplete. Ask for that RBAC permission."})
 	}

@@ -41,11 +41,25 @@ func (p UnscheduledPool) Item() Item {
 	return Item{Namespace: p.Namespace, Cluster: p.Cluster, Kind: p.Kind, Name: p.Name}
 }
 
-// addUnscheduledPool adds a pool that no schedule matches, unless it cannot have one or is being deleted.
+// addUnscheduledPool adds a pool that no schedule matches, unless it is being deleted. It also gets an item if the
+// manager reports that its taints fail.
 func (b *builder) addUnscheduledPool(p pool.Pool) {
 	cluster := b.clusters[p.ClusterKey()]
 	losesCluster := cluster != nil && !cluster.DeletionTimestamp.IsZero()
-	if p.IsControlPlane() || losesCluster || !p.GetDeletionTimestamp().IsZero() {
+	if losesCluster || !p.GetDeletionTimestamp().IsZero() {
+		return
+	}
+	item := newItem(p.Kind(), p, p.ClusterName())
+	_, hasVerdict := p.Verdict()
+	if hasVerdict {
+		b.unscheduled = append(b.unscheduled, p)
+		b.add(item, p.GetLabels())
+	}
+	if p.IsControlPlane() {
+		item.Message = pool.DescribeControlPlanes(p)
+		if b.selects(item, p.GetLabels()) {
+			b.report.ControlPlanes = append(b.report.ControlPlanes, item)
+		}
 		return
 	}
 	found := UnscheduledPool{Namespace: p.GetNamespace(), Cluster: p.ClusterName(), Kind: p.Kind(), Name: p.GetName(), Machines: p.Replicas()}

@@ -24,6 +24,9 @@ const (
 	// ScheduleAtRiskCondition is True if the configuration of the pool can keep a schedule transition from
 	// having its effect. The message lists all such problems. Otherwise the condition is absent.
 	ScheduleAtRiskCondition = "ScheduleAtRisk"
+	// ScheduleVerdictCondition holds the verdict on a pool that has ClusterClass variables but no ScheduledPool. Its message
+	// starts with the severity, and it is False for a Problem. Without the schedule variable, it exists only while taints fail.
+	ScheduleVerdictCondition = "ScheduleVerdict"
 )
 
 // Reasons of ReplicasScheduled.
@@ -75,6 +78,9 @@ const (
 	// ScaleFromZeroReason: the window opens with zero replicas, and neither the pool nor its infrastructure
 	// template has capacity data for the cluster-autoscaler.
 	ScaleFromZeroReason = "ScaleFromZero"
+	// CapacityUnknownReason: the window opens with zero replicas, the pool has no capacity data for the
+	// cluster-autoscaler, and its infrastructure template cannot be read.
+	CapacityUnknownReason = "CapacityUnknown"
 	// NoSizeToRestoreReason: the saved size of a hibernating pool is missing or invalid, so its window has no Nodes.
 	// Or the own size of a pool was lost, because the pool was replaced, or lost its last schedule while that had raised it.
 	NoSizeToRestoreReason = "NoSizeToRestore"

@@ -21,6 +21,8 @@ import (
 	"fmt"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
@@ -71,4 +73,35 @@ func (c *Coverage) At(t time.Time) (reason, message string, until time.Time) {
 		return v1alpha1.ExceptionsRunningOutReason, fmt.Sprintf("The exceptions run out on %s: %s", c.LastDay, remedy), c.End
 	}
 	return v1alpha1.ExceptionsExpiredReason, fmt.Sprintf("The exceptions ran out on %s: %s", c.LastDay, remedy), time.Time{}
+}
+
+// CoverageCondition returns the ExceptionsCurrent condition for a user of these SharedSchedules, or nil while none of
+// them runs out. It also returns the time at which the result changes, which is zero if that is not within a year.
+func (all Shared) CoverageCondition(t time.Time) (*metav1.Condition, time.Time) {
+	var first *Coverage
+	var name string
+	for key, s := range all {
+		if s == nil {
+			continue
+		}
+		c := CoverageOf(s.Spec)
+		if c == nil {
+			continue
+		}
+		if first == nil || cmp.Or(c.End.Compare(first.End), cmp.Compare(key.String(), name)) < 0 {
+			first = c
+			name = key.String()
+		}
+	}
+	if first == nil {
+		return nil, time.Time{}
+	}
+	reason, message, until := first.At(t)
+	if until.After(t.AddDate(1, 0, 0)) { // The time until 9999-12-31 does not fit in a time.Duration.
+		until = time.Time{}
+	}
+	if reason == v1alpha1.ExceptionsCurrentReason {
+		return nil, until
+	}
+	return &metav1.Condition{Type: v1alpha1.ExceptionsCurrentCondition, Status: metav1.ConditionFalse, Reason: reason, Message: "SharedSchedule " + name + ": " + message}, until
 }

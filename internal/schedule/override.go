@@ -176,3 +176,13 @@ func (p *Plan) previousTransition(unix int64) int64 {
 	}
 	return -forever
 }
+
+// ActiveOverride describes the first of the overrides that is in effect at t, or returns nil. They may be nil.
+func ActiveOverride(t time.Time, byPrecedence ...*v1alpha1.ScheduleOverride) *v1alpha1.ActiveOverride {
+	for _, o := range byPrecedence {
+		if o != nil && (o.Spec.Until.After(t) || Reclaimed(o, t)) {
+			return &v1alpha1.ActiveOverride{State: o.Spec.State, Until: o.Spec.Until, By: o.Spec.By, Reason: o.Spec.Reason}
+		}
+	}
+	return nil
+}

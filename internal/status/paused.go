@@ -25,27 +25,45 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 )
 
 // Paused updates the Paused condition and reports whether the reconcile should stop. That is the case if
 // the object or its Cluster is paused, or if the condition was just written, which triggers another
 // reconcile.
 //
-// For a paused object that has been reconciled before, Paused also keeps status.observedGeneration
+// For a paused object that has been reconciled before, Paused also keeps the verdict and status.observedGeneration
 // current. Otherwise, tools such as Flux would wait for the object until they time out.
 func Paused[S any, T object[S]](ctx context.Context, c client.Client, cluster *clusterv1.Cluster, o T) (bool, error) {
 	isPaused, written, err := paused.EnsurePausedCondition(ctx, c, cluster, o)
-	observed := observedGeneration(o)
-	if err != nil || written || !isPaused || *observed == o.GetGeneration() || !conditions.Has(o, v1alpha1.ReadyCondition) {
+	if err != nil || written || !isPaused || !conditions.Has(o, v1alpha1.ReadyCondition) {
 		return isPaused || written, err
 	}
 	before := o.DeepCopyObject().(T)
-	*observed = o.GetGeneration()
-	conditions.Delete(o, v1alpha1.StalledCondition) // The spec change may have fixed the problem.
+	observed := observedGeneration(o)
+	if *observed != o.GetGeneration() {
+		*observed = o.GetGeneration()
+		conditions.Delete(o, v1alpha1.StalledCondition) // The spec change may have fixed the problem.
+	}
 	return true, Write(ctx, Writer{Client: c}, OwnedFields[T]{
 		Conditions: []string{v1alpha1.StalledCondition},
 		Copy:       func(from, to T) { *observedGeneration(to) = *observedGeneration(from) },
 	}, before, o)
+}
+
+// PublishPause records in the verdict of a paused ScheduledMachine whether the pause delays a start or a stop. Its
+// conditions cannot show that, because they are not updated.
+func PublishPause(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine, delays bool) error {
+	if !conditions.IsTrue(sm, v1alpha1.PausedCondition) || !conditions.Has(sm, v1alpha1.ReadyCondition) {
+		return nil
+	}
+	var verdict v1alpha1.Verdict
+	if delays {
+		verdict = VerdictOf(health.OfPause("A pause delays a start or a stop: unpause the ScheduledMachine or its Cluster", true))
+	}
+	return Write(ctx, Writer{Client: c}, OwnedFields[*v1alpha1.ScheduledMachine]{
+		Copy: func(_, to *v1alpha1.ScheduledMachine) { to.Status.Verdict = verdict },
+	}, sm, sm.DeepCopy())
 }
 
 // observedGeneration returns a pointer to status.observedGeneration, or nil if the object's kind does not

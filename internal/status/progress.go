@@ -49,10 +49,11 @@ type Combiner struct {
 }
 
 // Delay returns zero if a status should be written now. Otherwise the caller should discard the status, and
-// compute it again after the delay.
+// compute it again after the delay. Delay sets the verdict of the updated object.
 func (c *Combiner) Delay(before, updated Object, now time.Time) time.Duration {
 	key := client.ObjectKeyFromObject(updated)
-	if limit := longestDelay(before, updated); c != nil && limit > 0 && !equality.Semantic.DeepEqual(before, updated) {
+	Publish(updated, now)
+	if limit := longestDelay(before, updated); c != nil && limit > 0 && Differs(before, updated) {
 		since, _ := c.since.LoadOrStore(key, now)
 		if delay := since.(time.Time).Add(limit).Sub(now); delay > 0 {
 			return delay
@@ -94,10 +95,15 @@ func changesOnlyPoolMessages(before, updated Object) bool {
 		st := o.(*v1alpha1.ScheduledPool).Status.DeepCopy()
 		for i := range st.PoolStatuses {
 			st.PoolStatuses[i].Message = ""
+			st.PoolStatuses[i].Verdict.Message = ""
 		}
+		st.Verdict.Message = ""
 		return st
 	}
 	_, isPool := updated.(*v1alpha1.ScheduledPool)
+	if isPool && isPruned(before) {
+		updated = withoutPrunedFields(updated)
+	}
 	return isPool && equality.Semantic.DeepEqual(withoutMessages(before), withoutMessages(updated))
 }
 
@@ -109,8 +115,10 @@ func haveSameResult(a, b metav1.Condition) bool {
 		(a.Type != v1alpha1.ScheduleActiveCondition || a.Message == b.Message) // The message has the next transition.
 }
 
-// WriteCombined is like [Write], but postpones a status that only reports progress. It adds that delay to the result.
+// WriteCombined is like [Write], but postpones a status that only reports progress. It adds that delay, and
+// [RequeueForVerdict], to the result.
 func WriteCombined[S any, T object[S]](ctx context.Context, w Writer, c *Combiner, owned OwnedFields[T], before, updated T, result ctrl.Result) (ctrl.Result, error) {
+	result = util.LowestNonZeroResult(result, RequeueForVerdict(updated))
 	if delay := c.Delay(before, updated, time.Now()); delay > 0 {
 		return util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: delay}), nil
 	}

@@ -25,6 +25,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -79,7 +80,7 @@ type Writer struct {
 const maxAttempts = 5
 
 // Write patches the owned status fields that differ between before and updated, and stores the API
-// server's response in updated. It sends no request if nothing changed.
+// server's response in updated. It also updates the verdict. It sends no request if nothing changed.
 //
 // A merge patch replaces the whole list of conditions, so the patch uses an optimistic lock. After a
 // conflict, the owned fields are merged into the current object. If several writers make the same change,
@@ -89,7 +90,8 @@ func Write[S any, T object[S]](ctx context.Context, w Writer, owned OwnedFields[
 	for attempt := 1; ; attempt++ {
 		next := before.DeepCopyObject().(T)
 		owned.mergeInto(read, updated, next)
-		if equality.Semantic.DeepEqual(before, next) {
+		Publish(next, time.Now())
+		if !Differs(before, next) {
 			return nil
 		}
 		if attempt == 1 {
@@ -98,9 +100,13 @@ func Write[S any, T object[S]](ctx context.Context, w Writer, owned OwnedFields[
 		if newer, found := newerVersion(w.Cache, before); found {
 			before = newer
 		} else {
+			sendsVerdict := hasVerdict(next)
 			err := w.Client.Status().Patch(ctx, next, optimisticPatch(before))
 			switch {
 			case err == nil:
+				if sendsVerdict {
+					notePruning(next)
+				}
 				*updated = *next
 				w.Cache.store(updated)
 				owned.emitEvents(ctx, w.Recorder, before, updated)

@@ -106,7 +106,12 @@ func (f *Fleet) Start(target client.Object, length time.Duration) *v1alpha1.Sche
 // Book adds a Booking of a Cluster that starts after a delay.
 func (f *Fleet) Book(cluster, name string, delay, length time.Duration) *v1alpha1.Booking {
 	from := f.Now.Add(delay)
-	return add(f, name, environment.Booking(cluster, name, from, from.Add(length)))
+	booking := environment.Booking(cluster, name, from, from.Add(length))
+	booking.Status.Conditions = f.Ready(metav1.ConditionTrue, v1alpha1.BookingNodesReadyReason, "")
+	if delay > 0 {
+		booking.Status.Conditions = f.Ready(metav1.ConditionFalse, v1alpha1.BookingUpcomingReason, "")
+	}
+	return add(f, name, booking)
 }
 
 // Client returns a client with copies of the objects.

@@ -47,6 +47,8 @@ type Model struct {
 	Collector *fleet.Collector
 	// Unreachable holds names of Clusters, and Cordoned holds names of Nodes.
 	Unreachable, Cordoned sets.Set[string]
+	// PublishesVerdicts is false for a manager whose CRDs are from an earlier release, and drop the verdicts.
+	PublishesVerdicts bool
 
 	ctx         context.Context
 	cache       cache.Cache

@@ -111,6 +111,7 @@ func (m *Model) reconcileMachine(sm *v1alpha1.ScheduledMachine, h *Hosts) error 
 	st.NextActivation, st.NextCleanup = new(metav1.NewTime(activation)), new(metav1.NewTime(cleanup))
 	SetCondition(sm, v1alpha1.ScheduleActiveCondition, state.Wants == schedule.On, state.Reason)
 	setReady(sm, failure, st.Outcome)
+	m.publish(sm)
 	return nil
 }
 
@@ -189,6 +190,14 @@ func (m *Model) reportPools() error {
 		if conditions.Has(sp, v1alpha1.StalledCondition) { // Its delay runs on the real clock.
 			SetCondition(sp, v1alpha1.StalledCondition, true, conditions.GetReason(sp, v1alpha1.StalledCondition))
 		}
+		m.publish(sp)
 	}
 	return nil
+}
+
+// publish sets the verdict, as a write of the status does.
+func (m *Model) publish(o status.Object) {
+	if m.PublishesVerdicts {
+		status.Publish(o, m.Clock.Now())
+	}
 }

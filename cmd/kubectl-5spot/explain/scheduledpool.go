@@ -33,19 +33,33 @@ import (
 func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 	ready, active := conditions.Get(sp, v1alpha1.ReadyCondition), conditions.Get(sp, v1alpha1.ScheduleActiveCondition)
 	subject := "ScheduledPool " + sp.Name
+	verdict, published := health.Published(sp)
+	if !published {
+		verdict = health.JudgeFaults(sp.Status.Conditions)
+	}
+	hasProblem := verdict.Health == health.Problem
 	switch {
 	case conditions.IsTrue(sp, v1alpha1.PausedCondition):
-		return Answer{Says: subject + " is paused, so its pools keep their size.", Because: []string{withPeriod(conditions.GetMessage(sp, v1alpha1.PausedCondition))}}
+		a := Answer{Says: subject + " is paused, so its pools keep their size.", Because: []string{withPeriod(conditions.GetMessage(sp, v1alpha1.PausedCondition))}}
+		if published && hasProblem {
+			a.addFact(verdict.Message)
+		}
+		return a
 	case ready == nil || active == nil:
 		return explainReady(subject, nil, false)
 	}
 	a := explainReady(subject, ready, sp.Status.ObservedGeneration == sp.Generation)
-	fault := health.JudgeFaults(sp.Status.Conditions)
-	if ready.Status == metav1.ConditionTrue && fault.Health == health.Problem {
-		a.Says = fmt.Sprintf("%s is Ready, but has a problem (%s).", subject, fault.Reason)
+	switch {
+	case hasProblem && ready.Status == metav1.ConditionTrue:
+		a.Says = fmt.Sprintf("%s is Ready, but has a problem (%s).", subject, verdict.Reason)
+	case hasProblem && published:
+		a.Says = fmt.Sprintf("%s is not Ready (%s).", subject, verdict.Reason)
 	}
 	a.addFact(active.Message)
 	a.addFaults(sp)
+	if published && verdict.NeedsAttention() {
+		a.addFact(verdict.Message)
+	}
 	for _, sentence := range describeOutcome(sp.Status.Outcome) {
 		a.addReason(sentence)
 	}

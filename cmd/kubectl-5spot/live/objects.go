@@ -90,5 +90,8 @@ func (r Reader) Overview(ctx context.Context, options overview.Options) (*overvi
 	if err != nil {
 		return nil, wrapReadError("the fleet", err)
 	}
+	if options.CheckManager {
+		report.CheckManager(ctx, r.Direct().management)
+	}
 	return report, nil
 }

@@ -114,6 +114,10 @@ func (f *fixture) readNode(_ context.Context, _ client.ObjectKey, name string) (
 	return &corev1.Node{}, !f.disconnected
 }
 
+func (f *fixture) whyUnschedulable(context.Context, client.ObjectKey, string, []v1alpha1.NodeTaint) (string, bool) {
+	return f.unschedulable, !f.disconnected
+}
+
 func (f *fixture) indexNodes(context.Context, client.ObjectKey) NodeIndex {
 	if f.disconnected {
 		return nil
@@ -139,9 +143,7 @@ func (f *fixture) update() string {
 	f.g.Expect(err).NotTo(HaveOccurred())
 	f.g.Expect(seen.FindNodesWithoutMachine(context.Background(), c, f.indexNodes)).To(Succeed())
 	before := f.sp.DeepCopy()
-	seen.ExcludeUnschedulable(context.Background(), func(context.Context, client.ObjectKey, string, []v1alpha1.NodeTaint) (string, bool) {
-		return f.unschedulable, !f.disconnected
-	})
+	seen.ExcludeUnschedulable(context.Background(), f.whyUnschedulable)
 	seen.ConfirmTaints(context.Background(), f.readNode)
 	f.requeueAfter = ComputeStatus(seen, f.now).RequeueAfter
 	EmitEvents(before, f.sp, func(eventType, reason, _ string) {

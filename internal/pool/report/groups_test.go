@@ -17,7 +17,9 @@ limitations under the License.
 package report
 
 import (
+	"encoding/json"
 	"fmt"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -37,10 +39,37 @@ func TestStatusGroupsTheOmittedPoolsByTheirState(t *testing.T) {
 	}
 	f.update()
 	next := metav1.NewTime(evening)
-	f.g.Expect(f.sp.Status.OmittedPoolGroups).To(BeComparableTo([]v1alpha1.PoolGroup{
-		{Kind: "MachineDeployment", Names: []string{"empty-100", "empty-101"}, WantedNodes: 2, NextChange: next, Ready: "False", Reason: "ScalingUp"},
-		{Kind: "MachineDeployment", Names: []string{"office"}, WantedNodes: 2, ReadyNodes: 2, NextChange: next, Ready: "True", Reason: "AtDesiredSize"},
-	}))
+	sizes := v1alpha1.PoolSizes{Size: "2", NextSize: "0", NextSizeTime: next, BookedSize: "2"}
+	f.g.Expect(f.sp.Status.OmittedPoolGroups).To(BeComparableTo([]v1alpha1.PoolGroup{{
+		Kind: "MachineDeployment", Names: []string{"empty-100", "empty-101"}, WantedNodes: 2, NextChange: next, Ready: "False", Reason: "ScalingUp",
+		Verdict: v1alpha1.Verdict{Severity: "Progressing", Reason: "ScalingUp"}, PoolSizes: sizes,
+	}, {
+		Kind: "MachineDeployment", Names: []string{"office"}, WantedNodes: 2, ReadyNodes: 2, NextChange: next, Ready: "True", Reason: "AtDesiredSize",
+		Verdict: v1alpha1.Verdict{Severity: "OK", Reason: "AtDesiredSize"}, PoolSizes: sizes,
+	}}))
+	f.g.Expect(groupPools(ungroupPools(f.sp.Status.OmittedPoolGroups))).To(BeComparableTo(f.sp.Status.OmittedPoolGroups))
+}
+
+// Cluster API limits the name of a pool to 63 characters, and etcd limits an object to 1.5 MiB.
+func TestStatusFitsInEtcdIfEveryPoolHasItsOwnState(t *testing.T) {
+	message := strings.Repeat("m", maxPoolMessageBytes)
+	at := metav1.NewTime(evening)
+	late := &v1alpha1.Deviation{Count: 1000, Since: at, Deadline: at, Overdue: true}
+	var all []v1alpha1.PoolStatus
+	for i := range int32(maxListedPools + maxGroupedPools) {
+		all = append(all, v1alpha1.PoolStatus{
+			Kind: "MachineDeployment", Name: fmt.Sprintf("%063d", i), ClusterName: fmt.Sprintf("%063d", i), WantedNodes: i, ReadyNodes: i, NodesWithoutMachine: i,
+			NextChange: at, Ready: "Unknown", Reason: v1alpha1.TaintOwnershipConflictReason, Message: message,
+			Outcome:   &v1alpha1.Outcome{MissingNodes: late, UnwantedHosts: late},
+			Verdict:   v1alpha1.Verdict{Severity: "Problem", Reason: v1alpha1.TaintOwnershipConflictReason, Message: message},
+			PoolSizes: v1alpha1.PoolSizes{Size: "1000-2000", NextSize: "1000-2000", NextSizeTime: at, BookedSize: "1000-2000"},
+		})
+	}
+	encoded, err := json.Marshal(v1alpha1.ScheduledPoolStatus{PoolStatuses: all[:maxListedPools], OmittedPoolGroups: groupPools(all[maxListedPools:])})
+	g := NewWithT(t)
+	g.Expect(err).NotTo(HaveOccurred())
+	const roomForTheRest = 150 << 10
+	g.Expect(len(encoded)).To(BeNumerically("<", 1536<<10-roomForTheRest))
 }
 
 func TestGroupPoolsStaysWithinTheLimitOfTheCRD(t *testing.T) {

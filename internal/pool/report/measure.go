@@ -117,16 +117,17 @@ func totals(all []observedPool) (desired, ready int32, measured *v1alpha1.Outcom
 func listPools(seen Observation) (listed, omitted []v1alpha1.PoolStatus) {
 	var list []v1alpha1.PoolStatus
 	single := seen
+	facts := seen.scheduleFacts()
 	for i := range seen.pools {
 		single.pools = seen.pools[i : i+1]
 		ready := withTaints(readyCondition(single), taintedCondition(single))
-		list = append(list, seen.pools[i].report(ready))
+		list = append(list, seen.pools[i].withVerdict(seen.pools[i].report(ready), facts))
 	}
 	slices.SortStableFunc(list, func(a, b v1alpha1.PoolStatus) int {
 		return cmp.Or(
 			outcome.CompareDeadlines(a.Outcome, b.Outcome),
 			cmp.Compare(b.NodesWithoutMachine, a.NodesWithoutMachine),
-			cmp.Compare(health.RuleOf(b.Reason).Health, health.RuleOf(a.Reason).Health),
+			cmp.Compare(health.FindingOf(b.Verdict).Health, health.FindingOf(a.Verdict).Health),
 		)
 	})
 	count := min(len(list), maxListedPools)

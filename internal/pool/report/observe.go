@@ -23,6 +23,7 @@ import (
 	"fmt"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
@@ -30,10 +31,10 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
 // Observation holds everything from which the status of a ScheduledPool is computed.
@@ -43,6 +44,9 @@ type Observation struct {
 	plan  *schedule.Plan
 	errs  field.ErrorList
 	state schedule.State
+	// coverage is the ExceptionsCurrent condition, or nil. coverageChanges is the time at which it changes.
+	coverage        *metav1.Condition
+	coverageChanges time.Time
 	// lastCluster is the value for status.lastMatchedCluster. clustersDeleted is true if no pool matches because
 	// that Cluster was deleted.
 	lastCluster     string
@@ -64,6 +68,11 @@ type observedPool struct {
 	paused      bool
 	unreachable bool
 	decision    pool.Decision
+	// keepsSize is true if the manager does not scale the pool at all. pause names the cause if that is a pause.
+	keepsSize bool
+	pause     string
+	// taintFailure reports a Machine whose Node does not get the taints of the ClusterClass variable. It is usually empty.
+	taintFailure health.Finding
 	// unnamed is true if messages should omit the name of the pool.
 	unnamed bool
 	// previous is the last report about the pool. If it was not listed, it has the outcome of all unlisted pools.
@@ -89,6 +98,9 @@ func Observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, v
 	evaluator := pool.Evaluator{Reader: c, Now: now}
 	seen.plan, seen.errs = seen.Plan()
 	seen.state = evaluator.Add(seen.PoolObjects, seen.plan, seen.errs).State
+	if seen.state.Wants != schedule.Keep {
+		seen.coverage, seen.coverageChanges = seen.Shared.CoverageCondition(now)
+	}
 	if sp.Spec.ClusterName != "" {
 		if seen.Cluster, err = inputs.ReadCluster(ctx, c, sp.Namespace, sp.Spec.ClusterName); err != nil {
 			return seen, err
@@ -145,13 +157,19 @@ func (r Reader) Read(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluste
 	if err != nil {
 		return v1alpha1.PoolStatus{}, err
 	}
+	_, report := r.measureAlone(ctx, observed, previous)
+	return report, nil
+}
+
+// measureAlone measures a pool outside the status of a ScheduledPool.
+func (r Reader) measureAlone(ctx context.Context, observed observedPool, previous *v1alpha1.Outcome) (observedPool, v1alpha1.PoolStatus) {
 	observed.previous.Outcome = previous
 	observed.listed = true
 	observed.unnamed = true
 	seen := Observation{pools: []observedPool{observed}}
 	seen.ExcludeUnschedulable(ctx, r.WhyUnschedulable)
 	measure(seen.pools, r.Evaluator.Now)
-	return seen.pools[0].report(readyCondition(seen)), nil
+	return seen.pools[0], seen.pools[0].report(readyCondition(seen))
 }
 
 // SetStatus computes the status of a ScheduledPool without writing it. It does not look for Nodes without a Machine.
@@ -167,9 +185,8 @@ func (r Reader) SetStatus(ctx context.Context, sp *v1alpha1.ScheduledPool) error
 
 func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluster) (observedPool, error) {
 	observed := observedPool{Pool: p, paused: annotations.IsPaused(cluster, p), unreachable: capi.IsUnreachable(cluster)}
-	ref, inTopology := variables.PoolOf(p.Object)
-	if inTopology {
-		observed.taints, _, _ = variables.NodeTaintsOf(cluster, ref) // The pool's Machines report an invalid variable.
+	if err := observed.observeTaintVariable(ctx, r.Evaluator.Reader, cluster); err != nil {
+		return observed, err
 	}
 	sources, err := r.Evaluator.Sources(ctx, p)
 	if err != nil {
@@ -179,6 +196,11 @@ func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Clu
 		sources = r.Evaluator.WithVariable(sources, cluster, p)
 	}
 	observed.decision = pool.Decide(p.Input(sources, r.Evaluator.Now))
+	obstacle := observed.decision.ObstacleOf(p, cluster)
+	observed.keepsSize = obstacle != nil && obstacle.Reason != pool.InvalidScheduleReason
+	if observed.isPaused() {
+		observed.pause = obstacle.Message
+	}
 	observed.Progress, err = p.ReadProgress(ctx, r.Evaluator.Reader)
 	return observed, err
 }

@@ -51,7 +51,7 @@ func ComputeStatus(seen Observation, now time.Time) ctrl.Result {
 	sp.Status = v1alpha1.ScheduledPoolStatus{
 		Conditions: before.Conditions, LastStarts: before.LastStarts, ObservedGeneration: sp.Generation,
 		Pools: new(int32(len(seen.pools))), PoolStatuses: listed, OmittedPools: int32(len(omitted)), OmittedPoolGroups: groupPools(omitted),
-		DesiredReplicas: &desired, ReadyNodes: &ready, Outcome: measured, LastMatchedCluster: seen.lastCluster,
+		DesiredReplicas: &desired, ReadyNodes: &ready, Outcome: measured, LastMatchedCluster: seen.lastCluster, Override: seen.activeOverride(now),
 	}
 	setScheduleStatus(sp, seen.plan, *state, now)
 	tainted := taintedCondition(seen)
@@ -59,6 +59,11 @@ func ComputeStatus(seen Observation, now time.Time) ctrl.Result {
 	status.Set(sp, withControlPlanes(withTaints(readyCondition(seen), tainted), seen))
 	setRiskCondition(sp, controlled)
 	setLeftBehindCondition(sp, controlled)
+	if seen.coverage == nil {
+		conditions.Delete(sp, v1alpha1.ExceptionsCurrentCondition)
+	} else {
+		status.Set(sp, *seen.coverage)
+	}
 	if sp.Spec.StartEarly == v1alpha1.StartEarlyAuto {
 		recordStart(before, sp, now)
 		adoptSlowestStarts(sp, seen.pools)
@@ -73,7 +78,7 @@ func ComputeStatus(seen Observation, now time.Time) ctrl.Result {
 
 // nextChange returns the next transition, deadline, start of a window after an early start, or end of an override.
 func (o Observation) nextChange(now time.Time) time.Time {
-	times := []time.Time{o.state.Until, o.state.Opens}
+	times := []time.Time{o.state.Until, o.state.Opens, o.coverageChanges}
 	for _, override := range []*v1alpha1.ScheduleOverride{o.Override, o.SharedOverride} {
 		if override != nil {
 			times = append(times, override.Spec.Until.Time)
@@ -89,6 +94,14 @@ func (o Observation) nextChange(now time.Time) time.Time {
 		}
 	}
 	return requeue.Next(now, times...)
+}
+
+// activeOverride returns status.override.
+func (o Observation) activeOverride(now time.Time) *v1alpha1.ActiveOverride {
+	if !schedule.Overridden(o.state.Reason) {
+		return nil
+	}
+	return schedule.ActiveOverride(now, o.Override, o.SharedOverride)
 }
 
 // setScheduleStatus sets the ScheduleActive condition and the fields that describe the schedule.

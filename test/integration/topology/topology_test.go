@@ -139,6 +139,13 @@ var _ = Describe("The nodeTaints variable", func() {
 		Expect(conditions.GetMessage(machine("plain")(Default), v1alpha1.NodeTaintedCondition)).To(And(
 			ContainSubstring("variable nodeTaints of MachineDeployment plain[0].key"), ContainSubstring("reserved")))
 		Expect(taints("plain")(Default)).To(ConsistOf("team=a:NoSchedule"))
+
+		By("reporting it on the pool until it is corrected")
+		member := machine("plain")(Default)
+		md := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: member.Namespace, Name: member.Labels[clusterv1.MachineDeploymentNameLabel]}}
+		Eventually(expectations.Condition(ctx, env.Client, md, "ScheduleVerdict")).Should(Equal("False/InvalidTaints"))
+		edit(everywhere("team=a:NoSchedule"))
+		Eventually(expectations.Condition(ctx, env.Client, md, "ScheduleVerdict")).Should(BeEmpty())
 	})
 
 	It("is merged with a ScheduledMachine's taints, and a conflict is reported on both objects", expectations.Periodic, func() {

@@ -15,7 +15,7 @@ limitations under the License.
 */
 
 // Package status reports the status of ScheduledPools and manages their ScheduleOverrides. On a pool, it
-// stores only the startup times. Package scaling sets the size, because several schedules can apply to one pool.
+// stores only the startup times, and the verdict if there is no ScheduledPool. Package scaling sets the size, because several schedules can apply to one pool.
 package status
 
 import (
@@ -44,6 +44,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -105,6 +106,9 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledPool]{
 
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
+	if err := r.setupVariables(mgr, options); err != nil {
+		return err
+	}
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
 	users := handler.EnqueueRequestsFromMapFunc(index.ScheduledPoolsUsing(r.Client))
 	r.Nodes.Requests = r.requestsForNodesOf
@@ -149,9 +153,13 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	if stop, err := status.Paused(ctx, r.Client, seen.Cluster, sp); stop || err != nil {
-		r.startTimers.Delete(req.NamespacedName)
+	stop, err := status.Paused(ctx, r.Client, seen.Cluster, sp)
+	if err != nil {
 		return ctrl.Result{}, err
+	}
+	if stop {
+		r.startTimers.Delete(req.NamespacedName)
+		return r.reportPause(ctx, seen, now)
 	}
 	seen.ExcludeUnschedulable(ctx, r.WhyUnschedulable)
 	seen.ConfirmTaints(ctx, r.ReadNode)
@@ -172,4 +180,16 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		err = errors.Join(err, overrides.Reconcile(ctx, r.Client, o, sp, !o.Spec.Until.After(now)))
 	}
 	return result, errors.Join(err, r.recordStarts(ctx, seen, now))
+}
+
+// reportPause updates the verdicts of a paused ScheduledPool. The rest of its status stays as it was.
+func (r *Reconciler) reportPause(ctx context.Context, seen report.Observation, now time.Time) (ctrl.Result, error) {
+	sp := seen.ScheduledPool
+	if !conditions.IsTrue(sp, v1alpha1.PausedCondition) {
+		return ctrl.Result{}, nil
+	}
+	before := sp.DeepCopy()
+	next := report.ComputePausedStatus(seen, now)
+	owned := status.OwnedFields[*v1alpha1.ScheduledPool]{Copy: ownedStatus.Copy}
+	return ctrl.Result{RequeueAfter: requeue.After(now, next)}, status.Write(ctx, status.Writer{Client: r.Client}, owned, before, sp)
 }

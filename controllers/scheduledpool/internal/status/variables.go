@@ -1,0 +1,221 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package status
+
+import (
+	"context"
+	"errors"
+	"sync"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+)
+
+const variablesControllerName = "poolverdicts"
+
+// Set the ScheduleVerdict condition of a pool that has ClusterClass variables instead of a ScheduledPool.
+// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machinedeployments/status;machinepools/status,verbs=patch
+
+// variablesReconciler sets the ScheduleVerdict condition of the pools that no ScheduledPool reports on. A request names
+// a Cluster, because the variables are part of it.
+type variablesReconciler struct {
+	parent           *Reconciler
+	whyUnschedulable report.WhyUnschedulableFunc
+	// outcomes maps each Cluster to the running deadlines of its pools, which the condition cannot hold.
+	outcomes sync.Map
+}
+
+// poolOutcomes maps the kind and name of a pool to its outcome.
+type poolOutcomes map[string]*v1alpha1.Outcome
+
+func (r *Reconciler) setupVariables(mgr ctrl.Manager, options controller.Options) error {
+	nodes := &workload.Nodes{Clusters: r.Nodes.Clusters, NodeChanged: workload.SchedulabilityChanged()}
+	nodes.Clusters.Controller = variablesControllerName
+	nodes.Requests = func(cluster client.ObjectKey) handler.MapFunc {
+		return func(context.Context, client.Object) []reconcile.Request {
+			return []reconcile.Request{{NamespacedName: cluster}}
+		}
+	}
+	itself := func(_ context.Context, cluster client.Object) []reconcile.Request {
+		return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(cluster)}}
+	}
+	watches := ctrl.NewControllerManagedBy(mgr).
+		Named(variablesControllerName).
+		WithOptions(options).
+		For(&clusterv1.Cluster{}, builder.WithPredicates(predicate.Or[client.Object](index.ClusterLifecycle(), connectionChanged, predicate.GenerationChangedPredicate{}))).
+		Watches(&v1alpha1.Booking{}, bookings.EnqueueForCluster(itself), builder.WithPredicates(bookings.Changed())).
+		Watches(&clusterv1.MachineDeployment{}, enqueueClusterOfMember).
+		Watches(&clusterv1.MachinePool{}, enqueueClusterOfMember).
+		Watches(&clusterv1.Machine{}, enqueueClusterOfMember)
+	return nodes.Build(watches, &variablesReconciler{parent: r, whyUnschedulable: nodes.WhyUnschedulable}, itself, options.MaxConcurrentReconciles)
+}
+
+// enqueueClusterOfMember enqueues the Cluster of a pool or a Machine, after batchDelay.
+var enqueueClusterOfMember = handler.Funcs{
+	CreateFunc: func(_ context.Context, e event.CreateEvent, q queue) { enqueueClusterOf(e.Object, q) },
+	UpdateFunc: func(_ context.Context, e event.UpdateEvent, q queue) { enqueueClusterOf(e.ObjectNew, q) },
+	DeleteFunc: func(_ context.Context, e event.DeleteEvent, q queue) { enqueueClusterOf(e.Object, q) },
+}
+
+func enqueueClusterOf(member client.Object, q queue) {
+	name := member.GetLabels()[clusterv1.ClusterNameLabel]
+	if name != "" {
+		q.AddAfter(reconcile.Request{NamespacedName: client.ObjectKey{Namespace: member.GetNamespace(), Name: name}}, batchDelay)
+	}
+}
+
+// Reconcile updates the condition of each pool in the topology of one Cluster.
+func (r *variablesReconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	c := r.parent.Client
+	cluster, err := inputs.ReadCluster(ctx, c, req.Namespace, req.Name)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	if cluster == nil || !cluster.Spec.Topology.IsDefined() || !cluster.DeletionTimestamp.IsZero() {
+		r.outcomes.Delete(req.NamespacedName)
+		return ctrl.Result{}, nil
+	}
+	pools, err := r.poolsOf(ctx, cluster)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	now := r.parent.Clock.Now()
+	reader := report.Reader{
+		Evaluator: &pool.Evaluator{Reader: pool.Indexed(c), Now: now}, VariableEnabled: r.parent.VariableEnabled, WhyUnschedulable: r.whyUnschedulable,
+	}
+	stored, _ := r.outcomes.Load(req.NamespacedName)
+	previous, _ := stored.(poolOutcomes)
+	current := poolOutcomes{}
+	var result ctrl.Result
+	var errs []error
+	for _, p := range pools {
+		last, known := previous[p.String()]
+		if !known {
+			last = restoreOutcome(p)
+		}
+		current[p.String()] = last
+		var found report.VariableReport
+		if hasVariables(cluster, p) {
+			found, err = reader.ReadVariables(ctx, p, cluster, last)
+			if err != nil {
+				errs = append(errs, availability.Ignore(err))
+				continue
+			}
+		}
+		current[p.String()] = found.Outcome
+		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: requeue.After(now, found.NextChange)})
+		errs = append(errs, writeVerdict(ctx, c, p, found))
+	}
+	r.outcomes.Store(req.NamespacedName, current)
+	return result, errors.Join(errs...)
+}
+
+// poolsOf returns the pools of a Cluster that this manager reconciles. They share memory with the cache.
+func (r *variablesReconciler) poolsOf(ctx context.Context, cluster *clusterv1.Cluster) (all []pool.Pool, err error) {
+	deployments := &clusterv1.MachineDeploymentList{}
+	machinePools := &clusterv1.MachinePoolList{}
+	for _, list := range []client.ObjectList{deployments, machinePools} {
+		err := r.parent.Client.List(ctx, list, client.InNamespace(cluster.Namespace),
+			client.MatchingLabels{clusterv1.ClusterNameLabel: cluster.Name}, client.UnsafeDisableDeepCopy)
+		if availability.Ignore(err) != nil {
+			return nil, err
+		}
+	}
+	add := func(o client.Object) {
+		if index.Ours(o, r.parent.WatchFilterValue) && o.GetDeletionTimestamp().IsZero() {
+			all = append(all, pool.Of(o))
+		}
+	}
+	for i := range deployments.Items {
+		add(&deployments.Items[i])
+	}
+	for i := range machinePools.Items {
+		add(&machinePools.Items[i])
+	}
+	return all, nil
+}
+
+// hasVariables reports whether the schedule or the nodeTaints variable is set for a pool, even to an invalid value.
+func hasVariables(cluster *clusterv1.Cluster, p pool.Pool) bool {
+	ref, inTopology := variables.PoolOf(p.Object)
+	if !inTopology {
+		return false
+	}
+	_, hasTaints, taintsErr := variables.NodeTaintsOf(cluster, ref)
+	spec, scheduleErr := variables.ScheduleOf(cluster, ref)
+	return hasTaints || spec != nil || errors.Join(taintsErr, scheduleErr) != nil
+}
+
+// restoreOutcome keeps a missed deadline across a restart of the manager. It returns nil if the pool reports none.
+func restoreOutcome(p pool.Pool) *v1alpha1.Outcome {
+	c := conditions.Get(p, pool.ScheduleVerdictCondition)
+	if c == nil {
+		return nil
+	}
+	overdue := &v1alpha1.Deviation{Count: 1, Since: metav1.NewTime(c.LastTransitionTime.Add(-outcome.ProgressDeadline)), Overdue: true}
+	switch c.Reason {
+	case v1alpha1.NodeMissingReason:
+		return &v1alpha1.Outcome{MissingNodes: overdue}
+	case v1alpha1.HostNotDeletedReason:
+		return &v1alpha1.Outcome{UnwantedHosts: overdue}
+	}
+	return nil
+}
+
+// writeVerdict sets the condition, or removes it if there is nothing to report.
+func writeVerdict(ctx context.Context, c client.Client, p pool.Pool, found report.VariableReport) error {
+	if found.Reason == "" && !conditions.Has(p, pool.ScheduleVerdictCondition) {
+		return nil
+	}
+	updated := p.DeepCopyObject().(status.Object)
+	if found.Reason == "" {
+		conditions.Delete(updated, pool.ScheduleVerdictCondition)
+	} else {
+		status.Set(updated, pool.VerdictCondition(found.Finding))
+	}
+	owned := []string{pool.ScheduleVerdictCondition}
+	writer := status.Writer{Client: c}
+	mp, isMachinePool := p.Object.(*clusterv1.MachinePool)
+	if isMachinePool {
+		return status.Write(ctx, writer, status.OwnedFields[*clusterv1.MachinePool]{Conditions: owned}, mp, updated.(*clusterv1.MachinePool))
+	}
+	md := p.Object.(*clusterv1.MachineDeployment)
+	return status.Write(ctx, writer, status.OwnedFields[*clusterv1.MachineDeployment]{Conditions: owned}, md, updated.(*clusterv1.MachineDeployment))
+}

@@ -1,0 +1,123 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package health
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// JudgeObject returns the most important finding in the conditions of one of the provider's objects.
+func JudgeObject(o conditions.Getter, now time.Time) Finding {
+	switch o := o.(type) {
+	case *v1alpha1.ScheduledMachine:
+		return judgeScheduledMachine(o, now)
+	case *v1alpha1.ScheduledPool:
+		return judgeScheduledPool(o, now)
+	case *v1alpha1.SharedSchedule:
+		return judgeSharedSchedule(o, now)
+	case *v1alpha1.Booking:
+		return judgeBooking(o, now)
+	case *v1alpha1.AetherInstallation:
+		return judgeInstallation(o, now)
+	}
+	return Judge(o.GetConditions(), nil, now)
+}
+
+// ProgressEnds returns the time at which the progress that Ready reports has lasted too long, or zero if it has no limit.
+func ProgressEnds(o conditions.Getter) time.Time {
+	ready := readyOf(o)
+	rule := rules[ready.Reason]
+	if ready.Status == metav1.ConditionTrue || rule.Health != Progressing || rule.Delay == 0 {
+		return time.Time{}
+	}
+	return ready.LastTransitionTime.Add(rule.Delay)
+}
+
+// readyOf returns the Ready condition, or an empty one. The wait of a Booking for its start does not count toward its age.
+func readyOf(o conditions.Getter) metav1.Condition {
+	ready := ptr.Deref(conditions.Get(o, v1alpha1.ReadyCondition), metav1.Condition{})
+	b, isBooking := o.(*v1alpha1.Booking)
+	if isBooking && b.Spec.From.After(ready.LastTransitionTime.Time) {
+		ready.LastTransitionTime = b.Spec.From
+	}
+	return ready
+}
+
+func judgeScheduledMachine(sm *v1alpha1.ScheduledMachine, now time.Time) Finding {
+	f := Judge(sm.Status.Conditions, sm.Status.Outcome, now)
+	tainted := ptr.Deref(conditions.Get(sm, v1alpha1.NodeTaintedCondition), metav1.Condition{})
+	hasOutlivedCluster := f.Reason == v1alpha1.ClusterNotFoundReason && sm.Status.LastScheduledTime != nil
+	switch {
+	case hasOutlivedCluster:
+		f.Health = min(f.Health, Warning)
+	case conditions.IsTrue(sm, v1alpha1.PausedCondition):
+	case tainted.Reason == v1alpha1.ClusterUnreachableReason && !f.SurvivesOutage():
+		return Of(tainted.Reason, tainted.Message)
+	}
+	return f
+}
+
+func judgeScheduledPool(sp *v1alpha1.ScheduledPool, now time.Time) Finding {
+	f := Judge(sp.Status.Conditions, sp.Status.Outcome, now)
+	if HasOutlivedPools(sp) {
+		f.Health = min(f.Health, Warning)
+	}
+	return f
+}
+
+// HasOutlivedPools reports whether the manager has found that the Clusters of a ScheduledPool were deleted.
+func HasOutlivedPools(sp *v1alpha1.ScheduledPool) bool {
+	stalls := rules[conditions.GetReason(sp, v1alpha1.ReadyCondition)].Stalls
+	return stalls && sp.Status.LastMatchedCluster != "" && !conditions.Has(sp, v1alpha1.StalledCondition)
+}
+
+func judgeSharedSchedule(s *v1alpha1.SharedSchedule, now time.Time) Finding {
+	f := Judge(s.Status.Conditions, nil, now)
+	if f.Reason == v1alpha1.ExceptionsExpiredReason && ptr.Deref(s.Status.Users, 0) == 0 {
+		return Of(v1alpha1.ExceptionsUnusedReason, f.Message)
+	}
+	return f
+}
+
+func judgeBooking(b *v1alpha1.Booking, now time.Time) Finding {
+	ready := readyOf(b)
+	switch ready.Reason {
+	case "", v1alpha1.BookingUpcomingReason, v1alpha1.BookingEndedReason: // Ready is False, but no Node is wanted.
+		return Of(ready.Reason, ready.Message)
+	}
+	f := JudgeReady(ready, nil, now)
+	f.Health = min(f.Health, worstOfBooking)
+	return f
+}
+
+func judgeInstallation(i *v1alpha1.AetherInstallation, now time.Time) Finding {
+	if !WaitsForNodes(i) {
+		return Judge(i.Status.Conditions, nil, now)
+	}
+	return Judge(i.Status.Conditions, nil, readyOf(i).LastTransitionTime.Time)
+}
+
+// WaitsForNodes reports whether Aether cannot finish starting because its Cluster is asleep.
+func WaitsForNodes(i *v1alpha1.AetherInstallation) bool {
+	return conditions.GetReason(i, v1alpha1.ReadyCondition) == v1alpha1.StartingReason && ptr.Deref(i.Status.Agents.Desired, 1) == 0
+}

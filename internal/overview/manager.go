@@ -1,0 +1,102 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package overview
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	coordinationv1 "k8s.io/api/coordination/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
+)
+
+// managerNamespace is the namespace of a default installation.
+const managerNamespace = "caap5spot-system"
+
+var (
+	leaseKey      = client.ObjectKey{Namespace: managerNamespace, Name: "controller-leader-election-caap5spot"}
+	deploymentKey = client.ObjectKey{Namespace: managerNamespace, Name: "caap5spot-controller-manager"}
+)
+
+const stoppedManager = "No manager is running, so no schedule is applied: "
+
+// CheckManager makes the report unhealthy if the leader election Lease has expired or is missing. It reports nothing
+// that the user may not read. c must not answer from lists.
+func (r *Report) CheckManager(ctx context.Context, c client.Reader) {
+	r.Manager = r.describeManager(ctx, c)
+	r.Healthy = r.Healthy && r.Manager == ""
+}
+
+func (r *Report) describeManager(ctx context.Context, c client.Reader) string {
+	leases, err := readLeases(ctx, c)
+	if err != nil {
+		return ""
+	}
+	for _, lease := range leases {
+		renewed := lease.CreationTimestamp.Time
+		if lease.Spec.RenewTime != nil {
+			renewed = lease.Spec.RenewTime.Time
+		}
+		duration := time.Duration(ptr.Deref(lease.Spec.LeaseDurationSeconds, 0)) * time.Second
+		if r.At.Sub(renewed) > duration+diagnosis.Allowance {
+			return fmt.Sprintf("%sLease %s was last renewed at %s. Check the Pods in that namespace, or delete the Lease if no manager uses it",
+				stoppedManager, client.ObjectKeyFromObject(&lease), timezone.Format(renewed.In(r.At.Location())))
+		}
+	}
+	if len(leases) == 0 && r.expectsLease(ctx, c) {
+		return fmt.Sprintf("%sLease %s does not exist. Check the Pods of Deployment %s", stoppedManager, leaseKey, deploymentKey)
+	}
+	return ""
+}
+
+// readLeases returns the Leases of the managers in all namespaces, or else in the default one.
+func readLeases(ctx context.Context, c client.Reader) ([]coordinationv1.Lease, error) {
+	list := &coordinationv1.LeaseList{}
+	err := c.List(ctx, list, client.MatchingFields{"metadata.name": leaseKey.Name})
+	if !apierrors.IsForbidden(err) {
+		return list.Items, err
+	}
+	var lease coordinationv1.Lease
+	if err := c.Get(ctx, leaseKey, &lease); err != nil {
+		return nil, client.IgnoreNotFound(err)
+	}
+	return []coordinationv1.Lease{lease}, nil
+}
+
+// expectsLease reports whether a manager with leader election has had time to start. A program that embeds the
+// controllers has another Lease, or none.
+func (r *Report) expectsLease(ctx context.Context, c client.Reader) bool {
+	deployment := &appsv1.Deployment{}
+	if err := c.Get(ctx, deploymentKey, deployment); err != nil {
+		return false
+	}
+	elects := false
+	for _, container := range deployment.Spec.Template.Spec.Containers {
+		elects = elects || slices.Contains(container.Args, "--leader-elect")
+	}
+	// Without a status, nothing runs Deployments in this cluster, and the manager runs outside it.
+	isManaged := deployment.Status.ObservedGeneration > 0
+	return elects && isManaged && r.At.Sub(deployment.CreationTimestamp.Time) > diagnosis.Allowance
+}

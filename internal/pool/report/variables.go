@@ -1,0 +1,101 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package report
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
+)
+
+// taintFailures are the reasons of NodeTainted that do not end when a Node starts.
+var taintFailures = []string{v1alpha1.InvalidTaintsReason, v1alpha1.TaintOwnershipConflictReason, v1alpha1.PatchFailedReason}
+
+// observeTaintVariable reads the taints of the ClusterClass variable, and whether a Machine reports that they fail.
+func (p *observedPool) observeTaintVariable(ctx context.Context, c client.Reader, cluster *clusterv1.Cluster) error {
+	ref, inTopology := variables.PoolOf(p.Object)
+	if !inTopology {
+		return nil
+	}
+	taints, declared, invalid := variables.NodeTaintsOf(cluster, ref)
+	p.taints = taints
+	if !declared && invalid == nil {
+		return nil
+	}
+	machines, err := p.Machines(ctx, c)
+	var first string // The order of the Machines varies, and the message must not.
+	for i := range machines {
+		m := &machines[i]
+		tainted := conditions.Get(m, v1alpha1.NodeTaintedCondition)
+		fails := tainted != nil && tainted.Status == metav1.ConditionFalse && slices.Contains(taintFailures, tainted.Reason)
+		isFirst := first == "" || m.Name < first
+		if fails && isFirst && m.DeletionTimestamp.IsZero() {
+			first = m.Name
+			p.taintFailure = health.Of(tainted.Reason, "Machine "+m.Name+": "+tainted.Message)
+		}
+	}
+	return err
+}
+
+// VariableReport is the state of a pool that has ClusterClass variables instead of a ScheduledPool.
+type VariableReport struct {
+	// Finding is empty if there is nothing to report, or if a ScheduledPool reports it.
+	health.Finding
+	// Outcome holds the running deadlines.
+	Outcome *v1alpha1.Outcome
+	// NextChange is the next time at which the report can change without an event.
+	NextChange time.Time
+}
+
+// ReadVariables judges a pool by the same rules as the pools of a ScheduledPool. previous is the last outcome, or nil.
+func (r Reader) ReadVariables(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluster, previous *v1alpha1.Outcome) (VariableReport, error) {
+	observed, err := r.observe(ctx, p, cluster)
+	if err != nil {
+		return VariableReport{}, err
+	}
+	schedules := observed.decision.Schedules()
+	hasScheduledPool := slices.ContainsFunc(schedules, func(s pool.Source) bool { return s.Name != "" && !s.IsDisabled() })
+	hasVariable := slices.ContainsFunc(schedules, func(s pool.Source) bool { return s.Name == "" })
+	fault := health.JudgeFaults(p.GetConditions())
+	switch {
+	case hasScheduledPool:
+		return VariableReport{}, nil
+	case !hasVariable:
+		return VariableReport{Finding: observed.taintFailure}, nil
+	case len(observed.decision.Target.Sources) == 0: // The variable is disabled or invalid.
+		fault.Raise(observed.taintFailure)
+		return VariableReport{Finding: fault}, nil
+	}
+	observed, report := r.measureAlone(ctx, observed, previous)
+	return VariableReport{
+		Finding:    observed.judge(report, scheduleFacts{}),
+		Outcome:    report.Outcome,
+		NextChange: requeue.Next(r.Evaluator.Now, observed.decision.Until(), outcome.NextDeadline(report.Outcome)),
+	}, nil
+}

@@ -1,0 +1,154 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package report
+
+import (
+	"fmt"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// scheduleFacts holds what a ScheduledPool contributes to the verdict on each of its pools.
+type scheduleFacts struct {
+	name     string
+	disabled bool
+	// overdueReason is the reason of Ready if that is progress which has lasted too long, and otherwise "".
+	overdueReason string
+	// coverage is the finding about exceptions that run out. It is usually empty.
+	coverage health.Finding
+}
+
+// scheduleFacts reads the conditions from before this reconcile. Their times are on the real clock.
+func (o Observation) scheduleFacts() scheduleFacts {
+	sp := o.ScheduledPool
+	facts := scheduleFacts{name: sp.Name, disabled: o.state.Reason == v1alpha1.DisabledReason}
+	end := health.ProgressEnds(sp)
+	if !end.IsZero() && !time.Now().Before(end) {
+		facts.overdueReason = conditions.GetReason(sp, v1alpha1.ReadyCondition)
+	}
+	if o.coverage != nil {
+		facts.coverage = health.Of(o.coverage.Reason, o.coverage.Message)
+	}
+	return facts
+}
+
+// withVerdict adds the verdict and the sizes to the report about the pool.
+func (p observedPool) withVerdict(report v1alpha1.PoolStatus, from scheduleFacts) v1alpha1.PoolStatus {
+	report.Verdict = status.VerdictOf(p.judge(report, from))
+	if report.Verdict.Message == status.Shorten(report.Message, maxPoolMessageBytes) {
+		report.Verdict.Message = ""
+	}
+	report.PoolSizes = p.sizes(from.name)
+	return report
+}
+
+// judge returns the most important fact about the pool. It depends only on its arguments.
+func (p observedPool) judge(report v1alpha1.PoolStatus, from scheduleFacts) health.Finding {
+	ready := metav1.Condition{Status: report.Ready, Reason: report.Reason, Message: report.Message}
+	var age time.Duration
+	if report.Reason == from.overdueReason {
+		age = health.RuleOf(report.Reason).Delay
+	}
+	f := health.JudgeReady(ready, report.Outcome, ready.LastTransitionTime.Add(age))
+	if from.disabled { // Other schedules, if any, answer for the pool.
+		return f
+	}
+	if report.NodesWithoutMachine > 0 {
+		f.Raise(health.Of(v1alpha1.NodeWithoutMachineReason, p.describeNodesWithoutMachine(report.NodesWithoutMachine)))
+	}
+	excess := p.decision.DescribeExcess(p.GetNamespace())
+	if excess != "" {
+		f.Raise(health.Of(v1alpha1.PoolAboveSizeReason, excess))
+	}
+	if p.isPaused() {
+		if p.decision.IsBehind(p.ReadyNodes, p.Surplus > 0) {
+			f = health.OfPause(p.pause+", which delays a start or a stop", true)
+		}
+		f.Raise(health.OfPause("The pool keeps its size: "+p.pause, false))
+	}
+	f.Raise(health.JudgeFaults(p.GetConditions()))
+	f.Raise(p.taintFailure)
+	f.Raise(from.coverage)
+	if p.unreachable && !f.SurvivesOutage() {
+		return health.Of(v1alpha1.ClusterUnreachableReason, capi.DescribeOutage(p.ClusterKey().String()))
+	}
+	return f
+}
+
+func (p observedPool) describeNodesWithoutMachine(count int32) string {
+	nodes := fmt.Sprint(count, " Nodes")
+	if len(p.withoutMachine) > 0 {
+		nodes = status.JoinTruncated(p.withoutMachine)
+	}
+	return "These Nodes have no Machine, so their hosts keep running: " + nodes + ". Drain them, and delete the hosts and the Nodes"
+}
+
+// sizes returns the sizes for the report of the named ScheduledPool.
+func (p observedPool) sizes(name string) v1alpha1.PoolSizes {
+	d := p.decision
+	current := p.Size()
+	sizes := v1alpha1.PoolSizes{Size: pool.Range(current.Min, current.Max).String()}
+	if len(d.Target.Sources) == 0 || p.keepsSize {
+		return sizes
+	}
+	if !d.Waiting && d.Obstacle == nil {
+		sizes.Size = pool.Range(d.Wanted.Min, d.Wanted.Max).String()
+	}
+	next, at := d.NextSize()
+	if !at.IsZero() {
+		sizes.NextSize = next.String()
+		sizes.NextSizeTime = metav1.NewTime(at.UTC())
+	}
+	booked, canBeBooked := d.BookedSize(name)
+	if canBeBooked {
+		sizes.BookedSize = booked.String()
+	}
+	return sizes
+}
+
+// ComputePausedStatus updates only the verdicts and sizes of a paused ScheduledPool, so that they show whether the pause
+// delays a start or a stop. It returns the next time at which that can change without an event.
+func ComputePausedStatus(seen Observation, now time.Time) time.Time {
+	st := &seen.ScheduledPool.Status
+	facts := seen.scheduleFacts()
+	facts.overdueReason = ""
+	current := map[string]observedPool{}
+	for _, p := range seen.pools {
+		current[p.String()] = p
+	}
+	update := func(reports []v1alpha1.PoolStatus) []v1alpha1.PoolStatus {
+		for i, report := range reports {
+			p, found := current[report.Kind+" "+report.Name]
+			if found {
+				reports[i] = p.withVerdict(report, facts)
+			}
+		}
+		return reports
+	}
+	st.PoolStatuses = update(st.PoolStatuses)
+	st.OmittedPoolGroups = groupPools(update(ungroupPools(st.OmittedPoolGroups)))
+	st.Override = seen.activeOverride(now)
+	return seen.nextChange(now)
+}

@@ -1,0 +1,87 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package status
+
+import (
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/utils/lru"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+)
+
+// A program that embeds the controllers can have the CRDs of an earlier release, which drop the verdict and the fields
+// that came with it. Every reconcile would send them again.
+
+// maxPrunedObjects is more than a management cluster holds.
+const maxPrunedObjects = 100_000
+
+// pruned holds the UIDs of the objects whose last write came back without a verdict. Each other change still sends the
+// verdict, so an upgrade of the CRDs needs no restart.
+var pruned = lru.New(maxPrunedObjects)
+
+// notePruning takes the object that the API server returned for a write with a verdict.
+func notePruning(written Object) {
+	if health.Stored(written).Severity == "" {
+		pruned.Add(written.GetUID(), nil)
+	} else {
+		pruned.Remove(written.GetUID())
+	}
+}
+
+func isPruned(o Object) bool {
+	_, found := pruned.Get(o.GetUID())
+	return found
+}
+
+func hasVerdict(o Object) bool {
+	v := health.Stored(o)
+	return v != nil && v.Severity != ""
+}
+
+// Differs reports whether writing the updated object would change the stored one.
+func Differs(stored, updated Object) bool {
+	if isPruned(stored) && !hasVerdict(stored) {
+		updated = withoutPrunedFields(updated)
+	}
+	return !equality.Semantic.DeepEqual(stored, updated)
+}
+
+func withoutPrunedFields(o Object) Object {
+	o = o.DeepCopyObject().(Object)
+	*health.Stored(o) = v1alpha1.Verdict{}
+	switch o := o.(type) {
+	case *v1alpha1.ScheduledMachine:
+		o.Status.NextSize = ""
+		o.Status.Override = nil
+	case *v1alpha1.ScheduledPool:
+		o.Status.Override = nil
+		for i := range o.Status.PoolStatuses {
+			o.Status.PoolStatuses[i].Verdict = v1alpha1.Verdict{}
+			o.Status.PoolStatuses[i].PoolSizes = v1alpha1.PoolSizes{}
+		}
+		for i := range o.Status.OmittedPoolGroups {
+			o.Status.OmittedPoolGroups[i].Verdict = v1alpha1.Verdict{}
+			o.Status.OmittedPoolGroups[i].PoolSizes = v1alpha1.PoolSizes{}
+		}
+	case *v1alpha1.NodeGate:
+		for i := range o.Status.ClusterStatuses {
+			o.Status.ClusterStatuses[i].Verdict = v1alpha1.Verdict{}
+		}
+	}
+	return o
+}

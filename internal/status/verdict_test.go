@@ -1,0 +1,114 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package status
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+)
+
+var wholeStatus = OwnedFields[*v1alpha1.ScheduledMachine]{Copy: func(from, to *v1alpha1.ScheduledMachine) { to.Status = *from.Status.DeepCopy() }}
+
+func withCondition(sm *v1alpha1.ScheduledMachine, conditionType string, is metav1.ConditionStatus, reason string) *v1alpha1.ScheduledMachine {
+	sm = sm.DeepCopy()
+	conditions.Set(sm, metav1.Condition{Type: conditionType, Status: is, Reason: reason})
+	return sm
+}
+
+func TestWritePublishesAVerdictThatOnlyItsOwnConditionsConfirm(t *testing.T) {
+	g := NewWithT(t)
+	c, _, read := setUp(t)
+	sm := withCondition(read, v1alpha1.ReadyCondition, metav1.ConditionFalse, v1alpha1.NodeMissingReason)
+	g.Expect(Write(t.Context(), Writer{Client: c}, wholeStatus, read, sm)).To(Succeed())
+	f, published := health.Published(sm)
+	g.Expect(published).To(BeTrue())
+	g.Expect(f).To(Equal(health.Problem.Because(v1alpha1.NodeMissingReason, "")))
+
+	afterRollback := withCondition(sm, v1alpha1.ReadyCondition, metav1.ConditionTrue, v1alpha1.MachineReadyReason)
+	f, published = health.Read(afterRollback, time.Now())
+	g.Expect(published).To(BeFalse())
+	g.Expect(f.Health).To(Equal(health.OK))
+}
+
+func TestWriteDoesNotRepeatFieldsThatTheCRDDrops(t *testing.T) {
+	g := NewWithT(t)
+	stored, writes, read := setUp(t)
+	t.Cleanup(pruned.Clear)
+	drops := true
+	c := interceptor.NewClient(stored.(client.WithWatch), interceptor.Funcs{
+		SubResourcePatch: func(ctx context.Context, c client.Client, sub string, o client.Object, p client.Patch, opts ...client.SubResourcePatchOption) error {
+			if drops {
+				sm := o.(*v1alpha1.ScheduledMachine)
+				sm.Status.Verdict = v1alpha1.Verdict{}
+				sm.Status.NextSize = ""
+			}
+			return c.SubResource(sub).Patch(ctx, o, p, opts...)
+		},
+	})
+	reconcile := func(reason string) {
+		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(read), read)).To(Succeed())
+		sm := withCondition(read, v1alpha1.ReadyCondition, metav1.ConditionTrue, reason)
+		sm.Status.NextSize = "1"
+		g.Expect(Write(t.Context(), Writer{Client: c}, wholeStatus, read, sm)).To(Succeed())
+	}
+	for range 3 {
+		reconcile(v1alpha1.OutOfWindowReason)
+	}
+	g.Expect(*writes).To(Equal(1))
+
+	drops = false
+	reconcile(v1alpha1.MachineReadyReason)
+	reconcile(v1alpha1.MachineReadyReason)
+	g.Expect(*writes).To(Equal(2))
+	g.Expect(read.Status.Verdict.Severity).To(Equal(v1alpha1.SeverityOK))
+}
+
+func TestPublishPauseKeepsADelayUntilItEnds(t *testing.T) {
+	g := NewWithT(t)
+	c, _, read := setUp(t)
+	sm := withCondition(read, v1alpha1.ReadyCondition, metav1.ConditionTrue, v1alpha1.MachineReadyReason)
+	sm = withCondition(sm, v1alpha1.PausedCondition, metav1.ConditionTrue, "Paused")
+	g.Expect(Write(t.Context(), Writer{Client: c}, wholeStatus, read, sm)).To(Succeed())
+	for _, step := range []struct {
+		delays bool
+		want   v1alpha1.Severity
+	}{{true, v1alpha1.SeverityProblem}, {false, v1alpha1.SeverityWarning}} {
+		g.Expect(PublishPause(t.Context(), c, sm, step.delays)).To(Succeed())
+		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(sm), sm)).To(Succeed())
+		Publish(sm, time.Now())
+		g.Expect(sm.Status.Verdict.Severity).To(Equal(step.want))
+	}
+}
+
+func TestRequeueForVerdictWaitsForTheEndOfProgress(t *testing.T) {
+	g := NewWithT(t)
+	sm := withCondition(&v1alpha1.ScheduledMachine{}, v1alpha1.ReadyCondition, metav1.ConditionFalse, v1alpha1.MachineDeletingReason)
+	delay := RequeueForVerdict(sm).RequeueAfter
+	g.Expect(delay).To(BeNumerically("~", 20*time.Minute, time.Minute))
+	Publish(sm, time.Now().Add(delay))
+	g.Expect(sm.Status.Verdict.Severity).To(Equal(v1alpha1.SeverityProblem))
+}
