@@ -45,9 +45,11 @@ func (o *observed) riskCondition(ctx context.Context, l *lookups, rolloutWarning
 		infrastructure = l.infrastructure(ctx, o.pool)
 	}
 	lastingSkew, passingSkew := o.versionRisks(ctx, l)
+	noCapacity, unknownCapacity := o.capacityRisks(ctx, l)
 	return combineRisks([]risk{
 		{pool.NoSizeToRestoreReason, o.savedSizeRisk()},
 		{pool.PoolTemplateMissingReason, o.templateRisk()},
+		{pool.ScaleFromZeroReason, noCapacity},
 		{pool.PoolVersionSkewReason, lastingSkew},
 		{pool.RolloutGatedReason, rolloutWarning},
 
@@ -61,7 +63,7 @@ func (o *observed) riskCondition(ctx context.Context, l *lookups, rolloutWarning
 		{pool.NoDrainTimeoutReason, o.drainRisk()},
 		{pool.NoticeIncompleteReason, o.noticeRisk()},
 		{pool.NoticeTooLongReason, o.scheduled.WholeWindowWarning()},
-		{pool.ScaleFromZeroReason, o.scaleFromZeroRisk(ctx, l)},
+		{pool.CapacityUnknownReason, unknownCapacity},
 	})
 }
 
@@ -173,10 +175,16 @@ func (o *observed) needsCapacity() bool {
 	return inside.Min == 0 && inside.Max > 0 && (all[capacityPrefix+"cpu"] == "" || all[capacityPrefix+"memory"] == "")
 }
 
-func (o *observed) scaleFromZeroRisk(ctx context.Context, l *lookups) string {
+// capacityRisks describes capacity data that the autoscaler lacks, or may lack because the template cannot be read.
+func (o *observed) capacityRisks(ctx context.Context, l *lookups) (missing, unknown string) {
 	if !o.needsCapacity() || l.reportsCapacity(ctx, o.pool) {
-		return ""
+		return "", ""
 	}
-	return fmt.Sprintf("The window opens with 0 replicas, so the cluster-autoscaler creates the first Node and must not run on this pool. "+
+	message := fmt.Sprintf("The window opens with 0 replicas, so the cluster-autoscaler creates the first Node and must not run on this pool. "+
 		"It also needs the capacity of a Node: add the annotations %[1]scpu and %[1]smemory", capacityPrefix)
+	readFailed := l != nil && l.infrastructure(ctx, o.pool) == nil
+	if readFailed {
+		return "", message + ", unless the infrastructure template reports it. The manager cannot read that template"
+	}
+	return message, ""
 }

@@ -129,6 +129,7 @@ func TestRiskConditionWarnsAboutAnEmptyHibernatingPoolUnlessItsTemplateReportsCa
 	template.SetName("large")
 	f.settle()
 	g.Expect(f.observe().riskCondition(t.Context(), lookupsOf(template), "")).To(HaveField("Reason", pool.ScaleFromZeroReason))
+	g.Expect(f.observe().riskCondition(t.Context(), lookupsOf(&corev1.Pod{}), "")).To(HaveField("Reason", pool.CapacityUnknownReason), "the template cannot be read")
 	template.Object["status"] = map[string]any{"capacity": map[string]any{"cpu": "4", "memory": "8Gi"}}
 	g.Expect(f.observe().riskCondition(t.Context(), lookupsOf(template), "")).To(BeNil())
 }
