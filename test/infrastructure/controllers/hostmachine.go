@@ -29,6 +29,7 @@ import (
 	bootstrapv1 "sigs.k8s.io/cluster-api/api/bootstrap/kubeadm/v1beta2"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/cluster-api/util/secret"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -96,6 +97,9 @@ func (r *HostMachine) Reconcile(ctx context.Context, req ctrl.Request) (result c
 	if paused(cluster, hostMachine) {
 		return ctrl.Result{}, writeStatus(ctx, r.Client, before, hostMachine)
 	}
+	if reportFault(hostMachine) {
+		return ctrl.Result{}, writeStatus(ctx, r.Client, before, hostMachine)
+	}
 	if !hostMachine.DeletionTimestamp.IsZero() {
 		return ctrl.Result{}, r.remove(ctx, cluster, machine, hostMachine)
 	}
@@ -111,6 +115,23 @@ func (r *HostMachine) Reconcile(ctx context.Context, req ctrl.Request) (result c
 	}
 	before, again, err := r.ensure(ctx, cluster, machine, hostMachine, before)
 	return ctrl.Result{RequeueAfter: again}, errors.Join(err, writeStatus(ctx, r.Client, before, hostMachine))
+}
+
+// reportFault updates the InstanceReady condition, and reports whether a fault blocks the start or the deletion.
+func reportFault(hostMachine *infrav1.HostMachine) bool {
+	faults := hostMachine.Spec.Simulated
+	isDeleting := !hostMachine.DeletionTimestamp.IsZero()
+	switch {
+	case isDeleting && faults.DeletionError != "":
+		setCondition(hostMachine, infrav1.InstanceReadyCondition, false, infrav1.DeletingFailedReason, faults.DeletionError)
+	case !isDeleting && faults.StartError != "" && hostMachine.Spec.ProviderID == "":
+		setCondition(hostMachine, infrav1.InstanceReadyCondition, false, infrav1.InstanceProvisionFailedReason, faults.StartError)
+	default:
+		conditions.Delete(hostMachine, infrav1.InstanceReadyCondition)
+		return false
+	}
+	setCondition(hostMachine, clusterv1.ReadyCondition, false, clusterv1.NotReadyReason, "0 of 2 completed")
+	return true
 }
 
 // unsaid is how long a new HostMachine may wait without saying so. Cluster API mirrors

@@ -114,6 +114,7 @@ func (b *Backend) keep(m *backend.Machine, made *settings) (status backend.Statu
 	case present.name != m.Name:
 		return status, false, fmt.Errorf("spec.simulated.nodeName: the name %s belongs to the Node of HostMachine %s; choose another one", node, present.name)
 	default:
+		b.owners[m.Name] = present // A survivor had no owner.
 		before := present.settings.Load()
 		after := before.following(m)
 		if !reflect.DeepEqual(before, after) {
@@ -138,6 +139,12 @@ func (b *Backend) Remove(ctx context.Context, m backend.Machine, fate backend.No
 	switch {
 	case leaving != nil && leaving.name == m.Name && leaving.settings.Load().uid == m.UID:
 		delete(b.owners, m.Name)
+		if m.Spec.Simulated.Survives != "" {
+			leaving.settings.Store(leaving.settings.Load().surviving(m.Spec.Simulated.Survives))
+			f.queue.Add(item{node: node})
+			b.mu.Unlock()
+			return nil
+		}
 	case leaving != nil:
 		// The Node is another HostMachine's by now.
 		b.mu.Unlock()

@@ -87,6 +87,8 @@ func (m *machine) step(ctx context.Context, log logr.Logger) time.Duration {
 		}
 		err := m.act(ctx, what)
 		switch {
+		case errors.Is(err, errNodeGone) && m.settings.Load().survivor:
+			m.life = life{}
 		case errors.Is(err, errNodeGone):
 			log.Info("The Node went although its machine did not, as by kubectl delete", "Node", m.node)
 			m.life.deleted = true

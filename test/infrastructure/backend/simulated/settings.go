@@ -24,6 +24,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/backend"
 )
 
@@ -36,6 +37,8 @@ type settings struct {
 	version    string
 	taints     []corev1.Taint
 	labels     map[string]string
+	// survivor is true while the machine has no HostMachine. It then registers again if its Node is deleted.
+	survivor bool
 
 	joinAfter, readyAfter, heartbeatInterval time.Duration
 }
@@ -62,11 +65,23 @@ func settingsOf(m *backend.Machine, data []byte) (*settings, error) {
 func (s *settings) following(m *backend.Machine) *settings {
 	next := *s
 	next.uid = m.UID
+	next.survivor = false
 	next.joinAfter = duration(m.Spec.Simulated.JoinAfter, 0)
 	next.readyAfter = duration(m.Spec.Simulated.ReadyAfter, 0)
 	next.heartbeatInterval = duration(m.Spec.Simulated.HeartbeatInterval, 0)
 	if next.heartbeatInterval == 0 {
 		next.heartbeatInterval = defaultHeartbeatInterval
+	}
+	return &next
+}
+
+// surviving returns the settings of a machine that outlives its HostMachine.
+func (s *settings) surviving(how infrav1.Survival) *settings {
+	next := *s
+	next.survivor = true
+	next.heartbeatInterval = time.Second // A heartbeat shows that the Node was deleted.
+	if how == infrav1.SurvivesWithoutProviderID {
+		next.providerID = ""
 	}
 	return &next
 }

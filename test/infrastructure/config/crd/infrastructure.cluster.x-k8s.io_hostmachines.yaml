@@ -80,6 +80,12 @@ spec:
                 description: simulated holds the settings of the backend simulated.
                 minProperties: 1
                 properties:
+                  deletionError:
+                    description: deletionError keeps the host and the finalizer while
+                      it is set. Only the condition InstanceReady reports it.
+                    maxLength: 4096
+                    minLength: 1
+                    type: string
                   heartbeatInterval:
                     description: heartbeatInterval is the time between two heartbeats
                       of the Node, by default 10s.
@@ -102,6 +108,20 @@ spec:
                       readyAfter is the time from the Node's appearance until it turns Ready, by
                       default none.
                     pattern: ^0$|^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                    type: string
+                  startError:
+                    description: startError keeps the host from being created while
+                      it is set. Only the condition InstanceReady reports it.
+                    maxLength: 4096
+                    minLength: 1
+                    type: string
+                  survives:
+                    description: |-
+                      survives keeps the host running after the HostMachine is deleted. The host registers its Node again, until
+                      another HostMachine of the same name takes it over.
+                    enum:
+                    - WithProviderID
+                    - WithoutProviderID
                     type: string
                 type: object
             type: object
@@ -142,7 +162,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               conditions:
-                description: conditions are Ready and Paused.
+                description: conditions are Ready, Paused and, during a fault, InstanceReady.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.

@@ -115,6 +115,13 @@ spec:
                         description: simulated holds the settings of the backend simulated.
                         minProperties: 1
                         properties:
+                          deletionError:
+                            description: deletionError keeps the host and the finalizer
+                              while it is set. Only the condition InstanceReady reports
+                              it.
+                            maxLength: 4096
+                            minLength: 1
+                            type: string
                           heartbeatInterval:
                             description: heartbeatInterval is the time between two
                               heartbeats of the Node, by default 10s.
@@ -137,6 +144,21 @@ spec:
                               readyAfter is the time from the Node's appearance until it turns Ready, by
                               default none.
                             pattern: ^0$|^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
+                            type: string
+                          startError:
+                            description: startError keeps the host from being created
+                              while it is set. Only the condition InstanceReady reports
+                              it.
+                            maxLength: 4096
+                            minLength: 1
+                            type: string
+                          survives:
+                            description: |-
+                              survives keeps the host running after the HostMachine is deleted. The host registers its Node again, until
+                              another HostMachine of the same name takes it over.
+                            enum:
+                            - WithProviderID
+                            - WithoutProviderID
                             type: string
                         type: object
                     type: object

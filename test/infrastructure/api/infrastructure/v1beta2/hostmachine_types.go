@@ -40,6 +40,28 @@ const (
 	BootstrapFailedReason = "BootstrapFailed"
 )
 
+// InstanceReadyCondition holds the error of a fault. As with the AWS provider, Ready does not repeat it.
+const InstanceReadyCondition = "InstanceReady"
+
+// Reasons of a HostMachine's InstanceReady condition.
+const (
+	// InstanceProvisionFailedReason reports spec.simulated.startError.
+	InstanceProvisionFailedReason = "InstanceProvisionFailed"
+	// DeletingFailedReason reports spec.simulated.deletionError.
+	DeletingFailedReason = "DeletingFailed"
+)
+
+// Survival specifies how a host registers again after its Machine was deleted.
+// +kubebuilder:validation:Enum=WithProviderID;WithoutProviderID
+type Survival string
+
+const (
+	// SurvivesWithProviderID is a kubelet that knows its provider ID.
+	SurvivesWithProviderID Survival = "WithProviderID"
+	// SurvivesWithoutProviderID is a kubelet whose Node got its provider ID from a controller.
+	SurvivesWithoutProviderID Survival = "WithoutProviderID"
+)
+
 // BackendType says what a HostMachine's machine is.
 // +kubebuilder:validation:Enum=simulated;kubelet
 type BackendType string
@@ -101,11 +123,28 @@ type SimulatedMachine struct {
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Pattern=`^0$|^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$`
 	HeartbeatInterval *metav1.Duration `json:"heartbeatInterval,omitempty"`
+
+	// startError keeps the host from being created while it is set. Only the condition InstanceReady reports it.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=4096
+	StartError string `json:"startError,omitempty"`
+
+	// deletionError keeps the host and the finalizer while it is set. Only the condition InstanceReady reports it.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=4096
+	DeletionError string `json:"deletionError,omitempty"`
+
+	// survives keeps the host running after the HostMachine is deleted. The host registers its Node again, until
+	// another HostMachine of the same name takes it over.
+	// +optional
+	Survives Survival `json:"survives,omitempty"`
 }
 
 // HostMachineStatus is what Cluster API reads of a HostMachine.
 type HostMachineStatus struct {
-	// conditions are Ready and Paused.
+	// conditions are Ready, Paused and, during a fault, InstanceReady.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
