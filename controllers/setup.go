@@ -47,6 +47,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/aetherinstallation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/booking"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/fleet"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/remotemachines"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/machine"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodegate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodetaints"
@@ -194,6 +195,9 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		{"heldnodes", lightConcurrency, &machine.HeldNodesReconciler{
 			Client: mgr.GetClient(), Clusters: clusterCache, Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
 			TopologyTaints: feature.Gates.Enabled(feature.TopologyTaints),
+		}},
+		{remotemachines.ControllerName, lightConcurrency, &remotemachines.Reconciler{
+			Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
 		}},
 		{"gatedmachines", lightConcurrency, &machine.GatedReconciler{
 			Status: status.Writer{Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Cache: statusCache},

@@ -39,8 +39,8 @@ type layer struct{ name, pattern string }
 var layers = []layer{
 	{"API and basics", `api/.*|config|internal/(aether(/names)?|capi|criconfig|events|feature|fields|lateness|memlimit|memo|money|parent|queue|requeue|retry|throttle|timezone|version|webpage)`},
 	{"rules", `internal/(gate(/.*)?|health|outcome|schedule|taints|variables)`},
-	{"cluster access", `internal/(access|availability|overrides|policies|prerequisites|schedule/(bookings|inputs)|status|workload(/.*)?)`},
-	{"shared features", `internal/(bookings/targets|diagnosis|index|nodes|overview|pool(/.*)?|shutdown)`},
+	{"cluster access", `internal/(access|availability|k0smotron|overrides|policies|prerequisites|schedule/(bookings|inputs)|status|stuck|workload(/.*)?)`},
+	{"shared features", `internal/(bookings/targets|diagnosis|index|leftbehind|nodes|overview|pool(/.*)?|shutdown)`},
 	{"Aether's components", `agent(/.*)?`},
 	{"controllers", `(controllers|exp)/.*`},
 	{"controller setup", `controllers`},

@@ -187,6 +187,19 @@ rules:
   verbs:
   - get
 - apiGroups:
+  - infrastructure.cluster.x-k8s.io
+  resources:
+  - pooledremotemachines
+  verbs:
+  - list
+- apiGroups:
+  - infrastructure.cluster.x-k8s.io
+  resources:
+  - remotemachines
+  verbs:
+  - get
+  - patch
+- apiGroups:
   - runtime.cluster.x-k8s.io
   resourceNames:
   - 5spot

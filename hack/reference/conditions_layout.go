@@ -105,7 +105,7 @@ var conditionSections = []section{{
 	id:    "Reasons of Events on a ScheduledMachine",
 	block: "MachineCreatedEvent",
 	omit:  []string{"TargetNotFoundEvent"},
-	add:   []string{"MachineReplacedEvent", "DrainTimedOutEvent"},
+	add:   []string{"MachineReplacedEvent", "DrainTimedOutEvent", "remotemachines.FinalizerRemovedEvent"},
 }, {
 	text: "## ScheduledPool\n\n" +
 		"A ScheduledPool has the conditions `Ready`, `Stalled`, `Paused` and [`ScheduleActive`](#scheduleactive), and repeats the\n" +
@@ -228,7 +228,7 @@ var conditionSections = []section{{
 		"The manager also emits `ScaledBySchedule` and `AutoscalerTaintsFailed` for MachinePools.",
 	id:    "Reasons of ReplicasScheduled and of Events on a MachineDeployment",
 	block: "pool.ScaledEvent",
-	add:   []string{"DrainTimedOutEvent", "pooltaints.AutoscalerTaintsFailedEvent"},
+	add:   []string{"DrainTimedOutEvent", "pooltaints.AutoscalerTaintsFailedEvent", "remotemachines.FinalizerRemovedEvent"},
 }, {
 	text: "## ExtensionConfig\n\n" +
 		"The manager emits these Events for the ExtensionConfig `5spot`.",

@@ -88,6 +88,7 @@ var _ = Describe("A ScheduledMachine with a RemoteMachine", Ordered, ContinueOnF
 	BeforeAll(func() {
 		installKind(group, "RemoteMachine")
 		installKind(group, "RemoteMachineTemplate")
+		installKind(group, "PooledRemoteMachine")
 		secret("ssh")
 	})
 
@@ -115,29 +116,36 @@ var _ = Describe("A ScheduledMachine with a RemoteMachine", Ordered, ContinueOnF
 		waitForPhase(night, v1alpha1.PhaseActive)
 	})
 
-	It("keeps a Machine without a host for the next window, and deletes it if it gets a host before then", func() {
-		sm := create("empty-host-pool", remote(`{"pool": "empty"}`))
+	It("ends the deletion of a Machine that never got a host from its pool", func() {
+		stopped := create("empty-host-pool", remote(`{"pool": "empty"}`))
+		switchedOff := create("killed-without-host", remote(`{"pool": "empty"}`))
+		addFinalizer(stopped)
+		addFinalizer(switchedOff)
+		override := stop(stopped)
+		edit(switchedOff, killed(true))
+		for _, sm := range []*v1alpha1.ScheduledMachine{stopped, switchedOff} {
+			Eventually(events(sm, "FinalizerRemoved")).Should(ConsistOf(ContainSubstring("never got a host")))
+			Eventually(expectations.Gone(ctx, env.Client, named[clusterv1.Machine](sm))).Should(BeTrue())
+		}
+		Expect(env.Client.Delete(ctx, override)).To(Succeed())
+		waitForPhase(stopped, v1alpha1.PhaseActive)
+	})
+
+	It("keeps a Machine without an SSH key for the next window, and deletes it if it gets a key before then", func() {
+		sm := create("no-ssh-key", remote(`{"address": "192.0.2.12"}`))
 		addFinalizer(sm)
-		Eventually(message(sm, machineReady)).Should(ContainSubstring("check that pool empty has a free host"))
 		override := stop(sm)
 		Eventually(condition(sm, machineReady)).Should(Equal("False/DeletionDeferred"))
-		Eventually(events(sm, v1alpha1.DeletionDeferredReason)).Should(ContainElement(ContainSubstring("check that pool empty has a free host")))
+		Eventually(events(sm, v1alpha1.DeletionDeferredReason)).Should(ContainElement(ContainSubstring("has no SSH key")))
 		Expect(env.Client.Delete(ctx, override)).To(Succeed())
 		waitForPhase(sm, v1alpha1.PhaseActive)
 
 		stop(sm)
 		Eventually(condition(sm, machineReady)).Should(Equal("False/DeletionDeferred"))
 		now.Jump(minutes(now.Now(), 120))
-		patch(sm, `{"spec": {"address": "192.0.2.12", "sshKeyRef": {"name": "ssh"}}}`)
+		patch(sm, `{"spec": {"sshKeyRef": {"name": "ssh"}}}`)
 		Eventually(condition(sm, machineReady)).Should(Equal("False/Deleting"))
 		Expect(condition(sm, v1alpha1.ReadyCondition)(Default)).To(Equal("True/ShuttingDown"))
-	})
-
-	It("gives the remedy at once if killSwitch starts a deletion that cannot end", func() {
-		sm := create("killed-without-host", remote(`{"pool": "empty"}`))
-		addFinalizer(sm)
-		edit(sm, killed(true))
-		Eventually(message(sm, machineReady)).Should(And(ContainSubstring("its provider cannot delete it"), ContainSubstring("kubectl patch remotemachine")))
 	})
 
 	It("neither creates nor replaces a Machine whose SSH Secret is missing", func() {

@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/k0smotron"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -154,10 +155,10 @@ func (r Client) FindObstacle(ctx context.Context, machine *clusterv1.Machine) (*
 		return nil, fmt.Errorf("reading %s: %w", subject, err)
 	case len(obj.GetFinalizers()) == 0: // k0smotron 1.x adds its finalizer only when it starts to provision.
 		return nil, nil
+	case k0smotron.WaitsForPool(obj):
+		return r.poolObstacle(ctx, obj, subject)
 	case machine.Spec.Bootstrap.DataSecretName == nil:
 		return &Obstacle{obj, subject + " has no bootstrap data", "check the status of the bootstrap object", true}, nil
-	case usesSSHKey(obj) && picksAnyFreeHost(obj) && specString(obj, "sshKeyRef", "name") == "":
-		return &Obstacle{obj, subject + " has no host", "check that pool " + specString(obj, "pool") + " has a free host", true}, nil
 	case usesSSHKey(obj) && specString(obj, "sshKeyRef", "name") == "":
 		return &Obstacle{obj, subject + " has no SSH key", "set spec.sshKeyRef.name in the RemoteMachine", false}, nil
 	}
@@ -166,4 +167,14 @@ func (r Client) FindObstacle(ctx context.Context, machine *clusterv1.Machine) (*
 		return nil, err
 	}
 	return &Obstacle{obj, subject + " needs Secret " + name + ", which does not exist", "create it, or correct spec.sshKeyRef.name in the RemoteMachine", false}, nil
+}
+
+// poolObstacle returns nil if the remotemachines controller can end the deletion of a RemoteMachine without a host. The
+// roles of earlier releases lack the permissions for that.
+func (r Client) poolObstacle(ctx context.Context, obj *unstructured.Unstructured, subject string) (*Obstacle, error) {
+	_, err := k0smotron.HasReservedHost(ctx, r.APIReader, obj)
+	if apierrors.IsForbidden(err) {
+		return &Obstacle{obj, subject + " has no host", "check that pool " + specString(obj, "pool") + " has a free host", true}, nil
+	}
+	return nil, err
 }
