@@ -51,7 +51,7 @@ const (
 	ReclaimedHostAnnotation = "5spot.finos.org/reclaimed-host"
 
 	// ClosingTaint is the key of the taint that keeps new Pods off a Node while shutdownWhenIdle waits for the
-	// Node to become idle. This provider manages the taint regardless of who set it.
+	// Node to become idle, and off a Node that has outlived its Machine. This provider manages the taint regardless of who set it.
 	ClosingTaint = "5spot.finos.org/closing"
 	// NoticeTaintPrefix starts the key of each taint of shutdownNotice. The duration follows in its shortest form
 	// in hours, minutes and seconds, such as 2h or 1h30m.

@@ -43,8 +43,8 @@ const (
 	NodeCordonedReason = "NodeCordoned"
 	// NodeHasStartupTaintReason: a taint whose key ends in not-ready keeps new Pods off the Node.
 	NodeHasStartupTaintReason = "StartupTaint"
-	// NodeWithoutProviderIDReason: a Node has the name of the Machine or its host, but no providerID. Cluster API
-	// cannot delete such a Node. Delete it manually if its host no longer exists.
+	// NodeWithoutProviderIDReason: a Node that is not Ready has the name of the Machine or its host, but no providerID.
+	// Cluster API cannot delete such a Node. Delete it manually if its host no longer exists.
 	NodeWithoutProviderIDReason = "NodeWithoutProviderID"
 	// IdleCheckFailedReason: the workload cluster is unreachable, or has rejected a request that shutdownWhenIdle
 	// needs. The message contains the error.

@@ -104,6 +104,12 @@ type ScheduledMachineStatus struct {
 	// +kubebuilder:validation:MaxLength=512
 	ProviderID string `json:"providerID,omitempty"`
 
+	// lastProviderID is the providerID of the previous Machine. It identifies a host that registers again after its
+	// Machine was deleted.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	LastProviderID string `json:"lastProviderID,omitempty"`
+
 	// appliedNodeTaints lists the taints that this provider has applied to the Node. It mirrors the Node's
 	// 5spot.finos.org/applied-taints annotation, in the order of spec.nodeTaints.
 	// +optional

@@ -44,7 +44,7 @@ const (
 	// message gives the size, the time and the cause. Ready is True.
 	PoolSettlingReason = "Settling"
 	// PoolScalingBlockedReason: Cluster API cannot create the missing Machines, for example because a preflight
-	// check fails. The message contains Cluster API's explanation.
+	// check fails or a terminating Machine still counts as a replica. The message gives the cause.
 	PoolScalingBlockedReason = "ScalingBlocked"
 	// PoolReplicasPinnedReason: the Cluster's topology or another tool owns the size of a pool, or takeOver lacks its
 	// admission policy. The message names the remedies.
@@ -60,6 +60,6 @@ const (
 	PoolNotFoundReason = "PoolNotFound"
 )
 
-// NodeWithoutMachineReason means that Ready Nodes of a pool, or the infrastructure object of a ScheduledMachine, have no Machine,
-// for example after a restore. Nothing deletes their hosts. Drain the Nodes, and delete the hosts and the Nodes manually.
+// NodeWithoutMachineReason means that a Ready Node, or the infrastructure object of a ScheduledMachine, has no Machine, for example
+// after a restore, or because its host was not reset. Nothing deletes such a host. Drain the Node, reset or delete the host, and delete the Node.
 const NodeWithoutMachineReason = "NodeWithoutMachine"

@@ -42,6 +42,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
@@ -79,6 +80,7 @@ type Reconciler struct {
 	whyUnschedulable report.WhyUnschedulableFunc
 	// awaitsNodes reports whether the unread Nodes of a Cluster are about to arrive. It is optional.
 	awaitsNodes func(client.ObjectKey) bool
+	explainer   *stuck.Explainer
 	// booked has the key of each Cluster that had Bookings at its last reconcile.
 	booked sync.Map
 }
@@ -115,7 +117,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		}
 		return why, known
 	}
-	observer := newObserver(report.Reader{Evaluator: evaluator, VariableEnabled: r.VariableEnabled, WhyUnschedulable: whyUnschedulable})
+	observer := newObserver(report.Reader{Evaluator: evaluator, VariableEnabled: r.VariableEnabled, WhyUnschedulable: whyUnschedulable, Explainer: r.explainer})
 	var result ctrl.Result
 	var newStates, newMessages []update
 	for i, b := range all {

@@ -152,7 +152,8 @@ func (o *observer) measure(ctx context.Context, cluster *clusterv1.Cluster, t *t
 	if err != nil {
 		return poolNodes{}, err
 	}
-	nodes.PoolStatus, err = o.pools.Read(ctx, t.Pool, cluster, previous)
+	var recheck time.Duration
+	nodes.PoolStatus, recheck, err = o.pools.Read(ctx, t.Pool, cluster, previous)
 	if err != nil {
 		return poolNodes{}, err
 	}
@@ -161,6 +162,7 @@ func (o *observer) measure(ctx context.Context, cluster *clusterv1.Cluster, t *t
 		return poolNodes{}, err
 	}
 	o.changesAt(outcome.NextDeadline(nodes.Outcome)) // The message then says since when Nodes are missing.
+	o.changesAt(o.evaluator.Now.Add(recheck))
 	o.measured[t.String()] = nodes
 	return nodes, nil
 }

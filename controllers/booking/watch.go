@@ -31,6 +31,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/queue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
@@ -38,6 +39,7 @@ import (
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
 	r.awaitsNodes = r.Nodes.Clusters.AwaitsNodes
 	r.whyUnschedulable = r.Nodes.WhyUnschedulable
+	r.explainer = stuck.NewExplainer(r.Client, mgr.GetAPIReader())
 	r.Nodes.NodeChanged = workload.SchedulabilityChanged()
 	r.Nodes.Requests = func(cluster client.ObjectKey) handler.MapFunc {
 		return func(context.Context, client.Object) []reconcile.Request { return r.ifBooked(cluster) }

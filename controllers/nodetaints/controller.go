@@ -99,7 +99,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		r.Clock = clock.RealClock{}
 	}
 	filter := predicates.ResourceHasFilterLabel(mgr.GetScheme(), ctrl.LoggerFrom(ctx).WithValues("controller", controllerName), r.WatchFilterValue)
-	r.Nodes.Requests = nodes.MachinesOf(r.Client, nodes.OfScheduledMachine)
+	r.Nodes.Requests = r.requestsForNodesOf
 	return r.Nodes.Build(ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(options).
@@ -150,9 +150,10 @@ func (r *Reconciler) reconcileTaints(ctx context.Context, req ctrl.Request, obje
 	clearIdleCheck(sm)
 	reportCordon(sm, d)
 	reportGate(sm, d)
-	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: r.reportLeftNode(ctx, sm, d)})
+	left, leftErr := r.reconcileLeftNodes(ctx, sm, d)
+	result = util.LowestNonZeroResult(result, left)
 	result, statusErr := status.WriteCombined(ctx, r.statusWriter(), &r.progress, ownedStatus, original, sm, result)
-	return result, errors.Join(err, statusErr)
+	return result, errors.Join(err, leftErr, statusErr)
 }
 
 func (r *Reconciler) writeStatus(ctx context.Context, before, after *v1alpha1.ScheduledMachine) error {

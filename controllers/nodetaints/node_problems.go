@@ -17,9 +17,7 @@ limitations under the License.
 package nodetaints
 
 import (
-	"context"
 	"fmt"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -29,10 +27,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
-
-// leftNodeRecheck is how often a Node without a providerID is checked again. Polling is needed because Node
-// events reach a ScheduledMachine only through its Machine.
-const leftNodeRecheck = time.Minute
 
 // reportCordon updates the NodeCordoned condition, unless the state of the Node is unknown.
 func reportCordon(sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) {
@@ -58,32 +52,6 @@ func reportGate(sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) {
 	case d.Seen:
 		conditions.Delete(sm, v1alpha1.NodeGatedCondition)
 	}
-}
-
-// reportLeftNode updates the NodeLeftBehind condition. It returns the delay until the next check, or zero if
-// none is needed.
-func (r *Reconciler) reportLeftNode(ctx context.Context, sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) time.Duration {
-	if conditions.GetReason(sm, v1alpha1.NodeLeftBehindCondition) == v1alpha1.NodeWithoutMachineReason {
-		return 0 // The scheduledmachine controller reports a restored host, which matters more.
-	}
-	name, known := "", true
-	if d.Cluster != nil && sm.Status.LastScheduledTime != nil {
-		name, known = r.Nodes.FindNodeWithoutProviderID(ctx, d)
-	}
-	switch {
-	case name != "":
-		status.Set(sm, metav1.Condition{
-			Type: v1alpha1.NodeLeftBehindCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.NodeWithoutProviderIDReason,
-			Message: fmt.Sprintf("Node %[1]s has no providerID and appears to belong to an earlier Machine. Cluster API cannot delete it, and it can keep a host of the same name from joining. "+
-				"If its host no longer exists, run `kubectl delete node %[1]s` in the workload cluster", name),
-		})
-	case known:
-		conditions.Delete(sm, v1alpha1.NodeLeftBehindCondition)
-	}
-	if conditions.Has(sm, v1alpha1.NodeLeftBehindCondition) {
-		return leftNodeRecheck
-	}
-	return 0
 }
 
 // emitWarnings emits the Warning Events for the conditions that this controller owns.

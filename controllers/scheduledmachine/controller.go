@@ -47,6 +47,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/throttle"
 )
 
@@ -102,6 +103,7 @@ type Reconciler struct {
 
 	childWatcher providers.Watcher
 	expectations expectations
+	explainer    *stuck.Explainer
 	preflight    preflight.Checker
 	deletions    throttle.Deletions
 	writes       throttle.Writes
@@ -119,6 +121,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	// spec.priority is implemented as the priority in the work queue.
 	options.UsePriorityQueue = ptr.To(true)
 	r.expectations = newExpectations()
+	r.explainer = stuck.NewExplainer(r.Client, mgr.GetAPIReader())
 	r.writes.Workers = cmp.Or(options.MaxConcurrentReconciles, mgr.GetControllerOptions().MaxConcurrentReconciles)
 
 	reconciler := overrides.DeletingOrphans(r, r.Client, mgr.GetAPIReader(), &v1alpha1.ScheduledMachine{})
@@ -195,7 +198,7 @@ func (r *Reconciler) report(ctx context.Context, o observed, last step, err erro
 	s := newStatusBuilder(o, last, err)
 	r.setObjectsValid(ctx, s, err)
 	r.setMachineUpToDate(ctx, s)
-	s.deletionRemedy = r.diagnoseDeletion(ctx, o)
+	r.explain(ctx, s)
 	s.computeStatus(func(gk schema.GroupKind) (schema.GroupVersionKind, error) { return r.objects().ServedVersion(ctx, gk) })
 	if delay := r.progress.Delay(o.sm, s.sm, o.realNow); delay > 0 {
 		return o.resultForStatus(requeue.After(o.now, o.now.Add(delay), requeue.Next(o.now, s.nextRequeueTime()))), err

@@ -30,6 +30,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
 // bootstrapHintDelay is how long bootstrap data may be missing before status suggests checking the
@@ -40,10 +42,7 @@ const bootstrapHintDelay = 2 * time.Minute
 // Ready, in Cluster API's bullet format. Some hints appear only after a delay, so it also requests a
 // reconcile for that time.
 func (s *statusBuilder) withDiagnostics(message string) string {
-	lines := []string{message + s.obstacleHint()}
-	if failure := terminalFailure(s.machine); failure != "" {
-		lines = append(lines, "* "+failure)
-	}
+	lines := []string{message + bullets(s.explanation.Sentences()...) + s.obstacleHint()}
 	if childDeleted(s.machine) {
 		lines = append(lines, fmt.Sprintf("* The bootstrap or infrastructure object was deleted and cannot be recreated for a provisioned Machine. Delete the Machine to replace it: "+
 			"kubectl delete machine %s --namespace %s", s.machine.Name, s.machine.Namespace))
@@ -57,7 +56,7 @@ func (s *statusBuilder) withDiagnostics(message string) string {
 			bootstrapHintDelay.Minutes(), config.Kind, config.Name))
 	}
 	if outcome.Overdue(s.sm.Status.Outcome) != nil && !s.machine.Status.NodeRef.IsDefined() {
-		lines = append(lines, "* The host has not joined the cluster: check the infrastructure provider's logs and the host's bootstrap logs")
+		lines = append(lines, "* "+describeMissingNode(s.machine))
 		if !conditions.Has(s.machine, clusterv1.MachineHealthCheckSucceededCondition) {
 			lines = append(lines, "* Without a MachineHealthCheck, the Machine will not be replaced automatically. Delete the Machine to replace it. "+
 				"To replace such Machines automatically, apply this manifest: "+healthCheckManifest(s.machine, s.earlyStart()))
@@ -70,34 +69,57 @@ func (s *statusBuilder) withDiagnostics(message string) string {
 	return strings.Join(lines, "\n")
 }
 
-// diagnoseDeletion returns a hint for each bootstrap or infrastructure object whose finalizers block an overdue
-// deletion. A known obstacle is reported at once.
-func (r *Reconciler) diagnoseDeletion(ctx context.Context, o observed) string {
-	if o.obstacle != nil && isDeleting(o.machine) {
-		return o.obstacleHint()
+func describeMissingNode(machine *clusterv1.Machine) string {
+	if neverHadHost(machine) {
+		return "The infrastructure provider has not provisioned a host: check its logs"
 	}
-	if overdue := outcome.Overdue(o.measureOutcome()); overdue == nil || overdue.Reason != v1alpha1.HostNotDeletedReason {
+	return "The host has not joined the cluster: check the infrastructure provider's logs and the host's bootstrap logs"
+}
+
+// bullets formats sentences for the end of a message in Cluster API's bullet format.
+func bullets(sentences ...string) string {
+	if len(sentences) == 0 {
 		return ""
 	}
-	if o.machine == nil {
+	return "\n* " + strings.Join(sentences, "\n* ")
+}
+
+// explain asks the provider about a Machine that does not start or does not go away.
+func (r *Reconciler) explain(ctx context.Context, s *statusBuilder) {
+	s.explanation = r.explainer.Explain(ctx, s.machine, s.want == schedule.On)
+	s.scheduleRefresh(s.now.Add(s.explanation.RecheckAfter))
+	s.deletionRemedy = r.diagnoseDeletion(ctx, s.observed, s.explanation)
+}
+
+// diagnoseDeletion returns the cause and the remedy of a deletion that does not end. Once it is overdue, there is a hint
+// for each bootstrap or infrastructure object that has finalizers. A known obstacle is reported at once.
+func (r *Reconciler) diagnoseDeletion(ctx context.Context, o observed, explanation stuck.Explanation) string {
+	overdue := outcome.Overdue(o.measureOutcome())
+	isOverdue := overdue != nil && overdue.Reason == v1alpha1.HostNotDeletedReason
+	switch {
+	case o.machine == nil && isOverdue:
 		return finalizerHints(o.obsoleteChildren())
+	case o.machine == nil, !isDeleting(o.machine):
+		return ""
+	case o.obstacle != nil:
+		return o.obstacleHint()
+	case !isOverdue:
+		return bullets(explanation.Sentences()...)
 	}
 	// The hints are optional, so objects that cannot be read are left out.
 	o = r.readChildren(ctx, o)
-	return finalizerHints(append(o.children.All(), o.previousKindChildren...))
+	explanation.Remedy = ""
+	return bullets(explanation.Sentences()...) + finalizerHints(append(o.children.All(), o.previousKindChildren...))
 }
 
 func finalizerHints(objects []*unstructured.Unstructured) string {
-	var hints strings.Builder
+	var hints []string
 	for _, obj := range objects {
-		if obj == nil || !isDeleting(obj) || len(obj.GetFinalizers()) == 0 {
-			continue
+		if obj != nil && isDeleting(obj) && len(obj.GetFinalizers()) > 0 {
+			hints = append(hints, stuck.FinalizerHint(obj.GroupVersionKind().GroupKind(), obj))
 		}
-		fmt.Fprintf(&hints, "\n* %s %s is %s: check its provider's logs. If the host no longer exists or was never provisioned, remove the finalizers with "+
-			"`kubectl patch %s %s --namespace %s --type merge --patch '{\"metadata\":{\"finalizers\":null}}'`",
-			obj.GetKind(), obj.GetName(), describeFinalizers(obj), strings.ToLower(obj.GroupVersionKind().GroupKind().String()), obj.GetName(), obj.GetNamespace())
 	}
-	return hints.String()
+	return bullets(hints...)
 }
 
 // childDeleted reports whether the infrastructure or bootstrap object of a provisioned Machine has been
@@ -147,15 +169,4 @@ func (s *statusBuilder) bootstrapOverdueAt() time.Time {
 		return time.Time{}
 	}
 	return c.LastTransitionTime.Add(bootstrapHintDelay)
-}
-
-// terminalFailure returns the Machine's failureMessage. Providers that implement the v1beta1 contract may
-// report unrecoverable failures only in this field.
-//
-//nolint:staticcheck // The field is deprecated, but v1beta1 providers still use it.
-func terminalFailure(machine *clusterv1.Machine) string {
-	if d := machine.Status.Deprecated; d != nil && d.V1Beta1 != nil {
-		return ptr.Deref(d.V1Beta1.FailureMessage, "")
-	}
-	return ""
 }

@@ -75,6 +75,7 @@ func TestMachineReadyDiagnostics(t *testing.T) {
 			machine.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionFalse, Message: ready}}
 			row.change(machine)
 			s := &statusBuilder{observed: observed{sm: &v1alpha1.ScheduledMachine{}, machine: machine, evaluation: evaluation{now: now, realNow: now}}}
+			(&Reconciler{}).explain(t.Context(), s)
 			g.Expect(s.machineReadyCondition().Message).To(HavePrefix(row.message))
 			if row.message == ready {
 				g.Expect(s.machineReadyCondition().Message).To(Equal(ready))

@@ -25,6 +25,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
 // readyCondition computes Ready, which reports whether the actual state matches the schedule. Inside the
@@ -107,7 +108,7 @@ func (s *statusBuilder) isInNormalTransition() bool {
 	switch {
 	case s.machine == nil:
 		return starting && !s.next.waiting // If true, the Machine is about to be created.
-	case terminalFailure(s.machine) != "":
+	case stuck.TerminalFailure(s.machine) != "":
 		return false
 	case s.want == schedule.Off:
 		return true

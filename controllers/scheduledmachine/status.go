@@ -38,6 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
 // ownedStatus defines the status fields and conditions that this controller writes. Cluster API's helper
@@ -87,7 +88,9 @@ type statusBuilder struct {
 	next     step
 	// problem is the failure to report in the MachineReady condition, if any.
 	problem *status.Problem
-	// deletionRemedy is appended to the message about an overdue deletion.
+	// explanation is the provider's account of a Machine that does not start or does not go away.
+	explanation stuck.Explanation
+	// deletionRemedy is appended to the message about a deletion that does not end.
 	deletionRemedy string
 	// refreshAt is the next time at which the status changes without a watch event. preflightRetryAt is the
 	// time of the next preflight check. Each is zero if not needed.
@@ -179,6 +182,10 @@ func timeOrNil(t time.Time) *metav1.Time {
 func (s *statusBuilder) setReferences(servedVersion func(schema.GroupKind) (schema.GroupVersionKind, error)) {
 	st := &s.sm.Status
 	var children providers.Pair[*v1alpha1.ObjectReference]
+	isHostGone := s.machine == nil || s.machine.Spec.ProviderID != st.ProviderID
+	if isHostGone && st.ProviderID != "" {
+		st.LastProviderID = st.ProviderID
+	}
 	if s.machine == nil {
 		st.MachineRef, st.ProviderID = nil, ""
 		for _, c := range s.sources.All() {

@@ -22,6 +22,7 @@ import (
 	"context"
 	"fmt"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -47,6 +48,9 @@ const (
 	scheduleRefIndex = "sharedSchedules"
 )
 
+// lastHostIndex finds ScheduledMachines by their Cluster, and the name or the provider ID of their last Machine.
+const lastHostIndex = "lastHost"
+
 // NameIndex finds the ScheduledMachines of one name in all namespaces.
 const NameIndex = "metadata.name"
 
@@ -63,6 +67,7 @@ func Add(ctx context.Context, mgr ctrl.Manager) error {
 	}{
 		{&v1alpha1.ScheduledMachine{}, clusterNameIndex, func(o client.Object) []string { return []string{o.(*v1alpha1.ScheduledMachine).Spec.ClusterName} }},
 		{&v1alpha1.ScheduledMachine{}, NameIndex, func(o client.Object) []string { return []string{o.GetName()} }},
+		{&v1alpha1.ScheduledMachine{}, lastHostIndex, lastHostKeys},
 		{&v1alpha1.ScheduledMachine{}, scheduleRefIndex, referencedSchedules},
 		{&v1alpha1.ScheduledPool{}, scheduleRefIndex, referencedSchedules},
 		{&v1alpha1.SharedSchedule{}, scheduleRefIndex, referencedSchedules},
@@ -81,6 +86,30 @@ func referencedSchedules(o client.Object) []string {
 		keys = append(keys, key.String())
 	}
 	return keys
+}
+
+func lastHostKeys(o client.Object) []string {
+	sm := o.(*v1alpha1.ScheduledMachine)
+	keys := []string{sm.Spec.ClusterName + "/" + sm.Name}
+	if sm.Status.LastProviderID != "" {
+		keys = append(keys, sm.Spec.ClusterName+"/"+sm.Status.LastProviderID)
+	}
+	return keys
+}
+
+// FormerOwnersOf returns requests for the ScheduledMachines whose last Machine a Node may have belonged to.
+func FormerOwnersOf(ctx context.Context, c client.Reader, cluster client.ObjectKey, node *corev1.Node) (requests []reconcile.Request) {
+	for _, host := range []string{node.Name, node.Annotations[clusterv1.MachineAnnotation], node.Spec.ProviderID} {
+		list := &v1alpha1.ScheduledMachineList{} // The items are shared with the cache and must not be modified.
+		if err := c.List(ctx, list, client.InNamespace(cluster.Namespace), client.MatchingFields{lastHostIndex: cluster.Name + "/" + host}, client.UnsafeDisableDeepCopy); err != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to look up the ScheduledMachine of a Node", "Cluster", cluster, "Node", node.Name)
+			return nil
+		}
+		for i := range list.Items {
+			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])})
+		}
+	}
+	return requests
 }
 
 // Ours reports whether an object matches the manager's watch filter. Reconcilers must check this themselves,

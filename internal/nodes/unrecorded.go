@@ -68,13 +68,6 @@ func isPredecessorNode(node *corev1.Node, sm *v1alpha1.ScheduledMachine) bool {
 		(node.Spec.Unschedulable || !util.IsNodeReady(node))
 }
 
-// FindNodeWithoutProviderID returns the name of a Node that an earlier Machine appears to have left behind
-// before the Node got a providerID, or "". Only its name links such a Node to the Machine, which is not enough
-// evidence to delete it. known is false if the workload cluster could not be read.
-func (k *Keeper) FindNodeWithoutProviderID(ctx context.Context, d *Declaration) (name string, known bool) {
-	return k.findByName(ctx, d, d.isOlderThanMachine)
-}
-
 func (d *Declaration) isOlderThanMachine(node *corev1.Node) bool {
 	return d.Machine == nil || node.CreationTimestamp.Before(&d.Machine.CreationTimestamp)
 }
@@ -82,7 +75,7 @@ func (d *Declaration) isOlderThanMachine(node *corev1.Node) bool {
 // findByName returns a matching Node without a providerID that has the name of the Machine or its host.
 func (k *Keeper) findByName(ctx context.Context, d *Declaration, matches func(*corev1.Node) bool) (name string, known bool) {
 	known = k.Search(ctx, d.clusterKey(), func(ctx context.Context, cached client.Reader) error {
-		for _, candidate := range d.likelyNodeNames() {
+		for _, candidate := range d.LikelyNodeNames() {
 			node := &corev1.Node{}
 			switch err := cached.Get(ctx, client.ObjectKey{Name: candidate}, node); {
 			case apierrors.IsNotFound(err):
@@ -98,8 +91,8 @@ func (k *Keeper) findByName(ctx context.Context, d *Declaration, matches func(*c
 	return name, known
 }
 
-// likelyNodeNames returns the name of the Machine and the host names that its provider reports.
-func (d *Declaration) likelyNodeNames() []string {
+// LikelyNodeNames returns the name of the Machine and the host names that its provider reports.
+func (d *Declaration) LikelyNodeNames() []string {
 	names := []string{d.Object.GetName()}
 	if d.Machine != nil {
 		for _, address := range d.Machine.Status.Addresses {

@@ -87,7 +87,10 @@ type Progress struct {
 	DeletingSince time.Time
 	// DeletionTimeout is how long the drain of such a Machine and the wait for its volumes may take.
 	DeletionTimeout time.Duration
+	// RecheckAfter is the time after which [Progress.Explain] can give another result without an event, or zero.
+	RecheckAfter time.Duration
 
+	suspects suspects
 	// nodeNames holds the names of the Ready Nodes. For a MachinePool without Machines, it holds all Node names.
 	nodeNames []string
 }
@@ -112,6 +115,11 @@ func (p Pool) ReadProgress(ctx context.Context, c client.Reader) (Progress, erro
 	if err != nil {
 		return Progress{}, err
 	}
+	return p.ProgressOf(ctx, c, machines)
+}
+
+// ProgressOf is like [Pool.ReadProgress] for a caller that has read the Machines.
+func (p Pool) ProgressOf(ctx context.Context, c client.Reader, machines []clusterv1.Machine) (Progress, error) {
 	removed, deletionTimeout := p.removedMachines(machines)
 	progress := Progress{Hosts: int32(len(machines)), Surplus: p.surplus(machines, int32(len(removed))), DeletionTimeout: deletionTimeout}
 	var deleting, stillClosed string
@@ -119,6 +127,7 @@ func (p Pool) ReadProgress(ctx context.Context, c client.Reader) (Progress, erro
 		m := &removed[i]
 		if progress.DeletingSince.IsZero() || m.DeletionTimestamp.Time.Before(progress.DeletingSince) {
 			progress.DeletingSince, deleting = m.DeletionTimestamp.Time, describeDeletion(m)
+			progress.suspects.removed = m
 		}
 	}
 	for i := range machines {
@@ -142,10 +151,12 @@ func (p Pool) ReadProgress(ctx context.Context, c client.Reader) (Progress, erro
 		progress.Removal = cmp.Or(BlockedDrain(removed), deleting, BlockedDrain(machines), fmt.Sprintf("scaling down from %d to %d", p.Replicas()+progress.Surplus, p.Replicas()))
 	}
 	if progress.ReadyNodes < p.Replicas() {
-		progress.Shortfall, progress.Blocked, err = Shortfall(ctx, c, p, machines)
+		if err := progress.findShortfall(ctx, c, p, machines); err != nil {
+			return Progress{}, err
+		}
 		progress.Shortfall = cmp.Or(progress.Shortfall, stillClosed, fmt.Sprintf("%d of %d Nodes are Ready", progress.ReadyNodes, p.Replicas()))
 	}
-	return progress, err
+	return progress, nil
 }
 
 // removedMachines returns the terminating Machines that the schedule does not want, and the longest time that one may

@@ -30,25 +30,32 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 )
 
-// Shortfall explains why a pool has fewer Ready Nodes than replicas, using Cluster API's conditions. The
-// message is empty if no Node is missing. blocked is true if Cluster API reports an obstacle, as opposed to
-// Machines that are still starting.
-func Shortfall(ctx context.Context, c client.Reader, p Pool, machines []clusterv1.Machine) (message string, blocked bool, err error) {
+// stillCounts starts the cause of a scale-up that waits for a deletion.
+const stillCounts = "a terminating Machine still counts as a replica. "
+
+// findShortfall explains why a pool has fewer Ready Nodes than replicas, using Cluster API's conditions. It also chooses
+// the Machines about which [Progress.Explain] asks the provider.
+func (progress *Progress) findShortfall(ctx context.Context, c client.Reader, p Pool, machines []clusterv1.Machine) error {
 	if p.ReadyReplicas() >= p.Replicas() {
-		return "", false, nil
+		return nil
 	}
 	obstacle, err := blockedScaleUp(ctx, c, p)
 	if err != nil {
-		return "", false, err
+		return err
 	}
-	if drain := BlockedDrain(machines); obstacle == "" && drain != "" && countRemaining(machines) < p.Replicas() {
-		obstacle = "a terminating Machine still counts as a replica. " + drain
+	if obstacle == "" && countRemaining(machines) < p.Replicas() {
+		drain := BlockedDrain(machines)
+		if drain != "" {
+			obstacle = stillCounts + drain
+		}
+		progress.suspects.occupant = oldestOccupant(p, machines)
 	}
-	message = fmt.Sprintf("%d of %d Nodes are Ready", p.ReadyReplicas(), p.Replicas())
-	if cause := cmp.Or(obstacle, unreadyMachine(machines), unreadyMachinePool(p)); cause != "" {
-		message += ": " + cause
-	}
-	return message, obstacle != "", nil
+	progress.suspects.starting = oldestWithoutHost(p, machines)
+	progress.suspects.count = fmt.Sprintf("%d of %d Nodes are Ready", p.ReadyReplicas(), p.Replicas())
+	progress.suspects.cause = cmp.Or(obstacle, unreadyMachine(machines), unreadyMachinePool(p))
+	progress.Shortfall = progress.suspects.describe(progress.suspects.cause)
+	progress.Blocked = obstacle != ""
+	return nil
 }
 
 // countRemaining returns the number of Machines that are not terminating.

@@ -39,3 +39,7 @@ func TestMessageOmitsTextThatChangesBetweenRetries(t *testing.T) {
 		NewWithT(t).Expect(Message(said)).To(Equal(message))
 	}
 }
+
+func TestMessageReplacesControlCharactersExceptLineBreaks(t *testing.T) {
+	NewWithT(t).Expect(Message("a\x1b[2J\r\n* b\u009b")).To(Equal("a [2J \n* b "))
+}

@@ -22,6 +22,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
 // A closing taint keeps new Pods off a Node while its Machine waits for the Node to become idle
@@ -51,6 +53,20 @@ func Closed(node *corev1.Node, key string) (since time.Time, closed bool) {
 		return time.Time{}, i >= 0
 	}
 	return node.Spec.Taints[i].TimeAdded.Time, true
+}
+
+// CloseLeftBehind is a function for [Write] that adds v1alpha1.ClosingTaint to a Node without a Machine. The taint's value
+// tells it from the taint of a shutdown, which is left as it is.
+func CloseLeftBehind(node *corev1.Node) {
+	if !slices.ContainsFunc(node.Spec.Taints, isClosing(v1alpha1.ClosingTaint)) {
+		node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{Key: v1alpha1.ClosingTaint, Value: v1alpha1.NodeWithoutMachineReason, Effect: corev1.TaintEffectNoSchedule})
+	}
+}
+
+// IsLeftBehind reports whether a Node has the taint of [CloseLeftBehind].
+func IsLeftBehind(node *corev1.Node) bool {
+	i := slices.IndexFunc(node.Spec.Taints, isClosing(v1alpha1.ClosingTaint))
+	return i >= 0 && node.Spec.Taints[i].Value == v1alpha1.NodeWithoutMachineReason
 }
 
 func isClosing(key string) func(corev1.Taint) bool {

@@ -82,6 +82,9 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 			if taint.Key == v1alpha1.ClosingTaint || taint.Key == v1alpha1.PoolClosingTaint {
 				text = taints.Format(taint) + " keeps new Pods off the Node because the window has closed: 5-Spot removes the taint if the window opens again"
 			}
+			if taint.Key == v1alpha1.ClosingTaint && taint.Value == v1alpha1.NodeWithoutMachineReason {
+				text = taints.Format(taint) + " keeps new Pods off the Node because it had no Machine: 5-Spot removes the taint when a Machine has the Node again"
+			}
 			if group.willApply && taint.Effect == v1alpha1.TaintEffect(corev1.TaintEffectNoExecute) {
 				text += ", and will evict Pods that do not tolerate it"
 			}

@@ -1465,6 +1465,12 @@ spec:
                 - kind
                 - name
                 type: object
+              lastProviderID:
+                description: |-
+                  lastProviderID is the providerID of the previous Machine. It identifies a host that registers again after its
+                  Machine was deleted.
+                maxLength: 512
+                type: string
               lastScheduledTime:
                 description: lastScheduledTime is the creation time of the most recent
                   Machine.

@@ -34,6 +34,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
@@ -118,11 +119,11 @@ func (f *fixture) whyUnschedulable(context.Context, client.ObjectKey, string, []
 	return f.unschedulable, !f.disconnected
 }
 
-func (f *fixture) indexNodes(context.Context, client.ObjectKey) NodeIndex {
+func (f *fixture) indexNodes(context.Context, client.ObjectKey) leftbehind.PoolIndex {
 	if f.disconnected {
 		return nil
 	}
-	return IndexNodes(f.nodes)
+	return leftbehind.IndexByPool(f.nodes)
 }
 
 // client returns a client with copies of the objects.

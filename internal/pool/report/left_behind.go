@@ -18,92 +18,59 @@ package report
 
 import (
 	"context"
-	"fmt"
 	"slices"
-	"strings"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-const (
-	// searchRetry is how often Nodes that could not be listed are tried again.
-	searchRetry = time.Minute
-	// Cluster API names a MachineSet after its MachineDeployment and a hyphen, cut to this length, and adds a suffix.
-	maxSetPrefix, setSuffix = 58, 5
-)
-
-// NodeIndex maps the key of each pool to the names of its Ready Nodes, and those to the names of their Machines.
-type NodeIndex map[string]map[string]string
-
-// IndexNodes relies on Cluster API's annotations, because a Node's MachineSet can be lost with its Machine.
-func IndexNodes(nodes []corev1.Node) NodeIndex {
-	byPool := NodeIndex{}
-	for i := range nodes {
-		node := &nodes[i]
-		machine := node.Annotations[clusterv1.MachineAnnotation]
-		if machine == "" || !util.IsNodeReady(node) || !node.DeletionTimestamp.IsZero() {
-			continue
-		}
-		kind := node.Annotations[clusterv1.OwnerKindAnnotation]
-		owner := node.Annotations[clusterv1.OwnerNameAnnotation]
-		switch {
-		case kind != "MachineSet":
-		case len(owner) == maxSetPrefix+setSuffix:
-			owner = owner[:maxSetPrefix]
-		default:
-			owner = owner[:strings.LastIndex(owner, "-")+1]
-		}
-		key := kind + "/" + owner
-		if byPool[key] == nil {
-			byPool[key] = map[string]string{}
-		}
-		byPool[key][node.Name] = machine
-	}
-	return byPool
-}
-
-func (byPool NodeIndex) nodesOf(p pool.Pool) map[string]string {
-	if p.IsMachinePool() {
-		return byPool["MachinePool/"+p.GetName()]
-	}
-	prefix := p.GetName() + "-"
-	return byPool["MachineSet/"+prefix[:min(len(prefix), maxSetPrefix)]]
-}
+// searchRetry is how often Nodes that could not be listed are tried again.
+const searchRetry = time.Minute
 
 // NodeIndexFunc returns the index of a Cluster's Nodes, or nil if they cannot be read.
-type NodeIndexFunc func(ctx context.Context, cluster client.ObjectKey) NodeIndex
+type NodeIndexFunc func(ctx context.Context, cluster client.ObjectKey) leftbehind.PoolIndex
 
 // FindNodesWithoutMachine skips paused pools, because a move or a restore may not have created their Machines yet.
-func (o Observation) FindNodesWithoutMachine(ctx context.Context, c client.Reader, indexOf NodeIndexFunc) error {
+func (o Observation) FindNodesWithoutMachine(ctx context.Context, c client.Reader, indexOf NodeIndexFunc) (err error) {
 	for i := range o.pools {
 		p := &o.pools[i]
 		if p.paused {
 			continue
 		}
-		byPool := indexOf(ctx, p.ClusterKey())
-		p.unsearched = byPool == nil
-		for node, machine := range byPool.nodesOf(p.Pool) {
-			err := c.Get(ctx, client.ObjectKey{Namespace: p.GetNamespace(), Name: machine}, &clusterv1.Machine{}, client.UnsafeDisableDeepCopy)
-			if apierrors.IsNotFound(err) {
-				p.withoutMachine = append(p.withoutMachine, node)
-			} else if err != nil {
-				return fmt.Errorf("reading the Machine of Node %s: %w", node, err)
-			}
+		index := indexOf(ctx, p.ClusterKey())
+		p.unsearched = index == nil
+		suspects := index.OfMachineDeployment(p.GetName())
+		if p.IsMachinePool() {
+			suspects = index.OfMachinePool(p.GetName())
 		}
-		slices.Sort(p.withoutMachine)
+		p.leftBehind, err = leftbehind.Find(ctx, c, p.ClusterKey(), suspects)
+		if err != nil {
+			return err
+		}
 	}
 	return nil
+}
+
+// LeftBehind returns the result of [Observation.FindNodesWithoutMachine] for each Cluster that has any. It is empty if the
+// schedule is disabled.
+func (o Observation) LeftBehind() map[client.ObjectKey][]leftbehind.Node {
+	if o.state.Reason == v1alpha1.DisabledReason {
+		return nil
+	}
+	byCluster := map[client.ObjectKey][]leftbehind.Node{}
+	for i := range o.pools {
+		p := &o.pools[i]
+		if len(p.leftBehind) > 0 {
+			byCluster[p.ClusterKey()] = append(byCluster[p.ClusterKey()], p.leftBehind...)
+		}
+	}
+	return byCluster
 }
 
 // countWithoutMachine keeps the last count while the Nodes cannot be read.
@@ -111,16 +78,16 @@ func (p observedPool) countWithoutMachine() int32 {
 	if p.unsearched {
 		return p.previous.NodesWithoutMachine
 	}
-	return int32(len(p.withoutMachine))
+	return int32(len(leftbehind.Running(p.leftBehind)))
 }
 
 func setLeftBehindCondition(sp *v1alpha1.ScheduledPool, all []observedPool) {
 	message := describePools(all, func(p observedPool) string {
-		if len(p.withoutMachine) == 0 {
+		running := leftbehind.Running(p.leftBehind)
+		if len(running) == 0 {
 			return ""
 		}
-		return fmt.Sprintf("these Nodes of Cluster %s have no Machine, so their hosts keep running: %s. Drain them, and delete the hosts and the Nodes",
-			p.ClusterName(), status.JoinTruncated(p.withoutMachine))
+		return leftbehind.Describe(p.ClusterName(), running)
 	})
 	switch {
 	case message != "":

@@ -17,7 +17,6 @@ limitations under the License.
 package report
 
 import (
-	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -27,7 +26,6 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
 func readyNode(name, machineSet string) corev1.Node {
@@ -55,10 +53,4 @@ func TestStatusReportsRunningNodesWithoutAMachine(t *testing.T) {
 	f.nodes = f.nodes[1:]
 	f.update()
 	f.g.Expect(conditions.Has(f.sp, v1alpha1.NodeLeftBehindCondition)).To(BeFalse())
-}
-
-func TestNodeIndexFindsThePoolOfAMachineSetWithAShortenedName(t *testing.T) {
-	name := strings.Repeat("long-name", 7)
-	byPool := IndexNodes([]corev1.Node{readyNode("a", name[:58]+"abcde")})
-	NewWithT(t).Expect(byPool.nodesOf(pool.Of(&clusterv1.MachineDeployment{ObjectMeta: named(name)}))).To(HaveKey("a"))
 }

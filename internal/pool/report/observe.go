@@ -32,9 +32,11 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
 // Observation holds everything from which the status of a ScheduledPool is computed.
@@ -79,9 +81,9 @@ type observedPool struct {
 	previous v1alpha1.PoolStatus
 	listed   bool
 	measured *v1alpha1.Outcome
-	// withoutMachine names the Ready Nodes whose Machines do not exist. unsearched is true if they are unknown.
-	withoutMachine []string
-	unsearched     bool
+	// leftBehind holds the Nodes that have outlived their Machines. unsearched is true if they are unknown.
+	leftBehind []leftbehind.Node
+	unsearched bool
 	// taints are those that are declared for the pool. tainted has a message for each reason of NodeTainted that applies.
 	taints  []v1alpha1.NodeTaint
 	tainted map[string]string
@@ -148,17 +150,19 @@ type Reader struct {
 	// VariableEnabled is true if the ClusterClass variable named schedule also affects the size of pools.
 	VariableEnabled  bool
 	WhyUnschedulable WhyUnschedulableFunc
+	// Explainer is optional. If it is set, Read also returns the time after which its message can change, or zero.
+	Explainer *stuck.Explainer
 }
 
 // Read returns the status of a pool, apart from its taints. previous holds the running deadlines, and may be nil.
 // The message does not name the pool.
-func (r Reader) Read(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluster, previous *v1alpha1.Outcome) (v1alpha1.PoolStatus, error) {
+func (r Reader) Read(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluster, previous *v1alpha1.Outcome) (v1alpha1.PoolStatus, time.Duration, error) {
 	observed, err := r.observe(ctx, p, cluster)
 	if err != nil {
-		return v1alpha1.PoolStatus{}, err
+		return v1alpha1.PoolStatus{}, 0, err
 	}
-	_, report := r.measureAlone(ctx, observed, previous)
-	return report, nil
+	observed, report := r.measureAlone(ctx, observed, previous)
+	return report, observed.RecheckAfter, nil
 }
 
 // measureAlone measures a pool outside the status of a ScheduledPool.
@@ -168,6 +172,7 @@ func (r Reader) measureAlone(ctx context.Context, observed observedPool, previou
 	observed.unnamed = true
 	seen := Observation{pools: []observedPool{observed}}
 	seen.ExcludeUnschedulable(ctx, r.WhyUnschedulable)
+	seen.ExplainMachines(ctx, r.Explainer)
 	measure(seen.pools, r.Evaluator.Now)
 	return seen.pools[0], seen.pools[0].report(readyCondition(seen))
 }

@@ -96,6 +96,6 @@ func (r Reader) ReadVariables(ctx context.Context, p pool.Pool, cluster *cluster
 	return VariableReport{
 		Finding:    observed.judge(report, scheduleFacts{}),
 		Outcome:    report.Outcome,
-		NextChange: requeue.Next(r.Evaluator.Now, observed.decision.Until(), outcome.NextDeadline(report.Outcome)),
+		NextChange: requeue.Next(r.Evaluator.Now, observed.decision.Until(), outcome.NextDeadline(report.Outcome), r.Evaluator.Now.Add(observed.RecheckAfter)),
 	}, nil
 }

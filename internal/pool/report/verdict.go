@@ -26,6 +26,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -98,11 +99,11 @@ func (p observedPool) judge(report v1alpha1.PoolStatus, from scheduleFacts) heal
 }
 
 func (p observedPool) describeNodesWithoutMachine(count int32) string {
-	nodes := fmt.Sprint(count, " Nodes")
-	if len(p.withoutMachine) > 0 {
-		nodes = status.JoinTruncated(p.withoutMachine)
+	names := leftbehind.Running(p.leftBehind)
+	if len(names) == 0 {
+		names = []string{fmt.Sprint(count, " Nodes")}
 	}
-	return "These Nodes have no Machine, so their hosts keep running: " + nodes + ". Drain them, and delete the hosts and the Nodes"
+	return leftbehind.Describe(p.ClusterName(), names)
 }
 
 // sizes returns the sizes for the report of the named ScheduledPool.

@@ -41,6 +41,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
 // Read a Cluster's schedule variable and topology replicas, and check whether it is paused or being deleted.
@@ -82,6 +83,7 @@ type Reconciler struct {
 
 	recent    *recentReads
 	lookups   *lookups
+	explainer *stuck.Explainer
 	lastProbe *lastProbe
 }
 

@@ -24,6 +24,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 
@@ -46,18 +47,21 @@ func (r *Reconciler) report(ctx context.Context, o *observed, d decision, writeE
 		nextLookup = realNow.Add(lookupInterval)
 	}
 	result.RequeueAfter = requeue.After(realNow, nextLookup, rollout.recheckAt)
-	scheduled, err := r.withOutcome(ctx, o, d.condition)
+	scheduled, recheck, err := r.withOutcome(ctx, o, d.condition)
+	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: recheck})
 	o.logRequestChange(ctx, d, scheduled)
 	return result, errors.Join(rolloutErr, err, r.writeConditions(ctx, o, scheduled, risk))
 }
 
 // withOutcome turns a True ReplicasScheduled condition False if Cluster API cannot reach the size that the
-// variable set. A ScheduledPool has its own status for this.
-func (r *Reconciler) withOutcome(ctx context.Context, o *observed, c *metav1.Condition) (*metav1.Condition, error) {
+// variable set. A ScheduledPool has its own status for this. It also returns when to check again, or zero.
+func (r *Reconciler) withOutcome(ctx context.Context, o *observed, c *metav1.Condition) (*metav1.Condition, time.Duration, error) {
 	if c == nil || c.Status != metav1.ConditionTrue || c.Reason == pool.SettlingReason || o.target.HasScheduledPool() {
-		return c, nil
+		return c, 0, nil
 	}
-	message, blocked, err := pool.Shortfall(ctx, r.reader(), o.pool, o.machines)
+	progress, err := o.pool.ProgressOf(ctx, r.reader(), o.machines)
+	progress.ExplainBlockedScaleUp(ctx, r.explainer)
+	message, blocked := progress.Shortfall, progress.Blocked
 	if !blocked && !conditions.IsTrue(o.pool, clusterv1.RollingOutCondition) { // A rollout is expected to wait for disruption budgets.
 		message = pool.BlockedDrain(o.machines)
 		blocked = message != ""
@@ -65,7 +69,7 @@ func (r *Reconciler) withOutcome(ctx context.Context, o *observed, c *metav1.Con
 	if blocked {
 		c = replicasScheduled(metav1.ConditionFalse, pool.ScalingBlockedReason, o.describeTarget()+". "+message)
 	}
-	return c, err
+	return c, progress.RecheckAfter, err
 }
 
 // writeConditions sets ReplicasScheduled and ScheduleAtRisk. It removes a condition that is nil.

@@ -41,6 +41,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
 // SetupWithManager registers the controller with the manager. With ScheduledPools, it registers a second one
@@ -54,6 +55,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		r.APIReader = mgr.GetAPIReader()
 	}
 	r.recent = &recentReads{}
+	r.explainer = stuck.NewExplainer(r.Client, r.APIReader)
 	r.lastProbe = &lastProbe{}
 	r.lookups = &lookups{live: mgr.GetAPIReader(), mapper: mgr.GetRESTMapper()}
 	if r.ScheduledPools {

@@ -15,7 +15,8 @@ limitations under the License.
 */
 
 // Package status reports the status of ScheduledPools and manages their ScheduleOverrides. On a pool, it
-// stores only the startup times, and the verdict if there is no ScheduledPool. Package scaling sets the size, because several schedules can apply to one pool.
+// stores only the startup times, and the verdict if there is no ScheduledPool. It taints only Nodes without a Machine.
+// Package scaling sets the size, because several schedules can apply to one pool.
 package status
 
 import (
@@ -28,6 +29,7 @@ import (
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/cluster-api/util/predicates"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -40,6 +42,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -47,6 +50,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
@@ -89,9 +93,11 @@ type Reconciler struct {
 	// awaitsNodes reports whether the unread Nodes of a Cluster are about to arrive. It is optional.
 	awaitsNodes func(client.ObjectKey) bool
 
-	progress status.Combiner
+	progress  status.Combiner
+	explainer *stuck.Explainer
+	closer    *leftbehind.Closer
 	// nodeIndexes holds the index of the Nodes of each Cluster.
-	nodeIndexes memo.Cache[client.ObjectKey, report.NodeIndex]
+	nodeIndexes memo.Cache[client.ObjectKey, leftbehind.PoolIndex]
 	// measuredAt holds the time at which the pools of each ScheduledPool were last read.
 	measuredAt sync.Map
 	// startTimers holds a [report.StartTimer] for each ScheduledPool with startEarly set to auto.
@@ -114,6 +120,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	r.Nodes.Requests = r.requestsForNodesOf
 	r.Nodes.NodeChanged = predicate.Or(workload.SchedulabilityChanged(), machineOfNodeChanged)
 	r.awaitsNodes = r.Nodes.Clusters.AwaitsNodes
+	r.explainer = stuck.NewExplainer(r.Client, mgr.GetAPIReader())
+	r.closer = &leftbehind.Closer{Nodes: r.Nodes, APIReader: mgr.GetAPIReader(), Recorder: r.Recorder}
 	r.ListNodes = r.Nodes.List
 	r.ReadNode = r.Nodes.Cached
 	r.WhyUnschedulable = r.Nodes.WhyUnschedulable
@@ -169,8 +177,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		}
 	}
 	seen.NoMachinePools = availability.Explain(r.Client, &clusterv1.MachinePool{})
+	recheck := ctrl.Result{RequeueAfter: seen.ExplainMachines(ctx, r.explainer)}
 	before := sp.DeepCopy()
-	result := report.ComputeStatus(seen, now)
+	result := util.LowestNonZeroResult(report.ComputeStatus(seen, now), recheck)
 	turnsReady := conditions.IsTrue(sp, v1alpha1.ReadyCondition) && !conditions.IsTrue(before, v1alpha1.ReadyCondition)
 	if turnsReady && r.awaitsNodes != nil && slices.ContainsFunc(seen.UnreadClusters(), r.awaitsNodes) {
 		return result, nil // The Nodes may be cordoned. Their arrival triggers the next reconcile.
@@ -179,7 +188,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if o := seen.Override; o != nil {
 		err = errors.Join(err, overrides.Reconcile(ctx, r.Client, o, sp, !o.Spec.Until.After(now)))
 	}
-	return result, errors.Join(err, r.recordStarts(ctx, seen, now))
+	closed, closeErr := r.closeLeftNodes(ctx, seen)
+	return util.LowestNonZeroResult(result, closed), errors.Join(err, closeErr, r.recordStarts(ctx, seen, now))
 }
 
 // reportPause updates the verdicts of a paused ScheduledPool. The rest of its status stays as it was.

@@ -18,25 +18,49 @@ package status
 
 import (
 	"context"
+	"errors"
 
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/cluster-api/util"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
 // ListNodesFunc returns the Nodes of a Cluster, which must not be modified. known is false if they cannot be read.
 type ListNodesFunc func(ctx context.Context, cluster client.ObjectKey) (nodes []corev1.Node, known bool)
 
 // indexOf returns nil if the Nodes cannot be read. All pools of a Cluster share the result until a Node changes.
-func (r *Reconciler) indexOf(ctx context.Context, cluster client.ObjectKey) report.NodeIndex {
-	index, _ := r.nodeIndexes.Get(cluster, func() (report.NodeIndex, error) {
+func (r *Reconciler) indexOf(ctx context.Context, cluster client.ObjectKey) leftbehind.PoolIndex {
+	index, _ := r.nodeIndexes.Get(cluster, func() (leftbehind.PoolIndex, error) {
 		nodes, known := r.ListNodes(ctx, cluster)
 		if !known {
 			r.nodeIndexes.Forget(cluster)
 			return nil, nil
 		}
-		return report.IndexNodes(nodes), nil
+		return leftbehind.IndexByPool(nodes), nil
 	})
 	return index
+}
+
+// closeLeftNodes keeps new Pods off the Nodes that have registered again without a Machine.
+func (r *Reconciler) closeLeftNodes(ctx context.Context, seen report.Observation) (result ctrl.Result, err error) {
+	if r.closer == nil {
+		return result, nil
+	}
+	for key, found := range seen.LeftBehind() {
+		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: leftbehind.RecheckInterval})
+		cluster, readErr := inputs.ReadCluster(ctx, r.Client, key.Namespace, key.Name)
+		if cluster == nil {
+			err = errors.Join(err, readErr)
+			continue
+		}
+		_, written := r.closer.Update(ctx, seen.ScheduledPool, cluster, found)
+		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: written.RetryAfter})
+		err = errors.Join(err, written.Err)
+	}
+	return result, err
 }

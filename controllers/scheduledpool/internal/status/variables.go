@@ -119,6 +119,7 @@ func (r *variablesReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 	now := r.parent.Clock.Now()
 	reader := report.Reader{
 		Evaluator: &pool.Evaluator{Reader: pool.Indexed(c), Now: now}, VariableEnabled: r.parent.VariableEnabled, WhyUnschedulable: r.whyUnschedulable,
+		Explainer: r.parent.explainer,
 	}
 	stored, _ := r.outcomes.Load(req.NamespacedName)
 	previous, _ := stored.(poolOutcomes)

@@ -21,6 +21,7 @@ import (
 	"maps"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -35,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // batchDelay is how long changes to pools and Machines are collected before the status is updated. A selector
@@ -65,7 +67,10 @@ var connectionChanged predicate.Predicate = predicate.Funcs{UpdateFunc: func(e e
 }}
 
 var machineOfNodeChanged predicate.Predicate = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-	return e.ObjectOld.GetAnnotations()[clusterv1.MachineAnnotation] != e.ObjectNew.GetAnnotations()[clusterv1.MachineAnnotation]
+	before, after := e.ObjectOld.(*corev1.Node), e.ObjectNew.(*corev1.Node)
+	isOtherHost := before.UID != after.UID || before.Spec.ProviderID != after.Spec.ProviderID
+	hasOtherMachine := before.Annotations[clusterv1.MachineAnnotation] != after.Annotations[clusterv1.MachineAnnotation]
+	return isOtherHost || hasOtherMachine || taints.IsLeftBehind(before) != taints.IsLeftBehind(after)
 }}
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]

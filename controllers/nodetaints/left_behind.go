@@ -1,0 +1,110 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodetaints
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+)
+
+// requestsForNodesOf maps a Node to the ScheduledMachines whose current or last Machine it may belong to.
+func (r *Reconciler) requestsForNodesOf(cluster client.ObjectKey) handler.MapFunc {
+	current := nodes.MachinesOf(r.Client, nodes.OfScheduledMachine)(cluster)
+	return func(ctx context.Context, o client.Object) []reconcile.Request {
+		return append(current(ctx, o), index.FormerOwnersOf(ctx, r.Client, cluster, o.(*corev1.Node))...)
+	}
+}
+
+// reconcileLeftNodes closes the Nodes that have outlived a Machine of the ScheduledMachine, and updates the NodeLeftBehind
+// condition. It keeps the condition while the Nodes cannot be read.
+func (r *Reconciler) reconcileLeftNodes(ctx context.Context, sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) (ctrl.Result, error) {
+	recheck := ctrl.Result{RequeueAfter: leftbehind.RecheckInterval}
+	hasNode := d.Machine != nil && d.Machine.Status.NodeRef.IsDefined()
+	switch {
+	case leftbehind.ReportsRestoredHost(sm), waitsForOldObjects(sm):
+		return ctrl.Result{}, nil // The scheduledmachine controller reports these hosts, and may adopt them.
+	case d.Cluster != nil && d.Machine == nil && d.NodeRef != nil:
+		return ctrl.Result{}, nil // The Node of the previous Machine is about to be deleted.
+	case d.Cluster == nil, hasNode && !conditions.Has(sm, v1alpha1.NodeLeftBehindCondition):
+		conditions.Delete(sm, v1alpha1.NodeLeftBehindCondition)
+		return ctrl.Result{}, nil
+	}
+	cluster := client.ObjectKeyFromObject(d.Cluster)
+	all, known := r.Nodes.List(ctx, cluster)
+	if !known {
+		return recheck, nil
+	}
+	suspects := leftbehind.OfScheduledMachine(sm, d.LikelyNodeNames(), all)
+	if hasNode { // Its closing taint is removed in the request that adds the declared taints.
+		suspects = slices.DeleteFunc(suspects, func(s leftbehind.Suspect) bool { return s.Name == d.Machine.Status.NodeRef.Name })
+	}
+	found, err := leftbehind.Find(ctx, r.Client, cluster, suspects)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	closer := leftbehind.Closer{Nodes: &r.Nodes.Nodes, APIReader: r.Nodes.APIReader, Recorder: r.Nodes.Recorder}
+	confirmed, written := closer.Update(ctx, sm, d.Cluster, found)
+	if written.Outcome == workload.Done || written.Outcome == workload.Refused {
+		reportLeftNodes(sm, confirmed)
+	}
+	if len(found) == 0 {
+		return ctrl.Result{}, nil
+	}
+	return util.LowestNonZeroResult(recheck, ctrl.Result{RequeueAfter: written.RetryAfter}), written.Err
+}
+
+// waitsForOldObjects reports whether objects of an earlier Machine still exist, for example in the middle of a restore.
+func waitsForOldObjects(sm *v1alpha1.ScheduledMachine) bool {
+	isWaiting := conditions.GetReason(sm, v1alpha1.MachineReadyCondition) == v1alpha1.WaitingForPreviousReason
+	return isWaiting && sm.Status.InfrastructureRef != nil
+}
+
+func reportLeftNodes(sm *v1alpha1.ScheduledMachine, found []leftbehind.Node) {
+	left := metav1.Condition{Type: v1alpha1.NodeLeftBehindCondition, Status: metav1.ConditionTrue}
+	running := leftbehind.Running(found)
+	stopped := slices.IndexFunc(found, func(n leftbehind.Node) bool { return n.ProviderID == "" })
+	switch {
+	case len(running) > 0:
+		left.Reason = v1alpha1.NodeWithoutMachineReason
+		left.Message = leftbehind.Describe(sm.Spec.ClusterName, running)
+	case stopped >= 0:
+		left.Reason = v1alpha1.NodeWithoutProviderIDReason
+		left.Message = fmt.Sprintf("Node %[1]s has no providerID and appears to belong to an earlier Machine. Cluster API cannot delete it, and it can keep a host of the same name from joining. "+
+			"Reset its host if that still exists, and run `kubectl delete node %[1]s` in the workload cluster", found[stopped].Name)
+	default:
+		conditions.Delete(sm, v1alpha1.NodeLeftBehindCondition)
+		return
+	}
+	status.Set(sm, left)
+}

@@ -1,0 +1,121 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package leftbehind
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/client-go/tools/record"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+)
+
+// RecheckInterval is how often a Node that is left behind is checked again. The Machine that adopts it can belong to
+// another owner, whose events do not reach the controller.
+const RecheckInterval = time.Minute
+
+// Closer adds the closing taint to Nodes that are left behind, and removes it when they have a Machine again.
+type Closer struct {
+	Nodes *workload.Nodes
+	// APIReader reads Machines from the API server, because a cache may lack the newest one.
+	APIReader client.Reader
+	Recorder  record.EventRecorder
+}
+
+// NeedsWrite reports whether [Closer.Update] would change any of the Nodes.
+func NeedsWrite(found []Node) bool { return slices.ContainsFunc(found, Node.needsWrite) }
+
+func (n Node) needsWrite() bool { return n.needsClosing() || n.needsReopening() }
+
+// Update changes the taints of the found Nodes. owner is the object that is being reconciled, and receives the Events.
+// Update returns the Nodes without those about which the caches were wrong. If the outcome is neither Done nor Refused, the
+// remaining Nodes are unconfirmed.
+func (c Closer) Update(ctx context.Context, owner client.Object, cluster *clusterv1.Cluster, found []Node) ([]Node, workload.Result) {
+	if !NeedsWrite(found) {
+		return found, workload.Result{Outcome: workload.Done}
+	}
+	found = slices.Clone(found)
+	key := client.ObjectKeyFromObject(cluster)
+	result := c.Nodes.Do(ctx, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(owner)}, cluster, func(ctx context.Context) error {
+		return c.Nodes.Clusters.Do(ctx, key, func(live client.Client) (err error) {
+			for i, node := range found {
+				if !node.needsWrite() {
+					continue
+				}
+				found[i], err = c.update(ctx, live, owner, key, node)
+				if err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+	})
+	return slices.DeleteFunc(found, func(n Node) bool { return !n.IsLeftBehind() }), result
+}
+
+// update repeats the decision for one Node without the caches, and applies it. Cluster API annotates a Node that it adopts,
+// so the optimistic lock of the write covers the remaining time.
+func (c Closer) update(ctx context.Context, live client.Client, owner client.Object, cluster client.ObjectKey, cached Node) (Node, error) {
+	gone := Node{claim: adopted}
+	node := &corev1.Node{}
+	switch err := live.Get(ctx, client.ObjectKey{Name: cached.Name}, node); {
+	case apierrors.IsNotFound(err):
+		return gone, nil
+	case err != nil:
+		return cached, fmt.Errorf("reading Node %s: %w", cached.Name, err)
+	case node.UID != cached.uid || node.Spec.ProviderID != cached.ProviderID:
+		return gone, nil // The event of this change starts another search.
+	}
+	claim, err := strongestClaim(ctx, c.APIReader, cluster, cached.Suspect)
+	if err != nil {
+		return cached, fmt.Errorf("%w: %w", workload.ErrManagementCluster, err)
+	}
+	current := Node{Suspect: suspectOf(node, cached.machine), claim: claim}
+	plan := taints.Plan{Taints: node.Spec.Taints}
+	switch {
+	case current.needsClosing():
+		plan.Include(taints.CloseLeftBehind)
+	case current.needsReopening():
+		plan.Include(taints.Reopen(v1alpha1.ClosingTaint))
+	}
+	if plan.Empty() {
+		return current, nil
+	}
+	_, err = taints.Write(ctx, live, node, v1alpha1.NodeFieldManager, func(node *corev1.Node) { node.Spec.Taints = plan.Taints })
+	switch {
+	case errors.Is(err, taints.ErrNodeGone):
+		return gone, nil
+	case err != nil:
+		return current, err
+	}
+	ctrl.LoggerFrom(ctx).Info("Changed the taint that keeps new Pods off a Node without a Machine", "Node", node.Name, "change", plan.Summary())
+	workload.NodeWrites.WithLabelValues(plan.WriteReason()).Inc()
+	c.Recorder.Eventf(owner, corev1.EventTypeNormal, v1alpha1.NodeTaintsAppliedEvent, "Node %s: %s", node.Name, plan.Summary())
+	return current, nil
+}

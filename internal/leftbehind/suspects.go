@@ -1,0 +1,163 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package leftbehind finds the Nodes that have outlived their Machines, for ScheduledMachines and pools, and keeps new
+// Pods off them. Such a Node either kept running while its Machine was lost, as in a restore, or has registered again
+// because its host was not reset. It never deletes a Node.
+package leftbehind
+
+import (
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+)
+
+// Cluster API names a MachineSet after its MachineDeployment and a hyphen, cut to this length, and adds a suffix.
+const maxSetPrefix, setSuffix = 58, 5
+
+// Suspect is a Node that appears to come from a Machine of a ScheduledMachine or pool.
+type Suspect struct {
+	Name       string
+	ProviderID string
+	IsReady    bool
+
+	uid     types.UID
+	created metav1.Time
+	// machine names the Machine that the Node's annotation or name points to. It is empty if only the provider ID matches.
+	machine string
+	// machineSet is set if only its name links the Node to a pool. It is evidence only if that MachineSet exists.
+	machineSet string
+	// keepsWorking is true for a Node that still has the taints of its pool. The pool may need its capacity.
+	keepsWorking bool
+	isClosed     bool
+}
+
+func suspectOf(node *corev1.Node, machine string) Suspect {
+	return Suspect{
+		Name: node.Name, ProviderID: node.Spec.ProviderID, IsReady: util.IsNodeReady(node),
+		uid: node.UID, created: node.CreationTimestamp, machine: machine, isClosed: taints.IsLeftBehind(node),
+	}
+}
+
+// OfScheduledMachine returns the Nodes that have the annotation, the name or the provider ID of a ScheduledMachine's last
+// Machine. hostNames are further names of the current Machine's host.
+func OfScheduledMachine(sm *v1alpha1.ScheduledMachine, hostNames []string, nodes []corev1.Node) (suspects []Suspect) {
+	for i := range nodes {
+		node := &nodes[i]
+		annotated := node.Annotations[clusterv1.MachineAnnotation]
+		hasLastID := sm.Status.LastProviderID != "" && node.Spec.ProviderID == sm.Status.LastProviderID
+		switch {
+		case isForeign(node, sm.Namespace):
+		case annotated == sm.Name:
+			suspects = append(suspects, suspectOf(node, sm.Name))
+		case annotated != "" && !taints.IsLeftBehind(node): // The owner of that Machine reports the Node.
+		case hasNameOf(node, sm, hostNames):
+			suspects = append(suspects, suspectOf(node, sm.Name))
+		case hasLastID:
+			suspects = append(suspects, suspectOf(node, ""))
+		}
+	}
+	return suspects
+}
+
+// isForeign reports whether a Node is being deleted, or belongs to another namespace or to a MachinePool without Machines.
+func isForeign(node *corev1.Node, namespace string) bool {
+	annotations := node.Annotations
+	ofOtherNamespace := annotations[clusterv1.ClusterNamespaceAnnotation] != "" && annotations[clusterv1.ClusterNamespaceAnnotation] != namespace
+	needsNoMachine := annotations[clusterv1.OwnerKindAnnotation] != "" && annotations[clusterv1.MachineAnnotation] == ""
+	return ofOtherNamespace || needsNoMachine || !node.DeletionTimestamp.IsZero()
+}
+
+// hasNameOf reports whether the name of a Node links it to a ScheduledMachine. An unrelated Node can have the same name.
+func hasNameOf(node *corev1.Node, sm *v1alpha1.ScheduledMachine, hostNames []string) bool {
+	hadMachine := sm.Status.LastScheduledTime != nil || taints.IsLeftBehind(node)
+	isNamed := node.Name == sm.Name || node.Spec.ProviderID == "" && slices.Contains(hostNames, node.Name)
+	isOtherHost := differ(node.Spec.ProviderID, sm.Status.LastProviderID) && !taints.IsLeftBehind(node)
+	return isNamed && hadMachine && !isOtherHost
+}
+
+// differ reports whether two provider IDs are known to name different hosts.
+func differ(a, b string) bool { return a != "" && b != "" && a != b }
+
+// PoolIndex holds the suspects of all pools of a Cluster.
+type PoolIndex map[string][]Suspect
+
+// IndexByPool relies on Cluster API's annotations, because a Node's MachineSet can be lost with its Machine. A Node that has
+// registered again has none, and is recognized if it has the name of its Machine.
+func IndexByPool(nodes []corev1.Node) PoolIndex {
+	index := PoolIndex{}
+	for i := range nodes {
+		node := &nodes[i]
+		isClosed := taints.IsLeftBehind(node)
+		if !node.DeletionTimestamp.IsZero() || !util.IsNodeReady(node) && !isClosed {
+			continue
+		}
+		machine := node.Annotations[clusterv1.MachineAnnotation]
+		kind := node.Annotations[clusterv1.OwnerKindAnnotation]
+		switch {
+		case isClosed, machine == "" && kind == "":
+			suspect := suspectOf(node, node.Name)
+			suspect.machineSet = node.Name[:max(strings.LastIndex(node.Name, "-"), 0)]
+			key := ownerKey("MachineSet", suspect.machineSet)
+			index[key] = append(index[key], suspect)
+		case machine != "":
+			suspect := suspectOf(node, machine)
+			suspect.keepsWorking = true
+			key := ownerKey(kind, node.Annotations[clusterv1.OwnerNameAnnotation])
+			index[key] = append(index[key], suspect)
+		}
+	}
+	return index
+}
+
+// ownerKey returns the same key for all MachineSets of a MachineDeployment.
+func ownerKey(kind, name string) string {
+	switch {
+	case kind != "MachineSet":
+		return kind + "/" + name
+	case len(name) == maxSetPrefix+setSuffix:
+		return kind + "/" + name[:maxSetPrefix]
+	default:
+		return kind + "/" + name[:strings.LastIndex(name, "-")+1]
+	}
+}
+
+// OfMachineDeployment returns the suspects of the named MachineDeployment.
+func (index PoolIndex) OfMachineDeployment(name string) []Suspect {
+	prefix := name + "-"
+	return index["MachineSet/"+prefix[:min(len(prefix), maxSetPrefix)]]
+}
+
+// OfMachinePool returns the suspects of the named MachinePool.
+func (index PoolIndex) OfMachinePool(name string) []Suspect { return index["MachinePool/"+name] }
+
+// RestoredHostPhrase is part of the message of NodeLeftBehind if the infrastructure object of a ScheduledMachine has no Machine.
+const RestoredHostPhrase = "was restored without its Machine"
+
+// ReportsRestoredHost reports whether NodeLeftBehind is about an infrastructure object. The scheduledmachine controller
+// then owns that condition, and otherwise the nodetaints controller does.
+func ReportsRestoredHost(sm *v1alpha1.ScheduledMachine) bool {
+	return strings.Contains(conditions.GetMessage(sm, v1alpha1.NodeLeftBehindCondition), RestoredHostPhrase)
+}

@@ -1,0 +1,45 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package overview
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/fleetfixture"
+)
+
+func TestReportShowsTheErrorOfAProviderAsText(t *testing.T) {
+	g := NewWithT(t)
+	f := fleetfixture.Fleet{Now: time.Date(2026, 12, 21, 12, 0, 0, 0, time.UTC)}
+	f.Cluster("dev")
+	sm := f.Machine("dev", "batch", fleetfixture.Weekdays("08:00", "18:00"), true)
+	sm.Status.Conditions = f.Ready(metav1.ConditionFalse, v1alpha1.NodeMissingReason, "AWSMachine batch reports <img src=x>\x1b[2J")
+	report, err := Read(t.Context(), f.Client(), Options{Now: f.Now})
+	g.Expect(err).NotTo(HaveOccurred())
+
+	var page, text strings.Builder
+	g.Expect(report.HTML(&page)).To(Succeed())
+	g.Expect(page.String()).To(And(ContainSubstring("&lt;img src=x&gt;"), Not(ContainSubstring("<img src=x>"))))
+	g.Expect(report.Text(&text, TextOptions{})).To(Succeed())
+	g.Expect(text.String()).To(And(ContainSubstring("<img src=x>"), Not(ContainSubstring("\x1b"))))
+}

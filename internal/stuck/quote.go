@@ -1,0 +1,97 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package stuck
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// maxQuoteBytes leaves room for a remedy in the message of a pool.
+const maxQuoteBytes = 400
+
+// statusPaths lists the places of conditions and failures. Each contract has one for the fields of the other.
+var statusPaths = [][]string{{"status"}, {"status", "v1beta2"}, {"status", "deprecated", "v1beta1"}}
+
+// quote returns the failureMessage and the False conditions of an infrastructure object. Those with a message come
+// first, so that the limit does not cut off the error.
+func quote(obj *unstructured.Unstructured) string {
+	var failures, messages, reasons []string
+	var ready string
+	seen := map[string]bool{}
+	for _, path := range statusPaths {
+		value, _, _ := unstructured.NestedFieldNoCopy(obj.Object, path...)
+		fields, _ := value.(map[string]any)
+		failures = append(failures, join(": ", text(fields, "failureReason"), text(fields, "failureMessage")))
+		all, _ := fields["conditions"].([]any)
+		for _, item := range all {
+			c, _ := item.(map[string]any)
+			conditionType := text(c, "type")
+			if seen[conditionType] || !reportsProblem(c) {
+				continue
+			}
+			seen[conditionType] = true
+			description := join(": ", conditionType, text(c, "reason"), text(c, "message"))
+			switch {
+			case conditionType == clusterv1.ReadyCondition:
+				ready = description
+			case text(c, "message") != "":
+				messages = append(messages, description)
+			default:
+				reasons = append(reasons, description)
+			}
+		}
+	}
+	details := join("; ", slices.Concat(failures, messages, reasons)...)
+	if details == "" && obj.GetDeletionTimestamp() != nil {
+		return plainText(ready) // During a start, the Machine's own message has it.
+	}
+	return plainText(details)
+}
+
+// reportsProblem reports whether a condition is False, and False is not its normal state.
+func reportsProblem(c map[string]any) bool {
+	conditionType := text(c, "type")
+	if text(c, "status") != "False" || conditionType == clusterv1.PausedCondition || conditionType == clusterv1.DeletingCondition {
+		return false
+	}
+	// By Cluster API's convention, a condition such as Updating has the reason NotUpdating in its normal state.
+	return text(c, "message") != "" || text(c, "reason") != "Not"+conditionType
+}
+
+func text(fields map[string]any, name string) string {
+	value, _ := fields[name].(string)
+	return value
+}
+
+// join joins the parts that are not empty.
+func join(separator string, parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), separator)
+}
+
+// plainText returns a text on one line, without characters that are not printable, and within the limit.
+func plainText(quoted string) string {
+	words := strings.FieldsFunc(quoted, func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) })
+	line := strings.TrimSuffix(strings.Join(words, " "), ".")
+	return status.Shorten(status.Message(line), maxQuoteBytes)
+}

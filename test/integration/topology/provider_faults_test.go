@@ -1,0 +1,138 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package topology_test
+
+import (
+	"encoding/json"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
+)
+
+var _ = Describe("A fault of the infrastructure provider", func() {
+	const closed = v1alpha1.ClosingTaint + "=NodeWithoutMachine:NoSchedule"
+
+	faultyMachine := func(name string, faults infrav1.SimulatedMachine) *v1alpha1.ScheduledMachine {
+		GinkgoHelper()
+		spec, err := json.Marshal(infrav1.HostMachineSpec{Simulated: faults})
+		Expect(err).NotTo(HaveOccurred())
+		sm := environment.ScheduledMachine(workload.Cluster.Name, name, environment.Taints("desk=true:NoSchedule"))
+		sm.Spec.InfrastructureSpec.Spec.Raw = spec
+		return expectations.Create(ctx, env.Client, sm)
+	}
+	faultyPool := func(name string, faults infrav1.SimulatedMachine) (*v1alpha1.ScheduledPool, *clusterv1.MachineDeployment) {
+		GinkgoHelper()
+		Expect(env.AddMachineTemplates(ctx, name, infrav1.HostMachineSpec{Simulated: faults})).To(Succeed())
+		md := expectations.Create(ctx, env.Client, environment.MachineDeployment(workload.Cluster.Name, name, name, 0))
+		sp := environment.ScheduledPool(workload.Cluster.Name, name)
+		sp.Spec.Inside.Replicas = new(int32(1))
+		sp.Spec.GracefulShutdownTimeout = "0s"
+		return expectations.Create(ctx, env.Client, sp), md
+	}
+	stop := func(target client.Object) *v1alpha1.ScheduleOverride {
+		GinkgoHelper()
+		return expectations.Create(ctx, env.Client, environment.Override(target, v1alpha1.OverrideStopped, now.TransitionTime()))
+	}
+	condition := func(o expectations.Conditioned, conditionType string) func(Gomega) string {
+		return expectations.Condition(ctx, env.Client, o, conditionType)
+	}
+	message := func(o expectations.Conditioned, conditionType string) func(Gomega) string {
+		return expectations.Message(ctx, env.Client, o, conditionType)
+	}
+	nodeTaints := func(node string) func(Gomega) []string { return expectations.NodeTaints(ctx, workload.Client, node) }
+
+	It("is quoted for a ScheduledMachine, a pool and a Booking if no host starts", func() {
+		faults := infrav1.SimulatedMachine{StartError: "InsufficientInstanceCapacity:\x1b none left"}
+		sm := faultyMachine("fault-start", faults)
+		sp, _ := faultyPool("fault-start-pool", faults)
+		expectations.Edit(ctx, env.Client, sp, func(sp *v1alpha1.ScheduledPool) { sp.Spec.Schedule = environment.NeverOpen() })
+		booking := environment.Booking(workload.Cluster.Name, sp.Name, time.Time{}, now.Now().Add(time.Hour))
+		booking.Spec.ScheduledPool = sp.Name
+		expectations.Create(ctx, env.Client, booking)
+		for _, o := range []expectations.Conditioned{sm, sp, booking} {
+			Eventually(message(o, v1alpha1.ReadyCondition)).Should(ContainSubstring("InstanceProvisionFailed: InsufficientInstanceCapacity: none left"))
+		}
+
+		expectations.MakeOverdue(ctx, env.Client, sm, v1alpha1.NodeMissingReason)
+		Expect(message(sm, v1alpha1.ReadyCondition)(Default)).To(And(ContainSubstring("has not provisioned a host"), Not(ContainSubstring("has not joined"))))
+	})
+
+	It("blocks a scale-up, with a remedy, if a deletion never ends", expectations.Periodic, func() {
+		sp, md := faultyPool("fault-deletion", infrav1.SimulatedMachine{DeletionError: "the credentials have expired"})
+		name := waitForNodes(md, 1)[0]
+		override := stop(sp)
+		host := &infrav1.HostMachine{ObjectMeta: metav1.ObjectMeta{Namespace: sp.Namespace, Name: name}}
+		Eventually(expectations.Get(ctx, env.Client, host)).Should(HaveField("DeletionTimestamp", Not(BeNil())))
+		expectations.Delete(ctx, env.Client, override)
+
+		const patch = `{"metadata":{"finalizers":null}}`
+		Eventually(condition(sp, v1alpha1.ReadyCondition)).Should(Equal("False/" + v1alpha1.PoolScalingBlockedReason))
+		Eventually(message(sp, v1alpha1.ReadyCondition)).Should(And(
+			ContainSubstring("the credentials have expired"), ContainSubstring("kubectl patch hostmachine.%s %s", infrav1.GroupVersion.Group, name), ContainSubstring(patch)))
+		Expect(env.Client.Patch(ctx, host, client.RawPatch(types.MergePatchType, []byte(patch)))).To(Succeed())
+		Eventually(condition(sp, v1alpha1.ReadyCondition)).Should(Equal("True/" + v1alpha1.PoolAtSizeReason))
+	})
+
+	It("closes and reports the Nodes of hosts that survive their Machines", func() {
+		byName := faultyMachine("fault-by-name", infrav1.SimulatedMachine{Survives: infrav1.SurvivesWithoutProviderID})
+		byID := faultyMachine("fault-by-id", infrav1.SimulatedMachine{Survives: infrav1.SurvivesWithProviderID, NodeName: "workstation"})
+		sp, md := faultyPool("fault-survivors", infrav1.SimulatedMachine{Survives: infrav1.SurvivesWithoutProviderID})
+		owners := map[string]expectations.Conditioned{byName.Name: byName, "workstation": byID, waitForNodes(md, 1)[0]: sp}
+		overrides := map[string]*v1alpha1.ScheduleOverride{}
+		for node, owner := range owners {
+			Eventually(condition(owner, v1alpha1.ReadyCondition)).Should(BeElementOf("True/Ready", "True/"+v1alpha1.PoolAtSizeReason))
+			overrides[node] = stop(owner)
+		}
+		for node, owner := range owners {
+			Eventually(condition(owner, v1alpha1.NodeLeftBehindCondition)).Should(Equal("True/" + v1alpha1.NodeWithoutMachineReason))
+			Expect(message(owner, v1alpha1.NodeLeftBehindCondition)(Default)).To(And(ContainSubstring(node), ContainSubstring("reset")))
+			Eventually(nodeTaints(node)).Should(ContainElement(closed))
+			Eventually(condition(owner, v1alpha1.StalledCondition)).Should(HaveSuffix("/" + v1alpha1.NodeWithoutMachineReason))
+		}
+
+		By("giving one of the Nodes a Machine again")
+		expectations.Delete(ctx, env.Client, overrides["workstation"])
+		Eventually(nodeTaints("workstation")).Should(And(ContainElement("desk=true:NoSchedule"), Not(ContainElement(closed))))
+		Eventually(condition(byID, v1alpha1.NodeLeftBehindCondition)).Should(BeEmpty())
+	})
+
+	It("reports a running host that is missing from a backup", func() {
+		node := expectations.NewNode("fault-restored-host")
+		node.Annotations = map[string]string{clusterv1.MachineAnnotation: "fault-restored", clusterv1.OwnerKindAnnotation: "ScheduledMachine"}
+		node.Spec.ProviderID = "host://lost"
+		node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
+		Expect(workload.Client.Create(ctx, node)).To(Succeed())
+		sm := environment.ScheduledMachine(workload.Cluster.Name, "fault-restored")
+		sm.Spec.Schedule = environment.NeverOpen()
+		expectations.Create(ctx, env.Client, sm)
+		Eventually(expectations.Events(ctx, env.Client, sm, v1alpha1.NodeWithoutMachineReason)).Should(ConsistOf(ContainSubstring(node.Name)))
+
+		expectations.Delete(ctx, workload.Client, node)
+		Eventually(condition(sm, v1alpha1.NodeLeftBehindCondition)).Should(BeEmpty())
+	})
+})
