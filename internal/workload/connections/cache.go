@@ -160,7 +160,7 @@ func (c *Cache) Watch(_ context.Context, key client.ObjectKey, watcher clusterca
 	return nil
 }
 
-// GetHealthCheckingState treats each response of the Node watch as a successful probe. It reports no failure until the
+// GetHealthCheckingState treats each renewal of the Node watch as a successful probe. It reports no failure until the
 // connection is given up. It does not count as a use of the Cluster.
 func (c *Cache) GetHealthCheckingState(_ context.Context, key client.ObjectKey) clustercache.HealthCheckingState {
 	c.mu.Lock()

@@ -204,12 +204,15 @@ func TestCacheReconnectsWithARotatedKubeconfigWithoutAnOutage(t *testing.T) {
 		before, _ := f.clusters.Connection(f.ctx, prod)
 		f.token.Store("second")
 		f.server.token.Store("second")
-		pass(promised)
+		for i := range 7 { // The watch of the old token still delivers events.
+			f.server.add(fmt.Sprint(i))
+			pass(promised / 7)
+		}
 		after, err := f.clusters.Connection(f.ctx, prod)
 		f.Expect(err).NotTo(HaveOccurred())
 		f.Expect(after == before).To(BeFalse())
 		f.Expect(f.events.Load()).To(BeEquivalentTo(1))
-		f.Expect(f.nodes()).To(ConsistOf("a"))
+		f.Expect(f.nodes()).To(HaveLen(8))
 
 		f.server.token.Store("third")
 		pass(promised)

@@ -44,9 +44,11 @@ const (
 	answerTimeout = 5 * time.Second
 	// minPatience allows for one attempt on the current socket, and one on a new socket.
 	minPatience = 2 * answerTimeout
-	// quietTime is how long a watch may deliver nothing before it is replaced. A quiet watch looks the same as one that
-	// hangs in a proxy, which neither TCP keep-alives nor HTTP/2 pings would find.
-	quietTime = detectionTime - minPatience
+	// maxWatchAge is the age at which a watch is replaced. A quiet watch looks the same as one that hangs in a proxy,
+	// which neither TCP keep-alives nor HTTP/2 pings would find. A busy one outlives its credentials.
+	maxWatchAge = detectionTime - minPatience
+	// serverTimeout lets the API server end the watch first, which keeps an HTTP/1.1 socket usable.
+	serverTimeout = maxWatchAge - time.Second
 
 	pageSize = 500
 )
@@ -60,7 +62,7 @@ var (
 // goroutines, and reports a request that timed out as an empty watch.
 type nodeWatch struct {
 	*connection
-	// onResponse is called for each sign of life. nodesChanged is true if the Nodes became readable or forbidden.
+	// onResponse is called when the API server has accepted or forbidden a watch. nodesChanged is true if the Nodes became readable or forbidden.
 	onResponse func(nodesChanged bool)
 
 	// version is the resourceVersion of the cache. It is empty if the Nodes must be listed.
@@ -136,11 +138,13 @@ func (w *nodeWatch) attempt(ctx context.Context, giveUpAt time.Time) error {
 		return errors.Join(err, context.Cause(ctx))
 	}
 	defer events.Close()
-	for more := true; more; more = w.applyNext(ctx, events) {
-		silence.Reset(quietTime)
-		w.respond(nil)
+	silence.Reset(maxWatchAge)
+	w.respond(nil)
+	for {
+		if !w.applyNext(ctx, events) {
+			return nil
+		}
 	}
-	return nil
 }
 
 // list replaces the cached Nodes. It reads the latest version, so the cache never goes back in time.
@@ -166,12 +170,12 @@ func (w *nodeWatch) list(ctx context.Context, onPage func()) error {
 // open starts a watch at the version of the cache.
 func (w *nodeWatch) open(ctx context.Context) (*restwatch.Decoder, error) {
 	address := w.server.JoinPath("api", "v1", "nodes")
-	address.RawQuery = url.Values{"watch": {"true"}, "resourceVersion": {w.version}, "allowWatchBookmarks": {"true"}}.Encode()
+	address.RawQuery = url.Values{"watch": {"true"}, "resourceVersion": {w.version}, "timeoutSeconds": {fmt.Sprint(serverTimeout.Seconds())}}.Encode()
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address.String(), nil)
 	if err != nil {
 		return nil, err
 	}
-	request.Header.Set("Accept", runtime.ContentTypeProtobuf+", "+runtime.ContentTypeJSON)
+	request.Header.Set("Accept", runtime.ContentTypeProtobuf+","+runtime.ContentTypeJSON)
 	response, err := (&http.Client{Transport: w.config.Transport}).Do(request)
 	if err != nil {
 		return nil, fmt.Errorf("watching Nodes: %w", err)
@@ -215,7 +219,7 @@ func (w *nodeWatch) applyNext(ctx context.Context, events *restwatch.Decoder) bo
 		return false
 	case change == watch.Deleted:
 		w.nodes.delete(node.Name)
-	case change != watch.Bookmark:
+	default:
 		w.nodes.set(trim(node))
 	}
 	w.version = node.ResourceVersion
