@@ -38,7 +38,7 @@ type layer struct{ name, pattern string }
 // that layer and those below it. docs/development/code-layout.md has the diagram.
 var layers = []layer{
 	{"API and basics", `api/.*|config|internal/(aether(/names)?|capi|criconfig|events|feature|fields|lateness|memlimit|memo|money|parent|queue|requeue|retry|throttle|timezone|version|webpage)`},
-	{"rules", `internal/(gate(/.*)?|health|outcome|schedule|taints|variables)`},
+	{"rules", `internal/(gate(/.*)?|health|outcome|schedule|taints|variables(/definitions)?)`},
 	{"cluster access", `internal/(access|availability|k0smotron|overrides|policies|prerequisites|schedule/(bookings|inputs)|status|stuck|workload(/.*)?)`},
 	{"shared features", `internal/(bookings/targets|diagnosis|index|leftbehind|nodes|overview|pool(/.*)?|shutdown)`},
 	{"Aether's components", `agent(/.*)?`},

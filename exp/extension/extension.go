@@ -37,6 +37,7 @@ import (
 
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	runtimecatalog "sigs.k8s.io/cluster-api/api/runtime/catalog"
 	runtimehooksv1 "sigs.k8s.io/cluster-api/api/runtime/hooks/v1alpha1"
 	runtimev1 "sigs.k8s.io/cluster-api/api/runtime/v1beta2"
@@ -45,6 +46,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/feature"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables/definitions"
 )
 
 // Options configures the extension's server. It applies only if the RuntimeExtension feature gate is enabled.
@@ -100,7 +102,7 @@ func newServer(o Options) (*server.Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	variables := variableDefinitions()
+	variables := []clusterv1.ClusterClassVariable{definitions.NodeTaints(), definitions.Schedule()}
 	// GeneratePatches and ValidateTopology do nothing, so Cluster API may ignore their failures and keep
 	// reconciling Clusters while this manager is down. A failure of DiscoverVariables must not be ignored:
 	// without the definitions, Cluster API would reject every Cluster that sets the variables.

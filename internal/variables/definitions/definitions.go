@@ -14,7 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package extension
+// Package definitions defines this provider's ClusterClass variables. Their schemas are copied from the same
+// fields of the ScheduledMachine CRD, so Cluster API rejects invalid values when a Cluster is applied.
+package definitions
 
 import (
 	"encoding/json"
@@ -28,26 +30,31 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
-// variableDefinitions returns the nodeTaints and schedule variables. Their schemas are copied from the same
-// fields of the ScheduledMachine CRD, so Cluster API rejects invalid values when a Cluster is applied.
-func variableDefinitions() []clusterv1.ClusterClassVariable {
-	fields := specOfScheduledMachine()
-	taints, schedule := toVariableSchema(fields["nodeTaints"]), toVariableSchema(fields["schedule"])
+// NodeTaints returns the definition of the variable nodeTaints.
+func NodeTaints() clusterv1.ClusterClassVariable {
+	taints := toVariableSchema(specOfScheduledMachine()["nodeTaints"])
 	taints.Description = "nodeTaints lists the taints to maintain on the pool's Nodes once they are Ready. A taint is identified by its key and effect, and its value can be changed. " +
 		"Taints set by other users or controllers are never modified."
 	// Cluster API supports CEL rules on list items, but not on a variable that is itself a list. The rule
 	// dropped here requires unique key and effect pairs, which the admission policy for Clusters also enforces.
 	taints.XValidations = nil
+	return optional(variables.NodeTaints, taints)
+}
+
+// Schedule returns the definition of the variable schedule.
+func Schedule() clusterv1.ClusterClassVariable {
+	schedule := toVariableSchema(specOfScheduledMachine()["schedule"])
 	schedule.Description = "schedule specifies how many Machines a MachineDeployment has at which times. Times are wall-clock times in one time zone."
 	schedule.Properties["replicas"] = replicasSchema()
 	schedule.Required = append(schedule.Required, "replicas")
 	schedule.XValidations = append(schedule.XValidations, clusterv1.ValidationRule{
 		Rule: "!has(self.ref) && !has(self.exceptionsFrom)", Message: variables.SharedScheduleUnsupported,
 	})
-	return []clusterv1.ClusterClassVariable{
-		{Name: variables.NodeTaints, Required: ptr.To(false), Schema: clusterv1.VariableSchema{OpenAPIV3Schema: taints}},
-		{Name: variables.Schedule, Required: ptr.To(false), Schema: clusterv1.VariableSchema{OpenAPIV3Schema: schedule}},
-	}
+	return optional(variables.Schedule, schedule)
+}
+
+func optional(name string, schema clusterv1.JSONSchemaProps) clusterv1.ClusterClassVariable {
+	return clusterv1.ClusterClassVariable{Name: name, Required: ptr.To(false), Schema: clusterv1.VariableSchema{OpenAPIV3Schema: schema}}
 }
 
 func specOfScheduledMachine() map[string]apiextensionsv1.JSONSchemaProps {
