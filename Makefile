@@ -291,13 +291,14 @@ prebuild: prebuild-latest-release prebuild-flux prebuild-nodes $(addprefix $(TOO
 ##@ Develop
 
 .PHONY: generate
-generate: $(TOOLS)/controller-gen $(TOOLS)/crd-ref-docs ## Regenerate deepcopy functions, CRDs, RBAC, reference pages and dashboards
+generate: $(TOOLS)/controller-gen $(TOOLS)/crd-ref-docs ## Regenerate deepcopy functions, CRDs, RBAC, ClusterClass variables, reference pages and dashboards
 	$(TOOLS)/controller-gen object:headerFile=hack/boilerplate.go.txt paths=./api/... paths=./test/infrastructure/api/...
 	$(TOOLS)/controller-gen crd paths=./api/... output:crd:dir=config/crd/bases
 	$(TOOLS)/controller-gen crd paths=./test/infrastructure/api/... output:crd:dir=test/infrastructure/config/crd
 	$(TOOLS)/controller-gen rbac:roleName=manager-role paths=. paths=./controllers/... paths=./exp/... paths=./internal/... output:rbac:dir=config/rbac
 	@mkdir -p docs/reference
 	$(TOOLS)/crd-ref-docs --source-path=api/v1alpha1 --config=hack/crd-ref-docs/config.yaml --templates-dir=hack/crd-ref-docs --renderer=markdown --output-path=docs/reference/api.md --log-level=ERROR
+	$(GO) run ./hack/classvariables
 	$(GO) run ./hack/dashboards
 	$(GO) run ./hack/patchschema
 	$(GO) run ./hack/reference

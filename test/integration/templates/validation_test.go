@@ -110,13 +110,13 @@ var _ = It("The documented ScheduledMachines reference templates that the cluste
 	Expect(tried).To(BeNumerically(">", 3))
 })
 
-var _ = It("The documentation and the shipped ClusterClasses declare the same variables as the tested ClusterClass", func() {
+var _ = It("The shipped ClusterClasses declare the same variables as the tested ClusterClass", func() {
 	class, err := os.ReadFile(filepath.Join(hosts, "clusterclass-nodetaints.yaml"))
 	Expect(err).NotTo(HaveOccurred())
 	_, declaration, found := strings.Cut(string(class), "\n  variables:\n")
 	Expect(found).To(BeTrue())
 	declaration, _, _ = strings.Cut(declaration, "---\n")
-	for _, file := range []string{"../../../docs/how-to/clusterclasses.md", ours + "/clusterclass-nodetaints.yaml", ours + "/clusterclass-nodetaints-aws.yaml"} {
+	for _, file := range []string{ours + "/clusterclass-nodetaints.yaml", ours + "/clusterclass-nodetaints-aws.yaml"} {
 		Expect(os.ReadFile(file)).To(ContainSubstring("\n  variables:\n"+declaration), file)
 	}
 })
