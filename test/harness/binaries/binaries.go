@@ -123,7 +123,7 @@ func (d Dir) Path(name Name) string {
 // Ensure builds the named binaries if necessary and returns their location. It prints progress to out only if it
 // builds something. Canceling ctx kills all processes of the build.
 func Ensure(ctx context.Context, out io.Writer, names ...Name) (Dir, error) {
-	dir, err := locate(os.Getenv(serversVariable), names)
+	dir, err := locate(os.Getenv(serversVariable))
 	if err != nil {
 		return Dir{}, err
 	}
@@ -138,7 +138,7 @@ func Ensure(ctx context.Context, out io.Writer, names ...Name) (Dir, error) {
 // servers, then tries conda-forge, and builds the rest. Progress starts at step 2, because make compiles the caller
 // in step 1.
 func Prepare(ctx context.Context, out io.Writer, servers string, names ...Name) (Dir, error) {
-	dir, err := locate(servers, names)
+	dir, err := locate(servers)
 	if err != nil {
 		return Dir{}, err
 	}
@@ -155,8 +155,8 @@ func Prepare(ctx context.Context, out io.Writer, servers string, names ...Name) 
 	return dir, dir.prepare(ctx, out, released, names)
 }
 
-// locate returns the locations of the named binaries for a value of SERVERS.
-func locate(servers string, names []Name) (Dir, error) {
+// locate returns the locations of the binaries for a value of SERVERS.
+func locate(servers string) (Dir, error) {
 	root, err := Repository()
 	if err != nil {
 		return Dir{}, err
@@ -168,11 +168,8 @@ func locate(servers string, names []Name) (Dir, error) {
 	if dir.pinned, err = pinned(root); err != nil {
 		return Dir{}, err
 	}
-	// A kubelet must not be newer than its API server, and conda-forge has older versions.
-	if !slices.Contains(names, Kubelet) {
-		dir.conda = dir.pinned.condaDir(servers)
-		dir.pinned.assets = cmp.Or(dir.conda, dir.pinned.assets)
-	}
+	dir.conda = dir.pinned.condaDir(servers)
+	dir.pinned.assets = cmp.Or(dir.conda, dir.pinned.assets)
 	return dir, nil
 }
 
@@ -203,7 +200,7 @@ func (d Dir) prepare(ctx context.Context, out io.Writer, released releases, name
 	})
 	d.pinned.beforeBuild = func(ctx context.Context, staging string, missing []Name) error {
 		released.fetch(ctx, out, staging, d.pinned.target, missing)
-		if slices.ContainsFunc(d.pinned.missing(others), isOnConda) {
+		if slices.ContainsFunc(d.pinned.missing(others), isEssential) {
 			fetchFromConda(ctx, out, d.conda)
 		}
 		<-compiled

@@ -38,22 +38,24 @@ const (
 	condaVersions              = "Kubernetes " + condaKubernetes + " and etcd " + condaEtcd + " from conda-forge"
 )
 
-var condaBinaries = []Name{Etcd, KubeAPIServer, KubeControllerManager, Kubectl}
+var (
+	// essentials decide between conda-forge and the pinned versions. The binaries for real nodes follow that decision,
+	// because a kubelet must not be newer than its API server.
+	essentials    = []Name{Etcd, KubeAPIServer, KubeControllerManager, Kubectl}
+	condaBinaries = slices.Concat(essentials, []Name{KubeScheduler, Kubelet, KubeProxy, Kubeadm})
+)
 
-func isOnConda(name Name) bool { return slices.Contains(condaBinaries, name) }
+func isEssential(name Name) bool { return slices.Contains(essentials, name) }
 
 // condaDir returns the directory for the binaries from conda-forge, or "" if they should not be used.
 func (s source) condaDir(servers string) string {
 	isExcluded := s.assets != "" || servers == Build || servers == Download
-	isNeeded := servers == Conda || len(s.missing(condaBinaries)) > 0
+	isNeeded := servers == Conda || len(s.missing(essentials)) > 0
 	if isExcluded || !isNeeded {
 		return ""
 	}
-	return filepath.Join(filepath.Dir(s.target), "conda-kubernetes-"+condaKubernetes+"-etcd-"+condaEtcd)
+	return filepath.Join(filepath.Dir(s.target), "conda-forge-kubernetes-"+condaKubernetes+"-etcd-"+condaEtcd)
 }
-
-// UsePinned keeps this process from using servers from conda-forge, which are older than the pinned kubelet.
-func UsePinned() error { return os.Setenv(serversVariable, Build) }
 
 func isInstalled(dir string) bool { return dir != "" && executable(filepath.Join(dir, string(Etcd))) }
 
@@ -84,7 +86,8 @@ func runMicromamba(ctx context.Context, out io.Writer, dir string) error {
 	ended := make(chan error)
 	go func() {
 		output, err := exec.CommandContext(ctx, "micromamba", "create", "--yes", "--quiet", "--root-prefix", filepath.Join(work, "root"), "--prefix", prefix,
-			"--override-channels", "--channel", "conda-forge", "kubernetes-server="+condaKubernetes, "kubernetes-client="+condaKubernetes, "etcd="+condaEtcd).CombinedOutput()
+			"--override-channels", "--channel", "conda-forge",
+			"kubernetes-server="+condaKubernetes, "kubernetes-node="+condaKubernetes, "kubernetes-client="+condaKubernetes, "etcd="+condaEtcd).CombinedOutput()
 		if err != nil {
 			err = fmt.Errorf("micromamba: %w: %s", err, bytes.TrimSpace(output))
 		}

@@ -47,7 +47,7 @@ func TestCondaDirYieldsToThePinnedBinaries(t *testing.T) {
 	g.Expect(from.condaDir("")).NotTo(BeEmpty())
 	g.Expect(from.condaDir(Build)).To(BeEmpty())
 	g.Expect(from.condaDir(Download)).To(BeEmpty())
-	for _, name := range condaBinaries {
+	for _, name := range essentials {
 		g.Expect(os.WriteFile(from.path(name), nil, 0o755)).To(Succeed())
 	}
 	g.Expect(from.condaDir("")).To(BeEmpty())
@@ -57,10 +57,14 @@ func TestCondaDirYieldsToThePinnedBinaries(t *testing.T) {
 // fakeMicromamba creates the servers in the directory that follows --prefix.
 const fakeMicromamba = `#!/bin/sh
 while [ "$1" != --prefix ]; do shift; done
-mkdir -p "$2/bin" && cd "$2/bin" && touch etcd kube-apiserver kube-controller-manager kubectl && chmod +x *
+mkdir -p "$2/bin" && cd "$2/bin" && touch etcd kube-apiserver kube-controller-manager kube-scheduler kubectl
+case "$*" in *kubernetes-node=*) touch kubelet kube-proxy kubeadm ;; esac
+chmod +x *
 `
 
-func TestPrepareUsesCondaInsteadOfBuildingIfTheDownloadFails(t *testing.T) {
+// prepareOffline returns the binaries and the output of a preparation in which no download or build can succeed.
+func prepareOffline(t *testing.T, cached []Name, names ...Name) (Dir, string, error) {
+	t.Helper()
 	g := NewWithT(t)
 	tools := t.TempDir()
 	g.Expect(os.WriteFile(filepath.Join(tools, "micromamba"), []byte(fakeMicromamba), 0o755)).To(Succeed())
@@ -69,21 +73,34 @@ func TestPrepareUsesCondaInsteadOfBuildingIfTheDownloadFails(t *testing.T) {
 	defer mirror.Close()
 	released := releases{files: map[Name]file{Etcd: {address: mirror.URL}}, stall: timeouts.Unit, all: timeouts.Unit}
 	dir := Dir{conda: filepath.Join(t.TempDir(), "conda")}
-	dir.pinned = source{target: t.TempDir(), assets: dir.conda, programs: map[Name]string{Etcd: "./missing"}, progressInterval: progressInterval}
-
+	dir.pinned = source{module: t.TempDir(), target: t.TempDir(), assets: dir.conda, programs: map[Name]string{}, progressInterval: progressInterval}
+	for _, name := range names {
+		dir.pinned.programs[name] = "./missing"
+	}
+	for _, name := range cached {
+		g.Expect(os.WriteFile(dir.pinned.path(name), nil, 0o755)).To(Succeed())
+	}
 	var out bytes.Buffer
-	g.Expect(dir.prepare(t.Context(), &out, released, []Name{Etcd})).To(Succeed())
-	g.Expect(out.String()).To(MatchRegexp(`^cannot download etcd: .*404.*\nfetching .* from conda-forge\n`))
-	g.Expect(dir.Path(Etcd)).To(Equal(filepath.Join(dir.conda, "etcd")))
+	err := dir.prepare(t.Context(), &out, released, names)
+	return dir, out.String(), err
+}
+
+func TestPrepareUsesCondaInsteadOfBuildingIfTheDownloadFails(t *testing.T) {
+	g := NewWithT(t)
+	names := []Name{Etcd, KubeScheduler, Kubelet, KubeProxy, Kubeadm}
+	dir, out, err := prepareOffline(t, []Name{Kubelet}, names...)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(out).To(MatchRegexp(`^cannot download etcd: .*404.*\nfetching .* from conda-forge\n`))
+	for _, name := range names {
+		g.Expect(dir.Path(name)).To(Equal(filepath.Join(dir.conda, string(name))))
+	}
 	g.Expect(dir.Versions()).To(Equal(condaVersions))
 }
 
-func TestLocateOffersCondaToTestsButNotToRealNodes(t *testing.T) {
+func TestPrepareBuildsTheKubeletIfTheServersArePinned(t *testing.T) {
 	g := NewWithT(t)
-	t.Setenv(assetsVariable, "")
-	for name, wantConda := range map[Name]bool{Demo: true, Run: true, Kubelet: false} {
-		dir, err := locate(Conda, []Name{KubeAPIServer, name})
-		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(dir.conda != "").To(Equal(wantConda), string(name))
-	}
+	dir, out, err := prepareOffline(t, essentials, KubeAPIServer, Kubelet)
+	g.Expect(err).To(MatchError(ContainSubstring("kubelet")))
+	g.Expect(out).NotTo(ContainSubstring("conda-forge"))
+	g.Expect(dir.conda).NotTo(BeADirectory())
 }

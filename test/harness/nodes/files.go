@@ -34,6 +34,9 @@ import (
 // masquerade Pod traffic.
 const podRange = "10.244.0.0/16"
 
+// CNIConfig is the path of the default CNI configuration on a node.
+const CNIConfig = "/etc/cni/net.d/10-bridge.conflist"
+
 // object is a configuration document. It is encoded as JSON, which is also valid YAML.
 type object = map[string]any
 
@@ -54,13 +57,13 @@ func (n *Node) install() error {
 	files := map[string][]byte{
 		"etc/hostname": []byte(n.options.Name + "\n"),
 		// There is no DNS server. A loopback address makes lookups fail immediately.
-		"etc/resolv.conf":                  []byte("nameserver 127.0.0.1\n"),
-		"etc/kubernetes/kube-proxy.conf":   credentials.Proxy,
-		"etc/kubernetes/kubelet.crt":       credentials.Serving.Cert,
-		"etc/kubernetes/kubelet.key":       credentials.Serving.Key,
-		"etc/containerd/config.toml":       []byte(fmt.Sprintf(containerdConfig, n.options.SandboxImage) + n.options.Containerd),
-		"etc/cni/net.d/10-bridge.conflist": encode(n.cni()),
-		"etc/kubernetes/kube-proxy.yaml":   encode(kubeProxyConfig),
+		"etc/resolv.conf":                []byte("nameserver 127.0.0.1\n"),
+		"etc/kubernetes/kube-proxy.conf": credentials.Proxy,
+		"etc/kubernetes/kubelet.crt":     credentials.Serving.Cert,
+		"etc/kubernetes/kubelet.key":     credentials.Serving.Key,
+		"etc/containerd/config.toml":     []byte(fmt.Sprintf(containerdConfig, n.options.SandboxImage) + n.options.Containerd),
+		CNIConfig:                        encode(n.cni()),
+		"etc/kubernetes/kube-proxy.yaml": encode(kubeProxyConfig),
 		// The kubelet expects these sysctl values, and would otherwise set them for the whole host.
 		"sys/vm/overcommit_memory": []byte("1\n"),
 		"sys/kernel/panic":         []byte("10\n"),
@@ -77,7 +80,7 @@ func (n *Node) install() error {
 		files["etc/kubernetes/kubelet.yaml"] = encode(n.kubeletConfig())
 	}
 	if n.options.WithoutCNI {
-		delete(files, "etc/cni/net.d/10-bridge.conflist")
+		delete(files, CNIConfig)
 	}
 	for name, data := range files {
 		if err := os.WriteFile(filepath.Join(n.root, name), data, 0o600); err != nil {
@@ -227,7 +230,9 @@ func (n *Node) machineConfig() object {
 		"volumePluginDir": "/var/lib/kubelet/volume-plugins",
 		// Restart containers quickly, even if a test kills them repeatedly.
 		"crashLoopBackOff": object{"maxContainerRestartPeriod": "1s"},
-		"providerID":       n.options.ProviderID,
+		// Before Kubernetes 1.35, crashLoopBackOff needs this gate.
+		"featureGates": object{"KubeletCrashLoopBackOffMax": true},
+		"providerID":   n.options.ProviderID,
 	}
 }
 

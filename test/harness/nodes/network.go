@@ -66,9 +66,6 @@ func NewNetwork(ctx context.Context, out io.Writer) (_ *Network, err error) {
 	if err := install(ctx, out); err != nil {
 		return nil, err
 	}
-	if err := binaries.UsePinned(); err != nil {
-		return nil, err
-	}
 	n := &Network{nodes: map[int]*Node{}}
 	if n.bin, err = binaries.Ensure(ctx, out, binaries.Kubelet, binaries.KubeProxy); err != nil {
 		return nil, err
