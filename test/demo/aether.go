@@ -17,10 +17,12 @@ limitations under the License.
 package main
 
 import (
+	"bytes"
 	"context"
 	"fmt"
-	"slices"
+	"os"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -30,12 +32,32 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/conflist"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/e2e/aether/cluster"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/nodes"
+	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
 )
 
+// guardPool is the MachineDeployment whose Node runs Aether's guard. The guard does not tolerate the taints of the
+// ScheduledMachine, so it keeps running while that Node reboots.
+const guardPool = "system"
+
 func (s *scenario) installAether(ctx context.Context) error {
+	if err := s.env.AddMachineTemplates(ctx, guardPool, infrav1.HostMachineSpec{Backend: s.backend}); err != nil {
+		return fmt.Errorf("creating the templates: %w", err)
+	}
+	if err := s.env.Client.Create(ctx, environment.MachineDeployment(s.workload.Cluster.Name, guardPool, guardPool, 1)); err != nil {
+		return fmt.Errorf("creating the MachineDeployment: %w", err)
+	}
+	s.printf("MachineDeployment %s created: Aether's guard needs a Node without taints", guardPool)
+	if _, err := s.waitForMachine(ctx, "the guard's Node to be Ready", func(m clusterv1.Machine) bool {
+		return m.Labels[clusterv1.MachineDeploymentNameLabel] == guardPool && conditions.IsTrue(&m, clusterv1.MachineNodeReadyCondition)
+	}); err != nil {
+		return err
+	}
 	addon := &v1alpha1.AetherAddon{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: name}}
 	if err := s.env.Client.Create(ctx, addon); err != nil {
 		return fmt.Errorf("creating the AetherAddon: %w", err)
@@ -48,35 +70,33 @@ func (s *scenario) installAether(ctx context.Context) error {
 	return s.showKubectl(ctx, s.cluster, "get", "daemonsets,deployments", "--namespace", agent.Namespace)
 }
 
-// rebootNode reboots a Node, and follows Aether's taint and a Pod that needs that Node.
+// rebootNode reboots the ScheduledMachine's Node, and follows Aether's taint and a Pod that needs that Node.
 func (s *scenario) rebootNode(ctx context.Context) error {
-	machine, err := s.machineWithoutGuard(ctx)
+	if err := s.showMachineCondition(ctx, metav1.ConditionFalse); err != nil {
+		return err
+	}
+	host, err := s.env.Kubelets.Node(key)
 	if err != nil {
 		return err
 	}
-	host, err := s.env.Kubelets.Node(client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.InfrastructureRef.Name})
-	if err != nil {
-		return err
-	}
-	node := machine.Status.NodeRef.Name
-	s.printf("rebooting Node %s", node)
+	s.printf("rebooting Node %s", name)
 	if err := host.Reboot(ctx); err != nil {
-		return fmt.Errorf("rebooting Node %s: %w", node, err)
+		return fmt.Errorf("rebooting Node %s: %w", name, err)
 	}
-	if err := s.waitForTaint(ctx, node, gate.Aether, true); err != nil {
+	if err := s.waitForTaint(ctx, name, gate.Aether, true); err != nil {
 		return err
 	}
-	pod, err := s.createWaitingPod(ctx, node)
+	pod, err := s.createWaitingPod(ctx)
 	if err != nil {
 		return err
 	}
-	if err := s.showMachineCondition(ctx, machine, metav1.ConditionTrue); err != nil {
+	if err := s.showMachineCondition(ctx, metav1.ConditionTrue); err != nil {
 		return err
 	}
-	if err := s.waitForTaint(ctx, node, gate.Aether, false); err != nil {
+	if err := s.waitForTaint(ctx, name, gate.Aether, false); err != nil {
 		return err
 	}
-	if err := s.showMachineCondition(ctx, machine, metav1.ConditionFalse); err != nil {
+	if err := s.showMachineCondition(ctx, metav1.ConditionFalse); err != nil {
 		return err
 	}
 	if err := s.waitFor(ctx, "the Pod to run", func() (bool, error) {
@@ -86,26 +106,53 @@ func (s *scenario) rebootNode(ctx context.Context) error {
 		return err
 	}
 	s.printf("Pod %s is Running on Node %s", pod.Name, pod.Spec.NodeName)
+	return s.workload.Client.Delete(ctx, pod)
+}
+
+// stripPlugin removes Aether's entry from a Node's CNI configuration, and waits until the agent restores it.
+func (s *scenario) stripPlugin(ctx context.Context) error {
+	host, err := s.env.Kubelets.Node(key)
+	if err != nil {
+		return err
+	}
+	file := host.Path(nodes.CNIConfig)
+	if err := removePluginEntry(file); err != nil {
+		return fmt.Errorf("editing %s: %w", nodes.CNIConfig, err)
+	}
+	stripped := time.Now()
+	s.printf("removed %s from %s on Node %s, as an upgrade of the CNI would: new Pods would start without Aether", agent.PluginType, nodes.CNIConfig, name)
+	if err := s.waitFor(ctx, "the agent to restore the entry", func() (bool, error) {
+		data, err := os.ReadFile(file)
+		return strings.Contains(string(data), agent.PluginType), err
+	}); err != nil {
+		return err
+	}
+	s.printf("the agent restored the entry after %d ms", time.Since(stripped).Milliseconds())
 	return nil
 }
 
-// machineWithoutGuard returns an ungated Machine whose reboot does not interrupt the guard.
-func (s *scenario) machineWithoutGuard(ctx context.Context) (*clusterv1.Machine, error) {
-	guards := &corev1.PodList{}
-	if err := s.workload.Client.List(ctx, guards, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: agent.GuardName}); err != nil {
-		return nil, fmt.Errorf("listing the guard's Pods: %w", err)
+// removePluginEntry rewrites the file in place. conflist.Edit would resolve the path against the host's root.
+func removePluginEntry(file string) error {
+	before, err := os.ReadFile(file)
+	if err != nil {
+		return err
 	}
-	// The installation ends with a rollout of the guard, whose earlier Pods may still be terminating.
-	guards.Items = slices.DeleteFunc(guards.Items, func(p corev1.Pod) bool { return !p.DeletionTimestamp.IsZero() })
-	return s.waitForMachine(ctx, "an ungated Node without a guard", func(m clusterv1.Machine) bool {
-		runsGuard := slices.ContainsFunc(guards.Items, func(p corev1.Pod) bool { return p.Spec.NodeName == m.Status.NodeRef.Name })
-		return !runsGuard && conditions.IsFalse(&m, v1alpha1.NodeGatedCondition)
-	})
+	after, err := conflist.Unchain(before)
+	if err != nil {
+		return err
+	}
+	if bytes.Equal(before, after) {
+		return fmt.Errorf("the file has no entry for %s", agent.PluginType)
+	}
+	return os.WriteFile(file, after, 0o600)
 }
 
-// createWaitingPod creates a Pod for a gated Node, and prints why it is not scheduled.
-func (s *scenario) createWaitingPod(ctx context.Context, node string) (*corev1.Pod, error) {
-	pod := cluster.PodFor(node)
+// createWaitingPod creates a Pod for the ScheduledMachine's gated Node, and prints why it is not scheduled.
+func (s *scenario) createWaitingPod(ctx context.Context) (*corev1.Pod, error) {
+	pod := cluster.PodFor(name)
+	for _, taint := range scheduledMachine(s.backend).Spec.NodeTaints {
+		pod.Spec.Tolerations = append(pod.Spec.Tolerations, corev1.Toleration{Key: taint.Key, Operator: corev1.TolerationOpExists})
+	}
 	if err := s.workload.Client.Create(ctx, pod); err != nil {
 		return nil, fmt.Errorf("creating a Pod: %w", err)
 	}
@@ -122,9 +169,9 @@ func (s *scenario) createWaitingPod(ctx context.Context, node string) (*corev1.P
 	})
 }
 
-func (s *scenario) showMachineCondition(ctx context.Context, machine *clusterv1.Machine, want metav1.ConditionStatus) error {
+func (s *scenario) showMachineCondition(ctx context.Context, want metav1.ConditionStatus) error {
 	if _, err := s.waitForMachine(ctx, "NodeGated to be "+string(want), func(m clusterv1.Machine) bool {
-		return m.Name == machine.Name && meta.IsStatusConditionPresentAndEqual(m.Status.Conditions, v1alpha1.NodeGatedCondition, want)
+		return m.Name == name && meta.IsStatusConditionPresentAndEqual(m.Status.Conditions, v1alpha1.NodeGatedCondition, want)
 	}); err != nil {
 		return err
 	}

@@ -21,6 +21,8 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -137,11 +139,12 @@ func (s *scenario) showPoolAtSize(ctx context.Context, size int32) error {
 	if err := s.waitFor(ctx, fmt.Sprintf("the pool to have %d Nodes", size), func() (bool, error) {
 		sp, nodes := &v1alpha1.ScheduledPool{}, &corev1.NodeList{}
 		err := errors.Join(s.env.Client.Get(ctx, key, sp), s.workload.Client.List(ctx, nodes))
+		ofPool := slices.DeleteFunc(nodes.Items, func(n corev1.Node) bool { return strings.HasPrefix(n.Name, guardPool) })
 		return environment.Condition(sp, v1alpha1.ReadyCondition) == "True/"+v1alpha1.PoolAtSizeReason &&
-			ptr.Equal(sp.Status.ReadyNodes, &size) && len(nodes.Items) == int(size), err
+			ptr.Equal(sp.Status.ReadyNodes, &size) && len(ofPool) == int(size), err
 	}); err != nil {
 		return err
 	}
-	s.printf("the workload cluster has %d Nodes", size)
+	s.printf("the pool has %d Nodes in the workload cluster", size)
 	return s.showKubectl(ctx, s.management, "get", "scheduledpools")
 }

@@ -83,8 +83,15 @@ type step struct {
 }
 
 func (s *scenario) run(ctx context.Context) error {
-	steps := []step{
-		{"The schedule is active: a Machine is created", s.createMachine},
+	steps := []step{{"The schedule is active: a Machine is created", s.createMachine}}
+	if s.backend == infrav1.KubeletBackend {
+		steps = append(steps, []step{
+			{"An AetherAddon installs Aether", s.installAether},
+			{"A Node reboots: a Pod waits for Aether", s.rebootNode},
+			{"The CNI configuration is overwritten: Aether repairs it", s.stripPlugin},
+		}...)
+	}
+	steps = append(steps, []step{
 		{"An administrator adds taints", s.addAdminTaints},
 		{"Taints are removed from the spec", s.removeTaints},
 		{"An override keeps the Machine running", s.startOverride},
@@ -94,13 +101,7 @@ func (s *scenario) run(ctx context.Context) error {
 		{"A NodeGate keeps Pods off a new Node", s.gateNode},
 		{"The agent is ready: the Node is released", s.releaseNode},
 		{"The status of the fleet", s.showFleet},
-	}
-	if s.backend == infrav1.KubeletBackend {
-		steps = append(steps,
-			step{"An AetherAddon installs Aether", s.installAether},
-			step{"A Node reboots: a Pod waits for Aether", s.rebootNode},
-		)
-	}
+	}...)
 	for _, step := range steps {
 		s.heading(step.title)
 		if err := step.run(ctx); err != nil {
