@@ -81,7 +81,8 @@ export KUBECONFIG=%[1]s WORKLOAD=%[2]s METRICS=%[5]s PATH=%[3]s:$PATH
           kubectl describe scheduledmachine %[4]s
           kubectl 5spot explain %[4]s
 
-          Continue with docs/quick-start.md to turn the pool "workers" off at night.
+          Continue with docs/quick-start.md to turn the pool "workers" off at night,
+          or with docs/how-to/clusterclasses.md to try a ClusterClass.
           Press Ctrl-C to stop the demo.
 `, s.management, s.cluster, s.path, name, s.metricsURL)
 }

@@ -17,7 +17,8 @@ limitations under the License.
 // Command demo shows the lifecycle of a ScheduledMachine on real control planes. A Machine is created and its
 // Node is tainted, an administrator's taints are preserved, an override extends the schedule, and the Machine
 // is deleted. A ScheduledPool then scales a MachineDeployment up and down, a NodeGate gates and releases a Node,
-// and the plugin shows the status. On real nodes, Aether also gates a Node that reboots.
+// and the plugin shows the status. On real nodes, the first step is followed by Aether, which gates a Node that
+// reboots and repairs its CNI configuration.
 //
 // The demo verifies each step, and exits with an error that names the step if one fails.
 package main
@@ -126,6 +127,7 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	e, err := environment.Start(ctx, environment.Options{
 		Images: []string{agent.Name, agent.GuardName}, // They are built only for real nodes.
 		Nodes:  realNodes, ControllerManager: true, Out: t.out, Step: func(what string) { t.printf("starting %s", what) },
+		CoreFeatureGates: map[string]bool{"ClusterTopology": true, "MachineTaintPropagation": true},
 	})
 	if err != nil {
 		return err
@@ -179,6 +181,10 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	t.printf("done: all steps passed")
 	if exit {
 		return nil
+	}
+	t.printf("starting an empty workload cluster, workload-2, in which you can try a ClusterClass")
+	if err := e.AddVacantWorkload(ctx, "workload-2"); err != nil {
+		return err
 	}
 	s.printNextSteps()
 	t.heartbeat.Stop()

@@ -24,7 +24,6 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
@@ -60,18 +59,28 @@ func (e *Environment) AddClass(ctx context.Context, name string, changes ...func
 	for _, change := range changes {
 		change(class)
 	}
-	for _, o := range []client.Object{
-		&infrav1.HostClusterTemplate{ObjectMeta: meta},
-		&infrav1.HostMachineTemplate{ObjectMeta: meta},
-		&bootstrapv1.HostConfigTemplate{ObjectMeta: meta},
-		&hostcontrolplanev1.HostControlPlaneTemplate{ObjectMeta: meta},
-		class,
-	} {
-		if err := e.Client.Create(ctx, o); err != nil {
-			return nil, fmt.Errorf("creating the %T %s: %w", o, name, err)
-		}
+	if err := infrastructure.NewClassTemplates(ctx, e.Client, meta, clusterv1.APIEndpoint{}); err != nil {
+		return nil, err
+	}
+	if err := e.Client.Create(ctx, class); err != nil {
+		return nil, fmt.Errorf("creating ClusterClass %s: %w", name, err)
 	}
 	return class, nil
+}
+
+// AddVacantWorkload starts a workload cluster, and leaves its ClusterClass and Cluster to the user. See
+// [infrastructure.PrepareTopologyCluster].
+func (e *Environment) AddVacantWorkload(ctx context.Context, name string) error {
+	// Without kube-controller-manager, nothing would remove the taint that this plugin adds to new Nodes.
+	w, err := e.startWorkload(ctx, name, controlplane.Options{ExtraArgs: []string{"--disable-admission-plugins=TaintNodesByCondition"}})
+	if err != nil {
+		return err
+	}
+	kubeconfig, err := e.Management.Kubeconfig(w.Config())
+	if err != nil {
+		return err
+	}
+	return infrastructure.PrepareTopologyCluster(ctx, e.Client, infrastructure.ClusterOptions{Namespace: Namespace, Name: name, Kubeconfig: kubeconfig})
 }
 
 // WithInlineVariables is an option for AddClass that declares the nodeTaints and schedule variables in the

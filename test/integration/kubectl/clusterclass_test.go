@@ -1,0 +1,93 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package kubectl_test
+
+import (
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+)
+
+var _ = Describe("The example ClusterClass", Ordered, func() {
+	const page, root = "docs/how-to/clusterclasses.md", "../../.."
+	var example *clusterv1.Cluster
+
+	commandsOf := func(heading string) []doctest.Command {
+		GinkgoHelper()
+		section, err := doctest.ReadSection(page, heading)
+		Expect(err).NotTo(HaveOccurred())
+		Expect(section.Commands).NotTo(BeEmpty())
+		return section.Commands
+	}
+
+	BeforeAll(func() {
+		example = &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "workload-2"}}
+		Expect(env.AddVacantWorkload(ctx, example.Name)).To(Succeed())
+		DeferCleanup(func() { expectations.Delete(ctx, env.Client, example) })
+	})
+
+	It("gives each Node the taints of its worker class and of the variable", func() {
+		for _, command := range commandsOf("Try it in the demo") {
+			enter(command.Line, root, management, command.Pattern())
+		}
+	})
+
+	It("rejects a reserved key with the documented message", func() {
+		command := commandsOf("Invalid taints are rejected")[0]
+		enter("! "+command.Line+" 2>&1", root, management, command.Pattern())
+	})
+
+	DescribeTable("rejects an override with", func(value, message string) {
+		changed := expectations.Get(ctx, env.Client, example.DeepCopy())(Default)
+		expectations.Pool("batch", expectations.Override(variables.NodeTaints, value))(&changed.Spec.Topology)
+		changed.ResourceVersion = ""
+		Expect(env.Client.Patch(ctx, changed, client.Merge, client.DryRunAll)).To(MatchError(MatchRegexp(message)))
+	},
+		Entry("a malformed value", `[{key: a, value: "a b", effect: NoSchedule}]`,
+			`machineDeployments\[batch\].*\[nodeTaints\]\.value\[0\]\.value.*must be empty or a valid label value`),
+		Entry("a duplicate", `[{key: a, value: x, effect: NoSchedule}, {key: a, value: z, effect: NoSchedule}]`,
+			"variable nodeTaints: .* remove the duplicate"),
+	)
+
+	It("copies a default into an existing Cluster only if it lacks the variable", expectations.Periodic, func() {
+		class := &clusterv1.ClusterClass{ObjectMeta: metav1.ObjectMeta{Namespace: example.Namespace, Name: "example"}}
+		setDefault := func(value string) {
+			expectations.Edit(ctx, env.Client, class, func(c *clusterv1.ClusterClass) {
+				c.Spec.Variables[0].Schema.OpenAPIV3Schema.Default = &apiextensionsv1.JSON{Raw: []byte(value)}
+			})
+		}
+		stored := func(g Gomega) []byte {
+			all := expectations.Get(ctx, env.Client, example)(g).Spec.Topology.Variables
+			g.Expect(all).To(HaveLen(1))
+			return all[0].Value.Raw
+		}
+		const first, second = `[{"key": "first", "effect": "NoSchedule"}]`, `[{"key": "second", "effect": "NoSchedule"}]`
+		expectations.EditTopology(ctx, env.Client, example, expectations.Variable(variables.NodeTaints, ""))
+		setDefault(first)
+		Eventually(stored).Should(MatchJSON(first))
+		setDefault(second)
+		Consistently(stored).Should(MatchJSON(first))
+	})
+})
