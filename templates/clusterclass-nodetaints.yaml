@@ -69,37 +69,36 @@ spec:
               maxLength: 317
               minLength: 1
               type: string
+              x-kubernetes-validations:
+              - message: 'must be a qualified name, such as workload or example.com/workload:
+                  an optional DNS name of at most 253 characters and a slash, then at
+                  most 63 letters, digits, ''-'', ''_'' or ''.'', beginning and ending
+                  with a letter or digit'
+                rule: self.matches(r'^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                  && self.indexOf('/') <= 253
+              - messageExpression: 'self.startsWith("node-role.kubernetes.io/") ? "node
+                  roles are set with labels: add the role to spec.machineTemplate.labels
+                  and use a different key for the taint. In a Cluster topology, add
+                  the role to metadata.labels of the MachineDeployment, MachinePool
+                  or control plane instead" : "this prefix is reserved (5spot.finos.org,
+                  kubernetes.io and k8s.io with their subdomains, aether.io, node.cluster.x-k8s.io):
+                  use a key without a prefix, or with a domain of your own, such as
+                  example.com/workload"'
+                rule: '!self.matches(r''^(5spot\.finos\.org|aether\.io|node\.cluster\.x-k8s\.io|([^/]*\.)?(kubernetes\.io|k8s\.io))/'')'
             value:
               description: value is the taint value. It must be a valid label value
                 of at most 63 characters.
               maxLength: 63
               type: string
+              x-kubernetes-validations:
+              - message: 'must be empty or a valid label value, such as batch: at most
+                  63 letters, digits, ''-'', ''_'' or ''.'', beginning and ending with
+                  a letter or digit'
+                rule: self.matches(r'^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
           required:
           - effect
           - key
           type: object
-          x-kubernetes-validations:
-          - fieldPath: .key
-            message: 'must be a qualified name, such as workload or example.com/workload:
-              an optional DNS name of at most 253 characters and a slash, then at most
-              63 letters, digits, ''-'', ''_'' or ''.'', beginning and ending with a
-              letter or digit'
-            rule: '!has(self.key) || self.key.matches(r''^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'')
-              && self.key.indexOf(''/'') <= 253'
-          - fieldPath: .key
-            messageExpression: 'self.key.startsWith("node-role.kubernetes.io/") ? "node
-              roles are set with labels: add the role to spec.machineTemplate.labels
-              and use a different key for the taint. In a Cluster topology, add the
-              role to metadata.labels of the MachineDeployment, MachinePool or control
-              plane instead" : "this prefix is reserved (5spot.finos.org, kubernetes.io
-              and k8s.io with their subdomains, aether.io, node.cluster.x-k8s.io): use
-              a key without a prefix, or with a domain of your own, such as example.com/workload"'
-            rule: '!has(self.key) || !self.key.matches(r''^(5spot\.finos\.org|aether\.io|node\.cluster\.x-k8s\.io|([^/]*\.)?(kubernetes\.io|k8s\.io))/'')'
-          - fieldPath: .value
-            message: 'must be empty or a valid label value, such as batch: at most 63
-              letters, digits, ''-'', ''_'' or ''.'', beginning and ending with a letter
-              or digit'
-            rule: '!has(self.value) || self.value.matches(r''^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'')'
         maxItems: 50
         type: array
   # End of nodeTaints.

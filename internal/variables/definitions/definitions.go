@@ -20,6 +20,7 @@ package definitions
 
 import (
 	"encoding/json"
+	"strings"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
@@ -38,7 +39,24 @@ func NodeTaints() clusterv1.ClusterClassVariable {
 	// Cluster API supports CEL rules on list items, but not on a variable that is itself a list. The rule
 	// dropped here requires unique key and effect pairs, which the admission policy for Clusters also enforces.
 	taints.XValidations = nil
+	moveRulesToFields(taints.Items)
 	return optional(variables.NodeTaints, taints)
+}
+
+// moveRulesToFields moves each CEL rule of an object to the field that it checks. Cluster API rejects any default
+// for a list variable whose items have rules themselves.
+func moveRulesToFields(object *clusterv1.JSONSchemaProps) {
+	for _, rule := range object.XValidations {
+		name := strings.TrimPrefix(rule.FieldPath, ".")
+		toSelf := strings.NewReplacer("!has(self."+name+") || ", "", "self."+name, "self")
+		rule.Rule = toSelf.Replace(rule.Rule)
+		rule.MessageExpression = toSelf.Replace(rule.MessageExpression)
+		rule.FieldPath = ""
+		property := object.Properties[name]
+		property.XValidations = append(property.XValidations, rule)
+		object.Properties[name] = property
+	}
+	object.XValidations = nil
 }
 
 // Schedule returns the definition of the variable schedule.

@@ -71,7 +71,7 @@ var _ = Describe("The example ClusterClass", Ordered, func() {
 			"variable nodeTaints: .* remove the duplicate"),
 	)
 
-	It("copies a default into an existing Cluster only if it lacks the variable", expectations.Periodic, func() {
+	It("copies a default into an existing Cluster only if it lacks the variable", func() {
 		class := &clusterv1.ClusterClass{ObjectMeta: metav1.ObjectMeta{Namespace: example.Namespace, Name: "example"}}
 		setDefault := func(value string) {
 			expectations.Edit(ctx, env.Client, class, func(c *clusterv1.ClusterClass) {
