@@ -301,6 +301,7 @@ generate: $(TOOLS)/controller-gen $(TOOLS)/crd-ref-docs ## Regenerate deepcopy f
 	$(GO) run ./hack/classvariables
 	$(GO) run ./hack/dashboards
 	$(GO) run ./hack/patchschema
+	UPDATE_VERDICTS=1 $(GO) test -count=1 ./controllers/fleet -run ShowTheRankOfEveryReason
 	$(GO) run ./hack/reference
 	$(GO) run ./hack/headlamp-reasons
 
