@@ -37,7 +37,12 @@ import (
 
 // groups holds the builds by their name on the command line.
 var groups = map[string]func(context.Context) error{
-	"latest-release": func(ctx context.Context) error { return buildManagers(ctx, released.Commit) },
+	"latest-release": func(ctx context.Context) error {
+		if _, err := released.Plugin(ctx, os.Stderr, released.Commit); err != nil {
+			return err
+		}
+		return buildManagers(ctx, released.Commit)
+	},
 	"earlier-releases": func(ctx context.Context) error {
 		return buildManagers(ctx, released.FirstCommit, released.SecondCommit, released.FourthCommit)
 	},

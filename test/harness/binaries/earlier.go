@@ -25,9 +25,14 @@ import (
 // EnsureEarlier builds the manager of an earlier commit, unless target already has it, and returns its path.
 // unpack must extract the commit's sources into dir.
 func EnsureEarlier(ctx context.Context, out io.Writer, target string, unpack func(ctx context.Context, dir string) error) (path string, err error) {
+	return EnsureEarlierProgram(ctx, out, Manager, target, unpack)
+}
+
+// EnsureEarlierProgram is like [EnsureEarlier] for any of the provider's programs.
+func EnsureEarlierProgram(ctx context.Context, out io.Writer, name Name, target string, unpack func(ctx context.Context, dir string) error) (path string, err error) {
 	from := own("")
 	from.target, from.mutable = target, false
 	from.module = filepath.Join(from.staging(), "sources")
 	from.beforeBuild = func(ctx context.Context, _ string, _ []Name) error { return unpack(ctx, from.module) }
-	return from.path(Manager), from.ensure(ctx, out, []Name{Manager})
+	return from.path(name), from.ensure(ctx, out, []Name{name})
 }

@@ -124,6 +124,15 @@ func Images(ctx context.Context, out io.Writer, sources string) (map[string]Imag
 
 // Manager returns the path of the manager binary of a released commit. It is built once and cached in bin/.
 func Manager(ctx context.Context, out io.Writer, commit string) (path string, err error) {
+	return program(ctx, out, binaries.Manager, commit)
+}
+
+// Plugin is like [Manager] for the kubectl plugin.
+func Plugin(ctx context.Context, out io.Writer, commit string) (path string, err error) {
+	return program(ctx, out, binaries.Plugin, commit)
+}
+
+func program(ctx context.Context, out io.Writer, binary binaries.Name, commit string) (path string, err error) {
 	root, err := binaries.Repository()
 	if err != nil {
 		return "", err
@@ -132,7 +141,7 @@ func Manager(ctx context.Context, out io.Writer, commit string) (path string, er
 	if err != nil {
 		return "", err
 	}
-	return binaries.EnsureEarlier(ctx, out, kept, func(ctx context.Context, dir string) error { return unpack(ctx, root, commit, dir) })
+	return binaries.EnsureEarlierProgram(ctx, out, binary, kept, func(ctx context.Context, dir string) error { return unpack(ctx, root, commit, dir) })
 }
 
 // cacheDir returns the directory for the build results of a commit and an operating system.
