@@ -109,15 +109,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, nil
 	}
 
-	nodesAreAwaited := false
-	whyUnschedulable := func(ctx context.Context, cluster client.ObjectKey, node string, declared []v1alpha1.NodeTaint) (string, bool) {
-		why, known := r.whyUnschedulable(ctx, cluster, node, declared)
-		if !known && r.awaitsNodes != nil && r.awaitsNodes(cluster) {
-			nodesAreAwaited = true
-		}
-		return why, known
-	}
-	observer := newObserver(report.Reader{Evaluator: evaluator, VariableEnabled: r.VariableEnabled, WhyUnschedulable: whyUnschedulable, Explainer: r.explainer})
+	nodes := &report.NodeReader{Read: r.whyUnschedulable, Awaits: r.awaitsNodes}
+	observer := newObserver(report.Reader{Evaluator: evaluator, VariableEnabled: r.VariableEnabled, WhyUnschedulable: nodes.WhyUnschedulable, Explainer: r.explainer})
 	var result ctrl.Result
 	var newStates, newMessages []update
 	for i, b := range all {
@@ -127,8 +120,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		}
 		ready.Message = status.Message(ready.Message)
 		turnsReady := ready.Status == metav1.ConditionTrue && !conditions.IsTrue(b, ready.Type)
-		if turnsReady && nodesAreAwaited {
-			continue // The Nodes may be cordoned. Their arrival triggers the next reconcile.
+		if turnsReady && nodes.Missed {
+			continue
 		}
 		if isCurrent(b, ready) {
 			result = util.LowestNonZeroResult(result, status.RequeueForVerdict(b))

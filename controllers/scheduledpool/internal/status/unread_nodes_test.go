@@ -35,40 +35,63 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
-func TestReconcilerNeitherSetsNorClearsReadyWhileNodesAreAwaited(t *testing.T) {
-	g := NewWithT(t)
-	now := time.Date(2026, 12, 21, 12, 0, 0, 0, time.UTC)
-	named := func(name string) metav1.ObjectMeta {
-		return metav1.ObjectMeta{Namespace: "default", Name: name, Generation: 1}
+var noon = time.Date(2026, 12, 21, 12, 0, 0, 0, time.UTC)
+
+func inDefault(name string) metav1.ObjectMeta {
+	return metav1.ObjectMeta{Namespace: "default", Name: name, Generation: 1}
+}
+
+// withRunningPool returns a client with a pool of the Cluster dev, whose only Machine is Ready.
+func withRunningPool(g Gomega, others ...client.Object) client.Client {
+	workers := &clusterv1.MachineDeployment{ObjectMeta: inDefault("workers"), Spec: clusterv1.MachineDeploymentSpec{ClusterName: "dev", Replicas: new(int32(1))}}
+	workers.Labels = map[string]string{
+		clusterv1.ClusterNameLabel: "dev", clusterv1.ClusterTopologyOwnedLabel: "", clusterv1.ClusterTopologyMachineDeploymentNameLabel: "workers",
 	}
-	workers := &clusterv1.MachineDeployment{ObjectMeta: named("workers"), Spec: clusterv1.MachineDeploymentSpec{ClusterName: "dev", Replicas: new(int32(1))}}
-	workers.Annotations = pool.State{Applied: pool.Applied{Mode: pool.Sized, Size: pool.Exactly(1), Since: now}}.Annotations()
+	workers.Annotations = pool.State{Applied: pool.Applied{Mode: pool.Sized, Size: pool.Exactly(1), Since: noon}}.Annotations()
 	workers.Status.ReadyReplicas = new(int32(1))
-	machine := &clusterv1.Machine{ObjectMeta: named("workers-a")}
+	machine := &clusterv1.Machine{ObjectMeta: inDefault("workers-a")}
 	machine.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: "workers"}
 	machine.Status.NodeRef.Name = "a"
 	conditions.Set(machine, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionTrue})
-	sp := &v1alpha1.ScheduledPool{ObjectMeta: named("office"), Spec: v1alpha1.ScheduledPoolSpec{
+	scheme := runtime.NewScheme()
+	g.Expect(errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme))).To(Succeed())
+	b := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(workers, &v1alpha1.ScheduledPool{}).WithObjects(workers, machine).WithObjects(others...)
+	for _, kind := range []client.Object{workers, machine, &v1alpha1.ScheduledPool{}, &v1alpha1.Booking{}, &clusterv1.MachinePool{}, &clusterv1.MachineSet{}} {
+		b.WithIndex(kind, pool.IndexName, pool.IndexKeys)
+	}
+	return b.Build()
+}
+
+func newCluster() *clusterv1.Cluster {
+	cluster := &clusterv1.Cluster{ObjectMeta: inDefault("dev")}
+	cluster.Spec.Topology.ClassRef.Name = "class"
+	cluster.Spec.Topology.Workers.MachineDeployments = []clusterv1.MachineDeploymentTopology{{Name: "workers"}}
+	return cluster
+}
+
+// restarted returns a Reconciler whose Nodes are usable, or have not arrived yet.
+func restarted(c client.Client, nodesAreKnown bool) *Reconciler {
+	r := &Reconciler{Client: c, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(noon), VariableEnabled: true}
+	r.awaitsNodes = func(client.ObjectKey) bool { return true }
+	r.WhyUnschedulable = func(context.Context, client.ObjectKey, string, []v1alpha1.NodeTaint) (string, bool) {
+		return "", nodesAreKnown
+	}
+	return r
+}
+
+func TestReconcilerNeitherSetsNorClearsReadyWhileNodesAreAwaited(t *testing.T) {
+	g := NewWithT(t)
+	sp := &v1alpha1.ScheduledPool{ObjectMeta: inDefault("office"), Spec: v1alpha1.ScheduledPoolSpec{
 		ClusterName: "dev", MachineDeployment: "workers",
 		Schedule: v1alpha1.Schedule{DaysOfWeek: []string{"mon-fri"}, HoursOfDay: []string{"9-17"}},
 		Inside:   &v1alpha1.PoolSize{Replicas: new(int32(1))}, Outside: v1alpha1.PoolSize{Replicas: new(int32(0))},
 	}}
-	scheme := runtime.NewScheme()
-	g.Expect(errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme))).To(Succeed())
-	b := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(sp).WithObjects(&clusterv1.Cluster{ObjectMeta: named("dev")}, workers, machine, sp)
-	for _, kind := range []client.Object{workers, machine, sp, &v1alpha1.Booking{}, &clusterv1.MachinePool{}, &clusterv1.MachineSet{}} {
-		b.WithIndex(kind, pool.IndexName, pool.IndexKeys)
-	}
-	c := b.Build()
-
+	c := withRunningPool(g, newCluster(), sp)
 	isReadyAfterRestart := func(nodesAreKnown bool) bool {
-		r := &Reconciler{Client: c, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(now)}
-		r.awaitsNodes = func(client.ObjectKey) bool { return true }
-		r.WhyUnschedulable = func(context.Context, client.ObjectKey, string, []v1alpha1.NodeTaint) (string, bool) {
-			return "", nodesAreKnown
-		}
+		r := restarted(c, nodesAreKnown)
 		g.Expect(r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(sp)})).Error().NotTo(HaveOccurred())
 		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(sp), sp)).To(Succeed())
 		g.Expect(conditions.IsFalse(sp, v1alpha1.ReadyCondition)).To(BeFalse())
@@ -77,4 +100,21 @@ func TestReconcilerNeitherSetsNorClearsReadyWhileNodesAreAwaited(t *testing.T) {
 	g.Expect(isReadyAfterRestart(false)).To(BeFalse())
 	g.Expect(isReadyAfterRestart(true)).To(BeTrue())
 	g.Expect(isReadyAfterRestart(false)).To(BeTrue())
+}
+
+func TestVariablesReconcilerGivesNoVerdictWhileNodesAreAwaited(t *testing.T) {
+	g := NewWithT(t)
+	schedule := clusterv1.ClusterVariable{Name: variables.Schedule}
+	schedule.Value.Raw = []byte(`{"daysOfWeek": ["mon-fri"], "hoursOfDay": ["9-17"], "replicas": {"inside": 1, "outside": 0}}`)
+	cluster := newCluster()
+	cluster.Spec.Topology.Variables = []clusterv1.ClusterVariable{schedule}
+	c := withRunningPool(g, cluster)
+	for _, nodesAreKnown := range []bool{false, true} {
+		parent := restarted(c, nodesAreKnown)
+		r := &variablesReconciler{parent: parent, whyUnschedulable: parent.WhyUnschedulable}
+		g.Expect(r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(cluster)})).Error().NotTo(HaveOccurred())
+		workers := &clusterv1.MachineDeployment{ObjectMeta: inDefault("workers")}
+		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(workers), workers)).To(Succeed())
+		g.Expect(conditions.Has(workers, pool.ScheduleVerdictCondition)).To(Equal(nodesAreKnown))
+	}
 }

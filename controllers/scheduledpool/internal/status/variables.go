@@ -118,8 +118,7 @@ func (r *variablesReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 	}
 	now := r.parent.Clock.Now()
 	reader := report.Reader{
-		Evaluator: &pool.Evaluator{Reader: pool.Indexed(c), Now: now}, VariableEnabled: r.parent.VariableEnabled, WhyUnschedulable: r.whyUnschedulable,
-		Explainer: r.parent.explainer,
+		Evaluator: &pool.Evaluator{Reader: pool.Indexed(c), Now: now}, VariableEnabled: r.parent.VariableEnabled, Explainer: r.parent.explainer,
 	}
 	stored, _ := r.outcomes.Load(req.NamespacedName)
 	previous, _ := stored.(poolOutcomes)
@@ -134,9 +133,14 @@ func (r *variablesReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 		current[p.String()] = last
 		var found report.VariableReport
 		if hasVariables(cluster, p) {
+			nodes := &report.NodeReader{Read: r.whyUnschedulable, Awaits: r.parent.awaitsNodes}
+			reader.WhyUnschedulable = nodes.WhyUnschedulable
 			found, err = reader.ReadVariables(ctx, p, cluster, last)
 			if err != nil {
 				errs = append(errs, availability.Ignore(err))
+				continue
+			}
+			if nodes.Missed {
 				continue
 			}
 		}
