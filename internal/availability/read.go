@@ -71,6 +71,14 @@ func (c guardedClient) HasIndex(o client.Object, name string) bool {
 	return found
 }
 
+// HasIndex reports whether a reader knows that its lists of a kind can use an index.
+func HasIndex(c client.Reader, o client.Object, name string) bool {
+	indexed, knowsIndexes := c.(interface {
+		HasIndex(o client.Object, name string) bool
+	})
+	return knowsIndexes && indexed.HasIndex(o, name)
+}
+
 // Explain returns why the kind of o is unavailable to the client of a [Manager], or "" if it is available.
 func Explain(c client.Client, o client.Object) string {
 	guarded, _ := c.(guardedClient)

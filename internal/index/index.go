@@ -72,6 +72,7 @@ func Add(ctx context.Context, mgr ctrl.Manager) error {
 		{&v1alpha1.ScheduledPool{}, scheduleRefIndex, referencedSchedules},
 		{&v1alpha1.SharedSchedule{}, scheduleRefIndex, referencedSchedules},
 		{&clusterv1.Machine{}, nodes.Index, nodes.ByNode},
+		{&clusterv1.Machine{}, nodes.ClusterIndex, nodes.ByCluster},
 	} {
 		if err := mgr.GetFieldIndexer().IndexField(ctx, index.object, index.name, index.values); err != nil {
 			return fmt.Errorf("indexing %T by %s: %w", index.object, index.name, err)

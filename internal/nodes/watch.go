@@ -33,6 +33,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 )
 
 // nodeIdentifier returns the name of the Machine's Node, or the Machine's providerID if Cluster API has not found
@@ -78,17 +79,35 @@ func MachinesOf(c client.Reader, wanted func(*clusterv1.Machine) bool) func(clus
 	}
 }
 
+// ClusterIndex is the name of the cache index of Machines by Cluster.
+const ClusterIndex = "5spot.cluster"
+
+// ByCluster returns a Machine's key for [ClusterIndex].
+func ByCluster(o client.Object) []string { return []string{o.GetLabels()[clusterv1.ClusterNameLabel]} }
+
+// ListMachines returns the Machines of a Cluster, which share memory with the cache and must not be modified. It
+// scans the namespace only if the reader lacks [ClusterIndex].
+func ListMachines(ctx context.Context, c client.Reader, cluster client.ObjectKey) ([]clusterv1.Machine, error) {
+	var ofCluster client.ListOption = client.MatchingLabels{clusterv1.ClusterNameLabel: cluster.Name}
+	if availability.HasIndex(c, &clusterv1.Machine{}, ClusterIndex) {
+		ofCluster = client.MatchingFields{ClusterIndex: cluster.Name}
+	}
+	list := &clusterv1.MachineList{}
+	err := c.List(ctx, list, client.InNamespace(cluster.Namespace), ofCluster, client.UnsafeDisableDeepCopy)
+	return list.Items, err
+}
+
 // MachinesOfCluster maps a Cluster to reconcile requests for those of its Machines for which wanted returns true.
 func MachinesOfCluster(c client.Reader, wanted func(machine client.Object) bool) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
-		machines := &clusterv1.MachineList{} // The items share memory with the cache and must not be modified.
-		if err := c.List(ctx, machines, client.InNamespace(o.GetNamespace()), client.MatchingLabels{clusterv1.ClusterNameLabel: o.GetName()}, client.UnsafeDisableDeepCopy); err != nil {
+		machines, err := ListMachines(ctx, c, client.ObjectKeyFromObject(o))
+		if err != nil {
 			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the Machines of a Cluster", "Cluster", client.ObjectKeyFromObject(o))
 			return nil
 		}
-		for i := range machines.Items {
-			if machine := &machines.Items[i]; wanted(machine) {
-				requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(machine)})
+		for i := range machines {
+			if wanted(&machines[i]) {
+				requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&machines[i])})
 			}
 		}
 		return requests

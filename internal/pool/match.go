@@ -39,7 +39,7 @@ import (
 // The lists in this file share memory with the reader's cache, so their items must not be modified.
 
 // IndexName is the name of the cache index of ScheduledPools and pools by scope, of Machines and MachineSets by
-// pool, and of Bookings by Cluster.
+// pool, and of Bookings and ScheduledPools by Cluster.
 const IndexName = bookings.IndexName
 
 // scopeOf returns a key for the pools that a ScheduledPool can match: one named pool or, with a selector, the
@@ -58,6 +58,9 @@ func scopeOf(sp *v1alpha1.ScheduledPool) string {
 func namedScope(cluster, kind, name string) string { return cluster + "/" + kind + "/" + name }
 
 func selectorScope(cluster string) string { return cluster + "/*" }
+
+// clusterNameKey is the index key of the ScheduledPools with the given spec.clusterName, which may be empty.
+func clusterNameKey(cluster string) string { return cluster + "/" }
 
 // scopes returns the keys of all scopes that contain the pool.
 func (p Pool) scopes() []string {
@@ -88,7 +91,7 @@ func AddIndexes(ctx context.Context, mgr manager.Manager) error {
 func IndexKeys(o client.Object) (keys []string) {
 	switch o := o.(type) {
 	case *v1alpha1.ScheduledPool:
-		return []string{scopeOf(o)}
+		return []string{scopeOf(o), clusterNameKey(o.Spec.ClusterName)}
 	case *v1alpha1.Booking:
 		return bookings.IndexKeys(o)
 	case *clusterv1.MachineDeployment, *clusterv1.MachinePool:
@@ -204,6 +207,27 @@ func OfCluster(ctx context.Context, c client.Reader, cluster client.ObjectKey) (
 	})
 }
 
+// ListInCluster lists the MachineDeployments or the MachinePools of a Cluster, including control planes.
+func ListInCluster(ctx context.Context, c client.Reader, list client.ObjectList, cluster client.ObjectKey) error {
+	return listByKey(ctx, c, list, cluster.Namespace, selectorScope(cluster.Name), client.MatchingLabels{clusterv1.ClusterNameLabel: cluster.Name})
+}
+
+// SchedulesForCluster returns the keys of the ScheduledPools that name a Cluster or can select its pools.
+func SchedulesForCluster(ctx context.Context, c client.Reader, cluster client.ObjectKey) (keys []client.ObjectKey, err error) {
+	for _, name := range []string{cluster.Name, ""} {
+		list := &v1alpha1.ScheduledPoolList{}
+		if err := listByKey(ctx, c, list, cluster.Namespace, clusterNameKey(name)); err != nil {
+			return nil, fmt.Errorf("listing ScheduledPools: %w", err)
+		}
+		for i := range list.Items {
+			if list.Items[i].Spec.ClusterName == name {
+				keys = append(keys, client.ObjectKeyFromObject(&list.Items[i]))
+			}
+		}
+	}
+	return keys, nil
+}
+
 // Candidates returns the pools that a ScheduledPool would match if they and their Clusters had the selected labels.
 func Candidates(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool) ([]Pool, error) {
 	deployments, machinePools := &clusterv1.MachineDeploymentList{}, &clusterv1.MachinePoolList{}
@@ -240,18 +264,39 @@ func Schedules(ctx context.Context, c client.Reader, p Pool) ([]*v1alpha1.Schedu
 
 // Selecting is like [Schedules], but also returns the ScheduledPools that select a control plane.
 func Selecting(ctx context.Context, c client.Reader, p Pool) ([]*v1alpha1.ScheduledPool, error) {
+	return scopeLists{}.selecting(ctx, c, p)
+}
+
+// scopeLists holds the ScheduledPools of each namespace and scope that has been listed. Many pools share a scope.
+type scopeLists map[client.ObjectKey][]v1alpha1.ScheduledPool
+
+func (known scopeLists) list(ctx context.Context, c client.Reader, namespace, scope string) ([]v1alpha1.ScheduledPool, error) {
+	key := client.ObjectKey{Namespace: namespace, Name: scope}
+	items, found := known[key]
+	if found {
+		return items, nil
+	}
+	list := &v1alpha1.ScheduledPoolList{}
+	if err := listByKey(ctx, c, list, namespace, scope); err != nil {
+		return nil, fmt.Errorf("listing ScheduledPools: %w", err)
+	}
+	known[key] = list.Items
+	return list.Items, nil
+}
+
+func (known scopeLists) selecting(ctx context.Context, c client.Reader, p Pool) ([]*v1alpha1.ScheduledPool, error) {
 	scopes := p.scopes()
 	if _, indexed := c.(indexedReader); !indexed {
 		scopes = scopes[:1] // Without the index, one list returns the objects of all scopes.
 	}
 	var matching, invalid []*v1alpha1.ScheduledPool
 	for _, scope := range scopes {
-		list := &v1alpha1.ScheduledPoolList{}
-		if err := listByKey(ctx, c, list, p.GetNamespace(), scope); err != nil {
-			return nil, fmt.Errorf("listing ScheduledPools: %w", err)
+		inScope, err := known.list(ctx, c, p.GetNamespace(), scope)
+		if err != nil {
+			return nil, err
 		}
-		for i := range list.Items {
-			sp := &list.Items[i]
+		for i := range inScope {
+			sp := &inScope[i]
 			matches, err := isSelected(ctx, c, sp, p)
 			switch {
 			case err != nil:

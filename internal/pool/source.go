@@ -104,7 +104,8 @@ type Evaluator struct {
 	Reader client.Reader
 	Now    time.Time
 
-	known map[client.ObjectKey]Source
+	known  map[client.ObjectKey]Source
+	scopes scopeLists
 	// booked holds the Bookings of each Cluster.
 	booked map[client.ObjectKey]clusterBookings
 }
@@ -133,7 +134,10 @@ func (e *Evaluator) evaluateSelecting(ctx context.Context, p Pool) (sources []So
 	if err != nil {
 		return nil, err
 	}
-	matching, err := Selecting(ctx, e.Reader, p)
+	if e.scopes == nil {
+		e.scopes = scopeLists{}
+	}
+	matching, err := e.scopes.selecting(ctx, e.Reader, p)
 	if err != nil {
 		return nil, err
 	}

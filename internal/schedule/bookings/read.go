@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 )
 
 // Limit is the largest number of Bookings that apply to one Cluster. Bookings that have ended or match
@@ -158,16 +159,10 @@ func OfMachine(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachi
 	return slices.DeleteFunc(set.Accepted, func(b *v1alpha1.Booking) bool { return b.Spec.ScheduledMachine != sm.Name }), nil
 }
 
-// indexedReader is a reader that knows its indexes. With any other reader, a whole namespace is listed.
-type indexedReader interface {
-	HasIndex(o client.Object, name string) bool
-}
-
-// list returns the Bookings that have an index key.
+// list returns the Bookings that have an index key. If the reader lacks the index, it lists the whole namespace.
 func list(ctx context.Context, c client.Reader, namespace, key string) ([]*v1alpha1.Booking, error) {
 	options := []client.ListOption{client.InNamespace(namespace), client.UnsafeDisableDeepCopy}
-	indexed, knowsIndexes := c.(indexedReader)
-	if knowsIndexes && indexed.HasIndex(&v1alpha1.Booking{}, IndexName) {
+	if availability.HasIndex(c, &v1alpha1.Booking{}, IndexName) {
 		options = append(options, client.MatchingFields{IndexName: key})
 	}
 	all := &v1alpha1.BookingList{}

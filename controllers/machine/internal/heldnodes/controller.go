@@ -93,13 +93,13 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 // readOwners returns the ScheduledMachine or Machine that reports on each providerID, and whether any of them uses
 // holdUntilTainted. The Machines are shared with the cache.
 func (r *Reconciler) readOwners(ctx context.Context, cluster *clusterv1.Cluster) (owners map[string]status.Object, usesHold bool, err error) {
-	machines := &clusterv1.MachineList{}
-	if err := r.Client.List(ctx, machines, client.InNamespace(cluster.Namespace), client.MatchingLabels{clusterv1.ClusterNameLabel: cluster.Name}, client.UnsafeDisableDeepCopy); err != nil {
+	machines, err := nodes.ListMachines(ctx, r.Client, client.ObjectKeyFromObject(cluster))
+	if err != nil {
 		return nil, false, fmt.Errorf("listing Machines: %w", err)
 	}
 	owners = map[string]status.Object{}
-	for i := range machines.Items {
-		machine := &machines.Items[i]
+	for i := range machines {
+		machine := &machines[i]
 		owners[machine.Spec.ProviderID] = machine
 		usesHold = usesHold || conditions.GetReason(machine, v1alpha1.NodeTaintedCondition) == v1alpha1.NoNodeYetReason // Its template may have the taint.
 		if pool, found := variables.PoolOf(machine); found {

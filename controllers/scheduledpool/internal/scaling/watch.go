@@ -97,8 +97,7 @@ func (r *Reconciler) newBuilder(mgr ctrl.Manager, object client.Object, list cli
 func (r *Reconciler) poolsIn(emptyList client.ObjectList) handler.MapFunc {
 	return func(ctx context.Context, cluster client.Object) (requests []reconcile.Request) {
 		list := emptyList.DeepCopyObject().(client.ObjectList)
-		err := r.Client.List(ctx, list, client.InNamespace(cluster.GetNamespace()),
-			client.MatchingLabels{clusterv1.ClusterNameLabel: cluster.GetName()}, client.UnsafeDisableDeepCopy)
+		err := pool.ListInCluster(ctx, r.reader(), list, client.ObjectKeyFromObject(cluster))
 		if err == nil {
 			err = meta.EachListItem(list, func(p runtime.Object) error {
 				requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(p.(client.Object))})

@@ -108,14 +108,12 @@ func (r *Reconciler) requestsForCluster(ctx context.Context, cluster client.Obje
 func (r *Reconciler) requestsForNodesOf(cluster client.ObjectKey) handler.MapFunc {
 	return func(ctx context.Context, _ client.Object) (requests []reconcile.Request) {
 		r.nodeIndexes.Forget(cluster)
-		list := &v1alpha1.ScheduledPoolList{}
-		if err := r.Client.List(ctx, list, client.InNamespace(cluster.Namespace), client.UnsafeDisableDeepCopy); availability.Ignore(err) != nil {
+		keys, err := pool.SchedulesForCluster(ctx, pool.Indexed(r.Client), cluster)
+		if availability.Ignore(err) != nil {
 			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the ScheduledPools of a Cluster", "Cluster", cluster)
 		}
-		for i := range list.Items {
-			if sp := &list.Items[i]; sp.Spec.ClusterName == "" || sp.Spec.ClusterName == cluster.Name {
-				requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(sp)})
-			}
+		for _, key := range keys {
+			requests = append(requests, reconcile.Request{NamespacedName: key})
 		}
 		return requests
 	}
