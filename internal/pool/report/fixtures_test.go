@@ -140,7 +140,7 @@ func (f *fixture) client() client.Client {
 // update computes the status and its Warnings, and returns Ready as "Status/Reason: Message".
 func (f *fixture) update() string {
 	c := f.client()
-	seen, err := Observe(context.Background(), c, f.sp, false, f.now)
+	seen, err := (&Observer{}).Observe(context.Background(), c, f.sp, f.now)
 	f.g.Expect(err).NotTo(HaveOccurred())
 	f.g.Expect(seen.FindNodesWithoutMachine(context.Background(), c, f.indexNodes)).To(Succeed())
 	before := f.sp.DeepCopy()

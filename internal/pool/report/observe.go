@@ -69,7 +69,7 @@ type observedPool struct {
 	pool.Progress
 	paused      bool
 	unreachable bool
-	decision    pool.Decision
+	*decided
 	// keepsSize is true if the manager does not scale the pool at all. pause names the cause if that is a pause.
 	keepsSize bool
 	pause     string
@@ -92,8 +92,17 @@ type observedPool struct {
 	awaitsTaints bool
 }
 
+// Observer observes one ScheduledPool. It decides a pool again only if an input of that decision has changed. It is not
+// safe for concurrent use.
+type Observer struct {
+	// VariableEnabled is true if the ClusterClass variable named schedule also affects the size of pools.
+	VariableEnabled bool
+
+	memory memory
+}
+
 // Observe reads a ScheduledPool's schedule and pools from the management cluster.
-func Observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, variableEnabled bool, now time.Time) (seen Observation, err error) {
+func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, now time.Time) (seen Observation, err error) {
 	if seen.PoolObjects, err = inputs.ReadPool(ctx, c, sp); err != nil {
 		return seen, err
 	}
@@ -113,7 +122,8 @@ func Observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, v
 		return seen, err
 	}
 	seen.controlPlanes = pool.DescribeControlPlanes(controlPlanes...)
-	reader := Reader{Evaluator: &evaluator, VariableEnabled: variableEnabled}
+	o.memory.nextStatus()
+	reader := Reader{Evaluator: &evaluator, VariableEnabled: o.VariableEnabled, memory: &o.memory}
 	reports := pool.ReportsOf(sp)
 	clusters := map[string]*clusterv1.Cluster{sp.Spec.ClusterName: seen.Cluster}
 	seen.pools = make([]observedPool, 0, len(matching))
@@ -146,6 +156,7 @@ func Observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, v
 
 // Reader measures pools for callers that store no status of a ScheduledPool.
 type Reader struct {
+	memory    *memory
 	Evaluator *pool.Evaluator
 	// VariableEnabled is true if the ClusterClass variable named schedule also affects the size of pools.
 	VariableEnabled  bool
@@ -179,7 +190,8 @@ func (r Reader) measureAlone(ctx context.Context, observed observedPool, previou
 
 // SetStatus computes the status of a ScheduledPool without writing it. It does not look for Nodes without a Machine.
 func (r Reader) SetStatus(ctx context.Context, sp *v1alpha1.ScheduledPool) error {
-	seen, err := Observe(ctx, r.Evaluator.Reader, sp, r.VariableEnabled, r.Evaluator.Now)
+	observer := Observer{VariableEnabled: r.VariableEnabled}
+	seen, err := observer.Observe(ctx, r.Evaluator.Reader, sp, r.Evaluator.Now)
 	if err != nil {
 		return err
 	}
@@ -200,7 +212,7 @@ func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Clu
 	if r.VariableEnabled {
 		sources = r.Evaluator.WithVariable(sources, cluster, p)
 	}
-	observed.decision = pool.Decide(p.Input(sources, r.Evaluator.Now))
+	observed.decided = r.memory.decide(p, sources, r.Evaluator.Now)
 	obstacle := observed.decision.ObstacleOf(p, cluster)
 	observed.keepsSize = obstacle != nil && obstacle.Reason != pool.InvalidScheduleReason
 	if observed.isPaused() {

@@ -187,7 +187,7 @@ func explainNoPools(seen Observation) (reason, message string) {
 // has the given status and reason.
 func messageWithReason(is metav1.ConditionStatus, reason string) func(observedPool) string {
 	return func(p observedPool) string {
-		if c := conditions.Get(p, pool.ReplicasScheduledCondition); c != nil && c.Status == is && c.Reason == reason {
+		if c := conditions.Get(p.Object, pool.ReplicasScheduledCondition); c != nil && c.Status == is && c.Reason == reason {
 			return c.Message
 		}
 		return ""

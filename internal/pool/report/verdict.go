@@ -108,12 +108,18 @@ func (p observedPool) describeNodesWithoutMachine(count int32) string {
 
 // sizes returns the sizes for the report of the named ScheduledPool.
 func (p observedPool) sizes(name string) v1alpha1.PoolSizes {
-	d := p.decision
 	current := p.Size()
 	sizes := v1alpha1.PoolSizes{Size: pool.Range(current.Min, current.Max).String()}
-	if len(d.Target.Sources) == 0 || p.keepsSize {
+	if len(p.decision.Target.Sources) == 0 || p.keepsSize {
 		return sizes
 	}
+	if p.scheduledSizes == nil {
+		p.scheduledSizes = new(withScheduledSizes(sizes, p.decision, name))
+	}
+	return *p.scheduledSizes
+}
+
+func withScheduledSizes(sizes v1alpha1.PoolSizes, d pool.Decision, name string) v1alpha1.PoolSizes {
 	if !d.Waiting && d.Obstacle == nil {
 		sizes.Size = pool.Range(d.Wanted.Min, d.Wanted.Max).String()
 	}

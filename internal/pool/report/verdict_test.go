@@ -119,7 +119,7 @@ func TestPausedScheduledPoolUpdatesOnlyItsVerdictsAndSizes(t *testing.T) {
 	setCondition(f.sp, v1alpha1.PausedCondition, metav1.ConditionTrue, clusterv1.PausedReason, "")
 	frozen := f.sp.DeepCopy().Status.Conditions
 	updateAt := func(now time.Time) (next time.Time) {
-		seen, err := Observe(t.Context(), f.client(), f.sp, false, now)
+		seen, err := (&Observer{}).Observe(t.Context(), f.client(), f.sp, now)
 		f.g.Expect(err).NotTo(HaveOccurred())
 		return ComputePausedStatus(seen, now)
 	}

@@ -98,6 +98,8 @@ type Reconciler struct {
 	closer    *leftbehind.Closer
 	// nodeIndexes holds the index of the Nodes of each Cluster.
 	nodeIndexes memo.Cache[client.ObjectKey, leftbehind.PoolIndex]
+	// observers holds a [report.Observer] for each ScheduledPool.
+	observers sync.Map
 	// measuredAt holds the time at which the pools of each ScheduledPool were last read.
 	measuredAt sync.Map
 	// startTimers holds a [report.StartTimer] for each ScheduledPool with startEarly set to auto.
@@ -148,6 +150,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	sp := &v1alpha1.ScheduledPool{}
 	if err := r.Client.Get(ctx, req.NamespacedName, sp); err != nil || !index.Ours(sp, r.WatchFilterValue) || !sp.DeletionTimestamp.IsZero() {
 		r.progress.Forget(req.NamespacedName)
+		r.observers.Delete(req.NamespacedName)
 		r.measuredAt.Delete(req.NamespacedName)
 		r.startTimers.Delete(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
@@ -157,7 +160,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{RequeueAfter: rest}, nil
 	}
 	now := r.Clock.Now()
-	seen, err := report.Observe(ctx, pool.Indexed(r.Client), sp, r.VariableEnabled, now)
+	observer, _ := r.observers.LoadOrStore(req.NamespacedName, &report.Observer{VariableEnabled: r.VariableEnabled})
+	seen, err := observer.(*report.Observer).Observe(ctx, pool.Indexed(r.Client), sp, now)
 	if err != nil {
 		return ctrl.Result{}, err
 	}

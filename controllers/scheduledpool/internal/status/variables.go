@@ -157,8 +157,7 @@ func (r *variablesReconciler) poolsOf(ctx context.Context, cluster *clusterv1.Cl
 	deployments := &clusterv1.MachineDeploymentList{}
 	machinePools := &clusterv1.MachinePoolList{}
 	for _, list := range []client.ObjectList{deployments, machinePools} {
-		err := r.parent.Client.List(ctx, list, client.InNamespace(cluster.Namespace),
-			client.MatchingLabels{clusterv1.ClusterNameLabel: cluster.Name}, client.UnsafeDisableDeepCopy)
+		err := pool.ListInCluster(ctx, pool.Indexed(r.parent.Client), list, client.ObjectKeyFromObject(cluster))
 		if availability.Ignore(err) != nil {
 			return nil, err
 		}
