@@ -115,11 +115,15 @@ var conditionSections = []section{{
 		"has the reason `InvalidSpec`, `ScheduleNotFound`, `Disabled`, `ClusterNotFound` or `ClusterDeleting`, or one of these.",
 	id:    "Reasons of Ready on a ScheduledPool",
 	block: "PoolAtSizeReason",
-	add:   []string{"NodeMissingReason", "HostNotDeletedReason", "ClusterUnreachableReason"},
+	add:   []string{"NodeMissingReason", "HostNotDeletedReason", "ClusterUnreachableReason", "pool.NotWatchedReason"},
 }, {
 	text:  "A ScheduledPool has the condition `NodeLeftBehind` only while this reason applies.",
 	id:    "Reasons of NodeLeftBehind on a ScheduledPool",
 	block: "NodeWithoutMachineReason",
+}, {
+	text: "A ScheduledPool that is past its [limit](../operations/configuration.md#sizing) has this condition and reason, and gets a Warning Event.",
+	id:   "PoolsReported on a ScheduledPool",
+	add:  []string{"pool.PoolsReportedCondition", "pool.TooManyPoolsReason"},
 }, {
 	text: "## SharedSchedule\n\n" +
 		"A SharedSchedule has the conditions `Ready` and `Stalled`. If the schedule can be evaluated, `Ready` is True and\n" +

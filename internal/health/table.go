@@ -83,10 +83,11 @@ var Reasons = []struct {
 	}},
 	{Rule{Health: Warning, WhileDelaying: Problem}, []string{"SchedulePaused"}},
 	{Rule{Health: Warning}, []string{"BlocksDaemonSets", "GatesPending"}},
+	{Rule{Health: Warning}, []string{"TooManyPools"}},
 	{Rule{Health: Unknown, Remote: true, Elsewhere: true}, []string{"ClusterUnreachable"}},
 
 	{Rule{Health: Problem}, []string{
-		"ClusterNotWatched", "DeletionDeferred", "RequestsBlocked", "ScaledByOthers", "ScalingBlocked",
+		"ClusterNotWatched", "DeletionDeferred", "PoolNotWatched", "RequestsBlocked", "ScaledByOthers", "ScalingBlocked",
 	}},
 	{Rule{Health: Problem, DespiteReady: true}, []string{"AboveScheduledSize"}},
 	// These do not stall, because the object itself is valid, and its size is applied.
@@ -136,5 +137,6 @@ var Conditions = []struct {
 	{"IdleCheckFailed", metav1.ConditionTrue},
 	{"ReclaimArmed", metav1.ConditionFalse},
 	{"ScheduleAtRisk", metav1.ConditionTrue},
+	{"PoolsReported", metav1.ConditionFalse},
 	{"ExceptionsCurrent", metav1.ConditionFalse},
 }

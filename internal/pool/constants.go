@@ -101,6 +101,18 @@ const (
 	NoticeTooLongReason = "NoticeTooLong"
 )
 
+// The limits of one ScheduledPool.
+const (
+	// NotWatchedReason: the manager's --watch-filter excludes a pool or its Cluster. Label them, or give each shard its
+	// own ScheduledPool. Ready is False.
+	NotWatchedReason = "PoolNotWatched"
+	// PoolsReportedCondition is False while the status cannot name all pools. Otherwise it is absent.
+	PoolsReportedCondition = "PoolsReported"
+	// TooManyPoolsReason: the ScheduledPool matches more than 2,100 pools. All of them are scaled, but the status has
+	// only totals for the rest. Divide the pools among several ScheduledPools.
+	TooManyPoolsReason = "TooManyPools"
+)
+
 // Reasons of other Events on a MachineDeployment or MachinePool.
 const (
 	// ScaledEvent: the schedule changed the replicas or the autoscaler bounds.

@@ -57,6 +57,7 @@ type fixture struct {
 	// unschedulable and disconnected apply to all Nodes.
 	unschedulable string
 	disconnected  bool
+	watchFilter   string
 
 	warnings     []string
 	requeueAfter time.Duration
@@ -140,7 +141,7 @@ func (f *fixture) client() client.Client {
 // update computes the status and its Warnings, and returns Ready as "Status/Reason: Message".
 func (f *fixture) update() string {
 	c := f.client()
-	seen, err := (&Observer{}).Observe(context.Background(), c, f.sp, f.now)
+	seen, err := (&Observer{WatchFilterValue: f.watchFilter}).Observe(context.Background(), c, f.sp, f.now)
 	f.g.Expect(err).NotTo(HaveOccurred())
 	f.g.Expect(seen.FindNodesWithoutMachine(context.Background(), c, f.indexNodes)).To(Succeed())
 	before := f.sp.DeepCopy()

@@ -75,6 +75,10 @@ type observedPool struct {
 	pause     string
 	// taintFailure reports a Machine whose Node does not get the taints of the ClusterClass variable. It is usually empty.
 	taintFailure health.Finding
+	// unwatched explains that the manager's watch filter excludes the pool or its Cluster. It is usually empty. With
+	// withoutConnection, only Cluster API's count of Ready Machines is known.
+	unwatched         string
+	withoutConnection bool
 	// unnamed is true if messages should omit the name of the pool.
 	unnamed bool
 	// previous is the last report about the pool. If it was not listed, it has the outcome of all unlisted pools.
@@ -97,6 +101,8 @@ type observedPool struct {
 type Observer struct {
 	// VariableEnabled is true if the ClusterClass variable named schedule also affects the size of pools.
 	VariableEnabled bool
+	// WatchFilterValue is the manager's watch filter. Pools and Clusters without that label are reported.
+	WatchFilterValue string
 
 	memory memory
 }
@@ -147,6 +153,7 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 				return seen, err
 			}
 		}
+		observed.observeShard(cluster, o.WatchFilterValue)
 		observed.previous, observed.listed = reports.Of(p)
 		seen.pools = append(seen.pools, observed)
 	}
@@ -245,7 +252,9 @@ func (o Observation) ExcludeUnschedulable(ctx context.Context, why WhyUnschedula
 	explained := map[*v1alpha1.Outcome]int32{}
 	for i := range o.pools {
 		p := &o.pools[i]
-		p.ExcludeUnschedulable(func(node string) (string, bool) { return why(ctx, p.ClusterKey(), node, p.taints) })
+		if !p.withoutConnection {
+			p.ExcludeUnschedulable(func(node string) (string, bool) { return why(ctx, p.ClusterKey(), node, p.taints) })
+		}
 		if p.unreachable {
 			p.ReadyNodes = 0
 		}

@@ -56,6 +56,7 @@ var readyChecks = []poolCheck{
 	overdueCheck(v1alpha1.HostNotDeletedReason, func(p observedPool) string { return cmp.Or(describeOutage(p), p.Removal) }),
 	overdueCheck(v1alpha1.NodeMissingReason, describeMissingNodes),
 	{metav1.ConditionFalse, v1alpha1.PoolScalingBlockedReason, describeBlockedScaleUp},
+	{metav1.ConditionFalse, pool.NotWatchedReason, func(p observedPool) string { return p.unwatched }},
 	{metav1.ConditionUnknown, v1alpha1.PoolScalingPendingReason, describePending},
 	{metav1.ConditionFalse, v1alpha1.PoolSchedulePausedReason, describePause},
 	{metav1.ConditionFalse, v1alpha1.PoolScaledByOthersReason, describeManualScaleDown},
@@ -219,7 +220,7 @@ func describeMissingNodes(p observedPool) string {
 	if p.ReadyNodes >= p.decision.WantedNodes() {
 		return ""
 	}
-	cause := cmp.Or(describePause(p), describeManualScaleDown(p), describeOutage(p), p.Shortfall, p.Unschedulable, describePending(p))
+	cause := cmp.Or(describePause(p), describeManualScaleDown(p), describeOutage(p), p.Shortfall, p.Unschedulable, p.unwatched, describePending(p))
 	if hold := p.decision.DescribeOpeningHold(); hold != "" && !p.decision.Due {
 		cause += ". " + hold
 	}

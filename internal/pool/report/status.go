@@ -59,6 +59,7 @@ func ComputeStatus(seen Observation, now time.Time) ctrl.Result {
 	status.Set(sp, withControlPlanes(withTaints(readyCondition(seen), tainted), seen))
 	setRiskCondition(sp, controlled)
 	setLeftBehindCondition(sp, controlled)
+	setPoolsReportedCondition(sp, len(seen.pools))
 	if seen.coverage == nil {
 		conditions.Delete(sp, v1alpha1.ExceptionsCurrentCondition)
 	} else {
@@ -173,7 +174,8 @@ func EmitEvents(before, sp *v1alpha1.ScheduledPool, emit status.EmitFunc) {
 		emit(corev1.EventTypeNormal, v1alpha1.OverriddenEvent, active.Message)
 	}
 	ready := conditions.Get(sp, v1alpha1.ReadyCondition)
-	isProblem := ready.Reason == conditions.GetReason(sp, v1alpha1.StalledCondition) || ready.Reason == v1alpha1.PoolScalingBlockedReason
+	stalls := ready.Reason == conditions.GetReason(sp, v1alpha1.StalledCondition)
+	isProblem := stalls || ready.Reason == v1alpha1.PoolScalingBlockedReason || ready.Reason == pool.NotWatchedReason
 	if isProblem && ready.Reason != conditions.GetReason(before, v1alpha1.ReadyCondition) {
 		emit(corev1.EventTypeWarning, ready.Reason, ready.Message)
 	}
@@ -183,7 +185,7 @@ func EmitEvents(before, sp *v1alpha1.ScheduledPool, emit status.EmitFunc) {
 	if tainted := conditions.Get(sp, v1alpha1.NodeTaintedCondition); tainted != nil && tainted.Reason == v1alpha1.PoolSettlingReason {
 		emit(corev1.EventTypeNormal, tainted.Reason, tainted.Message)
 	}
-	for _, fault := range []string{pool.ScheduleAtRiskCondition, v1alpha1.NodeLeftBehindCondition} {
+	for _, fault := range []string{pool.ScheduleAtRiskCondition, v1alpha1.NodeLeftBehindCondition, pool.PoolsReportedCondition} {
 		c := conditions.Get(sp, fault)
 		if c != nil && c.Reason != conditions.GetReason(before, fault) {
 			emit(corev1.EventTypeWarning, c.Reason, c.Message)

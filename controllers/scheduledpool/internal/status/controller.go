@@ -160,7 +160,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{RequeueAfter: rest}, nil
 	}
 	now := r.Clock.Now()
-	observer, _ := r.observers.LoadOrStore(req.NamespacedName, &report.Observer{VariableEnabled: r.VariableEnabled})
+	observer, _ := r.observers.LoadOrStore(req.NamespacedName, &report.Observer{VariableEnabled: r.VariableEnabled, WatchFilterValue: r.WatchFilterValue})
 	seen, err := observer.(*report.Observer).Observe(ctx, pool.Indexed(r.Client), sp, now)
 	if err != nil {
 		return ctrl.Result{}, err
