@@ -30,7 +30,6 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
@@ -86,7 +85,7 @@ func bullets(sentences ...string) string {
 
 // explain asks the provider about a Machine that does not start or does not go away.
 func (r *Reconciler) explain(ctx context.Context, s *statusBuilder) {
-	s.explanation = r.explainer.Explain(ctx, s.machine, s.want == schedule.On)
+	s.explanation = r.explainer.Explain(ctx, s.machine)
 	s.scheduleRefresh(s.now.Add(s.explanation.RecheckAfter))
 	s.deletionRemedy = r.diagnoseDeletion(ctx, s.observed, s.explanation)
 }

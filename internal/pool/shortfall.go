@@ -49,6 +49,7 @@ func (progress *Progress) findShortfall(ctx context.Context, c client.Reader, p 
 			obstacle = stillCounts + drain
 		}
 		progress.suspects.occupant = oldestOccupant(p, machines)
+		progress.suspects.isDraining = slices.ContainsFunc(machines, isDraining)
 	}
 	progress.suspects.starting = oldestWithoutHost(p, machines)
 	progress.suspects.count = fmt.Sprintf("%d of %d Nodes are Ready", p.ReadyReplicas(), p.Replicas())

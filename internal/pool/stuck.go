@@ -20,6 +20,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -27,39 +28,57 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
+// drainRecheck is how often a pool that lacks Machines looks for the end of a drain. Not every controller gets an event for it.
+const drainRecheck = 30 * time.Second
+
 // suspects are the Machines of a pool that may be stuck. Only the oldest of each sort is examined, so a large pool costs
 // no more requests than a small one. The Machines are shared with the cache, and each may be nil.
 type suspects struct {
 	// starting waits for its host. occupant is terminating and keeps another Machine from being created. removed is a
 	// terminating Machine that the schedule does not want.
 	starting, occupant, removed *clusterv1.Machine
+	// isDraining is true if a terminating Machine has not finished its drain, and may become the occupant.
+	isDraining bool
 	// count and cause are the two parts of [Progress.Shortfall].
 	count, cause string
 }
 
-// describe returns the message about missing Nodes, with the sentences that are not empty.
+// describe returns the message about missing Nodes.
 func (s suspects) describe(sentences ...string) string {
-	sentences = slices.DeleteFunc(sentences, func(sentence string) bool { return sentence == "" })
-	if len(sentences) == 0 {
+	text := joinSentences(sentences...)
+	if text == "" {
 		return s.count
 	}
-	return s.count + ": " + strings.Join(sentences, ". ")
+	return s.count + ": " + text
 }
 
-// oldestOccupant returns the Machine that has been terminating for longest. A rollout is expected to wait for drains, so
-// only Machines without a Node count during one.
+// joinSentences joins the sentences that are not empty.
+func joinSentences(sentences ...string) string {
+	return strings.Join(slices.DeleteFunc(sentences, func(sentence string) bool { return sentence == "" }), ". ")
+}
+
+// oldestOccupant returns the drained Machine whose deletion is the first to count as slow. A rollout is expected to wait
+// for deletions, so only Machines without a Node count during one. The provider of a MachinePool does not wait for them.
 func oldestOccupant(p Pool, machines []clusterv1.Machine) (oldest *clusterv1.Machine) {
+	if p.IsMachinePool() {
+		return nil
+	}
 	isRollingOut := conditions.IsTrue(p, clusterv1.RollingOutCondition)
 	for i := range machines {
 		m := &machines[i]
-		if m.DeletionTimestamp.IsZero() || isRollingOut && m.Status.NodeRef.IsDefined() {
+		slowAt := stuck.SlowAt(m)
+		if slowAt.IsZero() || isRollingOut && m.Status.NodeRef.IsDefined() {
 			continue
 		}
-		if oldest == nil || m.DeletionTimestamp.Before(oldest.DeletionTimestamp) {
+		if oldest == nil || slowAt.Before(stuck.SlowAt(oldest)) {
 			oldest = m
 		}
 	}
 	return oldest
+}
+
+func isDraining(m clusterv1.Machine) bool {
+	return !m.DeletionTimestamp.IsZero() && stuck.SlowAt(&m).IsZero()
 }
 
 // oldestWithoutHost returns the oldest Machine that waits for its host. A MachinePool without Machines stands in for them.
@@ -88,35 +107,40 @@ func oldestWithoutHost(p Pool, machines []clusterv1.Machine) (oldest *clusterv1.
 func (progress *Progress) Explain(ctx context.Context, explainer *stuck.Explainer) {
 	progress.ExplainBlockedScaleUp(ctx, explainer)
 	s := progress.suspects
-	if s.starting != nil && !progress.Blocked {
-		explanation := progress.ask(ctx, explainer, s.starting, false)
+	if s.starting != nil {
+		explanation := progress.ask(ctx, explainer, s.starting)
 		if progress.WithoutMachines {
 			explanation.Remedy = "" // The manager is not expected to read all kinds of MachinePools.
 		}
 		progress.Shortfall = s.describe(explanation.Cause, s.cause, explanation.Remedy)
 	}
 	if s.removed != nil {
-		explanation := progress.ask(ctx, explainer, s.removed, false)
+		explanation := progress.ask(ctx, explainer, s.removed)
 		progress.Removal = strings.Join(append([]string{progress.Removal}, explanation.Sentences()...), ". ")
 	}
 }
 
 // ExplainBlockedScaleUp is the part of [Progress.Explain] that can set Blocked: a slow deletion keeps the pool from growing.
 func (progress *Progress) ExplainBlockedScaleUp(ctx context.Context, explainer *stuck.Explainer) {
-	s := progress.suspects
+	s := &progress.suspects
+	if s.isDraining && explainer != nil {
+		progress.RecheckAfter = drainRecheck
+	}
 	if s.occupant == nil || progress.Blocked {
 		return
 	}
-	explanation := progress.ask(ctx, explainer, s.occupant, true)
+	explanation := progress.ask(ctx, explainer, s.occupant)
 	if explanation.IsSlowDeletion {
 		progress.Blocked = true
-		progress.Shortfall = s.describe(stillCounts+describeDeletion(s.occupant), explanation.Cause, explanation.Remedy)
+		s.cause = stillCounts + describeDeletion(s.occupant)
 	}
+	s.cause = joinSentences(s.cause, explanation.Cause, explanation.Remedy)
+	progress.Shortfall = s.describe(s.cause)
 }
 
 // ask explains one Machine, and records when to ask again.
-func (progress *Progress) ask(ctx context.Context, explainer *stuck.Explainer, m *clusterv1.Machine, blocksStart bool) stuck.Explanation {
-	explanation := explainer.Explain(ctx, m, blocksStart)
+func (progress *Progress) ask(ctx context.Context, explainer *stuck.Explainer, m *clusterv1.Machine) stuck.Explanation {
+	explanation := explainer.Explain(ctx, m)
 	isSooner := progress.RecheckAfter == 0 || explanation.RecheckAfter < progress.RecheckAfter
 	if explanation.RecheckAfter > 0 && isSooner {
 		progress.RecheckAfter = explanation.RecheckAfter

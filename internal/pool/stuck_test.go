@@ -39,35 +39,65 @@ func (unreadable) Get(context.Context, client.ObjectKey, client.Object, ...clien
 
 func (unreadable) List(context.Context, client.ObjectList, ...client.ListOption) error { return nil }
 
+func terminatingFor(age time.Duration, stage string) clusterv1.Machine {
+	m := clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: new(metav1.NewTime(time.Now().Add(-age)))}}
+	m.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineDeletingCondition, Status: metav1.ConditionTrue, Reason: stage}}
+	return m
+}
+
+const deletingHost = clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason
+
+func explained(t *testing.T, p Pool, machines ...clusterv1.Machine) Progress {
+	progress, err := p.ProgressOf(t.Context(), unreadable{}, machines)
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	progress.Explain(t.Context(), stuck.NewExplainer(unreadable{}, unreadable{}))
+	return progress
+}
+
 func TestExplainReportsASlowDeletionThatBlocksAScaleUp(t *testing.T) {
+	one := clusterv1.MachineDeploymentSpec{Replicas: new(int32(1))}
+	steady := Of(&clusterv1.MachineDeployment{Spec: one})
+	rollingOut := Of(&clusterv1.MachineDeployment{Spec: one, Status: clusterv1.MachineDeploymentStatus{
+		Conditions: []metav1.Condition{{Type: clusterv1.RollingOutCondition, Status: metav1.ConditionTrue}},
+	}})
+	machinePool := Of(&clusterv1.MachinePool{Spec: clusterv1.MachinePoolSpec{Replicas: one.Replicas}})
 	for name, row := range map[string]struct {
-		age                 time.Duration
-		node                string
-		rollingOut, blocked bool
+		pool        Pool
+		age         time.Duration
+		stage, host string
+		blocked     bool
 	}{
-		"a quick deletion":           {time.Second, "a", false, false},
-		"a slow deletion":            {time.Minute, "a", false, true},
-		"a rollout":                  {time.Minute, "a", true, false},
-		"a rollout without any Node": {time.Minute, "", true, true},
+		"a quick deletion":           {steady, time.Second, deletingHost, "", false},
+		"a deletion without a host":  {steady, time.Minute, deletingHost, "", true},
+		"a host takes its time":      {steady, time.Minute, deletingHost, "a", false},
+		"an overdue deletion":        {steady, time.Hour, deletingHost, "a", true},
+		"a drain":                    {steady, time.Hour, clusterv1.MachineDeletingDrainingNodeReason, "a", false},
+		"a rollout":                  {rollingOut, time.Hour, deletingHost, "a", false},
+		"a rollout without any Node": {rollingOut, time.Minute, deletingHost, "", true},
+		"a MachinePool":              {machinePool, time.Hour, deletingHost, "a", false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g := NewWithT(t)
-			md := &clusterv1.MachineDeployment{Spec: clusterv1.MachineDeploymentSpec{Replicas: new(int32(1))}}
-			if row.rollingOut {
-				md.Status.Conditions = []metav1.Condition{{Type: clusterv1.RollingOutCondition, Status: metav1.ConditionTrue}}
-			}
-			m := clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: new(metav1.NewTime(time.Now().Add(-row.age)))}}
-			m.Status.NodeRef.Name = row.node
-			m.Status.Conditions = []metav1.Condition{{
-				Type: clusterv1.MachineDeletingCondition, Status: metav1.ConditionTrue, Reason: clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason,
-			}}
-			progress, err := Of(md).ProgressOf(t.Context(), unreadable{}, []clusterv1.Machine{m})
-			g.Expect(err).NotTo(HaveOccurred())
-			progress.Explain(t.Context(), stuck.NewExplainer(unreadable{}, unreadable{}))
+			g, m := NewWithT(t), terminatingFor(row.age, row.stage)
+			m.Spec.ProviderID = row.host
+			m.Status.NodeRef.Name = row.host
+			progress := explained(t, row.pool, m)
 			g.Expect(progress.Blocked).To(Equal(row.blocked))
+			if row.stage != deletingHost {
+				g.Expect(progress.RecheckAfter).To(Equal(drainRecheck))
+			}
 			if row.blocked {
 				g.Expect(progress.Shortfall).To(MatchRegexp("^0 of 1 Nodes are Ready: a terminating Machine still counts as a replica.*kubectl patch"))
 			}
 		})
 	}
+}
+
+//nolint:staticcheck // The field is deprecated, but v1beta1 providers still use it.
+func TestExplainKeepsTheStartErrorOfABlockedPool(t *testing.T) {
+	g, failed := NewWithT(t), clusterv1.Machine{}
+	failed.Status.Deprecated = &clusterv1.MachineDeprecatedStatus{V1Beta1: &clusterv1.MachineV1Beta1DeprecatedStatus{FailureMessage: new("no capacity")}}
+	md := &clusterv1.MachineDeployment{Spec: clusterv1.MachineDeploymentSpec{Replicas: new(int32(2))}}
+	progress := explained(t, Of(md), terminatingFor(time.Minute, deletingHost), failed)
+	g.Expect(progress.Blocked).To(BeTrue())
+	g.Expect(progress.Shortfall).To(MatchRegexp("no capacity.*still counts as a replica.*kubectl patch"))
 }

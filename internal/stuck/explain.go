@@ -22,6 +22,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -38,6 +39,9 @@ import (
 
 // A Machine is not examined during the first seconds of its start or deletion, so most Machines cost no request.
 const startDelay, deletionDelay = 10 * time.Second, 30 * time.Second
+
+// hostDeletionTime is how long a provider may take to terminate or deprovision a host before that counts as slow.
+const hostDeletionTime = 10 * time.Minute
 
 // Explainer reads infrastructure objects for one controller. It is safe for concurrent use. A nil Explainer reports only
 // what the Machine itself says.
@@ -59,7 +63,7 @@ type Explanation struct {
 	Cause string
 	// Remedy is the command that ends a deletion, or the permission that the manager needs to find the cause.
 	Remedy string
-	// IsSlowDeletion is true if the Machine has been terminating for longer than a quick deletion takes.
+	// IsSlowDeletion is true from the time that [SlowAt] returns.
 	IsSlowDeletion bool
 	// RecheckAfter is the time after which the explanation can change without an event of the Machine, or zero.
 	RecheckAfter time.Duration
@@ -75,9 +79,8 @@ func (e Explanation) Sentences() (sentences []string) {
 	return sentences
 }
 
-// Explain returns the explanation for a Machine, which may be nil. blocksStart is true if another Machine waits for
-// its deletion. Explain never fails: if a read does, it returns what it last knew.
-func (e *Explainer) Explain(ctx context.Context, machine *clusterv1.Machine, blocksStart bool) Explanation {
+// Explain returns the explanation for a Machine, which may be nil. It never fails: if a read does, it returns what it last knew.
+func (e *Explainer) Explain(ctx context.Context, machine *clusterv1.Machine) Explanation {
 	if machine == nil {
 		return Explanation{}
 	}
@@ -95,8 +98,10 @@ func (e *Explainer) Explain(ctx context.Context, machine *clusterv1.Machine, blo
 		explanation.RecheckAfter = due.Sub(now)
 		return explanation
 	}
-	explanation.IsSlowDeletion = isDeleting
+	slowAt := SlowAt(machine)
+	explanation.IsSlowDeletion = !slowAt.IsZero() && !now.Before(slowAt)
 	if isDeleting && !waitsForHostDeletion(machine) {
+		explanation.RecheckAfter = max(slowAt.Sub(now), 0)
 		return explanation // Cluster API reports the drain and the hooks itself.
 	}
 
@@ -104,10 +109,10 @@ func (e *Explainer) Explain(ctx context.Context, machine *clusterv1.Machine, blo
 	seen := e.read(ctx, machine, now)
 	explanation.RecheckAfter = interval
 	if seen.quote != "" {
-		explanation.Cause = fmt.Sprintf("%s %s reports %s", ref.Kind, ref.Name, seen.quote)
+		explanation.Cause = join(". ", explanation.Cause, fmt.Sprintf("%s %s reports %s", ref.Kind, ref.Name, seen.quote))
 	}
 	switch {
-	case isDeleting && !seen.isGone && (blocksStart || isHopeless(machine, now)):
+	case isDeleting && !seen.isGone && isHopeless(machine, seen, now):
 		object := &metav1.ObjectMeta{Namespace: machine.Namespace, Name: ref.Name, Finalizers: seen.finalizers}
 		explanation.Remedy = FinalizerHint(ref.GroupKind(), object)
 	case seen.isForbidden:
@@ -125,15 +130,52 @@ func waitsForHostDeletion(machine *clusterv1.Machine) bool {
 	return conditions.GetReason(machine, clusterv1.MachineDeletingCondition) == clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason
 }
 
-// isHopeless reports whether a deletion is unlikely to end by itself. That of a real host can take minutes.
-func isHopeless(machine *clusterv1.Machine, now time.Time) bool {
-	return machine.Spec.ProviderID == "" || now.Sub(machine.DeletionTimestamp.Time) >= outcome.ProgressDeadline
+// SlowAt returns the time from which the deletion of a Machine counts as slow. It is zero until the drain has ended,
+// because a drain takes as long as its Pods need.
+func SlowAt(machine *clusterv1.Machine) time.Time {
+	stage := conditions.GetReason(machine, clusterv1.MachineDeletingCondition)
+	switch {
+	case machine.DeletionTimestamp.IsZero(), !slices.Contains(stagesAfterDrain, stage):
+		return time.Time{}
+	case machine.Spec.ProviderID == "":
+		return drainEnd(machine).Add(deletionDelay)
+	default:
+		return drainEnd(machine).Add(hostDeletionTime)
+	}
+}
+
+var stagesAfterDrain = []string{
+	clusterv1.MachineDeletingWaitingForVolumeDetachReason,
+	clusterv1.MachineDeletingWaitingForPreTerminateHookReason,
+	clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason,
+	clusterv1.MachineDeletingWaitingForBootstrapDeletionReason,
+	clusterv1.MachineDeletingDeletingNodeReason,
+}
+
+// drainEnd returns the start of the step that follows the drain, or that of the deletion if Cluster API skipped this step.
+func drainEnd(machine *clusterv1.Machine) time.Time {
+	steps := machine.Status.Deletion
+	if steps == nil || steps.WaitForNodeVolumeDetachStartTime.IsZero() {
+		return machine.DeletionTimestamp.Time
+	}
+	return steps.WaitForNodeVolumeDetachStartTime.Time
+}
+
+// isHopeless reports whether a deletion is unlikely to end by itself. That of a real host can take minutes, which count
+// from the request to the provider.
+func isHopeless(machine *clusterv1.Machine, seen reading, now time.Time) bool {
+	since := drainEnd(machine)
+	if seen.deleted != nil {
+		since = seen.deleted.Time
+	}
+	return machine.Spec.ProviderID == "" || now.Sub(since) >= outcome.ProgressDeadline
 }
 
 // FinalizerHint returns the remedy for a provider's object whose deletion does not end.
 func FinalizerHint(kind schema.GroupKind, o metav1.Object) string {
 	finalizers := cmp.Or(strings.Join(o.GetFinalizers(), ", "), "of its provider")
-	return fmt.Sprintf("%s %s is blocked by finalizers %s: check its provider's logs. If the host no longer exists or was never provisioned, remove the finalizers with "+
+	return fmt.Sprintf("%s %s is blocked by finalizers %s: check its provider's logs. "+
+		"Removing them can leak a host, even without a provider ID. If none exists or is reserved, run "+
 		"`kubectl patch %s %s --namespace %s --type merge --patch '{\"metadata\":{\"finalizers\":null}}'`",
 		kind.Kind, o.GetName(), finalizers, strings.ToLower(kind.String()), o.GetName(), o.GetNamespace())
 }

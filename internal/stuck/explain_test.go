@@ -93,7 +93,7 @@ func TestExplainQuotesTheProvider(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := newProvider("status: " + strings.ReplaceAll(row.status, "\t", " "))
-			cause := p.Explain(t.Context(), p.machine("a"), false).Cause
+			cause := p.Explain(t.Context(), p.machine("a")).Cause
 			NewWithT(t).Expect(strings.TrimPrefix(cause, "AWSMachine a reports ")).To(Equal(row.want))
 		})
 	}
@@ -103,26 +103,26 @@ func TestExplainFollowsTheProviderWithoutAChangeOfTheMachine(t *testing.T) {
 	g, p := NewWithT(t), newProvider(`status: {}`)
 	m := p.machine("a")
 	m.CreationTimestamp.Time = p.now.Now()
-	g.Expect(p.Explain(t.Context(), m, false)).To(Equal(Explanation{RecheckAfter: startDelay}))
+	g.Expect(p.Explain(t.Context(), m)).To(Equal(Explanation{RecheckAfter: startDelay}))
 	g.Expect(p.reads).To(BeZero())
 
 	p.now.Step(startDelay)
-	g.Expect(p.Explain(t.Context(), m, false)).To(Equal(Explanation{RecheckAfter: interval}))
+	g.Expect(p.Explain(t.Context(), m)).To(Equal(Explanation{RecheckAfter: interval}))
 	p.object = `status: {failureMessage: request 11111111-1111-1111-1111-111111111111 failed}`
-	g.Expect(p.Explain(t.Context(), m, false).Cause).To(BeEmpty())
+	g.Expect(p.Explain(t.Context(), m).Cause).To(BeEmpty())
 	p.now.Step(interval)
-	first := p.Explain(t.Context(), m, false)
+	first := p.Explain(t.Context(), m)
 	g.Expect(first.Cause).To(HaveSuffix("failed"))
 
 	p.object = strings.ReplaceAll(p.object, "1", "2")
 	p.now.Step(interval)
-	g.Expect(p.Explain(t.Context(), m, false)).To(Equal(first))
+	g.Expect(p.Explain(t.Context(), m)).To(Equal(first))
 	p.err = errors.New("timeout")
 	p.now.Step(interval)
-	g.Expect(p.Explain(t.Context(), m, false)).To(Equal(first))
+	g.Expect(p.Explain(t.Context(), m)).To(Equal(first))
 
 	m.Spec.ProviderID = "aws:///a"
-	g.Expect(p.Explain(t.Context(), m, false)).To(BeZero())
+	g.Expect(p.Explain(t.Context(), m)).To(BeZero())
 }
 
 func TestExplainGivesAThousandMachinesTheirTurnWithinTheLimit(t *testing.T) {
@@ -133,7 +133,7 @@ func TestExplainGivesAThousandMachinesTheirTurnWithinTheLimit(t *testing.T) {
 		for range time.Minute / interval {
 			p.reads, explained = 0, 0
 			for i := range 1000 {
-				if strings.HasSuffix(p.Explain(t.Context(), p.machine(fmt.Sprint(i)), false).Cause, cause) {
+				if strings.HasSuffix(p.Explain(t.Context(), p.machine(fmt.Sprint(i))).Cause, cause) {
 					explained++
 				}
 			}
@@ -148,38 +148,53 @@ func TestExplainNamesAMissingPermissionAfterOneRequest(t *testing.T) {
 	g, p := NewWithT(t), newProvider(noCapacity)
 	p.err = apierrors.NewForbidden(schema.GroupResource{}, "a", errors.New("no role"))
 	for _, name := range []string{"a", "b"} {
-		g.Expect(p.Explain(t.Context(), p.machine(name), false).Sentences()).To(ConsistOf(HavePrefix("The manager may not read AWSMachine " + name)))
+		g.Expect(p.Explain(t.Context(), p.machine(name)).Sentences()).To(ConsistOf(HavePrefix("The manager may not read AWSMachine " + name)))
 	}
 	g.Expect(p.reads).To(Equal(1))
 
 	p.err = nil
 	p.now.Step(failureBackoff)
-	g.Expect(p.Explain(t.Context(), p.machine("a"), false).Sentences()).To(ConsistOf("AWSMachine a reports no capacity"))
+	g.Expect(p.Explain(t.Context(), p.machine("a")).Sentences()).To(ConsistOf("AWSMachine a reports no capacity"))
 }
 
-func TestExplainSuggestsRemovingFinalizersOnlyIfWaitingDoesHarm(t *testing.T) {
+//nolint:staticcheck // The field is deprecated, but v1beta1 providers still use it.
+func TestExplainKeepsTheTerminalFailureOfTheMachine(t *testing.T) {
+	p := newProvider(noCapacity)
+	m := p.machine("a")
+	m.Status.Deprecated = &clusterv1.MachineDeprecatedStatus{V1Beta1: &clusterv1.MachineV1Beta1DeprecatedStatus{FailureMessage: new("invalid token")}}
+	NewWithT(t).Expect(p.Explain(t.Context(), m).Cause).To(Equal("invalid token. AWSMachine a reports no capacity"))
+}
+
+func TestExplainSuggestsRemovingFinalizersOnlyIfADeletionIsUnlikelyToEnd(t *testing.T) {
 	const waiting = clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason
 	for name, row := range map[string]struct {
-		age                        time.Duration
-		stage, providerID          string
-		blocksStart, slow, suggest bool
+		age, drain        time.Duration
+		stage, providerID string
+		slow, suggest     bool
 	}{
-		"a new deletion":          {time.Second, waiting, "", true, false, false},
-		"a host takes its time":   {time.Minute, waiting, "aws:///a", false, true, false},
-		"a start is blocked":      {time.Minute, waiting, "aws:///a", true, true, true},
-		"there never was a host":  {time.Minute, waiting, "", false, true, true},
-		"the deletion is overdue": {time.Hour, waiting, "aws:///a", false, true, true},
-		"the Node is drained":     {time.Hour, clusterv1.MachineDeletingDrainingNodeReason, "aws:///a", true, true, false},
+		"a new deletion":            {time.Second, 0, waiting, "", false, false},
+		"a host takes its time":     {time.Minute, 0, waiting, "aws:///a", false, false},
+		"a host is slow":            {hostDeletionTime, 0, waiting, "aws:///a", true, false},
+		"there is no provider ID":   {time.Minute, 0, waiting, "", true, true},
+		"the deletion is overdue":   {time.Hour, 0, waiting, "aws:///a", true, true},
+		"the Node is being drained": {time.Hour, 0, clusterv1.MachineDeletingDrainingNodeReason, "aws:///a", false, false},
+		"a long drain has ended":    {time.Hour, 59 * time.Minute, waiting, "aws:///a", false, false},
+		"a hook does not end":       {time.Hour, 0, clusterv1.MachineDeletingWaitingForPreTerminateHookReason, "aws:///a", true, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, p := NewWithT(t), newProvider(`metadata: {finalizers: [example.com/host]}`)
 			m := p.machine("a")
 			m.DeletionTimestamp = new(metav1.NewTime(p.now.Now().Add(-row.age)))
 			m.Spec.ProviderID = row.providerID
+			m.Status.Deletion = &clusterv1.MachineDeletionStatus{WaitForNodeVolumeDetachStartTime: metav1.NewTime(m.DeletionTimestamp.Add(row.drain))}
 			m.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineDeletingCondition, Reason: row.stage}}
-			explanation := p.Explain(t.Context(), m, row.blocksStart)
+			explanation := p.Explain(t.Context(), m)
 			g.Expect(explanation.IsSlowDeletion).To(Equal(row.slow))
-			g.Expect(strings.Contains(explanation.Remedy, "blocked by finalizers example.com/host")).To(Equal(row.suggest))
+			if row.suggest {
+				g.Expect(explanation.Remedy).To(MatchRegexp("blocked by finalizers example.com/host.*even without a provider ID.*kubectl patch"))
+			} else {
+				g.Expect(explanation.Remedy).To(BeEmpty())
+			}
 		})
 	}
 }

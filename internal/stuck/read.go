@@ -54,6 +54,7 @@ var requestID = regexp.MustCompile(`[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-
 type reading struct {
 	quote       string
 	finalizers  []string
+	deleted     *metav1.Time
 	isGone      bool
 	isForbidden bool
 }
@@ -80,6 +81,7 @@ func (e *Explainer) read(ctx context.Context, machine *clusterv1.Machine, now ti
 	default:
 		current.quote = quote(obj)
 		current.finalizers = obj.GetFinalizers()
+		current.deleted = obj.GetDeletionTimestamp()
 	}
 	if requestID.ReplaceAllString(current.quote, "") == requestID.ReplaceAllString(last.quote, "") {
 		current.quote = last.quote // Another attempt with the same error must not cause a status write.

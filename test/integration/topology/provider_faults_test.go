@@ -83,10 +83,15 @@ var _ = Describe("A fault of the infrastructure provider", func() {
 	})
 
 	It("blocks a scale-up, with a remedy, if a deletion never ends", expectations.Periodic, func() {
-		sp, md := faultyPool("fault-deletion", infrav1.SimulatedMachine{DeletionError: "the credentials have expired"})
-		name := waitForNodes(md, 1)[0]
-		override := stop(sp)
+		sp, md := faultyPool("fault-deletion", infrav1.SimulatedMachine{StartError: "no host", DeletionError: "the credentials have expired"})
+		Eventually(message(sp, v1alpha1.ReadyCondition)).Should(ContainSubstring("no host"))
+		machines := &clusterv1.MachineList{}
+		Expect(env.Client.List(ctx, machines, client.InNamespace(md.Namespace), client.MatchingLabels{clusterv1.MachineDeploymentNameLabel: md.Name})).To(Succeed())
+		Expect(machines.Items).To(HaveLen(1))
+		name := machines.Items[0].Name
 		host := &infrav1.HostMachine{ObjectMeta: metav1.ObjectMeta{Namespace: sp.Namespace, Name: name}}
+		expectations.Edit(ctx, env.Client, host, func(h *infrav1.HostMachine) { h.Finalizers = append(h.Finalizers, "example.com/host") })
+		override := stop(sp)
 		Eventually(expectations.Get(ctx, env.Client, host)).Should(HaveField("DeletionTimestamp", Not(BeNil())))
 		expectations.Delete(ctx, env.Client, override)
 
@@ -95,6 +100,14 @@ var _ = Describe("A fault of the infrastructure provider", func() {
 		Eventually(message(sp, v1alpha1.ReadyCondition)).Should(And(
 			ContainSubstring("the credentials have expired"), ContainSubstring("kubectl patch hostmachine.%s %s", infrav1.GroupVersion.Group, name), ContainSubstring(patch)))
 		Expect(env.Client.Patch(ctx, host, client.RawPatch(types.MergePatchType, []byte(patch)))).To(Succeed())
+
+		By("letting the next Machine get a host")
+		Eventually(func(g Gomega) {
+			g.Expect(env.Client.List(ctx, machines, client.InNamespace(md.Namespace), client.MatchingLabels{clusterv1.MachineDeploymentNameLabel: md.Name})).To(Succeed())
+			g.Expect(machines.Items).To(ConsistOf(HaveField("Name", Not(Equal(name)))))
+			host.Name = machines.Items[0].Name
+			g.Expect(env.Client.Patch(ctx, host, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"simulated":null}}`)))).To(Succeed())
+		}).Should(Succeed())
 		Eventually(condition(sp, v1alpha1.ReadyCondition)).Should(Equal("True/" + v1alpha1.PoolAtSizeReason))
 	})
 
