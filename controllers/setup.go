@@ -47,6 +47,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/aetherinstallation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/booking"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/fleet"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/adoptednodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/remotemachines"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/machine"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodegate"
@@ -61,6 +62,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/feature"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/k0smotron"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/queue"
@@ -199,6 +202,10 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		{remotemachines.ControllerName, lightConcurrency, &remotemachines.Reconciler{
 			Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
 		}},
+		{adoptednodes.ControllerName, lightConcurrency, &adoptednodes.Reconciler{
+			Client: mgr.GetClient(), Peek: clusterCache.Peek,
+			Closer: leftbehind.Closer{Nodes: nodesFor(adoptednodes.ControllerName), APIReader: mgr.GetAPIReader(), Recorder: recorder},
+		}},
 		{"gatedmachines", lightConcurrency, &machine.GatedReconciler{
 			Status: status.Writer{Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Cache: statusCache},
 			Client: mgr.GetClient(), Gates: gates, Nodes: nodesFor("gatedmachines"), WatchFilterValue: o.WatchFilterValue,
@@ -230,6 +237,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if feature.Gates.Enabled(feature.TopologyTaints) {
 		taints.Inherited = topology.Inherited
 	}
+	ctx = k0smotron.WithFinalizerRemoval(ctx)
 	for _, c := range all {
 		if err := c.SetupWithManager(ctx, mgr, o.controllerOptions(c.concurrency)); err != nil {
 			return fmt.Errorf("setting up the %s controller: %w", c.name, err)

@@ -49,25 +49,25 @@ func (r *Reconciler) requestsForNodesOf(cluster client.ObjectKey) handler.MapFun
 // reconcileLeftNodes closes the Nodes that have outlived a Machine of the ScheduledMachine, and updates the NodeLeftBehind
 // condition. It keeps the condition while the Nodes cannot be read.
 func (r *Reconciler) reconcileLeftNodes(ctx context.Context, sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) (ctrl.Result, error) {
-	recheck := ctrl.Result{RequeueAfter: leftbehind.RecheckInterval}
 	hasNode := d.Machine != nil && d.Machine.Status.NodeRef.IsDefined()
 	switch {
 	case leftbehind.ReportsRestoredHost(sm), waitsForOldObjects(sm):
 		return ctrl.Result{}, nil // The scheduledmachine controller reports these hosts, and may adopt them.
 	case d.Cluster != nil && d.Machine == nil && d.NodeRef != nil:
 		return ctrl.Result{}, nil // The Node of the previous Machine is about to be deleted.
-	case d.Cluster == nil, hasNode && !conditions.Has(sm, v1alpha1.NodeLeftBehindCondition):
+	case d.Cluster == nil:
 		conditions.Delete(sm, v1alpha1.NodeLeftBehindCondition)
 		return ctrl.Result{}, nil
 	}
 	cluster := client.ObjectKeyFromObject(d.Cluster)
-	all, known := r.Nodes.List(ctx, cluster)
+	hostNames := d.LikelyNodeNames()
+	linked, known := r.Nodes.Lookup(ctx, cluster, append([]string{sm.Status.LastProviderID}, hostNames...))
 	if !known {
-		return recheck, nil
+		return ctrl.Result{RequeueAfter: leftbehind.RecheckInterval}, nil
 	}
-	suspects := leftbehind.OfScheduledMachine(sm, d.LikelyNodeNames(), all)
-	if hasNode { // Its closing taint is removed in the request that adds the declared taints.
-		suspects = slices.DeleteFunc(suspects, func(s leftbehind.Suspect) bool { return s.Name == d.Machine.Status.NodeRef.Name })
+	suspects := leftbehind.OfScheduledMachine(sm, hostNames, linked)
+	if hasNode { // The closing taint of a Ready Node is removed in the request that adds the declared taints.
+		suspects = slices.DeleteFunc(suspects, func(s leftbehind.Suspect) bool { return s.IsReady && s.Name == d.Machine.Status.NodeRef.Name })
 	}
 	found, err := leftbehind.Find(ctx, r.Client, cluster, suspects)
 	if err != nil {
@@ -78,9 +78,7 @@ func (r *Reconciler) reconcileLeftNodes(ctx context.Context, sm *v1alpha1.Schedu
 	if written.Outcome == workload.Done || written.Outcome == workload.Refused {
 		reportLeftNodes(sm, confirmed)
 	}
-	if len(found) == 0 {
-		return ctrl.Result{}, nil
-	}
+	recheck := ctrl.Result{RequeueAfter: leftbehind.RecheckAfter(found)}
 	return util.LowestNonZeroResult(recheck, ctrl.Result{RequeueAfter: written.RetryAfter}), written.Err
 }
 

@@ -97,15 +97,17 @@ func (r *Reconciler) reconcileShutdown(ctx context.Context, req ctrl.Request, ob
 	sm, original := objects.ScheduledMachine, objects.ScheduledMachine.DeepCopy()
 	conditions.Delete(sm, v1alpha1.NodeCordonedCondition) // A cordon is expected during a shutdown.
 	conditions.Delete(sm, v1alpha1.NodeGatedCondition)
+	d := r.newDeclaration(objects, stage, notices)
+	left, leftErr := r.reconcileLeftNodes(ctx, sm, d)
 	if stage == terminating {
 		conditions.Delete(sm, v1alpha1.IdleCheckFailedCondition)
 		conditions.Delete(sm, v1alpha1.NodeHeldCondition) // Do not warn about a startup taint on a Node that will be deleted.
-		return ctrl.Result{}, r.writeStatus(ctx, original, sm)
+		return left, errors.Join(leftErr, r.writeStatus(ctx, original, sm))
 	}
-	d := r.newDeclaration(objects, inGracePeriod, notices)
 	taintResult, taintErr := r.applyInitialTaints(ctx, req, sm, d)
 	idleResult, idleErr := r.reconcileShutdownTaints(ctx, objects, d).Requeue()
-	return util.LowestNonZeroResult(taintResult, idleResult), errors.Join(taintErr, idleErr, r.writeStatus(ctx, original, sm))
+	result := util.LowestNonZeroResult(taintResult, idleResult)
+	return util.LowestNonZeroResult(result, left), errors.Join(leftErr, taintErr, idleErr, r.writeStatus(ctx, original, sm))
 }
 
 // applyInitialTaints taints a Node that first becomes Ready during the grace period, for example because the window

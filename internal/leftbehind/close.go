@@ -21,7 +21,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -36,10 +35,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
-// RecheckInterval is how often a Node that is left behind is checked again. The Machine that adopts it can belong to
-// another owner, whose events do not reach the controller.
-const RecheckInterval = time.Minute
-
 // Closer adds the closing taint to Nodes that are left behind, and removes it when they have a Machine again.
 type Closer struct {
 	Nodes *workload.Nodes
@@ -48,27 +43,26 @@ type Closer struct {
 	Recorder  record.EventRecorder
 }
 
-// NeedsWrite reports whether [Closer.Update] would change any of the Nodes.
-func NeedsWrite(found []Node) bool { return slices.ContainsFunc(found, Node.needsWrite) }
-
 func (n Node) needsWrite() bool { return n.needsClosing() || n.needsReopening() }
 
 // Update changes the taints of the found Nodes. owner is the object that is being reconciled, and receives the Events.
-// Update returns the Nodes without those about which the caches were wrong. If the outcome is neither Done nor Refused, the
+// Update returns the Nodes that are left behind, without those about which the caches were wrong. If the outcome is neither Done nor Refused, the
 // remaining Nodes are unconfirmed.
 func (c Closer) Update(ctx context.Context, owner client.Object, cluster *clusterv1.Cluster, found []Node) ([]Node, workload.Result) {
-	if !NeedsWrite(found) {
-		return found, workload.Result{Outcome: workload.Done}
-	}
 	found = slices.Clone(found)
+	hasMachine := func(n Node) bool { return !n.IsLeftBehind() }
+	if !slices.ContainsFunc(found, Node.needsWrite) {
+		return slices.DeleteFunc(found, hasMachine), workload.Result{Outcome: workload.Done}
+	}
 	key := client.ObjectKeyFromObject(cluster)
+	machines := &clusterMachines{reader: c.APIReader, cluster: key}
 	result := c.Nodes.Do(ctx, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(owner)}, cluster, func(ctx context.Context) error {
 		return c.Nodes.Clusters.Do(ctx, key, func(live client.Client) (err error) {
 			for i, node := range found {
 				if !node.needsWrite() {
 					continue
 				}
-				found[i], err = c.update(ctx, live, owner, key, node)
+				found[i], err = c.update(ctx, live, owner, machines, node)
 				if err != nil {
 					return err
 				}
@@ -76,12 +70,18 @@ func (c Closer) Update(ctx context.Context, owner client.Object, cluster *cluste
 			return nil
 		})
 	})
-	return slices.DeleteFunc(found, func(n Node) bool { return !n.IsLeftBehind() }), result
+	return slices.DeleteFunc(found, hasMachine), result
+}
+
+// Reopen removes the closing taint from the cached Node of a Machine, whichever object added it.
+func (c Closer) Reopen(ctx context.Context, machine *clusterv1.Machine, cluster *clusterv1.Cluster, node *corev1.Node) workload.Result {
+	_, result := c.Update(ctx, machine, cluster, []Node{{Suspect: suspectOf(node, machine.Name), claim: adopted}})
+	return result
 }
 
 // update repeats the decision for one Node without the caches, and applies it. Cluster API annotates a Node that it adopts,
-// so the optimistic lock of the write covers the remaining time.
-func (c Closer) update(ctx context.Context, live client.Client, owner client.Object, cluster client.ObjectKey, cached Node) (Node, error) {
+// so that annotation and the optimistic lock of the write cover the time since the Machines were listed.
+func (c Closer) update(ctx context.Context, live client.Client, owner client.Object, machines *clusterMachines, cached Node) (Node, error) {
 	gone := Node{claim: adopted}
 	node := &corev1.Node{}
 	switch err := live.Get(ctx, client.ObjectKey{Name: cached.Name}, node); {
@@ -92,11 +92,14 @@ func (c Closer) update(ctx context.Context, live client.Client, owner client.Obj
 	case node.UID != cached.uid || node.Spec.ProviderID != cached.ProviderID:
 		return gone, nil // The event of this change starts another search.
 	}
-	claim, err := strongestClaim(ctx, c.APIReader, cluster, cached.Suspect)
+	claim, err := machines.strongestClaim(ctx, cached.Suspect)
 	if err != nil {
 		return cached, fmt.Errorf("%w: %w", workload.ErrManagementCluster, err)
 	}
 	current := Node{Suspect: suspectOf(node, cached.machine), claim: claim}
+	if current.annotated != cached.annotated && claim != adopted {
+		return gone, nil
+	}
 	plan := taints.Plan{Taints: node.Spec.Taints}
 	switch {
 	case current.needsClosing():

@@ -21,12 +21,22 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// The Machine that adopts a Node, or turns out not to, can belong to another owner, whose events do not reach the controller.
+const (
+	// RecheckInterval is how often a Node that is left behind is checked again.
+	RecheckInterval = time.Minute
+	// doubtInterval is how often a Node is checked that stays open because it may belong to a starting Machine.
+	doubtInterval = 5 * time.Second
 )
 
 // claim is how strongly a Machine is linked to a Node. The values are in ascending order.
@@ -43,7 +53,7 @@ const (
 	adopted
 )
 
-// Node is a suspect that has no Machine, or that still has the closing taint for that reason.
+// Node is a suspect that no Machine refers to, or that still has the closing taint for that reason.
 type Node struct {
 	Suspect
 	claim claim
@@ -55,24 +65,37 @@ func (n Node) IsLeftBehind() bool {
 }
 
 func (n Node) needsClosing() bool {
-	canBeClosed := n.IsReady && !n.keepsWorking && !n.isClosed
+	canBeClosed := n.isRunning && !n.keepsWorking && !n.isClosed
 	return canBeClosed && n.claim == unclaimed
 }
 
 func (n Node) needsReopening() bool { return n.isClosed && n.claim == adopted }
 
-// Find returns the suspects that are left behind or need to be reopened, sorted by name. c reads the management cluster.
+// RecheckAfter returns the time after which the search that found the Nodes should be repeated, or zero.
+func RecheckAfter(found []Node) time.Duration {
+	switch {
+	case slices.ContainsFunc(found, func(n Node) bool { return n.claim == awaited && !n.isClosed }):
+		return doubtInterval
+	case len(found) > 0:
+		return RecheckInterval
+	default:
+		return 0
+	}
+}
+
+// Find returns the suspects that no Machine refers to or that need to be reopened, sorted by name. c reads the management cluster.
 func Find(ctx context.Context, c client.Reader, cluster client.ObjectKey, suspects []Suspect) (found []Node, err error) {
+	machines := &clusterMachines{reader: c, cluster: cluster}
 	for _, suspect := range suspects {
 		node := Node{Suspect: suspect}
-		node.claim, err = strongestClaim(ctx, c, cluster, suspect)
+		node.claim, err = machines.strongestClaim(ctx, suspect)
 		if err != nil {
 			return nil, fmt.Errorf("looking for the Machine of Node %s: %w", suspect.Name, err)
 		}
-		if !node.IsLeftBehind() && !node.needsReopening() {
+		if node.claim == adopted && !node.isClosed {
 			continue
 		}
-		if suspect.machineSet != "" && !suspect.isClosed {
+		if suspect.machineSet != "" && !node.needsReopening() {
 			err := c.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: suspect.machineSet}, &clusterv1.MachineSet{})
 			if apierrors.IsNotFound(err) {
 				continue
@@ -87,11 +110,30 @@ func Find(ctx context.Context, c client.Reader, cluster client.ObjectKey, suspec
 	return found, nil
 }
 
+// clusterMachines reads the Machines of a Cluster for one search, and lists them at most once.
+type clusterMachines struct {
+	reader  client.Reader
+	cluster client.ObjectKey
+	listed  *clusterv1.MachineList
+}
+
+func (m *clusterMachines) list(ctx context.Context) ([]clusterv1.Machine, error) {
+	if m.listed == nil {
+		all := &clusterv1.MachineList{}
+		ofCluster := client.MatchingLabels{clusterv1.ClusterNameLabel: m.cluster.Name}
+		if err := m.reader.List(ctx, all, client.InNamespace(m.cluster.Namespace), ofCluster, client.UnsafeDisableDeepCopy); err != nil {
+			return nil, err
+		}
+		m.listed = all
+	}
+	return m.listed.Items, nil
+}
+
 // strongestClaim lists the Machines of the Cluster only if the expected Machine does not account for the Node.
-func strongestClaim(ctx context.Context, c client.Reader, cluster client.ObjectKey, suspect Suspect) (strongest claim, err error) {
+func (m *clusterMachines) strongestClaim(ctx context.Context, suspect Suspect) (strongest claim, err error) {
 	if suspect.machine != "" {
 		expected := &clusterv1.Machine{}
-		err := c.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: suspect.machine}, expected, client.UnsafeDisableDeepCopy)
+		err := m.reader.Get(ctx, client.ObjectKey{Namespace: m.cluster.Namespace, Name: suspect.machine}, expected, client.UnsafeDisableDeepCopy)
 		if client.IgnoreNotFound(err) != nil {
 			return unclaimed, err
 		}
@@ -102,17 +144,17 @@ func strongestClaim(ctx context.Context, c client.Reader, cluster client.ObjectK
 			return strongest, nil
 		}
 	}
-	machines := &clusterv1.MachineList{}
-	err = c.List(ctx, machines, client.InNamespace(cluster.Namespace), client.MatchingLabels{clusterv1.ClusterNameLabel: cluster.Name}, client.UnsafeDisableDeepCopy)
-	for i := range machines.Items {
-		strongest = max(strongest, claimOf(&machines.Items[i], suspect))
+	machines, err := m.list(ctx)
+	for i := range machines {
+		strongest = max(strongest, claimOf(&machines[i], suspect))
 	}
 	return strongest, err
 }
 
 func claimOf(machine *clusterv1.Machine, suspect Suspect) claim {
 	hasHostName := slices.ContainsFunc(machine.Status.Addresses, func(a clusterv1.MachineAddress) bool { return a.Address == suspect.Name })
-	isNamed := machine.Name == suspect.machine || machine.Name == suspect.Name || hasHostName
+	hasMachineName := strings.HasPrefix(suspect.Name+".", machine.Name+".") // A host can add its domain.
+	isNamed := machine.Name == suspect.machine || hasMachineName || hasHostName
 	isNewer := suspect.created.Before(&machine.CreationTimestamp)
 	switch {
 	case machine.Status.NodeRef.Name == suspect.Name:
@@ -125,17 +167,17 @@ func claimOf(machine *clusterv1.Machine, suspect Suspect) claim {
 		return namesake
 	case isNamed:
 		return awaited
-	case suspect.machine == "" && !isNewer: // A reused host can register before its next Machine shows the provider ID.
+	case suspect.mayBeReused && !isNewer: // A reused host can register before its next Machine shows the provider ID.
 		return awaited
 	default:
 		return unclaimed
 	}
 }
 
-// Running returns the names of the Ready Nodes that are left behind.
+// Running returns the names of the Nodes that are left behind and whose hosts are running.
 func Running(found []Node) (names []string) {
 	for _, node := range found {
-		if node.IsReady && node.IsLeftBehind() {
+		if node.isRunning && node.IsLeftBehind() {
 			names = append(names, node.Name)
 		}
 	}
@@ -145,5 +187,6 @@ func Running(found []Node) (names []string) {
 // Describe returns the message about the result of [Running].
 func Describe(cluster string, names []string) string {
 	return fmt.Sprintf("Cluster %s has Nodes without a Machine, whose hosts keep running: %s. "+
-		"Drain them, reset or delete the hosts, and then delete the Nodes. A host that is not reset may fail to join again", cluster, status.JoinTruncated(names))
+		"Drain them, reset or delete the hosts, and then delete the Nodes. A host that is not reset may fail to join again. "+
+		"If a Node keeps its taint after it has a Machine again, run `kubectl taint node NODE %s-`", cluster, status.JoinTruncated(names), v1alpha1.ClosingTaint)
 }

@@ -17,6 +17,7 @@ limitations under the License.
 package leftbehind
 
 import (
+	"context"
 	"strings"
 	"testing"
 
@@ -52,6 +53,10 @@ func newNode(name, providerID string, changes ...func(*corev1.Node)) corev1.Node
 		change(&node)
 	}
 	return node
+}
+
+func readiness(status corev1.ConditionStatus) func(*corev1.Node) {
+	return func(node *corev1.Node) { node.Status.Conditions[0].Status = status }
 }
 
 func annotated(machine, kind, owner string) func(*corev1.Node) {
@@ -114,6 +119,9 @@ func TestNodesOfAScheduledMachineAreClosedOnlyWithoutAMachine(t *testing.T) {
 		"the annotation of a lost Machine":         {newNode("pc", "host://2", lost), nil, true, true},
 		"a lost Machine has a successor":           {newNode("pc", "host://2", lost), newMachine("desk", "host://3", "pc-3", after), true, true},
 		"not Ready":                                {newNode("desk", "", func(n *corev1.Node) { n.Status.Conditions = nil }), nil, false, false},
+		"registered and not Ready yet":             {newNode("desk", "", readiness(corev1.ConditionFalse)), nil, true, true},
+		"its host is off":                          {newNode("desk", "", readiness(corev1.ConditionUnknown)), nil, false, false},
+		"another shift may use the name":           {newNode("desk", ""), newMachine("night", "", "", before), false, false},
 		"another host with the same name":          {newNode("desk", "host://2"), nil, false, false},
 		"an unrelated Node":                        {newNode("pc", ""), nil, false, false},
 		"its Machine is starting":                  {newNode("desk", ""), newMachine("desk", "", "", before), false, false},
@@ -142,6 +150,39 @@ func TestCloserLeavesANodeWhoseMachineIsNotCachedYet(t *testing.T) {
 	g.Expect(closed).To(BeFalse())
 }
 
+func TestRecheckAfterIsShortWhileANodeMayBelongToAStartingMachine(t *testing.T) {
+	g := NewWithT(t)
+	suspects := OfScheduledMachine(desk(), nil, []corev1.Node{newNode("pc", "host://1")})
+	found, err := Find(t.Context(), management(g, newMachine("night", "", "", 1)), clusterKey, suspects)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(RecheckAfter(found)).To(Equal(doubtInterval))
+	reported, _ := Closer{}.Update(t.Context(), cluster, cluster, found)
+	g.Expect(reported).To(BeEmpty())
+}
+
+type listCounter struct {
+	client.Reader
+	lists int
+}
+
+func (c *listCounter) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
+	c.lists++
+	return c.Reader.List(ctx, list, options...)
+}
+
+func TestCloserListsTheMachinesOnce(t *testing.T) {
+	g := NewWithT(t)
+	all := []corev1.Node{newNode("desk", ""), newNode("pc", "host://1")}
+	found, err := Find(t.Context(), management(g), clusterKey, OfScheduledMachine(desk(), nil, all))
+	g.Expect(err).NotTo(HaveOccurred())
+	live := &listCounter{Reader: management(g)}
+	remote := fake.NewClientBuilder().WithObjects(&all[0], &all[1]).Build()
+	closer := Closer{Nodes: workloadtest.Connect(&workload.Nodes{}, clusterKey, remote), APIReader: live, Recorder: &record.FakeRecorder{}}
+	found, _ = closer.Update(t.Context(), cluster, cluster, found)
+	g.Expect(found).To(HaveLen(2))
+	g.Expect(live.lists).To(Equal(1))
+}
+
 func TestOfScheduledMachineIgnoresTheNameBeforeTheFirstMachine(t *testing.T) {
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: desk().ObjectMeta}
 	NewWithT(t).Expect(OfScheduledMachine(sm, nil, []corev1.Node{newNode("desk", "")})).To(BeEmpty())
@@ -156,6 +197,9 @@ func TestNodesOfAPoolAreClosedOnlyIfTheyRegisteredAgain(t *testing.T) {
 	}{
 		"the name of a deleted Machine":    {newNode("workers-abcde-fghij", ""), nil, true, true},
 		"the name of a starting Machine":   {newNode("workers-abcde-fghij", ""), newMachine("workers-abcde-fghij", "", "", 1), false, false},
+		"a starting Machine and a domain":  {newNode("workers-abcde-fghij.novalocal", ""), newMachine("workers-abcde-fghij", "", "", 1), false, false},
+		"registered and not Ready yet":     {newNode("workers-abcde-fghij", "", readiness(corev1.ConditionFalse)), nil, true, true},
+		"closed, with a similar name":      {newNode("workers-desk-1", "", taints.CloseLeftBehind), nil, false, true},
 		"a similar name":                   {newNode("workers-rack1-node1", ""), nil, false, false},
 		"the annotation of a lost Machine": {newNode("pc", "host://1", annotated("lost", "MachineSet", "workers-other")), nil, true, false},
 		"closed, and another pool has it": {

@@ -51,14 +51,29 @@ type Suspect struct {
 	machineSet string
 	// keepsWorking is true for a Node that still has the taints of its pool. The pool may need its capacity.
 	keepsWorking bool
-	isClosed     bool
+	// mayBeReused is true if the link to the Machine would also hold for a host that another Machine is starting on.
+	mayBeReused bool
+	// annotated is the Machine in Cluster API's annotation.
+	annotated string
+	isRunning bool
+	isClosed  bool
 }
 
 func suspectOf(node *corev1.Node, machine string) Suspect {
 	return Suspect{
 		Name: node.Name, ProviderID: node.Spec.ProviderID, IsReady: util.IsNodeReady(node),
 		uid: node.UID, created: node.CreationTimestamp, machine: machine, isClosed: taints.IsLeftBehind(node),
+		annotated: node.Annotations[clusterv1.MachineAnnotation], isRunning: isRunning(node),
 	}
+}
+
+// isRunning reports whether a Node is Ready, or has registered and is about to become Ready. The scheduler would be faster
+// than a taint that is added only then. The Ready condition of a host that is off is Unknown.
+func isRunning(node *corev1.Node) bool {
+	isStarting := slices.ContainsFunc(node.Status.Conditions, func(c corev1.NodeCondition) bool {
+		return c.Type == corev1.NodeReady && c.Status == corev1.ConditionFalse
+	})
+	return util.IsNodeReady(node) || isStarting && node.Annotations[clusterv1.MachineAnnotation] == ""
 }
 
 // OfScheduledMachine returns the Nodes that have the annotation, the name or the provider ID of a ScheduledMachine's last
@@ -74,9 +89,13 @@ func OfScheduledMachine(sm *v1alpha1.ScheduledMachine, hostNames []string, nodes
 			suspects = append(suspects, suspectOf(node, sm.Name))
 		case annotated != "" && !taints.IsLeftBehind(node): // The owner of that Machine reports the Node.
 		case hasNameOf(node, sm, hostNames):
-			suspects = append(suspects, suspectOf(node, sm.Name))
+			suspect := suspectOf(node, sm.Name)
+			suspect.mayBeReused = suspect.isRunning // Another shift can use the host's own name.
+			suspects = append(suspects, suspect)
 		case hasLastID:
-			suspects = append(suspects, suspectOf(node, ""))
+			suspect := suspectOf(node, "")
+			suspect.mayBeReused = true
+			suspects = append(suspects, suspect)
 		}
 	}
 	return suspects
@@ -111,7 +130,7 @@ func IndexByPool(nodes []corev1.Node) PoolIndex {
 	for i := range nodes {
 		node := &nodes[i]
 		isClosed := taints.IsLeftBehind(node)
-		if !node.DeletionTimestamp.IsZero() || !util.IsNodeReady(node) && !isClosed {
+		if !node.DeletionTimestamp.IsZero() || !isRunning(node) && !isClosed {
 			continue
 		}
 		machine := node.Annotations[clusterv1.MachineAnnotation]

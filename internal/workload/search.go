@@ -24,6 +24,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
 )
 
 const (
@@ -56,6 +58,21 @@ func (n *Nodes) List(ctx context.Context, cluster client.ObjectKey) (nodes []cor
 		return cached.List(ctx, list, client.UnsafeDisableDeepCopy)
 	})
 	return list.Items, known
+}
+
+// Lookup is like [Nodes.List], but may leave out the Nodes whose name, provider ID and Machine are none of the keys. Only
+// the manager's own cache has an index for this.
+func (n *Nodes) Lookup(ctx context.Context, cluster client.ObjectKey, keys []string) (nodes []corev1.Node, known bool) {
+	own, isOwn := n.Clusters.ClusterCache.(*connections.Cache)
+	if !isOwn {
+		return n.List(ctx, cluster)
+	}
+	cached, err := own.Nodes(cluster)
+	if err != nil || n.watchNodes(ctx, cluster) != nil {
+		return nil, false
+	}
+	nodes, err = cached.Lookup(keys)
+	return nodes, err == nil
 }
 
 // Cached is like [Nodes.List] for one Node. The result has no name if the Node does not exist.

@@ -39,7 +39,7 @@ var ErrStale = errors.New("the Node watch is interrupted")
 // Nodes holds the Nodes of one connection, and passes their changes to subscribers.
 type Nodes struct {
 	// Store holds Nodes, which must not be modified. Only the watch writes to it.
-	Store toolscache.Store
+	Store toolscache.Indexer
 
 	// failure points to the reason why the Store may be outdated, or to nil.
 	failure atomic.Pointer[error]
@@ -57,7 +57,7 @@ type Subscriber struct {
 }
 
 func newNodes() *Nodes {
-	n := &Nodes{Store: toolscache.NewStore(toolscache.MetaNamespaceKeyFunc)}
+	n := &Nodes{Store: toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, toolscache.Indexers{hostIndex: hostKeys})}
 	n.setProblem(ErrStale)
 	return n
 }

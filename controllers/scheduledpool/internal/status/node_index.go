@@ -52,7 +52,7 @@ func (r *Reconciler) closeLeftNodes(ctx context.Context, seen report.Observation
 		return result, nil
 	}
 	for key, found := range seen.LeftBehind() {
-		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: leftbehind.RecheckInterval})
+		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: leftbehind.RecheckAfter(found)})
 		cluster, readErr := inputs.ReadCluster(ctx, r.Client, key.Namespace, key.Name)
 		if cluster == nil {
 			err = errors.Join(err, readErr)
