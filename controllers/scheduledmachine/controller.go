@@ -42,6 +42,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/k0smotron"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -108,6 +109,8 @@ type Reconciler struct {
 	deletions    throttle.Deletions
 	writes       throttle.Writes
 	progress     status.Combiner
+
+	removesFinalizers bool
 }
 
 // SetupWithManager registers the controller with the manager.
@@ -121,6 +124,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	// spec.priority is implemented as the priority in the work queue.
 	options.UsePriorityQueue = ptr.To(true)
 	r.expectations = newExpectations()
+	r.removesFinalizers = k0smotron.HasFinalizerRemoval(ctx)
 	r.explainer = stuck.NewExplainer(r.Client, mgr.GetAPIReader())
 	r.writes.Workers = cmp.Or(options.MaxConcurrentReconciles, mgr.GetControllerOptions().MaxConcurrentReconciles)
 

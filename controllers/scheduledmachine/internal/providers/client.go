@@ -46,6 +46,8 @@ type Client struct {
 	APIReader client.Reader
 	Cache     cache.Cache
 	Watcher   *Watcher
+	// RemovesFinalizers is true if the remotemachines controller runs in the same manager.
+	RemovesFinalizers bool
 }
 
 // Get returns the object of the given kind that has the ScheduledMachine's name, or nil if it does

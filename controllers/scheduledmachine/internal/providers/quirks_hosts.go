@@ -172,9 +172,16 @@ func (r Client) FindObstacle(ctx context.Context, machine *clusterv1.Machine) (*
 // poolObstacle returns nil if the remotemachines controller can end the deletion of a RemoteMachine without a host. The
 // roles of earlier releases lack the permissions for that.
 func (r Client) poolObstacle(ctx context.Context, obj *unstructured.Unstructured, subject string) (*Obstacle, error) {
-	_, err := k0smotron.HasReservedHost(ctx, r.APIReader, obj)
-	if apierrors.IsForbidden(err) {
-		return &Obstacle{obj, subject + " has no host", "check that pool " + specString(obj, "pool") + " has a free host", true}, nil
+	noHost := &Obstacle{obj, subject + " has no host", "check that pool " + specString(obj, "pool") + " has a free host", true}
+	if !r.RemovesFinalizers {
+		return noHost, nil
+	}
+	isReserved, err := k0smotron.HasReservedHost(ctx, r.APIReader, obj)
+	switch {
+	case apierrors.IsForbidden(err):
+		return noHost, nil
+	case isReserved:
+		return &Obstacle{obj, subject + " has a reserved host but no address yet", "if that lasts, check k0smotron's logs", true}, nil
 	}
 	return nil, err
 }

@@ -17,10 +17,13 @@ limitations under the License.
 package providers
 
 import (
+	"context"
 	"testing"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
@@ -69,4 +72,27 @@ func TestHostWarnings(t *testing.T) {
 			g.Expect(reasons).To(Equal(row.want))
 		})
 	}
+}
+
+// hostPool has one PooledRemoteMachine.
+type hostPool struct {
+	client.Reader
+	reservedFor string
+}
+
+func (p hostPool) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
+	host := map[string]any{"status": map[string]any{"machineRef": map[string]any{"name": p.reservedFor}}}
+	list.(*unstructured.UnstructuredList).Items = []unstructured.Unstructured{{Object: host}}
+	return nil
+}
+
+func TestPoolObstacleIsNilOnlyIfTheManagerCanEndTheDeletion(t *testing.T) {
+	g, remote := NewWithT(t), &unstructured.Unstructured{}
+	remote.SetName("desk")
+	obstacle := func(reservedFor string, removesFinalizers bool) (*Obstacle, error) {
+		return Client{APIReader: hostPool{reservedFor: reservedFor}, RemovesFinalizers: removesFinalizers}.poolObstacle(t.Context(), remote, "desk")
+	}
+	g.Expect(obstacle("other", true)).To(BeNil())
+	g.Expect(obstacle("desk", true)).To(HaveField("Cause", ContainSubstring("has a reserved host")))
+	g.Expect(obstacle("other", false)).To(HaveField("Cause", "desk has no host"))
 }
