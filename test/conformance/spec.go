@@ -85,6 +85,10 @@ func optionsOf(input ScheduleSpecInput) check.Options {
 		Timeout:           cmp.Or(input.Timeout, check.DefaultTimeout),
 		Progress:          func(line string) { ginkgo.GinkgoWriter.Println(line) },
 	}
+	file, hasFile := input.BootstrapClusterProxy.(interface{ GetKubeconfigPath() string })
+	if hasFile {
+		options.Kubeconfig = file.GetKubeconfigPath()
+	}
 	if input.WorkloadClusterProxy != nil {
 		options.Workload = input.WorkloadClusterProxy.GetRESTConfig()
 	}

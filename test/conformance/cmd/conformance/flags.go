@@ -22,6 +22,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
@@ -62,43 +63,56 @@ func parseFlags(args []string) (check.Options, error) {
 		return options, errors.New("--timeout must be positive, such as 30m")
 	}
 
-	management, namespace, err := loadKubeconfig(*kubeconfig, *contextName)
+	management, err := loadKubeconfig(*kubeconfig, *contextName)
 	if err != nil {
 		return options, fmt.Errorf("--kubeconfig %s: %w", *kubeconfig, err)
 	}
-	options.Management = management
+	options.Management = management.config
+	options.Kubeconfig = management.path
+	options.Context = management.context
 	if options.Namespace == "" {
-		options.Namespace = namespace
+		options.Namespace = management.namespace
 	}
 	if *workload != "" {
-		options.Workload, _, err = loadKubeconfig(*workload, "")
+		loaded, err := loadKubeconfig(*workload, "")
 		if err != nil {
 			return options, fmt.Errorf("--workload-kubeconfig %s: %w", *workload, err)
 		}
+		options.Workload = loaded.config
 	}
 	return options, nil
 }
 
+// target is one context of a kubeconfig file.
+type target struct {
+	config                   *rest.Config
+	path, context, namespace string
+}
+
 // loadKubeconfig reads only the given file. The usual loader falls back to the cluster in which it runs.
-func loadKubeconfig(path, contextName string) (config *rest.Config, namespace string, err error) {
+func loadKubeconfig(path, contextName string) (target, error) {
 	file, err := clientcmd.LoadFromFile(path)
 	if err != nil {
-		return nil, "", fmt.Errorf("cannot read it as a kubeconfig: %w", err)
+		return target{}, fmt.Errorf("cannot read it as a kubeconfig: %w", err)
 	}
 	if err := clientcmd.ResolveLocalPaths(file); err != nil {
-		return nil, "", err
+		return target{}, err
 	}
 	if contextName == "" {
 		contextName = file.CurrentContext
 	}
 	if file.Contexts[contextName] == nil {
-		return nil, "", fmt.Errorf("the file has no context %q: choose one from `kubectl config get-contexts --kubeconfig %s`", contextName, path)
+		return target{}, fmt.Errorf("the file has no context %q: choose one from `kubectl config get-contexts --kubeconfig %s`", contextName, path)
 	}
 	loader := clientcmd.NewNonInteractiveClientConfig(*file, contextName, &clientcmd.ConfigOverrides{}, nil)
-	config, err = loader.ClientConfig()
+	config, err := loader.ClientConfig()
 	if err != nil {
-		return nil, "", err
+		return target{}, err
 	}
-	namespace, _, err = loader.Namespace()
-	return config, namespace, err
+	namespace, _, err := loader.Namespace()
+	if err != nil {
+		return target{}, err
+	}
+	path, err = filepath.Abs(path)
+	return target{config: config, path: path, context: contextName, namespace: namespace}, err
 }

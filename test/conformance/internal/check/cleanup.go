@@ -17,9 +17,11 @@ limitations under the License.
 package check
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -37,13 +39,27 @@ func (r *Run) CleanUp(ctx context.Context) error {
 	err := r.waitAtMost(ctx, r.CleanUpTimeout(), "the deletion of the objects of this run", scheduledPoolKind,
 		r.deleteHosts, r.noMachineRemains, r.deleteAll(scheduledPoolKind))
 	if err != nil {
-		return fmt.Errorf("the cleanup is incomplete, so a host may still run: %w\n"+
-			"To finish it, run: kubectl delete machinedeployments,scheduledmachines,scheduledpools,bookings,scheduleoverrides --namespace %s --selector %s",
-			err, r.options.Namespace, r.selector())
+		return fmt.Errorf("the cleanup is incomplete, so a host may still run: %w\nTo finish it, run:\n%s", err, r.cleanUpCommands())
 	}
 	r.printf("All objects of this run are deleted")
 	return nil
 }
+
+// cleanUpCommands returns the steps of CleanUp for a shell. They never use the default cluster.
+func (r *Run) cleanUpCommands() string {
+	flags := "--kubeconfig " + quoteForShell(cmp.Or(r.options.Kubeconfig, "MANAGEMENT-KUBECONFIG"))
+	if r.options.Context != "" {
+		flags += " --context " + quoteForShell(r.options.Context)
+	}
+	flags += " --namespace " + r.options.Namespace + " --selector " + r.selector()
+	return strings.Join([]string{
+		"kubectl annotate machines.cluster.x-k8s.io " + deletionHook + "- " + flags,
+		"kubectl delete machinedeployments,scheduledmachines,bookings,scheduleoverrides " + flags,
+		"kubectl delete scheduledpools " + flags,
+	}, "\n")
+}
+
+func quoteForShell(value string) string { return "'" + strings.ReplaceAll(value, "'", `'\''`) + "'" }
 
 // deleteHosts deletes the objects that keep a host running, including the hook of an interrupted step.
 func (r *Run) deleteHosts(ctx context.Context) error {

@@ -28,6 +28,8 @@ import (
 const (
 	// runKey is the key of the label on the run's objects, and of the taint on its Nodes. The value is the run's name.
 	runKey = "conformance.5spot.finos.org/run"
+	// watchLabel assigns an object to the managers that run with --watch-filter.
+	watchLabel = "cluster.x-k8s.io/watch-filter"
 	// deletionHook keeps a Machine terminating, before its provider is asked to delete the host.
 	deletionHook = "pre-terminate.delete.hook.machine.cluster.x-k8s.io/5spot-conformance"
 	drainTimeout = 5 * time.Minute
@@ -40,8 +42,19 @@ func (r *Run) overrideName() string { return r.name + ".scheduledpool" }
 // expiry returns the end of a new Booking or ScheduleOverride. It outlasts the waits of a step.
 func (r *Run) expiry() time.Time { return time.Now().UTC().Add(4*r.options.Timeout + time.Minute) }
 
+// objectLabels returns the labels of each object that the run creates.
+func (r *Run) objectLabels() map[string]string {
+	labels := map[string]string{runKey: r.name}
+	if r.source.watchFilter != "" {
+		labels[watchLabel] = r.source.watchFilter
+	}
+	return labels
+}
+
 func (r *Run) poolLabels() map[string]string {
-	return map[string]string{runKey: r.name, "cluster.x-k8s.io/cluster-name": r.source.cluster.GetName()}
+	labels := r.objectLabels()
+	labels["cluster.x-k8s.io/cluster-name"] = r.source.cluster.GetName()
+	return labels
 }
 
 func (r *Run) taints() []any {
@@ -59,7 +72,7 @@ func (r *Run) create(ctx context.Context, k kind, name string, spec fields) erro
 	object := &unstructured.Unstructured{Object: fields{"spec": spec}}
 	object.SetGroupVersionKind(k.resource.GroupVersion().WithKind(k.name))
 	object.SetName(name)
-	object.SetLabels(map[string]string{runKey: r.name})
+	object.SetLabels(r.objectLabels())
 	// An interrupt must not cancel the request. The server could then create the object after the cleanup.
 	_, err := r.management.client(k).Create(context.WithoutCancel(ctx), object, metav1.CreateOptions{})
 	if err != nil {
@@ -100,7 +113,10 @@ func (r *Run) createMachineDeployment(ctx context.Context) error {
 	machine := r.machineSpec()
 	machine["bootstrap"] = fields{"configRef": r.source.bootstrap.reference()}
 	machine["deletion"] = fields{"nodeDrainTimeoutSeconds": int64(drainTimeout.Seconds())}
-	labels := fields{runKey: r.name, "cluster.x-k8s.io/deployment-name": r.name}
+	labels := fields{"cluster.x-k8s.io/deployment-name": r.name}
+	for key, value := range r.objectLabels() {
+		labels[key] = value
+	}
 	return r.create(ctx, machineDeploymentKind, r.name, fields{
 		"clusterName": r.source.cluster.GetName(),
 		"replicas":    int64(1),

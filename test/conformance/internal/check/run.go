@@ -32,10 +32,12 @@ import (
 // DefaultTimeout equals the manager's deadline for a new Node.
 const DefaultTimeout = 20 * time.Minute
 
-// Options configures a run. Only Workload is optional.
+// Options configures a run. Only Kubeconfig, Context and Workload are optional.
 type Options struct {
 	// Management is the management cluster.
 	Management *rest.Config
+	// Kubeconfig and Context name the source of Management, for the commands in messages.
+	Kubeconfig, Context string
 	// Workload is the workload cluster. By default, it is read from the Cluster's kubeconfig Secret.
 	Workload *rest.Config
 	// Namespace and MachineDeployment name the pool whose templates are used.

@@ -17,6 +17,7 @@ limitations under the License.
 package check
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -29,11 +30,12 @@ import (
 )
 
 // source is what a run takes from the user's MachineDeployment. It has none of the labels, annotations and
-// selectors, through which other controllers would treat the run's Machines as part of that pool.
+// selectors, through which other controllers would treat the run's Machines as part of that pool, except for the watch filter.
 type source struct {
 	cluster        *unstructured.Unstructured
 	version        string
 	failureDomain  string
+	watchFilter    string
 	bootstrap      template
 	infrastructure template
 }
@@ -65,6 +67,7 @@ func readSource(ctx context.Context, c *cluster, name string) (source, error) {
 	if err != nil {
 		return source{}, err
 	}
+	s.watchFilter = cmp.Or(pool.GetLabels()[watchLabel], s.cluster.GetLabels()[watchLabel])
 	paused, _, _ := unstructured.NestedBool(s.cluster.Object, "spec", "paused")
 	if paused || s.cluster.GetDeletionTimestamp() != nil {
 		return source{}, fmt.Errorf("the Cluster %s is paused or is being deleted, so it gets no Machines: resume it, or use another Cluster", s.cluster.GetName())
