@@ -237,6 +237,19 @@ func TestCacheStaysConnectedWithoutPermissionForNodes(t *testing.T) {
 	})
 }
 
+func TestCacheReconnectsWhenAKubeconfigWithoutPermissionIsReplaced(t *testing.T) {
+	test(t, func(f *fixture) {
+		f.token.Store("powerless")
+		f.connect()
+		f.Expect(f.nodes()).Error().To(MatchError(apierrors.IsForbidden, "IsForbidden"))
+
+		f.token.Store("first")
+		pass(promised)
+		f.Expect(f.events.Load()).To(BeEquivalentTo(1))
+		f.Expect(f.nodes()).To(ConsistOf("a"))
+	})
+}
+
 func TestCacheConnectsOnlyToProvisionedClustersOfItsWatchFilter(t *testing.T) {
 	test(t, func(f *fixture) {
 		f.isNeeded.Store(true)

@@ -18,6 +18,7 @@ package connections
 
 import (
 	"context"
+	"errors"
 	"sync"
 	"time"
 
@@ -88,7 +89,8 @@ func (c *Cache) keepConnected(ctx context.Context, k *cluster) {
 			if wasReached {
 				delay = minRetryDelay
 			}
-			if wasReached && apierrors.IsUnauthorized(err) {
+			needsNewCredentials := apierrors.IsUnauthorized(err) || errors.Is(err, errOutdated)
+			if wasReached && needsNewCredentials {
 				continue // The kubeconfig may have been rotated, so this is no outage yet.
 			}
 			c.recordFailure(ctx, k, err)
@@ -135,6 +137,7 @@ func (c *Cache) runConnection(ctx context.Context, k *cluster) (wasReached bool,
 		endAttempt()
 		c.recordResponse(ctx, k, opened, nodesChanged)
 	}}
+	watch.isOutdated = func() bool { return c.isOutdated(ctx, k.key, opened) }
 	err = watch.run(ctx)
 	if !wasReached {
 		opened.close()

@@ -40,15 +40,30 @@ const RequestTimeout = 10 * time.Second
 
 // connection is the access to a workload cluster with one version of its kubeconfig.
 type connection struct {
-	server  *url.URL
-	config  *rest.Config
-	live    client.Client
-	nodes   *Nodes
-	sockets *connrotation.Dialer
+	// identity is that of the kubeconfig, even if the connection uses the address of the kubernetes Service.
+	identity identity
+	server   *url.URL
+	config   *rest.Config
+	live     client.Client
+	nodes    *Nodes
+	sockets  *connrotation.Dialer
 	// watchers has the name of each watcher that was added.
 	watchers sync.Map
 	// close closes all sockets in the background, and prevents new ones.
 	close context.CancelFunc
+}
+
+// identity holds the parts of a kubeconfig that decide what a client may do.
+type identity struct{ host, token, username, certificate string }
+
+func identityOf(config *rest.Config) identity {
+	return identity{host: config.Host, token: config.BearerToken, username: config.Username, certificate: string(config.CertData)}
+}
+
+// isOutdated reports whether the kubeconfig of a Cluster has another identity than the connection.
+func (c *Cache) isOutdated(ctx context.Context, key client.ObjectKey, current *connection) bool {
+	config, err := c.options.Config(ctx, key)
+	return err == nil && identityOf(config) != current.identity
 }
 
 // connect prepares a connection that lasts until ctx is done. If the manager runs in the workload cluster, it uses
@@ -58,7 +73,7 @@ func (c *Cache) connect(ctx context.Context, key client.ObjectKey) (*connection,
 	if err != nil {
 		return nil, err
 	}
-	external, err := c.newConnection(ctx, config)
+	external, err := c.newConnection(ctx, config, identityOf(config))
 	if err != nil {
 		return nil, err
 	}
@@ -81,18 +96,18 @@ func (c *Cache) connect(ctx context.Context, key client.ObjectKey) (*connection,
 	config.Host = internal.Host
 	config.CAFile = internal.CAFile
 	config.CAData = nil
-	return c.newConnection(ctx, config)
+	return c.newConnection(ctx, config, external.identity)
 }
 
 // newConnection sends no request.
-func (c *Cache) newConnection(ctx context.Context, config *rest.Config) (_ *connection, err error) {
+func (c *Cache) newConnection(ctx context.Context, config *rest.Config, as identity) (_ *connection, err error) {
 	lifetime, stop := context.WithCancel(ctx)
 	defer func() {
 		if err != nil {
 			stop()
 		}
 	}()
-	opened := &connection{nodes: newNodes(), sockets: newDialer(lifetime, config.Dial), close: stop}
+	opened := &connection{identity: as, nodes: newNodes(), sockets: newDialer(lifetime, config.Dial), close: stop}
 	config = rest.CopyConfig(config)
 	config.Dial = opened.sockets.DialContext
 	if opened.server, _, err = rest.DefaultServerUrlFor(config); err != nil {

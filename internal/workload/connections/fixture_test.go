@@ -119,6 +119,8 @@ func (s *apiServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		panic(http.ErrAbortHandler)
 	case fault != 0:
 		w.WriteHeader(int(fault))
+	case r.Header.Get("Authorization") == "Bearer powerless":
+		w.WriteHeader(http.StatusForbidden)
 	case r.Header.Get("Authorization") != "Bearer "+s.token.Load().(string):
 		w.WriteHeader(http.StatusUnauthorized)
 	case r.URL.Path == "/apis/admissionregistration.k8s.io/v1":

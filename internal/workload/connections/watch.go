@@ -55,6 +55,7 @@ const (
 
 var (
 	errNoAnswer = errors.New("the API server does not answer")
+	errOutdated = errors.New("the kubeconfig has changed")
 	negotiator  = runtime.NewClientNegotiator(clientgoscheme.Codecs.WithoutConversion(), corev1.SchemeGroupVersion)
 )
 
@@ -64,6 +65,8 @@ type nodeWatch struct {
 	*connection
 	// onResponse is called when the API server has accepted or forbidden a watch. nodesChanged is true if the Nodes became readable or forbidden.
 	onResponse func(nodesChanged bool)
+	// isOutdated reports whether a new connection would have other credentials.
+	isOutdated func() bool
 
 	// version is the resourceVersion of the cache. It is empty if the Nodes must be listed.
 	version      string
@@ -81,6 +84,9 @@ func (w *nodeWatch) run(ctx context.Context) error {
 			giveUpAt = time.Now().Add(max(detectionTime-time.Since(w.lastResponse), minPatience))
 		case apierrors.IsForbidden(err): // The cluster is reachable, and other requests may be allowed.
 			w.respond(err)
+			if w.isOutdated() {
+				return errOutdated
+			}
 			next = time.Now().Add(minPatience)
 			giveUpAt = time.Now().Add(detectionTime)
 		default:
