@@ -146,11 +146,13 @@ func (w *nodeWatch) attempt(ctx context.Context, giveUpAt time.Time) error {
 	defer events.Close()
 	silence.Reset(maxWatchAge)
 	w.respond(nil)
-	for {
-		if !w.applyNext(ctx, events) {
-			return nil
-		}
+	for more := true; more; {
+		more = w.applyNext(ctx, events)
 	}
+	if w.version == "" { // The watch has missed changes.
+		w.nodes.setProblem(ErrStale)
+	}
+	return nil
 }
 
 // list replaces the cached Nodes. It reads the latest version, so the cache never goes back in time.
