@@ -204,6 +204,7 @@ func (c Clusters) Answers(ctx context.Context, cluster client.ObjectKey) (reacha
 	const probeTimeout = 500 * time.Millisecond // The timeout is short because other reconciles wait for the result.
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
+	c.AwaitConnection(ctx, cluster) // This can be the first use of the Cluster.
 	live, err := c.GetUncachedClient(ctx, cluster)
 	if err == nil {
 		err = live.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, &corev1.Namespace{})

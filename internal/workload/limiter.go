@@ -109,11 +109,16 @@ func (l *clusterLimiter) recordTimeout(cluster client.ObjectKey, now time.Time) 
 	delete(l.waiting, cluster)
 }
 
-// timedOutSince reports whether a request to the cluster timed out after the last successful health probe.
-func (l *clusterLimiter) timedOutSince(cluster client.ObjectKey, lastProbeSuccess time.Time) bool {
+// timeoutPause is the longest time for which one timeout stops the requests to a cluster.
+const timeoutPause = 10 * time.Second
+
+// timedOutSince reports whether a request to the cluster timed out after the last successful health probe, and less than
+// timeoutPause ago.
+func (l *clusterLimiter) timedOutSince(cluster client.ObjectKey, lastProbeSuccess, now time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.lastTimeout[cluster].After(lastProbeSuccess) {
+	timedOut := l.lastTimeout[cluster]
+	if timedOut.After(lastProbeSuccess) && now.Sub(timedOut) < timeoutPause {
 		return true
 	}
 	delete(l.lastTimeout, cluster)

@@ -84,7 +84,7 @@ func TestClusterLimiterTracksTimeouts(t *testing.T) {
 	g := NewWithT(t)
 	limiter, q := newTestLimiter(t, 5)
 	now := time.Now()
-	g.Expect(limiter.timedOutSince(key("a"), now)).To(BeFalse())
+	g.Expect(limiter.timedOutSince(key("a"), now, now)).To(BeFalse())
 	g.Expect(limiter.tryAcquire(key("a"), request("first"))).To(BeTrue())
 	g.Expect(limiter.tryAcquire(key("a"), request("second"))).To(BeFalse())
 	g.Expect(limiter.tryAcquire(key("a"), request("third"))).To(BeFalse())
@@ -92,10 +92,12 @@ func TestClusterLimiterTracksTimeouts(t *testing.T) {
 	g.Expect(q.Len()).To(Equal(2), "all that wait have a condition to set")
 	limiter.release(key("a"))
 
-	g.Expect(limiter.timedOutSince(key("a"), now.Add(-time.Second))).To(BeTrue(), "the last answer came before")
-	g.Expect(limiter.timedOutSince(key("b"), now.Add(-time.Second))).To(BeFalse(), "another cluster")
-	g.Expect(limiter.timedOutSince(key("a"), now.Add(time.Second))).To(BeFalse(), "a health probe was answered since")
-	g.Expect(limiter.timedOutSince(key("a"), now.Add(-time.Second))).To(BeFalse(), "that is forgotten now")
+	g.Expect(limiter.timedOutSince(key("a"), now.Add(-time.Second), now)).To(BeTrue(), "the last answer came before")
+	g.Expect(limiter.timedOutSince(key("b"), now.Add(-time.Second), now)).To(BeFalse(), "another cluster")
+	g.Expect(limiter.timedOutSince(key("a"), now.Add(time.Second), now)).To(BeFalse(), "a health probe was answered since")
+	g.Expect(limiter.timedOutSince(key("a"), now.Add(-time.Second), now)).To(BeFalse(), "that is forgotten now")
+	limiter.recordTimeout(key("a"), now)
+	g.Expect(limiter.timedOutSince(key("a"), now.Add(-time.Second), now.Add(timeoutPause))).To(BeFalse(), "the next probe is too far off")
 	g.Expect(entryCount(limiter)).To(BeZero())
 }
 

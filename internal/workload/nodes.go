@@ -108,12 +108,13 @@ func (n *Nodes) Do(ctx context.Context, req reconcile.Request, cluster *clusterv
 	return n.resultOf(ctx, key, operation(limited))
 }
 
-// isUnreachable reports whether the workload cluster is failing its health probes, or a request has timed out
-// since the last successful probe. No requests are sent to such a cluster, because each would block a worker until
+// isUnreachable reports whether the workload cluster is failing its health probes, or a request has just timed out
+// and no probe has succeeded since. No requests are sent to such a cluster, because each would block a worker until
 // it times out.
 func (n *Nodes) isUnreachable(ctx context.Context, cluster client.ObjectKey) bool {
-	return n.Clusters.Silent(ctx, cluster, time.Now()) ||
-		n.limiter.timedOutSince(cluster, n.Clusters.GetHealthCheckingState(ctx, cluster).LastProbeSuccessTime)
+	now := time.Now()
+	lastAnswer := n.Clusters.GetHealthCheckingState(ctx, cluster).LastProbeSuccessTime
+	return n.Clusters.Silent(ctx, cluster, now) || n.limiter.timedOutSince(cluster, lastAnswer, now)
 }
 
 // watchNodes starts a watch on the Nodes of a workload cluster, unless one is already running.

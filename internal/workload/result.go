@@ -97,7 +97,7 @@ func (n *Nodes) resultOf(ctx context.Context, cluster client.ObjectKey, err erro
 		return Result{Outcome: Refused, Message: status.Message("The workload cluster rejected the request: " + err.Error()), Err: err}
 	case TimedOut(err):
 		n.limiter.recordTimeout(cluster, time.Now())
-		ctrl.LoggerFrom(ctx).Info("Request to the workload cluster timed out; retrying after the next successful health probe", "error", err.Error())
+		ctrl.LoggerFrom(ctx).Info("Request to the workload cluster timed out; will retry", "error", err.Error())
 		return Result{Outcome: Unreachable, Message: n.explain(ctx, cluster), RetryAfter: RetryInterval}
 	}
 	return Result{Outcome: Unreachable, Message: n.explain(ctx, cluster), Err: err}

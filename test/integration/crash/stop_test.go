@@ -43,6 +43,7 @@ var _ = Describe("A manager that is stopped", func() {
 			return fault.Hold(over)
 		}))
 		DeferCleanup(func() { close(over) })
+		create(environment.ScheduledMachine(clusterName, "connecting")) // The manager connects only to a Cluster that it needs.
 		stop, err := env.StartManager(environment.ManagerOptions{})
 		Expect(err).NotTo(HaveOccurred())
 		Eventually(connecting).Should(BeClosed())
