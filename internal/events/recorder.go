@@ -248,18 +248,19 @@ func (r *Recorder) send(history *record.EventCorrelator, correlated *record.Even
 	return err
 }
 
+// isTemporary is false for the status 500 of a broken webhook, because the retries would hold up all later Events.
 func isTemporary(err error) bool {
 	var response apierrors.APIStatus
 	if !errors.As(err, &response) {
 		return err != nil
 	}
 	code := response.Status().Code
-	return code == http.StatusTooManyRequests || code >= http.StatusInternalServerError
+	return code == http.StatusTooManyRequests || code > http.StatusInternalServerError
 }
 
 func (r *Recorder) drop(event *corev1.Event, cause string, err error) {
 	dropped.WithLabelValues(cause).Inc()
 	o := event.InvolvedObject
-	ctrl.LoggerFrom(r.Lifetime).Error(err, "Dropped an Event", "cause", cause, "kind", o.Kind, "object", klog.KRef(o.Namespace, o.Name),
+	ctrl.LoggerFrom(r.Lifetime).Error(err, "Dropped an Event", "droppedBecause", cause, "kind", o.Kind, "object", klog.KRef(o.Namespace, o.Name),
 		"type", event.Type, "reason", event.Reason, "message", event.Message)
 }
