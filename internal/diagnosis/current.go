@@ -60,9 +60,34 @@ func (e *examiner) findLag(o status.Object, observedGeneration int64, nextChange
 	hasPassed := !due.IsZero() && due.Before(e.Now)
 	isEarliest := found.message == "" || due.Before(found.since)
 	if hasPassed && isEarliest {
-		return lag{due, "The status should have changed at " + timezone.Format(due.In(e.Now.Location()))}
+		return e.missed(due)
 	}
 	return found
+}
+
+// endOfProgress returns the time at which the manager had to replace a verdict, because a start or a wait has taken
+// too long. It is zero if the verdict is as bad as the conditions are now.
+func (e *examiner) endOfProgress(o status.Object, published health.Finding) time.Time {
+	if !isOverdue(published, health.JudgeObject(o, e.Now)) {
+		return time.Time{}
+	}
+	return health.ProgressEnds(o)
+}
+
+func isOverdue(published, current health.Finding) bool {
+	return published.Health < health.Unknown && current.Health >= health.Unknown
+}
+
+// findGateLag is like [examiner.endOfProgress] for the gated Nodes of one Cluster.
+func (e *examiner) findGateLag(g *v1alpha1.NodeGate, entry v1alpha1.NodeGateClusterStatus) lag {
+	if entry.Since.IsZero() || !isOverdue(health.FindingOf(entry.Verdict), health.JudgeGateIn(g, entry, e.Now)) {
+		return lag{}
+	}
+	return e.missed(entry.Since.Add(health.GatedLimit))
+}
+
+func (e *examiner) missed(due time.Time) lag {
+	return lag{due, "The status should have changed at " + timezone.Format(due.In(e.Now.Location()))}
 }
 
 // findCountLag reports a count of Ready Nodes that is above that of Cluster API. Either count may be the first to change.

@@ -30,6 +30,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -72,6 +73,8 @@ type Verdict struct {
 	Published bool
 	// lagging is the finding about an update that the manager owes. It is empty if the status is current.
 	lagging health.Finding
+	// awaitsScaling is true for a pool if its status says that the manager has yet to scale it.
+	awaitsScaling bool
 	// Cause describes the fault of another object that explains the finding, or is empty.
 	Cause string
 	// ReadyNodes is the manager's count for a pool, or nil if there is no current one.
@@ -189,6 +192,9 @@ func (e *examiner) judge(who Subject, o status.Object, observedGeneration int64,
 	if v.Published && conditions.IsTrue(o, v1alpha1.PausedCondition) { // The verdict is updated, but the times are not.
 		nextChange = time.Time{}
 		measured = nil
+	}
+	if v.Published && !conditions.IsTrue(o, v1alpha1.PausedCondition) {
+		nextChange = requeue.Earliest(nextChange, e.endOfProgress(o, v.Finding))
 	}
 	owed := e.findLag(o, observedGeneration, nextChange, measured)
 	switch {

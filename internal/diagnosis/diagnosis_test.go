@@ -30,7 +30,9 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 var (
@@ -243,4 +245,29 @@ func TestVerdictRanksAScheduledMachineAndNamesTheCause(t *testing.T) {
 			g.Expect(v.Cause).To(MatchRegexp(row.cause))
 		})
 	}
+}
+
+func TestVerdictIsOutOfDateIfTheManagerDoesNotEndAProgress(t *testing.T) {
+	g := NewWithT(t)
+	f := newFleet()
+	notReady(f.installation, v1alpha1.StartingReason)
+	status.Publish(f.installation, anHourAgo.Time)
+	g.Expect(f.installation.Status.Verdict.Severity).To(BeEquivalentTo(health.Progressing.String()))
+	g.Expect(f.diagnose().Verdict(diagnosis.SubjectOf(f.installation, "dev")).Reason).To(Equal(diagnosis.StaleReason))
+}
+
+func TestVerdictDoesNotBlameTheManagerForPendingScalingThatAWarningOutranks(t *testing.T) {
+	f := newFleet()
+	set(f.workers.Object.(pool.Pool), pool.ScheduleAtRiskCondition, metav1.ConditionTrue, pool.NoDrainTimeoutReason)
+	f.sp.Status.PoolStatuses = []v1alpha1.PoolStatus{{
+		Kind: "MachineDeployment", Name: "workers", ClusterName: "dev", Ready: metav1.ConditionFalse, Reason: v1alpha1.PoolScalingPendingReason,
+		Verdict: status.VerdictOf(health.Of(pool.NoDrainTimeoutReason, "A drain can block")),
+	}}
+	conditions.Set(f.sp, metav1.Condition{
+		Type: v1alpha1.ReadyCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.PoolScalingPendingReason, LastTransitionTime: metav1.NewTime(noon),
+	})
+	status.Publish(f.sp, noon)
+	f.workers.LateEdge = "cleanup"
+	f.workers.LateSince = noon.Add(-2 * time.Minute)
+	NewWithT(t).Expect(f.diagnose().Verdict(f.workers.Subject).Reason).To(Equal(pool.NoDrainTimeoutReason))
 }

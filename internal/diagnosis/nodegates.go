@@ -50,6 +50,9 @@ func (e *examiner) checkGate(g *v1alpha1.NodeGate) {
 			elsewhere.Finding = health.JudgeGateIn(g, v1alpha1.NodeGateClusterStatus{}, e.Now)
 			elsewhere.allowFor(overall.lagging)
 		}
+		if v.Published && e.PausedBy(who, g) == nil {
+			v.allowFor(e.findingOf(e.findGateLag(g, entry)))
+		}
 		v.allowFor(overall.lagging)
 		found = append(found, e.problemsOfGate(g, who, entry)...)
 	}

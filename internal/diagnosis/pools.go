@@ -49,7 +49,7 @@ func (e *examiner) checkHosts(all []*Hosts) {
 		case delay == nil:
 		case delay.Alert == pausedTooLong:
 			e.blamePause(h.Subject, delay.Subject)
-		case v.Reason != v1alpha1.PoolScalingPendingReason:
+		case !v.awaitsScaling:
 			v.Raise(e.findingOf(lag{h.LateSince, "The current schedule and overrides have not been applied"}))
 		}
 		if delay != nil {
@@ -169,6 +169,7 @@ func (e *examiner) checkScheduledPool(sp *v1alpha1.ScheduledPool, pools []*Hosts
 		}
 		published, isPublished := verdicts[p.String()]
 		v.Published = v.Published || isPublished
+		v.awaitsScaling = v.awaitsScaling || report.Reason == v1alpha1.PoolScalingPendingReason
 		switch {
 		case isStale || isUnusable(sp):
 			cause := whole.Finding
