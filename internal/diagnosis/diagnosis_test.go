@@ -271,3 +271,12 @@ func TestVerdictDoesNotBlameTheManagerForPendingScalingThatAWarningOutranks(t *t
 	f.workers.LateSince = noon.Add(-2 * time.Minute)
 	NewWithT(t).Expect(f.diagnose().Verdict(f.workers.Subject).Reason).To(Equal(pool.NoDrainTimeoutReason))
 }
+
+func TestVerdictIgnoresAnOutageThatOnlyTheTaintsOfADrainingNodeRemember(t *testing.T) {
+	f := newFleet()
+	f.sm.Status.Phase = v1alpha1.PhaseShuttingDown
+	stall(f.sm, v1alpha1.HostNotDeletedReason)
+	set(f.sm, v1alpha1.NodeTaintedCondition, metav1.ConditionUnknown, v1alpha1.ClusterUnreachableReason)
+	status.Publish(f.sm, noon)
+	NewWithT(t).Expect(f.diagnose().Verdict(f.host.Subject).Reason).To(Equal(v1alpha1.HostNotDeletedReason))
+}

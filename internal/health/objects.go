@@ -67,10 +67,11 @@ func judgeScheduledMachine(sm *v1alpha1.ScheduledMachine, now time.Time) Finding
 	f := Judge(sm.Status.Conditions, sm.Status.Outcome, now)
 	tainted := ptr.Deref(conditions.Get(sm, v1alpha1.NodeTaintedCondition), metav1.Condition{})
 	hasOutlivedCluster := f.Reason == v1alpha1.ClusterNotFoundReason && sm.Status.LastScheduledTime != nil
+	isLeaving := sm.Status.Phase == v1alpha1.PhaseShuttingDown || !sm.DeletionTimestamp.IsZero()
 	switch {
 	case hasOutlivedCluster:
 		f.Health = min(f.Health, Warning)
-	case conditions.IsTrue(sm, v1alpha1.PausedCondition):
+	case isLeaving, conditions.IsTrue(sm, v1alpha1.PausedCondition): // NodeTainted is not updated then.
 	case tainted.Reason == v1alpha1.ClusterUnreachableReason && !f.SurvivesOutage():
 		return Of(tainted.Reason, tainted.Message)
 	}
@@ -79,6 +80,9 @@ func judgeScheduledMachine(sm *v1alpha1.ScheduledMachine, now time.Time) Finding
 
 func judgeScheduledPool(sp *v1alpha1.ScheduledPool, now time.Time) Finding {
 	f := Judge(sp.Status.Conditions, sp.Status.Outcome, now)
+	if conditions.IsTrue(sp, v1alpha1.PausedCondition) && readyOf(sp).Reason == v1alpha1.PoolAboveSizeReason {
+		f = JudgeFaults(sp.Status.Conditions) // Ready is frozen, and the verdicts on the pools report a current excess.
+	}
 	if HasOutlivedPools(sp) {
 		f.Health = min(f.Health, Warning)
 	}

@@ -148,9 +148,15 @@ func ComputePausedStatus(seen Observation, now time.Time) time.Time {
 	update := func(reports []v1alpha1.PoolStatus) []v1alpha1.PoolStatus {
 		for i, report := range reports {
 			p, found := current[report.Kind+" "+report.Name]
-			if found {
-				reports[i] = p.withVerdict(report, facts)
+			if !found {
+				continue
 			}
+			if report.Reason == v1alpha1.PoolAboveSizeReason { // The verdict measures the excess again.
+				report.Reason = v1alpha1.PoolAtSizeReason
+			}
+			judged := p.withVerdict(report, facts)
+			reports[i].Verdict = judged.Verdict
+			reports[i].PoolSizes = judged.PoolSizes
 		}
 		return reports
 	}

@@ -133,6 +133,20 @@ func TestPausedScheduledPoolUpdatesOnlyItsVerdictsAndSizes(t *testing.T) {
 	f.g.Expect(f.sp.Status.Conditions).To(Equal(frozen))
 }
 
+func TestPausedScheduledPoolForgetsAnExcessThatHasEnded(t *testing.T) {
+	f := newFixture(t)
+	f.now = evening
+	f.apply("0", 2)
+	f.g.Expect(f.update()).To(HavePrefix("True/AboveScheduledSize"))
+	f.sp.Annotations = map[string]string{clusterv1.PausedAnnotation: ""}
+	setCondition(f.sp, v1alpha1.PausedCondition, metav1.ConditionTrue, clusterv1.PausedReason, "")
+	f.sleep()
+	seen, err := (&Observer{}).Observe(t.Context(), f.client(), f.sp, evening)
+	f.g.Expect(err).NotTo(HaveOccurred())
+	ComputePausedStatus(seen, evening)
+	f.g.Expect(f.verdict()).To(Equal("Warning/SchedulePaused"))
+}
+
 func TestStatusHasTheCurrentTheNextAndTheBookedSize(t *testing.T) {
 	for _, test := range []struct {
 		name   string
