@@ -40,7 +40,7 @@ var (
 	deploymentKey = client.ObjectKey{Namespace: managerNamespace, Name: "caap5spot-controller-manager"}
 )
 
-const stoppedManager = "No manager is running, so no schedule is applied: "
+const stoppedManager = "A manager is not running, so its schedules are not applied: "
 
 // CheckManager makes the report unhealthy if the leader election Lease has expired or is missing. It reports nothing
 // that the user may not read. c must not answer from lists.
