@@ -43,3 +43,23 @@ func TestReportShowsTheErrorOfAProviderAsText(t *testing.T) {
 	g.Expect(report.Text(&text, TextOptions{})).To(Succeed())
 	g.Expect(text.String()).To(And(ContainSubstring("<img src=x>"), Not(ContainSubstring("\x1b"))))
 }
+
+func TestReportNamesTheErrorOfAProviderBeforeTheDeadline(t *testing.T) {
+	for message, isListed := range map[string]bool{
+		"AWSMachine batch reports InstanceReady: InsufficientInstanceCapacity": true,
+		"Waiting for the Node of Machine batch":                                false,
+	} {
+		g := NewWithT(t)
+		f := fleetfixture.Fleet{Now: time.Date(2026, 12, 21, 12, 0, 0, 0, time.UTC)}
+		f.Cluster("dev")
+		sm := f.Machine("dev", "batch", fleetfixture.Weekdays("08:00", "18:00"), true)
+		sm.Status.Conditions = f.Ready(metav1.ConditionTrue, v1alpha1.StartingReason, message)
+		report, err := Read(t.Context(), f.Client(), Options{Now: f.Now})
+		g.Expect(err).NotTo(HaveOccurred())
+
+		var text strings.Builder
+		g.Expect(report.Text(&text, TextOptions{})).To(Succeed())
+		g.Expect(strings.Contains(text.String(), message)).To(Equal(isListed), text.String())
+		g.Expect(report.Healthy).To(BeTrue())
+	}
+}

@@ -188,6 +188,9 @@ func (r *Report) Text(w io.Writer, options TextOptions) error {
 		}
 		fmt.Fprintln(out)
 	}
+	if !options.Wide {
+		r.writeWaiting(out)
+	}
 	if !r.IsEmpty() {
 		writeTable(out, r.itemRows(options.Wide), options.Namespaces)
 	}

@@ -1,0 +1,50 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package overview
+
+import (
+	"fmt"
+	"io"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
+)
+
+// maxWaiting keeps the list short while a whole fleet starts.
+const maxWaiting = 5
+
+// writeWaiting lists the starts and stops that are still in time, but about which a provider has something to say. An
+// error such as missing capacity would otherwise stay hidden until the deadline.
+func (r *Report) writeWaiting(out io.Writer) {
+	var lines []string
+	for _, i := range r.Items {
+		if i.Health == health.Progressing && stuck.HasQuote(i.Message) {
+			lines = append(lines, fmt.Sprintf("%s, %s: %s", i.Place(), i.Ref(), singleLine(i.Message)))
+		}
+	}
+	if len(lines) == 0 {
+		return
+	}
+	if len(lines) > maxWaiting {
+		lines = append(lines[:maxWaiting], fmt.Sprintf("And %d more. For all messages, add -o wide.", len(lines)-maxWaiting))
+	}
+	fmt.Fprintln(out, "Waiting for a provider")
+	for _, line := range lines {
+		fmt.Fprintln(out, "  "+line)
+	}
+	fmt.Fprintln(out)
+}
