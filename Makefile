@@ -303,7 +303,6 @@ generate: $(TOOLS)/controller-gen $(TOOLS)/crd-ref-docs ## Regenerate deepcopy f
 	$(GO) run ./hack/patchschema
 	UPDATE_VERDICTS=1 $(GO) test -count=1 ./controllers/fleet -run ShowTheRankOfEveryReason
 	$(GO) run ./hack/reference
-	$(GO) run ./hack/headlamp-reasons
 
 .PHONY: verify
 verify: generate ## Check that generated files are up to date and that no released interface is broken

@@ -45,6 +45,8 @@ const (
 
 func row(cluster string) element { return element(fmt.Sprintf("//tr[.//button[.=%q]]", cluster)) }
 
+func field(label string) element { return element(fmt.Sprintf("//*[@id=//label[.=%q]/@for]", label)) }
+
 func (e element) button(label string) element {
 	return element(fmt.Sprintf("%s//button[.=%q]", e, label))
 }
@@ -74,6 +76,25 @@ func (e element) click() {
 	Eventually(evaluate[bool]).WithArguments((e + "[not(@disabled)]").script() + ".click(), true").Should(BeTrue())
 }
 
+// isInReach reports whether a user can touch the element without scrolling sideways.
+func (e element) isInReach() (bool, error) {
+	const script = `(e => {
+		const across = e.getBoundingClientRect();
+		e.scrollIntoView({block: 'center'});
+		const box = e.getBoundingClientRect();
+		const isUncovered = e.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
+		return across.left >= 0 && across.right <= innerWidth && isUncovered;
+	})(%s)`
+	return evaluate[bool](fmt.Sprintf(script, e.script()))
+}
+
+// choose selects an option of the field with the given label.
+func choose(label, value string) {
+	GinkgoHelper()
+	const script = `%s.value = %q, %[1]s.dispatchEvent(new Event('change', {bubbles: true}))`
+	Eventually(evaluate[bool]).WithArguments(fmt.Sprintf(script, field(label).script(), value)).Should(BeTrue())
+}
+
 // fill sets the value of an input. It bypasses React's own setter, which would hide the change from React.
 func (e element) fill(value string) {
 	GinkgoHelper()
@@ -87,9 +108,20 @@ func startBrowser() {
 	tab, stop, err = chromium.Start(ctx, GinkgoWriter)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(stop)
-	Expect(chromedp.Do(tab, chromedp.EmulateViewport(1440, 800))).To(Succeed())
 	_, err = chromedp.Call(tab, emulation.SetTimezoneOverride, emulation.SetTimezoneOverrideParams{TimezoneID: "Europe/Berlin"})
 	Expect(err).NotTo(HaveOccurred())
+}
+
+// The widths of a window, in pixels.
+const (
+	phone   = 390
+	tablet  = 1024
+	desktop = 1440
+)
+
+func resize(width int64) {
+	GinkgoHelper()
+	Expect(chromedp.Do(tab, chromedp.EmulateViewport(width, 800))).To(Succeed())
 }
 
 // open loads the page for the user's namespace, in the light or dark theme.
@@ -105,7 +137,7 @@ func open(scheme string) {
 func screenshot(name string) {
 	GinkgoHelper()
 	Eventually(evaluate[bool]).WithArguments("document.getAnimations().some(a => a instanceof CSSTransition)").Should(BeFalse())
-	data, err := chromedp.Run(tab, chromedp.FullScreenshot(100))
+	data, err := chromedp.Run(tab, chromedp.CaptureScreenshot())
 	Expect(err).NotTo(HaveOccurred())
 	Expect(os.WriteFile(filepath.Join(artifacts, name+".png"), data, 0o600)).To(Succeed())
 }

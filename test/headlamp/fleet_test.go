@@ -130,6 +130,19 @@ func addFailingCluster() {
 	}
 }
 
+// changeFreeze returns the override that `kubectl 5spot stop` creates for a ScheduledPool.
+func changeFreeze(schedule string) *v1alpha1.ScheduleOverride {
+	return &v1alpha1.ScheduleOverride{
+		ObjectMeta: named(schedule + ".scheduledpool"),
+		Spec: v1alpha1.ScheduleOverrideSpec{
+			State:  v1alpha1.OverrideStopped,
+			Until:  metav1.NewTime(time.Now().Add(6 * time.Hour)),
+			By:     "anna",
+			Reason: "Change freeze",
+		},
+	}
+}
+
 // useLargeFleet moves the spec to a namespace with many sleeping Clusters. To save time, they have no infrastructure,
 // and paused rollouts keep Cluster API from creating MachineSets.
 func useLargeFleet(count int) {

@@ -19,6 +19,7 @@ limitations under the License.
 package headlamp_test
 
 import (
+	"fmt"
 	"time"
 
 	"github.com/chromedp/chromedp"
@@ -26,6 +27,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 )
 
 // ownBookings returns the specs of the user's Bookings.
@@ -41,58 +43,80 @@ func ownBookings() (own []v1alpha1.BookingSpec) {
 }
 
 var _ = Describe("The Headlamp plugin", Ordered, ContinueOnFailure, func() {
+	const wake = "Wake or book"
 	own := row("dev-1")
+	closeDetails := dialog + "//button[@aria-label='Close']"
+
+	BeforeEach(func() { resize(desktop) })
 
 	AfterEach(func() {
 		if CurrentSpecReport().Failed() {
-			screenshot("failure")
+			screenshot(fmt.Sprint("failure-", CurrentSpecReport().LineNumber()))
 		}
 	})
 
-	It("reports that the user may not list all namespaces", func() {
+	It("leads a first visit without a namespace to the user's Clusters, and remembers the namespace", func() {
+		resize(phone)
 		Expect(chromedp.Do(tab, chromedp.Navigate(pageURL))).To(Succeed())
-		Eventually(body.text).Should(ContainSubstring("You may not list them in all namespaces"))
-		screenshot("forbidden")
+		field("Your namespace").fill(environment.Namespace)
+		screenshot("first-visit-390")
+		Expect(body.text()).NotTo(ContainSubstring("Cannot"))
+		body.button("Show Clusters").click()
+		Eventually(own.text).Should(ContainSubstring("Asleep"))
+
+		Expect(chromedp.Do(tab, chromedp.Navigate(pageURL))).To(Succeed())
+		Eventually(own.text).Should(ContainSubstring("Asleep"))
 	})
 
-	It("wakes a sleeping Cluster with two clicks, and shows its Nodes become Ready", func() {
+	It("wakes a sleeping Cluster with two clicks on a phone, and shows its Nodes become Ready", func() {
+		resize(phone)
 		open("light")
-		Eventually(own.text).Should(ContainSubstring("Asleep OK 0 of 0"))
-		own.button("Wake").click()
-		Eventually(dialog.text).Should(ContainSubstring("Europe/Berlin"))
-		screenshot("wake")
-		dialog.button("Wake").click()
-		Eventually(own.text).Should(ContainSubstring("Starting Progressing 0 of 2"))
-		screenshot("starting")
-		Eventually(own.text).Should(MatchRegexp("Awake OK 2 of 2 .* developer, until .* NodesReady"))
+		Eventually(own.text).Should(MatchRegexp("Asleep OK 2 Nodes on .* Off for a holiday"))
+		Eventually(own.button(wake).isInReach).Should(BeTrue())
+		own.button(wake).click()
+		Eventually(dialog.text).Should(MatchRegexp("Adds 2 Machines to MachineDeployment dev-1-workers.* Until .*Europe/Berlin"))
+		screenshot("wake-390")
+		Eventually(dialog.button("Wake now").isInReach).Should(BeTrue())
+		dialog.button("Wake now").click()
+		Eventually(own.text).Should(ContainSubstring("Starting, 0 of 2 Nodes Progressing"))
+		screenshot("starting-390")
+		Eventually(own.text).Should(MatchRegexp("Awake, 2 of 2 Nodes OK 0 Nodes .* developer, until .* are usable"))
 		Expect(ownBookings()).To(ConsistOf(HaveField("ClusterName", "dev-1")))
 		Expect(body.text()).NotTo(ContainSubstring("Cannot"), "the Role allows all lists and watches")
+		Expect(body.text()).NotTo(ContainSubstring("older than this plugin"), "the checksums of the verdicts match")
 	})
 
 	It("does not let the user wake another Cluster, or cancel another user's Booking", func() {
-		Eventually(row("dev-2").button("Wake").denial).Should(ContainSubstring("You may not book dev-2"))
+		Eventually(row("dev-2").button(wake).denial).Should(ContainSubstring("You may not book dev-2"))
 		Eventually(row(longName).button("Cancel").denial).Should(ContainSubstring("belongs to system:serviceaccount:ci:runner"))
 		Expect(row("dev-2").text()).To(ContainSubstring("Asleep"))
 	})
 
-	It("shows the failing Cluster first, and its details, in both themes", func() {
-		for _, scheme := range []string{"dark", "light"} {
-			open(scheme)
-			Eventually(element("//tbody/tr").text).Should(MatchRegexp("^staging .* TaintOwnershipConflict .* 0 of 1 1 gated"))
-			Eventually(row(longName).text).Should(MatchRegexp("Awake OK .* Load test of <release-candidate> NodesReady"))
-			Eventually((own.button("Extend") + "[not(@disabled)]").text).ShouldNot(BeEmpty())
-			screenshot("headlamp-" + scheme)
-			Expect(evaluate[int]("[...document.querySelectorAll('table, td')].filter(e => e.scrollWidth > e.clientWidth).length")).To(BeZero())
-			body.button(failingName).click()
-			Eventually(dialog.text).Should(MatchRegexp("workload=batch:NoSchedule .* of 1 Nodes .* example.com/cni-not-ready 1 "))
-			screenshot("details-" + scheme)
-			(dialog + "//button[@aria-label='Close']").click()
-		}
-	})
+	DescribeTable("shows the failing Cluster first, its details, and each button", func(width int64, scheme string) {
+		resize(width)
+		open(scheme)
+		Eventually(element("//tbody/tr").text).Should(MatchRegexp("^staging .* 0 of 1 Nodes, 1 gated Problem"))
+		Eventually(row(longName).text).Should(MatchRegexp("Awake, 2 of 2 Nodes OK .* Load test of <release-candidate>"))
+		Eventually((own.button("Extend") + "[not(@disabled)]").text).ShouldNot(BeEmpty())
+		screenshot(fmt.Sprintf("headlamp-%s-%d", scheme, width))
+		Expect(evaluate[int]("[...document.querySelectorAll('table, td')].filter(e => e.scrollWidth > e.clientWidth).length")).To(BeZero())
+		Eventually(own.button(wake).isInReach).Should(BeTrue())
+		body.button(failingName).click()
+		Eventually(dialog.text).Should(MatchRegexp("Hours .* ScheduledPool batch .* workload=batch:NoSchedule .* On . of 1 Nodes .* example.com/cni-not-ready Gated Nodes 1 "))
+		screenshot(fmt.Sprintf("details-%s-%d", scheme, width))
+		closeDetails.click()
+	},
+		Entry("on a phone", int64(phone), "light"),
+		Entry("on a tablet", int64(tablet), "light"),
+		Entry("in the dark theme", int64(desktop), "dark"),
+		Entry("in the light theme", int64(desktop), "light"),
+	)
 
 	It("shows why the API server rejects a Booking", func() {
-		own.button("Book").click()
-		element("(//input[@type='datetime-local'])[2]").fill(time.Now().AddDate(0, 2, 0).Format("2006-01-02T15:04"))
+		own.button(wake).click()
+		choose("Start", "later")
+		choose("Keep awake for", "0")
+		field("Until").fill(time.Now().AddDate(0, 2, 0).Format("2006-01-02T15:04"))
 		dialog.button("Book").click()
 		Eventually(dialog.text).Should(ContainSubstring("The request failed: spec.until: must be at most 31 days"))
 		screenshot("rejected")
@@ -109,7 +133,26 @@ var _ = Describe("The Headlamp plugin", Ordered, ContinueOnFailure, func() {
 		own.button("Cancel").click()
 		dialog.button("Cancel Booking").click()
 		Eventually(ownBookings).Should(BeEmpty())
-		Eventually(own.text).Should(ContainSubstring("Asleep OK 0 of 0"))
+		Eventually(own.text).Should(ContainSubstring("Asleep OK"))
+	})
+
+	It("shows a stop before the user books", func() {
+		create(changeFreeze(nightlySchedule().Name))
+		Eventually(own.text).Should(MatchRegexp("Stopped by anna until .*: Change freeze"))
+		screenshot("stopped")
+		own.button(wake).click()
+		Eventually(dialog.text).Should(ContainSubstring("The Booking cannot start MachineDeployment dev-1-workers. Stopped by anna"))
+		screenshot("stopped-dialog")
+		dialog.button("Back").click()
+	})
+
+	It("links to Headlamp's page of a ScheduledPool if the user may read CRDs", func() {
+		grantDefinitions()
+		open("light")
+		body.button("dev-1").click()
+		(dialog + "//a[starts-with(., 'ScheduledPool')]").click()
+		Eventually(body.text).Should(MatchRegexp("In Schedule .*Pools 3"))
+		screenshot("linked")
 	})
 
 	It("knows the state of 500 Clusters under one ScheduledPool", func() {
@@ -118,7 +161,7 @@ var _ = Describe("The Headlamp plugin", Ordered, ContinueOnFailure, func() {
 		open("light")
 		element("//input[@id='table-search-field']").fill("team-499")
 		const setupTimeout = 10 * time.Minute
-		Eventually(row("team-499").text, setupTimeout, time.Second).Should(ContainSubstring("Asleep OK 0 of 0"))
+		Eventually(row("team-499").text, setupTimeout, time.Second).Should(ContainSubstring("Asleep OK"))
 		Eventually(body.text, setupTimeout, time.Second).Should(ContainSubstring("need attention: 0 of 500"))
 		screenshot("search")
 	})

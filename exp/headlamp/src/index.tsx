@@ -1,5 +1,6 @@
 import { K8s, registerRoute, registerSidebarEntry } from '@kinvolk/headlamp-plugin/lib';
-import { useSelector } from 'react-redux';
+import { useDispatch, useSelector } from 'react-redux';
+import { useHistory } from 'react-router-dom';
 import { ClustersPage, pageTitle } from './components/ClustersPage';
 
 const name = '5spot';
@@ -12,7 +13,16 @@ function Route() {
     (state: { filter: { namespaces: Set<string> } }) => state.filter.namespaces
   );
   const namespaces = selected.size > 0 ? [...selected] : K8s.cluster.getAllowedNamespaces(cluster);
-  return <ClustersPage key={cluster} namespaces={namespaces} />;
+  const dispatch = useDispatch();
+  const history = useHistory();
+
+  // Like Headlamp's own box, this stores the choice for the next visit, and adds it to the address.
+  function selectNamespace(namespace: string) {
+    history.replace({ search: new URLSearchParams({ namespace }).toString() });
+    dispatch({ type: 'filter/setNamespaceFilter', payload: [namespace] });
+  }
+
+  return <ClustersPage key={cluster} namespaces={namespaces} onSelectNamespace={selectNamespace} />;
 }
 
 // Headlamp bundles this icon, so it needs no internet access.

@@ -1,6 +1,8 @@
-import { pathOf, providerVersion, send } from './client';
+import { pathOf, providerVersion, send, statusOf } from './client';
 import { readUserName } from './permissions';
 import type { Booking } from './types';
+
+const maxAttempts = 5;
 
 /** Formats a time for the API, which has no fractions of seconds. */
 export function toTimestamp(time: number): string {
@@ -21,13 +23,28 @@ export async function createBooking(
 
 // The UID keeps the next two requests from changing a new Booking with the same name.
 
-/** Fails if the Booking has changed since it was read, because its end may now be later. */
+/**
+ * Moves the end of a Booking to `until`, unless it already ends later. After a conflict, it reads the
+ * Booking again, because the manager may only have written its status.
+ */
 export async function extendBooking(booking: Booking, until: string): Promise<void> {
-  const { uid, resourceVersion } = booking.metadata;
-  await send('PATCH', pathOfBooking(booking), {
-    metadata: { uid, resourceVersion },
-    spec: { until },
-  });
+  const { uid, name } = booking.metadata;
+  let latest = booking;
+  for (let attempt = 1; Date.parse(latest.spec.until) < Date.parse(until); attempt++) {
+    const metadata = { uid, resourceVersion: latest.metadata.resourceVersion };
+    try {
+      await send('PATCH', pathOfBooking(booking), { metadata, spec: { until } });
+      return;
+    } catch (error) {
+      if (statusOf(error) !== 409 || attempt === maxAttempts) {
+        throw error;
+      }
+    }
+    latest = await send<Booking>('GET', pathOfBooking(booking));
+    if (latest.metadata.uid !== uid) {
+      throw new Error(`Booking ${name} was replaced by a new one. Go back, and extend that one.`);
+    }
+  }
 }
 
 export async function cancelBooking(booking: Booking): Promise<void> {

@@ -7,11 +7,19 @@ export const providerVersion = `${providerGroup}/v1alpha1`;
 
 const clusterApiKinds: Kind[] = ['Cluster', 'MachineDeployment', 'MachinePool', 'Machine'];
 
+const groupOf = (kind: Kind) => (clusterApiKinds.includes(kind) ? clusterApiGroup : providerGroup);
+const resourceOf = (kind: Kind) => `${kind.toLowerCase()}s`;
+
+/** Returns the name of the CustomResourceDefinition. */
+export function definitionOf(kind: Kind): string {
+  return `${resourceOf(kind)}.${groupOf(kind)}`;
+}
+
 /** Returns the path of a collection. An empty namespace stands for all namespaces. */
 export function pathOf(kind: Kind, namespace: string): string {
   const version = clusterApiKinds.includes(kind) ? `${clusterApiGroup}/v1beta2` : providerVersion;
   const scope = namespace && `/namespaces/${encodeURIComponent(namespace)}`;
-  return `/apis/${version}${scope}/${kind.toLowerCase()}s`;
+  return `/apis/${version}${scope}/${resourceOf(kind)}`;
 }
 
 /** Sends a request to Headlamp's current cluster, as the signed-in user. */

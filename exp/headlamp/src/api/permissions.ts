@@ -1,6 +1,6 @@
 import { memoize } from 'lodash';
-import { clusterApiGroup, providerGroup, send } from './client';
-import type { Booking } from './types';
+import { clusterApiGroup, definitionOf, providerGroup, send } from './client';
+import type { Booking, Kind } from './types';
 
 export type Action =
   | { verb: 'create'; namespace: string; clusterName: string }
@@ -44,6 +44,16 @@ async function isAllowed(resourceAttributes: Record<string, string | undefined>)
 export class Permissions {
   private readonly userName = memoize(readUserName);
   private readonly may = memoize(isAllowed, attributes => JSON.stringify(attributes));
+
+  /** Headlamp's page of a custom resource begins by reading its CustomResourceDefinition. */
+  mayOpen(kind: Kind): Promise<boolean> {
+    return this.may({
+      group: 'apiextensions.k8s.io',
+      resource: 'customresourcedefinitions',
+      name: definitionOf(kind),
+      verb: 'get',
+    });
+  }
 
   /** Returns why the user may not take an action, or '' if they may. */
   async whyNot(action: Action): Promise<string> {

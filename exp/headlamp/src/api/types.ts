@@ -8,6 +8,23 @@ export interface Condition {
   reason: string;
   message?: string;
   lastTransitionTime?: string;
+  observedGeneration?: number;
+}
+
+/** From best to worst. */
+export const severities = ['OK', 'Progressing', 'Warning', 'Unknown', 'Problem'] as const;
+
+export interface Verdict {
+  severity: (typeof severities)[number];
+  reason?: string;
+  message?: string;
+}
+
+export interface Override {
+  state: 'Started' | 'Stopped' | 'Reclaimed';
+  until?: string;
+  by?: string;
+  reason?: string;
 }
 
 export interface Resource<Spec = object, Status = object> {
@@ -17,12 +34,18 @@ export interface Resource<Spec = object, Status = object> {
     uid: string;
     resourceVersion: string;
     generation?: number;
+    creationTimestamp?: string;
     deletionTimestamp?: string;
     labels?: Record<string, string>;
     annotations?: Record<string, string>;
+    managedFields?: { time?: string; fieldsV1?: Record<string, unknown> }[];
   };
   spec: Spec;
-  status?: Partial<Status> & { conditions?: Condition[]; observedGeneration?: number };
+  status?: Partial<Status> & {
+    conditions?: Condition[];
+    observedGeneration?: number;
+    verdict?: Verdict & { basis?: string };
+  };
 }
 
 export interface Taint {
@@ -56,6 +79,7 @@ interface PoolTopology {
 
 export type Cluster = Resource<
   {
+    paused?: boolean;
     topology?: {
       variables?: Variable[];
       workers?: { machineDeployments?: PoolTopology[]; machinePools?: PoolTopology[] };
@@ -71,8 +95,16 @@ export type Pool = Resource<{ clusterName: string; replicas?: number }, { readyR
 
 export type Machine = Resource<object, { nodeRef: { name: string } }>;
 
+/** Each size is a number of replicas, such as "3", or the bounds of the autoscaler, such as "2-20". */
+export interface Sizes {
+  size?: string;
+  nextSize?: string;
+  nextSizeTime?: string;
+  bookedSize?: string;
+}
+
 /** An entry of poolStatuses or omittedPoolGroups, without the names. */
-export interface PoolReport {
+export interface PoolReport extends Sizes {
   kind: PoolKind;
   wantedNodes: number;
   readyNodes: number;
@@ -82,6 +114,7 @@ export interface PoolReport {
   reason: string;
   message?: string;
   outcome?: Outcome;
+  verdict?: Verdict;
 }
 
 export type ScheduledPool = Resource<
@@ -90,6 +123,7 @@ export type ScheduledPool = Resource<
     pools: number;
     readyNodes: number;
     nextChange: string;
+    override: Override;
     poolStatuses: (PoolReport & { name: string })[];
     omittedPoolGroups: (PoolReport & { names: string[] })[];
   }
@@ -97,7 +131,14 @@ export type ScheduledPool = Resource<
 
 export type ScheduledMachine = Resource<
   { clusterName: string; nodeTaints?: Taint[] },
-  { nextChange: string; outcome: Outcome; machineRef: object; appliedNodeTaints: Taint[] }
+  {
+    nextChange: string;
+    nextSize: string;
+    override: Override;
+    outcome: Outcome;
+    machineRef: object;
+    appliedNodeTaints: Taint[];
+  }
 >;
 
 /** The schedules that a Booking applies to. Without fields, it selects the Cluster's pools. */
@@ -120,7 +161,7 @@ export interface GateReport {
   name: string;
   gatedNodes?: number;
   reason?: string;
-  since?: string;
+  verdict?: Verdict;
 }
 
 export type NodeGate = Resource<

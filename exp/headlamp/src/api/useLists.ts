@@ -12,6 +12,7 @@ export interface ListFailure {
   /** Empty for all namespaces. */
   namespace: string;
   cause: string;
+  isForbidden: boolean;
 }
 
 export interface Lists<K extends Kind> {
@@ -76,6 +77,7 @@ function snapshot<K extends Kind>(kinds: readonly K[], sources: Source<K>[]): Li
         kind,
         namespace,
         cause: explain(watch.error, namespace),
+        isForbidden: statusOf(watch.error) === 403,
       })),
     polled: kinds.filter(kind => watchesOf(kind).some(watch => watch.polling && !watch.error)),
   };
@@ -86,7 +88,7 @@ function explain(error: unknown, namespace: string): string {
     case 403:
       return namespace
         ? `You may not list them in namespace ${namespace}. Ask an administrator for the verbs list and watch.`
-        : "You may not list them in all namespaces. Select your namespace, or add it to the allowed namespaces in Headlamp's cluster settings.";
+        : 'You may not list them in all namespaces.';
     case 404:
       return 'The CRD is missing. Select the management cluster, or install or upgrade Cluster API and the provider.';
     default:

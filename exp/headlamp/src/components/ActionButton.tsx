@@ -7,14 +7,17 @@ import { type Form, usePage } from './page';
 
 interface Props {
   label: string;
+  variant: 'text' | 'outlined' | 'contained';
   action: Action;
   form: Form;
   /** A reason to disable the button, regardless of the user's permissions. */
   obstacle?: string;
 }
 
+const asLink = { p: 0, minWidth: 0, lineHeight: 'inherit', textDecoration: 'underline' };
+
 /** Opens a form. If the user may not take the action, it is disabled, and its tooltip has the reason. */
-export function ActionButton({ label, action, form, obstacle }: Props) {
+export function ActionButton({ label, variant, action, form, obstacle }: Props) {
   const { openForm } = usePage();
   const denial = useDenial(action);
   const reason = obstacle || denial;
@@ -23,7 +26,8 @@ export function ActionButton({ label, action, form, obstacle }: Props) {
       <Box component="span" tabIndex={reason ? 0 : undefined}>
         <Button
           size="small"
-          variant={form.type === 'wake' ? 'contained' : 'outlined'}
+          variant={variant}
+          sx={variant === 'text' ? asLink : { whiteSpace: 'nowrap' }}
           disabled={reason !== ''}
           onClick={() => openForm(form)}
         >

@@ -1,44 +1,35 @@
 import { Box, Link } from '@mui/material';
-import type { Booking } from '../api/types';
 import type { ClusterRow } from '../status/fleet';
-import { type Finding, needsAttention } from '../status/health';
+import { needsAttention } from '../status/verdict';
 import { BookingActions } from './actions';
-import { FindingLabel, Note } from './labels';
+import { Note, VerdictMessage } from './labels';
 import { usePage } from './page';
-import { formatTime } from './time';
+import { localizeTimes } from './time';
+import { describeBooking, shorten } from './wording';
 
 const maxShown = 2;
 
-export function describeBooking({ spec }: Booking): string {
-  const from = spec.from ? `from ${formatTime(spec.from)} ` : '';
-  return `${spec.by ?? 'Unknown user'},\n${from}until ${formatTime(spec.until)}`;
-}
-
-/** Drops a routine message. That of an upcoming Booking can announce that it will have no effect. */
-function shorten(finding: Finding): Finding {
-  const matters = needsAttention(finding) || finding.reason === 'Upcoming';
-  return matters ? finding : { ...finding, message: '' };
-}
-
-/** The first Bookings of a Cluster, with their progress. */
+/** The first Bookings of a Cluster, with the manager's message about each. */
 export function BookingSummary({ row }: { row: ClusterRow }) {
   const { openDetails } = usePage();
   if (row.unreadable.includes('Booking')) {
-    return 'Unknown';
-  }
-  if (row.bookings.length === 0) {
-    return '–';
+    return <Note>Bookings are unknown</Note>;
   }
   return (
     <Box>
-      {row.bookings.slice(0, maxShown).map(({ booking, finding }) => (
-        <Box key={booking.metadata.uid} whiteSpace="pre-line">
-          {describeBooking(booking)}
-          {booking.spec.reason && <Note lines={1}>{booking.spec.reason}</Note>}
-          <Box display="flex" flexWrap="wrap" alignItems="center" gap={0.5} my={0.5}>
-            <FindingLabel finding={shorten(finding)} lines={3} />
+      {row.bookings.slice(0, maxShown).map(({ booking, verdict }) => (
+        <Box key={booking.metadata.uid}>
+          <Box display="flex" flexWrap="wrap" columnGap={1}>
+            <Note lines={2} color="text.primary">
+              {describeBooking(booking)}
+            </Note>
             <BookingActions rowKey={row.key} booking={booking} />
           </Box>
+          {needsAttention(verdict) ? (
+            <VerdictMessage verdict={{ ...verdict, message: shorten(verdict.message) }} lines={2} />
+          ) : (
+            <Note lines={3}>{localizeTimes(shorten(verdict.message))}</Note>
+          )}
         </Box>
       ))}
       {row.bookings.length > maxShown && (

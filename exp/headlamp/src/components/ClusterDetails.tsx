@@ -1,180 +1,150 @@
-import { Dialog, SimpleTable } from '@kinvolk/headlamp-plugin/lib/CommonComponents';
-import { Box, DialogContent, Stack, Typography } from '@mui/material';
-import type { ReactNode } from 'react';
-import type { Kind } from '../api/types';
+import { Dialog } from '@kinvolk/headlamp-plugin/lib/CommonComponents';
+import { Box, DialogContent, Paper, Stack, Typography } from '@mui/material';
+import { Fragment, type ReactNode } from 'react';
+import type { Kind, Verdict } from '../api/types';
 import { useLists } from '../api/useLists';
 import type { Capacity } from '../status/capacity';
-import { capacityKinds, type ClusterRow, pluralsOf } from '../status/fleet';
+import type { ClusterRow } from '../status/fleet';
 import type { AetherView, GateView } from '../status/gates';
-import { needsAttention } from '../status/health';
-import { taintsOfMachine, taintsOfPool } from '../status/taints';
-import { BookingActions } from './actions';
-import { describeBooking } from './BookingSummary';
-import { describeNextChange, describeNodes, FindingLabel, Note, StateLabel } from './labels';
+import { type Taints, taintsOfMachine, taintsOfPool } from '../status/taints';
+import { needsAttention } from '../status/verdict';
+import { BookButton, BookingActions } from './actions';
+import { StateLabel, VerdictMessage } from './labels';
 import { ListAlerts } from './ListAlerts';
+import { ObjectLink } from './ObjectLink';
+import { describeBooking, describeNextChange, describeOverride } from './wording';
 
 const machineKind = ['Machine'] as const;
 
-type Columns<T> = Record<string, (item: T) => ReactNode>;
-
-const capacityColumns: Columns<Capacity & { hasVariable?: boolean }> = {
-  Name: view => <TextWithNote text={view.name} note={view.kind} />,
-  State: view => <StateLabel state={view.state} />,
-  'Ready Nodes': describeNodes,
-  'Next change': view => describeNextChange(view, Boolean(view.hasVariable) && !view.nextChange),
-  Status: view => (view.state === 'No schedule' ? '–' : <FindingLabel finding={view.finding} />),
-};
-
-const gateColumns: Columns<GateView> = {
-  Name: view => <TextWithNote text={view.name} note={view.gate.spec.taint.key} />,
-  'Gated Nodes': view =>
-    `${view.gatedNodes ?? 'Unknown'}${view.gate.spec.dryRun ? ' (dry run)' : ''}`,
-  Status: ({ finding, problems }) => (
-    <Box>
-      <FindingLabel finding={finding} />
-      {problems
-        .filter(problem => problem !== finding.message)
-        .map(problem => (
-          <Note key={problem}>{problem}</Note>
-        ))}
-    </Box>
-  ),
-};
-
-const aetherColumns: Columns<AetherView> = {
-  AetherAddon: view => view.installation.spec.addonName,
-  'Ready agents': ({ installation }) => {
-    const { ready = 0, desired } = installation.status?.agents ?? {};
-    return desired === undefined ? 'Unknown' : `${ready} of ${desired}`;
-  },
-  Status: view => <FindingLabel finding={view.finding} />,
-};
+/** The lines about an object, by their label. Empty ones are left out. */
+type Facts = Record<string, ReactNode>;
 
 export function ClusterDetails({ row, onClose }: { row: ClusterRow; onClose(): void }) {
+  const { namespace } = row;
+  // Only the Machines of this Cluster are watched, because a fleet can have many thousands.
+  const lists = useLists(machineKind, [namespace], `cluster.x-k8s.io/cluster-name=${row.name}`);
+  const machines = lists?.failures.length === 0 ? lists.items.Machine : undefined;
+  const card = ({ kind, name }: { kind: Kind; name: string }, facts: Facts) => (
+    <Card
+      key={`${kind}/${name}`}
+      title={<ObjectLink kind={kind} namespace={namespace} name={name} />}
+      facts={facts}
+    />
+  );
   return (
-    <Dialog open withFullScreen title={`Cluster ${row.key}`} onClose={onClose}>
+    <Dialog open maxWidth="md" title={row.key} onClose={onClose}>
       <DialogContent>
-        <Stack spacing={2}>
-          {needsAttention(row.finding) && <FindingLabel finding={row.finding} />}
-
-          <Section
-            title="Pools and ScheduledMachines"
-            row={row}
-            kinds={capacityKinds}
-            items={[...row.pools, ...row.machines]}
-            columns={capacityColumns}
-          />
-          <Bookings row={row} />
-          <Taints row={row} />
-          <Section
-            title="NodeGates"
-            row={row}
-            kinds={['NodeGate']}
-            items={row.gates}
-            columns={gateColumns}
-          />
-          <Section
-            title="Aether"
-            row={row}
-            kinds={['AetherInstallation']}
-            items={row.aether}
-            columns={aetherColumns}
-          />
+        <Stack spacing={1.5}>
+          {card(
+            { kind: 'Cluster', name: row.name },
+            {
+              State: <StateLabel total={row} />,
+              Status: needsAttention(row.verdict) && <Status verdict={row.verdict} />,
+              Action: <BookButton row={row} />,
+            }
+          )}
+          {row.bookings.map(view =>
+            card(view, {
+              'Booked by': describeBooking(view.booking),
+              Status: <Status verdict={view.verdict} />,
+              Actions: <BookingActions rowKey={row.key} booking={view.booking} />,
+            })
+          )}
+          {row.pools.map(view =>
+            card(view, {
+              ...capacityFacts(view),
+              Schedules: [
+                ...view.reports.map(({ schedule: { metadata } }) => (
+                  <Box key={metadata.uid}>
+                    <ObjectLink kind="ScheduledPool" namespace={namespace} name={metadata.name} />
+                  </Box>
+                )),
+                ...(view.variable ? ['The ClusterClass variable "schedule"'] : []),
+              ],
+              ...taintFacts(taintsOfPool(view, row.cluster, machines)),
+            })
+          )}
+          {row.machines.map(view =>
+            card(view, { ...capacityFacts(view), ...taintFacts(taintsOfMachine(view.machine)) })
+          )}
+          {row.gates.map(view => card(view, gateFacts(view)))}
+          {row.aether.map(view => card(view, aetherFacts(view)))}
+          {lists && <ListAlerts failures={lists.failures} polled={lists.polled} />}
         </Stack>
       </DialogContent>
     </Dialog>
   );
 }
 
-function Bookings({ row }: { row: ClusterRow }) {
-  return (
-    <Section
-      title="Bookings"
-      row={row}
-      kinds={['Booking']}
-      items={row.bookings}
-      columns={{
-        Name: ({ booking }) => (
-          <TextWithNote text={booking.metadata.name} note={booking.spec.reason} />
-        ),
-        'Booked by': ({ booking }) => describeBooking(booking),
-        Status: ({ finding }) => <FindingLabel finding={finding} />,
-        Actions: ({ booking }) => (
-          <BookingActions key={booking.metadata.uid} rowKey={row.key} booking={booking} />
-        ),
-      }}
-    />
+function capacityFacts(view: Capacity): Facts {
+  const hasStatus = view.state !== 'No schedule' || needsAttention(view.verdict);
+  return {
+    State: <StateLabel total={view} />,
+    Status: hasStatus && <Status verdict={view.verdict} />,
+    Next: describeNextChange([view]),
+    Override: view.overrides.map(describeOverride).join('\n'),
+    // The times stay in the schedule's time zone, because only they name the zone of its hours.
+    Hours: view.hours?.message,
+  };
+}
+
+function taintFacts({ declared, applied, conflicts }: Taints): Facts {
+  return {
+    Taints: declared.join('\n'),
+    Applied: applied.join('\n') || (declared.length > 0 && 'None'),
+    Conflicts: conflicts.join('\n'),
+  };
+}
+
+function gateFacts({ gate, gatedNodes, verdict, problems }: GateView): Facts {
+  return {
+    Taint: gate.spec.taint.key,
+    'Gated Nodes': `${gatedNodes ?? 'Unknown'}${gate.spec.dryRun ? ' (dry run)' : ''}`,
+    Status: <Status verdict={verdict} />,
+    Problems: problems.filter(problem => problem !== verdict.message).join('\n'),
+  };
+}
+
+function aetherFacts({ installation, verdict }: AetherView): Facts {
+  const { ready = 0, desired } = installation.status?.agents ?? {};
+  return {
+    AetherAddon: installation.spec.addonName,
+    'Ready agents': desired === undefined ? 'Unknown' : `${ready} of ${desired}`,
+    Status: <Status verdict={verdict} />,
+  };
+}
+
+/** The full message. A fault also has its reason, by which users find it in the reference. */
+function Status({ verdict }: { verdict: Verdict }) {
+  const reason = needsAttention(verdict) && verdict.reason ? ` (${verdict.reason})` : '';
+  return <VerdictMessage verdict={{ ...verdict, message: `${verdict.message ?? ''}${reason}` }} />;
+}
+
+function Card({ title, facts }: { title: ReactNode; facts: Facts }) {
+  const present = Object.entries(facts).filter(([, value]) =>
+    Array.isArray(value) ? value.length > 0 : value
   );
-}
-
-/** Watches only the Machines of this Cluster, because a fleet can have many thousands. */
-function Taints({ row }: { row: ClusterRow }) {
-  const lists = useLists(machineKind, [row.namespace], `cluster.x-k8s.io/cluster-name=${row.name}`);
-  const machines = lists?.failures.length === 0 ? lists.items.Machine : undefined;
-  const all = [
-    ...row.pools.map(view => ({ view, ...taintsOfPool(view, row.cluster, machines) })),
-    ...row.machines.map(view => ({ view, ...taintsOfMachine(view.machine) })),
-  ];
   return (
-    <>
-      <Section
-        title="Taints"
-        row={row}
-        kinds={capacityKinds}
-        items={all.filter(({ declared, applied }) => declared.length + applied.length > 0)}
-        columns={{
-          Name: ({ view }) => <TextWithNote text={view.name} note={view.kind} />,
-          Declared: ({ declared }) => <Lines lines={declared} />,
-          Applied: ({ applied }) => <Lines lines={applied} />,
-          Conflicts: ({ conflicts }) => <Lines lines={conflicts} />,
-        }}
-      />
-      {lists && <ListAlerts failures={lists.failures} polled={lists.polled} />}
-    </>
-  );
-}
-
-interface SectionProps<T> {
-  title: string;
-  row: ClusterRow;
-  /** The kinds from which the items come. */
-  kinds: readonly Kind[];
-  items: T[];
-  columns: Columns<T>;
-}
-
-function Section<T extends object>({ title, row, kinds, items, columns }: SectionProps<T>) {
-  const unreadable = kinds.filter(kind => row.unreadable.includes(kind));
-  const definitions = Object.entries(columns).map(([label, getter]) => ({
-    label,
-    getter,
-    gridTemplate: label === 'Status' || label === 'Conflicts' ? 2 : 1,
-  }));
-  let content = <SimpleTable columns={definitions} data={items} />;
-  if (unreadable.length > 0) {
-    content = <Note>{`Unknown, because ${pluralsOf(unreadable)} cannot be read.`}</Note>;
-  } else if (items.length === 0) {
-    content = <Note>None</Note>;
-  }
-  return (
-    <Box component="section" aria-label={title}>
+    <Paper component="section" variant="outlined" sx={{ p: 1.5, overflowWrap: 'anywhere' }}>
       <Typography component="h2" fontWeight="bold" gutterBottom>
         {title}
       </Typography>
-      {content}
-    </Box>
+      <Typography
+        component="dl"
+        variant="body2"
+        sx={{ display: 'grid', gridTemplateColumns: '5.5rem minmax(0, 1fr)', gap: 0.75 }}
+      >
+        {present.map(([label, value]) => (
+          <Fragment key={label}>
+            <Box component="dt" color="text.secondary">
+              {label}
+            </Box>
+            <Box component="dd" m={0} whiteSpace="pre-line">
+              {value}
+            </Box>
+          </Fragment>
+        ))}
+      </Typography>
+    </Paper>
   );
-}
-
-function TextWithNote({ text, note }: { text: string; note?: string }) {
-  return (
-    <Box>
-      {text}
-      {note && <Note>{note}</Note>}
-    </Box>
-  );
-}
-
-function Lines({ lines }: { lines: string[] }) {
-  return <Box whiteSpace="pre-line">{lines.join('\n') || 'None'}</Box>;
 }

@@ -1,12 +1,15 @@
 import { Table, type TableColumn } from '@kinvolk/headlamp-plugin/lib/CommonComponents';
-import { Box, Link } from '@mui/material';
+import { Box, Link, Stack, useMediaQuery } from '@mui/material';
 import type { ReactNode } from 'react';
 import { type ClusterRow, urgencyOf } from '../status/fleet';
-import { needsAttention } from '../status/health';
-import { ClusterActions } from './actions';
+import { nextChangeOf } from '../status/sizes';
+import { needsAttention } from '../status/verdict';
+import { BookButton } from './actions';
 import { BookingSummary } from './BookingSummary';
-import { describeNextChange, describeNodes, FindingLabel, Note, StateLabel } from './labels';
+import { Note, SeverityLabel, StateLabel } from './labels';
 import { usePage } from './page';
+import { localizeTimes } from './time';
+import { describeCause, describeNextChange, shorten } from './wording';
 
 type Render = (row: ClusterRow) => ReactNode;
 
@@ -20,7 +23,7 @@ function column(
   header: string,
   gridTemplate: string,
   render: Render,
-  sortValue?: (row: ClusterRow) => string | number
+  sortValue?: (row: ClusterRow) => string
 ): TableColumn<ClusterRow> {
   return {
     id: header,
@@ -34,7 +37,7 @@ function column(
 function Name({ row }: { row: ClusterRow }) {
   const { openDetails } = usePage();
   return (
-    <Box>
+    <Box display="flex" flexWrap="wrap" columnGap={1}>
       <Link
         component="button"
         variant="body2"
@@ -48,67 +51,132 @@ function Name({ row }: { row: ClusterRow }) {
   );
 }
 
-function renderStatus({ finding, state, gates, aether }: ClusterRow): ReactNode {
-  if (needsAttention(finding)) {
-    return <FindingLabel finding={finding} lines={5} />;
+function describeGated({ gatedNodes }: ClusterRow): string {
+  if (gatedNodes === undefined) {
+    return 'gated Nodes unknown';
   }
-  const isManaged = state !== 'No schedule' || gates.length + aether.length > 0;
-  return isManaged ? <FindingLabel finding={{ health: finding.health, reason: '' }} /> : '–';
+  return gatedNodes > 0 ? `${gatedNodes} gated` : '';
 }
 
-function renderNodes(row: ClusterRow): ReactNode {
-  const gated = row.gatedNodes === undefined ? 'Gated: unknown' : `${row.gatedNodes} gated`;
+function State({ row }: { row: ClusterRow }) {
+  const { verdict, gates, aether } = row;
+  const isManaged = row.state !== 'No schedule' || gates.length + aether.length > 0;
+  const isTroubled = needsAttention(verdict);
   return (
     <Box>
-      {describeNodes(row)}
-      {row.gatedNodes !== 0 && <Note>{gated}</Note>}
+      <Box display="flex" flexWrap="wrap" alignItems="baseline" columnGap={1}>
+        <StateLabel total={row} gated={describeGated(row)} />
+        {(isManaged || isTroubled) && <SeverityLabel verdict={verdict} />}
+      </Box>
+      {isTroubled && <Note lines={2}>{localizeTimes(shorten(verdict.message))}</Note>}
     </Box>
   );
 }
 
-function renderNextChange(row: ClusterRow): string {
-  return describeNextChange(
-    row,
-    row.pools.some(pool => pool.hasVariable && !pool.nextChange)
+function Schedule({ row }: { row: ClusterRow }) {
+  const capacity = [...row.pools, ...row.machines];
+  return (
+    <Box>
+      {describeNextChange(capacity)}
+      <Note lines={2}>{describeCause(capacity)}</Note>
+    </Box>
   );
 }
 
-const columns: TableColumn<ClusterRow>[] = [
-  column(
-    'Cluster',
-    'minmax(8rem, 2fr)',
-    row => <Name row={row} />,
-    row => row.key
-  ),
-  column(
-    'State',
-    'max-content',
-    row => <StateLabel state={row.state} />,
-    row => row.state
-  ),
-  {
-    ...column('Status', 'minmax(12rem, 3fr)', renderStatus, row => row.finding.reason),
-    sortingFn: (a, b) => urgencyOf(b.original) - urgencyOf(a.original),
-  },
-  column('Ready Nodes', 'min-content', renderNodes, row => row.nodes?.ready ?? -1),
-  column('Next change', 'min-content', renderNextChange, row => row.nextChange ?? ''),
-  column(
-    'Bookings',
-    'minmax(10rem, 3.6fr)',
-    row => <BookingSummary row={row} />,
-    row => row.bookings.map(view => view.booking.spec.by).join(' ')
-  ),
-  column('Actions', 'max-content', row => <ClusterActions row={row} />),
-];
+function renderPlans(row: ClusterRow): ReactNode {
+  return (
+    <Box>
+      <Schedule row={row} />
+      <BookingSummary row={row} />
+    </Box>
+  );
+}
+
+function renderSummary(row: ClusterRow): ReactNode {
+  return (
+    <Stack spacing={0.5}>
+      <Name row={row} />
+      <State row={row} />
+      {renderPlans(row)}
+    </Stack>
+  );
+}
+
+const holdersOf = (row: ClusterRow) => row.bookings.map(view => view.booking.spec.by).join(' ');
+
+const button = {
+  ...column('Action', 'max-content', row => <BookButton row={row} />),
+  // Headlamp hides the other columns first.
+  responsivePriority: 1,
+};
+
+const nextTimeOf = (row: ClusterRow) => nextChangeOf([...row.pools, ...row.machines])?.time ?? '';
+const stateOf = ({ state, verdict }: ClusterRow) =>
+  `${state} ${verdict.severity} ${verdict.reason ?? ''}`;
+
+const name = column(
+  'Cluster',
+  'minmax(0, 2.2fr)',
+  row => <Name row={row} />,
+  row => row.key
+);
+const state: TableColumn<ClusterRow> = {
+  ...column('State', 'minmax(0, 4fr)', row => <State row={row} />, stateOf),
+  sortingFn: ({ original: a }, { original: b }) =>
+    urgencyOf(b) - urgencyOf(a) || a.state.localeCompare(b.state),
+};
+
+/** In a smaller window, cells are stacked, so that none is lost. */
+const layouts: Record<'wide' | 'medium' | 'narrow', TableColumn<ClusterRow>[]> = {
+  wide: [
+    name,
+    state,
+    column('Schedule', 'minmax(0, 3.6fr)', row => <Schedule row={row} />, nextTimeOf),
+    column('Bookings', 'minmax(0, 4fr)', row => <BookingSummary row={row} />, holdersOf),
+    button,
+  ],
+  medium: [
+    name,
+    state,
+    column(
+      'Schedule and Bookings',
+      'minmax(0, 4.2fr)',
+      renderPlans,
+      row => `${nextTimeOf(row)} ${holdersOf(row)}`
+    ),
+    button,
+  ],
+  narrow: [
+    column(
+      'Cluster',
+      'minmax(0, 1fr)',
+      renderSummary,
+      row => `${row.key} ${stateOf(row)} ${holdersOf(row)}`
+    ),
+    button,
+  ],
+};
+
+function useLayout(): keyof typeof layouts {
+  const isWide = useMediaQuery('(min-width: 1280px)', { noSsr: true });
+  const isMedium = useMediaQuery('(min-width: 960px)', { noSsr: true });
+  if (isWide) {
+    return 'wide';
+  }
+  return isMedium ? 'medium' : 'narrow';
+}
 
 export function ClusterTable({ rows }: { rows: ClusterRow[] }) {
+  const layout = useLayout();
   return (
     <Table
-      columns={columns}
+      key={layout}
+      columns={layouts[layout]}
       data={rows}
       getRowId={row => row.key}
       globalFilterFn="contains"
       enableColumnFilters={false}
+      enableHiding={false}
       initialState={{ showGlobalFilter: true }}
       emptyMessage="There are no Clusters in the selected namespaces."
     />

@@ -1,17 +1,33 @@
 import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import type { PoolReport } from '../api/types';
 import { retryMs } from '../api/watch';
 import { fleetKinds } from '../status/fleet';
-import { booking, condition, fleet, gate, now, object } from '../testing/objects';
+import {
+  awake as running,
+  booking,
+  condition,
+  fleet,
+  gate,
+  gpu,
+  morning,
+  now,
+  object,
+  officeHours,
+  publish,
+} from '../testing/objects';
 import { resetServer, server } from '../testing/server';
 import { ClustersPage } from './ClustersPage';
 
-const awake = fleet({ dev: { wantedNodes: 2, readyNodes: 2 } });
-const text = () => document.body.textContent;
+const awake = fleet({ dev: running });
+const button = 'Wake or book';
+const selectNamespace = vi.fn();
+const text = () => document.body.textContent?.replace(/\u00a0/g, ' ');
+const dialogText = () => screen.getByRole('dialog').textContent;
 const advance = (ms = 1000) => act(() => vi.advanceTimersByTimeAsync(ms));
 
-async function open() {
-  const page = render(<ClustersPage namespaces={['team']} />);
+async function open(namespaces = ['team']) {
+  const page = render(<ClustersPage namespaces={namespaces} onSelectNamespace={selectNamespace} />);
   await advance();
   return page;
 }
@@ -37,15 +53,18 @@ afterEach(cleanup);
 describe('ClustersPage', () => {
   it("shows the next change in the viewer's time zone, and follows events", async () => {
     await open();
-    expect(text()).toMatch(/Asleep\|OK\|0 of 0\|[^|]*7:00/);
+    expect(text()).toContain('AsleepOK2 Nodes on Tue 7:00 AMOutside its hours');
+    server
+      .streamOf('machinedeployments')
+      ?.send({ type: 'MODIFIED', object: awake.MachineDeployment[0] });
     server.streamOf('scheduledpools')?.send({ type: 'MODIFIED', object: awake.ScheduledPool[0] });
     await advance();
-    expect(text()).toContain('Awake|OK|2 of 2');
+    expect(text()).toContain('Awake, 2 of 2 NodesOK0 Nodes on Tue 7:00 AM');
   });
 
   it('has one watch for each kind, which follows the namespace filter', async () => {
     const page = await open();
-    page.rerender(<ClustersPage namespaces={['other']} />);
+    page.rerender(<ClustersPage namespaces={['other']} onSelectNamespace={selectNamespace} />);
     await advance();
     expect([...server.streams].map(stream => stream.path)).toEqual(
       fleetKinds.map(() => expect.stringContaining('/namespaces/other/'))
@@ -65,9 +84,13 @@ describe('ClustersPage', () => {
   });
 
   it.each([
-    ['scheduledpools', 403, /You may not list them in namespace team.*Unknown\|Incomplete/],
-    ['bookings', 404, /Cannot read Bookings. The CRD is missing.*Incomplete.*Unknown\|Book/],
-    ['nodegates', 502, /The request failed: status 502.*Incomplete.*0 of 0Gated: unknown/],
+    ['scheduledpools', 403, /You may not list them in namespace team.*UnknownUnknownCannot read/],
+    [
+      'bookings',
+      404,
+      /Cannot read Bookings. The CRD is missing.*AsleepUnknown.*Bookings are unknown/,
+    ],
+    ['nodegates', 502, /The request failed: status 502.*gated Nodes unknownUnknown/],
   ])(
     'reports that listing %s fails with %i, until it works',
     async (resource, status, expected) => {
@@ -76,7 +99,7 @@ describe('ClustersPage', () => {
       expect(text()).toMatch(expected);
       server.failures = {};
       await advance(retryMs);
-      expect(text()).toContain('Asleep|OK');
+      expect(text()).toContain('AsleepOK');
     }
   );
 
@@ -89,44 +112,91 @@ describe('ClustersPage', () => {
   });
 
   it('notices without an event that the status is outdated', async () => {
-    server.items = fleet({ dev: { nextChange: '2027-01-11T20:00:00Z' } });
+    server.items = fleet({ dev: { nextChange: '2027-01-11T20:00:05Z' } });
     await open();
-    expect(text()).toContain('Asleep|OK');
+    expect(text()).toContain('AsleepOK');
     await advance(90_000);
-    expect(text()).toContain('Unknown|StatusOutOfDate');
+    expect(text()).toContain('A change was due at 9:00 PM. Check that the manager is running.');
   });
 
-  it('books the pools by default, but wakes the ScheduledMachine that is asleep', async () => {
-    const machine = object(
-      'gpu',
-      { clusterName: 'dev' },
-      {},
-      condition('Ready', 'True', 'OutOfWindow')
-    );
-    server.items = { ...awake, ScheduledMachine: [machine] };
+  it('asks for the namespace of a user who may not list all of them', async () => {
+    server.failures['GET clusters'] = 403;
+    await open([]);
+    expect(text()).not.toContain('Cannot read');
+    enter('Your namespace', 'Team 1');
+    expect(text()).toContain('lower-case letters');
+    await click('Show Clusters');
+    enter('Your namespace', ' team-1 ');
+    await click('Show Clusters');
+    expect(selectNamespace.mock.calls).toEqual([['team-1']]);
+  });
+
+  it('shows a stop in the row, and warns of it unless the Booking starts after it', async () => {
+    const override = {
+      state: 'Stopped',
+      by: 'anna',
+      until: '2027-01-11T22:30:00Z',
+      reason: 'Change freeze',
+    } as const;
+    server.items = fleet({ dev: {} }, { override });
     await open();
-    await click('Book');
-    expect(screen.getByLabelText<HTMLSelectElement>('Nodes').selectedOptions[0]?.text).toBe(
-      'All scheduled pools'
+    expect(text()).toContain('Stopped by anna until 11:30 PM: Change freeze');
+    await click(button);
+    expect(dialogText()).toContain(
+      'The Booking cannot start MachineDeployment dev. Stopped by anna'
     );
-    await click('Back');
-    await click('Wake');
-    await click('Wake');
-    const spec = {
-      clusterName: 'dev',
-      scheduledMachine: 'gpu',
-      by: 'me',
-      until: '2027-01-11T22:00:03Z',
-    };
-    expect(server.writes).toMatchObject([{ method: 'POST', body: { spec } }]);
+    expect(dialogText()).not.toContain('Adds');
+    enter('Start', 'later');
+    enter('From', '2027-01-11T23:30');
+    expect(dialogText()).toContain('Runs MachineDeployment dev with 2 Machines.');
+    expect(dialogText()).not.toContain('Stopped');
+  });
+
+  it.each<[string, Partial<PoolReport>]>([
+    ['Adds 2 Machines to MachineDeployment dev.', {}],
+    ['Adds 3 Machines to', { wantedNodes: 1, readyNodes: 1, size: '1', bookedSize: '4' }],
+    [
+      'Adds 1 Machine to MachineDeployment dev. The autoscaler may scale it up to 9.',
+      { bookedSize: '1-9' },
+    ],
+    ['Adds no Machine to MachineDeployment dev now', running],
+    [
+      'MachineDeployment dev: The host remains',
+      { verdict: { severity: 'Problem', message: 'The host remains' } },
+    ],
+  ])('says in the dialog: %s', async (expected, report) => {
+    server.items = fleet({ dev: report });
+    await open();
+    await click(button);
+    expect(dialogText()).toContain(expected);
+  });
+
+  it('preselects the pools even if they run, and books a ScheduledMachine only on request', async () => {
+    server.items = { ...awake, ScheduledMachine: [gpu()] };
+    await open();
+    await click(button);
+    await click('Wake now');
+    await click(button);
+    enter('Nodes', 'ScheduledMachine gpu');
+    expect(dialogText()).toContain('Adds 1 Machine to ScheduledMachine gpu.');
+    await click('Wake now');
+    const spec = { clusterName: 'dev', by: 'me' };
+    expect(server.writes.map(write => write.body)).toEqual([
+      expect.objectContaining({ spec: { ...spec, until: '2027-01-11T22:00:01Z' } }),
+      expect.objectContaining({
+        spec: { ...spec, until: '2027-01-11T22:00:03Z', scheduledMachine: 'gpu' },
+      }),
+    ]);
   });
 
   it('books a valid period in local time, and keeps the form after a rejection', async () => {
     server.failures['POST bookings'] = 422;
     await open();
-    await click('Book');
+    await click(button);
+    enter('Start', 'later');
     enter('From', '2027-07-03T09:00');
-    expect(text()).toContain('after From');
+    enter('Keep awake for', '0');
+    expect(text()).toContain('after the start');
     enter('Until', '2027-07-03T17:00');
     await click('Book');
     expect(text()).toContain('The request failed: status 422');
@@ -135,6 +205,15 @@ describe('ClustersPage', () => {
     expect(server.writes).toMatchObject([
       { body: { spec: { from: '2027-07-03T07:00:00Z', until: '2027-07-03T15:00:00Z' } } },
     ]);
+  });
+
+  it('shows the shutdown notice of a Booking that is Ready', async () => {
+    const notice =
+      'MachineDeployment dev: The shutdown notice has begun at Mon 2027-01-11 19:45 UTC';
+    server.items.Booking = [publish(booking({}, condition('Ready', 'True', 'NodesReady', notice)))];
+    await open();
+    expect(text()).toContain('The shutdown notice has begun at 8:45 PM');
+    expect(text()).not.toContain('NodesReady');
   });
 
   it("extends and cancels the user's Booking", async () => {
@@ -153,24 +232,77 @@ describe('ClustersPage', () => {
   });
 
   it.each([
-    ['Wake', 'book clusters', 'You may not book dev.'],
-    ['Book', 'create bookings', 'You may not create Bookings'],
+    ['extends a Booking after a write of its status', morning, 'late', 1, ''],
+    [
+      'does not shorten a Booking that has just been extended',
+      '2027-01-12T12:00:00Z',
+      'late',
+      0,
+      '',
+    ],
+    ['does not extend a new Booking of the same name', morning, 'new', 0, 'was replaced'],
+  ])('%s', async (_, until, uid, writes, failure) => {
+    server.items.Booking = [booking({})];
+    await open();
+    await click('Extend');
+    const changed = booking({ until });
+    changed.metadata.uid = uid;
+    changed.metadata.resourceVersion = '2';
+    server.items.Booking = [changed];
+    await click('Extend');
+    const patch = { metadata: { resourceVersion: '2' }, spec: { until: '2027-01-12T07:00:00Z' } };
+    expect(server.writes).toMatchObject(Array(writes).fill({ body: patch }));
+    expect(screen.queryByRole('alert')?.textContent ?? '').toMatch(failure || /^$/);
+  });
+
+  it.each([
+    [button, 'book clusters', 'You may not book dev.'],
+    [button, 'create bookings', 'You may not create Bookings'],
     ['Cancel', 'delete clusters', 'This Booking belongs to other.'],
   ])('disables %s without the permission to %s', async (label, denied, reason) => {
     server.items.Booking = [booking({ by: 'other' })];
     server.denied.push(denied);
     await open();
-    const button = screen.getByText<HTMLButtonElement>(label);
-    expect(button.disabled).toBe(true);
-    expect(button.closest('[title]')?.getAttribute('title')).toContain(reason);
+    const element = screen.getByText<HTMLButtonElement>(label);
+    expect(element.disabled).toBe(true);
+    expect(element.closest('[title]')?.getAttribute('title')).toContain(reason);
   });
 
-  it("shows users' text as text", async () => {
-    const markup = '<img src="x">';
-    server.items.Booking = [booking({ by: markup, reason: markup })];
+  it.each(['dev', button])(
+    'shows the text of users and providers as text, also after a click on %s',
+    async label => {
+      const markup = (source: string) => `<img src="x"><a href="x">${source}</a> [link](x)`;
+      const verdict = { severity: 'Problem', message: markup('provider') } as const;
+      const override = { state: 'Stopped', by: 'anna', reason: markup('stop') } as const;
+      server.items = fleet({ dev: { verdict } }, { override });
+      server.items.Booking = [booking({ by: markup('user'), reason: markup('reason') })];
+      await open();
+      for (const source of ['provider', 'stop', 'user', 'reason']) {
+        expect(text()).toContain(markup(source));
+      }
+      await click(label);
+      expect(dialogText()).toContain(markup('provider'));
+      expect(document.querySelector('img, [href="x"]')).toBeNull();
+    }
+  );
+
+  it('shows the hours in the details, and links to the objects', async () => {
     await open();
-    expect(text()).toContain(markup);
-    expect(document.querySelector('img')).toBeNull();
+    await click('dev');
+    expect(dialogText()).toContain(officeHours);
+    expect(screen.getAllByRole('link').map(link => link.getAttribute('href'))).toEqual([
+      'clusters.cluster.x-k8s.io/team/dev',
+      'machinedeployments.cluster.x-k8s.io/team/dev',
+      'scheduledpools.5spot.finos.org/team/nightly',
+    ]);
+  });
+
+  it('names the objects without links if Headlamp cannot show them to the user', async () => {
+    server.denied.push('get customresourcedefinitions');
+    await open();
+    await click('dev');
+    expect(dialogText()).toContain('ScheduledPool nightly');
+    expect(screen.queryByRole('link')).toBeNull();
   });
 
   it('shows the taints, gates and Aether of a Cluster', async () => {
@@ -196,7 +328,7 @@ describe('ClustersPage', () => {
       gate({
         clusters: 1,
         gatedNodes: 1,
-        clusterStatuses: [{ name: 'dev', gatedNodes: 1, reason: 'Gated' }],
+        clusterStatuses: [{ name: 'dev', gatedNodes: 1, verdict: { severity: 'Progressing' } }],
       }),
     ];
     server.items.AetherInstallation = [
@@ -204,13 +336,15 @@ describe('ClustersPage', () => {
         'dev',
         { clusterName: 'dev', addonName: 'mesh' },
         { agents: { ready: 1, desired: 2 } },
-        condition('Ready', 'False', 'NotReady')
+        condition('Ready', 'False', 'NotReady', 'An agent is down')
       ),
     ];
     await open();
     await click('dev');
-    expect(text()).toContain('a:NoSchedule\nb=1:NoExecute|a:NoSchedule|b has another owner');
-    expect(text()).toContain('example.com/cni-not-ready|1|Gated');
-    expect(text()).toContain('mesh|1 of 2|NotReady');
+    expect(text()).toContain(
+      'a:NoSchedule\nb=1:NoExecuteApplieda:NoScheduleConflictsb has another owner'
+    );
+    expect(text()).toContain('example.com/cni-not-readyGated Nodes1StatusProgressing');
+    expect(text()).toContain('meshReady agents1 of 2StatusWarningAn agent is down (NotReady)');
   });
 });

@@ -38,7 +38,7 @@ export function RequestDialog({ title, submitLabel, invalid, request, onClose, c
             {failure && <Alert severity="error">{failure}</Alert>}
           </Stack>
         </DialogContent>
-        <DialogActions>
+        <DialogActions sx={{ px: 3, pb: 2 }}>
           <Button disabled={sending} onClick={onClose}>
             Back
           </Button>

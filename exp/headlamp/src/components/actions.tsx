@@ -5,48 +5,39 @@ import type { ClusterRow } from '../status/fleet';
 import { choicesOf } from '../status/targets';
 import { ActionButton } from './ActionButton';
 
-export function ClusterActions({ row }: { row: ClusterRow }) {
-  const choices = choicesOf(row);
-  const action = { verb: 'create', namespace: row.namespace, clusterName: row.name } as const;
-  const obstacle = obstacleOf(row, choices.length > 0);
+/** The one button of a Cluster. It stands out while the Cluster sleeps. */
+export function BookButton({ row }: { row: ClusterRow }) {
   return (
-    <Box display="flex" gap={0.5}>
-      <ActionButton
-        label="Book"
-        action={action}
-        obstacle={obstacle}
-        form={{ type: 'book', rowKey: row.key }}
-      />
-      {choices.some(choice => choice.isAsleep) && (
-        <ActionButton
-          label="Wake"
-          action={action}
-          obstacle={obstacle}
-          form={{ type: 'wake', rowKey: row.key }}
-        />
-      )}
-    </Box>
+    <ActionButton
+      label="Wake or book"
+      variant={row.state === 'Asleep' ? 'contained' : 'outlined'}
+      action={{ verb: 'create', namespace: row.namespace, clusterName: row.name }}
+      obstacle={obstacleOf(row)}
+      form={{ type: 'book', rowKey: row.key }}
+    />
   );
 }
 
-function obstacleOf(row: ClusterRow, hasChoices: boolean): string {
+function obstacleOf(row: ClusterRow): string {
   if (row.unreadable.includes('Booking')) {
     return 'Bookings cannot be read. See the message at the top of the page.';
   }
-  return hasChoices ? '' : 'No schedule of this Cluster is known, so there is nothing to book.';
+  return choicesOf(row).length > 0 ? '' : 'This Cluster has no schedule that can be booked.';
 }
 
 export function BookingActions({ rowKey, booking }: { rowKey: string; booking: Booking }) {
   const { uid } = booking.metadata;
   return (
-    <Box display="flex" gap={0.5}>
+    <Box display="flex" gap={1}>
       <ActionButton
         label="Extend"
+        variant="text"
         action={changeOf('patch', booking)}
         form={{ type: 'extend', rowKey, uid }}
       />
       <ActionButton
         label="Cancel"
+        variant="text"
         action={changeOf('delete', booking)}
         form={{ type: 'cancel', rowKey, uid }}
       />

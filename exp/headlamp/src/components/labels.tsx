@@ -1,8 +1,10 @@
 import { StatusLabel } from '@kinvolk/headlamp-plugin/lib/CommonComponents';
 import { Box, LinearProgress, Typography } from '@mui/material';
+import type { ReactNode } from 'react';
+import type { Verdict } from '../api/types';
 import type { Total } from '../status/capacity';
-import type { Finding } from '../status/health';
-import { formatTime, localizeTimes } from './time';
+import { localizeTimes } from './time';
+import { describeNodes } from './wording';
 
 const colors = {
   OK: 'success',
@@ -12,12 +14,21 @@ const colors = {
   Problem: 'error',
 } as const;
 
-/** Secondary text. With `lines`, longer text is cut off, and its tooltip has the rest. */
-export function Note({ children, lines }: { children: string; lines?: number }) {
+interface NoteProps {
+  children: string;
+  /** Longer text is cut off, and its tooltip has the rest. */
+  lines?: number;
+  /** Precedes the text, in its first line. */
+  lead?: ReactNode;
+  color?: string;
+}
+
+/** Secondary text. */
+export function Note({ children, lines, lead, color = 'text.secondary' }: NoteProps) {
   return (
     <Typography
       variant="body2"
-      color="text.secondary"
+      color={color}
       title={lines ? children : undefined}
       sx={{
         overflowWrap: 'anywhere',
@@ -27,45 +38,43 @@ export function Note({ children, lines }: { children: string; lines?: number }) 
         WebkitLineClamp: lines,
       }}
     >
+      {lead}
       {children}
     </Typography>
   );
 }
 
-export function FindingLabel({ finding, lines }: { finding: Finding; lines?: number }) {
+export function SeverityLabel({ verdict }: { verdict: Verdict }) {
+  return (
+    <StatusLabel
+      status={colors[verdict.severity]}
+      sx={{ display: 'inline-block', py: 0, mr: 0.75 }}
+    >
+      {verdict.severity}
+    </StatusLabel>
+  );
+}
+
+export function VerdictMessage({ verdict, lines }: { verdict: Verdict; lines?: number }) {
+  return (
+    <Note lines={lines} lead={<SeverityLabel verdict={verdict} />}>
+      {localizeTimes(verdict.message ?? '')}
+    </Note>
+  );
+}
+
+/** The state, followed by the number of Ready Nodes unless there is nothing to count. */
+export function StateLabel({ total, gated = '' }: { total: Total; gated?: string }) {
+  const { state } = total;
+  const isChanging = state === 'Starting' || state === 'Stopping';
+  const counts = [state === 'Asleep' ? '' : describeNodes(total), gated].filter(Boolean);
   return (
     <Box>
-      <StatusLabel status={colors[finding.health]}>{finding.reason || finding.health}</StatusLabel>
-      {finding.message && <Note lines={lines}>{localizeTimes(finding.message)}</Note>}
+      <Box component="span" fontWeight="bold">
+        {state}
+      </Box>
+      {counts.map(text => `, ${text}`)}
+      {isChanging && <LinearProgress aria-label={state} sx={{ maxWidth: '10rem', mb: 0.5 }} />}
     </Box>
   );
-}
-
-export function StateLabel({ state }: Pick<Total, 'state'>) {
-  const isChanging = state === 'Starting' || state === 'Stopping';
-  const isOff = state === 'Asleep' || state === 'No schedule';
-  return (
-    <Box color={isOff ? 'text.secondary' : undefined} fontWeight={isOff ? undefined : 'bold'}>
-      {state}
-      {isChanging && <LinearProgress aria-label={state} />}
-    </Box>
-  );
-}
-
-export function describeNodes({ state, nodes }: Total): string {
-  if (nodes) {
-    return `${nodes.ready} of ${nodes.wanted}`;
-  }
-  return state === 'Unknown' ? 'Unknown' : '–';
-}
-
-/** The manager reports the next change of a ClusterClass variable only in a message. */
-export function describeNextChange({ state, nextChange }: Total, isInMessage: boolean): string {
-  if (state === 'Unknown') {
-    return 'Unknown';
-  }
-  if (isInMessage) {
-    return "See the pool's status";
-  }
-  return nextChange ? formatTime(nextChange) : '–';
 }

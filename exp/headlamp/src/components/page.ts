@@ -4,7 +4,7 @@ import type { ClusterRow } from '../status/fleet';
 
 /** A dialog that changes a Booking. It has keys instead of objects, so that it shows live data. */
 export type Form =
-  | { type: 'wake' | 'book'; rowKey: string }
+  | { type: 'book'; rowKey: string }
   | { type: 'extend' | 'cancel'; rowKey: string; uid: string };
 
 /** The state that all parts of the page share. Dialogs outlive the position of their table row. */

@@ -1,23 +1,34 @@
-import type { Booking } from '../api/types';
-import { conditionOf, type Finding, lookUpReady } from './health';
-import { checkOutdated } from './outdated';
+import type { Booking, Verdict } from '../api/types';
+import { announcedChanges, type Context, publishedVerdict, readStatus } from './current';
+import { conditionOf, healthy } from './verdict';
 
 export interface BookingView {
+  kind: 'Booking';
+  name: string;
   booking: Booking;
-  finding: Finding;
+  verdict: Verdict;
 }
 
 export function hasEnded(booking: Booking, now: number): boolean {
   return Date.parse(booking.spec.until) <= now;
 }
 
-export function viewBooking(booking: Booking, now: number): BookingView {
-  const { status = 'Unknown', reason = '', message } = conditionOf(booking, 'Ready') ?? {};
-  const isUpcoming = reason === 'Upcoming';
-  const outdated = checkOutdated(booking, now, {
-    nextChange: isUpcoming ? booking.spec.from : undefined,
-  });
-  // Ready is False from the creation of an upcoming Booking, so neither that nor its age is a fault.
-  const finding = lookUpReady({ status: isUpcoming ? 'True' : status, reason, message }, now);
-  return { booking, finding: outdated ?? finding };
+export function viewBooking(booking: Booking, context: Context): BookingView {
+  const ready = conditionOf(booking, 'Ready');
+  const nextChange = ready?.reason === 'Upcoming' ? booking.spec.from : undefined;
+  const published = publishedVerdict(booking) ?? fromReady(booking);
+  // Even the message of a Ready Booking can matter, for example during a shutdown notice.
+  const complete = { ...published, message: published.message ?? ready?.message };
+  const owed = announcedChanges({ nextChange }, context.now);
+  const { verdict } = readStatus(booking, complete, context, owed);
+  return { kind: 'Booking', name: booking.metadata.name, booking, verdict };
+}
+
+/** Reads the status of a manager that publishes no verdicts. */
+function fromReady(booking: Booking): Verdict {
+  const { status, reason } = conditionOf(booking, 'Ready') ?? {};
+  if (status !== 'False' || reason === 'Upcoming') {
+    return { ...healthy, reason };
+  }
+  return { severity: reason === 'Starting' ? 'Progressing' : 'Warning', reason };
 }

@@ -1,5 +1,5 @@
 import { sumBy } from 'lodash';
-import type { Finding } from './health';
+import type { Condition, Kind, Override, Sizes, Verdict } from '../api/types';
 
 export interface Nodes {
   wanted: number;
@@ -16,36 +16,43 @@ export type State =
   | 'No schedule'
   | 'Unknown';
 
-/** The state of a pool or a ScheduledMachine. */
-export interface Capacity {
-  kind: string;
+/** The state of a pool or a ScheduledMachine. It has only those sizes that are current. */
+export interface Capacity extends Omit<Sizes, 'bookedSize'> {
+  kind: Kind;
   name: string;
   state: State;
   /** Absent if there is no current count. */
   nodes?: Nodes;
-  nextChange?: string;
-  finding: Finding;
+  verdict: Verdict;
+  /** The condition that describes the hours, and why they apply or do not. */
+  hours?: Condition;
+  overrides: Override[];
 }
 
-/** Names the state for the counts that the manager reports. */
-export function stateOf(nodes: Nodes, finding: Finding, hasHosts: boolean): State {
+/** Names the state. `sleeps` is true if the schedules allow no Node now. */
+export function stateOf(nodes: Nodes, sleeps: boolean, verdict: Verdict): State {
+  const isChanging = verdict.severity === 'Progressing';
   if (nodes.ready < nodes.wanted) {
-    return finding.health === 'Problem' ? 'Not ready' : 'Starting';
+    return isChanging ? 'Starting' : 'Not ready';
   }
-  if (nodes.wanted > 0) {
+  if (!sleeps) {
     return 'Awake';
   }
-  if (!hasHosts) {
+  if (nodes.ready === 0) {
     return 'Asleep';
   }
-  return finding.health === 'Progressing' ? 'Stopping' : 'Awake';
+  return isChanging ? 'Stopping' : 'Awake';
 }
 
-export type Total = Pick<Capacity, 'state' | 'nodes' | 'nextChange'>;
+export function isScheduled(capacity: Capacity): boolean {
+  return capacity.state !== 'No schedule';
+}
+
+export type Total = Pick<Capacity, 'state' | 'nodes'>;
 
 /** Adds up the scheduled capacity of a Cluster. */
 export function totalOf(all: Capacity[]): Total {
-  const scheduled = all.filter(capacity => capacity.state !== 'No schedule');
+  const scheduled = all.filter(isScheduled);
   const states = new Set(scheduled.map(capacity => capacity.state));
   if (states.size === 0) {
     return { state: 'No schedule' };
@@ -53,7 +60,11 @@ export function totalOf(all: Capacity[]): Total {
   if (states.has('Unknown')) {
     return { state: 'Unknown' };
   }
-  if (states.has('Awake') && states.has('Asleep')) {
+  // A ScheduledMachine that is off does not count, because many run only on demand.
+  const hasSleepingPool = scheduled.some(
+    ({ kind, state }) => kind !== 'ScheduledMachine' && state === 'Asleep'
+  );
+  if (states.has('Awake') && hasSleepingPool) {
     states.add('Partly asleep');
   }
   const precedence: State[] = ['Not ready', 'Starting', 'Stopping', 'Partly asleep', 'Awake'];
@@ -61,6 +72,5 @@ export function totalOf(all: Capacity[]): Total {
   return {
     state: precedence.find(state => states.has(state)) ?? 'Asleep',
     nodes: { wanted: sumBy(nodes, 'wanted'), ready: sumBy(nodes, 'ready') },
-    nextChange: scheduled.flatMap(capacity => capacity.nextChange ?? []).sort()[0],
   };
 }

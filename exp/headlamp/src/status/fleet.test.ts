@@ -1,44 +1,80 @@
 import { describe, expect, it } from 'vitest';
-import type { PoolReport } from '../api/types';
+import type { Condition, PoolReport, ScheduledPool, Verdict } from '../api/types';
 import {
   asleep,
+  awake,
   booking,
   condition,
   fleet,
   gate,
+  gpu,
   morning,
   nightly,
   now,
   object,
+  publish,
 } from '../testing/objects';
 import { type FleetLists, viewFleet } from './fleet';
+import { nextChangeOf } from './sizes';
 
-const hourLater = now + 3_600_000;
-const starting = { wantedNodes: 2, ready: 'False', reason: 'ScalingUp' } as const;
+type Items = Partial<FleetLists['items']>;
 
-function view(items: Partial<FleetLists['items']>, time = now) {
+const withinAllowance = now + 60_000;
+const afterAllowance = now + 61_000;
+const justNow = new Date(now).toISOString();
+const problem = (reason: string): Verdict => ({ severity: 'Problem', reason });
+const starting: Partial<PoolReport> = {
+  wantedNodes: 2,
+  size: '2',
+  ready: 'False',
+  reason: 'ScalingUp',
+  verdict: { severity: 'Progressing', reason: 'ScalingUp' },
+};
+
+function view(items: Items, time = now) {
   return viewFleet({ items: { ...fleet(), ...items }, failures: [], polled: [] }, time);
 }
 
-function summaries(items: Partial<FleetLists['items']>, time = now): string[] {
-  return view(items, time).rows.map(
-    ({ state, finding }) => `${state}, ${finding.health}, ${finding.reason}`
+function summaries(items: Items, time = now): string[] {
+  return view(items, time).rows.map(({ state, verdict }) =>
+    [state, verdict.severity, verdict.reason].filter(Boolean).join(', ')
   );
+}
+
+function withVariable(replicas: number, ...conditions: Condition[]): Items {
+  const topology = {
+    variables: [{ name: 'schedule', value: {} }],
+    workers: { machineDeployments: [{ name: 'md' }] },
+  };
+  const hours = condition('ReplicasScheduled', 'True', 'InWindow');
+  const pool = object('workers', { clusterName: 'dev', replicas }, {}, hours, ...conditions);
+  pool.metadata.labels = { 'topology.cluster.x-k8s.io/deployment-name': 'md' };
+  return {
+    Cluster: [object('dev', { topology }, {})],
+    MachineDeployment: [pool],
+    ScheduledPool: [],
+  };
 }
 
 describe('viewFleet', () => {
   it.each<[string, Partial<PoolReport>]>([
     ['Asleep, OK, AtDesiredSize', {}],
-    ['Awake, OK, AtDesiredSize', { wantedNodes: 2, readyNodes: 2 }],
+    ['Awake, OK, AtDesiredSize', awake],
+    ['Awake, OK, AtDesiredSize', { size: '0-10' }],
     ['Starting, Progressing, ScalingUp', starting],
-    ['Stopping, Progressing, ScalingDown', { reason: 'ScalingDown' }],
-    ['Not ready, Problem, NodeMissing', { ...starting, outcome: { nodeLost: true } }],
-    ['Asleep, Problem, NodeWithoutMachine', { nodesWithoutMachine: 1 }],
-    ['Asleep, Problem, OfALaterRelease', { ready: 'False', reason: 'OfALaterRelease' }],
-    ['Unknown, Unknown, StatusOutOfDate', { nextChange: '2027-01-11T19:58:00Z' }],
     [
-      'Unknown, Unknown, StatusOutOfDate',
-      { ...starting, outcome: { missingNodes: { count: 2, deadline: '2027-01-11T19:58:00Z' } } },
+      'Stopping, Progressing, ScalingDown',
+      { readyNodes: 1, verdict: { severity: 'Progressing', reason: 'ScalingDown' } },
+    ],
+    ['Not ready, Problem, NodeMissing', { ...starting, verdict: problem('NodeMissing') }],
+    [
+      'Asleep, Problem, HostNotDeleted',
+      { reason: 'HostNotDeleted', verdict: problem('HostNotDeleted') },
+    ],
+    ['Asleep, Problem, ExceptionsExpired', { verdict: problem('ExceptionsExpired') }],
+    [
+      'Awake, Problem, AboveScheduledSize',
+      { readyNodes: 3, verdict: problem('AboveScheduledSize') },
     ],
   ])('shows a pool as %s', (expected, report) => {
     expect(summaries(fleet({ dev: report }))).toEqual([expected]);
@@ -48,132 +84,217 @@ describe('viewFleet', () => {
     const items = fleet({
       a: {},
       b: starting,
-      c: { reason: 'AboveScheduledSize' },
-      d: { ...starting, reason: 'NodeMissing' },
+      c: { verdict: { severity: 'Warning' } },
+      d: { verdict: problem('NodeMissing') },
     });
     expect(view(items).rows.map(row => row.name)).toEqual(['d', 'c', 'a', 'b']);
   });
 
-  it('reads omitted pools from their group, and shows the others as unknown', () => {
-    const schedule = nightly({
-      pools: 3,
-      poolStatuses: [{ ...asleep, name: 'a' }],
-      omittedPoolGroups: [{ ...asleep, ...starting, names: ['b'] }],
-    });
-    expect(summaries({ ...fleet({ a: {}, b: {}, c: {} }), ScheduledPool: [schedule] })).toEqual([
-      'Unknown, Unknown, NotReported',
-      'Asleep, OK, AtDesiredSize',
-      'Starting, Progressing, ScalingUp',
-    ]);
-  });
-
-  it.each([{ observedGeneration: 0 }, { pools: 1, readyNodes: 3 }])(
-    'distrusts a ScheduledPool with %o',
-    status => {
-      const schedule = nightly({ poolStatuses: [{ ...asleep, name: 'dev' }], ...status });
-      expect(summaries({ ScheduledPool: [schedule] })).toEqual([
-        'Unknown, Unknown, StatusOutOfDate',
-      ]);
-    }
-  );
-
   it('counts a pool with two schedules once, and adds ScheduledMachines', () => {
-    const { ScheduledPool } = fleet({ dev: { wantedNodes: 2, readyNodes: 2 } });
+    const items = fleet({ dev: awake });
     const nextChange = '2027-01-11T22:00:00Z';
-    const machine = object(
-      'gpu',
-      { clusterName: 'dev' },
-      { nextChange },
-      condition('Ready', 'True', 'OutOfWindow')
-    );
     const { rows } = view({
-      ScheduledPool: [...ScheduledPool, ...ScheduledPool],
-      ScheduledMachine: [machine],
+      ...items,
+      ScheduledPool: [...items.ScheduledPool, ...items.ScheduledPool],
+      ScheduledMachine: [gpu({ nextChange, nextSize: '1' })],
     });
-    expect(rows).toMatchObject([
-      { state: 'Partly asleep', nodes: { wanted: 2, ready: 2 }, nextChange },
+    expect(rows).toMatchObject([{ state: 'Awake', nodes: { wanted: 2, ready: 2 } }]);
+    const next = nextChangeOf(rows.flatMap(row => [...row.pools, ...row.machines]));
+    expect(next).toEqual({ time: nextChange, size: { min: 3, max: 3 } });
+  });
+
+  it('reads the verdict on a pool that has only the ClusterClass variable', () => {
+    const verdict = condition('ScheduleVerdict', 'False', 'NodeMissing', 'Problem: a: b');
+    expect(view(withVariable(2, verdict)).rows).toMatchObject([
+      {
+        state: 'Not ready',
+        verdict: { ...problem('NodeMissing'), message: 'MachineDeployment workers: a: b' },
+      },
     ]);
   });
 
-  it('shows a pool that has only the ClusterClass variable', () => {
-    const topology = {
-      variables: [{ name: 'schedule', value: {} }],
-      workers: { machineDeployments: [{ name: 'md' }] },
-    };
-    const pool = object(
-      'workers',
-      { clusterName: 'dev', replicas: 2 },
-      {},
-      condition('ReplicasScheduled', 'True', 'InWindow')
-    );
-    pool.metadata.labels = { 'topology.cluster.x-k8s.io/deployment-name': 'md' };
-    pool.metadata.annotations = {
-      '5spot.finos.org/scheduled-replicas': '2 since 2027-01-11T20:00:00Z',
-    };
-    const items = {
-      Cluster: [object('dev', { topology }, {})],
-      MachineDeployment: [pool],
-      ScheduledPool: [],
-    };
-    expect(summaries(items)).toEqual(['Starting, Progressing, ScalingUp']);
-    expect(summaries(items, hourLater)).toEqual(['Not ready, Problem, NodeMissing']);
-  });
-
-  it('reports an outage instead of its symptoms', () => {
+  it('reports an outage', () => {
     const cluster = object(
       'dev',
       {},
       { initialization: { controlPlaneInitialized: true } },
       condition('RemoteConnectionProbe', 'False', 'ProbeFailed')
     );
-    const items = { ...fleet({ dev: { ...starting, reason: 'NodeMissing' } }), Cluster: [cluster] };
+    const items = { ...fleet({ dev: awake }), Cluster: [cluster] };
     expect(summaries(items)).toEqual(['Unknown, Unknown, ClusterUnreachable']);
   });
 
   it('reports a selector that matches nothing', () => {
-    const schedule = nightly({
-      conditions: [condition('Ready', 'False', 'PoolNotFound', 'no match')],
-    });
+    const schedule = nightly({}, { ...problem('PoolNotFound'), message: 'no match' });
     expect(view({ ScheduledPool: [schedule] }).unassigned).toMatchObject([
       { message: 'ScheduledPool team/nightly: no match' },
     ]);
   });
 
-  it('blames a long wait at a gate only on its own Cluster', () => {
+  it('blames a gate only on the Cluster that has the problem', () => {
     const clusterStatuses = [
-      { name: 'a' },
-      { name: 'b', gatedNodes: 30, reason: 'AllNodesGated', since: '2027-01-11T20:00:00Z' },
+      { name: 'a', verdict: { severity: 'OK' } as const },
+      { name: 'b', gatedNodes: 30, verdict: problem('Gated') },
     ];
+    const NodeGate = [gate({ clusters: 2, gatedNodes: 30, clusterStatuses }, problem('Gated'))];
+    expect(view({ ...fleet({ a: {}, b: {} }), NodeGate }).rows).toMatchObject([
+      { name: 'b', gatedNodes: 30, verdict: { severity: 'Problem' } },
+      { name: 'a', gatedNodes: 0, verdict: { severity: 'OK' } },
+    ]);
+  });
+
+  it("uses a gate's own verdict, and no count, for the Clusters that it omits", () => {
+    expect(view({ NodeGate: [gate({ clusters: 1 }, problem('Gated'))] }).rows).toMatchObject([
+      { gatedNodes: undefined, verdict: { severity: 'Problem' } },
+    ]);
+  });
+
+  it('passes on the verdict on a Booking until its end', () => {
     const items = {
-      ...fleet({ a: {}, b: {} }),
-      NodeGate: [gate({ clusters: 2, gatedNodes: 30, clusterStatuses })],
+      Booking: [publish(booking({}), { severity: 'Warning', reason: 'OverriddenOff' })],
     };
-    expect(view(items, hourLater).rows).toMatchObject([
-      { name: 'b', gatedNodes: 30, finding: { health: 'Problem' } },
-      { name: 'a', gatedNodes: 0, finding: { health: 'OK' } },
+    expect(summaries(items)).toEqual(['Asleep, Warning, OverriddenOff']);
+    expect(view(items, Date.parse(morning)).rows[0]?.bookings).toEqual([]);
+  });
+});
+
+describe('viewFleet with more pools than a status can list', () => {
+  const status = {
+    pools: 4,
+    poolStatuses: [{ ...asleep, name: 'a' }],
+    omittedPoolGroups: [{ ...asleep, ...starting, names: ['b'] }],
+  };
+  const items = fleet({ a: {}, b: starting, c: {}, d: starting });
+
+  it("shows Cluster API's counts for the further pools, and says why", () => {
+    const overfull = { ...items, ScheduledPool: [nightly(status)] };
+    expect(summaries(overfull, afterAllowance)).toEqual([
+      'Asleep, OK, AtDesiredSize',
+      'Starting, Progressing, ScalingUp',
+      'Asleep, OK',
+      'Starting, Progressing',
+    ]);
+    expect(view(overfull).limitations).toEqual([
+      expect.stringMatching(/team\/nightly has no room in its status for 2 of its pools.*Split/),
     ]);
   });
 
-  it('has no count of gated Nodes if a gate omits Clusters', () => {
-    expect(view({ NodeGate: [gate({ clusters: 1 })] }).rows).toMatchObject([
-      { gatedNodes: undefined, finding: { health: 'Unknown' } },
+  it("shows the ScheduledPool's problem on the further pools that lack Nodes", () => {
+    const overfull = { ...items, ScheduledPool: [nightly(status, problem('NodeMissing'))] };
+    expect(view(overfull).rows[0]).toMatchObject({ name: 'd', verdict: problem('NodeMissing') });
+    expect(view(overfull).unassigned).toMatchObject([problem('NodeMissing')]);
+  });
+});
+
+describe('viewFleet while the manager is behind', () => {
+  const edited = nightly({ poolStatuses: [{ ...asleep, name: 'dev' }], observedGeneration: 0 });
+  edited.metadata.creationTimestamp = '2027-01-01T00:00:00Z';
+  edited.metadata.managedFields = [
+    { time: justNow, fieldsV1: { 'f:spec': {} } },
+    { time: morning, fieldsV1: { 'f:status': {} } },
+  ];
+  const upcoming = condition('Ready', 'False', 'Upcoming');
+
+  it.each<[string, Items]>([
+    ['a transition', fleet({ dev: { nextChange: justNow } })],
+    ['a deadline', fleet({ dev: { outcome: { missingNodes: { count: 2, deadline: justNow } } } })],
+    ['an edit', { ScheduledPool: [edited] }],
+    ['the loss of a Node', { ScheduledPool: fleet({ dev: awake }).ScheduledPool }],
+    ["a ScheduledMachine's transition", { ScheduledMachine: [gpu({ nextChange: justNow })] }],
+    ['the creation of a Booking', { Booking: [{ ...booking({}), status: {} }] }],
+    ['the start of a Booking', { Booking: [publish(booking({ from: justNow }, upcoming))] }],
+    ['the scheduling of a pool', { ScheduledPool: [] }],
+  ])('allows one minute after %s', (_, items) => {
+    expect(view(items, withinAllowance).rows).toMatchObject([
+      { verdict: { severity: 'Progressing', reason: 'StatusPending' } },
+    ]);
+    const message = expect.stringContaining('Check that the manager is running');
+    expect(view(items, afterAllowance).rows).toMatchObject([
+      { verdict: { severity: 'Unknown', reason: 'StatusOutOfDate', message } },
     ]);
   });
 
-  it('warns about a Booking that has no effect', () => {
-    const outranked = booking({}, condition('Ready', 'False', 'OverriddenOff'));
-    expect(summaries({ Booking: [outranked] })).toEqual(['Asleep, Warning, OverriddenOff']);
+  it('keeps a problem during that minute, and drops the counts after it', () => {
+    const items = fleet({
+      dev: { ...awake, nextChange: justNow, verdict: problem('VersionSkew') },
+    });
+    expect(summaries(items, withinAllowance)).toEqual(['Awake, Problem, VersionSkew']);
+    expect(summaries(items, afterAllowance)).toEqual(['Unknown, Unknown, StatusOutOfDate']);
   });
 
-  it('expects an upcoming Booking to start, and drops it at its end', () => {
-    const items = {
-      Booking: [booking({ from: '2027-01-11T20:30:00Z' }, condition('Ready', 'False', 'Upcoming'))],
-    };
-    const healthAt = (time: number) => view(items, time).rows[0]?.bookings[0]?.finding.health;
-    expect([now, hourLater, Date.parse(morning)].map(healthAt)).toEqual([
-      'OK',
-      'Unknown',
-      undefined,
+  it('trusts the verdict during a pause, but not the counts', () => {
+    const conditions = [
+      condition('Ready', 'True', 'AtDesiredSize'),
+      condition('Paused', 'True', 'Paused'),
+    ];
+    const items = fleet(
+      { dev: { nextChange: justNow, verdict: problem('SchedulePaused') } },
+      { conditions }
+    );
+    expect(summaries(items, afterAllowance)).toEqual(['Unknown, Problem, SchedulePaused']);
+  });
+
+  it('blames a paused Cluster for an edit that is not applied', () => {
+    const items = { Cluster: [object('dev', { paused: true }, {})], ScheduledPool: [edited] };
+    expect(summaries(items, afterAllowance)).toEqual(['Unknown, Warning, StatusOutOfDate']);
+  });
+});
+
+describe('viewFleet with an earlier manager', () => {
+  /** The verdicts and sizes remain from a later manager, and must be ignored. */
+  function rolledBack(report: Partial<PoolReport>, status: ScheduledPool['status'] = {}): Items {
+    const items = fleet({ dev: { ...report, verdict: problem('Obsolete') } }, status);
+    for (const schedule of items.ScheduledPool) {
+      schedule.status?.conditions?.push(condition('Stalled', 'True', 'ReplicasPinned'));
+    }
+    return items;
+  }
+  const missing = { count: 2, deadline: morning };
+
+  it.each<[string, Partial<PoolReport>]>([
+    ['Asleep, OK, AtDesiredSize', { size: '5' }],
+    ['Starting, Progressing, ScalingUp', { ...starting, outcome: { missingNodes: missing } }],
+    [
+      'Not ready, Problem, ScalingUp',
+      { ...starting, outcome: { missingNodes: { ...missing, overdue: true } } },
+    ],
+    ['Asleep, Problem, ReplicasPinned', { ready: 'False', reason: 'ReplicasPinned' }],
+    ['Asleep, Warning, ScalingBlocked', { ready: 'False', reason: 'ScalingBlocked' }],
+    ['Asleep, Unknown, ClusterUnreachable', { ready: 'Unknown', reason: 'ClusterUnreachable' }],
+  ])('shows a pool as %s', (expected, report) => {
+    expect(summaries(rolledBack(report))).toEqual([expected]);
+  });
+
+  it('ignores the verdict on an earlier generation of a pool', () => {
+    const verdict = condition('ScheduleVerdict', 'False', 'NodeMissing', 'Problem: obsolete');
+    expect(summaries(withVariable(0, { ...verdict, observedGeneration: 0 }))).toEqual([
+      'Asleep, OK',
     ]);
+  });
+
+  it("warns of a fault in a pool's conditions", () => {
+    const risk = condition('ScheduleAtRisk', 'True', 'PoolTemplateMissing');
+    expect(summaries(withVariable(0, risk))).toEqual(['Asleep, Warning, PoolTemplateMissing']);
+  });
+
+  it('shows the time of the next change without a size, and asks for an upgrade', () => {
+    const { rows, limitations } = view(rolledBack({}));
+    expect(nextChangeOf(rows.flatMap(row => row.pools))).toEqual({ time: morning });
+    expect(limitations).toEqual([expect.stringContaining('Upgrade the provider')]);
+  });
+
+  it('distrusts reports that contradict the totals', () => {
+    expect(summaries(rolledBack({}, { pools: 1, readyNodes: 3 }))).toEqual([
+      'Unknown, Unknown, StatusOutOfDate',
+    ]);
+  });
+
+  it.each([
+    ['Upcoming', 'OK'],
+    ['Starting', 'Progressing'],
+    ['OverriddenOff', 'Warning'],
+  ])('shows a Booking that is %s as %s', (reason, severity) => {
+    const Booking = [booking({}, condition('Ready', 'False', reason))];
+    expect(view({ Booking }).rows).toMatchObject([{ verdict: { severity } }]);
   });
 });

@@ -1,24 +1,24 @@
 // Sorts the objects of all kinds into one row for each Cluster.
 
 import { groupBy, sortBy, sum } from 'lodash';
-import { type Cluster, type Kind, poolKinds, type Resource } from '../api/types';
+import {
+  type Cluster,
+  type Kind,
+  poolKinds,
+  type Resource,
+  type ScheduledPool,
+  type Verdict,
+} from '../api/types';
 import type { ListFailure, Lists } from '../api/useLists';
 import { type BookingView, hasEnded, viewBooking } from './bookings';
 import { type Total, totalOf } from './capacity';
+import { announcedChanges, type Context, publishedVerdict, readStatus } from './current';
+import { fromConditions } from './fallback';
 import { type AetherView, type GateView, viewAether, viewGate } from './gates';
-import {
-  conditionOf,
-  type Finding,
-  lookUp,
-  lookUpReady,
-  needsAttention,
-  rankOf,
-  worst,
-} from './health';
 import { type MachineView, viewMachine } from './machines';
-import { checkOutdated } from './outdated';
 import { type PoolView, viewPool } from './pools';
-import { poolKey, reportsOf } from './reports';
+import { poolKey, reportsOf, unlistedPoolsOf } from './reports';
+import { conditionOf, needsAttention, rankOf, withSubject, worst } from './verdict';
 
 export const capacityKinds = [...poolKinds, 'ScheduledPool', 'ScheduledMachine'] as const;
 export const fleetKinds = [
@@ -41,12 +41,14 @@ interface Members {
   bookings: BookingView[];
   gates: GateView[];
   aether: AetherView[];
-  /** Findings about ScheduledPools that name the Cluster, but report on none of its pools. */
-  unmatched: Finding[];
+  /** Verdicts on ScheduledPools that name the Cluster, but report on none of its pools. */
+  unmatched: Verdict[];
 }
 
 export interface ClusterRow extends Members, Total {
-  finding: Finding;
+  verdict: Verdict;
+  /** Present if the Cluster is unreachable. */
+  outage?: Verdict;
   /** Absent if there is no current count. */
   gatedNodes?: number;
   unreadable: Kind[];
@@ -55,30 +57,54 @@ export interface ClusterRow extends Members, Total {
 export interface Fleet {
   /** Rows that need attention come first. */
   rows: ClusterRow[];
-  /** Findings about ScheduledPools and NodeGates that belong to no row. */
-  unassigned: Finding[];
+  /** Verdicts on ScheduledPools and NodeGates that belong to no row. */
+  unassigned: Verdict[];
+  /** Explains what the page cannot show, and why. */
+  limitations: string[];
 }
 
 export function viewFleet({ items, failures }: FleetLists, now: number): Fleet {
-  const members = sortIntoClusters(items, now);
-  const rows = members.map(each => summarize(each, failures, now));
+  const rows = sortIntoClusters(items, now).map(each => summarize(each, failures));
+  const overfull = items.ScheduledPool.filter(isOverfull);
+  const withoutCluster = items.ScheduledPool.filter(
+    schedule => !schedule.spec.clusterName && !schedule.status?.poolStatuses
+  );
+  const gates = items.NodeGate.filter(gate => !gate.status?.clusterStatuses);
   const unassigned = [
-    ...items.ScheduledPool.filter(
-      schedule => !schedule.spec.clusterName && !schedule.status?.poolStatuses
-    ).map(schedule => viewUnmatched('ScheduledPool', schedule, now)),
-    ...items.NodeGate.filter(gate => !gate.status?.clusterStatuses).map(gate =>
-      viewUnmatched('NodeGate', gate, now)
-    ),
+    ...[...withoutCluster, ...overfull].map(each => viewWhole('ScheduledPool', each, { now })),
+    ...gates.map(gate => viewWhole('NodeGate', gate, { now })),
   ];
   return {
     rows: sortBy(rows, row => -urgencyOf(row), 'key'),
     unassigned: unassigned.filter(needsAttention),
+    limitations: [...overfull.map(describeOverflow), ...describeEarlierManager(items)],
   };
 }
 
+function isOverfull(schedule: ScheduledPool): boolean {
+  return unlistedPoolsOf(schedule) > 0;
+}
+
+function describeOverflow(schedule: ScheduledPool): string {
+  const { namespace, name } = schedule.metadata;
+  const count = unlistedPoolsOf(schedule);
+  return `ScheduledPool ${namespace}/${name} has no room in its status for ${count} of its pools, so their rows show only Cluster API's counts and conditions. Split the ScheduledPool.`;
+}
+
+function describeEarlierManager({
+  ScheduledPool,
+  ScheduledMachine,
+}: FleetLists['items']): string[] {
+  const lacksVerdict = (object: Resource) =>
+    conditionOf(object, 'Ready') && !publishedVerdict(object);
+  const message =
+    'The manager is older than this plugin, so the page shows no sizes and can miss problems. Upgrade the provider and its CRDs.';
+  return [...ScheduledPool, ...ScheduledMachine].some(lacksVerdict) ? [message] : [];
+}
+
 /** Normal progress has no urgency, so that a row stays in place while its Cluster wakes. */
-export function urgencyOf({ finding }: ClusterRow): number {
-  return needsAttention(finding) ? rankOf(finding) : 0;
+export function urgencyOf({ verdict }: ClusterRow): number {
+  return needsAttention(verdict) ? rankOf(verdict) : 0;
 }
 
 function sortIntoClusters(items: FleetLists['items'], now: number): Members[] {
@@ -103,26 +129,28 @@ function sortIntoClusters(items: FleetLists['items'], now: number): Members[] {
   for (const cluster of items.Cluster) {
     membersOf(cluster, cluster.metadata.name).cluster = cluster;
   }
-  const reports = groupBy(
-    items.ScheduledPool.flatMap(schedule => reportsOf(schedule, now)),
-    'key'
-  );
+  const contextOf = ({ cluster }: Members): Context => ({ now, cluster });
+  const reports = groupBy(items.ScheduledPool.flatMap(reportsOf), 'key');
+  const overfull = groupBy(items.ScheduledPool.filter(isOverfull), 'metadata.namespace');
   for (const kind of poolKinds) {
     for (const pool of items[kind].filter(each => !each.metadata.deletionTimestamp)) {
       const members = membersOf(pool, pool.spec.clusterName);
-      const key = poolKey(members.namespace, kind, pool.metadata.name);
-      members.pools.push(viewPool(kind, pool, members.cluster, reports[key] ?? [], now));
+      const sources = {
+        reports: reports[poolKey(members.namespace, kind, pool.metadata.name)] ?? [],
+        overfull: overfull[members.namespace] ?? [],
+      };
+      members.pools.push(viewPool(kind, pool, sources, contextOf(members)));
     }
   }
   for (const schedule of items.ScheduledPool) {
     if (schedule.spec.clusterName && !schedule.status?.poolStatuses) {
-      membersOf(schedule, schedule.spec.clusterName).unmatched.push(
-        viewUnmatched('ScheduledPool', schedule, now)
-      );
+      const members = membersOf(schedule, schedule.spec.clusterName);
+      members.unmatched.push(viewWhole('ScheduledPool', schedule, contextOf(members)));
     }
   }
   for (const machine of items.ScheduledMachine) {
-    membersOf(machine, machine.spec.clusterName).machines.push(viewMachine(machine, now));
+    const members = membersOf(machine, machine.spec.clusterName);
+    members.machines.push(viewMachine(machine, contextOf(members)));
   }
   const bookings = items.Booking.filter(booking => !hasEnded(booking, now));
   for (const booking of sortBy(
@@ -130,51 +158,42 @@ function sortIntoClusters(items: FleetLists['items'], now: number): Members[] {
     ({ spec }) => spec.from ?? '',
     ({ spec }) => spec.until
   )) {
-    membersOf(booking, booking.spec.clusterName).bookings.push(viewBooking(booking, now));
+    const members = membersOf(booking, booking.spec.clusterName);
+    members.bookings.push(viewBooking(booking, contextOf(members)));
   }
   for (const installation of items.AetherInstallation) {
-    membersOf(installation, installation.spec.clusterName).aether.push(
-      viewAether(installation, now)
-    );
+    const members = membersOf(installation, installation.spec.clusterName);
+    members.aether.push(viewAether(installation, contextOf(members)));
   }
   for (const members of all.values()) {
     const gates = items.NodeGate.filter(gate => gate.metadata.namespace === members.namespace);
-    members.gates = gates.flatMap(gate => viewGate(gate, members.name, now) ?? []);
+    members.gates = gates.flatMap(gate => viewGate(gate, members.name, contextOf(members)) ?? []);
   }
   return [...all.values()];
 }
 
-function viewUnmatched(kind: Kind, object: Resource, now: number): Finding {
+function viewWhole(
+  kind: Kind,
+  object: Resource<object, { nextChange: string }>,
+  context: Context
+): Verdict {
   const name = `${object.metadata.namespace}/${object.metadata.name}`;
-  return withSubject({ kind, name, finding: checkOutdated(object, now) ?? lookUp(object, now) });
+  const reported = publishedVerdict(object) ?? fromConditions(object);
+  const owed = announcedChanges(object.status ?? {}, context.now);
+  return withSubject({ kind, name, verdict: readStatus(object, reported, context, owed).verdict });
 }
 
-/** Returns the finding with a message that names its object. */
-function withSubject({
-  kind,
-  name,
-  finding,
-}: {
-  kind: string;
-  name: string;
-  finding: Finding;
-}): Finding {
-  const subject = `${kind} ${name}`;
-  const message = finding.message || finding.reason;
-  return { ...finding, message: message.includes(subject) ? message : `${subject}: ${message}` };
-}
-
-function summarize(members: Members, failures: ListFailure[], now: number): ClusterRow {
+function summarize(members: Members, failures: ListFailure[]): ClusterRow {
   const unreadable = failures
     .filter(({ namespace }) => !namespace || namespace === members.namespace)
     .map(failure => failure.kind);
   const capacity = [...members.pools, ...members.machines];
-  const outage = checkOutage(members.cluster, now);
-  const finding = worst([
-    checkInputs(members, unreadable, now),
+  const outage = checkOutage(members.cluster);
+  const verdict = worst([
+    checkInputs(unreadable),
+    outage,
     ...members.unmatched,
-    ...[...capacity, ...members.gates, ...members.aether].map(withSubject),
-    ...members.bookings.map(checkBooking),
+    ...[...capacity, ...members.gates, ...members.aether, ...members.bookings].map(withSubject),
   ]);
   const total = totalOf(capacity);
   const hasUnseenNodes =
@@ -184,54 +203,30 @@ function summarize(members: Members, failures: ListFailure[], now: number): Clus
   return {
     ...members,
     ...(isUnknown ? { state: 'Unknown' } : total),
-    finding: outage ?? finding,
+    verdict,
+    outage,
     gatedNodes:
       unreadable.includes('NodeGate') || gated.includes(undefined) ? undefined : sum(gated),
     unreadable,
   };
 }
 
-/** A Booking without Nodes is only a warning, so that it does not hide the pool's own problem. */
-function checkBooking({ booking, finding }: BookingView): Finding | undefined {
-  if (finding.health !== 'Problem') {
-    return undefined;
-  }
-  return {
-    ...withSubject({ kind: 'Booking', name: booking.metadata.name, finding }),
-    health: 'Warning',
-  };
-}
-
-function checkOutage(cluster: Cluster | undefined, now: number): Finding | undefined {
+function checkOutage(cluster: Cluster | undefined): Verdict | undefined {
   const isProvisioned =
     cluster?.status?.initialization?.controlPlaneInitialized && !cluster.metadata.deletionTimestamp;
   if (!isProvisioned || conditionOf(cluster, 'RemoteConnectionProbe')?.status !== 'False') {
     return undefined;
   }
-  const message =
-    "The state of the Nodes is unknown. Check the Cluster's API server and its kubeconfig Secret.";
-  return lookUpReady({ status: 'Unknown', reason: 'ClusterUnreachable', message }, now);
+  const message = 'The Cluster is unreachable. Check its API server and its kubeconfig Secret.';
+  return { severity: 'Unknown', reason: 'ClusterUnreachable', message };
 }
 
-function checkInputs({ cluster }: Members, unreadable: Kind[], now: number): Finding | undefined {
-  if (unreadable.length > 0) {
-    return {
-      health: 'Unknown',
-      reason: 'Incomplete',
-      message: `Cannot read ${pluralsOf(unreadable)}.`,
-    };
+function checkInputs(unreadable: Kind[]): Verdict | undefined {
+  if (unreadable.length === 0) {
+    return undefined;
   }
-  if (!cluster) {
-    return lookUpReady(
-      {
-        status: 'False',
-        reason: 'ClusterNotFound',
-        message: 'Other objects name this Cluster, but it does not exist.',
-      },
-      now
-    );
-  }
-  return undefined;
+  const message = `Cannot read ${pluralsOf(unreadable)}.`;
+  return { severity: 'Unknown', reason: 'Incomplete', message };
 }
 
 export function pluralsOf(kinds: Kind[]): string {

@@ -1,7 +1,8 @@
 import { sumBy } from 'lodash';
-import type { AetherInstallation, GateReport, NodeGate } from '../api/types';
-import { conditionOf, type Finding, lookUp, lookUpReady, worst } from './health';
-import { checkOutdated, outdated } from './outdated';
+import type { AetherInstallation, GateReport, NodeGate, Verdict } from '../api/types';
+import { type Context, isFrozen, outOfDate, publishedVerdict, readStatus } from './current';
+import { fromConditions, fromFaults, fromReady } from './fallback';
+import { conditionOf, healthy, worst } from './verdict';
 
 /** The state of a NodeGate in one Cluster. */
 export interface GateView {
@@ -10,7 +11,7 @@ export interface GateView {
   gate: NodeGate;
   /** Absent if there is no current count. */
   gatedNodes?: number;
-  finding: Finding;
+  verdict: Verdict;
   /** The messages that the gate lists for this Cluster. */
   problems: string[];
 }
@@ -19,11 +20,15 @@ export interface AetherView {
   kind: 'AetherInstallation';
   name: string;
   installation: AetherInstallation;
-  finding: Finding;
+  verdict: Verdict;
 }
 
 /** Returns undefined if the gate does not apply to the Cluster. */
-export function viewGate(gate: NodeGate, clusterName: string, now: number): GateView | undefined {
+export function viewGate(
+  gate: NodeGate,
+  clusterName: string,
+  context: Context
+): GateView | undefined {
   const { clusterStatuses = [], clusters, gatedNodes, problems: all = [] } = gate.status ?? {};
   const report = clusterStatuses.find(entry => entry.name === clusterName);
   const listsAll = clusterStatuses.length === clusters;
@@ -33,61 +38,41 @@ export function viewGate(gate: NodeGate, clusterName: string, now: number): Gate
   const problems = all
     .filter(problem => problem.cluster === clusterName)
     .map(({ node, reason, message = reason }) => (node ? `Node ${node}: ${message}` : message));
-  const identity = { kind: 'NodeGate', name: gate.metadata.name, gate, problems } as const;
-  const stale = checkOutdated(gate, now);
+  const view = { kind: 'NodeGate', name: gate.metadata.name, gate, problems } as const;
+  const published = publishedVerdict(gate);
   // After a rollback that keeps the CRD, the earlier manager updates only the totals.
-  const contradictsTotals =
-    listsAll && sumBy(clusterStatuses, entry => entry.gatedNodes ?? 0) !== gatedNodes;
-  if (stale || !report || contradictsTotals) {
-    return {
-      ...identity,
-      finding:
-        stale ?? outdated('The gate does not report on this Cluster. Run kubectl 5spot status.'),
-    };
+  const contradictsTotals = sumBy(clusterStatuses, entry => entry.gatedNodes ?? 0) !== gatedNodes;
+  if (!published && listsAll && contradictsTotals) {
+    const message = 'The manager does not update the status of each Cluster. Upgrade the provider.';
+    return { ...view, verdict: outOfDate(message).verdict };
+  }
+  const reported = published ? report?.verdict ?? published : fallBack(gate, report, problems[0]);
+  const { verdict, isCurrent } = readStatus(gate, reported, context);
+  if (!report || !isCurrent || isFrozen(gate)) {
+    return { ...view, verdict };
   }
   const isCounted = !['ClusterUnreachable', 'ClusterNotWatched', 'Syncing'].includes(
     report.reason ?? ''
   );
-  return {
-    ...identity,
-    gatedNodes: isCounted ? report.gatedNodes ?? 0 : undefined,
-    finding: lookUpGate(gate, report, problems[0], now),
-  };
+  return { ...view, verdict, gatedNodes: isCounted ? report.gatedNodes ?? 0 : undefined };
 }
 
-function lookUpGate(
-  gate: NodeGate,
-  { reason, since }: GateReport,
-  message: string | undefined,
-  now: number
-): Finding {
-  const ready = conditionOf(gate, 'Ready');
-  if (ready?.reason === 'InvalidSelector') {
-    return lookUpReady(ready, now);
+function fallBack(gate: NodeGate, report: GateReport | undefined, message?: string): Verdict {
+  if (!report) {
+    return fromConditions(gate);
   }
-  if (!reason) {
-    return lookUpReady({ status: 'True', reason: gate.spec.dryRun ? 'DryRun' : 'Active' }, now);
-  }
-  const lastTransitionTime = ready?.reason === reason ? ready.lastTransitionTime : undefined;
-  return worst([
-    lookUpReady({ status: 'False', reason, message, lastTransitionTime }, now),
-    since
-      ? lookUpReady({ status: 'False', reason: 'Gated', message, lastTransitionTime: since }, now)
-      : undefined,
-  ]);
+  const { reason } = report;
+  const own = reason ? fromReady(gate, { status: 'False', reason, message }) : healthy;
+  return worst([own, fromFaults(gate)]);
 }
 
-export function viewAether(installation: AetherInstallation, now: number): AetherView {
-  const ready = conditionOf(installation, 'Ready');
+export function viewAether(installation: AetherInstallation, context: Context): AetherView {
+  const { reason, message } = conditionOf(installation, 'Ready') ?? {};
   // Aether cannot finish starting while its Cluster is asleep.
-  const waitsForNodes = ready?.reason === 'Starting' && installation.status?.agents?.desired === 0;
-  const finding = waitsForNodes
-    ? lookUpReady({ ...ready, lastTransitionTime: undefined }, now)
-    : lookUp(installation, now);
-  return {
-    kind: 'AetherInstallation',
-    name: installation.metadata.name,
-    installation,
-    finding: checkOutdated(installation, now) ?? finding,
-  };
+  const waitsForNodes = reason === 'Starting' && installation.status?.agents?.desired === 0;
+  const fallback: Verdict = waitsForNodes
+    ? { severity: 'Progressing', reason, message }
+    : fromConditions(installation);
+  const { verdict } = readStatus(installation, publishedVerdict(installation) ?? fallback, context);
+  return { kind: 'AetherInstallation', name: installation.metadata.name, installation, verdict };
 }

@@ -1,29 +1,44 @@
 import type { ScheduledMachine } from '../api/types';
 import { type Capacity, stateOf } from './capacity';
-import { conditionOf, lookUp } from './health';
-import { checkOutdated } from './outdated';
+import { announcedChanges, type Context, isFrozen, publishedVerdict, readStatus } from './current';
+import { fromConditions } from './fallback';
+import { conditionOf } from './verdict';
 
 export interface MachineView extends Capacity {
   machine: ScheduledMachine;
 }
 
-export function viewMachine(machine: ScheduledMachine, now: number): MachineView {
-  const identity = { kind: 'ScheduledMachine', name: machine.metadata.name, machine };
-  const outdated = checkOutdated(machine, now, machine.status);
-  if (outdated) {
-    return { ...identity, state: 'Unknown', finding: outdated };
+export function viewMachine(machine: ScheduledMachine, context: Context): MachineView {
+  const { outcome, nextChange, nextSize, override } = machine.status ?? {};
+  const published = publishedVerdict(machine);
+  const { verdict, isCurrent } = readStatus(
+    machine,
+    published ?? fromConditions(machine, outcome),
+    context,
+    announcedChanges({ nextChange, outcome }, context.now)
+  );
+  const view: MachineView = {
+    kind: 'ScheduledMachine',
+    name: machine.metadata.name,
+    machine,
+    state: 'Unknown',
+    verdict,
+    hours: conditionOf(machine, 'ScheduleActive'),
+    overrides: published && override ? [override] : [],
+  };
+  if (!isCurrent || isFrozen(machine) || !conditionOf(machine, 'Ready')) {
+    return view;
   }
-  const { outcome, nextChange, machineRef } = machine.status ?? {};
   const wanted = outcome?.wantedNodes ?? 0;
   const isReady =
     wanted > 0 ? !outcome?.missingNodes : conditionOf(machine, 'MachineReady')?.status === 'True';
   const nodes = { wanted, ready: isReady ? 1 : 0 };
-  const finding = lookUp(machine, now, outcome);
   return {
-    ...identity,
-    state: stateOf(nodes, finding, machineRef !== undefined),
+    ...view,
+    state: stateOf(nodes, wanted === 0, verdict),
     nodes,
-    nextChange,
-    finding,
+    size: String(wanted),
+    nextSize: published && nextSize,
+    nextSizeTime: nextChange,
   };
 }

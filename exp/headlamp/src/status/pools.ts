@@ -1,100 +1,146 @@
-import type { Cluster, Pool, PoolKind, ScheduledPool } from '../api/types';
-import { type Capacity, type Nodes, type State, stateOf } from './capacity';
-import { conditionOf, type Finding, healthy, lookUpFaults, lookUpReady, worst } from './health';
-import type { Report } from './reports';
+import {
+  type Pool,
+  type PoolKind,
+  type ScheduledPool,
+  severities,
+  type Verdict,
+} from '../api/types';
+import { type Capacity, type Nodes, stateOf } from './capacity';
+import {
+  announcedChanges,
+  awaitUpdate,
+  type Context,
+  isFrozen,
+  publishedVerdict,
+  readStatus,
+} from './current';
+import { fromConditions, fromFaults } from './fallback';
+import { readReport, type Report } from './reports';
 import { variableOf } from './variables';
+import { conditionOf, healthy, needsAttention, withSubject, worst } from './verdict';
 
 export interface PoolView extends Capacity {
   kind: PoolKind;
   pool: Pool;
-  schedules: ScheduledPool[];
-  /** True if the ClusterClass variable named schedule applies to the pool. */
-  hasVariable: boolean;
+  /** The reports of enabled ScheduledPools come first. */
+  reports: Report[];
+  /** The value of the ClusterClass variable named schedule, if it applies to the pool. */
+  variable?: { replicas?: { inside?: number } };
 }
 
-type Measurement = Omit<Capacity, 'kind' | 'name'>;
+/** What the ScheduledPools of a namespace report about one pool. */
+export interface Sources {
+  reports: Report[];
+  /** The ScheduledPools that have more pools than their status can list. */
+  overfull: ScheduledPool[];
+}
 
-const unreported: Finding = {
-  health: 'Unknown',
-  reason: 'NotReported',
-  message:
-    'The pool has a schedule, but no ScheduledPool reports its state. If this lasts, run kubectl 5spot status.',
-};
+type Measurement = Omit<Capacity, 'kind' | 'name' | 'hours' | 'overrides'>;
 
-export function viewPool(
-  kind: PoolKind,
-  pool: Pool,
-  cluster: Cluster | undefined,
-  reports: Report[],
-  now: number
-): PoolView {
-  const enabled = reports.filter(report => report.reason !== 'Disabled' || !report.isCurrent);
-  const scheduled = conditionOf(pool, 'ReplicasScheduled');
-  const isScheduled = scheduled !== undefined && scheduled.reason !== 'Disabled';
-  const hasVariable = isScheduled && variableOf(cluster, kind, pool, 'schedule') !== undefined;
-  const identity = {
+export function viewPool(kind: PoolKind, pool: Pool, sources: Sources, context: Context): PoolView {
+  const isDisabled = (report: Report) => report.reason === 'Disabled';
+  const enabled = sources.reports.filter(report => !isDisabled(report));
+  const disabled = sources.reports.filter(isDisabled);
+  const hours = conditionOf(pool, 'ReplicasScheduled');
+  const isScheduled =
+    hours !== undefined && !['Disabled', 'ControlPlanePool'].includes(hours.reason);
+  const variable = isScheduled ? variableOf(context.cluster, kind, pool, 'schedule') : undefined;
+  const view = {
     kind,
     name: pool.metadata.name,
     pool,
-    schedules: reports.map(report => report.schedule),
-    hasVariable,
+    reports: [...enabled, ...disabled],
+    variable: variable as PoolView['variable'],
+    hours,
+    overrides: enabled.flatMap(report => report.override ?? []),
   };
   if (enabled[0]) {
-    return { ...identity, ...fromReports(pool, enabled[0], enabled) };
+    return { ...view, ...fromReports(pool, enabled[0], enabled, context) };
   }
-  if (hasVariable) {
-    return { ...identity, ...fromReplicas(pool, now) };
+  const own = ownVerdict(pool);
+  if (variable) {
+    return { ...view, ...fromReplicas(pool, own ?? estimate(pool)) };
   }
-  if (isScheduled) {
-    return { ...identity, state: 'Unknown', finding: worst([unreported, lookUpFaults(pool)]) };
+  if (isScheduled && disabled.length === 0) {
+    return { ...view, ...withoutReport(pool, sources.overfull, context) };
   }
-  return { ...identity, state: 'No schedule', nodes: replicasOf(pool), finding: healthy };
+  const verdict = worst([own, ...disabled.map(each => readReport(each, pool, context).verdict)]);
+  return { ...view, state: 'No schedule', nodes: replicasOf(pool), verdict };
 }
 
-/** Each report covers all schedules of the pool, so the counts of the first one suffice. */
-function fromReports(pool: Pool, first: Report, all: Report[]): Measurement {
-  const reported = worst(all.map(report => report.finding));
-  const finding = worst([reported, lookUpFaults(pool)]);
-  if (all.some(report => !report.isCurrent)) {
-    return { state: 'Unknown', finding };
+/** Each report covers all schedules of the pool, so the counts and sizes of the first one suffice. */
+function fromReports(pool: Pool, first: Report, all: Report[], context: Context): Measurement {
+  const readings = all.map(report => readReport(report, pool, context));
+  const verdict = worst(readings.map(reading => reading.verdict));
+  if (readings.some(reading => !reading.isCurrent)) {
+    return { state: 'Unknown', verdict };
+  }
+  const { size, nextSize, nextSizeTime } = first;
+  const sizes = { size, nextSize, nextSizeTime };
+  if (isFrozen(first.schedule)) {
+    return { ...sizes, state: 'Unknown', verdict };
   }
   const nodes = { wanted: first.wantedNodes, ready: first.readyNodes };
-  const hasHosts =
-    nodes.ready > 0 || first.reason === 'ScalingDown' || first.reason === 'HostNotDeleted';
-  return {
-    state: stateOfPool(pool, nodes, reported, hasHosts),
-    nodes,
-    nextChange: first.nextChange,
-    finding,
-  };
+  const sleeps = size ? size === '0' : nodes.wanted === 0 && !mayAutoscale(pool);
+  return { ...sizes, state: stateOf(nodes, sleeps, verdict), nodes, verdict };
 }
 
-/** Uses Cluster API's counts, because the ClusterClass variable has no status of its own. */
-function fromReplicas(pool: Pool, now: number): Measurement {
+/** Reads the verdict on a pool without a ScheduledPool, which the manager stores in a condition. */
+function ownVerdict(pool: Pool): Verdict | undefined {
+  const { reason, message = '', observedGeneration } = conditionOf(pool, 'ScheduleVerdict') ?? {};
+  if (observedGeneration !== pool.metadata.generation) {
+    return undefined; // An earlier manager may have left the condition behind.
+  }
+  const severity = severities.find(each => message.startsWith(`${each}:`) || message === each);
+  return severity && { severity, reason, message: message.slice(`${severity}: `.length) };
+}
+
+/** Describes a pool that has no verdict, by its conditions and the counts of Cluster API. */
+function estimate(pool: Pool): Verdict {
+  const { wanted, ready } = replicasOf(pool);
+  const message = `${ready} of ${wanted} Nodes are Ready`;
+  return worst([
+    { severity: ready === wanted ? 'OK' : 'Progressing', message },
+    fromFaults(pool, ['ReplicasScheduled', 'ScheduleAtRisk']),
+  ]);
+}
+
+/** Describes a scheduled pool that the status of no ScheduledPool names. */
+function withoutReport(pool: Pool, overfull: ScheduledPool[], context: Context): Measurement {
+  const hours = conditionOf(pool, 'ReplicasScheduled');
+  const own = estimate(pool);
+  if (overfull.length === 0) {
+    const since = Date.parse(hours?.lastTransitionTime ?? '') || 0;
+    const due = { since, message: 'No ScheduledPool reports the state of this scheduled pool.' };
+    const { verdict } = awaitUpdate(own, due, context.now);
+    return { state: 'Unknown', verdict };
+  }
+  const readings = overfull.map(schedule => {
+    // The verdict on a ScheduledPool covers all its pools, so it can explain one that is not OK.
+    const whole = publishedVerdict(schedule) ?? fromConditions(schedule);
+    const isExplained = own.severity !== 'OK' && needsAttention(whole);
+    const name = schedule.metadata.name;
+    const cause = isExplained
+      ? withSubject({ kind: 'ScheduledPool', name, verdict: whole })
+      : healthy;
+    const owed = announcedChanges(schedule.status ?? {}, context.now);
+    return readStatus(schedule, worst([own, cause]), context, owed);
+  });
+  return fromReplicas(pool, worst(readings.map(reading => reading.verdict)));
+}
+
+function fromReplicas(pool: Pool, verdict: Verdict): Measurement {
   const nodes = replicasOf(pool);
-  const lastTransitionTime =
-    pool.metadata.annotations?.['5spot.finos.org/scheduled-replicas']?.match(/ since (\S+)/)?.[1];
-  const message = conditionOf(pool, 'ReplicasScheduled')?.message;
-  const lacksNodes = nodes.ready < nodes.wanted;
-  const atOrAboveSize = nodes.ready > nodes.wanted ? 'ScalingDown' : 'AtDesiredSize';
-  const ready = lacksNodes
-    ? lookUpReady({ status: 'False', reason: 'ScalingUp', message, lastTransitionTime }, now)
-    : lookUpReady({ status: 'True', reason: atOrAboveSize, message }, now);
-  return {
-    state: stateOfPool(pool, nodes, ready, nodes.ready > 0),
-    nodes,
-    finding: worst([ready, lookUpFaults(pool)]),
-  };
+  const sleeps = nodes.wanted === 0 && !mayAutoscale(pool);
+  return { state: stateOf(nodes, sleeps, verdict), nodes, verdict };
 }
 
 function replicasOf(pool: Pool): Nodes {
   return { wanted: pool.spec.replicas ?? 0, ready: pool.status?.readyReplicas ?? 0 };
 }
 
-/** An empty pool is awake if the autoscaler may add Nodes. */
-function stateOfPool(pool: Pool, nodes: Nodes, finding: Finding, hasHosts: boolean): State {
-  const state = stateOf(nodes, finding, hasHosts);
+function mayAutoscale({ metadata }: Pool): boolean {
   const maximum =
-    pool.metadata.annotations?.['cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size'];
-  return state === 'Asleep' && Number(maximum) > 0 ? 'Awake' : state;
+    metadata.annotations?.['cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size'];
+  return Number(maximum) > 0;
 }

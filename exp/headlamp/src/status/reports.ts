@@ -1,14 +1,24 @@
-import { sumBy } from 'lodash';
-import type { PoolKind, PoolReport, ScheduledPool } from '../api/types';
-import { conditionOf, type Finding, lookUpReady, worst } from './health';
-import { checkOutdated, outdated } from './outdated';
+import { pick, sumBy } from 'lodash';
+import type { Override, Pool, PoolKind, PoolReport, ScheduledPool, Verdict } from '../api/types';
+import {
+  announcedChanges,
+  type Context,
+  lastWrite,
+  outOfDate,
+  publishedVerdict,
+  type Reading,
+  readStatus,
+} from './current';
+import { fromFaults, fromReady } from './fallback';
+import { worst } from './verdict';
 
 /** The status of one pool, according to one of its ScheduledPools. */
 export interface Report extends PoolReport {
   key: string;
   schedule: ScheduledPool;
-  isCurrent: boolean;
-  finding: Finding;
+  override?: Override;
+  /** True if the manager has updated the totals of the ScheduledPool, but not this report. */
+  isAbandoned?: boolean;
 }
 
 export function poolKey(namespace: string, kind: PoolKind, name: string): string {
@@ -16,43 +26,61 @@ export function poolKey(namespace: string, kind: PoolKind, name: string): string
 }
 
 /** Returns the reports about the listed and the grouped pools of a ScheduledPool. */
-export function reportsOf(schedule: ScheduledPool, now: number): Report[] {
+export function reportsOf(schedule: ScheduledPool): Report[] {
   const { poolStatuses = [], omittedPoolGroups = [], pools, readyNodes } = schedule.status ?? {};
-  const grouped = omittedPoolGroups.flatMap(group => group.names.map(name => ({ ...group, name })));
-  const all = [...poolStatuses, ...grouped];
-  // After a rollback that keeps the CRD, the earlier manager updates only the totals.
-  const contradictsTotals = all.length === pools && sumBy(all, 'readyNodes') !== readyNodes;
-  const abandoned = contradictsTotals
-    ? outdated('The manager does not update the status of each pool. Upgrade the provider.')
-    : undefined;
-  return all.map(report => {
-    const stale = checkOutdated(schedule, now, report) ?? abandoned;
-    return {
-      ...report,
-      key: poolKey(schedule.metadata.namespace, report.kind, report.name),
-      schedule,
-      isCurrent: !stale,
-      finding: stale ?? lookUpReport(schedule, report, now),
-    };
-  });
+  const grouped = omittedPoolGroups.flatMap(({ names, ...group }) =>
+    names.map(name => ({ ...group, name }))
+  );
+  const all = [...poolStatuses, ...grouped].map(entry => ({
+    ...entry,
+    key: poolKey(schedule.metadata.namespace, entry.kind, entry.name),
+    schedule,
+  }));
+  if (publishedVerdict(schedule)) {
+    return all.map(report => ({ ...report, override: schedule.status?.override }));
+  }
+  // After a rollback that keeps the CRD, the fields that the earlier manager does not know remain.
+  const isAbandoned = all.length === pools && sumBy(all, 'readyNodes') !== readyNodes;
+  return all.map(report => ({
+    ...pick(report, 'key', 'schedule', 'kind', 'wantedNodes', 'readyNodes', 'nodesWithoutMachine'),
+    ...pick(report, 'nextChange', 'ready', 'reason', 'message', 'outcome'),
+    nextSizeTime: report.nextChange,
+    isAbandoned,
+  }));
 }
 
-function lookUpReport(schedule: ScheduledPool, report: PoolReport, now: number): Finding {
-  const whole = conditionOf(schedule, 'Ready');
-  // The age of the condition applies only to the pools that cause it.
-  const isCause = whole?.reason === report.reason && report.message !== undefined;
-  const lastTransitionTime = isCause ? whole.lastTransitionTime : undefined;
-  const ready = lookUpReady(
-    { ...report, status: report.ready, lastTransitionTime },
-    now,
-    report.outcome
-  );
-  if (!report.nodesWithoutMachine) {
-    return ready;
+/** Returns the number of pools for which the status of a ScheduledPool has no room. */
+export function unlistedPoolsOf({ status }: ScheduledPool): number {
+  if (!status?.poolStatuses) {
+    return 0;
   }
-  const message = conditionOf(schedule, 'NodeLeftBehind')?.message;
+  const grouped = sumBy(status.omittedPoolGroups, group => group.names.length);
+  return Math.max((status.pools ?? 0) - status.poolStatuses.length - grouped, 0);
+}
+
+export function readReport(report: Report, pool: Pool, context: Context): Reading {
+  if (report.isAbandoned) {
+    return outOfDate('The manager does not update the status of each pool. Upgrade the provider.');
+  }
+  const owed = announcedChanges(report, context.now);
+  const counted = pool.status?.readyReplicas;
+  if (counted !== undefined && report.readyNodes > counted) {
+    owed.push({
+      since: Math.max(lastWrite(pool), lastWrite(report.schedule)),
+      message: `The status counts more Ready Nodes (${report.readyNodes}) than Cluster API (${counted}).`,
+    });
+  }
+  return readStatus(report.schedule, verdictOf(report, pool), context, owed);
+}
+
+function verdictOf(report: Report, pool: Pool): Verdict {
+  const { verdict, schedule } = report;
+  if (verdict) {
+    return { ...verdict, message: verdict.message ?? report.message };
+  }
   return worst([
-    ready,
-    lookUpReady({ status: 'False', reason: 'NodeWithoutMachine', message }, now),
+    fromReady(schedule, { ...report, status: report.ready }, report.outcome),
+    fromFaults(schedule, report.nodesWithoutMachine ? ['Paused', 'NodeLeftBehind'] : ['Paused']),
+    fromFaults(pool, ['ReplicasScheduled', 'ScheduleAtRisk']),
   ]);
 }

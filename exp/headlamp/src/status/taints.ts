@@ -1,8 +1,8 @@
 import { uniq } from 'lodash';
 import type { Cluster, Machine, Resource, ScheduledMachine, Taint } from '../api/types';
-import { conditionOf } from './health';
 import type { PoolView } from './pools';
 import { variableOf } from './variables';
+import { conditionOf } from './verdict';
 
 export interface Taints {
   declared: string[];
@@ -41,7 +41,7 @@ export function taintsOfPool(
   const variable = variableOf(cluster, view.kind, view.pool, 'nodeTaints');
   // A ClusterClass can define an unrelated variable with this name.
   const ofVariable: Taint[] = Array.isArray(variable) ? variable.filter(entry => entry?.key) : [];
-  const ofSchedules = view.schedules.flatMap(schedule => schedule.spec.nodeTaints ?? []);
+  const ofSchedules = view.reports.flatMap(report => report.schedule.spec.nodeTaints ?? []);
   const declared = uniq([...ofSchedules, ...ofVariable].map(format));
   if (declared.length === 0) {
     return { declared, applied: [], conflicts: [] };
@@ -54,7 +54,7 @@ export function taintsOfPool(
       machine.metadata.labels?.[memberLabels[view.kind]] === view.name && machine.status?.nodeRef
   );
   const tainted = members.filter(machine => conditionOf(machine, 'NodeTainted')?.status === 'True');
-  const { reason, message = reason } = view.finding;
+  const { reason, message = reason ?? '' } = view.reports[0] ?? view.verdict;
   const isPending = view.state === 'Unknown' || reason === 'TaintsNotObserved';
   const conflicts = uniq(members.flatMap(conflictsOf));
   const schedulesConflict = conflicts.length === 0 && reason === 'TaintOwnershipConflict';

@@ -16,7 +16,15 @@ function Plain({ title, children }: Props) {
   );
 }
 
-export { Plain as Loader, Plain as SectionBox, Plain as SectionFilterHeader, Plain as StatusLabel };
+export { Plain as Loader, Plain as SectionBox, Plain as SectionFilterHeader };
+
+export function StatusLabel({ children }: Props) {
+  return <span>{children}</span>;
+}
+
+export function Link({ params, children }: Props & { params: Record<string, string> }) {
+  return <a href={Object.values(params).join('/')}>{children}</a>;
+}
 
 export function LightTooltip({ title, children }: Props) {
   return <span title={String(title)}>{children}</span>;
@@ -30,39 +38,27 @@ export function Dialog(props: Props) {
   );
 }
 
-export function SimpleTable<T>({
-  columns,
-  data,
-}: {
-  columns: { getter(item: T): ReactNode }[];
-  data: T[];
-}) {
-  return (
-    <table>
-      <tbody>
-        {data.map((item, row) => (
-          <tr key={row}>
-            {columns.map(({ getter }, column) => (
-              <td key={column}>{getter(item)}|</td>
-            ))}
-          </tr>
-        ))}
-      </tbody>
-    </table>
-  );
-}
-
 export function Table<T>(props: {
   columns: { Cell: ComponentType<{ row: { original: T } }> }[];
   data: T[];
   emptyMessage: string;
 }) {
-  const columns = props.columns.map(({ Cell }) => ({
-    getter: (original: T) => <Cell row={{ original }} />,
-  }));
-  return props.data.length > 0 ? (
-    <SimpleTable columns={columns} data={props.data} />
-  ) : (
-    props.emptyMessage
+  if (props.data.length === 0) {
+    return props.emptyMessage;
+  }
+  return (
+    <table>
+      <tbody>
+        {props.data.map((original, row) => (
+          <tr key={row}>
+            {props.columns.map(({ Cell }, column) => (
+              <td key={column}>
+                <Cell row={{ original }} />|
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
   );
 }

@@ -46,6 +46,14 @@ export const ApiProxy = {
         status: { allowed: !server.denied.includes(`${attributes.verb} ${attributes.resource}`) },
       };
     }
+    const stored = server.items.Booking?.find(({ metadata }) => metadata.name === resource);
+    if (stored && method === 'GET') {
+      return stored;
+    }
+    const version = JSON.parse(body).metadata?.resourceVersion;
+    if (version && version !== stored?.metadata.resourceVersion) {
+      throw Object.assign(new Error('the object has been modified'), { status: 409 });
+    }
     if (method !== 'GET') {
       server.writes.push({ method, path, body: JSON.parse(body) });
       return {};

@@ -1,0 +1,33 @@
+// Compares and labels verdicts. Only the manager decides which severity a reason has.
+
+import { type Condition, type Resource, severities, type Verdict } from '../api/types';
+
+export const healthy: Verdict = { severity: 'OK' };
+
+export function rankOf(verdict: Verdict): number {
+  return severities.indexOf(verdict.severity);
+}
+
+export function needsAttention(verdict: Verdict): boolean {
+  return rankOf(verdict) >= severities.indexOf('Warning');
+}
+
+/** Returns the first of the worst verdicts. */
+export function worst(verdicts: (Verdict | undefined)[]): Verdict {
+  const present = verdicts.filter(verdict => verdict !== undefined);
+  return present.reduce((a, b) => (rankOf(b) > rankOf(a) ? b : a), present[0] ?? healthy);
+}
+
+/** Returns the verdict with a message that names its object. */
+export function withSubject(about: { kind: string; name: string; verdict: Verdict }): Verdict {
+  const subject = `${about.kind} ${about.name}`;
+  const message = about.verdict.message || about.verdict.reason || about.verdict.severity;
+  return {
+    ...about.verdict,
+    message: message.includes(subject) ? message : `${subject}: ${message}`,
+  };
+}
+
+export function conditionOf(object: Resource | undefined, type: string): Condition | undefined {
+  return object?.status?.conditions?.find(condition => condition.type === type);
+}
