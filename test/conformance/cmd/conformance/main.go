@@ -33,10 +33,11 @@ import (
 const notice = `This test creates hosts with your infrastructure provider, one at a time, and deletes them again.
 They may cost money. If your hosts are shared, as with Metal3 or a k0smotron pool, one must be spare.
 It changes no existing pool. Press Ctrl-C to stop it and clean up.
+
 `
 
 func main() {
-	fmt.Println(notice)
+	fmt.Print(notice)
 	options, err := parseFlags(os.Args[1:])
 	if errors.Is(err, flag.ErrHelp) {
 		return
