@@ -190,3 +190,19 @@ func Describe(cluster string, names []string) string {
 		"Drain them, reset or delete the hosts, and then delete the Nodes. A host that is not reset may fail to join again. "+
 		"If a Node keeps its taint after it has a Machine again, run `kubectl taint node NODE %s-`", cluster, status.JoinTruncated(names), v1alpha1.ClosingTaint)
 }
+
+// DescribeStopped returns a message about the Nodes that are left behind because their hosts stopped before they had a
+// provider ID, or "" if there are none.
+func DescribeStopped(cluster string, found []Node) string {
+	var names []string
+	for _, node := range found {
+		if !node.isRunning && node.ProviderID == "" && node.IsLeftBehind() {
+			names = append(names, node.Name)
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("Cluster %s has Nodes that are not Ready, and that Cluster API could not delete with their Machines because they have no provider ID: %s. "+
+		"If their hosts were reset or deleted, run `kubectl delete node NODE`", cluster, status.JoinTruncated(names))
+}

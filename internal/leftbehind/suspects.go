@@ -130,10 +130,12 @@ func IndexByPool(nodes []corev1.Node) PoolIndex {
 	for i := range nodes {
 		node := &nodes[i]
 		isClosed := taints.IsLeftBehind(node)
-		if !node.DeletionTimestamp.IsZero() || !isRunning(node) && !isClosed {
+		machine := node.Annotations[clusterv1.MachineAnnotation]
+		wasNeverAdopted := machine == "" && node.Spec.ProviderID == "" // Cluster API cannot delete it with its Machine.
+		canBeLeft := isRunning(node) || isClosed || wasNeverAdopted
+		if !node.DeletionTimestamp.IsZero() || !canBeLeft {
 			continue
 		}
-		machine := node.Annotations[clusterv1.MachineAnnotation]
 		kind := node.Annotations[clusterv1.OwnerKindAnnotation]
 		switch {
 		case isClosed, machine == "" && kind == "":

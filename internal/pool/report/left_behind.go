@@ -89,10 +89,14 @@ func setLeftBehindCondition(sp *v1alpha1.ScheduledPool, all []observedPool) {
 		}
 		return leftbehind.Describe(p.ClusterName(), running)
 	})
+	stopped := describePools(all, func(p observedPool) string { return leftbehind.DescribeStopped(p.ClusterName(), p.leftBehind) })
 	switch {
 	case message != "":
 		status.Set(sp, metav1.Condition{Type: v1alpha1.NodeLeftBehindCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.NodeWithoutMachineReason, Message: message})
-	case !slices.ContainsFunc(all, func(p observedPool) bool { return p.countWithoutMachine() > 0 }):
+	case slices.ContainsFunc(all, func(p observedPool) bool { return p.countWithoutMachine() > 0 }): // The last report stays.
+	case stopped != "":
+		status.Set(sp, metav1.Condition{Type: v1alpha1.NodeLeftBehindCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.NodeWithoutProviderIDReason, Message: stopped})
+	default:
 		conditions.Delete(sp, v1alpha1.NodeLeftBehindCondition)
 	}
 }

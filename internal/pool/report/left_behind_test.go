@@ -54,3 +54,17 @@ func TestStatusReportsRunningNodesWithoutAMachine(t *testing.T) {
 	f.update()
 	f.g.Expect(conditions.Has(f.sp, v1alpha1.NodeLeftBehindCondition)).To(BeFalse())
 }
+
+func TestStatusWarnsAboutANodeWhoseHostStoppedBeforeItHadAProviderID(t *testing.T) {
+	f := newFixture(t)
+	f.others = append(f.others, &clusterv1.MachineSet{ObjectMeta: named("office-abcde")})
+	f.nodes = []corev1.Node{{ObjectMeta: metav1.ObjectMeta{Name: "office-abcde-fghij"}}, {ObjectMeta: metav1.ObjectMeta{Name: "office-other-fghij"}}}
+	f.g.Expect(f.update()).To(HavePrefix("True/"))
+	f.g.Expect(conditions.GetReason(f.sp, v1alpha1.NodeLeftBehindCondition)).To(Equal(v1alpha1.NodeWithoutProviderIDReason))
+	f.g.Expect(conditions.GetMessage(f.sp, v1alpha1.NodeLeftBehindCondition)).To(ContainSubstring("no provider ID: office-abcde-fghij. "))
+	f.g.Expect(conditions.Has(f.sp, v1alpha1.StalledCondition)).To(BeFalse())
+
+	f.nodes = nil
+	f.update()
+	f.g.Expect(conditions.Has(f.sp, v1alpha1.NodeLeftBehindCondition)).To(BeFalse())
+}
