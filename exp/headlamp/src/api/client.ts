@@ -7,8 +7,9 @@ export const providerVersion = `${providerGroup}/v1alpha1`;
 
 const clusterApiKinds: Kind[] = ['Cluster', 'MachineDeployment', 'MachinePool', 'Machine'];
 
-const groupOf = (kind: Kind) => (clusterApiKinds.includes(kind) ? clusterApiGroup : providerGroup);
-const resourceOf = (kind: Kind) => `${kind.toLowerCase()}s`;
+export const groupOf = (kind: Kind) =>
+  clusterApiKinds.includes(kind) ? clusterApiGroup : providerGroup;
+export const resourceOf = (kind: Kind) => `${kind.toLowerCase()}s`;
 
 /** Returns the name of the CustomResourceDefinition. */
 export function definitionOf(kind: Kind): string {

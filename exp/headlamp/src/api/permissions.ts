@@ -1,5 +1,5 @@
 import { memoize } from 'lodash';
-import { clusterApiGroup, definitionOf, providerGroup, send } from './client';
+import { clusterApiGroup, definitionOf, groupOf, providerGroup, resourceOf, send } from './client';
 import type { Booking, Kind } from './types';
 
 export type Action =
@@ -45,12 +45,21 @@ export class Permissions {
   private readonly userName = memoize(readUserName);
   private readonly may = memoize(isAllowed, attributes => JSON.stringify(attributes));
 
-  /** Headlamp's page of a custom resource begins by reading its CustomResourceDefinition. */
-  mayOpen(kind: Kind): Promise<boolean> {
-    return this.may({
+  /** Headlamp's page of a custom resource reads its CustomResourceDefinition, and then the object. */
+  async mayOpen(kind: Kind, namespace: string, name: string): Promise<boolean> {
+    const definition = {
       group: 'apiextensions.k8s.io',
       resource: 'customresourcedefinitions',
       name: definitionOf(kind),
+    };
+    if (!(await this.may({ ...definition, verb: 'get' }))) {
+      return false;
+    }
+    return this.may({
+      group: groupOf(kind),
+      resource: resourceOf(kind),
+      namespace,
+      name,
       verb: 'get',
     });
   }

@@ -123,6 +123,7 @@ export type ScheduledPool = Resource<
     pools: number;
     readyNodes: number;
     nextChange: string;
+    outcome: Outcome;
     override: Override;
     poolStatuses: (PoolReport & { name: string })[];
     omittedPoolGroups: (PoolReport & { names: string[] })[];
@@ -161,6 +162,7 @@ export interface GateReport {
   name: string;
   gatedNodes?: number;
   reason?: string;
+  since?: string;
   verdict?: Verdict;
 }
 
@@ -188,6 +190,7 @@ export interface Kinds {
   ScheduledMachine: ScheduledMachine;
   Booking: Booking;
   NodeGate: NodeGate;
+  AetherAddon: Resource;
   AetherInstallation: AetherInstallation;
 }
 

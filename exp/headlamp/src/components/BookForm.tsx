@@ -13,6 +13,15 @@ import { describeEffect, describeStops } from './wording';
 const maxReasonLength = 256;
 /** The value of the option with which the user enters the end instead of a number of hours. */
 const customEnd = 0;
+/** The field has no seconds, so the current minute counts as now. */
+const startToleranceMs = 60_000;
+
+function checkStart(from: number, now: number): string {
+  if (Number.isNaN(from)) {
+    return 'Enter a date and a time.';
+  }
+  return now - from > startToleranceMs ? 'Enter a time in the future, or start now.' : '';
+}
 
 /** Creates a Booking, by default of the Cluster's pools, from now and for two hours. */
 export function BookForm({ row, onClose }: { row: ClusterRow; onClose(): void }) {
@@ -28,7 +37,7 @@ export function BookForm({ row, onClose }: { row: ClusterRow; onClose(): void })
   const choice = choices.find(each => each.label === label);
   const from = startsNow ? now : Math.max(Date.parse(fromText), now);
   const until = hours === customEnd ? Date.parse(untilText) : from + hours * hourMs;
-  const fromError = Number.isNaN(from) ? 'Enter a date and a time.' : '';
+  const fromError = startsNow ? '' : checkStart(Date.parse(fromText), now);
   const untilError =
     until > (from || now) ? '' : 'Enter a time in the future, and after the start.';
   const showsEnd = hours !== customEnd && !fromError;
@@ -113,7 +122,7 @@ function Preview(props: { row: ClusterRow; effects: Effect[]; from: number; star
       {unhindered.length > 0 && (
         <Box>
           {unhindered
-            .map(effect => describeEffect(effect, startsNow))
+            .map(effect => describeEffect(effect, from, startsNow))
             .map(text => (
               <Typography key={text}>{text}</Typography>
             ))}

@@ -4,6 +4,7 @@ import type { PoolReport } from '../api/types';
 import { retryMs } from '../api/watch';
 import { fleetKinds } from '../status/fleet';
 import {
+  asleep,
   awake as running,
   booking,
   condition,
@@ -11,6 +12,7 @@ import {
   gate,
   gpu,
   morning,
+  nightly,
   now,
   object,
   officeHours,
@@ -40,6 +42,18 @@ async function click(label: string) {
 
 function enter(label: string, value: string) {
   fireEvent.change(screen.getByLabelText(label), { target: { value } });
+}
+
+/** Gives the pool of the Cluster the ClusterClass variable named schedule. */
+function setVariable(value: object) {
+  const topology = {
+    variables: [{ name: 'schedule', value }],
+    workers: { machineDeployments: [{ name: 'md' }] },
+  };
+  server.items.Cluster = [object('dev', { topology }, {})];
+  for (const pool of server.items.MachineDeployment ?? []) {
+    pool.metadata.labels = { 'topology.cluster.x-k8s.io/deployment-name': 'md' };
+  }
 }
 
 beforeEach(() => {
@@ -90,6 +104,7 @@ describe('ClustersPage', () => {
       404,
       /Cannot read Bookings. The CRD is missing.*AsleepUnknown.*Bookings are unknown/,
     ],
+    ['aetheraddons', 403, /Cannot read AetherAddons.*AsleepOK/],
     ['nodegates', 502, /The request failed: status 502.*gated Nodes unknownUnknown/],
   ])(
     'reports that listing %s fails with %i, until it works',
@@ -168,6 +183,79 @@ describe('ClustersPage', () => {
     server.items = fleet({ dev: report });
     await open();
     await click(button);
+    expect(dialogText()).toContain(expected);
+  });
+
+  it.each([
+    ['KillSwitch', undefined, 'The Booking cannot start ScheduledMachine gpu. The cause'],
+    ['Disabled', undefined, 'The Booking cannot start ScheduledMachine gpu. The cause'],
+    ['StoppedWhileDisabled', {}, 'The Booking cannot start ScheduledMachine gpu. The cause'],
+    ['Reclaimed', undefined, 'The Booking cannot start ScheduledMachine gpu. The cause'],
+    ['Disabled', {}, 'Adds no Machine to ScheduledMachine gpu'],
+  ])(
+    'adds no Machine for the reason %s and the machineRef %j',
+    async (reason, machineRef, expected) => {
+      const conditions = [
+        condition('Ready', 'True', reason),
+        condition('ScheduleActive', 'False', reason, 'The cause'),
+      ];
+      server.items.ScheduledMachine = [gpu({ conditions, machineRef })];
+      await open();
+      await click(button);
+      enter('Nodes', 'ScheduledMachine gpu');
+      expect(dialogText()).toContain(expected);
+      expect(dialogText()).not.toContain('Adds 1');
+    }
+  );
+
+  it('adds the Machines of the schedules that are neither stopped nor disabled', async () => {
+    const poolStatuses = [{ ...asleep, name: 'dev', bookedSize: '5' }];
+    const stopped = nightly({ poolStatuses, override: { state: 'Stopped', by: 'anna' } });
+    stopped.metadata.name = 'large';
+    stopped.metadata.uid = 'large';
+    server.items.ScheduledPool?.push(stopped);
+    setVariable({ enabled: false, replicas: { inside: 9 } });
+    await open();
+    await click(button);
+    expect(dialogText()).toContain('Adds 2 Machines');
+    expect(dialogText()).not.toContain('cannot start');
+    enter('Nodes', 'ScheduledPool large');
+    expect(dialogText()).toContain('cannot start MachineDeployment dev. Stopped by anna');
+  });
+
+  it('shows the hours of a pool without sizes in local time, next to a ScheduledMachine', async () => {
+    const message = 'Inactive until Tue 2027-01-12 06:00 UTC (Etc/UTC): outside windows[0]';
+    const hours = condition('ReplicasScheduled', 'True', 'OutOfWindow', message);
+    server.items.MachineDeployment = [object('dev', { clusterName: 'dev' }, {}, hours)];
+    server.items.ScheduledPool = [];
+    server.items.ScheduledMachine = [gpu({ nextChange: '2027-01-13T06:00:00Z', nextSize: '1' })];
+    setVariable({});
+    await open();
+    expect(text()).toContain('ScheduledMachine gpu: 1 Node on Wed 7:00 AM');
+    expect(text()).toContain('MachineDeployment dev: Inactive until Tue 7:00 AM: outside');
+  });
+
+  it('rejects a start in the past, but accepts the current minute', async () => {
+    await open();
+    await click(button);
+    enter('Start', 'later');
+    enter('From', '2027-01-11T20:58');
+    expect(dialogText()).toContain('Enter a time in the future, or start now.');
+    await click('Book');
+    expect(server.writes).toEqual([]);
+    enter('From', '2027-01-11T21:00');
+    await click('Book');
+    expect(server.writes).toHaveLength(1);
+  });
+
+  it.each([
+    ['Extend', { scheduledMachine: 'gpu' }, 'me, for ScheduledMachine gpu, until'],
+    ['Cancel', { scheduledPool: 'nightly' }, 'me, for ScheduledPool nightly, until'],
+  ])("names a Booking's target in the row and in %s", async (label, target, expected) => {
+    server.items.Booking = [booking(target)];
+    await open();
+    expect(text()).toContain(expected);
+    await click(label);
     expect(dialogText()).toContain(expected);
   });
 
@@ -303,6 +391,16 @@ describe('ClustersPage', () => {
     await click('dev');
     expect(dialogText()).toContain('ScheduledPool nightly');
     expect(screen.queryByRole('link')).toBeNull();
+  });
+
+  it('does not link to an object that the user may only list', async () => {
+    server.denied.push('get scheduledpools');
+    await open();
+    await click('dev');
+    expect(screen.getAllByRole('link').map(link => link.textContent)).toEqual([
+      'Cluster dev',
+      'MachineDeployment dev',
+    ]);
   });
 
   it('shows the taints, gates and Aether of a Cluster', async () => {

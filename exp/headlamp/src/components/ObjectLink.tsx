@@ -10,8 +10,8 @@ export function ObjectLink(props: { kind: Kind; namespace: string; name: string 
   const { permissions, openDetails } = usePage();
   const [mayOpen, setMayOpen] = useState(false);
   useEffect(() => {
-    void permissions.mayOpen(kind).then(setMayOpen, () => setMayOpen(false));
-  }, [permissions, kind]);
+    void permissions.mayOpen(kind, namespace, name).then(setMayOpen, () => setMayOpen(false));
+  }, [permissions, kind, namespace, name]);
   const text = `${kind} ${name}`;
   if (!mayOpen) {
     return text;

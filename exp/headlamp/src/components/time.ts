@@ -47,8 +47,9 @@ export function formatMoment(time: string): string {
 /** Converts the times in a message of the manager. Those in a named zone other than UTC stay as they are. */
 export function localizeTimes(message: string): string {
   return message
-    .replace(/\b[A-Z][a-z]{2} (\d{4}-\d\d-\d\d) (\d\d:\d\d(?::\d\d)?) UTC\b/g, (_, day, time) =>
-      formatTime(`${day}T${time}Z`)
+    .replace(
+      /\b[A-Z][a-z]{2} (\d{4}-\d\d-\d\d) (\d\d:\d\d(?::\d\d)?) UTC\b(?: \((?:Etc\/)?UTC\))?/g,
+      (_, day, time) => formatTime(`${day}T${time}Z`)
     )
     .replace(/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(Z|[+-]\d\d:\d\d)/g, time => formatTime(time));
 }

@@ -2,8 +2,8 @@
 
 import type { Booking, Override } from '../api/types';
 import { type Capacity, isScheduled, type Total } from '../status/capacity';
-import { nextChangeOf, type Size } from '../status/sizes';
-import type { Effect } from '../status/targets';
+import { hasPlan, nextChangeOf, type Size } from '../status/sizes';
+import { bookedSizeOf, type Effect, isStopped } from '../status/targets';
 import { formatMoment, formatTime, localizeTimes } from './time';
 
 /** Short forms of the condition that describes the hours. For other reasons, the page prints its message. */
@@ -38,6 +38,11 @@ export function describeNodes({ nodes }: Total): string {
 export function describeNextChange(all: Capacity[]): string {
   const scheduled = all.filter(isScheduled);
   const change = nextChangeOf(scheduled);
+  const first = scheduled.find(each => change && each.nextSizeTime === change.time);
+  if (first && !scheduled.every(hasPlan)) {
+    // Another member may change earlier, so this is not the next change of all.
+    return `${first.kind} ${first.name}: ${describeNextChange([first])}`;
+  }
   if (change) {
     const what = change.size ? count(change.size, 'Node') : 'Next change';
     return `${what} ${formatMoment(change.time)}`;
@@ -58,11 +63,15 @@ export function describeCause(all: Capacity[]): string {
     const text = describeOverride(first.override);
     return appliesToAll ? text : `${first.subject}: ${text}`;
   }
+  // Without a published next change, only the message has the time.
+  const unplanned = scheduled.find(each => each.hours && !hasPlan(each));
+  if (unplanned && scheduled.some(hasPlan)) {
+    return `${unplanned.kind} ${unplanned.name}: ${describeCause([unplanned])}`;
+  }
   const hours = scheduled.flatMap(each => each.hours ?? []);
   const shown = hours.find(each => !causes[each.reason]) ?? hours[0];
-  // Without a published next change, only the message has the time.
-  const short = describeNextChange(all) && shown && causes[shown.reason];
-  return short || (shown?.message ?? '');
+  const short = !unplanned && shown && causes[shown.reason];
+  return short || localizeTimes(shown?.message ?? '');
 }
 
 export function describeOverride({ state, by, until, reason }: Override): string {
@@ -73,12 +82,21 @@ export function describeOverride({ state, by, until, reason }: Override): string
 
 export function describeBooking({ spec }: Booking): string {
   const from = spec.from ? `from ${formatTime(spec.from)} ` : '';
-  const text = `${spec.by ?? 'Unknown user'}, ${from}until ${formatTime(spec.until)}`;
+  const text = [
+    spec.by ?? 'Unknown user',
+    spec.scheduledPool && `for ScheduledPool ${spec.scheduledPool}`,
+    spec.scheduledMachine && `for ScheduledMachine ${spec.scheduledMachine}`,
+    `${from}until ${formatTime(spec.until)}`,
+  ]
+    .filter(Boolean)
+    .join(', ');
   return spec.reason ? `${text}: ${spec.reason}` : text;
 }
 
 /** Names the Machines that a Booking adds. Only one that starts now can be compared with the pool. */
-export function describeEffect({ capacity, machines, booked }: Effect, startsNow: boolean): string {
+export function describeEffect(effect: Effect, from: number, startsNow: boolean): string {
+  const { capacity, machines } = effect;
+  const booked = bookedSizeOf(effect, from);
   const subject = `${capacity.kind} ${capacity.name}`;
   if (!booked) {
     return `Runs ${subject} at the size of its regular hours.`;
@@ -94,15 +112,14 @@ export function describeEffect({ capacity, machines, booked }: Effect, startsNow
   return `Adds no Machine to ${subject} now, but keeps it awake.${limit}`;
 }
 
-/** Returns the stops that outrank a Booking at its start. */
-export function describeStops({ capacity, overrides }: Effect, from: number): string[] {
-  const prefix = `The Booking cannot start ${capacity.kind} ${capacity.name}.`;
-  const stops = overrides.filter(({ state }) => state !== 'Started');
-  // An earlier manager names a stop only in the message about the hours.
-  if (capacity.overrides.length === 0 && capacity.hours?.reason === 'OverriddenOff') {
-    return [`${prefix} ${localizeTimes(capacity.hours.message ?? '')}`];
+/** Returns the stops that outrank a Booking at its start, unless another schedule follows the Booking. */
+export function describeStops({ capacity, schedules }: Effect, from: number): string[] {
+  if (!schedules.every(schedule => isStopped(schedule, from))) {
+    return [];
   }
-  return stops
-    .filter(({ until }) => !until || Date.parse(until) > from)
-    .map(stop => `${prefix} ${describeOverride(stop)}`);
+  return schedules
+    .map(({ override, hours }) =>
+      override ? describeOverride(override) : localizeTimes(hours?.message ?? '')
+    )
+    .map(cause => `The Booking cannot start ${capacity.kind} ${capacity.name}. ${cause}`);
 }

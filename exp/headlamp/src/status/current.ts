@@ -2,10 +2,13 @@
 
 import { max, minBy } from 'lodash';
 import type { Cluster, Condition, Outcome, Resource, Verdict } from '../api/types';
+import { fromConditions } from './fallback';
 import { conditionOf, worst } from './verdict';
 
 /** Allows for the manager's delay in a large fleet, and for the viewer's clock. */
 const allowanceMs = 60_000;
+/** The manager reports a problem if a schedule is not Ready for this long. */
+const progressLimitMs = 20 * 60_000;
 
 /** An update that the manager owes. */
 export interface Due {
@@ -59,8 +62,36 @@ export function announcedChanges(
     .map(deviation => deviation?.deadline);
   return [nextChange, ...deadlines]
     .filter(time => time !== undefined)
-    .map(time => ({ since: Date.parse(time), message: `A change was due at ${time}.` }))
-    .filter(due => due.since < now);
+    .flatMap(time => dueAfter(time, 0, now));
+}
+
+/** Returns the update that the manager owes once a delay after `start` has passed. */
+export function dueAfter(start: string | undefined, delayMs: number, now: number): Due[] {
+  const since = Date.parse(start ?? '') + delayMs;
+  return since < now
+    ? [
+        {
+          since,
+          message: `A change was due at ${new Date(since).toISOString().replace('.000', '')}.`,
+        },
+      ]
+    : [];
+}
+
+/** Limits the progress of a ScheduledPool or ScheduledMachine if that has no deadline of its own. */
+export function overdueProgress(
+  schedule: Resource<object, { outcome: Outcome }>,
+  now: number
+): Due[] {
+  const ready = conditionOf(schedule, 'Ready');
+  const outcome = schedule.status?.outcome;
+  const hasDeadline = outcome?.missingNodes || outcome?.unwantedHosts;
+  const mayLast = ready?.status === 'True' || ready?.reason === 'ClusterDeleting';
+  if (!ready || hasDeadline || mayLast) {
+    return [];
+  }
+  const { severity } = publishedVerdict(schedule) ?? fromConditions(schedule);
+  return severity === 'Progressing' ? dueAfter(ready.lastTransitionTime, progressLimitMs, now) : [];
 }
 
 export function outOfDate(message: string): Reading {
@@ -104,7 +135,7 @@ export function isFrozen(object: Resource): boolean {
   return conditionOf(object, 'Paused')?.status === 'True';
 }
 
-function isPaused(object: Resource<object & { paused?: boolean }> | undefined): boolean {
+export function isPaused(object: Resource<object & { paused?: boolean }> | undefined): boolean {
   if (!object) {
     return false;
   }

@@ -1,5 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { Condition, PoolReport, ScheduledPool, Verdict } from '../api/types';
+import type {
+  Condition,
+  NodeGate,
+  Outcome,
+  PoolReport,
+  Resource,
+  ScheduledPool,
+  Verdict,
+} from '../api/types';
 import {
   asleep,
   awake,
@@ -23,6 +31,7 @@ const withinAllowance = now + 60_000;
 const afterAllowance = now + 61_000;
 const justNow = new Date(now).toISOString();
 const problem = (reason: string): Verdict => ({ severity: 'Problem', reason });
+const minutesAgo = (minutes: number) => new Date(now - minutes * 60_000).toISOString();
 const starting: Partial<PoolReport> = {
   wantedNodes: 2,
   size: '2',
@@ -39,6 +48,23 @@ function summaries(items: Items, time = now): string[] {
   return view(items, time).rows.map(({ state, verdict }) =>
     [state, verdict.severity, verdict.reason].filter(Boolean).join(', ')
   );
+}
+
+function gatedSince(since: string, verdict: Verdict): NodeGate {
+  const clusterStatuses = [{ name: 'dev', gatedNodes: 1, reason: 'Gated', since, verdict }];
+  return gate({ clusters: 1, gatedNodes: 1, clusterStatuses });
+}
+
+/** Returns a Ready condition that has been Unknown for some minutes. */
+function pendingFor(minutes: number, reason: string): Condition {
+  return { ...condition('Ready', 'Unknown', reason), lastTransitionTime: minutesAgo(minutes) };
+}
+
+function progressingMachine(ready: Condition, outcome?: Outcome): Items {
+  const machine = object('gpu', { clusterName: 'dev' }, { outcome }, ready);
+  return {
+    ScheduledMachine: [publish(machine, { severity: 'Progressing', reason: ready.reason })],
+  };
 }
 
 function withVariable(replicas: number, ...conditions: Condition[]): Items {
@@ -131,6 +157,28 @@ describe('viewFleet', () => {
     ]);
   });
 
+  it.each([
+    ['its verdict', (addon: Resource) => publish(addon, problem('InvalidSelector'))],
+    ['Stalled', (addon: Resource) => addon],
+  ])('reports the problem of an AetherAddon by %s', (_, write) => {
+    const ready = condition('Ready', 'False', 'InvalidSelector');
+    const addon = object('mesh', {}, {}, ready, { ...ready, type: 'Stalled', status: 'True' });
+    expect(view({ AetherAddon: [write(addon)] }).unassigned).toMatchObject([
+      { severity: 'Problem', message: 'AetherAddon team/mesh: InvalidSelector' },
+    ]);
+  });
+
+  it('shows a pool as Progressing while the deletion of its ScheduledPool settles', () => {
+    const hours = {
+      ...condition('ReplicasScheduled', 'True', 'Settling'),
+      lastTransitionTime: minutesAgo(600),
+    };
+    const MachineDeployment = [object('dev', { clusterName: 'dev' }, {}, hours)];
+    expect(summaries({ MachineDeployment, ScheduledPool: [] }, afterAllowance)).toEqual([
+      'Asleep, Progressing, Settling',
+    ]);
+  });
+
   it('blames a gate only on the Cluster that has the problem', () => {
     const clusterStatuses = [
       { name: 'a', verdict: { severity: 'OK' } as const },
@@ -194,6 +242,17 @@ describe('viewFleet while the manager is behind', () => {
     { time: morning, fieldsV1: { 'f:status': {} } },
   ];
   const upcoming = condition('Ready', 'False', 'Upcoming');
+  const progressing: Verdict = { severity: 'Progressing' };
+  const poolStatuses = [{ ...asleep, name: 'dev' }];
+  const pending = nightly(
+    { poolStatuses, conditions: [pendingFor(20, 'ScalingPending')] },
+    progressing
+  );
+  const hours = {
+    ...condition('ReplicasScheduled', 'True', 'OutOfWindow'),
+    lastTransitionTime: minutesAgo(600),
+  };
+  const orphan = object('dev', { clusterName: 'dev' }, {}, hours);
 
   it.each<[string, Items]>([
     ['a transition', fleet({ dev: { nextChange: justNow } })],
@@ -204,6 +263,13 @@ describe('viewFleet while the manager is behind', () => {
     ['the creation of a Booking', { Booking: [{ ...booking({}), status: {} }] }],
     ['the start of a Booking', { Booking: [publish(booking({ from: justNow }, upcoming))] }],
     ['the scheduling of a pool', { ScheduledPool: [] }],
+    ['a write to a pool without a report', { ScheduledPool: [], MachineDeployment: [orphan] }],
+    ['ten minutes at a gate', { NodeGate: [gatedSince(minutesAgo(10), progressing)] }],
+    ["20 minutes of a ScheduledPool's progress", { ScheduledPool: [pending] }],
+    [
+      "20 minutes of a ScheduledMachine's progress",
+      progressingMachine(pendingFor(20, 'TaintsNotObserved')),
+    ],
   ])('allows one minute after %s', (_, items) => {
     expect(view(items, withinAllowance).rows).toMatchObject([
       { verdict: { severity: 'Progressing', reason: 'StatusPending' } },
@@ -212,6 +278,19 @@ describe('viewFleet while the manager is behind', () => {
     expect(view(items, afterAllowance).rows).toMatchObject([
       { verdict: { severity: 'Unknown', reason: 'StatusOutOfDate', message } },
     ]);
+  });
+
+  it.each<[string, Items]>([
+    ['Problem, Gated', { NodeGate: [gatedSince(minutesAgo(60), problem('Gated'))] }],
+    ['Progressing, ClusterDeleting', progressingMachine(pendingFor(60, 'ClusterDeleting'))],
+    [
+      'Progressing, Starting',
+      progressingMachine(pendingFor(60, 'Starting'), {
+        missingNodes: { count: 1, deadline: morning },
+      }),
+    ],
+  ])('trusts the verdict %s after an hour', (expected, items) => {
+    expect(summaries(items)).toEqual([`Asleep, ${expected}`]);
   });
 
   it('keeps a problem during that minute, and drops the counts after it', () => {
@@ -259,10 +338,61 @@ describe('viewFleet with an earlier manager', () => {
       { ...starting, outcome: { missingNodes: { ...missing, overdue: true } } },
     ],
     ['Asleep, Problem, ReplicasPinned', { ready: 'False', reason: 'ReplicasPinned' }],
+    ['Awake, Problem, AboveScheduledSize', { readyNodes: 3, reason: 'AboveScheduledSize' }],
+    [
+      'Stopping, Progressing, ScalingDown',
+      { readyNodes: 2, reason: 'ScalingDown', outcome: { unwantedHosts: missing } },
+    ],
+    ['Asleep, Progressing, ScalingPending', { ready: 'Unknown', reason: 'ScalingPending' }],
     ['Asleep, Warning, ScalingBlocked', { ready: 'False', reason: 'ScalingBlocked' }],
     ['Asleep, Unknown, ClusterUnreachable', { ready: 'Unknown', reason: 'ClusterUnreachable' }],
   ])('shows a pool as %s', (expected, report) => {
     expect(summaries(rolledBack(report))).toEqual([expected]);
+  });
+
+  it.each([
+    ['ExceptionsRunningOut', 'Warning'],
+    ['ExceptionsExpired', 'Problem'],
+  ])('shows a pool with %s as %s', (reason, severity) => {
+    const conditions = [
+      condition('Ready', 'True', 'AtDesiredSize'),
+      condition('ExceptionsCurrent', 'False', reason),
+    ];
+    expect(summaries(rolledBack({}, { conditions }))).toEqual([`Asleep, ${severity}, ${reason}`]);
+  });
+
+  it('shows the fault of a pool as a Problem if it stalls the ScheduledPool', () => {
+    const fault = condition('ReplicasScheduled', 'False', 'ReplicasPinned');
+    const MachineDeployment = [object('dev', { clusterName: 'dev' }, {}, fault)];
+    expect(summaries({ ...rolledBack({}), MachineDeployment })).toEqual([
+      'Asleep, Problem, ReplicasPinned',
+    ]);
+  });
+
+  const running = condition('Ready', 'True', 'Running');
+  const cordoned = condition('NodeCordoned', 'True', 'NodeCordoned');
+  const conflict = condition('TaintOwnershipConflict', 'True', 'TaintOwnershipConflict');
+
+  it.each<[string, Outcome, Condition[]]>([
+    ['Awake, OK', {}, [running]],
+    ['Starting, Progressing', { missingNodes: missing }, [condition('Ready', 'True', 'Starting')]],
+    ['Awake, Warning', {}, [running, cordoned]],
+    ['Awake, Problem', {}, [running, cordoned, conflict, { ...conflict, type: 'Stalled' }]],
+  ])('shows a ScheduledMachine as %s', (expected, outcome, conditions) => {
+    const status = { outcome: { wantedNodes: 1, ...outcome } };
+    const ScheduledMachine = [object('gpu', { clusterName: 'dev' }, status, ...conditions)];
+    expect(summaries({ ScheduledMachine, MachineDeployment: [] })).toEqual([
+      expect.stringContaining(expected),
+    ]);
+  });
+
+  it.each([
+    [9, 'Progressing'],
+    [12, 'Problem'],
+  ])('shows a Node that has been gated for %i minutes as %s', (minutes, severity) => {
+    const earlier = gatedSince(minutesAgo(minutes), problem('Obsolete'));
+    delete earlier.status?.verdict;
+    expect(summaries({ NodeGate: [earlier] })).toEqual([`Asleep, ${severity}, Gated`]);
   });
 
   it('ignores the verdict on an earlier generation of a pool', () => {

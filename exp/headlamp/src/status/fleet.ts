@@ -26,6 +26,7 @@ export const fleetKinds = [
   ...capacityKinds,
   'Booking',
   'NodeGate',
+  'AetherAddon',
   'AetherInstallation',
 ] as const;
 export type FleetLists = Lists<(typeof fleetKinds)[number]>;
@@ -57,7 +58,7 @@ export interface ClusterRow extends Members, Total {
 export interface Fleet {
   /** Rows that need attention come first. */
   rows: ClusterRow[];
-  /** Verdicts on ScheduledPools and NodeGates that belong to no row. */
+  /** Verdicts on ScheduledPools, NodeGates and AetherAddons that belong to no row. */
   unassigned: Verdict[];
   /** Explains what the page cannot show, and why. */
   limitations: string[];
@@ -70,9 +71,14 @@ export function viewFleet({ items, failures }: FleetLists, now: number): Fleet {
     schedule => !schedule.spec.clusterName && !schedule.status?.poolStatuses
   );
   const gates = items.NodeGate.filter(gate => !gate.status?.clusterStatuses);
+  // Without a verdict, an addon that waits for a sleeping Cluster would look like a fault.
+  const addons = items.AetherAddon.filter(
+    addon => publishedVerdict(addon) || conditionOf(addon, 'Stalled')?.status === 'True'
+  );
   const unassigned = [
     ...[...withoutCluster, ...overfull].map(each => viewWhole('ScheduledPool', each, { now })),
     ...gates.map(gate => viewWhole('NodeGate', gate, { now })),
+    ...addons.map(addon => viewWhole('AetherAddon', addon, { now })),
   ];
   return {
     rows: sortBy(rows, row => -urgencyOf(row), 'key'),
@@ -184,9 +190,10 @@ function viewWhole(
 }
 
 function summarize(members: Members, failures: ListFailure[]): ClusterRow {
-  const unreadable = failures
+  const unreadable: Kind[] = failures
     .filter(({ namespace }) => !namespace || namespace === members.namespace)
-    .map(failure => failure.kind);
+    .map(failure => failure.kind)
+    .filter(kind => kind !== 'AetherAddon'); // No row depends on them.
   const capacity = [...members.pools, ...members.machines];
   const outage = checkOutage(members.cluster);
   const verdict = worst([

@@ -1,8 +1,19 @@
 import { sumBy } from 'lodash';
 import type { AetherInstallation, GateReport, NodeGate, Verdict } from '../api/types';
-import { type Context, isFrozen, outOfDate, publishedVerdict, readStatus } from './current';
+import {
+  type Context,
+  dueAfter,
+  isFrozen,
+  isPaused,
+  outOfDate,
+  publishedVerdict,
+  readStatus,
+} from './current';
 import { fromConditions, fromFaults, fromReady } from './fallback';
 import { conditionOf, healthy, worst } from './verdict';
+
+/** The manager reports a problem if a Node is gated for this long. */
+const gatedLimitMs = 10 * 60_000;
 
 /** The state of a NodeGate in one Cluster. */
 export interface GateView {
@@ -46,8 +57,13 @@ export function viewGate(
     const message = 'The manager does not update the status of each Cluster. Upgrade the provider.';
     return { ...view, verdict: outOfDate(message).verdict };
   }
-  const reported = published ? report?.verdict ?? published : fallBack(gate, report, problems[0]);
-  const { verdict, isCurrent } = readStatus(gate, reported, context);
+  const overdue = dueAfter(report?.since, gatedLimitMs, context.now);
+  const reported = published
+    ? report?.verdict ?? published
+    : fallBack(gate, report, overdue.length > 0, problems[0]);
+  const admitsDelay = reported.severity === 'Unknown' || reported.severity === 'Problem';
+  const owed = admitsDelay || isPaused(context.cluster) ? [] : overdue;
+  const { verdict, isCurrent } = readStatus(gate, reported, context, owed);
   if (!report || !isCurrent || isFrozen(gate)) {
     return { ...view, verdict };
   }
@@ -57,13 +73,24 @@ export function viewGate(
   return { ...view, verdict, gatedNodes: isCounted ? report.gatedNodes ?? 0 : undefined };
 }
 
-function fallBack(gate: NodeGate, report: GateReport | undefined, message?: string): Verdict {
+function fallBack(
+  gate: NodeGate,
+  report: GateReport | undefined,
+  isOverdue: boolean,
+  message?: string
+): Verdict {
   if (!report) {
     return fromConditions(gate);
   }
   const { reason } = report;
-  const own = reason ? fromReady(gate, { status: 'False', reason, message }) : healthy;
-  return worst([own, fromFaults(gate)]);
+  const isGated = reason === 'Gated';
+  const own = reason && !isGated ? fromReady(gate, { status: 'False', reason, message }) : healthy;
+  const wait: Verdict = {
+    severity: isOverdue ? 'Problem' : 'Progressing',
+    reason: 'Gated',
+    message,
+  };
+  return worst([own, isGated || isOverdue ? wait : undefined, fromFaults(gate)]);
 }
 
 export function viewAether(installation: AetherInstallation, context: Context): AetherView {

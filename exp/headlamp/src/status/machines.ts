@@ -1,6 +1,13 @@
 import type { ScheduledMachine } from '../api/types';
 import { type Capacity, stateOf } from './capacity';
-import { announcedChanges, type Context, isFrozen, publishedVerdict, readStatus } from './current';
+import {
+  announcedChanges,
+  type Context,
+  isFrozen,
+  overdueProgress,
+  publishedVerdict,
+  readStatus,
+} from './current';
 import { fromConditions } from './fallback';
 import { conditionOf } from './verdict';
 
@@ -15,7 +22,10 @@ export function viewMachine(machine: ScheduledMachine, context: Context): Machin
     machine,
     published ?? fromConditions(machine, outcome),
     context,
-    announcedChanges({ nextChange, outcome }, context.now)
+    [
+      ...announcedChanges({ nextChange, outcome }, context.now),
+      ...overdueProgress(machine, context.now),
+    ]
   );
   const view: MachineView = {
     kind: 'ScheduledMachine',

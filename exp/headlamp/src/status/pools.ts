@@ -11,6 +11,7 @@ import {
   awaitUpdate,
   type Context,
   isFrozen,
+  lastWrite,
   publishedVerdict,
   readStatus,
 } from './current';
@@ -25,7 +26,7 @@ export interface PoolView extends Capacity {
   /** The reports of enabled ScheduledPools come first. */
   reports: Report[];
   /** The value of the ClusterClass variable named schedule, if it applies to the pool. */
-  variable?: { replicas?: { inside?: number } };
+  variable?: { enabled?: boolean; replicas?: { inside?: number } };
 }
 
 /** What the ScheduledPools of a namespace report about one pool. */
@@ -109,8 +110,14 @@ function estimate(pool: Pool): Verdict {
 function withoutReport(pool: Pool, overfull: ScheduledPool[], context: Context): Measurement {
   const hours = conditionOf(pool, 'ReplicasScheduled');
   const own = estimate(pool);
+  if (overfull.length === 0 && hours?.reason === 'Settling') {
+    // The pool keeps the size of a deleted ScheduledPool for the settling time.
+    const { reason, message } = hours;
+    return fromReplicas(pool, worst([{ severity: 'Progressing', reason, message }, own]));
+  }
   if (overfull.length === 0) {
-    const since = Date.parse(hours?.lastTransitionTime ?? '') || 0;
+    // The condition's lastTransitionTime is of no use, because a new reason does not change it.
+    const since = lastWrite(pool);
     const due = { since, message: 'No ScheduledPool reports the state of this scheduled pool.' };
     const { verdict } = awaitUpdate(own, due, context.now);
     return { state: 'Unknown', verdict };

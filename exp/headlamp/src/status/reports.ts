@@ -5,6 +5,7 @@ import {
   type Context,
   lastWrite,
   outOfDate,
+  overdueProgress,
   publishedVerdict,
   type Reading,
   readStatus,
@@ -62,7 +63,10 @@ export function readReport(report: Report, pool: Pool, context: Context): Readin
   if (report.isAbandoned) {
     return outOfDate('The manager does not update the status of each pool. Upgrade the provider.');
   }
-  const owed = announcedChanges(report, context.now);
+  const owed = [
+    ...announcedChanges(report, context.now),
+    ...overdueProgress(report.schedule, context.now),
+  ];
   const counted = pool.status?.readyReplicas;
   if (counted !== undefined && report.readyNodes > counted) {
     owed.push({
@@ -80,7 +84,8 @@ function verdictOf(report: Report, pool: Pool): Verdict {
   }
   return worst([
     fromReady(schedule, { ...report, status: report.ready }, report.outcome),
-    fromFaults(schedule, report.nodesWithoutMachine ? ['Paused', 'NodeLeftBehind'] : ['Paused']),
-    fromFaults(pool, ['ReplicasScheduled', 'ScheduleAtRisk']),
+    fromFaults(schedule, ['Paused', 'ExceptionsCurrent']),
+    report.nodesWithoutMachine ? fromFaults(schedule, ['NodeLeftBehind']) : undefined,
+    fromFaults(pool, ['ReplicasScheduled', 'ScheduleAtRisk'], schedule),
   ]);
 }

@@ -12,6 +12,11 @@ export function parseSize(text: string): Size {
   return { min, max };
 }
 
+/** Returns false if only the message about the hours has the next change, as with the ClusterClass variable. */
+export function hasPlan({ size, nextSizeTime }: Capacity): boolean {
+  return size !== undefined || nextSizeTime !== undefined;
+}
+
 export interface Change {
   time: string;
   /** Absent unless the manager publishes the size of each pool and ScheduledMachine. */

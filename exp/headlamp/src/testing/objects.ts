@@ -126,6 +126,7 @@ export function fleet(
     ScheduledMachine: [],
     Booking: [],
     NodeGate: [],
+    AetherAddon: [],
     AetherInstallation: [],
   };
 }
