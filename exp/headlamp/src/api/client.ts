@@ -39,8 +39,10 @@ export function send<T>(
 
 export function messageOf(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error);
-  // The names of an admission policy and its binding would bury the remedy.
-  return message.replace(/^.*? denied request: /, '');
+  // The names of an admission policy, its binding and the rejected object would bury the remedy.
+  return message
+    .replace(/^.*? denied request: /, '')
+    .replace(/^.*? is invalid: (\S+: )Invalid value: /, '$1');
 }
 
 /** Returns the HTTP status of a failed request. */
