@@ -157,6 +157,10 @@ func (s *server) List(_ context.Context, list client.ObjectList, _ ...client.Lis
 		if node := get[corev1.Node](s); node != nil {
 			list.Items = []corev1.Node{*node}
 		}
+	case *clusterv1.MachineList:
+		if machine := get[clusterv1.Machine](s); machine != nil {
+			list.Items = []clusterv1.Machine{*machine}
+		}
 	case *metav1.PartialObjectMetadataList:
 		if pod := get[corev1.Pod](s); pod != nil {
 			list.Items = []metav1.PartialObjectMetadata{{ObjectMeta: pod.ObjectMeta}}
