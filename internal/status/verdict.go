@@ -84,6 +84,9 @@ func summarizePools(sp *v1alpha1.ScheduledPool, fromConditions health.Finding) h
 	if worst.Reason == "" || isSame {
 		return fromConditions
 	}
+	if conditions.IsFalse(sp, "PoolsReported") { // The entries cannot cover the pools that have none.
+		worst.Raise(fromConditions)
+	}
 	if conditions.IsTrue(sp, v1alpha1.PausedCondition) {
 		worst.Raise(health.OfPause(conditions.GetMessage(sp, v1alpha1.PausedCondition), false))
 	}

@@ -63,6 +63,7 @@ func TestStatusWarnsAboutANodeWhoseHostStoppedBeforeItHadAProviderID(t *testing.
 	f.g.Expect(conditions.GetReason(f.sp, v1alpha1.NodeLeftBehindCondition)).To(Equal(v1alpha1.NodeWithoutProviderIDReason))
 	f.g.Expect(conditions.GetMessage(f.sp, v1alpha1.NodeLeftBehindCondition)).To(ContainSubstring("no provider ID: office-abcde-fghij. "))
 	f.g.Expect(conditions.Has(f.sp, v1alpha1.StalledCondition)).To(BeFalse())
+	f.g.Expect(f.verdict()).To(Equal("Warning/NodeWithoutProviderID"))
 
 	f.nodes = nil
 	f.update()

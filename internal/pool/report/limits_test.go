@@ -26,6 +26,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 func TestStatusWarnsWhileItCannotNameAllPools(t *testing.T) {
@@ -44,6 +45,8 @@ func TestStatusWarnsWhileItCannotNameAllPools(t *testing.T) {
 	}
 
 	f.g.Expect(update(2101)).To(ConsistOf("Warning TooManyPools"))
+	status.Publish(f.sp, f.now)
+	f.g.Expect(f.sp.Status.Verdict.Reason).To(Equal(pool.TooManyPoolsReason))
 	finding := health.Judge(f.sp.Status.Conditions, f.sp.Status.Outcome, f.now)
 	f.g.Expect(finding.Health).To(Equal(health.Warning))
 	f.g.Expect(finding.Message).To(MatchRegexp("matches 2101 pools, but its status can name only 2100.*several ScheduledPools"))

@@ -79,6 +79,10 @@ func (p observedPool) judge(report v1alpha1.PoolStatus, from scheduleFacts) heal
 	if report.NodesWithoutMachine > 0 {
 		f.Raise(health.Of(v1alpha1.NodeWithoutMachineReason, p.describeNodesWithoutMachine(report.NodesWithoutMachine)))
 	}
+	stopped := leftbehind.DescribeStopped(p.ClusterName(), p.leftBehind)
+	if stopped != "" {
+		f.Raise(health.Of(v1alpha1.NodeWithoutProviderIDReason, stopped))
+	}
 	excess := p.decision.DescribeExcess(p.GetNamespace())
 	if excess != "" {
 		f.Raise(health.Of(v1alpha1.PoolAboveSizeReason, excess))
