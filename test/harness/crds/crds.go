@@ -145,7 +145,9 @@ func retryConnectionErrors(ctx context.Context, call func() error) error {
 	var last error
 	err := wait.PollUntilContextTimeout(ctx, pollInterval, timeout, true, func(context.Context) (bool, error) {
 		last = call()
-		return !utilnet.IsConnectionRefused(last) && !utilnet.IsConnectionReset(last) && !utilnet.IsProbableEOF(last), nil
+		isDown := utilnet.IsConnectionRefused(last) || utilnet.IsConnectionReset(last) || utilnet.IsProbableEOF(last)
+		isStarting := utilnet.IsTimeout(last) // A starting server accepts connections before it answers the TLS handshake.
+		return !isDown && !isStarting, nil
 	})
 	if last != nil {
 		return last
