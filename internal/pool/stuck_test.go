@@ -92,7 +92,6 @@ func TestExplainReportsASlowDeletionThatBlocksAScaleUp(t *testing.T) {
 	}
 }
 
-//nolint:staticcheck // The field is deprecated, but v1beta1 providers still use it.
 func TestExplainKeepsTheStartErrorOfABlockedPool(t *testing.T) {
 	g, failed := NewWithT(t), clusterv1.Machine{}
 	failed.Status.Deprecated = &clusterv1.MachineDeprecatedStatus{V1Beta1: &clusterv1.MachineV1Beta1DeprecatedStatus{FailureMessage: new("no capacity")}}

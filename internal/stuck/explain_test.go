@@ -157,7 +157,6 @@ func TestExplainNamesAMissingPermissionAfterOneRequest(t *testing.T) {
 	g.Expect(p.Explain(t.Context(), p.machine("a")).Sentences()).To(ConsistOf("AWSMachine a reports no capacity"))
 }
 
-//nolint:staticcheck // The field is deprecated, but v1beta1 providers still use it.
 func TestExplainKeepsTheTerminalFailureOfTheMachine(t *testing.T) {
 	p := newProvider(noCapacity)
 	m := p.machine("a")

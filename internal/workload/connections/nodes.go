@@ -88,12 +88,11 @@ func (n *Nodes) problem() error {
 	return nil
 }
 
-func (n *Nodes) setProblem(problem error) (previous error) {
+func (n *Nodes) setProblem(problem error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	previous = n.problem()
-	if previous == nil && problem == nil {
-		return nil
+	if n.problem() == nil && problem == nil {
+		return
 	}
 	n.failure.Store(&problem)
 	for _, s := range n.subscribers {
@@ -101,7 +100,6 @@ func (n *Nodes) setProblem(problem error) (previous error) {
 			s.OnProblem(problem)
 		}
 	}
-	return previous
 }
 
 func (n *Nodes) get(name string) *corev1.Node {

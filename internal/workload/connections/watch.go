@@ -107,7 +107,8 @@ func (w *nodeWatch) run(ctx context.Context) error {
 // respond records a response of the API server. problem is nil if the cache is current.
 func (w *nodeWatch) respond(problem error) {
 	w.lastResponse = time.Now()
-	previous := w.nodes.setProblem(problem)
+	previous := w.nodes.problem()
+	w.nodes.setProblem(problem)
 	wasReadable := previous == nil
 	isReadable := problem == nil
 	w.onResponse(wasReadable != isReadable || apierrors.IsForbidden(previous) != apierrors.IsForbidden(problem))
