@@ -18,7 +18,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -39,7 +38,7 @@ import (
 const (
 	poolsPerCluster    = 3
 	clustersPerBooking = 20
-	// fleetName is the name of the templates, the SharedSchedule and the ScheduledPool.
+	// fleetName is the name of the SharedSchedule and the ScheduledPool.
 	fleetName = "fleet"
 )
 
@@ -114,8 +113,7 @@ func (f *fleet) start(ctx context.Context) (err error) {
 }
 
 func (f *fleet) createClusters(ctx context.Context) error {
-	host := infrav1.HostMachineSpec{Simulated: infrav1.SimulatedMachine{HeartbeatInterval: &metav1.Duration{Duration: 24 * time.Hour}}}
-	if err := errors.Join(f.env.AddMachineTemplates(ctx, fleetName, host), f.workloads.createNamespace(ctx, corev1.NamespaceNodeLease)); err != nil {
+	if err := f.workloads.createNamespace(ctx, corev1.NamespaceNodeLease); err != nil {
 		return err
 	}
 	clusters, err := f.workloads.register(ctx, f.env)
@@ -143,14 +141,19 @@ func (f *fleet) createClusters(ctx context.Context) error {
 }
 
 // createPools creates the pools of one Cluster. The empty ones have autoscaler bounds, which hibernation lowers.
+// Each Cluster has its own templates. Cluster API makes a Cluster an owner of them, and those writes would conflict.
 func (f *fleet) createPools(ctx context.Context, cluster string) error {
+	host := infrav1.HostMachineSpec{Simulated: infrav1.SimulatedMachine{HeartbeatInterval: &metav1.Duration{Duration: 24 * time.Hour}}}
+	if err := f.env.AddMachineTemplates(ctx, cluster, host); err != nil {
+		return err
+	}
 	for i := range poolsPerCluster {
 		name := fmt.Sprintf("%s-pool-%d", cluster, i)
-		md := emptyPool(cluster, name, fleetName)
+		md := emptyPool(cluster, name, cluster)
 		md.Annotations[clusterv1.AutoscalerMinSizeAnnotation] = "0"
 		md.Annotations[clusterv1.AutoscalerMaxSizeAnnotation] = "10"
 		if f.withMachines && i == 0 {
-			md = environment.MachineDeployment(cluster, name, fleetName, 1)
+			md = environment.MachineDeployment(cluster, name, cluster, 1)
 		}
 		if err := f.env.Client.Create(ctx, md); err != nil {
 			return err
