@@ -189,11 +189,12 @@ func (e *examiner) verdict(who Subject) *Verdict {
 func (e *examiner) judge(who Subject, o status.Object, observedGeneration int64, nextChange time.Time, measured *v1alpha1.Outcome) *Verdict {
 	v := e.verdict(who)
 	v.Finding, v.Published = health.Read(o, e.Now)
-	if v.Published && conditions.IsTrue(o, v1alpha1.PausedCondition) { // The verdict is updated, but the times are not.
+	switch {
+	case !v.Published:
+	case conditions.IsTrue(o, v1alpha1.PausedCondition): // The verdict is updated, but the times are not.
 		nextChange = time.Time{}
 		measured = nil
-	}
-	if v.Published && !conditions.IsTrue(o, v1alpha1.PausedCondition) {
+	default:
 		nextChange = requeue.Earliest(nextChange, e.endOfProgress(o, v.Finding))
 	}
 	owed := e.findLag(o, observedGeneration, nextChange, measured)
