@@ -199,7 +199,7 @@ func (r *Run) workloadConfig(ctx context.Context) (*rest.Config, error) {
 		// The parser's error can quote the Secret.
 		return nil, fmt.Errorf("the Secret %s holds no valid kubeconfig", secret.GetName())
 	}
-	// Whoever can write the Secret must not be able to run commands or read files on this computer.
+	// Reject exec plugins and credential files. They would let the author of the Secret run commands or read files on this host.
 	for _, user := range file.AuthInfos {
 		files := user.TokenFile + user.ClientKey + user.ClientCertificate
 		if user.Exec != nil || files != "" {
