@@ -71,7 +71,7 @@ var _ = BeforeSuite(func() {
 })
 
 func grantDocumentedRole() {
-	role := documented(&rbacv1.Role{}, "docs/how-to/git-to-production.md", "booking-role.yaml")
+	role := documented(&rbacv1.Role{}, "examples/roles/booking.yaml", "booking.yaml")
 	create(role, &rbacv1.RoleBinding{
 		ObjectMeta: role.ObjectMeta,
 		RoleRef:    rbacv1.RoleRef{Kind: "Role", Name: role.Name},

@@ -60,11 +60,27 @@ var _ = It("The API server accepts all examples and documented manifests, except
 	Expect(tried).To(BeNumerically(">", 5))
 })
 
-var _ = It("The documented Role is enough for the README's ScheduledMachine, and for one from templates", func(ctx context.Context) {
-	security, err := doctest.Read("docs/security.md")
+// documentedRole reads a Role from examples/roles.
+func documentedRole(file string) *rbacv1.Role {
+	GinkgoHelper()
+	example, err := doctest.Read("examples/roles/" + file)
 	Expect(err).NotTo(HaveOccurred())
 	role := &rbacv1.Role{}
-	Expect(yaml.UnmarshalStrict([]byte(security.Manifests["scheduler-role.yaml"]), role)).To(Succeed())
+	Expect(yaml.UnmarshalStrict([]byte(example.Manifests[file]), role)).To(Succeed())
+	return role
+}
+
+var _ = It("The documented Role for pools is enough to create a ScheduledPool", func(ctx context.Context) {
+	example, err := doctest.Read("examples/scheduledpool-ci.yaml")
+	Expect(err).NotTo(HaveOccurred())
+	schedule := parse(example.Manifests["scheduledpool-ci.yaml"])
+	schedule.SetNamespace("default")
+	team := user(ctx, "pool-team", documentedRole("scheduledpools.yaml").Rules...)
+	Expect(try(ctx, team, schedule)).To(Succeed())
+})
+
+var _ = It("The documented Role is enough for the README's ScheduledMachine, and for one from templates", func(ctx context.Context) {
+	role := documentedRole("scheduledmachines.yaml")
 	readme, err := doctest.Read("README.md")
 	Expect(err).NotTo(HaveOccurred())
 	team := user(ctx, "team", role.Rules...)
@@ -85,7 +101,7 @@ var _ = It("The documented Role is enough for the README's ScheduledMachine, and
 	} {
 		review := &authorizationv1.SelfSubjectAccessReview{}
 		review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{
-			Namespace: role.Namespace, Verb: row.verb, Group: row.group, Resource: row.resource, Name: row.name,
+			Namespace: "default", Verb: row.verb, Group: row.group, Resource: row.resource, Name: row.name,
 		}
 		Expect(team.Create(ctx, review)).To(Succeed())
 		Expect(review.Status.Allowed).To(Equal(row.allowed), "%v", row)

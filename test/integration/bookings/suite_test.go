@@ -68,7 +68,7 @@ var _ = BeforeSuite(func() {
 	admin = terminal.LogIn(ctx, env.Management, directory, "administrator", "system:masters")
 	anna = terminal.LogIn(ctx, env.Management, directory, "anna", "team-1")
 	ben = terminal.LogIn(ctx, env.Management, directory, "ben", "team-1")
-	role := documentedManifest("docs/how-to/git-to-production.md", "booking-role.yaml")
+	role := documentedManifest("examples/roles/booking.yaml", "booking.yaml")
 	Expect(os.WriteFile(filepath.Join(directory, "role.yaml"), role, 0o600)).To(Succeed())
 	admin.Runs("kubectl apply -f role.yaml")
 	Eventually(anna.Tries).WithArguments("kubectl auth can-i create bookings").Should(Equal("yes\n"))

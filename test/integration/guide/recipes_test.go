@@ -38,8 +38,7 @@ var _ = It("The recipes start and stop the demo's pool, with the documented Role
 	admin.Follows(recipes, "Before you begin")
 	DeferCleanup(func() { admin.Runs("kubectl delete sp/workers md/workers") })
 
-	saveManifests("docs/security.md")
-	admin.Runs("kubectl apply -f overrides-role.yaml")
+	admin.Runs("kubectl apply -f examples/roles/overrides.yaml")
 	admin.Runs("kubectl create rolebinding operators --role=schedule-overrides --group=operators")
 	operator := terminal.LogIn(ctx, env.Management, directory, "operator", "operators")
 	Eventually(operator.Tries).WithArguments("kubectl auth can-i create scheduleoverrides").Should(Equal("yes\n"))

@@ -36,13 +36,13 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
 
-// logInWithOverrideRole returns the kubeconfig of a user who has only the Role in docs/security.md.
+// logInWithOverrideRole returns the kubeconfig of a user who has only the Role in examples/roles/overrides.yaml.
 func logInWithOverrideRole(user string) string {
 	GinkgoHelper()
-	security, err := doctest.Read("docs/security.md")
+	example, err := doctest.Read("examples/roles/overrides.yaml")
 	Expect(err).NotTo(HaveOccurred())
 	role := &rbacv1.Role{}
-	Expect(yaml.UnmarshalStrict([]byte(security.Manifests["overrides-role.yaml"]), role)).To(Succeed())
+	Expect(yaml.UnmarshalStrict([]byte(example.Manifests["overrides.yaml"]), role)).To(Succeed())
 	role.Namespace, role.Name = environment.Namespace, user
 	expectations.Create(ctx, env.Client, role)
 	expectations.Create(ctx, env.Client, &rbacv1.RoleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: role.Namespace, Name: role.Name},

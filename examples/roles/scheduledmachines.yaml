@@ -1,0 +1,19 @@
+# Lets a team manage the ScheduledMachines of one namespace. Replace the kubeadm and Docker kinds with those of your
+# providers. See docs/security.md.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: scheduledmachines
+rules:
+- {apiGroups: [5spot.finos.org], resources: [scheduledmachines], verbs: [get, list, watch, create, update, patch, delete]}
+- {apiGroups: [cluster.x-k8s.io], resources: [machines], verbs: [get, list, watch, create]}
+# To replace a running Machine. List the team's ScheduledMachines: without names, this also covers control plane Machines.
+- {apiGroups: [cluster.x-k8s.io], resources: [machines], resourceNames: [batch-worker], verbs: [delete]}
+# For kubectl describe, and for kubectl 5spot preview, explain and nodes.
+- {apiGroups: [""], resources: [events], verbs: [list, watch]}
+- {apiGroups: [cluster.x-k8s.io], resources: [clusters, machinedeployments, machinepools, machinesets], verbs: [get, list]}
+- {apiGroups: [5spot.finos.org], resources: [sharedschedules, scheduleoverrides, scheduledpools, bookings, nodegates], verbs: [get, list]}
+- {apiGroups: [bootstrap.cluster.x-k8s.io], resources: [kubeadmconfigs], verbs: [create]}
+- {apiGroups: [bootstrap.cluster.x-k8s.io], resources: [kubeadmconfigtemplates], verbs: [get]}
+- {apiGroups: [infrastructure.cluster.x-k8s.io], resources: [devmachines], verbs: [create]}
+- {apiGroups: [infrastructure.cluster.x-k8s.io], resources: [devmachinetemplates], verbs: [get]}
