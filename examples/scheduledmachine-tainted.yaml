@@ -1,4 +1,4 @@
-# A GPU Machine that is reserved for workloads that tolerate its taints. See docs/how-to/gpu-pools.md.
+# A GPU Machine that is reserved for workloads that tolerate its taints. See docs/api/scheduledmachine.md.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledMachine
 metadata:

@@ -27,12 +27,14 @@ type Outcome struct {
 	// +kubebuilder:validation:Minimum=0
 	WantedNodes int32 `json:"wantedNodes,omitempty"`
 
-	// missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable.
+	// missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
+	// minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
+	// before the window closes.
 	// +optional
 	MissingNodes *Deviation `json:"missingNodes,omitempty"`
 
 	// unwantedHosts is set while hosts that should be deleted still exist. A host in its grace period does not
-	// count.
+	// count. Its deadline is 20 minutes after the drain and volume detach timeouts.
 	// +optional
 	UnwantedHosts *Deviation `json:"unwantedHosts,omitempty"`
 
