@@ -1,4 +1,4 @@
-# Keeps Pods off the Node "first" while its condition AgentReady is not True. See docs/quick-start.md.
+# Keeps Pods off the Node "first" while its condition AgentReady is not True. See docs/how-to/gate-nodes.md.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: NodeGate
 metadata:

@@ -1,6 +1,7 @@
 # Keeps Pods off a Node until Calico is ready on it. See docs/how-to/gate-nodes.md.
 # If the Tigera operator installed Calico, the namespace is calico-system. If you run Typha, it must tolerate
 # the taint.
+# Compared with the manifests of commit 0291087, but not run.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: NodeGate
 metadata:

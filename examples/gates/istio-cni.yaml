@@ -1,6 +1,7 @@
 # Keeps Pods off a Node until Istio's CNI agent is ready on it. See docs/how-to/gate-nodes.md.
 # Use the namespace of your istio-cni release. Do not use Istio's own key: istiod can remove that taint based
 # on a Ready status from before the reboot.
+# Compared with the manifests of commit 00ace66, but not run.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: NodeGate
 metadata:

@@ -1,6 +1,8 @@
 # Keeps Pods off a Node until Linkerd's CNI plugin is ready on it. See docs/how-to/gate-nodes.md.
 # The Pod has no readiness probe, so it is Ready as soon as it starts. minReadySeconds covers the time until
 # it works.
+# Compared with the manifests of the Helm chart for plugin v1.6.2, but not run.
+# minReadySeconds is an estimate. Increase it for slow hosts.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: NodeGate
 metadata:

@@ -5,6 +5,7 @@
 # toleration for this key to these Helm values, and keep their default entries:
 #   GPU operator: daemonsets.tolerations, which covers the driver, and node-feature-discovery.worker.tolerations
 #   node-problem-detector: tolerations
+# Neither run nor compared with upstream manifests, so timeout is an estimate.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: NodeGate
 metadata:

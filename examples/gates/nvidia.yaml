@@ -5,6 +5,8 @@
 #   Device plugin chart: tolerations and nfd.worker.tolerations
 # With a chart, adjust the DaemonSet's namespace and name. Pods that request a GPU wait for the plugin even without
 # a gate. The Pod has no readiness probe, so minReadySeconds covers the time until it works.
+# Compared with the manifests of v0.19.2, and commit a22dbf6 of the GPU operator, but not run.
+# minReadySeconds and timeout are estimates. Increase them for slow hosts.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: NodeGate
 metadata:

@@ -1,6 +1,7 @@
 # Keeps Pods off a Node until the SPIRE agent and its CSI driver are ready on it. See docs/how-to/gate-nodes.md.
 # The names and namespace depend on your Helm release. Add a toleration for this key to the Helm values
 # spire-agent.tolerations, spiffe-csi-driver.tolerations and spire-server.tolerations.
+# Compared with the manifests of commit 8a28a1b of the Helm chart, but not run.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: NodeGate
 metadata:
