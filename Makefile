@@ -325,8 +325,8 @@ ci: ## Run all checks that a change must pass (needs root)
 	@.ci/run
 
 .PHONY: docs
-docs: ## Build the documentation website in bin/docs and check its links
-	@$(GO) run ./hack/docs
+docs: ## Build the documentation website and check its links (needs micromamba, or mdbook and lychee)
+	@hack/scripts/build-docs.sh
 
 # Some npm packages contain Go files. The go command ignores directories that start with an underscore.
 PICTURES_DIR := $(BIN)/_pictures
