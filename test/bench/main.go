@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command bench runs the benchmarks and prints the table of docs/benchmarks.md. Run it with `make bench`.
+// Command bench runs the benchmarks and prints the figures for docs/benchmarks.md. Run it with `make bench`.
 package main
 
 import (
@@ -105,7 +105,7 @@ func main() {
 		flags.IntVar(&b.size, b.name, b.size, b.description+": number of "+b.unit)
 	}
 	flags.Usage = func() {
-		fmt.Printf(`make bench runs the benchmarks of docs/benchmarks.md and prints their table. Benchmarks with real nodes need root.
+		fmt.Printf(`make bench runs the benchmarks of docs/benchmarks.md and prints their results. Benchmarks with real nodes need root.
 
 Usage: make bench [ARGS='NAME… --NAME=SIZE…']
 
