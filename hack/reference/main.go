@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command reference generates documentation from the code: the references of conditions, flags and RBAC rules,
-// and the table of taint ownership rules.
+// Command reference generates documentation from the code: the references of conditions, flags, RBAC rules
+// and taint ownership.
 package main
 
 import (
@@ -33,7 +33,7 @@ func main() {
 		{"conditions.md", conditionsPage},
 		{"flags.md", flagsPage},
 		{"rbac.md", rbacPage},
-		{"../api/node-taints.md", nodeTaintsPage},
+		{"taint-ownership.md", taintOwnershipPage},
 	} {
 		text, err := page.render()
 		if err == nil {

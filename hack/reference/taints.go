@@ -18,32 +18,32 @@ package main
 
 import (
 	"cmp"
-	"fmt"
-	"os"
 	"strings"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// nodeTaintsPage returns docs/api/node-taints.md with its table of ownership rules regenerated.
-func nodeTaintsPage() (string, error) {
-	const begin, end = "<!-- Generated from internal/taints by make generate. Do not edit. -->\n\n", "\n<!-- End of generated table. -->\n"
-	page, err := os.ReadFile("docs/api/node-taints.md")
-	if err != nil {
-		return "", err
-	}
-	before, rest, begun := strings.Cut(string(page), begin)
-	_, after, ended := strings.Cut(rest, end)
-	if !begun || !ended {
-		return "", fmt.Errorf("the markers of the generated table are missing; add %q before the table and %q after it", begin, end)
-	}
-	table := header("Rule", "Applies if", "Taint on the Node", "Ownership annotation", "Owner")
+// taintOwnershipIntro is the text above the table of rules.
+const taintOwnershipIntro = "# Taint ownership\n\n" +
+	"The manager applies the first matching rule below to each taint of a Node. [Node taints](../api/node-taints.md#resolve-a-conflict)\n" +
+	"explains how to resolve a conflict.\n\n" +
+	"A declared taint is one that you list in `nodeTaints`. The ownership annotation is the Node annotation `5spot.finos.org/applied-taints`,\n" +
+	"which lists the taints that the manager applied. If it is malformed, all taints count as set by others.\n\n" +
+	"Cluster API owns the taints that it propagates from a Machine's `spec.taints`, and lists them in the Node annotation\n" +
+	"`cluster.x-k8s.io/taints-from-machine`.\n\n" +
+	"In the Owner column, \"5-Spot\" means this provider, and \"admin\" means any other user or controller.\n\n"
+
+// taintOwnershipPage returns docs/reference/taint-ownership.md.
+func taintOwnershipPage() (string, error) {
+	var page strings.Builder
+	page.WriteString(taintOwnershipIntro)
+	page.WriteString(header("Rule", "Applies if", "Taint on the Node", "Ownership annotation", "Owner"))
 	for _, rule := range taints.Rules {
 		list := string(rule.List)
 		if rule.Conflict != "" {
 			list = "conflict"
 		}
-		table += row("`"+rule.Name+"`", rule.When, list, string(rule.Record), cmp.Or(string(rule.Owner), "depends on the key"))
+		page.WriteString(row("`"+rule.Name+"`", rule.When, list, string(rule.Record), cmp.Or(string(rule.Owner), "depends on the key")))
 	}
-	return before + begin + table + end + after, nil
+	return page.String(), nil
 }

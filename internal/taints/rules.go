@@ -55,7 +55,7 @@ type Facts struct {
 // annotation.
 type Change string
 
-// Actions of a [Rule]. The values appear in the generated table in docs/api/node-taints.md.
+// Actions of a [Rule]. The values appear in the generated table in docs/reference/taint-ownership.md.
 const (
 	Keep   Change = "unchanged"
 	Set    Change = "set as declared"
@@ -86,7 +86,7 @@ const (
 // Rule defines the owner of the taints that match it, and the action to take on them.
 type Rule struct {
 	// Name identifies the rule, and When describes in words which taints it matches. Both appear in the
-	// generated table in docs/api/node-taints.md.
+	// generated table in docs/reference/taint-ownership.md.
 	Name, When string
 	// List is the action on the Node's spec.taints, and Record is the action on the applied-taints annotation.
 	List, Record Change
