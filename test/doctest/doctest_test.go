@@ -93,9 +93,9 @@ func TestDocumentedObjectsOfProvidersAreAccepted(t *testing.T) {
 		}
 	}
 	tried := map[string]bool{}
-	forEachMatch(t, "(?s)```yaml\n(.*?)```", func(g Gomega, found []string, file string) {
+	validate := func(g Gomega, text, file string) {
 		type embedded struct{ BootstrapSpec, InfrastructureSpec *v1alpha1.EmbeddedObject }
-		for manifest := range strings.SplitSeq(found[1], "\n---\n") {
+		for manifest := range strings.SplitSeq(text, "\n---\n") {
 			var whole struct {
 				embedded
 				Spec embedded
@@ -116,8 +116,16 @@ func TestDocumentedObjectsOfProvidersAreAccepted(t *testing.T) {
 				tried[o.Kind] = true
 			}
 		}
-	})
-	g.Expect(tried).To(And(HaveKey("KubeadmConfig"), HaveKey("AWSMachine")))
+	}
+	forEachMatch(t, "(?s)```yaml\n(.*?)```", func(g Gomega, found []string, file string) { validate(g, found[1], file) })
+	examples, err := filepath.Glob("../../examples/providers/*.yaml")
+	g.Expect(err).NotTo(HaveOccurred())
+	for _, file := range examples {
+		text, err := os.ReadFile(file)
+		g.Expect(err).NotTo(HaveOccurred())
+		validate(g, string(text), file)
+	}
+	g.Expect(tried).To(And(HaveKey("KubeadmConfig"), HaveKey("AWSMachine"), HaveKey("DevMachine")))
 }
 
 func validationErrors(g Gomega, crd *apiextensionsv1.CustomResourceDefinition, apiVersion string, object map[string]any) field.ErrorList {

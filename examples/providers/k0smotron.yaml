@@ -1,0 +1,30 @@
+# An existing host that k0smotron joins to the Cluster over SSH. See docs/how-to/providers.md.
+# Replace the address and the uppercase placeholder. With k0smotron 1.x, use v1beta1 for both objects.
+apiVersion: 5spot.finos.org/v1alpha1
+kind: ScheduledMachine
+metadata:
+  name: my-cluster-office
+spec:
+  clusterName: my-cluster
+  schedule:
+    timezone: Europe/Berlin
+    windows:
+    - {days: [mon-fri], start: "08:00", end: "18:00"}
+  nodeTaints:
+  - {key: workload, value: batch, effect: NoSchedule}
+  holdUntilTainted: true
+  bootstrapSpec:
+    apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+    kind: K0sWorkerConfig
+    spec:
+      # holdUntilTainted needs the Node to register with this taint.
+      args: ["--taints=startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending:NoSchedule"]
+      # The Node is named after the Machine. To use the hostname instead, set useSystemHostname: true.
+  infrastructureSpec:
+    apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+    kind: RemoteMachine
+    spec:
+      # A RemoteMachineTemplate cannot have an address. It supports only pool and provisionJob.
+      address: 192.0.2.10
+      user: root
+      sshKeyRef: {name: MY-SSH-KEY}   # A Secret with the private key under the key "value".

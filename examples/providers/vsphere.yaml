@@ -1,0 +1,27 @@
+# A Machine on vSphere. See docs/how-to/providers.md.
+# Replace the uppercase placeholders, and reference the bootstrap template of a working pool.
+# The name must be unique in the folder. namingStrategy can change the names of the VM and its Node.
+apiVersion: 5spot.finos.org/v1alpha1
+kind: ScheduledMachine
+metadata:
+  name: my-cluster-office
+spec:
+  clusterName: my-cluster
+  schedule:
+    timezone: Europe/Berlin
+    windows:
+    - {days: [mon-fri], start: "08:00", end: "18:00"}
+  bootstrapRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: my-cluster-worker}
+  infrastructureSpec:
+    apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+    kind: VSphereMachine
+    spec:
+      template: MY-VM-TEMPLATE
+      datacenter: MY-DATACENTER
+      datastore: MY-DATASTORE
+      folder: MY-FOLDER
+      resourcePool: MY-RESOURCE-POOL
+      network:
+        devices:
+        # To keep one IP address in every window, set ipAddrs. An address from addressesFromPools is released with the VM.
+        - {networkName: MY-NETWORK, dhcp4: true}
