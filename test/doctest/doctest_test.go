@@ -144,7 +144,7 @@ func validationErrors(g Gomega, crd *apiextensionsv1.CustomResourceDefinition, a
 
 func TestProviderPageShowsTheWholeSuiteThatCIRuns(t *testing.T) {
 	g := NewWithT(t)
-	page, err := os.ReadFile("../../docs/how-to/e2e-framework.md")
+	page, err := os.ReadFile("../../docs/development/e2e-framework.md")
 	g.Expect(err).NotTo(HaveOccurred())
 	file, err := os.ReadFile("../conformance/example/schedule_test.go")
 	g.Expect(err).NotTo(HaveOccurred())

@@ -135,7 +135,7 @@ func TestClusterctlChangesNothingButVariablesLabelsAndNamespaces(t *testing.T) {
 func TestE2EFrameworkAcceptsDocumentedConfiguration(t *testing.T) {
 	g := NewWithT(t)
 	RegisterTestingT(t) // The framework expects by itself.
-	page, err := doctest.Read("docs/how-to/e2e-framework.md")
+	page, err := doctest.Read("docs/development/e2e-framework.md")
 	g.Expect(err).NotTo(HaveOccurred())
 	tests := &framework.E2EConfig{}
 	g.Expect(yaml.UnmarshalStrict([]byte(page.Manifests["e2e.yaml"]), tests)).To(Succeed())
