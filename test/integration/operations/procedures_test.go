@@ -61,6 +61,9 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 	changeVersion := func(section, version string) {
 		GinkgoHelper()
 		stopManager() // clusterctl scales the Deployment to zero first.
+		if version == later {
+			run("kubectl get validatingadmissionpolicies,validatingadmissionpolicybindings -o name | grep 'caap5spot.*-retained'")
+		}
 		follow(scripts(upgradePage, section)...)
 		Expect(installedVersion()).To(Equal(version))
 		if version == later {

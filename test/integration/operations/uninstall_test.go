@@ -44,6 +44,7 @@ type uninstallSteps struct {
 	book, resume, waitForPools, listAether          string
 	keepSizes, deleteSchedules, waitForRelease      string
 	deleteRest, removeByClusterctl, removeByKubectl string
+	cleanUp                                         string
 }
 
 func readUninstall() (steps uninstallSteps) {
@@ -52,6 +53,7 @@ func readUninstall() (steps uninstallSteps) {
 		&steps.book, &steps.resume, &steps.waitForPools, &steps.listAether,
 		&steps.keepSizes, &steps.deleteSchedules, &steps.waitForRelease,
 		&steps.deleteRest, &steps.removeByClusterctl, &steps.removeByKubectl,
+		&steps.cleanUp,
 	}
 	found := scripts(upgradePage, "Uninstall")
 	Expect(found).To(HaveLen(len(inOrder)))
@@ -224,6 +226,7 @@ var _ = It("The uninstall at night leaves every pool at its daytime size", func(
 	for _, crd := range config.CRDs() {
 		Expect(expectations.Gone(ctx, env.Client, crd)(Default)).To(BeTrue(), crd.Name)
 	}
+	run(steps.cleanUp)
 	Expect(f.sizes(Default)).To(ConsistOf(day))
 	Expect(expectations.ChildKinds(ctx, env.Client, sm)(Default)).To(BeEmpty())
 	for _, before := range awake {
