@@ -25,6 +25,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	lua "github.com/yuin/gopher-lua"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -37,9 +38,9 @@ import (
 
 func TestArgoCDHealthCheck(t *testing.T) {
 	g := NewWithT(t)
-	page, err := doctest.Read("docs/how-to/gitops.md")
+	page, err := doctest.Read("examples/gitops/argocd-cm.yaml")
 	g.Expect(err).NotTo(HaveOccurred())
-	var patch struct{ Data map[string]string }
+	var patch corev1.ConfigMap
 	g.Expect(yaml.UnmarshalStrict([]byte(page.Manifests["argocd-cm.yaml"]), &patch)).To(Succeed())
 	for _, kind := range []string{"ScheduledMachine", "ScheduledPool", "Booking", "AetherAddon", "AetherInstallation"} {
 		script := patch.Data["resource.customizations.health."+v1alpha1.GroupVersion.Group+"_"+kind]
@@ -104,9 +105,10 @@ func health(g Gomega, script, object string) string {
 // Terraform fails if a finalizer that is not in the manifest appears after the apply.
 func TestTerraformExampleIncludesManagerFinalizer(t *testing.T) {
 	g := NewWithT(t)
-	page, err := os.ReadFile("../../docs/how-to/gitops.md")
+	example, err := os.ReadFile("../../examples/gitops/scheduledmachine.tf")
 	g.Expect(err).NotTo(HaveOccurred())
-	found := regexp.MustCompile(`finalizers = \["(.*?)"\]`).FindSubmatch(page)
+	found := regexp.MustCompile(`finalizers = \["(.*?)"\]`).FindSubmatch(example)
 	g.Expect(found).To(HaveLen(2))
 	g.Expect(string(found[1])).To(Equal(v1alpha1.ScheduledMachineFinalizer))
+	g.Expect(string(example)).To(And(ContainSubstring(v1alpha1.NodeGateFinalizer), ContainSubstring(v1alpha1.AetherAddonFinalizer)))
 }

@@ -104,9 +104,9 @@ func flux(flags ...string) tool {
 	}
 }
 
-// argoCD knows the health of our kinds as the documentation says.
+// argoCD syncs with the health check of the example.
 func argoCD(_, after commit) (string, error) {
-	page, err := doctest.Read("docs/how-to/gitops.md")
+	page, err := doctest.Read("examples/gitops/argocd-cm.yaml")
 	Expect(err).NotTo(HaveOccurred())
 	folder := GinkgoT().TempDir()
 	Expect(page.Save(folder)).To(Succeed())
