@@ -64,8 +64,7 @@ var _ = Describe("The guide's commands for a CI job", Ordered, func() {
 
 	BeforeAll(func() {
 		expectations.StartManager(env, environment.ManagerOptions{Clock: now})
-		saveManifests(guide)
-		admin.Runs("kubectl apply --server-side -f booking-role.yaml")
+		admin.Runs("kubectl apply --server-side -f examples/roles/booking.yaml")
 		runner = terminal.LogIn(ctx, env.Management, directory, "runner", "team-1")
 		Eventually(runner.Tries).WithArguments("kubectl auth can-i create bookings").Should(Equal("yes\n"))
 		runners = environment.MachineDeployment("workload-1", "runners", "demo", 2)
@@ -154,7 +153,7 @@ var jobCount int
 
 func startJob(runner terminal.User) ciJob {
 	GinkgoHelper()
-	scripts, err := doctest.Scripts(guide, "7. Wake the Cluster from CI")
+	scripts, err := doctest.Scripts(guide, "6. Wake the Cluster from CI")
 	Expect(err).NotTo(HaveOccurred())
 	jobCount++
 	job := ciJob{id: fmt.Sprint("job-", jobCount), output: make(chan string, 1)}

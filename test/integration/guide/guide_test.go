@@ -37,7 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/crds"
 )
 
-const guide, handover = "docs/how-to/git-to-production.md", "docs/how-to/hand-over.md"
+const guide = "docs/how-to/git-to-production.md"
 
 var _ = Describe("The guide from Git to production", Ordered, func() {
 	var (
@@ -66,8 +66,17 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 	})
 
 	It("hands the replicas over without replacing a Machine", func() {
-		editAndFollow(handover, "1. Apply the schedule")
-		editAndFollow(handover, "2. Remove the replicas")
+		const heading = "Hand over the size instead"
+		scripts, err := doctest.Scripts(guide, heading)
+		Expect(err).NotTo(HaveOccurred())
+		Expect(scripts).To(HaveLen(2))
+		applySchedule, applyPool := scripts[0], scripts[1]
+
+		admin.Runs("sed -i /takeOver/d office.yaml")
+		admin.Runs(applySchedule)
+		Eventually(admin.Tries).WithArguments("kubectl 5spot explain sp/office").Should(ContainSubstring("ScheduledPool office is not Ready (ReplicasPinned)."))
+		Expect(doctest.ApplyEdit(guide, heading, directory)).To(Succeed())
+		admin.Runs(applyPool)
 		Expect(expectations.PoolSize(ctx, env.Client, builders)(Default)).To(Equal("3"))
 		Expect(expectations.MachineUIDs(ctx, env.Client, builders)(Default)).To(Equal(original))
 	})
@@ -87,7 +96,9 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 	})
 
 	It("keeps the pool at zero for the night and the holiday, despite another sync", func() {
-		editAndFollow(guide, "4. Add holidays")
+		editAndFollow("4. Add holidays")
+		Expect(admin.Runs("kubectl 5spot preview sp/office --at 2027-12-23T12:00 --weeks 1")).To(
+			MatchRegexp(`Thu 2027-12-23 +·······░██████████······ +07:50-18:00 +06:50-17:00\s+Fri 2027-12-24 +·{24} +Christmas`))
 		Eventually(expectations.Get(ctx, env.Client, office)).Should(HaveField("Status.NextActivation.Time", BeTemporally("==", winterInBerlin("2026-01-02 07:50"))))
 		now.Jump(winterInBerlin("2025-12-31 18:00"))
 		waitForNodes(0)
@@ -102,9 +113,20 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 
 	It("lets the team book only its own Cluster", func() {
 		now.Jump(time.Now())
-		admin.Follows(guide, "5. Let a team wake its own Cluster")
+		section, err := doctest.ReadSection(guide, "5. Let a team wake its own Cluster")
+		Expect(err).NotTo(HaveOccurred())
+		Expect(section.Commands).To(HaveLen(2))
+		applyRole, book := section.Commands[0], section.Commands[1]
+
+		admin.Runs(applyRole.Line)
 		Eventually(developer.Tries).WithArguments("kubectl auth can-i create bookings").Should(Equal("yes\n"))
-		developer.Follows(guide, "6. Book an evening or a Saturday")
+		Expect(developer.Runs("kubectl auth can-i book clusters.cluster.x-k8s.io/workload-1")).To(ContainSubstring("yes\n"))
+		Expect(developer.Runs(book.Line)).To(MatchRegexp(book.Pattern()))
+		developer.Runs("kubectl 5spot book workload-1 --for 4h --name late")
+		developer.Runs("kubectl delete booking late")
+		Expect(developer.Runs("kubectl 5spot book workload-1 --schedule sp/office --from 'saturday 09:00' --until 17:00 --name load-test")).To(
+			MatchRegexp(`booking/load-test: Cluster workload-1 is booked for 8h, from Sat .* 09:00 .* until Sat .* 17:00 .* \(Europe/Berlin\)`))
+		Expect(developer.Runs("kubectl get bookings")).To(ContainSubstring("load-test"))
 
 		const bookAnotherCluster = "kubectl patch booking load-test --type merge -p 'spec: {clusterName: workload-2}' --dry-run=client -o yaml | kubectl create -f -"
 		Expect(developer.FailsToRun(bookAnotherCluster)).To(ContainSubstring("user developer may not book Cluster workload-2"))
@@ -114,9 +136,9 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 	})
 
 	It("lets a CI job wait for the Nodes, and cancels its Booking at the end", func() {
-		Expect(doctest.ApplyEdit(guide, "7. Wake the Cluster from CI", directory)).To(Succeed())
+		Expect(doctest.ApplyEdit(guide, "6. Wake the Cluster from CI", directory)).To(Succeed())
 		admin.Runs("kubectl apply --server-side -f office.yaml")
-		scripts, err := doctest.Scripts(guide, "7. Wake the Cluster from CI")
+		scripts, err := doctest.Scripts(guide, "6. Wake the Cluster from CI")
 		Expect(err).NotTo(HaveOccurred())
 		Expect(developer.Runs("JOB_ID=7\n" + scripts[0])).To(MatchRegexp(`(?s)booked for 4h,.*are usable\n[^\n]*"ci-7" deleted`))
 	})
@@ -126,12 +148,14 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 		Expect(err).NotTo(HaveOccurred())
 		prefix := filepath.Join(operator, "example", "prometheus-operator-crd", "monitoring.coreos.com_")
 		Expect(crds.InstallFiles(ctx, env.Management.Config(), prefix+"podmonitors.yaml", prefix+"prometheusrules.yaml")).To(Succeed())
-		admin.Follows(guide, "8. Set up alerts")
+		admin.Follows(guide, "7. Set up alerts")
 		Expect(admin.Runs("kubectl -n caap5spot-system get prometheusrule 5spot -o jsonpath={..alert}")).To(ContainSubstring("FiveSpotNodeMissing"))
 	})
 
 	It("shows the savings to the team", func() {
-		developer.Follows(guide, "9. Find the savings")
+		Expect(developer.Runs("kubectl 5spot preview sp/office --at 2026-11-02 --weeks 2")).To(
+			MatchRegexp(`Machine-hours: 315, compared with 1008 if always on\s+Machine-hours saved: 693`))
+		developer.Follows(guide, "8. Find the savings")
 	})
 
 	It("runs the pool on the booked Saturday, and shows the team why a Node is missing", func() {
@@ -146,12 +170,21 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 		Eventually(developer.Tries).WithArguments("kubectl 5spot explain ScheduledPool/office").Should(ContainSubstring("Node %s is cordoned", node.Name))
 		Eventually(developer.Tries).WithArguments("kubectl 5spot explain md/builders").Should(ContainSubstring("has 2 of 3 Nodes Ready and schedulable"))
 	})
+
+	It("still schedules the pool when it selects the Clusters by a label", func() {
+		DeferCleanup(func() { admin.Runs("kubectl label cluster workload-1 hibernate-") })
+		editAndFollow("3. Add more Clusters")
+		Expect(expectations.Get(ctx, env.Client, office)(Default).Spec.ClusterSelector).NotTo(BeNil())
+		Eventually(expectations.Get(ctx, env.Client, office)).Should(And(
+			HaveField("Status.ObservedGeneration", office.Generation),
+			HaveField("Status.PoolStatuses", ContainElement(HaveField("Name", builders.Name)))))
+	})
 })
 
-func editAndFollow(page, heading string) {
+func editAndFollow(heading string) {
 	GinkgoHelper()
-	Expect(doctest.ApplyEdit(page, heading, directory)).To(Succeed())
-	admin.Follows(page, heading)
+	Expect(doctest.ApplyEdit(guide, heading, directory)).To(Succeed())
+	admin.Follows(guide, heading)
 }
 
 func named(name string) metav1.ObjectMeta {
