@@ -94,13 +94,13 @@ func TestFlagsMatchReference(t *testing.T) {
 	}
 }
 
-// manifest writes the ScheduledMachine of the README to a file.
+// manifest writes the documented ScheduledMachine batch-worker to a file.
 func manifest(t *testing.T) string {
 	t.Helper()
-	readme, err := doctest.Read("README.md")
+	page, err := doctest.Read("docs/development/local-clusters.md")
 	folder := t.TempDir()
 	if err == nil {
-		err = readme.Save(folder)
+		err = page.Save(folder)
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -24,7 +24,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// edited is the manifest of the README with a text in place of another.
+// edited writes the manifest of batch-worker to a file, with one text replaced by another.
 func edited(t *testing.T, old, text string) string {
 	t.Helper()
 	g, file := NewWithT(t), manifest(t)

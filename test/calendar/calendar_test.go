@@ -168,19 +168,24 @@ func TestPreviewPageInBrowser(t *testing.T) {
 	})
 }
 
-// fromReadme decodes a manifest of the README.
-func fromReadme[T any](t *testing.T, name string) *T {
+// fromPage decodes a manifest of a documentation page.
+func fromPage[T any](t *testing.T, path, name string) *T {
 	t.Helper()
-	readme, err := doctest.Read("README.md")
+	page, err := doctest.Read(path)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	o := new(T)
-	NewWithT(t).Expect(yaml.UnmarshalStrict([]byte(readme.Manifests[name]), o)).To(Succeed())
+	NewWithT(t).Expect(yaml.UnmarshalStrict([]byte(page.Manifests[name]), o)).To(Succeed())
 	return o
 }
 
-func TestPreviewPageOfTheReadme(t *testing.T) {
+func batchWorker(t *testing.T) *v1alpha1.ScheduledMachine {
+	t.Helper()
+	return fromPage[v1alpha1.ScheduledMachine](t, "docs/development/local-clusters.md", "batch-worker.yaml")
+}
+
+func TestPreviewPageShowsTheDocumentedScheduledMachine(t *testing.T) {
 	g := NewWithT(t)
-	p, err := preview.New(fromReadme[v1alpha1.ScheduledMachine](t, "batch-worker.yaml"), time.Now(), "2026-10-22T10:00", 1)
+	p, err := preview.New(batchWorker(t), time.Now(), "2026-10-22T10:00", 1)
 	g.Expect(err).NotTo(HaveOccurred())
 	tab := open(t, p)
 	g.Expect(ask[string](t, tab, "document.body.innerText")).To(MatchRegexp(`(?s)09:00-18:00.*DevMachine.*5m after.*workload=batch.*holdUntilTainted`))

@@ -35,13 +35,13 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/fleetfixture"
 )
 
-// fleetReport returns the fleet in the README's picture, on a Tuesday at 10:00. It includes the README's manifests.
+// fleetReport returns the fleet in the README's picture, on a Tuesday at 10:00. It includes two documented manifests.
 func fleetReport(t *testing.T, overrideReason string) *overview.Report {
 	berlin, err := timezone.Load("Europe/Berlin")
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	f := &fleetfixture.Fleet{Now: time.Date(2026, 10, 13, 10, 0, 0, 0, berlin)}
 
-	office, worker := fromReadme[v1alpha1.ScheduledPool](t, "office-pool.yaml"), fromReadme[v1alpha1.ScheduledMachine](t, "batch-worker.yaml")
+	office, worker := fromPage[v1alpha1.ScheduledPool](t, "README.md", "office-pool.yaml"), batchWorker(t)
 	cluster := f.Cluster(office.Spec.ClusterName).Name
 	f.Schedule(f.Deployment(cluster, office.Spec.MachineDeployment, 10), office.Name, office.Spec.Schedule, 10).Spec = office.Spec
 	f.Machine(cluster, worker.Name, worker.Spec.Schedule, true)

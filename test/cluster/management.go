@@ -48,7 +48,7 @@ func startManagement(ctx context.Context, network *nodes.Network, failed func(er
 	stopMachines := serveMachines(ctx, c, failed)
 	return &cluster{
 		plane: c.ControlPlane, nodes: 1,
-		nextSteps: "\nThen run `make local-repository` and continue with docs/installation.md#install-without-a-container-engine.\n",
+		nextSteps: "\nThen run `make local-repository` and continue with docs/development/local-clusters.md#install-without-a-container-engine.\n",
 		stop: func() error {
 			stopMachines()
 			return errors.Join(c.Stop(), registry.Close())
@@ -64,7 +64,7 @@ func serveMachines(ctx context.Context, c *management.Cluster, failed func(error
 	go func() {
 		defer close(ended)
 		err := c.ServeMachines(ctx, func() {
-			fmt.Printf("Cluster API is installed. Created Cluster %s, whose Machines run on this host. See docs/installation.md to add a ScheduledMachine.\n", management.Workload)
+			fmt.Printf("Cluster API is installed. Created Cluster %s, whose Machines run on this host. See docs/development/local-clusters.md to add a ScheduledMachine.\n", management.Workload)
 		})
 		if err != nil && ctx.Err() == nil {
 			failed(fmt.Errorf("provisioning the Machines of Cluster %s: %w", management.Workload, err))

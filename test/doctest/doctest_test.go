@@ -169,7 +169,7 @@ func TestPagesLinkToPluginBeforeUsingIt(t *testing.T) {
 
 func TestKindConfigurationMountsDockerSocket(t *testing.T) {
 	g := NewWithT(t)
-	page, err := doctest.Read("docs/installation.md")
+	page, err := doctest.Read("docs/development/local-clusters.md")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(page.Commands).To(ContainElement(HaveField("Line", "kind create cluster --config kind.yaml")))
 	g.Expect(page.Manifests["kind.yaml"]).To(ContainSubstring("hostPath: /var/run/docker.sock, containerPath: /var/run/docker.sock"))

@@ -114,9 +114,9 @@ var _ = Describe("clusterctl", Ordered, func() {
 
 	It("rolls the provider back without disrupting Machines or Nodes", goBack)
 
-	It("produces a tainted Node with the commands in README.md", func() {
+	It("produces a tainted Node with the commands in docs/development/local-clusters.md", func() {
 		stop := serveMachines(target)
-		followReadme(target)
+		followLocalClusters(target)
 		run(target, "kubectl", "delete", "scheduledmachine", "batch-worker")
 		run(target, "kubectl", "delete", "cluster", management.Workload)
 		stop()

@@ -36,15 +36,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
 
-// fromReadme uses the spec of the README's ScheduledMachine, with this suite's Cluster, infrastructure
+// fromDocs uses the spec of the documented batch-worker, with this suite's Cluster, infrastructure
 // and schedule. It delays the node's CNI configuration, and adds the given kubelet arguments.
-func fromReadme(kubeletArgs ...bootstrapv1.Arg) change {
+func fromDocs(kubeletArgs ...bootstrapv1.Arg) change {
 	GinkgoHelper()
-	page, err := doctest.Read("README.md")
+	page, err := doctest.Read("docs/development/local-clusters.md")
 	Expect(err).NotTo(HaveOccurred())
-	readme := &v1alpha1.ScheduledMachine{}
-	Expect(yaml.UnmarshalStrict([]byte(page.Manifests["batch-worker.yaml"]), readme)).To(Succeed())
-	spec := readme.Spec
+	documented := &v1alpha1.ScheduledMachine{}
+	Expect(yaml.UnmarshalStrict([]byte(page.Manifests["batch-worker.yaml"]), documented)).To(Succeed())
+	spec := documented.Spec
 
 	var config bootstrapv1.KubeadmConfigSpec
 	Expect(json.Unmarshal(spec.BootstrapSpec.Spec.Raw, &config)).To(Succeed())
@@ -65,14 +65,14 @@ func expectRunning(pod *corev1.Pod) {
 	Eventually(expectations.Get(ctx, workload.Client, pod)).Should(HaveField("Status.Phase", corev1.PodRunning))
 }
 
-var _ = DescribeTable("holdUntilTainted keeps pending Pods off the Node of the README's ScheduledMachine",
+var _ = DescribeTable("holdUntilTainted keeps pending Pods off the Node of the documented ScheduledMachine",
 	func(name string, stopManager bool, kubeletArgs []bootstrapv1.Arg, wantTaints []string) {
 		var intolerant []*corev1.Pod
 		for i := range 10 {
 			intolerant = append(intolerant, createPod(fmt.Sprint(name, "-", i), name, func(p *corev1.Pod) { p.Spec.Tolerations = nil }))
 		}
 		tolerant := createPod(name+"-tolerant", name)
-		sm := create(name, fromReadme(kubeletArgs...))
+		sm := create(name, fromDocs(kubeletArgs...))
 
 		By("waiting until Cluster API has initialized the Node, which has no CNI yet")
 		node := expectations.Get(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}})

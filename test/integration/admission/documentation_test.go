@@ -79,12 +79,12 @@ var _ = It("The documented Role for pools is enough to create a ScheduledPool", 
 	Expect(try(ctx, team, schedule)).To(Succeed())
 })
 
-var _ = It("The documented Role is enough for the README's ScheduledMachine, and for one from templates", func(ctx context.Context) {
+var _ = It("The documented Role is enough for a ScheduledMachine with inline specs, and for one from templates", func(ctx context.Context) {
 	role := documentedRole("scheduledmachines.yaml")
-	readme, err := doctest.Read("README.md")
+	inline, err := doctest.Read("docs/development/local-clusters.md")
 	Expect(err).NotTo(HaveOccurred())
 	team := user(ctx, "team", role.Rules...)
-	Expect(try(ctx, team, parse(readme.Manifests["batch-worker.yaml"]))).To(Succeed())
+	Expect(try(ctx, team, parse(inline.Manifests["batch-worker.yaml"]))).To(Succeed())
 	example, err := doctest.Read("examples/scheduledmachine-tainted.yaml")
 	Expect(err).NotTo(HaveOccurred())
 	Expect(try(ctx, team, parse(example.Manifests["scheduledmachine-tainted.yaml"]))).To(Succeed())

@@ -51,25 +51,21 @@ func serveMachines(on *management.Cluster) (stop func()) {
 	return stop
 }
 
-// followReadme installs the provider as docs/installation.md describes, then runs the README's example and compares
-// the output with the documented output. The commands run in a copy of the repository. The README's own install
-// command needs GitHub, so test/integration/release runs it against a fake.
-func followReadme(on *management.Cluster) {
+// followLocalClusters installs the provider and adds a ScheduledMachine as docs/development/local-clusters.md describes,
+// and compares the output with the documented output. The commands run in a copy of the repository. The README's
+// install command needs GitHub, so test/integration/release runs it against a fake.
+func followLocalClusters(on *management.Cluster) {
 	GinkgoHelper()
 	root, err := binaries.Repository()
 	Expect(err).NotTo(HaveOccurred())
-	copied := work.Path("readme")
+	copied := work.Path("checkout")
 	Expect(os.Mkdir(copied, 0o755)).To(Succeed())
 	run(on, "bash", "-c", fmt.Sprintf("tar -C %q --exclude=./bin --exclude=./.git -c . | tar -C %q -x", root, copied))
 	var commands []doctest.Command
-	for _, source := range []struct{ page, heading string }{
-		{"docs/installation.md", "Install without a container engine"},
-		{"docs/installation.md", "Install in kind"},
-		{"README.md", "Example"},
-	} {
-		section, err := doctest.ReadSection(source.page, source.heading)
+	for _, heading := range []string{"Install without a container engine", "Install in kind", "Add a ScheduledMachine"} {
+		section, err := doctest.ReadSection("docs/development/local-clusters.md", heading)
 		Expect(err).NotTo(HaveOccurred())
-		Expect(section.Commands).NotTo(BeEmpty(), source.heading)
+		Expect(section.Commands).NotTo(BeEmpty(), heading)
 		Expect(section.Save(copied)).To(Succeed())
 		commands = append(commands, section.Commands...)
 	}

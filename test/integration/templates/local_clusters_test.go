@@ -30,11 +30,11 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
-var _ = It("The README's ScheduledMachine passes the CRDs and webhooks of the Docker and kubeadm providers", func() {
-	readme, err := doctest.Read("README.md")
+var _ = It("The documented ScheduledMachine passes the CRDs and webhooks of the Docker and kubeadm providers", func() {
+	page, err := doctest.Read("docs/development/local-clusters.md")
 	Expect(err).NotTo(HaveOccurred())
 	sm := &v1alpha1.ScheduledMachine{}
-	Expect(yaml.UnmarshalStrict([]byte(readme.Manifests["batch-worker.yaml"]), sm)).To(Succeed())
+	Expect(yaml.UnmarshalStrict([]byte(page.Manifests["batch-worker.yaml"]), sm)).To(Succeed())
 	sm.Namespace = newNamespace()
 	for _, object := range generate(filepath.Join(ours, "cluster-template.yaml"), sm.Namespace) {
 		if object.GetKind() == "Cluster" {
