@@ -41,8 +41,10 @@ func fleetReport(t *testing.T, overrideReason string) *overview.Report {
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	f := &fleetfixture.Fleet{Now: time.Date(2026, 10, 13, 10, 0, 0, 0, berlin)}
 
-	office, worker := fromPage[v1alpha1.ScheduledPool](t, "README.md", "office-pool.yaml"), batchWorker(t)
-	cluster := f.Cluster(office.Spec.ClusterName).Name
+	office, worker := fromPage[v1alpha1.ScheduledPool](t, "README.md", "dev-clusters.yaml"), batchWorker(t)
+	cluster := f.Cluster(worker.Spec.ClusterName).Name
+	// The Cluster's other pool has its own schedule, so the README's schedule selects only one.
+	office.Spec.ClusterSelector, office.Spec.ClusterName, office.Spec.MachineDeployment = nil, cluster, cluster+"-md-0"
 	f.Schedule(f.Deployment(cluster, office.Spec.MachineDeployment, 10), office.Name, office.Spec.Schedule, 10).Spec = office.Spec
 	f.Machine(cluster, worker.Name, worker.Spec.Schedule, true)
 	f.Schedule(f.Deployment(cluster, "gpu-nights", 0), "gpu-nights", fleetfixture.Weekdays("22:00", "05:00"), 4)

@@ -58,7 +58,7 @@ func TestReadmeInstallsOnClusterWithAnotherCoreVersion(t *testing.T) {
 	core, err := release.FindClusterAPI(ctx, root)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(core.Version).NotTo(Equal(installedCoreVersion))
-	bin, err := binaries.Ensure(ctx, os.Stderr, binaries.Clusterctl)
+	bin, err := binaries.Ensure(ctx, os.Stderr, binaries.Clusterctl, binaries.Kubectl)
 	g.Expect(err).NotTo(HaveOccurred())
 	_, management, kubeconfig := startManagementCluster(t, core)
 
@@ -68,6 +68,7 @@ func TestReadmeInstallsOnClusterWithAnotherCoreVersion(t *testing.T) {
 	g.Expect(install.Commands).To(HaveExactElements(
 		HaveField("Line", ContainSubstring("local-repository REGISTRY=%s TAG=%s ", options.Registry, options.Tag)),
 		HaveField("Line", HavePrefix("clusterctl init ")),
+		HaveField("Line", And(HavePrefix("kubectl apply "), HaveSuffix("/"+release.TakeOverFile))),
 	))
 	_, err = release.WriteRepository(ctx, filepath.Join(checkout, "bin", "repository"), options)
 	g.Expect(err).NotTo(HaveOccurred())
@@ -77,6 +78,10 @@ func TestReadmeInstallsOnClusterWithAnotherCoreVersion(t *testing.T) {
 	cmd.Env = append(startFakeGitHub(t, core), "KUBECONFIG="+kubeconfig, "HOME="+t.TempDir(),
 		"PATH="+filepath.Dir(cmd.Path)+string(os.PathListSeparator)+os.Getenv("PATH"))
 	out, err := cmd.CombinedOutput()
+	g.Expect(err).NotTo(HaveOccurred(), string(out))
+	apply := exec.CommandContext(ctx, bin.Path(binaries.Kubectl), strings.Fields(install.Commands[2].Line)[1:]...)
+	apply.Dir, apply.Env = cmd.Dir, cmd.Env
+	out, err = apply.CombinedOutput()
 	g.Expect(err).NotTo(HaveOccurred(), string(out))
 
 	manager := &appsv1.Deployment{}
