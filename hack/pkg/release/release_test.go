@@ -157,7 +157,7 @@ func TestNextReleaseSortsAboveTheDocumentedBuilds(t *testing.T) {
 	}
 	o.Version = versionsIn("development/releasing.md")[0]
 	g.Expect(release.Files(o)).Error().NotTo(HaveOccurred())
-	for _, build := range slices.Concat([]string{release.NextVersion}, versionsIn("operations/upgrade.md"), versionsIn("how-to/other-installers.md")) {
+	for _, build := range slices.Concat([]string{release.NextVersion}, versionsIn("operations/upgrade.md"), versionsIn("installation.md")) {
 		g.Expect(semver.Compare(o.Version, build)).To(Equal(1), "clusterctl would not upgrade %s to %s", build, o.Version)
 	}
 }
