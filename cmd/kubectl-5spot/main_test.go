@@ -127,6 +127,20 @@ func TestPreviewMatchesDocs(t *testing.T) {
 	g.Expect(shown).To(Equal(1))
 }
 
+func TestPreviewOfTheReadmeTurnsDevelopmentClustersOffAtNight(t *testing.T) {
+	g := NewWithT(t)
+	readme, err := doctest.Read("README.md")
+	g.Expect(err).NotTo(HaveOccurred())
+	pool := readme.Manifests["dev-clusters.yaml"]
+	g.Expect(pool).To(ContainSubstring("takeOver: true"), "a chart may write the pools")
+	out, err := run(t, "preview", "-f", written(t, pool), "--at", "2026-10-22T10:00", "--weeks", "1")
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(out).To(And(
+		ContainSubstring("active until Thu 2026-10-22 18:00 CEST"),
+		ContainSubstring("the Clusters with the labels env=dev\n  On: the size that it had before the scale-down\n  Off: 0 Machines\n"),
+		ContainSubstring("7 days: on for 50 h")))
+}
+
 func TestPreviewPrintsJSONHTMLAndText(t *testing.T) {
 	g, file := NewWithT(t), manifest(t)
 	out, err := run(t, "preview", "-f", file, "-o", "json")
