@@ -1,4 +1,4 @@
-# Replaces a Machine whose Node has been gated for 20 minutes. See docs/how-to/gate-nodes.md.
+# Replaces a Machine whose Node has been gated for 20 minutes. See docs/api/nodegate.md.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineHealthCheck
 metadata:
