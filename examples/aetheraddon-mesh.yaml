@@ -1,4 +1,4 @@
-# Runs a custom agent image that includes your own mesh. See docs/how-to/mesh.md.
+# Runs a custom agent image that includes your own mesh. See docs/development/aether.md.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: AetherAddon
 metadata:

@@ -2,6 +2,7 @@
 # See docs/how-to/gate-nodes.md. Do not select the same Clusters with an AetherAddon.
 # The key is the mesh's own, because the chart's agent tolerates no other taint. The mesh's agent also removes the
 # taint, and its controller also adds it. The SPIRE agent must tolerate it.
+# The mesh's agent does not run on Nodes that have nodeTaints.
 # Compared with the manifests of chart 0.91.0, but not run.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: NodeGate

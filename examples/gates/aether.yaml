@@ -1,4 +1,4 @@
-# Covers the reboots that Aether's guard misses, such as that of a cluster's only worker. See docs/aether.md.
+# Covers the reboots that Aether's guard misses, such as that of a cluster's only worker. See docs/api/aetheraddon.md.
 # For the Aether service mesh, use aether-mesh.yaml instead.
 # If your AetherAddon sets spec.agent.tolerations, add a toleration for this key.
 apiVersion: 5spot.finos.org/v1alpha1
