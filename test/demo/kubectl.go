@@ -74,15 +74,16 @@ func (s *scenario) printNextSteps() {
           ──────────
           The clusters are still running. To explore them, run in another terminal:
 
-export KUBECONFIG=%[1]s WORKLOAD=%[2]s METRICS=%[5]s PATH=%[3]s:$PATH
+export KUBECONFIG=%[1]s WORKLOAD=%[2]s METRICS=%[5]s LOG=%[6]s PATH=%[3]s:$PATH
 
           kubectl 5spot status
           kubectl get clusters,machinedeployments,machines
           kubectl describe scheduledmachine %[4]s
           kubectl 5spot explain %[4]s
+          grep ' cause=' "$LOG"    # why the manager scaled each pool
 
           Continue with docs/quick-start.md to turn the pool "workers" off at night,
           or with docs/how-to/clusterclasses.md to try a ClusterClass.
           Press Ctrl-C to stop the demo.
-`, s.management, s.cluster, s.path, name, s.metricsURL)
+`, s.management, s.cluster, s.path, name, s.metricsURL, s.log.file.Name())
 }

@@ -63,18 +63,22 @@ func main() {
 		flags.PrintDefaults()
 	}
 	_ = flags.Parse(os.Args[1:]) // Parse exits on error.
-	log := captureLogs(*verbose)
-	if err := demo(infrav1.BackendType(*backend), *exit, log); err != nil {
+	if err := demo(infrav1.BackendType(*backend), *exit, *verbose); err != nil {
 		fmt.Fprintf(os.Stderr, "\ndemo: %v\n", err)
 		os.Exit(1)
 	}
 }
 
 // demo runs the scenario and then, unless exit is set, waits for an interrupt. An interrupt is not an error.
-func demo(backend infrav1.BackendType, exit bool, log *logTail) error {
+func demo(backend infrav1.BackendType, exit, verbose bool) (err error) {
 	if backend != infrav1.SimulatedBackend && backend != infrav1.KubeletBackend {
 		return fmt.Errorf("--nodes must be simulated or kubelet, not %q", backend)
 	}
+	log, err := captureLogs(verbose)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, log.remove()) }()
 	ctx, cancel := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer cancel()
 	// Survive SIGPIPE so that cleanup runs. A reader of the output, such as tee, can exit first on Ctrl-C.
@@ -82,7 +86,7 @@ func demo(backend infrav1.BackendType, exit bool, log *logTail) error {
 	t := &timeline{out: os.Stdout, start: time.Now()}
 	t.heartbeat = time.AfterFunc(heartbeatInterval, func() { t.printf("still working") })
 	defer t.heartbeat.Stop()
-	err := run(ctx, t, backend, exit, log)
+	err = run(ctx, t, backend, exit, log)
 	if err != nil && ctx.Err() != nil {
 		t.printf("interrupted")
 		return nil
@@ -111,7 +115,7 @@ func (t *timeline) heading(title string) {
 	fmt.Fprintf(t.out, "\n          %s\n          %s\n", title, strings.Repeat("─", len([]rune(title))))
 }
 
-func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit bool, log *logTail) (err error) {
+func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit bool, log *controllerLog) (err error) {
 	fmt.Fprintln(t.out, "This demo runs a ScheduledMachine, a ScheduledPool and a NodeGate on real Kubernetes control planes.")
 	t.heading("Setting up")
 	realNodes := backend == infrav1.KubeletBackend

@@ -96,6 +96,9 @@ func (s *scenario) shrinkPool(ctx context.Context) error {
 	if err := s.showPoolAtSize(ctx, 0); err != nil {
 		return err
 	}
+	if err := s.waitFor(ctx, "the manager to log the cause", func() (bool, error) { return s.log.contains(" now=0 cause=") }); err != nil {
+		return err
+	}
 	if s.takeOver {
 		if err := s.showSyncAtNight(ctx); err != nil {
 			return err

@@ -44,10 +44,10 @@ type scenario struct {
 	workload *environment.Workload
 	// kubectl is the location of the kubectl binary. path is a PATH value that finds kubectl and the plugin.
 	kubectl, path string
-	// clock is the manager's clock, and log holds its last log lines. managerExited receives the error if the
+	// clock is the manager's clock, and log is its log. managerExited receives the error if the
 	// manager exits unexpectedly.
 	clock         *environment.Clock
-	log           *logTail
+	log           *controllerLog
 	managerExited <-chan error
 	// metricsURL is the address of the manager's metrics.
 	metricsURL string

@@ -80,7 +80,7 @@ func (s *scenario) waitFor(ctx context.Context, what string, done func() (bool, 
 		case err := <-s.managerExited:
 			return fmt.Errorf("waiting for %s: the manager exited unexpectedly: %w", what, err)
 		case <-timeout:
-			return fmt.Errorf("timed out waiting for %s\nStatus:\n%s\nLast controller log lines:\n%s", what, s.status(ctx), s.log)
+			return fmt.Errorf("timed out waiting for %s\nStatus:\n%s\nLast controller log lines:\n%s", what, s.status(ctx), s.log.tail.String())
 		}
 	}
 }
