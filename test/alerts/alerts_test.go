@@ -100,9 +100,52 @@ func TestEachAlertIsDocumentedAndLinksToAnExistingSection(t *testing.T) {
 	}
 	rules, err := os.ReadFile(path)
 	g.Expect(err).NotTo(HaveOccurred())
-	links := regexp.MustCompile(`runbook_url: \S+/blob/main/(\S+\.md)#?(\S*)`).FindAllStringSubmatch(string(rules), -1)
+	links := regexp.MustCompile(`runbook_url: \S+/blob/main/(\S+\.md\S*)`).FindAllStringSubmatch(string(rules), -1)
 	g.Expect(links).To(HaveLen(bytes.Count(rules, []byte("- alert:"))))
 	for _, link := range links {
-		g.Expect(os.ReadFile("../../"+link[1])).To(MatchRegexp(`(?im)^#+ `+strings.ReplaceAll(link[2], "-", ".")), link[0])
+		expectAddressExists(g, link[1])
+	}
+}
+
+// Users have installed the alerts of earlier releases, so an address must stay even if no current alert links to it.
+// After a release, add the output of:
+//
+//	git grep -ohE 'docs/[a-zA-Z/-]+\.md(#[a-z-]+)?' COMMIT -- templates/alerts templates/dashboards
+func TestReleasedAlertsLinkToExistingSections(t *testing.T) {
+	g := NewWithT(t)
+	for _, address := range []string{
+		"docs/api/aetheraddon.md#status",
+		"docs/api/node-taints.md#resolve-a-conflict",
+		"docs/api/nodegate.md#troubleshooting",
+		"docs/api/scheduledpool.md#troubleshooting",
+		"docs/api/schedules.md#changing-or-deleting-a-sharedschedule",
+		"docs/api/schedules.md#when-a-holiday-list-runs-out",
+		"docs/debugging-gated-nodes.md",
+		"docs/how-to/emergency-reclaim.md",
+		"docs/monitoring.md#alerts",
+		"docs/operations/configuration.md#missing-crds-and-permissions",
+		"docs/reference/conditions.md",
+		"docs/security.md#authorization-during-upgrades",
+		"docs/troubleshooting.md#a-cluster-is-unreachable",
+		"docs/troubleshooting.md#a-host-is-past-its-deletion-deadline",
+		"docs/troubleshooting.md#a-node-is-missing",
+		"docs/troubleshooting.md#a-node-keeps-the-pending-taint",
+		"docs/troubleshooting.md#a-pause-delays-the-schedule",
+		"docs/troubleshooting.md#a-pool-was-left-on",
+		"docs/troubleshooting.md#a-transition-is-late",
+		"docs/troubleshooting.md#an-object-has-no-status",
+		"docs/troubleshooting.md#no-machine-is-created",
+	} {
+		expectAddressExists(g, address)
+	}
+}
+
+// expectAddressExists checks that a page exists. If the address has an anchor, a whole heading must match it.
+func expectAddressExists(g Gomega, address string) {
+	page, anchor, hasAnchor := strings.Cut(address, "#")
+	text, err := os.ReadFile("../../" + page)
+	g.Expect(err).NotTo(HaveOccurred())
+	if hasAnchor {
+		g.Expect(string(text)).To(MatchRegexp(`(?im)^#+ `+strings.ReplaceAll(anchor, "-", "[ -]")+`$`), address)
 	}
 }
