@@ -49,8 +49,9 @@ func (p plugin) bookCommand() *cobra.Command {
 			"Times are in the time zone of the booked schedule, or in UTC if you may not read it. A day without a time means\n" +
 			"00:00, so --until sunday excludes Sunday, and --until 'sunday 24:00' includes it.\n\n" +
 			"To stay longer, repeat the command with the same --name. That never moves or shortens a running Booking.\n" +
-			"To cancel, run `kubectl delete booking NAME`.\n\n" +
-			"-l and --all select Clusters. Each gets its own Booking, and the output has the command that deletes them all.",
+			"To cancel, run `kubectl delete booking NAME`. To shorten or move a running Booking, create another one first.\n\n" +
+			"-l and --all select Clusters. Each gets its own Booking, and the output has the command that deletes them all.\n" +
+			"These Bookings have the label " + groupLabel + "=NAME.",
 		Example: `  # Use the Cluster for three hours, and wait until its Nodes are Ready
   kubectl 5spot book dev-1 --for 3h --wait
 

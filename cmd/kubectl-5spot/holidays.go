@@ -48,7 +48,10 @@ func (p plugin) holidaysCommand() *cobra.Command {
 			"Use - as FILE to read standard input. Past events are omitted. Events that are invalid or shorter\n" +
 			"than a day are skipped and reported on standard error.\n\n" +
 			"Filters search the name, description and categories of an event, ignore case, and can be repeated.\n" +
-			"To search one field, begin the text with name:, description: or category:.",
+			"To search one field, begin the text with name:, description: or category:. A filter that matches\n" +
+			"nothing is an error.\n\n" +
+			"Hourly or more frequent rules and non-Gregorian calendars are skipped. A file can have at most\n" +
+			"10 MiB, 500,000 lines and 200,000 upcoming occurrences.",
 		Example: `  # Write the manifest to a file, so that you can review it before applying it
   kubectl 5spot holidays public.ics --name public-holidays --without Observance > holidays.yaml
 

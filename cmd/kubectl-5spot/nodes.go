@@ -43,7 +43,8 @@ func (p plugin) nodesCommand() *cobra.Command {
 		Long: "List the Nodes of ScheduledMachines and ScheduledPools, and of pools whose Cluster topology sets the\n" +
 			"nodeTaints or schedule variable.\n\n" +
 			"Taints are grouped by owner: 5-Spot, an administrator, Cluster API, Aether or Kubernetes. A taint that conflicts\n" +
-			"with a declared taint is marked (conflict). Run `kubectl 5spot explain` for details.\n\n" +
+			"with a declared taint is marked (conflict). Run `kubectl 5spot explain` for details. The taints of NodeGates\n" +
+			"are listed under ADMIN. READY is Gone if the Node was deleted before its Machine, and Unknown if it cannot be read.\n\n" +
 			"NAME is a Machine or Node, or else a ScheduledPool. sp/NAME, md/NAME, mp/NAME and cluster/NAME select all their Nodes.\n" +
 			"-l matches the labels of the Node, its Machine and its ScheduledMachine.",
 		Example: `  # List Nodes with the keys of their taints

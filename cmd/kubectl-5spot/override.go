@@ -31,7 +31,8 @@ import (
 const targetsHelp = "NAME is a ScheduledMachine, or else a ScheduledPool. -l and --all select only ScheduledMachines, unless you add a TYPE\n" +
 	"such as sm,sp. cluster/NAME, md/NAME and mp/NAME select all schedules of a Cluster or pool; the command fails if one of\n" +
 	"them also scales other pools. The override of a SharedSchedule applies to everything that references it in\n" +
-	"spec.schedule.ref and has no override of its own."
+	"spec.schedule.ref and has no override of its own.\n\n" +
+	"Each object has one override, so this command also replaces or removes the override of another user."
 
 func (p plugin) startCommand() *cobra.Command {
 	return p.timedOverrideCommand(v1alpha1.OverrideStarted, &cobra.Command{

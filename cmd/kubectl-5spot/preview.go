@@ -52,7 +52,8 @@ func (p plugin) previewCommand() *cobra.Command {
 		Long: "Show a calendar of when a ScheduledMachine will run, in the schedule's time zone and in UTC. The preview also lists\n" +
 			"the objects it creates, the taints it applies, and any conflicts with the taints on its current Node.\n\n" +
 			"With -f, preview a manifest without applying it. This also works without a cluster; the output then lists the\n" +
-			"checks that were skipped. The calendar includes the Bookings in the files.\n\n" +
+			"checks that were skipped. The calendar includes the Bookings in the files. The fields inside bootstrapSpec and\n" +
+			"infrastructureSpec are checked only after you apply the manifest, in the ObjectsValid condition.\n\n" +
 			"For a ScheduledPool (sp/NAME), the preview shows sizes and machine-hours. For a SharedSchedule, it shows only\n" +
 			"the calendar. cluster/NAME, md/NAME and mp/NAME select all schedules of a Cluster or pool.",
 		Example: `  # Preview a manifest before applying it
