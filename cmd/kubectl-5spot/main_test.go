@@ -108,23 +108,45 @@ func manifest(t *testing.T) string {
 	return filepath.Join(folder, "batch-worker.yaml")
 }
 
-func TestPreviewMatchesDocs(t *testing.T) {
+func TestPreviewShowsCalendarObjectsAndTaintsWithoutACluster(t *testing.T) {
+	const want = `default/batch-worker, Cluster my-cluster
+Thu 2026-10-22 10:00 CEST: active until Thu 2026-10-22 18:00 CEST (Europe/Berlin): in daysOfWeek mon-fri with hoursOfDay 9-17.
+
+                0     6     12    18      Europe/Berlin  UTC
+Thu 2026-10-22  ·········█████████······  09:00-18:00    07:00-16:00
+Fri 2026-10-23  ·········█████████······  09:00-18:00    07:00-16:00
+Sat 2026-10-24  ························
+Sun 2026-10-25  ························
+                clock change (DST): 03:00 CEST becomes 02:00 CET
+Mon 2026-10-26  ·········█████████······  09:00-18:00    08:00-17:00
+Tue 2026-10-27  ·········█████████······  09:00-18:00    08:00-17:00
+Wed 2026-10-28  ·········█████████······  09:00-18:00    08:00-17:00
+
+Thu 2026-10-29  ·········█████████······  09:00-18:00    08:00-17:00
+Fri 2026-10-30  ·········█████████······  09:00-18:00    08:00-17:00
+Sat 2026-10-31  ························
+Sun 2026-11-01  ························
+Mon 2026-11-02  ·········█████████······  09:00-18:00    08:00-17:00
+Tue 2026-11-03  ·········█████████······  09:00-18:00    08:00-17:00
+Wed 2026-11-04  ·········█████████······  09:00-18:00    08:00-17:00
+
+█ on  ▒ on for part of the hour  · off
+
+Objects created for each window
+  DevMachine batch-worker, from spec.infrastructureSpec
+  KubeadmConfig batch-worker, from spec.bootstrapSpec
+  Machine batch-worker
+  They are deleted 5m after the window closes.
+
+Taints of each new Node
+  workload=batch:NoSchedule will be added by 5-Spot once the Node is Ready.
+  startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending:NoSchedule keeps Pods off the Node until it has all declared taints (holdUntilTainted).
+`
 	g := NewWithT(t)
-	page, err := doctest.Read("docs/reference/kubectl.md")
+	out, err := run(t, "preview", "-f", manifest(t), "--at", "2026-10-22T10:00")
 	g.Expect(err).NotTo(HaveOccurred())
-	shown := 0
-	for _, command := range page.Commands {
-		args, is := strings.CutPrefix(command.Line, "kubectl 5spot preview -f batch-worker.yaml ")
-		if !is {
-			continue
-		}
-		shown++
-		out, err := run(t, append([]string{"preview", "-f", manifest(t)}, strings.Fields(args)...)...)
-		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(out).To(And(HavePrefix(command.Output), ContainSubstring(
-			"\nNot checked\n  current cluster state: the management cluster cannot be reached; check --context and --kubeconfig")))
-	}
-	g.Expect(shown).To(Equal(1))
+	g.Expect(out).To(And(HavePrefix(want), ContainSubstring(
+		"\nNot checked\n  current cluster state: the management cluster cannot be reached; check --context and --kubeconfig")))
 }
 
 func TestPreviewOfTheReadmeTurnsDevelopmentClustersOffAtNight(t *testing.T) {

@@ -52,7 +52,6 @@ var _ = Describe("kubectl 5spot nodes", expectations.Periodic, func() {
 
 		Eventually(func() []string { return cells(says("5spot", "nodes"), "build-agent") }).Should(Equal([]string{
 			"default", "build-agent", cluster, "-", "build-agent", "true", "workload, dedicated", "team", "pool", "agent-not-ready", "unschedulable"}))
-		Expect(cells(documented(), sm.Name)).To(Equal(cells(says("5spot", "nodes"), sm.Name)))
 		all, _ := kubectl(management, "5spot", "nodes", "-A", "-o", "wide") // Not all that others have there may answer.
 		Expect(cells(all, "build-agent")).To(Equal([]string{
 			"default", "build-agent", cluster, "-", "build-agent", "true", "workload=batch:NoSchedule, dedicated=ml:NoExecute", "team=x:NoSchedule",
@@ -97,13 +96,18 @@ var _ = Describe("A pool of a Cluster's topology", expectations.Periodic, func()
 			GinkgoHelper()
 			return strings.ReplaceAll(says(args...), machine.Name, name)
 		}
-		Expect(cells(shown("5spot", "nodes"), name)).To(And(
-			Equal([]string{"default", name, cluster, "gpu", name, "true", "gpu", "workload (conflict)", "-", "-", "-"}),
-			Equal(cells(documented(), name))))
+		Expect(cells(shown("5spot", "nodes"), name)).To(
+			Equal([]string{"default", name, cluster, "gpu", name, "true", "gpu", "workload (conflict)", "-", "-", "-"}))
 		Expect(cells(shown("5spot", "nodes", "-o", "wide"), name)).To(ContainElements("gpu=a100:NoSchedule", "workload=web:NoSchedule (conflict)"))
-		explained := shown("5spot", "explain", machine.Name)
-		Expect(explained).To(ContainSubstring("Scheduled replicas: 1. Active indefinitely"))
-		Expect(documented()).To(ContainSubstring("$ kubectl 5spot explain " + name + "\n" + explained))
+		const want = "Machine my-cluster-gpu-x7k2p-9w8dm-5mzkh exists.\n" +
+			"  The Machine belongs to MachineDeployment gpu of Cluster my-cluster.\n" +
+			"  Scheduled replicas: 1. Active indefinitely (UTC): in windows[0], mon-sun 00:00 to 00:00 of the next day.\n" +
+			"  The Machine is Ready.\n" +
+			"\n" +
+			"Node my-cluster-gpu-x7k2p-9w8dm-5mzkh has 1 of 2 declared taints.\n" +
+			"  Conflict: Taint workload:NoSchedule should have the value \"batch\", but another user or controller changed it from \"batch\" to \"web\". In variable nodeTaints of MachineDeployment gpu, set the taint to the value that it has on the Node, or delete the entry. Alternatively, remove the taint from the Node. Get the kubeconfig with `WORKLOAD=$(mktemp); clusterctl get kubeconfig my-cluster -n default > $WORKLOAD`, then run: kubectl --kubeconfig $WORKLOAD taint node my-cluster-gpu-x7k2p-9w8dm-5mzkh workload:NoSchedule-\n" +
+			"  gpu=a100:NoSchedule is present, applied by 5-Spot.\n"
+		Expect(shown("5spot", "explain", machine.Name)).To(Equal(want))
 	})
 })
 
@@ -124,13 +128,18 @@ var _ = Describe("A conflicting taint set by an administrator", func() {
 		By("applying the manifest")
 		says("apply", "-f", file)
 		eventually(sm, v1alpha1.TaintOwnershipConflictCondition, "True/TaintOwnershipConflict")
-		Expect(cells(says("5spot", "nodes"), sm.Name)).To(And(ContainElement("workload (conflict)"), Equal(cells(documented(), sm.Name))))
+		Expect(cells(says("5spot", "nodes"), sm.Name)).To(
+			Equal([]string{"default", sm.Name, cluster, "-", sm.Name, "true", "dedicated", "workload (conflict)", "-", "-", "-"}))
 		eventually(sm, v1alpha1.MachineReadyCondition, "True/Ready")
 		explained := says("5spot", "explain", sm.Name)
-		Expect(documented()).To(ContainSubstring("$ kubectl 5spot explain batch-worker\n" + explained))
-		Expect(explained).To(And(
-			ContainSubstring("Machine batch-worker exists.\n  The schedule is active indefinitely (UTC): in windows[0]"),
-			ContainSubstring("Node batch-worker has 1 of 2 declared taints.\n  Conflict: "+conflict)))
+		const want = "Machine batch-worker exists.\n" +
+			"  The schedule is active indefinitely (UTC): in windows[0], mon-sun 00:00 to 00:00 of the next day.\n" +
+			"  The Machine is Ready.\n" +
+			"\n" +
+			"Node batch-worker has 1 of 2 declared taints.\n" +
+			"  Conflict: Taint workload:NoSchedule should have the value \"batch\", but another user or controller set it to \"web\". In spec.nodeTaints, set the taint to the value that it has on the Node, or delete the entry. Alternatively, remove the taint from the Node. Get the kubeconfig with `WORKLOAD=$(mktemp); clusterctl get kubeconfig my-cluster -n default > $WORKLOAD`, then run: kubectl --kubeconfig $WORKLOAD taint node batch-worker workload:NoSchedule-\n" +
+			"  dedicated=ml:NoExecute is present, applied by 5-Spot.\n"
+		Expect(explained).To(Equal(want))
 
 		By("running the suggested command")
 		advice := regexp.MustCompile(`kubectl .*`).FindString(explained)

@@ -123,14 +123,6 @@ func says(args ...string) string {
 	return out
 }
 
-// documented is the page with real output, which this suite compares with the output.
-func documented() string {
-	GinkgoHelper()
-	page, err := os.ReadFile("../../../docs/reference/kubectl.md")
-	Expect(err).NotTo(HaveOccurred())
-	return string(page)
-}
-
 // cells are those of the row of a table that begins with the name.
 func cells(table, name string) []string {
 	for line := range strings.Lines(table) {
