@@ -161,7 +161,7 @@ func TestConformanceModuleRequiresNeitherThisModuleNorClusterAPI(t *testing.T) {
 }
 
 func TestPagesLinkToPluginBeforeUsingIt(t *testing.T) {
-	installed := regexp.MustCompile(`kubectl\.md|make plugin`)
+	installed := regexp.MustCompile(`kubectl\.md|make plugin|#install-the-kubectl-plugin`)
 	forEachMatch(t, "(?s)^(.*?[`$] ?kubectl 5spot .*?)\n", func(g Gomega, found []string, file string) {
 		g.Expect(installed.MatchString(found[1])).To(BeTrue(), "%s: link to docs/reference/kubectl.md before the first command", file)
 	})
