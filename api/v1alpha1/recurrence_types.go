@@ -17,7 +17,8 @@ limitations under the License.
 package v1alpha1
 
 // Recurrence selects recurring dates. A date must match every field that is set. Use at most one of daysOfMonth,
-// nthOfMonth, businessDaysOfMonth and everyWeeks.
+// nthOfMonth, businessDaysOfMonth and everyWeeks. A rule that can never match is invalid. If a schedule has no
+// transition within 10 years, its status reports it as active or inactive indefinitely.
 // +kubebuilder:validation:XValidation:rule=`has(self.days) || has(self.months) || has(self.daysOfMonth) || has(self.businessDaysOfMonth)`,message=`set at least one of days, months, daysOfMonth and businessDaysOfMonth`
 // +kubebuilder:validation:XValidation:rule=`[has(self.daysOfMonth), has(self.nthOfMonth), has(self.businessDaysOfMonth), has(self.everyWeeks)].filter(isSet, isSet).size() <= 1`,message=`set at most one of daysOfMonth, nthOfMonth, businessDaysOfMonth and everyWeeks`
 // +kubebuilder:validation:XValidation:rule=`has(self.days) || (!has(self.nthOfMonth) && !has(self.everyWeeks))`,message=`days is required with nthOfMonth or everyWeeks: list the weekdays, such as tue`,fieldPath=.days

@@ -86,7 +86,7 @@ type Schedule struct {
 
 	// ref refers to a SharedSchedule that provides the active times and the time zone. Dates and times in the
 	// exceptions field are then interpreted in the SharedSchedule's time zone. ref cannot be combined with
-	// daysOfWeek, hoursOfDay or windows.
+	// daysOfWeek, hoursOfDay, windows or a timezone other than UTC.
 	// +optional
 	Ref *ScheduleReference `json:"ref,omitempty"`
 
@@ -98,7 +98,7 @@ type Schedule struct {
 	// +kubebuilder:validation:MaxItems=5
 	ExceptionsFrom []ScheduleReference `json:"exceptionsFrom,omitempty"`
 
-	// onDemand declares that the schedule has no regular hours. It is inactive unless a ScheduleOverride
+	// onDemand declares that the schedule has no regular hours. It is inactive unless a Booking, a ScheduleOverride
 	// (kubectl 5spot start) or an exception makes it active. It cannot be combined with daysOfWeek, windows or
 	// ref. Defaults to false.
 	// +optional
@@ -144,6 +144,7 @@ type ScheduleReference struct {
 	// keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
 	// and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
 	// time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
+	// Business days and onDayOff: Skip always use the dates as written.
 	// +optional
 	KeepTimezone *bool `json:"keepTimezone,omitempty"`
 }
