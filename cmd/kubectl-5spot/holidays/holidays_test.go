@@ -53,7 +53,10 @@ func TestManifestMatchesDocs(t *testing.T) {
 	found, err := Read(sample(t, "public"), now, 1, []string{"Halloween"})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(strings.Join(append(found.Notes, found.Summary()...), "\n") + "\n").To(Equal(page.Commands[documented].Output))
-	g.Expect(found.Manifest("public-holidays", "")).To(Equal(page.Manifests["public-holidays.yaml"]))
+	example, err := doctest.Read("examples/public-holidays.yaml")
+	g.Expect(err).NotTo(HaveOccurred())
+	_, withoutComment, _ := strings.Cut(example.Manifests["public-holidays.yaml"], "\n")
+	g.Expect(found.Manifest("public-holidays", "")).To(Equal(withoutComment))
 }
 
 // calendar puts lines of events, which an empty one ends, into a calendar.

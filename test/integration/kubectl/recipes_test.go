@@ -20,6 +20,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -38,6 +39,40 @@ var (
 	template = regexp.MustCompile(`(bootstrap|infrastructure)Ref: {apiGroup: (\S+), kind: (?:Kubeadm|Dev)(\w+)Template, name: \S+}`)
 )
 
+// otherCalendars tries the examples to which the page only links.
+var otherCalendars = []doctest.Command{
+	{Line: "kubectl apply -f examples/calendars.yaml", Output: "sharedschedule.5spot.finos.org/trading-week created"},
+	{Line: "kubectl 5spot preview sharedschedule/month-end --at 2027-05-24T12:00", Output: "inactive until Fri 2027-05-28 18:00 EDT"},
+	{Line: "kubectl 5spot preview sharedschedule/patch-day --at 2027-06-01T12:00", Output: "inactive until Tue 2027-06-08 19:00 CEST"},
+	{Line: "kubectl 5spot preview sharedschedule/night-shift --at 2027-11-24T23:00", Output: ": active until Thu 2027-11-25 06:00 EST"},
+	{
+		Line:   "kubectl 5spot preview sharedschedule/night-shift --at 2027-11-25T23:00",
+		Output: `inactive until Fri 2027-11-26 22:00 EST (America/New_York): exceptions[0] "Thanksgiving"`,
+	},
+	{Line: "kubectl 5spot preview sharedschedule/trading-week --at 2027-06-06T18:00", Output: ": active until Fri 2027-06-11 19:00 UTC:"},
+	{Line: "kubectl apply -f examples/scheduledmachine-office-hours.yaml", Output: "scheduledmachine.5spot.finos.org/office created"},
+	{
+		Line: "kubectl 5spot preview -f examples/scheduledmachine-batch-nights.yaml --at 2026-12-17T12:00 --weeks 1",
+		Output: `
+default/nightly, Cluster my-cluster
+Thu 2026-12-17 12:00 EST: inactive until Thu 2026-12-17 22:00 EST (America/New_York): outside windows[0], mon-fri 22:00 to 06:00 of the next day.
+
+                0     6     12    18      America/New_York          UTC
+Thu 2026-12-17  ██████▄▄▄▄············██  00:00-06:00, 22:00-24:00  05:00-11:00, Fri 03:00-Fri 05:00
+Fri 2026-12-18  ██████▄▄▄▄············██  00:00-06:00, 22:00-24:00  05:00-11:00, Sat 03:00-Sat 05:00
+Sat 2026-12-19  ██████▄▄▄▄··············  00:00-06:00               05:00-11:00
+Sun 2026-12-20  ························
+Mon 2026-12-21  ······················██  22:00-24:00               Tue 03:00-Tue 05:00
+Tue 2026-12-22  ██████▄▄▄▄············██  00:00-06:00, 22:00-24:00  05:00-11:00, Wed 03:00-Wed 05:00
+Wed 2026-12-23  ██████▄▄▄▄············██  00:00-06:00, 22:00-24:00  05:00-11:00, Thu 03:00-Thu 05:00
+`,
+	},
+	{Line: "kubectl apply -f examples/scheduledmachine-batch-nights.yaml", Output: "scheduledmachine.5spot.finos.org/nightly created"},
+	{Line: "kubectl apply -f examples/scheduledmachine-on-demand.yaml", Output: "scheduledmachine.5spot.finos.org/on-demand created"},
+	{Line: "kubectl 5spot start on-demand --for 3h", Output: "on-demand: on until"},
+	{Line: "kubectl 5spot resume on-demand", Output: "on-demand: following the schedule. Inactive indefinitely"},
+}
+
 var _ = It("The calendar recipes work as documented, with the documented Role for overrides", expectations.Periodic, func() {
 	anna := logInWithOverrideRole("anna")
 	page, err := doctest.Read("docs/how-to/calendar-recipes.md")
@@ -55,7 +90,7 @@ var _ = It("The calendar recipes work as documented, with the documented Role fo
 	}
 	Expect(os.CopyFS(folder, os.DirFS("../../../cmd/kubectl-5spot/holidays/testdata"))).To(Succeed())
 	DeferCleanup(func() { says("delete", "scheduledmachines,sharedschedules", "--all") })
-	for _, command := range page.Commands {
+	for _, command := range slices.Concat(page.Commands, otherCalendars) {
 		who, output := management, command.Pattern()
 		switch {
 		case overrides.MatchString(command.Line):
