@@ -3,6 +3,11 @@
 #
 #   kubectl label namespace default booking-limits=enforced
 #
+# The limits apply to each Booking, so a user can create several in a row. A ResourceQuota limits their number. All
+# Clusters of the namespace share it, and it also counts the Bookings that ended less than a day ago:
+#
+#   kubectl create quota bookings --hard=count/bookings.5spot.finos.org=2000
+#
 # To let a team book a reserved ScheduledPool, add this rule to its Role:
 #
 #   - {apiGroups: [5spot.finos.org], resources: [scheduledpools], resourceNames: [gpu], verbs: [book]}

@@ -98,7 +98,9 @@ func addSleepingClusters() {
 }
 
 func nightlySchedule() *v1alpha1.ScheduledPool {
-	nightly := documented(&v1alpha1.ScheduledPool{}, "docs/how-to/recipes.md", "nightly.yaml")
+	const fleetGuide = "docs/how-to/fleet.md"
+	nightly := documented(&v1alpha1.ScheduledPool{}, fleetGuide, "nightly.yaml")
+	nightly.Spec.Schedule = documented(&v1alpha1.SharedSchedule{}, fleetGuide, "office-hours.yaml").Spec
 	nightly.Spec.Inside = &v1alpha1.PoolSize{Replicas: new(int32(2))}
 	nightly.Spec.NodeTaints = environment.ParseTaints("environment=dev:PreferNoSchedule")
 	// Holidays keep the pools off, at whatever time the suite runs.

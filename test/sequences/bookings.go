@@ -43,7 +43,7 @@ type booking struct {
 
 func (b booking) isRunning(now time.Time) bool { return !b.from.After(now) && b.until.After(now) }
 
-// appliesTo reports whether the Booking is a window of a schedule, according to docs/api/booking.md.
+// appliesTo reports whether the Booking is a window of a schedule, according to docs/how-to/wake-and-stop.md.
 func (b booking) appliesTo(slot int, s spec) bool {
 	shrinks := s.inside.Set && (s.inside.Min < s.outside.Min || s.inside.Max < s.outside.Max)
 	switch {

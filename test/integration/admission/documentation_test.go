@@ -35,6 +35,8 @@ var _ = It("The API server accepts all examples and documented manifests, except
 	all, err := doctest.All()
 	Expect(err).NotTo(HaveOccurred())
 	Expect(capi.Install(ctx, cluster.Config())).To(Succeed())
+	// The SharedSchedule of docs/how-to/fleet.md is in this namespace.
+	Expect(admin.Create(ctx, parse("{apiVersion: v1, kind: Namespace, metadata: {name: platform}}"))).To(Succeed())
 	tried := 0
 	for _, page := range all {
 		for name, text := range page.Manifests {

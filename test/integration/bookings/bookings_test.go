@@ -36,8 +36,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
 )
 
-const recipes = "docs/how-to/recipes.md"
-
 var _ = Describe("Development clusters", Ordered, func() {
 	const asleep, firstAwake = "0 0 0 1", "2 0 0 1"
 	var machines map[string]types.UID
@@ -62,7 +60,7 @@ var _ = Describe("Development clusters", Ordered, func() {
 	It("get one Booking for each cheap hour from the CronJob, even if it is repeated", expectations.Periodic, func() {
 		expectations.Shell(ctx, env.Management, directory)("jq --version")
 		job := &batchv1.CronJob{}
-		Expect(yaml.UnmarshalStrict(documentedManifest(recipes, "cheap-hours.yaml"), job)).To(Succeed())
+		Expect(yaml.UnmarshalStrict(documentedManifest("examples/cheap-hours.yaml", "cheap-hours.yaml"), job)).To(Succeed())
 		var hours []string
 		for hour, price := range []int{9, 1, 2, 8, 3, 4} {
 			hours = append(hours, fmt.Sprintf(`{"start": "2099-01-01T%02d:00:00Z", "price": %d}`, hour, price))

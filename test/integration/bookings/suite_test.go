@@ -73,10 +73,14 @@ var _ = BeforeSuite(func() {
 	admin.Runs("kubectl apply -f role.yaml")
 	Eventually(anna.Tries).WithArguments("kubectl auth can-i create bookings").Should(Equal("yes\n"))
 
-	// Holidays keep the pools off, at whatever time the suite runs.
-	Expect(yaml.UnmarshalStrict(documentedManifest(recipes, "nightly.yaml"), nightly)).To(Succeed())
+	const fleetGuide = "docs/how-to/fleet.md"
+	hours := &v1alpha1.SharedSchedule{}
+	Expect(yaml.UnmarshalStrict(documentedManifest(fleetGuide, "office-hours.yaml"), hours)).To(Succeed())
+	Expect(yaml.UnmarshalStrict(documentedManifest(fleetGuide, "nightly.yaml"), nightly)).To(Succeed())
 	nightly.Namespace = environment.Namespace
-	nightly.Spec.StartEarly = "10m" // With auto, a pool would learn a shorter lead time from its first Booking.
+	nightly.Spec.Schedule = hours.Spec // The manager watches only this suite's namespace.
+	nightly.Spec.StartEarly = "10m"    // With auto, a pool would learn a shorter lead time from its first Booking.
+	// Holidays keep the pools off, at whatever time the suite runs.
 	nightly.Spec.Schedule.Exceptions = []v1alpha1.Exception{{
 		From:   time.Now().AddDate(0, 0, -2).Format(time.DateOnly),
 		To:     time.Now().AddDate(0, 0, 20).Format(time.DateOnly),

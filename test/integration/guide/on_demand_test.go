@@ -29,17 +29,16 @@ import (
 )
 
 var _ = It("The recipe for a Cluster that sleeps until it is used keeps the Machines while calls extend the Booking", expectations.Periodic, func() {
-	const recipes, heading = "docs/how-to/recipes.md", "Let a Cluster sleep until it is used"
+	const heading = "Let a Cluster sleep until it is used"
 	now := &environment.Clock{}
 	expectations.StartManager(env, environment.ManagerOptions{Clock: now})
 	workers := expectations.Create(ctx, env.Client, environment.MachineDeployment("workload-1", "sleepers", "demo", 2))
-	saveManifests(recipes)
-	admin.Runs("kubectl apply -f on-demand.yaml")
+	admin.Runs("kubectl apply -f examples/scheduledpool-on-demand.yaml")
 	DeferCleanup(func() { admin.Runs("kubectl delete bookings,scheduledpools --all") })
 	size := expectations.PoolSize(ctx, env.Client, workers)
 	Eventually(size).Should(Equal("0"))
 	expectations.WaitForMachines(ctx, env.Client, workers, 0)
-	scripts, err := doctest.Scripts(recipes, heading)
+	scripts, err := doctest.Scripts(wakeAndStop, heading)
 	Expect(err).NotTo(HaveOccurred())
 	booking := &v1alpha1.Booking{ObjectMeta: named("used-by-anna")}
 

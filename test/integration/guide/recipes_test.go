@@ -17,7 +17,9 @@ limitations under the License.
 package guide_test
 
 import (
+	"fmt"
 	"strings"
+	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -29,26 +31,30 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations/terminal"
 )
 
-var _ = It("The recipes start and stop the demo's pool, with the documented Role for overrides", expectations.Periodic, func() {
-	const recipes = "docs/how-to/recipes.md"
-	expectations.StartManager(env, environment.ManagerOptions{})
+const fleetGuide, wakeAndStop = "docs/how-to/fleet.md", "docs/how-to/wake-and-stop.md"
+
+var _ = It("The recipes book, start and stop the demo's pool, and close the fleet for a holiday", expectations.Periodic, func() {
+	now := &environment.Clock{}
+	expectations.StartManager(env, environment.ManagerOptions{Clock: now})
 	workers := expectations.Create(ctx, env.Client, environment.MachineDeployment("workload-1", "workers", "demo", 1))
-	saveManifests(recipes)
-	admin.Follows(recipes, "Find what is left to save")
-	admin.Follows(recipes, "Before you begin")
+	saveManifests(fleetGuide)
+	admin.Follows(fleetGuide, "Find pools without a schedule")
+	admin.Follows(wakeAndStop, "Before you begin")
 	DeferCleanup(func() { admin.Runs("kubectl delete sp/workers md/workers") })
+	admin.Follows(wakeAndStop, "Book a Cluster")
+	admin.Runs("kubectl delete booking load-test")
 
 	admin.Runs("kubectl apply -f examples/roles/overrides.yaml")
 	admin.Runs("kubectl create rolebinding operators --role=schedule-overrides --group=operators")
 	operator := terminal.LogIn(ctx, env.Management, directory, "operator", "operators")
 	Eventually(operator.Tries).WithArguments("kubectl auth can-i create scheduleoverrides").Should(Equal("yes\n"))
-	operator.Follows(recipes, "Start or stop a pool by hand")
+	operator.Follows(wakeAndStop, "Start or stop by hand")
 
 	By("turning a running pool off for a week, and returning to its schedule")
 	size := expectations.PoolSize(ctx, env.Client, workers)
 	operator.Runs("kubectl 5spot start sp/workers --for 1h")
 	Eventually(size).Should(Equal("2"))
-	scripts, err := doctest.Scripts(recipes, "Turn everything off for a week")
+	scripts, err := doctest.Scripts(wakeAndStop, "Turn everything off for a week")
 	Expect(err).NotTo(HaveOccurred())
 	Expect(scripts).To(HaveLen(2))
 	operator.Runs(scripts[0])
@@ -56,12 +62,67 @@ var _ = It("The recipes start and stop the demo's pool, with the documented Role
 	operator.Runs(scripts[1])
 	Expect(operator.Runs("kubectl get scheduleoverrides -o name")).To(BeEmpty())
 
-	admin.Follows(recipes, "Let running jobs finish")
+	admin.Runs("kubectl patch sp workers --type merge -p 'spec: {shutdownWhenIdle: true, gracefulShutdownTimeout: 4h}'")
 	Expect(expectations.Get(ctx, env.Client, &v1alpha1.ScheduledPool{ObjectMeta: named("workers")})(Default).Spec.ShutdownWhenIdle).To(BeTrue())
+
+	followFleetGuide(now)
 })
 
+// followFleetGuide applies the fleet's schedule and its closure. It moves the closure and the manager's clock to next
+// December, because the plugin uses the real time, and books only periods that have not ended.
+func followFleetGuide(now *environment.Clock) {
+	const closure = "Close for a company holiday"
+	closedNoon := time.Date(time.Now().Year()+1, time.December, 24, 11, 0, 0, 0, time.UTC)
+	for closedNoon.Weekday() != time.Wednesday {
+		closedNoon = closedNoon.AddDate(0, 0, 1)
+	}
+	workingNoon, december := closedNoon.AddDate(0, 0, -7), closedNoon.Format("2006-01")
+	run := func(script string) string { return admin.Runs(strings.ReplaceAll(script, "2027-12", december)) }
+
+	By("following the hours of a SharedSchedule in another namespace")
+	now.Jump(workingNoon)
+	size := expectations.PoolSize(ctx, env.Client, expectations.Create(ctx, env.Client, environment.MachineDeployment("workload-1", "fleet", "demo", 1)))
+	DeferCleanup(func() {
+		admin.Runs("kubectl delete booking/closure sp/nightly sp/exempt --ignore-not-found")
+		admin.Runs("kubectl delete -f office-hours.yaml --ignore-not-found; kubectl label cluster workload-1 hibernate-")
+	})
+	scripts, err := doctest.Scripts(fleetGuide, "Apply the schedule in each namespace")
+	Expect(err).NotTo(HaveOccurred())
+	Expect(scripts).To(HaveLen(2))
+	Expect(run(scripts[0])).To(ContainSubstring("MachineDeployment fleet"))
+	run(scripts[1])
+	nightly := &v1alpha1.ScheduledPool{ObjectMeta: named("nightly")}
+	Eventually(expectations.Condition(ctx, env.Client, nightly, v1alpha1.ScheduleActiveCondition)).Should(Equal("True/InWindow"))
+	Expect(size(Default)).To(Equal("1"))
+	now.Jump(workingNoon.Add(10 * time.Hour))
+	Eventually(size).Should(Equal("0"))
+
+	By("staying off on a working day of the closure")
+	Expect(doctest.ApplyEdit(fleetGuide, closure, directory)).To(Succeed())
+	admin.Runs(fmt.Sprintf("sed -i.orig s/2027-12/%s/g office-hours.yaml examples/scheduledpool-exempt.yaml", december))
+	scripts, err = doctest.Scripts(fleetGuide, closure)
+	Expect(err).NotTo(HaveOccurred())
+	Expect(scripts).To(HaveLen(2))
+	Expect(run(scripts[0])).To(ContainSubstring("Company closure"))
+	now.Jump(closedNoon)
+	Eventually(expectations.Message(ctx, env.Client, nightly, v1alpha1.ScheduleActiveCondition)).Should(ContainSubstring("Company closure"))
+	Eventually(size).Should(Equal("0"))
+
+	By("exempting the Cluster with a Booking")
+	run(scripts[1])
+	Eventually(size).Should(Equal("1"))
+	admin.Runs("kubectl delete booking closure")
+	Eventually(size).Should(Equal("0"))
+
+	By("exempting the Cluster only in office hours")
+	admin.Runs("kubectl apply -f examples/scheduledpool-exempt.yaml")
+	Eventually(size).Should(Equal("1"))
+	now.Jump(closedNoon.Add(10 * time.Hour))
+	Eventually(size).Should(Equal("0"))
+}
+
 var _ = It("The incident recipe keeps pools and running Machines up, and one deletion restores the earlier state", expectations.Periodic, func() {
-	scripts, err := doctest.Scripts("docs/how-to/recipes.md", "Keep everything up during an incident")
+	scripts, err := doctest.Scripts(wakeAndStop, "Keep everything up during an incident")
 	Expect(err).NotTo(HaveOccurred())
 	Expect(scripts).To(HaveLen(5))
 	bookClusters, bookMachines, cancel, pause, unpause := scripts[0], scripts[1], scripts[2], scripts[3], scripts[4]
