@@ -17,6 +17,7 @@ limitations under the License.
 package report
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -58,6 +59,8 @@ type fixture struct {
 	unschedulable string
 	disconnected  bool
 	watchFilter   string
+	// keptObserver is optional. Without it, each update is the first one of a new manager.
+	keptObserver *Observer
 
 	warnings     []string
 	requeueAfter time.Duration
@@ -138,10 +141,14 @@ func (f *fixture) client() client.Client {
 	return objects.Build()
 }
 
+func (f *fixture) observer() *Observer {
+	return cmp.Or(f.keptObserver, &Observer{WatchFilterValue: f.watchFilter})
+}
+
 // update computes the status and its Warnings, and returns Ready as "Status/Reason: Message".
 func (f *fixture) update() string {
 	c := f.client()
-	seen, err := (&Observer{WatchFilterValue: f.watchFilter}).Observe(context.Background(), c, f.sp, f.now)
+	seen, err := f.observer().Observe(context.Background(), c, f.sp, f.now)
 	f.g.Expect(err).NotTo(HaveOccurred())
 	f.g.Expect(seen.FindNodesWithoutMachine(context.Background(), c, f.indexNodes)).To(Succeed())
 	before := f.sp.DeepCopy()

@@ -114,14 +114,17 @@ func totals(all []observedPool) (desired, ready int32, measured *v1alpha1.Outcom
 
 // listPools returns status.poolStatuses and the remaining pools. Pools with a deadline come first, because only the
 // list stores it.
-func listPools(seen Observation) (listed, omitted []v1alpha1.PoolStatus) {
+func listPools(seen Observation, now time.Time) (listed, omitted []v1alpha1.PoolStatus) {
 	var list []v1alpha1.PoolStatus
 	single := seen
 	facts := seen.scheduleFacts()
+	seen.waits.nextStatus()
 	for i := range seen.pools {
 		single.pools = seen.pools[i : i+1]
 		ready := withTaints(readyCondition(single), taintedCondition(single))
-		list = append(list, seen.pools[i].withVerdict(seen.pools[i].report(ready), facts))
+		p := &seen.pools[i]
+		p.waited = seen.waits.measure(p.String(), ready, now)
+		list = append(list, p.withVerdict(p.report(ready), facts))
 	}
 	slices.SortStableFunc(list, func(a, b v1alpha1.PoolStatus) int {
 		return cmp.Or(

@@ -61,6 +61,8 @@ type Observation struct {
 	controlPlanes string
 	// NoMachinePools explains why MachinePools are unavailable. It is empty if they can be read.
 	NoMachinePools string
+	// waits belongs to the Observer, and outlives this Observation.
+	waits *waits
 }
 
 // observedPool is a pool with all of its schedules, which can include other ScheduledPools.
@@ -85,6 +87,8 @@ type observedPool struct {
 	previous v1alpha1.PoolStatus
 	listed   bool
 	measured *v1alpha1.Outcome
+	// waited is how long the pool has reported its current progress.
+	waited time.Duration
 	// leftBehind holds the Nodes that have outlived their Machines. unsearched is true if they are unknown.
 	leftBehind []leftbehind.Node
 	unsearched bool
@@ -105,6 +109,7 @@ type Observer struct {
 	WatchFilterValue string
 
 	memory memory
+	waits  waits
 }
 
 // Observe reads a ScheduledPool's schedule and pools from the management cluster.
@@ -112,6 +117,7 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 	if seen.PoolObjects, err = inputs.ReadPool(ctx, c, sp); err != nil {
 		return seen, err
 	}
+	seen.waits = &o.waits
 	evaluator := pool.Evaluator{Reader: c, Now: now}
 	seen.plan, seen.errs = seen.Plan()
 	seen.state = evaluator.Add(seen.PoolObjects, seen.plan, seen.errs).State

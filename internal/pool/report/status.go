@@ -47,7 +47,7 @@ func ComputeStatus(seen Observation, now time.Time) ctrl.Result {
 	}
 	measure(controlled, now)
 	desired, ready, measured := totals(seen.pools)
-	listed, omitted := listPools(seen)
+	listed, omitted := listPools(seen, now)
 	sp.Status = v1alpha1.ScheduledPoolStatus{
 		Conditions: before.Conditions, LastStarts: before.LastStarts, ObservedGeneration: sp.Generation,
 		Pools: new(int32(len(seen.pools))), PoolStatuses: listed, OmittedPools: int32(len(omitted)), OmittedPoolGroups: groupPools(omitted),
@@ -79,7 +79,7 @@ func ComputeStatus(seen Observation, now time.Time) ctrl.Result {
 
 // nextChange returns the next transition, deadline, start of a window after an early start, or end of an override.
 func (o Observation) nextChange(now time.Time) time.Time {
-	times := []time.Time{o.state.Until, o.state.Opens, o.coverageChanges}
+	times := append(o.waits.deadlines(), o.state.Until, o.state.Opens, o.coverageChanges)
 	for _, override := range []*v1alpha1.ScheduleOverride{o.Override, o.SharedOverride} {
 		if override != nil {
 			times = append(times, override.Spec.Until.Time)

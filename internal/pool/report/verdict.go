@@ -68,8 +68,8 @@ func (p observedPool) withVerdict(report v1alpha1.PoolStatus, from scheduleFacts
 // judge returns the most important fact about the pool. It depends only on its arguments.
 func (p observedPool) judge(report v1alpha1.PoolStatus, from scheduleFacts) health.Finding {
 	ready := metav1.Condition{Status: report.Ready, Reason: report.Reason, Message: report.Message}
-	var age time.Duration
-	if report.Reason == from.overdueReason {
+	age := p.waited
+	if report.Reason == from.overdueReason { // Unlike the timer, the time of Ready survives a restart.
 		age = health.RuleOf(report.Reason).Delay
 	}
 	f := health.JudgeReady(ready, report.Outcome, ready.LastTransitionTime.Add(age))
@@ -145,6 +145,7 @@ func ComputePausedStatus(seen Observation, now time.Time) time.Time {
 	st := &seen.ScheduledPool.Status
 	facts := seen.scheduleFacts()
 	facts.overdueReason = ""
+	seen.waits.nextStatus() // A pause ends all waits.
 	current := map[string]observedPool{}
 	for _, p := range seen.pools {
 		current[p.String()] = p

@@ -112,6 +112,34 @@ func TestVerdictCoversTheFaultsThatReadyOmits(t *testing.T) {
 	}
 }
 
+func TestVerdictTimesAPendingPoolWhileAnotherPoolSetsTheReasonOfReady(t *testing.T) {
+	f := newFixture(t)
+	f.keptObserver = &Observer{}
+	f.now = evening
+	f.sp.Spec.MachineDeployment = ""
+	f.sp.Spec.Selector = &metav1.LabelSelector{MatchLabels: map[string]string{"env": "dev"}}
+	f.sp.Spec.ClusterName = ""
+	f.md.Labels = f.sp.Spec.Selector.MatchLabels
+	f.setReadyMachines(0)
+	failing := f.md.DeepCopy()
+	failing.Name = "failing"
+	setCondition(failing, pool.ReplicasScheduledCondition, metav1.ConditionFalse, pool.ScaleFailedReason, "a webhook rejects the size")
+	f.others = append(f.others, failing)
+	verdictOfOffice := func() string {
+		f.g.Expect(f.update()).To(HavePrefix("False/ScaleFailed"))
+		status.Publish(f.sp, time.Now())
+		found := pool.VerdictsOf(f.sp)["MachineDeployment office"]
+		return found.Health.String() + "/" + found.Reason
+	}
+
+	f.g.Expect(verdictOfOffice()).To(Equal("Progressing/ScalingPending"))
+	f.now = evening.Add(19 * time.Minute)
+	f.g.Expect(verdictOfOffice()).To(Equal("Progressing/ScalingPending"))
+	f.g.Expect(f.keptObserver.waits.deadlines()).To(ConsistOf(evening.Add(20 * time.Minute)))
+	f.now = evening.Add(20 * time.Minute)
+	f.g.Expect(verdictOfOffice()).To(Equal("Unknown/ScalingPending"))
+}
+
 func TestPausedScheduledPoolUpdatesOnlyItsVerdictsAndSizes(t *testing.T) {
 	f := newFixture(t)
 	f.update()
