@@ -37,6 +37,7 @@ func (plugin) convertCommand() *cobra.Command {
 		Long: "Convert ScheduledMachines (v1alpha1 and v1beta1), TimeBasedSpotSchedules and CapitalMarketsSchedules of FINOS 5-Spot, and print the result. " +
 			"Other objects are printed unchanged. The command needs no cluster.\n\n" +
 			"Both kinds of schedules become SharedSchedules. Each schedule gets whenDisabled: Stop, and one without days, hours or sessions is disabled. " +
+			"closeHour is the last active hour, so closeHour: 13 becomes an exception that starts at 14:00. " +
 			"kubeconfigSecretRef, status, finalizers, owner references and YAML comments are removed.\n\n" +
 			"If an object uses a feature that this provider lacks, the command prints no manifests, and names the object and the alternative.",
 		Example: "  kubectl 5spot convert -f machines.yaml -f schedules.yaml > converted.yaml\n" +
