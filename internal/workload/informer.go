@@ -25,6 +25,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/watch"
 	toolscache "k8s.io/client-go/tools/cache"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
@@ -63,27 +64,21 @@ func StartInformer[Object, Cached any, List runtime.Object](
 	w Watches, objects resourceClient[List], selector string, trim func(*Object) *Cached, indexers toolscache.Indexers, onChange func(before, after *Cached),
 ) *Informer {
 	i := newInformer(w)
-	var runner toolscache.Controller
-	i.Store, runner = toolscache.NewInformerWithOptions(toolscache.InformerOptions{
-		ListerWatcher: listWatch(objects, selector, i.setErr),
-		ObjectType:    any(new(Object)).(runtime.Object),
-		Indexers:      indexers,
-		Transform: func(in any) (any, error) {
+	store := notifyingStore{
+		objects: toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, indexers),
+		trim: func(in any) any {
 			if object, ok := in.(*Object); ok {
-				return trim(object), nil
+				return trim(object)
 			}
-			return in, nil
+			return in
 		},
-		Handler: handlerOf(i, onChange),
-	})
-	go runner.RunWithContext(i.lifetime)
-	go func() {
-		select {
-		case <-runner.HasSyncedChecker().Done():
-			i.setSynced()
-		case <-i.lifetime.Done():
-		}
-	}()
+		handler:   handlerOf(i, onChange),
+		onReplace: sync.OnceFunc(i.setSynced),
+	}
+	i.Store = store.objects
+	log := ctrl.LoggerFrom(i.lifetime)
+	reflector := toolscache.NewReflectorWithOptions(listWatch(objects, selector, i.setErr), new(Object), store, toolscache.ReflectorOptions{Logger: &log})
+	go reflector.RunWithContext(i.lifetime)
 	return i.Informer
 }
 
@@ -157,9 +152,6 @@ func (i runningInformer) setSynced() {
 
 func handlerOf[Cached any](i runningInformer, onChange func(before, after *Cached)) toolscache.ResourceEventHandler {
 	notify := func(oldObject, newObject any) {
-		if tombstone, ok := oldObject.(toolscache.DeletedFinalStateUnknown); ok {
-			oldObject = tombstone.Obj
-		}
 		before, _ := oldObject.(*Cached)
 		after, _ := newObject.(*Cached)
 		i.unlessStopped(func() { onChange(before, after) })
