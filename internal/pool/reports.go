@@ -81,9 +81,11 @@ func subtract(total, listed *v1alpha1.Deviation) *v1alpha1.Deviation {
 // Of returns the report about a pool, or else only the outcome that all unlisted pools share. Without a list, the
 // totals describe a single pool.
 func (r Reports) Of(p Pool) (report v1alpha1.PoolStatus, found bool) {
-	for _, listed := range r.status.PoolStatuses {
-		if listed.Name == p.GetName() && listed.Kind == p.Kind() {
-			return listed, true
+	name := p.GetName()
+	for i := range r.status.PoolStatuses {
+		listed := &r.status.PoolStatuses[i]
+		if listed.Name == name && listed.Kind == p.Kind() {
+			return *listed, true
 		}
 	}
 	if len(r.status.PoolStatuses) > 0 || ptr.Deref(r.status.Pools, 0) != 1 {
