@@ -92,6 +92,7 @@ func main() {
 	flags.StringVar(&managerCommit, "manager-commit", "", "Measure the manager of this Git commit instead of the current one")
 	flags.StringVar(&managerBinary, "manager-binary", "", "Measure the manager at this path instead of the current one")
 	flags.StringArrayVar(&managerFlags, "manager-flag", nil, "Pass a flag to the manager, such as --profiler-address=localhost:6060")
+	flags.StringArrayVar(&managerEnv, "manager-env", nil, "Set an environment variable of the manager, such as GOMEMLIMIT=425MiB")
 	flags.StringVar(&profileDir, "profiles", "", "Save the manager's CPU, heap and goroutine profiles for each phase of fleet and empty-fleet in this directory")
 	flags.BoolVar(&singleSize, "single-size", false, "Run fleet only at its full size, and not also at a tenth")
 	for _, name := range replacedByFleet {

@@ -38,6 +38,7 @@ var (
 	managerCommit string
 	managerBinary string
 	managerFlags  []string
+	managerEnv    []string
 )
 
 // startFleet starts a management cluster, and the manager as a separate process with its default flags and RBAC
@@ -71,6 +72,7 @@ func startManagement(ctx context.Context, options environment.Options) (*environ
 // startManager starts the given binary, the manager that the command line names, or the current one.
 func startManager(ctx context.Context, env *environment.Environment, binary string, flags ...string) (_ *process.Process, err error) {
 	flags = slices.Concat(flags, managerFlags)
+	env.ManagerEnv = managerEnv
 	binary = cmp.Or(binary, managerBinary)
 	if binary == "" && managerCommit != "" {
 		if binary, err = released.Manager(ctx, os.Stderr, managerCommit); err != nil {

@@ -101,6 +101,8 @@ type Environment struct {
 
 	ctx     context.Context
 	options Options
+	// ManagerEnv holds KEY=VALUE entries for the environment of the manager processes that are started later.
+	ManagerEnv []string
 	// watchNamespace restricts this environment's controllers to one namespace. If it is empty, they watch all namespaces.
 	watchNamespace string
 	stops          stops.Stack

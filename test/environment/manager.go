@@ -177,7 +177,7 @@ func (e *Environment) StartManagerBinary(ctx context.Context, path string, cfg *
 		return nil, err
 	}
 	p, err := process.Start(ctx, process.Spec{
-		Name: "manager", Path: path, LogDir: dir.Path(),
+		Name: "manager", Path: path, LogDir: dir.Path(), Env: e.ManagerEnv,
 		Args: append([]string{"--kubeconfig", file, "--health-addr=127.0.0.1:0", "--diagnostics-address=0", "--namespace=" + e.watchNamespace}, args...),
 	})
 	if err != nil {
