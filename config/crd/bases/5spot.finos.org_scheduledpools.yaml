@@ -687,6 +687,7 @@ spec:
                             keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
                             and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
                             time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
+                            Business days and onDayOff: Skip always use the dates as written.
                           type: boolean
                         name:
                           description: name of the SharedSchedule.
@@ -737,7 +738,7 @@ spec:
                     x-kubernetes-list-type: atomic
                   onDemand:
                     description: |-
-                      onDemand declares that the schedule has no regular hours. It is inactive unless a ScheduleOverride
+                      onDemand declares that the schedule has no regular hours. It is inactive unless a Booking, a ScheduleOverride
                       (kubectl 5spot start) or an exception makes it active. It cannot be combined with daysOfWeek, windows or
                       ref. Defaults to false.
                     type: boolean
@@ -745,13 +746,14 @@ spec:
                     description: |-
                       ref refers to a SharedSchedule that provides the active times and the time zone. Dates and times in the
                       exceptions field are then interpreted in the SharedSchedule's time zone. ref cannot be combined with
-                      daysOfWeek, hoursOfDay or windows.
+                      daysOfWeek, hoursOfDay, windows or a timezone other than UTC.
                     properties:
                       keepTimezone:
                         description: |-
                           keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
                           and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
                           time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
+                          Business days and onDayOff: Skip always use the dates as written.
                         type: boolean
                       name:
                         description: name of the SharedSchedule.
@@ -793,9 +795,10 @@ spec:
                       rule: '!self.matches(r''^(Local|localtime|posixrules|(posix|right)/.*)$'')'
                   whenDisabled:
                     description: |-
-                      whenDisabled determines what happens while enabled is false. With Keep, an existing Machine keeps running
-                      and a pool keeps its size. With Stop, they shut down as at the end of a window. If both this schedule and
-                      the SharedSchedule in ref are disabled, Stop on either takes precedence. Defaults to Keep.
+                      whenDisabled determines what happens while enabled is false. With Keep, an existing Machine keeps running,
+                      a hibernated pool wakes, and other pools keep their replicas. With Stop, they shut down as at the end of a
+                      window. If both this schedule and the SharedSchedule in ref are disabled, Stop on either takes precedence.
+                      Defaults to Keep.
                     enum:
                     - Keep
                     - Stop
@@ -1462,8 +1465,10 @@ spec:
                   deletion. It is absent if no Node is wanted and no surplus host exists.
                 properties:
                   missingNodes:
-                    description: missingNodes is set while fewer than wantedNodes
-                      Nodes are Ready and schedulable.
+                    description: |-
+                      missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
+                      minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
+                      before the window closes.
                     properties:
                       count:
                         description: count is the number of affected Nodes or hosts.
@@ -1504,7 +1509,7 @@ spec:
                   unwantedHosts:
                     description: |-
                       unwantedHosts is set while hosts that should be deleted still exist. A host in its grace period does not
-                      count.
+                      count. Its deadline is 20 minutes after the drain and volume detach timeouts.
                     properties:
                       count:
                         description: count is the number of affected Nodes or hosts.
@@ -1620,8 +1625,10 @@ spec:
                         of this pool, with their deadlines.
                       properties:
                         missingNodes:
-                          description: missingNodes is set while fewer than wantedNodes
-                            Nodes are Ready and schedulable.
+                          description: |-
+                            missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
+                            minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
+                            before the window closes.
                           properties:
                             count:
                               description: count is the number of affected Nodes or
@@ -1664,7 +1671,7 @@ spec:
                         unwantedHosts:
                           description: |-
                             unwantedHosts is set while hosts that should be deleted still exist. A host in its grace period does not
-                            count.
+                            count. Its deadline is 20 minutes after the drain and volume detach timeouts.
                           properties:
                             count:
                               description: count is the number of affected Nodes or

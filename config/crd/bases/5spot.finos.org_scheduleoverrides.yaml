@@ -37,11 +37,11 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          ScheduleOverride starts or stops a ScheduledMachine until a given time, regardless of its schedule. An
-          override of a SharedSchedule applies to every ScheduledMachine that refers to that schedule and has no
+          ScheduleOverride starts or stops a ScheduledMachine or ScheduledPool until a given time, regardless of its
+          schedule. An override of a SharedSchedule applies to every object that names that schedule in ref and has no
           override of its own. The name selects the target, such as batch.scheduledmachine or
           office-hours.sharedschedule, so each target has at most one override. The commands `kubectl 5spot start`
-          and `kubectl 5spot stop` create ScheduleOverrides.
+          and `kubectl 5spot stop` create ScheduleOverrides. An override is deleted and moved with its target.
         properties:
           apiVersion:
             description: |-
