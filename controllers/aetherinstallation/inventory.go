@@ -20,6 +20,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -91,7 +92,11 @@ func readInventory(ctx context.Context, live client.Client, includeObsoleteKinds
 	}
 	kinds := memberKinds
 	if includeObsoleteKinds {
-		kinds = append(inv.obsoleteKinds(live.RESTMapper()), memberKinds...)
+		obsolete, err := inv.obsoleteKinds(live.RESTMapper())
+		if err != nil {
+			return nil, err
+		}
+		kinds = slices.Concat(obsolete, memberKinds)
 	}
 	for _, kind := range kinds {
 		list := newList(kind)
@@ -120,24 +125,31 @@ func (inv *inventory) confirm(ctx context.Context, live client.Client) (_ bool, 
 	if inv.parent, err = getParent(ctx, live); inv.parent == nil || err != nil {
 		return false, err
 	}
-	return len(inv.obsoleteKinds(live.RESTMapper())) == 0 &&
-		maps.EqualFunc(parseParent(inv.parent).digests, inv.members, func(digest string, o client.Object) bool { return digest == appliedDigest(o) }), nil
+	obsolete, err := inv.obsoleteKinds(live.RESTMapper())
+	if len(obsolete) > 0 || err != nil {
+		return false, err
+	}
+	return maps.EqualFunc(parseParent(inv.parent).digests, inv.members, func(digest string, o client.Object) bool { return digest == appliedDigest(o) }), nil
 }
 
 // obsoleteKinds returns the kinds that the ApplySet parent lists but the current manifests do not contain.
-func (inv *inventory) obsoleteKinds(mapper meta.RESTMapper) []schema.GroupVersionKind {
+func (inv *inventory) obsoleteKinds(mapper meta.RESTMapper) ([]schema.GroupVersionKind, error) {
 	names := parseParent(inv.parent).kinds
 	for _, kind := range memberKinds {
 		names.Delete(kind.GroupKind().String())
 	}
 	var obsolete []schema.GroupVersionKind
 	for _, name := range sets.List(names) {
-		// A kind that is no longer served has no objects to prune.
-		if mapping, err := mapper.RESTMapping(schema.ParseGroupKind(name)); err == nil {
-			obsolete = append(obsolete, mapping.GroupVersionKind)
+		mapping, err := mapper.RESTMapping(schema.ParseGroupKind(name))
+		if meta.IsNoMatchError(err) {
+			continue // A kind that is no longer served has no objects to prune.
 		}
+		if err != nil {
+			return nil, err
+		}
+		obsolete = append(obsolete, mapping.GroupVersionKind)
 	}
-	return obsolete
+	return obsolete, nil
 }
 
 // isWorkloadKind reports whether a kind runs Pods, in which case the controller needs its spec and status.

@@ -306,6 +306,17 @@ func TestClientDiscoversOnlyKindsThatAClusterMayLack(t *testing.T) {
 	})
 }
 
+func TestClientFindsTheVersionOfAKind(t *testing.T) {
+	test(t, func(f *fixture) {
+		f.connect()
+		live, err := f.GetUncachedClient(f.ctx, prod)
+		f.Expect(err).NotTo(HaveOccurred())
+		mapper := live.RESTMapper()
+		f.Expect(mapper.RESTMapping(schema.ParseGroupKind("Webhook.admissionregistration.k8s.io"))).To(HaveField("GroupVersionKind.Version", "v1"))
+		f.Expect(mapper.RESTMapping(schema.ParseGroupKind("Widget.example.com"))).Error().To(MatchError(meta.IsNoMatchError, "IsNoMatchError"))
+	})
+}
+
 func TestFindManagerPodComparesTheUID(t *testing.T) {
 	g := NewWithT(t)
 	c := fake.NewClientBuilder().WithObjects(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "manager", UID: "1"}}).Build()

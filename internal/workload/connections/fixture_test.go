@@ -123,6 +123,10 @@ func (s *apiServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w.WriteHeader(http.StatusForbidden)
 	case r.Header.Get("Authorization") != "Bearer "+s.token.Load().(string):
 		w.WriteHeader(http.StatusUnauthorized)
+	case r.URL.Path == "/apis":
+		_ = json.NewEncoder(w).Encode(metav1.APIGroupList{Groups: []metav1.APIGroup{
+			{Name: "admissionregistration.k8s.io", Versions: []metav1.GroupVersionForDiscovery{{Version: "v2"}, {Version: "v1"}}},
+		}})
 	case r.URL.Path == "/apis/admissionregistration.k8s.io/v1":
 		s.other.Add(1)
 		_ = json.NewEncoder(w).Encode(metav1.APIResourceList{APIResources: []metav1.APIResource{

@@ -21,11 +21,11 @@ import (
 	"strings"
 	"sync"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 // builtInKinds has the kinds that the controllers use and that every supported cluster serves.
@@ -63,13 +63,55 @@ type mapper struct {
 	discovered sync.Map
 }
 
-// RESTMapping returns a [meta.NoKindMatchError] if the cluster does not serve the kind.
+// RESTMapping returns a [meta.NoKindMatchError] if the cluster does not serve the kind. Without versions, it tries
+// those that the cluster serves.
 func (m *mapper) RESTMapping(groupKind schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
 	mapping, noMatch := m.RESTMapper.RESTMapping(groupKind, versions...)
-	if noMatch == nil || len(versions) != 1 {
-		return mapping, noMatch
+	if noMatch == nil {
+		return mapping, nil
 	}
-	kind := groupKind.WithVersion(versions[0])
+	var err error
+	if len(versions) == 0 {
+		versions, err = m.servedVersions(groupKind.Group)
+		if err != nil {
+			return nil, fmt.Errorf("finding the versions of %s: %w", groupKind, err)
+		}
+	}
+	for _, version := range versions {
+		mapping, err = m.discover(groupKind.WithVersion(version))
+		if err != nil {
+			return nil, fmt.Errorf("checking whether the cluster serves %s: %w", groupKind.Kind, err)
+		}
+		if mapping != nil {
+			return mapping, nil
+		}
+	}
+	return nil, noMatch
+}
+
+// servedVersions returns the versions of an API group, in the cluster's order of preference.
+func (m *mapper) servedVersions(group string) (versions []string, err error) {
+	api, err := discovery.NewDiscoveryClientForConfig(m.config)
+	if err != nil {
+		return nil, err
+	}
+	all, err := api.WithLegacy().ServerGroups() // Aggregated discovery would also return all resources.
+	if err != nil {
+		return nil, err
+	}
+	for _, served := range all.Groups {
+		if served.Name != group {
+			continue
+		}
+		for _, version := range served.Versions {
+			versions = append(versions, version.Version)
+		}
+	}
+	return versions, nil
+}
+
+// discover returns nil if the cluster does not serve the kind.
+func (m *mapper) discover(kind schema.GroupVersionKind) (*meta.RESTMapping, error) {
 	if known, found := m.discovered.Load(kind); found {
 		return known.(*meta.RESTMapping), nil
 	}
@@ -78,22 +120,19 @@ func (m *mapper) RESTMapping(groupKind schema.GroupKind, versions ...string) (*m
 		return nil, err
 	}
 	served, err := api.ServerResourcesForGroupVersion(kind.GroupVersion().String())
-	if apierrors.IsNotFound(err) {
-		return nil, noMatch
-	}
 	if err != nil {
-		return nil, fmt.Errorf("checking whether the cluster serves %s: %w", kind.Kind, err)
+		return nil, client.IgnoreNotFound(err)
 	}
 	for _, resource := range served.APIResources {
 		if resource.Kind != kind.Kind || strings.Contains(resource.Name, "/") {
 			continue
 		}
-		mapping = &meta.RESTMapping{GroupVersionKind: kind, Resource: kind.GroupVersion().WithResource(resource.Name), Scope: meta.RESTScopeRoot}
+		mapping := &meta.RESTMapping{GroupVersionKind: kind, Resource: kind.GroupVersion().WithResource(resource.Name), Scope: meta.RESTScopeRoot}
 		if resource.Namespaced {
 			mapping.Scope = meta.RESTScopeNamespace
 		}
 		m.discovered.Store(kind, mapping)
 		return mapping, nil
 	}
-	return nil, noMatch
+	return nil, nil
 }
