@@ -65,7 +65,7 @@ func TestPreviewOfANewScheduledPoolNamesAnotherOwnerOfTheSize(t *testing.T) {
 		saved    float64
 	}{
 		"no owner": {metav1.ObjectMeta{}, false, "changes from 1 to 0", 118},
-		"Flux":     {metav1.ObjectMeta{ManagedFields: flux}, false, "stays at 1: .*kustomize-controller.*remove spec.replicas" + order + ".*takeOver", 0},
+		"Flux":     {metav1.ObjectMeta{ManagedFields: flux}, false, "stays at 1: .*kustomize-controller.*takeOver.*remove spec.replicas" + order, 0},
 		"Flux with takeOver": {
 			metav1.ObjectMeta{ManagedFields: flux, Annotations: map[string]string{pool.RecordAnnotation: "1 pinned"}}, true, "changes from 1 to 0", 118,
 		},

@@ -46,8 +46,10 @@ type Claims struct {
 
 // Pin describes another controller that would revert a change to a pool's replicas or bounds.
 type Pin struct {
-	// Message follows the words "Not scaling on schedule". It names the owner and the remedy.
-	Message string
+	// Cause follows the words "Not scaling on schedule", and names the owner.
+	Cause string
+	// Remedy describes how to hand the size over. It is empty if the user can only wait.
+	Remedy string
 	// Temporary is true if the pin ends without user action.
 	Temporary bool
 	// NoWrite is true if the controller must not even co-own the current values.
@@ -56,17 +58,19 @@ type Pin struct {
 
 // Explain returns the message of the ReplicasScheduled condition for a pin. caution follows the pin's own remedy.
 func (c Claims) Explain(pin *Pin, caution string) string {
-	message := "Not scaling on schedule " + pin.Message + caution
+	problem := "Not scaling on schedule " + pin.Cause
+	if pin.Remedy == "" {
+		return problem
+	}
+	remedy := pin.Remedy + caution
 	if pin.Temporary || HasExternalAutoscaler(c.Pool) {
-		return message
+		return problem + ": " + remedy
 	}
 	if c.Target.HasScheduledPool() {
-		message += ". " + takeOverRemedy
+		remedy = "set takeOver: true in the ScheduledPool. Alternatively, " + remedy
 	}
-	return message + c.Owners.helmHint()
+	return problem + ": " + remedy + c.Owners.helmHint()
 }
-
-const takeOverRemedy = "To keep the size where it is written, set takeOver: true in the ScheduledPool instead"
 
 // HasExternalAutoscaler reports whether the infrastructure provider sets the replicas of a pool.
 func HasExternalAutoscaler(p pool.Pool) bool {
@@ -78,19 +82,19 @@ func (c Claims) ReplicasPin() *Pin {
 	owners, entry := c.Owners.OfReplicas(), c.Topology
 	switch {
 	case HasExternalAutoscaler(c.Pool):
-		return &Pin{NoWrite: true, Message: "because an external autoscaler sets replicas: turn off autoscaling at the infrastructure provider, " +
-			"and remove the annotation " + clusterv1.ReplicasManagedByAnnotation}
+		return &Pin{NoWrite: true, Cause: "because an external autoscaler sets replicas",
+			Remedy: "turn off autoscaling at the infrastructure provider, and remove the annotation " + clusterv1.ReplicasManagedByAnnotation}
 	case c.TakenOver:
 		return nil
 	case entry != nil && entry.replicas != nil:
-		return &Pin{NoWrite: *entry.replicas != c.Pool.Replicas(), Message: fmt.Sprintf(
-			"because the topology sets replicas: remove %s.replicas from Cluster %s so that %s takes effect", entry.Path(), c.Cluster.Name, c.Target.Deciding)}
+		return &Pin{NoWrite: *entry.replicas != c.Pool.Replicas(), Cause: "because the topology sets replicas",
+			Remedy: fmt.Sprintf("remove %s.replicas from Cluster %s so that %s takes effect", entry.Path(), c.Cluster.Name, c.Target.Deciding)}
 	// After replicas is removed from the topology, Cluster API may apply the old value once more, which would
 	// overwrite the scheduled value. So wait until it has observed the change. Also wait until this controller
 	// is a field manager of spec.replicas. Otherwise, server-side apply would delete the field when Cluster API
 	// stops setting it.
 	case entry != nil && owners.Has(TopologyManager) && (!TopologyObserved(c.Cluster) || !owners.Has(FieldManager)):
-		return &Pin{Temporary: true, Message: fmt.Sprintf("until Cluster API has observed that %s.replicas was removed from Cluster %s", entry.Path(), c.Cluster.Name)}
+		return &Pin{Temporary: true, Cause: fmt.Sprintf("until Cluster API has observed that %s.replicas was removed from Cluster %s", entry.Path(), c.Cluster.Name)}
 	}
 	return c.applierPin(owners)
 }
@@ -104,12 +108,13 @@ func (c Claims) BoundsPin() *Pin {
 	if entry == nil || !owners.Has(TopologyManager) {
 		return c.applierPin(owners)
 	}
+	const cause = "because the topology sets the autoscaler bounds"
 	if entry.annotations[minSizeKey] != "" || entry.annotations[maxSizeKey] != "" {
-		return &Pin{Message: fmt.Sprintf("because the topology sets the autoscaler bounds: remove %s from %s.metadata of Cluster %s",
+		return &Pin{Cause: cause, Remedy: fmt.Sprintf("remove %s from %s.metadata of Cluster %s",
 			describeFields(false, true), entry.Path(), c.Cluster.Name)}
 	}
-	return &Pin{Temporary: !TopologyObserved(c.Cluster), Message: fmt.Sprintf(
-		"because the topology sets the autoscaler bounds: remove %s from spec.workers.%s[%s].metadata of ClusterClass %s. "+
+	return &Pin{Temporary: !TopologyObserved(c.Cluster), Cause: cause, Remedy: fmt.Sprintf(
+		"remove %s from spec.workers.%s[%s].metadata of ClusterClass %s. "+
 			"If they are already removed, check the Cluster's %s condition",
 		describeFields(false, true), entry.list, entry.class, c.Cluster.Spec.Topology.ClassRef.Name, clusterv1.ClusterTopologyReconciledCondition)}
 }
@@ -124,8 +129,11 @@ func (c Claims) applierPin(ofField Owners) *Pin {
 		return nil
 	}
 	hasBounds := c.Target.HasScheduledPool() && len(tools.OfAnnotations(pool.BoundKeys...)) > 0
-	return &Pin{Message: fmt.Sprintf("because field manager %s applies the size of the pool: in the manifest of %s, remove %s, and add the annotation %s: %s",
-		tools, c.Pool, describeFields(len(tools.OfReplicas()) > 0, hasBounds), v1alpha1.ReplicasOwnerAnnotation, v1alpha1.ReplicasOwnerSchedule)}
+	return &Pin{
+		Cause: fmt.Sprintf("because field manager %s applies the size of the pool", tools),
+		Remedy: fmt.Sprintf("in the manifest of %s, remove %s, and add the annotation %s: %s",
+			c.Pool, describeFields(len(tools.OfReplicas()) > 0, hasBounds), v1alpha1.ReplicasOwnerAnnotation, v1alpha1.ReplicasOwnerSchedule),
+	}
 }
 
 // DescribeRevert names a tool that has overwritten the scheduled size although the pool is handed over, or

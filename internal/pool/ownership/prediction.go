@@ -28,6 +28,8 @@ import (
 const handoverOrder = ". Do this only after you have applied the schedule and the pool has the " + pool.ReplicasScheduledCondition +
 	" condition, or Machines can be deleted"
 
+const takeOverRemedy = "To keep the size where it is written, set takeOver: true in the ScheduledPool instead"
+
 // Conflict describes another owner of a pool's size, and how to hand the size over.
 type Conflict struct {
 	// Obstacle is set if the controller will leave the size to that owner.

@@ -258,7 +258,7 @@ func TestDecideNamesTheOwnerOfTheSize(t *testing.T) {
 		"kubectl":            {func(f *fixture) { f.own("kubectl", boundsFields) }, ""},
 		"an apply to /scale": {func(f *fixture) { f.own("scaler", replicasField).Subresource = "scale" }, ""},
 		"replicas in Git":    {func(f *fixture) { f.own("flux", replicasField) }, "remove spec.replicas, and add the annotation 5spot.finos.org/replicas: scheduled"},
-		"bounds in Git":      {func(f *fixture) { f.own("flux", boundsFields) }, "field manager flux applies the size of the pool: in the manifest of MachineDeployment workers, remove the annotations"},
+		"bounds in Git":      {func(f *fixture) { f.own("flux", boundsFields) }, "field manager flux applies the size of the pool: set takeOver: true in the ScheduledPool. Alternatively, in the manifest of MachineDeployment workers, remove the annotations"},
 		"handed over in Git": {func(f *fixture) {
 			f.own("flux", replicasField)
 			f.md.Annotations[v1alpha1.ReplicasOwnerAnnotation] = v1alpha1.ReplicasOwnerSchedule

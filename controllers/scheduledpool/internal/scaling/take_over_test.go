@@ -79,7 +79,7 @@ func TestDecideReturnsAPoolToItsOwnSizeWhenTakeOverEnds(t *testing.T) {
 		end     func(*fixture)
 		message string
 	}{
-		"the field is removed": {func(f *fixture) { f.sources[0].TakeOver = false }, "remove spec.replicas.*set takeOver: true.*Helm needs --force-conflicts"},
+		"the field is removed": {func(f *fixture) { f.sources[0].TakeOver = false }, "set takeOver: true.*remove spec.replicas.*Helm needs --force-conflicts"},
 		"the policy is deleted": {
 			func(f *fixture) { f.policyMissing = true }, "apply the release file take-over-policy.yaml.*remove takeOver from ScheduledPool hours, and then hand",
 		},
