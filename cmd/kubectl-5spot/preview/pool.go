@@ -146,15 +146,15 @@ func (s *PoolSizes) Lines() []string {
 	if len(basis.schedules) > 1 {
 		lines = append(lines, "The machine-hours result from "+strings.Join(basis.schedules, " and ")+" together")
 	}
-	subject := "Machine-hours"
+	var scope string
 	if len(basis.pools) > 1 {
-		subject = "Average machine-hours"
+		scope = fmt.Sprintf(" (average of %d pools)", len(basis.pools))
 	}
 	switch {
 	case s.MachineHours != nil:
 		return append(lines,
-			fmt.Sprintf("%s: %s, compared with %s if always on", subject, s.MachineHours, s.UnscheduledMachineHours),
-			fmt.Sprintf("%s saved: %s", subject, s.SavedMachineHours))
+			fmt.Sprintf("Machine-hours%s: %s, compared with %s if always on", scope, s.MachineHours, s.UnscheduledMachineHours),
+			fmt.Sprintf("Machine-hours saved%s: %s", scope, s.SavedMachineHours))
 	case s.SavedHoursPerMachine != nil && s.basis == nil: // Otherwise no pool matches.
 		return append(lines, fmt.Sprintf("Machine-hours saved: %s for each Machine that is removed", s.SavedHoursPerMachine))
 	}

@@ -21,6 +21,8 @@ import (
 	"fmt"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -177,8 +179,8 @@ func (s *PoolSizes) setHours(pools []PoolChange) {
 	basis.schedules = slices.Compact(slices.Sorted(slices.Values(basis.schedules)))
 }
 
-// Total returns a line with the machine-hours of all previews, which counts each pool once. If they have a price, a
-// second line has the money. It returns "" if they have fewer than two results.
+// Total returns a line with the machine-hours of all previews, which counts each pool once. Further lines have the
+// money, and count the pools that cannot follow their schedules. It returns "" if they have fewer than two results.
 func Total(previews []*Preview) string {
 	all, results := distinctHours(previews)
 	if results < 2 {
@@ -187,10 +189,29 @@ func Total(previews []*Preview) string {
 	total := sumHours(all, 1)
 	text := fmt.Sprintf("Total machine-hours: %s, compared with %s if always on. Saved: %s", total.Used, total.AlwaysOn, total.Saved)
 	priced := slices.IndexFunc(previews, func(p *Preview) bool { return p.Money != nil })
-	if priced >= 0 {
+	if priced >= 0 && len(previews) > 1 { // A single preview already ends with the money of all its pools.
 		text += "\n" + total.at(previews[priced].Money.Price).String()
 	}
+	pinned := countPinned(previews)
+	if pinned > 0 {
+		text += fmt.Sprintf("\nPools that save nothing, because another tool sets their size: %d. "+
+			"If that tool is Helm, a GitOps tool or a ClusterClass, set takeOver: true in the ScheduledPool.", pinned)
+	}
 	return text
+}
+
+// countPinned returns the number of pools whose size the manager would leave to another tool.
+func countPinned(previews []*Preview) int {
+	pinned := sets.New[[3]string]()
+	for _, p := range previews {
+		for _, c := range p.Pools {
+			obstacle := c.decision.Obstacle
+			if obstacle != nil && obstacle.Reason == pool.ReplicasPinnedReason {
+				pinned.Insert([3]string{p.Namespace, c.Kind, c.Name})
+			}
+		}
+	}
+	return pinned.Len()
 }
 
 // distinctHours returns the hours of each ScheduledMachine and each pool. results counts a pool once for each preview.

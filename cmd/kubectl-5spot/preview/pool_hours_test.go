@@ -106,3 +106,29 @@ func TestScheduleThatOnlyRaisesDoesNotChangeTheSavings(t *testing.T) {
 	}
 	g.Expect(saved(scheduled("inverted", weekdays, 0, new(int32(3))))).To(Equal(150.0))
 }
+
+func TestTotalCountsThePoolsThatAnotherToolKeepsRunning(t *testing.T) {
+	g := NewWithT(t)
+	monday := time.Date(2027, 2, 8, 0, 0, 0, 0, time.UTC)
+	objects := inputs.PoolObjects{ScheduledPool: &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Name: "nightly"}, Spec: v1alpha1.ScheduledPoolSpec{
+		ClusterName: "dev", Selector: &metav1.LabelSelector{}, Outside: v1alpha1.PoolSize{Replicas: new(int32)},
+		Schedule: v1alpha1.Schedule{Windows: []v1alpha1.Window{{Days: []string{"mon-fri"}, Start: "08:00", End: "18:00"}}},
+	}}}
+	plan, errs := objects.Plan()
+	sources := []pool.Source{(&pool.Evaluator{Now: monday}).Add(objects, plan, errs)}
+	changeOf := func(name string, managedFields ...metav1.ManagedFieldsEntry) PoolChange {
+		p := pool.Of(&clusterv1.MachineDeployment{
+			ObjectMeta: metav1.ObjectMeta{Name: name, ManagedFields: managedFields},
+			Spec:       clusterv1.MachineDeploymentSpec{Replicas: new(int32(1))},
+		})
+		return NewPoolChange(p, nil, pool.Decide(p.Input(sources, monday)))
+	}
+	helm := metav1.ManagedFieldsEntry{Manager: "helm", Operation: metav1.ManagedFieldsOperationApply, FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`)}
+	p, err := Pool(objects, nil, monday, "", 1)
+	g.Expect(err).NotTo(HaveOccurred())
+	p.SeePools([]PoolChange{changeOf("by-hand"), changeOf("charted", helm)}, nil, nil)
+	p.SeePrice(1)
+
+	g.Expect(p.Pool.Lines()).To(ContainElement("Machine-hours saved (average of 2 pools): 59"))
+	g.Expect(Total([]*Preview{p})).To(MatchRegexp(`^Total .* Saved: 118\nPools that save nothing, because another tool sets their size: 1\. .*takeOver: true.*$`))
+}
