@@ -171,7 +171,8 @@ func (o *overrideOptions) decideStopWithoutEnd(target overrideTarget, now time.T
 			end = target.override.Spec.Until.Time
 		}
 		change := o.replaceOverride(target, now, end, longOverride)
-		change.details = []string{"This removes the Machines above the scheduled size, and does not cancel the next window."}
+		change.details = []string{"This removes the Machines above the scheduled size, and does not cancel the next window. " +
+			"Until the override expires " + plan.When(end) + ", Bookings do not start the pools of this schedule."}
 		return change, nil
 	case plan.At(now).Reason == v1alpha1.OverriddenOffReason:
 		plan = target.compile(nil, nil) // Do not skip the first window after a stop of the SharedSchedule.

@@ -186,7 +186,7 @@ func TestDecideOverride(t *testing.T) {
 		{"stop until a distant holiday", stop(""), officeTarget(withSchedule(exceptEaster)), noon, `Stopped until Mar 26 00:00\n.*\n.*\nWarning: the override lasts 94d, .*`},
 		{"stop if always on", stop(""), officeTarget(withSchedule(always)), noon, `error: the override has no default end time, .*`},
 		{"stop at night removes a pool's excess without skipping the next window", stop(""), pool(v1alpha1.PoolAboveSizeReason), monday(23, 0),
-			`Stopped until Dec 22 00:00\noff until Tue 2026-12-22 09:00 UTC.*\n.*\nThis removes the Machines above the scheduled size, .*`},
+			`Stopped until Dec 22 00:00\noff until Tue 2026-12-22 09:00 UTC.*\n.*\nThis removes the Machines above the scheduled size, .* expires .*, Bookings do not start .*`},
 		{"stop on demand", stop(""), officeTarget(onDemand), noon, `keep\nunchanged, already off indefinitely.*`},
 
 		{"resume during an upgrade with versionSkewPolicy Wait", decideResume, officeTarget(upgrading(v1alpha1.VersionSkewPolicyWait), withOverride(stopped, evening)), noon,

@@ -140,7 +140,7 @@ func poolDemand(ctx context.Context, evaluator *pool.Evaluator, s *snapshot, p p
 	}
 	d.suspended = decision.Obstacle != nil && decision.Obstacle.Reason != pool.SchedulePausedReason
 	d.wanted, d.due, d.excess, d.pendingEdge = decision.WantedNodes(), decision.DueNodes(), decision.Excess(), decision.PendingEdge()
-	d.excessMessage = decision.DescribeExcess(p.GetNamespace())
+	d.excessMessage = decision.DescribeExcess()
 	d.activation, d.cleanup = decision.Edges()
 	if !d.suspended && !decision.AllowsSurplus() {
 		d.limit = decision.Limit()

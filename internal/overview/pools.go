@@ -133,7 +133,7 @@ func (b *builder) addPool(ctx context.Context, evaluator *pool.Evaluator, p pool
 func (b *builder) compare(h *diagnosis.Hosts, p pool.Pool, d pool.Decision) {
 	h.LateEdge = d.PendingEdge()
 	h.LastTransition = lastActivation(d)
-	h.Excess = d.DescribeExcess(p.GetNamespace())
+	h.Excess = d.DescribeExcess()
 	h.LacksNodes = p.ReadyReplicas() < d.DueNodes()
 	h.ReadyReplicas = countedReplicas(p)
 	mp, isMachinePool := p.Object.(*clusterv1.MachinePool)

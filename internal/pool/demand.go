@@ -77,17 +77,13 @@ func (d Decision) Baseline() (b Baseline) {
 	return b
 }
 
-// DescribeExcess explains the replicas above the scheduled size of a pool in the namespace, or returns "".
-func (d Decision) DescribeExcess(namespace string) string {
+// DescribeExcess explains the replicas above the scheduled size of a pool, or returns "".
+func (d Decision) DescribeExcess() string {
 	if d.Excess() == 0 {
 		return ""
 	}
-	remedy := "Scale the pool down"
-	if !d.Target.Active && d.Target.Deciding.Name != "" {
-		remedy = fmt.Sprintf("Run `kubectl 5spot stop sp/%s -n %s`", d.Target.Deciding.Name, namespace)
-	}
-	return fmt.Sprintf("a user or another controller set the replicas to %d, above the scheduled size of %s. %s if the Machines are no longer needed",
-		d.Replicas, d.Wanted, remedy)
+	return fmt.Sprintf("a user or another controller set the replicas to %d, above the scheduled size of %s. Scale the pool down if the Machines are no longer needed",
+		d.Replicas, d.Wanted)
 }
 
 // AllowsSurplus reports whether the pool may exceed its limit, because its schedules are settling or the manager

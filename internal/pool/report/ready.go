@@ -64,7 +64,7 @@ var readyChecks = []poolCheck{
 	{metav1.ConditionFalse, v1alpha1.PoolScalingUpReason, describeMissingNodes},
 	{metav1.ConditionTrue, v1alpha1.PoolSettlingReason, func(p observedPool) string { return p.decision.Announcement() }},
 	{metav1.ConditionTrue, v1alpha1.PoolScalingDownReason, describeScaleDown},
-	{metav1.ConditionTrue, v1alpha1.PoolAboveSizeReason, func(p observedPool) string { return p.decision.DescribeExcess(p.GetNamespace()) }},
+	{metav1.ConditionTrue, v1alpha1.PoolAboveSizeReason, func(p observedPool) string { return p.decision.DescribeExcess() }},
 	{metav1.ConditionTrue, v1alpha1.PoolScalingUpReason, func(p observedPool) string { return p.Shortfall }},
 }
 

@@ -55,7 +55,7 @@ func TestReadyCondition(t *testing.T) {
 			f.now, f.md.Annotations[clusterv1.PausedAnnotation] = evening, ""
 		}, "False/SchedulePaused", false},
 		{"a user scaled the pool to zero", func(f *fixture) { f.apply("2", 0) }, "False/ScaledByOthers", false},
-		{"a user scaled the pool up at night", func(f *fixture) { f.now = evening; f.apply("0", 2) }, "True/AboveScheduledSize: .*to 2, above the scheduled size of 0. Run `kubectl 5spot stop sp/office -n team`", false},
+		{"a user scaled the pool up at night", func(f *fixture) { f.now = evening; f.apply("0", 2) }, "True/AboveScheduledSize: .*to 2, above the scheduled size of 0. Scale the pool down", false},
 		{"one of two hibernating pools is empty", func(f *fixture) {
 			f.sp.Spec.MachineDeployment, f.sp.Spec.Selector, f.sp.Spec.Inside = "", &metav1.LabelSelector{}, nil
 			f.apply("awake", 2)

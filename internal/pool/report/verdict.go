@@ -83,7 +83,7 @@ func (p observedPool) judge(report v1alpha1.PoolStatus, from scheduleFacts) heal
 	if stopped != "" {
 		f.Raise(health.Of(v1alpha1.NodeWithoutProviderIDReason, stopped))
 	}
-	excess := p.decision.DescribeExcess(p.GetNamespace())
+	excess := p.decision.DescribeExcess()
 	if excess != "" {
 		f.Raise(health.Of(v1alpha1.PoolAboveSizeReason, excess))
 	}
