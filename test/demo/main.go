@@ -186,9 +186,11 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	if exit {
 		return nil
 	}
-	t.printf("starting an empty workload cluster, workload-2, in which you can try a ClusterClass")
-	if err := e.AddVacantWorkload(ctx, "workload-2"); err != nil {
-		return err
+	for _, name := range []string{"workload-2", "workload-3", "workload-4"} {
+		t.printf("starting an empty workload cluster, %s, for a Cluster that you apply", name)
+		if err := e.AddVacantWorkload(ctx, name); err != nil {
+			return err
+		}
 	}
 	s.printNextSteps()
 	t.heartbeat.Stop()

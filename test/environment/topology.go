@@ -68,7 +68,7 @@ func (e *Environment) AddClass(ctx context.Context, name string, changes ...func
 	return class, nil
 }
 
-// AddVacantWorkload starts a workload cluster, and leaves its ClusterClass and Cluster to the user. See
+// AddVacantWorkload starts a workload cluster, and leaves its Cluster and any ClusterClass to the user. See
 // [infrastructure.PrepareTopologyCluster].
 func (e *Environment) AddVacantWorkload(ctx context.Context, name string) error {
 	// Without kube-controller-manager, nothing would remove the taint that this plugin adds to new Nodes.

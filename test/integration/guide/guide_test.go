@@ -171,13 +171,29 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 		Eventually(developer.Tries).WithArguments("kubectl 5spot explain md/builders").Should(ContainSubstring("has 2 of 3 Nodes Ready and schedulable"))
 	})
 
-	It("still schedules the pool when it selects the Clusters by a label", func() {
-		DeferCleanup(func() { admin.Runs("kubectl label cluster workload-1 hibernate-") })
+	It("puts the pools of three Clusters to sleep when it selects the Clusters by a label", func() {
+		pools := []*clusterv1.MachineDeployment{builders}
+		for _, cluster := range []string{"workload-3", "workload-4"} {
+			Expect(env.AddVacantWorkload(ctx, cluster)).To(Succeed())
+			pools = append(pools, &clusterv1.MachineDeployment{ObjectMeta: named(cluster + "-workers")})
+		}
+		DeferCleanup(func() {
+			admin.Runs("kubectl label cluster workload-1 hibernate-")
+			admin.Runs("kubectl delete clusters workload-3 workload-4 --ignore-not-found")
+		})
 		editAndFollow("3. Add more Clusters")
-		Expect(expectations.Get(ctx, env.Client, office)(Default).Spec.ClusterSelector).NotTo(BeNil())
-		Eventually(expectations.Get(ctx, env.Client, office)).Should(And(
-			HaveField("Status.ObservedGeneration", office.Generation),
-			HaveField("Status.PoolStatuses", ContainElement(HaveField("Name", builders.Name)))))
+		admin.Runs("kubectl wait machinedeployments workload-3-workers workload-4-workers --for=jsonpath={.status.readyReplicas}=2 --timeout=2m")
+		Eventually(expectations.Get(ctx, env.Client, office)).Should(HaveField("Status.PoolStatuses", HaveLen(len(pools))))
+
+		saturday := expectations.Get(ctx, env.Client, &v1alpha1.Booking{ObjectMeta: named("load-test")})(Default)
+		now.Jump(saturday.Spec.Until.Time)
+		for _, md := range pools {
+			Eventually(expectations.Condition(ctx, env.Client, md, pool.ReplicasScheduledCondition)).Should(HaveSuffix(pool.GracePeriodReason))
+		}
+		now.Jump(saturday.Spec.Until.Add(time.Hour))
+		for _, md := range pools {
+			expectations.WaitForMachines(ctx, env.Client, md, 0)
+		}
 	})
 })
 

@@ -59,7 +59,7 @@ var _ = BeforeSuite(func() {
 	root, err = binaries.Repository()
 	Expect(err).NotTo(HaveOccurred())
 	directory = terminal.NewDirectory(ctx)
-	for _, name := range []string{"examples", "templates"} {
+	for _, name := range []string{"examples", "templates", "test/demo"} {
 		Expect(os.CopyFS(filepath.Join(directory, name), os.DirFS(filepath.Join(root, name)))).To(Succeed())
 	}
 	admin = terminal.LogIn(ctx, env.Management, directory, "administrator", "system:masters")
