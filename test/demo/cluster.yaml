@@ -35,6 +35,7 @@ spec:
     metadata: {labels: {pool: workload-3-workers}}
     spec:
       clusterName: workload-3
+      version: v1.36.3
       bootstrap:
         configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: HostConfigTemplate, name: workload-3}
       infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: HostMachineTemplate, name: workload-3}
