@@ -18,6 +18,8 @@ package operations_test
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -42,6 +44,7 @@ import (
 // uninstallSteps holds the documented commands of the uninstall.
 type uninstallSteps struct {
 	book, resume, waitForPools, listAether          string
+	listDependents                                  string
 	keepSizes, deleteSchedules, waitForRelease      string
 	deleteRest, removeByClusterctl, removeByKubectl string
 	cleanUp                                         string
@@ -51,6 +54,7 @@ func readUninstall() (steps uninstallSteps) {
 	GinkgoHelper()
 	inOrder := []*string{
 		&steps.book, &steps.resume, &steps.waitForPools, &steps.listAether,
+		&steps.listDependents,
 		&steps.keepSizes, &steps.deleteSchedules, &steps.waitForRelease,
 		&steps.deleteRest, &steps.removeByClusterctl, &steps.removeByKubectl,
 		&steps.cleanUp,
@@ -207,6 +211,13 @@ var _ = It("The uninstall at night leaves every pool at its daytime size", func(
 	run(steps.waitForPools)
 	Expect(machines()).To(And(HaveLen(13), HaveEach(HaveField("Status.NodeRef.Name", Not(BeEmpty())))))
 	awake := machines()
+
+	By("finding the pool whose new Machines would wait for the provider")
+	gated := environment.MachineDeployment(clusterName, "gated", templates, 0)
+	gated.Spec.Template.Spec.ReadinessGates = []clusterv1.MachineReadinessGate{{ConditionType: v1alpha1.NodeTaintedCondition}}
+	create(env.Client, gated)
+	run("{\n" + steps.listDependents + "} > dependents.txt")
+	Expect(os.ReadFile(filepath.Join(dir, "dependents.txt"))).To(BeEquivalentTo("MachineDeployment " + gated.Namespace + "/gated\n"))
 
 	By("continuing after a window has closed")
 	now.Jump(closing)
