@@ -64,7 +64,8 @@ func run(ctx context.Context, out, repository string, o release.Options) error {
 	}
 	err := release.Write(out, o)
 	if err == nil {
-		err = release.WritePlugin(ctx, out, o, release.PluginPlatforms...)
+		fmt.Printf("wrote the manifests to %s\n", out)
+		err = release.WritePlugin(ctx, os.Stdout, out, o, release.PluginPlatforms...)
 	}
 	if err == nil {
 		fmt.Printf("Wrote release %s to %s\n", o.Version, out)

@@ -23,6 +23,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 
@@ -58,10 +59,11 @@ func binaryName(platform v1.Platform) string {
 type object map[string]any
 
 // WritePlugin writes one archive of the kubectl plugin per platform to dir, and a krew manifest with their
-// download URLs and checksums.
-func WritePlugin(ctx context.Context, dir string, o Options, platforms ...v1.Platform) error {
+// download URLs and checksums. It reports each build to progress, because a build can take minutes.
+func WritePlugin(ctx context.Context, progress io.Writer, dir string, o Options, platforms ...v1.Platform) error {
 	var entries []object
-	for _, platform := range platforms {
+	for i, platform := range platforms {
+		fmt.Fprintf(progress, "building %s for %s (%d of %d)\n", pluginName, platform, i+1, len(platforms))
 		data, err := pluginArchive(ctx, o, platform)
 		if err != nil {
 			return err

@@ -17,6 +17,7 @@ limitations under the License.
 package release_test
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"debug/macho"
 	"debug/pe"
@@ -42,7 +43,7 @@ type plugin struct {
 
 func TestWritePluginMatchesKrewManifest(t *testing.T) {
 	g, o, dir := NewWithT(t), options(), t.TempDir()
-	g.Expect(release.WritePlugin(t.Context(), dir, o, v1.Platform{OS: "linux", Architecture: runtime.GOARCH})).To(Succeed())
+	g.Expect(release.WritePlugin(t.Context(), t.Output(), dir, o, v1.Platform{OS: "linux", Architecture: runtime.GOARCH})).To(Succeed())
 	archive := "kubectl-5spot-linux-" + runtime.GOARCH + ".tar.gz"
 	g.Expect(names(g, dir)).To(ConsistOf(archive, "krew-5spot.yaml"))
 
@@ -88,7 +89,9 @@ func TestWritePluginBuildsForWindowsAndMacOS(t *testing.T) {
 		g.Expect(os.WriteFile(file, []byte(text), 0o600)).To(Succeed())
 	}
 	g.Expect(release.PluginPlatforms).To(ContainElements(v1.Platform{OS: "windows", Architecture: "amd64"}, v1.Platform{OS: "darwin", Architecture: "arm64"}))
-	g.Expect(release.WritePlugin(t.Context(), dir, o, v1.Platform{OS: "windows", Architecture: "amd64"}, v1.Platform{OS: "darwin", Architecture: "arm64"})).To(Succeed())
+	var progress bytes.Buffer
+	g.Expect(release.WritePlugin(t.Context(), &progress, dir, o, v1.Platform{OS: "windows", Architecture: "amd64"}, v1.Platform{OS: "darwin", Architecture: "arm64"})).To(Succeed())
+	g.Expect(progress.String()).To(Equal("building kubectl-5spot for windows/amd64 (1 of 2)\nbuilding kubectl-5spot for darwin/arm64 (2 of 2)\n"))
 	data, err := os.ReadFile(filepath.Join(dir, "krew-5spot.yaml"))
 	g.Expect(err).NotTo(HaveOccurred())
 	var manifest struct{ Spec struct{ Platforms []plugin } }
