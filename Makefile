@@ -116,6 +116,10 @@ images: ## Build the container images in bin/images. ARGS=--push also pushes the
 release-artifacts: ## Write the release files to bin/release
 	@$(GO) run ./hack/release-artifacts $(RELEASE_FLAGS)
 
+.PHONY: release-manifests
+release-manifests: ## Write the release files to bin/release, except the archives of the kubectl plugin
+	@$(GO) run ./hack/release-artifacts --plugin=false $(RELEASE_FLAGS)
+
 .PHONY: local-repository
 local-repository: ## Add a release to a local clusterctl repository in bin/repository
 	@$(GO) run ./hack/release-artifacts --repository=bin/repository $(RELEASE_FLAGS)

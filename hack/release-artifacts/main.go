@@ -47,28 +47,41 @@ func main() {
 	flag.StringVar(&o.Tag, "tag", release.DevelopmentTag, "Tag of the manager image")
 	out := flag.String("out", "bin/release", "Output directory; its contents are replaced")
 	repository := flag.String("repository", "", "Add the release to the clusterctl repository in this directory instead of writing to --out")
+	withPlugin := flag.Bool("plugin", true, "Also write the kubectl plugin for all platforms to --out")
 	flag.Parse()
-	if err := run(context.Background(), *out, *repository, o); err != nil {
+
+	var err error
+	if *repository != "" {
+		err = addToRepository(context.Background(), *repository, o)
+	} else {
+		err = writeRelease(context.Background(), *out, *withPlugin, o)
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, "release-artifacts:", err)
 		os.Exit(1)
 	}
 }
 
-func run(ctx context.Context, out, repository string, o release.Options) error {
-	if repository != "" {
-		config, err := release.WriteRepository(ctx, repository, o)
-		if err == nil {
-			fmt.Printf(installHelp, o.Version, repository, filepath.Join(filepath.Dir(config), release.AddonConfigFile), config)
-		}
+func addToRepository(ctx context.Context, repository string, o release.Options) error {
+	config, err := release.WriteRepository(ctx, repository, o)
+	if err != nil {
 		return err
 	}
-	err := release.Write(out, o)
-	if err == nil {
-		fmt.Printf("wrote the manifests to %s\n", out)
-		err = release.WritePlugin(ctx, os.Stdout, out, o, release.PluginPlatforms...)
+	fmt.Printf(installHelp, o.Version, repository, filepath.Join(filepath.Dir(config), release.AddonConfigFile), config)
+	return nil
+}
+
+func writeRelease(ctx context.Context, out string, withPlugin bool, o release.Options) error {
+	if err := release.Write(out, o); err != nil {
+		return err
 	}
-	if err == nil {
-		fmt.Printf("Wrote release %s to %s\n", o.Version, out)
+	fmt.Printf("Wrote the manifests of release %s to %s\n", o.Version, out)
+	if !withPlugin {
+		return nil
 	}
-	return err
+	if err := release.WritePlugin(ctx, os.Stdout, out, o, release.PluginPlatforms...); err != nil {
+		return err
+	}
+	fmt.Printf("Wrote release %s to %s\n", o.Version, out)
+	return nil
 }
