@@ -73,6 +73,9 @@ func (p plugin) statusCommand() *cobra.Command {
 			return err
 		}
 		namespace, scope := s.scope(namespace)
+		if *cluster != "" {
+			scope = " in Cluster " + *cluster + scope
+		}
 		report, err := management.Overview(cmd.Context(), overview.Options{
 			Namespace: namespace, Cluster: *cluster, Selector: s.selector, Includes: s.includesItem, CheckManager: true, Now: time.Now().Truncate(time.Second),
 		})

@@ -71,6 +71,7 @@ var _ = Describe("A pool", Ordered, func() {
 		Expect(plugin(suggested[1] + suggested[2] + " --dry-run")).To(ContainSubstring("changes from 1 to 0"))
 		Expect(plugin("preview sp/office")).To(ContainSubstring("Machine-hours saved: 1\n"))
 		Eventually(plugin).WithArguments("status -A -l pool=shared --cluster my-cluster --exit-code -o wide").Should(MatchRegexp(`md/shared +OK +1 +1 +2 at .* sp/base,sp/office `))
+		Expect(plugin("status --cluster typo")).To(Equal("No resources found in Cluster typo in namespace default.\n"))
 		Expect(plugin("status -l pool=shared -o yaml")).To(ContainSubstring("\nhealthy: true\n"))
 		Expect(plugin("status -l pool=shared -o html")).To(ContainSubstring(">md/shared<"))
 		Expect(plugin("explain md/shared")).To(MatchRegexp(`(?s)^MachineDeployment shared .* 1 of 1 .*ScheduledPool base is.*ScheduledPool office is`))
