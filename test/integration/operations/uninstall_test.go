@@ -73,6 +73,13 @@ func expectToKeepWaiting(wait string) {
 	run("sleep() { exit 0; }\n" + wait + "\necho 'the wait has ended too early'; exit 1")
 }
 
+// outputOf runs a script, and returns its standard output.
+func outputOf(script string) string {
+	GinkgoHelper()
+	run("{\n" + script + "} > output.txt")
+	return string(must(os.ReadFile(filepath.Join(dir, "output.txt"))))
+}
+
 // nightFleet holds pools that are below their daytime size, or soon will be.
 type nightFleet struct {
 	pools []*clusterv1.MachineDeployment
@@ -216,8 +223,12 @@ var _ = It("The uninstall at night leaves every pool at its daytime size", func(
 	gated := environment.MachineDeployment(clusterName, "gated", templates, 0)
 	gated.Spec.Template.Spec.ReadinessGates = []clusterv1.MachineReadinessGate{{ConditionType: v1alpha1.NodeTaintedCondition}}
 	create(env.Client, gated)
-	run("{\n" + steps.listDependents + "} > dependents.txt")
-	Expect(os.ReadFile(filepath.Join(dir, "dependents.txt"))).To(BeEquivalentTo("MachineDeployment " + gated.Namespace + "/gated\n"))
+	Expect(outputOf(steps.listDependents)).To(Equal("MachineDeployment " + gated.Namespace + "/gated\n"))
+
+	By("finding the taint of a NodeGate in a kubeadm template, whose CRD this cluster lacks")
+	const listTemplate = `kubectl() { echo '{"items": [{"kind": "KubeadmConfigTemplate", "metadata": {"namespace": "team", "name": "workers"},
+		"spec": {"template": {"spec": {"joinConfiguration": {"nodeRegistration": {"taints": [{"key": "example.com/cni-not-ready"}]}}}}}}]}'; }`
+	Expect(outputOf(listTemplate + "\n" + steps.listDependents)).To(Equal("KubeadmConfigTemplate team/workers\n"))
 
 	By("continuing after a window has closed")
 	now.Jump(closing)
