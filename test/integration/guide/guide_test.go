@@ -185,17 +185,25 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 		admin.Runs("kubectl wait machinedeployments workload-3-workers workload-4-workers --for=jsonpath={.status.readyReplicas}=2 --timeout=2m")
 		Eventually(expectations.Get(ctx, env.Client, office)).Should(HaveField("Status.PoolStatuses", HaveLen(len(pools))))
 
+		By("ending the settling of the new pools, and then the Booking of the first")
+		now.Jump(now.Now().Add(pool.DefaultSettlingTime))
+		waitForGracePeriod(pools[1:]...)
 		saturday := expectations.Get(ctx, env.Client, &v1alpha1.Booking{ObjectMeta: named("load-test")})(Default)
 		now.Jump(saturday.Spec.Until.Time)
-		for _, md := range pools {
-			Eventually(expectations.Condition(ctx, env.Client, md, pool.ReplicasScheduledCondition)).Should(HaveSuffix(pool.GracePeriodReason))
-		}
+		waitForGracePeriod(builders)
 		now.Jump(saturday.Spec.Until.Add(time.Hour))
 		for _, md := range pools {
 			expectations.WaitForMachines(ctx, env.Client, md, 0)
 		}
 	})
 })
+
+func waitForGracePeriod(pools ...*clusterv1.MachineDeployment) {
+	GinkgoHelper()
+	for _, md := range pools {
+		Eventually(expectations.Condition(ctx, env.Client, md, pool.ReplicasScheduledCondition)).Should(HaveSuffix(pool.GracePeriodReason), md.Name)
+	}
+}
 
 func editAndFollow(heading string) {
 	GinkgoHelper()
