@@ -613,6 +613,38 @@ spec:
                   AetherInstallation has the current spec.
                 format: int32
                 type: integer
+              verdict:
+                description: verdict is the most important fact about the AetherAddon.
+                properties:
+                  basis:
+                    description: |-
+                      basis is a checksum of the conditions, and is set only in status.verdict. If it does not match them, an earlier
+                      manager has updated the status since, and all verdicts of the object are outdated. It is the 32-bit FNV-1a hash
+                      of the type, status and reason of each condition, as 8 hexadecimal digits.
+                    maxLength: 8
+                    type: string
+                  message:
+                    description: message explains the reason. In an entry of poolStatuses,
+                      it is absent if the entry has the same message.
+                    maxLength: 1024
+                    type: string
+                  reason:
+                    description: reason names the fact, such as NodeMissing.
+                    maxLength: 1024
+                    type: string
+                  severity:
+                    description: severity is OK, Progressing, Warning, Unknown or
+                      Problem, from best to worst.
+                    enum:
+                    - OK
+                    - Progressing
+                    - Warning
+                    - Unknown
+                    - Problem
+                    type: string
+                required:
+                - severity
+                type: object
             type: object
         required:
         - spec
@@ -1198,6 +1230,38 @@ spec:
                 format: int64
                 minimum: 1
                 type: integer
+              verdict:
+                description: verdict is the most important fact about the AetherInstallation.
+                properties:
+                  basis:
+                    description: |-
+                      basis is a checksum of the conditions, and is set only in status.verdict. If it does not match them, an earlier
+                      manager has updated the status since, and all verdicts of the object are outdated. It is the 32-bit FNV-1a hash
+                      of the type, status and reason of each condition, as 8 hexadecimal digits.
+                    maxLength: 8
+                    type: string
+                  message:
+                    description: message explains the reason. In an entry of poolStatuses,
+                      it is absent if the entry has the same message.
+                    maxLength: 1024
+                    type: string
+                  reason:
+                    description: reason names the fact, such as NodeMissing.
+                    maxLength: 1024
+                    type: string
+                  severity:
+                    description: severity is OK, Progressing, Warning, Unknown or
+                      Problem, from best to worst.
+                    enum:
+                    - OK
+                    - Progressing
+                    - Warning
+                    - Unknown
+                    - Problem
+                    type: string
+                required:
+                - severity
+                type: object
             type: object
         required:
         - spec
@@ -1370,7 +1434,7 @@ spec:
               conditions:
                 description: |-
                   conditions describe the state in detail. The condition types are Ready and Stalled. Ready is True while the
-                  booked Nodes are usable.
+                  Nodes that the Booking adds are usable.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -1437,6 +1501,40 @@ spec:
                 format: int64
                 minimum: -1
                 type: integer
+              verdict:
+                description: |-
+                  verdict is the most important fact about the Booking. Its severity is at most Warning, because the pools
+                  report their own problems, and one user's mistake is no problem of the fleet.
+                properties:
+                  basis:
+                    description: |-
+                      basis is a checksum of the conditions, and is set only in status.verdict. If it does not match them, an earlier
+                      manager has updated the status since, and all verdicts of the object are outdated. It is the 32-bit FNV-1a hash
+                      of the type, status and reason of each condition, as 8 hexadecimal digits.
+                    maxLength: 8
+                    type: string
+                  message:
+                    description: message explains the reason. In an entry of poolStatuses,
+                      it is absent if the entry has the same message.
+                    maxLength: 1024
+                    type: string
+                  reason:
+                    description: reason names the fact, such as NodeMissing.
+                    maxLength: 1024
+                    type: string
+                  severity:
+                    description: severity is OK, Progressing, Warning, Unknown or
+                      Problem, from best to worst.
+                    enum:
+                    - OK
+                    - Progressing
+                    - Warning
+                    - Unknown
+                    - Problem
+                    type: string
+                required:
+                - severity
+                type: object
             type: object
         required:
         - spec
@@ -1809,10 +1907,11 @@ spec:
                       rule: self.matches(r'^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/([A-Za-z0-9][-A-Za-z0-9_.]{0,53})?not-ready$')
                         && self.indexOf('/') <= 253
                     - message: 'this prefix is reserved: use a domain of your own,
-                        the domain of the agent, startup-taint.cluster-autoscaler.kubernetes.io
+                        the agent''s own key such as aether.io/agent-not-ready, startup-taint.cluster-autoscaler.kubernetes.io
                         or readiness.k8s.io'
                       rule: self.startsWith('startup-taint.cluster-autoscaler.kubernetes.io/')
                         || self.startsWith('readiness.k8s.io/') || !self.matches(r'^(5spot\.finos\.org|aether\.io|node\.cluster\.x-k8s\.io|([^/]*\.)?(kubernetes\.io|k8s\.io))/')
+                        || self == 'aether.io/agent-not-ready'
                     - message: 'is immutable: create a NodeGate with the new key,
                         then delete this one'
                       rule: self == oldSelf
@@ -1883,6 +1982,39 @@ spec:
                         Cluster's gated Nodes.
                       format: date-time
                       type: string
+                    verdict:
+                      description: verdict is the most important fact about the NodeGate
+                        in this Cluster.
+                      properties:
+                        basis:
+                          description: |-
+                            basis is a checksum of the conditions, and is set only in status.verdict. If it does not match them, an earlier
+                            manager has updated the status since, and all verdicts of the object are outdated. It is the 32-bit FNV-1a hash
+                            of the type, status and reason of each condition, as 8 hexadecimal digits.
+                          maxLength: 8
+                          type: string
+                        message:
+                          description: message explains the reason. In an entry of
+                            poolStatuses, it is absent if the entry has the same message.
+                          maxLength: 1024
+                          type: string
+                        reason:
+                          description: reason names the fact, such as NodeMissing.
+                          maxLength: 1024
+                          type: string
+                        severity:
+                          description: severity is OK, Progressing, Warning, Unknown
+                            or Problem, from best to worst.
+                          enum:
+                          - OK
+                          - Progressing
+                          - Warning
+                          - Unknown
+                          - Problem
+                          type: string
+                      required:
+                      - severity
+                      type: object
                   required:
                   - name
                   type: object
@@ -2024,6 +2156,39 @@ spec:
                   on them for longer than the grace period, for example because maxGated is reached.
                 format: int32
                 type: integer
+              verdict:
+                description: verdict is the most important fact about the NodeGate
+                  in any Cluster.
+                properties:
+                  basis:
+                    description: |-
+                      basis is a checksum of the conditions, and is set only in status.verdict. If it does not match them, an earlier
+                      manager has updated the status since, and all verdicts of the object are outdated. It is the 32-bit FNV-1a hash
+                      of the type, status and reason of each condition, as 8 hexadecimal digits.
+                    maxLength: 8
+                    type: string
+                  message:
+                    description: message explains the reason. In an entry of poolStatuses,
+                      it is absent if the entry has the same message.
+                    maxLength: 1024
+                    type: string
+                  reason:
+                    description: reason names the fact, such as NodeMissing.
+                    maxLength: 1024
+                    type: string
+                  severity:
+                    description: severity is OK, Progressing, Warning, Unknown or
+                      Problem, from best to worst.
+                    enum:
+                    - OK
+                    - Progressing
+                    - Warning
+                    - Unknown
+                    - Problem
+                    type: string
+                required:
+                - severity
+                type: object
             type: object
         required:
         - spec
@@ -2080,6 +2245,12 @@ spec:
       type: date
     - jsonPath: .status.conditions[?(@.type=="ScheduleActive")].reason
       name: Because
+      type: string
+    - jsonPath: .status.verdict.severity
+      name: Severity
+      type: string
+    - jsonPath: .status.verdict.reason
+      name: Verdict
       type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].status
       name: Ready
@@ -2868,6 +3039,7 @@ spec:
                             keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
                             and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
                             time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
+                            Business days and onDayOff: Skip always use the dates as written.
                           type: boolean
                         name:
                           description: name of the SharedSchedule.
@@ -2918,7 +3090,7 @@ spec:
                     x-kubernetes-list-type: atomic
                   onDemand:
                     description: |-
-                      onDemand declares that the schedule has no regular hours. It is inactive unless a ScheduleOverride
+                      onDemand declares that the schedule has no regular hours. It is inactive unless a Booking, a ScheduleOverride
                       (kubectl 5spot start) or an exception makes it active. It cannot be combined with daysOfWeek, windows or
                       ref. Defaults to false.
                     type: boolean
@@ -2926,13 +3098,14 @@ spec:
                     description: |-
                       ref refers to a SharedSchedule that provides the active times and the time zone. Dates and times in the
                       exceptions field are then interpreted in the SharedSchedule's time zone. ref cannot be combined with
-                      daysOfWeek, hoursOfDay or windows.
+                      daysOfWeek, hoursOfDay, windows or a timezone other than UTC.
                     properties:
                       keepTimezone:
                         description: |-
                           keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
                           and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
                           time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
+                          Business days and onDayOff: Skip always use the dates as written.
                         type: boolean
                       name:
                         description: name of the SharedSchedule.
@@ -2974,9 +3147,10 @@ spec:
                       rule: '!self.matches(r''^(Local|localtime|posixrules|(posix|right)/.*)$'')'
                   whenDisabled:
                     description: |-
-                      whenDisabled determines what happens while enabled is false. With Keep, an existing Machine keeps running
-                      and a pool keeps its size. With Stop, they shut down as at the end of a window. If both this schedule and
-                      the SharedSchedule in ref are disabled, Stop on either takes precedence. Defaults to Keep.
+                      whenDisabled determines what happens while enabled is false. With Keep, an existing Machine keeps running,
+                      a hibernated pool wakes, and other pools keep their replicas. With Stop, they shut down as at the end of a
+                      window. If both this schedule and the SharedSchedule in ref are disabled, Stop on either takes precedence.
+                      Defaults to Keep.
                     enum:
                     - Keep
                     - Stop
@@ -3401,7 +3575,7 @@ spec:
                 description: |-
                   conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
                   ScheduleValid, ObjectsValid, MachineReady, MachineUpToDate, NodeTainted, NodeHeld, NodeCordoned,
-                  NodeGated, NodeLeftBehind, IdleCheckFailed, ReclaimArmed, TaintOwnershipConflict and Paused.
+                  NodeGated, NodeLeftBehind, IdleCheckFailed, ReclaimArmed, ExceptionsCurrent, TaintOwnershipConflict and Paused.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -3493,6 +3667,12 @@ spec:
                 - kind
                 - name
                 type: object
+              lastProviderID:
+                description: |-
+                  lastProviderID is the providerID of the previous Machine. It identifies a host that registers again after its
+                  Machine was deleted.
+                maxLength: 512
+                type: string
               lastScheduledTime:
                 description: lastScheduledTime is the creation time of the most recent
                   Machine.
@@ -3563,6 +3743,11 @@ spec:
                 description: nextCleanup is the next time at which the schedule becomes
                   inactive.
                 format: date-time
+                type: string
+              nextSize:
+                description: nextSize is the number of Machines from nextChange on,
+                  "0" or "1". It is absent if the schedule is not in effect.
+                maxLength: 32
                 type: string
               nodeRef:
                 description: nodeRef refers to the Machine's Node once it has registered.
@@ -3638,8 +3823,10 @@ spec:
                   It is absent if no Node is scheduled and no host is due for deletion.
                 properties:
                   missingNodes:
-                    description: missingNodes is set while fewer than wantedNodes
-                      Nodes are Ready and schedulable.
+                    description: |-
+                      missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
+                      minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
+                      before the window closes.
                     properties:
                       count:
                         description: count is the number of affected Nodes or hosts.
@@ -3680,7 +3867,7 @@ spec:
                   unwantedHosts:
                     description: |-
                       unwantedHosts is set while hosts that should be deleted still exist. A host in its grace period does not
-                      count.
+                      count. Its deadline is 20 minutes after the drain and volume detach timeouts.
                     properties:
                       count:
                         description: count is the number of affected Nodes or hosts.
@@ -3714,6 +3901,33 @@ spec:
                     minimum: 0
                     type: integer
                 type: object
+              override:
+                description: override is the ScheduleOverride that is in effect, either
+                  on this object or on its SharedSchedule.
+                properties:
+                  by:
+                    description: by is the user who requested the override.
+                    maxLength: 1024
+                    type: string
+                  reason:
+                    description: reason is that user's explanation.
+                    maxLength: 256
+                    type: string
+                  state:
+                    description: state is Started, Stopped or Reclaimed.
+                    enum:
+                    - Started
+                    - Stopped
+                    - Reclaimed
+                    type: string
+                  until:
+                    description: until is the time at which the schedule applies again.
+                      It can be absent if state is Reclaimed.
+                    format: date-time
+                    type: string
+                required:
+                - state
+                type: object
               phase:
                 description: phase summarizes the lifecycle state of the ScheduledMachine.
                 enum:
@@ -3730,6 +3944,38 @@ spec:
                   assigned to the Machine.
                 maxLength: 512
                 type: string
+              verdict:
+                description: verdict is the most important fact about the ScheduledMachine.
+                properties:
+                  basis:
+                    description: |-
+                      basis is a checksum of the conditions, and is set only in status.verdict. If it does not match them, an earlier
+                      manager has updated the status since, and all verdicts of the object are outdated. It is the 32-bit FNV-1a hash
+                      of the type, status and reason of each condition, as 8 hexadecimal digits.
+                    maxLength: 8
+                    type: string
+                  message:
+                    description: message explains the reason. In an entry of poolStatuses,
+                      it is absent if the entry has the same message.
+                    maxLength: 1024
+                    type: string
+                  reason:
+                    description: reason names the fact, such as NodeMissing.
+                    maxLength: 1024
+                    type: string
+                  severity:
+                    description: severity is OK, Progressing, Warning, Unknown or
+                      Problem, from best to worst.
+                    enum:
+                    - OK
+                    - Progressing
+                    - Warning
+                    - Unknown
+                    - Problem
+                    type: string
+                required:
+                - severity
+                type: object
             type: object
         required:
         - spec
@@ -3790,6 +4036,12 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .status.verdict.severity
+      name: Severity
+      type: string
+    - jsonPath: .status.verdict.reason
+      name: Verdict
+      type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].message
       name: Why
       priority: 1
@@ -3799,7 +4051,7 @@ spec:
       openAPIV3Schema:
         description: |-
           ScheduledPool scales existing MachineDeployments or MachinePools on a schedule. It sets either their
-          replicas or their cluster-autoscaler bounds.
+          replicas or their cluster-autoscaler bounds. It leaves pools alone that run a control plane or etcd.
         properties:
           apiVersion:
             description: |-
@@ -3835,8 +4087,8 @@ spec:
                   rule: self.matches(r'^[A-Za-z0-9][A-Za-z0-9._-]*$')
               clusterSelector:
                 description: |-
-                  clusterSelector selects Clusters in the same namespace by their labels. All their MachineDeployments and
-                  MachinePools are scaled, unless poolSelector is set. It must not be empty, and cannot be combined with
+                  clusterSelector selects Clusters in the same namespace by their labels. All their worker pools
+                  are scaled, unless poolSelector is set. It must not be empty, and cannot be combined with
                   clusterName, machineDeployment, machinePool or selector.
                 properties:
                   matchExpressions:
@@ -3919,15 +4171,16 @@ spec:
                     minimum: 0
                     type: integer
                   min:
-                    description: min is the lower bound for the cluster-autoscaler.
-                      A smaller pool is scaled up to it. It requires max.
+                    description: |-
+                      min is the lower bound for the cluster-autoscaler. A smaller pool is scaled up to it, unless it hibernates.
+                      It requires max.
                     format: int32
                     minimum: 0
                     type: integer
                   replicas:
                     description: |-
                       replicas is the number of Machines. If the pool has cluster-autoscaler annotations, both bounds are set
-                      to this number. It cannot be combined with min or max.
+                      to this number, except that hibernation raises neither. It cannot be combined with min or max.
                     format: int32
                     minimum: 0
                     type: integer
@@ -3957,9 +4210,9 @@ spec:
               nodeDrainTimeout:
                 description: |-
                   nodeDrainTimeout limits how long Cluster API drains the Node of a Machine that the schedule removes. It
-                  does not apply to rollouts or to remediation. The value is a duration of at most 24h, such as 10m. With
-                  0s or no value, the drain never times out. The field is required if outside is 0, unless machinePool is
-                  set.
+                  applies to the Machines of a rollout or a remediation only if the schedule scales their pool to 0. The value
+                  is a duration of at most 24h, such as 10m. With 0s or no value, the drain never times out. The field is
+                  required if outside is 0, unless machinePool is set.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -4037,8 +4290,9 @@ spec:
                     has(u.key) && has(u.effect) && u.key == t.key && u.effect == t.effect))
               outside:
                 description: |-
-                  outside is the size of each pool while the schedule is inactive. If it is omitted, the schedule only raises
-                  each pool to the size in inside while it is active. At least one of inside and outside must be set.
+                  outside is the size of each pool while the schedule is inactive. Without inside, it is a ceiling: it lowers
+                  the pool's own replicas and autoscaler bounds, and never raises them. If outside is omitted, the schedule
+                  only raises each pool to the size in inside while it is active. At least one of inside and outside must be set.
                 properties:
                   max:
                     description: max is the upper bound for the cluster-autoscaler.
@@ -4047,15 +4301,16 @@ spec:
                     minimum: 0
                     type: integer
                   min:
-                    description: min is the lower bound for the cluster-autoscaler.
-                      A smaller pool is scaled up to it. It requires max.
+                    description: |-
+                      min is the lower bound for the cluster-autoscaler. A smaller pool is scaled up to it, unless it hibernates.
+                      It requires max.
                     format: int32
                     minimum: 0
                     type: integer
                   replicas:
                     description: |-
                       replicas is the number of Machines. If the pool has cluster-autoscaler annotations, both bounds are set
-                      to this number. It cannot be combined with min or max.
+                      to this number, except that hibernation raises neither. It cannot be combined with min or max.
                     format: int32
                     minimum: 0
                     type: integer
@@ -4418,6 +4673,7 @@ spec:
                             keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
                             and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
                             time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
+                            Business days and onDayOff: Skip always use the dates as written.
                           type: boolean
                         name:
                           description: name of the SharedSchedule.
@@ -4468,7 +4724,7 @@ spec:
                     x-kubernetes-list-type: atomic
                   onDemand:
                     description: |-
-                      onDemand declares that the schedule has no regular hours. It is inactive unless a ScheduleOverride
+                      onDemand declares that the schedule has no regular hours. It is inactive unless a Booking, a ScheduleOverride
                       (kubectl 5spot start) or an exception makes it active. It cannot be combined with daysOfWeek, windows or
                       ref. Defaults to false.
                     type: boolean
@@ -4476,13 +4732,14 @@ spec:
                     description: |-
                       ref refers to a SharedSchedule that provides the active times and the time zone. Dates and times in the
                       exceptions field are then interpreted in the SharedSchedule's time zone. ref cannot be combined with
-                      daysOfWeek, hoursOfDay or windows.
+                      daysOfWeek, hoursOfDay, windows or a timezone other than UTC.
                     properties:
                       keepTimezone:
                         description: |-
                           keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
                           and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
                           time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
+                          Business days and onDayOff: Skip always use the dates as written.
                         type: boolean
                       name:
                         description: name of the SharedSchedule.
@@ -4524,9 +4781,10 @@ spec:
                       rule: '!self.matches(r''^(Local|localtime|posixrules|(posix|right)/.*)$'')'
                   whenDisabled:
                     description: |-
-                      whenDisabled determines what happens while enabled is false. With Keep, an existing Machine keeps running
-                      and a pool keeps its size. With Stop, they shut down as at the end of a window. If both this schedule and
-                      the SharedSchedule in ref are disabled, Stop on either takes precedence. Defaults to Keep.
+                      whenDisabled determines what happens while enabled is false. With Keep, an existing Machine keeps running,
+                      a hibernated pool wakes, and other pools keep their replicas. With Stop, they shut down as at the end of a
+                      window. If both this schedule and the SharedSchedule in ref are disabled, Stop on either takes precedence.
+                      Defaults to Keep.
                     enum:
                     - Keep
                     - Stop
@@ -4870,9 +5128,9 @@ spec:
               startEarly:
                 description: |-
                   startEarly scales the pools up this long before the window opens, so that their Nodes are Ready in time.
-                  The value is either auto or a duration of at most 24h, such as 10m. With auto, the lead time is based on
-                  how long recent scale-ups took, and is at most one hour. By default, the pools are scaled when the window
-                  opens.
+                  The value is either auto or a duration of at most 24h, such as 10m. With auto, each pool has its own lead
+                  time, which is based on how long its recent scale-ups took, and is at most one hour. By default, the pools are
+                  scaled when the window opens.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -4880,6 +5138,13 @@ spec:
                     and seconds, such as 10m
                   rule: self == 'auto' || self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
                     && self != '' && duration(self) <= duration('24h')
+              takeOver:
+                description: |-
+                  takeOver lets the schedule scale pools whose replicas or autoscaler bounds are set by a chart, a GitOps tool or the
+                  Cluster's topology. While the schedule holds a pool at another size, such a tool changes only the size to which
+                  the pool returns. It requires the admission policy in the release file take-over-policy.yaml. Without that policy,
+                  the pools keep their own size. Defaults to false.
+                type: boolean
             required:
             - schedule
             type: object
@@ -4927,8 +5192,8 @@ spec:
               conditions:
                 description: |-
                   conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
-                  ScheduleAtRisk, NodeLeftBehind and Paused. Ready is True if every pool follows the schedule and its Nodes are
-                  Ready.
+                  ScheduleAtRisk, NodeLeftBehind, ExceptionsCurrent and Paused. Ready is True if every pool follows the schedule
+                  and its Nodes are Ready.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -5019,8 +5284,8 @@ spec:
               lastStarts:
                 description: |-
                   lastStarts records when each of the last five scheduled scale-ups began and when all Nodes were Ready,
-                  oldest first. Entries are added while spec.startEarly is auto, to estimate how long the next scale-up
-                  will take.
+                  oldest first. It is updated while spec.startEarly is auto. With several pools, it describes the slowest one,
+                  and sets the lead time of the pools that have not measured their own.
                 items:
                   description: MachineStart records how long a Machine took to start.
                   properties:
@@ -5066,8 +5331,13 @@ spec:
                   grouped by their state.
                 items:
                   description: PoolGroup is a short form of PoolStatus for pools that
-                    have the same state. It has no messages or deadlines.
+                    have the same state. It has no details or deadlines.
                   properties:
+                    bookedSize:
+                      description: bookedSize is the size during a Booking of this
+                        ScheduledPool. It is absent if the schedule cannot be booked.
+                      maxLength: 32
+                      type: string
                     kind:
                       description: kind is MachineDeployment or MachinePool.
                       maxLength: 63
@@ -5083,6 +5353,16 @@ spec:
                     nextChange:
                       description: nextChange is the next transition of any schedule
                         of each pool.
+                      format: date-time
+                      type: string
+                    nextSize:
+                      description: nextSize is the next different size. It is absent
+                        if no change is in sight, for example during a pause.
+                      maxLength: 32
+                      type: string
+                    nextSizeTime:
+                      description: nextSizeTime is the time at which nextSize applies.
+                        A grace period starts then.
                       format: date-time
                       type: string
                     nodesWithoutMachine:
@@ -5108,6 +5388,43 @@ spec:
                         have if these were the only pools.
                       maxLength: 63
                       type: string
+                    size:
+                      description: size is the size that the schedules specify now,
+                        or the current size if they cannot be applied.
+                      maxLength: 32
+                      type: string
+                    verdict:
+                      description: verdict is the most important fact about each pool.
+                      properties:
+                        basis:
+                          description: |-
+                            basis is a checksum of the conditions, and is set only in status.verdict. If it does not match them, an earlier
+                            manager has updated the status since, and all verdicts of the object are outdated. It is the 32-bit FNV-1a hash
+                            of the type, status and reason of each condition, as 8 hexadecimal digits.
+                          maxLength: 8
+                          type: string
+                        message:
+                          description: message explains the reason. In an entry of
+                            poolStatuses, it is absent if the entry has the same message.
+                          maxLength: 1024
+                          type: string
+                        reason:
+                          description: reason names the fact, such as NodeMissing.
+                          maxLength: 1024
+                          type: string
+                        severity:
+                          description: severity is OK, Progressing, Warning, Unknown
+                            or Problem, from best to worst.
+                          enum:
+                          - OK
+                          - Progressing
+                          - Warning
+                          - Unknown
+                          - Problem
+                          type: string
+                      required:
+                      - severity
+                      type: object
                     wantedNodes:
                       description: wantedNodes is the number of Ready, schedulable
                         Nodes that the schedules require now in each pool.
@@ -5134,8 +5451,10 @@ spec:
                   deletion. It is absent if no Node is wanted and no surplus host exists.
                 properties:
                   missingNodes:
-                    description: missingNodes is set while fewer than wantedNodes
-                      Nodes are Ready and schedulable.
+                    description: |-
+                      missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
+                      minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
+                      before the window closes.
                     properties:
                       count:
                         description: count is the number of affected Nodes or hosts.
@@ -5176,7 +5495,7 @@ spec:
                   unwantedHosts:
                     description: |-
                       unwantedHosts is set while hosts that should be deleted still exist. A host in its grace period does not
-                      count.
+                      count. Its deadline is 20 minutes after the drain and volume detach timeouts.
                     properties:
                       count:
                         description: count is the number of affected Nodes or hosts.
@@ -5210,6 +5529,33 @@ spec:
                     minimum: 0
                     type: integer
                 type: object
+              override:
+                description: override is the ScheduleOverride that is in effect, either
+                  on this object or on its SharedSchedule.
+                properties:
+                  by:
+                    description: by is the user who requested the override.
+                    maxLength: 1024
+                    type: string
+                  reason:
+                    description: reason is that user's explanation.
+                    maxLength: 256
+                    type: string
+                  state:
+                    description: state is Started, Stopped or Reclaimed.
+                    enum:
+                    - Started
+                    - Stopped
+                    - Reclaimed
+                    type: string
+                  until:
+                    description: until is the time at which the schedule applies again.
+                      It can be absent if state is Reclaimed.
+                    format: date-time
+                    type: string
+                required:
+                - state
+                type: object
               poolStatuses:
                 description: |-
                   poolStatuses describes up to 100 of these pools. Pools with missing Nodes or surplus hosts come first, in the
@@ -5218,6 +5564,11 @@ spec:
                   description: PoolStatus is the observed state of one pool under
                     all its schedules.
                   properties:
+                    bookedSize:
+                      description: bookedSize is the size during a Booking of this
+                        ScheduledPool. It is absent if the schedule cannot be booked.
+                      maxLength: 32
+                      type: string
                     clusterName:
                       description: clusterName is the name of the pool's Cluster.
                       maxLength: 63
@@ -5240,6 +5591,16 @@ spec:
                         of the pool.
                       format: date-time
                       type: string
+                    nextSize:
+                      description: nextSize is the next different size. It is absent
+                        if no change is in sight, for example during a pause.
+                      maxLength: 32
+                      type: string
+                    nextSizeTime:
+                      description: nextSizeTime is the time at which nextSize applies.
+                        A grace period starts then.
+                      format: date-time
+                      type: string
                     nodesWithoutMachine:
                       description: nodesWithoutMachine is the number of Ready Nodes
                         of the pool whose Machine does not exist.
@@ -5250,8 +5611,10 @@ spec:
                         of this pool, with their deadlines.
                       properties:
                         missingNodes:
-                          description: missingNodes is set while fewer than wantedNodes
-                            Nodes are Ready and schedulable.
+                          description: |-
+                            missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
+                            minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
+                            before the window closes.
                           properties:
                             count:
                               description: count is the number of affected Nodes or
@@ -5294,7 +5657,7 @@ spec:
                         unwantedHosts:
                           description: |-
                             unwantedHosts is set while hosts that should be deleted still exist. A host in its grace period does not
-                            count.
+                            count. Its deadline is 20 minutes after the drain and volume detach timeouts.
                           properties:
                             count:
                               description: count is the number of affected Nodes or
@@ -5347,6 +5710,43 @@ spec:
                         have if this were the only pool.
                       maxLength: 63
                       type: string
+                    size:
+                      description: size is the size that the schedules specify now,
+                        or the current size if they cannot be applied.
+                      maxLength: 32
+                      type: string
+                    verdict:
+                      description: verdict is the most important fact about the pool.
+                      properties:
+                        basis:
+                          description: |-
+                            basis is a checksum of the conditions, and is set only in status.verdict. If it does not match them, an earlier
+                            manager has updated the status since, and all verdicts of the object are outdated. It is the 32-bit FNV-1a hash
+                            of the type, status and reason of each condition, as 8 hexadecimal digits.
+                          maxLength: 8
+                          type: string
+                        message:
+                          description: message explains the reason. In an entry of
+                            poolStatuses, it is absent if the entry has the same message.
+                          maxLength: 1024
+                          type: string
+                        reason:
+                          description: reason names the fact, such as NodeMissing.
+                          maxLength: 1024
+                          type: string
+                        severity:
+                          description: severity is OK, Progressing, Warning, Unknown
+                            or Problem, from best to worst.
+                          enum:
+                          - OK
+                          - Progressing
+                          - Warning
+                          - Unknown
+                          - Problem
+                          type: string
+                      required:
+                      - severity
+                      type: object
                     wantedNodes:
                       description: wantedNodes is the number of Ready, schedulable
                         Nodes that the schedules require now.
@@ -5373,6 +5773,39 @@ spec:
                   counted.
                 format: int32
                 type: integer
+              verdict:
+                description: verdict is the most important fact about the ScheduledPool
+                  or any of its pools.
+                properties:
+                  basis:
+                    description: |-
+                      basis is a checksum of the conditions, and is set only in status.verdict. If it does not match them, an earlier
+                      manager has updated the status since, and all verdicts of the object are outdated. It is the 32-bit FNV-1a hash
+                      of the type, status and reason of each condition, as 8 hexadecimal digits.
+                    maxLength: 8
+                    type: string
+                  message:
+                    description: message explains the reason. In an entry of poolStatuses,
+                      it is absent if the entry has the same message.
+                    maxLength: 1024
+                    type: string
+                  reason:
+                    description: reason names the fact, such as NodeMissing.
+                    maxLength: 1024
+                    type: string
+                  severity:
+                    description: severity is OK, Progressing, Warning, Unknown or
+                      Problem, from best to worst.
+                    enum:
+                    - OK
+                    - Progressing
+                    - Warning
+                    - Unknown
+                    - Problem
+                    type: string
+                required:
+                - severity
+                type: object
             type: object
         required:
         - spec
@@ -5420,11 +5853,11 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          ScheduleOverride starts or stops a ScheduledMachine until a given time, regardless of its schedule. An
-          override of a SharedSchedule applies to every ScheduledMachine that refers to that schedule and has no
+          ScheduleOverride starts or stops a ScheduledMachine or ScheduledPool until a given time, regardless of its
+          schedule. An override of a SharedSchedule applies to every object that names that schedule in ref and has no
           override of its own. The name selects the target, such as batch.scheduledmachine or
           office-hours.sharedschedule, so each target has at most one override. The commands `kubectl 5spot start`
-          and `kubectl 5spot stop` create ScheduleOverrides.
+          and `kubectl 5spot stop` create ScheduleOverrides. An override is deleted and moved with its target.
         properties:
           apiVersion:
             description: |-
@@ -5848,6 +6281,7 @@ spec:
                         keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
                         and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
                         time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
+                        Business days and onDayOff: Skip always use the dates as written.
                       type: boolean
                     name:
                       description: name of the SharedSchedule.
@@ -5897,7 +6331,7 @@ spec:
                 x-kubernetes-list-type: atomic
               onDemand:
                 description: |-
-                  onDemand declares that the schedule has no regular hours. It is inactive unless a ScheduleOverride
+                  onDemand declares that the schedule has no regular hours. It is inactive unless a Booking, a ScheduleOverride
                   (kubectl 5spot start) or an exception makes it active. It cannot be combined with daysOfWeek, windows or
                   ref. Defaults to false.
                 type: boolean
@@ -5905,13 +6339,14 @@ spec:
                 description: |-
                   ref refers to a SharedSchedule that provides the active times and the time zone. Dates and times in the
                   exceptions field are then interpreted in the SharedSchedule's time zone. ref cannot be combined with
-                  daysOfWeek, hoursOfDay or windows.
+                  daysOfWeek, hoursOfDay, windows or a timezone other than UTC.
                 properties:
                   keepTimezone:
                     description: |-
                       keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
                       and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
                       time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
+                      Business days and onDayOff: Skip always use the dates as written.
                     type: boolean
                   name:
                     description: name of the SharedSchedule.
@@ -5952,9 +6387,10 @@ spec:
                   rule: '!self.matches(r''^(Local|localtime|posixrules|(posix|right)/.*)$'')'
               whenDisabled:
                 description: |-
-                  whenDisabled determines what happens while enabled is false. With Keep, an existing Machine keeps running
-                  and a pool keeps its size. With Stop, they shut down as at the end of a window. If both this schedule and
-                  the SharedSchedule in ref are disabled, Stop on either takes precedence. Defaults to Keep.
+                  whenDisabled determines what happens while enabled is false. With Keep, an existing Machine keeps running,
+                  a hibernated pool wakes, and other pools keep their replicas. With Stop, they shut down as at the end of a
+                  window. If both this schedule and the SharedSchedule in ref are disabled, Stop on either takes precedence.
+                  Defaults to Keep.
                 enum:
                 - Keep
                 - Stop
@@ -6328,6 +6764,38 @@ spec:
                 format: int32
                 minimum: 0
                 type: integer
+              verdict:
+                description: verdict is the most important fact about the SharedSchedule.
+                properties:
+                  basis:
+                    description: |-
+                      basis is a checksum of the conditions, and is set only in status.verdict. If it does not match them, an earlier
+                      manager has updated the status since, and all verdicts of the object are outdated. It is the 32-bit FNV-1a hash
+                      of the type, status and reason of each condition, as 8 hexadecimal digits.
+                    maxLength: 8
+                    type: string
+                  message:
+                    description: message explains the reason. In an entry of poolStatuses,
+                      it is absent if the entry has the same message.
+                    maxLength: 1024
+                    type: string
+                  reason:
+                    description: reason names the fact, such as NodeMissing.
+                    maxLength: 1024
+                    type: string
+                  severity:
+                    description: severity is OK, Progressing, Warning, Unknown or
+                      Problem, from best to worst.
+                    enum:
+                    - OK
+                    - Progressing
+                    - Warning
+                    - Unknown
+                    - Problem
+                    type: string
+                required:
+                - severity
+                type: object
             type: object
         required:
         - spec
