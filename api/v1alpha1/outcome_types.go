@@ -69,3 +69,21 @@ type Deviation struct {
 	// +optional
 	Overdue bool `json:"overdue,omitempty"`
 }
+
+// FailedWindow describes a window that did not get the Nodes that the schedule required.
+type FailedWindow struct {
+	// time is the time at which the failure began.
+	// +required
+	Time metav1.Time `json:"time,omitzero"`
+
+	// reason names the last cause, such as NoNodeYet, NodeNotReady or Reclaimed.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=1024
+	Reason string `json:"reason,omitempty"`
+
+	// message describes the last cause. It includes the provider's error, if there was one.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Message string `json:"message,omitempty"`
+}

@@ -100,6 +100,11 @@ var conditionSections = []section{{
 	block: "ReclaimArmedReason",
 	add:   []string{"ClusterUnreachableReason"},
 }, {
+	text: "### Verdict\n\n" +
+		"`status.verdict` has the reason of the most important condition, or this reason, for which the manager also emits a Warning Event.",
+	id:  "Reasons of the verdict of a ScheduledMachine",
+	add: []string{"LastWindowFailedReason"},
+}, {
 	text: "### ScheduledMachine Events\n\n" +
 		"A problem that needs user action also produces a Warning Event with the same reason as its condition.",
 	id:    "Reasons of Events on a ScheduledMachine",

@@ -27,6 +27,8 @@ import (
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
 func TestReasonsHasExactlyOneRuleForEachDeclaredReason(t *testing.T) {
@@ -53,7 +55,6 @@ func TestReasonsHasExactlyOneRuleForEachDeclaredReason(t *testing.T) {
 }
 
 func TestJudgeReturnsTheWorstFinding(t *testing.T) {
-	began := time.Date(2026, 12, 21, 8, 0, 0, 0, time.UTC)
 	for _, row := range []struct {
 		conditions string
 		age        time.Duration
@@ -75,12 +76,35 @@ func TestJudgeReturnsTheWorstFinding(t *testing.T) {
 		{"Ready/False/FromALaterRelease", 0, "Problem FromALaterRelease"},
 		{"ScheduleAtRisk/True/FromALaterRelease", 0, "Warning FromALaterRelease"},
 	} {
-		var all []metav1.Condition
-		for text := range strings.FieldsSeq(row.conditions) {
-			parts := strings.Split(text, "/")
-			all = append(all, metav1.Condition{Type: parts[0], Status: metav1.ConditionStatus(parts[1]), Reason: parts[2], LastTransitionTime: metav1.NewTime(began)})
-		}
-		f := Judge(all, nil, began.Add(row.age))
+		f := Judge(parseConditions(row.conditions), nil, began.Add(row.age))
 		NewWithT(t).Expect(f.Health.String()+" "+f.Reason).To(Equal(row.want), row.conditions)
 	}
+}
+
+func TestJudgeObjectWarnsAboutAFailedWindowUnlessSomethingIsWorseOrSuspended(t *testing.T) {
+	for conditions, want := range map[string]string{
+		"Ready/True/OutOfWindow":                                 "Warning LastWindowFailed",
+		"Ready/True/Starting":                                    "Warning LastWindowFailed",
+		"Ready/True/OutOfWindow ObjectsValid/True/NoHostCleanup": "Warning LastWindowFailed",
+		"Ready/False/NodeMissing":                                "Problem NodeMissing",
+		"Ready/True/KillSwitch ScheduleActive/False/KillSwitch":  "OK KillSwitch",
+		"Ready/True/OutOfWindow Paused/True/Paused":              "Warning Paused",
+	} {
+		sm := &v1alpha1.ScheduledMachine{}
+		sm.Status.Conditions = parseConditions(conditions)
+		sm.Status.LastFailedWindow = &v1alpha1.FailedWindow{Time: metav1.NewTime(began), Reason: v1alpha1.NoNodeYetReason}
+		f := JudgeObject(sm, began)
+		NewWithT(t).Expect(f.Health.String()+" "+f.Reason).To(Equal(want), conditions)
+	}
+}
+
+var began = time.Date(2026, 12, 21, 8, 0, 0, 0, time.UTC)
+
+// parseConditions returns the conditions in a list such as "Ready/True/Starting Paused/False/NotPaused".
+func parseConditions(list string) (all []metav1.Condition) {
+	for text := range strings.FieldsSeq(list) {
+		parts := strings.Split(text, "/")
+		all = append(all, metav1.Condition{Type: parts[0], Status: metav1.ConditionStatus(parts[1]), Reason: parts[2], LastTransitionTime: metav1.NewTime(began)})
+	}
+	return all
 }

@@ -65,6 +65,10 @@ func readyOf(o conditions.Getter) metav1.Condition {
 
 func judgeScheduledMachine(sm *v1alpha1.ScheduledMachine, now time.Time) Finding {
 	f := Judge(sm.Status.Conditions, sm.Status.Outcome, now)
+	// A failure replaces other warnings, because those often apply to all hosts of a fleet.
+	if f.Health <= Warning && reportsFailedWindow(sm) {
+		f = OfFailedWindow(*sm.Status.LastFailedWindow)
+	}
 	tainted := ptr.Deref(conditions.Get(sm, v1alpha1.NodeTaintedCondition), metav1.Condition{})
 	hasOutlivedCluster := f.Reason == v1alpha1.ClusterNotFoundReason && sm.Status.LastScheduledTime != nil
 	isLeaving := sm.Status.Phase == v1alpha1.PhaseShuttingDown || !sm.DeletionTimestamp.IsZero()
@@ -76,6 +80,17 @@ func judgeScheduledMachine(sm *v1alpha1.ScheduledMachine, now time.Time) Finding
 		return Of(tainted.Reason, tainted.Message)
 	}
 	return f
+}
+
+// reportsFailedWindow reports whether the last window has failed, and no user has suspended the schedule since.
+func reportsFailedWindow(sm *v1alpha1.ScheduledMachine) bool {
+	isSuspended := rules[conditions.GetReason(sm, v1alpha1.ScheduleActiveCondition)].Suspended || conditions.IsTrue(sm, v1alpha1.PausedCondition)
+	return sm.Status.LastFailedWindow != nil && !isSuspended
+}
+
+// OfFailedWindow returns the warning about a failed window.
+func OfFailedWindow(failed v1alpha1.FailedWindow) Finding {
+	return Of(v1alpha1.LastWindowFailedReason, "The last window failed, with no usable Node since "+failed.Time.UTC().Format(time.RFC3339)+". "+failed.Message)
 }
 
 func judgeScheduledPool(sp *v1alpha1.ScheduledPool, now time.Time) Finding {

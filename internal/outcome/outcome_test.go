@@ -97,3 +97,27 @@ func TestMeasureDoesNotAllowTheLeadTimeForALostNode(t *testing.T) {
 	lost := Measure(running, Observation{WantedNodes: 1, Window: Window{LeadTime: time.Hour}}, start)
 	NewWithT(t).Expect(NextDeadline(lost)).To(Equal(start.Add(ProgressDeadline)))
 }
+
+func TestHasFailedIsTrueOnlyForAStartThatHadItsTime(t *testing.T) {
+	after := func(elapsed time.Duration, seen Observation) *v1alpha1.Outcome {
+		seen.WantedNodes = 1
+		seen.MissingSince = start
+		return Measure(nil, seen, start.Add(elapsed))
+	}
+	var cutShort time.Time
+	for name, row := range map[string]struct {
+		last         *v1alpha1.Outcome
+		scheduledEnd time.Time
+		want         bool
+	}{
+		"no Node was wanted":                    {nil, start, false},
+		"the Node was usable":                   {after(time.Hour, Observation{ReadyNodes: 1}), start.Add(time.Hour), false},
+		"a user stops a new start":              {after(time.Minute, Observation{}), cutShort, false},
+		"the window ends before the deadline":   {after(time.Minute, Observation{}), start.Add(19 * time.Minute), false},
+		"a user stops an overdue start":         {after(time.Hour, Observation{}), cutShort, true},
+		"a Machine was replaced":                {after(time.Minute, Observation{Replacements: 1}), cutShort, true},
+		"the deadline passed without a manager": {after(time.Minute, Observation{}), start.Add(time.Hour), true},
+	} {
+		NewWithT(t).Expect(HasFailed(row.last, row.scheduledEnd)).To(Equal(row.want), name)
+	}
+}

@@ -53,8 +53,40 @@ func hasVerdict(o Object) bool {
 	return v != nil && v.Severity != ""
 }
 
+// prunedFailures is like [pruned] for status.lastFailedWindow, which came with a later release than the verdict.
+var prunedFailures = lru.New(maxPrunedObjects)
+
+// noteFailurePruning takes the object that the API server returned for a write with a failed window.
+func noteFailurePruning(written Object) {
+	if hasFailedWindow(written) {
+		prunedFailures.Remove(written.GetUID())
+	} else {
+		prunedFailures.Add(written.GetUID(), nil)
+	}
+}
+
+func hasFailedWindow(o Object) bool {
+	sm, isMachine := o.(*v1alpha1.ScheduledMachine)
+	return isMachine && sm.Status.LastFailedWindow != nil
+}
+
+// withoutPrunedFailure returns the object without a failed window that its CRD would drop. The verdict must not depend on
+// such a field: the other writers of the status cannot see it, and would revert the verdict in an endless loop.
+func withoutPrunedFailure(o Object) Object {
+	_, isDropped := prunedFailures.Get(o.GetUID())
+	if !isDropped || !hasFailedWindow(o) {
+		return o
+	}
+	sm := o.DeepCopyObject().(*v1alpha1.ScheduledMachine)
+	sm.Status.LastFailedWindow = nil
+	return sm
+}
+
 // Differs reports whether writing the updated object would change the stored one.
 func Differs(stored, updated Object) bool {
+	if !hasFailedWindow(stored) {
+		updated = withoutPrunedFailure(updated)
+	}
 	if isPruned(stored) && !hasVerdict(stored) {
 		updated = withoutPrunedFields(updated)
 	}

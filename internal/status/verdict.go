@@ -20,6 +20,7 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 
@@ -35,6 +36,11 @@ func VerdictOf(f health.Finding) v1alpha1.Verdict {
 	return v1alpha1.Verdict{Severity: v1alpha1.Severity(f.Health.String()), Reason: f.Reason, Message: Shorten(Message(f.Message), maxVerdictBytes)}
 }
 
+// NewFailedWindow returns the record of a failure in the form in which the API server stores it.
+func NewFailedWindow(began time.Time, reason, message string) *v1alpha1.FailedWindow {
+	return &v1alpha1.FailedWindow{Time: metav1.NewTime(began.UTC().Truncate(time.Second)), Reason: reason, Message: Shorten(Message(message), maxVerdictBytes)}
+}
+
 // Publish sets status.verdict from the rest of the status, and the verdict on each Cluster of a NodeGate. [Write] calls
 // it, so the verdict covers the conditions of all controllers. It ignores an object without a Ready condition.
 func Publish(o Object, now time.Time) {
@@ -42,7 +48,7 @@ func Publish(o Object, now time.Time) {
 	if stored == nil || !conditions.Has(o, v1alpha1.ReadyCondition) {
 		return
 	}
-	f := health.JudgeObject(o, now)
+	f := health.JudgeObject(withoutPrunedFailure(o), now)
 	switch o := o.(type) {
 	case *v1alpha1.ScheduledPool:
 		f = summarizePools(o, f)

@@ -87,6 +87,38 @@ func TestWriteDoesNotRepeatFieldsThatTheCRDDrops(t *testing.T) {
 	g.Expect(read.Status.Verdict.Severity).To(Equal(v1alpha1.SeverityOK))
 }
 
+func TestWritersAgreeOnTheVerdictIfTheCRDDropsTheFailedWindow(t *testing.T) {
+	g := NewWithT(t)
+	stored, writes, read := setUp(t)
+	t.Cleanup(prunedFailures.Clear)
+	drops := true
+	c := interceptor.NewClient(stored.(client.WithWatch), interceptor.Funcs{
+		SubResourcePatch: func(ctx context.Context, c client.Client, sub string, o client.Object, p client.Patch, opts ...client.SubResourcePatchOption) error {
+			if drops {
+				o.(*v1alpha1.ScheduledMachine).Status.LastFailedWindow = nil
+			}
+			return c.SubResource(sub).Patch(ctx, o, p, opts...)
+		},
+	})
+	reconcileBoth := func(reason string) {
+		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(read), read)).To(Succeed())
+		sm := withCondition(read, v1alpha1.ReadyCondition, metav1.ConditionTrue, reason)
+		sm.Status.LastFailedWindow = NewFailedWindow(time.Unix(0, 0), v1alpha1.NoNodeYetReason, "")
+		g.Expect(Write(t.Context(), Writer{Client: c}, wholeStatus, read, sm)).To(Succeed())
+		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(read), read)).To(Succeed())
+		g.Expect(Write(t.Context(), Writer{Client: c}, OwnedFields[*v1alpha1.ScheduledMachine]{}, read, read.DeepCopy())).To(Succeed())
+	}
+	for range 3 {
+		reconcileBoth(v1alpha1.OutOfWindowReason)
+	}
+	g.Expect(*writes).To(Equal(2))
+
+	drops = false
+	reconcileBoth(v1alpha1.MachineStartingReason)
+	reconcileBoth(v1alpha1.MachineStartingReason)
+	g.Expect(read.Status.Verdict.Reason).To(Equal(v1alpha1.LastWindowFailedReason))
+}
+
 func TestPublishPauseKeepsADelayUntilItEnds(t *testing.T) {
 	g := NewWithT(t)
 	c, _, read := setUp(t)

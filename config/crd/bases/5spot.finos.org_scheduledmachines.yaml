@@ -1468,6 +1468,31 @@ spec:
                 - kind
                 - name
                 type: object
+              lastFailedWindow:
+                description: |-
+                  lastFailedWindow has the time and the cause of the latest window that ended without a usable Node. It is set
+                  before the end of the window if a Machine has already failed. It is removed when a Node is usable again, or when a
+                  reclaimed host is resumed.
+                properties:
+                  message:
+                    description: message describes the last cause. It includes the
+                      provider's error, if there was one.
+                    maxLength: 1024
+                    type: string
+                  reason:
+                    description: reason names the last cause, such as NoNodeYet, NodeNotReady
+                      or Reclaimed.
+                    maxLength: 1024
+                    minLength: 1
+                    type: string
+                  time:
+                    description: time is the time at which the failure began.
+                    format: date-time
+                    type: string
+                required:
+                - reason
+                - time
+                type: object
               lastProviderID:
                 description: |-
                   lastProviderID is the providerID of the previous Machine. It identifies a host that registers again after its
