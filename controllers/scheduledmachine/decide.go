@@ -100,7 +100,7 @@ func waitFor(reason, format string, args ...any) step {
 func waitForDeletion(obj *unstructured.Unstructured) step {
 	next := waitFor(v1alpha1.WaitingForPreviousReason, "Waiting for %s %s to be deleted", obj.GetKind(), obj.GetName())
 	if len(obj.GetFinalizers()) > 0 {
-		next.message += ": " + describeFinalizers(obj)
+		next.message += ": it has the finalizers " + strings.Join(obj.GetFinalizers(), ", ")
 	}
 	return next
 }

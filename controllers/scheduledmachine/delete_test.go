@@ -104,7 +104,7 @@ func TestDecideReportsDeletionStage(t *testing.T) {
 
 func TestDecideReportsBlockingFinalizers(t *testing.T) {
 	o := newObserved(schedule.Off, withChildren, func(o *observed) { o.children.Infrastructure.SetFinalizers([]string{"example.com/mine"}) })
-	NewWithT(t).Expect(decide(o).message).To(Equal("Waiting for DockerMachine worker to be deleted: blocked by finalizers example.com/mine"))
+	NewWithT(t).Expect(decide(o).message).To(Equal("Waiting for DockerMachine worker to be deleted: it has the finalizers example.com/mine"))
 }
 
 // The finalizer must stay even if the remaining objects are not in the cache yet.

@@ -68,12 +68,12 @@ func TestExplainReportsASlowDeletionThatBlocksAScaleUp(t *testing.T) {
 		blocked     bool
 	}{
 		"a quick deletion":           {steady, time.Second, deletingHost, "", false},
-		"a deletion without a host":  {steady, time.Minute, deletingHost, "", true},
+		"there is no provider ID":    {steady, time.Minute, deletingHost, "", false},
 		"a host takes its time":      {steady, time.Minute, deletingHost, "a", false},
 		"an overdue deletion":        {steady, time.Hour, deletingHost, "a", true},
 		"a drain":                    {steady, time.Hour, clusterv1.MachineDeletingDrainingNodeReason, "a", false},
 		"a rollout":                  {rollingOut, time.Hour, deletingHost, "a", false},
-		"a rollout without any Node": {rollingOut, time.Minute, deletingHost, "", true},
+		"a rollout without any Node": {rollingOut, time.Hour, deletingHost, "", true},
 		"a MachinePool":              {machinePool, time.Hour, deletingHost, "a", false},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -96,7 +96,7 @@ func TestExplainKeepsTheStartErrorOfABlockedPool(t *testing.T) {
 	g, failed := NewWithT(t), clusterv1.Machine{}
 	failed.Status.Deprecated = &clusterv1.MachineDeprecatedStatus{V1Beta1: &clusterv1.MachineV1Beta1DeprecatedStatus{FailureMessage: new("no capacity")}}
 	md := &clusterv1.MachineDeployment{Spec: clusterv1.MachineDeploymentSpec{Replicas: new(int32(2))}}
-	progress := explained(t, Of(md), terminatingFor(time.Minute, deletingHost), failed)
+	progress := explained(t, Of(md), terminatingFor(time.Hour, deletingHost), failed)
 	g.Expect(progress.Blocked).To(BeTrue())
 	g.Expect(progress.Shortfall).To(MatchRegexp("no capacity.*still counts as a replica.*kubectl patch"))
 }

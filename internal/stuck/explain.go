@@ -40,8 +40,9 @@ import (
 // A Machine is not examined during the first seconds of its start or deletion, so most Machines cost no request.
 const startDelay, deletionDelay = 10 * time.Second, 30 * time.Second
 
-// hostDeletionTime is how long a provider may take to terminate or deprovision a host before that counts as slow.
-const hostDeletionTime = 10 * time.Minute
+// deletionLimit is how long a provider may take to terminate or deprovision a host. It also applies to a Machine without
+// a provider ID, because some providers claim a host long before they set that ID.
+const deletionLimit = outcome.ProgressDeadline
 
 // Explainer reads infrastructure objects for one controller. It is safe for concurrent use. A nil Explainer reports only
 // what the Machine itself says.
@@ -134,14 +135,10 @@ func waitsForHostDeletion(machine *clusterv1.Machine) bool {
 // because a drain takes as long as its Pods need.
 func SlowAt(machine *clusterv1.Machine) time.Time {
 	stage := conditions.GetReason(machine, clusterv1.MachineDeletingCondition)
-	switch {
-	case machine.DeletionTimestamp.IsZero(), !slices.Contains(stagesAfterDrain, stage):
+	if machine.DeletionTimestamp.IsZero() || !slices.Contains(stagesAfterDrain, stage) {
 		return time.Time{}
-	case machine.Spec.ProviderID == "":
-		return drainEnd(machine).Add(deletionDelay)
-	default:
-		return drainEnd(machine).Add(hostDeletionTime)
 	}
+	return drainEnd(machine).Add(deletionLimit)
 }
 
 var stagesAfterDrain = []string{
@@ -161,14 +158,14 @@ func drainEnd(machine *clusterv1.Machine) time.Time {
 	return steps.WaitForNodeVolumeDetachStartTime.Time
 }
 
-// isHopeless reports whether a deletion is unlikely to end by itself. That of a real host can take minutes, which count
-// from the request to the provider.
+// isHopeless reports whether the provider has used up the limit. Its time counts from the deletion of its own object,
+// which follows the volume wait and the hooks.
 func isHopeless(machine *clusterv1.Machine, seen reading, now time.Time) bool {
 	since := drainEnd(machine)
 	if seen.deleted != nil {
 		since = seen.deleted.Time
 	}
-	return machine.Spec.ProviderID == "" || now.Sub(since) >= outcome.ProgressDeadline
+	return now.Sub(since) >= deletionLimit
 }
 
 // FinalizerHint returns the remedy for a provider's object whose deletion does not end.

@@ -171,14 +171,14 @@ func TestExplainSuggestsRemovingFinalizersOnlyIfADeletionIsUnlikelyToEnd(t *test
 		stage, providerID string
 		slow, suggest     bool
 	}{
-		"a new deletion":            {time.Second, 0, waiting, "", false, false},
-		"a host takes its time":     {time.Minute, 0, waiting, "aws:///a", false, false},
-		"a host is slow":            {hostDeletionTime, 0, waiting, "aws:///a", true, false},
-		"there is no provider ID":   {time.Minute, 0, waiting, "", true, true},
-		"the deletion is overdue":   {time.Hour, 0, waiting, "aws:///a", true, true},
-		"the Node is being drained": {time.Hour, 0, clusterv1.MachineDeletingDrainingNodeReason, "aws:///a", false, false},
-		"a long drain has ended":    {time.Hour, 59 * time.Minute, waiting, "aws:///a", false, false},
-		"a hook does not end":       {time.Hour, 0, clusterv1.MachineDeletingWaitingForPreTerminateHookReason, "aws:///a", true, false},
+		"a new deletion":                              {time.Second, 0, waiting, "", false, false},
+		"a host takes its time":                       {19 * time.Minute, 0, waiting, "aws:///a", false, false},
+		"a host without a provider ID takes its time": {19 * time.Minute, 0, waiting, "", false, false},
+		"the deletion is overdue":                     {20 * time.Minute, 0, waiting, "aws:///a", true, true},
+		"it is overdue without a provider ID":         {20 * time.Minute, 0, waiting, "", true, true},
+		"the Node is being drained":                   {time.Hour, 0, clusterv1.MachineDeletingDrainingNodeReason, "aws:///a", false, false},
+		"a long drain has ended":                      {time.Hour, 59 * time.Minute, waiting, "aws:///a", false, false},
+		"a hook does not end":                         {time.Hour, 0, clusterv1.MachineDeletingWaitingForPreTerminateHookReason, "aws:///a", true, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, p := NewWithT(t), newProvider(`metadata: {finalizers: [example.com/host]}`)

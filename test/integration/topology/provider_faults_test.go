@@ -82,7 +82,7 @@ var _ = Describe("A fault of the infrastructure provider", func() {
 		Expect(message(sm, v1alpha1.ReadyCondition)(Default)).To(And(ContainSubstring("has not provisioned a host"), Not(ContainSubstring("has not joined"))))
 	})
 
-	It("blocks a scale-up, with a remedy, if a deletion never ends", expectations.Periodic, func() {
+	It("is quoted, without the advice to remove finalizers, while a deletion delays a scale-up", expectations.Periodic, func() {
 		sp, md := faultyPool("fault-deletion", infrav1.SimulatedMachine{StartError: "no host", DeletionError: "the credentials have expired"})
 		Eventually(message(sp, v1alpha1.ReadyCondition)).Should(ContainSubstring("no host"))
 		machines := &clusterv1.MachineList{}
@@ -96,9 +96,9 @@ var _ = Describe("A fault of the infrastructure provider", func() {
 		expectations.Delete(ctx, env.Client, override)
 
 		const patch = `{"metadata":{"finalizers":null}}`
-		Eventually(condition(sp, v1alpha1.ReadyCondition)).Should(Equal("False/" + v1alpha1.PoolScalingBlockedReason))
-		Eventually(message(sp, v1alpha1.ReadyCondition)).Should(And(
-			ContainSubstring("the credentials have expired"), ContainSubstring("kubectl patch hostmachine.%s %s", infrav1.GroupVersion.Group, name), ContainSubstring(patch)))
+		Eventually(message(sp, v1alpha1.ReadyCondition)).Should(MatchRegexp("0 of 1 Nodes are Ready.*the credentials have expired"))
+		Expect(message(sp, v1alpha1.ReadyCondition)(Default)).NotTo(ContainSubstring("finalizers"))
+		Expect(condition(sp, v1alpha1.ReadyCondition)(Default)).NotTo(HaveSuffix(v1alpha1.PoolScalingBlockedReason))
 		Expect(env.Client.Patch(ctx, host, client.RawPatch(types.MergePatchType, []byte(patch)))).To(Succeed())
 
 		By("letting the next Machine get a host")
