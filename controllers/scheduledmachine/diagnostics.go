@@ -22,7 +22,6 @@ import (
 	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -30,6 +29,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
@@ -46,33 +46,34 @@ func (s *statusBuilder) withDiagnostics(message string) string {
 		lines = append(lines, fmt.Sprintf("* The bootstrap or infrastructure object was deleted and cannot be recreated for a provisioned Machine. Delete the Machine to replace it: "+
 			"kubectl delete machine %s --namespace %s", s.machine.Name, s.machine.Namespace))
 	}
-	bootstrapOverdue, nodeLost := s.bootstrapOverdueAt(), s.nodeLostAt()
+	bootstrapOverdue := s.bootstrapOverdueAt()
 	s.scheduleRefresh(bootstrapOverdue)
-	s.scheduleRefresh(nodeLost)
 	if s.hasPassed(bootstrapOverdue) {
 		config := s.machine.Spec.Bootstrap.ConfigRef
 		lines = append(lines, fmt.Sprintf("* There is no bootstrap data after %.0f minutes: check the status of %s %s, and search the bootstrap provider's logs for its name",
 			bootstrapHintDelay.Minutes(), config.Kind, config.Name))
 	}
-	if outcome.Overdue(s.sm.Status.Outcome) != nil && !s.machine.Status.NodeRef.IsDefined() {
-		lines = append(lines, "* "+describeMissingNode(s.machine))
-		if !conditions.Has(s.machine, clusterv1.MachineHealthCheckSucceededCondition) {
-			lines = append(lines, "* Without a MachineHealthCheck, the Machine will not be replaced automatically. Delete the Machine to replace it. "+
-				"To replace such Machines automatically, apply this manifest: "+healthCheckManifest(s.machine, s.earlyStart()))
-		}
-	}
-	if s.hasPassed(nodeLost) {
-		lines = append(lines, fmt.Sprintf("* The Node is lost, and no MachineHealthCheck covers this Machine, so it will not be replaced automatically. Delete the Machine to replace it. "+
-			"To replace lost Nodes automatically, apply this manifest: %s", healthCheckManifest(s.machine, s.earlyStart())))
+	missing := s.describeMissingNode()
+	if outcome.Overdue(s.sm.Status.Outcome) != nil && missing != nil {
+		lines = append(lines, "* "+missing.Message)
 	}
 	return strings.Join(lines, "\n")
 }
 
-func describeMissingNode(machine *clusterv1.Machine) string {
-	if neverHadHost(machine) {
-		return "The infrastructure provider has not provisioned a host: check its logs"
+// describeMissingNode names the step of the start that the Machine has not passed, or returns nil if its Node is Ready.
+func (o observed) describeMissingNode() *status.Problem {
+	nodeReason := conditions.GetReason(o.sm, v1alpha1.NodeTaintedCondition)
+	switch {
+	case neverHadHost(o.machine):
+		return status.NewProblem(v1alpha1.MachineNotReadyReason, "The infrastructure provider has not provisioned a host: check its logs")
+	case nodeReason == v1alpha1.ClusterUnreachableReason:
+		return status.NewProblem(nodeReason, "The state of the Node is unknown: check why Cluster "+o.sm.Spec.ClusterName+" is unreachable")
+	case !o.machine.Status.NodeRef.IsDefined():
+		return status.NewProblem(v1alpha1.NoNodeYetReason, "The host has not joined the cluster: check the infrastructure provider's logs and the host's bootstrap logs")
+	case nodeReason == v1alpha1.NodeNotReadyReason:
+		return status.NewProblem(nodeReason, "Node "+o.machine.Status.NodeRef.Name+" is not Ready: check its host, its kubelet and its CNI")
 	}
-	return "The host has not joined the cluster: check the infrastructure provider's logs and the host's bootstrap logs"
+	return nil
 }
 
 // bullets formats sentences for the end of a message in Cluster API's bullet format.
@@ -127,33 +128,6 @@ func childDeleted(machine *clusterv1.Machine) bool {
 	return isProvisioned(machine) &&
 		(conditions.GetReason(machine, clusterv1.MachineInfrastructureReadyCondition) == clusterv1.MachineInfrastructureDeletedReason ||
 			conditions.GetReason(machine, clusterv1.MachineBootstrapConfigReadyCondition) == clusterv1.MachineBootstrapConfigDoesNotExistReason)
-}
-
-// nodeLostDelay is how long a Node may be not Ready, for example during a reboot, before status reports it
-// as lost.
-const nodeLostDelay = 5 * time.Minute
-
-// nodeLostAt returns the time at which a Node that is not Ready is considered lost. It returns the zero
-// time if the Node is Ready or a MachineHealthCheck covers the Machine.
-func (s *statusBuilder) nodeLostAt() time.Time {
-	if !s.machine.Status.NodeRef.IsDefined() || conditions.Has(s.machine, clusterv1.MachineHealthCheckSucceededCondition) {
-		return time.Time{}
-	}
-	c := conditions.Get(s.machine, clusterv1.MachineNodeReadyCondition)
-	if c == nil || c.Status == metav1.ConditionTrue || c.Reason == clusterv1.MachineNodeConnectionDownReason || c.Reason == clusterv1.MachineNodeInternalErrorReason {
-		return time.Time{} // The Node is Ready, or Cluster API cannot determine its state.
-	}
-	return c.LastTransitionTime.Add(nodeLostDelay)
-}
-
-// healthCheckManifest returns a MachineHealthCheck, as one line of YAML, that covers all scheduled
-// Machines in the given Machine's Cluster. Its startup timeout allows for a host that needs the whole early start.
-func healthCheckManifest(machine *clusterv1.Machine, earlyStart time.Duration) string {
-	const unhealthy = `{type: Ready, status: "%s", timeoutSeconds: 300}`
-	return fmt.Sprintf(`{apiVersion: %s, kind: MachineHealthCheck, metadata: {name: %s-scheduled, namespace: %s}, spec: {clusterName: %s, `+
-		`selector: {matchExpressions: [{key: %s, operator: Exists}]}, checks: {nodeStartupTimeoutSeconds: %.0f, unhealthyNodeConditions: [`+unhealthy+`, `+unhealthy+`]}}}`,
-		clusterv1.GroupVersion, machine.Spec.ClusterName, machine.Namespace, machine.Spec.ClusterName, v1alpha1.ScheduledMachineLabel,
-		(outcome.ProgressDeadline + earlyStart).Seconds(), "Unknown", "False")
 }
 
 // bootstrapOverdueAt returns the time at which missing bootstrap data is considered overdue, or the zero

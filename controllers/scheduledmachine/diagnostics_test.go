@@ -22,11 +22,9 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
@@ -61,12 +59,6 @@ func TestMachineReadyDiagnostics(t *testing.T) {
 			m.Status.Initialization.InfrastructureProvisioned = ptr.To(true)
 			conditions.Set(m, metav1.Condition{Type: clusterv1.MachineInfrastructureReadyCondition, Status: metav1.ConditionFalse, Reason: clusterv1.MachineInfrastructureDeletedReason})
 		}, ready + "\n* The bootstrap or infrastructure object was deleted and cannot be recreated", time.Time{}},
-		"the Node has just become unreachable":          {unreachableNode(time.Minute, now), ready, now.Add(4 * time.Minute)},
-		"the Node is lost without a MachineHealthCheck": {unreachableNode(5*time.Minute, now), ready + "\n* The Node is lost, and no MachineHealthCheck covers", time.Time{}},
-		"a MachineHealthCheck covers the lost Node": {func(m *clusterv1.Machine) {
-			unreachableNode(time.Hour, now)(m)
-			conditions.Set(m, metav1.Condition{Type: clusterv1.MachineHealthCheckSucceededCondition, Status: metav1.ConditionTrue})
-		}, ready, time.Time{}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -83,26 +75,4 @@ func TestMachineReadyDiagnostics(t *testing.T) {
 			g.Expect(s.nextRequeueTime()).To(Equal(row.next))
 		})
 	}
-}
-
-// unreachableNode gives a Machine a Node that stopped reporting the given duration ago.
-func unreachableNode(since time.Duration, now time.Time) func(*clusterv1.Machine) {
-	return func(m *clusterv1.Machine) {
-		m.Status.NodeRef.Name = "worker"
-		m.Status.Conditions = append(m.Status.Conditions, metav1.Condition{
-			Type: clusterv1.MachineNodeReadyCondition, Status: metav1.ConditionUnknown, LastTransitionTime: metav1.NewTime(now.Add(-since)),
-		})
-	}
-}
-
-// Users copy this manifest from a condition message.
-func TestHealthCheckManifestIsValid(t *testing.T) {
-	g, check := NewWithT(t), &clusterv1.MachineHealthCheck{}
-	machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Labels: map[string]string{v1alpha1.ScheduledMachineLabel: "worker"}}}
-	machine.Spec.ClusterName = "prod"
-	g.Expect(yaml.UnmarshalStrict([]byte(healthCheckManifest(machine, 0)), check)).To(Succeed())
-	g.Expect(check.Spec.Checks.UnhealthyNodeConditions).To(HaveLen(2))
-	selector, err := metav1.LabelSelectorAsSelector(&check.Spec.Selector)
-	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(selector.Matches(labels.Set(machine.Labels))).To(BeTrue())
 }

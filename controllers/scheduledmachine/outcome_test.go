@@ -262,7 +262,7 @@ func TestReadyAllowsAHostItsWholeEarlyStart(t *testing.T) {
 		g.Expect(conditions.GetReason(w.reconcile().sm, v1alpha1.ReadyCondition)).To(Equal(v1alpha1.MachineStartingReason), "at %s", w.now)
 	}
 	g.Expect(conditions.Get(w.reconcile().sm, v1alpha1.ReadyCondition)).To(And(
-		HaveField("Reason", v1alpha1.NodeMissingReason), HaveField("Message", ContainSubstring("nodeStartupTimeoutSeconds: 3900"))))
+		HaveField("Reason", v1alpha1.NodeMissingReason), HaveField("Message", HaveSuffix("the host's bootstrap logs"))))
 }
 
 func TestReadyReportsAMissingNodeBeforeAShortWindowEnds(t *testing.T) {

@@ -282,7 +282,7 @@ func (s *statusBuilder) machineReadyCondition() metav1.Condition {
 	}
 	ready := conditions.Get(s.machine, clusterv1.MachineReadyCondition)
 	if ready == nil {
-		return newCondition(t, metav1.ConditionUnknown, v1alpha1.MachineNotReadyReason, fmt.Sprintf("Machine %s reports no Ready condition yet", s.machine.Name))
+		return newCondition(t, metav1.ConditionUnknown, v1alpha1.MachineNotReadyReason, fmt.Sprintf("Machine %s has no Ready condition yet", s.machine.Name))
 	}
 	if ready.Status == metav1.ConditionTrue {
 		return newCondition(t, ready.Status, ready.Reason, ready.Message)

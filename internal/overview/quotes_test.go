@@ -47,6 +47,8 @@ func TestReportShowsTheErrorOfAProviderAsText(t *testing.T) {
 func TestReportNamesTheErrorOfAProviderBeforeTheDeadline(t *testing.T) {
 	for message, isListed := range map[string]bool{
 		"AWSMachine batch reports InstanceReady: InsufficientInstanceCapacity": true,
+		"AWSMachinePool spot reports ASGReady: ASGProvisionFailed":             true,
+		"MachineReady: Machine batch reports no Ready condition yet":           false,
 		"Waiting for the Node of Machine batch":                                false,
 	} {
 		g := NewWithT(t)

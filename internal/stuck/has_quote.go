@@ -18,7 +18,9 @@ package stuck
 
 import "regexp"
 
-var quoteStart = regexp.MustCompile(`\b[A-Z]\w+ [a-z0-9.-]+ reports \S`)
+// quoteStart matches only the kinds of infrastructure providers, such as AWSMachine. Other messages, including those of
+// earlier releases, say what a Machine or a Cluster reports.
+var quoteStart = regexp.MustCompile(`\b[A-Z]\w*Machine(Pool)? [a-z0-9.-]+ reports \S`)
 
 // HasQuote reports whether a message contains the [Explanation.Cause] of an infrastructure object.
 func HasQuote(message string) bool { return quoteStart.MatchString(message) }

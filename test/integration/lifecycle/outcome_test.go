@@ -45,7 +45,7 @@ var _ = Describe("The outcome of a ScheduledMachine", func() {
 		expectNoMoreWrites(sm)
 		expectations.MakeOverdue(ctx, env.Client, sm, v1alpha1.NodeMissingReason)
 		Expect(condition(sm, v1alpha1.StalledCondition)(Default)).To(Equal("True/NodeMissing"))
-		Eventually(events(sm, v1alpha1.NodeMissingReason)).Should(ContainElement(ContainSubstring("kind: MachineHealthCheck")))
+		Eventually(events(sm, v1alpha1.NodeMissingReason)).Should(ContainElement(And(ContainSubstring("has not joined"), Not(ContainSubstring("MachineHealthCheck")))))
 		since := sm.Status.Outcome.MissingNodes.Since.Time
 
 		restart(func() { expectations.Delete(ctx, env.Client, machine(sm)(Default)) })
