@@ -47,7 +47,7 @@ type demand struct {
 	wanted, due, requested, baseline int32
 	// limit is the number of hosts that the schedules allow.
 	limit int32
-	// suspended is true if no schedule is in effect, because it is disabled or cannot be evaluated.
+	// suspended is true if no schedule is in effect, for example because it is disabled or invalid, or its host was reclaimed.
 	suspended bool
 	// sharedMissing is true if a referenced SharedSchedule does not exist, even while an override is in effect.
 	sharedMissing bool
@@ -111,6 +111,7 @@ func machineDemand(ctx context.Context, c client.Reader, s *snapshot, sm *v1alph
 		d.limit, d.stopSince, d.grace = 0, state.Since, shutdown.ForMachine(sm.Spec).GracePeriod
 	case schedule.Gone:
 		d.limit = 0
+		d.suspended = true
 	}
 	if state.Opens.IsZero() {
 		d.due = d.wanted

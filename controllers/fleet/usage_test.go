@@ -109,6 +109,14 @@ var situations = map[string]struct {
 		at: "07:00", change: func(o *office) { o.setSchedules(v1alpha1.Schedule{OnDemand: true, Enabled: new(false)}) },
 		until: "09:00",
 	},
+	"reclaimed host": {
+		at: "07:00", change: func(o *office) {
+			o.Apply(&v1alpha1.ScheduleOverride{
+				ObjectMeta: fleetmodel.Named("desk" + v1alpha1.ScheduledMachineOverrideSuffix), Spec: v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideReclaimed},
+			})
+		},
+		until: "07:30", saved: 3,
+	},
 	"failed start": {
 		at: "07:00", change: func(o *office) { o.desk.CreateFails, o.workers.CreateFails = true, true },
 		until: "09:00", missed: 4,
