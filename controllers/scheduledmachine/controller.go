@@ -184,7 +184,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return r.report(ctx, o, step{}, err)
 	}
 
+	found := r.findFault(ctx, o)
 	o, last, actErr := r.act(ctx, o)
+	o.fault = found
 	return r.report(ctx, o, last, errors.Join(err, actErr))
 }
 

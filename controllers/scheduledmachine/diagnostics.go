@@ -133,11 +133,11 @@ func childDeleted(machine *clusterv1.Machine) bool {
 // bootstrapOverdueAt returns the time at which missing bootstrap data is considered overdue, or the zero
 // time if the data exists. A deadline is needed because bootstrap providers report some failures only in
 // their logs.
-func (s *statusBuilder) bootstrapOverdueAt() time.Time {
-	if ptr.Deref(s.machine.Status.Initialization.BootstrapDataSecretCreated, false) {
+func (o observed) bootstrapOverdueAt() time.Time {
+	if ptr.Deref(o.machine.Status.Initialization.BootstrapDataSecretCreated, false) {
 		return time.Time{}
 	}
-	c := conditions.Get(s.machine, clusterv1.MachineBootstrapConfigReadyCondition)
+	c := conditions.Get(o.machine, clusterv1.MachineBootstrapConfigReadyCondition)
 	if c == nil {
 		return time.Time{}
 	}

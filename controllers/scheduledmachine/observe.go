@@ -74,6 +74,8 @@ type observed struct {
 	// check. They are only set if the Machine never had a host or is terminating.
 	obstacle    *providers.Obstacle
 	obstacleErr error
+	// fault is why there was no usable Node before this reconcile acted. It is only set for the status.
+	fault fault
 	// readErr is the error that left this snapshot incomplete, if any.
 	readErr error
 	// live is true if all objects were read from the API server instead of the cache.

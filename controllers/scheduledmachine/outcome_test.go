@@ -17,6 +17,7 @@ limitations under the License.
 package scheduledmachine
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -49,10 +50,11 @@ const (
 // simulation plays Cluster API, a provider, the nodetaints controller and a user around the pure decision and
 // status code. The window is open for two hours and closed for two hours.
 type simulation struct {
-	now     time.Time
-	sm      *v1alpha1.ScheduledMachine
-	cluster *clusterv1.Cluster
-	machine *clusterv1.Machine
+	now      time.Time
+	sm       *v1alpha1.ScheduledMachine
+	cluster  *clusterv1.Cluster
+	machine  *clusterv1.Machine
+	override *v1alpha1.ScheduleOverride
 
 	rejectsWrites, neverJoins, neverDeletes, cordoned, gated, managerDown bool
 	// closedSince is when a manager first saw that the window has closed. The other times are since when the Node has
@@ -150,8 +152,9 @@ func (w *simulation) reportNode() {
 // reconcile performs the step that decide chooses, and returns the resulting status.
 func (w *simulation) reconcile() *statusBuilder {
 	w.reportNode()
-	o := evaluateSchedule(inputs.Objects{ScheduledMachine: w.sm, Cluster: w.cluster, Machine: w.machine}, w.now)
+	o := evaluateSchedule(inputs.Objects{ScheduledMachine: w.sm, Cluster: w.cluster, Machine: w.machine, Override: w.override}, w.now)
 	o.realNow = w.now
+	o.fault = (&Reconciler{}).findFault(context.Background(), o)
 	var err error
 	switch a := decide(o).action; {
 	case w.rejectsWrites && (a == actionCreate || a == actionDeleteMachine):

@@ -34,6 +34,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/preflight"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -60,6 +61,9 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 		existing := to.Status
 		to.Status = *from.Status.DeepCopy()
 		to.Status.NodeRef, to.Status.AppliedNodeTaints, to.Status.NodeWork, to.Status.Conditions = existing.NodeRef, existing.AppliedNodeTaints, existing.NodeWork, existing.Conditions
+		if judgesWindowAgain(existing, from.Status) {
+			to.Status.LastFailedWindow = existing.LastFailedWindow
+		}
 	},
 	Events: func(before, sm *v1alpha1.ScheduledMachine, emit status.EmitFunc) {
 		if c := conditions.Get(sm, v1alpha1.ScheduleActiveCondition); c != nil && schedule.Overridden(c.Reason) {
@@ -77,6 +81,10 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 				message = ready.Message // Ready adds the cause and the remedy.
 			}
 			emit(corev1.EventTypeWarning, warning.Reason, message)
+		}
+		if hasNewFailedWindow(before.Status, sm.Status) {
+			failed := health.OfFailedWindow(*sm.Status.LastFailedWindow)
+			emit(corev1.EventTypeWarning, failed.Reason, failed.Message)
 		}
 	},
 }
@@ -145,7 +153,9 @@ func nameTaken(o client.Object) *status.Problem {
 func (s *statusBuilder) computeStatus(servedVersion func(schema.GroupKind) (schema.GroupVersionKind, error)) {
 	st := &s.sm.Status
 	s.recordUsableNode()
-	st.Outcome = s.measureOutcome()
+	measured := s.measureOutcome()
+	st.LastFailedWindow = s.lastFailedWindow(measured)
+	st.Outcome = measured
 	if deadline := outcome.NextDeadline(st.Outcome); !deadline.IsZero() {
 		s.scheduleRefresh(s.now.Add(deadline.Sub(s.realNow)))
 	}

@@ -178,21 +178,21 @@ type TextOptions struct {
 	UnscheduledPools bool
 }
 
-// Text writes the problems, the tables and the summary.
+// screenRows is the length from which a table pushes the lines above it off the screen.
+const screenRows = 40
+
+// Text writes the problems, the tables and the summary. The problems follow a long table, so that they stay visible.
 func (r *Report) Text(w io.Writer, options TextOptions) error {
 	out := bufio.NewWriter(w) // It keeps the first error until it is flushed.
-	if lines := r.Attention(); len(lines) > 0 {
-		fmt.Fprintln(out, "Needs attention")
-		for _, line := range lines {
-			fmt.Fprintln(out, "  "+singleLine(line.Text))
-		}
-		fmt.Fprintln(out)
-	}
-	if !options.Wide {
-		r.writeWaiting(out)
+	isLong := len(r.Items) >= screenRows
+	if !isLong {
+		r.writeProblems(out, options)
 	}
 	if !r.IsEmpty() {
 		writeTable(out, r.itemRows(options.Wide), options.Namespaces)
+	}
+	if isLong {
+		r.writeProblems(out, options)
 	}
 	summary := strings.Join(r.Summary(), "\n")
 	switch {
@@ -204,6 +204,20 @@ func (r *Report) Text(w io.Writer, options TextOptions) error {
 	}
 	fmt.Fprintln(out, summary)
 	return out.Flush()
+}
+
+func (r *Report) writeProblems(out io.Writer, options TextOptions) {
+	lines := r.Attention()
+	if len(lines) > 0 {
+		fmt.Fprintln(out, "Needs attention")
+		for _, line := range lines {
+			fmt.Fprintln(out, "  "+singleLine(line.Text))
+		}
+		fmt.Fprintln(out)
+	}
+	if !options.Wide {
+		r.writeWaiting(out)
+	}
 }
 
 func (r *Report) itemRows(wide bool) [][]string {

@@ -19,6 +19,7 @@ package overview
 import (
 	"context"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -183,4 +184,23 @@ func TestReportPrintsTheVerdictOnAGroupedPool(t *testing.T) {
 	status.Publish(f.sp, f.Now)
 	rows, _ := f.rows(t)
 	NewWithT(t).Expect(rows).To(ConsistOf("dev md/workers Problem: ScalingBlocked", "dev sm/batch OK"))
+}
+
+func TestTextEndsWithTheFailedHostsOfALargeFleet(t *testing.T) {
+	g := NewWithT(t)
+	f := fleetfixture.Fleet{Now: time.Date(2026, 12, 21, 6, 0, 0, 0, time.UTC)}
+	f.Cluster("dev")
+	for i := range 300 {
+		sm := f.Machine("dev", fmt.Sprint("pc-", i), fleetfixture.Weekdays("08:00", "18:00"), false)
+		if i == 77 {
+			sm.Status.LastFailedWindow = status.NewFailedWindow(f.Now.Add(-71*time.Hour), v1alpha1.NoNodeYetReason, "The host has not joined")
+		}
+		status.Publish(sm, f.Now)
+	}
+	report, err := Read(t.Context(), f.Client(), Options{Now: f.Now})
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(report.Healthy).To(BeTrue())
+	var text strings.Builder
+	g.Expect(report.Text(&text, TextOptions{})).To(Succeed())
+	g.Expect(text.String()).To(MatchRegexp(`\nNeeds attention\n.* sm/pc-77: .*2026-12-18 07:00.*The host has not joined\n\n.*1 Warning, 299 OK.\n.*\n$`))
 }

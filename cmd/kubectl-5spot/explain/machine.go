@@ -25,6 +25,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
@@ -75,9 +76,22 @@ func Machine(s Situation) Answer {
 		a.addFact(ready.Message)
 	}
 	a.Because = append(a.Because, describeOutcome(sm.Status.Outcome)...)
+	a.addFailedWindow(sm.Status.LastFailedWindow)
 	a.addFaults(sm)
 	a.addFact(conditions.GetMessage(sm, v1alpha1.NodeGatedCondition))
 	return a
+}
+
+// addFailedWindow adds the time of a failure, which may be nil, and its cause unless that would be a repetition.
+func (a *Answer) addFailedWindow(stored *v1alpha1.FailedWindow) {
+	if stored == nil {
+		return
+	}
+	failed := *stored
+	if a.mentions(failed.Message) {
+		failed.Message = ""
+	}
+	a.addFact(health.OfFailedWindow(failed).Message)
 }
 
 // describeOutcome describes missing Nodes and unwanted hosts, with their deadlines.
