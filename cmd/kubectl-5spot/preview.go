@@ -45,7 +45,7 @@ import (
 
 func (p plugin) previewCommand() *cobra.Command {
 	var files []string
-	run := &previewRun{}
+	run := &previewRun{started: time.Now()}
 	cmd := &cobra.Command{
 		Use:   "preview [-f FILE] [NAME... | TYPE/NAME... | [TYPE] -l SELECTOR | [TYPE] --all]",
 		Short: "Show when a ScheduledMachine will run, which objects it creates and which taints it applies",
@@ -116,12 +116,7 @@ func printPreviews(w io.Writer, results []*preview.Preview, html bool) error {
 	case html && len(results) == 1:
 		return results[0].HTML(w)
 	}
-	for i, result := range results {
-		if i > 0 {
-			fmt.Fprintln(w)
-		}
-		result.Text(w, useColor(w))
-	}
+	preview.WriteAll(w, results, useColor(w))
 	if total := preview.Total(results); total != "" {
 		fmt.Fprintf(w, "\n%s\n", total)
 	}
@@ -203,6 +198,8 @@ func (p plugin) previewFiles(cmd *cobra.Command, run *previewRun, files []string
 type previewRun struct {
 	at    string
 	weeks int
+	// started is the present for all ScheduledMachines, so that their previews can be equal.
+	started time.Time
 	// onlyUnscheduled limits the previews to the pools in unscheduled.
 	onlyUnscheduled bool
 	unscheduled     []overview.UnscheduledPool
@@ -262,7 +259,7 @@ func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledM
 		return err
 	})
 	sharedErr := r.read(func() error { return r.management.Shared(ctx, sm, r.shared) })
-	result, err := preview.With(inputs.Objects{ScheduledMachine: sm, Shared: r.shared}, sharedErr, time.Now(), r.at, r.weeks)
+	result, err := preview.With(inputs.Objects{ScheduledMachine: sm, Shared: r.shared}, sharedErr, r.started, r.at, r.weeks)
 	if err != nil {
 		return nil, err
 	}

@@ -276,11 +276,12 @@ func (p *Preview) See(s explain.Situation, missing []string) {
 		p.planInputs.Early = inputs.EarlyStart(p.startEarly, s.ScheduledMachine.Status.LastStarts)
 	}
 	p.planInputs.Override, p.planInputs.SharedOverride = s.Override, s.SharedOverride
-	plan, _ := schedule.NewPlan(p.planInputs, nil) // The schedule has already been validated.
-	p.fillCalendar(plan, len(p.Days))
 	if schedule.Reclaimed(s.Override, p.At) {
+		p.planInputs.Override = nil
 		p.Notes = append(p.Notes, "The host was reclaimed. The calendar shows when the Machine would run after `kubectl 5spot resume`.")
 	}
+	plan, _ := schedule.NewPlan(p.planInputs, nil) // The schedule has already been validated.
+	p.fillCalendar(plan, len(p.Days))
 	if s.ScheduledMachine != nil && s.ScheduledMachine.Spec.ClusterName != p.Cluster {
 		p.Notes = append(p.Notes, fmt.Sprintf("The manifest cannot be applied: spec.clusterName is %s and cannot be changed. Delete this ScheduledMachine and create another for the other Cluster.",
 			s.ScheduledMachine.Spec.ClusterName))

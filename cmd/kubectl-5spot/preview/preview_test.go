@@ -81,6 +81,8 @@ func TestSeeAddsClusterState(t *testing.T) {
 		{"a Node whose taint an administrator owns", explain.Situation{Node: node},
 			[]string{"Taints of the existing Node node-1\n  Conflict: Taint workload:NoSchedule should have the value \"batch\", but another user or controller set it to \"web\"."}, "new Node"},
 		{"a Machine with another owner", explain.Situation{Machine: foreign}, []string{"Machine batch already exists and is not owned by this ScheduledMachine"}, "Not checked"},
+		{"a reclaim", explain.Situation{Override: &v1alpha1.ScheduleOverride{Spec: v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideReclaimed}}},
+			[]string{"would run after `kubectl 5spot resume`", "on for 45"}, "Not checked"},
 		{"a Node that cannot be read", explain.Situation{NodeProblem: errors.New("no answer")}, []string{"Not checked\n  Node : no answer"}, "existing Node"},
 	} {
 		t.Run(row.what, func(t *testing.T) {

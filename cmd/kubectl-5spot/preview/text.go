@@ -35,14 +35,23 @@ const (
 	clockChangeColor = "35"
 )
 
+// colorize wraps a text in an ANSI color, if color is true and there is a code.
+func colorize(color bool, text, code string) string {
+	if !color || code == "" {
+		return text
+	}
+	return "\x1b[" + code + "m" + text + "\x1b[0m"
+}
+
 // Text writes the preview as plain text, with ANSI colors if color is true.
 func (p *Preview) Text(w io.Writer, color bool) {
-	colorize := func(text, code string) string {
-		if !color || code == "" {
-			return text
-		}
-		return "\x1b[" + code + "m" + text + "\x1b[0m"
-	}
+	p.writeTitle(w)
+	p.writeState(w, color)
+	p.writeCalendar(w, color)
+	p.writeDetails(w, color)
+}
+
+func (p *Preview) writeTitle(w io.Writer) {
 	subtitle := "Cluster " + p.Cluster
 	switch {
 	case p.Cluster == "":
@@ -50,11 +59,17 @@ func (p *Preview) Text(w io.Writer, color bool) {
 	case p.Pool != nil:
 		subtitle = p.Kind + " for " + subtitle
 	}
-	fmt.Fprintf(w, "%s/%s, %s\n%s\n", p.Namespace, p.Name, subtitle, p.Now())
-	for _, note := range p.Notes {
-		fmt.Fprintln(w, colorize(note, warningColor))
-	}
+	fmt.Fprintf(w, "%s/%s, %s\n", p.Namespace, p.Name, subtitle)
+}
 
+func (p *Preview) writeState(w io.Writer, color bool) {
+	fmt.Fprintln(w, p.Now())
+	for _, note := range p.Notes {
+		fmt.Fprintln(w, colorize(color, note, warningColor))
+	}
+}
+
+func (p *Preview) writeCalendar(w io.Writer, color bool) {
 	width := utf8.RuneCountInString(p.Timezone)
 	for _, day := range p.Days {
 		width = max(width, len(day.Local()))
@@ -74,7 +89,7 @@ func (p *Preview) Text(w io.Writer, color bool) {
 		for _, day := range week {
 			bar := ""
 			for _, hour := range day.Hours {
-				bar += colorize(glyphs[hour], hourColors[hour])
+				bar += colorize(color, glyphs[hour], hourColors[hour])
 			}
 			line := fmt.Sprintf("%-14s  %s", day.Name(), bar)
 			if len(day.On) > 0 {
@@ -85,26 +100,29 @@ func (p *Preview) Text(w io.Writer, color bool) {
 			}
 			fmt.Fprintln(w, line)
 			if day.ClockChange != nil {
-				fmt.Fprintf(w, "%-14s  %s\n", "", colorize(day.ClockChange.Text, clockChangeColor))
+				fmt.Fprintf(w, "%-14s  %s\n", "", colorize(color, day.ClockChange.Text, clockChangeColor))
 			}
 		}
 	}
 	fmt.Fprintf(w, "\n%s on  %s on for part of the hour  %s off",
-		colorize(glyphs[On], hourColors[On]), colorize(glyphs[Part], hourColors[Part]), colorize(glyphs[Off], hourColors[Off]))
+		colorize(color, glyphs[On], hourColors[On]), colorize(color, glyphs[Part], hourColors[Part]), colorize(color, glyphs[Off], hourColors[Off]))
 	if p.StartsEarly != "" {
-		fmt.Fprintf(w, "  %s started %s early", colorize(glyphs[Early], hourColors[Early]), p.StartsEarly)
+		fmt.Fprintf(w, "  %s started %s early", colorize(color, glyphs[Early], hourColors[Early]), p.StartsEarly)
 	}
 	if p.ShowsGrace() {
-		fmt.Fprintf(w, "  %s grace period", colorize(glyphs[Grace], hourColors[Grace]))
+		fmt.Fprintf(w, "  %s grace period", colorize(color, glyphs[Grace], hourColors[Grace]))
 	}
 	if p.showsBookedHours() {
-		fmt.Fprintf(w, "  %s booked for some Clusters", colorize(glyphs[bookedHour], hourColors[bookedHour]))
+		fmt.Fprintf(w, "  %s booked for some Clusters", colorize(color, glyphs[bookedHour], hourColors[bookedHour]))
 	}
 	fmt.Fprintln(w)
 
 	if len(p.Exceptions) > 0 {
 		fmt.Fprintf(w, "\nExceptions\n  %s\n", strings.Join(p.Exceptions, "\n  "))
 	}
+}
+
+func (p *Preview) writeDetails(w io.Writer, color bool) {
 	if len(p.Bookings) > 0 {
 		fmt.Fprintf(w, "\n%s\n  %s\n", p.BookingsTitle(), strings.Join(p.Bookings, "\n  "))
 	}
@@ -132,7 +150,7 @@ func (p *Preview) Text(w io.Writer, color bool) {
 		if taint.Conflict {
 			code = warningColor
 		}
-		fmt.Fprintf(w, "  %s\n", colorize(taint.Text, code))
+		fmt.Fprintf(w, "  %s\n", colorize(color, taint.Text, code))
 	}
 	if len(p.Notices) > 0 {
 		fmt.Fprintf(w, "\nShutdown notice\n  %s\n", strings.Join(p.Notices, "\n  "))
