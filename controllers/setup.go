@@ -132,6 +132,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		Clusters:         mgr.GetClient(),
 		Scheme:           mgr.GetScheme(),
 		Config:           o.workloadConfig(workload.Clusters{Secrets: secrets}),
+		Fingerprint:      workload.KubeconfigFingerprint(mgr.GetCache()),
 		WatchFilterValue: o.WatchFilterValue,
 		Concurrency:      o.ClusterCacheConcurrency,
 	})

@@ -98,7 +98,7 @@ func (r *Reconciler) handleError(ctx context.Context, s *scope, err error) (stat
 		// No connection has been attempted yet. Reporting the cluster as unreachable would let the rollout skip it.
 		return skipStatusUpdate, ctrl.Result{RequeueAfter: workload.RetryInterval}, nil
 	}
-	message := fmt.Sprintf("Workload cluster %s is unreachable: %s", s.installation.Spec.ClusterName, r.Clusters.WhyUnreachable(ctx, s.key))
+	message := fmt.Sprintf("Workload cluster %s is unreachable: %s", s.installation.Spec.ClusterName, r.Clusters.WhyFailed(ctx, s.key, err))
 	if s.deleting {
 		message += ". Aether will be uninstalled when the cluster is reachable again. " + skipUninstallHint
 	}

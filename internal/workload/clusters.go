@@ -22,11 +22,11 @@ limitations under the License.
 package workload
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"maps"
-	"net"
 	"slices"
 	"time"
 
@@ -45,6 +45,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/failure"
 )
 
 const (
@@ -150,12 +151,23 @@ func (c Clusters) explainMissingSecret(ctx context.Context, cluster client.Objec
 func SecretName(cluster client.ObjectKey) string { return secret.Name(cluster.Name, secret.Kubeconfig) }
 
 // WhyUnreachable returns a message for users about an unreachable workload cluster: the problem with its
-// kubeconfig if there is one, and otherwise what to check.
+// kubeconfig if there is one, and otherwise the class of the last error. Cluster API's ClusterCache does not report its
+// errors, so with it the message says only what to check.
 func (c Clusters) WhyUnreachable(ctx context.Context, cluster client.ObjectKey) string {
+	return c.WhyFailed(ctx, cluster, nil)
+}
+
+// WhyFailed is like [Clusters.WhyUnreachable] after a request has failed with requestErr. It names the class of that
+// error, unless the connection has failed too.
+func (c Clusters) WhyFailed(ctx context.Context, cluster client.ObjectKey, requestErr error) string {
 	if _, err := c.LoadKubeconfig(ctx, cluster); err != nil {
 		return err.Error()
 	}
-	return fmt.Sprintf("check that its API server is running and that Secret %s has valid credentials", SecretName(cluster))
+	class := failure.ClassOf(requestErr)
+	if own, isOwn := c.ClusterCache.(*connections.Cache); isOwn {
+		class = cmp.Or(own.LastFailure(cluster), class)
+	}
+	return class.Explain(SecretName(cluster))
 }
 
 // Silent reports whether a workload cluster has failed the ClusterCache's health probes for longer than
@@ -214,7 +226,4 @@ func (c Clusters) Answers(ctx context.Context, cluster client.ObjectKey) (reacha
 }
 
 // TimedOut reports whether err is a context deadline or a network timeout.
-func TimedOut(err error) bool {
-	var timeout net.Error
-	return errors.Is(err, context.DeadlineExceeded) || errors.As(err, &timeout) && timeout.Timeout()
-}
+func TimedOut(err error) bool { return failure.IsTimeout(err) }

@@ -56,7 +56,7 @@ type WatchClient struct {
 	Storage typedstoragev1.StorageV1Interface
 }
 
-// WatchClient returns clients without a timeout, which would cut watches short.
+// WatchClient returns clients without a timeout. An informer sets the deadline of each request.
 func (c Connection) WatchClient() (WatchClient, error) {
 	config := rest.CopyConfig(c.config)
 	config.Timeout = 0

@@ -18,17 +18,17 @@ package workload
 
 import (
 	"context"
+	"reflect"
 	"sync"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/watch"
 	toolscache "k8s.io/client-go/tools/cache"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
 )
 
 // Watches is what the informers of one controller in one workload cluster share. Unlike those of the ClusterCache,
@@ -47,38 +47,31 @@ type Informer struct {
 	Store  toolscache.Store
 	Stop   context.CancelFunc
 	Synced bool
-	// Err is the result of the last list or watch request.
+	// Err is set from a failed request or a mute watch until the objects have been listed again.
 	Err error
 }
 
-// resourceClient is the part of a typed client-go client that an informer uses.
-type resourceClient[List runtime.Object] interface {
-	List(context.Context, metav1.ListOptions) (List, error)
-	Watch(context.Context, metav1.ListOptions) (watch.Interface, error)
-}
-
-// StartInformer starts an informer. It caches the results of trim, which must be
-// idempotent if it returns its argument's type. onChange is called with the lock held. Its first
+// StartInformer starts an informer that caches the results of trim. onChange is called with the lock held. Its first
 // argument is nil for a new object, and its second for a deleted one. The caller must hold the lock.
 func StartInformer[Object, Cached any, List runtime.Object](
 	w Watches, objects resourceClient[List], selector string, trim func(*Object) *Cached, indexers toolscache.Indexers, onChange func(before, after *Cached),
 ) *Informer {
 	i := newInformer(w)
+	setSynced := sync.OnceFunc(i.setSynced)
 	store := notifyingStore{
 		objects: toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, indexers),
-		trim: func(in any) any {
-			if object, ok := in.(*Object); ok {
-				return trim(object)
-			}
-			return in
+		handler: handlerOf(i, onChange),
+		onReplace: func() {
+			i.setErr(nil)
+			setSynced()
 		},
-		handler:   handlerOf(i, onChange),
-		onReplace: sync.OnceFunc(i.setSynced),
 	}
 	i.Store = store.objects
-	log := ctrl.LoggerFrom(i.lifetime)
-	reflector := toolscache.NewReflectorWithOptions(listWatch(objects, selector, i.setErr), new(Object), store, toolscache.ReflectorOptions{Logger: &log})
-	go reflector.RunWithContext(i.lifetime)
+	source := typedSource[Object, Cached, List]{objects: objects, selector: selector, trim: trim, store: store}
+	go watchloop.Run(i.lifetime, source, func(err error) {
+		ctrl.LoggerFrom(i.lifetime).Error(err, "Failed to watch objects, retrying", "kind", reflect.TypeFor[Object]().Name())
+		i.setErr(err)
+	})
 	return i.Informer
 }
 
@@ -158,24 +151,5 @@ func handlerOf[Cached any](i runningInformer, onChange func(before, after *Cache
 	}
 	return toolscache.ResourceEventHandlerFuncs{
 		AddFunc: func(o any) { notify(nil, o) }, UpdateFunc: notify, DeleteFunc: func(o any) { notify(o, nil) },
-	}
-}
-
-// listWatch lists and watches the objects that match a label selector, and passes the result of each request
-// to onResult.
-func listWatch[List runtime.Object](objects resourceClient[List], selector string, onResult func(error)) *toolscache.ListWatch {
-	return &toolscache.ListWatch{
-		ListWithContextFunc: func(ctx context.Context, options metav1.ListOptions) (runtime.Object, error) {
-			options.LabelSelector = selector
-			list, err := objects.List(ctx, options)
-			onResult(err)
-			return list, err
-		},
-		WatchFuncWithContext: func(ctx context.Context, options metav1.ListOptions) (watch.Interface, error) {
-			options.LabelSelector = selector
-			stream, err := objects.Watch(ctx, options)
-			onResult(err)
-			return stream, err
-		},
 	}
 }

@@ -18,10 +18,12 @@ package workload
 
 import (
 	"context"
+	"crypto/sha256"
 	"fmt"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/tools/clientcmd"
+	"sigs.k8s.io/cluster-api/util/kubeconfig"
 	"sigs.k8s.io/cluster-api/util/secret"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
@@ -41,6 +43,19 @@ func (r KubeconfigReader) Get(ctx context.Context, key client.ObjectKey, o clien
 			"embed certificates with `kubectl config view --flatten --minify`, and replace tokenFile with token", ErrKubeconfig, key.Name)
 	}
 	return nil
+}
+
+// KubeconfigFingerprint returns a function that returns a hash of a Cluster's kubeconfig, or "" if it is unreadable.
+// secrets should not be a [KubeconfigReader], because parsing a kubeconfig at each renewal of a watch is expensive.
+func KubeconfigFingerprint(secrets client.Reader) func(context.Context, client.ObjectKey) string {
+	return func(ctx context.Context, cluster client.ObjectKey) string {
+		data, err := kubeconfig.FromSecret(ctx, secrets, cluster)
+		if err != nil {
+			return ""
+		}
+		sum := sha256.Sum256(data)
+		return string(sum[:])
+	}
 }
 
 // refersToFiles reports whether any cluster or user of a kubeconfig reads a CA or credentials from a file.

@@ -92,11 +92,13 @@ func (n *Nodes) Do(ctx context.Context, req reconcile.Request, cluster *clusterv
 	case errors.Is(err, clustercache.ErrClusterNotConnected) && n.Clusters.AwaitsNodes(key):
 		return Result{Outcome: Waiting, RetryAfter: RetryInterval}
 	case errors.Is(err, clustercache.ErrClusterNotConnected) && n.Clusters.Untried(ctx, cluster):
-		return Result{Outcome: NotConnected, Message: n.explain(ctx, key), RetryAfter: RetryInterval}
+		return Result{Outcome: NotConnected, Message: n.explain(ctx, key, nil), RetryAfter: RetryInterval}
 	case errors.Is(err, clustercache.ErrClusterNotConnected):
-		return Result{Outcome: Unreachable, Message: n.explain(ctx, key)} // The ClusterCache triggers a reconcile when it connects.
-	case n.isUnreachable(ctx, key):
-		return Result{Outcome: Unreachable, Message: n.explain(ctx, key), RetryAfter: RetryInterval}
+		return Result{Outcome: Unreachable, Message: n.explain(ctx, key, nil)} // The ClusterCache triggers a reconcile when it connects.
+	case n.Clusters.Silent(ctx, key, time.Now()):
+		return Result{Outcome: Unreachable, Message: n.explain(ctx, key, nil), RetryAfter: RetryInterval}
+	case n.hasJustTimedOut(ctx, key):
+		return Result{Outcome: Unreachable, Message: n.explain(ctx, key, context.DeadlineExceeded), RetryAfter: RetryInterval}
 	case err != nil:
 		return Result{Outcome: Waiting, Err: fmt.Errorf("watching the Nodes of Cluster %s: %w", key.Name, err)}
 	case !n.limiter.tryAcquire(key, req):
@@ -108,13 +110,11 @@ func (n *Nodes) Do(ctx context.Context, req reconcile.Request, cluster *clusterv
 	return n.resultOf(ctx, key, operation(limited))
 }
 
-// isUnreachable reports whether the workload cluster is failing its health probes, or a request has just timed out
-// and no probe has succeeded since. No requests are sent to such a cluster, because each would block a worker until
-// it times out.
-func (n *Nodes) isUnreachable(ctx context.Context, cluster client.ObjectKey) bool {
-	now := time.Now()
+// hasJustTimedOut reports whether a request has just timed out, and no probe has succeeded since. No requests are sent
+// to such a cluster, because each would block a worker until it times out.
+func (n *Nodes) hasJustTimedOut(ctx context.Context, cluster client.ObjectKey) bool {
 	lastAnswer := n.Clusters.GetHealthCheckingState(ctx, cluster).LastProbeSuccessTime
-	return n.Clusters.Silent(ctx, cluster, now) || n.limiter.timedOutSince(cluster, lastAnswer, now)
+	return n.limiter.timedOutSince(cluster, lastAnswer, time.Now())
 }
 
 // watchNodes starts a watch on the Nodes of a workload cluster, unless one is already running.

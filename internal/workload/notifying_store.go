@@ -23,42 +23,21 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 )
 
-// notifyingStore applies the changes that a reflector finds, and passes each one to a handler. It takes the place of
+// notifyingStore applies the changes that lists and watches find, and passes each one to a handler. It takes the place of
 // an informer's queue, which costs two more goroutines for each kind in each workload cluster.
 type notifyingStore struct {
 	objects toolscache.Indexer
-	// trim returns the form in which an object is cached. It must also accept that form.
-	trim    func(any) any
 	handler toolscache.ResourceEventHandler
 	// onReplace is called when the handler has received a complete list.
 	onReplace func()
 }
 
-var (
-	_ toolscache.ReflectorStore    = notifyingStore{}
-	_ toolscache.TransformingStore = notifyingStore{}
-)
-
-// Transformer lets the reflector trim the objects of a streamed list as they arrive.
-func (s notifyingStore) Transformer() toolscache.TransformFunc {
-	return func(object any) (any, error) { return s.trim(object), nil }
-}
-
-func (s notifyingStore) Add(object any) error { return s.store(s.trim(object)) }
-
-func (s notifyingStore) Update(object any) error { return s.store(s.trim(object)) }
-
-func (s notifyingStore) Delete(object any) error { return s.remove(s.trim(object)) }
-
-func (notifyingStore) Resync() error { return nil }
-
-// Replace also reports the objects that were deleted while no watch was running.
-func (s notifyingStore) Replace(all []any, _ string) error {
+// replace also reports the objects that were deleted while no watch was running.
+func (s notifyingStore) replace(all []any) error {
 	deleted := sets.New(s.objects.ListKeys()...)
-	for _, object := range all {
-		cached := s.trim(object)
+	for _, cached := range all {
 		key, err := toolscache.MetaNamespaceKeyFunc(cached)
-		if err := errors.Join(err, s.store(cached)); err != nil {
+		if err := errors.Join(err, s.set(cached)); err != nil {
 			return err
 		}
 		deleted.Delete(key)
@@ -73,7 +52,7 @@ func (s notifyingStore) Replace(all []any, _ string) error {
 	return nil
 }
 
-func (s notifyingStore) store(cached any) error {
+func (s notifyingStore) set(cached any) error {
 	previous, existed, err := s.objects.Get(cached)
 	if err := errors.Join(err, s.objects.Update(cached)); err != nil {
 		return err

@@ -28,13 +28,12 @@ import (
 func TestNotifyingStoreReportsWhatChangedBetweenTwoLists(t *testing.T) {
 	g := NewWithT(t)
 	node := func(name string) any {
-		return &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: corev1.NodeSpec{ProviderID: "not cached"}}
+		return &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}}
 	}
 	var calls []string
 	record := func(change string, object any) { calls = append(calls, change+" "+object.(*corev1.Node).Name) }
 	s := notifyingStore{
 		objects: toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, nil),
-		trim:    func(object any) any { return &corev1.Node{ObjectMeta: object.(*corev1.Node).ObjectMeta} },
 		handler: toolscache.ResourceEventHandlerFuncs{
 			AddFunc:    func(object any) { record("add", object) },
 			UpdateFunc: func(_, object any) { record("update", object) },
@@ -43,10 +42,10 @@ func TestNotifyingStoreReportsWhatChangedBetweenTwoLists(t *testing.T) {
 		onReplace: func() { calls = append(calls, "listed") },
 	}
 
-	g.Expect(s.Replace([]any{node("a"), node("b")}, "1")).To(Succeed())
-	g.Expect(s.Add(node("c"))).To(Succeed())
-	g.Expect(s.Delete(node("a"))).To(Succeed())
-	g.Expect(s.Replace([]any{node("c")}, "9")).To(Succeed())
+	g.Expect(s.replace([]any{node("a"), node("b")})).To(Succeed())
+	g.Expect(s.set(node("c"))).To(Succeed())
+	g.Expect(s.remove(node("a"))).To(Succeed())
+	g.Expect(s.replace([]any{node("c")})).To(Succeed())
 
 	g.Expect(calls).To(Equal([]string{"add a", "add b", "listed", "add c", "delete a", "update c", "delete b", "listed"}))
 	g.Expect(s.objects.List()).To(Equal([]any{&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "c"}}}))

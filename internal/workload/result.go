@@ -77,8 +77,8 @@ var (
 	errNodesForbidden = errors.New("not allowed to list Nodes")
 )
 
-// resultOf classifies the error of an operation. Messages leave out network errors, whose changing addresses and
-// times would cause a status write on every attempt.
+// resultOf classifies the error of an operation. Messages name only the class of a network error, whose changing
+// addresses and times would cause a status write on every attempt.
 func (n *Nodes) resultOf(ctx context.Context, cluster client.ObjectKey, err error) Result {
 	var apiStatus apierrors.APIStatus
 	switch {
@@ -98,13 +98,14 @@ func (n *Nodes) resultOf(ctx context.Context, cluster client.ObjectKey, err erro
 	case TimedOut(err):
 		n.limiter.recordTimeout(cluster, time.Now())
 		ctrl.LoggerFrom(ctx).Info("Request to the workload cluster timed out; will retry", "error", err.Error())
-		return Result{Outcome: Unreachable, Message: n.explain(ctx, cluster), RetryAfter: RetryInterval}
+		return Result{Outcome: Unreachable, Message: n.explain(ctx, cluster, context.DeadlineExceeded), RetryAfter: RetryInterval}
 	}
-	return Result{Outcome: Unreachable, Message: n.explain(ctx, cluster), Err: err}
+	return Result{Outcome: Unreachable, Message: n.explain(ctx, cluster, err), Err: err}
 }
 
-func (n *Nodes) explain(ctx context.Context, cluster client.ObjectKey) string {
-	return unreachableMessage(cluster, n.Clusters.WhyUnreachable(ctx, cluster))
+// explain returns the message for an unreachable cluster. requestErr is nil if no request has failed.
+func (n *Nodes) explain(ctx context.Context, cluster client.ObjectKey, requestErr error) string {
+	return unreachableMessage(cluster, n.Clusters.WhyFailed(ctx, cluster, requestErr))
 }
 
 func unreachableMessage(cluster client.ObjectKey, cause string) string {

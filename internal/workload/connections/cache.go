@@ -17,7 +17,7 @@ limitations under the License.
 // Package connections implements Cluster API's ClusterCache interface for large fleets that are mostly idle.
 //
 // The first use of a Cluster connects to it, and the connection ends when no controller uses it any more. Each
-// connection has one Node watch, which all controllers share, and which also shows whether the Cluster is reachable.
+// connection has one Node watch, which all controllers share, and whose renewals show whether the Cluster is reachable.
 // Cluster API's own implementation connects to every Cluster, probes it, and keeps its discovery tables.
 //
 // No method waits for a workload cluster, except [Cache.AwaitFirstAttempt].
@@ -40,6 +40,8 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/source"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/failure"
 )
 
 // Options configure a Cache.
@@ -50,6 +52,9 @@ type Options struct {
 	Scheme *runtime.Scheme
 	// Config returns the current address, credentials and rate limits for a Cluster.
 	Config func(context.Context, client.ObjectKey) (*rest.Config, error)
+	// Fingerprint returns a value that changes with the kubeconfig of a Cluster. It is called at each renewal of the
+	// Node watch, so it must be cheap.
+	Fingerprint func(context.Context, client.ObjectKey) string
 	// WatchFilterValue limits connections to Clusters whose cluster.x-k8s.io/watch-filter label has this value.
 	WatchFilterValue string
 	// Concurrency is the number of Clusters that can be in the process of connecting.
@@ -171,6 +176,17 @@ func (c *Cache) GetHealthCheckingState(_ context.Context, key client.ObjectKey) 
 	return clustercache.HealthCheckingState{}
 }
 
+// LastFailure returns the class of the last error of an unreachable Cluster, and the zero value for any other Cluster.
+func (c *Cache) LastFailure(key client.ObjectKey) failure.Class {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	known := c.clusters[key]
+	if known == nil || known.connection != nil {
+		return failure.Class{}
+	}
+	return known.cause
+}
+
 // HasFailed reports whether the Nodes of a Cluster are unreadable for a reason other than an attempt that is still running.
 func (c *Cache) HasFailed(key client.ObjectKey) bool {
 	c.mu.Lock()
@@ -197,9 +213,9 @@ func (c *Cache) AwaitFirstAttempt(ctx context.Context, key client.ObjectKey) {
 	}
 }
 
-// GetClusterSource returns a source that maps a Cluster to requests when its Nodes become readable or unreachable, and
-// before its unused connection is closed. The Cluster has only its name and namespace. The options are not needed,
-// because the connection to an unreachable Cluster ends.
+// GetClusterSource returns a source that maps a Cluster to requests when its Nodes become readable or unreachable, when
+// the class of its error changes, and before its unused connection is closed. The Cluster has only its name and
+// namespace. The options are not needed, because the connection to an unreachable Cluster ends.
 func (c *Cache) GetClusterSource(_ string, requests func(context.Context, client.Object) []ctrl.Request, _ ...clustercache.GetClusterSourceOption) source.Source {
 	return source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[ctrl.Request]) error {
 		c.mu.Lock()

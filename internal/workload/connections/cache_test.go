@@ -46,6 +46,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
 )
 
 // promised is the time within which the manual promises to report an unreachable cluster.
@@ -136,7 +137,7 @@ func TestNodesAreUnknownWithoutWaitingUntilTheFirstAttemptEnds(t *testing.T) {
 
 func TestCacheReportsAnOutageInTimeAndRecovers(t *testing.T) {
 	for name, fault := range map[string]int64{"hangs": hangs, "refuses": refuses, "fails": http.StatusServiceUnavailable} {
-		for _, watchAge := range []time.Duration{0, 22 * time.Second} {
+		for _, watchAge := range []time.Duration{0, watchloop.ServerTimeout - time.Second} {
 			t.Run(fmt.Sprint(name, " after ", watchAge), func(t *testing.T) {
 				test(t, func(f *fixture) {
 					f.connect()
@@ -163,7 +164,7 @@ func TestCacheReportsAnOutageInTimeAndRecovers(t *testing.T) {
 func TestCacheServesNoNodesButReportsNoOutageDuringARestartOfTheAPIServer(t *testing.T) {
 	test(t, func(f *fixture) {
 		f.connect()
-		pass(22 * time.Second)
+		pass(watchloop.ServerTimeout - time.Second)
 		f.server.fail(refuses)
 		f.server.add("b")
 		pass(9 * time.Second)
@@ -178,23 +179,6 @@ func TestCacheServesNoNodesButReportsNoOutageDuringARestartOfTheAPIServer(t *tes
 		f.Expect(f.events.Load()).To(BeNumerically(">", 0))
 		f.Expect(f.nodes()).To(ConsistOf("a", "b"))
 		f.Expect(f.server.lists.Load()).To(BeEquivalentTo(1))
-	})
-}
-
-func TestCacheReplacesAWatchThatHangsOrHasExpired(t *testing.T) {
-	test(t, func(f *fixture) {
-		f.connect()
-		f.server.change(func() { f.server.epoch++ })
-		f.server.add("b")
-		f.Expect(f.nodes()).To(ConsistOf("a"))
-		pass(promised)
-		f.Expect(f.nodes()).To(ConsistOf("a", "b"))
-
-		f.server.change(func() {
-			f.server.nodes = append(f.server.nodes, "c", "d")
-			f.server.oldest = 3
-		})
-		f.Expect(f.nodes()).To(ConsistOf("d"))
 	})
 }
 
@@ -217,7 +201,7 @@ func TestCacheReconnectsWithARotatedKubeconfigWithoutAnOutage(t *testing.T) {
 	test(t, func(f *fixture) {
 		f.connect()
 		before, _ := f.clusters.Connection(f.ctx, prod)
-		f.token.Store("second")
+		f.setKubeconfig(firstHost, "second")
 		f.server.token.Store("second")
 		for i := range 7 { // The watch of the old token still delivers events.
 			f.server.add(fmt.Sprint(i))
@@ -254,11 +238,11 @@ func TestCacheStaysConnectedWithoutPermissionForNodes(t *testing.T) {
 
 func TestCacheReconnectsWhenAKubeconfigWithoutPermissionIsReplaced(t *testing.T) {
 	test(t, func(f *fixture) {
-		f.token.Store("powerless")
+		f.setKubeconfig(firstHost, "powerless")
 		f.connect()
 		f.Expect(f.nodes()).Error().To(MatchError(apierrors.IsForbidden, "IsForbidden"))
 
-		f.token.Store("first")
+		f.setKubeconfig(firstHost, "first")
 		pass(promised)
 		f.Expect(f.events.Load()).To(BeEquivalentTo(1))
 		f.Expect(f.nodes()).To(ConsistOf("a"))

@@ -29,6 +29,8 @@ import (
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/failure"
 )
 
 // Failed attempts to connect are repeated with exponential backoff between these delays, plus jitter.
@@ -56,6 +58,8 @@ type cluster struct {
 	lastUsed   time.Time
 	connection *connection
 	health     clustercache.HealthCheckingState
+	// cause is the class of the last error while there is no connection.
+	cause failure.Class
 }
 
 func (k *cluster) wake() {
@@ -138,7 +142,7 @@ func (c *Cache) runConnection(ctx context.Context, k *cluster) (wasReached bool,
 		c.recordResponse(ctx, k, opened, nodesChanged)
 	}}
 	watch.isOutdated = func() bool { return c.isOutdated(ctx, k.key, opened) }
-	err = watch.run(ctx)
+	err = opened.retries.Annotate(watch.run(ctx))
 	if !wasReached {
 		opened.close()
 	}
@@ -160,11 +164,13 @@ func (c *Cache) recordResponse(ctx context.Context, k *cluster, current *connect
 
 // recordFailure ends the current connection, if there is one.
 func (c *Cache) recordFailure(ctx context.Context, k *cluster, err error) {
+	cause := failure.ClassOf(err)
 	c.mu.Lock()
 	health := k.health
 	wasConnected := k.connection != nil
+	isNews := health.ConsecutiveFailures == 0 || cause != k.cause
+	k.cause = cause
 	c.mu.Unlock()
-	isNews := health.ConsecutiveFailures == 0
 	health.LastProbeTime = time.Now()
 	health.ConsecutiveFailures++
 	if wasConnected {

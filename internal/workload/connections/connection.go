@@ -33,6 +33,8 @@ import (
 	"k8s.io/client-go/util/connrotation"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/failure"
 )
 
 // RequestTimeout is the timeout of each request to a workload cluster, except for watches.
@@ -40,47 +42,45 @@ const RequestTimeout = 10 * time.Second
 
 // connection is the access to a workload cluster with one version of its kubeconfig.
 type connection struct {
-	// identity is that of the kubeconfig, even if the connection uses the address of the kubernetes Service.
-	identity identity
-	server   *url.URL
-	config   *rest.Config
-	live     client.Client
-	nodes    *Nodes
-	sockets  *connrotation.Dialer
+	// fingerprint is that of the kubeconfig.
+	fingerprint string
+	server      *url.URL
+	config      *rest.Config
+	live        client.Client
+	nodes       *Nodes
+	sockets     *connrotation.Dialer
+	retries     failure.Retries
 	// watchers has the name of each watcher that was added.
 	watchers sync.Map
 	// close closes all sockets in the background, and prevents new ones.
 	close context.CancelFunc
 }
 
-// identity holds the parts of a kubeconfig that decide what a client may do.
-type identity struct{ host, token, username, certificate string }
-
-func identityOf(config *rest.Config) identity {
-	return identity{host: config.Host, token: config.BearerToken, username: config.Username, certificate: string(config.CertData)}
-}
-
-// isOutdated reports whether the kubeconfig of a Cluster has another identity than the connection.
+// isOutdated reports whether a Cluster has a usable kubeconfig that is not the connection's.
 func (c *Cache) isOutdated(ctx context.Context, key client.ObjectKey, current *connection) bool {
-	config, err := c.options.Config(ctx, key)
-	return err == nil && identityOf(config) != current.identity
+	if c.options.Fingerprint(ctx, key) == current.fingerprint {
+		return false
+	}
+	_, err := c.options.Config(ctx, key)
+	return err == nil
 }
 
 // connect prepares a connection that lasts until ctx is done. If the manager runs in the workload cluster, it uses
 // the address of the kubernetes Service, because many load balancers cannot be reached from their own backends.
 func (c *Cache) connect(ctx context.Context, key client.ObjectKey) (*connection, error) {
+	fingerprint := c.options.Fingerprint(ctx, key) // Read it first, so that no change is missed.
 	config, err := c.options.Config(ctx, key)
 	if err != nil {
 		return nil, err
 	}
-	external, err := c.newConnection(ctx, config, identityOf(config))
+	external, err := c.newConnection(ctx, config, fingerprint)
 	if err != nil {
 		return nil, err
 	}
 	pod, err := FindManagerPod(ctx, external.live)
 	if err != nil && !apierrors.IsForbidden(err) {
 		external.close()
-		return nil, err
+		return nil, external.retries.Annotate(err)
 	}
 	if pod == nil {
 		return external, nil
@@ -96,20 +96,21 @@ func (c *Cache) connect(ctx context.Context, key client.ObjectKey) (*connection,
 	config.Host = internal.Host
 	config.CAFile = internal.CAFile
 	config.CAData = nil
-	return c.newConnection(ctx, config, external.identity)
+	return c.newConnection(ctx, config, fingerprint)
 }
 
 // newConnection sends no request.
-func (c *Cache) newConnection(ctx context.Context, config *rest.Config, as identity) (_ *connection, err error) {
+func (c *Cache) newConnection(ctx context.Context, config *rest.Config, fingerprint string) (_ *connection, err error) {
 	lifetime, stop := context.WithCancel(ctx)
 	defer func() {
 		if err != nil {
 			stop()
 		}
 	}()
-	opened := &connection{identity: as, nodes: newNodes(), sockets: newDialer(lifetime, config.Dial), close: stop}
+	opened := &connection{fingerprint: fingerprint, nodes: newNodes(), sockets: newDialer(lifetime, config.Dial), close: stop}
 	config = rest.CopyConfig(config)
 	config.Dial = opened.sockets.DialContext
+	config.Wrap(opened.retries.Wrap)
 	if opened.server, _, err = rest.DefaultServerUrlFor(config); err != nil {
 		return nil, fmt.Errorf("reading the server address of the kubeconfig: %w", err)
 	}

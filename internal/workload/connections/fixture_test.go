@@ -19,9 +19,11 @@ package connections_test
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"net"
 	"net/http"
 	"strconv"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -34,6 +36,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/util/workqueue"
@@ -48,6 +51,9 @@ import (
 
 var prod = client.ObjectKey{Namespace: "default", Name: "prod"}
 
+// firstHost is the address in the first kubeconfig.
+const firstHost = "prod.example.com"
+
 // These faults of an API server are not HTTP status codes.
 const hangs, refuses = 1, 2
 
@@ -57,14 +63,24 @@ type apiServer struct {
 	token                          atomic.Value
 	sockets, watches, lists, other atomic.Int64
 	accepted                       chan net.Conn
+	// holdsHeaders imitates nginx, which sends the headers of a watch with its first event or its end. If mutesAll is
+	// true, new watches are mute from their start.
+	holdsHeaders, mutesAll atomic.Bool
+	// dialed counts the sockets that were ever opened. Those up to the number lostSockets get no more responses.
+	dialed, lostSockets atomic.Int64
+	// closedHost is an address that drops all requests.
+	closedHost atomic.Value
 
 	mu    sync.Mutex
 	nodes []string
-	// oldest is the first version at which a watch can start. Watches of an earlier epoch deliver nothing.
+	// oldest is the first version at which a watch can start. Watches of an earlier epoch are mute.
 	oldest, epoch int
 	// changed is closed and replaced when the watches have something to do.
 	changed chan struct{}
 }
+
+// socketNumber is the context key for the value of dialed when the socket of a request was opened.
+type socketNumber struct{}
 
 func (s *apiServer) Accept() (net.Conn, error) {
 	if socket, open := <-s.accepted; open {
@@ -100,11 +116,15 @@ func (s *apiServer) change(do func()) {
 
 func (s *apiServer) add(name string) { s.change(func() { s.nodes = append(s.nodes, name) }) }
 
+// mute loses the open watches without closing them.
+func (s *apiServer) mute() { s.change(func() { s.epoch++ }) }
+
 // fail starts a fault, or ends it with 0. Only a server that refuses connections closes its watches.
 func (s *apiServer) fail(fault int64) { s.change(func() { s.fault.Store(fault) }) }
 
 func newNode(name string, version int) corev1.Node {
 	node := corev1.Node{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Node"}, ObjectMeta: metav1.ObjectMeta{Name: name, ResourceVersion: strconv.Itoa(version)}}
+	node.UID = types.UID(name)
 	node.Status.Images = []corev1.ContainerImage{{SizeBytes: 1}}
 	node.Status.NodeInfo.BootID = "boot"
 	return node
@@ -113,10 +133,13 @@ func newNode(name string, version int) corev1.Node {
 func (s *apiServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Type", "application/json")
 	switch fault := s.fault.Load(); {
-	case fault == hangs:
+	case fault == hangs, r.Context().Value(socketNumber{}).(int64) <= s.lostSockets.Load():
 		<-r.Context().Done()
-	case fault == refuses:
+	case s.refuses(r):
 		panic(http.ErrAbortHandler)
+	case fault == http.StatusTooManyRequests:
+		w.Header().Set("Retry-After", "2")
+		w.WriteHeader(int(fault))
 	case fault != 0:
 		w.WriteHeader(int(fault))
 	case r.Header.Get("Authorization") == "Bearer powerless":
@@ -138,7 +161,9 @@ func (s *apiServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case r.URL.Query().Has("watch"):
 		s.watch(w, r)
 	default:
-		s.lists.Add(1)
+		if r.URL.Query().Get("limit") != "1" { // A probe is no list.
+			s.lists.Add(1)
+		}
 		list := corev1.NodeList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "NodeList"}}
 		s.mu.Lock()
 		list.ResourceVersion = strconv.Itoa(len(s.nodes))
@@ -150,30 +175,47 @@ func (s *apiServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
+func (s *apiServer) refuses(r *http.Request) bool {
+	return s.fault.Load() == refuses || s.closedHost.Load() == r.Host
+}
+
 func (s *apiServer) watch(w http.ResponseWriter, r *http.Request) {
 	s.watches.Add(1)
 	defer s.watches.Add(-1)
 	version, _ := strconv.Atoi(r.URL.Query().Get("resourceVersion"))
 	send := func(change string, object any) {
 		_ = json.NewEncoder(w).Encode(map[string]any{"type": change, "object": object})
+		w.(http.Flusher).Flush()
 	}
+	if !s.holdsHeaders.Load() {
+		w.(http.Flusher).Flush()
+	}
+	seconds, _ := strconv.Atoi(r.URL.Query().Get("timeoutSeconds"))
+	timeout := time.After(time.Duration(seconds) * time.Second)
+	isLost := s.mutesAll.Load()
 	s.mu.Lock()
 	epoch := s.epoch
 	s.mu.Unlock()
-	for s.fault.Load() != refuses {
+	for !s.refuses(r) {
 		s.mu.Lock()
-		nodes, changed, isExpired, isStuck := s.nodes, s.changed, version < s.oldest, epoch != s.epoch
+		nodes, changed, isExpired := s.nodes, s.changed, version < s.oldest
+		isMute := isLost || epoch != s.epoch || s.fault.Load() == hangs
 		s.mu.Unlock()
+		if isMute {
+			<-r.Context().Done()
+			return
+		}
 		if isExpired {
 			send("ERROR", metav1.Status{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Status"}, Code: http.StatusGone})
 			return
 		}
-		for ; !isStuck && version < len(nodes); version++ {
+		for ; version < len(nodes); version++ {
 			send("ADDED", newNode(nodes[version], version+1))
 		}
-		w.(http.Flusher).Flush()
 		select {
 		case <-changed:
+		case <-timeout:
+			return
 		case <-r.Context().Done():
 			return
 		}
@@ -188,8 +230,6 @@ type fixture struct {
 	management client.Client
 	cluster    *clusterv1.Cluster
 	clusters   workload.Clusters
-	// token is that of the kubeconfig.
-	token atomic.Value
 	// events counts the events of a source. If isNeeded is true, its controller uses the Cluster for each.
 	events   atomic.Int64
 	isNeeded atomic.Bool
@@ -201,10 +241,12 @@ func test(t *testing.T, run func(*fixture)) {
 		f := &fixture{WithT: NewWithT(t), ctx: logr.NewContext(t.Context(), logr.Discard())}
 		f.server = &apiServer{accepted: make(chan net.Conn), changed: make(chan struct{}), nodes: []string{"a"}}
 		f.server.token.Store("first")
-		f.token.Store("first")
 		server := &http.Server{Handler: f.server, ConnState: func(_ net.Conn, state http.ConnState) {
 			f.server.sockets.Add(map[http.ConnState]int64{http.StateNew: 1, http.StateClosed: -1}[state])
 		}}
+		server.ConnContext = func(ctx context.Context, _ net.Conn) context.Context {
+			return context.WithValue(ctx, socketNumber{}, f.server.dialed.Add(1))
+		}
 		go func() { _ = server.Serve(f.server) }()
 		t.Cleanup(func() {
 			synctest.Wait()
@@ -213,18 +255,26 @@ func test(t *testing.T, run func(*fixture)) {
 
 		scheme := runtime.NewScheme()
 		f.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
+		f.Expect(corev1.AddToScheme(scheme)).To(Succeed())
 		f.cluster = &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{
 			Namespace: prod.Namespace, Name: prod.Name, UID: "1", Labels: map[string]string{clusterv1.WatchLabel: "ours"},
 		}}
 		f.cluster.Status.Initialization.InfrastructureProvisioned = new(true)
 		f.management = fake.NewClientBuilder().WithScheme(scheme).WithObjects(f.cluster).Build()
+		f.setKubeconfig(firstHost, "first")
 		f.Cache = connections.New(f.ctx, connections.Options{
 			Clusters: f.management, Scheme: clientgoscheme.Scheme, WatchFilterValue: "ours",
-			Config: func(context.Context, client.ObjectKey) (*rest.Config, error) {
-				return &rest.Config{Host: "http://prod.example.com", BearerToken: f.token.Load().(string), Dial: f.server.dial}, nil
+			Fingerprint: workload.KubeconfigFingerprint(f.management),
+			Config: func(ctx context.Context, key client.ObjectKey) (*rest.Config, error) {
+				config, err := f.clusters.LoadKubeconfig(ctx, key)
+				if err != nil {
+					return nil, err
+				}
+				// A kubeconfig has credentials only with TLS, which the server does not use.
+				return &rest.Config{Host: strings.Replace(config.Host, "https", "http", 1), BearerToken: config.BearerToken, Dial: f.server.dial}, nil
 			},
 		})
-		f.clusters = workload.Clusters{ClusterCache: f.Cache}
+		f.clusters = workload.Clusters{ClusterCache: f.Cache, Secrets: f.management}
 		go func() { _ = f.Start(f.ctx) }()
 		f.Expect(f.clusters.Source(func(context.Context, client.Object) []ctrl.Request {
 			f.events.Add(1)
@@ -235,6 +285,18 @@ func test(t *testing.T, run func(*fixture)) {
 		}).Start(f.ctx, workqueue.TypedRateLimitingInterface[ctrl.Request](nil))).To(Succeed())
 		run(f)
 	})
+}
+
+// setKubeconfig creates or replaces the kubeconfig Secret.
+func (f *fixture) setKubeconfig(host, token string) {
+	const format = `{current-context: c, contexts: [{name: c, context: {cluster: c, user: u}}],
+  clusters: [{name: c, cluster: {server: https://%s}}], users: [{name: u, user: {token: %s}}]}`
+	secret := &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{Namespace: prod.Namespace, Name: workload.SecretName(prod)},
+		Data:       map[string][]byte{"value": fmt.Appendf(nil, format, host, token)},
+	}
+	f.Expect(client.IgnoreAlreadyExists(f.management.Create(f.ctx, secret.DeepCopy()))).To(Succeed())
+	f.Expect(f.management.Update(f.ctx, secret)).To(Succeed())
 }
 
 // nodes returns the names of the cached Nodes.

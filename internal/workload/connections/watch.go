@@ -34,38 +34,38 @@ import (
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	restwatch "k8s.io/client-go/rest/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/failure"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
 )
 
 const (
-	// detectionTime is how long a cluster can be silent before its connection is given up. The manual promises a report
-	// within 35 seconds.
-	detectionTime = 33 * time.Second
-	// answerTimeout is how long the API server may take to accept a watch.
+	// answerTimeout is how long the API server may take to accept a watch, or to answer a probe instead.
 	answerTimeout = 5 * time.Second
+	// probeDelay is how long a watch can be without response headers before a probe is sent.
+	probeDelay = time.Second
 	// minPatience allows for one attempt on the current socket, and one on a new socket.
 	minPatience = 2 * answerTimeout
-	// maxWatchAge is the age at which a watch is replaced. A quiet watch looks the same as one that hangs in a proxy,
-	// which neither TCP keep-alives nor HTTP/2 pings would find. A busy one outlives its credentials.
-	maxWatchAge = detectionTime - minPatience
-	// serverTimeout lets the API server end the watch first, which keeps an HTTP/1.1 socket usable.
-	serverTimeout = maxWatchAge - time.Second
+	// detectionTime is how long a cluster can be silent before its connection is given up. The manual promises a report
+	// within 35 seconds.
+	detectionTime = watchloop.MaxAge + minPatience
 
 	pageSize = 500
 )
 
 var (
-	errNoAnswer = errors.New("the API server does not answer")
+	errNoAnswer = fmt.Errorf("the API server does not answer: %w", context.DeadlineExceeded)
 	errOutdated = errors.New("the kubeconfig has changed")
 	negotiator  = runtime.NewClientNegotiator(clientgoscheme.Codecs.WithoutConversion(), corev1.SchemeGroupVersion)
 )
 
-// nodeWatch keeps the Nodes of a connection current. It does not use client-go's reflector, which needs several
-// goroutines, and reports a request that timed out as an empty watch.
+// nodeWatch keeps the Nodes of a connection current. It follows the rules of [watchloop], and also decides whether the
+// Cluster is reachable.
 type nodeWatch struct {
 	*connection
-	// onResponse is called when the API server has accepted or forbidden a watch. nodesChanged is true if the Nodes became readable or forbidden.
+	// onResponse is called when the API server has accepted or forbidden a request. nodesChanged is true if the Nodes became readable or forbidden.
 	onResponse func(nodesChanged bool)
-	// isOutdated reports whether a new connection would have other credentials.
+	// isOutdated reports whether a new connection would have another kubeconfig.
 	isOutdated func() bool
 
 	// version is the resourceVersion of the cache. It is empty if the Nodes must be listed.
@@ -73,20 +73,22 @@ type nodeWatch struct {
 	lastResponse time.Time
 }
 
-// run returns when the first attempt fails, the credentials are rejected, or the cluster has been silent for too long.
+// run returns when the first attempt fails, the kubeconfig changes or is rejected, or the cluster has been silent for
+// too long.
 func (w *nodeWatch) run(ctx context.Context) error {
 	var giveUpAt time.Time
 	for ctx.Err() == nil {
 		next := time.Now().Add(minRetryDelay)
 		err := w.attempt(ctx, giveUpAt)
+		wasReached := !w.lastResponse.IsZero()
 		switch {
+		case wasReached && w.isOutdated():
+			w.nodes.setProblem(ErrStale)
+			return errOutdated
 		case err == nil:
 			giveUpAt = time.Now().Add(max(detectionTime-time.Since(w.lastResponse), minPatience))
 		case apierrors.IsForbidden(err): // The cluster is reachable, and other requests may be allowed.
 			w.respond(err)
-			if w.isOutdated() {
-				return errOutdated
-			}
 			next = time.Now().Add(minPatience)
 			giveUpAt = time.Now().Add(detectionTime)
 		default:
@@ -95,7 +97,7 @@ func (w *nodeWatch) run(ctx context.Context) error {
 			if !hasTimeLeft || apierrors.IsUnauthorized(err) {
 				return err
 			}
-			if errors.Is(err, errNoAnswer) || errors.Is(err, context.DeadlineExceeded) {
+			if failure.IsTimeout(err) {
 				w.sockets.CloseAll() // A firewall or load balancer may have dropped the socket without notice.
 			}
 		}
@@ -114,46 +116,103 @@ func (w *nodeWatch) respond(problem error) {
 	w.onResponse(wasReadable != isReadable || apierrors.IsForbidden(previous) != apierrors.IsForbidden(problem))
 }
 
-// attempt lists the Nodes if needed, and follows one watch to its end. It returns nil if the API server accepted that
-// watch. giveUpAt is zero for the first attempt.
+// attempt lists the Nodes if needed, and follows one watch to its end. It returns nil if the API server answered.
+// giveUpAt is zero for the first attempt.
 func (w *nodeWatch) attempt(ctx context.Context, giveUpAt time.Time) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	silence := time.AfterFunc(RequestTimeout, func() { cancel(errNoAnswer) })
 	defer silence.Stop()
-	allow := func(timeout time.Duration) {
-		if !giveUpAt.IsZero() {
-			timeout = min(timeout, time.Until(giveUpAt))
-		}
-		silence.Reset(timeout)
+	if err := w.prepare(ctx, silence, giveUpAt); err != nil {
+		return errors.Join(err, context.Cause(ctx))
 	}
-
-	if w.version == "" {
-		allow(RequestTimeout)
-		if err := w.list(ctx, func() { silence.Reset(RequestTimeout) }); err != nil {
-			return errors.Join(err, context.Cause(ctx))
-		}
-		silence.Reset(RequestTimeout)
-	} else {
-		allow(answerTimeout)
-	}
-	events, err := w.open(ctx)
+	request := w.start(ctx)
+	err := w.awaitAnswer(request)
 	if apierrors.IsGone(err) || apierrors.IsResourceExpired(err) {
 		w.version = ""
 	}
 	if err != nil {
 		return errors.Join(err, context.Cause(ctx))
 	}
-	defer events.Close()
-	silence.Reset(maxWatchAge)
+	silence.Reset(watchloop.MaxAge)
 	w.respond(nil)
-	for more := true; more; {
-		more = w.applyNext(ctx, events)
+	events, err := request.result()
+	if err == nil {
+		w.follow(events)
 	}
-	if w.version == "" { // The watch has missed changes.
+	isMute := ctx.Err() != nil
+	if isMute || err != nil || w.version == "" { // The watch may have missed changes.
+		w.version = ""
 		w.nodes.setProblem(ErrStale)
 	}
 	return nil
+}
+
+// prepare lists the Nodes if needed. It resets silence to the time that each request may take, including the watch.
+func (w *nodeWatch) prepare(ctx context.Context, silence *time.Timer, giveUpAt time.Time) error {
+	isRenewal := !giveUpAt.IsZero()
+	if isRenewal {
+		silence.Reset(min(answerTimeout, time.Until(giveUpAt)))
+	}
+	if w.version != "" {
+		return nil
+	}
+	if isRenewal { // A list on a dead socket would leave no time to try a new socket.
+		if err := w.probe(ctx); err != nil {
+			return err
+		}
+	}
+	extend := func() { silence.Reset(RequestTimeout) }
+	extend()
+	defer extend()
+	return w.list(ctx, extend)
+}
+
+// watchRequest is a watch whose response headers may not have arrived.
+type watchRequest struct {
+	// pending is done when the headers have arrived, or the request has failed or is being canceled.
+	pending context.Context
+	// finished is closed when events or err is set.
+	finished chan struct{}
+	events   *restwatch.Decoder
+	err      error
+}
+
+// start opens a watch at the version of the cache in the background.
+func (w *nodeWatch) start(ctx context.Context) *watchRequest {
+	version := w.version
+	pending, stop := context.WithCancel(ctx)
+	request := &watchRequest{pending: pending, finished: make(chan struct{})}
+	go func() {
+		defer stop()
+		defer close(request.finished)
+		request.events, request.err = w.open(ctx, version)
+	}()
+	return request
+}
+
+// result waits for the response headers.
+func (r *watchRequest) result() (*restwatch.Decoder, error) {
+	<-r.finished
+	return r.events, r.err
+}
+
+// awaitAnswer returns the result of a watch request, or that of a probe if it comes first. A proxy such as nginx holds
+// back the headers of a watch until its first event, so their absence does not show an outage.
+func (w *nodeWatch) awaitAnswer(request *watchRequest) (err error) {
+	sleep(request.pending, probeDelay)
+	if request.pending.Err() == nil {
+		err = w.probe(request.pending)
+	}
+	if request.pending.Err() != nil {
+		_, err = request.result()
+	}
+	return err
+}
+
+// probe sends a short request.
+func (w *nodeWatch) probe(ctx context.Context) error {
+	return w.live.List(ctx, &corev1.NodeList{}, client.Limit(1))
 }
 
 // list replaces the cached Nodes. It reads the latest version, so the cache never goes back in time.
@@ -176,10 +235,10 @@ func (w *nodeWatch) list(ctx context.Context, onPage func()) error {
 	}
 }
 
-// open starts a watch at the version of the cache.
-func (w *nodeWatch) open(ctx context.Context) (*restwatch.Decoder, error) {
+// open starts a watch at a resourceVersion, and waits for its response headers.
+func (w *nodeWatch) open(ctx context.Context, version string) (*restwatch.Decoder, error) {
 	address := w.server.JoinPath("api", "v1", "nodes")
-	address.RawQuery = url.Values{"watch": {"true"}, "resourceVersion": {w.version}, "timeoutSeconds": {fmt.Sprint(serverTimeout.Seconds())}}.Encode()
+	address.RawQuery = url.Values{"watch": {"true"}, "resourceVersion": {version}, "timeoutSeconds": {fmt.Sprint(watchloop.ServerTimeout.Seconds())}}.Encode()
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address.String(), nil)
 	if err != nil {
 		return nil, err
@@ -212,25 +271,23 @@ func decoderOf(response *http.Response) (*restwatch.Decoder, error) {
 	return restwatch.NewDecoder(streaming.NewDecoder(framer.NewFrameReader(response.Body), frames), objects), nil
 }
 
-// applyNext waits for an event and applies it to the cache. It returns false if the watch has ended.
-func (w *nodeWatch) applyNext(ctx context.Context, events *restwatch.Decoder) bool {
-	change, object, err := events.Decode()
-	if err != nil {
-		if ctx.Err() == nil && !utilnet.IsProbableEOF(err) {
-			w.version = "" // The next watch could fail at the same event.
+// follow applies the events of a watch to the cache until the watch ends.
+func (w *nodeWatch) follow(events *restwatch.Decoder) {
+	defer events.Close()
+	for {
+		change, object, err := events.Decode()
+		node, isNode := object.(*corev1.Node)
+		switch {
+		case utilnet.IsProbableEOF(err):
+			return
+		case !isNode: // The event is unreadable, or is an error, usually that the version is too old.
+			w.version = ""
+			return
+		case change == watch.Deleted:
+			w.nodes.delete(node.Name)
+		default:
+			w.nodes.set(trim(node))
 		}
-		return false
+		w.version = node.ResourceVersion
 	}
-	node, isNode := object.(*corev1.Node)
-	switch {
-	case !isNode: // The event is an error, usually that the version is too old.
-		w.version = ""
-		return false
-	case change == watch.Deleted:
-		w.nodes.delete(node.Name)
-	default:
-		w.nodes.set(trim(node))
-	}
-	w.version = node.ResourceVersion
-	return true
 }

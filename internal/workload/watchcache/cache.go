@@ -20,8 +20,8 @@ limitations under the License.
 // or even bare client-go reflectors, would use most of the manager's memory. Here each watch costs one
 // goroutine and a 512-byte buffer.
 //
-// The cache does not paginate, use bookmarks or resume watches: it lists again whenever a watch ends.
-// It keeps serving old data while the API server is unreachable, so callers must check connectivity.
+// The cache does not paginate. It keeps serving old data while the API server is unreachable, so callers must check
+// connectivity.
 package watchcache
 
 import (
@@ -33,19 +33,20 @@ import (
 	"maps"
 	"slices"
 	"sync"
-	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/apimachinery/pkg/watch"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
 )
 
 // Resource selects the objects of one kind, in all namespaces.
@@ -72,10 +73,9 @@ type Options struct {
 
 // Cache holds the watched objects of one API server. It is safe for concurrent use.
 type Cache struct {
-	options     Options
-	restClient  *rest.RESTClient
-	listTimeout time.Duration
-	cancel      context.CancelFunc
+	options    Options
+	restClient *rest.RESTClient
+	cancel     context.CancelFunc
 
 	mu      sync.Mutex
 	objects map[schema.GroupVersionKind]map[types.UID]client.Object
@@ -84,19 +84,22 @@ type Cache struct {
 // Start returns a Cache that fills in the background. It runs until ctx is done or Stop is called.
 func Start(ctx context.Context, config *rest.Config, options Options) (*Cache, error) {
 	watchConfig := rest.CopyConfig(config)
-	watchConfig.Timeout = 0 // A client timeout would cut watches short. The API server closes them within an hour.
+	watchConfig.Timeout = 0 // Each request has its own deadline.
 	watchConfig.NegotiatedSerializer = clientgoscheme.Codecs
 	restClient, err := rest.UnversionedRESTClientFor(watchConfig)
 	if err != nil {
 		return nil, fmt.Errorf("creating the watch client: %w", err)
 	}
 	c := &Cache{
-		options: options, restClient: restClient, listTimeout: config.Timeout,
+		options: options, restClient: restClient,
 		objects: map[schema.GroupVersionKind]map[types.UID]client.Object{},
 	}
 	ctx, c.cancel = context.WithCancel(ctx)
 	for i := range options.Resources {
-		go c.run(ctx, &options.Resources[i])
+		resource := &options.Resources[i]
+		go watchloop.Run(ctx, source{Cache: c, resource: resource}, func(err error) {
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to watch objects, retrying", "kind", resource.Kind.Kind)
+		})
 	}
 	return c, nil
 }
@@ -118,32 +121,6 @@ func (c *Cache) List(kind schema.GroupVersionKind) []client.Object {
 	return slices.Collect(maps.Values(c.objects[kind]))
 }
 
-// run lists and watches one resource, and starts over with backoff whenever the watch ends.
-func (c *Cache) run(ctx context.Context, resource *Resource) {
-	defer c.Stop()
-	initialBackoff := wait.Backoff{Duration: time.Second, Factor: 2, Jitter: 1, Steps: 5, Cap: 30 * time.Second}
-	for backoff := initialBackoff; c.options.ConfigValid(ctx); {
-		stream, err := c.listAndWatch(ctx, resource)
-		if err == nil {
-			backoff = initialBackoff
-			for lines := bufio.NewReaderSize(stream, 512); err == nil; err = c.handleNextEvent(resource, lines) {
-				// Wait for data here to save memory. Waiting inside handleNextEvent would double the stack size of every
-				// idle watch goroutine.
-				_, _ = lines.Peek(1)
-			}
-			_ = stream.Close()
-		}
-		if ctx.Err() == nil && !errors.Is(err, io.EOF) {
-			ctrl.LoggerFrom(ctx).Error(err, "Failed to watch objects, retrying", "kind", resource.Kind.Kind)
-		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(backoff.Step()):
-		}
-	}
-}
-
 // newRequest builds a GET request for a resource. If only metadata is needed, it asks for a response
 // of kind metadataKind.
 func (c *Cache) newRequest(resource *Resource, metadataKind string) *rest.Request {
@@ -159,54 +136,94 @@ func (c *Cache) newRequest(resource *Resource, metadataKind string) *rest.Reques
 		SetHeader("Accept", accept).Param("labelSelector", resource.LabelSelector)
 }
 
-// listAndWatch replaces the cached objects of a resource, and returns a stream of later watch events.
-func (c *Cache) listAndWatch(ctx context.Context, resource *Resource) (io.ReadCloser, error) {
-	data, err := c.newRequest(resource, "PartialObjectMetadataList").Timeout(c.listTimeout).DoRaw(ctx)
+// source is the [watchloop.Source] of one resource.
+type source struct {
+	*Cache
+	resource *Resource
+}
+
+func (s source) List(ctx context.Context) (version string, err error) {
+	if !s.options.ConfigValid(ctx) {
+		s.Stop()
+		return "", context.Canceled
+	}
+	data, err := s.newRequest(s.resource, "PartialObjectMetadataList").Timeout(watchloop.MaxAge).DoRaw(ctx)
 	if err != nil {
-		return nil, err
+		return "", err
 	}
-	list, objects := &metav1.List{}, map[types.UID]client.Object{}
+	list := &metav1.List{}
 	if err := utiljson.Unmarshal(data, list); err != nil {
-		return nil, err
+		return "", err
 	}
+	objects := map[types.UID]client.Object{}
 	for _, item := range list.Items {
-		o, err := c.options.Decode(resource.Kind, item.Raw)
+		o, err := s.options.Decode(s.resource.Kind, item.Raw)
 		if err != nil {
-			return nil, err
+			return "", err
 		}
 		objects[o.GetUID()] = o
 	}
-	c.mu.Lock()
-	c.objects[resource.Kind] = objects
-	c.mu.Unlock()
-	c.options.OnChange()
-	return c.newRequest(resource, "PartialObjectMetadata").Param("watch", "true").Param("resourceVersion", list.ResourceVersion).Stream(ctx)
+	s.mu.Lock()
+	s.objects[s.resource.Kind] = objects
+	s.mu.Unlock()
+	s.options.OnChange()
+	return list.ResourceVersion, nil
 }
 
-// handleNextEvent reads one watch event and applies it to the cache.
-func (c *Cache) handleNextEvent(resource *Resource, lines *bufio.Reader) error {
+func (s source) Watch(ctx context.Context, after string) (version string, err error) {
+	stream, err := s.newRequest(s.resource, "PartialObjectMetadata").Param("watch", "true").Param("resourceVersion", after).
+		Param("allowWatchBookmarks", "true").Param("timeoutSeconds", fmt.Sprint(watchloop.ServerTimeout.Seconds())).Stream(ctx)
+	if err != nil {
+		return "", err
+	}
+	defer func() { _ = stream.Close() }()
+	lines := bufio.NewReaderSize(stream, 512)
+	version = after
+	for {
+		// Wait for data here to save memory. Waiting inside handleNextEvent would double the stack size of every
+		// idle watch goroutine.
+		if _, err := lines.Peek(1); errors.Is(err, io.EOF) {
+			return version, nil
+		}
+		if version, err = s.handleNextEvent(lines); err != nil {
+			return "", err
+		}
+	}
+}
+
+// handleNextEvent reads one watch event, applies it to the cache, and returns its resourceVersion.
+func (s source) handleNextEvent(lines *bufio.Reader) (version string, err error) {
 	line, err := lines.ReadBytes('\n')
 	if err != nil {
-		return err
+		return "", err
 	}
 	event := &metav1.WatchEvent{}
 	if err := utiljson.Unmarshal(line, event); err != nil {
-		return err
+		return "", err
 	}
-	if event.Type == string(watch.Error) {
-		return fmt.Errorf("the API server closed the watch with an error: %s", event.Object.Raw)
+	switch watch.EventType(event.Type) {
+	case watch.Error:
+		failed := &apierrors.StatusError{}
+		if err := utiljson.Unmarshal(event.Object.Raw, &failed.ErrStatus); err != nil {
+			return "", err
+		}
+		return "", failed
+	case watch.Bookmark:
+		bookmark := &metav1.PartialObjectMetadata{}
+		err := utiljson.Unmarshal(event.Object.Raw, bookmark)
+		return bookmark.ResourceVersion, err
 	}
-	o, err := c.options.Decode(resource.Kind, event.Object.Raw)
+	o, err := s.options.Decode(s.resource.Kind, event.Object.Raw)
 	if err != nil {
-		return err
+		return "", err
 	}
-	c.mu.Lock()
+	s.mu.Lock()
 	if event.Type == string(watch.Deleted) {
-		delete(c.objects[resource.Kind], o.GetUID())
+		delete(s.objects[s.resource.Kind], o.GetUID())
 	} else {
-		c.objects[resource.Kind][o.GetUID()] = o
+		s.objects[s.resource.Kind][o.GetUID()] = o
 	}
-	c.mu.Unlock()
-	c.options.OnChange()
-	return nil
+	s.mu.Unlock()
+	s.options.OnChange()
+	return o.GetResourceVersion(), nil
 }

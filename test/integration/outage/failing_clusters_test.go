@@ -125,7 +125,8 @@ var _ = Describe("With failing workload clusters, the manager", Ordered, Continu
 		for _, sms := range [][]*v1alpha1.ScheduledMachine{down, downQuiet, hanging, hangingQuiet} {
 			Eventually(tainted(sms...)).Should(ConsistOf(unreachable), "%s", sms[0].Name)
 		}
-		Expect(message(downQuiet[0])(Default)).To(ContainSubstring("Workload cluster dead"))
+		Eventually(message(downQuiet[0])).Should(And(ContainSubstring("Workload cluster dead"), ContainSubstring("was refused")))
+		Eventually(message(hangingQuiet[0])).Should(ContainSubstring("there is no answer"))
 	})
 
 	It("reports missing permissions and invalid kubeconfigs", func() {

@@ -1,0 +1,245 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package connections_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchcache"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
+)
+
+// cacheKinds starts each kind of cache that watches through a connection. The result returns the cached Node names.
+var cacheKinds = map[string]func(*fixture) func() ([]string, error){
+	"the Nodes of the connection": func(f *fixture) func() ([]string, error) { return f.nodes },
+	"an informer of a gate":       startInformer,
+	"the watch cache of Aether":   startWatchCache,
+}
+
+func startInformer(f *fixture) func() ([]string, error) {
+	connection, err := f.clusters.Connection(f.ctx, prod)
+	f.Expect(err).NotTo(HaveOccurred())
+	api, err := connection.WatchClient()
+	f.Expect(err).NotTo(HaveOccurred())
+	watches := workload.Watches{Lifetime: f.ctx, Lock: &sync.Mutex{}, OnSync: func() {}}
+	informer := workload.StartInformer(watches, api.Core.Nodes(), "", (*corev1.Node).DeepCopy, nil, func(_, _ *corev1.Node) {})
+	return func() ([]string, error) {
+		watches.Lock.Lock()
+		defer watches.Lock.Unlock()
+		return informer.Store.ListKeys(), informer.Err
+	}
+}
+
+func startWatchCache(f *fixture) func() ([]string, error) {
+	connection, err := f.clusters.Connection(f.ctx, prod)
+	f.Expect(err).NotTo(HaveOccurred())
+	kind := corev1.SchemeGroupVersion.WithKind("Node")
+	cache, err := f.clusters.StartWatchCache(f.ctx, prod, connection, watchcache.Options{
+		Resources: []watchcache.Resource{{Kind: kind}},
+		Decode: func(_ schema.GroupVersionKind, data []byte) (client.Object, error) {
+			node := &corev1.Node{}
+			return node, json.Unmarshal(data, node)
+		},
+		OnChange: func() {},
+	})
+	f.Expect(err).NotTo(HaveOccurred())
+	return func() (names []string, _ error) {
+		for _, node := range cache.List(kind) {
+			names = append(names, node.GetName())
+		}
+		return names, nil
+	}
+}
+
+// testEachCache runs with each kind of cache, directly and behind a proxy that holds back the headers of watches.
+func testEachCache(t *testing.T, run func(f *fixture, names func() ([]string, error))) {
+	for kind, start := range cacheKinds {
+		for _, holdsHeaders := range []bool{false, true} {
+			t.Run(fmt.Sprintf("%s, headers held back: %t", kind, holdsHeaders), func(t *testing.T) {
+				test(t, func(f *fixture) {
+					f.isNeeded.Store(true)
+					f.server.holdsHeaders.Store(holdsHeaders)
+					f.connect()
+					names := start(f)
+					synctest.Wait()
+					f.Expect(names()).To(ConsistOf("a"))
+					run(f, names)
+				})
+			})
+		}
+	}
+}
+
+func TestCachesRenewQuietWatchesWithoutAnOutageOrAList(t *testing.T) {
+	testEachCache(t, func(f *fixture, names func() ([]string, error)) {
+		lists := f.server.lists.Load()
+		for range 4 * 60 {
+			pass(time.Second)
+			f.Expect(f.isUnreachable()).To(BeFalse())
+			f.Expect(names()).To(ConsistOf("a"))
+		}
+		f.Expect(f.events.Load()).To(BeZero())
+		f.server.add("b")
+		f.Expect(names()).To(ConsistOf("a", "b"))
+		pass(time.Minute)
+		f.Expect(f.server.lists.Load()).To(Equal(lists))
+	})
+}
+
+// muteAllowance covers the list after a mute watch, and the probe behind a proxy that holds back headers.
+const muteAllowance = 3 * time.Second
+
+func TestCachesReplaceMuteWatchesAtTheMaximumAge(t *testing.T) {
+	testEachCache(t, func(f *fixture, names func() ([]string, error)) {
+		f.server.mute()
+		f.server.add("b")
+		f.Expect(names()).To(ConsistOf("a"))
+		pass(watchloop.MaxAge + muteAllowance)
+		f.Expect(names()).To(ConsistOf("a", "b"))
+		f.Expect(f.isUnreachable()).To(BeFalse())
+	})
+}
+
+func TestCachesStayCurrentThroughListsIfEveryWatchIsMute(t *testing.T) {
+	testEachCache(t, func(f *fixture, names func() ([]string, error)) {
+		f.server.mutesAll.Store(true)
+		f.server.mute()
+		for i := range 5 {
+			f.server.add(fmt.Sprint(i))
+			f.Eventually(names, watchloop.MaxAge+muteAllowance, time.Second).Should(ContainElement(fmt.Sprint(i)))
+			f.Expect(f.isUnreachable()).To(BeFalse())
+		}
+	})
+}
+
+func TestCacheReplacesLostSocketsWithoutAnOutage(t *testing.T) {
+	test(t, func(f *fixture) {
+		f.connect()
+		live, err := f.GetUncachedClient(f.ctx, prod)
+		f.Expect(err).NotTo(HaveOccurred())
+		f.Expect(live.List(f.ctx, &corev1.NodeList{})).To(Succeed()) // This leaves an idle socket.
+		f.server.lostSockets.Store(f.server.dialed.Load())
+		f.server.mute()
+		f.server.add("b")
+		for range promised / time.Second {
+			pass(time.Second)
+			f.Expect(f.isUnreachable()).To(BeFalse())
+		}
+		f.Expect(f.nodes()).To(ConsistOf("a", "b"))
+	})
+}
+
+func TestInformerEndsAMuteWatchWhileTheNodeWatchWorks(t *testing.T) {
+	test(t, func(f *fixture) {
+		f.connect()
+		f.server.mutesAll.Store(true)
+		names := startInformer(f)
+		synctest.Wait()
+		f.server.mutesAll.Store(false)
+		f.server.add("b")
+		f.Expect(names()).To(ConsistOf("a"))
+		pass(watchloop.MaxAge)
+		f.Expect(names()).To(ConsistOf("a", "b"))
+	})
+}
+
+func TestInformerReportsAFailureUntilItHasListedAgain(t *testing.T) {
+	test(t, func(f *fixture) {
+		f.connect()
+		names := startInformer(f)
+		synctest.Wait()
+		f.server.fail(http.StatusForbidden)
+		pass(watchloop.MaxAge)
+		_, err := names()
+		f.Expect(err).To(HaveOccurred())
+		f.server.fail(0)
+		f.server.add("b")
+		pass(watchloop.MaxAge)
+		f.Expect(names()).To(ConsistOf("a", "b"))
+	})
+}
+
+func TestCacheMovesToANewAddressWithoutAnOutage(t *testing.T) {
+	for name, oldAddressCloses := range map[string]bool{"while the old one answers": false, "if the old one closes": true} {
+		t.Run(name, func(t *testing.T) {
+			test(t, func(f *fixture) {
+				f.connect()
+				f.setKubeconfig("new.example.com", "first")
+				if oldAddressCloses {
+					f.server.change(func() { f.server.closedHost.Store(firstHost) })
+				}
+				for range promised / time.Second {
+					pass(time.Second)
+					f.Expect(f.GetHealthCheckingState(f.ctx, prod).ConsecutiveFailures).To(BeZero())
+				}
+				f.Expect(f.GetRESTConfig(f.ctx, prod)).To(HaveField("Host", "http://new.example.com"))
+				f.Expect(f.events.Load()).To(BeEquivalentTo(1))
+				f.Expect(f.nodes()).To(ConsistOf("a"))
+			})
+		})
+	}
+}
+
+func TestCacheKeepsItsConnectionIfTheKubeconfigBecomesUnusable(t *testing.T) {
+	test(t, func(f *fixture) {
+		f.connect()
+		f.setKubeconfig("{", "first")
+		pass(time.Minute)
+		f.Expect(f.events.Load()).To(BeZero())
+		f.Expect(f.nodes()).To(ConsistOf("a"))
+	})
+}
+
+func TestWhyUnreachableNamesTheClassOfTheLastErrorAndIsStable(t *testing.T) {
+	test(t, func(f *fixture) {
+		f.connect()
+		for _, step := range []struct {
+			fault int64
+			want  string
+		}{
+			{hangs, "there is no answer from the address in Secret prod-kubeconfig"},
+			{refuses, "was refused or closed"},
+			{http.StatusUnauthorized, "HTTP status 401 Unauthorized. Replace the credentials in Secret prod-kubeconfig"},
+			{http.StatusTooManyRequests, "HTTP status 429 Too Many Requests"},
+			{http.StatusBadGateway, "HTTP status 502 Bad Gateway"},
+		} {
+			f.server.fail(step.fault)
+			pass(time.Minute)
+			message := f.clusters.WhyUnreachable(f.ctx, prod)
+			f.Expect(message).To(ContainSubstring(step.want))
+			f.Expect(f.events.Swap(0)).To(BeEquivalentTo(1), "the controllers should get one event for %q", message)
+			for range 12 {
+				pass(5 * time.Second)
+				_, _ = f.nodes() // A controller keeps using the Cluster.
+				f.Expect(f.clusters.WhyUnreachable(f.ctx, prod)).To(Equal(message))
+			}
+			f.Expect(f.events.Load()).To(BeZero())
+		}
+	})
+}

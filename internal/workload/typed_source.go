@@ -1,0 +1,111 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package workload
+
+import (
+	"context"
+	"fmt"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/watch"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
+)
+
+// resourceClient is the part of a typed client-go client that an informer uses.
+type resourceClient[List runtime.Object] interface {
+	List(context.Context, metav1.ListOptions) (List, error)
+	Watch(context.Context, metav1.ListOptions) (watch.Interface, error)
+}
+
+// typedSource is the [watchloop.Source] of an informer. It fills a store with the objects that match a label selector.
+type typedSource[Object, Cached any, List runtime.Object] struct {
+	objects  resourceClient[List]
+	selector string
+	trim     func(*Object) *Cached
+	store    notifyingStore
+}
+
+// List trims each page before it reads the next, so that a large list needs little memory.
+func (s typedSource[Object, Cached, List]) List(ctx context.Context) (version string, err error) {
+	var all []any
+	for next := ""; ; {
+		page, err := s.listPage(ctx, next)
+		if err != nil {
+			return "", err
+		}
+		err = meta.EachListItem(page, func(item runtime.Object) error {
+			all = append(all, s.trim(any(item).(*Object)))
+			return nil
+		})
+		if err != nil {
+			return "", err
+		}
+		metadata, err := meta.ListAccessor(page)
+		if err != nil {
+			return "", err
+		}
+		next = metadata.GetContinue()
+		if next == "" {
+			return metadata.GetResourceVersion(), s.store.replace(all)
+		}
+	}
+}
+
+// listPage has a timeout, because a proxy can lose the response to a list as it can lose a watch.
+func (s typedSource[Object, Cached, List]) listPage(ctx context.Context, token string) (List, error) {
+	ctx, cancel := context.WithTimeout(ctx, watchloop.MaxAge)
+	defer cancel()
+	return s.objects.List(ctx, metav1.ListOptions{LabelSelector: s.selector, Limit: PageSize, Continue: token})
+}
+
+func (s typedSource[Object, Cached, List]) Watch(ctx context.Context, after string) (version string, err error) {
+	stream, err := s.objects.Watch(ctx, metav1.ListOptions{
+		LabelSelector: s.selector, ResourceVersion: after, AllowWatchBookmarks: true, TimeoutSeconds: new(int64(watchloop.ServerTimeout.Seconds())),
+	})
+	if err != nil {
+		return "", err
+	}
+	defer stream.Stop()
+	version = after
+	for event := range stream.ResultChan() {
+		if err := s.apply(event); err != nil {
+			return "", err
+		}
+		version = event.Object.(metav1.Object).GetResourceVersion()
+	}
+	return version, nil
+}
+
+func (s typedSource[Object, Cached, List]) apply(event watch.Event) error {
+	object, isExpected := any(event.Object).(*Object)
+	switch {
+	case event.Type == watch.Error:
+		return apierrors.FromObject(event.Object)
+	case !isExpected:
+		return fmt.Errorf("the watch delivered a %T instead of a %T", event.Object, object)
+	case event.Type == watch.Bookmark:
+		return nil
+	case event.Type == watch.Deleted:
+		return s.store.remove(s.trim(object))
+	default:
+		return s.store.set(s.trim(object))
+	}
+}
