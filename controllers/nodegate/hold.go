@@ -60,7 +60,7 @@ func (w *gatedCluster) needsNoTaint(s selection, node *corev1.Node) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	g, cached := w.gateWithKey(s.key()), w.nodes[node.Name]
-	if !g.runs(s) {
+	if !g.runs(s) || w.watchError(g) != nil {
 		return false
 	}
 	if cached == nil || cached.UID != node.UID || gate.IsOlder(cached.ResourceVersion, node.ResourceVersion) {

@@ -57,6 +57,10 @@ type taintChange struct {
 	recordOnly bool
 	// undo replaces the decision with the removal of what the gate wrote before its dry run began.
 	undo bool
+	// daemonSets has an entry for each of in.Agents.
+	daemonSets []requiredDaemonSet
+	// hasFailingWatch is true if in may be outdated because a watch was failing.
+	hasFailingWatch bool
 }
 
 func (c taintChange) apply(node *corev1.Node) {
@@ -108,13 +112,15 @@ func (w *gatedCluster) process(req ctrl.Request) {
 // reconcileNode evaluates all gates for a Node and writes the resulting changes.
 //
 // It decides from cached objects, because reading them again would delay the taint after a reboot. The write
-// fails if the cached Node is outdated. A decision from an outdated Pod is reversed when the watch catches up.
+// fails if the cached Node is outdated. A taint that an outdated Pod caused is removed when the watch catches up.
+// A release cannot be undone for the Pods that it admits, so it is confirmed first.
 func (w *gatedCluster) reconcileNode(ctx context.Context, name string) (requeueAfter time.Duration, err error) {
 	w.writing.RLock()
 	defer w.writing.RUnlock()
 	node, changes, requeueAfter := w.planNode(name)
+	changes, unconfirmed := w.dropUnconfirmed(ctx, node, changes)
 	if len(changes) == 0 {
-		return requeueAfter, nil
+		return requeueAfter, unconfirmed
 	}
 	for i := range changes {
 		w.diagnoseDeadlock(ctx, &changes[i])
@@ -141,7 +147,7 @@ func (w *gatedCluster) reconcileNode(ctx context.Context, name string) (requeueA
 		w.observeNode(trimNode(updated))
 		w.written.Insert(name)
 	}
-	return requeueAfter, err
+	return requeueAfter, errors.Join(err, unconfirmed)
 }
 
 // planNode evaluates all gates for a Node, and returns the cached Node with the changes to write.
@@ -179,7 +185,7 @@ func (w *gatedCluster) evaluate(g *runningGate, node *corev1.Node) (change *tain
 	case g.paused:
 	case d.AddReason != "", d.Remove:
 		d.State.Tainting = !d.Remove && !g.object.Spec.DryRun
-		change = &taintChange{owner: g, in: in, decision: d}
+		change = &taintChange{owner: g, in: in, decision: d, daemonSets: g.daemonSets, hasFailingWatch: w.watchError(g) != nil}
 	case record != "" && record != node.Annotations[in.Key.Annotation()] && !g.object.Spec.DryRun:
 		change = &taintChange{owner: g, in: in, decision: d, recordOnly: true}
 	}
@@ -241,7 +247,7 @@ func (w *gatedCluster) recordWrite(ctx context.Context, node *corev1.Node, chang
 
 	writes := g.writes[node.UID]
 	switch {
-	case errors.Is(err, taints.ErrStale), errors.Is(err, taints.ErrNodeGone), ctx.Err() != nil:
+	case errors.Is(err, taints.ErrStale), errors.Is(err, taints.ErrNodeGone), errors.Is(err, errOutdated), ctx.Err() != nil:
 	case err != nil:
 		log.Error(err, "Failed to update the taint; will retry")
 		writes.problem, writes.message = v1alpha1.PatchFailedReason, fmt.Sprintf("The taint could not be updated: %v", err)

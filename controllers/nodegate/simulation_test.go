@@ -27,6 +27,7 @@ import (
 	"github.com/go-logr/logr"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	toolscache "k8s.io/client-go/tools/cache"
@@ -63,17 +64,21 @@ type simulation struct {
 	nodeWatch, daemonSets *workload.Informer
 	pods                  map[types.UID]*workload.Informer
 	aetherPods            map[string][]corev1.Pod
-	unscheduled           []corev1.Pod
-	version, writes       int
-	failNext              bool
-	events                record.FakeRecorder
+	// livePods and liveCSINodes are in the API server. If podWatchIsMute is true, changes of Pods reach no watch.
+	livePods        map[string]corev1.Pod
+	liveCSINodes    []storagev1.CSINode
+	podWatchIsMute  bool
+	unscheduled     []corev1.Pod
+	version, writes int
+	failNext        bool
+	events          record.FakeRecorder
 }
 
 func newSimulation(t fataler) *simulation {
 	s := &simulation{
 		FakePassiveClock: clocktesting.NewFakePassiveClock(gatetest.Now), t: t, cluster: &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: "test"}},
 		nodes: map[string]*corev1.Node{}, nodeWatch: syncedInformer(nil), daemonSets: syncedInformer(nil),
-		pods: map[types.UID]*workload.Informer{}, aetherPods: map[string][]corev1.Pod{},
+		pods: map[types.UID]*workload.Informer{}, aetherPods: map[string][]corev1.Pod{}, livePods: map[string]corev1.Pod{},
 	}
 	s.RestartManager(func() {})
 	return s
@@ -121,7 +126,9 @@ func (s *simulation) settle() {
 			idle = false
 			delete(s.due, name)
 			delay, err := s.manager.reconcileNode(s.manager.lifetime, name)
-			if _, queued := s.due[name]; err != nil {
+			if _, queued := s.due[name]; errors.Is(err, errOutdated) {
+				s.due[name] = s.Now().Add(time.Second)
+			} else if err != nil {
 				s.due[name] = s.Now()
 			} else if !queued && delay > 0 {
 				s.due[name] = s.Now().Add(delay)
@@ -232,6 +239,10 @@ func (s *simulation) Node(name string) *corev1.Node { return s.nodes[name] }
 func (s *simulation) SetPod(ds *appsv1.DaemonSet, node string, ready corev1.ConditionStatus) {
 	pod := gatetest.AgentPod(gatetest.OwnedBy(ds.UID), gatetest.CreatedAt(s.nodes[node].CreationTimestamp.Time), gatetest.WithReadiness(ready, s.Now()))
 	pod.Name, pod.Spec.NodeName = ds.Name+"-"+node, node
+	s.livePods[pod.Name] = pod
+	if s.podWatchIsMute {
+		return
+	}
 	s.must(s.pods[ds.UID].Store.Add(trimPod(&pod)))
 	if ds.Name == gate.AetherDaemonSet.Name {
 		s.aetherPods[node] = []corev1.Pod{pod}
@@ -257,10 +268,18 @@ type simulatedAPI struct {
 	s *simulation
 }
 
-func (a simulatedAPI) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
+func (a simulatedAPI) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
 	switch list := list.(type) {
 	case *corev1.PodList:
-		list.Items = slices.Clone(a.s.unscheduled)
+		name, isNamed := (&client.ListOptions{}).ApplyOptions(options).FieldSelector.RequiresExactMatch(metav1.ObjectNameField)
+		if !isNamed {
+			list.Items = slices.Clone(a.s.unscheduled)
+		}
+		if pod, exists := a.s.livePods[name]; exists {
+			list.Items = []corev1.Pod{pod}
+		}
+	case *storagev1.CSINodeList:
+		list.Items = slices.Clone(a.s.liveCSINodes)
 	case *corev1.NodeList:
 		for _, node := range a.s.nodes {
 			list.Items = append(list.Items, *node.DeepCopy())

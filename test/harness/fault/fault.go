@@ -24,6 +24,8 @@ limitations under the License.
 // goroutine and finishes before the request proceeds. Hooks run concurrently for different requests. An OnRequest
 // hook that kills the client must also return Drop, or the request is still forwarded.
 //
+// MuteWatches loses open watches without closing them.
+//
 // The proxy has its own CA and bearer token, and uses the target's credentials upstream. Give each client under
 // test its own proxy. The proxy uses HTTP/1.1, so closing one request's connection does not affect other requests.
 package fault
@@ -66,6 +68,9 @@ type Proxy struct {
 	lastID    int
 	requests  []hook[func(*http.Request) Action]
 	responses []hook[func(*http.Request, int) Action]
+
+	// watches has the *watchBody of each open watch as a key.
+	watches sync.Map
 
 	closeOnce sync.Once
 	closeErr  error
@@ -266,5 +271,6 @@ func (p *Proxy) runResponseHooks(response *http.Response) error {
 			action = chosen
 		}
 	}
+	p.trackWatch(response)
 	return action.perform(response.Request.Context())
 }

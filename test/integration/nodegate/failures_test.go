@@ -100,6 +100,24 @@ var _ = Describe("A NodeGate that meets a problem", func() {
 		Eventually(problems).Should(BeEmpty())
 	})
 
+	It("keeps a rebooted Node gated while a mute watch still shows a Ready Pod", func() {
+		Eventually(proxy.MuteWatches).WithArguments("pods").ShouldNot(BeZero())
+		setPod(healthy, corev1.ConditionFalse)
+		reboot(healthy)
+		Eventually(gated(healthy)).Should(BeTrue())
+		advance(time.Minute) // A Ready status from before the reboot counts after 30 seconds.
+		Consistently(advancing(time.Second, gated(healthy))).Should(BeTrue())
+		setPod(healthy, corev1.ConditionTrue)
+		Eventually(advancing(time.Second, gated(healthy))).Should(BeFalse())
+	})
+
+	It("taints a Node whose Pod fails while the watch of the Pods is mute", expectations.Periodic, func() {
+		node := startPod(joinGated())
+		Eventually(proxy.MuteWatches).WithArguments("pods").ShouldNot(BeZero())
+		setPod(node, corev1.ConditionFalse)
+		Eventually(advancing(gracePeriod, gated(node))).Should(BeTrue())
+	})
+
 	It("backs off and names the controller that keeps adding the taint", func() {
 		other := client.WithFieldOwner(workload.Client, "other-controller")
 		for range 10 {

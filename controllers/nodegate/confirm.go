@@ -1,0 +1,117 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodegate
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+)
+
+// errOutdated means that a release has to wait until a watch has caught up.
+var errOutdated = errors.New("the cached objects are outdated")
+
+// dropUnconfirmed returns the changes without the releases that lack evidence, and the reasons for dropping them.
+func (w *gatedCluster) dropUnconfirmed(ctx context.Context, node *corev1.Node, changes []taintChange) (confirmed []taintChange, reasons error) {
+	for _, change := range changes {
+		err := w.confirm(ctx, change)
+		if err == nil {
+			confirmed = append(confirmed, change)
+			continue
+		}
+		reasons = errors.Join(reasons, err)
+		w.mu.Lock()
+		w.recordWrite(ctx, node, change, err)
+		w.mu.Unlock()
+	}
+	return confirmed, reasons
+}
+
+// confirm returns an error if a change releases a Node because of cached objects that may be outdated. A watch can be
+// mute or failing, so Ready agents are read again. The other causes of a release last longer than a mute watch does.
+func (w *gatedCluster) confirm(ctx context.Context, c taintChange) error {
+	switch {
+	case !c.decision.Remove, c.decision.Phase == gate.PhaseExpired:
+		return nil
+	case c.decision.Phase == gate.PhaseAgentReady:
+		return w.withClient(ctx, func(live client.Client) error { return confirmAgents(ctx, live, c) })
+	case c.hasFailingWatch:
+		return errOutdated
+	default:
+		return nil
+	}
+}
+
+// confirmAgents repeats a decision with the current state of the agents that were Ready.
+func confirmAgents(ctx context.Context, live client.Reader, c taintChange) error {
+	in := c.in
+	in.Agents = slices.Clone(in.Agents)
+	for i, cached := range in.Agents {
+		if cached.IsDown() {
+			continue // The Node does not need this agent, or it would not be released.
+		}
+		current, err := readAgent(ctx, live, in.Node.Name, c.daemonSets[i], cached.Pods)
+		if err != nil {
+			return err
+		}
+		in.Agents[i] = current
+	}
+	if !gate.Decide(in).Remove {
+		return errOutdated
+	}
+	return nil
+}
+
+// readAgent reads the cached Pods of a DaemonSet on a Node from the API server, and the CSINode if it is required.
+func readAgent(ctx context.Context, live client.Reader, node string, ds requiredDaemonSet, cached []gate.Pod) (gate.Agent, error) {
+	var pods []corev1.Pod
+	for _, pod := range cached {
+		list := &corev1.PodList{}
+		if err := live.List(ctx, list, client.InNamespace(ds.Namespace), named(pod.Name)); err != nil {
+			return gate.Agent{}, fmt.Errorf("reading Pod %s/%s: %w", ds.Namespace, pod.Name, err)
+		}
+		pods = append(pods, list.Items...)
+	}
+	agent := gate.NewAgent(ds.DaemonSet, pods)
+	agent.MinReady = ds.minReady
+	if ds.csiDriver == "" {
+		return agent, nil
+	}
+	list := &storagev1.CSINodeList{}
+	if err := live.List(ctx, list, named(node)); err != nil {
+		return gate.Agent{}, fmt.Errorf("reading CSINode %s: %w", node, err)
+	}
+	var csiNode *storagev1.CSINode
+	if len(list.Items) > 0 {
+		csiNode = &list.Items[0]
+	}
+	agent.RequireCSIDriver(ds.csiDriver, csiNode)
+	return agent, nil
+}
+
+// named limits a list to one object. That is as cheap as a get request, and needs only the permissions of the watches.
+func named(name string) client.MatchingFields {
+	return client.MatchingFields{metav1.ObjectNameField: name}
+}
