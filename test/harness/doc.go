@@ -31,8 +31,9 @@ limitations under the License.
 //   - crds installs CRDs.
 //   - capi runs Cluster API's core manager with its webhooks.
 //   - prometheus runs Prometheus from the Debian package.
+//   - nginx runs nginx from the Debian package in front of an API server.
 //   - stops runs cleanup functions in reverse order.
-//   - fault is a proxy that drops, delays or rejects selected API requests.
+//   - fault is a proxy that drops, delays or rejects selected API requests, and mutes watches.
 //
 // A suite starts like this:
 //
