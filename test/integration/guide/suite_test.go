@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package guide_test follows the guide from Git to production, and the recipes for pools, in clusters like those of the demo.
+// Package guide_test follows the guide from Git to production, the recipes for pools and the guide to lending hosts, in clusters like those of the demo.
 package guide_test
 
 //tier:extended
