@@ -62,6 +62,7 @@ func saveLendingFiles(opens, closes time.Time, faults map[string]string) {
 var _ = It("The guide to lending hosts ends with a status that names only the failed hosts, and their causes", func() {
 	now := &environment.Clock{}
 	stop := expectations.StartManager(env, environment.ManagerOptions{Clock: now})
+	admin.Runs("kubectl delete scheduledpools,sharedschedules --all") // status would also list those of other specs.
 	// The plugin uses the real time, which stays outside this window.
 	opens := time.Now().UTC().Truncate(time.Hour).Add(2 * time.Hour)
 	closes := opens.Add(12 * time.Hour)
@@ -110,4 +111,17 @@ var _ = It("The guide to lending hosts ends with a status that names only the fa
 	now.Reset()
 	admin.Runs("kubectl 5spot start pc-011 --for 30m")
 	Eventually(expectations.Get(ctx, env.Client, host("pc-011"))).Should(HaveField("Status.Verdict.Severity", v1alpha1.SeverityOK))
+
+	By("losing a night to a reclaim")
+	expectations.Create(ctx, env.Client, environment.Override(expectations.Get(ctx, env.Client, host("pc-002"))(Default), v1alpha1.OverrideReclaimed, time.Time{}))
+	verdict := func(g Gomega) string {
+		return expectations.Get(ctx, env.Client, host("pc-002"))(g).Status.Verdict.Reason
+	}
+	Eventually(verdict).Should(Equal(v1alpha1.ReclaimedReason))
+	now.Jump(closes)
+	Eventually(verdict).Should(Equal(v1alpha1.LastWindowFailedReason))
+	reclaim, err := doctest.ReadSection(lendHosts, "Reclaim a host")
+	Expect(err).NotTo(HaveOccurred())
+	admin.Runs(strings.Replace(reclaim.Commands[0].Line, "NAME", "pc-002", 1))
+	Eventually(verdict).Should(Equal(v1alpha1.OutOfWindowReason))
 })
