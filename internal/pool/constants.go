@@ -117,9 +117,8 @@ const (
 const (
 	// ScaledEvent: the schedule changed the replicas or the autoscaler bounds.
 	ScaledEvent = "ScaledBySchedule"
-	// RolloutInterruptedEvent: only earlier releases emit it, when they scale a pool to zero during a rollout.
-	//
-	// Deprecated: ScheduleAtRisk has the reason RolloutGated before the scale-down.
+	// RolloutInterruptedEvent: the pool was scaled to zero during a rollout, so all Machines of the next window
+	// will use the new template.
 	RolloutInterruptedEvent = "RolloutInterrupted"
 	// LeftEmptyEvent: the pool lost its last schedule while it had no replicas, so nothing will scale it up.
 	LeftEmptyEvent = "LeftEmpty"

@@ -145,7 +145,7 @@ var _ = Describe("Scale-down by a ScheduledPool", func() {
 		Expect(history()).To(Equal([]int32{2, 1, 0, 2}))
 	})
 
-	It("keeps idle Machines during a stuck rollout until the grace period ends", expectations.Periodic, func() {
+	It("keeps idle Machines during a stuck rollout, and warns when the pool reaches zero", expectations.Periodic, func() {
 		opening, closing := openWindow()
 		md := addDeployment("stuck-rollout", 1)
 		useTemplate := func(name string) {
@@ -161,6 +161,7 @@ var _ = Describe("Scale-down by a ScheduledPool", func() {
 		now.Jump(closing)
 		Eventually(scheduledMessage(md)).Should(ContainSubstring("Idle Machines are kept during the rollout"))
 		now.Jump(now.Now().Add(gracePeriod))
+		Eventually(expectations.Events(ctx, env.Client, md, pool.RolloutInterruptedEvent)).Should(HaveLen(1))
 		waitForNodes(md, 0)
 
 		useTemplate(class.Name)

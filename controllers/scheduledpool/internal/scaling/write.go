@@ -25,6 +25,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -168,7 +169,13 @@ func (r *Reconciler) emitScalingEvents(o *observed, d decision) {
 		r.Recorder.Eventf(o.pool.Object, corev1.EventTypeWarning, pool.AboveMaximumEvent,
 			"The pool keeps %d replicas, which exceeds its restored autoscaler bounds of %s: scale it down, or raise the maximum", d.Replicas, after)
 	}
+	if o.goesToSleep(d) && conditions.IsTrue(o.pool, clusterv1.RollingOutCondition) {
+		r.Recorder.Event(o.pool.Object, corev1.EventTypeWarning, pool.RolloutInterruptedEvent,
+			"Scaled to 0 during a rollout, so all Machines of the next window will use the new template. If the rollout was stuck, fix or revert the template before then")
+	}
 }
+
+func (o *observed) goesToSleep(d decision) bool { return d.Replicas == 0 && o.current.Replicas > 0 }
 
 // warnAboutRelease emits a Warning if a pool keeps a size that its last schedule gave it only for a while.
 func (r *Reconciler) warnAboutRelease(o *observed, d decision) {

@@ -1,0 +1,55 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scaling
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/tools/record"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+func TestEmitScalingEventsWarnsIfThePoolReachesZeroDuringARollout(t *testing.T) {
+	for name, row := range map[string]struct {
+		from, to   int32
+		rollingOut metav1.ConditionStatus
+		warns      bool
+	}{
+		"the pool reaches zero": {2, 0, metav1.ConditionTrue, true},
+		"a Machine remains":     {2, 1, metav1.ConditionTrue, false},
+		"the pool was empty":    {0, 0, metav1.ConditionTrue, false},
+		"the rollout has ended": {2, 0, metav1.ConditionFalse, false},
+	} {
+		f := newFixture(row.from, closed(new(pool.Exactly(2)), pool.Exactly(row.to)))
+		conditions.Set(f.md, metav1.Condition{Type: clusterv1.RollingOutCondition, Status: row.rollingOut})
+		events := record.NewFakeRecorder(10)
+		o := f.observe()
+		(&Reconciler{Recorder: events}).emitScalingEvents(o, decide(o, f.now))
+		close(events.Events)
+		var emitted []string
+		for event := range events.Events {
+			emitted = append(emitted, event)
+		}
+		warns, err := ContainElement(HavePrefix("Warning RolloutInterrupted Scaled to 0 during a rollout")).Match(emitted)
+		NewWithT(t).Expect(warns, err).To(Equal(row.warns), name)
+	}
+}
