@@ -325,7 +325,7 @@ type PoolStatus struct {
 	PoolSizes `json:",inline"`
 }
 
-// PoolGroup is a short form of PoolStatus for pools that have the same state. It has no details or deadlines.
+// PoolGroup is a short form of PoolStatus for pools that have the same state. It has no message.
 type PoolGroup struct {
 	// kind is MachineDeployment or MachinePool.
 	// +required
@@ -364,6 +364,11 @@ type PoolGroup struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=63
 	Reason string `json:"reason,omitempty"`
+
+	// outcome reports the missing Nodes and surplus hosts of each pool, with their deadlines. It is absent if there
+	// are none, or if the omitted pools have more than 1,000 different states.
+	// +optional
+	Outcome *Outcome `json:"outcome,omitempty"`
 
 	// verdict is the most important fact about each pool.
 	// +optional

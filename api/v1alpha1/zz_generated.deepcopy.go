@@ -1061,6 +1061,11 @@ func (in *PoolGroup) DeepCopyInto(out *PoolGroup) {
 		copy(*out, *in)
 	}
 	in.NextChange.DeepCopyInto(&out.NextChange)
+	if in.Outcome != nil {
+		in, out := &in.Outcome, &out.Outcome
+		*out = new(Outcome)
+		(*in).DeepCopyInto(*out)
+	}
 	out.Verdict = in.Verdict
 	in.PoolSizes.DeepCopyInto(&out.PoolSizes)
 }

@@ -220,7 +220,7 @@ func faultySchedule(sp *v1alpha1.ScheduledPool, pools []*Hosts) *v1alpha1.Schedu
 	return sp
 }
 
-// estimate returns a report for an unlisted pool. Such a pool shares the deadlines of all unlisted pools.
+// estimate returns a report for a pool that the status does not name. All such pools share their deadlines.
 func estimate(h *Hosts, unlisted v1alpha1.Outcome) v1alpha1.PoolStatus {
 	if !h.LacksNodes {
 		unlisted.MissingNodes = nil
@@ -239,6 +239,10 @@ func estimate(h *Hosts, unlisted v1alpha1.Outcome) v1alpha1.PoolStatus {
 func (e *examiner) judgeReport(sp *v1alpha1.ScheduledPool, report v1alpha1.PoolStatus) health.Finding {
 	since := ptr.Deref(conditions.GetLastTransitionTime(sp, v1alpha1.ReadyCondition), metav1.Time{})
 	f := health.JudgeReady(metav1.Condition{Status: report.Ready, Reason: report.Reason, Message: report.Message, LastTransitionTime: since}, report.Outcome, e.Now)
+	overdue := outcome.Overdue(report.Outcome)
+	if f.Message == "" && overdue != nil { // A group of pools has no message.
+		f.Message = overdue.Message
+	}
 	if report.NodesWithoutMachine > 0 {
 		f.Raise(health.Of(v1alpha1.NodeWithoutMachineReason, conditions.GetMessage(sp, v1alpha1.NodeLeftBehindCondition)))
 	}

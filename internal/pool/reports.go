@@ -17,6 +17,8 @@ limitations under the License.
 package pool
 
 import (
+	"slices"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -27,8 +29,8 @@ import (
 
 // Reports holds what the status of a ScheduledPool says about each of its pools.
 type Reports struct {
-	// unlisted is the part of the total outcome that belongs to the pools without a report. The list in the status is
-	// bounded, and earlier managers and CRDs have none.
+	// unlisted is the part of the total outcome that belongs to the pools without their own. The status names a limited
+	// number of pools, and earlier managers and CRDs store fewer outcomes.
 	unlisted *v1alpha1.Outcome
 	status   v1alpha1.ScheduledPoolStatus
 	ready    metav1.Condition
@@ -36,8 +38,9 @@ type Reports struct {
 
 // ReportsOf reads the status of a ScheduledPool.
 func ReportsOf(sp *v1alpha1.ScheduledPool) Reports {
+	total := ptr.Deref(sp.Status.Outcome, v1alpha1.Outcome{})
 	r := Reports{
-		unlisted: new(ptr.Deref(sp.Status.Outcome, v1alpha1.Outcome{})),
+		unlisted: &v1alpha1.Outcome{MissingNodes: total.MissingNodes, UnwantedHosts: total.UnwantedHosts},
 		status:   sp.Status,
 		ready:    ptr.Deref(conditions.Get(sp, v1alpha1.ReadyCondition), metav1.Condition{}),
 	}
@@ -45,13 +48,19 @@ func ReportsOf(sp *v1alpha1.ScheduledPool) Reports {
 		r.status.PoolStatuses = nil
 	}
 	for _, listed := range r.status.PoolStatuses {
-		o := ptr.Deref(listed.Outcome, v1alpha1.Outcome{})
-		r.unlisted.WantedNodes -= o.WantedNodes
-		r.unlisted.MissingNodes = subtract(r.unlisted.MissingNodes, o.MissingNodes)
-		r.unlisted.UnwantedHosts = subtract(r.unlisted.UnwantedHosts, o.UnwantedHosts)
-		r.unlisted.NodeLost = o.NodeLost
+		r.subtractOutcome(listed.Outcome, 1)
+	}
+	for _, group := range r.status.OmittedPoolGroups {
+		r.subtractOutcome(group.Outcome, int32(len(group.Names)))
 	}
 	return r
+}
+
+// subtractOutcome takes the outcome of some pools out of the total.
+func (r Reports) subtractOutcome(each *v1alpha1.Outcome, pools int32) {
+	o := ptr.Deref(each, v1alpha1.Outcome{})
+	r.unlisted.MissingNodes = subtract(r.unlisted.MissingNodes, o.MissingNodes, pools)
+	r.unlisted.UnwantedHosts = subtract(r.unlisted.UnwantedHosts, o.UnwantedHosts, pools)
 }
 
 // listMatchesTotals detects a list that an earlier manager has not updated, after a rollback that kept the CRD.
@@ -66,26 +75,34 @@ func (r Reports) listMatchesTotals() bool {
 }
 
 // subtract takes a listed deviation out of a total. The rest gets its times, because the list is sorted by deadline.
-func subtract(total, listed *v1alpha1.Deviation) *v1alpha1.Deviation {
+func subtract(total, listed *v1alpha1.Deviation, pools int32) *v1alpha1.Deviation {
 	if total == nil || listed == nil {
 		return total
 	}
 	rest := *listed
-	rest.Count = total.Count - listed.Count
+	rest.Count = total.Count - listed.Count*pools
 	if rest.Count <= 0 {
 		return nil
 	}
 	return &rest
 }
 
-// Of returns the report about a pool, or else only the outcome that all unlisted pools share. Without a list, the
-// totals describe a single pool.
+// Of returns the report about a pool, or else only the deadlines that all pools without a report share. Without a
+// list, the totals describe a single pool.
 func (r Reports) Of(p Pool) (report v1alpha1.PoolStatus, found bool) {
 	name := p.GetName()
 	for i := range r.status.PoolStatuses {
 		listed := &r.status.PoolStatuses[i]
 		if listed.Name == name && listed.Kind == p.Kind() {
 			return *listed, true
+		}
+	}
+	for i := range r.status.OmittedPoolGroups {
+		group := &r.status.OmittedPoolGroups[i]
+		if group.Kind == p.Kind() && slices.Contains(group.Names, name) {
+			report = ReportInGroup(*group, name)
+			report.Outcome = r.outcomeOf(group)
+			return report, true
 		}
 	}
 	if len(r.status.PoolStatuses) > 0 || ptr.Deref(r.status.Pools, 0) != 1 {
@@ -95,6 +112,35 @@ func (r Reports) Of(p Pool) (report v1alpha1.PoolStatus, found bool) {
 		Ready: r.ready.Status, Reason: r.ready.Reason, Message: r.ready.Message,
 		ReadyNodes: ptr.Deref(r.status.ReadyNodes, p.ReadyReplicas()), Outcome: r.status.Outcome,
 	}, true
+}
+
+// outcomeOf returns the outcome of each pool of a group. If the group has none, only the times come from other pools.
+func (r Reports) outcomeOf(group *v1alpha1.PoolGroup) *v1alpha1.Outcome {
+	if group.Outcome != nil {
+		return group.Outcome.DeepCopy()
+	}
+	o := &v1alpha1.Outcome{WantedNodes: group.WantedNodes}
+	if group.Reason == v1alpha1.PoolScalingDownReason || group.Reason == v1alpha1.HostNotDeletedReason {
+		o.UnwantedHosts = r.unlisted.UnwantedHosts.DeepCopy()
+	}
+	if group.ReadyNodes >= group.WantedNodes {
+		return o
+	}
+	if r.unlisted.MissingNodes == nil { // A disabled schedule measures nothing.
+		return nil
+	}
+	o.MissingNodes = r.unlisted.MissingNodes.DeepCopy()
+	o.MissingNodes.Count = group.WantedNodes - group.ReadyNodes
+	o.NodeLost = group.Reason == v1alpha1.PoolScalingUpReason && group.Verdict.Reason == v1alpha1.NodeMissingReason
+	return o
+}
+
+// ReportInGroup returns what a group stores about one of its pools.
+func ReportInGroup(g v1alpha1.PoolGroup, name string) v1alpha1.PoolStatus {
+	return v1alpha1.PoolStatus{
+		Kind: g.Kind, Name: name, WantedNodes: g.WantedNodes, ReadyNodes: g.ReadyNodes, NodesWithoutMachine: g.NodesWithoutMachine,
+		NextChange: g.NextChange, Ready: g.Ready, Reason: g.Reason, Outcome: g.Outcome, Verdict: g.Verdict, PoolSizes: g.PoolSizes,
+	}
 }
 
 // Risk judges the pool's ScheduleAtRisk condition. It is a problem if the next start will fail.

@@ -1345,7 +1345,7 @@ spec:
                   grouped by their state.
                 items:
                   description: PoolGroup is a short form of PoolStatus for pools that
-                    have the same state. It has no details or deadlines.
+                    have the same state. It has no message.
                   properties:
                     bookedSize:
                       description: bookedSize is the size during a Booking of this
@@ -1384,6 +1384,93 @@ spec:
                         in each pool whose Machine does not exist.
                       format: int32
                       type: integer
+                    outcome:
+                      description: |-
+                        outcome reports the missing Nodes and surplus hosts of each pool, with their deadlines. It is absent if there
+                        are none, or if the omitted pools have more than 1,000 different states.
+                      properties:
+                        missingNodes:
+                          description: |-
+                            missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
+                            minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
+                            before the window closes.
+                          properties:
+                            count:
+                              description: count is the number of affected Nodes or
+                                hosts.
+                              format: int32
+                              minimum: 1
+                              type: integer
+                            deadline:
+                              description: deadline is the time by which a normal
+                                startup or deletion has finished.
+                              format: date-time
+                              type: string
+                            overdue:
+                              description: overdue is true after the deadline. The
+                                Ready condition is then False.
+                              type: boolean
+                            since:
+                              description: |-
+                                since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
+                                change it.
+                              format: date-time
+                              type: string
+                          required:
+                          - count
+                          - deadline
+                          - since
+                          type: object
+                        nodeLost:
+                          description: nodeLost is true if a missing Node was Ready
+                            and schedulable earlier, so that this is not a normal
+                            startup.
+                          type: boolean
+                        replacements:
+                          description: |-
+                            replacements is the number of Machines that were replaced before their Node became Ready and schedulable.
+                            It is reset when no Node is missing.
+                          format: int32
+                          minimum: 0
+                          type: integer
+                        unwantedHosts:
+                          description: |-
+                            unwantedHosts is set while hosts that should be deleted still exist. A host in its grace period does not
+                            count. Its deadline is 20 minutes after the drain and volume detach timeouts.
+                          properties:
+                            count:
+                              description: count is the number of affected Nodes or
+                                hosts.
+                              format: int32
+                              minimum: 1
+                              type: integer
+                            deadline:
+                              description: deadline is the time by which a normal
+                                startup or deletion has finished.
+                              format: date-time
+                              type: string
+                            overdue:
+                              description: overdue is true after the deadline. The
+                                Ready condition is then False.
+                              type: boolean
+                            since:
+                              description: |-
+                                since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
+                                change it.
+                              format: date-time
+                              type: string
+                          required:
+                          - count
+                          - deadline
+                          - since
+                          type: object
+                        wantedNodes:
+                          description: wantedNodes is the number of Ready, schedulable
+                            Nodes that the schedule requires now.
+                          format: int32
+                          minimum: 0
+                          type: integer
+                      type: object
                     ready:
                       description: ready is the status that the Ready condition would
                         have if these were the only pools.

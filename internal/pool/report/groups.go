@@ -17,29 +17,46 @@ limitations under the License.
 package report
 
 import (
+	"k8s.io/utils/ptr"
+
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
 // maxGroupedPools limits the names in status.omittedPoolGroups.
 const maxGroupedPools = 2000
 
+// maxGroupsWithOutcome is the number of groups with deadlines that fit in the status.
+const maxGroupsWithOutcome = 1000
+
 // groupMessage stands in for the messages of grouped pools, which would not fit in the status.
 const groupMessage = "Run `kubectl 5spot explain` for the pool"
 
 // groupPools returns status.omittedPoolGroups. Most pools of a large fleet share a few states, so each adds little
-// more than its name to the status.
-func groupPools(omitted []v1alpha1.PoolStatus) (groups []v1alpha1.PoolGroup) {
-	positions := map[v1alpha1.PoolStatus]int{}
-	for _, p := range omitted[:min(len(omitted), maxGroupedPools)] {
-		state := sharedState(p)
-		i, found := positions[state]
+// more than its name to the status. If they do not, the groups lose details, because etcd limits the size of an object.
+func groupPools(omitted []v1alpha1.PoolStatus) []v1alpha1.PoolGroup {
+	omitted = omitted[:min(len(omitted), maxGroupedPools)]
+	groups := groupBy(omitted, sharedState)
+	if len(groups) > maxGroupsWithOutcome {
+		groups = groupBy(omitted, shortestState)
+	}
+	return groups
+}
+
+// groupBy puts the pools for which stateOf has the same result into one group.
+func groupBy(all []v1alpha1.PoolStatus, stateOf func(v1alpha1.PoolStatus) v1alpha1.PoolStatus) (groups []v1alpha1.PoolGroup) {
+	positions := map[groupKey]int{}
+	for _, p := range all {
+		state := stateOf(p)
+		key := keyOf(state)
+		i, found := positions[key]
 		if !found {
 			i = len(groups)
-			positions[state] = i
+			positions[key] = i
 			groups = append(groups, v1alpha1.PoolGroup{
 				Kind: p.Kind, WantedNodes: p.WantedNodes, ReadyNodes: p.ReadyNodes, NodesWithoutMachine: p.NodesWithoutMachine,
-				NextChange: p.NextChange, Ready: p.Ready, Reason: p.Reason, Verdict: state.Verdict, PoolSizes: p.PoolSizes,
+				NextChange: p.NextChange, Ready: p.Ready, Reason: p.Reason, Outcome: state.Outcome, Verdict: state.Verdict, PoolSizes: p.PoolSizes,
 			})
 		}
 		groups[i].Names = append(groups[i].Names, p.Name)
@@ -52,9 +69,10 @@ func sharedState(p v1alpha1.PoolStatus) v1alpha1.PoolStatus {
 	p.Name = ""
 	p.ClusterName = ""
 	p.Message = ""
-	p.Outcome = nil
-	p.NextChange.Time = p.NextChange.UTC()
-	p.NextSizeTime.Time = p.NextSizeTime.UTC()
+	hasDeadline := p.Outcome != nil && (p.Outcome.MissingNodes != nil || p.Outcome.UnwantedHosts != nil)
+	if !hasDeadline {
+		p.Outcome = nil
+	}
 	p.Verdict.Message = ""
 	if health.FindingOf(p.Verdict).NeedsAttention() {
 		p.Verdict.Message = groupMessage
@@ -62,14 +80,44 @@ func sharedState(p v1alpha1.PoolStatus) v1alpha1.PoolStatus {
 	return p
 }
 
+// shortestState is like [sharedState] without the deadlines.
+func shortestState(p v1alpha1.PoolStatus) v1alpha1.PoolStatus {
+	p.Outcome = nil
+	return sharedState(p)
+}
+
+// groupKey is a state without pointers or time zones, so that equal states have equal keys.
+type groupKey struct {
+	v1alpha1.PoolStatus
+	missing, unwanted v1alpha1.Deviation
+	nodeLost          bool
+}
+
+func keyOf(state v1alpha1.PoolStatus) groupKey {
+	key := groupKey{PoolStatus: state}
+	key.NextChange.Time = state.NextChange.UTC()
+	key.NextSizeTime.Time = state.NextSizeTime.UTC()
+	key.Outcome = nil
+	if state.Outcome != nil {
+		key.missing = inUTC(state.Outcome.MissingNodes)
+		key.unwanted = inUTC(state.Outcome.UnwantedHosts)
+		key.nodeLost = state.Outcome.NodeLost
+	}
+	return key
+}
+
+func inUTC(original *v1alpha1.Deviation) v1alpha1.Deviation {
+	d := ptr.Deref(original, v1alpha1.Deviation{})
+	d.Since.Time = d.Since.UTC()
+	d.Deadline.Time = d.Deadline.UTC()
+	return d
+}
+
 // ungroupPools returns a report for each pool of the groups.
 func ungroupPools(groups []v1alpha1.PoolGroup) (all []v1alpha1.PoolStatus) {
 	for _, g := range groups {
 		for _, name := range g.Names {
-			all = append(all, v1alpha1.PoolStatus{
-				Kind: g.Kind, Name: name, WantedNodes: g.WantedNodes, ReadyNodes: g.ReadyNodes, NodesWithoutMachine: g.NodesWithoutMachine,
-				NextChange: g.NextChange, Ready: g.Ready, Reason: g.Reason, Verdict: g.Verdict, PoolSizes: g.PoolSizes,
-			})
+			all = append(all, pool.ReportInGroup(g, name))
 		}
 	}
 	return all

@@ -19,6 +19,7 @@ package report
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -26,6 +27,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 )
 
 func TestStatusGroupsTheOmittedPoolsByTheirState(t *testing.T) {
@@ -42,6 +44,9 @@ func TestStatusGroupsTheOmittedPoolsByTheirState(t *testing.T) {
 	sizes := v1alpha1.PoolSizes{Size: "2", NextSize: "0", NextSizeTime: next, BookedSize: "2"}
 	f.g.Expect(f.sp.Status.OmittedPoolGroups).To(BeComparableTo([]v1alpha1.PoolGroup{{
 		Kind: "MachineDeployment", Names: []string{"empty-100", "empty-101"}, WantedNodes: 2, NextChange: next, Ready: "False", Reason: "ScalingUp",
+		Outcome: &v1alpha1.Outcome{WantedNodes: 2, MissingNodes: &v1alpha1.Deviation{
+			Count: 2, Since: metav1.NewTime(morning), Deadline: metav1.NewTime(morning.Add(outcome.ProgressDeadline)),
+		}},
 		Verdict: v1alpha1.Verdict{Severity: "Progressing", Reason: "ScalingUp"}, PoolSizes: sizes,
 	}, {
 		Kind: "MachineDeployment", Names: []string{"office"}, WantedNodes: 2, ReadyNodes: 2, NextChange: next, Ready: "True", Reason: "AtDesiredSize",
@@ -60,16 +65,22 @@ func TestStatusFitsInEtcdIfEveryPoolHasItsOwnState(t *testing.T) {
 		all = append(all, v1alpha1.PoolStatus{
 			Kind: "MachineDeployment", Name: fmt.Sprintf("%063d", i), ClusterName: fmt.Sprintf("%063d", i), WantedNodes: i, ReadyNodes: i, NodesWithoutMachine: i,
 			NextChange: at, Ready: "Unknown", Reason: v1alpha1.TaintOwnershipConflictReason, Message: message,
-			Outcome:   &v1alpha1.Outcome{MissingNodes: late, UnwantedHosts: late},
+			Outcome:   &v1alpha1.Outcome{WantedNodes: i, MissingNodes: late, UnwantedHosts: late, NodeLost: true},
 			Verdict:   v1alpha1.Verdict{Severity: "Problem", Reason: v1alpha1.TaintOwnershipConflictReason, Message: message},
 			PoolSizes: v1alpha1.PoolSizes{Size: "1000-2000", NextSize: "1000-2000", NextSizeTime: at, BookedSize: "1000-2000"},
 		})
 	}
-	encoded, err := json.Marshal(v1alpha1.ScheduledPoolStatus{PoolStatuses: all[:maxListedPools], OmittedPoolGroups: groupPools(all[maxListedPools:])})
-	g := NewWithT(t)
-	g.Expect(err).NotTo(HaveOccurred())
-	const roomForTheRest = 150 << 10
-	g.Expect(len(encoded)).To(BeNumerically("<", 1536<<10-roomForTheRest))
+	for _, states := range []int{maxGroupsWithOutcome, maxGroupedPools} {
+		omitted := slices.Clone(all[maxListedPools:])
+		for i := states; i < len(omitted); i++ {
+			omitted[i] = omitted[0]
+		}
+		encoded, err := json.Marshal(v1alpha1.ScheduledPoolStatus{PoolStatuses: all[:maxListedPools], OmittedPoolGroups: groupPools(omitted)})
+		g := NewWithT(t)
+		g.Expect(err).NotTo(HaveOccurred())
+		const roomForTheRest = 150 << 10
+		g.Expect(len(encoded)).To(BeNumerically("<", 1536<<10-roomForTheRest), "%d states", states)
+	}
 }
 
 func TestGroupPoolsStaysWithinTheLimitOfTheCRD(t *testing.T) {

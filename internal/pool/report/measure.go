@@ -38,22 +38,9 @@ const maxListedPools, maxPoolMessageBytes = 100, 1000
 
 // measure sets the outcome of each pool.
 func measure(all []observedPool, now time.Time) {
-	var unlisted outcome.Observation
-	for i := range all {
-		p := &all[i]
-		if !p.listed {
-			unlisted.WantedNodes += p.decision.WantedNodes()
-			unlisted.ReadyNodes += min(p.ReadyNodes, p.decision.WantedNodes())
-		}
-	}
 	for i := range all {
 		p := &all[i]
 		previous := ptr.Deref(p.previous.Outcome.DeepCopy(), v1alpha1.Outcome{})
-		if !p.listed { // Only the sum of these pools shows whether a Node was lost.
-			lost := unlisted.WantedNodes >= previous.WantedNodes && unlisted.ReadyNodes < outcome.ReadyNodes(&previous)
-			previous.NodeLost = previous.NodeLost || lost
-			previous.WantedNodes = 0
-		}
 		seen := outcome.Observation{WantedNodes: p.decision.WantedNodes(), ReadyNodes: p.ReadyNodes, Window: p.window(), DeletionTimeout: p.DeletionTimeout}
 		if !p.paused { // Cluster API does not delete the Machines of a paused pool.
 			seen.UnwantedHosts = p.Surplus
@@ -113,7 +100,7 @@ func totals(all []observedPool) (desired, ready int32, measured *v1alpha1.Outcom
 }
 
 // listPools returns status.poolStatuses and the remaining pools. Pools with a deadline come first, because only the
-// list stores it.
+// list has messages.
 func listPools(seen Observation, now time.Time) (listed, omitted []v1alpha1.PoolStatus) {
 	var list []v1alpha1.PoolStatus
 	single := seen
@@ -123,7 +110,7 @@ func listPools(seen Observation, now time.Time) (listed, omitted []v1alpha1.Pool
 		single.pools = seen.pools[i : i+1]
 		ready := withTaints(readyCondition(single), taintedCondition(single))
 		p := &seen.pools[i]
-		p.waited = seen.waits.measure(p.String(), ready, now)
+		p.wait = seen.waits.measure(p.String(), ready, p.joinsWait(ready, facts), now)
 		list = append(list, p.withVerdict(p.report(ready), facts))
 	}
 	slices.SortStableFunc(list, func(a, b v1alpha1.PoolStatus) int {

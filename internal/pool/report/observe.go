@@ -83,12 +83,11 @@ type observedPool struct {
 	withoutConnection bool
 	// unnamed is true if messages should omit the name of the pool.
 	unnamed bool
-	// previous is the last report about the pool. If it was not listed, it has the outcome of all unlisted pools.
+	// previous is the last report about the pool. If there was none, it has the deadlines of all such pools.
 	previous v1alpha1.PoolStatus
-	listed   bool
 	measured *v1alpha1.Outcome
-	// waited is how long the pool has reported its current progress.
-	waited time.Duration
+	// wait times the current progress of the pool.
+	wait wait
 	// leftBehind holds the Nodes that have outlived their Machines. unsearched is true if they are unknown.
 	leftBehind []leftbehind.Node
 	unsearched bool
@@ -160,7 +159,7 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 			}
 		}
 		observed.observeShard(cluster, o.WatchFilterValue)
-		observed.previous, observed.listed = reports.Of(p)
+		observed.previous, _ = reports.Of(p)
 		seen.pools = append(seen.pools, observed)
 	}
 	err = seen.readLastCluster(ctx, c)
@@ -192,7 +191,6 @@ func (r Reader) Read(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluste
 // measureAlone measures a pool outside the status of a ScheduledPool.
 func (r Reader) measureAlone(ctx context.Context, observed observedPool, previous *v1alpha1.Outcome) (observedPool, v1alpha1.PoolStatus) {
 	observed.previous.Outcome = previous
-	observed.listed = true
 	observed.unnamed = true
 	seen := Observation{pools: []observedPool{observed}}
 	seen.ExcludeUnschedulable(ctx, r.WhyUnschedulable)
@@ -254,7 +252,7 @@ type WhyUnschedulableFunc func(ctx context.Context, cluster client.ObjectKey, no
 // ExcludeUnschedulable stops counting the Nodes that accept no Pods. Nodes that were missing stay
 // missing until they can be read.
 func (o Observation) ExcludeUnschedulable(ctx context.Context, why WhyUnschedulableFunc) {
-	// This counts the Nodes of each previous outcome that are still missing. Unlisted pools share one outcome.
+	// This counts the Nodes of each previous outcome that are still missing. Pools without a report share one outcome.
 	explained := map[*v1alpha1.Outcome]int32{}
 	for i := range o.pools {
 		p := &o.pools[i]

@@ -35,8 +35,9 @@ import (
 type scheduleFacts struct {
 	name     string
 	disabled bool
-	// overdueReason is the reason of Ready if that is progress which has lasted too long, and otherwise "".
-	overdueReason string
+	// readyReason is the stored reason of Ready. isOverdue is true if that is progress which has lasted too long.
+	readyReason string
+	isOverdue   bool
 	// coverage is the finding about exceptions that run out. It is usually empty.
 	coverage health.Finding
 }
@@ -46,13 +47,17 @@ func (o Observation) scheduleFacts() scheduleFacts {
 	sp := o.ScheduledPool
 	facts := scheduleFacts{name: sp.Name, disabled: o.state.Reason == v1alpha1.DisabledReason}
 	end := health.ProgressEnds(sp)
-	if !end.IsZero() && !time.Now().Before(end) {
-		facts.overdueReason = conditions.GetReason(sp, v1alpha1.ReadyCondition)
-	}
+	facts.readyReason = conditions.GetReason(sp, v1alpha1.ReadyCondition)
+	facts.isOverdue = !end.IsZero() && !time.Now().Before(end)
 	if o.coverage != nil {
 		facts.coverage = health.Of(o.coverage.Reason, o.coverage.Message)
 	}
 	return facts
+}
+
+// joinsWait reports whether the pool has just reached a state that another pool had reached before.
+func (p observedPool) joinsWait(ready metav1.Condition, from scheduleFacts) bool {
+	return ready.Reason == from.readyReason && ready.Reason != p.previous.Reason
 }
 
 // withVerdict adds the verdict and the sizes to the report about the pool.
@@ -68,8 +73,9 @@ func (p observedPool) withVerdict(report v1alpha1.PoolStatus, from scheduleFacts
 // judge returns the most important fact about the pool. It depends only on its arguments.
 func (p observedPool) judge(report v1alpha1.PoolStatus, from scheduleFacts) health.Finding {
 	ready := metav1.Condition{Status: report.Ready, Reason: report.Reason, Message: report.Message}
-	age := p.waited
-	if report.Reason == from.overdueReason { // Unlike the timer, the time of Ready survives a restart.
+	age := p.wait.elapsed
+	hasTimeOfReady := report.Reason == from.readyReason && !p.wait.isLater
+	if from.isOverdue && hasTimeOfReady { // Unlike the timer, the time of Ready survives a restart.
 		age = health.RuleOf(report.Reason).Delay
 	}
 	f := health.JudgeReady(ready, report.Outcome, ready.LastTransitionTime.Add(age))
@@ -144,7 +150,7 @@ func withScheduledSizes(sizes v1alpha1.PoolSizes, d pool.Decision, name string) 
 func ComputePausedStatus(seen Observation, now time.Time) time.Time {
 	st := &seen.ScheduledPool.Status
 	facts := seen.scheduleFacts()
-	facts.overdueReason = ""
+	facts.isOverdue = false
 	seen.waits.nextStatus() // A pause ends all waits.
 	current := map[string]observedPool{}
 	for _, p := range seen.pools {

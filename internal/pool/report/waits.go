@@ -28,6 +28,10 @@ import (
 type wait struct {
 	reason string
 	since  time.Time
+	// elapsed is the time from since to the current status.
+	elapsed time.Duration
+	// isLater is true if Ready already had the reason because of another pool, so that its time does not apply.
+	isLater bool
 }
 
 // waits times the progress of each pool, because the Ready condition has the time of only one reason. A restart of the
@@ -42,19 +46,20 @@ func (w *waits) nextStatus() {
 	w.current = map[string]wait{}
 }
 
-// measure returns for how long a pool has reported the progress in ready. It returns 0 for any other state.
-func (w *waits) measure(pool string, ready metav1.Condition, now time.Time) time.Duration {
+// measure returns the wait for the progress in ready. It is zero for any other state. isLater applies to a new wait.
+func (w *waits) measure(pool string, ready metav1.Condition, isLater bool, now time.Time) wait {
 	rule := health.RuleOf(ready.Reason)
 	isTimed := ready.Status != metav1.ConditionTrue && rule.Health == health.Progressing && rule.Delay > 0
 	if !isTimed {
-		return 0
+		return wait{}
 	}
 	running := w.previous[pool]
 	if running.reason != ready.Reason {
-		running = wait{reason: ready.Reason, since: now}
+		running = wait{reason: ready.Reason, since: now, isLater: isLater}
 	}
+	running.elapsed = now.Sub(running.since)
 	w.current[pool] = running
-	return now.Sub(running.since)
+	return running
 }
 
 // deadlines returns the times at which the current waits have lasted too long.
