@@ -318,6 +318,12 @@ type PoolStatus struct {
 	// +optional
 	Outcome *Outcome `json:"outcome,omitempty"`
 
+	// lastFailedWindow has the time and the cause of the latest window in which the pool never had its wanted Nodes, or
+	// which ended during a rollout in which no new Machine had become available. It is removed when the pool has its Nodes
+	// in a later window.
+	// +optional
+	LastFailedWindow *FailedWindow `json:"lastFailedWindow,omitempty"`
+
 	// verdict is the most important fact about the pool.
 	// +optional
 	Verdict Verdict `json:"verdict,omitzero"`
@@ -369,6 +375,11 @@ type PoolGroup struct {
 	// are none, or if the omitted pools have more than 1,000 different states.
 	// +optional
 	Outcome *Outcome `json:"outcome,omitempty"`
+
+	// lastFailedWindow describes the latest failed window of each pool, as in poolStatuses. It has no message if the
+	// omitted pools have more than 400 different states.
+	// +optional
+	LastFailedWindow *FailedWindow `json:"lastFailedWindow,omitempty"`
 
 	// verdict is the most important fact about each pool.
 	// +optional

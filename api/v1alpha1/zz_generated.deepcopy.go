@@ -1066,6 +1066,11 @@ func (in *PoolGroup) DeepCopyInto(out *PoolGroup) {
 		*out = new(Outcome)
 		(*in).DeepCopyInto(*out)
 	}
+	if in.LastFailedWindow != nil {
+		in, out := &in.LastFailedWindow, &out.LastFailedWindow
+		*out = new(FailedWindow)
+		(*in).DeepCopyInto(*out)
+	}
 	out.Verdict = in.Verdict
 	in.PoolSizes.DeepCopyInto(&out.PoolSizes)
 }
@@ -1150,6 +1155,11 @@ func (in *PoolStatus) DeepCopyInto(out *PoolStatus) {
 	if in.Outcome != nil {
 		in, out := &in.Outcome, &out.Outcome
 		*out = new(Outcome)
+		(*in).DeepCopyInto(*out)
+	}
+	if in.LastFailedWindow != nil {
+		in, out := &in.LastFailedWindow, &out.LastFailedWindow
+		*out = new(FailedWindow)
 		(*in).DeepCopyInto(*out)
 	}
 	out.Verdict = in.Verdict

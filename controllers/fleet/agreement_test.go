@@ -316,6 +316,16 @@ func TestStartingPoolDoesNotInheritTheDeadlineOfAnother(t *testing.T) {
 	o.g.Expect(conditions.Has(o.workers.Schedule, v1alpha1.StalledCondition)).To(BeFalse())
 }
 
+func TestFailedWindowOfAPoolIsAWarningWithoutAnAlert(t *testing.T) {
+	o := newOffice(t)
+	o.PublishesVerdicts = true
+	o.workers.JoinFails = true
+	o.runUntil("19:30")
+	o.g.Expect(o.rows()).To(ContainElement("md/workers Warning: LastWindowFailed 0/0"))
+	o.g.Expect(o.currentProblems()).To(BeEmpty())
+	o.g.Expect(o.status().Healthy).To(BeTrue())
+}
+
 func TestPoolsThatTheStatusOmitsKeepTheirDeadline(t *testing.T) {
 	o := newOffice(t)
 	o.useSelector()

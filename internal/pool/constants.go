@@ -27,6 +27,12 @@ const (
 	// ScheduleVerdictCondition holds the verdict on a pool that has ClusterClass variables but no ScheduledPool. Its message
 	// starts with the severity, and it is False for a Problem. Without the schedule variable, it exists only while taints fail.
 	ScheduleVerdictCondition = "ScheduleVerdict"
+	// LastWindowFailedCondition holds the time and the cause of a failed window for a pool that has the schedule variable
+	// but no ScheduledPool. It is absent once the pool has its Nodes in a later window.
+	LastWindowFailedCondition = "LastWindowFailed"
+	// RolloutInterruptedCondition exists from the start of a MachineDeployment's rollout until a new Machine is available.
+	// It turns True if the pool is scaled to zero before then, which counts as a failed window.
+	RolloutInterruptedCondition = "RolloutInterrupted"
 )
 
 // Reasons of ReplicasScheduled.
@@ -64,7 +70,7 @@ const (
 	// of Cluster API will block the next scale-up.
 	PoolVersionSkewReason = "PoolVersionSkew"
 	// RolloutGatedReason: during a rollout, a Node of the new template stayed gated for longer than a start takes, and none
-	// has passed. It lasts until the template changes or one of its Nodes passes, even while the pool has no Machines.
+	// has passed. If the pool is then scaled to zero, this becomes the reason of its failed window.
 	RolloutGatedReason = "RolloutGated"
 	// ControlPlaneNotStableReason: the upgrade of a Cluster with a ClusterClass has not reached the pool yet, so new
 	// Machines wait. It ends without user action.

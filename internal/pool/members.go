@@ -74,6 +74,8 @@ type Progress struct {
 	// Shortfall explains why Nodes are missing. Blocked is true if Cluster API cannot create their Machines.
 	Shortfall string
 	Blocked   bool
+	// QuotesProvider is true if [Progress.Explain] has added the provider's words about a start to Shortfall.
+	QuotesProvider bool
 	// Unschedulable describes the first Node that [Progress.ExcludeUnschedulable] excluded.
 	Unschedulable string
 	// UnreadNodes is true if [Progress.ExcludeUnschedulable] could not read all Nodes.

@@ -139,7 +139,8 @@ func (r Reports) outcomeOf(group *v1alpha1.PoolGroup) *v1alpha1.Outcome {
 func ReportInGroup(g v1alpha1.PoolGroup, name string) v1alpha1.PoolStatus {
 	return v1alpha1.PoolStatus{
 		Kind: g.Kind, Name: name, WantedNodes: g.WantedNodes, ReadyNodes: g.ReadyNodes, NodesWithoutMachine: g.NodesWithoutMachine,
-		NextChange: g.NextChange, Ready: g.Ready, Reason: g.Reason, Outcome: g.Outcome, Verdict: g.Verdict, PoolSizes: g.PoolSizes,
+		NextChange: g.NextChange, Ready: g.Ready, Reason: g.Reason, Outcome: g.Outcome, LastFailedWindow: g.LastFailedWindow,
+		Verdict: g.Verdict, PoolSizes: g.PoolSizes,
 	}
 }
 

@@ -113,6 +113,7 @@ func (progress *Progress) Explain(ctx context.Context, explainer *stuck.Explaine
 			explanation.Remedy = "" // The manager is not expected to read all kinds of MachinePools.
 		}
 		progress.Shortfall = s.describe(explanation.Cause, s.cause, explanation.Remedy)
+		progress.QuotesProvider = explanation.Cause != ""
 	}
 	if s.removed != nil {
 		explanation := progress.ask(ctx, explainer, s.removed)

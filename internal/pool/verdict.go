@@ -75,8 +75,12 @@ func VerdictsOf(sp *v1alpha1.ScheduledPool) map[string]health.Finding {
 		if group.Verdict.Severity == "" {
 			continue
 		}
+		f := health.FindingOf(group.Verdict)
+		if f.Reason == v1alpha1.LastWindowFailedReason && group.LastFailedWindow != nil { // The verdict on a group has no details.
+			f.Message = JudgeFailure(*group.LastFailedWindow).Message
+		}
 		for _, name := range group.Names {
-			all[group.Kind+" "+name] = health.FindingOf(group.Verdict)
+			all[group.Kind+" "+name] = f
 		}
 	}
 	return all

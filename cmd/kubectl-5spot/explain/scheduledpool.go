@@ -17,6 +17,7 @@ limitations under the License.
 package explain
 
 import (
+	"cmp"
 	"fmt"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -97,7 +98,7 @@ func ReportedPoolSize(p pool.Pool, progress pool.Progress, earlier Answer, sched
 	a := countReadyNodes(p, progress, schedules)
 	facts := []string{
 		conditions.GetMessage(p, pool.ReplicasScheduledCondition), conditions.GetMessage(p, pool.ScheduleAtRiskCondition),
-		ownership.DescribeManualScaling(p), progress.Shortfall, progress.Removal,
+		ownership.DescribeManualScaling(p), progress.Shortfall, progress.Removal, describeFailedWindow(p, schedules),
 	}
 	if state := p.State(); state.Saved.Replicas != nil && state.InvalidSavedSize() == "" {
 		facts = append(facts, fmt.Sprint("When no schedule sets the size of the pool, its replicas will return to ", *state.Saved.Replicas))
@@ -108,6 +109,19 @@ func ReportedPoolSize(p pool.Pool, progress pool.Progress, earlier Answer, sched
 		}
 	}
 	return a
+}
+
+// describeFailedWindow returns the warning about the last window of a pool, or "" if that has not failed.
+func describeFailedWindow(p pool.Pool, schedules []*v1alpha1.ScheduledPool) string {
+	failed := p.FailureIn(pool.LastWindowFailedCondition)
+	for _, sp := range schedules {
+		report, _ := pool.ReportsOf(sp).Of(p)
+		failed = cmp.Or(failed, report.LastFailedWindow)
+	}
+	if failed == nil {
+		return ""
+	}
+	return pool.JudgeFailure(*failed).Message
 }
 
 // countReadyNodes reports how many Nodes of a pool are Ready. It prefers the manager's count, which omits the Nodes

@@ -1356,6 +1356,30 @@ spec:
                       description: kind is MachineDeployment or MachinePool.
                       maxLength: 63
                       type: string
+                    lastFailedWindow:
+                      description: |-
+                        lastFailedWindow describes the latest failed window of each pool, as in poolStatuses. It has no message if the
+                        omitted pools have more than 400 different states.
+                      properties:
+                        message:
+                          description: message describes the last cause. It includes
+                            the provider's error, if there was one.
+                          maxLength: 1024
+                          type: string
+                        reason:
+                          description: reason names the last cause, such as NoNodeYet,
+                            NodeNotReady or Reclaimed.
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        time:
+                          description: time is the time at which the failure began.
+                          format: date-time
+                          type: string
+                      required:
+                      - reason
+                      - time
+                      type: object
                     names:
                       description: names are the names of the pools.
                       items:
@@ -1678,6 +1702,31 @@ spec:
                       description: kind is MachineDeployment or MachinePool.
                       maxLength: 63
                       type: string
+                    lastFailedWindow:
+                      description: |-
+                        lastFailedWindow has the time and the cause of the latest window in which the pool never had its wanted Nodes, or
+                        which ended during a rollout in which no new Machine had become available. It is removed when the pool has its Nodes
+                        in a later window.
+                      properties:
+                        message:
+                          description: message describes the last cause. It includes
+                            the provider's error, if there was one.
+                          maxLength: 1024
+                          type: string
+                        reason:
+                          description: reason names the last cause, such as NoNodeYet,
+                            NodeNotReady or Reclaimed.
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        time:
+                          description: time is the time at which the failure began.
+                          format: date-time
+                          type: string
+                      required:
+                      - reason
+                      - time
+                      type: object
                     message:
                       description: message explains the reason. It is absent if the
                         pool has its desired size.

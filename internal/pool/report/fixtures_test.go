@@ -154,6 +154,7 @@ func (f *fixture) update() string {
 	before := f.sp.DeepCopy()
 	seen.ExcludeUnschedulable(context.Background(), f.whyUnschedulable)
 	seen.ConfirmTaints(context.Background(), f.readNode)
+	seen.ExplainMachines(context.Background(), nil)
 	f.requeueAfter = ComputeStatus(seen, f.now).RequeueAfter
 	EmitEvents(before, f.sp, func(eventType, reason, _ string) {
 		if eventType == corev1.EventTypeWarning {

@@ -27,8 +27,8 @@ import (
 // maxGroupedPools limits the names in status.omittedPoolGroups.
 const maxGroupedPools = 2000
 
-// maxGroupsWithOutcome is the number of groups with deadlines that fit in the status.
-const maxGroupsWithOutcome = 1000
+// The number of groups that fit in the status with the message of a failed window, and with deadlines.
+const maxGroupsWithCause, maxGroupsWithOutcome = 400, 1000
 
 // groupMessage stands in for the messages of grouped pools, which would not fit in the status.
 const groupMessage = "Run `kubectl 5spot explain` for the pool"
@@ -38,6 +38,9 @@ const groupMessage = "Run `kubectl 5spot explain` for the pool"
 func groupPools(omitted []v1alpha1.PoolStatus) []v1alpha1.PoolGroup {
 	omitted = omitted[:min(len(omitted), maxGroupedPools)]
 	groups := groupBy(omitted, sharedState)
+	if len(groups) > maxGroupsWithCause {
+		groups = groupBy(omitted, shorterState)
+	}
 	if len(groups) > maxGroupsWithOutcome {
 		groups = groupBy(omitted, shortestState)
 	}
@@ -56,7 +59,8 @@ func groupBy(all []v1alpha1.PoolStatus, stateOf func(v1alpha1.PoolStatus) v1alph
 			positions[key] = i
 			groups = append(groups, v1alpha1.PoolGroup{
 				Kind: p.Kind, WantedNodes: p.WantedNodes, ReadyNodes: p.ReadyNodes, NodesWithoutMachine: p.NodesWithoutMachine,
-				NextChange: p.NextChange, Ready: p.Ready, Reason: p.Reason, Outcome: state.Outcome, Verdict: state.Verdict, PoolSizes: p.PoolSizes,
+				NextChange: p.NextChange, Ready: p.Ready, Reason: p.Reason, Outcome: state.Outcome, LastFailedWindow: state.LastFailedWindow,
+				Verdict: state.Verdict, PoolSizes: p.PoolSizes,
 			})
 		}
 		groups[i].Names = append(groups[i].Names, p.Name)
@@ -80,10 +84,21 @@ func sharedState(p v1alpha1.PoolStatus) v1alpha1.PoolStatus {
 	return p
 }
 
-// shortestState is like [sharedState] without the deadlines.
-func shortestState(p v1alpha1.PoolStatus) v1alpha1.PoolStatus {
-	p.Outcome = nil
+// shorterState is like [sharedState] without the message of a failed window.
+func shorterState(p v1alpha1.PoolStatus) v1alpha1.PoolStatus {
+	failed := p.LastFailedWindow
+	if failed != nil {
+		p.LastFailedWindow = &v1alpha1.FailedWindow{Time: failed.Time, Reason: failed.Reason}
+	}
 	return sharedState(p)
+}
+
+// shortestState is like [shorterState] without the deadlines and any message.
+func shortestState(p v1alpha1.PoolStatus) v1alpha1.PoolStatus {
+	p = shorterState(p)
+	p.Outcome = nil
+	p.Verdict.Message = ""
+	return p
 }
 
 // groupKey is a state without pointers or time zones, so that equal states have equal keys.
@@ -91,12 +106,16 @@ type groupKey struct {
 	v1alpha1.PoolStatus
 	missing, unwanted v1alpha1.Deviation
 	nodeLost          bool
+	failed            v1alpha1.FailedWindow
 }
 
 func keyOf(state v1alpha1.PoolStatus) groupKey {
 	key := groupKey{PoolStatus: state}
 	key.NextChange.Time = state.NextChange.UTC()
 	key.NextSizeTime.Time = state.NextSizeTime.UTC()
+	key.LastFailedWindow = nil
+	key.failed = ptr.Deref(state.LastFailedWindow, v1alpha1.FailedWindow{})
+	key.failed.Time.Time = key.failed.Time.UTC()
 	key.Outcome = nil
 	if state.Outcome != nil {
 		key.missing = inUTC(state.Outcome.MissingNodes)

@@ -65,12 +65,13 @@ func TestStatusFitsInEtcdIfEveryPoolHasItsOwnState(t *testing.T) {
 		all = append(all, v1alpha1.PoolStatus{
 			Kind: "MachineDeployment", Name: fmt.Sprintf("%063d", i), ClusterName: fmt.Sprintf("%063d", i), WantedNodes: i, ReadyNodes: i, NodesWithoutMachine: i,
 			NextChange: at, Ready: "Unknown", Reason: v1alpha1.TaintOwnershipConflictReason, Message: message,
-			Outcome:   &v1alpha1.Outcome{WantedNodes: i, MissingNodes: late, UnwantedHosts: late, NodeLost: true},
-			Verdict:   v1alpha1.Verdict{Severity: "Problem", Reason: v1alpha1.TaintOwnershipConflictReason, Message: message},
-			PoolSizes: v1alpha1.PoolSizes{Size: "1000-2000", NextSize: "1000-2000", NextSizeTime: at, BookedSize: "1000-2000"},
+			Outcome:          &v1alpha1.Outcome{WantedNodes: i, MissingNodes: late, UnwantedHosts: late, NodeLost: true},
+			Verdict:          v1alpha1.Verdict{Severity: "Problem", Reason: v1alpha1.TaintOwnershipConflictReason, Message: message},
+			LastFailedWindow: &v1alpha1.FailedWindow{Time: at, Reason: v1alpha1.TaintOwnershipConflictReason, Message: message},
+			PoolSizes:        v1alpha1.PoolSizes{Size: "1000-2000", NextSize: "1000-2000", NextSizeTime: at, BookedSize: "1000-2000"},
 		})
 	}
-	for _, states := range []int{maxGroupsWithOutcome, maxGroupedPools} {
+	for _, states := range []int{maxGroupsWithCause, maxGroupsWithOutcome, maxGroupedPools} {
 		omitted := slices.Clone(all[maxListedPools:])
 		for i := states; i < len(omitted); i++ {
 			omitted[i] = omitted[0]

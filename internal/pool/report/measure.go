@@ -106,12 +106,19 @@ func listPools(seen Observation, now time.Time) (listed, omitted []v1alpha1.Pool
 	single := seen
 	facts := seen.scheduleFacts()
 	seen.waits.nextStatus()
+	clear(seen.causes)
 	for i := range seen.pools {
 		single.pools = seen.pools[i : i+1]
 		ready := withTaints(readyCondition(single), taintedCondition(single))
 		p := &seen.pools[i]
 		p.wait = seen.waits.measure(p.String(), ready, p.joinsWait(ready, facts), now)
-		list = append(list, p.withVerdict(p.report(ready), facts))
+		report := p.report(ready)
+		report.LastFailedWindow = p.lastFailedWindow(now)
+		next := p.nextCause(report)
+		if next.message != "" {
+			seen.causes[p.String()] = next
+		}
+		list = append(list, p.withVerdict(report, facts))
 	}
 	slices.SortStableFunc(list, func(a, b v1alpha1.PoolStatus) int {
 		return cmp.Or(

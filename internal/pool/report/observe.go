@@ -61,8 +61,9 @@ type Observation struct {
 	controlPlanes string
 	// NoMachinePools explains why MachinePools are unavailable. It is empty if they can be read.
 	NoMachinePools string
-	// waits belongs to the Observer, and outlives this Observation.
-	waits *waits
+	// waits and causes belong to the Observer, and outlive this Observation.
+	waits  *waits
+	causes map[string]cause
 }
 
 // observedPool is a pool with all of its schedules, which can include other ScheduledPools.
@@ -86,6 +87,8 @@ type observedPool struct {
 	// previous is the last report about the pool. If there was none, it has the deadlines of all such pools.
 	previous v1alpha1.PoolStatus
 	measured *v1alpha1.Outcome
+	// cause explains the missing Nodes of previous. It is empty after a restart.
+	cause cause
 	// wait times the current progress of the pool.
 	wait wait
 	// leftBehind holds the Nodes that have outlived their Machines. unsearched is true if they are unknown.
@@ -109,6 +112,8 @@ type Observer struct {
 
 	memory memory
 	waits  waits
+	// causes has an entry for each pool that lacks Nodes.
+	causes map[string]cause
 }
 
 // Observe reads a ScheduledPool's schedule and pools from the management cluster.
@@ -116,7 +121,11 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 	if seen.PoolObjects, err = inputs.ReadPool(ctx, c, sp); err != nil {
 		return seen, err
 	}
+	if o.causes == nil {
+		o.causes = map[string]cause{}
+	}
 	seen.waits = &o.waits
+	seen.causes = o.causes
 	evaluator := pool.Evaluator{Reader: c, Now: now}
 	seen.plan, seen.errs = seen.Plan()
 	seen.state = evaluator.Add(seen.PoolObjects, seen.plan, seen.errs).State
@@ -160,6 +169,7 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 		}
 		observed.observeShard(cluster, o.WatchFilterValue)
 		observed.previous, _ = reports.Of(p)
+		observed.cause = o.causes[p.String()]
 		seen.pools = append(seen.pools, observed)
 	}
 	err = seen.readLastCluster(ctx, c)
@@ -184,13 +194,13 @@ func (r Reader) Read(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluste
 	if err != nil {
 		return v1alpha1.PoolStatus{}, 0, err
 	}
-	observed, report := r.measureAlone(ctx, observed, previous)
+	observed.previous.Outcome = previous
+	observed, report := r.measureAlone(ctx, observed)
 	return report, observed.RecheckAfter, nil
 }
 
 // measureAlone measures a pool outside the status of a ScheduledPool.
-func (r Reader) measureAlone(ctx context.Context, observed observedPool, previous *v1alpha1.Outcome) (observedPool, v1alpha1.PoolStatus) {
-	observed.previous.Outcome = previous
+func (r Reader) measureAlone(ctx context.Context, observed observedPool) (observedPool, v1alpha1.PoolStatus) {
 	observed.unnamed = true
 	seen := Observation{pools: []observedPool{observed}}
 	seen.ExcludeUnschedulable(ctx, r.WhyUnschedulable)

@@ -63,18 +63,24 @@ func (p *observedPool) observeTaintVariable(ctx context.Context, c client.Reader
 	return err
 }
 
+// History is what one report about a pool without a ScheduledPool passes to the next.
+type History struct {
+	// Last holds the running deadlines and the last failed window.
+	Last  v1alpha1.PoolStatus
+	cause cause
+}
+
 // VariableReport is the state of a pool that has ClusterClass variables instead of a ScheduledPool.
 type VariableReport struct {
 	// Finding is empty if there is nothing to report, or if a ScheduledPool reports it.
 	health.Finding
-	// Outcome holds the running deadlines.
-	Outcome *v1alpha1.Outcome
+	History
 	// NextChange is the next time at which the report can change without an event.
 	NextChange time.Time
 }
 
-// ReadVariables judges a pool by the same rules as the pools of a ScheduledPool. previous is the last outcome, or nil.
-func (r Reader) ReadVariables(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluster, previous *v1alpha1.Outcome) (VariableReport, error) {
+// ReadVariables judges a pool by the same rules as the pools of a ScheduledPool.
+func (r Reader) ReadVariables(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluster, previous History) (VariableReport, error) {
 	observed, err := r.observe(ctx, p, cluster)
 	if err != nil {
 		return VariableReport{}, err
@@ -90,12 +96,16 @@ func (r Reader) ReadVariables(ctx context.Context, p pool.Pool, cluster *cluster
 		return VariableReport{Finding: observed.taintFailure}, nil
 	case len(observed.decision.Target.Sources) == 0: // The variable is disabled or invalid.
 		fault.Raise(observed.taintFailure)
-		return VariableReport{Finding: fault}, nil
+		kept := History{Last: v1alpha1.PoolStatus{LastFailedWindow: previous.Last.LastFailedWindow}}
+		return VariableReport{Finding: fault, History: kept}, nil
 	}
-	observed, report := r.measureAlone(ctx, observed, previous)
+	observed.previous = previous.Last
+	observed.cause = previous.cause
+	observed, report := r.measureAlone(ctx, observed)
+	report.LastFailedWindow = observed.lastFailedWindow(r.Evaluator.Now)
 	return VariableReport{
 		Finding:    observed.judge(report, scheduleFacts{}),
-		Outcome:    report.Outcome,
+		History:    History{Last: report, cause: observed.nextCause(report)},
 		NextChange: requeue.Next(r.Evaluator.Now, observed.decision.Until(), outcome.NextDeadline(report.Outcome), r.Evaluator.Now.Add(observed.RecheckAfter)),
 	}, nil
 }

@@ -251,7 +251,7 @@ func TestReadVariablesJudgesAPoolWithoutAScheduledPool(t *testing.T) {
 			f.sp.Spec.MachineDeployment = "other"
 			test.change(f)
 			reader := Reader{Evaluator: &pool.Evaluator{Reader: f.client(), Now: f.now}, VariableEnabled: true, WhyUnschedulable: f.whyUnschedulable}
-			found, err := reader.ReadVariables(t.Context(), pool.Of(f.md), f.cluster, &v1alpha1.Outcome{WantedNodes: 2})
+			found, err := reader.ReadVariables(t.Context(), pool.Of(f.md), f.cluster, History{Last: v1alpha1.PoolStatus{Outcome: &v1alpha1.Outcome{WantedNodes: 2}}})
 			f.g.Expect(err).NotTo(HaveOccurred())
 			f.g.Expect(found.Health.String() + "/" + found.Reason).To(Equal(test.want))
 		})

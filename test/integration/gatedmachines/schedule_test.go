@@ -33,7 +33,7 @@ import (
 )
 
 var _ = Describe("A scheduled pool whose rollout a gate has stopped", func() {
-	It("is at risk from before the night until a new Node passes", func() {
+	It("is at risk before the night, and has a failed window until a new Node passes", func() {
 		createGate()
 		md := createPool("scheduled", 1, environment.ReadyOnceUngated)
 		closing := now.TransitionTime()
@@ -71,10 +71,15 @@ var _ = Describe("A scheduled pool whose rollout a gate has stopped", func() {
 		restartManager()
 		now.Jump(closing.Add(23 * time.Hour))
 		Eventually(states(md)).Should(ConsistOf("True"))
-		Expect(risks(Default)).To(HaveEach(pool.RolloutGatedReason))
+		Eventually(expectations.Get(ctx, env.Client, sp)).Should(HaveField("Status.PoolStatuses", ConsistOf(And(
+			HaveField("WantedNodes", int32(1)),
+			HaveField("Verdict.Reason", v1alpha1.LastWindowFailedReason),
+			HaveField("LastFailedWindow", HaveValue(And(HaveField("Reason", pool.RolloutGatedReason), HaveField("Message", ContainSubstring("NodeGate agent"))))),
+		))))
 		Expect(expectations.Events(ctx, env.Client, md, pool.RolloutGatedReason)(Default)).To(ConsistOf(ContainSubstring("NodeGate agent")))
 
 		startAgents(Default, machinesOf(Default, md)...)
-		Eventually(risks).Should(HaveEach(BeEmpty()))
+		Eventually(expectations.Get(ctx, env.Client, sp)).Should(HaveField("Status.Verdict.Severity", v1alpha1.SeverityOK))
+		Expect(risks(Default)).To(HaveEach(BeEmpty()))
 	})
 })

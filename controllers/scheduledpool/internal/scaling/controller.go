@@ -50,9 +50,9 @@ import (
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduledpools;sharedschedules;scheduleoverrides,verbs=get;list;watch
 // Scale pools on schedule, and record the last scaling decision in annotations.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machinedeployments;machinepools,verbs=get;list;watch;patch
-// Set the ReplicasScheduled and ScheduleAtRisk conditions, which report what controls a pool's size.
+// Set the conditions that report what controls a pool's size, and what threatens its next window.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machinedeployments/status;machinepools/status,verbs=patch
-// Report the failed preflight checks that keep a scheduled pool from growing.
+// Report the failed preflight checks that keep a scheduled pool from growing, and find the new Machines of a rollout.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machinesets,verbs=list;watch
 // Mark the idle Machines of a pool for deletion, and end drains that exceed nodeDrainTimeout.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines,verbs=list;watch;patch

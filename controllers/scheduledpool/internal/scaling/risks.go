@@ -35,7 +35,7 @@ const capacityPrefix = "capacity.cluster-autoscaler.kubernetes.io/"
 
 // riskCondition returns the ScheduleAtRisk condition, or nil if there is nothing to warn about. The first
 // problem determines the reason, so the problems that prevent the next start come first. rolloutWarning is the
-// warning of [Reconciler.checkRollout].
+// result of [rollout.gateRisk].
 func (o *observed) riskCondition(ctx context.Context, l *lookups, rolloutWarning string) *metav1.Condition {
 	if len(o.target.Sources) == 0 {
 		return combineRisks([]risk{{pool.RolloutGatedReason, rolloutWarning}})

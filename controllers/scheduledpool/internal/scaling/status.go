@@ -41,7 +41,7 @@ func (r *Reconciler) report(ctx context.Context, o *observed, d decision, writeE
 	}
 	realNow := time.Now()
 	rollout, rolloutErr := r.checkRollout(ctx, o, realNow)
-	risk := o.riskCondition(ctx, r.lookups, rollout.warning)
+	risk := o.riskCondition(ctx, r.lookups, rollout.gateRisk(o.pool))
 	var nextLookup time.Time
 	if o.needsPolling(risk) {
 		nextLookup = realNow.Add(lookupInterval)
@@ -50,7 +50,10 @@ func (r *Reconciler) report(ctx context.Context, o *observed, d decision, writeE
 	scheduled, recheck, err := r.withOutcome(ctx, o, d.condition)
 	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: recheck})
 	o.logRequestChange(ctx, d, scheduled)
-	return result, errors.Join(rolloutErr, err, r.writeConditions(ctx, o, scheduled, risk))
+	_, statusErr := r.writeConditions(ctx, o, map[string]*metav1.Condition{
+		pool.ReplicasScheduledCondition: scheduled, pool.ScheduleAtRiskCondition: risk, pool.RolloutInterruptedCondition: rollout.condition,
+	})
+	return result, errors.Join(rolloutErr, err, statusErr)
 }
 
 // withOutcome turns a True ReplicasScheduled condition False if Cluster API cannot reach the size that the
@@ -72,10 +75,10 @@ func (r *Reconciler) withOutcome(ctx context.Context, o *observed, c *metav1.Con
 	return c, progress.RecheckAfter, err
 }
 
-// writeConditions sets ReplicasScheduled and ScheduleAtRisk. It removes a condition that is nil.
-func (r *Reconciler) writeConditions(ctx context.Context, o *observed, scheduled, risk *metav1.Condition) error {
+// writeConditions sets conditions by their type, and removes those that are nil. It returns the updated pool.
+func (r *Reconciler) writeConditions(ctx context.Context, o *observed, all map[string]*metav1.Condition) (status.Object, error) {
 	updated := o.pool.DeepCopyObject().(status.Object)
-	for conditionType, c := range map[string]*metav1.Condition{pool.ReplicasScheduledCondition: scheduled, pool.ScheduleAtRiskCondition: risk} {
+	for conditionType, c := range all {
 		if c == nil {
 			conditions.Delete(updated, conditionType)
 		} else {
@@ -84,16 +87,16 @@ func (r *Reconciler) writeConditions(ctx context.Context, o *observed, scheduled
 	}
 	writer := status.Writer{Client: r.Client, Recorder: r.Recorder}
 	if before, ok := o.pool.Object.(*clusterv1.MachinePool); ok {
-		return status.Write(ctx, writer, ownedStatus[*clusterv1.MachinePool](), before, updated.(*clusterv1.MachinePool))
+		return updated, status.Write(ctx, writer, ownedStatus[*clusterv1.MachinePool](), before, updated.(*clusterv1.MachinePool))
 	}
-	return status.Write(ctx, writer, ownedStatus[*clusterv1.MachineDeployment](), o.pool.Object.(*clusterv1.MachineDeployment), updated.(*clusterv1.MachineDeployment))
+	return updated, status.Write(ctx, writer, ownedStatus[*clusterv1.MachineDeployment](), o.pool.Object.(*clusterv1.MachineDeployment), updated.(*clusterv1.MachineDeployment))
 }
 
 // ownedStatus returns the part of a pool's status that this controller writes. A Warning is emitted when a
 // schedule is at risk, or cannot be applied although it is enabled and not paused.
 func ownedStatus[T status.Object]() status.OwnedFields[T] {
 	return status.OwnedFields[T]{
-		Conditions: []string{pool.ReplicasScheduledCondition, pool.ScheduleAtRiskCondition},
+		Conditions: []string{pool.ReplicasScheduledCondition, pool.ScheduleAtRiskCondition, pool.RolloutInterruptedCondition},
 		Events: func(before, p T, emit status.EmitFunc) {
 			c := conditions.Get(p, pool.ReplicasScheduledCondition)
 			if c != nil && c.Status == metav1.ConditionFalse && health.RuleOf(c.Reason).Health == health.Problem {

@@ -70,7 +70,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	}
 	b := r.newBuilder(mgr, &clusterv1.MachineDeployment{}, &clusterv1.MachineDeploymentList{})
 	_, err = requeue.Build(b.Named("pools").WithOptions(options).
-		Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachineDeploymentNameLabel), builder.WithPredicates(predicate.Or(pool.MachineChanged(), gateChanged()))).
+		Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachineDeploymentNameLabel), builder.WithPredicates(predicate.Or(pool.MachineChanged(), rolloutChanged()))).
 		Watches(&clusterv1.MachineSet{}, poolInLabel(clusterv1.MachineDeploymentNameLabel), builder.WithPredicates(scalingUpChanged())), r)
 	return err
 }
@@ -180,18 +180,17 @@ func scheduledPoolChanged() predicate.Predicate {
 	})
 }
 
-// gateChanged accepts the events of a Machine with the NodeGated condition on which [Reconciler.checkRollout] depends.
-func gateChanged() predicate.Predicate {
-	hasGate := func(o client.Object) bool { return !hasNoGate(o.(*clusterv1.Machine)) }
-	changed := predicate.NewPredicateFuncs(hasGate)
+// rolloutChanged accepts the events of a Machine on which [Reconciler.checkRollout] depends.
+func rolloutChanged() predicate.Predicate {
+	changed := predicate.NewPredicateFuncs(func(o client.Object) bool {
+		return conditions.Has(o.(*clusterv1.Machine), v1alpha1.NodeGatedCondition)
+	})
 	changed.UpdateFunc = func(e event.UpdateEvent) bool {
 		before := e.ObjectOld.(*clusterv1.Machine)
 		after := e.ObjectNew.(*clusterv1.Machine)
-		if hasNoGate(before) && hasNoGate(after) {
-			return false
-		}
-		return !equality.Semantic.DeepEqual(conditions.Get(before, v1alpha1.NodeGatedCondition), conditions.Get(after, v1alpha1.NodeGatedCondition)) ||
-			conditions.GetReason(before, clusterv1.MachineUpToDateCondition) != conditions.GetReason(after, clusterv1.MachineUpToDateCondition)
+		gateChanged := !equality.Semantic.DeepEqual(conditions.Get(before, v1alpha1.NodeGatedCondition), conditions.Get(after, v1alpha1.NodeGatedCondition))
+		becameAvailable := isAvailable(*after) && !isAvailable(*before)
+		return gateChanged || becameAvailable || isReplaced(before) != isReplaced(after)
 	}
 	return changed
 }

@@ -26,6 +26,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -46,6 +47,11 @@ func (r *Reconciler) writePool(ctx context.Context, o *observed, d decision) err
 	err := r.confirmPolicy(ctx, o, d)
 	if err != nil {
 		return err
+	}
+	if o.goesToSleep(d) {
+		if err := r.recordRollout(ctx, o); err != nil { // The status must not delay the schedule.
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to check for a rollout before the scale-down")
+		}
 	}
 	if d.Released || o.writesThroughPolicy(d) || !o.canApply(d) || o.wouldHideRevert(d) {
 		err = r.patch(ctx, o, d)

@@ -21,6 +21,7 @@ import (
 	"errors"
 	"sync"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
@@ -50,7 +51,7 @@ import (
 
 const variablesControllerName = "poolverdicts"
 
-// Set the ScheduleVerdict condition of a pool that has ClusterClass variables instead of a ScheduledPool.
+// Set the ScheduleVerdict and LastWindowFailed conditions of a pool that has ClusterClass variables instead of a ScheduledPool.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machinedeployments/status;machinepools/status,verbs=patch
 
 // variablesReconciler sets the ScheduleVerdict condition of the pools that no ScheduledPool reports on. A request names
@@ -58,12 +59,12 @@ const variablesControllerName = "poolverdicts"
 type variablesReconciler struct {
 	parent           *Reconciler
 	whyUnschedulable report.WhyUnschedulableFunc
-	// outcomes maps each Cluster to the running deadlines of its pools, which the condition cannot hold.
-	outcomes sync.Map
+	// histories maps each Cluster to the history of its pools, because the conditions cannot hold running deadlines.
+	histories sync.Map
 }
 
-// poolOutcomes maps the kind and name of a pool to its outcome.
-type poolOutcomes map[string]*v1alpha1.Outcome
+// poolHistories maps the kind and name of a pool to its history.
+type poolHistories map[string]report.History
 
 func (r *Reconciler) setupVariables(mgr ctrl.Manager, options controller.Options) error {
 	nodes := &workload.Nodes{Clusters: r.Nodes.Clusters, NodeChanged: workload.SchedulabilityChanged()}
@@ -109,7 +110,7 @@ func (r *variablesReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 		return ctrl.Result{}, err
 	}
 	if cluster == nil || !cluster.Spec.Topology.IsDefined() || !cluster.DeletionTimestamp.IsZero() {
-		r.outcomes.Delete(req.NamespacedName)
+		r.histories.Delete(req.NamespacedName)
 		return ctrl.Result{}, nil
 	}
 	pools, err := r.poolsOf(ctx, cluster)
@@ -120,15 +121,16 @@ func (r *variablesReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 	reader := report.Reader{
 		Evaluator: &pool.Evaluator{Reader: pool.Indexed(c), Now: now}, VariableEnabled: r.parent.VariableEnabled, Explainer: r.parent.explainer,
 	}
-	stored, _ := r.outcomes.Load(req.NamespacedName)
-	previous, _ := stored.(poolOutcomes)
-	current := poolOutcomes{}
+	stored, _ := r.histories.Load(req.NamespacedName)
+	previous, _ := stored.(poolHistories)
+	current := poolHistories{}
 	var result ctrl.Result
 	var errs []error
 	for _, p := range pools {
 		last, known := previous[p.String()]
 		if !known {
-			last = restoreOutcome(p)
+			last.Last.Outcome = restoreOutcome(p)
+			last.Last.LastFailedWindow = p.FailureIn(pool.LastWindowFailedCondition)
 		}
 		current[p.String()] = last
 		var found report.VariableReport
@@ -144,11 +146,11 @@ func (r *variablesReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 				continue
 			}
 		}
-		current[p.String()] = found.Outcome
+		current[p.String()] = found.History
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: requeue.After(now, found.NextChange)})
 		errs = append(errs, writeVerdict(ctx, c, p, found))
 	}
-	r.outcomes.Store(req.NamespacedName, current)
+	r.histories.Store(req.NamespacedName, current)
 	return result, errors.Join(errs...)
 }
 
@@ -196,16 +198,18 @@ func restoreOutcome(p pool.Pool) *v1alpha1.Outcome {
 	overdue := &v1alpha1.Deviation{Count: 1, Since: metav1.NewTime(c.LastTransitionTime.Add(-outcome.ProgressDeadline)), Overdue: true}
 	switch c.Reason {
 	case v1alpha1.NodeMissingReason:
-		return &v1alpha1.Outcome{MissingNodes: overdue}
+		return &v1alpha1.Outcome{WantedNodes: 1, MissingNodes: overdue}
 	case v1alpha1.HostNotDeletedReason:
 		return &v1alpha1.Outcome{UnwantedHosts: overdue}
 	}
 	return nil
 }
 
-// writeVerdict sets the condition, or removes it if there is nothing to report.
+// writeVerdict sets the conditions, or removes those that have nothing to report.
 func writeVerdict(ctx context.Context, c client.Client, p pool.Pool, found report.VariableReport) error {
-	if found.Reason == "" && !conditions.Has(p, pool.ScheduleVerdictCondition) {
+	failed := found.Last.LastFailedWindow
+	hasConditions := conditions.Has(p, pool.ScheduleVerdictCondition) || conditions.Has(p, pool.LastWindowFailedCondition)
+	if found.Reason == "" && failed == nil && !hasConditions {
 		return nil
 	}
 	updated := p.DeepCopyObject().(status.Object)
@@ -214,12 +218,28 @@ func writeVerdict(ctx context.Context, c client.Client, p pool.Pool, found repor
 	} else {
 		status.Set(updated, pool.VerdictCondition(found.Finding))
 	}
-	owned := []string{pool.ScheduleVerdictCondition}
 	writer := status.Writer{Client: c}
 	mp, isMachinePool := p.Object.(*clusterv1.MachinePool)
 	if isMachinePool {
-		return status.Write(ctx, writer, status.OwnedFields[*clusterv1.MachinePool]{Conditions: owned}, mp, updated.(*clusterv1.MachinePool))
+		return status.Write(ctx, writer, ownedVerdict[*clusterv1.MachinePool](failed), mp, updated.(*clusterv1.MachinePool))
 	}
 	md := p.Object.(*clusterv1.MachineDeployment)
-	return status.Write(ctx, writer, status.OwnedFields[*clusterv1.MachineDeployment]{Conditions: owned}, md, updated.(*clusterv1.MachineDeployment))
+	return status.Write(ctx, writer, ownedVerdict[*clusterv1.MachineDeployment](failed), md, updated.(*clusterv1.MachineDeployment))
+}
+
+// ownedVerdict returns the part of a pool's status that this controller writes. It replaces LastWindowFailed, because
+// an update of that condition would keep the time of an earlier failure.
+func ownedVerdict[T status.Object](failed *v1alpha1.FailedWindow) status.OwnedFields[T] {
+	return status.OwnedFields[T]{
+		Conditions: []string{pool.ScheduleVerdictCondition},
+		Copy: func(_, to T) {
+			if equality.Semantic.DeepEqual(failed, pool.Of(to).FailureIn(pool.LastWindowFailedCondition)) {
+				return
+			}
+			conditions.Delete(to, pool.LastWindowFailedCondition)
+			if failed != nil {
+				status.Set(to, pool.FailureCondition(*failed))
+			}
+		},
+	}
 }

@@ -1,0 +1,73 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package status
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	clocktesting "k8s.io/utils/clock/testing"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
+)
+
+func TestVariablesReconcilerRemembersTheLastFailedWindowAcrossARestart(t *testing.T) {
+	const day = 24 * time.Hour
+	g := NewWithT(t)
+	schedule := clusterv1.ClusterVariable{Name: variables.Schedule}
+	schedule.Value.Raw = []byte(`{"daysOfWeek": ["mon-fri"], "hoursOfDay": ["12-17"], "replicas": {"inside": 1, "outside": 0}}`)
+	cluster := newCluster()
+	cluster.Spec.Topology.Variables = []clusterv1.ClusterVariable{schedule}
+	c := withRunningPool(g, cluster)
+	workers := &clusterv1.MachineDeployment{ObjectMeta: inDefault("workers")}
+	unschedulable := "the Node is cordoned"
+	var r *variablesReconciler
+	restart := func() {
+		r = &variablesReconciler{parent: restarted(c, true)}
+		r.whyUnschedulable = func(context.Context, client.ObjectKey, string, []v1alpha1.NodeTaint) (string, bool) {
+			return unschedulable, true
+		}
+	}
+	verdictAfter := func(elapsed time.Duration) string {
+		r.parent.Clock = clocktesting.NewFakePassiveClock(noon.Add(elapsed))
+		g.Expect(r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(cluster)})).Error().NotTo(HaveOccurred())
+		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(workers), workers)).To(Succeed())
+		return conditions.GetMessage(workers, pool.ScheduleVerdictCondition)
+	}
+
+	restart()
+	for _, opening := range []time.Duration{0, day} {
+		verdictAfter(opening)
+		g.Expect(verdictAfter(opening + time.Hour)).To(HavePrefix("Problem: "))
+		verdictAfter(opening + 6*time.Hour)
+	}
+	restart()
+	g.Expect(verdictAfter(day + 20*time.Hour)).To(MatchRegexp("^Warning: The last window failed at 2026-12-22T12:00:00Z: .*the Node is cordoned$"))
+	unschedulable = ""
+	workers.Annotations = pool.State{Applied: pool.Applied{Mode: pool.Sized, Size: pool.Exactly(1), Since: noon.Add(2 * day)}}.Annotations()
+	g.Expect(c.Update(t.Context(), workers)).To(Succeed())
+	g.Expect(verdictAfter(2 * day)).To(HavePrefix("OK: "))
+	g.Expect(conditions.Has(workers, pool.LastWindowFailedCondition)).To(BeFalse())
+}

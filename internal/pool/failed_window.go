@@ -1,0 +1,61 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package pool
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
+)
+
+// FailureIn returns the failed window that a condition of the pool holds, or nil if that condition is not True.
+func (p Pool) FailureIn(conditionType string) *v1alpha1.FailedWindow {
+	c := conditions.Get(p, conditionType)
+	if c == nil || c.Status != metav1.ConditionTrue {
+		return nil
+	}
+	return status.NewFailedWindow(c.LastTransitionTime.Time, c.Reason, c.Message)
+}
+
+// FailureCondition returns the LastWindowFailed condition that holds a failed window.
+func FailureCondition(failed v1alpha1.FailedWindow) metav1.Condition {
+	return metav1.Condition{
+		Type: LastWindowFailedCondition, Status: metav1.ConditionTrue, LastTransitionTime: failed.Time, Reason: failed.Reason, Message: failed.Message,
+	}
+}
+
+// JudgeFailure returns the warning about a failed window of a pool, which may have had some of its Nodes.
+func JudgeFailure(failed v1alpha1.FailedWindow) health.Finding {
+	began := failed.Time.UTC().Format(time.RFC3339)
+	return health.Of(v1alpha1.LastWindowFailedReason, "The last window failed at "+began+": "+cmp.Or(failed.Message, failed.Reason))
+}
+
+// ExplainStart returns why Machines of the pool have not started, in the words of their provider if it has any.
+// The result is "" if they report no cause.
+func (p Pool) ExplainStart(ctx context.Context, explainer *stuck.Explainer, machines []clusterv1.Machine) string {
+	quote := explainer.Explain(ctx, oldestWithoutHost(p, machines)).Cause
+	return cmp.Or(quote, unreadyMachine(machines))
+}
