@@ -60,6 +60,7 @@ func kinds() []kind {
 		{"environment.txt", "the environment variable is ignored", environment, listBreaks},
 		{"metrics.txt", "dashboards and alerts that query the metric get no data", metrics, listBreaks},
 		{"conditions.txt", "scripts and alerts that wait for the condition or reason never see it", table("conditions.md", 1), listBreaks},
+		{"reasons.txt", "the reason is still declared, but scripts and alerts that wait for it never see it", reportedReasons, listBreaks},
 		{"names.txt", "pulling, running or downloading by this name fails", names, listBreaks},
 		{"policies.txt", "Cluster API Operator never deletes a policy, so the old one stays in force after an upgrade", policies, listBreaks},
 		{"policy-entries.txt", "server-side apply keeps the old entry if another installer wrote it, so the policy mixes two versions", policyEntries, listBreaks},

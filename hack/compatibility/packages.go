@@ -68,14 +68,23 @@ func sources() ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	all, err := load(packages.NeedFiles|packages.NeedImports|packages.NeedDeps, programs...)
+	all, err := ownPackages(programs)
 	var files []string
+	for _, p := range all {
+		files = append(files, p.GoFiles...)
+	}
+	return files, err
+}
+
+// ownPackages returns this module's packages that are compiled into the programs.
+func ownPackages(programs []string) (own []*packages.Package, err error) {
+	all, err := load(packages.NeedFiles|packages.NeedImports|packages.NeedDeps, programs...)
 	packages.Visit(all, nil, func(p *packages.Package) {
 		if strings.HasPrefix(p.PkgPath, module) {
-			files = append(files, p.GoFiles...)
+			own = append(own, p)
 		}
 	})
-	return files, err
+	return own, err
 }
 
 // compiled returns an importer that reads the compiler's export data for the given packages and their
