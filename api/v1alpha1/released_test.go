@@ -70,6 +70,13 @@ func TestReleasedObjectsRoundTripWithoutLoss(t *testing.T) {
 		"85369df7/draining-scheduledpool": {&v1alpha1.ScheduledPool{}, nil},
 		"85369df7/draining-override":      {&v1alpha1.ScheduleOverride{}, nil},
 		"85369df7/nodegate":               {&v1alpha1.NodeGate{}, []string{v1alpha1.NodeGateFinalizer}},
+
+		"eba5bfe3/scheduledmachine":     {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+		"eba5bfe3/sharedschedule":       {&v1alpha1.SharedSchedule{}, nil},
+		"eba5bfe3/booking":              {&v1alpha1.Booking{}, nil},
+		"eba5bfe3/asleep-scheduledpool": {&v1alpha1.ScheduledPool{}, nil},
+		"eba5bfe3/awake-scheduledpool":  {&v1alpha1.ScheduledPool{}, nil},
+		"eba5bfe3/nodegate":             {&v1alpha1.NodeGate{}, []string{v1alpha1.NodeGateFinalizer}},
 	} {
 		t.Run(file, func(t *testing.T) {
 			const impact = "an upgrade or rollback would lose part of this object"

@@ -23,6 +23,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -35,11 +36,13 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/pools"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 )
 
 // The pools of c888d9c1 have a daily window from 08:00 to 12:36 UTC, which has just closed.
@@ -201,7 +204,7 @@ func TestPoolTaintsOfAReleaseAreReadAndWrittenUnchanged(t *testing.T) {
 	g.Expect(written).To(HaveKeyWithValue(key, s.pool.Annotations[key]))
 }
 
-// at returns a time of the day on which the objects of 85369df7 were stored.
+// at returns a time of the day on which the objects of 85369df7 and eba5bfe3 were stored.
 func at(hour, minute, second int) time.Time {
 	return time.Date(2026, time.December, 30, hour, minute, second, 0, time.UTC)
 }
@@ -240,4 +243,46 @@ func TestReconcilerRestoresTheBoundsThatAReleaseHeldForANotice(t *testing.T) {
 	s.schedule.Spec.ShutdownNotice = nil
 	g.Expect(s.Update(t.Context(), s.schedule)).To(Succeed())
 	g.Expect(s.sizeAt(at(4, 10, 0))).To(Equal("2 in 1-5"))
+}
+
+// loadTakenOverPool returns a pool of eba5bfe3 whose size Helm applies, and answers the probe as the admission policy does.
+func loadTakenOverPool(t *testing.T, name string) storedPool {
+	s := loadPool(t, "eba5bfe3/"+name)
+	s.settlingTime = pool.DefaultSettlingTime
+	s.Client = interceptor.NewClient(s.Client.(client.WithWatch), interceptor.Funcs{
+		Patch: func(ctx context.Context, c client.WithWatch, o client.Object, patch client.Patch, options ...client.PatchOption) error {
+			if !slices.Contains(options, client.PatchOption(client.DryRunAll)) {
+				return c.Patch(ctx, o, patch, options...)
+			}
+			o.GetAnnotations()[pool.TakeOverAnnotation] = ownership.PolicyAnswer
+			return nil
+		},
+	})
+	return s
+}
+
+// Helm has changed the size from 2 in 1-4 while the pool slept. Its window opens at 08:00.
+func TestReconcilerWakesAPoolThatAReleaseTookOver(t *testing.T) {
+	g := NewWithT(t)
+	s := loadTakenOverPool(t, "asleep")
+	stored := maps.Clone(s.pool.Annotations)
+	g.Expect(s.sizeAt(at(23, 0, 0))).To(Equal("0 in 0-0"))
+	for _, key := range []string{"5spot.finos.org/saved-replicas", "5spot.finos.org/saved-bounds", "5spot.finos.org/take-over"} {
+		g.Expect(s.pool.Annotations).To(HaveKeyWithValue(key, stored[key]), "the policy and a rollback need this annotation")
+	}
+	morning := at(8, 0, 0).AddDate(0, 0, 1)
+	g.Expect(s.sizeAt(morning)).To(HavePrefix("3 in 2-"))
+	g.Expect(s.sizeAt(morning.Add(time.Hour))).To(Equal("3 in 2-5"))
+	g.Expect(s.pool.Annotations).To(HaveKeyWithValue("5spot.finos.org/take-over", "nothing"))
+}
+
+// The window closes at 23:30.
+func TestReconcilerHibernatesAPoolThatAReleaseTookOver(t *testing.T) {
+	g := NewWithT(t)
+	s := loadTakenOverPool(t, "awake")
+	g.Expect(s.sizeAt(at(23, 0, 0))).To(Equal("2 in 1-4"))
+	g.Expect(s.sizeAt(at(23, 30, 0))).To(Equal("0 in 0-0"))
+	g.Expect(s.pool.Annotations).To(HaveKeyWithValue("5spot.finos.org/saved-replicas", "2"))
+	g.Expect(s.pool.Annotations).To(HaveKeyWithValue("5spot.finos.org/saved-bounds", `{"min":"1","max":"4"}`))
+	g.Expect(s.pool.Annotations).To(HaveKeyWithValue("5spot.finos.org/take-over", "size"))
 }

@@ -1,0 +1,349 @@
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: Cluster
+metadata:
+  creationTimestamp: "2026-12-30T20:54:43Z"
+  finalizers:
+  - cluster.cluster.x-k8s.io
+  generation: 2
+  managedFields:
+  - apiVersion: cluster.x-k8s.io/v1beta2
+    fieldsType: FieldsV1
+    fieldsV1:
+      f:spec:
+        .: {}
+        f:controlPlaneRef:
+          .: {}
+          f:apiGroup: {}
+          f:kind: {}
+          f:name: {}
+        f:infrastructureRef:
+          .: {}
+          f:apiGroup: {}
+          f:kind: {}
+          f:name: {}
+    manager: operations.test
+    operation: Update
+    time: "2026-12-30T20:54:43Z"
+  - apiVersion: cluster.x-k8s.io/v1beta2
+    fieldsType: FieldsV1
+    fieldsV1:
+      f:metadata:
+        f:finalizers:
+          .: {}
+          v:"cluster.cluster.x-k8s.io": {}
+      f:spec:
+        f:controlPlaneEndpoint:
+          .: {}
+          f:host: {}
+          f:port: {}
+    manager: capi-core
+    operation: Update
+    time: "2026-12-30T20:54:46Z"
+  - apiVersion: cluster.x-k8s.io/v1beta2
+    fieldsType: FieldsV1
+    fieldsV1:
+      f:status:
+        .: {}
+        f:conditions:
+          .: {}
+          k:{"type":"Available"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"ControlPlaneAvailable"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"ControlPlaneInitialized"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"ControlPlaneMachinesReady"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"ControlPlaneMachinesUpToDate"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"Deleting"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"InfrastructureReady"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"Paused"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"Remediating"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"RemoteConnectionProbe"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"RollingOut"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"ScalingDown"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"ScalingUp"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"WorkerMachinesReady"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"WorkerMachinesUpToDate"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"WorkersAvailable"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+        f:controlPlane:
+          .: {}
+          f:versions: {}
+        f:deprecated:
+          .: {}
+          f:v1beta1:
+            .: {}
+            f:conditions: {}
+        f:initialization:
+          .: {}
+          f:controlPlaneInitialized: {}
+          f:infrastructureProvisioned: {}
+        f:observedGeneration: {}
+        f:phase: {}
+        f:workers:
+          .: {}
+          f:availableReplicas: {}
+          f:desiredReplicas: {}
+          f:readyReplicas: {}
+          f:replicas: {}
+          f:upToDateReplicas: {}
+          f:versions: {}
+    manager: capi-core
+    operation: Update
+    subresource: status
+    time: "2026-12-30T20:55:02Z"
+  name: shop
+  namespace: default
+  resourceVersion: "921"
+  uid: 8484ce95-4145-4a7a-8cb7-42e1241b0fc2
+spec:
+  controlPlaneEndpoint:
+    host: 127.0.0.1
+    port: 32396
+  controlPlaneRef:
+    apiGroup: controlplane.cluster.x-k8s.io
+    kind: HostControlPlane
+    name: shop
+  infrastructureRef:
+    apiGroup: infrastructure.cluster.x-k8s.io
+    kind: HostCluster
+    name: shop
+status:
+  conditions:
+  - lastTransitionTime: "2026-12-30T20:55:00Z"
+    message: ""
+    observedGeneration: 2
+    reason: Available
+    status: "True"
+    type: Available
+  - lastTransitionTime: "2026-12-30T20:54:48Z"
+    message: ""
+    observedGeneration: 2
+    reason: ProbeSucceeded
+    status: "True"
+    type: RemoteConnectionProbe
+  - lastTransitionTime: "2026-12-30T20:54:45Z"
+    message: ""
+    observedGeneration: 2
+    reason: Ready
+    status: "True"
+    type: InfrastructureReady
+  - lastTransitionTime: "2026-12-30T20:54:46Z"
+    message: ""
+    observedGeneration: 1
+    reason: Initialized
+    status: "True"
+    type: ControlPlaneInitialized
+  - lastTransitionTime: "2026-12-30T20:54:45Z"
+    message: ""
+    observedGeneration: 2
+    reason: KubeconfigAvailable
+    status: "True"
+    type: ControlPlaneAvailable
+  - lastTransitionTime: "2026-12-30T20:55:00Z"
+    message: ""
+    observedGeneration: 2
+    reason: Available
+    status: "True"
+    type: WorkersAvailable
+  - lastTransitionTime: "2026-12-30T20:54:53Z"
+    message: ""
+    observedGeneration: 2
+    reason: NotRollingOut
+    status: "False"
+    type: RollingOut
+  - lastTransitionTime: "2026-12-30T20:54:45Z"
+    message: ""
+    observedGeneration: 2
+    reason: NotRemediating
+    status: "False"
+    type: Remediating
+  - lastTransitionTime: "2026-12-30T20:54:59Z"
+    message: ""
+    observedGeneration: 2
+    reason: NotScalingDown
+    status: "False"
+    type: ScalingDown
+  - lastTransitionTime: "2026-12-30T20:54:57Z"
+    message: ""
+    observedGeneration: 2
+    reason: NotScalingUp
+    status: "False"
+    type: ScalingUp
+  - lastTransitionTime: "2026-12-30T20:54:45Z"
+    message: ""
+    observedGeneration: 2
+    reason: NoReplicas
+    status: "True"
+    type: ControlPlaneMachinesReady
+  - lastTransitionTime: "2026-12-30T20:55:02Z"
+    message: ""
+    observedGeneration: 2
+    reason: Ready
+    status: "True"
+    type: WorkerMachinesReady
+  - lastTransitionTime: "2026-12-30T20:54:45Z"
+    message: ""
+    observedGeneration: 2
+    reason: NoReplicas
+    status: "True"
+    type: ControlPlaneMachinesUpToDate
+  - lastTransitionTime: "2026-12-30T20:54:45Z"
+    message: ""
+    observedGeneration: 2
+    reason: UpToDate
+    status: "True"
+    type: WorkerMachinesUpToDate
+  - lastTransitionTime: "2026-12-30T20:54:44Z"
+    message: ""
+    observedGeneration: 2
+    reason: NotPaused
+    status: "False"
+    type: Paused
+  - lastTransitionTime: "2026-12-30T20:54:45Z"
+    message: ""
+    observedGeneration: 2
+    reason: NotDeleting
+    status: "False"
+    type: Deleting
+  controlPlane:
+    versions:
+    - version: v1.36.3
+  deprecated:
+    v1beta1:
+      conditions:
+      - lastTransitionTime: "2026-12-30T20:54:46Z"
+        status: "True"
+        type: Ready
+      - lastTransitionTime: "2026-12-30T20:54:46Z"
+        status: "True"
+        type: ControlPlaneInitialized
+      - lastTransitionTime: "2026-12-30T20:54:46Z"
+        status: "True"
+        type: ControlPlaneReady
+      - lastTransitionTime: "2026-12-30T20:54:46Z"
+        reason: Ready
+        status: "True"
+        type: InfrastructureReady
+  initialization:
+    controlPlaneInitialized: true
+    infrastructureProvisioned: true
+  observedGeneration: 2
+  phase: Provisioned
+  workers:
+    availableReplicas: 3
+    desiredReplicas: 3
+    readyReplicas: 3
+    replicas: 3
+    upToDateReplicas: 3
+    versions:
+    - replicas: 3
+      version: v1.36.3

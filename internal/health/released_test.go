@@ -1,0 +1,52 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package health_test
+
+import (
+	"os"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/yaml"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+)
+
+func TestPublishedAcceptsTheVerdictsOfARelease(t *testing.T) {
+	for file, row := range map[string]struct {
+		object conditions.Getter
+		want   string
+	}{
+		"scheduledmachine":     {&v1alpha1.ScheduledMachine{}, "OK Ready"},
+		"sharedschedule":       {&v1alpha1.SharedSchedule{}, "OK InWindow"},
+		"booking":              {&v1alpha1.Booking{}, "OK Upcoming"},
+		"asleep-scheduledpool": {&v1alpha1.ScheduledPool{}, "OK AtDesiredSize"},
+		"nodegate":             {&v1alpha1.NodeGate{}, "OK Active"},
+	} {
+		t.Run(file, func(t *testing.T) {
+			g := NewWithT(t)
+			data, err := os.ReadFile("../../hack/compatibility/released/stored/eba5bfe3/" + file + ".yaml")
+			g.Expect(err).NotTo(HaveOccurred())
+			g.Expect(yaml.UnmarshalStrict(data, row.object)).To(Succeed())
+			verdict, isCurrent := health.Published(row.object)
+			g.Expect(isCurrent).To(BeTrue(), "the checksum of the conditions must not change")
+			g.Expect(verdict.Health.String() + " " + verdict.Reason).To(Equal(row.want))
+		})
+	}
+}
