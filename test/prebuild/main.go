@@ -44,7 +44,7 @@ var groups = map[string]func(context.Context) error{
 		return buildManagers(ctx, released.Commit)
 	},
 	"earlier-releases": func(ctx context.Context) error {
-		return buildManagers(ctx, released.FirstCommit, released.SecondCommit, released.FourthCommit)
+		return buildManagers(ctx, released.FirstCommit, released.SecondCommit, released.FourthCommit, released.FifthCommit)
 	},
 	"flux": func(ctx context.Context) error {
 		_, err := binaries.EnsureGitOps(ctx, os.Stderr, binaries.Flux)

@@ -64,7 +64,8 @@ var _ = Describe("A program with the CRDs and RBAC of its release", func() {
 		Entry("v0.1.1", "v0.1.1", released.SecondCommit),
 		Entry("v0.1.2", "v0.1.2", released.ThirdCommit),
 		Entry("v0.1.3", "v0.1.3", released.FourthCommit),
-		Entry("v0.1.4", "v0.1.4", released.Commit),
+		Entry("v0.1.4", "v0.1.4", released.FifthCommit),
+		Entry("v0.1.5", "v0.1.5", released.Commit),
 	)
 
 	It("runs single reconcilers", func() {

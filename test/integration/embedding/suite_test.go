@@ -72,7 +72,7 @@ var (
 // programs run in a copy of the test process, because feature gates and metrics are global.
 var programs = map[string]func(context.Context, *rest.Config) error{
 	"v0.1.0": v010.Run, "v0.1.0-single": v010.RunSingleReconcilers, "v0.1.1": v011.Run, "v0.1.2": v012.Run, "v0.1.3": v013.Run,
-	"v0.1.4": v014.Run,
+	"v0.1.4": v014.Run, "v0.1.5": v014.Run, // v0.1.5 added nothing to the API for embedding.
 }
 
 func TestMain(m *testing.M) {

@@ -18,7 +18,6 @@ package operations_test
 
 import (
 	"maps"
-	"path/filepath"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -32,7 +31,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/crds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/images/released"
 )
 
@@ -91,10 +89,7 @@ var _ = It("A rollback with a clusterSelector scales down no pool of an unselect
 	runManager(later)
 	Eventually(expectations.PoolSize(ctx, env.Client, development)).Should(Equal("0"))
 
-	stopManager()
-	sources := filepath.Join(dir, "earlier")
-	Expect(released.Unpack(ctx, released.FourthCommit, sources)).To(Succeed())
-	Expect(crds.InstallFiles(ctx, env.Management.Config(), filepath.Join(sources, "config", "crd", "bases"))).To(Succeed())
+	installCRDs(released.FourthCommit)
 	Eventually(expectations.Get(ctx, env.Client, sp)).Should(HaveField("Spec.ClusterSelector", BeNil()))
 	runManager(withoutBookings)
 

@@ -46,16 +46,16 @@ func matchConditions(policyName string) []admissionregistrationv1.MatchCondition
 
 var _ = Describe("A fleet that the last release created", Ordered, func() {
 	var (
-		f      *fleet
-		target *environment.Environment
-		before []string
-		writes int
-		// charted is added after the last upgrade, because the earlier release has no takeOver.
+		f       *fleet
+		target  *environment.Environment
+		before  []string
+		writes  int
 		charted chartedPool
 	)
 	expectUnchanged := func() {
 		GinkgoHelper()
 		Expect(f.describe()).To(Equal(before))
+		charted.expectAsleep()
 		Expect(machineCreationsAndDeletions()).To(HaveLen(writes))
 	}
 	changeVersion := func(section, version string) {
@@ -79,6 +79,7 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		initialize(earlier)
 		restartManager()
 		f = createFleet()
+		charted = addChartedPool()
 		before, writes = f.describe(), len(machineCreationsAndDeletions())
 		Expect(before).To(ContainElement(`hibernated: 0 in 0-0, saved "2"`))
 	})
@@ -88,7 +89,6 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 	It("is unchanged by a second upgrade", func() { changeVersion("Upgrade", later) })
 
 	It("is unchanged by a restore, even if that is interrupted", func() {
-		charted = addChartedPool()
 		pausedCluster := expectations.Create(ctx, env.Client, &clusterv1.Cluster{
 			ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespacePublic, Name: "maintenance"},
 			Spec: clusterv1.ClusterSpec{Paused: new(true), InfrastructureRef: clusterv1.ContractVersionedObjectReference{
@@ -117,7 +117,6 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		By("starting the procedure again")
 		follow(steps...)
 		expectUnchanged()
-		charted.expectAsleep()
 		Expect(metav1.IsControlledBy(expectations.Get(ctx, env.Client, machine)(Default), f.desk)).To(BeTrue())
 		Expect(expectations.Get(ctx, env.Client, pausedCluster)(Default).Spec.Paused).To(HaveValue(BeTrue()))
 	})
@@ -158,7 +157,6 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		Eventually(condition(f.awake, pool.ReplicasScheduledCondition)).Should(Equal("True/InWindow"))
 		Eventually(condition(f.hibernated, pool.ReplicasScheduledCondition)).Should(Equal("True/OutOfWindow"))
 		Expect([]int64{f.awake.Generation, f.hibernated.Generation}).To(HaveEach(BeEquivalentTo(1)), "the move scaled no pool")
-		charted.expectAsleep()
 	})
 
 	It("wakes the pool that hibernated during the move", func() {

@@ -76,6 +76,7 @@ var _ = It("A rollback to any release leaves no kind that its manager ignores", 
 		Expect(providerKinds(installedCRDs())).To(ConsistOf(providerKinds(known)), "the kinds after a rollback to %.8s", commit)
 	}
 	rollBackTo(released.Commit, 0)
+	rollBackTo(released.FifthCommit, 0)
 	rollBackTo(released.FourthCommit, 1)
 	Expect(developer.FailsToRun(book)).To(ContainSubstring("this cluster has no Booking CRD"))
 	rollBackTo(released.ThirdCommit, 1)
@@ -91,9 +92,7 @@ var _ = It("A restore brings back the fields that a rollback erased", expectatio
 	original := expectations.Create(ctx, env.Client, sm).DeepCopy().Spec
 	run(scripts("operations/backup.md", "Export manifests with kubectl")[0])
 
-	sources := filepath.Join(dir, "earlier")
-	Expect(released.Unpack(ctx, released.SecondCommit, sources)).To(Succeed())
-	Expect(crds.InstallFiles(ctx, env.Management.Config(), filepath.Join(sources, "config", "crd", "bases"))).To(Succeed())
+	installCRDs(released.SecondCommit)
 	read := expectations.Get(ctx, env.Client, sm)
 	Eventually(read).Should(HaveField("Spec.KillIfCommands", BeEmpty()))
 	run("kubectl label scheduledmachine workstation written=true") // Any write stores the pruned object.

@@ -34,53 +34,102 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/images/released"
 )
 
-var _ = It("The plugins and managers of this and the latest release work together", func() {
+// skew is a sleeping pool and ScheduledMachine, which a user reads with the plugins of this and the latest release.
+type skew struct {
+	md      *clusterv1.MachineDeployment
+	sp      *v1alpha1.ScheduledPool
+	sm      *v1alpha1.ScheduledMachine
+	user    terminal.User
+	plugins []string
+}
+
+func startSkew() *skew {
+	GinkgoHelper()
 	start(environment.Options{})
-	md := create(env.Client, environment.MachineDeployment(clusterName, "office", templates, 0))
 	asleep := func(sp *v1alpha1.ScheduledPool) { sp.Spec.Schedule = environment.NeverOpen() }
-	sp := create(env.Client, environment.ScheduledPool(clusterName, "office", asleep))
-	sm := create(env.Client, environment.ScheduledMachine(clusterName, "desk", func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() }))
-	anna := terminal.LogIn(ctx, env.Management, terminal.NewDirectory(ctx), "anna", "system:masters")
-	plugins := []string{"kubectl 5spot", must(released.Plugin(ctx, GinkgoWriter, released.Commit))}
-	expectRow := func(row, exitCode string) {
-		GinkgoHelper()
-		for _, plugin := range plugins {
-			Eventually(anna.Tries).WithArguments(plugin + " status --exit-code && echo exit 0 || echo exit $?").
-				Should(And(MatchRegexp(row), MatchRegexp(`sm/desk +OK`), ContainSubstring("exit "+exitCode)))
-		}
+	closed := func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() }
+	return &skew{
+		md:      create(env.Client, environment.MachineDeployment(clusterName, "office", templates, 0)),
+		sp:      create(env.Client, environment.ScheduledPool(clusterName, "office", asleep)),
+		sm:      create(env.Client, environment.ScheduledMachine(clusterName, "desk", closed)),
+		user:    terminal.LogIn(ctx, env.Management, terminal.NewDirectory(ctx), "anna", "system:masters"),
+		plugins: []string{"kubectl 5spot", must(released.Plugin(ctx, GinkgoWriter, released.Commit))},
 	}
-	scale := func(replicas int32) {
-		GinkgoHelper()
-		expectations.Edit(ctx, env.Client, md, func(md *clusterv1.MachineDeployment) { md.Spec.Replicas = &replicas })
-	}
+}
 
-	By("publishing a verdict that both plugins agree with")
+func (s *skew) expectRow(row, exitCode string) {
+	GinkgoHelper()
+	for _, plugin := range s.plugins {
+		Eventually(s.user.Tries).WithArguments(plugin + " status --exit-code && echo exit 0 || echo exit $?").
+			Should(And(MatchRegexp(row), MatchRegexp(`sm/desk +OK`), ContainSubstring("exit "+exitCode)))
+	}
+}
+
+func (s *skew) scale(replicas int32) {
+	GinkgoHelper()
+	expectations.Edit(ctx, env.Client, s.md, func(md *clusterv1.MachineDeployment) { md.Spec.Replicas = &replicas })
+}
+
+// publishProblem lets the manager of this tree publish a verdict that both plugins agree with.
+func (s *skew) publishProblem() {
+	GinkgoHelper()
 	runManager(later)
-	expectRow(`md/office +OK`, "0")
-	waitUntilSettled(md)
-	scale(1)
-	Eventually(anna.Tries).WithArguments("kubectl get sp,sm").Should(MatchRegexp(`(?s) Problem +AboveScheduledSize\n.* OK +OutOfWindow\n`))
-	expectRow(`md/office +Problem: AboveScheduledSize`, "2")
+	s.expectRow(`md/office +OK`, "0")
+	waitUntilSettled(s.md)
+	s.scale(1)
+	Eventually(s.user.Tries).WithArguments("kubectl get sp,sm").Should(MatchRegexp(`(?s) Problem +AboveScheduledSize\n.* OK +OutOfWindow\n`))
+	s.expectRow(`md/office +Problem: AboveScheduledSize`, "2")
+}
 
-	By("ignoring the verdict that a rollback leaves behind")
-	runManager(earlier)
-	scale(0)
-	expectRow(`md/office +OK`, "0")
-	Expect(expectations.Get(ctx, env.Client, sp)(Default).Status.Verdict.Severity).To(Equal(v1alpha1.SeverityProblem))
-
-	By("not repeating the verdict to the CRDs of that release")
+// installCRDs stops the manager, and installs the CRDs of a release.
+func installCRDs(commit string) {
+	GinkgoHelper()
 	stopManager()
 	sources := filepath.Join(dir, "earlier")
-	Expect(released.Unpack(ctx, released.Commit, sources)).To(Succeed())
+	Expect(released.Unpack(ctx, commit, sources)).To(Succeed())
 	Expect(crds.InstallFiles(ctx, env.Management.Config(), filepath.Join(sources, "config", "crd", "bases"))).To(Succeed())
-	Eventually(expectations.Get(ctx, env.Client, sp)).Should(HaveField("Status.Verdict", BeZero()))
-	clearConditions(sp, sm)
+}
+
+// expectOneStatus starts the manager of this tree, and expects it not to repeat a status that the CRDs prune.
+func (s *skew) expectOneStatus() {
+	GinkgoHelper()
+	clearConditions(s.sp, s.sm)
 	runManager(later)
-	expectRow(`md/office +OK`, "0")
-	for resource, o := range map[string]client.Object{"scheduledpools": sp, "scheduledmachines": sm} {
+	s.expectRow(`md/office +OK`, "0")
+	for resource, o := range map[string]client.Object{"scheduledpools": s.sp, "scheduledmachines": s.sm} {
 		expectations.ExpectNoWrites(2*time.Second, func() []controlplane.AuditEvent {
-			anna.Runs("kubectl annotate --overwrite " + resource + " " + o.GetName() + " touched=$RANDOM")
+			s.user.Runs("kubectl annotate --overwrite " + resource + " " + o.GetName() + " touched=$RANDOM")
 			return expectations.Writes(env.Management, expectations.ByManager, resource, client.ObjectKeyFromObject(o))
 		})
 	}
+}
+
+var _ = It("The plugins and managers of this and the latest release work together", func() {
+	s := startSkew()
+	s.publishProblem()
+
+	By("replacing the verdict after a rollback")
+	runManager(earlier)
+	s.scale(0)
+	s.expectRow(`md/office +OK`, "0")
+	Eventually(expectations.Get(ctx, env.Client, s.sp)).Should(HaveField("Status.Verdict.Severity", v1alpha1.SeverityOK))
+
+	installCRDs(released.Commit)
+	s.expectOneStatus()
+})
+
+var _ = It("The plugins ignore the verdict that a rollback to a release without verdicts leaves behind", expectations.Periodic, func() {
+	const withoutVerdicts = "v0.1.4"
+	s := startSkew()
+	managerBinaries[withoutVerdicts] = must(released.Manager(ctx, GinkgoWriter, released.FifthCommit))
+	s.publishProblem()
+
+	runManager(withoutVerdicts)
+	s.scale(0)
+	s.expectRow(`md/office +OK`, "0")
+	Expect(expectations.Get(ctx, env.Client, s.sp)(Default).Status.Verdict.Severity).To(Equal(v1alpha1.SeverityProblem))
+
+	installCRDs(released.FifthCommit)
+	Eventually(expectations.Get(ctx, env.Client, s.sp)).Should(HaveField("Status.Verdict", BeZero()))
+	s.expectOneStatus()
 })

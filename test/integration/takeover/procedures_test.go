@@ -29,10 +29,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/images/released"
 )
 
-var _ = It("The steps before a rollback or an uninstall leave sleeping pools at their own size", func() {
-	earlier, err := released.Manager(ctx, GinkgoWriter, released.Commit)
+var _ = DescribeTable("The steps before a rollback or an uninstall leave sleeping pools at their own size", func(name, commit string) {
+	earlier, err := released.Manager(ctx, GinkgoWriter, commit)
 	Expect(err).NotTo(HaveOccurred())
-	f := startFleet("rollback",
+	f := startFleet(name,
 		&source{name: "topology", apply: inTopology},
 		&source{name: "flux", apply: withFlux, bounds: true},
 		&source{name: "kubectl", apply: onClientSide},
@@ -51,7 +51,7 @@ var _ = It("The steps before a rollback or an uninstall leave sleeping pools at 
 	}
 
 	restartManager(func() {
-		By("running the last release, which finds the tools as the owners")
+		By("running the earlier release, which finds the tools as the owners")
 		process, err := env.StartManagerBinary(ctx, earlier, nil, environment.ShortSettlingFlag())
 		Expect(err).NotTo(HaveOccurred())
 		defer func() { Expect(process.Stop()).To(Succeed()) }()
@@ -66,4 +66,7 @@ var _ = It("The steps before a rollback or an uninstall leave sleeping pools at 
 		f.apply(3)
 		Eventually(f.haveOwnSize).Should(Succeed())
 	})
-})
+},
+	Entry("for the latest release", "rollback", released.Commit),
+	Entry("for the last release without takeOver", expectations.Periodic, "far-rollback", released.FifthCommit),
+)

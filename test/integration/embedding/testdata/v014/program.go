@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package v014 embeds the controllers with the API of v0.1.4. Only change it for an intended breaking change.
+// Package v014 embeds the controllers with the API of v0.1.4 and v0.1.5. Only change it for an intended breaking change.
 package v014
 
 import (
