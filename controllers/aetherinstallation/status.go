@@ -31,6 +31,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
@@ -134,11 +135,20 @@ func (s *scope) summarizeStatus() {
 			s.setCondition(v1alpha1.ReadyCondition, metav1.ConditionUnknown, v1alpha1.StartingReason, "Waiting for the "+t+" condition to be reported")
 			return
 		case c.Status != metav1.ConditionTrue:
-			s.setCondition(v1alpha1.ReadyCondition, c.Status, c.Reason, c.Message)
+			s.setCondition(v1alpha1.ReadyCondition, readyStatus(i, c), c.Reason, c.Message)
 			return
 		}
 	}
 	s.setCondition(v1alpha1.ReadyCondition, metav1.ConditionTrue, v1alpha1.RunningReason, "")
+}
+
+// readyStatus returns the status that Ready takes from a condition that is not True. It is Unknown while Aether cannot
+// begin to start. The start then changes lastTransitionTime, so that the wait does not count toward its time limit.
+func readyStatus(i *v1alpha1.AetherInstallation, cause *metav1.Condition) metav1.ConditionStatus {
+	if health.WaitsToStart(i, cause.Reason) {
+		return metav1.ConditionUnknown
+	}
+	return cause.Status
 }
 
 // ownedStatus declares that this controller owns the whole status. It emits an Event when a new spec

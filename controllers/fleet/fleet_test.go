@@ -95,14 +95,17 @@ func TestInstallationMetrics(t *testing.T) {
 		}}
 	}
 	made := v1alpha1.AetherInstallation{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: *in(-time.Second)}}
+	asleep := installation(metav1.ConditionUnknown, v1alpha1.StartingReason, 10*time.Hour)
+	asleep.Status.Agents.Desired = new(int32(0))
 	NewWithT(t).Expect(read(t, installationMetrics([]v1alpha1.AetherInstallation{
 		made,
+		asleep,
 		installation(metav1.ConditionTrue, v1alpha1.RunningReason, 24*time.Hour),
 		installation(metav1.ConditionFalse, v1alpha1.StartingReason, time.Minute),
 		installation(metav1.ConditionFalse, v1alpha1.ApplyFailedReason, time.Hour, condition(v1alpha1.PausedCondition, metav1.ConditionTrue, "", 0)),
 		installation(metav1.ConditionUnknown, v1alpha1.ClusterUnreachableReason, 2*time.Hour),
 	}, now))).To(Equal(map[string]float64{
-		"aether_installations state=Running": 1, "aether_installations state=Starting": 2, "aether_installations state=ApplyFailed": 1,
+		"aether_installations state=Running": 1, "aether_installations state=Starting": 3, "aether_installations state=ApplyFailed": 1,
 		"aether_installations state=ClusterUnreachable": 1, "aether_longest_unready_seconds": 60,
 	}))
 }

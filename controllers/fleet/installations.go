@@ -31,7 +31,7 @@ var (
 	installations = prometheus.NewDesc("caap5spot_aether_installations",
 		"Number of AetherInstallations by state, which is the reason of their Ready condition.", []string{"state"}, nil)
 	longestUnready = prometheus.NewDesc("caap5spot_aether_longest_unready_seconds",
-		"Longest time that any AetherInstallation has not been Ready, or 0 if all are Ready. Excludes installations that are paused, are waiting for their turn in a rollout, or whose Cluster is unreachable.", nil, nil)
+		"Longest time that any AetherInstallation has not been Ready, or 0 if all are Ready. Excludes installations that are paused, are waiting for their turn in a rollout, or whose Cluster is unreachable or has no Node.", nil, nil)
 )
 
 var installationStates = []string{
@@ -53,7 +53,8 @@ func installationMetrics(all []v1alpha1.AetherInstallation, now time.Time) []pro
 			}
 		}
 		counts[state]++
-		if !health.RuleOf(state).Elsewhere && !conditions.IsTrue(installation, v1alpha1.PausedCondition) {
+		onlyWaits := health.RuleOf(state).Elsewhere || health.WaitsToStart(installation, state)
+		if !onlyWaits && !conditions.IsTrue(installation, v1alpha1.PausedCondition) {
 			longest = max(longest, now.Sub(since))
 		}
 	}

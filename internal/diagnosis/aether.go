@@ -35,7 +35,7 @@ func (e *examiner) checkInstallation(i *v1alpha1.AetherInstallation) {
 	e.judge(who, i, i.Status.ObservedGeneration, time.Time{}, nil)
 	reason := conditions.GetReason(i, v1alpha1.ReadyCondition)
 	var found []Problem
-	if !health.WaitsForNodes(i) && !conditions.IsTrue(i, v1alpha1.ReadyCondition) && !health.RuleOf(reason).Elsewhere {
+	if !health.WaitsToStart(i, reason) && !conditions.IsTrue(i, v1alpha1.ReadyCondition) && !health.RuleOf(reason).Elsewhere {
 		found = []Problem{{who, installationStuck, reason}}
 	}
 	e.report(who, i, i.Status.ObservedGeneration, found)

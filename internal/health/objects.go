@@ -130,13 +130,16 @@ func judgeBooking(b *v1alpha1.Booking, now time.Time) Finding {
 }
 
 func judgeInstallation(i *v1alpha1.AetherInstallation, now time.Time) Finding {
-	if !WaitsForNodes(i) {
-		return Judge(i.Status.Conditions, nil, now)
+	ready := readyOf(i)
+	if WaitsToStart(i, ready.Reason) {
+		now = ready.LastTransitionTime.Time // The wait has no limit.
 	}
-	return Judge(i.Status.Conditions, nil, readyOf(i).LastTransitionTime.Time)
+	return Judge(i.Status.Conditions, nil, now)
 }
 
-// WaitsForNodes reports whether Aether cannot finish starting because its Cluster is asleep.
-func WaitsForNodes(i *v1alpha1.AetherInstallation) bool {
-	return conditions.GetReason(i, v1alpha1.ReadyCondition) == v1alpha1.StartingReason && ptr.Deref(i.Status.Agents.Desired, 1) == 0
+// WaitsToStart reports whether an installation that is not Ready for this reason only waits for its turn in a rollout,
+// or for the first Node of a Cluster that is asleep.
+func WaitsToStart(i *v1alpha1.AetherInstallation, reason string) bool {
+	hasNoNode := ptr.Deref(i.Status.Agents.Desired, 1) == 0
+	return reason == v1alpha1.WaitingForRolloutReason || reason == v1alpha1.StartingReason && hasNoNode
 }
