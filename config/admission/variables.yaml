@@ -60,6 +60,13 @@ spec:
       variables.taints.all(l, l.all(v, v.value.all(t, v.value.exists_one(o, o.key == t.key && o.effect == t.effect))))
     message: "variable nodeTaints: a Node has at most one taint for each key and effect: remove the duplicate"
     reason: Forbidden
+  # The first list of "others" has the overrides of the control plane. A taint that is already stored there can stay.
+  - expression: >-
+      variables.others[0][0].all(v, v.name != 'nodeTaints' || type(v.value) != list ||
+        v.value.all(t, type(t) != map || !has(t.key) || !has(t.effect) || t.effect != 'NoExecute' ||
+          variables.others[1][0].exists(o, o.name == 'nodeTaints' && type(o.value) == list && t in o.value)))
+    message: "variable nodeTaints: a NoExecute taint would evict the Pods of the control plane: use NoSchedule in spec.topology.controlPlane.variables.overrides"
+    reason: Forbidden
   - expression: variables.misplacedSchedules.all(l, l.size() == 0)
     message: "variable schedule: a schedule scales MachineDeployments only: remove the override of the control plane or MachinePool"
     reason: Forbidden

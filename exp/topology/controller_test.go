@@ -217,3 +217,28 @@ func TestReconcileKeepsDeclaredTaintsThatThePoolHasLost(t *testing.T) {
 	g.Expect(m.Client.Delete(t.Context(), sp)).To(Succeed())
 	g.Expect(m.reconcileTaints()).To(ConsistOf("admin:NoSchedule"))
 }
+
+func TestReconcileKeepsNoExecuteTaintsOffAControlPlaneNode(t *testing.T) {
+	const declared = `[{"key":"team","value":"ml","effect":"NoSchedule"},{"key":"tier","effect":"NoExecute"}]`
+	variable := clusterv1.ClusterVariable{Name: "nodeTaints", Value: apiextensionsv1.JSON{Raw: []byte(declared)}}
+	for name, labels := range map[string]map[string]string{
+		"of Cluster API": {clusterv1.MachineControlPlaneLabel: ""},
+		"of Rancher": {
+			"rke.cattle.io/etcd-role": "true", clusterv1.ClusterTopologyMachineDeploymentNameLabel: "workers", clusterv1.MachineDeploymentNameLabel: "workers",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			m := newMember(t, metav1.Condition{Status: metav1.ConditionTrue, Reason: v1alpha1.TaintsAppliedReason}, variable)
+			m.createPool()
+			g.Expect(m.reconcileTaints()).To(ConsistOf("team=ml:NoSchedule", "tier:NoExecute"), "a worker gets both taints")
+
+			m.machine.Labels = labels
+			m.machine.Labels[clusterv1.ClusterTopologyOwnedLabel] = ""
+			g.Expect(m.Client.Update(t.Context(), m.machine)).To(Succeed())
+			g.Expect(m.reconcileTaints()).To(ConsistOf("team=ml:NoSchedule"))
+			g.Expect(conditions.IsTrue(m.machine, v1alpha1.NodeTaintedCondition)).To(BeTrue(), "a readiness gate must not block the control plane")
+			g.Expect(conditions.GetMessage(m.machine, v1alpha1.NodeTaintedCondition)).To(HaveSuffix("Skipped: tier:NoExecute"))
+		})
+	}
+}

@@ -19,8 +19,10 @@ package pool
 import (
 	"fmt"
 
+	corev1 "k8s.io/api/core/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -34,8 +36,10 @@ var rancherRoleLabels = []string{"rke.cattle.io/control-plane-role", "rke.cattle
 func (p Pool) IsControlPlane() bool { return p.controlPlaneLabel() != "" }
 
 // controlPlaneLabel returns the label of the Machine template that marks a control plane, or "".
-func (p Pool) controlPlaneLabel() string {
-	labels := p.machineTemplate().Labels
+func (p Pool) controlPlaneLabel() string { return controlPlaneLabel(p.machineTemplate().Labels) }
+
+// controlPlaneLabel returns the key among the labels of a Machine that marks a control plane, or "".
+func controlPlaneLabel(labels map[string]string) string {
 	_, found := labels[clusterv1.MachineControlPlaneLabel]
 	if found { // Cluster API ignores the value, which is usually empty.
 		return clusterv1.MachineControlPlaneLabel
@@ -47,6 +51,22 @@ func (p Pool) controlPlaneLabel() string {
 		}
 	}
 	return ""
+}
+
+// TaintsAllowedOn splits declared taints into those that the Node of a Machine gets, and those that it must not get.
+// A NoExecute taint would evict the Pods that the cluster depends on from a control plane Node.
+func TaintsAllowedOn(machine *clusterv1.Machine, declared []v1alpha1.NodeTaint) (allowed, skipped []v1alpha1.NodeTaint) {
+	if controlPlaneLabel(machine.Labels) == "" {
+		return declared, nil
+	}
+	for _, taint := range declared {
+		if corev1.TaintEffect(taint.Effect) == corev1.TaintEffectNoExecute {
+			skipped = append(skipped, taint)
+		} else {
+			allowed = append(allowed, taint)
+		}
+	}
+	return allowed, skipped
 }
 
 // DescribeControlPlanes explains why pools of control planes are not scheduled. It returns "" if there are none.

@@ -28,6 +28,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/feature"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
@@ -65,11 +66,12 @@ func PoolOf(cluster *clusterv1.Cluster, machine *clusterv1.Machine) *Pool {
 	if !hasTaints && !scheduled {
 		return nil
 	}
-	pool := &Pool{Pool: topologyPool, Taints: declared, Scheduled: scheduled}
+	allowed, _ := pool.TaintsAllowedOn(machine, declared) // The Machine's NodeTainted condition names the others.
+	p := &Pool{Pool: topologyPool, Taints: allowed, Scheduled: scheduled}
 	if schedule != nil {
-		pool.Timezone = schedule.Timezone
+		p.Timezone = schedule.Timezone
 	}
-	return pool
+	return p
 }
 
 // declaration merges the taints of the ScheduledPools and the variable, as the manager does.

@@ -125,6 +125,8 @@ func rulesOf(at string, schema clusterv1.JSONSchemaProps) map[string][]string {
 	return rules
 }
 
+const evicting = `[{key: tier, effect: NoExecute}]`
+
 var index = regexp.MustCompile(`\[\d+\]`)
 
 var _ = Describe("A Cluster that is applied", func() {
@@ -149,6 +151,8 @@ var _ = Describe("A Cluster that is applied", func() {
 			environment.Workers("cpu", 1), environment.Workers("gpu", 1, expectations.WithoutReplicas, expectations.Override("schedule", atlantis))),
 		Entry("a duplicate taint", "variable nodeTaints: a Node has at most one taint for each key and effect",
 			expectations.OverrideControlPlane("nodeTaints", `[{key: a, value: x, effect: NoSchedule}, {key: a, value: z, effect: NoSchedule}]`)),
+		Entry("a NoExecute taint for a control plane", "a NoExecute taint would evict the Pods of the control plane",
+			expectations.OverrideControlPlane("nodeTaints", evicting)),
 		Entry("a schedule for a control plane", "a schedule scales MachineDeployments only", expectations.OverrideControlPlane("schedule", weekdays)),
 	)
 
@@ -159,14 +163,16 @@ var _ = Describe("A Cluster that is applied", func() {
 		}
 	})
 
-	It("can be edited if it was stored with an unknown time zone", func() {
+	It("can be edited if it was stored with values that are now rejected", func() {
 		var binding client.Object
 		for _, o := range config.AdmissionPolicy() {
 			if b, is := o.(*admissionregistrationv1.ValidatingAdmissionPolicyBinding); is && strings.HasSuffix(b.Name, "cluster-variables") {
 				binding = b
 			}
 		}
-		wrong := []func(*clusterv1.Topology){environment.Workers("gpu", 1), expectations.Variable("schedule", atlantis)}
+		wrong := []func(*clusterv1.Topology){
+			environment.Workers("gpu", 1), expectations.Variable("schedule", atlantis), expectations.OverrideControlPlane("nodeTaints", evicting),
+		}
 		Expect(env.Client.Delete(ctx, binding)).To(Succeed())
 		stored := cluster("stored", class, wrong...)
 		Eventually(func() error { return env.Client.Create(ctx, stored) }).Should(Succeed())
@@ -175,6 +181,8 @@ var _ = Describe("A Cluster that is applied", func() {
 		Eventually(func() error { _, err := dryRunCluster(wrong...); return err }).Should(HaveOccurred())
 
 		expectations.EditTopology(ctx, env.Client, stored, expectations.Pool("gpu", func(pool *clusterv1.MachineDeploymentTopology) { pool.Replicas = ptr.To[int32](2) }))
+		expectations.EditTopology(ctx, env.Client, stored,
+			expectations.OverrideControlPlane("nodeTaints", `[{key: tier, effect: NoExecute}, {key: added, effect: NoSchedule}]`))
 	})
 
 	It("is rejected with a remedy for every validation rule", func() {
