@@ -46,8 +46,8 @@ const (
 	// PoolScalingBlockedReason: Cluster API cannot create the missing Machines, for example because a preflight
 	// check fails or a terminating Machine still counts as a replica. The message gives the cause.
 	PoolScalingBlockedReason = "ScalingBlocked"
-	// PoolReplicasPinnedReason: the Cluster's topology or another tool owns the size of a pool, or takeOver lacks its
-	// admission policy. The message names the remedies.
+	// PoolReplicasPinnedReason: the Cluster's topology or another tool owns the size of a pool, and takeOver or its
+	// admission policy is missing. The message names the remedies.
 	PoolReplicasPinnedReason = "ReplicasPinned"
 	// PoolScaleFailedReason: the request to scale a pool, or to mark its surplus Machines, failed. The message contains the error.
 	PoolScaleFailedReason = "ScaleFailed"

@@ -44,7 +44,7 @@ const (
 	// expired yet.
 	GracePeriodReason = "GracePeriod"
 	// ReplicasPinnedReason: the Cluster's topology, a GitOps tool or an external autoscaler sets the size of
-	// the pool, or takeOver lacks its admission policy, so the schedule is not applied. The message names the remedies.
+	// the pool, so the schedule is not applied. The message names the remedies, such as the admission policy for takeOver.
 	ReplicasPinnedReason = "ReplicasPinned"
 	// InvalidScheduleReason: a schedule of the pool is invalid or refers to a missing SharedSchedule, so the
 	// pool does not shrink. It still grows for its other schedules.

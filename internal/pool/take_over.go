@@ -57,13 +57,9 @@ func (s State) wasResizedBelowHeldSize() bool {
 // HasScheduledSize reports whether a schedule has replaced the pool's own replicas or bounds.
 func (s State) HasScheduledSize() bool { return s.Applied.Mode != Pinned && s.held() != HoldsNothing }
 
-// TakesOver returns an enabled schedule of the pool that sets takeOver. It returns false if there is none.
-func (d Decision) TakesOver() (Source, bool) {
-	i := slices.IndexFunc(d.in.Sources, func(s Source) bool { return s.TakeOver && !s.IsDisabled() })
-	if i < 0 {
-		return Source{}, false
-	}
-	return d.in.Sources[i], true
+// TakesOver reports whether an enabled schedule of the pool sets takeOver.
+func (d Decision) TakesOver() bool {
+	return slices.ContainsFunc(d.in.Sources, func(s Source) bool { return s.TakeOver && !s.IsDisabled() })
 }
 
 // needsSavedSize reports whether the pool may return to its own size while it has this schedule.

@@ -44,7 +44,8 @@ type Pending struct {
 // PoolChanges returns the current and the resulting size of each pool that a ScheduledPool matches, under all the
 // schedules of that pool. It warns about selected control planes, which are not scheduled.
 func (r Reader) PoolChanges(ctx context.Context, sp *v1alpha1.ScheduledPool, pending Pending, now time.Time) ([]preview.PoolChange, error) {
-	c := pool.Indexed(afterApply{r.Snapshot(false).management, pending})
+	stored := r.Snapshot(false).management
+	c := pool.Indexed(afterApply{stored, pending})
 	matching, controlPlanes, err := pool.Selected(ctx, c, sp)
 	if err != nil {
 		return nil, wrapReadError("the pools of ScheduledPool "+sp.Name, err)
@@ -53,7 +54,7 @@ func (r Reader) PoolChanges(ctx context.Context, sp *v1alpha1.ScheduledPool, pen
 		r.warn(pool.DescribeControlPlanes(controlPlanes...))
 	}
 	evaluator := pool.Evaluator{Reader: c, Now: now}
-	policy := policyCheck{reader: r}
+	policy := policyCheck{reader: r, stored: &pool.Evaluator{Reader: pool.Indexed(stored), Now: now}}
 	changes := make([]preview.PoolChange, len(matching))
 	for i, p := range matching {
 		d, err := evaluator.Decide(ctx, p)
@@ -62,7 +63,7 @@ func (r Reader) PoolChanges(ctx context.Context, sp *v1alpha1.ScheduledPool, pen
 			return nil, wrapReadError("the schedules of "+p.String(), err)
 		}
 		if d.Obstacle == nil {
-			d.Obstacle = policy.obstacle(ctx, p, d)
+			d.Obstacle = policy.obstacle(ctx, p, cluster, d)
 		}
 		changes[i] = preview.NewPoolChange(p, cluster, d)
 	}

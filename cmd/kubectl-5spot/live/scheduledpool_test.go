@@ -17,6 +17,7 @@ limitations under the License.
 package live
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,6 +26,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -113,25 +115,42 @@ func TestListScheduledPoolMachinesListsEachKindOnce(t *testing.T) {
 }
 
 func TestPoolChangesChecksThePolicyForTakeOver(t *testing.T) {
+	const sleeps, pinned = "changes from 5 to 1", "stays at 5: .*helm applies.*takeOver needs the admission policy"
+	forbidden := errors.New("forbidden")
+	byHelm := metav1.ObjectMeta{ManagedFields: []metav1.ManagedFieldsEntry{{
+		Manager: "helm", Operation: metav1.ManagedFieldsOperationApply, APIVersion: clusterv1.GroupVersion.String(),
+		FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`),
+	}}}
+	onClientSide := metav1.ObjectMeta{Annotations: map[string]string{corev1.LastAppliedConfigAnnotation: `{"spec":{"replicas":5}}`}}
 	for name, row := range map[string]struct {
+		pool             metav1.ObjectMeta
 		answer           string
 		err              error
+		storedTakeOver   bool
 		message, warning string
 	}{
-		"in effect":     {answer: ownership.PolicyAnswer, message: "changes from 5 to 1"},
-		"missing":       {answer: ownership.PolicyProbe, message: "stays at 5: .*takeOver needs the admission policy"},
-		"no permission": {err: errors.New("forbidden"), message: "changes from 5 to 1", warning: "assumes that the admission policy"},
+		"in effect":                        {pool: byHelm, answer: ownership.PolicyAnswer, message: sleeps},
+		"missing":                          {pool: byHelm, message: pinned},
+		"missing, and no tool":             {message: sleeps},
+		"missing, and a client-side apply": {pool: onClientSide, message: sleeps, warning: "will reset the size.*takeOver needs the admission policy"},
+		"no permission":                    {pool: byHelm, err: forbidden, message: sleeps, warning: "assumes that the admission policy"},
+		"no permission, and no tool":       {err: forbidden, message: sleeps},
+		"only the manager could check it":  {pool: byHelm, err: forbidden, storedTakeOver: true, message: pinned},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, scheme, warnings := NewWithT(t), runtime.NewScheme(), &strings.Builder{}
 			g.Expect(errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme))).To(Succeed())
-			meta := metav1.ObjectMeta{Namespace: "team", Name: "workers"}
-			sp := &v1alpha1.ScheduledPool{ObjectMeta: meta, Spec: v1alpha1.ScheduledPoolSpec{
+			sp := &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "workers"}, Spec: v1alpha1.ScheduledPoolSpec{
 				ClusterName: "dev", MachineDeployment: "workers", TakeOver: true,
 				Schedule: v1alpha1.Schedule{OnDemand: true}, Outside: v1alpha1.PoolSize{Replicas: new(int32(1))},
 			}}
-			md := &clusterv1.MachineDeployment{ObjectMeta: meta, Spec: clusterv1.MachineDeploymentSpec{ClusterName: "dev", Replicas: new(int32(5))}}
-			c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(md).WithInterceptorFuncs(interceptor.Funcs{
+			stored := sp.DeepCopy()
+			stored.Spec.TakeOver = row.storedTakeOver
+			md := &clusterv1.MachineDeployment{ObjectMeta: row.pool, Spec: clusterv1.MachineDeploymentSpec{ClusterName: "dev", Replicas: new(int32(5))}}
+			md.Namespace = "team"
+			md.Name = "workers"
+			md.Status.Conditions = []metav1.Condition{{Type: pool.ReplicasScheduledCondition}}
+			c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(md, stored).WithReturnManagedFields().WithInterceptorFuncs(interceptor.Funcs{
 				Patch: func(_ context.Context, _ client.WithWatch, o client.Object, _ client.Patch, options ...client.PatchOption) error {
 					g.Expect(options).To(ContainElement(client.DryRunAll))
 					o.SetAnnotations(map[string]string{pool.TakeOverAnnotation: row.answer})
@@ -143,8 +162,8 @@ func TestPoolChangesChecksThePolicyForTakeOver(t *testing.T) {
 			changes, err := r.PoolChanges(t.Context(), sp, Pending{ScheduledPools: []*v1alpha1.ScheduledPool{sp}}, time.Now())
 
 			g.Expect(changes, err).To(ConsistOf(HaveField("Message", MatchRegexp(row.message))))
-			g.Expect(warnings.String()).To(ContainSubstring(row.warning))
-			g.Expect(warnings.Len() > 0).To(Equal(row.err != nil))
+			g.Expect(warnings.String()).To(MatchRegexp(cmp.Or(row.warning, "^$")))
+			g.Expect(changes[0].Message + warnings.String()).NotTo(ContainSubstring("set takeOver"))
 		})
 	}
 }

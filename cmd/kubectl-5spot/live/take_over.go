@@ -18,8 +18,8 @@ package live
 
 import (
 	"context"
-	"strings"
 
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -27,21 +27,31 @@ import (
 )
 
 // policyCheck finds out whether the admission policy for takeOver is in effect in one namespace. It sends at most one
-// request, which is a dry run.
+// dry run.
 type policyCheck struct {
-	reader  Reader
+	reader Reader
+	// stored evaluates the schedules in the cluster, without the pending ones.
+	stored  *pool.Evaluator
 	done    bool
 	applies bool
 	err     error
 }
 
-// obstacle returns nil unless a pool lacks the policy that its schedules need.
-func (c *policyCheck) obstacle(ctx context.Context, p pool.Pool, d pool.Decision) *pool.Obstacle {
-	schedule, takesOver := d.TakesOver()
-	if !takesOver || ownership.HasExternalAutoscaler(p) || !c.isMissing(ctx, p) {
+// obstacle returns nil unless a tool pins a pool because takeOver lacks its policy. It warns if a tool will reset
+// the size for that reason. cluster may be nil.
+func (c *policyCheck) obstacle(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) *pool.Obstacle {
+	if !d.TakesOver() || ownership.HasExternalAutoscaler(p) {
 		return nil
 	}
-	return &pool.Obstacle{Reason: pool.ReplicasPinnedReason, Message: ownership.DescribeMissingPolicy(schedule, nil)}
+	conflict := ownership.PredictConflictWithoutPolicy(p, cluster, d)
+	needsPolicy := conflict != ownership.Conflict{}
+	if !needsPolicy || !c.isMissing(ctx, p) {
+		return nil
+	}
+	if conflict.Warning != "" {
+		c.reader.warn(conflict.Warning)
+	}
+	return conflict.Obstacle
 }
 
 // isMissing relies on the manager's own check if it has made one, because most users may not patch pools.
@@ -56,9 +66,15 @@ func (c *policyCheck) isMissing(ctx context.Context, p pool.Pool) bool {
 	switch {
 	case c.err == nil:
 		return !c.applies
-	case strings.Contains(conditions.GetMessage(p, pool.ReplicasScheduledCondition), ownership.PolicyName):
+	case c.managerHasChecked(ctx, p):
 		return true
 	}
 	c.reader.warn("the result assumes that the admission policy for takeOver is in effect, because of an error while " + c.err.Error())
 	return false
+}
+
+// managerHasChecked reports whether the manager has reconciled a pool whose stored schedules set takeOver.
+func (c *policyCheck) managerHasChecked(ctx context.Context, p pool.Pool) bool {
+	d, err := c.stored.Decide(ctx, p)
+	return err == nil && d.TakesOver() && conditions.Has(p, pool.ReplicasScheduledCondition)
 }

@@ -85,8 +85,7 @@ func NewPoolChange(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) Poo
 // lastingObstacle is like [pool.Decision.ObstacleOf], but ignores a reported pin that takeOver will end.
 func lastingObstacle(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) *pool.Obstacle {
 	obstacle := d.ObstacleOf(p, cluster)
-	_, takesOver := d.TakesOver()
-	if takesOver && obstacle != nil && obstacle.Reason == pool.ReplicasPinnedReason {
+	if d.TakesOver() && obstacle != nil && obstacle.Reason == pool.ReplicasPinnedReason {
 		return d.Obstacle
 	}
 	return obstacle
@@ -94,9 +93,12 @@ func lastingObstacle(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) *
 
 // isHandedBack reports whether a pool will leave its scheduled size, because takeOver ends or lacks its policy.
 func isHandedBack(current pool.State, d pool.Decision) bool {
-	_, takesOver := d.TakesOver()
-	isPinned := d.Obstacle != nil && d.Obstacle.Reason == pool.ReplicasPinnedReason
-	return isPinned && current.HasScheduledSize() && (current.TakenOver || takesOver)
+	return isPinned(d) && current.TakenOver && current.HasScheduledSize()
+}
+
+// isPinned reports whether the manager would leave the size of a pool to another tool.
+func isPinned(d pool.Decision) bool {
+	return d.Obstacle != nil && d.Obstacle.Reason == pool.ReplicasPinnedReason
 }
 
 // MissingNodes returns the number of wanted Nodes that Cluster API does not report as Ready.

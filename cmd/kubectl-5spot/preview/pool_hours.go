@@ -71,7 +71,7 @@ func (p *Preview) hoursOf(c PoolChange) Hours {
 
 // keptSize returns the size of a pool that does not follow its schedules.
 func (c PoolChange) keptSize() v1alpha1.PoolSize {
-	if c.decision.Obstacle.Reason == pool.ReplicasPinnedReason {
+	if isPinned(c.decision) {
 		return c.Resulting
 	}
 	return c.Current
@@ -192,26 +192,29 @@ func Total(previews []*Preview) string {
 	if priced >= 0 && len(previews) > 1 { // A single preview already ends with the money of all its pools.
 		text += "\n" + total.at(previews[priced].Money.Price).String()
 	}
-	pinned := countPinned(previews)
-	if pinned > 0 {
-		text += fmt.Sprintf("\nPools that save nothing, because another tool sets their size: %d. "+
-			"If that tool is Helm, a GitOps tool or a ClusterClass, set takeOver: true in the ScheduledPool.", pinned)
-	}
-	return text
+	return text + describePinned(previews)
 }
 
-// countPinned returns the number of pools whose size the manager would leave to another tool.
-func countPinned(previews []*Preview) int {
+// describePinned returns a line that counts the pools whose size the manager would leave to another tool, or "".
+func describePinned(previews []*Preview) string {
 	pinned := sets.New[[3]string]()
+	lacksTakeOver := false
 	for _, p := range previews {
 		for _, c := range p.Pools {
-			obstacle := c.decision.Obstacle
-			if obstacle != nil && obstacle.Reason == pool.ReplicasPinnedReason {
+			if isPinned(c.decision) {
 				pinned.Insert([3]string{p.Namespace, c.Kind, c.Name})
+				lacksTakeOver = lacksTakeOver || !c.decision.TakesOver()
 			}
 		}
 	}
-	return pinned.Len()
+	if pinned.Len() == 0 {
+		return ""
+	}
+	remedy := "The line of each pool has the remedy."
+	if lacksTakeOver {
+		remedy = "If that tool is Helm, a GitOps tool or a ClusterClass, set takeOver: true in the ScheduledPool."
+	}
+	return fmt.Sprintf("\nPools that save nothing, because another tool sets their size: %d. %s", pinned.Len(), remedy)
 }
 
 // distinctHours returns the hours of each ScheduledMachine and each pool. results counts a pool once for each preview.

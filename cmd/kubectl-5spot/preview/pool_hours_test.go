@@ -131,4 +131,10 @@ func TestTotalCountsThePoolsThatAnotherToolKeepsRunning(t *testing.T) {
 
 	g.Expect(p.Pool.Lines()).To(ContainElement("Machine-hours saved (average of 2 pools): 59"))
 	g.Expect(Total([]*Preview{p})).To(MatchRegexp(`^Total .* Saved: 118\nPools that save nothing, because another tool sets their size: 1\. .*takeOver: true.*$`))
+
+	sources[0].TakeOver = true
+	withoutPolicy := pool.Decide(pool.Input{Sources: sources, Now: monday})
+	withoutPolicy.Obstacle = &pool.Obstacle{Reason: pool.ReplicasPinnedReason}
+	p.SeePools([]PoolChange{changeOf("by-hand"), NewPoolChange(pool.Of(&clusterv1.MachineDeployment{}), nil, withoutPolicy)}, nil, nil)
+	g.Expect(Total([]*Preview{p})).To(And(ContainSubstring("another tool sets their size: 1."), Not(ContainSubstring("set takeOver"))))
 }

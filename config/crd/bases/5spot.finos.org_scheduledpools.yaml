@@ -1157,7 +1157,7 @@ spec:
                   takeOver lets the schedule scale pools whose replicas or autoscaler bounds are set by a chart, a GitOps tool or the
                   Cluster's topology. While the schedule holds a pool at another size, such a tool changes only the size to which
                   the pool returns. It requires the admission policy in the release file take-over-policy.yaml. Without that policy,
-                  the pools keep their own size. Defaults to false.
+                  the pools are scheduled as if takeOver were not set. Defaults to false.
                 type: boolean
             required:
             - schedule

@@ -42,6 +42,8 @@ type Claims struct {
 	Owners   Owners
 	// TakenOver is true if the admission policy keeps tools and the topology from undoing the scheduled size.
 	TakenOver bool
+	// PolicyMissing is true if a schedule sets takeOver, but the admission policy has no effect on the pool.
+	PolicyMissing bool
 }
 
 // Pin describes another controller that would revert a change to a pool's replicas or bounds.
@@ -67,9 +69,9 @@ func (c Claims) Explain(pin *Pin, caution string) string {
 		return problem + ": " + remedy
 	}
 	if c.Target.HasScheduledPool() {
-		remedy = "set takeOver: true in the ScheduledPool. Alternatively, " + remedy
+		remedy = c.howToTakeOver() + ". Alternatively, " + remedy
 	}
-	return problem + ": " + remedy + c.Owners.helmHint()
+	return problem + ": " + remedy + c.helmHint()
 }
 
 // HasExternalAutoscaler reports whether the infrastructure provider sets the replicas of a pool.
@@ -124,16 +126,27 @@ func (c Claims) BoundsPin() *Pin {
 // The remedy includes an annotation because removing the line is not enough. This controller co-owns the
 // value, so Flux would see no difference, skip the apply, and remain an owner.
 func (c Claims) applierPin(ofField Owners) *Pin {
-	tools := ofField.where(Owner.isTool)
+	tools := c.toolsOf(ofField)
 	if len(tools) == 0 || c.IsHandedOver() {
 		return nil
 	}
-	hasBounds := c.Target.HasScheduledPool() && len(tools.OfAnnotations(pool.BoundKeys...)) > 0
+	hasReplicas := len(c.toolsOf(c.Owners.OfReplicas())) > 0
+	hasBounds := c.Target.HasScheduledPool() && len(c.toolsOf(c.Owners.OfAnnotations(pool.BoundKeys...))) > 0
 	return &Pin{
 		Cause: fmt.Sprintf("because field manager %s applies the size of the pool", tools),
 		Remedy: fmt.Sprintf("in the manifest of %s, remove %s, and add the annotation %s: %s",
-			c.Pool, describeFields(len(tools.OfReplicas()) > 0, hasBounds), v1alpha1.ReplicasOwnerAnnotation, v1alpha1.ReplicasOwnerSchedule),
+			c.Pool, describeFields(hasReplicas, hasBounds), v1alpha1.ReplicasOwnerAnnotation, v1alpha1.ReplicasOwnerSchedule),
 	}
+}
+
+// toolsOf returns the tools that apply a field. Without the admission policy, the write that hands a pool back takes
+// the field from its tool, which may not apply it again for months. The tools that apply the rest of the pool then count.
+func (c Claims) toolsOf(ofField Owners) Owners {
+	wasHandedBack := ofField.Has(TakeOverManager) && c.Pool.State().Applied.Mode == pool.Pinned
+	if wasHandedBack && c.Topology == nil { // Cluster API applies a topology again at once.
+		return c.Owners.where(Owner.isTool)
+	}
+	return ofField.where(Owner.isTool)
 }
 
 // DescribeRevert names a tool that has overwritten the scheduled size although the pool is handed over, or
@@ -162,7 +175,8 @@ func (c Claims) DescribeRevert(scheduled pool.Decision, current pool.State) stri
 	}
 	// Without the annotation, this controller co-owns the size. Only then is it safe to remove the lines.
 	return fmt.Sprintf("Field manager %s overwrote the scheduled size of %s: first remove the annotation %s from %s. "+
-		"In a second change, remove %s from its manifest, and add that annotation again. %s", tools, size, v1alpha1.ReplicasOwnerAnnotation, c.Pool, lines, takeOverRemedy)
+		"In a second change, remove %s from its manifest, and add that annotation again. %s",
+		tools, size, v1alpha1.ReplicasOwnerAnnotation, c.Pool, lines, c.takeOverAlternative())
 }
 
 // ClientSideApplyRisk returns a warning if the next client-side apply will reset the size, or "".

@@ -52,18 +52,25 @@ func PolicyApplies(ctx context.Context, c client.Writer, p pool.Pool) (bool, err
 	return result.GetAnnotations()[pool.TakeOverAnnotation] == PolicyAnswer, nil
 }
 
-// DescribeMissingPolicy explains why a schedule with takeOver does not scale a pool. Not every tool leaves a trace on
-// its pools, so this applies to all of them.
-func DescribeMissingPolicy(schedule pool.Source, owners Owners) string {
-	return fmt.Sprintf("Not scaling on schedule because takeOver needs the admission policy %s, which is missing or has no effect: "+
-		"apply the release file %s. If the management cluster has no MutatingAdmissionPolicies, remove takeOver from %s, "+
-		"and then hand the size of the pool over to the schedule", PolicyName, PolicyFile, schedule) + owners.helmHint()
+// howToTakeOver returns the step that the user must still take to have the pool taken over.
+func (c Claims) howToTakeOver() string {
+	if c.PolicyMissing {
+		return fmt.Sprintf("apply the release file %s, because takeOver needs the admission policy %s, which is missing or has no effect",
+			PolicyFile, PolicyName)
+	}
+	return "set takeOver: true in the ScheduledPool"
+}
+
+// takeOverAlternative returns a sentence that follows the steps of a handover.
+func (c Claims) takeOverAlternative() string {
+	return "To keep the size in the manifest instead, " + c.howToTakeOver()
 }
 
 // helmHint returns a sentence about the conflicts that Helm gets while the manager co-owns the size, or "".
-func (all Owners) helmHint() string {
-	appliers := all.where(Owner.isTool)
-	if !appliers.OfReplicas().Has(helmManager) && !appliers.OfAnnotations(pool.BoundKeys...).Has(helmManager) {
+func (c Claims) helmHint() string {
+	ofReplicas := c.toolsOf(c.Owners.OfReplicas())
+	ofBounds := c.toolsOf(c.Owners.OfAnnotations(pool.BoundKeys...))
+	if !ofReplicas.Has(helmManager) && !ofBounds.Has(helmManager) {
 		return ""
 	}
 	return ". Meanwhile, Helm needs --force-conflicts to change the size"

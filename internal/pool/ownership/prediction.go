@@ -28,8 +28,6 @@ import (
 const handoverOrder = ". Do this only after you have applied the schedule and the pool has the " + pool.ReplicasScheduledCondition +
 	" condition, or Machines can be deleted"
 
-const takeOverRemedy = "To keep the size where it is written, set takeOver: true in the ScheduledPool instead"
-
 // Conflict describes another owner of a pool's size, and how to hand the size over.
 type Conflict struct {
 	// Obstacle is set if the controller will leave the size to that owner.
@@ -41,24 +39,39 @@ type Conflict struct {
 // PredictConflict returns what the controller will report about other owners once the pool has the schedules
 // of the decision. It assumes that takeOver has its admission policy. cluster may be nil.
 func PredictConflict(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) Conflict {
-	if !d.Target.HasScheduledPool() {
+	claims := claimsOf(p, cluster, d)
+	claims.TakenOver = d.TakesOver()
+	return claims.conflict()
+}
+
+// PredictConflictWithoutPolicy is like [PredictConflict] for a pool on which the admission policy has no effect.
+func PredictConflictWithoutPolicy(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) Conflict {
+	claims := claimsOf(p, cluster, d)
+	claims.PolicyMissing = d.TakesOver()
+	return claims.conflict()
+}
+
+func claimsOf(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) Claims {
+	cluster = cmp.Or(cluster, &clusterv1.Cluster{})
+	return Claims{Cluster: cluster, Pool: p, Target: d.Target, Topology: TopologyOf(cluster, p), Owners: Of(p)}
+}
+
+func (c Claims) conflict() Conflict {
+	if !c.Target.HasScheduledPool() {
 		return Conflict{}
 	}
-	cluster = cmp.Or(cluster, &clusterv1.Cluster{})
-	claims := Claims{Cluster: cluster, Pool: p, Target: d.Target, Topology: TopologyOf(cluster, p), Owners: Of(p)}
-	_, claims.TakenOver = d.TakesOver()
 	var order string
-	if !p.WasScheduled() {
+	if !c.Pool.WasScheduled() {
 		order = handoverOrder
 	}
-	for _, pin := range []*Pin{claims.ReplicasPin(), claims.BoundsPin()} {
+	for _, pin := range []*Pin{c.ReplicasPin(), c.BoundsPin()} {
 		if pin != nil && !pin.Temporary {
-			return Conflict{Obstacle: &pool.Obstacle{Reason: pool.ReplicasPinnedReason, Message: claims.Explain(pin, order)}}
+			return Conflict{Obstacle: &pool.Obstacle{Reason: pool.ReplicasPinnedReason, Message: c.Explain(pin, order)}}
 		}
 	}
-	risk := claims.ClientSideApplyRisk()
+	risk := c.ClientSideApplyRisk()
 	if risk == "" {
 		return Conflict{}
 	}
-	return Conflict{Warning: risk + order + ". " + takeOverRemedy}
+	return Conflict{Warning: risk + order + ". " + c.takeOverAlternative()}
 }

@@ -61,7 +61,7 @@ var _ = Describe("A ScheduledPool with takeOver", func() {
 		}
 	})
 
-	It("leaves the pools at their own size while the policy is missing, and after takeOver is removed", func() {
+	It("leaves the pools that a tool pins at their own size while the policy is missing, and after takeOver is removed", func() {
 		helm := &source{name: "helm", apply: withoutForce}
 		f := startFleet("ending", helm, &source{name: "topology", apply: inTopology})
 		message := expectations.Message(ctx, env.Client, f.ScheduledPool, v1alpha1.ReadyCondition)
@@ -77,7 +77,7 @@ var _ = Describe("A ScheduledPool with takeOver", func() {
 		DeferCleanup(func() error { return env.InstallTakeOverPolicy(ctx) })
 		Expect(env.DeleteTakeOverPolicy(ctx)).To(Succeed())
 		Eventually(passTime(f.haveOwnSize)).WithPolling(time.Second).Should(Succeed())
-		Eventually(message).Should(MatchRegexp("apply the release file take-over-policy.yaml.*remove takeOver"))
+		Eventually(message).Should(MatchRegexp("apply the release file take-over-policy.yaml.*Alternatively"))
 		Expect(f.ready()(Default)).To(Equal("False/" + v1alpha1.PoolReplicasPinnedReason))
 		f.wake()
 		f.nightFalls()

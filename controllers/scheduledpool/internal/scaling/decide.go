@@ -61,7 +61,10 @@ func newObserved(cluster *clusterv1.Cluster, p pool.Pool, machines []clusterv1.M
 }
 
 func (o *observed) claims() ownership.Claims {
-	return ownership.Claims{Cluster: o.cluster, Pool: o.pool, Target: o.target, Topology: o.topology, Owners: o.owners, TakenOver: o.isTakenOver()}
+	return ownership.Claims{
+		Cluster: o.cluster, Pool: o.pool, Target: o.target, Topology: o.topology, Owners: o.owners,
+		TakenOver: o.isTakenOver(), PolicyMissing: o.policyMissing,
+	}
 }
 
 // decision is the desired state of a pool and its Machines.
@@ -93,7 +96,7 @@ func decide(o *observed, realNow time.Time) decision {
 		boundsPin = o.claims().BoundsPin()
 	}
 	replicasPin := o.claims().ReplicasPin()
-	pinned := replicasPin != nil || boundsPin != nil || o.policyMissing
+	pinned := replicasPin != nil || boundsPin != nil
 	switch {
 	case d.Obstacle != nil:
 		d.condition = notScaling(d.Obstacle.Reason, d.Obstacle.Message)
@@ -160,20 +163,17 @@ func (o *observed) release(d decision, replicasPin *ownership.Pin) decision {
 // leaveToOwner keeps the size that another controller sets, and co-owns it. Without a second owner, removing
 // replicas from a manifest would delete the field, and Cluster API's webhook would default it to 1.
 func (o *observed) leaveToOwner(d decision, replicasPin, boundsPin *ownership.Pin) decision {
-	first := cmp.Or(replicasPin, boundsPin, &ownership.Pin{})
+	first := cmp.Or(replicasPin, boundsPin)
 	d.State = o.current
 	d.shutdowns = o.pendingRemovals()
 	d.cause = "another controller sets the size"
 	d.condition = replicasScheduled(metav1.ConditionFalse, pool.ReplicasPinnedReason, o.claims().Explain(first, ""))
-	switch {
-	case o.policyMissing:
-		d.condition.Message = o.describeMissingPolicy()
-	case first.Temporary:
+	if first.Temporary {
 		d.condition.Status = metav1.ConditionUnknown
 	}
-	if o.mustHandBack() {
+	if o.current.TakenOver {
 		d.State = d.HandedBack()
-		d.cause = "the pool is not taken over, so it returns to its own size"
+		d.cause = "the pool is no longer taken over, so it returns to its own size"
 		return d
 	}
 	if first.NoWrite {

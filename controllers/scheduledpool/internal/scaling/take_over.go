@@ -28,7 +28,7 @@ import (
 )
 
 // With takeOver, the schedule sets the size of a pool even if a tool writes it, as long as the admission policy in
-// config/take-over is in effect. Without the policy, the pool gets its own size back and is left alone.
+// config/take-over is in effect. Without the policy, the pool is scheduled as if takeOver were not set.
 
 // policyInterval is the time between the checks of the policy, which the manager may not watch.
 const policyInterval = 30 * time.Second
@@ -39,9 +39,8 @@ func (o *observed) wantsTakeOver() bool {
 	if ownership.HasExternalAutoscaler(o.pool) {
 		return false
 	}
-	_, requested := o.scheduled.TakesOver()
 	undecided := o.scheduled.IsSettling() || o.scheduled.Obstacle != nil || len(o.target.Sources) == 0
-	return requested || o.current.TakenOver && undecided
+	return o.scheduled.TakesOver() || o.current.TakenOver && undecided
 }
 
 func (o *observed) isTakenOver() bool { return o.wantsTakeOver() && !o.policyMissing }
@@ -52,25 +51,12 @@ func (o *observed) dependsOnPolicy() bool {
 	return o.wantsTakeOver() && hasSchedule && !o.scheduled.IsPaused()
 }
 
-// mustHandBack reports whether a pool that is left to another owner needs its own size first.
-func (o *observed) mustHandBack() bool {
-	return o.current.TakenOver || o.policyMissing && o.current.HasScheduledSize()
-}
-
 // writesThroughPolicy reports whether a write must leave the fields to their owners. That includes the last write.
 func (o *observed) writesThroughPolicy(d decision) bool { return d.TakenOver || o.current.TakenOver }
 
 // ownsFields reports whether the manager is among the pool's field managers. The next write through the policy ends that.
 func (o *observed) ownsFields() bool {
 	return o.owners.Has(ownership.FieldManager) || o.owners.Has(ownership.TakeOverManager)
-}
-
-func (o *observed) describeMissingPolicy() string {
-	schedule, requested := o.scheduled.TakesOver()
-	if !requested { // It has just been removed.
-		schedule = o.target.Deciding
-	}
-	return ownership.DescribeMissingPolicy(schedule, o.owners)
 }
 
 // lastProbe holds the latest result of [ownership.PolicyApplies] for any pool. A nil value holds none.
@@ -100,19 +86,19 @@ func (l *lastProbe) record(applies bool, now time.Time) {
 }
 
 // isPolicyMissing reports whether the policy has no effect on a pool that needs it. Pools share a recent result, but only
-// if it leaves them as they are, because a binding may cover only some of them. A failed check wakes no pool.
+// if it leaves them as they are, because a binding may cover only some of them. A failed check also leaves them as they are.
 func (r *Reconciler) isPolicyMissing(ctx context.Context, o *observed) bool {
 	if !o.dependsOnPolicy() {
 		return false
 	}
-	expected := o.current.Applied.Mode != pool.Pinned || o.current.TakenOver
+	expected := o.current.TakenOver || !o.pool.WasScheduled()
 	if r.lastProbe.confirms(expected, r.Clock.Now()) {
 		return !expected
 	}
 	applies, err := r.probePolicy(ctx, o.pool)
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Info("Could not check the admission policy for takeOver", "error", err.Error())
-		return false
+		return !expected
 	}
 	return !applies
 }

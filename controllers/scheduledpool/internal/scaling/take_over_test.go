@@ -24,11 +24,13 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clocktesting "k8s.io/utils/clock/testing"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -81,7 +83,8 @@ func TestDecideReturnsAPoolToItsOwnSizeWhenTakeOverEnds(t *testing.T) {
 	}{
 		"the field is removed": {func(f *fixture) { f.sources[0].TakeOver = false }, "set takeOver: true.*remove spec.replicas.*Helm needs --force-conflicts"},
 		"the policy is deleted": {
-			func(f *fixture) { f.policyMissing = true }, "apply the release file take-over-policy.yaml.*remove takeOver from ScheduledPool hours, and then hand",
+			func(f *fixture) { f.policyMissing = true },
+			"helm applies the size of the pool: apply the release file take-over-policy.yaml.*Alternatively, .*remove spec.replicas.*--force-conflicts",
 		},
 		"the schedule is deleted": {end: func(f *fixture) { f.sources = nil }},
 	} {
@@ -100,25 +103,71 @@ func TestDecideReturnsAPoolToItsOwnSizeWhenTakeOverEnds(t *testing.T) {
 	}
 }
 
-func TestDecideKeepsAPoolWithoutAnotherOwnerAsleepWhenTakeOverEnds(t *testing.T) {
+func TestDecideLeavesAPoolToItsToolAfterHandingItBackWithoutThePolicy(t *testing.T) {
 	g, f := NewWithT(t), takenOver(nil)
-	f.md.ManagedFields = nil
 	f.settle()
-	f.sources[0].TakeOver = false
-	g.Expect(f.settle()).To(Equal("0"))
-	g.Expect(f.md.Annotations).NotTo(HaveKey(pool.TakeOverAnnotation))
-	f.transition(schedule.On)
+	f.policyMissing = true
+	f.step()
+	f.md.ManagedFields = nil // The API server gives a changed field to its writer.
+	f.own("helm", otherField)
+	f.own(ownership.TakeOverManager, replicasField).Operation = metav1.ManagedFieldsOperationUpdate
 	g.Expect(f.settle()).To(Equal("3"))
+	g.Expect(f.step().condition.Message).To(MatchRegexp("helm applies the size.*take-over-policy.yaml.*remove spec.replicas.*--force-conflicts"))
+
+	f.md.Annotations[v1alpha1.ReplicasOwnerAnnotation] = v1alpha1.ReplicasOwnerSchedule
+	g.Expect(f.settle()).To(Equal("0"))
 }
 
-func TestDecideDoesNotStrandASleepingPoolThatGetsTakeOverWithoutThePolicy(t *testing.T) {
-	g, f := NewWithT(t), newFixture(3, closed(new(pool.Exactly(5)), pool.Exactly(0)))
-	g.Expect(f.settle()).To(Equal("0"))
-	f.sources[0].TakeOver = true
+func TestDecideKeepsAPoolWithoutAnotherOwnerAsleepWhenTakeOverEnds(t *testing.T) {
+	for name, end := range map[string]func(*fixture){
+		"the field is removed":  func(f *fixture) { f.sources[0].TakeOver = false },
+		"the policy is deleted": func(f *fixture) { f.policyMissing = true },
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, f := NewWithT(t), takenOver(nil)
+			f.md.ManagedFields = nil
+			f.settle()
+			end(f)
+			g.Expect(f.settle()).To(Equal("0"))
+			g.Expect(f.md.Annotations).NotTo(HaveKey(pool.TakeOverAnnotation))
+			f.transition(schedule.On)
+			g.Expect(f.settle()).To(Equal("3"))
+		})
+	}
+}
+
+func TestDecideSchedulesAPoolThatNoToolPinsWithoutThePolicy(t *testing.T) {
+	for name, prepare := range map[string]func(*fixture){
+		"no owner": func(*fixture) {},
+		"handed over": func(f *fixture) {
+			f.own("flux", replicasField)
+			f.own(ownership.FieldManager, replicasField)
+			f.md.Annotations[v1alpha1.ReplicasOwnerAnnotation] = v1alpha1.ReplicasOwnerSchedule
+		},
+		"left alone by an earlier release": func(f *fixture) { f.md.Annotations[pool.RecordAnnotation] = "3 pinned" },
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, f := NewWithT(t), newFixture(3, closed(nil, pool.Exactly(0)))
+			f.sources[0].TakeOver = true
+			f.policyMissing = true
+			prepare(f)
+			g.Expect(f.settle()).To(Equal("0"))
+			g.Expect(f.step().condition).To(And(HaveField("Reason", "OutOfWindow"), HaveField("Message", Not(ContainSubstring("policy")))))
+			g.Expect(f.md.Annotations).NotTo(HaveKey(pool.TakeOverAnnotation))
+			f.transition(schedule.On)
+			g.Expect(f.settle()).To(Equal("3"))
+		})
+	}
+}
+
+func TestDecideNamesTheMissingPolicyIfAToolOverwritesTheSize(t *testing.T) {
+	g, f := NewWithT(t), takenOver(nil)
 	f.policyMissing = true
-	g.Expect(f.settle()).To(Equal("5"))
-	f.transition(schedule.Off)
-	g.Expect(f.settle()).To(Equal("5"), "a tool without a trace might undo a scale-down")
+	f.md.Annotations[v1alpha1.ReplicasOwnerAnnotation] = v1alpha1.ReplicasOwnerSchedule
+	g.Expect(f.settle()).To(Equal("0"))
+	*f.md.Spec.Replicas = 3
+	g.Expect(f.step().condition.Message).To(And(
+		MatchRegexp("helm overwrote.*apply the release file take-over-policy.yaml"), Not(ContainSubstring("set takeOver"))))
 }
 
 func TestDecideKeepsTheBoundsThatAToolWritesWhileNodesStart(t *testing.T) {
@@ -159,4 +208,18 @@ func TestPolicyChecksShareOnlyResultsThatChangeNothing(t *testing.T) {
 	failure = errors.New("the webhook is down")
 	g.Expect(r.isPolicyMissing(t.Context(), f.observe())).To(BeFalse(), "an outage must not wake the pools")
 	g.Expect(r.confirmPolicy(t.Context(), f.observe(), decide(f.observe(), f.now))).To(MatchError(failure))
+
+	f.md.ManagedFields = nil
+	f.policyMissing = true
+	f.settle()
+	g.Expect(r.isPolicyMissing(t.Context(), f.observe())).To(BeTrue(), "an outage must not affect a pool that sleeps without the policy")
+	failure = nil
+	probes = 0
+	for range 3 {
+		g.Expect(r.isPolicyMissing(t.Context(), f.observe())).To(BeTrue())
+	}
+	g.Expect(probes).To(Equal(1), "pools without the policy share a result too")
+	now.SetTime(noon.Add(2 * time.Minute))
+	answer = ownership.PolicyAnswer
+	g.Expect(r.isPolicyMissing(t.Context(), f.observe())).To(BeFalse())
 }
