@@ -87,7 +87,7 @@ const (
 	// CapacityUnknownReason: the window opens with zero replicas, the pool has no capacity data for the
 	// cluster-autoscaler, and its infrastructure template cannot be read.
 	CapacityUnknownReason = "CapacityUnknown"
-	// NoSizeToRestoreReason: the saved size of a hibernating pool is missing or invalid, so its window has no Nodes.
+	// NoSizeToRestoreReason: the saved size of a pool is missing, invalid or rejected by the API server, or its own autoscaler bounds are invalid.
 	// Or the own size of a pool was lost, because the pool was replaced, or lost its last schedule while that had raised it.
 	NoSizeToRestoreReason = "NoSizeToRestore"
 	// HibernationSupersededReason: a schedule without inside has no effect, because another one has both sizes.

@@ -18,8 +18,10 @@ package ownership
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -44,12 +46,39 @@ const PolicyFile = "take-over-policy.yaml"
 // PolicyApplies finds out with a dry run whether the policy is in effect for a pool. That the policy exists would not
 // prove this: its binding can be missing, or its admission plugin turned off.
 func PolicyApplies(ctx context.Context, c client.Writer, p pool.Pool) (bool, error) {
-	result := p.DeepCopyObject().(client.Object)
 	probe := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, pool.TakeOverAnnotation, PolicyProbe)
-	if err := c.Patch(ctx, result, client.RawPatch(types.MergePatchType, probe), client.DryRunAll, client.FieldOwner(TakeOverManager)); err != nil {
+	result, err := dryRun(ctx, c, p, probe)
+	if err != nil {
 		return false, fmt.Errorf("checking the admission policy %s with a dry run: %w", PolicyName, err)
 	}
 	return result.GetAnnotations()[pool.TakeOverAnnotation] == PolicyAnswer, nil
+}
+
+// CheckSize finds out with a dry run whether the manager could give a pool that is taken over a size. It returns the
+// message with which validation rejects the size, or "".
+func CheckSize(ctx context.Context, c client.Writer, p pool.Pool, size pool.State) (rejection string, err error) {
+	annotations := map[string]any{minSizeKey: nil, maxSizeKey: nil}
+	for key, value := range (pool.State{Bounds: size.Bounds}).Annotations() {
+		annotations[key] = value
+	}
+	patch, err := json.Marshal(map[string]any{
+		"metadata": map[string]any{"annotations": annotations},
+		"spec":     map[string]any{"replicas": size.Replicas},
+	})
+	if err != nil {
+		return "", err
+	}
+	_, err = dryRun(ctx, c, p, patch)
+	if apierrors.IsInvalid(err) || apierrors.IsForbidden(err) || apierrors.IsBadRequest(err) {
+		return err.Error(), nil
+	}
+	return "", err
+}
+
+// dryRun returns the pool as it would be after a merge patch that the policy treats as a write of the manager.
+func dryRun(ctx context.Context, c client.Writer, p pool.Pool, patch []byte) (client.Object, error) {
+	result := p.DeepCopyObject().(client.Object)
+	return result, c.Patch(ctx, result, client.RawPatch(types.MergePatchType, patch), client.DryRunAll, client.FieldOwner(TakeOverManager))
 }
 
 // howToTakeOver returns the step that the user must still take to have the pool taken over.

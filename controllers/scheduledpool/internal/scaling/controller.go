@@ -81,10 +81,11 @@ type Reconciler struct {
 	// APIReader confirms the inputs of a removal without the cache. SetupWithManager defaults it to that of the manager.
 	APIReader client.Reader
 
-	recent    *recentReads
-	lookups   *lookups
-	explainer *stuck.Explainer
-	lastProbe *lastProbe
+	recent     *recentReads
+	lookups    *lookups
+	explainer  *stuck.Explainer
+	lastProbe  *lastProbe
+	sizeChecks *sizeChecks
 }
 
 // reader returns the reader for the functions of package pool.
@@ -111,6 +112,7 @@ func (r *Reconciler) reconcilePool(ctx context.Context, req ctrl.Request, p pool
 	started := r.Clock.Now()
 	o, err := r.observe(ctx, req, p)
 	if o == nil {
+		r.sizeChecks.forget(poolKey{p.Kind(), req.NamespacedName})
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	d := decide(o, time.Now())
@@ -125,6 +127,7 @@ func (r *Reconciler) reconcilePool(ctx context.Context, req ctrl.Request, p pool
 		return ctrl.Result{RequeueAfter: staleRetry, Priority: ptr.To(0)}, nil
 	}
 	if err != nil || !writesPool {
+		o.rejection = r.sizeChecks.rejection(ctx, o)
 		again, reportErr := r.report(ctx, o, d, err)
 		result, err = util.LowestNonZeroResult(result, again), errors.Join(err, reportErr)
 	}

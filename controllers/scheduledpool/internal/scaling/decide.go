@@ -46,6 +46,8 @@ type observed struct {
 
 	// policyMissing is true if the pool should be taken over, but the admission policy has no effect on it.
 	policyMissing bool
+	// rejection is the error with which the API server would reject the pool's own size. Only the conditions depend on it.
+	rejection string
 }
 
 func newObserved(cluster *clusterv1.Cluster, p pool.Pool, machines []clusterv1.Machine, in pool.Input) *observed {

@@ -48,6 +48,7 @@ func (o *observed) riskCondition(ctx context.Context, l *lookups, rolloutWarning
 	noCapacity, unknownCapacity := o.capacityRisks(ctx, l)
 	return combineRisks([]risk{
 		{pool.NoSizeToRestoreReason, o.savedSizeRisk()},
+		{pool.NoSizeToRestoreReason, o.ownSizeRisk()},
 		{pool.PoolTemplateMissingReason, o.templateRisk()},
 		{pool.ScaleFromZeroReason, noCapacity},
 		{pool.PoolVersionSkewReason, lastingSkew},

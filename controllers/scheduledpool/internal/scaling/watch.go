@@ -57,6 +57,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	r.recent = &recentReads{}
 	r.explainer = stuck.NewExplainer(r.Client, r.APIReader)
 	r.lastProbe = &lastProbe{}
+	r.sizeChecks = &sizeChecks{client: r.Client}
 	r.lookups = &lookups{live: mgr.GetAPIReader(), mapper: mgr.GetRESTMapper()}
 	if r.ScheduledPools {
 		if err := pool.AddIndexes(ctx, mgr); err != nil {

@@ -1,0 +1,107 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scaling
+
+import (
+	"context"
+	"errors"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+)
+
+func TestRiskConditionReportsInvalidOwnBoundsAtNightAndByDay(t *testing.T) {
+	g, f := NewWithT(t), takenOver(nil).withBounds("1", "4")
+	expectRisk := func(remedy string) {
+		t.Helper()
+		risk := f.observe().riskCondition(t.Context(), nil, "")
+		g.Expect(risk).To(HaveField("Message", MatchRegexp(`minimum "2" and the maximum "0".*`+remedy)))
+		g.Expect(health.RuleOf(risk.Reason).Health).To(Equal(health.Problem))
+	}
+	f.settle()
+	f.md.Annotations[pool.SavedBoundsAnnotation] = `{"min":"2","max":"0"}`
+	f.settle()
+	expectRisk("set the annotation " + pool.SavedBoundsAnnotation)
+
+	f.transition(schedule.On)
+	g.Expect(f.settle()).To(Equal("3"))
+	expectRisk("correct the annotations " + minSizeKey)
+
+	f.transition(schedule.Off)
+	g.Expect(f.settle()).To(Equal("0 in 0-0"))
+	expectRisk("set the annotation " + pool.SavedBoundsAnnotation)
+
+	f.md.Annotations[pool.SavedBoundsAnnotation] = `{"min":"2","max":"4"}`
+	g.Expect(f.observe().riskCondition(t.Context(), nil, "")).To(BeNil())
+	f.transition(schedule.On)
+	g.Expect(f.settle()).To(Equal("3 in 2-4"))
+}
+
+func TestSizeChecksSendOneDryRunForEachSavedSize(t *testing.T) {
+	g, f := NewWithT(t), takenOver(nil).withBounds("1", "4")
+	var requests []string
+	var failure error
+	checks := &sizeChecks{client: newClientBuilder(g).WithInterceptorFuncs(interceptor.Funcs{
+		Patch: func(_ context.Context, _ client.WithWatch, o client.Object, patch client.Patch, options ...client.PatchOption) error {
+			g.Expect(options).To(ContainElement(client.DryRunAll))
+			data, err := patch.Data(o)
+			requests = append(requests, string(data))
+			return errors.Join(err, failure)
+		},
+	}).Build()}
+	rejectionAfter := func(wait time.Duration) string {
+		f.now = f.now.Add(wait)
+		return checks.rejection(t.Context(), f.observe())
+	}
+
+	g.Expect(rejectionAfter(0)).To(BeEmpty())
+	g.Expect(requests).To(BeEmpty(), "the pool has its own size")
+	f.settle()
+	g.Expect(rejectionAfter(0)).To(BeEmpty())
+	g.Expect(rejectionAfter(time.Hour)).To(BeEmpty())
+	g.Expect(requests).To(HaveExactElements(
+		MatchJSON(`{"metadata":{"annotations":{"` + minSizeKey + `":"1","` + maxSizeKey + `":"4"}},"spec":{"replicas":3}}`)))
+
+	f.md.Annotations[pool.SavedReplicasAnnotation] = "4"
+	failure = apierrors.NewForbidden(schema.GroupResource{}, "workers", errors.New("at most 3 replicas"))
+	g.Expect(rejectionAfter(0)).To(ContainSubstring("at most 3 replicas"))
+	g.Expect(rejectionAfter(policyInterval)).To(ContainSubstring("at most 3 replicas"))
+	g.Expect(requests).To(HaveLen(2))
+
+	failure = apierrors.NewInternalError(errors.New("the webhook is down"))
+	g.Expect(rejectionAfter(lookupInterval)).To(ContainSubstring("at most 3 replicas"), "an outage changes nothing")
+	failure = nil
+	g.Expect(rejectionAfter(lookupInterval)).To(BeEmpty(), "the limit was raised")
+	g.Expect(requests).To(HaveLen(4))
+
+	f.transition(schedule.On)
+	f.settle()
+	g.Expect(rejectionAfter(0)).To(BeEmpty())
+	f.transition(schedule.Off)
+	f.settle()
+	g.Expect(rejectionAfter(0)).To(BeEmpty())
+	g.Expect(requests).To(HaveLen(5), "the same size is checked again in the next night")
+}
