@@ -43,9 +43,6 @@ spec:
       ['scheduled-replicas', 'saved-replicas', 'saved-bounds', 'grace-period', 'scale-down', 'scale-down-excludes',
       'schedules', 'opening', 'notice', 'take-over']
       .map(name, '5spot.finos.org/' + name).filter(key, key in variables.before && !(key in variables.after))
-  # Cluster API would default omitted replicas to 1.
-  - name: omitsReplicas
-    expression: has(oldObject.spec.replicas) && !has(object.spec.replicas)
   - name: changesHeldReplicas
     expression: >-
       variables.held == 'size' && has(oldObject.spec.replicas) && has(object.spec.replicas) &&
@@ -54,14 +51,23 @@ spec:
     expression: >-
       {'min': 'cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size',
       'max': 'cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size'}
+  # Cluster API would default omitted replicas to 1. If the pool has its own bounds, it moves the replicas into them.
+  - name: omitsReplicas
+    expression: >-
+      has(oldObject.spec.replicas) && !has(object.spec.replicas) &&
+      !(variables.held == 'nothing' && ['min', 'max'].all(bound, variables.boundKeys[bound] in variables.after))
   - name: changedHeldBounds
     expression: >-
       ['min', 'max'].filter(bound, variables.held in ['size', 'bounds'] &&
       variables.after[?variables.boundKeys[bound]].orValue('') != variables.before[?variables.boundKeys[bound]].orValue(''))
-  # A manifest states both bounds, even if one of them equals the held one. An edit by hand states only what it changes.
+  # A bound that equals the held one is saved only if a server-side apply has sent it. Helm 3 and edits send only what they
+  # change. After such a write, no Apply entry owns the changed bound, even if the same writer has applied it before.
   - name: isPartialEdit
     expression: >-
-      variables.writer in ['kubectl-annotate', 'kubectl-edit', 'kubectl-patch'] && '5spot.finos.org/saved-bounds' in variables.before
+      '5spot.finos.org/saved-bounds' in variables.before &&
+      !object.metadata.?managedFields.orValue([]).exists(entry,
+      entry.operation == 'Apply' && entry.?manager.orValue('') == variables.writer &&
+      ['min', 'max'].all(bound, entry.?fieldsV1[?'f:metadata'][?'f:annotations'][?('f:' + variables.boundKeys[bound])].hasValue()))
   - name: ownBounds
     expression: >-
       '{' + ['min', 'max'].map(bound,

@@ -28,7 +28,8 @@ import (
 )
 
 // In these sequences, all ScheduledPools have takeOver, and a tool applies the pool's manifest at any time. The model
-// stands in for the admission policy, which test/integration/takeover runs in a real API server.
+// stands in for the admission policy during a server-side apply, which sends both bounds. test/integration/takeover runs
+// that policy in a real API server, also with tools that send only one.
 
 // generateWithTakeOver draws such a sequence. The manifest has autoscaler bounds if the pool starts with some, and
 // replicas otherwise.

@@ -22,6 +22,7 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -47,14 +48,23 @@ func setBounds(lower, upper int) edit {
 	}
 }
 
+func removeBounds(md *clusterv1.MachineDeployment) {
+	maps.DeleteFunc(md.Annotations, func(key, _ string) bool { return strings.Contains(key, "autoscaler") })
+}
+
 var _ = Describe("The admission policy for takeOver", Ordered, ContinueOnFailure, func() {
 	const ownBounds = `{"min":"1","max":"4"}`
 	var paused *clusterv1.MachineDeployment
 
+	hold := func(held string) {
+		GinkgoHelper()
+		expectations.Edit(ctx, client.WithFieldOwner(env.Client, ownership.TakeOverManager), paused, annotate(pool.TakeOverAnnotation, held))
+	}
+
 	// update returns the result of a dry run on a pool of 3 in 1-4, with the given part held at zero.
 	update := func(held, writer string, edits ...edit) (*clusterv1.MachineDeployment, []string) {
 		GinkgoHelper()
-		expectations.Edit(ctx, client.WithFieldOwner(env.Client, ownership.TakeOverManager), paused, annotate(pool.TakeOverAnnotation, held))
+		hold(held)
 		user, warnings := expectations.ClientWithWarnings(env.Management.Config())
 		result := paused.DeepCopy()
 		expectations.Edit(ctx, client.NewDryRunClient(client.WithFieldOwner(user, writer)), result, edits...)
@@ -80,17 +90,21 @@ var _ = Describe("The admission policy for takeOver", Ordered, ContinueOnFailure
 		Expect(pool.Of(md).State().Describe() + ", saved " + saved).To(Equal(want))
 	},
 		Entry("omitted replicas change nothing", pool.HoldsSize, "tool", setReplicas(nil), "0 (autoscaler bounds 0-0), saved 3 "+ownBounds),
-		Entry("omitted replicas are not defaulted by day either", pool.HoldsNothing, "tool", func(md *clusterv1.MachineDeployment) {
+		Entry("omitted replicas do not fall back to 1 by day", pool.HoldsNothing, "tool", func(md *clusterv1.MachineDeployment) {
+			md.Spec.Replicas = nil
+			removeBounds(md)
+		}, "0, saved 3 "+ownBounds),
+		Entry("omitted replicas move into the bounds by day", pool.HoldsNothing, "tool", func(md *clusterv1.MachineDeployment) {
 			md.Spec.Replicas = nil
 			setBounds(2, 4)(md)
-		}, "0 (autoscaler bounds 2-4), saved 3 "+ownBounds),
-		Entry("a manifest states both bounds", pool.HoldsSize, "tool", setBounds(0, 6), `0 (autoscaler bounds 0-0), saved 3 {"min":"0","max":"6"}`),
-		Entry("an edit by hand states one bound", pool.HoldsSize, "kubectl-annotate", setBounds(0, 6), `0 (autoscaler bounds 0-0), saved 3 {"min":"1","max":"6"}`),
-		Entry("removed bounds are saved as none", pool.HoldsSize, "tool", func(md *clusterv1.MachineDeployment) {
-			maps.DeleteFunc(md.Annotations, func(key, _ string) bool { return strings.Contains(key, "autoscaler") })
-		}, "0 (autoscaler bounds 0-0), saved 3 {}"),
+		}, "2 (autoscaler bounds 2-4), saved 3 "+ownBounds),
+		Entry("a new minimum keeps the saved maximum", pool.HoldsSize, "helm", annotate(clusterv1.AutoscalerMinSizeAnnotation, "2"),
+			`0 (autoscaler bounds 0-0), saved 3 {"min":"2","max":"4"}`),
+		Entry("a new maximum keeps the saved minimum", pool.HoldsSize, "helm", annotate(clusterv1.AutoscalerMaxSizeAnnotation, "6"),
+			`0 (autoscaler bounds 0-0), saved 3 {"min":"1","max":"6"}`),
+		Entry("removed bounds are saved as none", pool.HoldsSize, "tool", removeBounds, "0 (autoscaler bounds 0-0), saved 3 {}"),
 		Entry("an invalid bound is quoted", pool.HoldsSize, "tool", annotate(clusterv1.AutoscalerMaxSizeAnnotation, `"6"`),
-			`0 (autoscaler bounds 0-0), saved 3 {"min":"0","max":"\"6\""}`),
+			`0 (autoscaler bounds 0-0), saved 3 {"min":"1","max":"\"6\""}`),
 		Entry("replicas pass while only the bounds are held", pool.HoldsBounds, "tool", func(md *clusterv1.MachineDeployment) {
 			md.Spec.Replicas = new(int32(2))
 			setBounds(2, 5)(md)
@@ -101,6 +115,28 @@ var _ = Describe("The admission policy for takeOver", Ordered, ContinueOnFailure
 			md.Annotations[pool.SchedulesAnnotation] = "earlier"
 		}, "1 (autoscaler bounds 0-0), saved 3 "+ownBounds),
 	)
+
+	It("saves a bound that equals the held one only if a server-side apply has sent it", func() {
+		savedAfterApply := func(annotations map[string]string, options ...client.ApplyOption) string {
+			GinkgoHelper()
+			manifest := &unstructured.Unstructured{}
+			manifest.SetGroupVersionKind(clusterv1.GroupVersion.WithKind("MachineDeployment"))
+			manifest.SetNamespace(paused.Namespace)
+			manifest.SetName(paused.Name)
+			manifest.SetAnnotations(annotations)
+			options = append(options, client.FieldOwner("applier"), client.ForceOwnership)
+			Expect(env.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(manifest), options...)).To(Succeed())
+			return manifest.GetAnnotations()[pool.SavedBoundsAnnotation]
+		}
+		hold(pool.HoldsSize)
+		Expect(savedAfterApply(expectations.AutoscalerBounds(0, 6), client.DryRunAll)).To(Equal(`{"min":"0","max":"6"}`))
+		Expect(savedAfterApply(map[string]string{clusterv1.AutoscalerMaxSizeAnnotation: "6"}, client.DryRunAll)).To(Equal(`{"min":"1","max":"6"}`))
+
+		By("updating one bound with a field manager that has applied both")
+		Expect(savedAfterApply(expectations.AutoscalerBounds(1, 4))).To(Equal(ownBounds))
+		md, _ := update(pool.HoldsSize, "applier", annotate(clusterv1.AutoscalerMinSizeAnnotation, "2"))
+		Expect(md.Annotations).To(HaveKeyWithValue(pool.SavedBoundsAnnotation, `{"min":"2","max":"4"}`))
+	})
 
 	It("keeps all stored state if the pool is replaced", func() {
 		md, warnings := update(pool.HoldsSize, "kubectl-replace", setReplicas(new(int32(3))), func(md *clusterv1.MachineDeployment) { md.Annotations = nil })
