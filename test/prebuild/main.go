@@ -93,8 +93,10 @@ func buildNeighbors(ctx context.Context) error {
 			return err
 		}
 	}
-	if _, err := binaries.EnsureHelm(ctx, os.Stderr); err != nil {
-		return err
+	for _, version := range binaries.HelmVersions {
+		if _, err := binaries.EnsureHelm(ctx, os.Stderr, version); err != nil {
+			return err
+		}
 	}
 	_, err := binaries.EnsureKubeStateMetrics(ctx, os.Stderr)
 	return err

@@ -24,22 +24,24 @@ import (
 	"path/filepath"
 )
 
-const helmVersion = "4.2.0"
+// HelmVersions holds the versions of Helm that tests run. Helm 3 patches only the lines of a custom resource that have
+// changed, and Helm 4 uses server-side apply.
+var HelmVersions = []string{"3.19.0", "4.2.0"}
 
-// EnsureHelm installs Helm from conda-forge if necessary, and returns its path.
-func EnsureHelm(ctx context.Context, out io.Writer) (path string, err error) {
+// EnsureHelm installs a version of Helm from conda-forge if necessary, and returns its path.
+func EnsureHelm(ctx context.Context, out io.Writer, version string) (path string, err error) {
 	root, err := Repository()
 	if err != nil {
 		return "", err
 	}
-	prefix := filepath.Join(root, "bin", "helm-"+helmVersion)
+	prefix := filepath.Join(root, "bin", "helm-"+version)
 	path = filepath.Join(prefix, "bin", "helm")
 	if executable(path) {
 		return path, nil
 	}
-	printLine(out, "fetching Helm %s from conda-forge", helmVersion)
+	printLine(out, "fetching Helm %s from conda-forge", version)
 	output, err := exec.CommandContext(ctx, "micromamba", "create", "--yes", "--quiet", "--prefix", prefix,
-		"--override-channels", "--channel", "conda-forge", "kubernetes-helm="+helmVersion).CombinedOutput()
+		"--override-channels", "--channel", "conda-forge", "kubernetes-helm="+version).CombinedOutput()
 	if err != nil {
 		return "", fmt.Errorf("installing Helm with micromamba, which must be on the PATH: %w: %s", err, output)
 	}

@@ -17,6 +17,7 @@ limitations under the License.
 package takeover_test
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -51,8 +52,8 @@ const (
 type source struct {
 	name, schedule string
 	apply          func(*source)
-	// A pool with bounds declares the bounds from size to size+1 instead of its replicas.
-	size                int
+	// A pool with bounds declares the bounds from size to maxSize instead of its replicas. maxSize defaults to size+1.
+	size, maxSize       int
 	bounds, machinePool bool
 	revision            int
 	// syncOptions are those of Argo CD.
@@ -63,9 +64,11 @@ func (s *source) labels() map[string]string {
 	return map[string]string{nameLabel: s.name, scheduleLabel: s.schedule, revisionLabel: fmt.Sprint(s.revision)}
 }
 
+func (s *source) upperBound() int { return cmp.Or(s.maxSize, s.size+1) }
+
 func (s *source) replicasAndAnnotations() (*int32, map[string]string) {
 	if s.bounds {
-		return nil, expectations.AutoscalerBounds(s.size, s.size+1)
+		return nil, expectations.AutoscalerBounds(s.size, s.upperBound())
 	}
 	return new(int32(s.size)), nil
 }
@@ -231,7 +234,7 @@ func (f *fleet) apply(size int) {
 
 func (f *fleet) haveOwnSize(g Gomega) {
 	for _, s := range f.pools {
-		s.expectSize(g, s.size, fmt.Sprintf("%d-%d", s.size, s.size+1))
+		s.expectSize(g, s.size, fmt.Sprintf("%d-%d", s.size, s.upperBound()))
 	}
 }
 
@@ -246,7 +249,7 @@ func (f *fleet) haveSaved(g Gomega) {
 	for _, s := range f.pools {
 		saved := s.live(g).State().Saved
 		if s.bounds {
-			g.Expect(saved.Bounds).To(Equal(&pool.Bounds{Min: fmt.Sprint(s.size), Max: fmt.Sprint(s.size + 1)}), s.name)
+			g.Expect(saved.Bounds).To(Equal(&pool.Bounds{Min: fmt.Sprint(s.size), Max: fmt.Sprint(s.upperBound())}), s.name)
 		} else {
 			g.Expect(saved.Replicas).To(HaveValue(BeEquivalentTo(s.size)), s.name)
 		}
