@@ -121,6 +121,10 @@ func (m *model) perform(ctx context.Context, a Action) error {
 	if m.setup.ManagerDown != a.ManagerDown || m.setup.unreadable != a.unreadable { // Both make it reconcile everything.
 		m.restartManager()
 	}
+	if m.policyMissing != a.policyMissing { // The manager polls the policy.
+		m.policyMissing = a.policyMissing
+		m.scalerDue = true
+	}
 	m.setup = a.Setup
 	a.scale = m.inject(a)
 	if a.event == copyPool {

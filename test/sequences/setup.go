@@ -127,6 +127,8 @@ type Setup struct {
 	unreadable   unreadable
 	// takeOver is true if the ScheduledPools have that field.
 	takeOver bool
+	// policyMissing is true if the admission policy for takeOver has no effect.
+	policyMissing bool
 }
 
 // enabled returns the enabled schedules, with the hours of the SharedSchedule filled in. A control plane has none.

@@ -55,6 +55,8 @@ type store struct {
 	// failNext makes the next patch fail. If stale is set, the next read of the pool returns it.
 	failNext        bool
 	stale, previous client.Object
+	// policyMissing leaves the manager's check of the policy for takeOver unanswered.
+	policyMissing bool
 }
 
 var (
@@ -198,7 +200,9 @@ func (s *store) Delete(_ context.Context, o client.Object, _ ...client.DeleteOpt
 // Patch stores the whole object, which is equivalent to a patch with an optimistic lock.
 func (s *store) Patch(_ context.Context, o client.Object, _ client.Patch, options ...client.PatchOption) error {
 	if slices.Contains(options, client.PatchOption(client.DryRunAll)) { // The manager checks the policy for takeOver.
-		o.SetAnnotations(map[string]string{pool.TakeOverAnnotation: ownership.PolicyAnswer})
+		if !s.policyMissing {
+			o.SetAnnotations(map[string]string{pool.TakeOverAnnotation: ownership.PolicyAnswer})
+		}
 		return nil
 	}
 	if partial, ok := o.(runtime.Unstructured); ok {

@@ -41,6 +41,7 @@ func generateWithTakeOver(t *rapid.T) *Sequence {
 	t.Repeat(map[string]func(*rapid.T){
 		"apply the manifest":        g.applyManifest,
 		"apply around a transition": g.applyAroundTransition,
+		"change the policy":         g.changePolicy,
 		"change the schedules":      g.changeSchedules,
 		"try a change":              g.tryChange,
 		"scale":                     func(t *rapid.T) { g.scale(anyCount.Draw(t, "replicas")) },
@@ -56,7 +57,20 @@ func generateWithTakeOver(t *rapid.T) *Sequence {
 	return g.Sequence
 }
 
+// changePolicy deletes or installs the admission policy.
+func (g generator) changePolicy(*rapid.T) {
+	if g.setup().policyMissing {
+		g.do("install the policy for takeOver").policyMissing = false
+		return
+	}
+	g.do("delete the policy for takeOver").policyMissing = true
+}
+
+// applyManifest does nothing without the policy, because the model has no managedFields with which a tool would pin the pool.
 func (g generator) applyManifest(t *rapid.T) {
+	if g.setup().policyMissing {
+		return
+	}
 	size := exactly(anyCount.Draw(t, "replicas"))
 	if g.Bounds.Set {
 		size = rapid.SampledFrom([]Size{g.Bounds, between(0, 2), between(2, 6)}).Draw(t, "bounds")
