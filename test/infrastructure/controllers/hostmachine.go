@@ -103,6 +103,12 @@ func (r *HostMachine) Reconcile(ctx context.Context, req ctrl.Request) (result c
 	if !hostMachine.DeletionTimestamp.IsZero() {
 		return ctrl.Result{}, r.remove(ctx, cluster, machine, hostMachine)
 	}
+	if hostMachine.Spec.Simulated.RegistersWhileStopping { // The finalizer lets even the earliest deletion cause this fault.
+		before, err = r.claim(ctx, hostMachine, before)
+		if err != nil {
+			return ctrl.Result{}, err
+		}
+	}
 	if machine == nil || cluster == nil {
 		return ctrl.Result{}, nil
 	}

@@ -156,6 +156,11 @@ func (b *Backend) Remove(ctx context.Context, m backend.Machine, fate backend.No
 	}
 	b.mu.Unlock()
 
+	if m.Spec.Simulated.RegistersWhileStopping && fate == backend.DeleteNode {
+		if err := leaving.registerWithoutProviderID(ctx); err != nil {
+			return fmt.Errorf("registering Node %s: %w", node, err)
+		}
+	}
 	if leaving.removed.Swap(true) {
 		return nil
 	}

@@ -159,6 +159,18 @@ func (m *machine) register(ctx context.Context, c kubernetes.Interface) error {
 	return nil
 }
 
+// registerWithoutProviderID creates a Node that the machine neither updates nor deletes, unless the Node exists.
+func (m *machine) registerWithoutProviderID(ctx context.Context) error {
+	c, err := m.conn.get(ctx)
+	if err != nil {
+		return err
+	}
+	node := newNode(m.node, m.settings.Load(), time.Now())
+	node.Spec.ProviderID = ""
+	_, err = c.CoreV1().Nodes().Create(ctx, node, metav1.CreateOptions{})
+	return client.IgnoreAlreadyExists(err)
+}
+
 // errNotYet is for what another attempt will find changed.
 var errNotYet = errors.New("not yet")
 

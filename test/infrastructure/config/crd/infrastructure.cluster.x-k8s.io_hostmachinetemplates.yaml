@@ -145,6 +145,11 @@ spec:
                               default none.
                             pattern: ^0$|^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                             type: string
+                          registersWhileStopping:
+                            description: |-
+                              registersWhileStopping makes a host that is deleted before it has joined register its Node without a provider ID
+                              at the last moment. Cluster API cannot delete that Node.
+                            type: boolean
                           startError:
                             description: startError keeps the host from being created
                               while it is set. Only the condition InstanceReady reports

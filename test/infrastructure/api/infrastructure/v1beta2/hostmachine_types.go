@@ -140,6 +140,11 @@ type SimulatedMachine struct {
 	// another HostMachine of the same name takes it over.
 	// +optional
 	Survives Survival `json:"survives,omitempty"`
+
+	// registersWhileStopping makes a host that is deleted before it has joined register its Node without a provider ID
+	// at the last moment. Cluster API cannot delete that Node.
+	// +optional
+	RegistersWhileStopping bool `json:"registersWhileStopping,omitempty"`
 }
 
 // HostMachineStatus is what Cluster API reads of a HostMachine.
