@@ -46,8 +46,8 @@ const (
 	NodeCordonedReason = "NodeCordoned"
 	// NodeHasStartupTaintReason: a taint whose key ends in not-ready keeps new Pods off the Node.
 	NodeHasStartupTaintReason = "StartupTaint"
-	// NodeWithoutProviderIDReason: a Node that is not Ready has the name of the Machine or its host, but no providerID.
-	// Cluster API cannot delete such a Node. Delete it manually if its host no longer exists.
+	// NodeWithoutProviderIDReason: a stopped Node of an earlier Machine has no providerID, so Cluster API cannot delete it.
+	// The manager's deletion has failed, or the Node may be in use for something else. Delete it if its host was reset or deleted.
 	NodeWithoutProviderIDReason = "NodeWithoutProviderID"
 	// IdleCheckFailedReason: the workload cluster is unreachable, or has rejected a request that shutdownWhenIdle
 	// needs. The message contains the error.

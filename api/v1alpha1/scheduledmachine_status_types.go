@@ -111,6 +111,12 @@ type ScheduledMachineStatus struct {
 	// +kubebuilder:validation:MaxLength=512
 	LastProviderID string `json:"lastProviderID,omitempty"`
 
+	// lastNodeName is the name of the previous Machine's Node, or of its host if Cluster API found no Node. It
+	// identifies a host that registers again under its own name, without a providerID.
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	LastNodeName string `json:"lastNodeName,omitempty"`
+
 	// appliedNodeTaints lists the taints that this provider has applied to the Node. It mirrors the Node's
 	// 5spot.finos.org/applied-taints annotation, in the order of spec.nodeTaints.
 	// +optional

@@ -146,7 +146,7 @@ func (r *Reconciler) reconcileTaints(ctx context.Context, req ctrl.Request, obje
 	original := sm.DeepCopy()
 	d := r.newDeclaration(objects, running, notices)
 	result, err := r.reconcileNode(ctx, req, objects, d)
-	sm.Status.NodeRef, sm.Status.AppliedNodeTaints = d.NodeRef, d.Applied
+	setNode(sm, d)
 	clearIdleCheck(sm)
 	reportCordon(sm, d)
 	reportGate(sm, d)
@@ -170,6 +170,7 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 	Conditions: append([]string{v1alpha1.NodeCordonedCondition, v1alpha1.NodeGatedCondition, v1alpha1.NodeLeftBehindCondition, v1alpha1.IdleCheckFailedCondition}, nodes.Conditions...),
 	Copy: func(from, to *v1alpha1.ScheduledMachine) {
 		to.Status.NodeRef, to.Status.AppliedNodeTaints, to.Status.NodeWork = from.Status.NodeRef, from.Status.AppliedNodeTaints, from.Status.NodeWork
+		to.Status.LastNodeName = from.Status.LastNodeName
 	},
 	Events: emitWarnings,
 }

@@ -17,8 +17,8 @@ limitations under the License.
 package nodetaints
 
 import (
+	"cmp"
 	"context"
-	"fmt"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -46,7 +46,27 @@ func (r *Reconciler) requestsForNodesOf(cluster client.ObjectKey) handler.MapFun
 	}
 }
 
-// reconcileLeftNodes closes the Nodes that have outlived a Machine of the ScheduledMachine, and updates the NodeLeftBehind
+// setNode reports the observed Node in the status, and keeps the name of a Node that is gone.
+func setNode(sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) {
+	last := sm.Status.NodeRef
+	if last != nil && (d.NodeRef == nil || d.NodeRef.Name != last.Name) {
+		sm.Status.LastNodeName = last.Name
+	}
+	sm.Status.NodeRef = d.NodeRef
+	sm.Status.AppliedNodeTaints = d.Applied
+}
+
+// keepUnreportedName keeps the name of the Node or the host of a Machine that is deleted before the status refers to its Node.
+// It does not replace the name of a Node that is reported as left behind.
+func keepUnreportedName(sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) {
+	if sm.Status.NodeRef != nil || conditions.Has(sm, v1alpha1.NodeLeftBehindCondition) {
+		return
+	}
+	hostNames := slices.DeleteFunc(d.LikelyNodeNames(), func(name string) bool { return name == sm.Name })
+	sm.Status.LastNodeName = cmp.Or(d.Machine.Status.NodeRef.Name, cmp.Or(hostNames...), sm.Status.LastNodeName)
+}
+
+// reconcileLeftNodes closes or deletes the Nodes that have outlived a Machine of the ScheduledMachine, and updates the NodeLeftBehind
 // condition. It keeps the condition while the Nodes cannot be read.
 func (r *Reconciler) reconcileLeftNodes(ctx context.Context, sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) (ctrl.Result, error) {
 	hasNode := d.Machine != nil && d.Machine.Status.NodeRef.IsDefined()
@@ -61,7 +81,7 @@ func (r *Reconciler) reconcileLeftNodes(ctx context.Context, sm *v1alpha1.Schedu
 	}
 	cluster := client.ObjectKeyFromObject(d.Cluster)
 	hostNames := d.LikelyNodeNames()
-	linked, known := r.Nodes.Lookup(ctx, cluster, append([]string{sm.Status.LastProviderID}, hostNames...))
+	linked, known := r.Nodes.Lookup(ctx, cluster, append([]string{sm.Status.LastProviderID, sm.Status.LastNodeName}, hostNames...))
 	if !known {
 		return ctrl.Result{RequeueAfter: leftbehind.RecheckInterval}, nil
 	}
@@ -75,7 +95,7 @@ func (r *Reconciler) reconcileLeftNodes(ctx context.Context, sm *v1alpha1.Schedu
 	}
 	closer := leftbehind.Closer{Nodes: &r.Nodes.Nodes, APIReader: r.Nodes.APIReader, Recorder: r.Nodes.Recorder}
 	confirmed, written := closer.Update(ctx, sm, d.Cluster, found)
-	if written.Outcome == workload.Done || written.Outcome == workload.Refused {
+	if written.Outcome == workload.Done || written.Failed() {
 		reportLeftNodes(sm, confirmed)
 	}
 	recheck := ctrl.Result{RequeueAfter: leftbehind.RecheckAfter(found)}
@@ -91,15 +111,14 @@ func waitsForOldObjects(sm *v1alpha1.ScheduledMachine) bool {
 func reportLeftNodes(sm *v1alpha1.ScheduledMachine, found []leftbehind.Node) {
 	left := metav1.Condition{Type: v1alpha1.NodeLeftBehindCondition, Status: metav1.ConditionTrue}
 	running := leftbehind.Running(found)
-	stopped := slices.IndexFunc(found, func(n leftbehind.Node) bool { return n.ProviderID == "" })
+	stopped := leftbehind.DescribeStopped(sm.Spec.ClusterName, found)
 	switch {
 	case len(running) > 0:
 		left.Reason = v1alpha1.NodeWithoutMachineReason
 		left.Message = leftbehind.Describe(sm.Spec.ClusterName, running)
-	case stopped >= 0:
+	case stopped != "":
 		left.Reason = v1alpha1.NodeWithoutProviderIDReason
-		left.Message = fmt.Sprintf("Node %[1]s has no providerID and appears to belong to an earlier Machine. Cluster API cannot delete it, and it can keep a host of the same name from joining. "+
-			"Reset its host if that still exists, and run `kubectl delete node %[1]s` in the workload cluster", found[stopped].Name)
+		left.Message = stopped
 	default:
 		conditions.Delete(sm, v1alpha1.NodeLeftBehindCondition)
 		return

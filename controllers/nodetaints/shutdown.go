@@ -100,6 +100,7 @@ func (r *Reconciler) reconcileShutdown(ctx context.Context, req ctrl.Request, ob
 	d := r.newDeclaration(objects, stage, notices)
 	left, leftErr := r.reconcileLeftNodes(ctx, sm, d)
 	if stage == terminating {
+		keepUnreportedName(sm, d)
 		conditions.Delete(sm, v1alpha1.IdleCheckFailedCondition)
 		conditions.Delete(sm, v1alpha1.NodeHeldCondition) // Do not warn about a startup taint on a Node that will be deleted.
 		return left, errors.Join(leftErr, r.writeStatus(ctx, original, sm))
@@ -116,7 +117,8 @@ func (r *Reconciler) applyInitialTaints(ctx context.Context, req ctrl.Request, s
 	d.Object = sm.DeepCopy()
 	result, err := r.Nodes.Keep(ctx, req, d)
 	if d.Seen || !nodes.ReportsTainted(sm) {
-		sm.Status.Conditions, sm.Status.NodeRef, sm.Status.AppliedNodeTaints = d.Object.GetConditions(), d.NodeRef, d.Applied
+		sm.Status.Conditions = d.Object.GetConditions()
+		setNode(sm, d)
 	}
 	return result, err
 }

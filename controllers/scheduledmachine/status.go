@@ -60,6 +60,7 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 	Copy: func(from, to *v1alpha1.ScheduledMachine) {
 		existing := to.Status
 		to.Status = *from.Status.DeepCopy()
+		to.Status.LastNodeName = existing.LastNodeName
 		to.Status.NodeRef, to.Status.AppliedNodeTaints, to.Status.NodeWork, to.Status.Conditions = existing.NodeRef, existing.AppliedNodeTaints, existing.NodeWork, existing.Conditions
 		if judgesWindowAgain(existing, from.Status) {
 			to.Status.LastFailedWindow = existing.LastFailedWindow

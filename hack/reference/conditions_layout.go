@@ -122,9 +122,10 @@ var conditionSections = []section{{
 	block: "PoolAtSizeReason",
 	add:   []string{"NodeMissingReason", "HostNotDeletedReason", "ClusterUnreachableReason", "pool.NotWatchedReason"},
 }, {
-	text:  "A ScheduledPool has the condition `NodeLeftBehind` only while this reason applies.",
+	text:  "A ScheduledPool has the condition `NodeLeftBehind` only while one of these reasons applies.",
 	id:    "Reasons of NodeLeftBehind on a ScheduledPool",
 	block: "NodeWithoutMachineReason",
+	add:   []string{"NodeWithoutProviderIDReason"},
 }, {
 	text: "A ScheduledPool that is past its [limit](../operations/configuration.md#sizing) has this condition and reason, and gets a Warning Event.",
 	id:   "PoolsReported on a ScheduledPool",

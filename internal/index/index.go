@@ -48,7 +48,7 @@ const (
 	scheduleRefIndex = "sharedSchedules"
 )
 
-// lastHostIndex finds ScheduledMachines by their Cluster, and the name or the provider ID of their last Machine.
+// lastHostIndex finds ScheduledMachines by their Cluster, and the name, the provider ID or the Node of their last Machine.
 const lastHostIndex = "lastHost"
 
 // NameIndex finds the ScheduledMachines of one name in all namespaces.
@@ -92,8 +92,10 @@ func referencedSchedules(o client.Object) []string {
 func lastHostKeys(o client.Object) []string {
 	sm := o.(*v1alpha1.ScheduledMachine)
 	keys := []string{sm.Spec.ClusterName + "/" + sm.Name}
-	if sm.Status.LastProviderID != "" {
-		keys = append(keys, sm.Spec.ClusterName+"/"+sm.Status.LastProviderID)
+	for _, host := range []string{sm.Status.LastProviderID, sm.Status.LastNodeName} {
+		if host != "" {
+			keys = append(keys, sm.Spec.ClusterName+"/"+host)
+		}
 	}
 	return keys
 }

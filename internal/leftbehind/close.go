@@ -35,7 +35,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
-// Closer adds the closing taint to Nodes that are left behind, and removes it when they have a Machine again.
+// Closer adds the closing taint to Nodes that are left behind, and removes it when they have a Machine again. It deletes
+// those that are dead.
 type Closer struct {
 	Nodes *workload.Nodes
 	// APIReader reads Machines from the API server, because a cache may lack the newest one.
@@ -45,13 +46,16 @@ type Closer struct {
 
 func (n Node) needsWrite() bool { return n.needsClosing() || n.needsReopening() }
 
-// Update changes the taints of the found Nodes. owner is the object that is being reconciled, and receives the Events.
+// gone is the result for a Node that was deleted or has changed. The event of that change starts another search.
+var gone = Node{claim: adopted}
+
+// Update closes, reopens or deletes the found Nodes. owner is the object that is being reconciled, and receives the Events.
 // Update returns the Nodes that are left behind, without those about which the caches were wrong. If the outcome is neither Done nor Refused, the
 // remaining Nodes are unconfirmed.
 func (c Closer) Update(ctx context.Context, owner client.Object, cluster *clusterv1.Cluster, found []Node) ([]Node, workload.Result) {
 	found = slices.Clone(found)
 	hasMachine := func(n Node) bool { return !n.IsLeftBehind() }
-	if !slices.ContainsFunc(found, Node.needsWrite) {
+	if !slices.ContainsFunc(found, Node.needsWrite) && !slices.ContainsFunc(found, Node.needsDeletion) {
 		return slices.DeleteFunc(found, hasMachine), workload.Result{Outcome: workload.Done}
 	}
 	key := client.ObjectKeyFromObject(cluster)
@@ -67,9 +71,16 @@ func (c Closer) Update(ctx context.Context, owner client.Object, cluster *cluste
 					return err
 				}
 			}
-			return nil
+			return deleteDead(ctx, live, machines, found)
 		})
 	})
+	if result.Failed() {
+		for i, node := range found {
+			if node.needsDeletion() {
+				found[i].deletionFailure = result.Message
+			}
+		}
+	}
 	return slices.DeleteFunc(found, hasMachine), result
 }
 
@@ -79,26 +90,33 @@ func (c Closer) Reopen(ctx context.Context, machine *clusterv1.Machine, cluster 
 	return result
 }
 
-// update repeats the decision for one Node without the caches, and applies it. Cluster API annotates a Node that it adopts,
-// so that annotation and the optimistic lock of the write cover the time since the Machines were listed.
-func (c Closer) update(ctx context.Context, live client.Client, owner client.Object, machines *clusterMachines, cached Node) (Node, error) {
-	gone := Node{claim: adopted}
+// confirm repeats the decision for one Node without the caches. Cluster API annotates a Node that it adopts, so that
+// annotation and the optimistic lock of the following write cover the time since the Machines were listed.
+func confirm(ctx context.Context, live client.Client, machines *clusterMachines, cached Node) (Node, *corev1.Node, error) {
 	node := &corev1.Node{}
 	switch err := live.Get(ctx, client.ObjectKey{Name: cached.Name}, node); {
 	case apierrors.IsNotFound(err):
-		return gone, nil
+		return gone, node, nil
 	case err != nil:
-		return cached, fmt.Errorf("reading Node %s: %w", cached.Name, err)
+		return cached, node, fmt.Errorf("reading Node %s: %w", cached.Name, err)
 	case node.UID != cached.uid || node.Spec.ProviderID != cached.ProviderID:
-		return gone, nil // The event of this change starts another search.
+		return gone, node, nil
 	}
-	claim, err := machines.strongestClaim(ctx, cached.Suspect)
+	current, err := machines.judge(ctx, cached.withStateOf(node))
 	if err != nil {
-		return cached, fmt.Errorf("%w: %w", workload.ErrManagementCluster, err)
+		return cached, node, fmt.Errorf("%w: %w", workload.ErrManagementCluster, err)
 	}
-	current := Node{Suspect: suspectOf(node, cached.machine), claim: claim}
-	if current.annotated != cached.annotated && claim != adopted {
-		return gone, nil
+	if current.annotated != cached.annotated && current.claim != adopted {
+		return gone, node, nil
+	}
+	return current, node, nil
+}
+
+// update adds or removes the closing taint of one Node.
+func (c Closer) update(ctx context.Context, live client.Client, owner client.Object, machines *clusterMachines, cached Node) (Node, error) {
+	current, node, err := confirm(ctx, live, machines, cached)
+	if err != nil {
+		return current, err
 	}
 	plan := taints.Plan{Taints: node.Spec.Taints}
 	switch {
@@ -110,7 +128,10 @@ func (c Closer) update(ctx context.Context, live client.Client, owner client.Obj
 	if plan.Empty() {
 		return current, nil
 	}
-	_, err = taints.Write(ctx, live, node, v1alpha1.NodeFieldManager, func(node *corev1.Node) { node.Spec.Taints = plan.Taints })
+	_, err = taints.Write(ctx, live, node, v1alpha1.NodeFieldManager, func(node *corev1.Node) {
+		node.Spec.Taints = plan.Taints
+		current.recordPool(node)
+	})
 	switch {
 	case errors.Is(err, taints.ErrNodeGone):
 		return gone, nil

@@ -17,6 +17,7 @@ limitations under the License.
 package leftbehind
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -25,6 +26,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -45,8 +47,8 @@ type claim int
 const (
 	// unclaimed means that the Node has no Machine.
 	unclaimed claim = iota
-	// namesake means that a Machine has the name of the Node, but was created later.
-	namesake
+	// contested means that the Node is left behind, but a Machine may still take it over. It is reported, and not changed.
+	contested
 	// awaited means that the Node may turn out to belong to a Machine.
 	awaited
 	// adopted means that a Machine refers to the Node.
@@ -57,6 +59,10 @@ const (
 type Node struct {
 	Suspect
 	claim claim
+	// machineIsGone is true if no Machine has the name in Suspect.machine.
+	machineIsGone bool
+	// deletionFailure explains why the Node could not be deleted. It is usually empty.
+	deletionFailure string
 }
 
 // IsLeftBehind reports whether the Node belongs in a status. A closed Node does until a Machine refers to it.
@@ -67,6 +73,10 @@ func (n Node) IsLeftBehind() bool {
 func (n Node) needsClosing() bool {
 	canBeClosed := n.isRunning && !n.keepsWorking && !n.isClosed
 	return canBeClosed && n.claim == unclaimed
+}
+
+func (n Node) needsDeletion() bool {
+	return n.isDead && n.hasMachineName && n.machineIsGone && n.claim == unclaimed
 }
 
 func (n Node) needsReopening() bool { return n.isClosed && n.claim == adopted }
@@ -87,27 +97,35 @@ func RecheckAfter(found []Node) time.Duration {
 func Find(ctx context.Context, c client.Reader, cluster client.ObjectKey, suspects []Suspect) (found []Node, err error) {
 	machines := &clusterMachines{reader: c, cluster: cluster}
 	for _, suspect := range suspects {
-		node := Node{Suspect: suspect}
-		node.claim, err = machines.strongestClaim(ctx, suspect)
+		node, err := machines.judge(ctx, suspect)
 		if err != nil {
 			return nil, fmt.Errorf("looking for the Machine of Node %s: %w", suspect.Name, err)
 		}
 		if node.claim == adopted && !node.isClosed {
 			continue
 		}
-		if suspect.machineSet != "" && !node.needsReopening() {
-			err := c.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: suspect.machineSet}, &clusterv1.MachineSet{})
-			if apierrors.IsNotFound(err) {
+		if suspect.machineSet != "" {
+			set := &clusterv1.MachineSet{}
+			err := c.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: suspect.machineSet}, set)
+			if apierrors.IsNotFound(err) && !node.needsReopening() {
 				continue
 			}
-			if err != nil {
+			if client.IgnoreNotFound(err) != nil {
 				return nil, fmt.Errorf("looking for the MachineSet of Node %s: %w", suspect.Name, err)
 			}
+			node.hasMachineName = node.hasMachineName && isActiveSetOfPool(set, cluster.Name)
 		}
 		found = append(found, node)
 	}
 	slices.SortFunc(found, func(a, b Node) int { return strings.Compare(a.Name, b.Name) })
 	return found, nil
+}
+
+// isActiveSetOfPool reports whether a MachineSet is not paused, and belongs to the Cluster and to the MachineDeployment that
+// its name suggests.
+func isActiveSetOfPool(set *clusterv1.MachineSet, cluster string) bool {
+	isOfPool := ownerKey("MachineSet", set.Name) == deploymentKey(set.Labels[clusterv1.MachineDeploymentNameLabel])
+	return isOfPool && set.Spec.ClusterName == cluster && !annotations.HasPaused(set)
 }
 
 // clusterMachines reads the Machines of a Cluster for one search, and lists them at most once.
@@ -129,32 +147,35 @@ func (m *clusterMachines) list(ctx context.Context) ([]clusterv1.Machine, error)
 	return m.listed.Items, nil
 }
 
-// strongestClaim lists the Machines of the Cluster only if the expected Machine does not account for the Node.
-func (m *clusterMachines) strongestClaim(ctx context.Context, suspect Suspect) (strongest claim, err error) {
+// judge finds the strongest claim on a Node. It lists the Machines of the Cluster only if the expected Machine does not
+// account for the Node.
+func (m *clusterMachines) judge(ctx context.Context, suspect Suspect) (Node, error) {
+	node := Node{Suspect: suspect}
 	if suspect.machine != "" {
 		expected := &clusterv1.Machine{}
 		err := m.reader.Get(ctx, client.ObjectKey{Namespace: m.cluster.Namespace, Name: suspect.machine}, expected, client.UnsafeDisableDeepCopy)
-		if client.IgnoreNotFound(err) != nil {
-			return unclaimed, err
+		switch {
+		case apierrors.IsNotFound(err):
+			node.machineIsGone = true
+		case err != nil:
+			return node, err
+		default:
+			node.claim = claimOf(expected, suspect)
 		}
-		if err == nil {
-			strongest = claimOf(expected, suspect)
-		}
-		if strongest == adopted || strongest == awaited && !suspect.isClosed {
-			return strongest, nil
+		if node.claim == adopted || node.claim == awaited && !suspect.isClosed {
+			return node, nil
 		}
 	}
 	machines, err := m.list(ctx)
 	for i := range machines {
-		strongest = max(strongest, claimOf(&machines[i], suspect))
+		node.claim = max(node.claim, claimOf(&machines[i], suspect))
 	}
-	return strongest, err
+	return node, err
 }
 
 func claimOf(machine *clusterv1.Machine, suspect Suspect) claim {
 	hasHostName := slices.ContainsFunc(machine.Status.Addresses, func(a clusterv1.MachineAddress) bool { return a.Address == suspect.Name })
-	hasMachineName := strings.HasPrefix(suspect.Name+".", machine.Name+".") // A host can add its domain.
-	isNamed := machine.Name == suspect.machine || hasMachineName || hasHostName
+	isNamed := machine.Name == suspect.machine || isNamedAfter(suspect.Name, machine.Name) || hasHostName
 	isNewer := suspect.created.Before(&machine.CreationTimestamp)
 	switch {
 	case machine.Status.NodeRef.Name == suspect.Name:
@@ -164,14 +185,34 @@ func claimOf(machine *clusterv1.Machine, suspect Suspect) claim {
 	case suspect.ProviderID != "" && machine.Spec.ProviderID == suspect.ProviderID:
 		return awaited
 	case isNamed && isNewer:
-		return namesake
+		return contested
 	case isNamed:
 		return awaited
-	case suspect.mayBeReused && !isNewer: // A reused host can register before its next Machine shows the provider ID.
-		return awaited
-	default:
+	case !suspect.mayBeReused, isNewer:
 		return unclaimed
+	case suspect.isRunning: // A reused host can register before its next Machine shows the provider ID.
+		return awaited
+	case runsOnOtherHost(machine, suspect.Name):
+		return unclaimed
+	default:
+		return contested
 	}
+}
+
+// runsOnOtherHost reports whether the provider of a Machine reports host names, and the Node has none of them in any domain.
+func runsOnOtherHost(machine *clusterv1.Machine, node string) bool {
+	hasHostName := false
+	for _, a := range machine.Status.Addresses {
+		if a.Type != clusterv1.MachineHostName {
+			continue
+		}
+		short, _, _ := strings.Cut(strings.ToLower(a.Address), ".")
+		if isNamedAfter(node, short) {
+			return false
+		}
+		hasHostName = true
+	}
+	return hasHostName
 }
 
 // Running returns the names of the Nodes that are left behind and whose hosts are running.
@@ -191,18 +232,26 @@ func Describe(cluster string, names []string) string {
 		"If a Node keeps its taint after it has a Machine again, run `kubectl taint node NODE %s-`", cluster, status.JoinTruncated(names), v1alpha1.ClosingTaint)
 }
 
-// DescribeStopped returns a message about the Nodes that are left behind because their hosts stopped before they had a
-// provider ID, or "" if there are none.
+// DescribeStopped returns a message about the stopped Nodes without a provider ID that the manager cannot or must not
+// delete, or "" if there are none.
 func DescribeStopped(cluster string, found []Node) string {
 	var names []string
+	failure := ""
 	for _, node := range found {
-		if !node.isRunning && node.ProviderID == "" && node.IsLeftBehind() {
+		isStopped := !node.isRunning && node.ProviderID == "" && node.IsLeftBehind()
+		stays := !node.needsDeletion() || node.deletionFailure != ""
+		if isStopped && stays {
 			names = append(names, node.Name)
+			failure = cmp.Or(failure, node.deletionFailure)
 		}
 	}
 	if len(names) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("Cluster %s has Nodes that are not Ready, and that Cluster API could not delete with their Machines because they have no provider ID: %s. "+
+	message := fmt.Sprintf("Cluster %s has stopped Nodes that Cluster API could not delete with their Machines, because they have no provider ID: %s. "+
 		"If their hosts were reset or deleted, run `kubectl delete node NODE`", cluster, status.JoinTruncated(names))
+	if failure != "" {
+		message += ". The manager's own deletion failed. " + failure
+	}
+	return message
 }

@@ -65,6 +65,12 @@ func annotated(machine, kind, owner string) func(*corev1.Node) {
 	}
 }
 
+func ofCloud(node *corev1.Node) {
+	node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{Key: cloudTaint, Effect: corev1.TaintEffectNoSchedule})
+}
+
+func noHosts() Hosts { return new(HostMemory).Of(clusterKey) }
+
 func newMachine(name, providerID, node string, created int64) client.Object {
 	m := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace, Name: name, CreationTimestamp: metav1.Unix(created, 0)}}
 	m.Labels = map[string]string{clusterv1.ClusterNameLabel: cluster.Name}
@@ -85,15 +91,22 @@ func management(g Gomega, objects ...client.Object) client.Reader {
 	return builder.Build()
 }
 
-// update runs the search and the Closer. It returns whether the Node is reported, and whether it is closed.
-func update(t *testing.T, node corev1.Node, suspects []Suspect, cached, live client.Reader) (isReported, isClosed bool) {
+// apply runs the search and the Closer, and returns the Nodes that remain.
+func apply(t *testing.T, remote client.Client, suspects []Suspect, cached, live client.Reader) []Node {
 	g := NewWithT(t)
-	remote := fake.NewClientBuilder().WithObjects(&node).Build()
 	found, err := Find(t.Context(), cached, clusterKey, suspects)
 	g.Expect(err).NotTo(HaveOccurred())
 	closer := Closer{Nodes: workloadtest.Connect(&workload.Nodes{}, clusterKey, remote), APIReader: live, Recorder: &record.FakeRecorder{}}
 	found, result := closer.Update(t.Context(), cluster, cluster, found)
 	g.Expect(result.Outcome).To(Equal(workload.Done))
+	return found
+}
+
+// update calls apply for one Node. It returns whether the Node is reported, and whether it is closed.
+func update(t *testing.T, node corev1.Node, suspects []Suspect, cached, live client.Reader) (isReported, isClosed bool) {
+	g := NewWithT(t)
+	remote := fake.NewClientBuilder().WithObjects(&node).Build()
+	found := apply(t, remote, suspects, cached, live)
 	g.Expect(remote.Get(t.Context(), client.ObjectKeyFromObject(&node), &node)).To(Succeed())
 	g.Expect(node.Spec.Taints).To(ContainElement(foreignTaint))
 	return len(Running(found)) > 0, taints.IsLeftBehind(&node)
@@ -103,6 +116,7 @@ func desk() *v1alpha1.ScheduledMachine {
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace, Name: "desk"}}
 	sm.Status.LastScheduledTime = new(metav1.Unix(1, 0))
 	sm.Status.LastProviderID = "host://1"
+	sm.Status.LastNodeName = "pc-0077"
 	return sm
 }
 
@@ -114,24 +128,29 @@ func TestNodesOfAScheduledMachineAreClosedOnlyWithoutAMachine(t *testing.T) {
 		machine          client.Object
 		reported, closed bool
 	}{
-		"the name of the last Machine":             {newNode("desk", ""), nil, true, true},
-		"the provider ID of the last Machine":      {newNode("pc", "host://1"), nil, true, true},
-		"the annotation of a lost Machine":         {newNode("pc", "host://2", lost), nil, true, true},
-		"a lost Machine has a successor":           {newNode("pc", "host://2", lost), newMachine("desk", "host://3", "pc-3", after), true, true},
-		"not Ready":                                {newNode("desk", "", func(n *corev1.Node) { n.Status.Conditions = nil }), nil, false, false},
-		"registered and not Ready yet":             {newNode("desk", "", readiness(corev1.ConditionFalse)), nil, true, true},
-		"its host is off":                          {newNode("desk", "", readiness(corev1.ConditionUnknown)), nil, false, false},
-		"another shift may use the name":           {newNode("desk", ""), newMachine("night", "", "", before), false, false},
-		"another host with the same name":          {newNode("desk", "host://2"), nil, false, false},
-		"an unrelated Node":                        {newNode("pc", ""), nil, false, false},
-		"its Machine is starting":                  {newNode("desk", ""), newMachine("desk", "", "", before), false, false},
-		"its Machine was restored":                 {newNode("pc", "host://1", lost), newMachine("desk", "host://1", "", after), false, false},
-		"another shift has the host":               {newNode("pc", "host://1"), newMachine("night", "host://1", "pc", before), false, false},
-		"another shift may have the host":          {newNode("pc", "host://1"), newMachine("night", "", "", before), false, false},
-		"a later Machine has the name":             {newNode("desk", ""), newMachine("desk", "", "", after), true, false},
-		"closed, and the next Machine waits":       {newNode("desk", "", taints.CloseLeftBehind), newMachine("desk", "", "", after), true, true},
-		"closed, and another Machine has it":       {newNode("pc", "host://1", taints.CloseLeftBehind, annotated("night", "MachineSet", "a-b")), newMachine("night", "host://1", "pc", after), false, false},
-		"closed, and a Machine is about to get it": {newNode("pc", "host://1", taints.CloseLeftBehind), newMachine("night", "host://1", "", after), true, true},
+		"the name of the last Machine":               {newNode("desk", ""), nil, true, true},
+		"the provider ID of the last Machine":        {newNode("pc", "host://1"), nil, true, true},
+		"the annotation of a lost Machine":           {newNode("pc", "host://2", lost), nil, true, true},
+		"a lost Machine has a successor":             {newNode("pc", "host://2", lost), newMachine("desk", "host://3", "pc-3", after), true, true},
+		"not Ready":                                  {newNode("desk", "", func(n *corev1.Node) { n.Status.Conditions = nil }), nil, false, false},
+		"registered and not Ready yet":               {newNode("desk", "", readiness(corev1.ConditionFalse)), nil, true, true},
+		"another shift may use the name":             {newNode("desk", ""), newMachine("night", "", "", before), false, false},
+		"another host with the same name":            {newNode("desk", "host://2"), nil, false, false},
+		"an unrelated Node":                          {newNode("pc", ""), nil, false, false},
+		"its Machine is starting":                    {newNode("desk", ""), newMachine("desk", "", "", before), false, false},
+		"its Machine was restored":                   {newNode("pc", "host://1", lost), newMachine("desk", "host://1", "", after), false, false},
+		"another shift has the host":                 {newNode("pc", "host://1"), newMachine("night", "host://1", "pc", before), false, false},
+		"another shift may have the host":            {newNode("pc", "host://1"), newMachine("night", "", "", before), false, false},
+		"a later Machine has the name":               {newNode("desk", ""), newMachine("desk", "", "", after), true, false},
+		"the name of the last Node":                  {newNode("pc-0077", ""), nil, true, true},
+		"that name, and its own next Machine starts": {newNode("pc-0077", ""), newMachine("desk", "", "", before), false, false},
+		"that name, and another shift starts":        {newNode("pc-0077", ""), newMachine("night", "host://1", "", before), false, false},
+		"that name, and another shift has the host":  {newNode("pc-0077", "host://1", annotated("night", "ScheduledMachine", "night")), nil, false, false},
+		"that name on another host":                  {newNode("pc-0077", "host://2"), nil, false, false},
+		"that name on a new host of a cloud":         {newNode("pc-0077", "", ofCloud), nil, false, false},
+		"closed, and the next Machine waits":         {newNode("desk", "", taints.CloseLeftBehind), newMachine("desk", "", "", after), true, true},
+		"closed, and another Machine has it":         {newNode("pc", "host://1", taints.CloseLeftBehind, annotated("night", "MachineSet", "a-b")), newMachine("night", "host://1", "pc", after), false, false},
+		"closed, and a Machine is about to get it":   {newNode("pc", "host://1", taints.CloseLeftBehind), newMachine("night", "host://1", "", after), true, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -199,6 +218,9 @@ func TestNodesOfAPoolAreClosedOnlyIfTheyRegisteredAgain(t *testing.T) {
 		"the name of a starting Machine":   {newNode("workers-abcde-fghij", ""), newMachine("workers-abcde-fghij", "", "", 1), false, false},
 		"a starting Machine and a domain":  {newNode("workers-abcde-fghij.novalocal", ""), newMachine("workers-abcde-fghij", "", "", 1), false, false},
 		"registered and not Ready yet":     {newNode("workers-abcde-fghij", "", readiness(corev1.ConditionFalse)), nil, true, true},
+		"a domain":                         {newNode("workers-abcde-fghij.lab.example.com", ""), nil, true, true},
+		"a domain with a hyphen":           {newNode("workers-abcde-fghij.dc-1.example.com", ""), nil, true, true},
+		"the MachineSet in the domain":     {newNode("pc.workers-abcde-fghij.example.com", ""), nil, false, false},
 		"closed, with a similar name":      {newNode("workers-desk-1", "", taints.CloseLeftBehind), nil, false, true},
 		"a similar name":                   {newNode("workers-rack1-node1", ""), nil, false, false},
 		"the annotation of a lost Machine": {newNode("pc", "host://1", annotated("lost", "MachineSet", "workers-other")), nil, true, false},
@@ -210,7 +232,7 @@ func TestNodesOfAPoolAreClosedOnlyIfTheyRegisteredAgain(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			c := management(g, set.DeepCopy(), row.machine)
-			reported, closed := update(t, row.node, IndexByPool([]corev1.Node{row.node}).OfMachineDeployment("workers"), c, c)
+			reported, closed := update(t, row.node, IndexByPool([]corev1.Node{row.node}, noHosts()).OfMachineDeployment("workers"), c, c)
 			g.Expect(reported).To(Equal(row.reported))
 			g.Expect(closed).To(Equal(row.closed))
 		})
@@ -219,6 +241,11 @@ func TestNodesOfAPoolAreClosedOnlyIfTheyRegisteredAgain(t *testing.T) {
 
 func TestIndexByPoolFindsThePoolOfAMachineSetWithAShortenedName(t *testing.T) {
 	name := strings.Repeat("long-name", 7)
-	index := IndexByPool([]corev1.Node{newNode("a", "", annotated("a", "MachineSet", name[:58]+"abcde"))})
+	index := IndexByPool([]corev1.Node{newNode("a", "", annotated("a", "MachineSet", name[:58]+"abcde"))}, noHosts())
 	NewWithT(t).Expect(index.OfMachineDeployment(name)).To(ConsistOf(HaveField("Name", "a")))
+}
+
+func TestIndexByPoolFindsAPoolWithADotInItsName(t *testing.T) {
+	index := IndexByPool([]corev1.Node{newNode("v1.36-abcde-fghij.dc-1.example.com", "")}, noHosts())
+	NewWithT(t).Expect(index.OfMachineDeployment("v1.36")).To(HaveLen(1))
 }

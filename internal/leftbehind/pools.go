@@ -17,6 +17,8 @@ limitations under the License.
 package leftbehind
 
 import (
+	"regexp"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -28,37 +30,79 @@ import (
 // Cluster API names a MachineSet after its MachineDeployment and a hyphen, cut to this length, and adds a suffix.
 const maxSetPrefix, setSuffix = 58, 5
 
+// generatedSuffix matches the end of a Machine's name that a MachineSet has generated.
+var generatedSuffix = regexp.MustCompile(`-[bcdfghjklmnpqrstvwxz2456789]{5}$`)
+
 // PoolIndex holds the suspects of all pools of a Cluster.
 type PoolIndex map[string][]Suspect
 
 // IndexByPool relies on Cluster API's annotations, because a Node's MachineSet can be lost with its Machine. A Node that has
-// registered again has none, and is recognized if it has the name of its Machine.
-func IndexByPool(nodes []corev1.Node) PoolIndex {
+// registered again has none. It is recognized if it has the name of its Machine, or if hosts remembers its name.
+func IndexByPool(nodes []corev1.Node, hosts Hosts) PoolIndex {
 	index := PoolIndex{}
 	for i := range nodes {
 		node := &nodes[i]
+		hosts.remember(node)
 		isClosed := taints.IsLeftBehind(node)
-		machine := node.Annotations[clusterv1.MachineAnnotation]
-		wasNeverAdopted := machine == "" && node.Spec.ProviderID == "" // Cluster API cannot delete it with its Machine.
-		canBeLeft := isRunning(node) || isClosed || wasNeverAdopted
+		canBeLeft := isRunning(node) || isClosed || wasNeverAdopted(node)
 		if !node.DeletionTimestamp.IsZero() || !canBeLeft {
 			continue
 		}
-		kind := node.Annotations[clusterv1.OwnerKindAnnotation]
+		machine := node.Annotations[clusterv1.MachineAnnotation]
 		switch {
-		case isClosed, machine == "" && kind == "":
-			suspect := suspectOf(node, node.Name)
-			suspect.machineSet = node.Name[:max(strings.LastIndex(node.Name, "-"), 0)]
-			key := ownerKey("MachineSet", suspect.machineSet)
-			index[key] = append(index[key], suspect)
+		case isClosed, machine == "" && node.Annotations[clusterv1.OwnerKindAnnotation] == "":
+			index.addByName(node, hosts)
 		case machine != "":
 			suspect := suspectOf(node, machine)
 			suspect.keepsWorking = true
-			key := ownerKey(kind, node.Annotations[clusterv1.OwnerNameAnnotation])
-			index[key] = append(index[key], suspect)
+			index.add(annotatedPool(node), suspect)
 		}
 	}
 	return index
+}
+
+func (index PoolIndex) add(pool string, suspect Suspect) { index[pool] = append(index[pool], suspect) }
+
+func (index PoolIndex) addByName(node *corev1.Node, hosts Hosts) {
+	pool := hosts.lastPoolOf(node)
+	if pool != "" {
+		suspect := suspectOf(node, "")
+		suspect.pool = pool
+		suspect.mayBeReused = true
+		index.add(pool, suspect)
+		return
+	}
+	for _, machine := range machineNamesIn(node.Name) {
+		suspect := suspectOf(node, machine)
+		suspect.machineSet = machineSetOf(machine)
+		suspect.hasMachineName = generatedSuffix.MatchString(machine)
+		index.add(ownerKey("MachineSet", suspect.machineSet), suspect)
+	}
+}
+
+// machineNamesIn returns the starts of a Node's name that can be the name of a MachineSet's Machine. There can be several,
+// because both that name and the domain after it can have dots and hyphens.
+func machineNamesIn(node string) (names []string) {
+	labels := strings.Split(node, ".")
+	for i, label := range labels {
+		if strings.Contains(label, "-") {
+			names = append(names, strings.Join(labels[:i+1], "."))
+		}
+	}
+	return names
+}
+
+// machineSetOf takes a result of machineNamesIn.
+func machineSetOf(machine string) string { return machine[:strings.LastIndex(machine, "-")] }
+
+// isNamedAfterMachineSet reports whether the name of a Node leads to the MachineSet in its annotation.
+func isNamedAfterMachineSet(node *corev1.Node) bool {
+	owner := node.Annotations[clusterv1.OwnerNameAnnotation]
+	return slices.ContainsFunc(machineNamesIn(node.Name), func(machine string) bool { return machineSetOf(machine) == owner })
+}
+
+func annotatedPool(node *corev1.Node) string {
+	return ownerKey(node.Annotations[clusterv1.OwnerKindAnnotation], node.Annotations[clusterv1.OwnerNameAnnotation])
 }
 
 // ownerKey returns the same key for all MachineSets of a MachineDeployment.
@@ -73,11 +117,14 @@ func ownerKey(kind, name string) string {
 	}
 }
 
-// OfMachineDeployment returns the suspects of the named MachineDeployment.
-func (index PoolIndex) OfMachineDeployment(name string) []Suspect {
+// deploymentKey returns the ownerKey of the MachineSets of a MachineDeployment.
+func deploymentKey(name string) string {
 	prefix := name + "-"
-	return index["MachineSet/"+prefix[:min(len(prefix), maxSetPrefix)]]
+	return "MachineSet/" + prefix[:min(len(prefix), maxSetPrefix)]
 }
+
+// OfMachineDeployment returns the suspects of the named MachineDeployment.
+func (index PoolIndex) OfMachineDeployment(name string) []Suspect { return index[deploymentKey(name)] }
 
 // OfMachinePool returns the suspects of the named MachinePool.
 func (index PoolIndex) OfMachinePool(name string) []Suspect { return index["MachinePool/"+name] }

@@ -16,7 +16,7 @@ limitations under the License.
 
 // Package leftbehind finds the Nodes that have outlived their Machines, for ScheduledMachines and pools, and keeps new
 // Pods off them. Such a Node either kept running while its Machine was lost, as in a restore, or has registered again
-// because its host was not reset. It never deletes a Node.
+// because its host was not reset. It deletes only a Node that Cluster API cannot find, and whose kubelet has stopped.
 package leftbehind
 
 import (
@@ -32,7 +32,11 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
+
+// cloudTaint keeps Pods off a Node until a cloud controller manager has set its provider ID.
+const cloudTaint = "node.cloudprovider.kubernetes.io/uninitialized"
 
 // Suspect is a Node that appears to come from a Machine of a ScheduledMachine or pool.
 type Suspect struct {
@@ -50,30 +54,56 @@ type Suspect struct {
 	keepsWorking bool
 	// mayBeReused is true if the link to the Machine would also hold for a host that another Machine is starting on.
 	mayBeReused bool
+	// hasMachineName is true if the Node certainly got its name from the Machine. Only such a Node can be deleted.
+	hasMachineName bool
+	// pool is the key of the pool in the [PoolIndex], if nothing on the Node shows that link.
+	pool string
 	// annotated is the Machine in Cluster API's annotation.
 	annotated string
 	isRunning bool
 	isClosed  bool
+	// isDead is true if Cluster API cannot find the Node, and its kubelet has stopped reporting.
+	isDead bool
 }
 
 func suspectOf(node *corev1.Node, machine string) Suspect {
-	return Suspect{
-		Name: node.Name, ProviderID: node.Spec.ProviderID, IsReady: util.IsNodeReady(node),
-		uid: node.UID, created: node.CreationTimestamp, machine: machine, isClosed: taints.IsLeftBehind(node),
-		annotated: node.Annotations[clusterv1.MachineAnnotation], isRunning: isRunning(node),
-	}
+	return Suspect{Name: node.Name, machine: machine}.withStateOf(node)
+}
+
+// withStateOf returns the suspect with the current state of its Node. It keeps the links to the Machine.
+func (s Suspect) withStateOf(node *corev1.Node) Suspect {
+	s.ProviderID = node.Spec.ProviderID
+	s.IsReady = util.IsNodeReady(node)
+	s.uid = node.UID
+	s.created = node.CreationTimestamp
+	s.annotated = node.Annotations[clusterv1.MachineAnnotation]
+	s.isRunning = isRunning(node)
+	s.isClosed = taints.IsLeftBehind(node)
+	s.isDead = wasNeverAdopted(node) && workload.Readiness(node) == corev1.ConditionUnknown
+	return s
+}
+
+// Changed reports whether an update of a Node can change the result of a search.
+func Changed(before, after *corev1.Node) bool {
+	hasOtherIdentity := before.UID != after.UID || before.Spec.ProviderID != after.Spec.ProviderID
+	hasOtherMachine := before.Annotations[clusterv1.MachineAnnotation] != after.Annotations[clusterv1.MachineAnnotation]
+	hasOtherState := workload.Readiness(before) != workload.Readiness(after) || taints.IsLeftBehind(before) != taints.IsLeftBehind(after)
+	return hasOtherIdentity || hasOtherMachine || hasOtherState
+}
+
+// wasNeverAdopted reports whether Cluster API cannot delete a Node with its Machine.
+func wasNeverAdopted(node *corev1.Node) bool {
+	return node.Spec.ProviderID == "" && node.Annotations[clusterv1.MachineAnnotation] == ""
 }
 
 // isRunning reports whether a Node is Ready, or has registered and is about to become Ready. The scheduler would be faster
 // than a taint that is added only then. The Ready condition of a host that is off is Unknown.
 func isRunning(node *corev1.Node) bool {
-	isStarting := slices.ContainsFunc(node.Status.Conditions, func(c corev1.NodeCondition) bool {
-		return c.Type == corev1.NodeReady && c.Status == corev1.ConditionFalse
-	})
+	isStarting := workload.Readiness(node) == corev1.ConditionFalse
 	return util.IsNodeReady(node) || isStarting && node.Annotations[clusterv1.MachineAnnotation] == ""
 }
 
-// OfScheduledMachine returns the Nodes that have the annotation, the name or the provider ID of a ScheduledMachine's last
+// OfScheduledMachine returns the Nodes that have the annotation, a name or the provider ID of a ScheduledMachine's last
 // Machine. hostNames are further names of the current Machine's host.
 func OfScheduledMachine(sm *v1alpha1.ScheduledMachine, hostNames []string, nodes []corev1.Node) (suspects []Suspect) {
 	for i := range nodes {
@@ -87,7 +117,8 @@ func OfScheduledMachine(sm *v1alpha1.ScheduledMachine, hostNames []string, nodes
 		case annotated != "" && !taints.IsLeftBehind(node): // The owner of that Machine reports the Node.
 		case hasNameOf(node, sm, hostNames):
 			suspect := suspectOf(node, sm.Name)
-			suspect.mayBeReused = suspect.isRunning // Another shift can use the host's own name.
+			suspect.mayBeReused = true // Another shift can use the host's own name.
+			suspect.hasMachineName = isNamedAfter(node.Name, sm.Name) && registeredForLastMachine(node, sm)
 			suspects = append(suspects, suspect)
 		case hasLastID:
 			suspect := suspectOf(node, "")
@@ -110,8 +141,27 @@ func isForeign(node *corev1.Node, namespace string) bool {
 func hasNameOf(node *corev1.Node, sm *v1alpha1.ScheduledMachine, hostNames []string) bool {
 	hadMachine := sm.Status.LastScheduledTime != nil || taints.IsLeftBehind(node)
 	isNamed := node.Name == sm.Name || node.Spec.ProviderID == "" && slices.Contains(hostNames, node.Name)
-	isOtherHost := differ(node.Spec.ProviderID, sm.Status.LastProviderID) && !taints.IsLeftBehind(node)
-	return isNamed && hadMachine && !isOtherHost
+	hasLastName := node.Name == sm.Status.LastNodeName && !awaitsCloud(node)
+	return (isNamed || hasLastName) && hadMachine && !isOtherHost(node, sm.Status.LastProviderID)
+}
+
+// isNamedAfter reports whether a Node has the name of a Machine. A host can add its domain.
+func isNamedAfter(node, machine string) bool { return strings.HasPrefix(node+".", machine+".") }
+
+// registeredForLastMachine is false for a host that has the name of the ScheduledMachine, but had joined by other means.
+func registeredForLastMachine(node *corev1.Node, sm *v1alpha1.ScheduledMachine) bool {
+	return sm.Status.LastScheduledTime != nil && !node.CreationTimestamp.Before(sm.Status.LastScheduledTime)
+}
+
+// awaitsCloud reports whether a Node is about to get its provider ID. Until then its name proves nothing, because clouds
+// derive names from addresses that they reuse.
+func awaitsCloud(node *corev1.Node) bool {
+	return slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == cloudTaint })
+}
+
+// isOtherHost reports whether the provider ID of a Node shows that another host has taken the name of the last one.
+func isOtherHost(node *corev1.Node, lastProviderID string) bool {
+	return differ(node.Spec.ProviderID, lastProviderID) && !taints.IsLeftBehind(node)
 }
 
 // differ reports whether two provider IDs are known to name different hosts.

@@ -27,7 +27,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
-	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
@@ -128,6 +127,16 @@ func (n *Nodes) watchNodes(ctx context.Context, cluster client.ObjectKey) error 
 	}))
 }
 
+// Readiness returns the status of a Node's Ready condition, or "" if there is none.
+func Readiness(node *corev1.Node) corev1.ConditionStatus {
+	for _, c := range node.Status.Conditions {
+		if c.Type == corev1.NodeReady {
+			return c.Status
+		}
+	}
+	return ""
+}
+
 // nodeChanged accepts Node updates that change the Node's identity, readiness, cordon, deletion state, taints or taint
 // ownership annotations. It filters out kubelet heartbeats.
 func nodeChanged() predicate.Predicate {
@@ -136,7 +145,7 @@ func nodeChanged() predicate.Predicate {
 		return before.UID != after.UID ||
 			before.Spec.ProviderID != after.Spec.ProviderID ||
 			before.Spec.Unschedulable != after.Spec.Unschedulable ||
-			util.IsNodeReady(before) != util.IsNodeReady(after) ||
+			Readiness(before) != Readiness(after) ||
 			before.DeletionTimestamp.IsZero() != after.DeletionTimestamp.IsZero() ||
 			before.Annotations[v1alpha1.AppliedTaintsAnnotation] != after.Annotations[v1alpha1.AppliedTaintsAnnotation] ||
 			before.Annotations[taints.MachineTaintsAnnotation] != after.Annotations[taints.MachineTaintsAnnotation] ||

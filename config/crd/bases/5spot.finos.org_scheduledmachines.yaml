@@ -1493,6 +1493,12 @@ spec:
                 - reason
                 - time
                 type: object
+              lastNodeName:
+                description: |-
+                  lastNodeName is the name of the previous Machine's Node, or of its host if Cluster API found no Node. It
+                  identifies a host that registers again under its own name, without a providerID.
+                maxLength: 256
+                type: string
               lastProviderID:
                 description: |-
                   lastProviderID is the providerID of the previous Machine. It identifies a host that registers again after its

@@ -123,11 +123,11 @@ func (f *fixture) whyUnschedulable(context.Context, client.ObjectKey, string, []
 	return f.unschedulable, !f.disconnected
 }
 
-func (f *fixture) indexNodes(context.Context, client.ObjectKey) leftbehind.PoolIndex {
+func (f *fixture) indexNodes(_ context.Context, cluster client.ObjectKey) leftbehind.PoolIndex {
 	if f.disconnected {
 		return nil
 	}
-	return leftbehind.IndexByPool(f.nodes)
+	return leftbehind.IndexByPool(f.nodes, new(leftbehind.HostMemory).Of(cluster))
 }
 
 // client returns a client with copies of the objects.

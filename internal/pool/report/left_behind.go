@@ -22,6 +22,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -71,6 +72,21 @@ func (o Observation) LeftBehind() map[client.ObjectKey][]leftbehind.Node {
 		}
 	}
 	return byCluster
+}
+
+// SetLeftBehind replaces the Nodes that [Observation.LeftBehind] returned for a Cluster with those that remain of them.
+func (o Observation) SetLeftBehind(cluster client.ObjectKey, remaining []leftbehind.Node) {
+	for i := range o.pools {
+		p := &o.pools[i]
+		if len(p.leftBehind) == 0 || p.ClusterKey() != cluster {
+			continue
+		}
+		names := sets.New[string]()
+		for _, node := range p.leftBehind {
+			names.Insert(node.Name)
+		}
+		p.leftBehind = slices.DeleteFunc(slices.Clone(remaining), func(n leftbehind.Node) bool { return !names.Has(n.Name) })
+	}
 }
 
 // countWithoutMachine keeps the last count while the Nodes cannot be read.

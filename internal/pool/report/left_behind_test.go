@@ -55,7 +55,29 @@ func TestStatusReportsRunningNodesWithoutAMachine(t *testing.T) {
 	f.g.Expect(conditions.Has(f.sp, v1alpha1.NodeLeftBehindCondition)).To(BeFalse())
 }
 
-func TestStatusWarnsAboutANodeWhoseHostStoppedBeforeItHadAProviderID(t *testing.T) {
+func TestFindNodesWithoutMachineSkipsPausedPools(t *testing.T) {
+	for name, pause := range map[string]func(*fixture){
+		"the pool":    func(f *fixture) { f.md.Annotations[clusterv1.PausedAnnotation] = "" },
+		"the Cluster": func(f *fixture) { f.cluster.Spec.Paused = new(true) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(t)
+			f.nodes = []corev1.Node{readyNode("lost", "office-abcde")}
+			search := func() Observation {
+				c := f.client()
+				seen, err := f.observer().Observe(t.Context(), c, f.sp, f.now)
+				f.g.Expect(err).NotTo(HaveOccurred())
+				f.g.Expect(seen.FindNodesWithoutMachine(t.Context(), c, f.indexNodes)).To(Succeed())
+				return seen
+			}
+			f.g.Expect(search().LeftBehind()).To(HaveLen(1))
+			pause(f)
+			f.g.Expect(search().LeftBehind()).To(BeEmpty())
+		})
+	}
+}
+
+func TestStatusWarnsAboutAStoppedNodeWithoutAProviderIDThatIsNotDeleted(t *testing.T) {
 	f := newFixture(t)
 	f.others = append(f.others, &clusterv1.MachineSet{ObjectMeta: named("office-abcde")})
 	f.nodes = []corev1.Node{{ObjectMeta: metav1.ObjectMeta{Name: "office-abcde-fghij"}}, {ObjectMeta: metav1.ObjectMeta{Name: "office-other-fghij"}}}

@@ -99,18 +99,6 @@ var _ = Describe("The outcome of a ScheduledMachine", func() {
 		Expect(expectations.Gone(ctx, workload.Client, left)(Default)).To(BeTrue())
 	})
 
-	It("reports a Node that registered but had no providerID when its Machine was deleted", expectations.Periodic, func() {
-		sm := create("outcome-no-provider-id", neverJoins)
-		waitForPhase(sm, v1alpha1.PhaseActive)
-		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: sm.Name}}
-		Expect(workload.Client.Create(ctx, node)).To(Succeed())
-		edit(sm, killed(true))
-		Eventually(events(sm, v1alpha1.NodeWithoutProviderIDReason)).Should(ContainElement(ContainSubstring("kubectl delete node " + sm.Name)))
-		expectations.Delete(ctx, workload.Client, node)
-		edit(sm, killed(false))
-		Eventually(condition(sm, v1alpha1.NodeLeftBehindCondition)).Should(BeEmpty())
-	})
-
 	It("warns about a drain that ends by timeout", expectations.Periodic, func() {
 		sm := createReady("outcome-drain", func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "1h" })
 		createServiceAccount()

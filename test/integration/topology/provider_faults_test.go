@@ -115,7 +115,11 @@ var _ = Describe("A fault of the infrastructure provider", func() {
 		byName := faultyMachine("fault-by-name", infrav1.SimulatedMachine{Survives: infrav1.SurvivesWithoutProviderID})
 		byID := faultyMachine("fault-by-id", infrav1.SimulatedMachine{Survives: infrav1.SurvivesWithProviderID, NodeName: "workstation"})
 		sp, md := faultyPool("fault-survivors", infrav1.SimulatedMachine{Survives: infrav1.SurvivesWithoutProviderID})
-		owners := map[string]expectations.Conditioned{byName.Name: byName, "workstation": byID, waitForNodes(md, 1)[0]: sp}
+		byOwnName := faultyMachine("fault-own-name", infrav1.SimulatedMachine{Survives: infrav1.SurvivesWithoutProviderID, NodeName: "pc-0077"})
+		lenders, _ := faultyPool("fault-own-names", infrav1.SimulatedMachine{Survives: infrav1.SurvivesWithoutProviderID, NodeName: "pc-0078"})
+		owners := map[string]expectations.Conditioned{
+			byName.Name: byName, "workstation": byID, "pc-0077": byOwnName, waitForNodes(md, 1)[0]: sp, "pc-0078": lenders,
+		}
 		overrides := map[string]*v1alpha1.ScheduleOverride{}
 		for node, owner := range owners {
 			Eventually(condition(owner, v1alpha1.ReadyCondition)).Should(BeElementOf("True/Ready", "True/"+v1alpha1.PoolAtSizeReason))
@@ -132,6 +136,36 @@ var _ = Describe("A fault of the infrastructure provider", func() {
 		expectations.Delete(ctx, env.Client, overrides["workstation"])
 		Eventually(nodeTaints("workstation")).Should(And(ContainElement("desk=true:NoSchedule"), Not(ContainElement(closed))))
 		Eventually(condition(byID, v1alpha1.NodeLeftBehindCondition)).Should(BeEmpty())
+	})
+
+	It("deletes the Nodes that register without a provider ID while their hosts are deleted", func() {
+		faults := infrav1.SimulatedMachine{JoinAfter: &metav1.Duration{Duration: time.Hour}, RegistersWhileStopping: true}
+		sm := faultyMachine("fault-late", faults)
+		sp, md := faultyPool("fault-late-pool", faults)
+		machines := &clusterv1.MachineList{}
+		Eventually(func(g Gomega) {
+			g.Expect(env.Client.List(ctx, machines, client.InNamespace(md.Namespace), client.MatchingLabels{clusterv1.MachineDeploymentNameLabel: md.Name})).To(Succeed())
+			g.Expect(machines.Items).To(HaveLen(1))
+		}).Should(Succeed())
+		owners := map[string]expectations.Conditioned{sm.Name: sm, machines.Items[0].Name: sp}
+		machineNamed := func(name string) *clusterv1.Machine {
+			return &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: md.Namespace, Name: name}}
+		}
+		for name := range owners {
+			Eventually(expectations.Get(ctx, env.Client, machineNamed(name))).Should(HaveField("Status.Addresses", Not(BeEmpty())))
+		}
+		for name, owner := range owners {
+			stop(owner)
+			Eventually(expectations.Gone(ctx, env.Client, machineNamed(name))).Should(BeTrue())
+
+			By("marking the Node as the node lifecycle controller does")
+			node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}}
+			const unknown = `{"status":{"conditions":[{"type":"Ready","status":"Unknown"}]}}`
+			Expect(workload.Client.Status().Patch(ctx, node, client.RawPatch(types.StrategicMergePatchType, []byte(unknown)))).To(Succeed())
+			Eventually(expectations.Gone(ctx, workload.Client, node)).Should(BeTrue())
+			Eventually(condition(owner, v1alpha1.NodeLeftBehindCondition)).Should(BeEmpty())
+			Expect(expectations.Events(ctx, env.Client, owner, v1alpha1.NodeWithoutProviderIDReason)(Default)).To(BeEmpty())
+		}
 	})
 
 	It("reports a running host that is missing from a backup", func() {

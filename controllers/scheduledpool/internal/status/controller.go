@@ -15,7 +15,7 @@ limitations under the License.
 */
 
 // Package status reports the status of ScheduledPools and manages their ScheduleOverrides. On a pool, it
-// stores only the startup times, and the verdict if there is no ScheduledPool. It taints only Nodes without a Machine.
+// stores only the startup times, and the verdict if there is no ScheduledPool. It changes only Nodes without a Machine.
 // Package scaling sets the size, because several schedules can apply to one pool.
 package status
 
@@ -96,6 +96,7 @@ type Reconciler struct {
 	progress  status.Combiner
 	explainer *stuck.Explainer
 	closer    *leftbehind.Closer
+	hosts     leftbehind.HostMemory
 	// nodeIndexes holds the index of the Nodes of each Cluster.
 	nodeIndexes memo.Cache[client.ObjectKey, leftbehind.PoolIndex]
 	// observers holds a [report.Observer] for each ScheduledPool.
@@ -180,19 +181,19 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 			return ctrl.Result{}, err
 		}
 	}
+	closed, closeErr := r.closeLeftNodes(ctx, seen)
 	seen.NoMachinePools = availability.Explain(r.Client, &clusterv1.MachinePool{})
 	recheck := ctrl.Result{RequeueAfter: seen.ExplainMachines(ctx, r.explainer)}
 	before := sp.DeepCopy()
 	result := util.LowestNonZeroResult(report.ComputeStatus(seen, now), recheck)
 	turnsReady := conditions.IsTrue(sp, v1alpha1.ReadyCondition) && !conditions.IsTrue(before, v1alpha1.ReadyCondition)
 	if turnsReady && r.awaitsNodes != nil && slices.ContainsFunc(seen.UnreadClusters(), r.awaitsNodes) {
-		return result, nil // The Nodes may be cordoned. Their arrival triggers the next reconcile.
+		return util.LowestNonZeroResult(result, closed), closeErr // The Nodes may be cordoned. Their arrival triggers the next reconcile.
 	}
 	result, err = status.WriteCombined(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, &r.progress, ownedStatus, before, sp, result)
 	if o := seen.Override; o != nil {
 		err = errors.Join(err, overrides.Reconcile(ctx, r.Client, o, sp, !o.Spec.Until.After(now)))
 	}
-	closed, closeErr := r.closeLeftNodes(ctx, seen)
 	return util.LowestNonZeroResult(result, closed), errors.Join(err, closeErr, r.recordStarts(ctx, seen, now))
 }
 

@@ -41,12 +41,13 @@ func (r *Reconciler) indexOf(ctx context.Context, cluster client.ObjectKey) left
 			r.nodeIndexes.Forget(cluster)
 			return nil, nil
 		}
-		return leftbehind.IndexByPool(nodes), nil
+		return leftbehind.IndexByPool(nodes, r.hosts.Of(cluster)), nil
 	})
 	return index
 }
 
-// closeLeftNodes keeps new Pods off the Nodes that have registered again without a Machine.
+// closeLeftNodes keeps new Pods off the Nodes that have registered again without a Machine, and deletes the dead ones. It
+// updates the observation, so that the status reports only the Nodes that remain.
 func (r *Reconciler) closeLeftNodes(ctx context.Context, seen report.Observation) (result ctrl.Result, err error) {
 	if r.closer == nil {
 		return result, nil
@@ -58,7 +59,8 @@ func (r *Reconciler) closeLeftNodes(ctx context.Context, seen report.Observation
 			err = errors.Join(err, readErr)
 			continue
 		}
-		_, written := r.closer.Update(ctx, seen.ScheduledPool, cluster, found)
+		remaining, written := r.closer.Update(ctx, seen.ScheduledPool, cluster, found)
+		seen.SetLeftBehind(key, remaining)
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: written.RetryAfter})
 		err = errors.Join(err, written.Err)
 	}

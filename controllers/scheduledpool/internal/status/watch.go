@@ -35,8 +35,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // batchDelay is how long changes to pools and Machines are collected before the status is updated. A selector
@@ -67,10 +67,7 @@ var connectionChanged predicate.Predicate = predicate.Funcs{UpdateFunc: func(e e
 }}
 
 var machineOfNodeChanged predicate.Predicate = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-	before, after := e.ObjectOld.(*corev1.Node), e.ObjectNew.(*corev1.Node)
-	isOtherHost := before.UID != after.UID || before.Spec.ProviderID != after.Spec.ProviderID
-	hasOtherMachine := before.Annotations[clusterv1.MachineAnnotation] != after.Annotations[clusterv1.MachineAnnotation]
-	return isOtherHost || hasOtherMachine || taints.IsLeftBehind(before) != taints.IsLeftBehind(after)
+	return leftbehind.Changed(e.ObjectOld.(*corev1.Node), e.ObjectNew.(*corev1.Node))
 }}
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]

@@ -1,0 +1,72 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package leftbehind
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// maxDeletions keeps one operation on a workload cluster within its timeout. Each deletion starts another search.
+const maxDeletions = 10
+
+// deleteDead deletes the Nodes that need it, and stores the results in found.
+func deleteDead(ctx context.Context, live client.Client, machines *clusterMachines, found []Node) (err error) {
+	attempts := 0
+	for i, node := range found {
+		if !node.needsDeletion() || attempts == maxDeletions {
+			continue
+		}
+		attempts++
+		found[i], err = deleteNode(ctx, live, machines, node)
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// deleteNode returns no error if the workload cluster rejects the deletion, because restricted credentials need not allow it.
+// The status then reports the Node.
+func deleteNode(ctx context.Context, live client.Client, machines *clusterMachines, cached Node) (Node, error) {
+	current, node, err := confirm(ctx, live, machines, cached)
+	if err != nil || !current.needsDeletion() {
+		return current, err
+	}
+	// A kubelet that starts again keeps the UID of its Node, and changes only the resourceVersion.
+	err = live.Delete(ctx, node, client.Preconditions{UID: &node.UID, ResourceVersion: &node.ResourceVersion})
+	var rejection apierrors.APIStatus
+	switch {
+	case err == nil:
+		ctrl.LoggerFrom(ctx).Info("Deleted a stopped Node that has neither a Machine nor a provider ID", "Node", node.Name)
+		return gone, nil
+	case apierrors.IsNotFound(err):
+		return gone, nil
+	case apierrors.IsConflict(err):
+		return current, nil // The next search decides again.
+	case errors.As(err, &rejection) && !apierrors.IsUnauthorized(err):
+		current.deletionFailure = "The workload cluster rejected the request: " + err.Error()
+		return current, nil
+	default:
+		return current, fmt.Errorf("deleting Node %s: %w", node.Name, err)
+	}
+}
