@@ -75,6 +75,24 @@ var _ = Describe("A run", func() {
 		}
 	})
 
+	It("passes if a Node registers without a provider ID just as its pool stops", expectations.Periodic, func() {
+		faults := infrav1.SimulatedMachine{JoinAfter: &metav1.Duration{Duration: 10 * time.Second}, RegistersWhileStopping: true}
+		Expect(env.AddMachineTemplates(ctx, "late", infrav1.HostMachineSpec{Simulated: faults})).To(Succeed())
+		addPool("late", "late", 0, nil)
+
+		session := startCommand("late")
+		Eventually(session, runTimeout).Should(gbytes.Say("Step 5 of 6"))
+		Eventually(func(g Gomega) []corev1.Node {
+			nodes := &corev1.NodeList{}
+			g.Expect(workload.Client.List(ctx, nodes)).To(Succeed())
+			return nodes.Items
+		}).Should(ContainElement(And(HaveField("Name", HavePrefix("conformance-")), HaveField("Spec.ProviderID", BeEmpty()))))
+		Eventually(session, runTimeout).Should(gexec.Exit(0))
+
+		Expect(session).To(gbytes.Say("PASSED"))
+		expectNoObjectOfARun()
+	})
+
 	It("prints the status of a failed wait, and cleans up", func() {
 		addTemplates("broken", time.Hour)
 		addPool("broken", "broken", 0, nil)
