@@ -64,8 +64,11 @@ func (o *observed) continueGracePeriod(d decision) decision {
 	return d
 }
 
-// machineWithUnknownNode names a Machine that Cluster API would delete without a drain, or returns "".
+// machineWithUnknownNode names a Machine that Cluster API would drain only after it has found the Node, or returns "".
 func (o *observed) machineWithUnknownNode() string {
+	if capi.HasNoControlPlane(o.cluster) {
+		return "" // Cluster API drains no Node there, and never reports that a host has not joined.
+	}
 	for i := range o.machines {
 		m := &o.machines[i]
 		if m.DeletionTimestamp.IsZero() && capi.IsNodeUnknown(m) {

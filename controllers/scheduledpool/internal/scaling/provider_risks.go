@@ -17,17 +17,22 @@ limitations under the License.
 package scaling
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
-// This file contains what is known about the providers of MachinePools. The fields of the AWS provider are in its
-// exp/api/v1beta2/awsmachinepool_types.go and awsmanagedmachinepool_types.go.
+// This file contains what is known about the providers of MachinePools and control planes. The fields of the AWS provider
+// are in its exp/api/v1beta2/awsmachinepool_types.go and awsmanagedmachinepool_types.go.
 
 // scheduledSizes returns the sizes that the pool's schedules specify.
 func (o *observed) scheduledSizes() (sizes []pool.Size) {
@@ -59,6 +64,29 @@ func (o *observed) providerLimitRisk(infrastructure map[string]any) string {
 		}
 	}
 	return ""
+}
+
+// clusterDrainRisk warns if Cluster API deletes the Machines of the pool's Cluster without a drain. A control plane that is
+// still starting or cannot be read causes no warning.
+func (o *observed) clusterDrainRisk(ctx context.Context, l *lookups) string {
+	if capi.HasNoControlPlane(o.cluster) {
+		return fmt.Sprintf("Cluster %s has no control plane, so Cluster API removes Machines without a drain, and never reports them as Ready: "+
+			"use ScheduledMachines, which the manager drains itself, or add a control plane that reports status.externalManagedControlPlane", o.cluster.Name)
+	}
+	ref := o.cluster.Spec.ControlPlaneRef
+	if !ref.IsDefined() || !runsWithoutControlPlaneMachines(o.cluster) {
+		return ""
+	}
+	controlPlane := l.object(ctx, o.cluster.Namespace, ref)
+	if controlPlane == nil || util.IsExternalManagedControlPlane(&unstructured.Unstructured{Object: controlPlane}) {
+		return ""
+	}
+	return fmt.Sprintf("%s %s has no Machines and does not report status.externalManagedControlPlane, so Cluster API removes Machines without a drain: "+
+		"use ScheduledMachines, which the manager drains itself, or ask its provider to report that field", ref.Kind, ref.Name)
+}
+
+func runsWithoutControlPlaneMachines(cluster *clusterv1.Cluster) bool {
+	return capi.HasNoControlPlaneMachines(cluster) && conditions.IsTrue(cluster, clusterv1.ClusterControlPlaneInitializedCondition)
 }
 
 // providerDrainRisk warns if the schedule asks to protect Pods, but the provider terminates instances without a drain.

@@ -21,7 +21,9 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/yaml"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
@@ -53,4 +55,51 @@ func TestProviderRisks(t *testing.T) {
 			g.Expect(f.observe().providerLimitRisk(infrastructure) + f.observe().providerDrainRisk(infrastructure)).To(MatchRegexp(row.want))
 		})
 	}
+}
+
+func controlPlaneConditions(machinesReason string, initialized metav1.ConditionStatus) []metav1.Condition {
+	return []metav1.Condition{
+		{Type: clusterv1.ClusterControlPlaneMachinesReadyCondition, Status: metav1.ConditionTrue, Reason: machinesReason},
+		{Type: clusterv1.ClusterControlPlaneInitializedCondition, Status: initialized},
+	}
+}
+
+func TestPoolIsAtRiskIfClusterAPISkipsTheDrain(t *testing.T) {
+	const none, some, noWarning = clusterv1.NoReplicasReason, clusterv1.ReadyReason, "^$"
+	hosted := clusterv1.ContractVersionedObjectReference{APIGroup: "controlplane.cluster.x-k8s.io", Kind: "HostControlPlane", Name: "office"}
+	unreadable := hosted
+	unreadable.Name = "other"
+	for name, row := range map[string]struct {
+		ref         clusterv1.ContractVersionedObjectReference
+		machines    string
+		initialized metav1.ConditionStatus
+		external    bool
+		want        string
+	}{
+		"no control plane":                   {machines: none, initialized: "False", want: "has no control plane.* without a drain"},
+		"stand-alone control plane Machines": {machines: some, initialized: "True", want: noWarning},
+		"a control plane without Machines":   {ref: hosted, machines: none, initialized: "True", want: "^HostControlPlane office has no Machines"},
+		"a control plane with Machines":      {ref: hosted, machines: some, initialized: "True", want: noWarning},
+		"an external control plane":          {ref: hosted, machines: none, initialized: "True", external: true, want: noWarning},
+		"a control plane that is starting":   {ref: hosted, machines: none, initialized: "False", want: noWarning},
+		"an unreadable control plane":        {ref: unreadable, machines: none, initialized: "True", want: noWarning},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(1, closed(nil, pool.Exactly(0)))
+			f.cluster.Spec.ControlPlaneRef = row.ref
+			f.cluster.Status.Conditions = controlPlaneConditions(row.machines, row.initialized)
+			controlPlane := objectOf(hosted)
+			controlPlane.Object["status"] = map[string]any{"externalManagedControlPlane": row.external}
+			NewWithT(t).Expect(f.observe().clusterDrainRisk(t.Context(), lookupsOf(controlPlane))).To(MatchRegexp(row.want))
+		})
+	}
+}
+
+func TestPoolWithoutAControlPlaneDoesNotWaitForANodeLookup(t *testing.T) {
+	g := NewWithT(t)
+	o := newFixture(1, closed(nil, pool.Exactly(0))).observe()
+	o.machines = []clusterv1.Machine{{ObjectMeta: metav1.ObjectMeta{Name: "never-joined"}, Spec: clusterv1.MachineSpec{ProviderID: "host://1"}}}
+	g.Expect(o.machineWithUnknownNode()).To(Equal("never-joined"))
+	o.cluster.Status.Conditions = controlPlaneConditions(clusterv1.NoReplicasReason, metav1.ConditionFalse)
+	g.Expect(o.machineWithUnknownNode()).To(BeEmpty())
 }

@@ -58,6 +58,7 @@ func (o *observed) riskCondition(ctx context.Context, l *lookups, rolloutWarning
 		{pool.ManagerOnPoolReason, o.managerRisk(ctx, l)},
 		{pool.HibernationSupersededReason, o.supersededRisk()},
 		{pool.ProviderLimitReason, o.providerLimitRisk(infrastructure)},
+		{pool.ProviderSkipsDrainReason, o.clusterDrainRisk(ctx, l)},
 		{pool.ProviderSkipsDrainReason, o.providerDrainRisk(infrastructure)},
 		{pool.ClientSideApplyReason, o.claims().ClientSideApplyRisk()},
 		{pool.AutoscalerConflictReason, o.autoscalerRisk()},

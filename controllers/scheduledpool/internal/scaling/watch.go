@@ -36,6 +36,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
@@ -81,7 +82,7 @@ func (r *Reconciler) newBuilder(mgr ctrl.Manager, object client.Object, list cli
 	kind := pool.Of(object).Kind()
 	b := ctrl.NewControllerManagedBy(mgr).
 		For(object).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.poolsIn(list)), builder.WithPredicates(predicate.Or(topologyChanged(), versionChanged())))
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.poolsIn(list)), builder.WithPredicates(predicate.Or(topologyChanged(), versionChanged(), controlPlaneChanged())))
 	if !r.ScheduledPools {
 		return b
 	}
@@ -170,6 +171,13 @@ func topologyChanged() predicate.Predicate {
 // versionChanged accepts a Cluster update if the control plane has another version.
 func versionChanged() predicate.Predicate {
 	return updated(func(before, after *clusterv1.Cluster) bool { return versionOf(before) != versionOf(after) })
+}
+
+// controlPlaneChanged accepts a Cluster update that can change whether Cluster API drains its Nodes.
+func controlPlaneChanged() predicate.Predicate {
+	return updated(func(before, after *clusterv1.Cluster) bool {
+		return capi.HasNoControlPlane(before) != capi.HasNoControlPlane(after) || runsWithoutControlPlaneMachines(before) != runsWithoutControlPlaneMachines(after)
+	})
 }
 
 // scheduledPoolChanged accepts the updates that can change the schedule. With startEarly set to auto, the
