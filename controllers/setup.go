@@ -168,7 +168,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		{"scheduledmachine", o.ScheduledMachineConcurrency, &scheduledmachine.Reconciler{
 			Client: mgr.GetClient(), Cache: mgr.GetCache(), APIReader: mgr.GetAPIReader(), StatusCache: statusCache, Recorder: recorder,
 			Clock: o.Clock, Answers: clusters("scheduledmachine").Answers, WatchFilterValue: o.WatchFilterValue,
-			DeletePredecessorNodes: taints.Nodes.DeletePredecessorNodes,
+			DeletePredecessorNodes: taints.Nodes.DeletePredecessorNodes, Nodes: nodesFor("scheduledmachine"),
 		}},
 		{"sharedschedule", lightConcurrency, &sharedschedule.Reconciler{
 			Client: mgr.GetClient(), Recorder: recorder, Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,

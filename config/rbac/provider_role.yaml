@@ -89,7 +89,7 @@ rules:
   - vspheremachinetemplates
   verbs: [get, patch, delete]
 # Read the control plane's Kubernetes version, to detect upgrades and version skew, and as the default
-# version of a Machine.
+# version of a Machine. Also find out whether Cluster API drains the Nodes of its Cluster.
 - apiGroups: [controlplane.cluster.x-k8s.io]
   resources:
   - awsmanagedcontrolplanes

@@ -31,6 +31,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/lateness"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
@@ -147,13 +148,15 @@ func (s *snapshot) machineUsage(sm *v1alpha1.ScheduledMachine, d *demand) *usage
 	case machine == nil && reported.UnwantedHosts != nil: // The infrastructure object has outlasted its Machine.
 		existing, excused = 1, !reported.UnwantedHosts.Overdue
 	case machine == nil, neverHadHost:
-	case !machine.DeletionTimestamp.IsZero():
+	case !removalStart(machine).IsZero():
 		policy := shutdown.ForMachine(sm.Spec)
-		existing, excused = 1, !s.isDeletionOverdue(machine.DeletionTimestamp.Time, *policy.DrainTimeout+policy.VolumeTimeout(machine))
+		existing, excused = 1, !s.isDeletionOverdue(removalStart(machine), *policy.DrainTimeout+policy.VolumeTimeout(machine))
 	default:
 		graceBegan := s.Now.Add(-d.grace)
 		existing, excused = 1, d.limit == 0 && (d.stopSince.After(graceBegan) || shutdown.StartOf(sm, machine).Time.After(graceBegan))
-		if conditions.IsTrue(machine, clusterv1.MachineReadyCondition) && reported.MissingNodes == nil { // The outcome covers cordons and startup taints.
+		// Cluster API reports no Machine as Ready in a Cluster without a control plane.
+		isReady := conditions.IsTrue(machine, clusterv1.MachineReadyCondition) || capi.IsReadyExceptForNode(machine) && conditions.IsTrue(sm, v1alpha1.MachineReadyCondition)
+		if isReady && reported.MissingNodes == nil { // The outcome covers cordons and startup taints.
 			ready = 1
 		}
 	}
@@ -170,6 +173,14 @@ func (s *snapshot) machineUsage(sm *v1alpha1.ScheduledMachine, d *demand) *usage
 		u.LateEdge = lateness.Cleanup
 	}
 	return u
+}
+
+// removalStart returns when the deletion of a Machine or the manager's own drain began, or the zero time.
+func removalStart(machine *clusterv1.Machine) time.Time {
+	if !machine.DeletionTimestamp.IsZero() {
+		return machine.DeletionTimestamp.Time
+	}
+	return shutdown.DrainOf(machine).Started
 }
 
 func (s *snapshot) poolUsage(p pool.Pool, d *demand, progress pool.Progress) *usage {

@@ -26,6 +26,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/fleetmodel"
 )
 
@@ -146,6 +147,13 @@ var situations = map[string]struct {
 			fleetmodel.SetCondition(o.desk.Object, v1alpha1.MachineReadyCondition, false, v1alpha1.DeletionDeferredReason)
 		},
 		until: "20:00", saved: 3,
+	},
+	"drain by the manager": {
+		at: "18:00", change: func(o *office) {
+			o.desk.Frozen = true
+			shutdown.Drain{Started: o.Clock.Now().Add(5 * time.Minute)}.SetOn(&o.desk.Running[0].ObjectMeta)
+		},
+		until: "18:10", used: 4,
 	},
 	"scale-up at night": {
 		at: "19:00", change: func(o *office) { o.ScaleByHand(o.workers, 3) },

@@ -48,6 +48,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 const controllerName = "nodetaints"
@@ -130,9 +131,17 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, nil
 	}
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues("cluster", sm.Spec.ClusterName))
+	var uncordoned workload.Result
+	cordoned := r.nodeOfCancelledDrain(ctx, objects)
+	if cordoned != nil {
+		uncordoned = r.uncordon(ctx, req, objects, cordoned)
+	}
+	if cordoned != nil && !uncordoned.Failed() {
+		return uncordoned.Requeue() // The cached Node still has the cordon, which is no problem to report.
+	}
 	due := r.noticeOf(objects)
 	result, err := r.reconcileTaints(ctx, req, objects, due.keys)
-	return r.requeueAt(result, due.changes), errors.Join(err, r.recordNotice(ctx, objects.Machine, due))
+	return r.requeueAt(result, due.changes), errors.Join(uncordoned.Err, err, r.recordNotice(ctx, objects.Machine, due))
 }
 
 // reconcileTaints gives the Node the taints for the stage of its Machine, and writes the status.

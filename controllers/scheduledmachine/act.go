@@ -89,6 +89,16 @@ func (r *Reconciler) runStep(ctx context.Context, o observed, next step) (observ
 		return r.updateMachine(ctx, o)
 	case actionRecordShutdown:
 		return r.recordShutdown(ctx, o, next)
+	case actionStartDrain:
+		return r.startDrain(ctx, o, next.deletionCause)
+	case actionEvictPods:
+		o.evictions = new(r.drainer.EvictPods(ctx, o.cluster, o.machine))
+		return o, nil
+	case actionEndDrain:
+		return r.endDrain(ctx, o)
+	case actionCheckVolumes:
+		o.volumes = new(r.drainer.CheckVolumes(ctx, o.cluster, o.machine))
+		return o, nil
 	case actionDeleteMachine:
 		return r.deleteMachine(ctx, o, next.deletionCause)
 	case actionDeleteChildren:

@@ -38,6 +38,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/preflight"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
@@ -50,6 +51,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/throttle"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 const controllerName = "scheduledmachine"
@@ -96,13 +98,18 @@ type Reconciler struct {
 	// nil, Machine deletions in unreachable clusters are not throttled.
 	Answers func(ctx context.Context, cluster client.ObjectKey) (now bool, last time.Time)
 	// DeletePredecessorNodes is called before the first Machine of a ScheduledMachine is created. It deletes the
-	// Nodes that an earlier ScheduledMachine with the same name left behind. It is optional.
+	// Nodes that an earlier ScheduledMachine with the same name left behind. It is also called after the last Machine
+	// of a terminating ScheduledMachine, if Cluster API does not delete that Machine's Node. It is optional.
 	DeletePredecessorNodes func(context.Context, *v1alpha1.ScheduledMachine) error
+	// Nodes gives access to workload clusters, to drain the Nodes that Cluster API would not drain. If it is nil,
+	// such Nodes are not drained.
+	Nodes *workload.Nodes
 	// WatchFilterValue restricts the controller to objects whose cluster.x-k8s.io/watch-filter label has this
 	// value. If it is empty, all objects are reconciled.
 	WatchFilterValue string
 
 	childWatcher providers.Watcher
+	drainer      *drain.Drainer
 	expectations expectations
 	explainer    *stuck.Explainer
 	preflight    preflight.Checker
@@ -149,7 +156,11 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	r.childWatcher.Start = func(kind client.Object) error {
 		return c.Watch(source.Kind(mgr.GetCache(), kind, enqueueOwner(), metadataChanged(), predicates.ResourceNotPaused(mgr.GetScheme(), log)))
 	}
-	return nil
+	if r.Nodes == nil {
+		return nil
+	}
+	r.drainer = &drain.Drainer{Nodes: r.Nodes, APIReader: mgr.GetAPIReader()}
+	return r.Nodes.Attach(c, r.writes.Workers)
 }
 
 // Reconcile creates, updates or deletes the Machine of one ScheduledMachine to match its schedule, and

@@ -58,8 +58,13 @@ const (
 	actionUpdateMachine
 	// actionRecordShutdown stores the start or the cancellation of the grace period on the Machine.
 	actionRecordShutdown
-	// actionDeleteMachine deletes the Machine. Cluster API then drains the Node and deletes the related
-	// objects.
+	// actionStartDrain, actionEvictPods, actionEndDrain and actionCheckVolumes are the steps in drain.go.
+	actionStartDrain
+	actionEvictPods
+	actionEndDrain
+	actionCheckVolumes
+	// actionDeleteMachine deletes the Machine. Cluster API then drains the Node, unless the manager had to, and
+	// deletes the related objects.
 	actionDeleteMachine
 	// actionDeleteChildren deletes bootstrap and infrastructure objects that no Machine will use.
 	actionDeleteChildren
@@ -142,9 +147,15 @@ func decideMachine(o observed) step {
 	default:
 		next = decideRunning(o)
 	}
+	if next.action == actionDeleteMachine && o.needsUpdateBeforeDeletion() {
+		next.action = actionUpdateMachine
+		return next
+	}
+	if next.action == actionDeleteMachine {
+		next = o.drainFirst(next)
+	}
 	stays := next.action == actionNone || o.failed.has(actionDeleteMachine)
-	if stays && !equality.Semantic.DeepEqual(o.machine, o.desiredMachine()) ||
-		next.action == actionDeleteMachine && o.needsUpdateBeforeDeletion() {
+	if stays && !equality.Semantic.DeepEqual(o.machine, o.desiredMachine()) {
 		next.action = actionUpdateMachine
 	}
 	return next
@@ -234,7 +245,7 @@ func decideRunning(o observed) step {
 		return waitFor(v1alpha1.MachineDeletingReason, "Waiting for Cluster API to delete Machine %s together with Cluster %s", o.machine.Name, o.cluster.Name)
 	case schedule.Off:
 		since, _ := o.shutdownSince()
-		noNode := o.sm.Status.NodeRef == nil && capi.HasNoNode(o.machine)
+		noNode := o.hasNoNode()
 		switch stage, deadline := shutdown.ForMachine(o.sm.Spec).At(shutdown.Progress{Since: since, Idle: noNode || o.isNodeIdle()}, o.now); {
 		case stage == shutdown.Expired && o.awaitsNodeLookup():
 			return o.waitForNodeLookup()
@@ -272,6 +283,11 @@ func decideRunning(o observed) step {
 	default:
 		return step{}
 	}
+}
+
+// hasNoNode reports whether the Machine's host is known not to have joined the cluster.
+func (o observed) hasNoNode() bool {
+	return o.sm.Status.NodeRef == nil && capi.HasNoNode(o.machine)
 }
 
 // isForegroundDeletion reports whether the Cluster is being deleted with foreground propagation. The

@@ -59,7 +59,7 @@ func (r *Reconciler) deleteMachine(ctx context.Context, o observed, why string) 
 		return o, fmt.Errorf("deleting Machine %s: %w", machine.Name, err)
 	}
 	if err == nil {
-		if o.want == schedule.Off && !o.wasDeletionDeferred() {
+		if o.want == schedule.Off && !o.wasDeletionDeferred() && !o.drainsNode {
 			observeLateness(lateness.Cleanup, cmp.Or(o.unhandledWindowEnd(), o.deletionDue()), r.Clock.Now())
 		}
 		cause := o.causeFor(why)
@@ -92,6 +92,9 @@ func (r *Reconciler) deleteChildren(ctx context.Context, o observed) (observed, 
 
 // removeFinalizer removes the finalizer from a ScheduledMachine whose objects have all been deleted.
 func (r *Reconciler) removeFinalizer(ctx context.Context, o observed) (observed, error) {
+	if err := r.deleteLastNode(ctx, o); err != nil {
+		return o, err
+	}
 	sm := o.sm.DeepCopy()
 	if _, err := status.Metadata(ctx, r.Client, sm, func(sm *v1alpha1.ScheduledMachine) {
 		controllerutil.RemoveFinalizer(sm, v1alpha1.ScheduledMachineFinalizer)
@@ -122,7 +125,7 @@ func (r *Reconciler) deleteIfClusterGone(ctx context.Context, sm *v1alpha1.Sched
 	return false, status.AsProblem(v1alpha1.DeleteFailedReason, fmt.Errorf("deleting the ScheduledMachine after its Cluster %s was deleted: %w", sm.Spec.ClusterName, err))
 }
 
-// deletionStage describes the step of a Machine's deletion that Cluster API is working on.
+// deletionStage describes the step of a Machine's deletion that Cluster API or the manager is working on.
 type deletionStage struct {
 	reason      string // reason is the reason of the Machine's Deleting condition.
 	description string

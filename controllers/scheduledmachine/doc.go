@@ -21,7 +21,7 @@ limitations under the License.
 //  1. Observe: read the current state into a snapshot (observe.go).
 //  2. Decide: choose the next step from that snapshot, in a pure function (decide.go).
 //  3. Act: perform the step and decide again, until there is nothing left to write (act.go). Before a deletion,
-//     repeat the reads without the cache (confirm.go).
+//     repeat the reads without the cache (confirm.go), and drain the Node if Cluster API would not (drain.go).
 //  4. Report: check the next Machine in a dry run (preflight.go), and write the status (status.go).
 //
 // # In-memory state
@@ -46,6 +46,7 @@ limitations under the License.
 //
 //   - preflight also counts the checks in progress and tracks the kinds whose dry run recently timed out.
 //     It shares one read of a control plane between the ScheduledMachines of a Cluster for ten seconds.
+//   - drainer shares its reads of MachineDrainRules, Namespaces, DaemonSets and VolumeAttachments for ten seconds.
 //   - throttle.Deletions holds the deletion times assigned to the Machines of unreachable clusters.
 //   - throttle.Writes counts the writes in progress, so that a hanging webhook cannot occupy all workers.
 //   - status.Combiner holds the time at which each delayed progress report is due.

@@ -59,10 +59,17 @@ func drainTimeoutMessage(before, after *clusterv1.Machine, now time.Time) string
 		return ""
 	}
 	timeout := stage.timesOut.Sub(stage.started)
-	if timeout <= time.Second { // There is no timeout, or the user chose not to wait with a timeout of 0s.
+	if !waitsForDrain(timeout) {
 		return ""
 	}
-	return status.Message(fmt.Sprintf("The drain of Node %s timed out after %s, so its host is deleted with the remaining Pods, regardless of PodDisruptionBudgets. "+
-		"To wait longer, increase spec.nodeDrainTimeout. Cluster API last reported: %s",
-		before.Status.NodeRef.Name, timeout, conditions.GetMessage(before, clusterv1.MachineDeletingCondition)))
+	progress := conditions.GetMessage(before, clusterv1.MachineDeletingCondition)
+	return status.Message(describeDrainTimeout("Node "+before.Status.NodeRef.Name, timeout) + " Cluster API last reported: " + progress)
+}
+
+// waitsForDrain reports false if there is no timeout, or if the user chose not to wait with a timeout of 0s.
+func waitsForDrain(timeout time.Duration) bool { return timeout > time.Second }
+
+func describeDrainTimeout(subject string, timeout time.Duration) string {
+	return fmt.Sprintf("The drain of %s timed out after %s, so its host is deleted with the remaining Pods, regardless of PodDisruptionBudgets. "+
+		"To wait longer, increase spec.nodeDrainTimeout.", subject, timeout)
 }

@@ -18,10 +18,15 @@ package scheduledmachine
 
 import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/drain"
 )
 
 // WithoutManager prepares a Reconciler for a test that calls Reconcile itself.
 func WithoutManager(r *Reconciler) *Reconciler {
 	r.expectations, r.childWatcher.Start = newExpectations(), func(client.Object) error { return nil }
+	if r.Nodes != nil {
+		r.drainer = &drain.Drainer{Nodes: r.Nodes, APIReader: r.APIReader}
+	}
 	return r
 }

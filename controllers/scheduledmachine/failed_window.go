@@ -59,7 +59,7 @@ func (o observed) faultOfMachine(providerError string) *status.Problem {
 	const notReady = v1alpha1.MachineNotReadyReason
 	missing := o.describeMissingNode()
 	switch {
-	case conditions.IsTrue(o.machine, clusterv1.MachineReadyCondition):
+	case o.isMachineReady():
 		return o.faultOfReadyNode()
 	case providerError != "":
 		return status.NewProblem(notReady, providerError)

@@ -67,6 +67,12 @@ func (o observed) shutdownSince() (since time.Time, recorded bool) {
 	return o.now, false
 }
 
+// awaitsShutdownRecord reports whether the window has closed, and the start of the grace period is not stored yet.
+func (o observed) awaitsShutdownRecord() bool {
+	_, recorded := o.shutdownSince()
+	return o.want == schedule.Off && !recorded
+}
+
 // isInCurrentShutdown reports whether t can be the start of the running grace period.
 //
 // A time in the future cannot, so that setting the clock back does not extend the grace period indefinitely. Neither
@@ -114,6 +120,9 @@ func (o observed) shutdownAnnotations() map[string]string {
 	case o.want == schedule.Off:
 		since, _ := o.shutdownSince()
 		shutdown.Start{Time: since}.SetOn(desired)
+		if o.awaitsShutdownRecord() {
+			shutdown.Drain{}.SetOn(desired) // The drain of an earlier shutdown must not count for this one.
+		}
 	case o.isScheduledToRun(), o.reason == v1alpha1.DisabledReason:
 		shutdown.Start{}.SetOn(desired) // The next shutdown starts a new grace period.
 	case o.want == schedule.Keep && o.sm.Spec.ShutdownWhenIdle:

@@ -31,8 +31,11 @@ import (
 )
 
 // mayWaitForNode reports whether the Machine is removed on schedule or with its ScheduledMachine, and nothing makes
-// that urgent.
+// that urgent. Without a control plane, Cluster API never reports a missing Node, and the manager finds the Node itself.
 func (o observed) mayWaitForNode() bool {
+	if capi.HasNoControlPlane(o.cluster) {
+		return false
+	}
 	isUrgent := o.sm.Spec.KillSwitch || schedule.Reclaimed(o.inputs.Override, o.now)
 	clusterStays := o.cluster != nil && !isDeleting(o.cluster)
 	return o.want == schedule.Off || isDeleting(o.sm) && clusterStays && !isUrgent
@@ -50,12 +53,18 @@ func (o observed) nodeLookupDeadline() time.Time {
 	if isDeleting(o.sm) {
 		due = o.sm.DeletionTimestamp.Time
 	}
-	starts := []time.Time{due, o.machine.CreationTimestamp.Time, o.cluster.CreationTimestamp.Time}
+	return slices.MaxFunc([]time.Time{due, o.resumedAt()}, time.Time.Compare).Add(*shutdown.ForMachine(o.sm.Spec).DrainTimeout)
+}
+
+// resumedAt returns the real time at which the Machine or its Cluster was created or restored, or at which the last
+// pause ended, whichever is latest.
+func (o observed) resumedAt() time.Time {
+	starts := []time.Time{o.machine.CreationTimestamp.Time, o.cluster.CreationTimestamp.Time}
 	unpaused := conditions.GetLastTransitionTime(o.sm, clusterv1.PausedCondition)
 	if unpaused != nil {
 		starts = append(starts, unpaused.Time)
 	}
-	return slices.MaxFunc(starts, time.Time.Compare).Add(*shutdown.ForMachine(o.sm.Spec).DrainTimeout)
+	return slices.MaxFunc(starts, time.Time.Compare)
 }
 
 func (o observed) waitForNodeLookup() step {
@@ -69,7 +78,7 @@ func (o observed) waitForNodeLookup() step {
 
 // warnIfNodeIsUnknown emits a Warning for a deletion that has waited for its Node in vain.
 func (r *Reconciler) warnIfNodeIsUnknown(o observed) {
-	if o.mayWaitForNode() && capi.IsNodeUnknown(o.machine) {
+	if o.mayWaitForNode() && capi.IsNodeUnknown(o.machine) && !o.drainsNode {
 		r.Recorder.Eventf(o.sm, corev1.EventTypeWarning, v1alpha1.DrainTimedOutEvent,
 			"Cluster API did not find the Node of Machine %s in time, so its host may be deleted without a drain. To wait longer, increase spec.nodeDrainTimeout", o.machine.Name)
 	}

@@ -32,6 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -76,6 +77,10 @@ type observed struct {
 	obstacleErr error
 	// fault is why there was no usable Node before this reconcile acted. It is only set for the status.
 	fault fault
+	// drainsNode is true if the deletion of the Machine is due, and the manager has to drain its Node first.
+	drainsNode bool
+	// evictions and volumes are the results of this reconcile's attempts to end that drain, or nil.
+	evictions, volumes *drain.Report
 	// readErr is the error that left this snapshot incomplete, if any.
 	readErr error
 	// live is true if all objects were read from the API server instead of the cache.
@@ -191,6 +196,7 @@ func (r *Reconciler) readObjects(ctx context.Context, o observed, live bool) (ob
 	if o.want == schedule.On && machine == nil && o.readErr == nil && r.subject(o).WaitsForControlPlane() {
 		o.versionBlocker, o.readErr = r.preflight.VersionProblem(ctx, r.subject(o))
 	}
+	o.drainsNode = r.mustDrain(ctx, o)
 	return o, nil
 }
 

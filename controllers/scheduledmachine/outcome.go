@@ -61,7 +61,7 @@ func (o observed) previousOutcome() v1alpha1.Outcome {
 
 // hasUsableNode reports whether the Machine is Ready and its Node accepts Pods.
 func (o observed) hasUsableNode() bool {
-	if o.machine == nil || isDeleting(o.machine) || !conditions.IsTrue(o.machine, clusterv1.MachineReadyCondition) {
+	if o.machine == nil || isDeleting(o.machine) || !o.isMachineReady() {
 		return false
 	}
 	switch conditions.GetReason(o.sm, v1alpha1.NodeTaintedCondition) {
@@ -92,8 +92,8 @@ func (o observed) nodeMissingSince() (since time.Time) {
 	case o.machine == nil:
 	case !o.machine.Status.NodeRef.IsDefined():
 		since = o.machine.CreationTimestamp.Time
-	case conditions.Has(o.machine, clusterv1.MachineReadyCondition) && !conditions.IsTrue(o.machine, clusterv1.MachineReadyCondition):
-		since = conditions.GetLastTransitionTime(o.machine, clusterv1.MachineReadyCondition).Time
+	case o.machineReadiness() != nil && !o.isMachineReady():
+		since = o.machineReadiness().LastTransitionTime.Time
 	}
 	if o.hasNewMachine() && !o.machine.Status.NodeRef.IsDefined() {
 		return requeue.Earliest(since, o.machine.CreationTimestamp.Time)
@@ -135,10 +135,10 @@ func (o observed) hostUnwantedSince() (since time.Time) {
 	return since
 }
 
-// deletionTimeout returns how long Cluster API may spend on the drain and on detaching volumes.
+// deletionTimeout returns how long the drain and the wait for volumes may take.
 func (o observed) deletionTimeout() time.Duration {
 	switch previous := o.previousOutcome().UnwantedHosts; {
-	case o.machine != nil && o.machine.Status.NodeRef.IsDefined():
+	case o.drainsNode, o.machine != nil && o.machine.Status.NodeRef.IsDefined():
 		timeouts := shutdown.WithTimeouts(clusterv1.MachineDeletionSpec{}, o.sm.Spec)
 		var seconds int32
 		if !metav1.HasAnnotation(o.machine.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation) {

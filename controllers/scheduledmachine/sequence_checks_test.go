@@ -122,6 +122,7 @@ func (w *world) trackTimes() {
 	case wanted == shouldStop && w.stopSeen.IsZero():
 		w.stopSeen = time.Now()
 	}
+	w.trackDrain(wanted)
 	track(&w.offSince, wanted == shouldStop)
 	track(&w.idleSince, wanted == shouldStop && w.isIdle() && !w.refusesPodList && w.isNodeManaged())
 	track(&w.refusedSince, wanted == shouldStop && w.sm().Spec.ShutdownWhenIdle && w.refusesPodList && w.node() != nil && w.isNodeManaged())
@@ -163,6 +164,10 @@ func (w *world) checkWrite(verb, kind string) {
 	}
 	if verb == "delete" && kind == "Machine" {
 		w.checkWorkIsProtected()
+		w.checkNodeWasDrained()
+	}
+	if verb == "evict" && !w.isCacheBehind() {
+		w.checkEvictionIsDue()
 	}
 	if verb == "create" && kind == "Machine" && !w.isCacheBehind() {
 		w.require(w.wish() == shouldRun, "It converges", "the manager starts a host that should %s", w.wish())
@@ -178,6 +183,7 @@ func (w *world) checkQuietState() {
 		w.checkPreviewIsTrue()
 	}
 	w.checkNotice()
+	w.checkCordonEnds()
 }
 
 func (w *world) checkNoAccidentalRemoval(kind string) {
@@ -203,7 +209,7 @@ func (w *world) checkWorkIsProtected() {
 	}
 	waited := time.Since(w.stopSeen)
 	w.require(waited >= duration(spec.GracefulShutdownTimeout) || w.isIdle(), guarantee, "the grace period lasted only %s", waited)
-	lookedUp := !w.isNodeUnknown() || time.Since(w.restored)+time.Second >= duration(spec.NodeDrainTimeout)
+	lookedUp := w.kind == withoutControlPlane || !w.isNodeUnknown() || time.Since(w.restored)+time.Second >= duration(spec.NodeDrainTimeout)
 	w.require(lookedUp, guarantee, "Cluster API has not found the Node, so it skips the drain")
 	for _, skip := range []string{clusterv1.ExcludeNodeDrainingAnnotation, clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation} {
 		w.require(!metav1.HasAnnotation(m.ObjectMeta, skip), guarantee, "the Machine has the annotation %s", skip)
@@ -286,6 +292,9 @@ func (w *world) checkItConverges() {
 		limit += duration(w.sm().Spec.NodeDrainTimeout)
 	}
 	overdue := w.wish() == shouldStopNow || exceeds(w.offSince, limit) || exceeds(w.idleSince, 3*time.Minute)
+	if w.kind == withoutControlPlane {
+		overdue = w.isDrainOverdue()
+	}
 	deleted := w.machine() == nil || w.isTerminating()
 	w.require(deleted || !overdue || w.rejectsDeletions, guarantee, "the Machine still exists")
 	w.require(w.machine() != nil || w.wish() != shouldRun, guarantee, "there is no Machine")

@@ -161,6 +161,13 @@ func (s *server) List(_ context.Context, list client.ObjectList, _ ...client.Lis
 		if machine := get[clusterv1.Machine](s); machine != nil {
 			list.Items = []clusterv1.Machine{*machine}
 		}
+	case *corev1.NamespaceList:
+		list.Items = []corev1.Namespace{{ObjectMeta: metav1.ObjectMeta{Name: "jobs"}}}
+	case *corev1.PodList:
+		if pod := get[corev1.Pod](s); pod != nil {
+			list.Items = []corev1.Pod{*pod}
+		}
+		return s.admit("list", "Pod")
 	case *metav1.PartialObjectMetadataList:
 		if pod := get[corev1.Pod](s); pod != nil {
 			list.Items = []metav1.PartialObjectMetadata{{ObjectMeta: pod.ObjectMeta}}
@@ -249,6 +256,22 @@ type statusWriter struct {
 
 func (w statusWriter) Patch(ctx context.Context, o client.Object, patch client.Patch, _ ...client.SubResourcePatchOption) error {
 	return w.server.Patch(ctx, o, patch)
+}
+
+// SubResource supports only evictions. The Pod ends at once.
+func (s *server) SubResource(string) client.SubResourceClient { return evictions{server: s} }
+
+type evictions struct {
+	client.SubResourceClient
+	server *server
+}
+
+func (e evictions) Create(context.Context, client.Object, client.Object, ...client.SubResourceCreateOption) error {
+	err := e.server.admit("evict", "Pod")
+	if err == nil {
+		e.server.remove("Pod")
+	}
+	return err
 }
 
 // laggingClient reads some kinds from an earlier state, like an informer cache that is behind.

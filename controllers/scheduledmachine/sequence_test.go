@@ -47,7 +47,12 @@ const (
 
 // TestSequences searches for a sequence of steps that breaks a guarantee. Pass -rapid.checks for more sequences,
 // and -rapid.seed=0 for new ones.
-func TestSequences(t *testing.T) {
+func TestSequences(t *testing.T) { checkSequences(t, withControlPlane) }
+
+// In a Cluster without a control plane, the manager drains the Node.
+func TestSequencesWithoutAControlPlane(t *testing.T) { checkSequences(t, withoutControlPlane) }
+
+func checkSequences(t *testing.T, kind clusterKind) {
 	defaults := map[string]string{"rapid.seed": "1", "rapid.checks": "200", "rapid.nofailfile": "true"}
 	flag.Visit(func(f *flag.Flag) { delete(defaults, f.Name) })
 	for name, value := range defaults {
@@ -62,7 +67,7 @@ func TestSequences(t *testing.T) {
 					stack = debug.Stack()
 				}
 			}()
-			runSequence(rt)
+			runSequence(rt, kind)
 		})
 		switch stopped := stopped.(type) {
 		case nil:
@@ -78,14 +83,14 @@ func TestSequences(t *testing.T) {
 	})
 }
 
-func runSequence(t *rapid.T) {
+func runSequence(t *rapid.T, kind clusterKind) {
 	spec := v1alpha1.ScheduledMachineSpec{
 		Schedule: everyOtherHour("even"), GracefulShutdownTimeout: pick(t, "20m", "0s", "5m"), NodeDrainTimeout: pick(t, "5m", "1h"),
 		ShutdownWhenIdle: pick(t, false, true), ShutdownNotice: pick(t, nil, []string{notice}), KillIfCommands: []string{"game"},
 		NodeTaints: []v1alpha1.NodeTaint{{Key: declaredTaint, Effect: "NoSchedule"}},
 	}
 	time.Sleep(30 * time.Minute)
-	w := newWorld(spec)
+	w := newWorldIn(kind, spec)
 	w.log("create a ScheduledMachine with %s", must(json.Marshal(spec)))
 	actions := map[string]func(*rapid.T){"": func(*rapid.T) {
 		w.run(3 * time.Second)

@@ -66,6 +66,11 @@ type world struct {
 	management, workload *server
 	controllers          []*loop
 	history              []string
+	kind                 clusterKind
+	// drainable is since when the manager has been able to remove the Machine, for the same wish and spec.
+	drainable observation
+	// leavingSeen is like stopSeen, but includes killSwitch.
+	leavingSeen time.Time
 
 	// These fields are the faults that steps turn on and off.
 	managerDown, rejectsDeletions, refusesPodList, hostsFail, restoring bool
@@ -106,8 +111,10 @@ type loop struct {
 	due     time.Time
 }
 
-func newWorld(spec v1alpha1.ScheduledMachineSpec) *world {
-	w := &world{stale: map[string]client.Object{}}
+func newWorld(spec v1alpha1.ScheduledMachineSpec) *world { return newWorldIn(withControlPlane, spec) }
+
+func newWorldIn(kind clusterKind, spec v1alpha1.ScheduledMachineSpec) *world {
+	w := &world{kind: kind, stale: map[string]client.Object{}}
 	w.management, w.workload = newServer(w.admit), newServer(w.admit)
 	embed := func(kind schema.GroupVersionKind) *v1alpha1.EmbeddedObject {
 		return &v1alpha1.EmbeddedObject{APIVersion: kind.GroupVersion().String(), Kind: kind.Kind}
@@ -138,6 +145,7 @@ func (w *world) startManager() {
 	w.managerDown, w.controllers = false, []*loop{
 		{Reconciler: scheduledmachine.WithoutManager(&scheduledmachine.Reconciler{
 			Client: cached, Cache: syncedCache{}, APIReader: w.management, StatusCache: statusCache, Recorder: recorder, Clock: clock.RealClock{},
+			Nodes: w.nodesToDrain(),
 		}), watches: managementKinds},
 		{Reconciler: &nodetaints.Reconciler{Client: cached, Nodes: keeper, Clock: clock.RealClock{}}, minDelay: time.Minute,
 			watches: append([]string{"ScheduledMachine", "Machine", "Cluster", "Node"}, bookingNames...)},
@@ -153,6 +161,8 @@ func (w *world) admit(verb, kind string) error {
 		return apierrors.NewForbidden(schema.GroupResource{Resource: kind}, "", errors.New(refusal))
 	case verb == "list":
 		return nil
+	case verb == "evict" && w.budgetBlocks:
+		return apierrors.NewTooManyRequests("Cannot evict pod as it would violate the pod's disruption budget.", 0)
 	}
 	if w.writesUntilFailure--; w.writesUntilFailure == 0 {
 		w.log("  the manager fails to %s the %s", verb, kind)
@@ -264,6 +274,7 @@ func (w *world) reconcile(c *loop) {
 
 // playClusterAPI gives a new Machine a Node, finds the Node of a restored Machine, and finishes deletions.
 func (w *world) playClusterAPI() {
+	w.reportMissingControlPlane()
 	switch m := w.machine(); {
 	case w.restoring, w.isMachinePaused():
 	case m == nil:
@@ -330,7 +341,7 @@ func (w *world) isTerminating() bool {
 
 func (w *world) isDrainBlocked() bool {
 	m := w.machine()
-	if !w.budgetBlocks || !w.isTerminating() || get[corev1.Pod](w.workload) == nil {
+	if w.kind == withoutControlPlane || !w.budgetBlocks || !w.isTerminating() || get[corev1.Pod](w.workload) == nil {
 		return false
 	}
 	skipped := w.isNodeUnknown() || metav1.HasAnnotation(m.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation)
@@ -342,7 +353,7 @@ func (w *world) isNodeReady() bool {
 }
 
 func (w *world) startPod() {
-	if w.node() != nil && !w.hasTaint(v1alpha1.ClosingTaint) {
+	if w.node() != nil && !w.hasTaint(v1alpha1.ClosingTaint) && !w.hasDrainCordon() {
 		w.workload.put(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "jobs", Name: "build"}})
 	}
 }

@@ -21,7 +21,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -66,7 +65,7 @@ func (s *statusBuilder) recordStart() {
 	}
 	start := v1alpha1.MachineStart{Created: s.machine.CreationTimestamp}
 	for _, since := range []metav1.Time{
-		conditions.Get(s.machine, clusterv1.MachineReadyCondition).LastTransitionTime,
+		s.machineReadiness().LastTransitionTime,
 		conditions.Get(s.sm, v1alpha1.NodeTaintedCondition).LastTransitionTime,
 	} {
 		if start.Ready.Before(&since) {

@@ -123,7 +123,7 @@ func newStatusBuilder(o observed, next step, err error) *statusBuilder {
 
 // failureReason returns the reason of MachineReady for a step that failed.
 func failureReason(o observed, failed step) string {
-	if o.want != schedule.On || failed.action == actionDeleteMachine || failed.action == actionDeleteChildren {
+	if o.want != schedule.On || failed.deletionCause != "" || failed.action == actionDeleteChildren {
 		return v1alpha1.DeleteFailedReason
 	}
 	return v1alpha1.CreateFailedReason
@@ -291,7 +291,7 @@ func (s *statusBuilder) machineReadyCondition() metav1.Condition {
 	case isDeleting(s.machine):
 		return newCondition(t, metav1.ConditionFalse, v1alpha1.MachineDeletingReason, "")
 	}
-	ready := conditions.Get(s.machine, clusterv1.MachineReadyCondition)
+	ready := s.machineReadiness()
 	if ready == nil {
 		return newCondition(t, metav1.ConditionUnknown, v1alpha1.MachineNotReadyReason, fmt.Sprintf("Machine %s has no Ready condition yet", s.machine.Name))
 	}

@@ -91,6 +91,9 @@ func (o observed) desiredMachine() *clusterv1.Machine {
 	if !isDeleting(m) && !isDeleting(o.sm) && !schedule.Reclaimed(o.inputs.Override, o.now) {
 		shutdown.UndoSkips(&m.ObjectMeta, v1alpha1.EmergencyReclaimEvent) // The reclaim ended before the deletion started.
 	}
+	if !isDeleting(m) && o.currentDrain().Started.IsZero() {
+		shutdown.Drain{}.SetOn(&m.ObjectMeta) // The drain was cancelled.
+	}
 	if isDeleting(m) || o.want == schedule.Gone || o.cluster == nil {
 		return m
 	}
@@ -132,9 +135,10 @@ func mergeOwned(current, desired map[string]string, owned []string) map[string]s
 // templateAnnotationKeys returns the keys of the annotations that this controller set and that must be removed
 // unless spec.machineTemplate contains them.
 func templateAnnotationKeys(owned *fieldpath.Set) []string {
-	return slices.DeleteFunc(keysUnder(owned, "metadata", "annotations"), func(key string) bool {
-		return key == v1alpha1.ShutdownSinceAnnotation || key == v1alpha1.SourceHashAnnotation || key == inputs.EarlyStartAnnotation
-	})
+	state := []string{
+		v1alpha1.ShutdownSinceAnnotation, shutdown.DrainStartAnnotation, shutdown.DrainEndAnnotation, v1alpha1.SourceHashAnnotation, inputs.EarlyStartAnnotation,
+	}
+	return slices.DeleteFunc(keysUnder(owned, "metadata", "annotations"), func(key string) bool { return slices.Contains(state, key) })
 }
 
 // ownedFields returns the fields of a Machine that this controller's field manager set.

@@ -60,12 +60,14 @@ func (k *Keeper) DeletePredecessorNodes(ctx context.Context, sm *v1alpha1.Schedu
 }
 
 // isPredecessorNode reports whether a Node belonged to a ScheduledMachine with the same name and is out of
-// service. A working Node is never deleted, because its Machine may be about to be restored from a backup.
+// service. A working Node is never deleted, because its Machine may be about to be restored from a backup. The
+// exception is the last Node of a terminating ScheduledMachine, whose host may have stopped only seconds ago.
 func isPredecessorNode(node *corev1.Node, sm *v1alpha1.ScheduledMachine) bool {
+	isLastNode := !sm.DeletionTimestamp.IsZero() && sm.Status.NodeRef != nil && sm.Status.NodeRef.UID == string(node.UID)
 	return node.Annotations[clusterv1.MachineAnnotation] == sm.Name &&
 		node.Annotations[clusterv1.ClusterNamespaceAnnotation] == sm.Namespace &&
 		node.Annotations[clusterv1.OwnerKindAnnotation] == "ScheduledMachine" &&
-		(node.Spec.Unschedulable || !util.IsNodeReady(node))
+		(isLastNode || node.Spec.Unschedulable || !util.IsNodeReady(node))
 }
 
 func (d *Declaration) isOlderThanMachine(node *corev1.Node) bool {

@@ -49,3 +49,16 @@ func TestIsPredecessorNode(t *testing.T) {
 		NewWithT(t).Expect(isPredecessorNode(node, sm)).To(Equal(row.want), name)
 	}
 }
+
+func TestIsPredecessorNodeIncludesAReadyNodeOnlyIfItsScheduledMachineIsDeleted(t *testing.T) {
+	g := NewWithT(t)
+	sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker"}}
+	sm.Status.NodeRef = nodeReference("node", "1")
+	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{UID: "1", Annotations: map[string]string{
+		clusterv1.MachineAnnotation: "worker", clusterv1.ClusterNamespaceAnnotation: "team", clusterv1.OwnerKindAnnotation: "ScheduledMachine",
+	}}}
+	node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
+	g.Expect(isPredecessorNode(node, sm)).To(BeFalse())
+	sm.DeletionTimestamp = new(metav1.Now())
+	g.Expect(isPredecessorNode(node, sm)).To(BeTrue())
+}

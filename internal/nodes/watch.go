@@ -34,6 +34,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // nodeIdentifier returns the name of the Machine's Node, or the Machine's providerID if Cluster API has not found
@@ -135,6 +136,7 @@ func MachineChanged() predicate.Predicate {
 			conditions.Has(before, v1alpha1.NodeHeldCondition) != conditions.Has(after, v1alpha1.NodeHeldCondition) ||
 			before.Labels[clusterv1.WatchLabel] != after.Labels[clusterv1.WatchLabel] ||
 			before.Annotations[v1alpha1.ShutdownSinceAnnotation] != after.Annotations[v1alpha1.ShutdownSinceAnnotation] ||
+			before.Annotations[shutdown.DrainStartAnnotation] != after.Annotations[shutdown.DrainStartAnnotation] ||
 			annotations.HasPaused(before) != annotations.HasPaused(after) ||
 			before.DeletionTimestamp.IsZero() != after.DeletionTimestamp.IsZero()
 	}}

@@ -51,10 +51,14 @@ func StartOf(sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) Start {
 
 // SetOn writes the annotation, or removes it if the time is zero.
 func (s Start) SetOn(o *metav1.ObjectMeta) {
-	if s.Time.IsZero() {
-		delete(o.Annotations, v1alpha1.ShutdownSinceAnnotation)
+	setTime(o, v1alpha1.ShutdownSinceAnnotation, s.Time)
+}
+
+func setTime(o *metav1.ObjectMeta, annotation string, t time.Time) {
+	if t.IsZero() {
+		delete(o.Annotations, annotation)
 	} else {
-		metav1.SetMetaDataAnnotation(o, v1alpha1.ShutdownSinceAnnotation, s.Time.UTC().Format(time.RFC3339Nano))
+		metav1.SetMetaDataAnnotation(o, annotation, t.UTC().Format(time.RFC3339Nano))
 	}
 }
 
@@ -75,7 +79,8 @@ func hasLegacyStart(sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) b
 }
 
 // HasBegun reports whether shutdown has already begun: the Machine or its ScheduledMachine is being deleted, or the
-// grace period has started.
+// grace period or the drain has started.
 func HasBegun(sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) bool {
-	return !machine.DeletionTimestamp.IsZero() || !sm.DeletionTimestamp.IsZero() || !StartOf(sm, machine).Time.IsZero()
+	isDeleting := !machine.DeletionTimestamp.IsZero() || !sm.DeletionTimestamp.IsZero()
+	return isDeleting || !StartOf(sm, machine).Time.IsZero() || !DrainOf(machine).Started.IsZero()
 }

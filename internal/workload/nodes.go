@@ -75,6 +75,15 @@ func (n *Nodes) Build(b *builder.Builder, r reconcile.Reconciler, ofCluster hand
 	return err
 }
 
+// Attach is like [Nodes.Build] for a controller that polls, and therefore needs no events from workload clusters.
+func (n *Nodes) Attach(c controller.Controller, workers int) error {
+	n.controller = c
+	n.Requests = func(client.ObjectKey) handler.MapFunc {
+		return func(context.Context, client.Object) []reconcile.Request { return nil }
+	}
+	return c.Watch(n.Source(workers))
+}
+
 // Source creates the per-cluster concurrency limiter and returns the source that requeues waiting reconciles.
 // workers is the controller's maximum number of concurrent reconciles.
 func (n *Nodes) Source(workers int) source.Source {

@@ -45,6 +45,8 @@ type ClusterOptions struct {
 	Endpoint clusterv1.APIEndpoint
 	// Version is the Kubernetes version that it runs, such as v1.36.3; it may be empty.
 	Version string
+	// WithoutControlPlane makes NewCluster leave out the HostControlPlane, as users do who import an existing cluster.
+	WithoutControlPlane bool
 }
 
 // NewCluster registers an API server that runs already: it creates a HostCluster, a
@@ -68,11 +70,13 @@ func NewCluster(ctx context.Context, mgmt client.Client, o ClusterOptions) (*clu
 	}
 	// What the Cluster refers to comes first: Cluster API looks again for what it misses
 	// after half a minute only.
-	for _, object := range []client.Object{
-		&infrav1.HostCluster{ObjectMeta: meta, Spec: infrav1.HostClusterSpec{ControlPlaneEndpoint: o.Endpoint}},
-		&hostcontrolplanev1.HostControlPlane{ObjectMeta: meta, Spec: hostcontrolplanev1.HostControlPlaneSpec{Version: o.Version}},
-		cluster,
-	} {
+	referenced := []client.Object{&infrav1.HostCluster{ObjectMeta: meta, Spec: infrav1.HostClusterSpec{ControlPlaneEndpoint: o.Endpoint}}}
+	if o.WithoutControlPlane {
+		cluster.Spec.ControlPlaneRef = clusterv1.ContractVersionedObjectReference{}
+	} else {
+		referenced = append(referenced, &hostcontrolplanev1.HostControlPlane{ObjectMeta: meta, Spec: hostcontrolplanev1.HostControlPlaneSpec{Version: o.Version}})
+	}
+	for _, object := range append(referenced, cluster) {
 		if err := mgmt.Create(ctx, object); err != nil {
 			return nil, fmt.Errorf("creating the %T %s: %w", object, o.Name, err)
 		}

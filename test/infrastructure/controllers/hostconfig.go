@@ -86,11 +86,12 @@ func (r *HostConfig) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, err
 	}
 	before := config.DeepCopy()
+	hasControlPlane := cluster.Spec.ControlPlaneRef.IsDefined() || cluster.Spec.Topology.IsDefined()
 	switch {
 	case paused(cluster, config):
 	case ptr.Deref(config.Status.Initialization.DataSecretCreated, false):
 		// Bootstrap data does not change under a machine that may have read it.
-	case !ptr.Deref(cluster.Status.Initialization.ControlPlaneInitialized, false):
+	case hasControlPlane && !ptr.Deref(cluster.Status.Initialization.ControlPlaneInitialized, false):
 		setCondition(config, clusterv1.ReadyCondition, false, hostbootstrapv1.WaitingForControlPlaneReason,
 			fmt.Sprintf("the control plane of Cluster %s is not initialized", cluster.Name))
 	default:

@@ -29,6 +29,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/cache"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
@@ -43,7 +44,7 @@ const (
 	controlPlaneTimeout = 3 * time.Second
 )
 
-// controlPlaneState holds the Kubernetes versions of a control plane. A version is empty if it is unknown.
+// controlPlaneState holds the Kubernetes versions and the type of a control plane. A version is empty if it is unknown.
 type controlPlaneState struct {
 	// version is the lowest running version, because a kubelet must not be newer than any API server. It is the
 	// desired version if the control plane is not running yet.
@@ -52,6 +53,8 @@ type controlPlaneState struct {
 	target string
 	// provisioning is true if the control plane has a desired version but reports no running version yet.
 	provisioning bool
+	// external is true if the control plane reports that it has no Machines, as that of a managed service does.
+	external bool
 }
 
 // newControlPlaneState combines what a Cluster and its control plane object report. The object is empty if it could
@@ -67,6 +70,7 @@ func newControlPlaneState(cluster *clusterv1.Cluster, controlPlane *unstructured
 		version:      cmp.Or(lowest, desired, cluster.Spec.Topology.Version),
 		target:       cmp.Or(topologyTarget(cluster), desired, highest),
 		provisioning: lowest == "" && desired != "",
+		external:     util.IsExternalManagedControlPlane(controlPlane),
 	}
 }
 
@@ -109,6 +113,12 @@ func (c *controlPlaneCache) get(cluster *clusterv1.Cluster, read func() (control
 		return result.(singleflight.Result).Val, result.(singleflight.Result).Err
 	})
 	return state.(controlPlaneState), err
+}
+
+// HasExternalControlPlane reports whether the Cluster's control plane is known to report status.externalManagedControlPlane.
+func (r *Checker) HasExternalControlPlane(ctx context.Context, s Subject) bool {
+	state, err := r.readControlPlane(ctx, s)
+	return err == nil && state.external
 }
 
 // readControlPlane returns the versions of a Cluster's control plane. It uses only the Cluster if the control plane

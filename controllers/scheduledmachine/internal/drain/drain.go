@@ -1,0 +1,188 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package drain drains the Node of a Machine and waits for its volumes, for Clusters in which Cluster API does neither.
+//
+// It evicts Pods with Cluster API's own drain package, so the same labels and MachineDrainRules apply. No call waits for
+// a Pod: each makes one attempt, and reports what remains.
+package drain
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/url"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/controllers/noderefutil"
+	capidrain "sigs.k8s.io/cluster-api/core/reconcilers/machine/drain"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+)
+
+// PollInterval is the interval between two attempts. Pods and volumes are not watched.
+const PollInterval = 10 * time.Second
+
+// Drainer drains the Nodes of ScheduledMachines. It is safe for concurrent use.
+type Drainer struct {
+	// Nodes limits how many workers each workload cluster can occupy.
+	Nodes *workload.Nodes
+	// APIReader lists the MachineDrainRules of the management cluster.
+	APIReader client.Reader
+
+	reads sharedReads
+}
+
+// Report is the result of one attempt.
+type Report struct {
+	// Done is true if no Pod or volume remains, or if the Node does not exist.
+	Done bool
+	// Postponed is true if no attempt was made although the cluster is healthy, for example while the manager connects.
+	Postponed bool
+	// Obstacle names the remaining Pods or volumes, or explains why they are unknown.
+	Obstacle string
+	// RetryAfter is the delay before the next attempt.
+	RetryAfter time.Duration
+}
+
+// visit holds the objects of one attempt.
+type visit struct {
+	cluster *clusterv1.Cluster
+	machine *clusterv1.Machine
+	node    *corev1.Node
+	remote  client.Client
+	helper  *capidrain.Helper
+}
+
+// EvictPods cordons the Machine's Node, and requests the eviction of the Pods that are next in the drain order.
+func (d *Drainer) EvictPods(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) Report {
+	progress := shutdown.DrainOf(machine)
+	return d.attempt(ctx, cluster, machine, func(ctx context.Context, v visit) (string, error) {
+		if err := progress.Cordon(ctx, v.remote, v.node); err != nil {
+			return "", err
+		}
+		pods, err := v.listPods(ctx)
+		if err != nil {
+			return "", err
+		}
+		return v.helper.EvictPods(ctx, pods).ConditionMessage(metav1.NewTime(progress.Started)), nil
+	})
+}
+
+// attempt calls step with the Machine's Node, if there is one. step returns the obstacle, or "" if there is none.
+func (d *Drainer) attempt(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine, step func(context.Context, visit) (string, error)) Report {
+	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).V(2)) // Cluster API's package logs the Pods in each attempt.
+	rules, err := d.reads.drainRules(ctx, d.APIReader, machine.Namespace)
+	if err != nil {
+		return Report{Obstacle: status.Message(err.Error()), RetryAfter: PollInterval}
+	}
+	var obstacle string
+	key := client.ObjectKeyFromObject(cluster)
+	result := d.Nodes.Do(ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(machine)}, cluster, func(ctx context.Context) error {
+		return d.Nodes.Clusters.Do(ctx, key, func(live client.Client) error {
+			node, err := d.readNode(ctx, live, key, machine)
+			if node == nil {
+				return err
+			}
+			remote := sharingClient{Client: live, cluster: key, reads: &d.reads}
+			obstacle, err = step(ctx, visit{cluster: cluster, machine: machine, node: node, remote: remote, helper: newHelper(rules, remote, node)})
+			return err
+		})
+	})
+	return reportOf(result, obstacle)
+}
+
+func reportOf(result workload.Result, obstacle string) Report {
+	var unlisted unlistedPods
+	switch {
+	case result.Outcome == workload.Done:
+		return Report{Done: obstacle == "", Obstacle: status.Message(obstacle), RetryAfter: PollInterval}
+	case errors.As(result.Err, &unlisted):
+		return Report{Obstacle: status.Message(unlisted.Error()), RetryAfter: PollInterval}
+	case result.Outcome != workload.Waiting:
+		return Report{Obstacle: result.Message, RetryAfter: PollInterval}
+	case result.Err != nil:
+		return Report{Obstacle: status.Message(result.Err.Error()), RetryAfter: PollInterval}
+	default:
+		return Report{Postponed: true, RetryAfter: result.RetryAfter}
+	}
+}
+
+// newHelper configures the drain as Cluster API's Machine controller does. The Pods of an unreachable Node never
+// finish terminating, so the drain does not wait for them.
+func newHelper(rules, remote client.Client, node *corev1.Node) *capidrain.Helper {
+	const gracePeriodOfThePod = -1
+	if noderefutil.IsNodeUnreachable(node) {
+		return &capidrain.Helper{Client: rules, RemoteClient: remote, GracePeriodSeconds: 1, SkipWaitForDeleteTimeoutSeconds: 1}
+	}
+	return &capidrain.Helper{Client: rules, RemoteClient: remote, GracePeriodSeconds: gracePeriodOfThePod}
+}
+
+// unlistedPods is a failure to classify the Pods of a reachable cluster, such as an invalid MachineDrainRule.
+type unlistedPods struct{ error }
+
+func (v visit) listPods(ctx context.Context) (*capidrain.PodDeleteList, error) {
+	pods, err := v.helper.GetPodsForEviction(ctx, v.cluster, v.machine, v.node.Name)
+	var transport *url.Error
+	var rejection apierrors.APIStatus
+	if err == nil || ctx.Err() != nil || errors.As(err, &transport) || errors.As(err, &rejection) {
+		return pods, err
+	}
+	return nil, unlistedPods{err}
+}
+
+// readNode reads the Machine's Node from the API server, because the cache omits its volumes. It returns nil if there is none.
+func (d *Drainer) readNode(ctx context.Context, live client.Client, cluster client.ObjectKey, machine *clusterv1.Machine) (*corev1.Node, error) {
+	name, err := d.nodeName(ctx, cluster, machine)
+	if name == "" {
+		return nil, err
+	}
+	node := &corev1.Node{}
+	if err := live.Get(ctx, client.ObjectKey{Name: name}, node); err != nil {
+		return nil, client.IgnoreNotFound(err)
+	}
+	return node, nil
+}
+
+// nodeName returns the name of the Machine's Node, or "". A Machine lacks its nodeRef after a restore, and Cluster API
+// sets it late in a Cluster without a control plane, whose Nodes it does not watch.
+func (d *Drainer) nodeName(ctx context.Context, cluster client.ObjectKey, machine *clusterv1.Machine) (string, error) {
+	if machine.Status.NodeRef.IsDefined() {
+		return machine.Status.NodeRef.Name, nil
+	}
+	candidates, known := d.Nodes.Lookup(ctx, cluster, []string{machine.Spec.ProviderID})
+	if !known {
+		return "", fmt.Errorf("the Nodes of Cluster %s cannot be read", cluster.Name)
+	}
+	candidates = slices.DeleteFunc(candidates, func(node corev1.Node) bool {
+		owner := node.Annotations[clusterv1.MachineAnnotation]
+		return node.Spec.ProviderID != machine.Spec.ProviderID || owner != "" && owner != machine.Name
+	})
+	if len(candidates) == 0 {
+		return "", nil
+	}
+	newest := slices.MaxFunc(candidates, func(a, b corev1.Node) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
+	return newest.Name, nil
+}

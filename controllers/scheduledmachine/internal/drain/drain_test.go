@@ -1,0 +1,237 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package drain
+
+import (
+	"context"
+	"errors"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
+	storagev1 "k8s.io/api/storage/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/workloadtest"
+)
+
+// fixture has one fake client for both clusters. Its evictions change no Pod.
+type fixture struct {
+	cluster *clusterv1.Cluster
+	machine *clusterv1.Machine
+	node    *corev1.Node
+	// listErr can reject a list.
+	listErr func(client.ObjectList) error
+
+	// evicted maps the name of a Pod to the grace period of its eviction.
+	evicted map[string]*int64
+}
+
+func newFixture() *fixture {
+	f := &fixture{
+		cluster: &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "prod"}},
+		machine: &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "desk"}, Spec: clusterv1.MachineSpec{ProviderID: "host://1"}},
+		node:    &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "pc-1"}, Spec: corev1.NodeSpec{ProviderID: "host://1"}},
+		listErr: func(client.ObjectList) error { return nil },
+		evicted: map[string]*int64{},
+	}
+	shutdown.Drain{Started: time.Now()}.SetOn(&f.machine.ObjectMeta)
+	return f
+}
+
+func (f *fixture) drainer(objects ...client.Object) *Drainer {
+	scheme := runtime.NewScheme()
+	utilruntime.Must(errors.Join(clientgoscheme.AddToScheme(scheme), clusterv1.AddToScheme(scheme)))
+	c := fake.NewClientBuilder().WithScheme(scheme).
+		WithObjects(f.node, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "jobs"}}, &appsv1.DaemonSet{ObjectMeta: inJobs("agent")}).WithObjects(objects...).
+		WithIndex(&corev1.Pod{}, "spec.nodeName", func(o client.Object) []string { return []string{o.(*corev1.Pod).Spec.NodeName} }).
+		WithInterceptorFuncs(interceptor.Funcs{
+			List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+				if err := f.listErr(list); err != nil {
+					return err
+				}
+				return c.List(ctx, list, options...)
+			},
+			SubResourceCreate: func(_ context.Context, _ client.Client, _ string, pod, eviction client.Object, _ ...client.SubResourceCreateOption) error {
+				f.evicted[pod.GetName()] = eviction.(*policyv1.Eviction).DeleteOptions.GracePeriodSeconds
+				return nil
+			},
+		}).Build()
+	return &Drainer{APIReader: c, Nodes: workloadtest.Connect(&workload.Nodes{}, client.ObjectKeyFromObject(f.cluster), c)}
+}
+
+func (f *fixture) loseNode() {
+	f.node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionUnknown}}
+}
+
+func inJobs(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: "jobs", Name: name} }
+
+func pod(name string) *corev1.Pod {
+	p := &corev1.Pod{ObjectMeta: inJobs(name), Spec: corev1.PodSpec{NodeName: "pc-1"}}
+	p.Labels = map[string]string{"app": name}
+	return p
+}
+
+func daemonPod() *corev1.Pod {
+	p := pod("agent")
+	p.OwnerReferences = []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "DaemonSet", Name: "agent", Controller: new(true)}}
+	return p
+}
+
+func ruleThatSkips(app string) *clusterv1.MachineDrainRule {
+	return &clusterv1.MachineDrainRule{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "skip"}, Spec: clusterv1.MachineDrainRuleSpec{
+		Drain: clusterv1.MachineDrainRuleDrainConfig{Behavior: clusterv1.MachineDrainRuleDrainBehaviorSkip},
+		Pods:  []clusterv1.MachineDrainRulePodSelector{{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": app}}}},
+	}}
+}
+
+func rejecting[List client.ObjectList](err error) func(client.ObjectList) error {
+	return func(list client.ObjectList) error {
+		if _, matches := list.(List); matches {
+			return err
+		}
+		return nil
+	}
+}
+
+var errForbidden = apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("no permission"))
+
+func TestEvictPodsSkipsThePodsThatTheIdleWaitSkips(t *testing.T) {
+	g := NewWithT(t)
+	f := newFixture()
+	static := pod("static")
+	static.Annotations = map[string]string{corev1.MirrorPodAnnotationKey: ""}
+	labeled := pod("labeled")
+	labeled.Labels[clusterv1.PodDrainLabel] = "skip"
+
+	report := f.drainer(pod("web"), daemonPod(), static, labeled, pod("cache"), ruleThatSkips("cache")).EvictPods(t.Context(), f.cluster, f.machine)
+	g.Expect(f.evicted).To(Equal(map[string]*int64{"web": nil}))
+	g.Expect(report).To(And(HaveField("Done", false), HaveField("Obstacle", ContainSubstring("Pod jobs/web"))))
+}
+
+func TestEvictPodsDoesNotWaitForThePodsOfAnUnreachableNode(t *testing.T) {
+	g := NewWithT(t)
+	f := newFixture()
+	f.loseNode()
+	stuck := pod("stuck")
+	stuck.Finalizers = []string{"example.com/kubelet"}
+	stuck.DeletionTimestamp = &metav1.Time{Time: time.Now().Add(-time.Minute)}
+
+	report := f.drainer(pod("web"), stuck).EvictPods(t.Context(), f.cluster, f.machine)
+	g.Expect(f.evicted).To(Equal(map[string]*int64{"web": new(int64(1))}))
+	g.Expect(report.Obstacle).NotTo(ContainSubstring("stuck"))
+}
+
+func TestEvictPodsLeavesTheNodeOfAnotherMachineAlone(t *testing.T) {
+	g := NewWithT(t)
+	f := newFixture()
+	f.node.Annotations = map[string]string{clusterv1.MachineAnnotation: "other"}
+	g.Expect(f.drainer(pod("web")).EvictPods(t.Context(), f.cluster, f.machine).Done).To(BeTrue())
+	g.Expect(f.evicted).To(BeEmpty())
+}
+
+func TestEvictPodsNeedsNoPermissionForMachineDrainRules(t *testing.T) {
+	f := newFixture()
+	f.listErr = rejecting[*clusterv1.MachineDrainRuleList](errForbidden)
+	f.drainer(pod("web")).EvictPods(t.Context(), f.cluster, f.machine)
+	NewWithT(t).Expect(f.evicted).To(HaveKey("web"))
+}
+
+func TestEvictPodsReportsAFailedReadAndEvictsNothing(t *testing.T) {
+	for want, listErr := range map[string]func(client.ObjectList) error{
+		"listing MachineDrainRules: busy":           rejecting[*clusterv1.MachineDrainRuleList](apierrors.NewServiceUnavailable("busy")),
+		"The workload cluster rejected the request": rejecting[*corev1.PodList](errForbidden),
+		"Workload cluster prod is unreachable":      rejecting[*corev1.NodeList](errors.New("connection refused")),
+	} {
+		t.Run(want, func(t *testing.T) {
+			g := NewWithT(t)
+			f := newFixture()
+			f.listErr = listErr
+			report := f.drainer(pod("web")).EvictPods(t.Context(), f.cluster, f.machine)
+			g.Expect(report).To(And(HaveField("Done", false), HaveField("Postponed", false), HaveField("Obstacle", ContainSubstring(want))))
+			g.Expect(f.evicted).To(BeEmpty())
+		})
+	}
+}
+
+func TestEvictPodsSharesTheListOfNamespaces(t *testing.T) {
+	f := newFixture()
+	lists := 0
+	f.listErr = func(list client.ObjectList) error {
+		if _, isNamespaces := list.(*corev1.NamespaceList); isNamespaces {
+			lists++
+		}
+		return nil
+	}
+	d := f.drainer(pod("web"))
+	d.EvictPods(t.Context(), f.cluster, f.machine)
+	second := d.EvictPods(t.Context(), f.cluster, f.machine)
+	g := NewWithT(t)
+	g.Expect(second.Obstacle).To(ContainSubstring("Pod jobs/web"))
+	g.Expect(lists).To(Equal(1))
+}
+
+func TestCheckVolumes(t *testing.T) {
+	attachedTo := func(node string) *storagev1.VolumeAttachment {
+		return &storagev1.VolumeAttachment{
+			ObjectMeta: metav1.ObjectMeta{Name: "attachment"},
+			Spec:       storagev1.VolumeAttachmentSpec{NodeName: node, Source: storagev1.VolumeAttachmentSource{PersistentVolumeName: new("data")}},
+			Status:     storagev1.VolumeAttachmentStatus{Attached: true},
+		}
+	}
+	inStatus := func(f *fixture) {
+		f.node.Status.VolumesAttached = []corev1.AttachedVolume{{Name: "kubernetes.io/csi/disk^42"}}
+	}
+	agent := daemonPod()
+	agent.Spec.Volumes = []corev1.Volume{{VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "logs"}}}}
+	claim := &corev1.PersistentVolumeClaim{ObjectMeta: inJobs("logs"), Spec: corev1.PersistentVolumeClaimSpec{VolumeName: "data"}}
+	volume := &corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{Name: "data"}}
+	volume.Spec.CSI = &corev1.CSIPersistentVolumeSource{Driver: "disk", VolumeHandle: "42"}
+
+	for name, row := range map[string]struct {
+		change  func(*fixture)
+		objects []client.Object
+		want    string
+	}{
+		"waits for a volume in the Node's status":     {inStatus, nil, "Still attached: kubernetes.io/csi/disk^42"},
+		"waits for a volume that is being detached":   {func(*fixture) {}, []client.Object{attachedTo("pc-1")}, "Still attached: data"},
+		"ignores the volume of another Node":          {func(*fixture) {}, []client.Object{attachedTo("pc-2")}, ""},
+		"ignores the volume of an unreachable Node":   {(*fixture).loseNode, []client.Object{attachedTo("pc-1")}, ""},
+		"ignores the volume of a Pod that is skipped": {inStatus, []client.Object{attachedTo("pc-1"), agent, claim, volume}, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFixture()
+			row.change(f)
+			report := f.drainer(row.objects...).CheckVolumes(t.Context(), f.cluster, f.machine)
+			NewWithT(t).Expect(report).To(And(HaveField("Obstacle", row.want), HaveField("Done", row.want == "")))
+		})
+	}
+}

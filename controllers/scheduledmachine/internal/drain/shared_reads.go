@@ -1,0 +1,127 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package drain
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/memo"
+)
+
+// Apply MachineDrainRules if the manager drains a Node itself.
+// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machinedrainrules,verbs=list
+
+// sharedReads lets the drains of all Nodes share, for one poll interval, the reads that do not depend on the Node.
+// Cluster API's package expects a cache for them, and hundreds of Nodes can close at once. The results must not be modified.
+type sharedReads struct {
+	results memo.Cache[readKey, any]
+}
+
+// readKey identifies a read. An empty cluster stands for the management cluster, and an empty name for a list.
+type readKey struct {
+	cluster client.ObjectKey
+	kind    string
+	object  client.ObjectKey
+}
+
+// share stores the result of a recent read in into. If there is none, it calls read, which must fill into. A missing
+// object is a result, but other errors are not kept.
+func share[T any](reads *sharedReads, key readKey, into *T, read func() error) error {
+	key.kind = fmt.Sprintf("%T", into)
+	reads.results.Expire(time.Now(), PollInterval)
+	result, err := reads.results.Get(key, func() (any, error) {
+		err := read()
+		return *into, err
+	})
+	if client.IgnoreNotFound(err) != nil {
+		reads.results.Forget(key)
+	}
+	*into = result.(T)
+	return err
+}
+
+// drainRules returns a client that can only list the MachineDrainRules of a namespace. It lists none if the manager may
+// not read them, because a drain without rules protects more Pods than no drain.
+func (s *sharedReads) drainRules(ctx context.Context, management client.Reader, namespace string) (client.Client, error) {
+	rules := &clusterv1.MachineDrainRuleList{}
+	err := share(s, readKey{object: client.ObjectKey{Namespace: namespace}}, rules, func() error {
+		err := management.List(ctx, rules, client.InNamespace(namespace))
+		if apierrors.IsForbidden(err) {
+			ctrl.LoggerFrom(ctx).Error(err, "Draining without MachineDrainRules: grant the manager list on them")
+			return nil
+		}
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("listing MachineDrainRules: %w", err)
+	}
+	return rulesClient{rules: rules}, nil
+}
+
+// rulesClient is the management cluster as Cluster API's package sees it.
+type rulesClient struct {
+	client.Client
+	rules *clusterv1.MachineDrainRuleList
+}
+
+func (c rulesClient) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
+	rules, isRules := list.(*clusterv1.MachineDrainRuleList)
+	if !isRules {
+		return fmt.Errorf("a drain cannot list a %T in the management cluster", list)
+	}
+	*rules = *c.rules
+	return nil
+}
+
+// sharingClient is a client for a workload cluster that shares its reads of DaemonSets, and its lists of all Namespaces
+// and all VolumeAttachments.
+type sharingClient struct {
+	client.Client
+	cluster client.ObjectKey
+	reads   *sharedReads
+}
+
+func (c sharingClient) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
+	read := func() error { return c.Client.Get(ctx, key, o, options...) }
+	daemonSet, isDaemonSet := o.(*appsv1.DaemonSet)
+	if !isDaemonSet {
+		return read()
+	}
+	return share(c.reads, readKey{cluster: c.cluster, object: key}, daemonSet, read)
+}
+
+func (c sharingClient) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
+	read := func() error { return c.Client.List(ctx, list, options...) }
+	switch list := list.(type) {
+	case *corev1.NamespaceList:
+		return share(c.reads, readKey{cluster: c.cluster}, list, read)
+	case *storagev1.VolumeAttachmentList:
+		return share(c.reads, readKey{cluster: c.cluster}, list, read)
+	default:
+		return read()
+	}
+}

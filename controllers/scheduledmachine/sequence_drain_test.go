@@ -1,0 +1,253 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine_test
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/workloadtest"
+)
+
+// clusterKind determines who drains the Node: Cluster API, or else the manager.
+type clusterKind int
+
+const (
+	withControlPlane clusterKind = iota
+	withoutControlPlane
+)
+
+// nodesToDrain returns nil for a Cluster with a control plane, because a server can hold only one Machine.
+func (w *world) nodesToDrain() *workload.Nodes {
+	if w.kind == withControlPlane {
+		return nil
+	}
+	return workloadtest.Connect(&workload.Nodes{}, clusterKey, w.workload)
+}
+
+func (w *world) reportMissingControlPlane() {
+	const machines = clusterv1.ClusterControlPlaneMachinesReadyCondition
+	cluster := get[clusterv1.Cluster](w.management)
+	if w.kind == withControlPlane || cluster == nil || conditions.Has(cluster, machines) {
+		return
+	}
+	edit(w.management, func(c *clusterv1.Cluster) {
+		conditions.Set(c, metav1.Condition{Type: machines, Status: metav1.ConditionTrue, Reason: clusterv1.NoReplicasReason})
+	})
+}
+
+func (w *world) hasDrainCordon() bool {
+	return metav1.HasAnnotation(w.node().ObjectMeta, "5spot.finos.org/drain-cordon")
+}
+
+// observation is a wish and a spec, and the time since which both have been unchanged.
+type observation struct {
+	wish       wish
+	generation int64
+	since      time.Time
+}
+
+func (w *world) trackDrain(wanted wish) {
+	isLeaving := wanted == shouldStop || wanted == shouldStopNow
+	switch {
+	case !isLeaving, !w.canAct(), w.isMachinePaused():
+		w.drainable = observation{}
+	case w.drainable.wish != wanted, w.drainable.generation != w.sm().Generation:
+		w.drainable = observation{wish: wanted, generation: w.sm().Generation, since: time.Now()}
+	}
+	switch {
+	case !w.canAct():
+	case wanted == shouldRun:
+		w.leavingSeen = time.Time{}
+	case isLeaving && w.leavingSeen.IsZero():
+		w.leavingSeen = time.Now()
+	}
+}
+
+// gracePeriod returns the time by which the user wants to delay the drain.
+func (w *world) gracePeriod() time.Duration {
+	if w.wish() == shouldStopNow {
+		return 0
+	}
+	return duration(w.sm().Spec.GracefulShutdownTimeout)
+}
+
+func (w *world) isReclaimed() bool { return w.overrideAt(time.Now()) == "Reclaimed" }
+
+// isDrainOverdue allows for one more attempt after the timeout.
+func (w *world) isDrainOverdue() bool {
+	return w.isReclaimed() || exceeds(w.drainable.since, w.gracePeriod()+duration(w.sm().Spec.NodeDrainTimeout)+10*time.Second)
+}
+
+func (w *world) checkEvictionIsDue() {
+	const guarantee = "Work is protected"
+	w.require(w.wish() == shouldStop || w.wish() == shouldStopNow, guarantee, "a Pod is evicted, but the Machine should %s", w.wish())
+	w.require(!w.isPaused() && !w.isMachinePaused(), guarantee, "a Pod is evicted during a pause")
+	w.require(time.Since(w.leavingSeen) >= w.gracePeriod(), guarantee, "a Pod is evicted during the grace period")
+	w.require(w.node().Spec.Unschedulable, guarantee, "a Pod is evicted from a Node that accepts new Pods")
+}
+
+func (w *world) checkNodeWasDrained() {
+	if w.kind == withControlPlane || w.isReclaimed() || get[corev1.Pod](w.workload) == nil {
+		return
+	}
+	waited := time.Since(w.leavingSeen) - w.gracePeriod()
+	w.require(waited >= duration(w.sm().Spec.NodeDrainTimeout), "Work is protected", "the Node runs a Pod, and its drain lasted only %s", waited)
+}
+
+func (w *world) checkCordonEnds() {
+	stays := w.wish() == shouldRun || w.wish() == shouldStay
+	if stays && w.canAct() && w.node() != nil && w.isNodeManaged() {
+		w.require(!w.hasDrainCordon(), "It converges", "the Node keeps the cordon of a cancelled drain")
+	}
+}
+
+// runDrainExample runs steps at 00:50 in a Cluster without a control plane. The window closes at 01:00, a budget
+// protects the Pod, and the drain times out after 10 minutes.
+func runDrainExample(t *testing.T, steps func(Gomega, *world)) {
+	synctest.Test(t, func(t *testing.T) {
+		w := newWorldIn(withoutControlPlane, v1alpha1.ScheduledMachineSpec{Schedule: everyOtherHour("even"), GracefulShutdownTimeout: "0s", NodeDrainTimeout: "10m"})
+		w.budgetBlocks = true
+		w.run(50 * time.Minute)
+		steps(NewWithT(t), w)
+	})
+}
+
+func (w *world) closeWindow() { w.run(10 * time.Minute) }
+
+func (w *world) setKillSwitch() {
+	edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.KillSwitch = true })
+}
+
+func TestManagerEvictsAPodWhenItsBudgetAllowsAndThenDeletesTheMachine(t *testing.T) {
+	for name, remove := range map[string]func(*world){
+		"the window closes": (*world).closeWindow,
+		"killSwitch is set": (*world).setKillSwitch,
+		"a user stops it":   func(w *world) { w.overrideForAnHour("worker.scheduledmachine", v1alpha1.OverrideStopped) },
+		"the Machine was restored without its nodeRef": func(w *world) {
+			w.disconnected = true
+			w.restore(managementKinds, time.Minute)
+			w.setKillSwitch()
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			runDrainExample(t, func(g Gomega, w *world) {
+				remove(w)
+				w.run(5 * time.Minute)
+				g.Expect(w.node().Spec.Unschedulable).To(BeTrue())
+				g.Expect(w.isTerminating()).To(BeFalse())
+				g.Expect(conditions.GetMessage(w.sm(), v1alpha1.MachineReadyCondition)).To(
+					MatchRegexp(`(?s)the manager is draining the Node \(started .*, times out .*Pod jobs/build: cannot evict pod`))
+
+				w.budgetBlocks = false
+				w.run(21 * time.Second)
+				g.Expect(w.machine()).To(BeNil())
+			})
+		})
+	}
+}
+
+func TestDrainTimeoutOutlastsARestart(t *testing.T) {
+	runDrainExample(t, func(g Gomega, w *world) {
+		w.closeWindow()
+		w.run(5 * time.Minute)
+		w.startManager()
+		w.run(5*time.Minute - time.Second)
+		g.Expect(w.machine()).NotTo(BeNil())
+		w.run(2 * time.Second)
+		g.Expect(w.machine()).To(BeNil())
+	})
+}
+
+func TestDrainStartsAgainAfterAnInterruption(t *testing.T) {
+	for name, interrupt := range map[string]func(*world){
+		"a pause of the Cluster": func(w *world) {
+			edit(w.management, func(c *clusterv1.Cluster) { c.Spec.Paused = new(true) })
+			w.run(20 * time.Minute)
+			edit(w.management, func(c *clusterv1.Cluster) { c.Spec.Paused = nil })
+		},
+		"a restore": func(w *world) { w.restore(managementKinds, 20*time.Minute) },
+		"a window that the manager missed": func(w *world) {
+			w.managerDown = true
+			w.run(2 * time.Hour)
+			w.startManager()
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			runDrainExample(t, func(g Gomega, w *world) {
+				w.closeWindow()
+				w.run(5 * time.Minute)
+				interrupt(w)
+				w.run(10*time.Minute - time.Second)
+				g.Expect(w.machine()).NotTo(BeNil())
+				w.run(2 * time.Second)
+				g.Expect(w.machine()).To(BeNil())
+			})
+		})
+	}
+}
+
+func TestCancelledDrainRemovesOnlyItsOwnCordon(t *testing.T) {
+	for name, wasCordoned := range map[string]bool{"the manager cordoned the Node": false, "an administrator cordoned the Node": true} {
+		t.Run(name, func(t *testing.T) {
+			runDrainExample(t, func(g Gomega, w *world) {
+				edit(w.workload, func(n *corev1.Node) { n.Spec.Unschedulable = wasCordoned })
+				w.run(time.Second)
+				before := w.machine()
+				w.closeWindow()
+				w.run(time.Minute)
+				g.Expect(w.node().Spec.Unschedulable).To(BeTrue())
+
+				w.overrideForAnHour("worker.scheduledmachine", v1alpha1.OverrideStarted)
+				w.run(30 * time.Minute)
+				g.Expect(w.machine()).To(And(HaveField("UID", before.UID), HaveField("Annotations", before.Annotations)))
+				g.Expect(w.node().Spec.Unschedulable).To(Equal(wasCordoned))
+				g.Expect(conditions.Has(w.sm(), v1alpha1.NodeCordonedCondition)).To(Equal(wasCordoned))
+			})
+		})
+	}
+}
+
+func TestReclaimEndsTheManagersDrain(t *testing.T) {
+	runDrainExample(t, func(g Gomega, w *world) {
+		w.closeWindow()
+		w.run(time.Minute)
+		w.overrideForAnHour("worker.scheduledmachine", v1alpha1.OverrideReclaimed)
+		w.run(time.Second)
+		g.Expect(w.machine()).To(BeNil())
+	})
+}
+
+func TestManagerWaitsForVolumesUntilTheirOwnTimeout(t *testing.T) {
+	runDrainExample(t, func(g Gomega, w *world) {
+		edit(w.workload, func(n *corev1.Node) { n.Status.VolumesAttached = []corev1.AttachedVolume{{Name: "data"}} })
+		w.closeWindow()
+		w.run(40*time.Minute - time.Second)
+		g.Expect(conditions.GetMessage(w.sm(), v1alpha1.MachineReadyCondition)).To(MatchRegexp(`waiting for volumes to detach .*Still attached: data`))
+		w.run(2 * time.Second)
+		g.Expect(w.machine()).To(BeNil())
+	})
+}
