@@ -30,16 +30,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
+// These annotations store a [Drain] on a Machine. Their prefix is reserved, so a machineTemplate cannot set them.
 const (
-	// DrainStartAnnotation and DrainEndAnnotation store a [Drain] on a Machine. Their prefix is reserved, so a
-	// machineTemplate cannot set them.
 	DrainStartAnnotation = v1alpha1.ShutdownSinceAnnotation + ".drain-start"
 	DrainEndAnnotation   = v1alpha1.ShutdownSinceAnnotation + ".drain-end"
-
-	// cordonAnnotation marks a cordon that a drain has set, so that the manager never removes an administrator's. The
-	// value is the start of that drain.
-	cordonAnnotation = "5spot.finos.org/drain-cordon"
 )
+
+// cordonAnnotation marks a cordon that a drain has set, so that the manager never removes an administrator's. The value
+// is the start of that drain.
+const cordonAnnotation = "5spot.finos.org/drain-cordon"
 
 // Drain is the progress of a drain that the manager performs before it deletes a Machine, because Cluster API would
 // skip it. The times come from the real clock, like those of Cluster API's drain.
