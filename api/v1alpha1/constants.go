@@ -181,7 +181,7 @@ const (
 	MachineNotReadyReason = "NotReady"
 	// NoMachineReason: no Machine exists, and none is scheduled at this time.
 	NoMachineReason = "NoMachine"
-	// MachineDeletingReason: Cluster API is draining the Node and deleting the Machine.
+	// MachineDeletingReason: the Node is being drained, or the Machine is being deleted.
 	MachineDeletingReason = "Deleting"
 	// NameTakenReason: an unrelated object has the name of the Machine, its provider objects or its bootstrap data Secret. Rename
 	// one of them. If ObjectsValid is True, this warns that another namespace uses the same name for a virtual machine.

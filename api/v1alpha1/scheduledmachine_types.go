@@ -92,7 +92,7 @@ type ScheduledMachineSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$') && self != '' && duration(self) <= duration('24h')`,message=`must be a duration of at most 24h in hours, minutes and seconds, such as 30s, 5m or 1h30m`
 	GracefulShutdownTimeout string `json:"gracefulShutdownTimeout,omitempty"`
 
-	// nodeDrainTimeout limits how long Cluster API drains the Node, and is copied to the Machine. It is a
+	// nodeDrainTimeout limits how long the Node is drained, and is copied to the Machine. It is a
 	// duration of at most 24h, such as 30s, 5m or 1h30m. With 0s, the drain times out immediately. Defaults to
 	// 5m.
 	// +optional
@@ -101,7 +101,7 @@ type ScheduledMachineSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$') && self != '' && duration(self) <= duration('24h')`,message=`must be a duration of at most 24h in hours, minutes and seconds, such as 30s, 5m or 1h30m`
 	NodeDrainTimeout string `json:"nodeDrainTimeout,omitempty"`
 
-	// nodeVolumeDetachTimeout limits how long Cluster API waits for volumes to detach after the drain, and is
+	// nodeVolumeDetachTimeout limits how long the deletion waits for volumes to detach after the drain, and is
 	// copied to the Machine. It is a duration of at most 24h, such as 30s, 5m or 1h30m. With 0s, the wait
 	// times out immediately. Defaults to 30m.
 	// +optional

@@ -413,7 +413,7 @@ spec:
               nodeDrainTimeout:
                 default: 5m
                 description: |-
-                  nodeDrainTimeout limits how long Cluster API drains the Node, and is copied to the Machine. It is a
+                  nodeDrainTimeout limits how long the Node is drained, and is copied to the Machine. It is a
                   duration of at most 24h, such as 30s, 5m or 1h30m. With 0s, the drain times out immediately. Defaults to
                   5m.
                 maxLength: 32
@@ -494,7 +494,7 @@ spec:
               nodeVolumeDetachTimeout:
                 default: 30m
                 description: |-
-                  nodeVolumeDetachTimeout limits how long Cluster API waits for volumes to detach after the drain, and is
+                  nodeVolumeDetachTimeout limits how long the deletion waits for volumes to detach after the drain, and is
                   copied to the Machine. It is a duration of at most 24h, such as 30s, 5m or 1h30m. With 0s, the wait
                   times out immediately. Defaults to 30m.
                 maxLength: 32
