@@ -144,6 +144,52 @@ func TestGateTaintsUnreadyNodesThatRebootedWhileTheManagerWasDown(t *testing.T) 
 	s.Expect(s.gatedAfter(0)).To(ConsistOf(nodes[:4]))
 }
 
+func TestGateIgnoresAReadyStatusOfTheLastBootThatArrivesAfterTheReboot(t *testing.T) {
+	s := newScenario(t)
+	nodes := s.start(s.join(1))
+	s.podWatchIsMute = true
+	s.setPods(nodes, "False")
+	s.start(nodes)
+	s.change(nodes, s.reboot)
+	s.Expect(s.gatedAfter(time.Second)).To(ConsistOf(nodes))
+
+	s.podWatchIsMute = false
+	for _, pod := range s.livePods {
+		s.must(s.pods[s.agent.UID].Store.Add(trimPod(&pod)))
+	}
+	s.manager.enqueueAll()
+	s.Expect(s.gatedAfter(time.Second)).To(ConsistOf(nodes))
+	s.setPods(nodes, "False")
+	s.Expect(s.gatedAfter(time.Minute)).To(ConsistOf(nodes))
+	s.setPods(nodes, "True")
+	s.Expect(s.gatedAfter(0)).To(BeEmpty())
+}
+
+func TestGateReleasesARebootedNodeWhateverItsClockShows(t *testing.T) {
+	for name, row := range map[string]struct{ atReboot, atReady, delay time.Duration }{
+		"the clock is ahead":       {time.Hour, time.Hour, 0},
+		"the clock is behind":      {-time.Hour, -time.Hour, 0},
+		"the clock steps backward": {time.Hour, 0, 30 * time.Second},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newScenario(t)
+			nodes := s.start(s.join(1))
+			s.setPods(nodes, "False")
+			now := s.Now()
+			s.change(nodes, func(n *corev1.Node) {
+				s.reboot(n)
+				n.Status.Conditions[0].LastHeartbeatTime.Time = now.Add(row.atReboot)
+			})
+			s.Expect(s.gatedAfter(0)).To(ConsistOf(nodes))
+			s.SetTime(now.Add(row.atReady))
+			s.setPods(nodes, "True")
+			s.SetTime(now)
+			s.manager.enqueueAll()
+			s.Expect(s.gatedAfter(row.delay)).To(BeEmpty())
+		})
+	}
+}
+
 func TestGateKeepsTheDeadlineAcrossARestart(t *testing.T) {
 	for _, hasRecord := range []bool{true, false} {
 		s := newScenario(t)

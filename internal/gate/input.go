@@ -201,10 +201,12 @@ func (s Startup) NeedsTaint(now time.Time) bool {
 // before the Node joined or rebooted counts only after startupWindow.
 //
 // The kubelet marks a Pod unready before restarting its containers, so a restarted agent gets a newer
-// Ready timestamp. Both compared timestamps come from the kubelet, so clock skew does not matter.
+// Ready timestamp. staleReadyAt misses a status that a watch delivers late, so the timestamp is also compared
+// with the first heartbeat of the boot. All three come from the Node's clock, so clock skew does not matter.
 func (s Startup) untilCounts(agent Agent, pod Pod, now time.Time) time.Duration {
 	from := now
-	if !pod.since.After(s.staleReadyAt) {
+	isLeftOver := !pod.since.After(s.staleReadyAt) || pod.since.Before(s.firstHeartbeat)
+	if isLeftOver {
 		from = maxTime(from, s.At.Add(startupWindow))
 	}
 	if agent.MinReady > 0 {

@@ -30,7 +30,7 @@ type wait struct {
 	// since is the time from which the deadline counts, or zero if it does not count. pausedAt is set while
 	// the Node is unreachable. When the Node returns, since moves forward by the length of the pause.
 	since, pausedAt time.Time
-	// firstHeartbeat is the kubelet's time when it reported a reboot. Older Node conditions are outdated.
+	// firstHeartbeat is the kubelet's time when it reported a reboot. Older conditions of the Node and its Pods are outdated.
 	firstHeartbeat time.Time
 	// BlockedPods names the Pods that the taint kept from being scheduled when the deadline passed.
 	BlockedPods string
