@@ -34,10 +34,13 @@ import (
 var errOutdated = errors.New("the cached objects are outdated")
 
 // dropUnconfirmed returns the changes without the releases that lack evidence, and the reasons for dropping them.
+// A release that is past its deadline needs no evidence.
 func (w *gatedCluster) dropUnconfirmed(ctx context.Context, node *corev1.Node, changes []taintChange) (confirmed []taintChange, reasons error) {
 	for _, change := range changes {
 		err := w.confirm(ctx, change)
-		if err == nil {
+		awaitsWatch := errors.Is(err, errOutdated) && !change.hasFailingWatch // A watch that is only mute catches up soon.
+		change.isUnconfirmed = err != nil && !awaitsWatch && isPastDeadline(change.in)
+		if err == nil || change.isUnconfirmed {
 			confirmed = append(confirmed, change)
 			continue
 		}
@@ -47,6 +50,12 @@ func (w *gatedCluster) dropUnconfirmed(ctx context.Context, node *corev1.Node, c
 		w.mu.Unlock()
 	}
 	return confirmed, reasons
+}
+
+// isPastDeadline reports whether the Node has been gated for its whole deadline in this boot. The decision cannot tell,
+// because it stops the deadline as soon as the cached objects allow a release.
+func isPastDeadline(in gate.Input) bool {
+	return min(in.State.GatedFor(in.Now), in.Now.Sub(in.State.Startup.At)) >= in.Deadline()
 }
 
 // confirm returns an error if a change releases a Node because of cached objects that may be outdated. A watch can be

@@ -69,3 +69,47 @@ func TestGateDoesNotConcludeFromAFailingWatchThatItDoesNotApply(t *testing.T) {
 	s.daemonSets.Err = nil
 	s.Expect(s.gatedAfter(time.Second)).To(BeEmpty())
 }
+
+func TestGateReleasesANodeAtItsDeadlineIfTheReleaseCannotBeConfirmed(t *testing.T) {
+	for name, prevent := range map[string]func(*scenario, []string){
+		"the Pod cannot be read": func(s *scenario, _ []string) { s.podsAreDenied = true },
+		"a failing watch shows a deleted Pod": func(s *scenario, _ []string) {
+			s.pods[s.agent.UID].Err = errors.New("the watch is failing")
+			clear(s.livePods)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newScenario(t)
+			s.edit(func(spec *v1alpha1.NodeGateSpec) { spec.Timeout = &metav1.Duration{Duration: 5 * time.Minute} })
+			nodes := s.join(1)
+			s.Advance(4 * time.Minute)
+			s.setPods(nodes, "True")
+			prevent(s, nodes)
+			s.Expect(s.gatedAfter(59 * time.Second)).To(ConsistOf(nodes))
+			s.events.Events = make(chan string, 10)
+			s.Expect(s.gatedAfter(time.Second)).To(BeEmpty())
+			s.Expect(s.events.Events).To(Receive(And(HavePrefix("Warning"), ContainSubstring("the deadline of 5m0s has passed"))))
+		})
+	}
+}
+
+func TestGateRestartsTheDeadlineOfAnUnconfirmedReleaseAtAReboot(t *testing.T) {
+	s := newScenario(t)
+	s.podsAreDenied = true
+	nodes := s.start(s.join(1))
+	s.Advance(9 * time.Minute)
+	s.change(nodes, s.reboot)
+	s.Expect(s.gatedAfter(9 * time.Minute)).To(ConsistOf(nodes))
+	s.Expect(s.gatedAfter(time.Minute)).To(BeEmpty())
+}
+
+func TestGateKeepsALongGatedNodeGatedIfItsPodIsKnownToHaveFailedAgain(t *testing.T) {
+	s := newScenario(t)
+	s.start(s.join(1))
+	broken := s.join(1)
+	s.Advance(time.Hour)
+	s.setPods(broken, "True")
+	s.podWatchIsMute = true
+	s.setPods(broken, "False")
+	s.Expect(s.gatedAfter(time.Second)).To(ConsistOf(broken))
+}

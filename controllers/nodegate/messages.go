@@ -101,6 +101,8 @@ func (c taintChange) message() string {
 	switch {
 	case c.undo:
 		return fmt.Sprintf("Removed the taint %s because spec.dryRun was turned on", c.in.Key)
+	case c.isUnconfirmed:
+		return fmt.Sprintf("Removed the taint %s because the deadline of %s has passed. The state of the agents could not be confirmed", c.in.Key, c.in.Deadline())
 	case c.decision.Remove:
 		return fmt.Sprintf("Removed the taint %s because %s", c.in.Key, whyNoTaint(c.in, c.decision)) + explainUntolerated(c.skippedAgents())
 	default:

@@ -61,6 +61,8 @@ type taintChange struct {
 	daemonSets []requiredDaemonSet
 	// hasFailingWatch is true if in may be outdated because a watch was failing.
 	hasFailingWatch bool
+	// isUnconfirmed is true if the deadline releases the Node, because the decision could not be confirmed.
+	isUnconfirmed bool
 }
 
 func (c taintChange) apply(node *corev1.Node) {
@@ -271,7 +273,7 @@ func (w *gatedCluster) emitChange(node *corev1.Node, change taintChange) {
 	switch change.decision.AddReason {
 	case "":
 		reason = v1alpha1.NodeUngatedEvent
-		if slices.ContainsFunc(change.skippedAgents(), func(u gate.Untolerated) bool { return u.Declared }) {
+		if change.isUnconfirmed || slices.ContainsFunc(change.skippedAgents(), func(u gate.Untolerated) bool { return u.Declared }) {
 			eventType = corev1.EventTypeWarning
 		}
 	case gate.ReasonAgentMissing:

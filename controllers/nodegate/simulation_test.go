@@ -49,6 +49,8 @@ import (
 
 type fataler interface{ Fatal(...any) }
 
+var errPodsDenied = errors.New("the request for Pods was denied")
+
 // simulation runs a gatedCluster in one goroutine. It replaces the API server, the watches and the work queue.
 type simulation struct {
 	*clocktesting.FakePassiveClock
@@ -68,6 +70,7 @@ type simulation struct {
 	livePods        map[string]corev1.Pod
 	liveCSINodes    []storagev1.CSINode
 	podWatchIsMute  bool
+	podsAreDenied   bool
 	unscheduled     []corev1.Pod
 	version, writes int
 	failNext        bool
@@ -126,7 +129,7 @@ func (s *simulation) settle() {
 			idle = false
 			delete(s.due, name)
 			delay, err := s.manager.reconcileNode(s.manager.lifetime, name)
-			if _, queued := s.due[name]; errors.Is(err, errOutdated) {
+			if _, queued := s.due[name]; errors.Is(err, errOutdated) || errors.Is(err, errPodsDenied) {
 				s.due[name] = s.Now().Add(time.Second)
 			} else if err != nil {
 				s.due[name] = s.Now()
@@ -271,6 +274,9 @@ type simulatedAPI struct {
 func (a simulatedAPI) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
 	switch list := list.(type) {
 	case *corev1.PodList:
+		if a.s.podsAreDenied {
+			return errPodsDenied
+		}
 		name, isNamed := (&client.ListOptions{}).ApplyOptions(options).FieldSelector.RequiresExactMatch(metav1.ObjectNameField)
 		if !isNamed {
 			list.Items = slices.Clone(a.s.unscheduled)
