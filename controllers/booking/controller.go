@@ -80,6 +80,8 @@ type Reconciler struct {
 	whyUnschedulable report.WhyUnschedulableFunc
 	// awaitsNodes reports whether the unread Nodes of a Cluster are about to arrive. It is optional.
 	awaitsNodes func(client.ObjectKey) bool
+	// knownOutage is optional.
+	knownOutage report.KnownOutageFunc
 	explainer   *stuck.Explainer
 	// booked has the key of each Cluster that had Bookings at its last reconcile.
 	booked sync.Map
@@ -110,7 +112,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 
 	nodes := &report.NodeReader{Read: r.whyUnschedulable, Awaits: r.awaitsNodes}
-	observer := newObserver(report.Reader{Evaluator: evaluator, VariableEnabled: r.VariableEnabled, WhyUnschedulable: nodes.WhyUnschedulable, Explainer: r.explainer})
+	observer := newObserver(report.Reader{
+		Evaluator: evaluator, VariableEnabled: r.VariableEnabled, WhyUnschedulable: nodes.WhyUnschedulable, KnownOutage: r.knownOutage, Explainer: r.explainer,
+	})
 	var result ctrl.Result
 	var newStates, newMessages []update
 	for i, b := range all {

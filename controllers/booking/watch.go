@@ -38,6 +38,7 @@ import (
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
 	r.awaitsNodes = r.Nodes.Clusters.AwaitsNodes
+	r.knownOutage = r.Nodes.Clusters.KnownOutage
 	r.whyUnschedulable = r.Nodes.WhyUnschedulable
 	r.explainer = stuck.NewExplainer(r.Client, mgr.GetAPIReader())
 	r.Nodes.NodeChanged = workload.SchedulabilityChanged()

@@ -157,6 +157,16 @@ func (c Clusters) WhyUnreachable(ctx context.Context, cluster client.ObjectKey) 
 	return c.WhyFailed(ctx, cluster, nil)
 }
 
+// KnownOutage is like [Clusters.WhyUnreachable] if the last attempt to connect has failed, and returns "" otherwise. It
+// does not connect. With Cluster API's ClusterCache, it always returns "".
+func (c Clusters) KnownOutage(ctx context.Context, cluster client.ObjectKey) string {
+	own, isOwn := c.ClusterCache.(*connections.Cache)
+	if !isOwn || own.GetHealthCheckingState(ctx, cluster).ConsecutiveFailures == 0 {
+		return ""
+	}
+	return c.WhyUnreachable(ctx, cluster)
+}
+
 // WhyFailed is like [Clusters.WhyUnreachable] after a request has failed with requestErr. It names the class of that
 // error, unless the connection has failed too.
 func (c Clusters) WhyFailed(ctx context.Context, cluster client.ObjectKey, requestErr error) string {

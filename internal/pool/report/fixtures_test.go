@@ -58,7 +58,9 @@ type fixture struct {
 	// unschedulable and disconnected apply to all Nodes.
 	unschedulable string
 	disconnected  bool
-	watchFilter   string
+	// outage is the cause of the failure of the manager's own connection.
+	outage      string
+	watchFilter string
 	// keptObserver is optional. Without it, each update is the first one of a new manager.
 	keptObserver *Observer
 
@@ -123,6 +125,8 @@ func (f *fixture) whyUnschedulable(context.Context, client.ObjectKey, string, []
 	return f.unschedulable, !f.disconnected
 }
 
+func (f *fixture) knownOutage(context.Context, client.ObjectKey) string { return f.outage }
+
 func (f *fixture) indexNodes(_ context.Context, cluster client.ObjectKey) leftbehind.PoolIndex {
 	if f.disconnected {
 		return nil
@@ -142,7 +146,7 @@ func (f *fixture) client() client.Client {
 }
 
 func (f *fixture) observer() *Observer {
-	return cmp.Or(f.keptObserver, &Observer{WatchFilterValue: f.watchFilter})
+	return cmp.Or(f.keptObserver, &Observer{WatchFilterValue: f.watchFilter, KnownOutage: f.knownOutage})
 }
 
 // update computes the status and its Warnings, and returns Ready as "Status/Reason: Message".

@@ -73,6 +73,8 @@ type observedPool struct {
 	paused      bool
 	unreachable bool
 	*decided
+	// connectionFailure explains why the manager's own connection fails, whatever Cluster API reports. It is usually empty.
+	connectionFailure string
 	// keepsSize is true if the manager does not scale the pool at all. pause names the cause if that is a pause.
 	keepsSize bool
 	pause     string
@@ -109,6 +111,8 @@ type Observer struct {
 	VariableEnabled bool
 	// WatchFilterValue is the manager's watch filter. Pools and Clusters without that label are reported.
 	WatchFilterValue string
+	// KnownOutage is optional.
+	KnownOutage KnownOutageFunc
 
 	memory memory
 	waits  waits
@@ -143,7 +147,7 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 	}
 	seen.controlPlanes = pool.DescribeControlPlanes(controlPlanes...)
 	o.memory.nextStatus()
-	reader := Reader{Evaluator: &evaluator, VariableEnabled: o.VariableEnabled, memory: &o.memory}
+	reader := Reader{Evaluator: &evaluator, VariableEnabled: o.VariableEnabled, KnownOutage: o.KnownOutage, memory: &o.memory}
 	reports := pool.ReportsOf(sp)
 	clusters := map[string]*clusterv1.Cluster{sp.Spec.ClusterName: seen.Cluster}
 	seen.pools = make([]observedPool, 0, len(matching))
@@ -183,6 +187,8 @@ type Reader struct {
 	// VariableEnabled is true if the ClusterClass variable named schedule also affects the size of pools.
 	VariableEnabled  bool
 	WhyUnschedulable WhyUnschedulableFunc
+	// KnownOutage is optional.
+	KnownOutage KnownOutageFunc
 	// Explainer is optional. If it is set, Read also returns the time after which its message can change, or zero.
 	Explainer *stuck.Explainer
 }
@@ -223,6 +229,7 @@ func (r Reader) SetStatus(ctx context.Context, sp *v1alpha1.ScheduledPool) error
 
 func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluster) (observedPool, error) {
 	observed := observedPool{Pool: p, paused: annotations.IsPaused(cluster, p), unreachable: capi.IsUnreachable(cluster)}
+	observed.connectionFailure = r.KnownOutage.describe(ctx, cluster)
 	if err := observed.observeTaintVariable(ctx, r.Evaluator.Reader, cluster); err != nil {
 		return observed, err
 	}

@@ -70,6 +70,13 @@ var readyChecks = []poolCheck{
 
 // readyCondition returns the Ready condition. The pools must have been measured.
 func readyCondition(seen Observation) metav1.Condition {
+	ready := summarizePools(seen)
+	ready.Message = withConnectionFailure(ready.Message, seen.pools)
+	return ready
+}
+
+// summarizePools returns the most important state of the schedule and its pools.
+func summarizePools(seen Observation) metav1.Condition {
 	state, errs := seen.state, seen.errs
 	switch {
 	case len(errs) > 0:

@@ -17,6 +17,7 @@ limitations under the License.
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -106,8 +107,9 @@ func (p observedPool) judge(report v1alpha1.PoolStatus, from scheduleFacts) heal
 	if report.LastFailedWindow != nil && f.Health <= health.Warning && !p.isPaused() {
 		f = pool.JudgeFailure(*report.LastFailedWindow)
 	}
-	if p.unreachable && !f.SurvivesOutage() {
-		return health.Of(v1alpha1.ClusterUnreachableReason, capi.DescribeOutage(p.ClusterKey().String()))
+	hasOutage := p.unreachable || p.connectionFailure != ""
+	if hasOutage && !f.SurvivesOutage() {
+		return health.Of(v1alpha1.ClusterUnreachableReason, cmp.Or(p.connectionFailure, capi.DescribeOutage(p.ClusterKey().String())))
 	}
 	return f
 }

@@ -216,6 +216,23 @@ func TestCacheKeepsItsConnectionIfTheKubeconfigBecomesUnusable(t *testing.T) {
 	})
 }
 
+func TestKnownOutageDoesNotConnectAndEndsWithTheOutage(t *testing.T) {
+	test(t, func(f *fixture) {
+		f.server.fail(refuses)
+		f.Expect(f.clusters.KnownOutage(f.ctx, prod)).To(BeEmpty())
+		pass(time.Minute)
+		f.Expect(f.clusters.KnownOutage(f.ctx, prod)).To(BeEmpty(), "nothing has tried to connect")
+
+		_, _ = f.nodes()
+		pass(time.Minute)
+		f.Expect(f.clusters.KnownOutage(f.ctx, prod)).To(ContainSubstring("was refused or closed"))
+
+		f.server.fail(0)
+		pass(time.Minute)
+		f.Expect(f.clusters.KnownOutage(f.ctx, prod)).To(BeEmpty())
+	})
+}
+
 func TestWhyUnreachableNamesTheClassOfTheLastErrorAndIsStable(t *testing.T) {
 	test(t, func(f *fixture) {
 		f.connect()

@@ -92,6 +92,8 @@ type Reconciler struct {
 
 	// awaitsNodes reports whether the unread Nodes of a Cluster are about to arrive. It is optional.
 	awaitsNodes func(client.ObjectKey) bool
+	// knownOutage is optional.
+	knownOutage report.KnownOutageFunc
 
 	progress  status.Combiner
 	explainer *stuck.Explainer
@@ -123,6 +125,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	r.Nodes.Requests = r.requestsForNodesOf
 	r.Nodes.NodeChanged = predicate.Or(workload.SchedulabilityChanged(), machineOfNodeChanged)
 	r.awaitsNodes = r.Nodes.Clusters.AwaitsNodes
+	r.knownOutage = r.Nodes.Clusters.KnownOutage
 	r.explainer = stuck.NewExplainer(r.Client, mgr.GetAPIReader())
 	r.closer = &leftbehind.Closer{Nodes: r.Nodes, APIReader: mgr.GetAPIReader(), Recorder: r.Recorder}
 	r.ListNodes = r.Nodes.List
@@ -161,7 +164,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{RequeueAfter: rest}, nil
 	}
 	now := r.Clock.Now()
-	observer, _ := r.observers.LoadOrStore(req.NamespacedName, &report.Observer{VariableEnabled: r.VariableEnabled, WatchFilterValue: r.WatchFilterValue})
+	observer, _ := r.observers.LoadOrStore(req.NamespacedName, &report.Observer{
+		VariableEnabled: r.VariableEnabled, WatchFilterValue: r.WatchFilterValue, KnownOutage: r.knownOutage,
+	})
 	seen, err := observer.(*report.Observer).Observe(ctx, pool.Indexed(r.Client), sp, now)
 	if err != nil {
 		return ctrl.Result{}, err

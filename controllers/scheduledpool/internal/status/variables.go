@@ -120,6 +120,7 @@ func (r *variablesReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 	now := r.parent.Clock.Now()
 	reader := report.Reader{
 		Evaluator: &pool.Evaluator{Reader: pool.Indexed(c), Now: now}, VariableEnabled: r.parent.VariableEnabled, Explainer: r.parent.explainer,
+		KnownOutage: r.parent.knownOutage,
 	}
 	stored, _ := r.histories.Load(req.NamespacedName)
 	previous, _ := stored.(poolHistories)

@@ -1,0 +1,52 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package report
+
+import (
+	"context"
+	"strings"
+
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// KnownOutageFunc explains why the manager's own connection to a Cluster fails, or returns "". It must not connect.
+type KnownOutageFunc func(ctx context.Context, cluster client.ObjectKey) string
+
+// describe returns a sentence about the failure, or "". A control plane that is still starting has no outage. f may be nil.
+func (f KnownOutageFunc) describe(ctx context.Context, cluster *clusterv1.Cluster) string {
+	if f == nil || cluster == nil || !ptr.Deref(cluster.Status.Initialization.ControlPlaneInitialized, false) {
+		return ""
+	}
+	cause := f(ctx, client.ObjectKeyFromObject(cluster))
+	if cause == "" {
+		return ""
+	}
+	return "Cluster " + cluster.Name + " is unreachable for the manager: " + cause
+}
+
+// withConnectionFailure adds the first failure of the manager's own connections to a message. Such a failure does not
+// change the status or reason of Ready, because Cluster API may still reach the Cluster and count its Ready Nodes.
+func withConnectionFailure(message string, all []observedPool) string {
+	for i := range all {
+		if all[i].connectionFailure != "" {
+			return strings.TrimSuffix(message, ".") + ". " + all[i].connectionFailure
+		}
+	}
+	return message
+}
