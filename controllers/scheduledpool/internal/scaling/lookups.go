@@ -26,6 +26,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -71,21 +72,33 @@ func (l *lookups) infrastructure(ctx context.Context, p pool.Pool) map[string]an
 // object returns the content of a provider's object, or nil. It must not be modified.
 func (l *lookups) object(ctx context.Context, namespace string, ref clusterv1.ContractVersionedObjectReference) map[string]any {
 	key := client.ObjectKey{Namespace: namespace, Name: ref.Name}
-	return lookUp(ctx, l, fmt.Sprint(ref.Kind, " ", key), func() (map[string]any, error) {
-		mapping, err := l.mapper.RESTMapping(ref.GroupKind())
-		if err != nil {
-			return nil, err
-		}
-		ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
-		defer cancel()
-		obj := &unstructured.Unstructured{}
-		obj.SetGroupVersionKind(mapping.GroupVersionKind)
-		if err := l.live.Get(ctx, key, obj); err != nil {
-			return nil, err
-		}
-		obj.SetManagedFields(nil)
-		return obj.Object, nil
+	return lookUp(ctx, l, fmt.Sprint(ref.Kind, " ", key), func() (map[string]any, error) { return l.read(ctx, key, ref) })
+}
+
+// isUnmanagedControlPlane reports whether an initialized control plane is known to lack status.externalManagedControlPlane.
+// It does not reuse the result of [lookups.object], which can be from before the provider wrote that status.
+func (l *lookups) isUnmanagedControlPlane(ctx context.Context, namespace string, ref clusterv1.ContractVersionedObjectReference) bool {
+	key := client.ObjectKey{Namespace: namespace, Name: ref.Name}
+	return lookUp(ctx, l, fmt.Sprint("the status of ", ref.Kind, " ", key), func() (bool, error) {
+		controlPlane, err := l.read(ctx, key, ref)
+		return err == nil && !util.IsExternalManagedControlPlane(&unstructured.Unstructured{Object: controlPlane}), err
 	})
+}
+
+func (l *lookups) read(ctx context.Context, key client.ObjectKey, ref clusterv1.ContractVersionedObjectReference) (map[string]any, error) {
+	mapping, err := l.mapper.RESTMapping(ref.GroupKind())
+	if err != nil {
+		return nil, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
+	defer cancel()
+	obj := &unstructured.Unstructured{}
+	obj.SetGroupVersionKind(mapping.GroupVersionKind)
+	if err := l.live.Get(ctx, key, obj); err != nil {
+		return nil, err
+	}
+	obj.SetManagedFields(nil)
+	return obj.Object, nil
 }
 
 // reportsCapacity reports whether the pool's infrastructure template describes a Node to the cluster-autoscaler.

@@ -24,7 +24,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
@@ -77,8 +76,7 @@ func (o *observed) clusterDrainRisk(ctx context.Context, l *lookups) string {
 	if !ref.IsDefined() || !runsWithoutControlPlaneMachines(o.cluster) {
 		return ""
 	}
-	controlPlane := l.object(ctx, o.cluster.Namespace, ref)
-	if controlPlane == nil || util.IsExternalManagedControlPlane(&unstructured.Unstructured{Object: controlPlane}) {
+	if !l.isUnmanagedControlPlane(ctx, o.cluster.Namespace, ref) {
 		return ""
 	}
 	return fmt.Sprintf("%s %s has no Machines and does not report status.externalManagedControlPlane, so Cluster API removes Machines without a drain: "+

@@ -95,6 +95,21 @@ func TestPoolIsAtRiskIfClusterAPISkipsTheDrain(t *testing.T) {
 	}
 }
 
+func TestClusterDrainRiskIgnoresAReadOfTheControlPlaneFromBeforeItsStart(t *testing.T) {
+	g := NewWithT(t)
+	hosted := clusterv1.ContractVersionedObjectReference{APIGroup: "controlplane.cluster.x-k8s.io", Kind: "HostControlPlane", Name: "office"}
+	f := newFixture(1, closed(nil, pool.Exactly(0)))
+	f.cluster.Spec.ControlPlaneRef = hosted
+	controlPlane := objectOf(hosted)
+	l := lookupsOf(controlPlane)
+	g.Expect(l.object(t.Context(), f.cluster.Namespace, hosted)).NotTo(BeNil(), "the check of the version reads it")
+
+	controlPlane.Object["status"] = map[string]any{"externalManagedControlPlane": true}
+	l.live = lookupsOf(controlPlane).live
+	f.cluster.Status.Conditions = controlPlaneConditions(clusterv1.NoReplicasReason, metav1.ConditionTrue)
+	g.Expect(f.observe().clusterDrainRisk(t.Context(), l)).To(BeEmpty())
+}
+
 func TestPoolWithoutAControlPlaneDoesNotWaitForANodeLookup(t *testing.T) {
 	g := NewWithT(t)
 	o := newFixture(1, closed(nil, pool.Exactly(0))).observe()
