@@ -46,7 +46,7 @@ const (
 	NodeCordonedReason = "NodeCordoned"
 	// NodeHasStartupTaintReason: a taint whose key ends in not-ready keeps new Pods off the Node.
 	NodeHasStartupTaintReason = "StartupTaint"
-	// NodeWithoutProviderIDReason: a stopped Node of an earlier Machine has no providerID, so Cluster API cannot delete it.
+	// NodeWithoutProviderIDReason: Cluster API did not delete a stopped Node with its Machine, usually because it has no providerID.
 	// The manager's deletion has failed, or the Node may be in use for something else. Delete it if its host was reset or deleted.
 	NodeWithoutProviderIDReason = "NodeWithoutProviderID"
 	// IdleCheckFailedReason: the workload cluster is unreachable, or has rejected a request that shutdownWhenIdle

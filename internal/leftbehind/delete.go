@@ -57,7 +57,7 @@ func deleteNode(ctx context.Context, live client.Client, machines *clusterMachin
 	var rejection apierrors.APIStatus
 	switch {
 	case err == nil:
-		ctrl.LoggerFrom(ctx).Info("Deleted a stopped Node that has neither a Machine nor a provider ID", "Node", node.Name)
+		ctrl.LoggerFrom(ctx).Info("Deleted a stopped Node that has no Machine", "Node", node.Name)
 		return gone, nil
 	case apierrors.IsNotFound(err):
 		return gone, nil

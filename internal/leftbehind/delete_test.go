@@ -216,3 +216,33 @@ func TestCloserDeletesManyDeadNodesInSeveralSearchesWithoutAWarning(t *testing.T
 		g.Expect(list.Items).To(HaveLen(left))
 	}
 }
+
+func TestCloserDeletesTheDeadNodeOfAPoolThatClusterAPIHasLeft(t *testing.T) {
+	const machine = "workers-x7k2p-4bq9d"
+	adopted := annotated(machine, "MachineSet", "workers-x7k2p")
+	ofLab := machineSet(func(s *clusterv1.MachineSet) { s.Spec.ClusterName = "lab" })
+	for name, row := range map[string]struct {
+		node         corev1.Node
+		set, machine client.Object
+		want         fate
+	}{
+		"the annotation of a deleted Machine": {newNode("pc", "host://1", adopted, dead), machineSet(), nil, deleted},
+		"only the name of a deleted Machine":  {newNode(machine, "host://1", dead), machineSet(), nil, deleted},
+		"its host runs":                       {newNode("pc", "host://1", adopted), machineSet(), nil, kept},
+		"not Ready, but its kubelet reports":  {newNode("pc", "host://1", adopted, readiness(corev1.ConditionFalse)), machineSet(), nil, kept},
+		"its Machine exists":                  {newNode("pc", "host://1", adopted, dead), machineSet(), newMachine(machine, "host://1", "pc", 1), kept},
+		"its Machine was restored":            {newNode("pc", "host://1", adopted, dead), machineSet(), newMachine(machine, "host://1", "", registered+1), kept},
+		"the next Machine has the host":       {newNode("pc", "host://1", adopted, dead), machineSet(), newMachine("next", "host://1", "", registered+1), kept},
+		"its MachineSet is gone":              {newNode("pc", "host://1", adopted, dead), nil, nil, warned},
+		"a MachineSet of another Cluster":     {newNode("pc", "host://1", adopted, dead), ofLab, nil, warned},
+		"only the host's own name":            {newNode("pc-0077", "host://1", dead), machineSet(), nil, warned},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			c := management(g, row.set, row.machine)
+			remote := fake.NewClientBuilder().WithObjects(&row.node).Build()
+			suspects := IndexByPool([]corev1.Node{row.node}, afterWindow().Of(clusterKey)).OfMachineDeployment("workers")
+			g.Expect(fateOf(t, remote, row.node.Name, suspects, c, c)).To(Equal(row.want))
+		})
+	}
+}

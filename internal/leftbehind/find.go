@@ -70,6 +70,12 @@ func (n Node) IsLeftBehind() bool {
 	return n.claim < awaited || n.isClosed && n.claim != adopted
 }
 
+// IsStopped reports whether the kubelet of the Node has stopped. Without a provider ID, it may never have reported.
+func (n Node) IsStopped() bool {
+	wasNeverAdopted := n.ProviderID == "" && n.annotated == ""
+	return n.isDead || !n.isRunning && wasNeverAdopted
+}
+
 func (n Node) needsClosing() bool {
 	canBeClosed := n.isRunning && !n.keepsWorking && !n.isClosed
 	return canBeClosed && n.claim == unclaimed
@@ -107,7 +113,8 @@ func Find(ctx context.Context, c client.Reader, cluster client.ObjectKey, suspec
 		if suspect.machineSet != "" {
 			set := &clusterv1.MachineSet{}
 			err := c.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: suspect.machineSet}, set)
-			if apierrors.IsNotFound(err) && !node.needsReopening() {
+			hasOtherEvidence := suspect.keepsWorking || node.needsReopening()
+			if apierrors.IsNotFound(err) && !hasOtherEvidence {
 				continue
 			}
 			if client.IgnoreNotFound(err) != nil {
@@ -232,15 +239,14 @@ func Describe(cluster string, names []string) string {
 		"If a Node keeps its taint after it has a Machine again, run `kubectl taint node NODE %s-`", cluster, status.JoinTruncated(names), v1alpha1.ClosingTaint)
 }
 
-// DescribeStopped returns a message about the stopped Nodes without a provider ID that the manager cannot or must not
+// DescribeStopped returns a message about the stopped Nodes that the manager cannot or must not
 // delete, or "" if there are none.
 func DescribeStopped(cluster string, found []Node) string {
 	var names []string
 	failure := ""
 	for _, node := range found {
-		isStopped := !node.isRunning && node.ProviderID == "" && node.IsLeftBehind()
 		stays := !node.needsDeletion() || node.deletionFailure != ""
-		if isStopped && stays {
+		if node.IsStopped() && node.IsLeftBehind() && stays {
 			names = append(names, node.Name)
 			failure = cmp.Or(failure, node.deletionFailure)
 		}
@@ -248,7 +254,7 @@ func DescribeStopped(cluster string, found []Node) string {
 	if len(names) == 0 {
 		return ""
 	}
-	message := fmt.Sprintf("Cluster %s has stopped Nodes that Cluster API could not delete with their Machines, because they have no provider ID: %s. "+
+	message := fmt.Sprintf("Cluster %s has stopped Nodes that Cluster API did not delete with their Machines, usually because they have no provider ID: %s. "+
 		"If their hosts were reset or deleted, run `kubectl delete node NODE`", cluster, status.JoinTruncated(names))
 	if failure != "" {
 		message += ". The manager's own deletion failed. " + failure

@@ -43,19 +43,15 @@ func IndexByPool(nodes []corev1.Node, hosts Hosts) PoolIndex {
 	for i := range nodes {
 		node := &nodes[i]
 		hosts.remember(node)
-		isClosed := taints.IsLeftBehind(node)
-		canBeLeft := isRunning(node) || isClosed || wasNeverAdopted(node)
-		if !node.DeletionTimestamp.IsZero() || !canBeLeft {
+		if !node.DeletionTimestamp.IsZero() {
 			continue
 		}
 		machine := node.Annotations[clusterv1.MachineAnnotation]
 		switch {
-		case isClosed, machine == "" && node.Annotations[clusterv1.OwnerKindAnnotation] == "":
+		case taints.IsLeftBehind(node), machine == "" && node.Annotations[clusterv1.OwnerKindAnnotation] == "":
 			index.addByName(node, hosts)
 		case machine != "":
-			suspect := suspectOf(node, machine)
-			suspect.keepsWorking = true
-			index.add(annotatedPool(node), suspect)
+			index.addByAnnotation(node, machine)
 		}
 	}
 	return index
@@ -63,17 +59,31 @@ func IndexByPool(nodes []corev1.Node, hosts Hosts) PoolIndex {
 
 func (index PoolIndex) add(pool string, suspect Suspect) { index[pool] = append(index[pool], suspect) }
 
+func poolSuspectOf(node *corev1.Node, machine string) Suspect {
+	return Suspect{Name: node.Name, machine: machine, isOfPool: true}.withStateOf(node)
+}
+
+func (index PoolIndex) addByAnnotation(node *corev1.Node, machine string) {
+	suspect := poolSuspectOf(node, machine)
+	suspect.keepsWorking = true
+	if node.Annotations[clusterv1.OwnerKindAnnotation] == "MachineSet" {
+		suspect.machineSet = node.Annotations[clusterv1.OwnerNameAnnotation]
+		suspect.hasMachineName = suspect.machineSet != ""
+	}
+	index.add(annotatedPool(node), suspect)
+}
+
 func (index PoolIndex) addByName(node *corev1.Node, hosts Hosts) {
 	pool := hosts.lastPoolOf(node)
 	if pool != "" {
-		suspect := suspectOf(node, "")
+		suspect := poolSuspectOf(node, "")
 		suspect.pool = pool
 		suspect.mayBeReused = true
 		index.add(pool, suspect)
 		return
 	}
 	for _, machine := range machineNamesIn(node.Name) {
-		suspect := suspectOf(node, machine)
+		suspect := poolSuspectOf(node, machine)
 		suspect.machineSet = machineSetOf(machine)
 		suspect.hasMachineName = generatedSuffix.MatchString(machine)
 		index.add(ownerKey("MachineSet", suspect.machineSet), suspect)

@@ -16,7 +16,7 @@ limitations under the License.
 
 // Package leftbehind finds the Nodes that have outlived their Machines, for ScheduledMachines and pools, and keeps new
 // Pods off them. Such a Node either kept running while its Machine was lost, as in a restore, or has registered again
-// because its host was not reset. It deletes only a Node that Cluster API cannot find, and whose kubelet has stopped.
+// because its host was not reset. It deletes only a Node that Cluster API has left, and whose kubelet has stopped.
 package leftbehind
 
 import (
@@ -48,21 +48,23 @@ type Suspect struct {
 	created metav1.Time
 	// machine names the Machine that the Node's annotation or name points to. It is empty if only the provider ID matches.
 	machine string
-	// machineSet is set if only its name links the Node to a pool. It is evidence only if that MachineSet exists.
+	// machineSet is the MachineSet in the Node's annotation or name. A name is evidence only if that MachineSet exists.
 	machineSet string
 	// keepsWorking is true for a Node that still has the taints of its pool. The pool may need its capacity.
 	keepsWorking bool
 	// mayBeReused is true if the link to the Machine would also hold for a host that another Machine is starting on.
 	mayBeReused bool
-	// hasMachineName is true if the Node certainly got its name from the Machine. Only such a Node can be deleted.
+	// hasMachineName is true if the Node certainly got its name or its annotation from the Machine. Only such a Node can be deleted.
 	hasMachineName bool
+	// isOfPool is false for a ScheduledMachine, which deletes the Node that Cluster API has adopted by its UID.
+	isOfPool bool
 	// pool is the key of the pool in the [PoolIndex], if nothing on the Node shows that link.
 	pool string
 	// annotated is the Machine in Cluster API's annotation.
 	annotated string
 	isRunning bool
 	isClosed  bool
-	// isDead is true if Cluster API cannot find the Node, and its kubelet has stopped reporting.
+	// isDead is true if the kubelet has stopped reporting, and nothing else deletes the Node once its Machine is gone.
 	isDead bool
 }
 
@@ -79,7 +81,7 @@ func (s Suspect) withStateOf(node *corev1.Node) Suspect {
 	s.annotated = node.Annotations[clusterv1.MachineAnnotation]
 	s.isRunning = isRunning(node)
 	s.isClosed = taints.IsLeftBehind(node)
-	s.isDead = wasNeverAdopted(node) && workload.Readiness(node) == corev1.ConditionUnknown
+	s.isDead = (s.isOfPool || wasNeverAdopted(node)) && workload.Readiness(node) == corev1.ConditionUnknown
 	return s
 }
 

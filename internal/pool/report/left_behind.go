@@ -17,6 +17,7 @@ limitations under the License.
 package report
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -28,6 +29,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -87,6 +89,43 @@ func (o Observation) SetLeftBehind(cluster client.ObjectKey, remaining []leftbeh
 		}
 		p.leftBehind = slices.DeleteFunc(slices.Clone(remaining), func(n leftbehind.Node) bool { return !names.Has(n.Name) })
 	}
+}
+
+// stopTime is how long the Node of a deleted host can appear to be running. Kubernetes notices after 50 seconds by default.
+const stopTime = 2 * time.Minute
+
+// stoppingNodes times the running Nodes without a Machine, in the pools whose Nodes Cluster API does not delete. Every
+// scale-down leaves such Nodes there. A restart of the manager starts the timers again.
+type stoppingNodes struct {
+	since map[poolNode]time.Time
+}
+
+type poolNode struct{ pool, node string }
+
+// withhold removes the Nodes that may be stopping from the pools, unless a pool already reports a running Node. The
+// search is repeated while it finds a Node, so the end of a timer needs no requeue.
+func (s *stoppingNodes) withhold(pools []observedPool, now time.Time) {
+	previous := s.since
+	s.since = map[poolNode]time.Time{}
+	for i := range pools {
+		p := &pools[i]
+		if len(p.leftBehind) == 0 || !p.keepsNodesOfDeletedMachines() || p.previous.NodesWithoutMachine > 0 {
+			continue
+		}
+		p.leftBehind = slices.DeleteFunc(p.leftBehind, func(n leftbehind.Node) bool {
+			if n.IsStopped() || !n.IsLeftBehind() {
+				return false
+			}
+			key := poolNode{p.String(), n.Name}
+			s.since[key] = cmp.Or(previous[key], now)
+			return now.Sub(s.since[key]) < stopTime
+		})
+	}
+}
+
+// keepsNodesOfDeletedMachines relies on the fact that Cluster API deletes only the Nodes that it would drain.
+func (p observedPool) keepsNodesOfDeletedMachines() bool {
+	return p.hasNoControlPlane || p.Risk().Reason == pool.ProviderSkipsDrainReason
 }
 
 // countWithoutMachine keeps the last count while the Nodes cannot be read.

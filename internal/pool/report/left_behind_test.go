@@ -18,6 +18,7 @@ package report
 
 import (
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -26,6 +27,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
 func readyNode(name, machineSet string) corev1.Node {
@@ -90,4 +92,36 @@ func TestStatusWarnsAboutAStoppedNodeWithoutAProviderIDThatIsNotDeleted(t *testi
 	f.nodes = nil
 	f.update()
 	f.g.Expect(conditions.Has(f.sp, v1alpha1.NodeLeftBehindCondition)).To(BeFalse())
+}
+
+func TestStatusGivesAHostTimeToStopIfClusterAPILeavesItsNode(t *testing.T) {
+	for name, change := range map[string]func(*fixture){
+		"no control plane": func(f *fixture) {
+			setCondition(f.cluster, clusterv1.ClusterControlPlaneMachinesReadyCondition, metav1.ConditionTrue, clusterv1.ClusterControlPlaneMachinesReadyNoReplicasReason, "")
+		},
+		"a control plane without Machines": func(f *fixture) {
+			setCondition(f.md, pool.ScheduleAtRiskCondition, metav1.ConditionTrue, pool.ProviderSkipsDrainReason, "no drain")
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(t)
+			change(f)
+			f.keptObserver = &Observer{}
+			f.nodes = []corev1.Node{readyNode("first", "office-abcde")}
+			f.update()
+			f.now = f.now.Add(stopTime - time.Second)
+			f.nodes = append(f.nodes, readyNode("second", "office-abcde"))
+			f.update()
+			f.g.Expect(conditions.Has(f.sp, v1alpha1.NodeLeftBehindCondition)).To(BeFalse())
+			f.g.Expect(f.verdict()).NotTo(HavePrefix("Problem"))
+
+			f.now = f.now.Add(time.Second)
+			f.update()
+			f.g.Expect(conditions.GetMessage(f.sp, v1alpha1.NodeLeftBehindCondition)).To(ContainSubstring("keep running: first. "))
+
+			f.keptObserver = nil
+			f.update()
+			f.g.Expect(f.verdict()).To(Equal("Problem/NodeWithoutMachine"), "after a restart")
+		})
+	}
 }

@@ -61,9 +61,10 @@ type Observation struct {
 	controlPlanes string
 	// NoMachinePools explains why MachinePools are unavailable. It is empty if they can be read.
 	NoMachinePools string
-	// waits and causes belong to the Observer, and outlive this Observation.
-	waits  *waits
-	causes map[string]cause
+	// waits, causes and stopping belong to the Observer, and outlive this Observation.
+	waits    *waits
+	causes   map[string]cause
+	stopping *stoppingNodes
 }
 
 // observedPool is a pool with all of its schedules, which can include other ScheduledPools.
@@ -96,6 +97,8 @@ type observedPool struct {
 	// leftBehind holds the Nodes that have outlived their Machines. unsearched is true if they are unknown.
 	leftBehind []leftbehind.Node
 	unsearched bool
+	// hasNoControlPlane is true if the Cluster has neither a control plane object nor control plane Machines.
+	hasNoControlPlane bool
 	// taints are those that are declared for the pool. tainted has a message for each reason of NodeTainted that applies.
 	taints  []v1alpha1.NodeTaint
 	tainted map[string]string
@@ -114,8 +117,9 @@ type Observer struct {
 	// KnownOutage is optional.
 	KnownOutage KnownOutageFunc
 
-	memory memory
-	waits  waits
+	memory   memory
+	waits    waits
+	stopping stoppingNodes
 	// causes has an entry for each pool that lacks Nodes.
 	causes map[string]cause
 }
@@ -130,6 +134,7 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 	}
 	seen.waits = &o.waits
 	seen.causes = o.causes
+	seen.stopping = &o.stopping
 	evaluator := pool.Evaluator{Reader: c, Now: now}
 	seen.plan, seen.errs = seen.Plan()
 	seen.state = evaluator.Add(seen.PoolObjects, seen.plan, seen.errs).State
@@ -171,6 +176,7 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 				return seen, err
 			}
 		}
+		observed.hasNoControlPlane = capi.HasNoControlPlane(cluster)
 		observed.observeShard(cluster, o.WatchFilterValue)
 		observed.previous, _ = reports.Of(p)
 		observed.cause = o.causes[p.String()]

@@ -45,6 +45,7 @@ func ComputeStatus(seen Observation, now time.Time) ctrl.Result {
 		state.Message = "The schedule is disabled, so this ScheduledPool does not control the size of any pool"
 		controlled = nil
 	}
+	seen.stopping.withhold(seen.pools, now)
 	measure(controlled, now)
 	desired, ready, measured := totals(seen.pools)
 	listed, omitted := listPools(seen, now)
