@@ -226,6 +226,13 @@ type ScheduledPoolStatus struct {
 	// +kubebuilder:validation:MaxLength=63
 	LastMatchedCluster string `json:"lastMatchedCluster,omitempty"`
 
+	// knownHosts lists the latest 500 Nodes of these pools that were not named after their Machines, or fewer if the
+	// names are very long. A restarted manager uses it to recognize a host that registers again without a Machine.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=500
+	KnownHosts []KnownHost `json:"knownHosts,omitempty"`
+
 	// desiredReplicas is the sum of spec.replicas of these pools.
 	// +optional
 	DesiredReplicas *int32 `json:"desiredReplicas,omitempty"`
@@ -264,6 +271,24 @@ type ScheduledPoolStatus struct {
 	// override is the ScheduleOverride that is in effect, either on this object or on its SharedSchedule.
 	// +optional
 	Override *ActiveOverride `json:"override,omitempty"`
+}
+
+// KnownHost links the name of a current or former Node to its pool.
+type KnownHost struct {
+	// nodeName is the name of the Node.
+	// +required
+	// +kubebuilder:validation:MaxLength=253
+	NodeName string `json:"nodeName,omitempty"`
+
+	// providerID is the provider ID that the Node had with its Machine.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	ProviderID string `json:"providerID,omitempty"`
+
+	// pool is the kind and the name of the pool, such as MachineDeployment/workers.
+	// +required
+	// +kubebuilder:validation:MaxLength=317
+	Pool string `json:"pool,omitempty"`
 }
 
 // PoolStatus is the observed state of one pool under all its schedules.

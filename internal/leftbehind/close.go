@@ -128,10 +128,7 @@ func (c Closer) update(ctx context.Context, live client.Client, owner client.Obj
 	if plan.Empty() {
 		return current, nil
 	}
-	_, err = taints.Write(ctx, live, node, v1alpha1.NodeFieldManager, func(node *corev1.Node) {
-		node.Spec.Taints = plan.Taints
-		current.recordPool(node)
-	})
+	_, err = taints.Write(ctx, live, node, v1alpha1.NodeFieldManager, func(node *corev1.Node) { node.Spec.Taints = plan.Taints })
 	switch {
 	case errors.Is(err, taints.ErrNodeGone):
 		return gone, nil

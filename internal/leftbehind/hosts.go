@@ -20,22 +20,16 @@ import (
 	"sync"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/lru"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
-
-// lastPoolAnnotation links a closed Node to its pool if its name does not, so that a restarted manager still reports it.
-const lastPoolAnnotation = "5spot.finos.org/last-pool"
 
 // maxHosts limits the memory of a [HostMemory] to a few megabytes. A cloud's hosts can have new names each night.
 const maxHosts = 20_000
 
 // HostMemory remembers the pools of the Nodes that are not named after their Machines, because Cluster API deletes every
-// other trace of them. It is safe for concurrent use, and the zero value is ready to use.
+// other trace of them. The status of ScheduledPools carries it across a restart. It is safe for concurrent use, and the zero value is ready to use.
 type HostMemory struct {
 	create sync.Once
 	hosts  *lru.Cache
@@ -70,24 +64,18 @@ func (h Hosts) remember(node *corev1.Node) {
 	}
 }
 
+func (h Hosts) get(node string) (host, bool) {
+	value, _ := h.all.Get(hostKey{h.cluster, node})
+	last, found := value.(host)
+	return last, found
+}
+
 // lastPoolOf returns the key of the pool that last had the host of a Node, or "".
 func (h Hosts) lastPoolOf(node *corev1.Node) string {
-	if taints.IsLeftBehind(node) && node.Annotations[lastPoolAnnotation] != "" {
-		return node.Annotations[lastPoolAnnotation]
-	}
-	value, _ := h.all.Get(hostKey{h.cluster, node.Name})
-	last, _ := value.(host)
+	last, _ := h.get(node.Name)
 	isAdopted := node.Annotations[clusterv1.MachineAnnotation] != ""
 	if isAdopted || awaitsCloud(node) || isOtherHost(node, last.providerID) {
 		return ""
 	}
 	return last.pool
-}
-
-// recordPool updates lastPoolAnnotation of a Node that is being closed or reopened.
-func (n Node) recordPool(node *corev1.Node) {
-	delete(node.Annotations, lastPoolAnnotation)
-	if n.pool != "" && taints.IsLeftBehind(node) {
-		metav1.SetMetaDataAnnotation(&node.ObjectMeta, lastPoolAnnotation, n.pool)
-	}
 }

@@ -22,7 +22,6 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 )
 
 // afterWindow returns a memory that has seen the Node pc-0077 in the pool workers.
@@ -59,20 +58,4 @@ func TestHostOfAPoolIsClosedIfItRegistersAgainUnderItsOwnName(t *testing.T) {
 func TestHostMemoryKeepsClustersApart(t *testing.T) {
 	other := afterWindow().Of(client.ObjectKey{Namespace: cluster.Namespace, Name: "lab"})
 	NewWithT(t).Expect(IndexByPool([]corev1.Node{newNode("pc-0077", "")}, other).OfMachineDeployment("workers")).To(BeEmpty())
-}
-
-func TestClosedHostStaysLinkedToItsPoolAcrossARestartUntilItIsAdopted(t *testing.T) {
-	g := NewWithT(t)
-	node := newNode("pc-0077", "")
-	remote := fake.NewClientBuilder().WithObjects(&node).Build()
-	search := func(hosts Hosts, c client.Reader) []string {
-		remaining := apply(t, remote, IndexByPool([]corev1.Node{node}, hosts).OfMachineDeployment("workers"), c, c)
-		g.Expect(remote.Get(t.Context(), client.ObjectKeyFromObject(&node), &node)).To(Succeed())
-		return Running(remaining)
-	}
-	g.Expect(search(afterWindow().Of(clusterKey), management(g))).To(ConsistOf("pc-0077"))
-	g.Expect(search(noHosts(), management(g))).To(ConsistOf("pc-0077"))
-	g.Expect(search(noHosts(), management(g, newMachine("next", "host://1", "pc-0077", registered+1)))).To(BeEmpty())
-	g.Expect(node.Spec.Taints).To(ConsistOf(foreignTaint))
-	g.Expect(node.Annotations).To(BeEmpty())
 }

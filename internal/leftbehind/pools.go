@@ -77,7 +77,6 @@ func (index PoolIndex) addByName(node *corev1.Node, hosts Hosts) {
 	pool := hosts.lastPoolOf(node)
 	if pool != "" {
 		suspect := poolSuspectOf(node, "")
-		suspect.pool = pool
 		suspect.mayBeReused = true
 		index.add(pool, suspect)
 		return

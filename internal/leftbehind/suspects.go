@@ -58,8 +58,6 @@ type Suspect struct {
 	hasMachineName bool
 	// isOfPool is false for a ScheduledMachine, which deletes the Node that Cluster API has adopted by its UID.
 	isOfPool bool
-	// pool is the key of the pool in the [PoolIndex], if nothing on the Node shows that link.
-	pool string
 	// annotated is the Machine in Cluster API's annotation.
 	annotated string
 	isRunning bool

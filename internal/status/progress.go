@@ -89,7 +89,7 @@ func longestDelay(before, updated Object) time.Duration {
 	return 0
 }
 
-// changesOnlyPoolMessages reports whether two versions of a ScheduledPool differ only in the messages of its pools.
+// changesOnlyPoolMessages reports whether two versions of a ScheduledPool differ only in the messages and the known hosts of its pools.
 func changesOnlyPoolMessages(before, updated Object) bool {
 	withoutMessages := func(o Object) *v1alpha1.ScheduledPoolStatus {
 		st := o.(*v1alpha1.ScheduledPool).Status.DeepCopy()
@@ -98,6 +98,7 @@ func changesOnlyPoolMessages(before, updated Object) bool {
 			st.PoolStatuses[i].Verdict.Message = ""
 		}
 		st.Verdict.Message = ""
+		st.KnownHosts = nil
 		return st
 	}
 	_, isPool := updated.(*v1alpha1.ScheduledPool)

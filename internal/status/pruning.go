@@ -53,39 +53,51 @@ func hasVerdict(o Object) bool {
 	return v != nil && v.Severity != ""
 }
 
-// prunedFailures is like [pruned] for status.lastFailedWindow, which came with a later release than the verdict.
-var prunedFailures = lru.New(maxPrunedObjects)
+// prunedLateFields is like [pruned] for status.lastFailedWindow of a ScheduledMachine and status.knownHosts of a
+// ScheduledPool, which came with a later release than the verdict.
+var prunedLateFields = lru.New(maxPrunedObjects)
 
-// noteFailurePruning takes the object that the API server returned for a write with a failed window.
-func noteFailurePruning(written Object) {
-	if hasFailedWindow(written) {
-		prunedFailures.Remove(written.GetUID())
+// noteLatePruning takes the object that the API server returned for a write with a late field.
+func noteLatePruning(written Object) {
+	if hasLateField(written) {
+		prunedLateFields.Remove(written.GetUID())
 	} else {
-		prunedFailures.Add(written.GetUID(), nil)
+		prunedLateFields.Add(written.GetUID(), nil)
 	}
 }
 
-func hasFailedWindow(o Object) bool {
-	sm, isMachine := o.(*v1alpha1.ScheduledMachine)
-	return isMachine && sm.Status.LastFailedWindow != nil
+func hasLateField(o Object) bool {
+	switch o := o.(type) {
+	case *v1alpha1.ScheduledMachine:
+		return o.Status.LastFailedWindow != nil
+	case *v1alpha1.ScheduledPool:
+		return len(o.Status.KnownHosts) > 0
+	default:
+		return false
+	}
 }
 
-// withoutPrunedFailure returns the object without a failed window that its CRD would drop. The verdict must not depend on
+// withoutPrunedLateField returns the object without a late field that its CRD would drop. The verdict must not depend on
 // such a field: the other writers of the status cannot see it, and would revert the verdict in an endless loop.
-func withoutPrunedFailure(o Object) Object {
-	_, isDropped := prunedFailures.Get(o.GetUID())
-	if !isDropped || !hasFailedWindow(o) {
+func withoutPrunedLateField(o Object) Object {
+	_, isDropped := prunedLateFields.Get(o.GetUID())
+	if !isDropped || !hasLateField(o) {
 		return o
 	}
-	sm := o.DeepCopyObject().(*v1alpha1.ScheduledMachine)
-	sm.Status.LastFailedWindow = nil
-	return sm
+	o = o.DeepCopyObject().(Object)
+	switch o := o.(type) {
+	case *v1alpha1.ScheduledMachine:
+		o.Status.LastFailedWindow = nil
+	case *v1alpha1.ScheduledPool:
+		o.Status.KnownHosts = nil
+	}
+	return o
 }
 
 // Differs reports whether writing the updated object would change the stored one.
 func Differs(stored, updated Object) bool {
-	if !hasFailedWindow(stored) {
-		updated = withoutPrunedFailure(updated)
+	if !hasLateField(stored) {
+		updated = withoutPrunedLateField(updated)
 	}
 	if isPruned(stored) && !hasVerdict(stored) {
 		updated = withoutPrunedFields(updated)

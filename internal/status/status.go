@@ -101,15 +101,15 @@ func Write[S any, T object[S]](ctx context.Context, w Writer, owned OwnedFields[
 			before = newer
 		} else {
 			sendsVerdict := hasVerdict(next)
-			sendsFailure := hasFailedWindow(next)
+			sendsLateField := hasLateField(next)
 			err := w.Client.Status().Patch(ctx, next, optimisticPatch(before))
 			switch {
 			case err == nil:
 				if sendsVerdict {
 					notePruning(next)
 				}
-				if sendsFailure {
-					noteFailurePruning(next)
+				if sendsLateField {
+					noteLatePruning(next)
 				}
 				*updated = *next
 				w.Cache.store(updated)

@@ -48,7 +48,7 @@ func Publish(o Object, now time.Time) {
 	if stored == nil || !conditions.Has(o, v1alpha1.ReadyCondition) {
 		return
 	}
-	f := health.JudgeObject(withoutPrunedFailure(o), now)
+	f := health.JudgeObject(withoutPrunedLateField(o), now)
 	switch o := o.(type) {
 	case *v1alpha1.ScheduledPool:
 		f = summarizePools(o, f)

@@ -25,6 +25,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -90,7 +91,7 @@ func TestWriteDoesNotRepeatFieldsThatTheCRDDrops(t *testing.T) {
 func TestWritersAgreeOnTheVerdictIfTheCRDDropsTheFailedWindow(t *testing.T) {
 	g := NewWithT(t)
 	stored, writes, read := setUp(t)
-	t.Cleanup(prunedFailures.Clear)
+	t.Cleanup(prunedLateFields.Clear)
 	drops := true
 	c := interceptor.NewClient(stored.(client.WithWatch), interceptor.Funcs{
 		SubResourcePatch: func(ctx context.Context, c client.Client, sub string, o client.Object, p client.Patch, opts ...client.SubResourcePatchOption) error {
@@ -117,6 +118,29 @@ func TestWritersAgreeOnTheVerdictIfTheCRDDropsTheFailedWindow(t *testing.T) {
 	reconcileBoth(v1alpha1.MachineStartingReason)
 	reconcileBoth(v1alpha1.MachineStartingReason)
 	g.Expect(read.Status.Verdict.Reason).To(Equal(v1alpha1.LastWindowFailedReason))
+}
+
+func TestWriteDoesNotRepeatKnownHostsThatTheCRDDrops(t *testing.T) {
+	g := NewWithT(t)
+	machines, _, _ := setUp(t)
+	t.Cleanup(prunedLateFields.Clear)
+	read := &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "office", UID: "2"}}
+	writes := 0
+	c := fake.NewClientBuilder().WithScheme(machines.Scheme()).WithObjects(read).WithStatusSubresource(read).WithInterceptorFuncs(interceptor.Funcs{
+		SubResourcePatch: func(ctx context.Context, c client.Client, sub string, o client.Object, p client.Patch, opts ...client.SubResourcePatchOption) error {
+			writes++
+			o.(*v1alpha1.ScheduledPool).Status.KnownHosts = nil
+			return c.SubResource(sub).Patch(ctx, o, p, opts...)
+		},
+	}).Build()
+	owned := OwnedFields[*v1alpha1.ScheduledPool]{Copy: func(from, to *v1alpha1.ScheduledPool) { to.Status = *from.Status.DeepCopy() }}
+	for range 3 {
+		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(read), read)).To(Succeed())
+		sp := read.DeepCopy()
+		sp.Status.KnownHosts = []v1alpha1.KnownHost{{NodeName: "pc-0077", Pool: "MachineDeployment/workers"}}
+		g.Expect(Write(t.Context(), Writer{Client: c}, owned, read, sp)).To(Succeed())
+	}
+	g.Expect(writes).To(Equal(1))
 }
 
 func TestPublishPauseKeepsADelayUntilItEnds(t *testing.T) {

@@ -1289,6 +1289,35 @@ spec:
                   inSchedule reports whether the schedule is active now. It is absent if the schedule is not evaluated,
                   for example because it is disabled or invalid.
                 type: boolean
+              knownHosts:
+                description: |-
+                  knownHosts lists the latest 500 Nodes of these pools that were not named after their Machines, or fewer if the
+                  names are very long. A restarted manager uses it to recognize a host that registers again without a Machine.
+                items:
+                  description: KnownHost links the name of a current or former Node
+                    to its pool.
+                  properties:
+                    nodeName:
+                      description: nodeName is the name of the Node.
+                      maxLength: 253
+                      type: string
+                    pool:
+                      description: pool is the kind and the name of the pool, such
+                        as MachineDeployment/workers.
+                      maxLength: 317
+                      type: string
+                    providerID:
+                      description: providerID is the provider ID that the Node had
+                        with its Machine.
+                      maxLength: 512
+                      type: string
+                  required:
+                  - nodeName
+                  - pool
+                  type: object
+                maxItems: 500
+                type: array
+                x-kubernetes-list-type: atomic
               lastMatchedCluster:
                 description: |-
                   lastMatchedCluster is the Cluster of the first pool that matches or last matched. If that Cluster has been

@@ -27,6 +27,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 )
 
@@ -76,7 +77,9 @@ func TestStatusFitsInEtcdIfEveryPoolHasItsOwnState(t *testing.T) {
 		for i := states; i < len(omitted); i++ {
 			omitted[i] = omitted[0]
 		}
-		encoded, err := json.Marshal(v1alpha1.ScheduledPoolStatus{PoolStatuses: all[:maxListedPools], OmittedPoolGroups: groupPools(omitted)})
+		st := v1alpha1.ScheduledPoolStatus{PoolStatuses: all[:maxListedPools], OmittedPoolGroups: groupPools(omitted)}
+		st.KnownHosts = hostsThatFit([]v1alpha1.KnownHost{{NodeName: strings.Repeat("n", leftbehind.MaxKnownHostsBytes)}}, st.OmittedPoolGroups)
+		encoded, err := json.Marshal(st)
 		g := NewWithT(t)
 		g.Expect(err).NotTo(HaveOccurred())
 		const roomForTheRest = 150 << 10

@@ -48,16 +48,34 @@ func (o Observation) FindNodesWithoutMachine(ctx context.Context, c client.Reade
 		}
 		index := indexOf(ctx, p.ClusterKey())
 		p.unsearched = index == nil
-		suspects := index.OfMachineDeployment(p.GetName())
+		p.suspects = index.OfMachineDeployment(p.GetName())
 		if p.IsMachinePool() {
-			suspects = index.OfMachinePool(p.GetName())
+			p.suspects = index.OfMachinePool(p.GetName())
 		}
-		p.leftBehind, err = leftbehind.Find(ctx, c, p.ClusterKey(), suspects)
+		p.leftBehind, err = leftbehind.Find(ctx, c, p.ClusterKey(), p.suspects)
 		if err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// HostPools returns the pools for a [leftbehind.HostMemory]. They have suspects after [Observation.FindNodesWithoutMachine].
+func (o Observation) HostPools() []leftbehind.Pool {
+	pools := make([]leftbehind.Pool, len(o.pools))
+	for i := range o.pools {
+		p := &o.pools[i]
+		pools[i] = leftbehind.Pool{Cluster: p.ClusterKey(), Kind: p.Kind(), Name: p.GetName(), Suspects: p.suspects}
+	}
+	return pools
+}
+
+// hostsThatFit returns no hosts if the groups may need all the room that etcd allows.
+func hostsThatFit(hosts []v1alpha1.KnownHost, groups []v1alpha1.PoolGroup) []v1alpha1.KnownHost {
+	if len(groups) > maxGroupsWithOutcome {
+		return nil
+	}
+	return hosts
 }
 
 // LeftBehind returns the result of [Observation.FindNodesWithoutMachine] for each Cluster that has any. It is empty if the

@@ -94,6 +94,8 @@ type observedPool struct {
 	cause cause
 	// wait times the current progress of the pool.
 	wait wait
+	// suspects holds all Nodes that appear to come from the pool.
+	suspects []leftbehind.Suspect
 	// leftBehind holds the Nodes that have outlived their Machines. unsearched is true if they are unknown.
 	leftBehind []leftbehind.Node
 	unsearched bool

@@ -54,6 +54,7 @@ func ComputeStatus(seen Observation, now time.Time) ctrl.Result {
 		Pools: new(int32(len(seen.pools))), PoolStatuses: listed, OmittedPools: int32(len(omitted)), OmittedPoolGroups: groupPools(omitted),
 		DesiredReplicas: &desired, ReadyNodes: &ready, Outcome: measured, LastMatchedCluster: seen.lastCluster, Override: seen.activeOverride(now),
 	}
+	sp.Status.KnownHosts = hostsThatFit(before.KnownHosts, sp.Status.OmittedPoolGroups)
 	setScheduleStatus(sp, seen.plan, *state, now)
 	tainted := taintedCondition(seen)
 	setTaintConditions(sp, tainted)

@@ -181,15 +181,15 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	seen.ExcludeUnschedulable(ctx, r.WhyUnschedulable)
 	seen.ConfirmTaints(ctx, r.ReadNode)
-	if r.ListNodes != nil {
-		if err := seen.FindNodesWithoutMachine(ctx, r.Client, r.indexOf); err != nil {
-			return ctrl.Result{}, err
-		}
+	knownHosts, err := r.findLeftNodes(ctx, seen)
+	if err != nil {
+		return ctrl.Result{}, err
 	}
 	closed, closeErr := r.closeLeftNodes(ctx, seen)
 	seen.NoMachinePools = availability.Explain(r.Client, &clusterv1.MachinePool{})
 	recheck := ctrl.Result{RequeueAfter: seen.ExplainMachines(ctx, r.explainer)}
 	before := sp.DeepCopy()
+	sp.Status.KnownHosts = knownHosts
 	result := util.LowestNonZeroResult(report.ComputeStatus(seen, now), recheck)
 	turnsReady := conditions.IsTrue(sp, v1alpha1.ReadyCondition) && !conditions.IsTrue(before, v1alpha1.ReadyCondition)
 	if turnsReady && r.awaitsNodes != nil && slices.ContainsFunc(seen.UnreadClusters(), r.awaitsNodes) {

@@ -25,6 +25,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -44,6 +45,21 @@ func (r *Reconciler) indexOf(ctx context.Context, cluster client.ObjectKey) left
 		return leftbehind.IndexByPool(nodes, r.hosts.Of(cluster)), nil
 	})
 	return index
+}
+
+// findLeftNodes adds the Nodes without a Machine to the observation, and returns the next value of status.knownHosts.
+func (r *Reconciler) findLeftNodes(ctx context.Context, seen report.Observation) ([]v1alpha1.KnownHost, error) {
+	stored := seen.ScheduledPool.Status.KnownHosts
+	if r.ListNodes == nil {
+		return stored, nil
+	}
+	for cluster := range r.hosts.Restore(stored, seen.HostPools()) {
+		r.nodeIndexes.Forget(cluster)
+	}
+	if err := seen.FindNodesWithoutMachine(ctx, r.Client, r.indexOf); err != nil {
+		return nil, err
+	}
+	return r.hosts.Record(stored, seen.HostPools()), nil
 }
 
 // closeLeftNodes keeps new Pods off the Nodes that have registered again without a Machine, and deletes the dead ones. It

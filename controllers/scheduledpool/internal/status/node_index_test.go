@@ -70,14 +70,19 @@ func TestMachineOfNodeChangedAcceptsAKubeletThatStopsButNoHeartbeat(t *testing.T
 	g.Expect(machineOfNodeChanged.Update(event.UpdateEvent{ObjectOld: starting, ObjectNew: unadoptedNode(corev1.ConditionUnknown)})).To(BeTrue())
 }
 
-func TestReconcilerWarnsAboutADeadNodeUntilItCanDeleteIt(t *testing.T) {
-	g := NewWithT(t)
+func officeHours() *v1alpha1.ScheduledPool {
 	sp := &v1alpha1.ScheduledPool{ObjectMeta: inDefault("office"), Spec: v1alpha1.ScheduledPoolSpec{
 		ClusterName: "dev", MachineDeployment: "workers",
 		Schedule: v1alpha1.Schedule{DaysOfWeek: []string{"mon-fri"}, HoursOfDay: []string{"9-17"}},
 		Inside:   &v1alpha1.PoolSize{Replicas: new(int32(1))}, Outside: v1alpha1.PoolSize{Replicas: new(int32(0))},
 	}}
 	conditions.Set(sp, metav1.Condition{Type: v1alpha1.PausedCondition, Status: metav1.ConditionFalse, Reason: clusterv1.NotPausedReason})
+	return sp
+}
+
+func TestReconcilerWarnsAboutADeadNodeUntilItCanDeleteIt(t *testing.T) {
+	g := NewWithT(t)
+	sp := officeHours()
 	set := &clusterv1.MachineSet{ObjectMeta: inDefault("workers-x7k2p"), Spec: clusterv1.MachineSetSpec{ClusterName: "dev"}}
 	set.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: "workers"}
 	c := withRunningPool(g, newCluster(), sp, set)
@@ -103,4 +108,29 @@ func TestReconcilerWarnsAboutADeadNodeUntilItCanDeleteIt(t *testing.T) {
 	g.Expect(remote.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(MatchError(apierrors.IsNotFound, "IsNotFound"))
 	g.Expect(conditions.Has(sp, v1alpha1.NodeLeftBehindCondition)).To(BeFalse())
 	g.Expect(sp.Status.Verdict.Reason).NotTo(Equal(v1alpha1.NodeWithoutProviderIDReason))
+}
+
+func TestRestartedReconcilerReportsAHostThatReturnsUnderItsOwnName(t *testing.T) {
+	g := NewWithT(t)
+	sp := officeHours()
+	c := withRunningPool(g, newCluster(), sp)
+	restartWith := func(nodes ...corev1.Node) {
+		r := restarted(c, true)
+		r.ListNodes = func(context.Context, client.ObjectKey) ([]corev1.Node, bool) { return nodes, true }
+		r.indexOf(t.Context(), dev) // Another ScheduledPool of the Cluster comes first.
+		g.Expect(r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(sp)})).Error().NotTo(HaveOccurred())
+		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(sp), sp)).To(Succeed())
+	}
+	returned := unadoptedNode(corev1.ConditionTrue)
+	returned.Name = "pc-0077"
+	adopted := returned.DeepCopy()
+	adopted.Annotations = map[string]string{
+		clusterv1.MachineAnnotation: "workers-x7k2p-4bq9d", clusterv1.OwnerKindAnnotation: "MachineSet", clusterv1.OwnerNameAnnotation: "workers-x7k2p",
+	}
+
+	restartWith(*adopted)
+	restartWith()
+	g.Expect(conditions.Has(sp, v1alpha1.NodeLeftBehindCondition)).To(BeFalse())
+	restartWith(*returned)
+	g.Expect(conditions.GetMessage(sp, v1alpha1.NodeLeftBehindCondition)).To(ContainSubstring("keep running: pc-0077. "))
 }
