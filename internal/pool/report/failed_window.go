@@ -21,6 +21,7 @@ import (
 	"slices"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -116,6 +117,27 @@ func (p observedPool) hasOpenedBetween(from, to time.Time) bool {
 		opening, _ := s.Plan().Edges(from)
 		return !opening.IsZero() && opening.Before(to)
 	})
+}
+
+// EmitFailedWindow emits a Warning if a pool has a failed window other than the one that was stored before. Both may be nil.
+func EmitFailedWindow(poolName string, before, after *v1alpha1.FailedWindow, emit status.EmitFunc) {
+	if after == nil || before != nil && before.Time.Equal(&after.Time) {
+		return
+	}
+	warning := pool.JudgeFailure(*after)
+	emit(corev1.EventTypeWarning, warning.Reason, poolName+": "+warning.Message)
+}
+
+// emitFailedWindows emits a Warning for each pool with a new failed window, so that the log names all of them.
+func emitFailedWindows(before, after v1alpha1.ScheduledPoolStatus, emit status.EmitFunc) {
+	stored := map[string]*v1alpha1.FailedWindow{}
+	for _, p := range slices.Concat(before.PoolStatuses, ungroupPools(before.OmittedPoolGroups)) {
+		stored[p.Kind+" "+p.Name] = p.LastFailedWindow
+	}
+	for _, p := range slices.Concat(after.PoolStatuses, ungroupPools(after.OmittedPoolGroups)) {
+		name := p.Kind + " " + p.Name
+		EmitFailedWindow(name, stored[name], p.LastFailedWindow, emit)
+	}
 }
 
 func (p observedPool) describeMissedWindow() *v1alpha1.FailedWindow {

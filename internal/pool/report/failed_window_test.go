@@ -78,6 +78,18 @@ func TestVerdictWarnsFromTheEndOfAFailedWindowUntilTheNextOneHasItsNodes(t *test
 	f.g.Expect(f.sp.Status.PoolStatuses[0].LastFailedWindow).To(BeNil())
 }
 
+func TestEachFailedWindowEmitsOneWarning(t *testing.T) {
+	f := newFixture(t)
+	for _, opening := range []time.Duration{0, day} {
+		f.observeAt(opening, 2, 0)
+		f.observeAt(opening+time.Hour, 2, 1)
+		f.warnings = nil
+		f.observeAt(opening+10*time.Hour, 0, 0)
+		f.observeAt(opening+20*time.Hour, 0, 0)
+		f.g.Expect(f.warnings).To(ConsistOf(v1alpha1.LastWindowFailedReason))
+	}
+}
+
 func TestStatusRemembersAWindowOnlyIfThePoolNeverHadItsNodes(t *testing.T) {
 	for name, row := range map[string]struct {
 		run    func(*fixture)
@@ -193,6 +205,7 @@ func TestStatusRemembersTheFailedWindowOfEachPoolInALargeFleet(t *testing.T) {
 	f.verdicts()
 	f.now = morning.Add(time.Hour)
 	f.verdicts()
+	f.warnings = nil
 	f.closeWindow()
 	f.verdicts()
 
@@ -210,4 +223,5 @@ func TestStatusRemembersTheFailedWindowOfEachPoolInALargeFleet(t *testing.T) {
 	}
 	f.set(298, 2, 1)
 	f.g.Expect(f.verdicts()).To(HaveKeyWithValue("Warning/LastWindowFailed", ConsistOf("p298")))
+	f.g.Expect(f.warnings).To(And(HaveLen(200), HaveEach(v1alpha1.LastWindowFailedReason)))
 }

@@ -198,4 +198,5 @@ func EmitEvents(before, sp *v1alpha1.ScheduledPool, emit status.EmitFunc) {
 			emit(corev1.EventTypeWarning, overdue.Reason, overdue.Message)
 		}
 	}
+	emitFailedWindows(before.Status, sp.Status, emit)
 }

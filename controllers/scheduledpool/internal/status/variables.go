@@ -23,6 +23,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/klog/v2"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -149,7 +150,7 @@ func (r *variablesReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 		}
 		current[p.String()] = found.History
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: requeue.After(now, found.NextChange)})
-		errs = append(errs, writeVerdict(ctx, c, p, found))
+		errs = append(errs, writeVerdict(ctx, status.Writer{Client: c, Recorder: r.parent.Recorder}, p, found))
 	}
 	r.histories.Store(req.NamespacedName, current)
 	return result, errors.Join(errs...)
@@ -207,7 +208,7 @@ func restoreOutcome(p pool.Pool) *v1alpha1.Outcome {
 }
 
 // writeVerdict sets the conditions, or removes those that have nothing to report.
-func writeVerdict(ctx context.Context, c client.Client, p pool.Pool, found report.VariableReport) error {
+func writeVerdict(ctx context.Context, writer status.Writer, p pool.Pool, found report.VariableReport) error {
 	failed := found.Last.LastFailedWindow
 	hasConditions := conditions.Has(p, pool.ScheduleVerdictCondition) || conditions.Has(p, pool.LastWindowFailedCondition)
 	if found.Reason == "" && failed == nil && !hasConditions {
@@ -219,7 +220,7 @@ func writeVerdict(ctx context.Context, c client.Client, p pool.Pool, found repor
 	} else {
 		status.Set(updated, pool.VerdictCondition(found.Finding))
 	}
-	writer := status.Writer{Client: c}
+	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues(p.Kind(), klog.KObj(p)))
 	mp, isMachinePool := p.Object.(*clusterv1.MachinePool)
 	if isMachinePool {
 		return status.Write(ctx, writer, ownedVerdict[*clusterv1.MachinePool](failed), mp, updated.(*clusterv1.MachinePool))
@@ -241,6 +242,10 @@ func ownedVerdict[T status.Object](failed *v1alpha1.FailedWindow) status.OwnedFi
 			if failed != nil {
 				status.Set(to, pool.FailureCondition(*failed))
 			}
+		},
+		Events: func(before, updated T, emit status.EmitFunc) {
+			p := pool.Of(updated)
+			report.EmitFailedWindow(p.String(), pool.Of(before).FailureIn(pool.LastWindowFailedCondition), p.FailureIn(pool.LastWindowFailedCondition), emit)
 		},
 	}
 }

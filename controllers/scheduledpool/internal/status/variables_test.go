@@ -22,6 +22,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/client-go/tools/record"
 	clocktesting "k8s.io/utils/clock/testing"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -43,9 +44,11 @@ func TestVariablesReconcilerRemembersTheLastFailedWindowAcrossARestart(t *testin
 	c := withRunningPool(g, cluster)
 	workers := &clusterv1.MachineDeployment{ObjectMeta: inDefault("workers")}
 	unschedulable := "the Node is cordoned"
+	recorder := record.NewFakeRecorder(10)
 	var r *variablesReconciler
 	restart := func() {
 		r = &variablesReconciler{parent: restarted(c, true)}
+		r.parent.Recorder = recorder
 		r.whyUnschedulable = func(context.Context, client.ObjectKey, string, []v1alpha1.NodeTaint) (string, bool) {
 			return unschedulable, true
 		}
@@ -62,6 +65,7 @@ func TestVariablesReconcilerRemembersTheLastFailedWindowAcrossARestart(t *testin
 		verdictAfter(opening)
 		g.Expect(verdictAfter(opening + time.Hour)).To(HavePrefix("Problem: "))
 		verdictAfter(opening + 6*time.Hour)
+		g.Expect(recorder.Events).To(Receive(HavePrefix("Warning LastWindowFailed MachineDeployment workers: The last window failed")))
 	}
 	restart()
 	g.Expect(verdictAfter(day + 20*time.Hour)).To(MatchRegexp("^Warning: The last window failed at 2026-12-22T12:00:00Z: .*the Node is cordoned$"))
@@ -70,4 +74,5 @@ func TestVariablesReconcilerRemembersTheLastFailedWindowAcrossARestart(t *testin
 	g.Expect(c.Update(t.Context(), workers)).To(Succeed())
 	g.Expect(verdictAfter(2 * day)).To(HavePrefix("OK: "))
 	g.Expect(conditions.Has(workers, pool.LastWindowFailedCondition)).To(BeFalse())
+	g.Expect(recorder.Events).To(BeEmpty())
 }
