@@ -63,15 +63,20 @@ func (s *statusBuilder) withDiagnostics(message string) string {
 // describeMissingNode names the step of the start that the Machine has not passed, or returns nil if its Node is Ready.
 func (o observed) describeMissingNode() *status.Problem {
 	nodeReason := conditions.GetReason(o.sm, v1alpha1.NodeTaintedCondition)
+	nodeName := o.machine.Status.NodeRef.Name
+	isFound := nodeReason != v1alpha1.NoNodeYetReason && o.sm.Status.NodeRef != nil
+	if nodeName == "" && isFound { // Without a control plane, the manager finds the Node long before Cluster API does.
+		nodeName = o.sm.Status.NodeRef.Name
+	}
 	switch {
 	case neverHadHost(o.machine):
 		return status.NewProblem(v1alpha1.MachineNotReadyReason, "The infrastructure provider has not provisioned a host: check its logs")
 	case nodeReason == v1alpha1.ClusterUnreachableReason:
 		return status.NewProblem(nodeReason, "The state of the Node is unknown: check why Cluster "+o.sm.Spec.ClusterName+" is unreachable")
-	case !o.machine.Status.NodeRef.IsDefined():
+	case nodeName == "":
 		return status.NewProblem(v1alpha1.NoNodeYetReason, "The host has not joined the cluster: check the infrastructure provider's logs and the host's bootstrap logs")
 	case nodeReason == v1alpha1.NodeNotReadyReason:
-		return status.NewProblem(nodeReason, "Node "+o.machine.Status.NodeRef.Name+" is not Ready: check its host, its kubelet and its CNI")
+		return status.NewProblem(nodeReason, "Node "+nodeName+" is not Ready: check its host, its kubelet and its CNI")
 	}
 	return nil
 }

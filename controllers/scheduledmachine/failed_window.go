@@ -109,10 +109,11 @@ func (s *statusBuilder) lastFailedWindow(measured *v1alpha1.Outcome) *v1alpha1.F
 	stored := s.sm.Status.LastFailedWindow
 	wasReclaimed := stored != nil && stored.Reason == v1alpha1.ReclaimedReason
 	isReclaimed := s.reason == v1alpha1.ReclaimedReason
+	staysUp := s.isScheduledToRun() || s.want == schedule.Keep // Gates and cordons are not reported during a shutdown.
 	switch {
 	case wasReclaimed && isReclaimed:
 		return stored
-	case wasReclaimed, s.hasUsableNode():
+	case wasReclaimed, staysUp && s.hasUsableNode():
 		return nil
 	case isReclaimed:
 		return s.failureOfReclaim()

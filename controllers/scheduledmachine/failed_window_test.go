@@ -77,6 +77,16 @@ func TestFailedWindowIsAWarningUntilANodeIsUsable(t *testing.T) {
 	g.Expect(w.verdict()).To(Equal("OK OutOfWindow"))
 }
 
+func TestFailedWindowOutlastsTheShutdownOfAGatedNode(t *testing.T) {
+	g, w := NewWithT(t), newSimulation()
+	w.gated = true
+	g.Expect(w.runUntil(g, 2*time.Hour)).To(BeEmpty())
+
+	w.gated = false // Gates and cordons are not reported during a shutdown.
+	g.Expect(w.runUntil(g, 3*time.Hour)).To(HaveLen(1))
+	g.Expect(w.verdict()).To(Equal("Warning LastWindowFailed"))
+}
+
 func TestDocumentedLogQueryFindsAFailedWindow(t *testing.T) {
 	g, w := NewWithT(t), newSimulation()
 	w.neverJoins = true
@@ -196,4 +206,18 @@ func TestFaultOfMachineNamesTheFirstStepThatFailed(t *testing.T) {
 	}
 	const quote = "HostMachine worker reports no capacity"
 	NewWithT(t).Expect(newObserved(schedule.On, provisioning).faultOfMachine(quote)).To(Equal(status.NewProblem(v1alpha1.MachineNotReadyReason, quote)))
+}
+
+func TestFaultOfMachineJudgesTheNodeInAClusterWithoutAControlPlane(t *testing.T) {
+	g := NewWithT(t)
+	o := newObserved(schedule.On, running, uncheckedNode)
+	o.machine.Status.Initialization.BootstrapDataSecretCreated = new(true)
+	o.sm.Status.NodeRef = &v1alpha1.NodeReference{Name: "pc-7"} // Cluster API sets the nodeRef of the Machine late.
+	g.Expect(o.faultOfMachine("")).To(BeNil())
+
+	conditions.Set(o.sm, newCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.NodeNotReadyReason, ""))
+	g.Expect(o.faultOfMachine("").Message).To(HavePrefix("Node pc-7 is not Ready"))
+
+	conditions.Set(o.sm, newCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionUnknown, v1alpha1.NoNodeYetReason, ""))
+	g.Expect(o.faultOfMachine("").Message).To(HavePrefix("The host has not joined"))
 }
