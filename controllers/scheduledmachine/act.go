@@ -99,6 +99,8 @@ func (r *Reconciler) runStep(ctx context.Context, o observed, next step) (observ
 	case actionCheckVolumes:
 		o.volumes = new(r.drainer.CheckVolumes(ctx, o.cluster, o.machine))
 		return o, nil
+	case actionUncordon:
+		return r.uncordon(ctx, o), nil
 	case actionDeleteMachine:
 		return r.deleteMachine(ctx, o, next.deletionCause)
 	case actionDeleteChildren:

@@ -58,11 +58,12 @@ const (
 	actionUpdateMachine
 	// actionRecordShutdown stores the start or the cancellation of the grace period on the Machine.
 	actionRecordShutdown
-	// actionStartDrain, actionEvictPods, actionEndDrain and actionCheckVolumes are the steps in drain.go.
+	// actionStartDrain, actionEvictPods, actionEndDrain, actionCheckVolumes and actionUncordon are the steps in drain.go.
 	actionStartDrain
 	actionEvictPods
 	actionEndDrain
 	actionCheckVolumes
+	actionUncordon
 	// actionDeleteMachine deletes the Machine. Cluster API then drains the Node, unless the manager had to, and
 	// deletes the related objects.
 	actionDeleteMachine
@@ -135,7 +136,7 @@ func decideMachine(o observed) step {
 	case isDeleting(o.sm) && slices.Contains(o.sm.Finalizers, metav1.FinalizerOrphanDependents):
 		// The user passed --cascade=orphan. The policy in config/admission/deletion.yaml keeps the garbage collector
 		// from removing that finalizer before this controller has seen it.
-		return step{action: actionRemoveFinalizer}
+		return o.decideOrphaning()
 	case o.keepsRestoredHost():
 		return waitFor(v1alpha1.NodeWithoutMachineReason, "%s", o.describeRestoredHost())
 	case o.machine == nil && o.want == schedule.Keep:

@@ -29,6 +29,7 @@ import (
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -200,6 +201,44 @@ func (o observed) waitForDrain(stage deletionStage, attempt *drain.Report) step 
 		next.requeueAt = requeue.Earliest(next.requeueAt, o.now.Add(stage.timesOut.Sub(o.realNow)))
 	}
 	return next
+}
+
+// uncordonTimeout limits how long --cascade=orphan waits for a Node that cannot be uncordoned.
+const uncordonTimeout = 5 * time.Minute
+
+// uncordonStage returns the stage in which the manager uncordons the Node of a Machine that is being orphaned.
+func (o observed) uncordonStage() deletionStage {
+	started := o.sm.DeletionTimestamp.Time
+	return deletionStage{description: "the manager is removing the cordon of its drain", started: started, timesOut: started.Add(uncordonTimeout)}
+}
+
+// decideOrphaning removes the cordon of a drain before the finalizer, because no controller visits the Node afterwards.
+// It does not depend on the stored drain, because the cordon of a cancelled one can still be there.
+func (o observed) decideOrphaning() step {
+	stage := o.uncordonStage()
+	switch {
+	case !o.drainsNode, o.hasEnded(stage, o.uncordoning):
+		return step{action: actionRemoveFinalizer}
+	case o.uncordoning == nil:
+		return step{action: actionUncordon}
+	}
+	next := waitFor(v1alpha1.MachineDeletingReason, "Waiting to orphan Machine %s: %s", o.machine.Name, stage)
+	if o.uncordoning.Obstacle != "" {
+		next.message += ": " + o.uncordoning.Obstacle
+	}
+	next.requeueAt = o.now.Add(o.uncordoning.RetryAfter)
+	return next
+}
+
+func (r *Reconciler) uncordon(ctx context.Context, o observed) observed {
+	o.uncordoning = new(r.drainer.Uncordon(ctx, o.cluster, o.machine))
+	givesUp := !o.uncordoning.Done && o.hasEnded(o.uncordonStage(), o.uncordoning)
+	if givesUp && !shutdown.DrainOf(o.machine).Started.IsZero() {
+		message := "The Node of the orphaned Machine " + o.machine.Name + " may still be cordoned: uncordon it in the workload cluster. " + o.uncordoning.Obstacle
+		ctrl.LoggerFrom(ctx).Info("Warning: "+message, "reason", v1alpha1.NodeCordonedReason)
+		r.Recorder.Event(o.sm, corev1.EventTypeWarning, v1alpha1.NodeCordonedReason, status.Message(message))
+	}
+	return o
 }
 
 func (r *Reconciler) startDrain(ctx context.Context, o observed, why string) (observed, error) {

@@ -63,7 +63,7 @@ type writeClass struct {
 func (r *Reconciler) runLimitedStep(ctx context.Context, o observed, next step) (after observed, postponed *throttle.Postponement, err error) {
 	class := writeClass{action: next.action}
 	switch next.action {
-	case actionEvictPods, actionCheckVolumes: // The limit of the workload cluster applies instead.
+	case actionEvictPods, actionCheckVolumes, actionUncordon: // The limit of the workload cluster applies instead.
 		after, err = r.runStep(ctx, o, next)
 		return after, nil, err
 	case actionRecordShutdown, actionStartDrain, actionEndDrain:

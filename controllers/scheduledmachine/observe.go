@@ -81,6 +81,8 @@ type observed struct {
 	drainsNode bool
 	// evictions and volumes are the results of this reconcile's attempts to end that drain, or nil.
 	evictions, volumes *drain.Report
+	// uncordoning is the result of this reconcile's attempt to uncordon the Node of an orphaned Machine, or nil.
+	uncordoning *drain.Report
 	// readErr is the error that left this snapshot incomplete, if any.
 	readErr error
 	// live is true if all objects were read from the API server instead of the cache.

@@ -23,6 +23,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -229,6 +230,58 @@ func TestCancelledDrainRemovesOnlyItsOwnCordon(t *testing.T) {
 			})
 		})
 	}
+}
+
+// orphan deletes the ScheduledMachine with --cascade=orphan.
+func (w *world) orphan() {
+	edit(w.management, func(sm *v1alpha1.ScheduledMachine) {
+		sm.DeletionTimestamp = new(metav1.Now())
+		sm.Finalizers = append(sm.Finalizers, metav1.FinalizerOrphanDependents)
+	})
+}
+
+func TestOrphaningRemovesOnlyTheCordonOfTheManagersDrain(t *testing.T) {
+	for name, wasCordoned := range map[string]bool{"the manager cordoned the Node": false, "an administrator cordoned the Node": true} {
+		t.Run(name, func(t *testing.T) {
+			runDrainExample(t, func(g Gomega, w *world) {
+				edit(w.workload, func(n *corev1.Node) { n.Spec.Unschedulable = wasCordoned })
+				w.closeWindow()
+				w.run(time.Minute)
+				w.orphan()
+				w.run(time.Second)
+				g.Expect(w.sm().Finalizers).To(ConsistOf(metav1.FinalizerOrphanDependents))
+				g.Expect(w.isTerminating()).To(BeFalse())
+				g.Expect(w.node().Spec.Unschedulable).To(Equal(wasCordoned))
+			})
+		})
+	}
+}
+
+func TestOrphaningRetriesAFailedUncordon(t *testing.T) {
+	runDrainExample(t, func(g Gomega, w *world) {
+		w.closeWindow()
+		w.run(time.Minute)
+		w.orphan()
+		w.writesUntilFailure = 1
+		w.run(11 * time.Second)
+		g.Expect(w.sm().Finalizers).To(ConsistOf(metav1.FinalizerOrphanDependents))
+		g.Expect(w.node().Spec.Unschedulable).To(BeFalse())
+	})
+}
+
+func TestOrphaningWaitsOnlyFiveMinutesForANodeThatCannotBeChanged(t *testing.T) {
+	runDrainExample(t, func(g Gomega, w *world) {
+		w.closeWindow()
+		w.run(time.Minute)
+		w.workload.admit = func(string, string) error { return apierrors.NewServiceUnavailable("overloaded") }
+		w.orphan()
+		w.run(5*time.Minute - time.Second)
+		g.Expect(conditions.GetMessage(w.sm(), v1alpha1.MachineReadyCondition)).To(MatchRegexp("Waiting to orphan .*overloaded"))
+
+		w.run(2 * time.Second)
+		g.Expect(w.sm().Finalizers).To(ConsistOf(metav1.FinalizerOrphanDependents))
+		g.Expect(w.isTerminating()).To(BeFalse())
+	})
 }
 
 func TestReclaimEndsTheManagersDrain(t *testing.T) {

@@ -91,6 +91,16 @@ func (d *Drainer) EvictPods(ctx context.Context, cluster *clusterv1.Cluster, mac
 	})
 }
 
+// Uncordon removes the cordon that EvictPods has set. It leaves any other cordon in place.
+func (d *Drainer) Uncordon(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) Report {
+	return d.attempt(ctx, cluster, machine, func(ctx context.Context, v visit) (string, error) {
+		if !shutdown.HasDrainCordon(v.node) {
+			return "", nil
+		}
+		return "", shutdown.Uncordon(ctx, v.remote, v.node)
+	})
+}
+
 // attempt calls step with the Machine's Node, if there is one. step returns the obstacle, or "" if there is none.
 func (d *Drainer) attempt(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine, step func(context.Context, visit) (string, error)) Report {
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).V(2)) // Cluster API's package logs the Pods in each attempt.
@@ -169,7 +179,7 @@ func (d *Drainer) readNode(ctx context.Context, live client.Client, cluster clie
 // nodeName returns the name of the Machine's Node, or "". A Machine lacks its nodeRef after a restore, and Cluster API
 // sets it late in a Cluster without a control plane, whose Nodes it does not watch.
 func (d *Drainer) nodeName(ctx context.Context, cluster client.ObjectKey, machine *clusterv1.Machine) (string, error) {
-	if machine.Status.NodeRef.IsDefined() {
+	if machine.Status.NodeRef.IsDefined() || machine.Spec.ProviderID == "" {
 		return machine.Status.NodeRef.Name, nil
 	}
 	candidates, known := d.Nodes.Lookup(ctx, cluster, []string{machine.Spec.ProviderID})

@@ -158,6 +158,16 @@ func TestEvictPodsLeavesTheNodeOfAnotherMachineAlone(t *testing.T) {
 	g.Expect(f.evicted).To(BeEmpty())
 }
 
+func TestEvictPodsFindsNoNodeForAMachineWithoutAProviderID(t *testing.T) {
+	g := NewWithT(t)
+	f := newFixture()
+	f.machine.Spec.ProviderID = ""
+	f.node.Spec.ProviderID = ""
+
+	g.Expect(f.drainer(pod("web")).EvictPods(t.Context(), f.cluster, f.machine).Done).To(BeTrue())
+	g.Expect(f.evicted).To(BeEmpty())
+}
+
 func TestEvictPodsNeedsNoPermissionForMachineDrainRules(t *testing.T) {
 	f := newFixture()
 	f.listErr = rejecting[*clusterv1.MachineDrainRuleList](errForbidden)
