@@ -31,7 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 )
 
-var readOnlyCommand = regexp.MustCompile(`^kubectl (--kubeconfig \S+ )?(get|describe|auth can-i|5spot explain|5spot nodes)\b`)
+var readOnlyCommand = regexp.MustCompile(`^kubectl (--kubeconfig \S+ )?(get|describe|auth can-i|5spot explain|5spot nodes|5spot status)\b`)
 
 // ExpectCommandOutput runs a command from the documentation and expects its output to match the pattern. It
 // retries read-only commands, because a test can get ahead of the controllers.
