@@ -31,7 +31,12 @@ import (
 // needsConfirmation reports whether an action is unsafe to take based on a stale cache. For example, the timers of a
 // manager that was frozen fire before its cache shows that a user has extended the window.
 func (a action) needsConfirmation() bool {
-	return a == actionStartDrain || a == actionUncordon || a == actionDeleteMachine || a == actionDeleteChildren || a == actionRemoveFinalizer
+	switch a {
+	case actionStartDrain, actionUncordon, actionDeleteMachine, actionDeleteChildren, actionRemoveFinalizer:
+		return true
+	default:
+		return false
+	}
 }
 
 // confirm repeats all reads on the API server. If the user now asks for something else than the cache shows, confirm
