@@ -47,8 +47,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/aetherinstallation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/booking"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/fleet"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/adoptednodes"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/remotemachines"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/machine"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodegate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodetaints"
@@ -200,12 +198,12 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 			Client: mgr.GetClient(), Clusters: clusterCache, Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
 			TopologyTaints: feature.Gates.Enabled(feature.TopologyTaints),
 		}},
-		{remotemachines.ControllerName, lightConcurrency, &remotemachines.Reconciler{
+		{"remotemachines", lightConcurrency, &machine.RemoteMachineReconciler{
 			Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
 		}},
-		{adoptednodes.ControllerName, lightConcurrency, &adoptednodes.Reconciler{
+		{"adoptednodes", lightConcurrency, &machine.AdoptedNodesReconciler{
 			Client: mgr.GetClient(), Peek: clusterCache.Peek,
-			Closer: leftbehind.Closer{Nodes: nodesFor(adoptednodes.ControllerName), APIReader: mgr.GetAPIReader(), Recorder: recorder},
+			Closer: leftbehind.Closer{Nodes: nodesFor("adoptednodes"), APIReader: mgr.GetAPIReader(), Recorder: recorder},
 		}},
 		{"gatedmachines", lightConcurrency, &machine.GatedReconciler{
 			Status: status.Writer{Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Cache: statusCache},

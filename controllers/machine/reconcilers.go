@@ -14,13 +14,15 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package machine contains the controllers that report on any Machine, whatever created it.
+// Package machine contains the controllers for any Machine, whatever created it.
 // Programs that embed them should call controllers.Setup, which also adds the indexes that they need.
 package machine
 
 import (
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/machine/internal/adoptednodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/machine/internal/gatedmachines"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/machine/internal/heldnodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/machine/internal/remotemachines"
 )
 
 // GatedReconciler reports on each Machine whether a NodeGate or Aether gates its Node.
@@ -28,3 +30,9 @@ type GatedReconciler = gatedmachines.Reconciler
 
 // HeldNodesReconciler warns about held Nodes that no controller will release.
 type HeldNodesReconciler = heldnodes.Reconciler
+
+// AdoptedNodesReconciler removes the closing taint from a Node that has a Machine again.
+type AdoptedNodesReconciler = adoptednodes.Reconciler
+
+// RemoteMachineReconciler removes k0smotron's finalizer from a RemoteMachine that never got a host.
+type RemoteMachineReconciler = remotemachines.Reconciler
