@@ -26,7 +26,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/events"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/events"
 )
 
 // Per-object limits for Events. By default, client-go aggregates Events after ten with the same reason,

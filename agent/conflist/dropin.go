@@ -28,7 +28,7 @@ import (
 	"github.com/google/renameio/v2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/criconfig"
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/internal/criconfig"
 )
 
 // dropInFile is the name of aether-cni's file in a drop-in directory, which holds one file per plugin

@@ -26,7 +26,7 @@ import (
 	"k8s.io/utils/clock"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/criconfig"
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/internal/criconfig"
 )
 
 const (

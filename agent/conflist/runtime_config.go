@@ -26,7 +26,7 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/criconfig"
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/internal/criconfig"
 )
 
 const (

@@ -32,7 +32,7 @@ import (
 	runtimeapi "k8s.io/cri-api/pkg/apis/runtime/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/criconfig"
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/internal/criconfig"
 )
 
 // Config holds the CNI settings that a container runtime reports.

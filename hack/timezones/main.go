@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command timezones generates internal/timezone/zoneinfo.zip from Debian's tzdata package, which is updated within
+// Command timezones generates internal/schedule/timezone/zoneinfo.zip from Debian's tzdata package, which is updated within
 // days of each IANA release.
 package main
 
@@ -32,7 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/apt"
 )
 
-const target = "internal/timezone/zoneinfo.zip"
+const target = "internal/schedule/timezone/zoneinfo.zip"
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)

@@ -26,8 +26,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview/webpage"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/webpage"
 )
 
 //go:embed page.html

@@ -25,7 +25,7 @@ import (
 	"unicode"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
 
 // reasonAndMessage returns the condition reason and message for the state at the given Unix time. They

@@ -27,7 +27,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
 
 // oracle answers by brute force. It shares no code with what it judges: it reads the

@@ -23,7 +23,7 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
 
 // override is a ScheduleOverride that takes precedence over the schedule during [from, to), in Unix seconds.

@@ -20,7 +20,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
 
 // Oddities returns warnings about probably unintended behavior of the schedule in the year after t. It warns if

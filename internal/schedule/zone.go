@@ -22,7 +22,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
 
 const utc = "UTC"

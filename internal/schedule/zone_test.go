@@ -23,7 +23,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
 
 // tzif writes a zone in the format of RFC 9636, version 2: standard times of so many

@@ -29,8 +29,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
 
 // Situation is a snapshot of the objects related to one ScheduledMachine, or to one Machine of a Cluster's

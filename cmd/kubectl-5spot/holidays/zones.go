@@ -26,7 +26,7 @@ import (
 
 	ics "github.com/arran4/golang-ical"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
 
 const day = 24 * time.Hour

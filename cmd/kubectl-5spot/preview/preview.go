@@ -36,8 +36,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/money"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/timezone"
 )
 
 // MaxWeeks is the maximum length of a calendar, which covers one year.

@@ -27,8 +27,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/outcome"
 )
 
 func TestStatusGroupsTheOmittedPoolsByTheirState(t *testing.T) {

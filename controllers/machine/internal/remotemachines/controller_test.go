@@ -37,7 +37,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/k0smotron"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/k0smotron"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
