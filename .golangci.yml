@@ -27,7 +27,7 @@ linters:
           list-mode: lax
           deny:
             - pkg: k8s.io/client-go/util/retry
-              desc: it returns nil if a request times out or is canceled; use internal/retry
+              desc: it returns nil if a request times out or is canceled; use internal/kube/retry
     dupl:
       threshold: 100
     errcheck:

@@ -154,7 +154,7 @@ INTEGRATION_PACKAGES := $(filter-out $(PERIODIC_PACKAGES) $(EXTENDED_PACKAGES),$
 UNIT_PACKAGES := $(filter-out $(E2E_PACKAGES) $(PERIODIC_PACKAGES) $(EXTENDED_PACKAGES) $(INTEGRATION_PACKAGES),$(TEST_PACKAGES))
 
 # Packages whose goroutines share memory. They also run with the race detector.
-RACE_PACKAGES := $(addprefix ./agent/,conflist guard remover server socket) ./controllers/... ./internal/queue ./internal/availability ./controllers/internal/events ./internal/workload/... ./controllers/internal/throttle ./internal/nodes ./test/integration/nodetaints
+RACE_PACKAGES := $(addprefix ./agent/,conflist guard remover server socket) ./controllers/... ./internal/kube/queue ./internal/kube/availability ./controllers/internal/events ./internal/workload/... ./controllers/internal/throttle ./internal/nodes ./test/integration/nodetaints
 
 # slowest-first PACKAGES reorders packages, because a run ends sooner if the slowest suites start first.
 SLOWEST := $(addprefix ./test/integration/,operations lifecycle topology nodetaints installation crash) $(addprefix ./test/e2e/,clusterctl providers aether kubeadm)

@@ -47,11 +47,11 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/availability"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/memlimit"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/policies"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/policies"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/prerequisites"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/prerequisites"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/memlimit"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
 )
 

@@ -31,7 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/retry"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/retry"
 )
 
 const (

@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 )
 
 // machineReadiness returns the Ready condition of the Machine, or nil. In a Cluster without a control plane, Cluster

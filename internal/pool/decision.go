@@ -22,7 +22,7 @@ import (
 
 	"sigs.k8s.io/cluster-api/util/conditions"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 )
 
 // Input holds everything that the size of a pool depends on.

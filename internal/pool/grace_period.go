@@ -21,7 +21,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 )
 
 // Each replica gets one grace period, from the time at which the manager first sees that it is surplus. A later

@@ -23,7 +23,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 

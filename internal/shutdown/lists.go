@@ -21,7 +21,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/labels"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/memo"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 )
 
 // Lists lets the idle checks of all Nodes share one list of MachineDrainRules and one list of Namespaces in each

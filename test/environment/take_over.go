@@ -30,7 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/policies"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/policies"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 )
 

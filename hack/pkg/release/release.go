@@ -28,7 +28,7 @@ import (
 	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 	"sigs.k8s.io/yaml"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/policies"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/policies"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
 )

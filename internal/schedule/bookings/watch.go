@@ -29,7 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/queue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/queue"
 )
 
 // BatchDelay is how long changes are collected before a reconcile. Each reconcile reads all Bookings of a Cluster,

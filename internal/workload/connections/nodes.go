@@ -29,8 +29,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	toolscache "k8s.io/client-go/tools/cache"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/fields"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/fields"
 )
 
 // ErrStale is the result of reading a cached Node while the Node watch is failing.

@@ -30,7 +30,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/policies"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/policies"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/process"
