@@ -157,7 +157,7 @@ UNIT_PACKAGES := $(filter-out $(E2E_PACKAGES) $(PERIODIC_PACKAGES) $(EXTENDED_PA
 RACE_PACKAGES := $(addprefix ./agent/,conflist guard remover server socket) ./controllers/... ./internal/kube/queue ./internal/kube/availability ./controllers/internal/events ./internal/workload/... ./controllers/internal/throttle ./internal/nodes ./test/integration/nodetaints
 
 # slowest-first PACKAGES reorders packages, because a run ends sooner if the slowest suites start first.
-SLOWEST := $(addprefix ./test/integration/,operations lifecycle topology nodetaints installation crash) $(addprefix ./test/e2e/,clusterctl providers aether kubeadm)
+SLOWEST := $(addprefix ./test/integration/,operations scheduledmachine scheduledpool nodetaints aetherinstallation crash) $(addprefix ./test/e2e/,clusterctl providers aether kubeadm)
 slowest-first = $(filter $(1),$(SLOWEST)) $(filter-out $(SLOWEST),$(1))
 
 # The number of packages that are tested in parallel. Suites mostly wait, so it may exceed the number of CPUs.

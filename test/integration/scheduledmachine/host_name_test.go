@@ -1,0 +1,50 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine_test
+
+import (
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
+)
+
+var _ = It("A ScheduledMachine with a GCPMachine warns as long as another namespace uses its name", func() {
+	installKind(infrav1.GroupVersion.Group, "GCPMachine")
+	sleepingOnGCP := func(sm *v1alpha1.ScheduledMachine) {
+		sm.Spec.InfrastructureSpec = environment.Embedded(infrav1.GroupVersion.Group+"/v1beta1", "GCPMachine", `{}`)
+		sm.Spec.Schedule = environment.Window(minutes(now.Now(), 120), minutes(now.Now(), 180))
+	}
+	sm := create("same-name", sleepingOnGCP)
+	Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/Accepted"))
+
+	other := environment.ScheduledMachine("other", sm.Name, sleepingOnGCP)
+	other.Namespace = "other-tenant"
+	Expect(env.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: other.Namespace}})).To(Succeed())
+	expectations.Create(ctx, env.Client, other)
+	Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/NameTaken"))
+	Eventually(events(sm, v1alpha1.NameTakenReason)).Should(HaveLen(1))
+	Expect(condition(sm, v1alpha1.ReadyCondition)(Default)).To(HavePrefix("True/"))
+
+	expectations.Delete(ctx, env.Client, other)
+	Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/Accepted"))
+})

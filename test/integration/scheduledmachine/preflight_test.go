@@ -1,0 +1,79 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine_test
+
+import (
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	hostbootstrapv1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/bootstrap/v1beta2"
+	hostcontrolplanev1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/controlplane/v1beta2"
+	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
+)
+
+var _ = Describe("The preflight check", func() {
+	It("gives a template an owner and notices its deletion before any window opens", func() {
+		meta := metav1.ObjectMeta{Namespace: environment.Namespace, Name: "rotated"}
+		template := expectations.Create(ctx, env.Client, &infrav1.HostMachineTemplate{ObjectMeta: meta})
+		expectations.Create(ctx, env.Client, &hostbootstrapv1.HostConfigTemplate{ObjectMeta: meta})
+		sm := create("rotated", fromTemplates(meta.Name), schedule(environment.NeverOpen()))
+		Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/Accepted"))
+		Expect(owners(expectations.Get(ctx, env.Client, template)(Default))).To(Equal([]string{"Cluster/" + cluster}))
+
+		expectNoMoreWrites(sm)
+		expectations.Delete(ctx, env.Client, template)
+		now.Jump(minutes(now.Now(), 10))
+		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("False/TemplateNotFound"))
+		Eventually(events(sm, v1alpha1.TemplateNotFoundReason)).Should(HaveLen(1))
+	})
+
+	It("warns about version skew, or waits until the control plane has been upgraded", expectations.Periodic, func() {
+		c := register("upgraded")
+		controlPlane := &hostcontrolplanev1.HostControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: c.Name}}
+		newer := func(sm *v1alpha1.ScheduledMachine) { sm.Spec.ClusterName, sm.Spec.Version = c.Name, "v1.37.0" }
+		waits := create("skew-waits", newer, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.VersionSkewPolicy = v1alpha1.VersionSkewPolicyWait })
+		warns := createReady("skew-warns", newer)
+		Expect(condition(warns, v1alpha1.ObjectsValidCondition)(Default)).To(Equal("True/VersionSkew"))
+		Eventually(condition(waits, v1alpha1.ObjectsValidCondition)).Should(Equal("False/VersionSkew"))
+		Expect(condition(waits, v1alpha1.ReadyCondition)(Default)).To(Equal("False/VersionSkew"))
+		for _, sm := range []*v1alpha1.ScheduledMachine{warns, waits} {
+			Eventually(events(sm, v1alpha1.VersionSkewReason)).Should(ConsistOf(ContainSubstring("has version v1.36.3")))
+		}
+
+		By("starting an upgrade that only the control plane object reports")
+		expectations.Edit(ctx, env.Client, controlPlane, func(cp *hostcontrolplanev1.HostControlPlane) {
+			cp.Spec.Version, cp.Annotations = "v1.37.0", map[string]string{clusterv1.PausedAnnotation: ""}
+		})
+		Eventually(func(g Gomega) string {
+			now.Jump(now.Now().Add(time.Second))
+			return condition(waits, v1alpha1.MachineReadyCondition)(g)
+		}).Should(Equal("False/ControlPlaneNotStable"))
+		Expect(existingKinds(waits)(Default)).To(BeEmpty())
+
+		By("finishing the upgrade")
+		expectations.Edit(ctx, env.Client, controlPlane, func(cp *hostcontrolplanev1.HostControlPlane) { cp.Annotations = nil })
+		Eventually(condition(waits, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
+		Eventually(condition(warns, v1alpha1.ObjectsValidCondition)).Should(Equal("True/Accepted"))
+	})
+})
