@@ -52,7 +52,7 @@ linters:
     generated: lax
     rules:
       # Dot imports are conventional for Ginkgo and Gomega.
-      - path: _test\.go|test/expectations/
+      - path: _test\.go|test/pkg/expectations/
         linters: [revive, staticcheck]
         text: dot.imports
       # Test tables look alike, but each should be readable on its own.

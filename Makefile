@@ -142,12 +142,12 @@ MARKED_PERIODIC := $(call marked,periodic)
 
 # Every test package belongs to the first of these five groups that matches it.
 # Suites on real nodes, which need root.
-E2E_PACKAGES := $(filter ./test/e2e% ./test/harness/nodes,$(TEST_PACKAGES))
+E2E_PACKAGES := $(filter ./test/e2e% ./test/pkg/harness/nodes,$(TEST_PACKAGES))
 # Suites that only `make test-periodic` runs.
 PERIODIC_PACKAGES := $(filter-out $(E2E_PACKAGES),$(MARKED_PERIODIC))
 # Tests that CI runs and `make test` leaves out. They need earlier releases or Prometheus, or test our tooling.
 EXTENDED_PACKAGES := $(filter-out $(E2E_PACKAGES) $(PERIODIC_PACKAGES),\
-	$(call marked,extended) $(filter ./hack/% ./test/harness/% ./test/infrastructure%,$(TEST_PACKAGES)))
+	$(call marked,extended) $(filter ./hack/% ./test/pkg/harness/% ./test/pkg/infrastructure%,$(TEST_PACKAGES)))
 # The main suites on real API servers.
 INTEGRATION_PACKAGES := $(filter-out $(PERIODIC_PACKAGES) $(EXTENDED_PACKAGES),$(filter ./test/integration/%,$(TEST_PACKAGES)))
 # Tests that need no server.
@@ -165,7 +165,7 @@ LANES ?= 4
 LINK_CACHE_FLAG = $(if $(LINKED),'-toolexec=$(abspath $(BIN)/linkonce $(LINKED))')
 # Tests run with -vet=off, because `make lint` runs go vet.
 GO_TEST := $(GO) test -vet=off
-PREBUILD = env $(BUILD_ENV) $(GO) run ./test/prebuild
+PREBUILD = env $(BUILD_ENV) $(GO) run ./test/cmd/prebuild
 # compile PACKAGES compiles tests before any of them runs, so that no spec competes with the compiler.
 compile = env $(BUILD_ENV) hack/scripts/compile-tests.sh $(1)
 # run-suites LABEL_FILTER,PACKAGES runs tests beside a shared management cluster.
@@ -273,7 +273,7 @@ servers: runner ## Keep control planes running for repeated runs of a suite, unt
 .PHONY: bench
 bench: binaries ## Run the benchmarks of docs/benchmarks.md (some need root). ARGS=NAME runs one
 	@echo "compiling the benchmarks"
-	@$(GO) build -v -o $(BIN)/bench ./test/bench
+	@$(GO) build -v -o $(BIN)/bench ./test/cmd/bench
 	@exec $(BIN)/bench $(ARGS)
 
 .PHONY: runner
@@ -296,9 +296,9 @@ prebuild: prebuild-latest-release prebuild-flux prebuild-nodes $(addprefix $(TOO
 
 .PHONY: generate
 generate: $(TOOLS)/controller-gen $(TOOLS)/crd-ref-docs ## Regenerate deepcopy functions, CRDs, RBAC, ClusterClass variables, reference pages and dashboards
-	$(TOOLS)/controller-gen object:headerFile=hack/boilerplate.go.txt paths=./api/... paths=./test/infrastructure/api/...
+	$(TOOLS)/controller-gen object:headerFile=hack/boilerplate.go.txt paths=./api/... paths=./test/pkg/infrastructure/api/...
 	$(TOOLS)/controller-gen crd paths=./api/... output:crd:dir=config/crd/bases
-	$(TOOLS)/controller-gen crd paths=./test/infrastructure/api/... output:crd:dir=test/infrastructure/config/crd
+	$(TOOLS)/controller-gen crd paths=./test/pkg/infrastructure/api/... output:crd:dir=test/pkg/infrastructure/config/crd
 	$(TOOLS)/controller-gen rbac:roleName=manager-role paths=. paths=./controllers/... paths=./exp/... paths=./internal/... output:rbac:dir=config/rbac
 	@mkdir -p docs/reference
 	$(TOOLS)/crd-ref-docs --source-path=api/v1alpha1 --config=hack/crd-ref-docs/config.yaml --templates-dir=hack/crd-ref-docs --renderer=markdown --output-path=docs/reference/api.md --log-level=ERROR

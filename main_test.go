@@ -39,7 +39,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/pki"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/pki"
 )
 
 func managerFlags() *pflag.FlagSet {

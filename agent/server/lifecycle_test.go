@@ -25,8 +25,8 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/process"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
 func TestListenCreatesSocketWithMode0600(t *testing.T) {

@@ -27,7 +27,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
 func TestStoreRemovesCorruptRecords(t *testing.T) {

@@ -32,7 +32,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
 // inRole is the environment in which the test binary, started again, is another process that

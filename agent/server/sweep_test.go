@@ -26,7 +26,7 @@ import (
 	testclock "k8s.io/utils/clock/testing"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
 // otherPodNetns is the network namespace of a Pod that the agent has not attached.

@@ -38,7 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
 // cluster is a workload cluster with nothing of ours but agents, and the ClusterCache's connection to it.

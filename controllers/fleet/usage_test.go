@@ -27,7 +27,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/fleetmodel"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetmodel"
 )
 
 // situations gives the number of hosts in each account, and all problems, some time after a change to the office.

@@ -23,7 +23,7 @@ import (
 	. "github.com/onsi/gomega"
 	"pgregory.net/rapid"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/gatesequence"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/gatesequence"
 )
 
 // TestSequences searches for a sequence of events that violates a guarantee about gates or taints. Pass

@@ -44,7 +44,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/gatesequence"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/gatesequence"
 )
 
 type fataler interface{ Fatal(...any) }

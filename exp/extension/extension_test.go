@@ -35,8 +35,8 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/feature"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/pki"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/ports"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/pki"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/ports"
 )
 
 // unfilled is the cache of a manager that waits for an API server, until the test ends.

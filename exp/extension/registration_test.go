@@ -41,7 +41,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/pki"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/pki"
 )
 
 // clusterAPI returns a fake client that contains the policy that owns the ExtensionConfig. admit stands in
@@ -99,7 +99,7 @@ func TestRegisterWaitsForTheServerAndFollowsTheCA(t *testing.T) {
 		g.Expect(after(soon)).To(HaveLen(2))
 		g.Expect(applied[1].Spec.ClientConfig.CABundle).To(BeEquivalentTo("second, as after an upgrade"))
 
-		// As test/harness/capi has it from Cluster API.
+		// As test/pkg/harness/capi has it from Cluster API.
 		refuses = errors.New("spec: Forbidden: can be set only if the RuntimeSDK feature flag is enabled")
 		g.Expect(after(resyncInterval + soon)).To(HaveLen(3))
 		g.Expect(after(2*retryInterval)).To(HaveLen(5), "Cluster API may be starting as well")

@@ -31,7 +31,7 @@ var classes = []string{
 	"examples/clusterclass.yaml",
 	"templates/clusterclass-nodetaints.yaml",
 	"templates/clusterclass-nodetaints-aws.yaml",
-	"test/infrastructure/templates/clusterclass-nodetaints.yaml",
+	"test/pkg/infrastructure/templates/clusterclass-nodetaints.yaml",
 }
 
 // The definition replaces the lines between these markers.

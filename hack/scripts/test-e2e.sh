@@ -12,7 +12,7 @@ shift
 # go test hides the output of suites that pass. Suites append results worth showing to this file.
 export E2E_REPORT="$PWD/bin/e2e-report"
 
-"$go" build -o bin/clean ./test/harness/cmd/clean
+"$go" build -o bin/clean ./test/pkg/harness/cmd/clean
 for run in $(seq "$runs"); do
   echo "run $run of $runs"
   : > "$E2E_REPORT"

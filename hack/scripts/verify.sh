@@ -10,7 +10,7 @@ for module in . hack/binaries hack/gitops hack/flannel hack/runtimes test/confor
   "$go" -C "$module" mod tidy
 done
 
-generated=(api config docs examples exp/headlamp/src/status/verdicts.generated.json templates test/conformance test/infrastructure go.mod go.sum hack)
+generated=(api config docs examples exp/headlamp/src/status/verdicts.generated.json templates test/conformance test/pkg/infrastructure go.mod go.sum hack)
 changes=$(git status --porcelain -- "${generated[@]}")
 if [ -n "$changes" ]; then
   echo "These files are out of date or not committed. Run 'make generate' and commit the result:"

@@ -29,7 +29,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/apt"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/apt"
 )
 
 const target = "internal/schedule/timezone/zoneinfo.zip"

@@ -33,7 +33,7 @@ import (
 	. "github.com/onsi/gomega"
 	"sigs.k8s.io/yaml"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/prometheus"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/prometheus"
 )
 
 func TestAlertRulesPassPromtoolTests(t *testing.T) {

@@ -27,7 +27,7 @@ import (
 	"github.com/drone/envsubst/v2"
 	. "github.com/onsi/gomega"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/dashboards"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/dashboards"
 )
 
 // expectedSamples holds each panel's expected result for the series of twoClusters, in promtool's format. The

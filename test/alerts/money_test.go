@@ -27,7 +27,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/dashboards"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/dashboards"
 )
 
 func TestFleetDashboardShowsNoMoneyUntilItHasAPrice(t *testing.T) {

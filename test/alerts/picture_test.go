@@ -26,8 +26,8 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/dashboards"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/prometheus"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/dashboards"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/prometheus"
 )
 
 // With PICTURES set, this test also draws the dashboard for the documentation.

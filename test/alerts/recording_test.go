@@ -29,7 +29,7 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/fleetmodel"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetmodel"
 )
 
 const day = 24 * time.Hour

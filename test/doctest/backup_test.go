@@ -23,7 +23,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/crds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/crds"
 )
 
 func TestBackupCommandExportsEveryKindThatUsersCreate(t *testing.T) {

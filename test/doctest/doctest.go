@@ -27,7 +27,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 )
 
 // Page is a documentation page or an example manifest.

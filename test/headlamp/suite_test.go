@@ -35,11 +35,11 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/kubeconfig"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/ports"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/process"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/kubeconfig"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/ports"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
 )
 
 const userName = "developer"

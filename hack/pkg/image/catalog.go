@@ -47,12 +47,12 @@ func Test() []Spec {
 	return []Spec{{
 		Name:        "pause",
 		Description: "Pod sandbox for test nodes",
-		Binaries:    []Binary{{Package: "./test/images/pause", Path: "/pause"}},
+		Binaries:    []Binary{{Package: "./test/pkg/images/pause", Path: "/pause"}},
 		User:        NonRoot,
 	}, {
 		Name:        "workload",
 		Description: "Test workload that serves HTTP, can delay its shutdown, and exits on request",
-		Binaries:    []Binary{{Package: "./test/images/workload", Path: "/workload"}},
+		Binaries:    []Binary{{Package: "./test/pkg/images/workload", Path: "/workload"}},
 		User:        NonRoot,
 	}}
 }

@@ -41,7 +41,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 	. "github.com/onsi/gomega"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/timeouts"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
 var (
@@ -158,7 +158,7 @@ func hostArchitecture(t *testing.T) string {
 func TestBuildAddsSeveralBinariesWithParentDirectories(t *testing.T) {
 	g := NewWithT(t)
 	spec := pause
-	spec.Binaries = []Binary{{Package: "./test/images/pause", Path: "/opt/bin/one"}, {Package: "./test/images/pause", Path: "/opt/bin/two"}}
+	spec.Binaries = []Binary{{Package: "./test/pkg/images/pause", Path: "/opt/bin/one"}, {Package: "./test/pkg/images/pause", Path: "/opt/bin/two"}}
 	img := built(t, spec, amd64)
 	g.Expect(extract(t, img, t.TempDir())).To(HaveExactElements("opt", "opt/bin", "opt/bin/one", "opt/bin/two", HavePrefix("licenses"), HavePrefix("licenses"), HavePrefix("licenses")))
 	config, err := img.ConfigFile()

@@ -34,7 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/e2e/aether/cluster"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/nodes"
 )
 
 // agentOn is the Pod of the agent of a node, the oldest where there are two; nil: none.

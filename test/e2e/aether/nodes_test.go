@@ -30,8 +30,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/nodes"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/versions"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/versions"
 )
 
 // version is one that a Node has had.

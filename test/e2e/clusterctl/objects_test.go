@@ -37,11 +37,11 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/crds"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/management"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/crds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/management"
 )
 
 // cluster is the Cluster's name; machine the ScheduledMachine's and its Node's, as leaving is
@@ -79,7 +79,7 @@ func startHosts(on *management.Cluster) {
 // addCluster makes the Cluster from a ClusterClass whose variables a pool overrides.
 func addCluster() {
 	GinkgoHelper()
-	run(source, "bash", "-c", "sed 's/backend: simulated/backend: kubelet/' ../../infrastructure/templates/clusterclass-nodetaints.yaml | kubectl apply -f -")
+	run(source, "bash", "-c", "sed 's/backend: simulated/backend: kubelet/' ../../pkg/infrastructure/templates/clusterclass-nodetaints.yaml | kubectl apply -f -")
 	topology := clusterv1.Topology{ClassRef: clusterv1.ClusterClassRef{Name: "nodetaints"}, Version: "v1.36.3"}
 	environment.Workers(pool, 0, expectations.WithoutReplicas,
 		expectations.Override(variables.NodeTaints, "[{key: tier, value: spot, effect: PreferNoSchedule}]"),

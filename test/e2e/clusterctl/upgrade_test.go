@@ -43,12 +43,12 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/versions"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/images"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/management"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/versions"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/management"
 )
 
 // lingering holds up the drain of the Node whose window closes, for as long as it is there.

@@ -43,7 +43,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/install"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/server"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 )
 
 // old is a plugin of before CNI 1.0 that one has to run to know that.

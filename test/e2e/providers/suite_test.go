@@ -34,11 +34,11 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/apt"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/apt"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/capi"
 )
 
 // moduleVariable holds the directory of Cluster API's test module. It is set only inside the network namespace.

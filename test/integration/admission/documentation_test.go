@@ -28,7 +28,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/capi"
 )
 
 var _ = It("The API server accepts all examples and documented manifests, except the deliberately invalid one", func(ctx context.Context) {

@@ -31,7 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/versions"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/versions"
 )
 
 // outcome is what becomes of Aether in a Cluster, as its AetherInstallation tells.

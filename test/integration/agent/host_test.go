@@ -35,8 +35,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/cmd/aether-agent/app"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/ports"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/ports"
 )
 
 const (

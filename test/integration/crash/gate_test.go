@@ -29,8 +29,8 @@ import (
 	. "github.com/onsi/gomega"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/fault"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/process"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/fault"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
 )
 
 // gate kills a manager between two writes of each of many ScheduledMachines, and

@@ -34,12 +34,12 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/crds"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/ports"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/process"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/images/released"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/crds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/ports"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
 // runningManager is a manager process with functions that read its endpoints.

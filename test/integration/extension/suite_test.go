@@ -32,8 +32,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/extension"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/feature"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
 
 var (

@@ -29,12 +29,12 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations/terminal"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
-	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/infrastructure/v1beta2"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations/terminal"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
+	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
 var (
@@ -59,7 +59,7 @@ var _ = BeforeSuite(func() {
 	root, err = binaries.Repository()
 	Expect(err).NotTo(HaveOccurred())
 	directory = terminal.NewDirectory(ctx)
-	for _, name := range []string{"examples", "templates", "test/demo"} {
+	for _, name := range []string{"examples", "templates", "test/cmd/demo"} {
 		Expect(os.CopyFS(filepath.Join(directory, name), os.DirFS(filepath.Join(root, name)))).To(Succeed())
 	}
 	admin = terminal.LogIn(ctx, env.Management, directory, "administrator", "system:masters")

@@ -25,7 +25,7 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/dashboards"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/dashboards"
 )
 
 // queryAllPanels checks that each query of each panel returns data.

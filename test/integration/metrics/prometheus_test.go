@@ -34,7 +34,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/prometheus"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/prometheus"
 )
 
 // target is an address to scrape, with what is known of it.

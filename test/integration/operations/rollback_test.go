@@ -30,11 +30,11 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations/terminal"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/crds"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/images/released"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations/terminal"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/crds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
 // providerKinds returns the kinds of this provider among the CRDs.

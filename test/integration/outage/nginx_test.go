@@ -29,10 +29,10 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/nginx"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/nginx"
 )
 
 var _ = Describe("Behind nginx, the manager", func() {

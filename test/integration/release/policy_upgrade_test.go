@@ -27,8 +27,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/binaries"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/images/released"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
 // Server-side apply keeps the match conditions and variables that only another field manager has written.

@@ -25,8 +25,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
-	hostcontrolplanev1 "github.com/5spot/cluster-api-addon-provider-5spot/test/infrastructure/api/controlplane/v1beta2"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	hostcontrolplanev1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/controlplane/v1beta2"
 )
 
 var _ = It("A sleeping pool without a ClusterClass is at risk from the upgrade of its control plane until its own", func() {

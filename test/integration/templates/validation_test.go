@@ -36,12 +36,12 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
 
 const (
 	ours  = "../../../templates"
-	hosts = "../../infrastructure/templates"
+	hosts = "../../pkg/infrastructure/templates"
 )
 
 // files are the templates of a folder that clusterctl takes.

@@ -29,12 +29,12 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/environment"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/controlplane"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/nodes"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/stops"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/workdir"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/images"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/stops"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/workdir"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images"
 )
 
 // Cluster is a running cluster.

@@ -20,7 +20,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/images"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images"
 )
 
 // PodFor returns a Pod without tolerations that can only run on the given Node.

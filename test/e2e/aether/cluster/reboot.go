@@ -33,9 +33,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/nodes"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/stops"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/harness/versions"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/stops"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/versions"
 )
 
 // rebootTimeout limits how long a rebooted Node may take to get the startup taint and lose it again.

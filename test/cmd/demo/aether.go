@@ -1,0 +1,180 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"os"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/conflist"
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/e2e/aether/cluster"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/nodes"
+	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
+)
+
+// guardPool is the MachineDeployment whose Node runs Aether's guard. The guard does not tolerate the taints of the
+// ScheduledMachine, so it keeps running while that Node reboots.
+const guardPool = "system"
+
+func (s *scenario) installAether(ctx context.Context) error {
+	if err := s.env.AddMachineTemplates(ctx, guardPool, infrav1.HostMachineSpec{Backend: s.backend}); err != nil {
+		return fmt.Errorf("creating the templates: %w", err)
+	}
+	if err := s.env.Client.Create(ctx, environment.MachineDeployment(s.workload.Cluster.Name, guardPool, guardPool, 1)); err != nil {
+		return fmt.Errorf("creating the MachineDeployment: %w", err)
+	}
+	s.printf("MachineDeployment %s created: Aether's guard needs a Node without taints", guardPool)
+	if _, err := s.waitForMachine(ctx, "the guard's Node to be Ready", func(m clusterv1.Machine) bool {
+		return m.Labels[clusterv1.MachineDeploymentNameLabel] == guardPool && conditions.IsTrue(&m, clusterv1.MachineNodeReadyCondition)
+	}); err != nil {
+		return err
+	}
+	addon := &v1alpha1.AetherAddon{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: name}}
+	if err := s.env.Client.Create(ctx, addon); err != nil {
+		return fmt.Errorf("creating the AetherAddon: %w", err)
+	}
+	s.printf("AetherAddon %s created: the manager deploys the agent and the guard to workload-1", name)
+	installation := &v1alpha1.AetherInstallation{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: s.workload.Cluster.Name}}
+	if err := s.waitForReady(ctx, "Aether", installation); err != nil {
+		return err
+	}
+	return s.showKubectl(ctx, s.cluster, "get", "daemonsets,deployments", "--namespace", agent.Namespace)
+}
+
+// rebootNode reboots the ScheduledMachine's Node, and follows Aether's taint and a Pod that needs that Node.
+func (s *scenario) rebootNode(ctx context.Context) error {
+	if err := s.showMachineCondition(ctx, metav1.ConditionFalse); err != nil {
+		return err
+	}
+	host, err := s.env.Kubelets.Node(key)
+	if err != nil {
+		return err
+	}
+	s.printf("rebooting Node %s", name)
+	if err := host.Reboot(ctx); err != nil {
+		return fmt.Errorf("rebooting Node %s: %w", name, err)
+	}
+	if err := s.waitForTaint(ctx, name, gate.Aether, true); err != nil {
+		return err
+	}
+	pod, err := s.createWaitingPod(ctx)
+	if err != nil {
+		return err
+	}
+	if err := s.showMachineCondition(ctx, metav1.ConditionTrue); err != nil {
+		return err
+	}
+	if err := s.waitForTaint(ctx, name, gate.Aether, false); err != nil {
+		return err
+	}
+	if err := s.showMachineCondition(ctx, metav1.ConditionFalse); err != nil {
+		return err
+	}
+	if err := s.waitFor(ctx, "the Pod to run", func() (bool, error) {
+		err := s.workload.Client.Get(ctx, client.ObjectKeyFromObject(pod), pod)
+		return pod.Status.Phase == corev1.PodRunning, err
+	}); err != nil {
+		return err
+	}
+	s.printf("Pod %s is Running on Node %s", pod.Name, pod.Spec.NodeName)
+	return s.workload.Client.Delete(ctx, pod)
+}
+
+// stripPlugin removes Aether's entry from a Node's CNI configuration, and waits until the agent restores it.
+func (s *scenario) stripPlugin(ctx context.Context) error {
+	host, err := s.env.Kubelets.Node(key)
+	if err != nil {
+		return err
+	}
+	file := host.Path(nodes.CNIConfig)
+	if err := removePluginEntry(file); err != nil {
+		return fmt.Errorf("editing %s: %w", nodes.CNIConfig, err)
+	}
+	stripped := time.Now()
+	s.printf("removed %s from %s on Node %s, as an upgrade of the CNI would: new Pods would start without Aether", agent.PluginType, nodes.CNIConfig, name)
+	if err := s.waitFor(ctx, "the agent to restore the entry", func() (bool, error) {
+		data, err := os.ReadFile(file)
+		return strings.Contains(string(data), agent.PluginType), err
+	}); err != nil {
+		return err
+	}
+	s.printf("the agent restored the entry after %d ms", time.Since(stripped).Milliseconds())
+	return nil
+}
+
+// removePluginEntry rewrites the file in place. conflist.Edit would resolve the path against the host's root.
+func removePluginEntry(file string) error {
+	before, err := os.ReadFile(file)
+	if err != nil {
+		return err
+	}
+	after, err := conflist.Unchain(before)
+	if err != nil {
+		return err
+	}
+	if bytes.Equal(before, after) {
+		return fmt.Errorf("the file has no entry for %s", agent.PluginType)
+	}
+	return os.WriteFile(file, after, 0o600)
+}
+
+// createWaitingPod creates a Pod for the ScheduledMachine's gated Node, and prints why it is not scheduled.
+func (s *scenario) createWaitingPod(ctx context.Context) (*corev1.Pod, error) {
+	pod := cluster.PodFor(name)
+	for _, taint := range scheduledMachine(s.backend).Spec.NodeTaints {
+		pod.Spec.Tolerations = append(pod.Spec.Tolerations, corev1.Toleration{Key: taint.Key, Operator: corev1.TolerationOpExists})
+	}
+	if err := s.workload.Client.Create(ctx, pod); err != nil {
+		return nil, fmt.Errorf("creating a Pod: %w", err)
+	}
+	return pod, s.waitFor(ctx, "the scheduler to hold the Pod back", func() (bool, error) {
+		err := s.workload.Client.Get(ctx, client.ObjectKeyFromObject(pod), pod)
+		for _, c := range pod.Status.Conditions {
+			if c.Reason == corev1.PodReasonUnschedulable {
+				cause, _, _ := strings.Cut(c.Message, ". ")
+				s.printf("Pod %s, which needs this Node, is Pending: %s", pod.Name, cause)
+				return true, nil
+			}
+		}
+		return false, err
+	})
+}
+
+func (s *scenario) showMachineCondition(ctx context.Context, want metav1.ConditionStatus) error {
+	if _, err := s.waitForMachine(ctx, "NodeGated to be "+string(want), func(m clusterv1.Machine) bool {
+		return m.Name == name && meta.IsStatusConditionPresentAndEqual(m.Status.Conditions, v1alpha1.NodeGatedCondition, want)
+	}); err != nil {
+		return err
+	}
+	s.printf("the Machine has NodeGated=%s", want)
+	return nil
+}
