@@ -67,8 +67,8 @@ func own(root string) source {
 		module: root,
 		target: filepath.Join(root, "bin"),
 		programs: map[Name]string{
-			Manager: ownModule, Plugin: ownModule + "/cmd/kubectl-5spot", Cluster: ownModule + "/test/cluster", Demo: ownModule + "/test/demo", Run: ownModule + "/test/run",
-			LinkOnce: ownModule + "/test/harness/cmd/linkonce",
+			Manager: ownModule, Plugin: ownModule + "/cmd/kubectl-5spot", Cluster: ownModule + "/test/cmd/cluster", Demo: ownModule + "/test/cmd/demo", Run: ownModule + "/test/cmd/run",
+			LinkOnce: ownModule + "/test/pkg/harness/cmd/linkonce",
 		},
 		ldflags:          "-s -w",
 		mutable:          true,
