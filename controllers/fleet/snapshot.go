@@ -53,6 +53,7 @@ type snapshot struct {
 
 	clusters            map[client.ObjectKey]cluster
 	scheduledPoolByName map[client.ObjectKey]*v1alpha1.ScheduledPool
+	reportsOf           map[*v1alpha1.ScheduledPool]pool.Reports
 	machineByOwner      map[types.UID]*clusterv1.Machine
 
 	filter string
@@ -102,6 +103,7 @@ func (c *Collector) read(ctx context.Context) (*snapshot, error) {
 	s.bookingRevisions = revisionsByCluster(bookingList.Items)
 	s.clusters, s.machineByOwner = c.probe(ctx, clusterList.Items), byOwner(machines.Items)
 	s.scheduledPoolByName = byName(schedules.Items)
+	s.reportsOf = readReports(schedules.Items)
 	sharedByName := byName(shared.Items)
 	s.SharedSchedule = func(key client.ObjectKey) *v1alpha1.SharedSchedule { return sharedByName[key] }
 	s.Cluster = func(key client.ObjectKey) *clusterv1.Cluster { return s.clusters[key].object }
@@ -157,6 +159,14 @@ func byOwner(all []clusterv1.Machine) map[types.UID]*clusterv1.Machine {
 		}
 	}
 	return found
+}
+
+func readReports(all []v1alpha1.ScheduledPool) map[*v1alpha1.ScheduledPool]pool.Reports {
+	reports := make(map[*v1alpha1.ScheduledPool]pool.Reports, len(all))
+	for i := range all {
+		reports[&all[i]] = pool.ReportsOf(&all[i])
+	}
+	return reports
 }
 
 func asPools[T any, P pointerTo[T]](all []T) []pool.Pool {

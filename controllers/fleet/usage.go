@@ -200,7 +200,7 @@ func (s *snapshot) poolUsage(p pool.Pool, d *demand, progress pool.Progress) *us
 		u.paused = u.paused || annotations.HasPaused(sp)
 		// One failing pool does not cancel the savings of the other pools of a selector.
 		u.failing = u.failing || conditions.IsTrue(sp, v1alpha1.StalledCondition) && ptr.Deref(sp.Status.Pools, 0) <= 1
-		report, _ := pool.ReportsOf(sp).Of(p)
+		report, _ := s.reportsOf[sp].Of(p)
 		withoutMachine = max(withoutMachine, report.NodesWithoutMachine)
 		u.DeletionOverdue = u.DeletionOverdue || progress.DeletingSince.IsZero() && outcome.IsOverdue(report.Outcome, v1alpha1.HostNotDeletedReason)
 	}

@@ -36,7 +36,7 @@ type Reports struct {
 	ready    metav1.Condition
 }
 
-// ReportsOf reads the status of a ScheduledPool.
+// ReportsOf reads the status of a ScheduledPool. Its cost grows with the number of pools, so call it once for all of them.
 func ReportsOf(sp *v1alpha1.ScheduledPool) Reports {
 	total := ptr.Deref(sp.Status.Outcome, v1alpha1.Outcome{})
 	r := Reports{
@@ -47,6 +47,7 @@ func ReportsOf(sp *v1alpha1.ScheduledPool) Reports {
 	if !r.listMatchesTotals() {
 		r.status.PoolStatuses = nil
 	}
+	r.status.OmittedPoolGroups = withSortedNames(r.status.OmittedPoolGroups)
 	for _, listed := range r.status.PoolStatuses {
 		r.subtractOutcome(listed.Outcome, 1)
 	}
@@ -54,6 +55,17 @@ func ReportsOf(sp *v1alpha1.ScheduledPool) Reports {
 		r.subtractOutcome(group.Outcome, int32(len(group.Names)))
 	}
 	return r
+}
+
+// withSortedNames returns groups whose names allow a binary search. It does not modify its argument, which the cache owns.
+func withSortedNames(groups []v1alpha1.PoolGroup) []v1alpha1.PoolGroup {
+	groups = slices.Clone(groups)
+	for i := range groups {
+		if !slices.IsSorted(groups[i].Names) {
+			groups[i].Names = slices.Sorted(slices.Values(groups[i].Names))
+		}
+	}
+	return groups
 }
 
 // subtractOutcome takes the outcome of some pools out of the total.
@@ -91,18 +103,19 @@ func subtract(total, listed *v1alpha1.Deviation, pools int32) *v1alpha1.Deviatio
 // list, the totals describe a single pool.
 func (r Reports) Of(p Pool) (report v1alpha1.PoolStatus, found bool) {
 	name := p.GetName()
+	for i := range r.status.OmittedPoolGroups {
+		group := &r.status.OmittedPoolGroups[i]
+		_, hasName := slices.BinarySearch(group.Names, name)
+		if hasName && group.Kind == p.Kind() {
+			report = ReportInGroup(*group, name)
+			report.Outcome = r.outcomeOf(group)
+			return report, true
+		}
+	}
 	for i := range r.status.PoolStatuses {
 		listed := &r.status.PoolStatuses[i]
 		if listed.Name == name && listed.Kind == p.Kind() {
 			return *listed, true
-		}
-	}
-	for i := range r.status.OmittedPoolGroups {
-		group := &r.status.OmittedPoolGroups[i]
-		if group.Kind == p.Kind() && slices.Contains(group.Names, name) {
-			report = ReportInGroup(*group, name)
-			report.Outcome = r.outcomeOf(group)
-			return report, true
 		}
 	}
 	if len(r.status.PoolStatuses) > 0 || ptr.Deref(r.status.Pools, 0) != 1 {
