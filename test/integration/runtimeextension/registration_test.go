@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package extension_test
+package runtimeextension_test
 
 import (
 	. "github.com/onsi/ginkgo/v2"

@@ -14,10 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package guard_test tests on a real API server when Aether's guard adds the startup taint and when it leaves a
+// Package aetherguard_test tests on a real API server when Aether's guard adds the startup taint and when it leaves a
 // Node unchanged. The guard runs in the test process with its shipped RBAC permissions. A fake clock lets specs
 // test grace periods exactly and without waiting.
-package guard_test
+package aetherguard_test
 
 import (
 	"testing"

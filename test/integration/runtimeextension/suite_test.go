@@ -14,9 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package extension_test tests the runtime extension with Cluster API on real API servers. It checks that
+// Package runtimeextension_test tests the runtime extension with Cluster API on real API servers. It checks that
 // ClusterClasses discover the variables and that invalid values are rejected.
-package extension_test
+package runtimeextension_test
 
 import (
 	"context"

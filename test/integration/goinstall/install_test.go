@@ -14,9 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package install_test checks that `go install` works for a tagged release. It uses a local Git repository and no
+// Package goinstall_test checks that `go install` works for a tagged release. It uses a local Git repository and no
 // network access.
-package install_test
+package goinstall_test
 
 //tier:periodic
 

@@ -14,10 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package agent_test checks on a real API server that the agent removes the startup taint at the right time, and
+// Package aetheragent_test checks on a real API server that the agent removes the startup taint at the right time, and
 // that its credentials allow no other changes. The agent runs in the test process, with temporary directories and
 // a Pod-bound token.
-package agent_test
+package aetheragent_test
 
 import (
 	"testing"

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package taints_test
+package taintownership_test
 
 import (
 	"context"

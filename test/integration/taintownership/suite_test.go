@@ -14,9 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package taints_test checks the API server behavior that internal/taints relies on: its error responses and field
+// Package taintownership_test checks the API server behavior that internal/taints relies on: its error responses and field
 // ownership. The nodetaints suite checks that concurrent writers lose no taints.
-package taints_test
+package taintownership_test
 
 import (
 	"context"
