@@ -285,11 +285,13 @@ type AetherAddonStatus struct {
 // +kubebuilder:metadata:labels="cluster.x-k8s.io/v1beta2=v1alpha1"
 // +kubebuilder:metadata:labels="clusterctl.cluster.x-k8s.io="
 // +kubebuilder:metadata:labels="clusterctl.cluster.x-k8s.io/move="
+// +kubebuilder:printcolumn:name="Severity",type=string,JSONPath=".status.verdict.severity"
+// +kubebuilder:printcolumn:name="Verdict",type=string,JSONPath=".status.verdict.reason"
 // +kubebuilder:printcolumn:name="Clusters",type=integer,JSONPath=".status.clusters"
 // +kubebuilder:printcolumn:name="Updated",type=integer,JSONPath=".status.updatedClusters"
 // +kubebuilder:printcolumn:name="Running",type=integer,JSONPath=".status.readyClusters"
-// +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=".status.conditions[?(@.type==\"Ready\")].status"
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=".metadata.creationTimestamp"
+// +kubebuilder:printcolumn:name="Ready",type=string,priority=1,JSONPath=".status.conditions[?(@.type==\"Ready\")].status"
 // +kubebuilder:printcolumn:name="Why",type=string,priority=1,JSONPath=".status.conditions[?(@.type==\"Ready\")].message"
 type AetherAddon struct {
 	metav1.TypeMeta `json:",inline"`

@@ -101,11 +101,13 @@ type AgentCount struct {
 // +kubebuilder:metadata:labels="clusterctl.cluster.x-k8s.io="
 // +kubebuilder:validation:XValidation:rule="self.metadata.name == self.spec.clusterName",fieldPath=`.spec.clusterName`,message="metadata.name must equal spec.clusterName"
 // +kubebuilder:printcolumn:name="Addon",type=string,JSONPath=".spec.addonName"
-// +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=".status.conditions[?(@.type==\"Ready\")].status"
-// +kubebuilder:printcolumn:name="State",type=string,JSONPath=".status.conditions[?(@.type==\"Ready\")].reason"
-// +kubebuilder:printcolumn:name="Agents",type=integer,JSONPath=".status.agents.ready"
+// +kubebuilder:printcolumn:name="Severity",type=string,JSONPath=".status.verdict.severity"
+// +kubebuilder:printcolumn:name="Verdict",type=string,JSONPath=".status.verdict.reason"
 // +kubebuilder:printcolumn:name="Desired",type=integer,JSONPath=".status.agents.desired"
+// +kubebuilder:printcolumn:name="Agents",type=integer,JSONPath=".status.agents.ready"
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=".metadata.creationTimestamp"
+// +kubebuilder:printcolumn:name="Ready",type=string,priority=1,JSONPath=".status.conditions[?(@.type==\"Ready\")].status"
+// +kubebuilder:printcolumn:name="State",type=string,priority=1,JSONPath=".status.conditions[?(@.type==\"Ready\")].reason"
 // +kubebuilder:printcolumn:name="Why",type=string,priority=1,JSONPath=".status.conditions[?(@.type==\"Ready\")].message"
 type AetherInstallation struct {
 	metav1.TypeMeta `json:",inline"`

@@ -272,14 +272,16 @@ type NodeGateProblem struct {
 // +kubebuilder:metadata:labels="cluster.x-k8s.io/v1beta2=v1alpha1"
 // +kubebuilder:metadata:labels="clusterctl.cluster.x-k8s.io="
 // +kubebuilder:metadata:labels="clusterctl.cluster.x-k8s.io/move="
+// +kubebuilder:printcolumn:name="Severity",type=string,JSONPath=".status.verdict.severity"
+// +kubebuilder:printcolumn:name="Verdict",type=string,JSONPath=".status.verdict.reason"
 // +kubebuilder:printcolumn:name="Clusters",type=integer,JSONPath=".status.clusters"
 // +kubebuilder:printcolumn:name="Nodes",type=integer,JSONPath=".status.nodes"
 // +kubebuilder:printcolumn:name="Gated",type=integer,JSONPath=".status.gatedNodes"
 // +kubebuilder:printcolumn:name="Unprotected",type=integer,JSONPath=".status.unprotectedNodes"
-// +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=".status.conditions[?(@.type==\"Ready\")].status"
-// +kubebuilder:printcolumn:name="Reason",type=string,JSONPath=".status.conditions[?(@.type==\"Ready\")].reason"
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=".metadata.creationTimestamp"
 // +kubebuilder:printcolumn:name="Taint",type=string,priority=1,JSONPath=".spec.taint.key"
+// +kubebuilder:printcolumn:name="Ready",type=string,priority=1,JSONPath=".status.conditions[?(@.type==\"Ready\")].status"
+// +kubebuilder:printcolumn:name="Reason",type=string,priority=1,JSONPath=".status.conditions[?(@.type==\"Ready\")].reason"
 // +kubebuilder:printcolumn:name="Message",type=string,priority=1,JSONPath=".status.conditions[?(@.type==\"Ready\")].message"
 type NodeGate struct {
 	metav1.TypeMeta `json:",inline"`

@@ -167,6 +167,11 @@ type ScheduledMachineStatus struct {
 	// +kubebuilder:validation:MaxLength=32
 	NextSize string `json:"nextSize,omitempty"`
 
+	// nextSizeTime is the time at which nextSize applies. A grace period starts then. Unlike nextChange, it is absent if
+	// the schedule is not in effect, for example while killSwitch is set.
+	// +optional
+	NextSizeTime metav1.Time `json:"nextSizeTime,omitzero"`
+
 	// override is the ScheduleOverride that is in effect, either on this object or on its SharedSchedule.
 	// +optional
 	Override *ActiveOverride `json:"override,omitempty"`

@@ -38,9 +38,20 @@ type ScheduledPoolStatus struct {
 	// +optional
 	NextCleanup metav1.Time `json:"nextCleanup,omitzero"`
 
-	// nextChange is the earlier of nextActivation and nextCleanup.
+	// nextChange is the earlier of nextActivation and nextCleanup. It ignores Bookings and the other schedules of
+	// a pool, so the size can change at another time. See nextSizeTime.
 	// +optional
 	NextChange metav1.Time `json:"nextChange,omitzero"`
+
+	// nextSizeTime is the next time at which the size of any pool changes, with all schedules, Bookings and overrides.
+	// A grace period starts then. It is absent if no change is in sight, or if the schedule is paused or disabled.
+	// +optional
+	NextSizeTime metav1.Time `json:"nextSizeTime,omitzero"`
+
+	// nextSize is the sum of the sizes of all pools from nextSizeTime on, such as "3", or "2-20" with autoscaler bounds.
+	// +optional
+	// +kubebuilder:validation:MaxLength=32
+	NextSize string `json:"nextSize,omitempty"`
 
 	// pools is the number of MachineDeployments and MachinePools that match.
 	// +optional

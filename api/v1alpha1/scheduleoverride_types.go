@@ -78,9 +78,10 @@ type ScheduleOverrideSpec struct {
 // +kubebuilder:metadata:labels="clusterctl.cluster.x-k8s.io="
 // +kubebuilder:metadata:labels="clusterctl.cluster.x-k8s.io/move="
 // +kubebuilder:printcolumn:name="State",type=string,JSONPath=".spec.state"
-// +kubebuilder:printcolumn:name="Until",type=string,JSONPath=".spec.until"
 // +kubebuilder:printcolumn:name="By",type=string,JSONPath=".spec.by"
-// +kubebuilder:printcolumn:name="Reason",type=string,JSONPath=".spec.reason"
+// +kubebuilder:printcolumn:name="Until",type=string,JSONPath=".spec.until"
+// +kubebuilder:printcolumn:name="Age",type=date,JSONPath=".metadata.creationTimestamp"
+// +kubebuilder:printcolumn:name="Reason",type=string,priority=1,JSONPath=".spec.reason"
 type ScheduleOverride struct {
 	metav1.TypeMeta `json:",inline"`
 	// metadata is the standard object's metadata.

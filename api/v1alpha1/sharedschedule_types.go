@@ -103,13 +103,15 @@ type SharedScheduleStatus struct {
 // +kubebuilder:metadata:labels="cluster.x-k8s.io/v1beta2=v1alpha1"
 // +kubebuilder:metadata:labels="clusterctl.cluster.x-k8s.io="
 // +kubebuilder:metadata:labels="clusterctl.cluster.x-k8s.io/move="
+// +kubebuilder:printcolumn:name="Severity",type=string,JSONPath=".status.verdict.severity"
+// +kubebuilder:printcolumn:name="Verdict",type=string,JSONPath=".status.verdict.reason"
 // +kubebuilder:printcolumn:name="Active",type=boolean,JSONPath=".status.active"
-// +kubebuilder:printcolumn:name="Next Change",type=string,JSONPath=".status.nextTransitionTime"
-// +kubebuilder:printcolumn:name="Time Zone",type=string,JSONPath=".spec.timezone"
-// +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=".status.conditions[?(@.type==\"Ready\")].status"
 // +kubebuilder:printcolumn:name="Users",type=integer,JSONPath=".status.users"
 // +kubebuilder:printcolumn:name="Covers Until",type=string,JSONPath=".status.coversUntil"
+// +kubebuilder:printcolumn:name="Next Change",type=string,JSONPath=".status.nextTransitionTime"
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=".metadata.creationTimestamp"
+// +kubebuilder:printcolumn:name="Time Zone",type=string,priority=1,JSONPath=".spec.timezone"
+// +kubebuilder:printcolumn:name="Ready",type=string,priority=1,JSONPath=".status.conditions[?(@.type==\"Ready\")].status"
 // +kubebuilder:printcolumn:name="Why",type=string,priority=1,JSONPath=".status.conditions[?(@.type==\"Ready\")].message"
 type SharedSchedule struct {
 	metav1.TypeMeta `json:",inline"`

@@ -1614,6 +1614,7 @@ func (in *ScheduledMachineStatus) DeepCopyInto(out *ScheduledMachineStatus) {
 		(*in).DeepCopyInto(*out)
 	}
 	out.Verdict = in.Verdict
+	in.NextSizeTime.DeepCopyInto(&out.NextSizeTime)
 	if in.Override != nil {
 		in, out := &in.Override, &out.Override
 		*out = new(ActiveOverride)
@@ -1755,6 +1756,7 @@ func (in *ScheduledPoolStatus) DeepCopyInto(out *ScheduledPoolStatus) {
 	in.NextActivation.DeepCopyInto(&out.NextActivation)
 	in.NextCleanup.DeepCopyInto(&out.NextCleanup)
 	in.NextChange.DeepCopyInto(&out.NextChange)
+	in.NextSizeTime.DeepCopyInto(&out.NextSizeTime)
 	if in.Pools != nil {
 		in, out := &in.Pools, &out.Pools
 		*out = new(int32)

@@ -19,6 +19,7 @@ package scheduledmachine
 import (
 	"context"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 
@@ -40,6 +41,10 @@ func (s *statusBuilder) describeSchedule() {
 		st.NextSize = "1"
 	default:
 		st.NextSize = "0"
+	}
+	st.NextSizeTime = metav1.Time{}
+	if st.NextSize != "" {
+		st.NextSizeTime = *st.NextChange
 	}
 
 	st.Override = nil

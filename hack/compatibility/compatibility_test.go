@@ -103,8 +103,9 @@ func TestBreaksReportsOnlyIncompatibleChanges(t *testing.T) {
 			{"              rooms:", "              doors:", "Lamp v1.spec.rooms was removed"},
 			{"[white, red]", "[white]", "Lamp v1.spec.colour no longer accepts red"},
 			{"default: white, ", "", "Lamp v1.spec.colour no longer has the default white"},
-			{"- name: v1", "- name: v2", "Lamp v1 was removed\nLamp v1 column Colour was removed"},
+			{"- name: v1", "- name: v2", "Lamp v1 was removed\nLamp v1 column Colour was removed\nLamp v1 column for .spec.colour was removed"},
 			{"name: Colour", "name: Color", "Lamp v1 column Colour was removed"},
+			{"jsonPath: .spec.colour", "jsonPath: .spec.note", "Lamp v1 column for .spec.colour was removed"},
 			{"[lm]", "[]", "Lamp short name lm was removed"},
 			{"[all]", "[]", "Lamp category all was removed"},
 			{"scope: Namespaced", "scope: Cluster", `Lamp (lamps.example.com) scope changed from "Namespaced" to "Cluster"`},
@@ -126,6 +127,7 @@ func TestBreaksReportsOnlyIncompatibleChanges(t *testing.T) {
 			{"[watts]", "[]", ""},
 			{"it needs some", "write a number above 0", ""},
 			{"[lm]", "[lm, la]", ""},
+			{"jsonPath: .spec.colour}", "jsonPath: .spec.note}\n    - {name: Paint, type: string, priority: 1, jsonPath: .spec.colour}", ""},
 		}},
 		{"lists", "manager: --a = 1\nmanager: --b\n", listBreaks, []change{
 			{"manager: --b\n", "", "manager: --b was removed"},

@@ -95,8 +95,10 @@ func describe(text string) (string, map[string]map[string]any, error) {
 				continue
 			}
 			addLine("%s", version.Name)
+			// Tables are for people, so a column can move, also to -o wide. Its heading and its field must stay in some column.
 			for _, column := range version.AdditionalPrinterColumns {
-				addLine("%s column %s = %s", version.Name, column.Name, column.JSONPath)
+				addLine("%s column %s", version.Name, column.Name)
+				addLine("%s column for %s", version.Name, column.JSONPath)
 			}
 			for _, field := range version.SelectableFields {
 				addLine("%s selectable field %s", version.Name, field.JSONPath)

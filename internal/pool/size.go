@@ -18,6 +18,7 @@ package pool
 
 import (
 	"fmt"
+	"math"
 	"strconv"
 	"strings"
 
@@ -49,6 +50,12 @@ func Largest(a, b Size) Size {
 	return Size{Min: max(a.Min, b.Min), Max: max(a.Max, b.Max), Bounds: a.Bounds || b.Bounds}
 }
 
+// Sum returns the size of two pools together. Each bound is limited to the largest int32.
+func Sum(a, b Size) Size {
+	add := func(x, y int32) int32 { return x + min(y, math.MaxInt32-x) }
+	return Range(add(a.Min, b.Min), add(a.Max, b.Max))
+}
+
 // Clamp returns the number within the size that is closest to replicas.
 func (s Size) Clamp(replicas int32) int32 { return min(max(replicas, s.Min), s.Max) }
 
@@ -63,8 +70,8 @@ func (s Size) String() string {
 // Covers reports whether neither bound is lower than that of the other size.
 func (s Size) Covers(other Size) bool { return s.Min >= other.Min && s.Max >= other.Max }
 
-// parseSize parses the result of [Size.String].
-func parseSize(text string) (Size, bool) {
+// ParseSize parses the result of [Size.String].
+func ParseSize(text string) (Size, bool) {
 	if lower, upper, found := strings.Cut(text, "-"); found {
 		return Bounds{Min: lower, Max: upper}.Size()
 	}

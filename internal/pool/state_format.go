@@ -156,14 +156,14 @@ func (a Applied) String() string {
 
 func parseApplied(text string) Applied {
 	if replicas, pinned := strings.CutSuffix(text, pinnedSuffix); pinned {
-		size, _ := parseSize(replicas)
+		size, _ := ParseSize(replicas)
 		return Applied{Mode: Pinned, Size: size}
 	}
 	text, since := cutSince(text)
 	if text == awakeText {
 		return Applied{Mode: Awake, Since: since}
 	}
-	if size, valid := parseSize(text); valid {
+	if size, valid := ParseSize(text); valid {
 		return Applied{Mode: Sized, Size: size, Since: since}
 	}
 	return Applied{}

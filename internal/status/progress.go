@@ -102,6 +102,9 @@ func changesOnlyPoolMessages(before, updated Object) bool {
 		return st
 	}
 	_, isPool := updated.(*v1alpha1.ScheduledPool)
+	if isPool && !hasLateField(before) {
+		updated = withoutPrunedLateField(updated)
+	}
 	if isPool && isPruned(before) {
 		updated = withoutPrunedFields(updated)
 	}

@@ -18,6 +18,7 @@ package status
 
 import (
 	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/lru"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -53,8 +54,8 @@ func hasVerdict(o Object) bool {
 	return v != nil && v.Severity != ""
 }
 
-// prunedLateFields is like [pruned] for status.lastFailedWindow of a ScheduledMachine and status.knownHosts of a
-// ScheduledPool, which came with a later release than the verdict.
+// prunedLateFields is like [pruned] for the fields that came with a later release than the verdict. They are those that
+// [withoutPrunedLateField] removes.
 var prunedLateFields = lru.New(maxPrunedObjects)
 
 // noteLatePruning takes the object that the API server returned for a write with a late field.
@@ -69,9 +70,9 @@ func noteLatePruning(written Object) {
 func hasLateField(o Object) bool {
 	switch o := o.(type) {
 	case *v1alpha1.ScheduledMachine:
-		return o.Status.LastFailedWindow != nil
+		return o.Status.LastFailedWindow != nil || !o.Status.NextSizeTime.IsZero()
 	case *v1alpha1.ScheduledPool:
-		return len(o.Status.KnownHosts) > 0
+		return len(o.Status.KnownHosts) > 0 || !o.Status.NextSizeTime.IsZero()
 	default:
 		return false
 	}
@@ -88,8 +89,11 @@ func withoutPrunedLateField(o Object) Object {
 	switch o := o.(type) {
 	case *v1alpha1.ScheduledMachine:
 		o.Status.LastFailedWindow = nil
+		o.Status.NextSizeTime = metav1.Time{}
 	case *v1alpha1.ScheduledPool:
 		o.Status.KnownHosts = nil
+		o.Status.NextSize = ""
+		o.Status.NextSizeTime = metav1.Time{}
 	}
 	return o
 }

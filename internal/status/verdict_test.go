@@ -97,6 +97,7 @@ func TestWritersAgreeOnTheVerdictIfTheCRDDropsTheFailedWindow(t *testing.T) {
 		SubResourcePatch: func(ctx context.Context, c client.Client, sub string, o client.Object, p client.Patch, opts ...client.SubResourcePatchOption) error {
 			if drops {
 				o.(*v1alpha1.ScheduledMachine).Status.LastFailedWindow = nil
+				o.(*v1alpha1.ScheduledMachine).Status.NextSizeTime = metav1.Time{}
 			}
 			return c.SubResource(sub).Patch(ctx, o, p, opts...)
 		},
@@ -105,6 +106,7 @@ func TestWritersAgreeOnTheVerdictIfTheCRDDropsTheFailedWindow(t *testing.T) {
 		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(read), read)).To(Succeed())
 		sm := withCondition(read, v1alpha1.ReadyCondition, metav1.ConditionTrue, reason)
 		sm.Status.LastFailedWindow = NewFailedWindow(time.Unix(0, 0), v1alpha1.NoNodeYetReason, "")
+		sm.Status.NextSizeTime = metav1.Unix(3600, 0)
 		g.Expect(Write(t.Context(), Writer{Client: c}, wholeStatus, read, sm)).To(Succeed())
 		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(read), read)).To(Succeed())
 		g.Expect(Write(t.Context(), Writer{Client: c}, OwnedFields[*v1alpha1.ScheduledMachine]{}, read, read.DeepCopy())).To(Succeed())
@@ -120,7 +122,7 @@ func TestWritersAgreeOnTheVerdictIfTheCRDDropsTheFailedWindow(t *testing.T) {
 	g.Expect(read.Status.Verdict.Reason).To(Equal(v1alpha1.LastWindowFailedReason))
 }
 
-func TestWriteDoesNotRepeatKnownHostsThatTheCRDDrops(t *testing.T) {
+func TestWriteDoesNotRepeatLateFieldsOfAScheduledPoolThatTheCRDDrops(t *testing.T) {
 	g := NewWithT(t)
 	machines, _, _ := setUp(t)
 	t.Cleanup(prunedLateFields.Clear)
@@ -129,7 +131,10 @@ func TestWriteDoesNotRepeatKnownHostsThatTheCRDDrops(t *testing.T) {
 	c := fake.NewClientBuilder().WithScheme(machines.Scheme()).WithObjects(read).WithStatusSubresource(read).WithInterceptorFuncs(interceptor.Funcs{
 		SubResourcePatch: func(ctx context.Context, c client.Client, sub string, o client.Object, p client.Patch, opts ...client.SubResourcePatchOption) error {
 			writes++
-			o.(*v1alpha1.ScheduledPool).Status.KnownHosts = nil
+			st := &o.(*v1alpha1.ScheduledPool).Status
+			st.KnownHosts = nil
+			st.NextSize = ""
+			st.NextSizeTime = metav1.Time{}
 			return c.SubResource(sub).Patch(ctx, o, p, opts...)
 		},
 	}).Build()
@@ -138,6 +143,8 @@ func TestWriteDoesNotRepeatKnownHostsThatTheCRDDrops(t *testing.T) {
 		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(read), read)).To(Succeed())
 		sp := read.DeepCopy()
 		sp.Status.KnownHosts = []v1alpha1.KnownHost{{NodeName: "pc-0077", Pool: "MachineDeployment/workers"}}
+		sp.Status.NextSize = "0"
+		sp.Status.NextSizeTime = metav1.Unix(3600, 0)
 		g.Expect(Write(t.Context(), Writer{Client: c}, owned, read, sp)).To(Succeed())
 	}
 	g.Expect(writes).To(Equal(1))

@@ -23,6 +23,12 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
+    - jsonPath: .status.verdict.severity
+      name: Severity
+      type: string
+    - jsonPath: .status.verdict.reason
+      name: Verdict
+      type: string
     - jsonPath: .status.clusters
       name: Clusters
       type: integer
@@ -32,12 +38,13 @@ spec:
     - jsonPath: .status.readyClusters
       name: Running
       type: integer
-    - jsonPath: .status.conditions[?(@.type=="Ready")].status
-      name: Ready
-      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      priority: 1
+      type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].message
       name: Why
       priority: 1

@@ -25,21 +25,29 @@ spec:
     - jsonPath: .spec.addonName
       name: Addon
       type: string
-    - jsonPath: .status.conditions[?(@.type=="Ready")].status
-      name: Ready
+    - jsonPath: .status.verdict.severity
+      name: Severity
       type: string
-    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
-      name: State
+    - jsonPath: .status.verdict.reason
+      name: Verdict
       type: string
-    - jsonPath: .status.agents.ready
-      name: Agents
-      type: integer
     - jsonPath: .status.agents.desired
       name: Desired
+      type: integer
+    - jsonPath: .status.agents.ready
+      name: Agents
       type: integer
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: State
+      priority: 1
+      type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].message
       name: Why
       priority: 1

@@ -24,26 +24,35 @@ spec:
     - jsonPath: .spec.clusterName
       name: Cluster
       type: string
-    - jsonPath: .spec.from
-      name: From
+    - jsonPath: .status.verdict.severity
+      name: Severity
       type: string
-    - jsonPath: .spec.until
-      name: Until
+    - jsonPath: .status.verdict.reason
+      name: Verdict
       type: string
     - jsonPath: .spec.by
       name: By
       type: string
-    - jsonPath: .status.conditions[?(@.type=="Ready")].status
-      name: Ready
-      type: string
-    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
-      name: Reason
+    - jsonPath: .spec.until
+      name: Until
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .spec.from
+      name: From
+      priority: 1
+      type: string
     - jsonPath: .spec.reason
       name: Purpose
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
       priority: 1
       type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].message

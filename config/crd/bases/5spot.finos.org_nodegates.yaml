@@ -21,6 +21,12 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
+    - jsonPath: .status.verdict.severity
+      name: Severity
+      type: string
+    - jsonPath: .status.verdict.reason
+      name: Verdict
+      type: string
     - jsonPath: .status.clusters
       name: Clusters
       type: integer
@@ -33,17 +39,19 @@ spec:
     - jsonPath: .status.unprotectedNodes
       name: Unprotected
       type: integer
-    - jsonPath: .status.conditions[?(@.type=="Ready")].status
-      name: Ready
-      type: string
-    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
-      name: Reason
-      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
     - jsonPath: .spec.taint.key
       name: Taint
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
       priority: 1
       type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].message

@@ -23,35 +23,46 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
-    - jsonPath: .status.phase
-      name: Phase
-      type: string
-    - jsonPath: .status.inSchedule
-      name: In Schedule
-      type: boolean
     - jsonPath: .spec.clusterName
       name: Cluster
-      type: string
-    - jsonPath: .status.nodeRef.name
-      name: Node
-      type: string
-    - jsonPath: .status.conditions[?(@.type=="NodeTainted")].status
-      name: Tainted
-      type: string
-    - jsonPath: .status.nextChange
-      name: Next Change
-      type: string
-    - jsonPath: .metadata.creationTimestamp
-      name: Age
-      type: date
-    - jsonPath: .status.conditions[?(@.type=="ScheduleActive")].reason
-      name: Because
       type: string
     - jsonPath: .status.verdict.severity
       name: Severity
       type: string
     - jsonPath: .status.verdict.reason
       name: Verdict
+      type: string
+    - jsonPath: .status.phase
+      name: Phase
+      type: string
+    - jsonPath: .status.nextSizeTime
+      name: Next Change
+      type: string
+    - jsonPath: .status.nextSize
+      name: To
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.nodeRef.name
+      name: Node
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="NodeTainted")].status
+      name: Tainted
+      priority: 1
+      type: string
+    - jsonPath: .status.inSchedule
+      name: In Schedule
+      priority: 1
+      type: boolean
+    - jsonPath: .status.conditions[?(@.type=="ScheduleActive")].reason
+      name: Because
+      priority: 1
+      type: string
+    - jsonPath: .status.nextChange
+      name: Next Transition
+      priority: 1
       type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].status
       name: Ready
@@ -1580,6 +1591,12 @@ spec:
                 description: nextSize is the number of Machines from nextChange on,
                   "0" or "1". It is absent if the schedule is not in effect.
                 maxLength: 32
+                type: string
+              nextSizeTime:
+                description: |-
+                  nextSizeTime is the time at which nextSize applies. A grace period starts then. Unlike nextChange, it is absent if
+                  the schedule is not in effect, for example while killSwitch is set.
+                format: date-time
                 type: string
               nodeRef:
                 description: nodeRef refers to the Machine's Node once it has registered.

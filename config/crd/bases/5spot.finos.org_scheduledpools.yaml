@@ -26,35 +26,46 @@ spec:
     - jsonPath: .spec.clusterName
       name: Cluster
       type: string
-    - jsonPath: .status.inSchedule
-      name: In Schedule
-      type: boolean
-    - jsonPath: .status.pools
-      name: Pools
-      type: integer
+    - jsonPath: .status.verdict.severity
+      name: Severity
+      type: string
+    - jsonPath: .status.verdict.reason
+      name: Verdict
+      type: string
     - jsonPath: .status.desiredReplicas
       name: Desired
       type: integer
     - jsonPath: .status.readyNodes
       name: Nodes
       type: integer
-    - jsonPath: .status.conditions[?(@.type=="Ready")].status
-      name: Ready
-      type: string
-    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
-      name: Reason
-      type: string
-    - jsonPath: .status.nextChange
+    - jsonPath: .status.nextSizeTime
       name: Next Change
+      type: string
+    - jsonPath: .status.nextSize
+      name: To
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
-    - jsonPath: .status.verdict.severity
-      name: Severity
+    - jsonPath: .status.pools
+      name: Pools
+      priority: 1
+      type: integer
+    - jsonPath: .status.inSchedule
+      name: In Schedule
+      priority: 1
+      type: boolean
+    - jsonPath: .status.nextChange
+      name: Next Transition
+      priority: 1
       type: string
-    - jsonPath: .status.verdict.reason
-      name: Verdict
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
       type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].message
       name: Why
@@ -1354,12 +1365,25 @@ spec:
                 format: date-time
                 type: string
               nextChange:
-                description: nextChange is the earlier of nextActivation and nextCleanup.
+                description: |-
+                  nextChange is the earlier of nextActivation and nextCleanup. It ignores Bookings and the other schedules of
+                  a pool, so the size can change at another time. See nextSizeTime.
                 format: date-time
                 type: string
               nextCleanup:
                 description: nextCleanup is the next time at which the schedule becomes
                   inactive.
+                format: date-time
+                type: string
+              nextSize:
+                description: nextSize is the sum of the sizes of all pools from nextSizeTime
+                  on, such as "3", or "2-20" with autoscaler bounds.
+                maxLength: 32
+                type: string
+              nextSizeTime:
+                description: |-
+                  nextSizeTime is the next time at which the size of any pool changes, with all schedules, Bookings and overrides.
+                  A grace period starts then. It is absent if no change is in sight, or if the schedule is paused or disabled.
                 format: date-time
                 type: string
               observedGeneration:

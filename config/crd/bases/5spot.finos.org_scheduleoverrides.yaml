@@ -24,14 +24,18 @@ spec:
     - jsonPath: .spec.state
       name: State
       type: string
-    - jsonPath: .spec.until
-      name: Until
-      type: string
     - jsonPath: .spec.by
       name: By
       type: string
+    - jsonPath: .spec.until
+      name: Until
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
     - jsonPath: .spec.reason
       name: Reason
+      priority: 1
       type: string
     name: v1alpha1
     schema:

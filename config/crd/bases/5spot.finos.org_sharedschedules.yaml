@@ -21,27 +21,35 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
+    - jsonPath: .status.verdict.severity
+      name: Severity
+      type: string
+    - jsonPath: .status.verdict.reason
+      name: Verdict
+      type: string
     - jsonPath: .status.active
       name: Active
       type: boolean
-    - jsonPath: .status.nextTransitionTime
-      name: Next Change
-      type: string
-    - jsonPath: .spec.timezone
-      name: Time Zone
-      type: string
-    - jsonPath: .status.conditions[?(@.type=="Ready")].status
-      name: Ready
-      type: string
     - jsonPath: .status.users
       name: Users
       type: integer
     - jsonPath: .status.coversUntil
       name: Covers Until
       type: string
+    - jsonPath: .status.nextTransitionTime
+      name: Next Change
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .spec.timezone
+      name: Time Zone
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      priority: 1
+      type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].message
       name: Why
       priority: 1

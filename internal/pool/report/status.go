@@ -56,6 +56,9 @@ func ComputeStatus(seen Observation, now time.Time) ctrl.Result {
 	}
 	sp.Status.KnownHosts = hostsThatFit(before.KnownHosts, sp.Status.OmittedPoolGroups)
 	setScheduleStatus(sp, seen.plan, *state, now)
+	if len(controlled) > 0 {
+		setNextSize(&sp.Status, listed, omitted)
+	}
 	tainted := taintedCondition(seen)
 	setTaintConditions(sp, tainted)
 	status.Set(sp, withControlPlanes(withTaints(readyCondition(seen), tainted), seen))

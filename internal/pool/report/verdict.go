@@ -179,6 +179,8 @@ func ComputePausedStatus(seen Observation, now time.Time) time.Time {
 	}
 	st.PoolStatuses = update(st.PoolStatuses)
 	st.OmittedPoolGroups = groupPools(update(ungroupPools(st.OmittedPoolGroups)))
+	st.NextSize = ""
+	st.NextSizeTime = metav1.Time{}
 	st.Override = seen.activeOverride(now)
 	return seen.nextChange(now)
 }

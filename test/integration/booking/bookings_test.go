@@ -48,7 +48,7 @@ var _ = Describe("Development clusters", Ordered, func() {
 
 	It("can be booked for a Saturday without waking now", func() {
 		anna.Runs("kubectl 5spot book dev-1 --from 'saturday 09:00' --until 17:00 --reason 'load test'")
-		Eventually(anna.Tries).WithArguments("kubectl get bookings").Should(MatchRegexp(`anna +False +Upcoming`))
+		Eventually(anna.Tries).WithArguments("kubectl get bookings").Should(MatchRegexp(`dev-1 +OK +Upcoming +anna `))
 		Eventually(anna.Tries).WithArguments("kubectl 5spot status --exit-code").Should(MatchRegexp(`md/dev-1-workers .* booked by anna from `))
 		Expect(anna.Runs("kubectl 5spot status -o html")).To(ContainSubstring("(load test)"))
 		for _, command := range []string{"preview cluster/dev-1", "explain md/dev-1-workers"} {

@@ -245,11 +245,14 @@ var _ = Describe("kubectl", func() {
 
 		table := kubectl("get", "sm")
 		header, _, _ := strings.Cut(table, "\n")
-		Expect(strings.Fields(header)).To(Equal(strings.Fields("NAME PHASE IN SCHEDULE CLUSTER NODE TAINTED NEXT CHANGE AGE BECAUSE SEVERITY VERDICT")))
+		Expect(strings.Fields(header)).To(Equal(strings.Fields("NAME CLUSTER SEVERITY VERDICT PHASE NEXT CHANGE TO AGE")))
 		next := end.UTC().Format("2006-01-02T15:04:05Z")
-		Expect(table).To(MatchRegexp(`(?m)^glance-on +Active +true +life +glance-on +True +%s +\d+s +InWindow +OK +\w+$`, next))
-		Expect(table).To(MatchRegexp(`(?m)^glance-off +Inactive +false +life +Unknown +%s +\d+s +OutOfWindow +OK +OutOfWindow$`, next))
-		Expect(kubectl("get", "sm", "-o", "wide")).To(MatchRegexp(`READY +PAUSED +WHY\n(?s:.*)glance-off .*True +False +Inactive until `))
+		Expect(table).To(MatchRegexp(`(?m)^glance-on +life +OK +\w+ +Active +%s +0 +\d+s$`, next))
+		Expect(table).To(MatchRegexp(`(?m)^glance-off +life +OK +OutOfWindow +Inactive +%s +1 +\d+s$`, next))
+		wide := kubectl("get", "sm", "-o", "wide")
+		Expect(wide).To(MatchRegexp(`AGE +NODE +TAINTED +IN SCHEDULE +BECAUSE +NEXT TRANSITION +READY +PAUSED +WHY\n`))
+		Expect(wide).To(MatchRegexp(`(?m)^glance-on .* glance-on +True +true +InWindow +%s +True +False `, next))
+		Expect(wide).To(MatchRegexp(`(?m)^glance-off .* Unknown +false +OutOfWindow +%s +True +False +Inactive until `, next))
 		Expect(kubectl("get", "cluster-api", "-o", "name")).To(And(
 			ContainSubstring("scheduledmachine.5spot.finos.org/glance-on\n"), ContainSubstring("machine.cluster.x-k8s.io/glance-on\n")))
 	})

@@ -1,0 +1,36 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+func TestDescribeScheduleAnnouncesANextSizeOnlyWhileTheScheduleIsInEffect(t *testing.T) {
+	next := metav1.NewTime(noon)
+	for reason, want := range map[string]metav1.Time{v1alpha1.OutOfWindowReason: next, v1alpha1.KillSwitchReason: {}, v1alpha1.DisabledReason: {}} {
+		sm := &v1alpha1.ScheduledMachine{Status: v1alpha1.ScheduledMachineStatus{NextChange: &next, NextActivation: &next, NextSizeTime: next}}
+		s := newStatusBuilder(observed{sm: sm, desiredState: desiredState{reason: reason}}, step{}, nil)
+		s.describeSchedule()
+		NewWithT(t).Expect(s.sm.Status.NextSizeTime).To(Equal(want), reason)
+	}
+}
