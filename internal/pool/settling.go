@@ -119,39 +119,46 @@ func (g Goal) isDue(s State, transition bool) bool {
 	return g.Target.Own != s.seen.Own || takesOverBounds
 }
 
-// edit is a change to the schedule of a name.
-type edit struct{ name, change string }
+// edit is a change to the schedule of a name. Its description names the object that a user has changed.
+type edit struct{ name, description string }
 
 func findEdits(stored []seenSchedule, t Target) (edits []edit) {
-	current := t.schedules()
-	for _, one := range current {
-		before, found := findSchedule(stored, one.Name)
-		if !found {
-			edits = append(edits, edit{one.Name, "now applies"})
-		} else if before.Revision != one.Revision {
-			edits = append(edits, edit{one.Name, "changed"})
+	for _, sources := range [][]Source{t.Sources, t.Superseded} {
+		for _, s := range sources {
+			before, found := findSchedule(stored, s.Name)
+			if !found {
+				edits = append(edits, edit{s.Name, s.String() + " now applies"})
+			} else if before.Revision != s.Revision {
+				edits = append(edits, edit{s.Name, s.editedSince(before.Revision) + " changed"})
+			}
 		}
 	}
-	for _, one := range missingFrom(current, stored) {
-		edits = append(edits, edit{one.Name, "no longer applies"})
+	for _, one := range missingFrom(t.schedules(), stored) {
+		edits = append(edits, edit{one.Name, Source{Name: one.Name}.String() + " no longer applies"})
 	}
 	return edits
 }
 
-func (e edit) String() string { return Source{Name: e.name}.String() + " " + e.change }
-
-// LastEdit describes the last change to the schedules, such as "ScheduledPool office changed". It returns "" if they had
-// settled before this decision.
-func (d Decision) LastEdit() string {
+// NewEdit describes a change to the schedules that is not yet stored on the pool, such as "SharedSchedule office
+// changed". It returns "" if there is none.
+func (d Decision) NewEdit() string {
 	stored := d.in.State.seen
 	if d.Obstacle != nil || !stored.exists() {
 		return ""
 	}
 	edits := findEdits(stored.Schedules, d.Target)
 	if len(edits) == 0 {
-		return stored.Settling.Cause
+		return ""
 	}
-	return edits[len(edits)-1].String()
+	return edits[len(edits)-1].description
+}
+
+// LastEdit is like [Decision.NewEdit], but also describes a stored change, unless that had settled before this decision.
+func (d Decision) LastEdit() string {
+	if d.Obstacle != nil {
+		return ""
+	}
+	return cmp.Or(d.NewEdit(), d.in.State.seen.Settling.Cause)
 }
 
 // nextSettling starts the settling time again if there are edits.
@@ -160,7 +167,7 @@ func nextSettling(s State, edits []edit, t Target, in Input) settling {
 	end := metav1.NewTime(settlingEnd(s, t, in))
 	for _, e := range edits {
 		next.Until = end
-		next.Cause = e.String()
+		next.Cause = e.description
 		if !slices.Contains(next.Changed, e.name) {
 			next.Changed = append(slices.Clip(next.Changed), e.name)
 		}

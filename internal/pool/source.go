@@ -22,10 +22,8 @@ import (
 	"hash/fnv"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -59,6 +57,8 @@ type Source struct {
 
 	// Revision changes whenever the schedule, or a SharedSchedule that it uses, is edited or recreated.
 	Revision string
+	// versions holds the objects from which Revision is computed. It is empty for the variable.
+	versions []objectVersion
 	// overrides holds the unexpired ScheduleOverrides.
 	overrides []seenOverride
 	// LearnsLeadTime is true if startEarly is auto and no start has been measured.
@@ -178,8 +178,9 @@ func (e *Evaluator) Decide(ctx context.Context, p Pool) (Decision, error) {
 
 func sourceOf(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorList, now time.Time) Source {
 	sp := objects.ScheduledPool
+	versions := versionsOf(objects)
 	s := Source{
-		Name: sp.Name, plan: plan, Paused: annotations.HasPaused(sp), Revision: revisionOf(objects),
+		Name: sp.Name, plan: plan, Paused: annotations.HasPaused(sp), Revision: revisionOf(versions), versions: versions,
 		Policy: shutdown.ForPool(sp.Spec), Notices: shutdown.ParseNotices(sp.Spec.ShutdownNotice),
 		OnlyRaises: sp.Spec.Outside == v1alpha1.PoolSize{}, LearnsLeadTime: sp.Spec.StartEarly == v1alpha1.StartEarlyAuto && len(sp.Status.LastStarts) == 0,
 	}
@@ -258,20 +259,6 @@ func (e *Evaluator) evaluateVariable(cluster *clusterv1.Cluster, p Pool) (Source
 		s.Inside, s.Outside = ptr.To(Exactly(*spec.Replicas.Inside)), Exactly(*spec.Replicas.Outside)
 	}
 	return e.booked[p.ClusterKey()].addTo(s, e.Now), true
-}
-
-func revisionOf(objects inputs.PoolObjects) string {
-	version := func(o metav1.Object) string {
-		return string(o.GetUID()) + "/" + strconv.FormatInt(o.GetGeneration(), 10)
-	}
-	versions := []string{version(objects.ScheduledPool)}
-	for _, shared := range objects.Shared {
-		if shared != nil {
-			versions = append(versions, version(shared))
-		}
-	}
-	slices.Sort(versions)
-	return shortHash(strings.Join(versions, " "))
 }
 
 func shortHash(text string) string {

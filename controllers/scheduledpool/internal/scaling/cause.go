@@ -59,8 +59,8 @@ func (o *observed) causeOf(d decision) schedule.Cause {
 	return cause.After(previous.Reason, state)
 }
 
-// logWrite logs a write to the pool. It adds the cause if the size changes or a grace period begins, because an edit or
-// a cancelled Booking is no longer known when that period ends.
+// logWrite logs a write to the pool. It adds the cause if the size changes. It also does so after an edit and when a
+// grace period begins, because an edit or a cancelled Booking is no longer known when the pool shrinks later.
 func (o *observed) logWrite(ctx context.Context, d decision) {
 	values := []any{"before", o.current.Replicas, "now", d.Replicas}
 	resizes := d.Replicas != o.current.Replicas || d.Bounds != o.current.Bounds
@@ -69,7 +69,7 @@ func (o *observed) logWrite(ctx context.Context, d decision) {
 	case startsGracePeriod(o.current, d.State):
 		message = "Started the grace period of the pool"
 		values = append(values, o.causeOf(d).LogValues()...)
-	case resizes:
+	case resizes, d.NewEdit() != "":
 		values = append(values, o.causeOf(d).LogValues()...)
 	}
 	ctrl.LoggerFrom(ctx).Info(message, append(values, "annotations", d.Annotations())...)

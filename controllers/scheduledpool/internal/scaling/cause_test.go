@@ -69,8 +69,34 @@ func (p *loggedPool) create(o client.Object) {
 
 func (p *loggedPool) edit(change func(*v1alpha1.ScheduledPoolSpec)) {
 	change(&p.hours.Spec)
-	p.hours.Generation++
-	p.g.Expect(p.Client.Update(p.t.Context(), p.hours)).To(Succeed())
+	p.update(p.hours)
+}
+
+// update stores the next generation of an object.
+func (p *loggedPool) update(o client.Object) {
+	o.SetGeneration(o.GetGeneration() + 1)
+	p.g.Expect(p.Client.Update(p.t.Context(), o)).To(Succeed())
+}
+
+// shareHours moves the hours to a SharedSchedule, adds a holiday list of another namespace, and lets that settle.
+func (p *loggedPool) shareHours() (office, holidays *v1alpha1.SharedSchedule) {
+	holidays = &v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "platform", Name: "holidays", UID: "holidays"}, Spec: p.hours.Spec.Schedule}
+	office = &v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{Name: "office", UID: "office"}, Spec: p.hours.Spec.Schedule}
+	office.Spec.ExceptionsFrom = []v1alpha1.ScheduleReference{{Namespace: holidays.Namespace, Name: holidays.Name}}
+	p.create(holidays)
+	p.create(office)
+	p.edit(func(spec *v1alpha1.ScheduledPoolSpec) {
+		spec.Schedule = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: office.Name}}
+	})
+	p.queryAt(10 * time.Minute)
+	p.queryAt(11 * time.Minute)
+	return office, holidays
+}
+
+// closeAt makes a SharedSchedule end at a time of day.
+func (p *loggedPool) closeAt(s *v1alpha1.SharedSchedule, end string) {
+	s.Spec.Windows = []v1alpha1.Window{{Days: []string{"mon-sun"}, Start: "08:00", End: end}}
+	p.update(s)
 }
 
 // queryAt reconciles at a time after noon, and returns the lines that the documented query finds in the log of those
@@ -146,7 +172,7 @@ func TestLogNamesAnEdit(t *testing.T) {
 	p.g.Expect(p.queryAt(time.Hour)).To(ConsistOf(MatchRegexp(`before=3 now=5 ` + edit)))
 
 	p.edit(func(spec *v1alpha1.ScheduledPoolSpec) { *spec.Inside.Replicas = 4 })
-	p.g.Expect(p.queryAt(2 * time.Hour)).To(BeEmpty())
+	p.g.Expect(p.queryAt(2 * time.Hour)).To(ConsistOf(MatchRegexp(`before=5 now=5 ` + edit)))
 	p.g.Expect(p.queryAt(2*time.Hour + time.Minute)).To(ConsistOf(MatchRegexp(`before=5 now=4 ` + edit)))
 
 	p.edit(func(spec *v1alpha1.ScheduledPoolSpec) {
@@ -156,4 +182,42 @@ func TestLogNamesAnEdit(t *testing.T) {
 	p.queryAt(3 * time.Hour)
 	p.g.Expect(p.queryAt(3*time.Hour + time.Minute)).To(ConsistOf(MatchRegexp(`"Started the grace period of the pool" before=4 now=4 ` + edit)))
 	p.g.Expect(p.queryAt(5 * time.Hour)).To(ConsistOf(ContainSubstring(`before=4 now=1 cause="Active until`)))
+}
+
+func TestEventAndLogNameTheEditedSharedSchedule(t *testing.T) {
+	const edit = "Last edit: SharedSchedule office changed"
+	p := newLoggedPool(t)
+	office, _ := p.shareHours()
+	p.closeAt(office, "12:30")
+	p.g.Expect(p.queryAt(time.Hour)).To(ConsistOf(MatchRegexp(`before=3 now=3 cause=".*` + edit)))
+	p.g.Eventually(p.events.Events).Should(Receive(ContainSubstring("because SharedSchedule office changed. To prevent this, revert")))
+	p.g.Expect(p.queryAt(time.Hour + time.Minute)).To(ConsistOf(MatchRegexp(`before=3 now=0 cause=".*` + edit)))
+	p.g.Eventually(p.events.Events).Should(Receive(And(ContainSubstring("Scaled from 3 to 0"), HaveSuffix(edit))))
+}
+
+func TestLogNamesAnEditThatOnlyMovesALaterClosingTime(t *testing.T) {
+	p := newLoggedPool(t)
+	office, _ := p.shareHours()
+	p.closeAt(office, "16:00")
+	p.g.Expect(p.queryAt(time.Hour)).To(ConsistOf(MatchRegexp(`before=3 now=3 cause="Active until .* 16:00 .*Last edit: SharedSchedule office changed"`)))
+	p.g.Expect(p.queryAt(time.Hour + time.Minute)).To(BeEmpty())
+}
+
+func TestLogNamesTheEditedObjectAmongThoseOfASchedule(t *testing.T) {
+	p := newLoggedPool(t)
+	office, holidays := p.shareHours()
+	for i, row := range []struct {
+		edited []client.Object
+		want   string
+	}{
+		{[]client.Object{holidays}, "SharedSchedule platform/holidays"},
+		{[]client.Object{p.hours}, "ScheduledPool hours"},
+		{[]client.Object{office, office, office}, "SharedSchedule office"},
+		{[]client.Object{office, holidays}, "ScheduledPool hours or one of its SharedSchedules"},
+	} {
+		for _, o := range row.edited {
+			p.update(o)
+		}
+		p.g.Expect(p.queryAt(time.Duration(i+1) * time.Hour)).To(ConsistOf(ContainSubstring("Last edit: " + row.want + " changed")))
+	}
 }
