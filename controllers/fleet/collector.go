@@ -65,7 +65,7 @@ type Collector struct {
 	Nodes NodeReader
 	// Clock provides the time of a sample. It defaults to the real clock.
 	Clock clock.PassiveClock
-	// OmitObjectNames sums machine time by kind and Cluster, which bounds the number of series.
+	// OmitObjectNames exports machine time and the next size by kind and Cluster, which bounds the number of series.
 	OmitObjectNames bool
 
 	sampling sync.Mutex
@@ -87,7 +87,7 @@ func (c *Collector) Describe(descs chan<- *prometheus.Desc) {
 	for _, desc := range []*prometheus.Desc{
 		scheduledMachines, nextTransition, upcomingTransitions, taintConflicts, longestConflict, longestHold, clusters, installations, longestUnready,
 		expiringSchedules, overdueSeconds, pausedObjects, scheduledPools, poolReplicas, poolExcess,
-		objectMachines, objectSeconds, observedSeconds, objectProblem, objectStalled, filteredObjects,
+		objectMachines, objectSeconds, observedSeconds, objectProblem, objectStalled, objectNextSize, filteredObjects,
 	} {
 		descs <- desc
 	}
@@ -154,6 +154,7 @@ func (c *Collector) takeSample(ctx context.Context) *sample {
 		scheduledMachineMetrics(s.ScheduledMachines, usages, s.Now), holdMetrics(s.ScheduledMachines, s.Machines, s.Now), outcomeMetrics(scheduled, s.Now),
 		scheduledPoolMetrics(s.ScheduledPools), poolReplicaMetrics(usages), sharedScheduleMetrics(s.SharedSchedules),
 		installationMetrics(s.Installations, s.Now), clusterMetrics(s.clusters), s.filterMetrics(), pausedMetrics(s, usages), problemMetrics(s, usages),
+		nextSizeMetrics(usages, c.OmitObjectNames),
 	)}
 	c.latest.Store(next)
 	return next

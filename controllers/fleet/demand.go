@@ -51,6 +51,8 @@ type demand struct {
 	suspended bool
 	// sharedMissing is true if a referenced SharedSchedule does not exist, even while an override is in effect.
 	sharedMissing bool
+	// nextSize is nil if no change of size is in sight.
+	nextSize *sizeChange
 
 	// stopSince is when the schedule of a ScheduledMachine became inactive, and grace is its grace period.
 	stopSince time.Time
@@ -102,6 +104,7 @@ func machineDemand(ctx context.Context, c client.Reader, s *snapshot, sm *v1alph
 	state := plan.At(s.Now)
 	d := newDemand(sm, s.Now, state.Until, state.Opens)
 	d.scheduled, d.baseline, d.suspended, d.sharedMissing = true, 1, state.Wants == schedule.Keep, state.Missing != ""
+	d.nextSize = nextChangeOfMachine(state)
 	switch state.Wants {
 	case schedule.On, schedule.Keep:
 		if state.Wants == schedule.On || plan.Active(s.Now) && state.Reason != v1alpha1.ClusterNotFoundReason {
@@ -143,6 +146,7 @@ func poolDemand(ctx context.Context, evaluator *pool.Evaluator, s *snapshot, p p
 	d.wanted, d.due, d.excess, d.pendingEdge = decision.WantedNodes(), decision.DueNodes(), decision.Excess(), decision.PendingEdge()
 	d.excessMessage = decision.DescribeExcess()
 	d.activation, d.cleanup = decision.Edges()
+	d.nextSize = nextChangeOfPool(decision, p, owner.object)
 	if !d.suspended && !decision.AllowsSurplus() {
 		d.limit = decision.Limit()
 	}

@@ -17,8 +17,6 @@ limitations under the License.
 package main
 
 import (
-	"strings"
-
 	"github.com/grafana/grafana-foundation-sdk/go/dashboard"
 )
 
@@ -70,15 +68,11 @@ func withOverviewPanels(fleet *dashboard.DashboardBuilder) *dashboard.DashboardB
 
 // withObjectPanels adds the tables that name objects.
 func withObjectPanels(fleet *dashboard.DashboardBuilder) *dashboard.DashboardBuilder {
-	nextChange := func(kind string) string {
-		prefix := "caap5spot_" + strings.ToLower(kind)
-		return deduplicated(prefix+`_status_next_change{cluster=~"$cluster", namespace=~"$namespace"} and on (cluster, namespace, name) `+prefix+`_info{cluster_name=~"$workload"}`,
-			"customresource_kind", "namespace", "name")
-	}
+	nextSize := deduplicated(`caap5spot_object_next_size_timestamp_seconds{`+selected+`}`, objectLabels, "size")
 	return fleet.WithRow(dashboard.NewRowBuilder("Objects")).
 		WithPanel(tablePanel("Machine-hours, by name", "The 20 largest entries of each account in the selected range.",
 			`topk by (account) (20, `+machineHours(".*", "cluster, account, "+objectLabels)+` > 0)`, "hours", "account", "kind", "object_namespace", "name", "cluster_name").Decimals(1).Span(full)).
-		WithPanel(tablePanel("Next transitions, by name", "Requires kube-state-metrics, configured with templates/metrics/kube-state-metrics.yaml.",
-			`1000 * bottomk(20, (`+nextChange("ScheduledMachine")+` or `+nextChange("ScheduledPool")+`) > time())`, "next change", "customresource_kind", "namespace", "name").
+		WithPanel(tablePanel("Next changes of size, by name", "The 20 next changes, with Bookings and overrides.",
+			`1000 * bottomk(20, `+nextSize+`)`, "next change", "kind", "object_namespace", "name", "cluster_name", "size").
 			OverrideByName("next change", []dashboard.DynamicConfigValue{{Id: "unit", Value: "dateTimeFromNow"}}).Span(full))
 }

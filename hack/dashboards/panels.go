@@ -114,7 +114,7 @@ func tablePanel(title, description, expr, value string, labels ...string) *table
 	for i, label := range labels {
 		include[label], order[label] = true, i
 	}
-	rename := map[string]string{"object_namespace": "namespace", "cluster_name": "Cluster", "customresource_kind": "kind", "cluster": "management cluster"}
+	rename := map[string]string{"object_namespace": "namespace", "cluster_name": "Cluster", "cluster": "management cluster"}
 	if value != "" {
 		include["Value"], order["Value"], rename["Value"] = true, len(labels), value
 	}

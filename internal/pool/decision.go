@@ -70,6 +70,10 @@ type Obstacle struct {
 	Reason, Message string
 }
 
+// KeepsSize reports whether the manager does not scale the pool at all. Beside an invalid schedule, the valid ones
+// still raise it. The obstacle may be nil.
+func (o *Obstacle) KeepsSize() bool { return o != nil && o.Reason != InvalidScheduleReason }
+
 // Decision is what a pool should be now.
 type Decision struct {
 	// State is the state to store.

@@ -46,10 +46,7 @@ var expectedSamples = map[string][]sample{
 		{`{cluster="a", cluster_name="w", account="saved"}`, 1}, {`{cluster="b", cluster_name="w", account="saved"}`, 1},
 		{`{cluster="a", name="m", account="wasted"}`, 1}, {`{cluster="b", name="m", account="wasted"}`, 1},
 	},
-	"Next transitions, by name": {
-		{`{cluster="a", namespace="team", name="m"}`, 7.2e6}, {`{cluster="b", namespace="team", name="m"}`, 7.2e6},
-		{`{cluster="a", namespace="team", name="p"}`, 7.2e6}, {`{cluster="b", namespace="team", name="p"}`, 7.2e6},
-	},
+	"Next changes of size, by name": {{`{cluster="a", name="m", size="0"}`, 7.2e6}, {`{cluster="b", name="m", size="0"}`, 7.2e6}},
 
 	"ScheduledMachines":                 {{`{phase="Active"}`, 6}},
 	"Next transition":                   {{`{edge="activation"}`, 7.2e6}},

@@ -68,7 +68,6 @@ func twoClusters() fleet {
 	var f fleet
 	for _, cluster := range []string{"a", "b"} {
 		f.managers(cluster)
-		f.objects(cluster)
 		f.aether(cluster)
 	}
 	return f
@@ -83,7 +82,7 @@ func (f *fleet) managers(cluster string) {
 	f.export(leader, "4"+always, `caap5spot_aether_installations{state="Running"}`)
 	f.export(leader, "3"+always, `caap5spot_nodegate_nodes{nodegate="team/cni",cluster_name="w",state="gated"}`, `caap5spot_nodegate_longest_gated_seconds{nodegate="team/cni"}`)
 	f.export(leader, perSecond, `caap5spot_nodegate_taints_added_total{nodegate="team/cni",reason="Reboot"}`)
-	f.export(leader, "7200"+always, `caap5spot_next_edge_timestamp_seconds{edge="activation"}`)
+	f.export(leader, "7200"+always, `caap5spot_next_edge_timestamp_seconds{edge="activation"}`, `caap5spot_object_next_size_timestamp_seconds{name="m",size="0"}`)
 	f.export(leader, perSecond, `controller_runtime_reconcile_errors_total{controller="scheduledmachine"}`, `caap5spot_node_writes_total{reason="added"}`,
 		`caap5spot_edge_lateness_seconds_bucket{edge="activation",le="1"}`, `caap5spot_edge_lateness_seconds_bucket{edge="activation",le="+Inf"}`,
 		`caap5spot_node_taint_delay_seconds_bucket{le="1"}`, `caap5spot_node_taint_delay_seconds_bucket{le="+Inf"}`)
@@ -102,13 +101,6 @@ func (f *fleet) managers(cluster string) {
 
 	other := podTargets(cluster, "capi-controller-manager", "capi-providers")
 	f.export(other, perSecond, `controller_runtime_reconcile_errors_total{controller="machine"}`)
-}
-
-func (f *fleet) objects(cluster string) {
-	state := podTargets(cluster, "kube-state-metrics", "kube-state-metrics", "kubernetes-service-endpoints")
-	f.export(state, "7200"+always, `caap5spot_scheduledmachine_status_next_change{namespace="team",name="m"}`)
-	f.export(state, "7200"+always, `caap5spot_scheduledpool_status_next_change{namespace="team",name="p"}`)
-	f.export(state, "1"+always, `caap5spot_scheduledmachine_info{namespace="team",name="m"}`, `caap5spot_scheduledpool_info{namespace="team",name="p"}`)
 }
 
 // aether adds an agent and two guards. One guard is the leader, and both count gated Nodes.

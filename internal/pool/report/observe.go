@@ -250,7 +250,7 @@ func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Clu
 	}
 	observed.decided = r.memory.decide(p, sources, r.Evaluator.Now)
 	obstacle := observed.decision.ObstacleOf(p, cluster)
-	observed.keepsSize = obstacle != nil && obstacle.Reason != pool.InvalidScheduleReason
+	observed.keepsSize = obstacle.KeepsSize()
 	if observed.isPaused() {
 		observed.pause = obstacle.Message
 	}
