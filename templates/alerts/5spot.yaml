@@ -78,7 +78,7 @@ groups:
     labels:
       severity: critical
     annotations:
-      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} has missed a schedule transition ({{ $labels.edge }})."
+      summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} has missed a schedule transition ({{ $labels.edge }})."
       description: >-
         The manager is the leader but has not processed the transition. Check its log and the workqueue_depth metric to
         find what is blocking it.
@@ -90,7 +90,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: "The status of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} does not reflect its spec."
+      summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}The status of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} does not reflect its spec."
       description: >-
         The manager has not processed the last change, or cannot write the status. Check its log.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#an-object-has-no-status
@@ -101,7 +101,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is in phase Error and needs user action."
+      summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is in phase Error and needs user action."
       description: >-
         Its Machine cannot be created or deleted.
         Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
@@ -115,7 +115,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is missing a Ready, schedulable Node."
+      summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is missing a Ready, schedulable Node."
       description: >-
         A host was not created, did not join the cluster or was lost, or its Node accepts no Pods.
         Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
@@ -128,7 +128,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} cannot delete a host."
+      summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} cannot delete a host."
       description: >-
         The host may still incur costs, and can keep the next window from getting a Node.
         Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
@@ -143,7 +143,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is missing a Ready, schedulable Node."
+      summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is missing a Ready, schedulable Node."
       description: >-
         A host was not created, did not join the cluster or was lost, or its Node accepts no Pods.
         Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
@@ -155,7 +155,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} has been above its scheduled size for an hour."
+      summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} has been above its scheduled size for an hour."
       description: >-
         A user or another controller scaled the pool up. The additional hosts run until the next schedule transition.
         Scale the pool down if they are no longer needed.
@@ -169,7 +169,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is paused, which delays a start or a stop."
+      summary: "{{ if ne $labels.kind `Cluster` }}{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is paused, which delays a start or a stop."
       description: >-
         Neither the schedule nor killSwitch takes effect during a pause.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-pause-delays-the-schedule
@@ -180,7 +180,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: "The schedule of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is not being applied."
+      summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}The schedule of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is not being applied."
       description: >-
         The pools do not follow this schedule at its transitions.
         Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
@@ -216,7 +216,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} has a taint conflict."
+      summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} has a taint conflict."
       description: >-
         A taint on a Node has a different value than the declared one. The manager does not overwrite it.
         Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
@@ -230,7 +230,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: "The Node of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is waiting for its declared taints."
+      summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}The Node of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is waiting for its declared taints."
       description: >-
         The Node still has the taint startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending, which keeps Pods off
         it.
@@ -245,7 +245,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: "The host of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} cannot be reclaimed."
+      summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}The host of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} cannot be reclaimed."
       description: >-
         The processes in spec.killIfCommands do not stop the Machine. Usually the reclaim agent is not running on its
         Node.
@@ -285,7 +285,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is not Ready."
+      summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is not Ready."
       description: >-
         Pods may be scheduled on Nodes whose DaemonSets are not ready.
         Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
@@ -299,7 +299,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is not Ready."
+      summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is not Ready."
       description: >-
         A failed update of Aether also blocks the rollout to other Clusters.
         Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
@@ -311,7 +311,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} needs user action ({{ $labels.reason }})."
+      summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} needs user action ({{ $labels.reason }})."
       description: >-
         The manager cannot solve the problem by retrying.
         Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.

@@ -37,3 +37,34 @@ tests:
   - {expr: *firing, eval_time: 12m, exp_samples: [*missing]}
   - {expr: *firing, eval_time: 15m, exp_samples: [*missing]}
   - {expr: *firing, eval_time: 17m}
+
+- name: a summary names the Cluster once, if the object has one
+  interval: 1m
+  input_series:
+  - {series: 'caap5spot_object_problem{kind="ScheduledPool", object_namespace="team", name="nightly", cluster_name="dev-1", problem="NodeMissing"}', values: '1x30'}
+  - {series: 'caap5spot_object_problem{kind="Cluster", object_namespace="team", name="dev-2", cluster_name="dev-2", problem="PausedTooLong"}', values: '1x30'}
+  - {series: 'caap5spot_object_problem{kind="ScheduledPool", object_namespace="team", name="nightly", problem="PausedTooLong"}', values: '1x30'}
+  alert_rule_test:
+  - alertname: FiveSpotNodeMissing
+    eval_time: 25m
+    exp_alerts:
+    - exp_labels: {severity: warning, kind: ScheduledPool, namespace: team, object_namespace: team, name: nightly, cluster_name: dev-1}
+      exp_annotations:
+        summary: "Cluster dev-1: ScheduledPool team/nightly is missing a Ready, schedulable Node."
+        description: >-
+          A host was not created, did not join the cluster or was lost, or its Node accepts no Pods.
+          Run `kubectl -n team describe ScheduledPool nightly` to see the cause.
+        runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-node-is-missing
+  - alertname: FiveSpotPausedTooLong
+    eval_time: 25m
+    exp_alerts:
+    - exp_labels: {severity: warning, kind: Cluster, namespace: team, object_namespace: team, name: dev-2, cluster_name: dev-2}
+      exp_annotations:
+        summary: Cluster team/dev-2 is paused, which delays a start or a stop.
+        description: &pause Neither the schedule nor killSwitch takes effect during a pause.
+        runbook_url: &runbook https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-pause-delays-the-schedule
+    - exp_labels: {severity: warning, kind: ScheduledPool, namespace: team, object_namespace: team, name: nightly}
+      exp_annotations:
+        summary: ScheduledPool team/nightly is paused, which delays a start or a stop.
+        description: *pause
+        runbook_url: *runbook
