@@ -85,7 +85,7 @@ func TestAlertsAndDashboardsUseOnlyDocumentedMetrics(t *testing.T) {
 	for _, pattern := range []string{"../../templates/alerts/*.yaml", "../../templates/dashboards/*.json"} {
 		paths, err := filepath.Glob(pattern)
 		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(paths).To(HaveLen(2), pattern)
+		g.Expect(paths).NotTo(BeEmpty(), pattern)
 		for _, path := range paths {
 			g.Expect(known).To(ContainElements(metricNamesIn(g, path)), path)
 		}
@@ -94,10 +94,15 @@ func TestAlertsAndDashboardsUseOnlyDocumentedMetrics(t *testing.T) {
 
 func TestEachAlertIsDocumentedAndLinksToAnExistingSection(t *testing.T) {
 	g := NewWithT(t)
-	const path = "../../templates/alerts/5spot.yaml"
-	for _, alert := range alertsIn(g, path) {
+	for _, alert := range alertsIn(g, "../../templates/alerts/5spot.yaml") {
 		g.Expect(os.ReadFile("../../docs/monitoring.md")).To(ContainSubstring("| `" + alert + "` |"))
 	}
+	expectRunbooksExist(g, "../../templates/alerts/5spot.yaml")
+	expectRunbooksExist(g, "../../templates/alerts/sleep.yaml")
+}
+
+// expectRunbooksExist checks that each alert in a file links to a page of the documentation.
+func expectRunbooksExist(g Gomega, path string) {
 	rules, err := os.ReadFile(path)
 	g.Expect(err).NotTo(HaveOccurred())
 	links := regexp.MustCompile(`runbook_url: \S+/blob/main/(\S+\.md\S*)`).FindAllStringSubmatch(string(rules), -1)

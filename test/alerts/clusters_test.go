@@ -60,6 +60,8 @@ var alertCases = map[string]alertCase{
 	"AetherPluginTakenOut":        {`aether_agent_conflist_reasserts_total{}`, "0x70", "0+1x70", `severity="warning", instance="node"`},
 	"AetherTaintConflict":         {`aether_agent_taints_removed_total{}`, "1x60 3x10", "0+1x70", `severity="warning", instance="node"`},
 	"FiveSpotPoliciesNotRetained": {`caap5spot_unretained_policies{}`, "0x70", "1x70", `severity="warning"`},
+	"FiveSpotClusterSleepsSoon": {`caap5spot_object_next_size_timestamp_seconds{namespace="caap5spot-system",object_namespace="team",cluster_name="w",size="0"}`,
+		"4801x70", "4800x70", `severity="none", namespace="team", object_namespace="team", cluster_name="w"`},
 	"FiveSpotAPIUnavailable": {`caap5spot_api_state{resource="nodegates",state="Forbidden"}`, "1 stale", "1x70",
 		`severity="warning", resource="nodegates", state="Forbidden"`},
 	"AetherPluginFailing": {`aether_agent_cni_failures_total{command="ADD",cause="Timeout"}`, "0x70", "0+1x70",

@@ -42,6 +42,8 @@ type recording struct {
 	start    time.Time
 	interval time.Duration
 	scrapes  []map[string]float64
+	// rules is the file in templates/alerts that Prometheus loads.
+	rules string
 }
 
 // record starts a recording at a time after Monday 00:00.
@@ -50,7 +52,7 @@ func record(t *testing.T, start, interval time.Duration) *recording {
 	g := NewWithT(t)
 	g.Expect(err).NotTo(HaveOccurred())
 	m.Clock.SetTime(fleetmodel.Monday.Add(start))
-	return &recording{Model: m, t: t, g: g, start: m.Clock.Now(), interval: interval}
+	return &recording{Model: m, t: t, g: g, start: m.Clock.Now(), interval: interval, rules: "5spot.yaml"}
 }
 
 // runUntil runs the fleet until a time after the start of the recording.
@@ -82,14 +84,18 @@ func (r *recording) expect(queries ...query) {
 	var input []series
 	for _, name := range r.seriesNames() {
 		values := slices.Repeat([]string{"stale"}, len(r.scrapes))
+		var epoch float64
+		if strings.Contains(name, "_timestamp_seconds") {
+			epoch = float64(r.start.Unix()) // The clock of promtool starts at zero.
+		}
 		for i, scraped := range r.scrapes {
 			if value, found := scraped[name]; found {
-				values[i] = strconv.FormatFloat(value, 'f', -1, 64)
+				values[i] = strconv.FormatFloat(value-epoch, 'f', -1, 64)
 			}
 		}
 		input = append(input, series{name, strings.Join(values, " ")})
 	}
-	rules, err := filepath.Abs("../../templates/alerts/5spot.yaml")
+	rules, err := filepath.Abs("../../templates/alerts/" + r.rules)
 	r.g.Expect(err).NotTo(HaveOccurred())
 	promtool(r.g, r.t, "test", "rules", writeYAML(r.g, r.t, map[string]any{
 		"rule_files": []string{rules}, "evaluation_interval": r.interval.String(),

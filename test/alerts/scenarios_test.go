@@ -153,3 +153,28 @@ func TestRulesAlertInTheEveningOnlyForRisksThatPreventTheNextStart(t *testing.T)
 	alerts := []string{"FiveSpotStalled no-template", "FiveSpotStalled behind", "FiveSpotStalled no-size", "FiveSpotStalled rejected"}
 	r.expect(firedUntil("6m", alerts...), firedUntil("30m", alerts...))
 }
+
+func TestSleepRuleFiresOnceForEachClusterInItsLast15Minutes(t *testing.T) {
+	r := record(t, 17*time.Hour, time.Minute)
+	r.rules = "sleep.yaml"
+	regular, booked, smaller := r.AddCluster("regular"), r.AddCluster("booked"), r.AddCluster("smaller")
+	r.AddPool(regular, "web", 3)
+	r.AddPool(regular, "batch", 3)
+	r.AddPool(booked, "workers", 3)
+	r.Apply(&v1alpha1.Booking{ObjectMeta: fleetmodel.Named("late"), Spec: v1alpha1.BookingSpec{
+		ClusterName: booked.Name, From: metav1.NewTime(r.start), Until: metav1.NewTime(r.start.Add(2 * time.Hour)),
+	}})
+	r.AddPool(smaller, "system", 3).Schedule.Spec.Outside.Replicas = new(int32(1))
+	r.AddMachine(smaller, "desk")
+	r.runUntil(150 * time.Minute)
+
+	const firing = `count by (cluster_name) (ALERTS{alertstate="firing"})`
+	r.expect(
+		query{firing, "44m", nil},
+		query{firing, "45m", []sample{{`{cluster_name="regular"}`, 1}}},
+		query{firing, "60m", nil},
+		query{firing, "104m", nil},
+		query{firing, "105m", []sample{{`{cluster_name="booked"}`, 1}}},
+		query{`sum by (cluster_name) (count_over_time(ALERTS[149m]))`, "149m", []sample{{`{cluster_name="regular"}`, 15}, {`{cluster_name="booked"}`, 15}}},
+	)
+}
