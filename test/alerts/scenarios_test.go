@@ -178,3 +178,20 @@ func TestSleepRuleFiresOnceForEachClusterInItsLast15Minutes(t *testing.T) {
 		query{`sum by (cluster_name) (count_over_time(ALERTS[149m]))`, "149m", []sample{{`{cluster_name="regular"}`, 15}, {`{cluster_name="booked"}`, 15}}},
 	)
 }
+
+func TestDocumentedQueryFindsTheHostsThatFailedAfterTheirWindowHasClosed(t *testing.T) {
+	r := record(t, 7*time.Hour, 5*time.Minute)
+	dev := r.AddCluster("dev")
+	r.AddMachine(dev, "healthy")
+	r.AddMachine(dev, "not-joined").JoinFails = true
+	r.AddMachine(dev, "not-created").CreateFails = true
+	r.AddPool(dev, "workers", 3).JoinFails = true
+	r.runUntil(15 * time.Hour)
+	page, err := os.ReadFile("../../docs/monitoring.md")
+	r.g.Expect(err).NotTo(HaveOccurred())
+	documented := regexp.MustCompile(`(?s)group by \(object_namespace.*?\n\)`).FindString(string(page))
+	r.expect(
+		query{"caap5spot_object_problem", "14h", nil},
+		query{"count by (name) (" + documented + ")", "14h", []sample{{`{name="not-joined"}`, 1}, {`{name="not-created"}`, 1}, {`{name="workers"}`, 1}}},
+	)
+}
