@@ -166,7 +166,7 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	managerExited := make(chan error, 1)
 	clock := &environment.Clock{}
 	if _, err := e.StartManager(environment.ManagerOptions{
-		Clock: clock, PoolSettlingTime: pool.DefaultSettlingTime, MetricsAddress: metrics.Address(),
+		Clock: clock, PoolSettlingTime: pool.DefaultSettlingTime, MetricsAddress: metrics.Address(), LeaderElection: true,
 		OnUnexpectedExit: func(err error) { managerExited <- err },
 	}); err != nil {
 		return err

@@ -32,6 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
@@ -123,6 +124,10 @@ func (s *scenario) showSyncAtNight(ctx context.Context) error {
 func (s *scenario) showFleet(ctx context.Context) error {
 	if err := s.showKubectl(ctx, s.management, "5spot", "book", "workload-1", "--schedule", "sp/"+name, "--for", "3h", "--wait", "--timeout", "5m"); err != nil {
 		return err
+	}
+	lease, err := s.runKubectl(ctx, s.management, "get", "lease", environment.LeaseName, "--namespace", config.Namespace)
+	if err != nil {
+		return fmt.Errorf("reading the Lease by which the status command detects a stopped manager: %w: %s", err, lease)
 	}
 	status := []string{"5spot", "status", "--exit-code"}
 	var out []byte

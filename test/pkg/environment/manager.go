@@ -32,6 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
@@ -49,6 +50,8 @@ type ManagerOptions struct {
 	// MetricsAddress is the host and port on which metrics are served without TLS. By default, they are not served.
 	// Only one manager in a process can set it.
 	MetricsAddress string
+	// LeaderElection makes the manager hold the Lease of an installed manager.
+	LeaderElection bool
 	// OnUnexpectedExit, if set, is called with the error when the manager exits unexpectedly.
 	OnUnexpectedExit func(error)
 }
@@ -61,6 +64,9 @@ func ShortSettlingFlag() string { return "--pool-settling-time=" + ShortSettling
 
 // ManagerAgent is the user agent prefix of each manager that StartManager runs.
 const ManagerAgent = "5spot-in-process"
+
+// LeaseName is the name of the Lease that the leader holds.
+const LeaseName = "controller-leader-election-caap5spot"
 
 var managers atomic.Int64
 
@@ -75,6 +81,12 @@ func (e *Environment) StartManager(options ManagerOptions) (stop func() error, e
 	cfg.UserAgent = name
 	managerOptions := controllers.ManagerOptions(name, e.watchNamespace, 10*time.Minute)
 	managerOptions.Metrics = metricsserver.Options{BindAddress: "0"}
+	managerOptions.LeaderElection = options.LeaderElection
+	managerOptions.LeaderElectionNamespace = config.Namespace
+	managerOptions.LeaderElectionID = LeaseName
+	// These are twice the defaults, because nothing restarts a manager that loses its Lease on a busy machine.
+	managerOptions.LeaseDuration = new(30 * time.Second)
+	managerOptions.RenewDeadline = new(20 * time.Second)
 	var registry prometheus.Registerer
 	if options.MetricsAddress != "" {
 		managerOptions.Metrics.BindAddress, registry = options.MetricsAddress, metrics.Registry
