@@ -19,6 +19,7 @@ limitations under the License.
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -212,8 +213,14 @@ func (c *config) run(ctx context.Context) error {
 	if err := metrics.Registry.Register(buildInfo); err != nil {
 		return fmt.Errorf("registering the build_info metric: %w", err)
 	}
+	pins, err := aether.ReadPins(os.Getenv, manifests.Version)
+	if err != nil {
+		return err
+	}
+	c.controllers.AetherImageDigests = pins.Digests
+	c.controllers.AetherImageRegistry = cmp.Or(pins.Registry, manifests.Source)
 	if pod := os.Getenv("POD_NAME"); pod != "" { // The manager's Deployment sets POD_NAME and POD_NAMESPACE.
-		c.controllers.AetherImageRegistry, err = aether.DetectRegistry(ctx, mgr.GetAPIReader(), client.ObjectKey{Namespace: os.Getenv("POD_NAMESPACE"), Name: pod}, providerName, manifests.Source)
+		c.controllers.AetherImageRegistry, err = aether.DetectRegistry(ctx, mgr.GetAPIReader(), client.ObjectKey{Namespace: os.Getenv("POD_NAMESPACE"), Name: pod}, providerName, c.controllers.AetherImageRegistry)
 		if err != nil {
 			return err
 		}

@@ -87,6 +87,9 @@ type Options struct {
 	// AetherImageRegistry is the registry of the Aether images that an AetherAddon does not override. It defaults
 	// to manifests.Source.
 	AetherImageRegistry string
+	// AetherImageDigests pins these images to digests such as "sha256:0123...". Its keys are aether-agent and
+	// aether-guard. An image without a digest is pulled by its tag.
+	AetherImageDigests map[string]string
 	// PoolSettlingTime is how long the schedules of a pool must be unchanged before an edit shrinks it. It defaults
 	// to one minute. With zero, the pool shrinks at once.
 	PoolSettlingTime *time.Duration
@@ -159,7 +162,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 			PendingGates: gates.PendingGates,
 		}
 	}
-	renderer := aether.NewRenderer(manifests.Files, manifests.ReleaseFor, cmp.Or(o.AetherImageRegistry, manifests.Source), manifests.Version)
+	renderer := aether.NewPinnedRenderer(manifests.Files, manifests.ReleaseFor, cmp.Or(o.AetherImageRegistry, manifests.Source), manifests.Version, o.AetherImageDigests)
 	taints := &nodetaints.Reconciler{Client: mgr.GetClient(), Nodes: newKeeper("nodetaints"), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue}
 	poolNodes := nodesFor("scheduledpool")
 	all := []namedController{

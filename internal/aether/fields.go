@@ -24,6 +24,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	containerutil "sigs.k8s.io/cluster-api/util/container"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether/names"
@@ -141,7 +142,8 @@ func (r *Renderer) guardSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
 }
 
 func (r *Renderer) imageOrDefault(image, name string) string {
-	return cmp.Or(image, r.registry+"/"+name+":"+r.tag)
+	released := containerutil.Image{Repository: r.registry, Name: name, Tag: r.tag, Digest: r.digests[name]}
+	return cmp.Or(image, released.String())
 }
 
 // replaceResources returns a patch fragment that replaces a container's resources instead of merging them.

@@ -28,7 +28,6 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
 )
 
 func TestDetectRegistryFollowsTheManagerImage(t *testing.T) {
@@ -44,7 +43,7 @@ func TestDetectRegistryFollowsTheManagerImage(t *testing.T) {
 			pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "caap5spot-system", Name: "manager"}, Spec: corev1.PodSpec{
 				Containers: []corev1.Container{{Name: "mesh", Image: "mesh.example.org/proxy:v1"}, {Name: "manager", Image: image}},
 			}}
-			g.Expect(DetectRegistry(t.Context(), fake.NewClientBuilder().WithObjects(pod).Build(), client.ObjectKeyFromObject(pod), release.ImageName, manifests.Source)).To(Equal(source))
+			g.Expect(DetectRegistry(t.Context(), fake.NewClientBuilder().WithObjects(pod).Build(), client.ObjectKeyFromObject(pod), "cluster-api-addon-provider-5spot", manifests.Source)).To(Equal(source))
 			g.Expect(manifests.Source).To(Equal(manifests.Registry))
 
 			objects, err := NewRenderer(manifests.Files, manifests.ReleaseFor, source, manifests.Version).Install(v1alpha1.AetherSpec{Images: v1alpha1.AetherImages{Guard: "example.com/guard:own"}})

@@ -67,7 +67,9 @@ type Renderer struct {
 	files fs.FS
 	// registry and tag locate the images that the AetherSpec does not override.
 	registry, tag string
-	release       string
+	// digests pins these images, by image name.
+	digests map[string]string
+	release string
 	// cache holds recent results. Running kustomize is slow, and hundreds of Clusters may render
 	// the same spec on every reconcile.
 	cache *lru.Cache
@@ -78,7 +80,14 @@ type Renderer struct {
 // NewRenderer returns a Renderer for the kustomize sources in files, whose default images have the given registry and
 // tag. releaseFor returns the identifier of that combination.
 func NewRenderer(files fs.FS, releaseFor func(registry, tag string) string, registry, tag string) *Renderer {
-	r := &Renderer{files: files, registry: registry, tag: tag, release: releaseFor(registry, tag), cache: lru.New(cacheSize)}
+	return NewPinnedRenderer(files, releaseFor, registry, tag, nil)
+}
+
+// NewPinnedRenderer is like [NewRenderer], and adds the digests of [Pins] to the default images.
+func NewPinnedRenderer(files fs.FS, releaseFor func(registry, tag string) string, registry, tag string, digests map[string]string) *Renderer {
+	r := &Renderer{files: files, registry: registry, tag: tag, digests: digests, cache: lru.New(cacheSize)}
+	// A new digest restarts Aether's Pods as a new registry does, so it must also change the identifier.
+	r.release = releaseFor(registry+digests[names.Agent]+digests[names.Guard], tag)
 	r.unpatched = sync.OnceValues(func() (resmap.ResMap, error) { return r.build(names.BaseDir, v1alpha1.AetherSpec{}) })
 	return r
 }
