@@ -18,11 +18,7 @@ package release_test
 
 import (
 	"context"
-	"crypto/tls"
 	"fmt"
-	"net"
-	"net/http"
-	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -44,8 +40,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/crds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/github"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/issuer"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/pki"
 )
 
 // installedCoreVersion differs from the Cluster API version in go.mod, so the local repository does not have it.
@@ -73,10 +69,16 @@ func TestReadmeInstallsOnClusterWithAnotherCoreVersion(t *testing.T) {
 	_, err = release.WriteRepository(ctx, filepath.Join(checkout, "bin", "repository"), options)
 	g.Expect(err).NotTo(HaveOccurred())
 
+	site, err := github.Start(t.TempDir(), github.Repository{Name: github.ClusterAPI, Versions: []string{installedCoreVersion, core.Version}, Dir: core.Dir})
+	g.Expect(err).NotTo(HaveOccurred())
+	t.Cleanup(site.Close)
+
 	cmd := exec.CommandContext(ctx, bin.Path(binaries.Clusterctl), strings.Fields(install.Commands[1].Line)[1:]...)
 	cmd.Dir = checkout
-	cmd.Env = append(startFakeGitHub(t, core), "KUBECONFIG="+kubeconfig, "HOME="+t.TempDir(),
-		"PATH="+filepath.Dir(cmd.Path)+string(os.PathListSeparator)+os.Getenv("PATH"))
+	cmd.Env = append([]string{
+		"KUBECONFIG=" + kubeconfig, "HOME=" + t.TempDir(),
+		"PATH=" + filepath.Dir(cmd.Path) + string(os.PathListSeparator) + os.Getenv("PATH"),
+	}, site.Env...)
 	out, err := cmd.CombinedOutput()
 	g.Expect(err).NotTo(HaveOccurred(), string(out))
 	apply := exec.CommandContext(ctx, bin.Path(binaries.Kubectl), strings.Fields(install.Commands[2].Line)[1:]...)
@@ -116,7 +118,7 @@ func expectUpgradeNeedsTheDocumentedConfiguration(g Gomega, root string, run fun
 
 	page, err := os.ReadFile(filepath.Join(root, "docs/installation.md"))
 	g.Expect(err).NotTo(HaveOccurred())
-	entry := regexp.MustCompile("(?m)^providers:\n[^`]*").Find(page)
+	entry := regexp.MustCompile("(?m)^providers:\n[^`]*file://[^`]*").Find(page)
 	expectFailure(fmt.Sprintf("mkdir -p ~/.config/cluster-api; echo '%s' > ~/.config/cluster-api/clusterctl.yaml", entry), "failed to list release directories")
 
 	copyFiles, err := doctest.Scripts("docs/installation.md", "Add the provider to your clusterctl configuration")
@@ -152,36 +154,4 @@ func startManagementCluster(t *testing.T, core release.ClusterAPI) (*controlplan
 	kubeconfig, err := cluster.WriteKubeconfig("admin.kubeconfig", cluster.Config())
 	g.Expect(err).NotTo(HaveOccurred())
 	return cluster, c, kubeconfig
-}
-
-// startFakeGitHub serves the version list and the release metadata of Cluster API. It returns the environment
-// variables that send all of clusterctl's internet requests to this server.
-func startFakeGitHub(t *testing.T, core release.ClusterAPI) []string {
-	t.Helper()
-	g, mux := NewWithT(t), http.NewServeMux()
-	mux.HandleFunc("proxy.golang.org/github.com/kubernetes-sigs/cluster-api/@v/list", func(w http.ResponseWriter, _ *http.Request) {
-		_, _ = fmt.Fprintf(w, "%s\n%s\n", installedCoreVersion, core.Version)
-	})
-	mux.HandleFunc("github.com/kubernetes-sigs/cluster-api/releases/download/{version}/metadata.yaml", func(w http.ResponseWriter, r *http.Request) {
-		http.ServeFile(w, r, filepath.Join(core.Dir, "metadata.yaml"))
-	})
-
-	ca, err := pki.NewCA("fake-github")
-	g.Expect(err).NotTo(HaveOccurred())
-	caFile := filepath.Join(t.TempDir(), "ca.crt")
-	g.Expect(os.WriteFile(caFile, ca.Cert, 0o600)).To(Succeed())
-	pair, err := ca.Serving("github.com", "proxy.golang.org")
-	g.Expect(err).NotTo(HaveOccurred())
-	certificate, err := tls.X509KeyPair(pair.Cert, pair.Key)
-	g.Expect(err).NotTo(HaveOccurred())
-	server := httptest.NewUnstartedServer(mux)
-	server.TLS = &tls.Config{Certificates: []tls.Certificate{certificate}, MinVersion: tls.VersionTLS12}
-	server.StartTLS()
-	t.Cleanup(server.Close)
-
-	proxy := httptest.NewServer(controlplane.Tunnel(func(ctx context.Context, network, _ string) (net.Conn, error) {
-		return (&net.Dialer{}).DialContext(ctx, network, server.Listener.Addr().String())
-	}))
-	t.Cleanup(proxy.Close)
-	return []string{"HTTPS_PROXY=" + proxy.URL, "SSL_CERT_FILE=" + caFile}
 }

@@ -30,6 +30,7 @@ limitations under the License.
 //   - versions watches objects without missing a version.
 //   - crds installs CRDs.
 //   - capi runs Cluster API's core manager with its webhooks.
+//   - github serves releases to clusterctl in place of GitHub.
 //   - prometheus runs Prometheus from the Debian package.
 //   - nginx runs nginx from the Debian package in front of an API server.
 //   - stops runs cleanup functions in reverse order.
