@@ -80,7 +80,7 @@ $(HEADLAMP_MODULES): exp/headlamp/package.json exp/headlamp/package-lock.json
 
 .PHONY: headlamp-plugin
 headlamp-plugin: $(HEADLAMP_MODULES) ## Build the Headlamp plugin as bin/headlamp-5spot.tar.gz
-	$(HEADLAMP_NPM) run package -- "$(CURDIR)/$(HEADLAMP_ARCHIVE)" $(VERSION)
+	$(HEADLAMP_NPM) run package -- "$(abspath $(HEADLAMP_ARCHIVE))" $(VERSION)
 
 .PHONY: check-headlamp
 check-headlamp: $(HEADLAMP_MODULES) ## Run the type checker, the linter and the component tests of the plugin
@@ -94,40 +94,61 @@ test-headlamp: ## Test the plugin in Chromium, with the Headlamp in HEADLAMP_SER
 	HEADLAMP_SERVER="$$(realpath "$(HEADLAMP_SERVER)")" HEADLAMP_FRONTEND="$$(realpath "$(HEADLAMP_FRONTEND)")" \
 		$(GO_TEST) -count=1 -timeout 45m -tags headlamp ./test/headlamp $(GOTEST_ARGS)
 
-##@ Release (these targets accept VERSION, REGISTRY and TAG)
+##@ Release (these targets accept VERSION, REPOSITORY, REGISTRY, TAG and PLATFORMS)
 
 # Without VERSION, these targets build a development version whose images are tagged dev.
 VERSION ?=
-REGISTRY ?=
+# REPOSITORY is the GitHub repository that publishes the release, as OWNER/NAME. It decides every link in the
+# release, and the default registry. Image names must be in lower case.
+REPOSITORY ?=
+REGISTRY_HOST ?= ghcr.io
+REGISTRY ?= $(if $(REPOSITORY),$(REGISTRY_HOST)/$(shell dirname '$(REPOSITORY)' | tr A-Z a-z))
 TAG ?= $(VERSION)
-IMAGE_FLAGS := $(if $(REGISTRY),--registry=$(REGISTRY)) $(if $(TAG),--tag=$(TAG))
-RELEASE_FLAGS := $(if $(VERSION),--version=$(VERSION)) $(IMAGE_FLAGS)
-# Each Go patch version produces different binaries. To be reproducible, a release is always built
-# with this version. The go command downloads it if necessary (https://go.dev/doc/toolchain).
-ifneq ($(VERSION),)
-images release-artifacts: export GOTOOLCHAIN := go1.26.8
-endif
+# PLATFORMS limits the images and the kubectl plugin to some Linux platforms, for example linux/amd64.
+PLATFORMS ?=
+IMAGE_FLAGS := $(strip $(if $(REGISTRY),--registry=$(REGISTRY)) $(if $(TAG),--tag=$(TAG)) \
+	$(if $(REPOSITORY),--github-repository=$(REPOSITORY)) $(if $(PLATFORMS),--platforms=$(PLATFORMS)))
+RELEASE_FLAGS := --out=$(BIN)/release $(if $(VERSION),--version=$(VERSION)) $(IMAGE_FLAGS)
+require-version = $(if $(VERSION),,$(error VERSION is not set. Set it to the version of the release, for example VERSION=v0.2.0))
 
 .PHONY: images
 images: ## Build the container images in bin/images. ARGS=--push also pushes them
-	$(GO) run ./hack/images $(IMAGE_FLAGS) $(ARGS)
+	$(GO) run ./hack/images --out=$(BIN)/images $(IMAGE_FLAGS) $(ARGS)
 
 .PHONY: release-artifacts
-release-artifacts: ## Write the release files to bin/release
+release-artifacts: ## Write the manifests and the archives of the kubectl plugin to bin/release
 	@$(GO) run ./hack/release-artifacts $(RELEASE_FLAGS)
 
 .PHONY: release-manifests
-release-manifests: ## Write the release files to bin/release, except the archives of the kubectl plugin
+release-manifests: ## Write only the manifests to bin/release
 	@$(GO) run ./hack/release-artifacts --plugin=false $(RELEASE_FLAGS)
 
 .PHONY: local-repository
 local-repository: ## Add a release to a local clusterctl repository in bin/repository
 	@$(GO) run ./hack/release-artifacts --repository=bin/repository $(RELEASE_FLAGS)
 
+.PHONY: release-check
+release-check: ## Check that VERSION is new, and that metadata.yaml has its release series
+	$(require-version)
+	@$(GO) run ./hack/release-artifacts --check $(RELEASE_FLAGS)
+
+.PHONY: release-files
+release-files: headlamp-plugin ## Write all files of a GitHub release to bin/release, after `make images ARGS=--push` (needs syft or micromamba)
+	$(require-version)
+	@source hack/scripts/require.sh && require syft 1.44.0 && \
+		$(GO) run ./hack/release-artifacts --pushed-images=$(BIN)/images --include=$(HEADLAMP_ARCHIVE) $(RELEASE_FLAGS)
+
+# A draft has no tag. Publishing it creates the tag at the target, so clusterctl never sees a tag without a release.
+.PHONY: release-upload
+release-upload: ## Create a draft GitHub release from the result of release-files (needs gh)
+	$(require-version)
+	gh release create $(VERSION) --draft --target "$$(git rev-parse HEAD)" --title $(VERSION) \
+		$(if $(REPOSITORY),--repo $(REPOSITORY)) $(if $(findstring -,$(VERSION)),--prerelease) \
+		--notes-file $(BIN)/release-notes.md --generate-notes $(BIN)/release/*
+
 .PHONY: release-draft
-release-draft: release-artifacts headlamp-plugin ## Create a draft GitHub release with the release files (needs gh and a pushed tag)
-	$(if $(VERSION),,$(error VERSION is not set. Set it to the tag of the release, for example VERSION=v0.2.0))
-	gh release create $(VERSION) --draft --verify-tag --generate-notes $(BIN)/release/* $(HEADLAMP_ARCHIVE)
+release-draft: release-files ## Run release-files and release-upload
+	@$(MAKE) --no-print-directory release-upload
 
 ##@ Test
 
@@ -254,8 +275,9 @@ test-e2e: prebuild-nodes ## Run all specs on real nodes (needs root). REPEAT=10 
 	@$(call run-on-nodes,,$(E2E_PACKAGES))
 
 .PHONY: test-compat
-test-compat: ## Run the demo on the oldest supported Kubernetes and Cluster API (needs micromamba)
+test-compat: ## Run the demo on the oldest supported Kubernetes and Cluster API, and the policies on the newest Kubernetes (needs micromamba)
 	@hack/scripts/test-compat.sh
+	@hack/scripts/test-compat-newest.sh
 
 .PHONY: test-conda
 test-conda: ## Run `make test` on the servers of conda-forge (needs micromamba)

@@ -40,6 +40,7 @@ import (
 
 type options struct {
 	out, registry, tag, platforms string
+	repository                    image.Repository
 	test                          bool
 }
 
@@ -48,7 +49,8 @@ func main() {
 	flag.StringVar(&o.out, "out", "bin/images", "output directory; NAME/ is an OCI layout, and NAME-ARCH.tar is an archive for docker load or ctr images import")
 	flag.StringVar(&o.registry, "registry", manifests.Registry, "registry and path prefix of the image names")
 	flag.StringVar(&o.tag, "tag", version.Unreleased, "image tag; if it is a version, it is also recorded in the image labels")
-	flag.StringVar(&o.platforms, "platforms", "linux/amd64,linux/arm64", "comma-separated list of platforms to build for")
+	flag.StringVar(&o.platforms, "platforms", "", "comma-separated list of platforms to build for (default linux/amd64,linux/arm64)")
+	flag.Var(&o.repository, "github-repository", "GitHub repository that the image labels link to, as OWNER/NAME")
 	flag.BoolVar(&o.test, "test", false, "also build the test images")
 	push := flag.Bool("push", false, "push the images to the registry, using Docker's credentials")
 	flag.Parse()
@@ -63,82 +65,78 @@ func main() {
 }
 
 func run(ctx context.Context, o options, push bool) error {
-	platforms, err := parse(o.platforms)
+	platforms, err := image.ParsePlatforms(o.platforms, image.Platforms)
 	if err != nil {
+		return fmt.Errorf("--platforms: %w", err)
+	}
+	// An earlier list must not outlive a build that fails or is not pushed.
+	list := filepath.Join(o.out, image.PushedFile)
+	if err := os.RemoveAll(list); err != nil {
 		return err
 	}
 	specs := image.Release()
 	if o.test {
 		specs = append(specs, image.Test()...)
 	}
-	source := image.Source{Dir: ".", Version: o.tag, Revision: revision(ctx)}
+	source := image.Source{Dir: ".", Version: o.tag, Revision: revision(ctx), Repository: o.repository}
+	var pushed strings.Builder
 	for _, spec := range specs {
 		tag, err := name.NewTag(o.registry+"/"+spec.Name+":"+o.tag, name.StrictValidation)
 		if err != nil {
 			return fmt.Errorf("invalid --registry or --tag: %w", err)
 		}
-		if err := makeImage(ctx, o.out, spec, source, tag, platforms, push); err != nil {
+		index, err := makeImage(ctx, o.out, spec, source, tag, platforms)
+		if err != nil {
 			return err
 		}
+		if !push {
+			continue
+		}
+		reference, err := image.Push(ctx, tag, index)
+		if err != nil {
+			return err
+		}
+		fmt.Println("pushed", reference)
+		fmt.Fprintln(&pushed, reference)
 	}
-	return nil
+	if !push {
+		return nil
+	}
+	return os.WriteFile(list, []byte(pushed.String()), 0o644)
 }
 
 // makeImage builds and writes one image for all platforms.
-func makeImage(ctx context.Context, out string, spec image.Spec, source image.Source, tag name.Tag, platforms []v1.Platform, push bool) error {
+func makeImage(ctx context.Context, out string, spec image.Spec, source image.Source, tag name.Tag, platforms []v1.Platform) (v1.ImageIndex, error) {
 	images := map[string]v1.Image{}
 	for _, platform := range platforms {
 		began := time.Now()
 		fmt.Printf("building %s for %s\n", spec.Name, platform)
 		img, err := image.Build(ctx, spec, source, platform)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		images[platform.String()] = img
 		file := filepath.Join(out, fmt.Sprintf("%s-%s.tar", spec.Name, platform.Architecture))
 		if err := image.WriteTar(file, tag, img); err != nil {
-			return err
+			return nil, err
 		}
 		digest, err := img.Digest()
 		if err != nil {
-			return err
+			return nil, err
 		}
 		fmt.Printf("built %s in %s: %s\n", file, time.Since(began).Round(time.Second), digest)
 	}
 	index := image.Index(images, platforms)
 	layout := filepath.Join(out, spec.Name)
 	if err := image.WriteLayout(layout, index); err != nil {
-		return err
+		return nil, err
 	}
 	digest, err := index.Digest()
 	if err != nil {
-		return err
+		return nil, err
 	}
 	fmt.Printf("wrote %s: %s\n", layout, digest)
-	if !push {
-		return nil
-	}
-	pushed, err := image.Push(ctx, tag, index)
-	if err != nil {
-		return err
-	}
-	fmt.Printf("pushed %s, %s\n", tag, pushed)
-	return nil
-}
-
-func parse(list string) ([]v1.Platform, error) {
-	var platforms []v1.Platform
-	for text := range strings.SplitSeq(list, ",") {
-		p, err := v1.ParsePlatform(strings.TrimSpace(text))
-		if err != nil {
-			return nil, fmt.Errorf("--platforms: %w", err)
-		}
-		if p.OS != "linux" || p.Architecture == "" {
-			return nil, fmt.Errorf("--platforms: %q must have the form linux/ARCHITECTURE", text)
-		}
-		platforms = append(platforms, *p)
-	}
-	return platforms, nil
+	return index, nil
 }
 
 // revision returns the current commit, or "" outside a Git checkout.

@@ -15,7 +15,8 @@ limitations under the License.
 */
 
 // Command release-artifacts writes the release files: the manifests for clusterctl and the kubectl plugin. With
-// --repository, it adds the manifests to a local clusterctl repository instead.
+// --repository, it adds the manifests to a local clusterctl repository instead. With --pushed-images, it writes
+// everything that a GitHub release needs.
 package main
 
 import (
@@ -26,6 +27,7 @@ import (
 	"path/filepath"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
+	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/image"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
 )
 
@@ -48,13 +50,24 @@ func main() {
 	out := flag.String("out", "bin/release", "Output directory; its contents are replaced")
 	repository := flag.String("repository", "", "Add the release to the clusterctl repository in this directory instead of writing to --out")
 	withPlugin := flag.Bool("plugin", true, "Also write the kubectl plugin for all platforms to --out")
+	platforms := flag.String("platforms", "", "Comma-separated list of Linux platforms to build for, instead of all platforms")
+	flag.Var(&o.Repository, "github-repository", "GitHub repository that publishes the release, as OWNER/NAME")
+	check := flag.Bool("check", false, "Only check that the version can be published")
+	pushed := flag.String("pushed-images", "", "Write a release for publication, with the digests of the images that were pushed from this directory")
+	include := flag.String("include", "", "File that --pushed-images adds to the release")
 	flag.Parse()
 
+	ctx := context.Background()
 	var err error
-	if *repository != "" {
-		err = addToRepository(context.Background(), *repository, o)
-	} else {
-		err = writeRelease(context.Background(), *out, *withPlugin, o)
+	switch {
+	case *check:
+		err = release.Check(ctx, o)
+	case *pushed != "":
+		err = writePublication(ctx, *out, *pushed, *include, *platforms, o)
+	case *repository != "":
+		err = addToRepository(ctx, *repository, o)
+	default:
+		err = writeRelease(ctx, *out, *withPlugin, *platforms, o)
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "release-artifacts:", err)
@@ -71,7 +84,11 @@ func addToRepository(ctx context.Context, repository string, o release.Options) 
 	return nil
 }
 
-func writeRelease(ctx context.Context, out string, withPlugin bool, o release.Options) error {
+func writeRelease(ctx context.Context, out string, withPlugin bool, platformList string, o release.Options) error {
+	platforms, err := image.ParsePlatforms(platformList, release.PluginPlatforms)
+	if err != nil {
+		return fmt.Errorf("--platforms: %w", err)
+	}
 	if err := release.Write(out, o); err != nil {
 		return err
 	}
@@ -79,9 +96,27 @@ func writeRelease(ctx context.Context, out string, withPlugin bool, o release.Op
 	if !withPlugin {
 		return nil
 	}
-	if err := release.WritePlugin(ctx, os.Stdout, out, o, release.PluginPlatforms...); err != nil {
+	if err := release.WritePlugin(ctx, os.Stdout, out, o, platforms...); err != nil {
 		return err
 	}
 	fmt.Printf("Wrote release %s to %s\n", o.Version, out)
 	return nil
+}
+
+func writePublication(ctx context.Context, out, images, include, platformList string, o release.Options) error {
+	platforms, err := image.ParsePlatforms(platformList, image.Platforms)
+	if err != nil {
+		return fmt.Errorf("--platforms: %w", err)
+	}
+	o.Digests, err = release.ReadDigests(images, o)
+	if err != nil {
+		return err
+	}
+	if err := writeRelease(ctx, out, true, platformList, o); err != nil {
+		return err
+	}
+	if err := release.WriteSBOMs(ctx, os.Stdout, out, o, platforms); err != nil {
+		return err
+	}
+	return release.Complete(out, o, include)
 }

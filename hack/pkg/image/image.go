@@ -69,13 +69,15 @@ type Source struct {
 	// Version is the image version, such as v0.1.0. The manager reports it as its own version and uses
 	// it as the tag of Aether's images. Revision is the Git commit.
 	Version, Revision string
+	// Repository is where the source code is published. GitHub links an image to the repository in its labels.
+	Repository Repository
 }
 
 // NonRoot is the user for images that do not need root. Distroless images use the same IDs.
 const NonRoot = "65532:65532"
 
-// Repository is the URL of the source repository.
-const Repository = "https://github.com/5spot/cluster-api-addon-provider-5spot"
+// Platforms lists the platforms that the images of a release are built for.
+var Platforms = []v1.Platform{{OS: "linux", Architecture: "amd64"}, {OS: "linux", Architecture: "arm64"}}
 
 // epoch is the timestamp of everything in an image. It is fixed to make builds reproducible.
 var epoch = time.Unix(0, 0).UTC()
@@ -119,7 +121,7 @@ func labels(spec Spec, source Source) map[string]string {
 	all := map[string]string{
 		prefix + "title":       spec.Name,
 		prefix + "description": spec.Description,
-		prefix + "source":      Repository,
+		prefix + "source":      source.Repository.URL(),
 		prefix + "licenses":    "Apache-2.0",
 		prefix + "vendor":      "5-Spot",
 		prefix + "version":     source.Version,

@@ -49,7 +49,7 @@ var (
 	arm64 = v1.Platform{OS: "linux", Architecture: "arm64"}
 	// pause is the smallest of the images.
 	pause  = Test()[0]
-	source = Source{Dir: "../../..", Version: "v1.2.3", Revision: "0123abc"}
+	source = Source{Dir: "../../..", Version: "v1.2.3", Revision: "0123abc", Repository: "Example-Org/fork"}
 )
 
 func built(t *testing.T, spec Spec, platform v1.Platform) v1.Image {
@@ -94,7 +94,7 @@ func TestBuildSetsConfigAndLabels(t *testing.T) {
 	g.Expect(config.Config.Labels).To(Equal(map[string]string{
 		"org.opencontainers.image.title":       "pause",
 		"org.opencontainers.image.description": "Pod sandbox for test nodes",
-		"org.opencontainers.image.source":      "https://github.com/5spot/cluster-api-addon-provider-5spot",
+		"org.opencontainers.image.source":      "https://github.com/Example-Org/fork",
 		"org.opencontainers.image.licenses":    "Apache-2.0",
 		"org.opencontainers.image.vendor":      "5-Spot",
 		"org.opencontainers.image.version":     "v1.2.3",
@@ -222,7 +222,7 @@ func TestTarLayoutAndRegistryHoldTheSameImage(t *testing.T) {
 
 	pushed, err := Push(t.Context(), tag, index)
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(pushed).To(Equal(tag.Context().String() + "@" + digest.String()))
+	g.Expect(pushed).To(Equal(tag.String() + "@" + digest.String()))
 	pulled, err := remote.Image(tag, remote.WithPlatform(amd64))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(pulled.ConfigName()).To(Equal(want))

@@ -22,6 +22,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/google/go-containerregistry/pkg/authn"
 	"github.com/google/go-containerregistry/pkg/name"
@@ -33,6 +34,25 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 	"github.com/google/go-containerregistry/pkg/v1/types"
 )
+
+// ParsePlatforms parses a comma-separated list of Linux platforms. It returns defaults if the list is empty.
+func ParsePlatforms(list string, defaults []v1.Platform) ([]v1.Platform, error) {
+	if list == "" {
+		return defaults, nil
+	}
+	var platforms []v1.Platform
+	for text := range strings.SplitSeq(list, ",") {
+		p, err := v1.ParsePlatform(strings.TrimSpace(text))
+		if err != nil {
+			return nil, err
+		}
+		if p.OS != "linux" || p.Architecture == "" {
+			return nil, fmt.Errorf("%q must have the form linux/ARCHITECTURE", text)
+		}
+		platforms = append(platforms, *p)
+	}
+	return platforms, nil
+}
 
 // Index combines the per-platform images into a multi-platform OCI image index.
 func Index(images map[string]v1.Image, order []v1.Platform) v1.ImageIndex {
@@ -73,8 +93,11 @@ func WriteTar(file string, tag name.Tag, img v1.Image) error {
 	return nil
 }
 
+// PushedFile is the name of the file in which `make images` lists the references that [Push] returned, one per line.
+const PushedFile = "pushed.txt"
+
 // Push uploads an index to the tag's registry with Docker's credentials, and returns the image
-// reference by digest.
+// reference with its tag and digest.
 func Push(ctx context.Context, tag name.Tag, index v1.ImageIndex) (string, error) {
 	if err := remote.WriteIndex(tag, index, remote.WithContext(ctx), remote.WithAuthFromKeychain(authn.DefaultKeychain)); err != nil {
 		return "", fmt.Errorf("pushing %s: %w", tag, err)
@@ -83,5 +106,5 @@ func Push(ctx context.Context, tag name.Tag, index v1.ImageIndex) (string, error
 	if err != nil {
 		return "", err
 	}
-	return tag.Context().Digest(digest.String()).String(), nil
+	return tag.String() + "@" + digest.String(), nil
 }

@@ -18,12 +18,16 @@ package release
 
 import (
 	"fmt"
+	"maps"
 	"path/filepath"
+	"slices"
 
 	"sigs.k8s.io/kustomize/api/krusty"
 	"sigs.k8s.io/kustomize/api/resmap"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 	"sigs.k8s.io/kustomize/kyaml/yaml"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 )
 
 // Components renders config/default with the release's manager image. It leaves the clusterctl variables
@@ -33,7 +37,20 @@ func Components(o Options) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return withImage(rendered, fmt.Sprintf("%s/%s:%s", o.Registry, ImageName, o.Tag))
+	return withImage(rendered, o.reference(ImageName), pinAether(o)...)
+}
+
+// pinAether returns edits of the manager container that name Aether's images by digest.
+func pinAether(o Options) []yaml.Filter {
+	var edits []yaml.Filter
+	for _, name := range slices.Sorted(maps.Keys(aether.ImageVariables)) {
+		if o.Digests[name] == "" {
+			continue
+		}
+		variable := yaml.LookupCreate(yaml.MappingNode, "env", "[name="+aether.ImageVariables[name]+"]")
+		edits = append(edits, yaml.Tee(variable, yaml.SetField("value", yaml.NewStringRNode(o.reference(name)))))
+	}
+	return edits
 }
 
 func render(dir string) (resmap.ResMap, error) {
@@ -44,9 +61,9 @@ func render(dir string) (resmap.ResMap, error) {
 	return rendered, nil
 }
 
-// withImage sets the image of the manager container, with the pull policy IfNotPresent, and returns the
-// components as YAML.
-func withImage(components resmap.ResMap, image string) ([]byte, error) {
+// withImage sets the image of the manager container, with the pull policy IfNotPresent. It applies further
+// edits to that container, and returns the components as YAML.
+func withImage(components resmap.ResMap, image string, edits ...yaml.Filter) ([]byte, error) {
 	var managers int
 	for _, resource := range components.Resources() {
 		if resource.GetKind() != "Deployment" {
@@ -56,6 +73,7 @@ func withImage(components resmap.ResMap, image string) ([]byte, error) {
 		if err := resource.PipeE(
 			yaml.Lookup("spec", "template", "spec", "containers", "[name=manager]"),
 			yaml.Tee(yaml.SetField("image", yaml.NewStringRNode(image))),
+			yaml.Tee(edits...),
 			yaml.SetField("imagePullPolicy", yaml.NewStringRNode("IfNotPresent")),
 		); err != nil {
 			return nil, fmt.Errorf("setting the image of Deployment %s: %w", resource.GetName(), err)

@@ -55,6 +55,11 @@ func binaryName(platform v1.Platform) string {
 	return pluginName
 }
 
+// forPlatform returns the name of a release file for one platform, without an extension.
+func forPlatform(name string, platform v1.Platform) string {
+	return fmt.Sprintf("%s-%s-%s", name, platform.OS, platform.Architecture)
+}
+
 // object is a YAML mapping in the krew manifest: https://krew.sigs.k8s.io/docs/developer-guide/plugin-manifest/
 type object map[string]any
 
@@ -68,23 +73,23 @@ func WritePlugin(ctx context.Context, progress io.Writer, dir string, o Options,
 		if err != nil {
 			return err
 		}
-		file := fmt.Sprintf("%s-%s-%s.tar.gz", pluginName, platform.OS, platform.Architecture)
+		file := forPlatform(pluginName, platform) + ".tar.gz"
 		if err := os.WriteFile(filepath.Join(dir, file), data, 0o644); err != nil {
 			return fmt.Errorf("writing the plugin: %w", err)
 		}
 		entries = append(entries, object{
 			"selector": object{"matchLabels": object{"os": platform.OS, "arch": platform.Architecture}},
-			"uri":      fmt.Sprintf("%s/releases/download/%s/%s", image.Repository, o.Version, file),
+			"uri":      o.downloadURL(file),
 			"sha256":   fmt.Sprintf("%x", sha256.Sum256(data)), "bin": binaryName(platform),
 		})
 	}
 	data, err := yaml.Marshal(object{
 		"apiVersion": "krew.googlecontainertools.github.com/v1alpha2", "kind": "Plugin", "metadata": object{"name": "5spot"},
 		"spec": object{
-			"version": o.Version, "homepage": image.Repository, "platforms": entries,
-			"shortDescription": "Inspect, start and stop ScheduledMachines",
-			"description": "Shows the schedule of a ScheduledMachine as a calendar, explains the state of its Machine\n" +
-				"and taints, starts or stops it temporarily, and lists Node taints by owner.\n",
+			"version": o.Version, "homepage": o.Repository.URL(), "platforms": entries,
+			"shortDescription": "Inspect and control Cluster API schedules",
+			"description": "Shows the status of ScheduledPools and ScheduledMachines, previews their schedules,\n" +
+				"explains missing Nodes and taints, and books, starts or stops capacity.\n",
 		},
 	})
 	if err != nil {

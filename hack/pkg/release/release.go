@@ -26,8 +26,10 @@ import (
 
 	utilversion "k8s.io/apimachinery/pkg/util/version"
 	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
+	"sigs.k8s.io/cluster-api/util/container"
 	"sigs.k8s.io/yaml"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/image"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/policies"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
@@ -64,6 +66,25 @@ type Options struct {
 	Version string
 	// Registry and Tag identify the manager image.
 	Registry, Tag string
+	// Digests pins the images in the manifests, by image name. Without it, the manifests use only the tag.
+	Digests map[string]string
+	// Repository is where the release is published.
+	Repository image.Repository
+}
+
+// reference returns the full name of one of the release's images.
+func (o Options) reference(name string) string {
+	return container.Image{Repository: o.Registry, Name: name, Tag: o.Tag, Digest: o.Digests[name]}.String()
+}
+
+// downloadURL returns the address of a release file.
+func (o Options) downloadURL(file string) string {
+	return fmt.Sprintf("%s/releases/download/%s/%s", o.Repository.URL(), o.Version, file)
+}
+
+// sourceURL returns the address of a file in the released commit.
+func (o Options) sourceURL(path string) string {
+	return fmt.Sprintf("%s/blob/%s/%s", o.Repository.URL(), o.Version, path)
 }
 
 // Write replaces the contents of dir with the release files.
@@ -118,7 +139,15 @@ func Files(o Options) (map[string][]byte, error) {
 
 // replaceDir recreates dir so that it contains only the given files.
 func replaceDir(dir string, files map[string][]byte) error {
-	err := errors.Join(os.RemoveAll(dir), os.MkdirAll(dir, 0o755))
+	if err := os.RemoveAll(dir); err != nil {
+		return fmt.Errorf("writing %s: %w", dir, err)
+	}
+	return addFiles(dir, files)
+}
+
+// addFiles writes the given files to dir, which it creates if necessary.
+func addFiles(dir string, files map[string][]byte) error {
+	err := os.MkdirAll(dir, 0o755)
 	for name, data := range files {
 		err = errors.Join(err, os.WriteFile(filepath.Join(dir, name), data, 0o644))
 	}
