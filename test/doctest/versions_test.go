@@ -75,6 +75,6 @@ func TestSupportMatrixListsTheVersionsThatTestsRun(t *testing.T) {
 	for _, module := range []string{"k8s.io/kubernetes", "sigs.k8s.io/cluster-api"} {
 		version, _, err := release.FindModule(t.Context(), "../../hack/binaries", module)
 		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(os.ReadFile("../../docs/installation.md")).To(ContainSubstring(" %s |", strings.TrimPrefix(version, "v")), module)
+		g.Expect(os.ReadFile("../../docs/development/tested-versions.md")).To(MatchRegexp(" %s[; ]", strings.TrimPrefix(version, "v")), module)
 	}
 }
