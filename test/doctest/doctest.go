@@ -67,7 +67,7 @@ func Read(name string) (*Page, error) {
 	if err != nil {
 		return nil, err
 	}
-	return parse(name, string(text)), nil
+	return Parse(name, string(text)), nil
 }
 
 // ReadSection parses only the part of a page that is under the given second-level heading.
@@ -76,7 +76,7 @@ func ReadSection(name, heading string) (*Page, error) {
 	if err != nil {
 		return nil, err
 	}
-	return parse(name, section), nil
+	return Parse(name, section), nil
 }
 
 func sectionText(name, heading string) (string, error) {
@@ -102,7 +102,8 @@ func Scripts(name, heading string) (scripts []string, err error) {
 	return scripts, err
 }
 
-func parse(name, text string) *Page {
+// Parse parses the text of a page.
+func Parse(name, text string) *Page {
 	page := &Page{Name: name, Manifests: map[string]string{}}
 	if filepath.Ext(name) == ".yaml" {
 		page.Manifests[filepath.Base(name)] = text

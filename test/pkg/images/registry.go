@@ -34,6 +34,8 @@ import (
 type Registry struct {
 	address string
 	server  *http.Server
+	// loopback is the address that ListenOnLoopback has added.
+	loopback string
 }
 
 // Serve starts a registry without TLS on a local address, and pushes each image to it under its repository and
@@ -60,6 +62,31 @@ func Serve(ctx context.Context, address string, built []Built) (*Registry, error
 		}
 	}
 	return r, nil
+}
+
+// ListenOnLoopback also serves the registry on loopback, where tools push without TLS. It returns that address,
+// for use as the host in image names. Call it before you start nodes.
+func (r *Registry) ListenOnLoopback(ctx context.Context) (string, error) {
+	var listen net.ListenConfig
+	listener, err := listen.Listen(ctx, "tcp", "127.0.0.1:0")
+	if err != nil {
+		return "", fmt.Errorf("serving a registry on loopback: %w", err)
+	}
+	go func() { _ = r.server.Serve(listener) }()
+	r.loopback = listener.Addr().String()
+	return r.loopback, nil
+}
+
+// Mirrors maps every image host that tests use to the URL of this registry.
+func (r *Registry) Mirrors() map[string]string {
+	all := map[string]string{}
+	for _, host := range Hosts {
+		all[host] = r.URL()
+	}
+	if r.loopback != "" {
+		all[r.loopback] = r.URL()
+	}
+	return all
 }
 
 // URL returns the URL at which nodes reach the registry.

@@ -69,7 +69,7 @@ func (c *Cluster) ServeMachines(ctx context.Context, ready func()) (err error) {
 			return fmt.Errorf("granting access to the host provider's kinds: %w", err)
 		}
 	}
-	machines := &kubelet.Backend{Network: c.options.Network, SandboxImage: images.Pause, Registries: registries(c.options.Registry)}
+	machines := &kubelet.Backend{Network: c.options.Network, SandboxImage: images.Pause, Registries: c.options.Registry.Mirrors()}
 	machines.AddCluster(client.ObjectKey{Namespace: metav1.NamespaceDefault, Name: Workload}, workload.NodeCredentials)
 	mgr, err := infrastructure.NewManager(c.Config(), infrastructure.Options{Backend: backend.ByType{infrav1.KubeletBackend: machines}})
 	if err != nil {

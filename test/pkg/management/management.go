@@ -89,7 +89,7 @@ func Start(ctx context.Context, o Options) (_ *Cluster, err error) {
 	}
 	c.Node, err = o.Network.Start(ctx, nodes.Options{
 		Name: o.Name, ProviderID: "host://management/" + o.Name, Credentials: c.NodeCredentials,
-		SandboxImage: images.Pause, Registries: registries(o.Registry), OnUnexpectedExit: o.OnUnexpectedExit,
+		SandboxImage: images.Pause, Registries: o.Registry.Mirrors(), OnUnexpectedExit: o.OnUnexpectedExit,
 	})
 	if err != nil {
 		return nil, err
@@ -102,15 +102,6 @@ func Start(ctx context.Context, o Options) (_ *Cluster, err error) {
 	}
 	c.stops.Push(stop)
 	return c, nil
-}
-
-// registries maps every image host that tests use to the given registry.
-func registries(from *images.Registry) map[string]string {
-	all := map[string]string{}
-	for _, host := range images.Hosts {
-		all[host] = from.URL()
-	}
-	return all
 }
 
 // Stop stops all components in the reverse order of their start.
