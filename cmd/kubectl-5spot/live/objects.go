@@ -22,12 +22,11 @@ import (
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
@@ -61,27 +60,11 @@ func NotFound(kind string, key client.ObjectKey) error {
 
 // List reads the objects of a kind from the management cluster. An empty namespace means all namespaces.
 func (r Reader) List(ctx context.Context, kind schema.GroupVersionKind, namespace string, selector labels.Selector) ([]client.Object, error) {
-	objects, err := listObjects(ctx, r.management, kind, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector})
+	objects, err := listing.Objects(ctx, r.management, kind, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector})
 	if err != nil {
 		return nil, wrapReadError(kind.Kind+"s", err)
 	}
 	return objects, nil
-}
-
-func listObjects(ctx context.Context, c client.Client, kind schema.GroupVersionKind, options ...client.ListOption) ([]client.Object, error) {
-	list, err := c.Scheme().New(kind.GroupVersion().WithKind(kind.Kind + "List"))
-	if err != nil {
-		return nil, err
-	}
-	if err := c.List(ctx, list.(client.ObjectList), options...); err != nil {
-		return nil, err
-	}
-	var objects []client.Object
-	err = meta.EachListItem(list, func(o runtime.Object) error {
-		objects = append(objects, o.(client.Object))
-		return nil
-	})
-	return objects, err
 }
 
 // Overview reads the state of the fleet. It lists each kind once.

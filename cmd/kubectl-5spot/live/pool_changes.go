@@ -27,6 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -120,7 +121,7 @@ func (c afterApply) List(ctx context.Context, list client.ObjectList, options ..
 	if err := c.Reader.List(ctx, list, options...); err != nil || !ok {
 		return err
 	}
-	scope, _ := poolIndexKey((&client.ListOptions{}).ApplyOptions(options))
+	scope, _ := listing.PoolIndexKey((&client.ListOptions{}).ApplyOptions(options))
 	for _, sp := range c.ScheduledPools {
 		key := client.ObjectKeyFromObject(sp)
 		pools.Items = slices.DeleteFunc(pools.Items, func(stored v1alpha1.ScheduledPool) bool {

@@ -44,6 +44,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/prerequisites"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -162,7 +163,7 @@ func (r Reader) workloadClient(ctx context.Context, cluster client.ObjectKey) (c
 		if err != nil {
 			return nil, err
 		}
-		return &listingClient{Client: c}, nil
+		return listing.NewClient(c, false), nil
 	})
 }
 

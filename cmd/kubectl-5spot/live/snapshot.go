@@ -17,23 +17,12 @@ limitations under the License.
 package live
 
 import (
-	"context"
-	"reflect"
-	"strings"
-
 	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
 // Snapshot returns a Reader for a command that reads many objects. It lists each kind once, in each namespace or
@@ -41,7 +30,7 @@ import (
 func (r Reader) Snapshot(allNamespaces bool) Reader {
 	if r.snapshot == nil {
 		r.snapshot = &snapshot{direct: r.management}
-		r.management = &listingClient{Client: r.management, allNamespaces: allNamespaces}
+		r.management = listing.NewClient(r.management, allNamespaces)
 	}
 	return r
 }
@@ -62,122 +51,4 @@ type snapshot struct {
 	machines   memo.Cache[string, []explain.Situation]
 	agents     memo.Cache[agentsKey, agentObjects]
 	daemonSets memo.Cache[client.ObjectKey, []*appsv1.DaemonSet]
-}
-
-// listingClient answers reads from one list of each kind. Unlike an informer cache, it needs no watch permission,
-// and it falls back to narrower requests if the user may not list a kind.
-type listingClient struct {
-	client.Client
-	// allNamespaces selects one list for the cluster instead of one for each namespace.
-	allNamespaces bool
-	lists         memo.Cache[listKey, listedObjects]
-	gets          memo.Cache[getKey, client.Object]
-}
-
-type getKey struct {
-	kind   schema.GroupVersionKind
-	object client.ObjectKey
-}
-
-type listKey struct {
-	kind      schema.GroupVersionKind
-	namespace string
-}
-
-type listedObjects struct {
-	ordered []client.Object
-	byKey   map[client.ObjectKey]client.Object
-	byPool  map[string][]client.Object
-}
-
-// Get implements [client.Reader]. It never lists Secrets, so that only the required credentials are read.
-func (c *listingClient) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
-	kind, err := c.GroupVersionKindFor(o)
-	if _, isSecret := o.(*corev1.Secret); isSecret || err != nil || !c.isTyped(kind, o) {
-		return c.Client.Get(ctx, key, o, options...)
-	}
-	listed, err := c.listIncluding(ctx, kind, key.Namespace)
-	found := listed.byKey[key]
-	if apierrors.IsForbidden(err) {
-		found, err = c.gets.Get(getKey{kind, key}, func() (client.Object, error) {
-			single := o.DeepCopyObject().(client.Object)
-			return single, c.Client.Get(ctx, key, single, options...)
-		})
-	}
-	switch {
-	case err != nil:
-		return err
-	case found == nil:
-		resource, _ := meta.UnsafeGuessKindToResource(kind)
-		return apierrors.NewNotFound(resource.GroupResource(), key.Name)
-	}
-	reflect.ValueOf(o).Elem().Set(reflect.ValueOf(found.DeepCopyObject()).Elem())
-	return nil
-}
-
-// List implements [client.Reader]. It supports the index of [pool.Indexed].
-func (c *listingClient) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
-	want := (&client.ListOptions{}).ApplyOptions(options)
-	key, indexed := poolIndexKey(want)
-	kind, err := c.GroupVersionKindFor(list)
-	if err != nil || want.FieldSelector != nil && !indexed || !c.isTyped(kind, list) {
-		return c.Client.List(ctx, list, options...)
-	}
-	kind.Kind = strings.TrimSuffix(kind.Kind, "List")
-	listed, err := c.listIncluding(ctx, kind, want.Namespace)
-	if err != nil {
-		return err
-	}
-	candidates := listed.ordered
-	if indexed {
-		candidates = listed.byPool[key]
-	}
-	var items []runtime.Object
-	for _, o := range candidates {
-		switch {
-		case want.Namespace != "" && want.Namespace != o.GetNamespace(), want.LabelSelector != nil && !want.LabelSelector.Matches(labels.Set(o.GetLabels())):
-		case ptr.Deref(want.UnsafeDisableDeepCopy, false):
-			items = append(items, o)
-		default:
-			items = append(items, o.DeepCopyObject())
-		}
-	}
-	return meta.SetList(list, items)
-}
-
-// poolIndexKey returns the key by which a request selects objects from the index of [pool.Indexed].
-func poolIndexKey(options *client.ListOptions) (key string, found bool) {
-	if options.FieldSelector == nil {
-		return "", false
-	}
-	return options.FieldSelector.RequiresExactMatch(pool.IndexName)
-}
-
-// isTyped reports whether an object has the Go type of its kind, as opposed to being unstructured or only metadata.
-func (c *listingClient) isTyped(kind schema.GroupVersionKind, o runtime.Object) bool {
-	return c.Scheme().AllKnownTypes()[kind] == reflect.TypeOf(o).Elem()
-}
-
-// listIncluding returns a list that includes the objects of a namespace.
-func (c *listingClient) listIncluding(ctx context.Context, kind schema.GroupVersionKind, namespace string) (listedObjects, error) {
-	if c.allNamespaces {
-		if listed, err := c.listOnce(ctx, kind, ""); !apierrors.IsForbidden(err) {
-			return listed, err
-		}
-	}
-	return c.listOnce(ctx, kind, namespace)
-}
-
-func (c *listingClient) listOnce(ctx context.Context, kind schema.GroupVersionKind, namespace string) (listedObjects, error) {
-	return c.lists.Get(listKey{kind, namespace}, func() (listedObjects, error) {
-		objects, err := listObjects(ctx, c.Client, kind, client.InNamespace(namespace))
-		listed := listedObjects{ordered: objects, byKey: make(map[client.ObjectKey]client.Object, len(objects)), byPool: map[string][]client.Object{}}
-		for _, o := range objects {
-			listed.byKey[client.ObjectKeyFromObject(o)] = o
-			for _, key := range pool.IndexKeys(o) {
-				listed.byPool[key] = append(listed.byPool[key], o)
-			}
-		}
-		return listed, err
-	})
 }
