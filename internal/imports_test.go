@@ -38,7 +38,7 @@ type layer struct{ name, pattern string }
 // that layer and those below it. docs/development/code-layout.md has the diagram.
 var layers = []layer{
 	{"API and basics", `api/.*|config|internal/(aether(/names)?|health/lateness|kube/(capi|fields|memo|parent|queue|requeue|retry)|money|overview/webpage|process/.*|schedule/timezone|version)`},
-	{"rules", `internal/(gate(/.*)?|health(/outcome)?|schedule|taints|variables(/definitions)?)`},
+	{"rules", `internal/(gate(/.*)?|health(/outcome)?|schedule(/pause)?|taints|variables(/definitions)?)`},
 	{"cluster access", `internal/(access|install/.*|kube/availability|overrides|schedule/(bookings|inputs)|status|stuck|workload(/.*)?)`},
 	{"shared features", `internal/(bookings/targets|diagnosis|index|leftbehind|nodes|overview|pool(/.*)?|shutdown)`},
 	{"Aether's components", `agent(/.*)?`},

@@ -43,14 +43,17 @@ func addDryRunFlag(cmd *cobra.Command, mode *string) {
 	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("dry-run", cobra.FixedCompletions(dryRunModes, cobra.ShellCompDirectiveNoFileComp)))
 }
 
-// checkDryRunAndTimeout checks the flags that all commands that change an object have.
-func checkDryRunAndTimeout(mode string, timeout time.Duration) error {
-	switch {
-	case !slices.Contains(dryRunModes, mode):
+func checkDryRun(mode string) error {
+	if !slices.Contains(dryRunModes, mode) {
 		return fmt.Errorf("invalid --dry-run value %q: use none, client or server", mode)
-	case timeout <= 0:
-		return errors.New("--timeout must be greater than zero, such as 10m")
-	default:
-		return nil
 	}
+	return nil
+}
+
+// checkDryRunAndTimeout checks the flags of a command that changes an object, and can wait for the result.
+func checkDryRunAndTimeout(mode string, timeout time.Duration) error {
+	if timeout <= 0 {
+		return errors.New("--timeout must be greater than zero, such as 10m")
+	}
+	return checkDryRun(mode)
 }

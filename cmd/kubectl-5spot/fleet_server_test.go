@@ -20,6 +20,7 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"reflect"
@@ -42,12 +43,13 @@ import (
 )
 
 var servedKinds = map[schema.GroupVersion][]string{
-	v1alpha1.GroupVersion:                           {"ScheduledMachine", "ScheduledPool", "ScheduleOverride", "Booking"},
+	v1alpha1.GroupVersion:                           {"ScheduledMachine", "ScheduledPool", "SharedSchedule", "ScheduleOverride", "Booking"},
 	clusterv1.GroupVersion:                          {"Cluster", "MachineDeployment", "MachinePool", "Machine", "MachineSet"},
 	{Group: "authentication.k8s.io", Version: "v1"}: {"SelfSubjectReview"},
 }
 
-// fleetServer is an API server for the objects of a fleet. Its user is anna, who can write Bookings and ScheduleOverrides.
+// fleetServer is an API server for the objects of a fleet. Its user is anna, who can write Bookings and ScheduleOverrides,
+// and patch annotations.
 type fleetServer struct {
 	mu      sync.Mutex
 	objects []client.Object
@@ -170,8 +172,44 @@ func (s *fleetServer) read(r *http.Request, resource, namespace, name string) an
 	}
 }
 
-// write creates or updates an object.
+// annotate applies a merge patch that has annotations and a resource version.
+func (s *fleetServer) annotate(r *http.Request, body []byte, stored client.Object) any {
+	var patch struct {
+		Metadata struct {
+			ResourceVersion string
+			Annotations     map[string]*string
+		}
+	}
+	patch.Metadata.Annotations = map[string]*string{}
+	if err := json.Unmarshal(body, &patch); err != nil {
+		return apierrors.NewBadRequest(err.Error())
+	}
+	if patch.Metadata.ResourceVersion != stored.GetResourceVersion() {
+		return apierrors.NewConflict(schema.GroupResource{}, stored.GetName(), errors.New("the object has been modified"))
+	}
+	annotations := map[string]string{}
+	if patch.Metadata.Annotations != nil { // null removes all annotations.
+		maps.Copy(annotations, stored.GetAnnotations())
+	}
+	for key, value := range patch.Metadata.Annotations {
+		delete(annotations, key)
+		if value != nil {
+			annotations[key] = *value
+		}
+	}
+	o := stored.DeepCopyObject().(client.Object)
+	o.SetAnnotations(annotations)
+	if !r.URL.Query().Has("dryRun") {
+		s.put(o)
+	}
+	return o
+}
+
+// write creates, updates or annotates an object.
 func (s *fleetServer) write(r *http.Request, body []byte, resource, namespace, name string) any {
+	if r.Method == http.MethodPatch {
+		return s.annotate(r, body, s.find(resource, namespace, name)[0])
+	}
 	o := map[string]client.Object{"bookings": &v1alpha1.Booking{}, "scheduleoverrides": &v1alpha1.ScheduleOverride{}}[resource]
 	if err := json.Unmarshal(body, o); err != nil {
 		return apierrors.NewBadRequest(err.Error())

@@ -33,6 +33,7 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	_ "k8s.io/client-go/plugin/pkg/client/auth" // Registers the same auth providers as kubectl, such as oidc.
+	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/log"
@@ -91,8 +92,8 @@ func newCommand() *cobra.Command {
 	root := &cobra.Command{
 		Use:         "kubectl-5spot",
 		Annotations: map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl 5spot"},
-		Short:       "Preview, troubleshoot, book, start and stop ScheduledMachines and ScheduledPools",
-		Long: "Preview when ScheduledMachines and ScheduledPools run, explain the state of their Machines and taints,\nand book, start or stop them temporarily.\n\n" +
+		Short:       "Preview, troubleshoot, book, start, stop and pause ScheduledMachines and ScheduledPools",
+		Long: "Preview when ScheduledMachines and ScheduledPools run, explain the state of their Machines and taints,\nand book, start, stop or pause them temporarily.\n\n" +
 			"The plugin uses your own RBAC permissions. Select the management cluster with the same flags as in kubectl.",
 		Example: "  kubectl 5spot status --all-namespaces\n  kubectl 5spot preview -f machine.yaml\n  kubectl 5spot explain batch-worker\n  kubectl 5spot nodes --all-namespaces\n" +
 			"  kubectl 5spot book dev-1 --for 3h\n  kubectl 5spot start batch-worker --until 22:00",
@@ -110,6 +111,7 @@ func newCommand() *cobra.Command {
 		return fmt.Errorf("%w: see `%s --help`", err, cmd.CommandPath())
 	})
 	root.AddCommand(p.previewCommand(), p.explainCommand(), p.nodesCommand(), p.startCommand(), p.stopCommand(), p.resumeCommand(), p.holidaysCommand())
+	root.AddCommand(p.pauseCommand(), p.unpauseCommand())
 	root.AddCommand(p.bookCommand(), p.statusCommand(), p.convertCommand(), versionCommand())
 	for _, cmd := range root.Commands() { // On the root command, -v is short for --version.
 		addVerbosityFlag(cmd)
@@ -157,15 +159,24 @@ func (p plugin) managementReader() (live.Reader, string, error) {
 	if err != nil {
 		return live.Reader{}, "", err
 	}
-	cfg, err := p.ToRESTConfig()
+	cfg, err := p.managementConfig()
 	if err != nil {
 		return live.Reader{}, namespace, err
 	}
-	cfg.Timeout, err = clientcmd.ParseTimeout(cmp.Or(*p.requestTimeout, "0"))
-	if err != nil {
-		return live.Reader{}, namespace, fmt.Errorf("--request-timeout: %w", err)
-	}
-	cfg.QPS = -1 // The default of 5 requests per second would slow down commands that select many objects.
 	reader, err := live.NewReader(cfg)
 	return reader, namespace, err
+}
+
+// managementConfig returns the client configuration for the cluster that the kubectl flags select.
+func (p plugin) managementConfig() (*rest.Config, error) {
+	cfg, err := p.ToRESTConfig()
+	if err != nil {
+		return nil, err
+	}
+	cfg.Timeout, err = clientcmd.ParseTimeout(cmp.Or(*p.requestTimeout, "0"))
+	if err != nil {
+		return nil, fmt.Errorf("--request-timeout: %w", err)
+	}
+	cfg.QPS = -1 // The default of 5 requests per second would slow down commands that select many objects.
+	return cfg, nil
 }

@@ -69,6 +69,8 @@ type selection struct {
 	readOnly bool
 	// starts is true for the start command, whose errors suggest a Booking.
 	starts bool
+	// pauses is true for pause and unpause, which act on the pool itself if it has no ScheduledPool.
+	pauses bool
 	// keepsPools is true if the command handles a MachineDeployment or MachinePool itself, instead of its schedules.
 	keepsPools bool
 	// cluster limits the selector to the schedules of the Clusters with this name, unless it is empty.
@@ -190,6 +192,7 @@ func (s selection) targets(ctx context.Context, management live.Reader, namespac
 		return nil, err
 	}
 	groups := newGroupResolver(management.Snapshot(s.allNamespaces), warnings)
+	groups.pauses = s.pauses
 	refs, err = groups.expand(ctx, s, refs)
 	if err != nil || s.readOnly {
 		return refs, err
@@ -233,7 +236,7 @@ func (p plugin) takeClusterFlag(s selection) (string, error) {
 	if err != nil || kubeconfig.Clusters[name] != nil {
 		return "", err
 	}
-	onlySchedules := sets.New(scheduledMachineKind, scheduledPoolKind).HasAll(s.kinds...)
+	onlySchedules := s.pauses || sets.New(scheduledMachineKind, scheduledPoolKind).HasAll(s.kinds...)
 	if s.selector == nil || !onlySchedules {
 		return "", fmt.Errorf("--cluster %s needs -l or --all, and the type sm or sp: to select all schedules of that Cluster, specify cluster/%[1]s instead", name)
 	}

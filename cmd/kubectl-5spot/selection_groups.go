@@ -40,6 +40,8 @@ type groupResolver struct {
 	// management is a snapshot.
 	management live.Reader
 	warnings   io.Writer
+	// pauses is true if the result includes the pools for which [hasOwnPause] is true.
+	pauses bool
 	// pools holds the pools of all groups so far, and schedules holds their ScheduledPools.
 	pools     sets.Set[objectRef]
 	schedules map[objectRef]*v1alpha1.ScheduledPool
@@ -115,7 +117,9 @@ func (r *groupResolver) schedulesOf(ctx context.Context, group objectRef) ([]obj
 		if err != nil && !meta.IsNoMatchError(err) { // Older provider versions have no ScheduledPool CRD.
 			return nil, err
 		}
-		if len(schedules) == 0 && p.WasScheduled() {
+		if r.pauses && hasOwnPause(p, schedules) {
+			refs = append(refs, poolRef(p))
+		} else if len(schedules) == 0 && p.WasScheduled() {
 			fmt.Fprintf(r.warnings, "Warning: %s is left out, because it has no ScheduledPool. This command does not cover the ClusterClass variable schedule\n", p)
 		}
 		r.pools.Insert(poolRef(p))

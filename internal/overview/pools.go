@@ -120,6 +120,7 @@ func (b *builder) addPool(ctx context.Context, evaluator *pool.Evaluator, p pool
 			hosts.Schedules = append(hosts.Schedules, sp)
 		}
 		item.addOverride(b.Now, matched[key].Override, matched[key].SharedOverride)
+		item.addPause(sp)
 		item.Schedules = append(item.Schedules, "sp/"+sp.Name)
 		labelSets = append(labelSets, labels.Merge(sp.Labels, p.GetLabels()))
 	}

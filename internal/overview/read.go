@@ -147,7 +147,9 @@ func (b *builder) list(ctx context.Context) error {
 }
 
 func newItem(kind string, o client.Object, cluster string) Item {
-	return Item{Namespace: o.GetNamespace(), Cluster: cluster, Kind: kind, Name: o.GetName()}
+	item := Item{Namespace: o.GetNamespace(), Cluster: cluster, Kind: kind, Name: o.GetName()}
+	item.addPause(o)
+	return item
 }
 
 // add adds an item if the options select it with one of the sets of labels.

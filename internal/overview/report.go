@@ -31,6 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/money"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
 // Report describes the fleet at one time. All its times are in the zone of At.
@@ -105,6 +106,8 @@ type Item struct {
 	Schedules []string                        `json:"schedules,omitempty"`
 	Overrides []v1alpha1.ScheduleOverrideSpec `json:"overrides,omitempty"`
 	Bookings  []Booking                       `json:"bookings,omitempty"`
+	// Pauses holds the pauses that `kubectl 5spot pause` has set on the object or on its ScheduledPools.
+	Pauses []pause.Record `json:"pauses,omitempty"`
 
 	// week holds the current size and each later one. It is empty if the schedule could not be read.
 	week []step

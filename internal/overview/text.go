@@ -102,8 +102,8 @@ type Line struct {
 
 func (l Line) String() string { return l.Text }
 
-// Attention returns lines about a stopped manager and the kinds that could not be listed, one for each common cause, and
-// one for each other item that needs attention.
+// Attention returns lines about a stopped manager and the kinds that could not be listed, one for each pause and each common
+// cause, and one for each other item that needs attention.
 func (r *Report) Attention() (lines []Line) {
 	if r.Manager != "" {
 		lines = append(lines, Line{health.Problem, r.Manager})
@@ -111,13 +111,14 @@ func (r *Report) Attention() (lines []Line) {
 	if len(r.Forbidden) > 0 {
 		lines = append(lines, Line{health.Unknown, "You may not list " + strings.Join(r.Forbidden, "s, ") + "s, so this report is incomplete. Ask for that RBAC permission."})
 	}
+	lines = append(lines, r.pauseLines()...)
 	affected := map[string]int{}
 	for _, i := range r.Items {
 		affected[i.Cause]++
 	}
 	for _, i := range r.Items {
 		switch {
-		case !i.NeedsAttention():
+		case !i.NeedsAttention(), i.reportsOnlyPause():
 		case i.Cause == "":
 			lines = append(lines, Line{i.Health, fmt.Sprintf("%s, %s: %s", i.Place(), i.Ref(), cmp.Or(i.Message, i.Reason))})
 		case affected[i.Cause] > 0:

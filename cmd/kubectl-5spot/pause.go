@@ -1,0 +1,118 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/runtime"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// pauseTargetsHelp describes the arguments of pause and unpause.
+const pauseTargetsHelp = "NAME is a ScheduledMachine, or else a ScheduledPool. Without a TYPE, -l and --all select ScheduledMachines,\n" +
+	"ScheduledPools, and the pools that have only the ClusterClass variable schedule. cluster/NAME, md/NAME and mp/NAME\n" +
+	"select all schedules of a Cluster or pool; the command fails if one of them also scales other pools.\n" +
+	"sharedschedule/NAME selects everything that references it in spec.schedule.ref."
+
+func (p plugin) pauseCommand() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "pause (NAME... | TYPE/NAME... | [TYPE] -l SELECTOR | [TYPE] --all)",
+		Short: "Keep schedules from starting or removing any Machine, until you unpause them",
+		Long: "Keep schedules from starting or removing any Machine, until you run `kubectl 5spot unpause`. A pause does not\n" +
+			"expire, and outlasts a sync of Flux, Argo CD or Helm. Bookings, overrides, killSwitch and reclaims wait for its end.\n" +
+			"A Machine that is already being deleted is not restored.\n\n" +
+			"If a pool has only the ClusterClass variable, the pool itself is paused, so Cluster API neither scales it nor rolls\n" +
+			"it out.\n\n" + pauseTargetsHelp,
+		Example: `  # Pause the whole fleet
+  kubectl 5spot pause --all -A --reason "suspected bug"
+
+  # Pause the schedules of one Cluster
+  kubectl 5spot pause cluster/my-cluster`,
+	}
+	reason := cmd.Flags().String("reason", "", "Reason to show to other users")
+	return p.withPauseFlags(cmd, func(r *pauseRun) error { return r.pause(cmd.Context(), *reason) })
+}
+
+func (p plugin) unpauseCommand() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "unpause (NAME... | TYPE/NAME... | [TYPE] -l SELECTOR | [TYPE] --all)",
+		Short: "End the pauses that the pause command has set, and return to the schedules",
+		Long: "End the pauses that `kubectl 5spot pause` has set, for any user. Other pauses stay, such as that of a Cluster.\n" +
+			"The command first prints the Machines that the schedules will then remove or start.\n\n" + pauseTargetsHelp,
+		Example: `  # Show what the schedules would do
+  kubectl 5spot unpause --all -A --dry-run
+
+  # Return the whole fleet to its schedules
+  kubectl 5spot unpause --all -A`,
+	}
+	return p.withPauseFlags(cmd, func(r *pauseRun) error { return r.unpause(cmd.Context()) })
+}
+
+// withPauseFlags adds the flags that pause and unpause share, and makes the command call act with the selected objects.
+func (p plugin) withPauseFlags(cmd *cobra.Command, act func(*pauseRun) error) *cobra.Command {
+	flags := p.addSelectionFlags(cmd, slices.Concat(scheduleKinds, groupKinds)...)
+	run := &pauseRun{cmd: cmd}
+	addDryRunFlag(cmd, &run.dryRun)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		s, err := flags.parse(args)
+		if err != nil {
+			return err
+		}
+		hasSelector := *flags.LabelSelector != "" || *flags.All
+		if len(s.refs) == 0 && !hasSelector { // -A alone must not change everything.
+			return errors.New("specify a schedule, cluster/NAME, -l or --all: list the schedules with `kubectl 5spot status -o wide`")
+		}
+		if err := checkDryRun(run.dryRun); err != nil {
+			return err
+		}
+		run.allNamespaces = s.allNamespaces
+		run.objects, err = p.readPausable(cmd, s)
+		if len(run.objects) == 0 {
+			return cmp.Or(err, errors.New("no schedule is selected, so nothing was changed: list the schedules with `kubectl 5spot status -A -o wide`"))
+		}
+		return errors.Join(err, p.connectAndAct(run, act))
+	}
+	return cmd
+}
+
+// connectAndAct gives a run its clients, and calls act.
+func (p plugin) connectAndAct(run *pauseRun, act func(*pauseRun) error) (err error) {
+	run.management, run.namespace, err = p.managementReader()
+	if err != nil {
+		return err
+	}
+	cfg, err := p.managementConfig()
+	if err != nil {
+		return err
+	}
+	scheme := runtime.NewScheme()
+	if err := errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)); err != nil {
+		return err
+	}
+	run.client, err = client.New(cfg, client.Options{Scheme: scheme, DryRun: new(run.dryRun == dryRunServer)})
+	if err != nil {
+		return err
+	}
+	return act(run)
+}

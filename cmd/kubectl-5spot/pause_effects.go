@@ -1,0 +1,133 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+)
+
+// unpauseEffect is what the schedules do to a ScheduledMachine or a pool when a pause ends.
+type unpauseEffect struct {
+	namespace, message string
+	// machines is the number of Machines that are started. It is negative if Machines are removed.
+	machines int32
+}
+
+// predictUnpause returns an effect for each ScheduledMachine and pool that changes when the given objects are unpaused, or
+// that still cannot follow its schedules. c must support the index of [pool.Indexed].
+func predictUnpause(ctx context.Context, c client.Reader, ending []pausable, now time.Time) ([]unpauseEffect, error) {
+	evaluator := &pool.Evaluator{Reader: pool.Indexed(c), Now: now}
+	var effects []unpauseEffect
+	// ownPools precede matchedPools, so that the unpaused copy counts if a pool is in both.
+	var ownPools, matchedPools []pool.Pool
+	for _, p := range ending {
+		switch o := withoutPause(p.object).(type) {
+		case *v1alpha1.ScheduledMachine:
+			objects, err := inputs.Read(ctx, evaluator.Reader, o)
+			if err != nil {
+				return nil, err
+			}
+			effects = append(effects, predictMachine(objects, now))
+		case *v1alpha1.ScheduledPool:
+			matched, err := addSchedule(ctx, evaluator, o)
+			if err != nil {
+				return nil, err
+			}
+			matchedPools = append(matchedPools, matched...)
+		default:
+			ownPools = append(ownPools, pool.Of(o))
+		}
+	}
+	seen := sets.New[objectRef]()
+	for _, p := range slices.Concat(ownPools, matchedPools) {
+		if seen.Has(poolRef(p)) {
+			continue
+		}
+		seen.Insert(poolRef(p))
+		effect, err := predictPool(ctx, evaluator, p)
+		if err != nil {
+			return nil, err
+		}
+		effects = append(effects, effect)
+	}
+	return slices.DeleteFunc(effects, func(e unpauseEffect) bool { return e.message == "" }), nil
+}
+
+// addSchedule makes the evaluator use a ScheduledPool in place of the stored one, and returns its pools.
+func addSchedule(ctx context.Context, evaluator *pool.Evaluator, sp *v1alpha1.ScheduledPool) ([]pool.Pool, error) {
+	objects, err := inputs.ReadPool(ctx, evaluator.Reader, sp)
+	if err != nil {
+		return nil, err
+	}
+	plan, errs := objects.Plan()
+	evaluator.Add(objects, plan, errs)
+	return pool.List(ctx, evaluator.Reader, sp)
+}
+
+// predictMachine returns an effect without a message if nothing changes.
+func predictMachine(objects inputs.Objects, now time.Time) unpauseEffect {
+	sm := objects.ScheduledMachine
+	plan, _ := objects.Plan() // The state reports an invalid spec.
+	state := plan.At(now)
+	hasMachine := sm.Status.MachineRef != nil
+	effect := func(machines int32, text string) unpauseEffect {
+		message := fmt.Sprintf("ScheduledMachine %s of Cluster %s %s", sm.Name, sm.Spec.ClusterName, text)
+		return unpauseEffect{namespace: sm.Namespace, message: message, machines: machines}
+	}
+	switch {
+	case objects.Cluster != nil && ptr.Deref(objects.Cluster.Spec.Paused, false):
+		return effect(0, "stays as it is: Cluster "+sm.Spec.ClusterName+" is paused")
+	case hasMachine && state.Wants.Leaving():
+		return effect(-1, "loses its Machine: "+state.Message)
+	case !hasMachine && state.Wants == schedule.On:
+		return effect(1, "gets a Machine: "+state.Message)
+	default:
+		return unpauseEffect{}
+	}
+}
+
+// predictPool returns an effect without a message if the pool has its scheduled size.
+func predictPool(ctx context.Context, evaluator *pool.Evaluator, p pool.Pool) (unpauseEffect, error) {
+	d, err := evaluator.Decide(ctx, p)
+	if err != nil {
+		return unpauseEffect{}, err
+	}
+	cluster, err := inputs.ReadCluster(ctx, evaluator.Reader, p.GetNamespace(), p.ClusterName())
+	if err != nil {
+		return unpauseEffect{}, err
+	}
+	d.Obstacle = d.ObstacleOf(p, cluster)
+	change := preview.NewPoolChange(p, cluster, d)
+	if d.Obstacle == nil && equality.Semantic.DeepEqual(change.Current, change.Resulting) {
+		return unpauseEffect{}, nil
+	}
+	return unpauseEffect{namespace: p.GetNamespace(), message: change.String(), machines: *change.Resulting.Replicas - *change.Current.Replicas}, nil
+}

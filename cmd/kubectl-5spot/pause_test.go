@@ -1,0 +1,216 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"errors"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
+)
+
+// addVariablePool adds the Cluster classy with a pool of three Machines, whose only schedule is the ClusterClass
+// variable. Its window has closed since the manager's last write.
+func addVariablePool(f *fleetfixture.Fleet) *clusterv1.MachineDeployment {
+	variable := clusterv1.ClusterVariable{Name: variables.Schedule}
+	variable.Value.Raw = []byte(`{"exceptions": [{"from": "2000-01-01", "active": true}], "replicas": {"inside": 3, "outside": 0}}`)
+	cluster := f.Cluster("classy")
+	cluster.Spec.Topology = clusterv1.Topology{ClassRef: clusterv1.ClusterClassRef{Name: "class"}, Variables: []clusterv1.ClusterVariable{variable}}
+	cluster.Spec.Topology.Workers.MachineDeployments = []clusterv1.MachineDeploymentTopology{{Name: "workers"}}
+	md := f.Deployment(cluster.Name, "variable", 3)
+	md.Labels = map[string]string{clusterv1.ClusterTopologyOwnedLabel: "", clusterv1.ClusterTopologyMachineDeploymentNameLabel: "workers"}
+
+	evaluator := &pool.Evaluator{Now: time.Date(2000, 1, 1, 12, 0, 0, 0, time.UTC)}
+	md.Annotations = pool.Decide(pool.Of(md).Input(evaluator.WithVariable(nil, cluster, pool.Of(md)), evaluator.Now)).Annotations()
+	return md
+}
+
+// pausedObjects returns the objects that have the paused annotation as RESOURCE/NAME.
+func (s *fleetServer) pausedObjects() []string {
+	var names []string
+	for _, resource := range []string{"scheduledmachines", "scheduledpools", "machinedeployments", "machinepools", "clusters"} {
+		for _, o := range s.find(resource, "", "") {
+			if annotations.HasPaused(o) {
+				names = append(names, resource+"/"+o.GetName())
+			}
+		}
+	}
+	return names
+}
+
+func pauseAs(user string, objects ...client.Object) {
+	for _, o := range objects {
+		pause.Set(o, pause.Record{By: user, Reason: "suspected bug", Since: metav1.Now()})
+	}
+}
+
+func TestPauseAndUnpauseSelectSchedulesAndPoolsWithTheVariable(t *testing.T) {
+	const machine, variable = "scheduledmachines/gpu", "machinedeployments/variable"
+	const office, gpu, development = "scheduledpools/office", "scheduledpools/gpu", "scheduledpools/development"
+	const remote = "scheduledmachines/remote"
+	for args, want := range map[string][]string{
+		"--all -A":                       {machine, office, gpu, development, variable, remote},
+		"--all":                          {machine, office, gpu, development, variable},
+		"sm --all":                       {machine},
+		"-l team=a":                      {variable},
+		"--all --cluster ci":             {machine, office, gpu},
+		"--all --cluster classy":         {variable},
+		"cluster/ci cluster/classy":      {machine, office, gpu, variable},
+		"cluster -l name=classy":         {variable},
+		"md/variable md/workers":         {variable, office},
+		"gpu office":                     {machine, office},
+		"sharedschedule/hours sp/office": {remote, office},
+	} {
+		t.Run(args, func(t *testing.T) {
+			g := NewWithT(t)
+			f := threeClusters()
+			addVariablePool(f).Labels["team"] = "a"
+			hours := &v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "hours"}, Spec: environment.AlwaysOpen()}
+			f.Objects = append(f.Objects, hours)
+			f.Machine("other", "remote", v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Namespace: hours.Namespace, Name: hours.Name}}, true).Namespace = "team"
+			server := logInToFleet(t, f)
+
+			_, warnings, err := executeLine(t, "pause "+args)
+			g.Expect(warnings, err).To(BeEmpty())
+			g.Expect(server.pausedObjects()).To(ConsistOf(want))
+			_, warnings, err = executeLine(t, "unpause "+args)
+			g.Expect(warnings, err).To(BeEmpty())
+			g.Expect(server.pausedObjects()).To(BeEmpty())
+		})
+	}
+}
+
+func TestPauseChangesNothingForAWrongSelectionOrADryRun(t *testing.T) {
+	g := NewWithT(t)
+	server := logInToFleet(t, threeClusters())
+	for args, want := range map[string]string{
+		"-A":                  "specify a schedule",
+		"-l team=typo":        "no schedule is selected",
+		"cluster/dev-1":       "ScheduledPool development also scales",
+		"md/system":           "no ScheduledMachine or ScheduledPool applies",
+		"--all --dry-run=yes": "invalid --dry-run value",
+	} {
+		_, _, err := executeLine(t, "pause "+args)
+		g.Expect(err).To(MatchError(ContainSubstring(want)), args)
+	}
+	g.Expect(execute(t, "pause", "gpu", "--dry-run")).To(Equal("sm/gpu: paused (dry run)\n"))
+	g.Expect(execute(t, "pause", "gpu", "--dry-run=server")).To(Equal("sm/gpu: paused (server dry run)\n"))
+	g.Expect(server.pausedObjects()).To(BeEmpty())
+}
+
+func TestPauseAndUnpauseKeepThePauseOfAnotherTool(t *testing.T) {
+	g := NewWithT(t)
+	f, desk := sleepingCluster()
+	server := logInToFleet(t, f)
+	pausedByHand := desk.DeepCopy()
+	pausedByHand.Annotations = map[string]string{clusterv1.PausedAnnotation: "true"}
+	server.putBeforeNextWrite(pausedByHand)
+
+	out, warnings, err := executeLine(t, "pause --all")
+	g.Expect(out, err).To(HavePrefix("sm/desk: " + otherPause + "\nsp/workers: paused\n"))
+	g.Expect(warnings).To(HavePrefix("Warning: sm/desk: Flux ends"))
+	g.Expect(execute(t, "unpause", "--all")).To(ContainSubstring("sm/desk: " + otherPause + "\nsp/workers: ended the pause by anna since "))
+	g.Expect(server.pausedObjects()).To(ConsistOf("scheduledmachines/desk"))
+}
+
+func TestPauseKeepsTheReasonOfAnEarlierPause(t *testing.T) {
+	g := NewWithT(t)
+	f, desk := sleepingCluster()
+	pauseAs("ben", desk)
+	server := logInToFleet(t, f)
+	g.Expect(execute(t, "pause", "--all", "--reason", "audit")).To(HavePrefix("sm/desk: unchanged, already paused by ben since "))
+	g.Expect(execute(t, "pause", "--all")).Error().NotTo(HaveOccurred())
+	g.Expect(pause.Of(server.find("scheduledmachines", "", "")[0])).To(And(HaveField("By", "ben"), HaveField("Reason", "suspected bug")))
+	g.Expect(pause.Of(server.find("scheduledpools", "", "")[0])).To(And(HaveField("By", "anna"), HaveField("Reason", "audit")))
+}
+
+func TestPauseContinuesAfterARejectedObjectAndThenReportsIt(t *testing.T) {
+	g := NewWithT(t)
+	f, _ := sleepingCluster()
+	server := logInToFleet(t, f)
+	server.beforeWrite = func(w http.ResponseWriter, r *http.Request) bool {
+		isDenied := strings.HasSuffix(r.URL.Path, "/desk")
+		if isDenied {
+			respond(w, apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("may not patch")))
+		}
+		return !isDenied
+	}
+	_, _, err := executeLine(t, "pause --all")
+	g.Expect(err).To(MatchError(MatchRegexp("^sm/desk: .*may not patch$")))
+	g.Expect(server.pausedObjects()).To(ConsistOf("scheduledpools/workers"))
+}
+
+func TestUnpauseFirstPrintsTheMachinesThatAreRemovedOrStarted(t *testing.T) {
+	g := NewWithT(t)
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	opened, closed := environment.AlwaysOpen(), environment.NeverOpen()
+	f.Cluster("dev")
+	f.Cluster("moving").Spec.Paused = new(true)
+	twice := f.Deployment("dev", "twice", 4)
+	held := f.Deployment("dev", "held", 4)
+	f.Schedule(held, "by-hand", closed, 4).Annotations = map[string]string{clusterv1.PausedAnnotation: ""}
+	pauseAs("ben",
+		f.Machine("dev", "closed", closed, true), f.Machine("dev", "opened", opened, false),
+		f.Machine("dev", "running", opened, true), f.Machine("moving", "moved", closed, true),
+		f.Schedule(twice, "first", closed, 4), f.Schedule(twice, "second", closed, 4), f.Schedule(held, "held", closed, 4),
+		f.Schedule(f.Deployment("dev", "waking", 0), "waking", opened, 2), f.Schedule(f.Deployment("dev", "awake", 2), "awake", opened, 2),
+		addVariablePool(f))
+	server := logInToFleet(t, f)
+	before := server.pausedObjects()
+
+	for _, flags := range []string{"--dry-run", "--dry-run=server", ""} {
+		g.Expect(server.pausedObjects()).To(Equal(before))
+		out, _, err := executeLine(t, "unpause --all "+flags)
+		g.Expect(out, err).To(MatchRegexp(`^Machines that the schedules will remove: 8. Machines that they will start: 3.
+  ScheduledMachine closed of Cluster dev loses its Machine: .*
+  ScheduledMachine opened of Cluster dev gets a Machine: .*
+  ScheduledMachine moved of Cluster moving stays as it is: Cluster moving is paused
+  MachineDeployment variable of Cluster classy changes from 3 to 0
+  MachineDeployment twice of Cluster dev changes from 4 to 0.*
+  MachineDeployment held of Cluster dev stays at 4: ScheduledPool by-hand has the annotation .*
+  MachineDeployment waking of Cluster dev changes from 0 to 2
+sm/closed: ended the pause by ben since .* \(suspected bug\)`))
+	}
+	g.Expect(server.pausedObjects()).To(ConsistOf("scheduledpools/by-hand"))
+}
+
+func TestUnpauseFindsAPausedPoolThatHasGainedAScheduledPool(t *testing.T) {
+	g := NewWithT(t)
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	md := addVariablePool(f)
+	pauseAs("anna", md)
+	f.Schedule(md, "new", environment.AlwaysOpen(), 5)
+	server := logInToFleet(t, f)
+	g.Expect(execute(t, "unpause", "cluster/classy")).To(ContainSubstring("changes from 3 to 5"))
+	g.Expect(server.pausedObjects()).To(BeEmpty())
+}

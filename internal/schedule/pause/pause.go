@@ -1,0 +1,85 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package pause reads and writes the record that `kubectl 5spot pause` leaves on an object.
+//
+// The record is the value of Cluster API's paused annotation. Controllers check only that the annotation exists, so every
+// release of the manager honors the pause, and a record cannot outlive it.
+package pause
+
+import (
+	"encoding/json"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+)
+
+// FieldManager writes the annotation. Its name must not start with "kubectl", because Flux removes the fields of those
+// field managers.
+const FieldManager = "5spot-pause"
+
+// origin tells a record from the values that other users and tools give the annotation. It is stored, so it must not change.
+const origin = "kubectl 5spot pause"
+
+// Record describes who paused an object, when and why.
+type Record struct {
+	By     string      `json:"by"`
+	Reason string      `json:"reason,omitempty"`
+	Since  metav1.Time `json:"since"`
+}
+
+type stored struct {
+	Origin string `json:"origin"`
+	Record
+}
+
+// Of returns the record of an object, or nil if the object is not paused or was paused in another way.
+func Of(o metav1.Object) *Record {
+	var value stored
+	err := json.Unmarshal([]byte(o.GetAnnotations()[clusterv1.PausedAnnotation]), &value)
+	if err != nil || value.Origin != origin {
+		return nil
+	}
+	return &value.Record
+}
+
+// Set pauses an object in memory.
+func Set(o metav1.Object, r Record) {
+	value, _ := json.Marshal(stored{Origin: origin, Record: r}) // Strings and a metav1.Time can always be encoded.
+	annotations := o.GetAnnotations()
+	if annotations == nil {
+		annotations = map[string]string{}
+	}
+	annotations[clusterv1.PausedAnnotation] = string(value)
+	o.SetAnnotations(annotations)
+}
+
+// Clear unpauses an object in memory.
+func Clear(o metav1.Object) {
+	annotations := o.GetAnnotations()
+	delete(annotations, clusterv1.PausedAnnotation)
+	o.SetAnnotations(annotations)
+}
+
+// Describe returns text such as "by anna since Mon 2026-12-21 12:00 UTC (suspected bug)".
+func (r Record) Describe(zone *time.Location) string {
+	text := "by " + r.By + " since " + r.Since.In(zone).Format("Mon 2006-01-02 15:04 MST")
+	if r.Reason != "" {
+		text += " (" + r.Reason + ")"
+	}
+	return text
+}

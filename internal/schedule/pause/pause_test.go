@@ -1,0 +1,43 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package pause_test
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
+)
+
+func pausedWith(value string) *metav1.ObjectMeta {
+	return &metav1.ObjectMeta{Annotations: map[string]string{clusterv1.PausedAnnotation: value}}
+}
+
+func TestOfReadsTheStoredFormat(t *testing.T) {
+	record := pause.Of(pausedWith(`{"origin":"kubectl 5spot pause","by":"anna","reason":"suspected bug","since":"2026-12-21T12:00:00Z"}`))
+	NewWithT(t).Expect(record.Describe(time.UTC)).To(Equal("by anna since Mon 2026-12-21 12:00 UTC (suspected bug)"))
+}
+
+func TestOfIgnoresThePausesOfOtherTools(t *testing.T) {
+	for _, value := range []string{"", "true", "null", `{"by":"anna"}`, `{"origin":"velero"}`} {
+		NewWithT(t).Expect(pause.Of(pausedWith(value))).To(BeNil(), value)
+	}
+}
