@@ -33,7 +33,7 @@ type bookOptions struct {
 	period                 bookingPeriod
 	name, reason, schedule string
 	dryRun                 string
-	wait                   bool
+	wait, runningMachines  bool
 	timeout                time.Duration
 	output                 *outputFlag
 	selection              selectionFlags
@@ -51,7 +51,8 @@ func (p plugin) bookCommand() *cobra.Command {
 			"To stay longer, repeat the command with the same --name. That never moves or shortens a running Booking.\n" +
 			"To cancel, run `kubectl delete booking NAME`. To shorten or move a running Booking, create another one first.\n\n" +
 			"-l and --all select Clusters. Each gets its own Booking, and the output has the command that deletes them all.\n" +
-			"These Bookings have the label " + groupLabel + "=NAME.",
+			"These Bookings have the label " + groupLabel + "=NAME. --running-machines adds a Booking to this group for\n" +
+			"each ScheduledMachine that has a Machine now.",
 		Example: `  # Use the Cluster for three hours, and wait until its Nodes are Ready
   kubectl 5spot book dev-1 --for 3h --wait
 
@@ -61,8 +62,8 @@ func (p plugin) bookCommand() *cobra.Command {
   # Book only one ScheduledPool. Repeating the command extends the Booking
   kubectl 5spot book dev-1 --schedule sp/gpu --for 2h --name training
 
-  # Keep the Clusters of all namespaces running during an incident
-  kubectl 5spot book --all -A --for 1d --name incident`,
+  # Keep all pools and all running ScheduledMachines up during an incident
+  kubectl 5spot book --all -A --running-machines --for 1d --name incident`,
 	}
 	o := &bookOptions{output: addOutputFlag(cmd, "name"), selection: p.addSelectionFlags(cmd, clusterKind)}
 	cmd.ValidArgsFunction = p.completeCluster
@@ -78,7 +79,8 @@ func (p plugin) bookCommand() *cobra.Command {
 		return err
 	})
 	flags.StringVar(&o.schedule, "schedule", "", "Book only this schedule of the Cluster: sp/NAME for a ScheduledPool, or sm/NAME for a ScheduledMachine")
-	flags.StringVar(&o.name, "name", "", "Name of the Booking, or NAME-CLUSTER with -l or --all. If you have a Booking of this name, it is extended. By default, a name is generated")
+	flags.BoolVar(&o.runningMachines, "running-machines", false, "Also book the ScheduledMachines of the Clusters that have a Machine now")
+	flags.StringVar(&o.name, "name", "", "Name of the Booking, or NAME-CLUSTER with -l, --all or --running-machines. If you have a Booking of this name, it is extended. By default, a name is generated")
 	flags.StringVar(&o.reason, "reason", "", "Reason to show to other users")
 	flags.BoolVar(&o.wait, "wait", false, "Wait until the booked Nodes are usable")
 	flags.DurationVar(&o.timeout, "timeout", 30*time.Minute, "Time after which --wait fails")
@@ -107,6 +109,9 @@ func (o *bookOptions) newRun(cmd *cobra.Command, args []string) (*bookRun, error
 	if err := cmp.Or(o.checkName(clusters), o.period.check(), checkDryRunAndTimeout(o.dryRun, o.timeout)); err != nil {
 		return nil, err
 	}
+	if o.runningMachines && o.schedule != "" {
+		return nil, errors.New("specify either --schedule or --running-machines, not both")
+	}
 	spec, err := o.parseSchedule()
 	if err != nil {
 		return nil, err
@@ -133,12 +138,18 @@ func (o *bookOptions) parseClusters(args []string) (selection, error) {
 	if err != nil {
 		return s, fmt.Errorf("%q is not the name of a Cluster. To book one schedule, use CLUSTER --schedule sp/NAME or sm/NAME", args[0])
 	}
+	s.refs[0].kind = clusterKind
 	return s, nil
+}
+
+// isGroup reports whether the command can create several Bookings, which then share [groupLabel].
+func (o *bookOptions) isGroup(clusters selection) bool {
+	return clusters.selector != nil || o.runningMachines
 }
 
 func (o *bookOptions) checkName(clusters selection) error {
 	limit := validation.DNS1123SubdomainMaxLength
-	if clusters.selector != nil { // The name is also the value of a label.
+	if o.isGroup(clusters) { // The name is also the value of a label.
 		limit = validation.LabelValueMaxLength
 	}
 	isValid := len(o.name) <= limit && len(validation.IsDNS1123Subdomain(o.name)) == 0

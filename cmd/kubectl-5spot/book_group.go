@@ -25,11 +25,14 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/rand"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 )
 
-// groupLabel marks the Bookings that book has created with -l or --all. Its value is that of --name.
+// groupLabel marks the Bookings that book has created with -l, --all or --running-machines. Its value is that of --name.
 const groupLabel = "5spot.finos.org/booking-group"
 
 // maxUnanswered is the number of Clusters in a row without a response after which book gives up. Each of them has
@@ -38,7 +41,7 @@ const maxUnanswered = 3
 
 var errNotAttempted = errors.New("not attempted, because the management cluster is unreachable")
 
-// bookGroup books each Cluster that the selector matches. The error names each Cluster that it could not book.
+// bookGroup books each selected Cluster. The error names each Cluster that it could not book.
 func (r *bookRun) bookGroup(ctx context.Context) error {
 	namespace, scope := r.clusters.scope(r.namespace)
 	clusters, err := r.clusters.resolve(ctx, r.snapshot, r.namespace)
@@ -59,13 +62,13 @@ func (r *bookRun) bookGroup(ctx context.Context) error {
 	for _, cluster := range clusters {
 		err := errNotAttempted
 		if unanswered < maxUnanswered {
-			err = r.book(ctx, cluster.key())
+			err = r.bookCluster(ctx, cluster.key())
 			unanswered++
 			if !isUnreachable(err) {
 				unanswered = 0
 			}
 		}
-		mayHaveStored = mayHaveStored || err == nil || isTemporary(err)
+		mayHaveStored = mayHaveStored || len(r.booked) > 0 || isTemporary(err)
 		if err != nil {
 			errs = append(errs, fmt.Errorf("  %s: %w", cluster.describe(namespace), err))
 		}
@@ -77,6 +80,59 @@ func (r *bookRun) bookGroup(ctx context.Context) error {
 		return nil
 	}
 	return fmt.Errorf("could not book %d of %d Clusters:\n%w", len(errs), len(clusters), errors.Join(errs...))
+}
+
+// bookCluster books the pools of a Cluster and, with --running-machines, its running ScheduledMachines.
+func (r *bookRun) bookCluster(ctx context.Context, cluster client.ObjectKey) error {
+	err := r.book(ctx, r.newBooking(cluster))
+	if !r.runningMachines || isUnreachable(err) {
+		return err
+	}
+	requests, listErr := r.newMachineBookings(ctx, cluster)
+	errs := []error{err, listErr}
+	for _, b := range requests {
+		err := r.book(ctx, b)
+		if err != nil {
+			errs = append(errs, fmt.Errorf("ScheduledMachine %s: %w", b.Spec.ScheduledMachine, err))
+		}
+		if isUnreachable(err) {
+			break
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// newMachineBookings returns a Booking without times for each running ScheduledMachine of a Cluster. A ScheduledMachine
+// that the group keeps running counts even while its Machine is being replaced, so that a repeated command extends it.
+func (r *bookRun) newMachineBookings(ctx context.Context, cluster client.ObjectKey) ([]*v1alpha1.Booking, error) {
+	machines, err := r.snapshot.List(ctx, scheduledMachineKind, cluster.Namespace, labels.Everything())
+	if err != nil {
+		return nil, err
+	}
+	var requests []*v1alpha1.Booking
+	for _, o := range machines {
+		sm := o.(*v1alpha1.ScheduledMachine)
+		if sm.Spec.ClusterName != cluster.Name || !sm.DeletionTimestamp.IsZero() {
+			continue
+		}
+		b := r.newBooking(cluster)
+		b.Name = r.group + "." + sm.Name
+		b.Spec.ScheduledMachine = sm.Name
+		if hasRunningMachine(sm) || r.isInEffect(ctx, b) {
+			requests = append(requests, b)
+		}
+	}
+	return requests, nil
+}
+
+func hasRunningMachine(sm *v1alpha1.ScheduledMachine) bool {
+	return sm.Status.MachineRef != nil && conditions.GetReason(sm, v1alpha1.MachineReadyCondition) != v1alpha1.MachineDeletingReason
+}
+
+// isInEffect reports whether the group is known to have a running Booking of the requested name.
+func (r *bookRun) isInEffect(ctx context.Context, requested *v1alpha1.Booking) bool {
+	existing, _ := r.readExisting(ctx, requested) // The Booking of the Cluster has reported a failure to read Bookings.
+	return existing != nil && bookings.IsRunning(existing, r.now)
 }
 
 // checkGroupIsOwn returns an error if the command that deletes the group would also delete another user's Booking.

@@ -26,7 +26,9 @@ import (
 
 	. "github.com/onsi/gomega"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
@@ -82,6 +84,47 @@ func TestBookSelectsClustersAndPrintsTheCommandThatCancels(t *testing.T) {
 	}
 }
 
+func TestBookTreatsAClusterWithItsTypeLikeItsName(t *testing.T) {
+	g := NewWithT(t)
+	server := logInToFleet(t, twoNamespaces())
+	for _, cluster := range []string{"cluster/dev", "dev"} {
+		out, _, err := executeLine(t, "book "+cluster+" --for 1h --name late -o jsonpath={.metadata.name}{.metadata.labels}")
+		g.Expect(out, err).To(Equal("late"), cluster)
+	}
+	g.Expect(server.bookingKeys()).To(Equal([]string{"default/late"}))
+}
+
+func TestBookAddsTheRunningScheduledMachinesToTheGroup(t *testing.T) {
+	for selection, want := range map[string][]string{
+		"--all -A": {"default/x-dev", "default/x.running", "team/x-dev", "default/x-production", "default/x.elsewhere"},
+		"dev":      {"default/x-dev", "default/x.running"},
+	} {
+		t.Run(selection, func(t *testing.T) {
+			g := NewWithT(t)
+			f := twoNamespaces()
+			hours := fleetfixture.Weekdays("09:00", "18:00")
+			running := f.Machine("dev", "running", hours, true)
+			f.Machine("production", "elsewhere", hours, true)
+			conditions.Set(f.Machine("dev", "draining", hours, true),
+				metav1.Condition{Type: v1alpha1.MachineReadyCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.MachineDeletingReason})
+			server := logInToFleet(t, f)
+
+			out, _, err := executeLine(t, "book --running-machines --name x --for 1h "+selection)
+			g.Expect(out, err).To(HaveSuffix(" -l " + groupLabel + "=x\n"))
+			g.Expect(server.bookingKeys()).To(Equal(want))
+			g.Expect(server.find("bookings", "", "")).To(HaveEach(HaveField("Labels", HaveKeyWithValue(groupLabel, "x"))))
+
+			beingReplaced := running.DeepCopy()
+			beingReplaced.Status.MachineRef = nil
+			server.put(beingReplaced)
+			_, _, err = executeLine(t, "book --running-machines --name x --for 3h "+selection)
+			g.Expect(err).NotTo(HaveOccurred())
+			g.Expect(server.find("bookings", "", "x.running")).To(ConsistOf(And(
+				HaveField("Spec.ScheduledMachine", "running"), HaveField("Spec.Until.Time", BeTemporally(">", time.Now().Add(2*time.Hour))))))
+		})
+	}
+}
+
 func TestBookPrintsAListForASelector(t *testing.T) {
 	g := NewWithT(t)
 	server := logInToFleet(t, twoNamespaces())
@@ -132,10 +175,11 @@ func TestBookStoresNothingForAWrongSelection(t *testing.T) {
 	ofBen.Spec.By = "ben"
 	server := logInToFleet(t, f)
 	for flags, want := range map[string]string{
-		"-A":             "specify one Cluster, -l or --all",
-		"dev --all":      "cannot be combined with -l, --all or -A",
-		"dev -A":         "cannot be combined with -l, --all or -A",
-		"--all -l a=b":   "either -l or --all",
+		"-A":           "specify one Cluster, -l or --all",
+		"dev --all":    "cannot be combined with -l, --all or -A",
+		"dev -A":       "cannot be combined with -l, --all or -A",
+		"--all -l a=b": "either -l or --all",
+		"dev --running-machines --schedule sp/workers": "either --schedule or --running-machines",
 		"-l name=typo":   "no Cluster in namespace default is selected",
 		"--all --name x": "--name: ben uses x for Booking x-other",
 		"--all --name " + strings.Repeat("x", 64): "use at most 63",

@@ -49,7 +49,7 @@ type bookRun struct {
 	namespace  string
 	// snapshot reads the objects as they were before the run.
 	snapshot live.Reader
-	// group is the value of [groupLabel]. It is empty if the user named one Cluster.
+	// group is the value of [groupLabel]. It is empty if the run creates only one Booking.
 	group string
 
 	// booked collects the Bookings for -o, and awaited collects those that --wait waits for.
@@ -72,10 +72,10 @@ func (r *bookRun) execute(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	if r.clusters.single() {
-		err = r.book(ctx, client.ObjectKey{Namespace: r.namespace, Name: r.clusters.refs[0].name})
-	} else {
+	if r.isGroup(r.clusters) {
 		err = r.bookGroup(ctx)
+	} else {
+		err = r.book(ctx, r.newBooking(client.ObjectKey{Namespace: r.namespace, Name: r.clusters.refs[0].name}))
 	}
 	err = r.printBookings(err)
 	if r.wait && r.dryRun == dryRunNone {
@@ -84,9 +84,9 @@ func (r *bookRun) execute(ctx context.Context) (err error) {
 	return err
 }
 
-// book books one Cluster, and prints the result.
-func (r *bookRun) book(ctx context.Context, cluster client.ObjectKey) error {
-	request, err := r.prepare(ctx, r.newBooking(cluster))
+// book adds the times to a Booking, stores it, and prints the result.
+func (r *bookRun) book(ctx context.Context, requested *v1alpha1.Booking) error {
+	request, err := r.prepare(ctx, requested)
 	if err != nil {
 		return err
 	}
@@ -253,7 +253,7 @@ func (r *bookRun) printBookings(commandErr error) error {
 		}
 	}
 	if r.output.structured() {
-		return printResults(r.output, r.cmd.OutOrStdout(), r.booked, r.clusters.single(), commandErr)
+		return printResults(r.output, r.cmd.OutOrStdout(), r.booked, !r.isGroup(r.clusters), commandErr)
 	}
 	return commandErr
 }

@@ -107,7 +107,7 @@ func (t overrideTarget) effectsOfPlan(plan *schedule.Plan, now time.Time) (e ove
 func (t overrideTarget) knownProblem(on bool) string {
 	o := t.Object.(conditions.Getter)
 	if sm, isMachine := o.(*v1alpha1.ScheduledMachine); isMachine {
-		if !on || sm.Status.MachineRef != nil && conditions.GetReason(sm, v1alpha1.MachineReadyCondition) != v1alpha1.MachineDeletingReason {
+		if !on || hasRunningMachine(sm) {
 			return ""
 		}
 		if waitsForControlPlane(sm) {
