@@ -79,7 +79,7 @@ func (p plugin) bookCommand() *cobra.Command {
 		return err
 	})
 	flags.StringVar(&o.schedule, "schedule", "", "Book only this schedule of the Cluster: sp/NAME for a ScheduledPool, or sm/NAME for a ScheduledMachine")
-	flags.BoolVar(&o.runningMachines, "running-machines", false, "Also book the ScheduledMachines of the Clusters that have a Machine now")
+	flags.BoolVar(&o.runningMachines, "running-machines", false, "Also book each ScheduledMachine that has a Machine now")
 	flags.StringVar(&o.name, "name", "", "Name of the Booking, or NAME-CLUSTER with -l, --all or --running-machines. If you have a Booking of this name, it is extended. By default, a name is generated")
 	flags.StringVar(&o.reason, "reason", "", "Reason to show to other users")
 	flags.BoolVar(&o.wait, "wait", false, "Wait until the booked Nodes are usable")

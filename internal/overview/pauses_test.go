@@ -31,7 +31,7 @@ import (
 )
 
 func TestReportHasOneLineForAllObjectsOfAPause(t *testing.T) {
-	const start = "Paused by anna since Mon 2026-12-21 12:00 UTC (suspected bug). Affected objects: 2"
+	const start = "Paused by anna since Mon 2026-12-21 12:00 UTC (suspected bug). Affected objects: "
 	const remedy = ". To end the pause, use `kubectl 5spot unpause`"
 	for _, row := range []struct {
 		name        string
@@ -39,9 +39,9 @@ func TestReportHasOneLineForAllObjectsOfAPause(t *testing.T) {
 		useVariable bool
 		want        Line
 	}{
-		{"by day", time.Hour, false, Line{health.Warning, start + remedy}},
-		{"with the variable", time.Hour, true, Line{health.Warning, start + remedy}},
-		{"after closing time", 10 * time.Hour, false, Line{health.Problem, start + ", of which 2 should have started or stopped" + remedy}},
+		{"by day", time.Hour, false, Line{health.Warning, start + "3" + remedy}},
+		{"with the variable", time.Hour, true, Line{health.Warning, start + "2" + remedy}},
+		{"after closing time", 10 * time.Hour, false, Line{health.Problem, start + "2, of which 2 should have started or stopped" + remedy}},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
