@@ -124,8 +124,8 @@ func followFleetGuide(now *environment.Clock) {
 var _ = It("The incident recipe keeps pools and running Machines up, and one deletion restores the earlier state", expectations.Periodic, func() {
 	scripts, err := doctest.Scripts(wakeAndStop, "Keep everything up during an incident")
 	Expect(err).NotTo(HaveOccurred())
-	Expect(scripts).To(HaveLen(5))
-	bookClusters, bookMachines, cancel, pause, unpause := scripts[0], scripts[1], scripts[2], scripts[3], scripts[4]
+	Expect(scripts).To(HaveLen(2))
+	book, cancel := scripts[0], scripts[1]
 
 	expectations.StartManager(env, environment.ManagerOptions{})
 	onDemand := v1alpha1.Schedule{OnDemand: true}
@@ -153,11 +153,9 @@ var _ = It("The incident recipe keeps pools and running Machines up, and one del
 	size := expectations.PoolSize(ctx, env.Client, sleeper)
 	admin.Runs("kubectl 5spot start closing weeks --for 3w --wait")
 
-	Expect(admin.Runs(bookClusters)).To(ContainSubstring(strings.TrimSpace(cancel)))
-	admin.Runs(bookMachines)
+	Expect(admin.Runs(book)).To(ContainSubstring(strings.TrimSpace(cancel)))
 	Expect(strings.Fields(admin.Runs("kubectl get bookings -o jsonpath={..metadata.name}"))).To(ConsistOf("incident-workload-1", "incident.closing", "incident.weeks"))
-	admin.Runs(strings.TrimSpace(bookClusters) + " --wait")
-	admin.Runs(bookMachines)
+	admin.Runs(strings.TrimSpace(book) + " --wait")
 	Expect(size(Default)).To(Equal("1"))
 	admin.Runs("kubectl 5spot resume closing")
 	Eventually(active("closing")).Should(Equal("True/Booked"))
@@ -169,6 +167,10 @@ var _ = It("The incident recipe keeps pools and running Machines up, and one del
 	Eventually(active("closing")).Should(Equal("False/OutOfWindow"))
 	Expect(active("weeks")(Default)).To(Equal("True/OverriddenOn"))
 
+	scripts, err = doctest.Scripts(wakeAndStop, "Pause the schedules")
+	Expect(err).NotTo(HaveOccurred())
+	Expect(scripts).To(HaveLen(2))
+	pause, unpause := scripts[0], scripts[1]
 	paused := expectations.Condition(ctx, env.Client, machines["weeks"], v1alpha1.PausedCondition)
 	admin.Runs(pause)
 	Eventually(paused).Should(HavePrefix("True/"))
