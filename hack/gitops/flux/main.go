@@ -42,6 +42,21 @@ import (
 // The Kustomization that owns the objects.
 const name, namespace = "fleet", "flux-system"
 
+const fieldManager = "kustomize-controller"
+
+// cleanup undoes manual edits. Flux takes over the fields of each field manager whose name starts with one of these names,
+// so its next apply removes the fields that are not in Git.
+var cleanup = ssa.ApplyCleanupOptions{
+	Annotations: []string{"kubectl.kubernetes.io/last-applied-configuration"},
+	FieldManagers: []ssa.FieldManager{
+		{Name: "kubectl", OperationType: metav1.ManagedFieldsOperationApply},
+		{Name: "kubectl", OperationType: metav1.ManagedFieldsOperationUpdate},
+		{Name: "before-first-apply", OperationType: metav1.ManagedFieldsOperationUpdate},
+		{Name: fieldManager, OperationType: metav1.ManagedFieldsOperationUpdate},
+	},
+	Exclusions: map[string]string{"kustomize.toolkit.fluxcd.io/ssa": "merge"},
+}
+
 func main() {
 	before := flag.String("before", os.DevNull, "the manifests of the commit that was applied last")
 	force := flag.Bool("force", false, "spec.force of the Kustomization")
@@ -72,7 +87,7 @@ func run(ctx context.Context, before, after string, force bool, timeout time.Dur
 		return err
 	}
 	manager := ssa.NewResourceManager(c, polling.NewStatusPoller(c, c.RESTMapper(), polling.Options{}), ssa.Owner{
-		Field: "kustomize-controller", Group: "kustomize.toolkit.fluxcd.io",
+		Field: fieldManager, Group: "kustomize.toolkit.fluxcd.io",
 	})
 	return reconcile(ctx, manager, applied, objects, force, timeout)
 }
@@ -81,6 +96,7 @@ func reconcile(ctx context.Context, manager *ssa.ResourceManager, applied, objec
 	manager.SetOwnerLabels(objects, name, namespace)
 	options := ssa.DefaultApplyOptions()
 	options.Force = force
+	options.Cleanup = cleanup
 	changes, err := manager.ApplyAll(ctx, objects, options)
 	if err != nil {
 		return err

@@ -46,10 +46,16 @@ func (h helm) run(args ...string) {
 // upgrade installs or upgrades a release whose chart contains the pool.
 func (h helm) upgrade(s *source) {
 	GinkgoHelper()
+	h.upgradeTo(s.name, s.file())
+}
+
+// upgradeTo installs or upgrades a release whose chart contains the directory of a manifest.
+func (h helm) upgradeTo(release, manifest string) {
+	GinkgoHelper()
 	chart := GinkgoT().TempDir()
 	Expect(os.WriteFile(filepath.Join(chart, "Chart.yaml"), []byte("{apiVersion: v2, name: pool, version: 1.0.0}"), 0o600)).To(Succeed())
-	Expect(os.CopyFS(filepath.Join(chart, "templates"), os.DirFS(filepath.Dir(s.file())))).To(Succeed())
-	h.run("upgrade", "--install", s.name, chart)
+	Expect(os.CopyFS(filepath.Join(chart, "templates"), os.DirFS(filepath.Dir(manifest)))).To(Succeed())
+	h.run("upgrade", "--install", release, chart)
 }
 
 var _ = Describe("A pool in a Helm chart", expectations.Periodic, func() {

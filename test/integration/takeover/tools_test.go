@@ -103,10 +103,12 @@ func (s *source) manifest() *unstructured.Unstructured {
 	return manifest
 }
 
-// file writes the manifest into a new directory.
-func (s *source) file() string {
+func (s *source) file() string { return writeManifest(s.manifest()) }
+
+// writeManifest writes an object into a new directory, and returns the path of the file.
+func writeManifest(o client.Object) string {
 	GinkgoHelper()
-	data, err := yaml.Marshal(s.manifest())
+	data, err := yaml.Marshal(o)
 	Expect(err).NotTo(HaveOccurred())
 	path := filepath.Join(GinkgoT().TempDir(), "pool.yaml")
 	Expect(os.WriteFile(path, data, 0o600)).To(Succeed())
