@@ -17,55 +17,79 @@ limitations under the License.
 package takeover_test
 
 import (
+	"slices"
 	"strings"
+	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations/terminal"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
-var _ = DescribeTable("The steps before a rollback or an uninstall leave sleeping pools at their own size", func(name, commit string) {
+var _ = DescribeTable("A rollback at night wakes only the pools that a tool pins, and leaves the fleet on its schedules", func(name, commit string) {
 	earlier, err := released.Manager(ctx, GinkgoWriter, commit)
 	Expect(err).NotTo(HaveOccurred())
-	f := startFleet(name,
-		&source{name: "topology", apply: inTopology},
-		&source{name: "flux", apply: withFlux, bounds: true},
-		&source{name: "kubectl", apply: onClientSide},
-		&source{name: "helm", apply: withoutForce},
-	)
+	helm := &source{name: "helm", apply: withoutForce}
+	pinned := &fleet{pools: []*source{helm, {name: "topology", apply: inTopology}, {name: "flux", apply: withFlux, bounds: true}}}
+	unpinned := &fleet{pools: []*source{{name: "kubectl", apply: onClientSide}}}
+	f := startFleet(name, slices.Concat(pinned.pools, unpinned.pools)...)
 	f.sleep()
 	f.applyAtNight(2)
 
+	stopped := expectations.Create(ctx, env.Client, environment.MachineDeployment(cluster, name+"-stopped", cluster, 0))
+	schedule := environment.ScheduledPool(cluster, stopped.Name)
+	stop := expectations.Create(ctx, env.Client, environment.Override(schedule, v1alpha1.OverrideStopped, now.Now().Add(24*time.Hour)))
+	expectations.Create(ctx, env.Client, schedule)
+
 	steps, err := doctest.Scripts("docs/operations/upgrade.md", "Stop using takeOver")
 	Expect(err).NotTo(HaveOccurred())
+	Expect(steps).To(HaveLen(3))
+	removeField, listPools, deletePolicy := steps[0], steps[1], steps[2]
 	DeferCleanup(func() error { return env.InstallTakeOverPolicy(ctx) })
-	expectations.Shell(ctx, env.Management, cacheDir)(strings.Join(steps, "\n"))
-	Eventually(f.haveOwnSize).Should(Succeed())
-	for _, s := range f.pools {
-		Expect(s.live(Default).GetAnnotations()).NotTo(HaveKey(ContainSubstring("5spot")))
-	}
+	admin := terminal.LogIn(ctx, env.Management, terminal.NewDirectory(ctx), "admin", "system:masters")
+	Expect(strings.Fields(admin.Runs(listPools))).To(HaveLen(len(f.pools)))
+	admin.Runs(removeField)
+	Eventually(admin.Tries).WithArguments(listPools).WithPolling(time.Second).Should(BeEmpty())
+	admin.Runs(deletePolicy)
+	Eventually(pinned.haveOwnSize).Should(Succeed())
+	unpinned.areAsleep(Default)
 
 	restartManager(func() {
-		By("running the earlier release, which finds the tools as the owners")
+		By("running the earlier release, which has the real time")
+		setHours := func(hours v1alpha1.Schedule) {
+			expectations.Edit(ctx, env.Client, f.ScheduledPool, func(sp *v1alpha1.ScheduledPool) { sp.Spec.Schedule = hours })
+		}
+		setHours(environment.AlwaysOpen())
 		process, err := env.StartManagerBinary(ctx, earlier, nil, environment.ShortSettlingFlag())
 		Expect(err).NotTo(HaveOccurred())
 		defer func() { Expect(process.Stop()).To(Succeed()) }()
-		sp := expectations.Create(ctx, env.Client, environment.ScheduledPool(cluster, f.pools[1].name), func(sp *v1alpha1.ScheduledPool) {
-			sp.Spec.Schedule = environment.NeverOpen()
-		})
-		Eventually(expectations.Message(ctx, env.Client, sp, v1alpha1.ReadyCondition)).Should(ContainSubstring("kustomize-controller applies the size"))
-		f.haveOwnSize(Default)
-
-		By("resizing without force")
-		f.pools = f.pools[3:]
-		f.apply(3)
 		Eventually(f.haveOwnSize).Should(Succeed())
+
+		By("sleeping again")
+		setHours(environment.NeverOpen())
+		Eventually(unpinned.areAsleep).Should(Succeed())
+		pinned.haveOwnSize(Default)
+
+		By("handing over the size of a pinned pool")
+		Expect(conditions.GetReason(helm.live(Default), pool.ReplicasScheduledCondition)).To(Equal(pool.ReplicasPinnedReason))
+		manifest := helm.manifest()
+		unstructured.RemoveNestedField(manifest.Object, "spec", "replicas")
+		manifest.SetAnnotations(map[string]string{v1alpha1.ReplicasOwnerAnnotation: v1alpha1.ReplicasOwnerSchedule})
+		Expect(env.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(manifest), client.FieldOwner("helm"))).To(Succeed())
+		Eventually(func(g Gomega) { helm.expectSize(g, 0, "") }).Should(Succeed())
 	})
+	Expect(expectations.Gone(ctx, env.Client, stop)(Default)).To(BeFalse())
+	Expect(expectations.Get(ctx, env.Client, stopped)(Default).Generation).To(BeEquivalentTo(1), "the stopped pool was never scaled")
 },
 	Entry("for the latest release", "rollback", released.Commit),
 	Entry("for the last release without takeOver", expectations.Periodic, "far-rollback", released.FifthCommit),
