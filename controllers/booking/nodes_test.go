@@ -17,6 +17,7 @@ limitations under the License.
 package booking
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -41,6 +42,18 @@ func sized(mode pool.Mode, applied, replicas int32) func(*fixture) {
 		if mode == pool.Pinned {
 			conditions.Set(f.workers, metav1.Condition{Type: pool.ReplicasScheduledCondition, Status: metav1.ConditionFalse, Message: "Helm sets the replicas"})
 		}
+	}
+}
+
+// autoscaled schedules autoscaler bounds, and gives the pool replicas after the manager has applied them.
+func autoscaled(lower, upper, replicas int32) func(*fixture) {
+	return func(f *fixture) {
+		f.office.Spec.Inside = &v1alpha1.PoolSize{Min: &lower, Max: &upper}
+		f.workers.Spec.Replicas = &replicas
+		f.workers.Annotations = pool.State{
+			Applied: pool.Applied{Mode: pool.Sized, Size: pool.SizeOf(*f.office.Spec.Inside), Since: evening},
+			Bounds:  pool.Bounds{Min: fmt.Sprint(lower), Max: fmt.Sprint(upper)},
+		}.Annotations()
 	}
 }
 
@@ -96,6 +109,8 @@ func TestReconcilerJudgesOnlyThePoolsThatABookingRaises(t *testing.T) {
 		f.office.Spec.Inside.Replicas = new(int32(1))
 	}
 	wasStopped := func(f *fixture) { conditions.Set(f.booking, notReady(v1alpha1.OverriddenOffReason, "")) }
+	higherMaximum := func(f *fixture) { f.office.Spec.Inside.Max = new(int32(9)) }
+	maximumEditedToZero := func(f *fixture) { f.workers.Annotations[clusterv1.AutoscalerMaxSizeAnnotation] = "0" }
 	const nothingToWaitFor = "True/NodesReady: The Booking adds no Nodes"
 	const usable = "True/NodesReady: The booked Nodes of MachineDeployment workers are usable"
 
@@ -126,6 +141,14 @@ func TestReconcilerJudgesOnlyThePoolsThatABookingRaises(t *testing.T) {
 		"a notice for the whole Booking":     {changes{notices}, "True/NodesReady: .*do not tolerate .*within-2h cannot start.*more than 2h$", false},
 		"a notice that ends a grace period":  {changes{notices, grace, shorter}, "True/NodesReady: .*more than 1h30m$", false},
 		"a Booking that outlasts the notice": {changes{notices, longer}, usable, false},
+
+		"bounds 0-5 and a Node that boots":  {changes{autoscaled(0, 5, 1), withoutNodes}, "False/Starting", false},
+		"bounds 0-5 and one of three Nodes": {changes{autoscaled(0, 5, 3)}, usable, false},
+		"bounds 2-5 and one of two Nodes":   {changes{autoscaled(2, 5, 2)}, "False/Starting", false},
+		"bounds that are about to rise":     {changes{autoscaled(0, 5, 1), higherMaximum}, "False/Starting", false},
+		"bounds that a user has set to 0":   {changes{autoscaled(0, 5, 0), withoutNodes, maximumEditedToZero}, "False/Starting", false},
+		// The autoscaler adds the first Node only for a pending Pod, so a job must not wait for it.
+		"bounds 0-5 and no replicas": {changes{autoscaled(0, 5, 0), withoutNodes}, "True/NodesReady", false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t)
