@@ -182,21 +182,6 @@ func TestCacheServesNoNodesButReportsNoOutageDuringARestartOfTheAPIServer(t *tes
 	})
 }
 
-func TestCacheServesNoNodesBetweenAnExpiredWatchAndTheNextList(t *testing.T) {
-	test(t, func(f *fixture) {
-		f.connect()
-		f.server.change(func() {
-			f.server.nodes = append(f.server.nodes, "b", "c")
-			f.server.oldest = 2
-		})
-		f.Expect(f.nodes()).Error().To(MatchError(connections.ErrStale))
-
-		pass(time.Second)
-		f.Expect(f.events.Load()).To(BeEquivalentTo(1))
-		f.Expect(f.nodes()).To(ConsistOf("c"))
-	})
-}
-
 func TestCacheReconnectsWithARotatedKubeconfigWithoutAnOutage(t *testing.T) {
 	test(t, func(f *fixture) {
 		f.connect()

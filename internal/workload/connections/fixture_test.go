@@ -20,8 +20,10 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"net"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -37,6 +39,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/watch"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/util/workqueue"
@@ -57,7 +60,7 @@ const firstHost = "prod.example.com"
 // These faults of an API server are not HTTP status codes.
 const hangs, refuses = 1, 2
 
-// apiServer serves Nodes in memory. The version of the list is the number of Nodes that were ever added.
+// apiServer serves Nodes in memory. The version of the list is the length of its history.
 type apiServer struct {
 	fault                          atomic.Int64
 	token                          atomic.Value
@@ -70,13 +73,21 @@ type apiServer struct {
 	dialed, lostSockets atomic.Int64
 	// closedHost is an address that drops all requests.
 	closedHost atomic.Value
+	// pageDelay is how long each page of a list takes. Set it before the first request.
+	pageDelay time.Duration
 
-	mu    sync.Mutex
-	nodes []string
+	mu      sync.Mutex
+	history []nodeEvent
 	// oldest is the first version at which a watch can start. Watches of an earlier epoch are mute.
 	oldest, epoch int
 	// changed is closed and replaced when the watches have something to do.
 	changed chan struct{}
+}
+
+// nodeEvent is an entry in the history of an apiServer.
+type nodeEvent struct {
+	change watch.EventType
+	node   corev1.Node
 }
 
 // socketNumber is the context key for the value of dialed when the socket of a request was opened.
@@ -114,7 +125,30 @@ func (s *apiServer) change(do func()) {
 	synctest.Wait()
 }
 
-func (s *apiServer) add(name string) { s.change(func() { s.nodes = append(s.nodes, name) }) }
+// record appends to the history. A modified Node is cordoned. The caller must hold the lock.
+func (s *apiServer) record(change watch.EventType, name string) {
+	node := newNode(name, len(s.history)+1)
+	node.Spec.Unschedulable = change == watch.Modified
+	s.history = append(s.history, nodeEvent{change, node})
+}
+
+func (s *apiServer) add(name string) { s.change(func() { s.record(watch.Added, name) }) }
+
+func (s *apiServer) cordon(name string) { s.change(func() { s.record(watch.Modified, name) }) }
+
+func (s *apiServer) delete(name string) { s.change(func() { s.record(watch.Deleted, name) }) }
+
+// nodesAt returns the Nodes of a version, sorted by name. The caller must hold the lock.
+func (s *apiServer) nodesAt(version int) []corev1.Node {
+	byName := map[string]corev1.Node{}
+	for _, e := range s.history[:version] {
+		byName[e.node.Name] = e.node
+		if e.change == watch.Deleted {
+			delete(byName, e.node.Name)
+		}
+	}
+	return slices.SortedFunc(maps.Values(byName), func(a, b corev1.Node) int { return strings.Compare(a.Name, b.Name) })
+}
 
 // mute loses the open watches without closing them.
 func (s *apiServer) mute() { s.change(func() { s.epoch++ }) }
@@ -161,18 +195,30 @@ func (s *apiServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case r.URL.Query().Has("watch"):
 		s.watch(w, r)
 	default:
-		if r.URL.Query().Get("limit") != "1" { // A probe is no list.
-			s.lists.Add(1)
-		}
-		list := corev1.NodeList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "NodeList"}}
-		s.mu.Lock()
-		list.ResourceVersion = strconv.Itoa(len(s.nodes))
-		for i := s.oldest; i < len(s.nodes); i++ {
-			list.Items = append(list.Items, newNode(s.nodes[i], i+1))
-		}
-		s.mu.Unlock()
-		_ = json.NewEncoder(w).Encode(list)
+		s.list(w, r)
 	}
+}
+
+// list serves one page. All pages have the version of the first one.
+func (s *apiServer) list(w http.ResponseWriter, r *http.Request) {
+	const tokenFormat = "%d/%d"
+	limit, _ := strconv.Atoi(r.URL.Query().Get("limit"))
+	if limit != 1 { // A probe is no list.
+		s.lists.Add(1)
+		<-time.After(s.pageDelay)
+	}
+	s.mu.Lock()
+	version := len(s.history)
+	offset := 0
+	_, _ = fmt.Sscanf(r.URL.Query().Get("continue"), tokenFormat, &version, &offset) // The first page has no token.
+	page := corev1.NodeList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "NodeList"}, Items: s.nodesAt(version)[offset:]}
+	s.mu.Unlock()
+	page.ResourceVersion = strconv.Itoa(version)
+	if limit > 0 && len(page.Items) > limit {
+		page.Items = page.Items[:limit]
+		page.Continue = fmt.Sprintf(tokenFormat, version, offset+limit)
+	}
+	_ = json.NewEncoder(w).Encode(page)
 }
 
 func (s *apiServer) refuses(r *http.Request) bool {
@@ -183,7 +229,7 @@ func (s *apiServer) watch(w http.ResponseWriter, r *http.Request) {
 	s.watches.Add(1)
 	defer s.watches.Add(-1)
 	version, _ := strconv.Atoi(r.URL.Query().Get("resourceVersion"))
-	send := func(change string, object any) {
+	send := func(change watch.EventType, object any) {
 		_ = json.NewEncoder(w).Encode(map[string]any{"type": change, "object": object})
 		w.(http.Flusher).Flush()
 	}
@@ -198,7 +244,9 @@ func (s *apiServer) watch(w http.ResponseWriter, r *http.Request) {
 	s.mu.Unlock()
 	for !s.refuses(r) {
 		s.mu.Lock()
-		nodes, changed, isExpired := s.nodes, s.changed, version < s.oldest
+		history := s.history
+		changed := s.changed
+		isExpired := version < s.oldest
 		isMute := isLost || epoch != s.epoch || s.fault.Load() == hangs
 		s.mu.Unlock()
 		if isMute {
@@ -206,11 +254,11 @@ func (s *apiServer) watch(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 		if isExpired {
-			send("ERROR", metav1.Status{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Status"}, Code: http.StatusGone})
+			send(watch.Error, metav1.Status{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Status"}, Code: http.StatusGone})
 			return
 		}
-		for ; version < len(nodes); version++ {
-			send("ADDED", newNode(nodes[version], version+1))
+		for ; version < len(history); version++ {
+			send(history[version].change, history[version].node)
 		}
 		select {
 		case <-changed:
@@ -239,7 +287,8 @@ type fixture struct {
 func test(t *testing.T, run func(*fixture)) {
 	synctest.Test(t, func(t *testing.T) {
 		f := &fixture{WithT: NewWithT(t), ctx: logr.NewContext(t.Context(), logr.Discard())}
-		f.server = &apiServer{accepted: make(chan net.Conn), changed: make(chan struct{}), nodes: []string{"a"}}
+		f.server = &apiServer{accepted: make(chan net.Conn), changed: make(chan struct{})}
+		f.server.add("a")
 		f.server.token.Store("first")
 		server := &http.Server{Handler: f.server, ConnState: func(_ net.Conn, state http.ConnState) {
 			f.server.sockets.Add(map[http.ConnState]int64{http.StateNew: 1, http.StateClosed: -1}[state])
