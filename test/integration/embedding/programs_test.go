@@ -22,6 +22,8 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -73,5 +75,24 @@ var _ = Describe("A program with the CRDs and RBAC of its release", func() {
 		sm := expectations.Create(ctx, env.Client, environment.ScheduledMachine(clusterName, "single"))
 		Eventually(expectations.ChildKinds(ctx, env.Client, sm)).Should(ContainElement("Machine"))
 		expectVariableToScale("single")
+	})
+
+	It("runs a single reconciler with Cluster API's ClusterCache", func() {
+		const conditionType = "example.com/DriverReady"
+		startProgram("v0.1.5-single", released.Commit)
+		// The Clusters of other specs have the same API server, so the gate must not select them.
+		expectations.Edit(ctx, env.Client, workload.Cluster, func(c *clusterv1.Cluster) { metav1.SetMetaDataLabel(&c.ObjectMeta, "gated", "true") })
+		nodeGate := expectations.Create(ctx, env.Client, environment.ConditionGate("driver", conditionType), func(g *v1alpha1.NodeGate) {
+			g.Spec.ClusterSelector.MatchLabels = map[string]string{"gated": "true"}
+		})
+		Eventually(expectations.Get(ctx, env.Client, nodeGate)).Should(HaveField("Annotations", HaveKey(v1alpha1.NodeGateClustersAnnotation)))
+
+		node := expectations.Node(ctx, workload.Client)
+		taints := expectations.NodeTaints(ctx, workload.Client, node.Name)
+		Eventually(taints).Should(ConsistOf(HavePrefix(nodeGate.Spec.Taint.Key)))
+		Expect(environment.ReportNodeCondition(ctx, workload.Client, node.Name, conditionType)).To(Succeed())
+		Eventually(taints).Should(BeEmpty())
+		Eventually(ready(nodeGate)).Should(Equal("True/Active"))
+		expectations.Delete(ctx, env.Client, nodeGate)
 	})
 })
