@@ -77,7 +77,7 @@ func (s *skew) publishProblem() {
 	s.expectRow(`md/office +OK`, "0")
 	waitUntilSettled(s.md)
 	s.scale(1)
-	Eventually(s.user.Tries).WithArguments("kubectl get sp,sm").Should(MatchRegexp(`(?s) Problem +AboveScheduledSize .* OK +OutOfWindow `))
+	Eventually(s.user.Tries).WithArguments("kubectl get sp,sm").Should(MatchRegexp(`(?s) Problem +AboveScheduledSize\s.* OK +OutOfWindow\s`))
 	s.expectRow(`md/office +Problem: AboveScheduledSize`, "2")
 }
 
