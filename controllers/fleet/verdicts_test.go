@@ -205,3 +205,13 @@ func TestHolidayListThatRunsOutHasOneSeriesAndOneLineForAllItsUsers(t *testing.T
 	o.g.Expect(o.status().Attention()).To(ContainElement(MatchRegexp("^SharedSchedule team/dev: The exceptions run out on 2026-11-24.* objects: 2$")))
 	o.g.Expect(o.currentProblems()).To(ConsistOf("HolidaysRunningOut SharedSchedule /dev"))
 }
+
+func TestColumnsShowAnExpiredHolidayListInUseAsAProblem(t *testing.T) {
+	o := newOffice(t)
+	holidays := &v1alpha1.SharedSchedule{ObjectMeta: fleetmodel.Named("holidays"), Status: v1alpha1.SharedScheduleStatus{Users: new(int32(1))}}
+	fleetmodel.SetCondition(holidays, v1alpha1.ReadyCondition, true, v1alpha1.OutOfWindowReason)
+	fleetmodel.SetCondition(holidays, v1alpha1.ExceptionsCurrentCondition, false, v1alpha1.ExceptionsExpiredReason)
+	status.Publish(holidays, o.Clock.Now())
+	o.g.Expect(o.column(holidays, "Severity")).To(Equal("Problem"))
+	o.g.Expect(o.column(holidays, "Verdict")).To(Equal(v1alpha1.ExceptionsExpiredReason))
+}
