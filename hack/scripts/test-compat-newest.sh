@@ -29,5 +29,5 @@ fi
 
 echo "testing with $("$KUBEBUILDER_ASSETS/kube-apiserver" --version)"
 "$go" test -vet=off -count=1 -timeout 30m ./test/integration/takeover -ginkgo.label-filter='!periodic'
-"$go" test -vet=off -count=1 ./test/integration/agent -ginkgo.focus="Aether's admission policy" -ginkgo.fail-on-empty
+"$go" test -vet=off -count=1 ./test/integration/aetheragent -ginkgo.focus="Aether's admission policy" -ginkgo.fail-on-empty
 "$go" test -vet=off -count=1 -v -run '^TestInstallFile' ./test/integration/release
