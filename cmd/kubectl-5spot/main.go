@@ -111,7 +111,7 @@ func newCommand() *cobra.Command {
 		return fmt.Errorf("%w: see `%s --help`", err, cmd.CommandPath())
 	})
 	root.AddCommand(p.previewCommand(), p.explainCommand(), p.nodesCommand(), p.startCommand(), p.stopCommand(), p.resumeCommand(), p.holidaysCommand())
-	root.AddCommand(p.pauseCommand(), p.unpauseCommand())
+	root.AddCommand(p.pauseCommand(), p.unpauseCommand(), p.uninstallCommand())
 	root.AddCommand(p.bookCommand(), p.statusCommand(), p.convertCommand(), versionCommand())
 	for _, cmd := range root.Commands() { // On the root command, -v is short for --version.
 		addVerbosityFlag(cmd)

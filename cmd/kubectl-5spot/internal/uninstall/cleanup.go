@@ -1,0 +1,174 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package uninstall
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+)
+
+// The manager can write once more from its cache, and Cluster API copies annotations to MachineSets. The steps in this
+// file therefore repeat their pass until it finds nothing.
+
+// pass removes the marks of this provider from the objects of one reading of the fleet.
+type pass struct {
+	*fleet
+	management client.Client
+	// pending names the objects that had marks.
+	pending []string
+}
+
+// repeatPass fails if forbidden finds an object, which would bring the marks back.
+func (r *run) repeatPass(ctx context.Context, forbidden func(*fleet) []client.Object, do func(context.Context, *pass) error) error {
+	return r.waitUntilDone(ctx, func(ctx context.Context) ([]string, error) {
+		f, err := readFleet(ctx, r.Management)
+		if err != nil {
+			return nil, err
+		}
+		found := forbidden(f)
+		if len(found) > 0 {
+			return nil, errCreatedMeanwhile(found[0])
+		}
+		p := &pass{fleet: f, management: r.Management}
+		err = do(ctx, p)
+		return p.pending, err
+	})
+}
+
+// poolSchedules returns the objects that can scale a pool.
+func (f *fleet) poolSchedules() []client.Object {
+	return slices.Concat(asObjects(f.scheduledPools), asObjects(f.clustersWithScheduleVariable()))
+}
+
+func (r *run) releasePools(ctx context.Context) error {
+	return r.repeatPass(ctx, (*fleet).poolSchedules, func(ctx context.Context, p *pass) error { return p.releasePools(ctx) })
+}
+
+func (r *run) cleanUp(ctx context.Context) error {
+	remaining := func(f *fleet) []client.Object { return slices.Concat(f.poolSchedules(), f.ownObjects(), f.aether) }
+	return r.repeatPass(ctx, remaining, func(ctx context.Context, p *pass) error {
+		if err := p.releasePools(ctx); err != nil {
+			return err
+		}
+		for _, w := range r.readWorkloads(ctx, p.fleet, r.plan.givenUp) {
+			if err := p.unmarkNodes(ctx, w); err != nil {
+				return err
+			}
+		}
+		return p.unmarkObjects(ctx, r.plan.givenUp)
+	})
+}
+
+func (p *pass) checkAgain(subject string) {
+	p.pending = append(p.pending, subject+" to stay free of this provider's annotations, labels, conditions and taints")
+}
+
+// unmark edits an object, and then removes the given conditions.
+func (p *pass) unmark(ctx context.Context, o client.Object, manager string, change func(), conditionTypes []string) error {
+	written, err := edit(ctx, p.management, o, manager, change)
+	withStatus, hasConditions := o.(conditions.Setter)
+	if hasConditions && err == nil {
+		var statusWritten bool
+		statusWritten, err = editStatus(ctx, p.management, o, func() { removeConditions(withStatus, conditionTypes) })
+		written = written || statusWritten
+	}
+	if err != nil {
+		return fmt.Errorf("cleaning %w", err)
+	}
+	if written {
+		p.checkAgain(describe(o))
+	}
+	return nil
+}
+
+func (p *pass) releasePools(ctx context.Context) error {
+	for _, pool := range p.pools {
+		err := p.unmark(ctx, pool.Object, fieldManagerFor(pool), func() { releasePool(p.clusterOfPool(pool), pool) }, poolConditions)
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// unmarkObjects leaves the Machines of a Cluster that is given up alone. If the manager can reach that Cluster, their
+// conditions tell it which Nodes to clean.
+func (p *pass) unmarkObjects(ctx context.Context, givenUp sets.Set[client.ObjectKey]) error {
+	for _, machine := range sortedByKey(slices.Collect(maps.Values(p.machines))) {
+		if givenUp.Has(clusterOf(machine)) {
+			continue
+		}
+		if err := p.unmark(ctx, machine, fieldManager, func() { unmarkMachine(machine) }, machineConditions); err != nil {
+			return err
+		}
+	}
+	for _, o := range slices.Concat(p.others, asObjects(p.sortedClusters())) {
+		if err := p.unmark(ctx, o, fieldManager, func() { unmark(o) }, nil); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (p *pass) unmarkNodes(ctx context.Context, w *workloadCluster) error {
+	if w.err != nil {
+		p.pending = append(p.pending, fmt.Sprintf("%s, which is unreachable: %v", describe(w.cluster), w.err))
+		return nil
+	}
+	for _, node := range w.nodes {
+		if taints.IsLeftBehind(node) {
+			return errors.New(describeLeftBehind(w.cluster, node.Name))
+		}
+		if err := deleteReclaimConfig(ctx, w.client, node); err != nil {
+			return fmt.Errorf("cleaning %s: %w", describe(w.cluster), err)
+		}
+		written, err := edit(ctx, w.client, node, fieldManager, func() { unmarkNode(node, p.machineOfNode(w.cluster, node)) })
+		if err != nil {
+			return fmt.Errorf("cleaning %s: %w", describe(w.cluster), err)
+		}
+		if written {
+			p.checkAgain(describe(node) + " of " + describe(w.cluster))
+		}
+	}
+	return nil
+}
+
+// deleteReclaimConfig deletes the ConfigMap that the manager writes for killIfCommands. Without the permission, it stays
+// until its Node is deleted, and no agent reads it.
+func deleteReclaimConfig(ctx context.Context, c client.Writer, node *corev1.Node) error {
+	if !metav1.HasLabel(node.ObjectMeta, reclaimAgentLabel) {
+		return nil
+	}
+	config := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "5spot-system", Name: "reclaim-agent-" + node.Name}}
+	err := c.Delete(ctx, config)
+	if client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
+		return fmt.Errorf("deleting %s: %w", describe(config), err)
+	}
+	return nil
+}

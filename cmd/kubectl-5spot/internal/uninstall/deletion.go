@@ -1,0 +1,125 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package uninstall
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// giveUpAfter is how long the manager may try to clean a Cluster that is given up. It may reach a Cluster that the user cannot.
+const giveUpAfter = 10 * time.Second
+
+func (r *run) deleteScheduledMachines(ctx context.Context) error {
+	return r.deleteAll(ctx, asObjects(r.plan.scheduledMachines), &v1alpha1.ScheduledMachineList{})
+}
+
+func (r *run) deleteGates(ctx context.Context) error {
+	return r.deleteAll(ctx, asObjects(r.plan.gates), &v1alpha1.NodeGateList{})
+}
+
+// deleteAll deletes objects, and waits until they are gone. lists has an empty list for each of their kinds.
+func (r *run) deleteAll(ctx context.Context, objects []client.Object, lists ...client.ObjectList) error {
+	deleted := sets.New[types.UID]()
+	for _, o := range objects {
+		deleted.Insert(o.GetUID())
+		if err := remove(ctx, r.Management, o, r.plan.propagationFor(o)); err != nil {
+			return fmt.Errorf("deleting %w", err)
+		}
+	}
+	giveUpAt := time.Now().Add(giveUpAfter)
+	return r.waitUntilDone(ctx, func(ctx context.Context) (pending []string, err error) {
+		l := &lister{client: r.Management}
+		for _, o := range items[client.Object](ctx, l, lists...) {
+			if !deleted.Has(o.GetUID()) {
+				return nil, errCreatedMeanwhile(o)
+			}
+			pending = append(pending, describeDeletion(o))
+			_, err := edit(ctx, r.Management, o, fieldManager, func() { r.plan.unblockDeletion(o, time.Now().After(giveUpAt)) })
+			if err != nil {
+				return nil, fmt.Errorf("finishing the deletion of %w", err)
+			}
+		}
+		return pending, l.err
+	})
+}
+
+func errCreatedMeanwhile(o client.Object) error {
+	return fmt.Errorf("%s was applied during the uninstall: pause the tool that applies it", describe(o))
+}
+
+func (p *plan) propagationFor(o client.Object) metav1.DeletionPropagation {
+	sm, isMachine := o.(*v1alpha1.ScheduledMachine)
+	if isMachine && p.orphans(sm) {
+		return metav1.DeletePropagationOrphan
+	}
+	return metav1.DeletePropagationBackground
+}
+
+// unblockDeletion ends the pause of a terminating object, whose schedule can no longer act. If givesUp is true, it also
+// removes a finalizer that waits only for Clusters that are given up.
+func (p *plan) unblockDeletion(o client.Object, givesUp bool) {
+	switch o := o.(type) {
+	case *v1alpha1.ScheduledMachine:
+		pause.Clear(o)
+		if givesUp && p.givenUp.Has(clusterOf(o)) {
+			controllerutil.RemoveFinalizer(o, v1alpha1.ScheduledMachineFinalizer)
+		}
+	case *v1alpha1.NodeGate:
+		pause.Clear(o)
+		remaining := gatedClusters(o)
+		if givesUp && len(remaining) > 0 && p.givenUp.HasAll(remaining...) {
+			controllerutil.RemoveFinalizer(o, v1alpha1.NodeGateFinalizer)
+		}
+	}
+}
+
+// describeDeletion names a terminating object, and what it waits for.
+func describeDeletion(o client.Object) string {
+	var cause string
+	switch o := o.(type) {
+	case *v1alpha1.ScheduledMachine:
+		c := conditions.Get(o, v1alpha1.MachineReadyCondition)
+		if c != nil && c.Status == metav1.ConditionFalse && c.ObservedGeneration == o.Generation {
+			cause = strings.Join(strings.Fields(c.Message), " ")
+		}
+	case *v1alpha1.NodeGate:
+		var names []string
+		for _, cluster := range gatedClusters(o) {
+			names = append(names, cluster.Name)
+		}
+		if len(names) > 0 && slices.Contains(o.Finalizers, v1alpha1.NodeGateFinalizer) {
+			cause = "the manager has not removed its taint in these Clusters: " + status.JoinTruncated(names)
+		}
+	}
+	return describe(o) + ": " + cmp.Or(cause, "it has the finalizers "+strings.Join(o.GetFinalizers(), ", "))
+}

@@ -1,0 +1,197 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package uninstall
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+)
+
+// plan holds what the uninstall will do with a fleet.
+type plan struct {
+	*fleet
+	keepMachines bool
+	givenUp      sets.Set[client.ObjectKey]
+	workloads    []*workloadCluster
+
+	sizes    []poolPlan
+	blockers []string
+	// lastCommands tells the user how to delete the provider.
+	lastCommands string
+}
+
+func (c *Command) readPlan(ctx context.Context) (*plan, error) {
+	f, err := readFleet(ctx, c.Management)
+	if err != nil {
+		return nil, err
+	}
+	p := &plan{fleet: f, keepMachines: c.KeepMachines}
+	if p.givenUp, err = f.findClusters(c.GiveUp); err != nil {
+		return nil, err
+	}
+	p.workloads = c.readWorkloads(ctx, f, p.givenUp)
+	if p.sizes, err = planPools(ctx, c.Management, f); err != nil {
+		return nil, err
+	}
+	if p.blockers, err = c.findBlockers(ctx, p); err != nil {
+		return nil, err
+	}
+	if p.lastCommands, err = describeLastCommands(ctx, c.Management, f); err != nil {
+		return nil, err
+	}
+	return p, nil
+}
+
+// orphans reports whether a ScheduledMachine is deleted without its Machine. In a Cluster that is given up, a Node could
+// not be drained.
+func (p *plan) orphans(sm *v1alpha1.ScheduledMachine) bool {
+	if isTerminating(sm) { // An earlier run or another user has decided.
+		return slices.Contains(sm.Finalizers, metav1.FinalizerOrphanDependents)
+	}
+	machine := p.machineOf(sm)
+	isRunning := machine != nil && !isTerminating(machine)
+	return isRunning && (p.keepMachines || p.givenUp.Has(clusterOf(sm)))
+}
+
+func (p *plan) deletedMachines() []*clusterv1.Machine { return p.machinesOfSchedules(false) }
+
+func (p *plan) keptMachines() []*clusterv1.Machine { return p.machinesOfSchedules(true) }
+
+func (p *plan) machinesOfSchedules(orphaned bool) (machines []*clusterv1.Machine) {
+	for _, sm := range p.scheduledMachines {
+		machine := p.machineOf(sm)
+		if machine != nil && p.orphans(sm) == orphaned {
+			machines = append(machines, machine)
+		}
+	}
+	return machines
+}
+
+// includesRemovalsOf reports whether this plan lists every Machine, taint and gate that another plan removes.
+func (p *plan) includesRemovalsOf(other *plan) bool {
+	removals := func(p *plan) []string {
+		return slices.Concat(describeAll(p.deletedMachines()), p.describeTaints(), p.describeGates())
+	}
+	return sets.New(removals(p)...).HasAll(removals(other)...)
+}
+
+func (p *plan) print(w io.Writer) {
+	sections := []struct {
+		title string
+		lines []string
+	}{
+		{"Final sizes of the pools", p.describeSizes()},
+		{"Machines that are drained and deleted", describeAll(p.deletedMachines())},
+		{"Machines that keep running without a schedule", describeAll(p.keptMachines())},
+		{"Taints that are removed", p.describeTaints()},
+		{"Gates that are removed", p.describeGates()},
+		{"Clusters that lose the variable schedule", describeAll(p.clustersWithScheduleVariable())},
+		{"Clusters that are given up, so their Machines and Nodes can keep taints and annotations", p.describeGivenUp()},
+		{"Objects that are deleted", countByKind(p.ownObjects())},
+		{"Problems that block the uninstall", p.blockers},
+	}
+	fmt.Fprintln(w, "The uninstall removes this provider's objects, annotations, conditions and taints in all namespaces.")
+	for _, section := range sections {
+		if len(section.lines) > 0 {
+			fmt.Fprintf(w, "\n%s:\n  %s\n", section.title, strings.Join(section.lines, "\n  "))
+		}
+	}
+	fmt.Fprintln(w)
+}
+
+func describeAll[T client.Object](objects []T) (lines []string) {
+	for _, o := range objects {
+		lines = append(lines, describe(o))
+	}
+	return lines
+}
+
+func (p *plan) describeSizes() (lines []string) {
+	for _, planned := range p.sizes {
+		if planned.problem != "" {
+			continue
+		}
+		line := describe(planned.pool.Object) + ": " + planned.final.String()
+		current := planned.pool.State().Describe()
+		if current != planned.final.String() {
+			line += ", now " + current
+		}
+		if planned.note != "" {
+			line += ". " + planned.note
+		}
+		lines = append(lines, line)
+	}
+	return lines
+}
+
+// describeTaints lists the declared taints of pools, even of those without Nodes, and of the Machines that stay.
+func (p *plan) describeTaints() (lines []string) {
+	add := func(subject string, list []v1alpha1.NodeTaint) {
+		for _, taint := range list {
+			lines = append(lines, taints.Format(taint)+" from "+subject)
+		}
+	}
+	for _, pool := range p.pools {
+		stored, _ := pool.Taints() // An invalid annotation declares no taints.
+		add("the Nodes of "+describe(pool.Object), stored.All())
+	}
+	deleted := sets.New(p.deletedMachines()...)
+	for _, w := range p.workloads {
+		for _, node := range w.nodes {
+			machine := p.machineOfNode(w.cluster, node)
+			isInPool := machine != nil && !metav1.HasLabel(machine.ObjectMeta, v1alpha1.ScheduledMachineLabel)
+			if !isInPool && !deleted.Has(machine) {
+				add("Node "+node.Name+" of "+describe(w.cluster), declaredTaints(node))
+			}
+		}
+	}
+	return lines
+}
+
+func (p *plan) describeGates() (lines []string) {
+	for _, gate := range p.gates {
+		lines = append(lines, describe(gate)+", with its taint "+gate.Spec.Taint.Key)
+	}
+	return lines
+}
+
+func (p *plan) describeGivenUp() []string {
+	return describeAll(slices.DeleteFunc(p.sortedClusters(), func(cluster *clusterv1.Cluster) bool { return !p.givenUp.Has(clusterOf(cluster)) }))
+}
+
+func countByKind(objects []client.Object) (lines []string) {
+	counts := map[string]int{}
+	for _, o := range objects {
+		counts[kindOf(o)]++
+	}
+	for _, kind := range slices.Sorted(maps.Keys(counts)) {
+		lines = append(lines, fmt.Sprintf("%ss: %d", kind, counts[kind]))
+	}
+	return lines
+}

@@ -1,0 +1,142 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package uninstall
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/retry"
+)
+
+// fieldManager starts with 5spot, so that the admission policies treat its writes like those of the manager.
+const fieldManager = "5spot-uninstall"
+
+// conflictBackoff outlasts the burst of status updates that follows a change of a pool.
+var conflictBackoff = wait.Backoff{Steps: 12, Duration: 20 * time.Millisecond, Factor: 1.5, Jitter: 0.5}
+
+// withCurrent calls write, and repeats it after a conflict with the current version of the object in o. An object that
+// no longer exists needs no write.
+func withCurrent(ctx context.Context, c client.Reader, o client.Object, write func() error) error {
+	uid := o.GetUID()
+	isRead := true
+	err := retry.OnConflict(conflictBackoff, func() error {
+		if !isRead {
+			if err := c.Get(ctx, client.ObjectKeyFromObject(o), o); err != nil {
+				return err
+			}
+		}
+		isRead = false
+		if o.GetUID() != uid {
+			return errRecreated
+		}
+		return write()
+	})
+	if client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("%s: %w", describe(o), err)
+	}
+	return nil
+}
+
+var errRecreated = errors.New("it was recreated during the uninstall: pause the tool that applies it")
+
+// edit applies a change to an object, and reports whether that needed a write. change must modify o.
+func edit(ctx context.Context, c client.Client, o client.Object, manager string, change func()) (bool, error) {
+	return editWith(ctx, c, o, change, func(patch client.Patch) error { return c.Patch(ctx, o, patch, client.FieldOwner(manager)) })
+}
+
+// editStatus is like edit for the status.
+func editStatus(ctx context.Context, c client.Client, o client.Object, change func()) (bool, error) {
+	return editWith(ctx, c, o, change, func(patch client.Patch) error {
+		return c.Status().Patch(ctx, o, patch, client.FieldOwner(fieldManager))
+	})
+}
+
+func editWith(ctx context.Context, c client.Reader, o client.Object, change func(), send func(client.Patch) error) (written bool, err error) {
+	err = withCurrent(ctx, c, o, func() error {
+		before := o.DeepCopyObject().(client.Object)
+		change()
+		if equality.Semantic.DeepEqual(before, o) {
+			return nil
+		}
+		written = true
+		return send(client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
+	})
+	return written, err
+}
+
+// remove deletes an object. It leaves a terminating one alone, because a second request would replace its propagation policy.
+func remove(ctx context.Context, c client.Client, o client.Object, policy metav1.DeletionPropagation) error {
+	return withCurrent(ctx, c, o, func() error {
+		if isTerminating(o) {
+			return nil
+		}
+		return c.Delete(ctx, o, client.PropagationPolicy(policy), client.Preconditions{UID: new(o.GetUID()), ResourceVersion: new(o.GetResourceVersion())})
+	})
+}
+
+const (
+	pollInterval = time.Second
+	// reportInterval is the least time between two lists of what the command waits for, and maxReported is their length.
+	reportInterval = 10 * time.Second
+	maxReported    = 10
+)
+
+// waitUntilDone calls attempt until nothing is pending. It prints what is still pending at the second attempt, and
+// whenever that changes.
+func (r *run) waitUntilDone(ctx context.Context, attempt func(context.Context) (pending []string, err error)) error {
+	var reported string
+	var nextReport time.Time
+	for isFirst := true; ; isFirst = false {
+		pending, err := attempt(ctx)
+		if err != nil || len(pending) == 0 {
+			return err
+		}
+		text := describePending(pending)
+		if time.Now().After(r.deadline) {
+			return fmt.Errorf("--timeout has expired. Check that the manager is running, and that it can reach the Clusters:\n%s", text)
+		}
+		isNews := !isFirst && text != reported
+		if isNews && time.Now().After(nextReport) {
+			fmt.Fprintln(r.Out, text)
+			reported = text
+			nextReport = time.Now().Add(reportInterval)
+		}
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-time.After(pollInterval):
+		}
+	}
+}
+
+func describePending(pending []string) string {
+	const prefix = "  Waiting for "
+	text := prefix + strings.Join(pending[:min(len(pending), maxReported)], "\n"+prefix)
+	if len(pending) > maxReported {
+		text += fmt.Sprintf("\n%s%d more", prefix, len(pending)-maxReported)
+	}
+	return text
+}

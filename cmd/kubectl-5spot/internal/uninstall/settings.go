@@ -1,0 +1,168 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package uninstall
+
+import (
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// setting is a value in the spec of another object that works only while the provider runs.
+type setting struct {
+	value *regexp.Regexp
+	// problem follows the name of the object, and ends with the remedy.
+	problem string
+}
+
+// taintPattern matches a taint key, also within an argument of the kubelet.
+func taintPattern(key string) *regexp.Regexp {
+	return regexp.MustCompile(`(^|[^\w./-])` + regexp.QuoteMeta(key) + `($|[^\w./-])`)
+}
+
+func (f *fleet) settings() []setting {
+	all := []setting{
+		{taintPattern(v1alpha1.PendingTaint), "has the taint " + v1alpha1.PendingTaint + ", so new Nodes would stay unschedulable: " +
+			"remove the taint, and wait for the rollout, which replaces the Machines"},
+		{regexp.MustCompile(`^(discover-variables|generate-patches|validate-topology)\.5spot$`),
+			"uses the runtime extension, so Cluster API could not reconcile its Clusters: " +
+				"remove that patch, and in the same edit define the variables that its Clusters still set"},
+	}
+	for _, condition := range machineConditions {
+		all = append(all, setting{regexp.MustCompile("^" + condition + "$"), "depends on the condition " + condition +
+			", so new Machines would not become Ready or be checked: remove it from the readiness gates and health checks"})
+	}
+	var keys []string
+	for _, gate := range f.gates {
+		key := gate.Spec.Taint.Key
+		if gate.Spec.DryRun || slices.Contains(keys, key) {
+			continue
+		}
+		keys = append(keys, key)
+		all = append(all, setting{taintPattern(key), fmt.Sprintf("has the taint %s of %s, so new Nodes would stay unschedulable: remove the taint", key, describe(gate))})
+	}
+	return all
+}
+
+// findSettings returns a blocker for each setting that needs the provider.
+func (p *plan) findSettings() (blockers []string) {
+	candidates := slices.Concat(asObjects(p.sortedClusters()), asObjects(p.classes), p.others)
+	for _, pool := range p.pools {
+		candidates = append(candidates, pool.Object)
+	}
+	settings := p.settings()
+	for _, o := range candidates {
+		if p.givenUp.Has(clusterOf(o)) || isTerminating(o) || !p.affectsNewNodes(o) {
+			continue
+		}
+		values := stringsIn(specOf(o))
+		for _, s := range settings {
+			if !slices.ContainsFunc(values, s.value.MatchString) {
+				continue
+			}
+			machine := p.machineOwning(o)
+			if machine != nil {
+				blockers = append(blockers, describe(machine)+" is starting with a taint that only the manager removes: wait until it has a Node, or delete it")
+				break
+			}
+			blockers = append(blockers, describe(o)+" "+s.problem)
+		}
+	}
+	return blockers
+}
+
+// affectsNewNodes reports whether an object can still configure a Node or Machine after the uninstall.
+func (p *plan) affectsNewNodes(o client.Object) bool {
+	machine := p.machineOwning(o)
+	if machine != nil {
+		isStarting := !machine.Status.NodeRef.IsDefined() && !isTerminating(machine)
+		return isStarting && !slices.Contains(p.deletedMachines(), machine)
+	}
+	_, isSet := o.(*clusterv1.MachineSet)
+	if isSet {
+		return metav1.GetControllerOf(o) == nil // Otherwise it follows its MachineDeployment.
+	}
+	_, isScheduled := o.GetLabels()[v1alpha1.ScheduledMachineLabel]
+	return !isScheduled // Without a Machine, the object is deleted with its ScheduledMachine.
+}
+
+// machineOwning returns the Machine of a bootstrap or infrastructure object, or nil.
+func (f *fleet) machineOwning(o client.Object) *clusterv1.Machine {
+	for _, owner := range o.GetOwnerReferences() {
+		if owner.Kind == "Machine" {
+			return f.machines[client.ObjectKey{Namespace: o.GetNamespace(), Name: owner.Name}]
+		}
+	}
+	return nil
+}
+
+func specOf(o client.Object) any {
+	content, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(o) // The object was decoded from JSON.
+	_, isClass := o.(*clusterv1.ClusterClass)
+	if isClass {
+		unstructured.RemoveNestedField(content, "spec", "variables") // Their descriptions name taints.
+	}
+	return content["spec"]
+}
+
+// stringsIn returns all strings in a JSON value.
+func stringsIn(value any) (all []string) {
+	switch value := value.(type) {
+	case string:
+		return []string{value}
+	case map[string]any:
+		return stringsIn(slices.Collect(maps.Values(value)))
+	case []any:
+		for _, item := range value {
+			all = append(all, stringsIn(item)...)
+		}
+	}
+	return all
+}
+
+// findVariables returns a blocker for each ClusterClass variable that the user must change.
+func (p *plan) findVariables() (blockers []string) {
+	classes := byKey(p.classes)
+	for _, cluster := range p.sortedClusters() {
+		class := classes[cluster.GetClassKey()]
+		if class != nil && hasScheduleVariable(cluster) && enforcesSchedule(class) {
+			blockers = append(blockers, describe(class)+" requires the variable schedule or has a default for it, so it cannot be removed from Clusters: "+
+				"make it optional, and remove the default")
+		}
+		if p.givenUp.Has(clusterOf(cluster)) || isTerminating(cluster) {
+			continue
+		}
+		if hasVariable(cluster, isHold) {
+			blockers = append(blockers, describe(cluster)+" sets the variable holdUntilTainted, so new Nodes would stay unschedulable: "+
+				"remove the variable, and wait for the rollout, which replaces the Machines")
+		}
+		if hasVariable(cluster, isNodeTaints) {
+			blockers = append(blockers, describe(cluster)+" sets the variable nodeTaints, so new Nodes would lack these taints: "+
+				"set them another way if you need them, and remove the variable and its default in the ClusterClass")
+		}
+	}
+	return blockers
+}

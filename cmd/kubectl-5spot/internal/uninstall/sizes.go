@@ -1,0 +1,203 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package uninstall
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
+)
+
+// finalSizeAnnotation holds the [finalSize] of a pool as JSON, from before its first schedule is deleted until the pool is
+// released. A second run could not compute that size from the remaining schedules.
+const finalSizeAnnotation = keyPrefix + "final-size"
+
+// finalSize is the size at which the uninstall leaves a pool. A pool that has more replicas keeps them.
+type finalSize struct {
+	Replicas int32       `json:"replicas"`
+	Bounds   pool.Bounds `json:"bounds,omitzero"`
+}
+
+func (s finalSize) String() string {
+	return pool.State{Replicas: s.Replicas, Bounds: s.Bounds}.Describe()
+}
+
+// poolPlan is the plan for a pool that has or had a schedule.
+type poolPlan struct {
+	pool  pool.Pool
+	final finalSize
+	// note explains a result that the user may not expect. problem explains why the final size is unknown.
+	note, problem string
+}
+
+// planPools returns the plans for all pools that have a schedule or its stored state.
+func planPools(ctx context.Context, c client.Client, f *fleet) (plans []poolPlan, err error) {
+	evaluator := &pool.Evaluator{Reader: pool.Indexed(listing.NewClient(c, true)), Now: time.Now()}
+	for _, p := range f.pools {
+		var sources []pool.Source
+		if len(f.scheduledPools) > 0 {
+			sources, err = evaluator.Sources(ctx, p)
+			if err != nil {
+				return nil, fmt.Errorf("reading the schedules of %s: %w", describe(p.Object), err)
+			}
+		}
+		cluster := f.clusterOfPool(p)
+		if p.WasScheduled() && hasScheduleVariable(cluster) { // Without stored state, the manager ignores the variable.
+			sources = evaluator.WithVariable(sources, cluster, p)
+		}
+		_, isRecorded := recordedSize(p)
+		if len(sources) > 0 || p.WasScheduled() || isRecorded {
+			plans = append(plans, planPool(cluster, p, sources))
+		}
+	}
+	return plans, nil
+}
+
+// clusterOfPool returns an empty Cluster if the pool has none.
+func (f *fleet) clusterOfPool(p pool.Pool) *clusterv1.Cluster {
+	cluster, found := f.clusters[p.ClusterKey()]
+	if !found {
+		return &clusterv1.Cluster{}
+	}
+	return cluster
+}
+
+// planPool computes the final size of a pool. The size that an earlier run has recorded holds, unless a schedule has
+// been running since.
+func planPool(cluster *clusterv1.Cluster, p pool.Pool, sources []pool.Source) poolPlan {
+	recorded, isRecorded := recordedSize(p)
+	isRunning := slices.ContainsFunc(sources, func(s pool.Source) bool { return !s.Paused })
+	if isRecorded && !isRunning {
+		recorded.Replicas = max(recorded.Replicas, p.Replicas())
+		return poolPlan{pool: p, final: recorded, note: "An earlier run has recorded this size"}
+	}
+
+	in := p.Input(sources, time.Now())
+	decision := pool.Decide(in)
+	claims := ownership.Claims{
+		Cluster: cluster, Pool: p, Target: decision.Target,
+		Topology: ownership.TopologyOf(cluster, p), Owners: ownership.Of(p), TakenOver: in.State.TakenOver,
+	}
+	replicasArePinned := isLasting(claims.ReplicasPin())
+	boundsArePinned := isLasting(claims.BoundsPin())
+	isPinned := replicasArePinned || boundsArePinned && decision.Target.HasScheduledPool()
+	if isPinned { // The manager does not apply these schedules either.
+		in.Sources = nil
+	}
+	day := in.Daytime()
+	if replicasArePinned {
+		day.Replicas = p.Replicas()
+	}
+	if boundsArePinned {
+		day.Bounds = in.State.Bounds
+	}
+
+	planned := poolPlan{pool: p, final: finalSize{Replicas: day.Replicas, Bounds: day.Bounds}, problem: whyUnknown(in)}
+	switch {
+	case isPinned:
+		planned.note = "Another controller sets its size"
+	case annotations.HasPaused(p) && pause.Of(p) == nil:
+		planned.note = "It stays paused, so Cluster API does not scale it yet"
+	default:
+		planned.note = noteOnSize(in, decision, day)
+	}
+	return planned
+}
+
+func isLasting(pin *ownership.Pin) bool { return pin != nil && !pin.Temporary }
+
+// whyUnknown explains why the daytime size of a pool cannot be computed, or returns "".
+func whyUnknown(in pool.Input) string {
+	for _, s := range in.Sources {
+		if s.Name == "" && s.Problem != "" {
+			return s.Problem + ": fix it"
+		}
+	}
+	return in.State.InvalidSavedSize()
+}
+
+// noteOnSize returns advice for a pool that ends without Machines or with more than it usually has, or "".
+func noteOnSize(in pool.Input, d pool.Decision, day pool.State) string {
+	hasInvalidSchedule := slices.ContainsFunc(in.Sources, func(s pool.Source) bool { return s.Problem != "" })
+	hasSurplus := in.State.Replicas > d.Baseline().Hosts && !day.Bounds.Exist() // With bounds, the autoscaler removes it.
+	switch {
+	case day.Replicas == 0 && day.Size().Max == 0:
+		return "No enabled schedule or saved size gives it Machines: scale it up if it needs any"
+	case d.LostSizeWarning() != "":
+		return "Its own size was lost earlier: scale it to the size that it needs"
+	case hasSurplus && !hasInvalidSchedule: // The baseline leaves out invalid schedules.
+		return fmt.Sprintf("No Machine is removed: scale it down to %d if you do not need the others", d.Baseline().Hosts)
+	default:
+		return ""
+	}
+}
+
+func recordedSize(p pool.Pool) (size finalSize, found bool) {
+	err := json.Unmarshal([]byte(p.GetAnnotations()[finalSizeAnnotation]), &size)
+	return size, err == nil
+}
+
+// resize gives a pool its final bounds, and adds missing replicas.
+func resize(p pool.Pool, size finalSize) {
+	replicas := max(p.Replicas(), size.Replicas)
+	switch o := p.Object.(type) {
+	case *clusterv1.MachineDeployment:
+		o.Spec.Replicas = &replicas
+	case *clusterv1.MachinePool:
+		o.Spec.Replicas = &replicas
+	}
+	if pool.BoundsOf(p.GetAnnotations()) == size.Bounds {
+		return
+	}
+	all := maps.Clone(p.GetAnnotations())
+	for _, key := range pool.BoundKeys {
+		delete(all, key)
+	}
+	p.SetAnnotations(all)
+	annotations.AddAnnotations(p, pool.State{Bounds: size.Bounds}.Annotations())
+}
+
+// resizeAndRecord makes the final size the pool's own. The saved size is dropped, because the manager would restore it
+// when the last schedule is deleted.
+func resizeAndRecord(p pool.Pool, size finalSize) {
+	resize(p, size)
+	text, _ := json.Marshal(size) // Numbers and strings can always be encoded.
+	annotations.AddAnnotations(p, map[string]string{finalSizeAnnotation: string(text)})
+	delete(p.GetAnnotations(), pool.SavedReplicasAnnotation)
+	delete(p.GetAnnotations(), pool.SavedBoundsAnnotation)
+}
+
+// fieldManagerFor returns the field manager for a write of a pool. The policy for takeOver lets only its own change a held
+// size without taking the fields from the tool that applies them.
+func fieldManagerFor(p pool.Pool) string {
+	if p.State().TakenOver {
+		return ownership.TakeOverManager
+	}
+	return fieldManager
+}

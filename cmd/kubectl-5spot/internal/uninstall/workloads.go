@@ -1,0 +1,120 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package uninstall
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"golang.org/x/sync/errgroup"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+)
+
+// parallelClusters is the number of workload clusters that are read at once. An unreachable one takes many seconds.
+const parallelClusters = 32
+
+// workloadCluster is the result of reading the Nodes of a Cluster.
+type workloadCluster struct {
+	cluster *clusterv1.Cluster
+	client  client.Client
+	// nodes holds only the Nodes that have an annotation, label or taint of this provider.
+	nodes []*corev1.Node
+	err   error
+}
+
+// readWorkloads reads the Nodes of all Clusters that are not given up. Every Cluster counts, because only its Nodes show
+// whether an earlier schedule or gate has left something there.
+func (c *Command) readWorkloads(ctx context.Context, f *fleet, givenUp sets.Set[client.ObjectKey]) (all []*workloadCluster) {
+	var reads errgroup.Group
+	reads.SetLimit(parallelClusters)
+	for _, cluster := range f.sortedClusters() {
+		if givenUp.Has(clusterOf(cluster)) {
+			continue
+		}
+		w := &workloadCluster{cluster: cluster}
+		all = append(all, w)
+		reads.Go(func() error {
+			w.err = c.readNodes(ctx, w)
+			return nil
+		})
+	}
+	_ = reads.Wait() // Each Cluster has its own error.
+	return slices.DeleteFunc(all, func(w *workloadCluster) bool { return w.err != nil && !shouldAnswer(w.cluster) })
+}
+
+// shouldAnswer reports whether a Cluster has an API server, because it is neither being created nor being deleted.
+func shouldAnswer(cluster *clusterv1.Cluster) bool {
+	return ptr.Deref(cluster.Status.Initialization.ControlPlaneInitialized, false) && !isTerminating(cluster)
+}
+
+func (c *Command) readNodes(ctx context.Context, w *workloadCluster) (err error) {
+	w.client, err = c.Connect(ctx, clusterOf(w.cluster))
+	if err != nil {
+		return err
+	}
+	for page, err := range workload.ListPages[corev1.NodeList](ctx, w.client) {
+		if err != nil {
+			return err
+		}
+		for i := range page.Items {
+			if isMarked(&page.Items[i]) {
+				w.nodes = append(w.nodes, page.Items[i].DeepCopy())
+			}
+		}
+	}
+	return nil
+}
+
+// machineOfNode returns the Machine of a Node in a Cluster, or nil.
+func (f *fleet) machineOfNode(cluster *clusterv1.Cluster, node *corev1.Node) *clusterv1.Machine {
+	return f.machines[client.ObjectKey{Namespace: cluster.Namespace, Name: node.Annotations[clusterv1.MachineAnnotation]}]
+}
+
+func (f *fleet) sortedClusters() []*clusterv1.Cluster {
+	return sortedByKey(slices.Collect(maps.Values(f.clusters)))
+}
+
+// findClusters returns the keys of the Clusters that the user has named. A name without a namespace must be unique.
+func (f *fleet) findClusters(names []string) (sets.Set[client.ObjectKey], error) {
+	keys := sets.New[client.ObjectKey]()
+	for _, name := range names {
+		var matches []string
+		for _, cluster := range f.sortedClusters() {
+			key := clusterOf(cluster)
+			if name == key.String() || name == key.Name {
+				keys.Insert(key)
+				matches = append(matches, key.String())
+			}
+		}
+		switch {
+		case len(matches) == 0:
+			return nil, fmt.Errorf("--give-up: there is no Cluster %q: use NAMESPACE/NAME", name)
+		case len(matches) > 1:
+			return nil, fmt.Errorf("--give-up: several Clusters have the name %s: use %s", name, strings.Join(matches, " or "))
+		}
+	}
+	return keys, nil
+}

@@ -1,0 +1,49 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package pool
+
+import "slices"
+
+// Daytime returns the replicas and bounds with which a pool runs when its schedules are removed for good: the largest
+// size of its schedules with both sizes, or else its own size. It never lowers the replicas.
+//
+// The result does not depend on the time, so pauses, overrides, Bookings and invalid calendars do not change it.
+func (in Input) Daytime() State {
+	sources := slices.Clone(in.Sources)
+	for i := range sources {
+		if sources[i].Name != "" { // The CRD validates the sizes of a ScheduledPool.
+			sources[i].Problem = ""
+		}
+	}
+	stored := in.State.withoutHold()
+	goal := wanted(stored, sources)
+	day := goal.release(stored)
+	if goal.Target.precedence != bothSizes {
+		return day
+	}
+	if !stored.TakenOver { // Only a tool would bring the own size back.
+		day.Replicas = stored.Replicas
+	}
+	baseline := Decision{Goal: goal}.Baseline()
+	day.Replicas = max(day.Replicas, baseline.Hosts)
+	toolSetsBounds := stored.TakenOver && goal.Own.Bounds.Exist()
+	scheduleSetsBounds := baseline.Size.Bounds || goal.writesBounds(stored)
+	if scheduleSetsBounds && !toolSetsBounds {
+		day.Bounds = boundsFor(baseline.Size)
+	}
+	return day
+}
