@@ -173,18 +173,11 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		}
 	})
 
-	It("keeps its pools after an uninstall, without a finalizer or taint that nobody would remove", func() {
+	It("keeps its pools after an uninstall with the manager of the last release", func() {
 		steps := readUninstall()
-		follow(steps.book)
-		f.startAgents(charted.md, 1)
-		expectations.Edit(ctx, env.Client, f.suspended, func(sp *v1alpha1.ScheduledPool) {
-			sp.Spec.Inside = exactly(2)
-			delete(sp.Annotations, clusterv1.PausedAnnotation)
-		})
-		f.startAgents(f.hibernated, 2)
-		follow(steps.resume, steps.waitForPools)
-		follow(scripts(upgradePage, "Stop using takeOver")...)
-		follow(steps.listAether, steps.keepSizes, steps.deleteSchedules, steps.waitForRelease, steps.deleteRest)
+		runManager(earlier)
+		desk := expectations.Get(ctx, env.Client, machineNamed(f.desk.Name))(Default).UID
+		Expect(outputOf(steps.uninstall + " --keep-machines --yes")).To(ContainSubstring(steps.removeByClusterctl))
 		stopManager()
 		follow(steps.removeByClusterctl)
 		for _, crd := range config.CRDs() {
@@ -195,11 +188,7 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		}
 		expectations.WaitForMachines(ctx, env.Client, f.booked, 1)
 		expectations.WaitForMachines(ctx, env.Client, charted.md, 1)
-		for _, node := range nodes() {
-			Expect(expectations.TaintsOf(&node)).To(BeEmpty(), node.Name)
-			Expect(environment.TaintTexts(&node)).NotTo(ContainElement(ContainSubstring("5spot")), node.Name)
-		}
-		run(`kubectl get clusters,machinedeployments,machinesets,machines,hostmachines,hostconfigs,secrets -A -o json |
-			jq -e '[.items[].metadata | .finalizers[]?, (.annotations // {} | keys[]) | select(contains("5spot"))] | debug | length == 0'`)
+		Expect(expectations.Get(ctx, env.Client, machineNamed(f.desk.Name))(Default)).To(And(HaveField("UID", desk), HaveField("DeletionTimestamp", BeNil())))
+		expectNothingOfTheProvider()
 	})
 })

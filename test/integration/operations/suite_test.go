@@ -21,6 +21,8 @@ package operations_test
 
 import (
 	"context"
+	"os"
+	"path/filepath"
 	"testing"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -51,7 +53,8 @@ var (
 func TestOperations(t *testing.T) { expectations.Run(t, "Documented procedures") }
 
 var _ = BeforeSuite(func(ctx SpecContext) {
-	bin := must(binaries.Ensure(ctx, GinkgoWriter, binaries.Manager, binaries.Kubectl, binaries.Clusterctl))
+	bin := must(binaries.Ensure(ctx, GinkgoWriter, binaries.Manager, binaries.Kubectl, binaries.Clusterctl, binaries.Plugin))
+	GinkgoT().Setenv("PATH", filepath.Dir(bin.Path(binaries.Plugin))+":"+os.Getenv("PATH"))
 	managerBinaries[later] = bin.Path(binaries.Manager)
 	managerBinaries[earlier] = must(released.Manager(ctx, GinkgoWriter, released.Commit))
 })

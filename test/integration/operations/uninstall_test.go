@@ -20,6 +20,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
+	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -31,62 +33,67 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/feature"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure"
 	bootstrapv1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/bootstrap/v1beta2"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
-// uninstallSteps holds the documented commands of the uninstall.
+// uninstallSteps holds the documented commands of the uninstall. A spec can append flags to them.
 type uninstallSteps struct {
-	book, resume, waitForPools, listAether          string
-	listDependents                                  string
-	keepSizes, deleteSchedules, waitForRelease      string
-	deleteRest, removeByClusterctl, removeByKubectl string
-	cleanUp                                         string
+	plan, uninstall                              string
+	removeByClusterctl, removeByKubectl, cleanUp string
 }
 
 func readUninstall() (steps uninstallSteps) {
 	GinkgoHelper()
-	inOrder := []*string{
-		&steps.book, &steps.resume, &steps.waitForPools, &steps.listAether,
-		&steps.listDependents,
-		&steps.keepSizes, &steps.deleteSchedules, &steps.waitForRelease,
-		&steps.deleteRest, &steps.removeByClusterctl, &steps.removeByKubectl,
-		&steps.cleanUp,
-	}
+	inOrder := []*string{&steps.plan, &steps.uninstall, &steps.removeByClusterctl, &steps.removeByKubectl, &steps.cleanUp}
 	found := scripts(upgradePage, "Uninstall")
 	Expect(found).To(HaveLen(len(inOrder)))
 	for i, step := range inOrder {
-		*step = found[i]
+		*step = strings.TrimSpace(found[i])
 	}
 	return steps
-}
-
-// expectToKeepWaiting runs the first round of a documented wait, and expects that the wait does not end there.
-func expectToKeepWaiting(wait string) {
-	GinkgoHelper()
-	run("sleep() { exit 0; }\n" + wait + "\necho 'the wait has ended too early'; exit 1")
 }
 
 // outputOf runs a script, and returns its standard output.
 func outputOf(script string) string {
 	GinkgoHelper()
-	run("{\n" + script + "} > output.txt")
+	run("{\n" + script + "\n} > output.txt")
 	return string(must(os.ReadFile(filepath.Join(dir, "output.txt"))))
 }
 
-// nightFleet holds pools that are below their daytime size, or soon will be.
+// failureOf runs a command that must exit with 1, and returns all its output.
+func failureOf(command string) string {
+	GinkgoHelper()
+	return outputOf("code=0; " + command + " 2>&1 || code=$?; [ $code = 1 ]")
+}
+
+// expectNothingOfTheProvider searches the Nodes and the objects of Cluster API, except those of the given Clusters.
+func expectNothingOfTheProvider(givenUp ...string) {
+	GinkgoHelper()
+	for _, node := range nodes() {
+		Expect(expectations.TaintsOf(&node)).To(BeEmpty(), node.Name)
+		Expect(fmt.Sprint(node.Annotations, node.Labels, environment.TaintTexts(&node))).NotTo(ContainSubstring("5spot"), node.Name)
+	}
+	selector := "cluster.x-k8s.io/cluster-name notin (" + strings.Join(givenUp, ",") + ")"
+	objects := outputOf("kubectl get clusters,machinedeployments,machinesets,machines,hostmachines,hostconfigs -A -l '" + selector + "' -o yaml")
+	Expect(objects).To(ContainSubstring("kind: Machine\n"))
+	marks := regexp.MustCompile(`.*(5spot|cluster.x-k8s.io/paused|name: schedule|type: (\w*Schedule\w*|NodeTainted|NodeGated|NodeHeld|TaintOwnershipConflict)).*`)
+	Expect(marks.FindAllString(objects, -1)).To(BeEmpty())
+}
+
+// nightFleet holds pools that are below their daytime size, and some that are not.
 type nightFleet struct {
 	pools []*clusterv1.MachineDeployment
-	// late is the pool whose window is still open.
-	late *clusterv1.MachineDeployment
 	// withVariable is the Cluster whose pool follows the ClusterClass variable.
 	withVariable *clusterv1.Cluster
+	// lost has a running pool with a taint, and becomes unreachable.
+	lost *environment.Workload
 }
 
 func exactly(replicas int32) *v1alpha1.PoolSize { return &v1alpha1.PoolSize{Replicas: &replicas} }
@@ -127,16 +134,14 @@ func poolOfAnotherTeam(name string, replicas int32) *clusterv1.MachineDeployment
 	return md
 }
 
-// createNightFleet creates the pools. The last open window ends at closing.
-func createNightFleet(closing time.Time) *nightFleet {
+func createNightFleet() *nightFleet {
 	GinkgoHelper()
 	f := &nightFleet{}
 	newPool := func(name string, replicas int32) *clusterv1.MachineDeployment {
 		return environment.MachineDeployment(clusterName, name, templates, replicas)
 	}
-	stillOpen := func(sp *v1alpha1.ScheduledPool) {
-		sp.Spec.Schedule = environment.Window(closing.Add(-time.Hour), closing)
-	}
+	stillOpen := func(sp *v1alpha1.ScheduledPool) { sp.Spec.Schedule = environment.AlwaysOpen() }
+	tainted := func(sp *v1alpha1.ScheduledPool) { sp.Spec.NodeTaints = environment.ParseTaints("team=a:NoSchedule") }
 
 	hibernated := newPool("hibernated", 2)
 	hibernated.Annotations = expectations.AutoscalerBounds(1, 5)
@@ -152,10 +157,16 @@ func createNightFleet(closing time.Time) *nightFleet {
 	bounds := &v1alpha1.PoolSize{Min: new(int32(1)), Max: new(int32(6))}
 	addNightSchedule("autoscaled", f.addPool(newPool("autoscaled", 0)), bounds, exactly(0))
 
-	// kubectl deletes the larger schedule first.
-	f.late = f.addPool(newPool("late", 2))
-	addNightSchedule("late", f.late, exactly(2), exactly(0), stillOpen)
-	addNightSchedule("weekdays", f.late, exactly(1), exactly(0))
+	// The larger schedule is deleted first.
+	late := f.addPool(newPool("late", 2))
+	addNightSchedule("late", late, exactly(2), exactly(0), stillOpen, tainted)
+	addNightSchedule("weekdays", late, exactly(1), exactly(0))
+
+	addNightSchedule("running-peak", f.addPool(newPool("peak", 1)), exactly(2), &v1alpha1.PoolSize{}, stillOpen)
+	f.pools = append(f.pools, addChartedPool().md)
+
+	f.lost = must(env.AddWorkload(ctx, "lost", controlplane.Options{ExtraArgs: []string{"--disable-admission-plugins=PodSecurity,ServiceAccount"}}))
+	addNightSchedule("remote", f.addPool(environment.MachineDeployment("lost", "remote", templates, 1)), exactly(1), exactly(0), stillOpen, tainted)
 
 	class := must(env.AddClass(ctx, "class", environment.WithInlineVariables))
 	f.withVariable = must(env.RegisterTopology(ctx, secondCluster, class.Name, workload.Config(), environment.Workers("variable", 0, expectations.WithoutReplicas,
@@ -180,67 +191,76 @@ func (f *nightFleet) sizes(g Gomega) (lines []string) {
 	return lines
 }
 
-var _ = It("The uninstall at night leaves every pool at its daytime size", func() {
-	night := []string{"hibernated: 0 in 0-0", "stopped: 0", "reduced: 1", "autoscaled: 0", "late: 2", "variable: 0"}
-	day := []string{"hibernated: 2 in 1-5", "stopped: 3", "reduced: 2", "autoscaled: 1 in 1-6", "late: 2", "variable: 2"}
+// addGate gates a Node without an agent in two Clusters.
+func (f *nightFleet) addGate() {
+	GinkgoHelper()
+	gated := map[string]string{"gated": "true"}
+	gate := environment.NodeGate(environment.DaemonSet("cni"))
+	gate.Spec.ClusterSelector.MatchLabels = gated
+	create(env.Client, gate)
+	for _, w := range []*environment.Workload{workload, f.lost} {
+		create(w.Client, environment.DaemonSet("cni"))
+		expectations.Edit(ctx, env.Client, w.Cluster, func(c *clusterv1.Cluster) { c.Labels = gated })
+		Eventually(expectations.Get(ctx, env.Client, gate)).Should(HaveField("Annotations",
+			HaveKeyWithValue(v1alpha1.NodeGateClustersAnnotation, ContainSubstring(w.Cluster.Name))))
+		Eventually(expectations.NodeTaints(ctx, w.Client, create(w.Client, expectations.NewNode("gated")).Name)).Should(HaveLen(1))
+	}
+}
+
+var _ = It("The uninstall at night leaves every pool at its daytime size, although a Cluster is unreachable", func() {
+	running := []string{"late: 2", "peak: 2", "remote: 1"}
+	night := append([]string{"hibernated: 0 in 0-0", "stopped: 0", "reduced: 1", "autoscaled: 0", "charted: 0", "variable: 0"}, running...)
+	day := append([]string{"hibernated: 2 in 1-5", "stopped: 3", "reduced: 2", "autoscaled: 1 in 1-6", "charted: 1", "variable: 2"}, running...)
 	steps := readUninstall()
 
 	Expect(feature.MutableGates.Set(string(feature.ScheduledPools) + "=true")).To(Succeed())
 	DeferCleanup(feature.MutableGates.Set, string(feature.ScheduledPools)+"=false")
 	start(environment.Options{ControllerManager: true, CoreFeatureGates: map[string]bool{"ClusterTopology": true}})
 	install("bin/release")
-	now := &environment.Clock{}
-	options := environment.ManagerOptions{Clock: now} // No settling time hides a wrong order of the steps.
-	stop := expectations.StartManager(env, options)
-	closing := now.TransitionTime()
-	f := createNightFleet(closing)
+	stop := expectations.StartManager(env, environment.ManagerOptions{}) // No settling time hides a wrong order of the steps.
+	f := createNightFleet()
 	sm := create(env.Client, environment.ScheduledMachine(clusterName, "removed"))
+	kept := create(env.Client, environment.ScheduledMachine(f.lost.Cluster.Name, "kept"))
 	Eventually(f.sizes).Should(ConsistOf(night))
-	Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
-	expectations.Edit(ctx, env.Client, f.withVariable, func(c *clusterv1.Cluster) { c.Spec.Paused = new(true) })
-
-	By("waiting while the manager or the API server is down")
-	Expect(stop()).To(Succeed())
-	run(steps.book)
-	expectToKeepWaiting(steps.waitForPools)
-	expectToKeepWaiting("kubectl() { return 1; }\n" + steps.waitForPools)
-	stop = expectations.StartManager(env, options)
-
-	By("waiting for the pool of a paused Cluster")
-	run(steps.resume)
-	bookingOf := func(cluster string) *v1alpha1.Booking {
-		return environment.Booking(cluster, "uninstall-"+cluster, time.Time{}, time.Time{})
-	}
-	Eventually(condition(bookingOf(clusterName), v1alpha1.ReadyCondition)).Should(Equal("True/NodesReady"))
-	Eventually(condition(bookingOf(secondCluster), v1alpha1.ReadyCondition)).Should(Equal("False/" + pool.SchedulePausedReason))
-	expectToKeepWaiting(steps.waitForPools)
-	expectations.Edit(ctx, env.Client, f.withVariable, func(c *clusterv1.Cluster) { c.Spec.Paused = nil })
-	run(steps.waitForPools)
-	Expect(machines()).To(And(HaveLen(13), HaveEach(HaveField("Status.NodeRef.Name", Not(BeEmpty())))))
+	Eventually(condition(sm, v1alpha1.MachineReadyCondition)).Should(HavePrefix("True/"))
+	Eventually(condition(kept, v1alpha1.MachineReadyCondition)).Should(HavePrefix("True/"))
+	Eventually(machines).Should(And(HaveLen(8), HaveEach(HaveField("Status.NodeRef.Name", Not(BeEmpty())))))
+	Eventually(nodes).Should(ContainElement(HaveField("Spec.Taints", ContainElement(HaveField("Key", "team")))))
 	awake := machines()
+	f.addGate()
+	Expect(f.lost.StopAPIServer()).To(Succeed())
 
-	By("finding the pool whose new Machines would wait for the provider")
-	gated := environment.MachineDeployment(clusterName, "gated", templates, 0)
-	gated.Spec.Template.Spec.ReadinessGates = []clusterv1.MachineReadinessGate{{ConditionType: v1alpha1.NodeTaintedCondition}}
-	create(env.Client, gated)
-	Expect(outputOf(steps.listDependents)).To(Equal("MachineDeployment " + gated.Namespace + "/gated\n"))
+	By("naming what would strand Nodes or hang")
+	needsManager := environment.MachineDeployment(clusterName, "gated", templates, 0)
+	environment.ReadyOnceUngated(needsManager)
+	create(env.Client, needsManager)
+	expectations.Edit(ctx, env.Client, f.withVariable, func(c *clusterv1.Cluster) { c.Spec.Paused = new(true) })
+	Expect(failureOf(steps.plan)).To(And(
+		ContainSubstring("MachineDeployment default/hibernated: 2 (autoscaler bounds 1-5), now 0"),
+		ContainSubstring("team=a:NoSchedule from the Nodes of MachineDeployment default/late"),
+		MatchRegexp("Cluster default/lost is unreachable.*--give-up default/lost"),
+		ContainSubstring("Cluster default/outlet is paused"),
+		ContainSubstring("MachineDeployment default/gated depends on the condition NodeGated"),
+	))
+	Expect(failureOf(steps.uninstall + " --yes")).To(ContainSubstring("nothing was changed"))
 
-	By("finding the taint of a NodeGate in a kubeadm template, whose CRD this cluster lacks")
-	const listTemplate = `kubectl() { echo '{"items": [{"kind": "KubeadmConfigTemplate", "metadata": {"namespace": "team", "name": "workers"},
-		"spec": {"template": {"spec": {"joinConfiguration": {"nodeRegistration": {"taints": [{"key": "example.com/cni-not-ready"}]}}}}}}]}'; }`
-	Expect(outputOf(listTemplate + "\n" + steps.listDependents)).To(Equal("KubeadmConfigTemplate team/workers\n"))
+	By("following the remedies")
+	expectations.Delete(ctx, env.Client, needsManager)
+	run("kubectl 5spot pause --all -A")
+	expectations.Edit(ctx, env.Client, f.withVariable, func(c *clusterv1.Cluster) { c.Spec.Paused = nil })
+	uninstall := steps.uninstall + " --give-up default/lost"
+	Expect(failureOf(uninstall)).To(ContainSubstring("there is no terminal"))
+	Expect(f.sizes(Default)).To(ConsistOf(night))
 
-	By("continuing after a window has closed")
-	now.Jump(closing)
-	expectations.Edit(ctx, env.Client, f.late, func(md *clusterv1.MachineDeployment) { md.Labels["reconcile"] = "now" })
-	Eventually(condition(f.late, pool.ReplicasScheduledCondition)).Should(Equal("True/Booked"))
-	run(steps.listAether + steps.waitForPools + steps.keepSizes + steps.deleteSchedules)
-
-	By("waiting while a Cluster still has the variable")
-	expectToKeepWaiting(steps.waitForRelease)
-	expectToKeepWaiting("kubectl() { return 1; }\n" + steps.waitForRelease)
-	expectations.EditTopology(ctx, env.Client, f.withVariable, expectations.Pool("variable", expectations.Override(variables.Schedule, "")))
-	run(steps.waitForRelease + steps.deleteRest)
+	By("uninstalling")
+	output := outputOf(uninstall + " --yes")
+	GinkgoWriter.Print(output)
+	Expect(output).To(ContainSubstring("MachineDeployment default/peak: 2. No Machine is removed: scale it down to 1"))
+	Expect(output).To(And(ContainSubstring("Waiting for NodeGate default/cni"), ContainSubstring("kubectl delete -f install.yaml")))
+	Expect(strings.Fields(output)).To(ContainElements(strings.Fields(strings.ReplaceAll(steps.cleanUp, `\`, ""))))
+	Expect(f.sizes(Default)).To(ConsistOf(day))
+	Expect(outputOf("kubectl get mutatingadmissionpolicies,validatingadmissionpolicies,validatingadmissionpolicybindings -o name")).NotTo(ContainSubstring("take-over"))
+	Eventually(machines).Should(And(HaveLen(17), HaveEach(HaveField("Status.NodeRef.Name", Not(BeEmpty())))))
 
 	By("deleting the provider with kubectl")
 	Expect(stop()).To(Succeed())
@@ -250,6 +270,7 @@ var _ = It("The uninstall at night leaves every pool at its daytime size", func(
 	}
 	run(steps.cleanUp)
 	Expect(f.sizes(Default)).To(ConsistOf(day))
+	expectNothingOfTheProvider(f.lost.Cluster.Name)
 	Expect(expectations.ChildKinds(ctx, env.Client, sm)(Default)).To(BeEmpty())
 	for _, before := range awake {
 		if before.Name != sm.Name {
