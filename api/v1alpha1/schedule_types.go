@@ -71,7 +71,7 @@ type Schedule struct {
 	// +kubebuilder:validation:XValidation:rule=`!self.matches(r'^(Local|localtime|posixrules|(posix|right)/.*)$')`,message=`this time zone name depends on the host: use an IANA time zone, such as UTC or Europe/Berlin`
 	Timezone string `json:"timezone,omitempty"`
 
-	// enabled can be set to false to suspend the schedule. No new Machine is then created, and whenDisabled
+	// enabled can be set to false to disable the schedule. No new Machine is then created, and whenDisabled
 	// determines what happens to an existing one. Defaults to true.
 	// +optional
 	// +default=true

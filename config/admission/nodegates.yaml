@@ -14,7 +14,7 @@ spec:
       operations: ["CREATE", "UPDATE", "DELETE"]
       resources: ["nodegates"]
   matchConditions:
-  # Some metadata also affects the Nodes. The annotations for a pause or a move and the watch filter label suspend the
+  # Some metadata also affects the Nodes. The annotations for a pause or a move and the watch filter label pause the
   # gate, and an owner reference can make the garbage collector delete it. The finalizer and the list of Clusters
   # control where the gate runs and whether its taints are removed. They belong to the manager, which may write the status.
   - name: affects-nodes

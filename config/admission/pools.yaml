@@ -18,7 +18,7 @@ spec:
       operations: ["CREATE", "UPDATE", "DELETE"]
       resources: ["scheduledpools"]
   matchConditions:
-  # Some metadata also affects the pools. The paused annotation suspends the schedule, and an owner reference can make
+  # Some metadata also affects the pools. The paused annotation pauses the schedule, and an owner reference can make
   # the garbage collector delete the ScheduledPool. The watch filter label selects the manager that writes the status,
   # which startEarly: auto uses. Each pool's own label selects the manager that scales it.
   - name: affects-pools

@@ -120,7 +120,7 @@ spec:
               enabled:
                 default: true
                 description: |-
-                  enabled can be set to false to suspend the schedule. No new Machine is then created, and whenDisabled
+                  enabled can be set to false to disable the schedule. No new Machine is then created, and whenDisabled
                   determines what happens to an existing one. Defaults to true.
                 type: boolean
               exceptions:
