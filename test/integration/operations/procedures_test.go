@@ -34,7 +34,11 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
-const upgradePage, backupPage = "operations/upgrade.md", "operations/backup.md"
+const (
+	upgradePage       = "operations/upgrade.md"
+	earlierBuildsPage = "reference/earlier-builds.md"
+	backupPage        = "operations/backup.md"
+)
 
 const gatePolicy = "caap5spot-system-nodegate-authorization"
 

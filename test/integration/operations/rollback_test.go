@@ -66,7 +66,7 @@ var _ = It("A rollback to any release leaves no kind that its manager ignores", 
 	const book = "kubectl 5spot book " + clusterName + " --for 2h"
 	developer.Runs(book)
 
-	commands := scripts(upgradePage, "After a rollback")
+	commands := scripts(earlierBuildsPage, "After a rollback")
 	rollBackTo := func(commit string, missingFeatures int) {
 		GinkgoHelper()
 		sources := filepath.Join(dir, commit)

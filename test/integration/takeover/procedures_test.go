@@ -51,7 +51,7 @@ var _ = DescribeTable("A rollback at night wakes only the pools that a tool pins
 	stop := expectations.Create(ctx, env.Client, environment.Override(schedule, v1alpha1.OverrideStopped, now.Now().Add(24*time.Hour)))
 	expectations.Create(ctx, env.Client, schedule)
 
-	steps, err := doctest.Scripts("docs/operations/upgrade.md", "Stop using takeOver")
+	steps, err := doctest.Scripts("docs/reference/earlier-builds.md", "Stop using takeOver")
 	Expect(err).NotTo(HaveOccurred())
 	Expect(steps).To(HaveLen(3))
 	removeField, listPools, deletePolicy := steps[0], steps[1], steps[2]
