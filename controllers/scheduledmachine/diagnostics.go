@@ -37,11 +37,16 @@ import (
 // provider's logs.
 const bootstrapHintDelay = 2 * time.Minute
 
+// withProviderError puts the provider's error before a message about the Machine, because that error is the root cause.
+func (s *statusBuilder) withProviderError(message string) string {
+	return strings.TrimSpace(s.explanation.Cause + "\n" + message)
+}
+
 // withDiagnostics appends failure details and troubleshooting hints to the message of a Machine that is not
 // Ready, in Cluster API's bullet format. Some hints appear only after a delay, so it also requests a
 // reconcile for that time.
 func (s *statusBuilder) withDiagnostics(message string) string {
-	lines := []string{message + bullets(s.explanation.Sentences()...) + s.obstacleHint()}
+	lines := []string{s.withProviderError(message) + bullets(s.explanation.Remedy) + s.obstacleHint()}
 	if childDeleted(s.machine) {
 		lines = append(lines, fmt.Sprintf("* The bootstrap or infrastructure object was deleted and cannot be recreated for a provisioned Machine. Delete the Machine to replace it: "+
 			"kubectl delete machine %s --namespace %s", s.machine.Name, s.machine.Namespace))
@@ -81,12 +86,14 @@ func (o observed) describeMissingNode() *status.Problem {
 	return nil
 }
 
-// bullets formats sentences for the end of a message in Cluster API's bullet format.
-func bullets(sentences ...string) string {
-	if len(sentences) == 0 {
-		return ""
+// bullets formats the sentences that are not empty for the end of a message, in Cluster API's bullet format.
+func bullets(sentences ...string) (text string) {
+	for _, sentence := range sentences {
+		if sentence != "" {
+			text += "\n* " + sentence
+		}
 	}
-	return "\n* " + strings.Join(sentences, "\n* ")
+	return text
 }
 
 // explain asks the provider about a Machine that does not start or does not go away.
@@ -96,7 +103,7 @@ func (r *Reconciler) explain(ctx context.Context, s *statusBuilder) {
 	s.deletionRemedy = r.diagnoseDeletion(ctx, s.observed, s.explanation)
 }
 
-// diagnoseDeletion returns the cause and the remedy of a deletion that does not end. Once it is overdue, there is a hint
+// diagnoseDeletion returns the remedy for a deletion that does not end. Once it is overdue, there is a hint
 // for each bootstrap or infrastructure object that has finalizers. A known obstacle is reported at once.
 func (r *Reconciler) diagnoseDeletion(ctx context.Context, o observed, explanation stuck.Explanation) string {
 	overdue := outcome.Overdue(o.measureOutcome())
@@ -109,12 +116,11 @@ func (r *Reconciler) diagnoseDeletion(ctx context.Context, o observed, explanati
 	case o.obstacle != nil:
 		return o.obstacleHint()
 	case !isOverdue:
-		return bullets(explanation.Sentences()...)
+		return bullets(explanation.Remedy)
 	}
 	// The hints are optional, so objects that cannot be read are left out.
 	o = r.readChildren(ctx, o)
-	explanation.Remedy = ""
-	return bullets(explanation.Sentences()...) + finalizerHints(append(o.children.All(), o.previousKindChildren...))
+	return finalizerHints(append(o.children.All(), o.previousKindChildren...))
 }
 
 func finalizerHints(objects []*unstructured.Unstructured) string {

@@ -47,7 +47,7 @@ func TestMachineReadyDiagnostics(t *testing.T) {
 		"no known cause": {func(*clusterv1.Machine) {}, ready, time.Time{}},
 		"a v1beta1 failureMessage": {func(m *clusterv1.Machine) {
 			m.Status.Deprecated = &clusterv1.MachineDeprecatedStatus{V1Beta1: &clusterv1.MachineV1Beta1DeprecatedStatus{FailureMessage: ptr.To(failure)}}
-		}, ready + "\n* " + failure, time.Time{}},
+		}, failure + "\n" + ready, time.Time{}},
 		"bootstrap data is pending": {silent(time.Minute), ready, now.Add(time.Minute)},
 		"bootstrap data is overdue": {silent(2 * time.Minute), ready +
 			"\n* There is no bootstrap data after 2 minutes: check the status of KubeadmConfig worker, and search the bootstrap provider's logs for its name", time.Time{}},

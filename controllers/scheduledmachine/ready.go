@@ -17,6 +17,8 @@ limitations under the License.
 package scheduledmachine
 
 import (
+	"strings"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -46,7 +48,7 @@ func (s *statusBuilder) readyCondition() metav1.Condition {
 		ready.Message = c.Type + ": " + c.Message
 	}
 	if overdue := outcome.Overdue(s.sm.Status.Outcome); overdue != nil {
-		return newCondition(ready.Type, metav1.ConditionFalse, overdue.Reason, overdue.Message+". "+ready.Message)
+		return newCondition(ready.Type, metav1.ConditionFalse, overdue.Reason, strings.TrimSpace(ready.Message+"\n"+overdue.Message))
 	}
 	return ready
 }
@@ -91,6 +93,9 @@ func (s *statusBuilder) summarizeConditions() metav1.Condition {
 			continue
 		}
 		message := source + ": " + c.Message
+		if source == v1alpha1.MachineReadyCondition && s.explanation.Cause != "" {
+			message = c.Message // It begins with the provider's error.
+		}
 		if status.NeedsUserAction(c.Reason) || !s.isInNormalTransition() {
 			return newCondition(t, c.Status, c.Reason, message)
 		}

@@ -285,7 +285,7 @@ func (s *statusBuilder) machineReadyCondition() metav1.Condition {
 	case s.problem != nil:
 		return newCondition(t, metav1.ConditionFalse, s.problem.Reason, s.problem.Message)
 	case s.next.waiting:
-		return newCondition(t, metav1.ConditionFalse, s.next.reason, s.next.message+s.deletionRemedy)
+		return newCondition(t, metav1.ConditionFalse, s.next.reason, s.withProviderError(s.next.message)+s.deletionRemedy)
 	case s.machine == nil:
 		return newCondition(t, metav1.ConditionFalse, v1alpha1.NoMachineReason, s.message)
 	case isDeleting(s.machine):

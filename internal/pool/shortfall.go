@@ -54,7 +54,7 @@ func (progress *Progress) findShortfall(ctx context.Context, c client.Reader, p 
 	progress.suspects.starting = oldestWithoutHost(p, machines)
 	progress.suspects.count = fmt.Sprintf("%d of %d Nodes are Ready", p.ReadyReplicas(), p.Replicas())
 	progress.suspects.cause = cmp.Or(obstacle, unreadyMachine(machines), unreadyMachinePool(p))
-	progress.Shortfall = progress.suspects.describe(progress.suspects.cause)
+	progress.Shortfall = progress.suspects.describe()
 	progress.Blocked = obstacle != ""
 	return nil
 }

@@ -39,17 +39,16 @@ type suspects struct {
 	starting, occupant, removed *clusterv1.Machine
 	// isDraining is true if a terminating Machine has not finished its drain, and may become the occupant.
 	isDraining bool
-	// count and cause are the two parts of [Progress.Shortfall].
-	count, cause string
+	// quote, count and cause are the parts of [Progress.Shortfall]. quote has the words of the provider.
+	quote, count, cause string
 }
 
-// describe returns the message about missing Nodes.
-func (s suspects) describe(sentences ...string) string {
-	text := joinSentences(sentences...)
-	if text == "" {
-		return s.count
+// describe returns the message about missing Nodes. The provider's error comes first, because it is the root cause.
+func (s suspects) describe() string {
+	if s.cause == "" {
+		return joinSentences(s.quote, s.count)
 	}
-	return s.count + ": " + text
+	return joinSentences(s.quote, s.count+": "+s.cause)
 }
 
 // joinSentences joins the sentences that are not empty.
@@ -112,12 +111,14 @@ func (progress *Progress) Explain(ctx context.Context, explainer *stuck.Explaine
 		if progress.WithoutMachines {
 			explanation.Remedy = "" // The manager is not expected to read all kinds of MachinePools.
 		}
-		progress.Shortfall = s.describe(explanation.Cause, s.cause, explanation.Remedy)
+		s.quote = joinSentences(explanation.Cause, s.quote)
+		s.cause = joinSentences(s.cause, explanation.Remedy)
+		progress.Shortfall = s.describe()
 		progress.QuotesProvider = explanation.Cause != ""
 	}
 	if s.removed != nil {
 		explanation := progress.ask(ctx, explainer, s.removed)
-		progress.Removal = strings.Join(append([]string{progress.Removal}, explanation.Sentences()...), ". ")
+		progress.Removal = joinSentences(explanation.Cause, progress.Removal, explanation.Remedy)
 	}
 }
 
@@ -135,8 +136,9 @@ func (progress *Progress) ExplainBlockedScaleUp(ctx context.Context, explainer *
 		progress.Blocked = true
 		s.cause = stillCounts + describeDeletion(s.occupant)
 	}
-	s.cause = joinSentences(s.cause, explanation.Cause, explanation.Remedy)
-	progress.Shortfall = s.describe(s.cause)
+	s.quote = explanation.Cause
+	s.cause = joinSentences(s.cause, explanation.Remedy)
+	progress.Shortfall = s.describe()
 }
 
 // ask explains one Machine, and records when to ask again.

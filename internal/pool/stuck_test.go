@@ -98,5 +98,5 @@ func TestExplainKeepsTheStartErrorOfABlockedPool(t *testing.T) {
 	md := &clusterv1.MachineDeployment{Spec: clusterv1.MachineDeploymentSpec{Replicas: new(int32(2))}}
 	progress := explained(t, Of(md), terminatingFor(time.Hour, deletingHost), failed)
 	g.Expect(progress.Blocked).To(BeTrue())
-	g.Expect(progress.Shortfall).To(MatchRegexp("no capacity.*still counts as a replica.*kubectl patch"))
+	g.Expect(progress.Shortfall).To(MatchRegexp("^no capacity.*still counts as a replica.*kubectl patch"))
 }

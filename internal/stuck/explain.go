@@ -70,16 +70,6 @@ type Explanation struct {
 	RecheckAfter time.Duration
 }
 
-// Sentences returns the cause and the remedy, if they are known.
-func (e Explanation) Sentences() (sentences []string) {
-	for _, text := range []string{e.Cause, e.Remedy} {
-		if text != "" {
-			sentences = append(sentences, text)
-		}
-	}
-	return sentences
-}
-
 // Explain returns the explanation for a Machine, which may be nil. It never fails: if a read does, it returns what it last knew.
 func (e *Explainer) Explain(ctx context.Context, machine *clusterv1.Machine) Explanation {
 	if machine == nil {

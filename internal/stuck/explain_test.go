@@ -148,13 +148,13 @@ func TestExplainNamesAMissingPermissionAfterOneRequest(t *testing.T) {
 	g, p := NewWithT(t), newProvider(noCapacity)
 	p.err = apierrors.NewForbidden(schema.GroupResource{}, "a", errors.New("no role"))
 	for _, name := range []string{"a", "b"} {
-		g.Expect(p.Explain(t.Context(), p.machine(name)).Sentences()).To(ConsistOf(HavePrefix("The manager may not read AWSMachine " + name)))
+		g.Expect(p.Explain(t.Context(), p.machine(name)).Remedy).To(HavePrefix("The manager may not read AWSMachine " + name))
 	}
 	g.Expect(p.reads).To(Equal(1))
 
 	p.err = nil
 	p.now.Step(failureBackoff)
-	g.Expect(p.Explain(t.Context(), p.machine("a")).Sentences()).To(ConsistOf("AWSMachine a reports no capacity"))
+	g.Expect(p.Explain(t.Context(), p.machine("a"))).To(And(HaveField("Cause", "AWSMachine a reports no capacity"), HaveField("Remedy", "")))
 }
 
 func TestExplainKeepsTheTerminalFailureOfTheMachine(t *testing.T) {

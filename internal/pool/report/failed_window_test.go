@@ -180,7 +180,7 @@ func TestFailedWindowKeepsTheQuoteAboutAMachineThatWasReplaced(t *testing.T) {
 	f.observeAt(10*time.Hour, 0, 0)
 	f.sp.Status = *unwritten
 	f.observeAt(10*time.Hour, 0, 0)
-	f.g.Expect(f.sp.Status.PoolStatuses[0].LastFailedWindow.Message).To(Equal("0 of 2 Nodes are Ready: the image does not exist"))
+	f.g.Expect(f.sp.Status.PoolStatuses[0].LastFailedWindow.Message).To(Equal("the image does not exist. 0 of 2 Nodes are Ready"))
 }
 
 func TestVerdictWarnsAboutAnInterruptedRolloutUntilAWindowHasItsNodes(t *testing.T) {

@@ -30,8 +30,8 @@ const maxGroupedPools = 2000
 // The number of groups that fit in the status with the message of a failed window, and with deadlines.
 const maxGroupsWithCause, maxGroupsWithOutcome = 400, 1000
 
-// groupMessage stands in for the messages of grouped pools, which would not fit in the status.
-const groupMessage = "Run `kubectl 5spot explain` for the pool"
+// GroupMessage stands in for the messages of grouped pools, which would not fit in the status.
+const GroupMessage = "Run `kubectl 5spot explain` for the pool"
 
 // groupPools returns status.omittedPoolGroups. Most pools of a large fleet share a few states, so each adds little
 // more than its name to the status. If they do not, the groups lose details, because etcd limits the size of an object.
@@ -79,7 +79,7 @@ func sharedState(p v1alpha1.PoolStatus) v1alpha1.PoolStatus {
 	}
 	p.Verdict.Message = ""
 	if health.FindingOf(p.Verdict).NeedsAttention() {
-		p.Verdict.Message = groupMessage
+		p.Verdict.Message = GroupMessage
 	}
 	return p
 }

@@ -108,7 +108,8 @@ func listPools(seen Observation, now time.Time) (listed, omitted []v1alpha1.Pool
 	seen.waits.nextStatus()
 	clear(seen.causes)
 	for i := range seen.pools {
-		single.pools = seen.pools[i : i+1]
+		single.pools = []observedPool{seen.pools[i]}
+		single.pools[0].unnamed = true // The entry has the name.
 		ready := withTaints(readyCondition(single), taintedCondition(single))
 		p := &seen.pools[i]
 		p.wait = seen.waits.measure(p.String(), ready, p.joinsWait(ready, facts), now)

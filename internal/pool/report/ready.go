@@ -100,7 +100,7 @@ func summarizePools(seen Observation) metav1.Condition {
 		}
 	}
 	if overdue != nil {
-		ready.Message = outcome.Overdue(overdue).Message + ". " + ready.Message
+		ready.Message = strings.TrimSuffix(ready.Message, ".") + ". " + outcome.Overdue(overdue).Message
 	}
 	return ready
 }

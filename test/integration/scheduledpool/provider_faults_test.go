@@ -79,7 +79,9 @@ var _ = Describe("A fault of the infrastructure provider", func() {
 		}
 
 		expectations.MakeOverdue(ctx, env.Client, sm, v1alpha1.NodeMissingReason)
-		Expect(message(sm, v1alpha1.ReadyCondition)(Default)).To(And(ContainSubstring("has not provisioned a host"), Not(ContainSubstring("has not joined"))))
+		Expect(message(sm, v1alpha1.ReadyCondition)(Default)).To(And(
+			HavePrefix("HostMachine fault-start reports "), ContainSubstring("has not provisioned a host"), Not(ContainSubstring("has not joined"))))
+		Expect(expectations.Get(ctx, env.Client, sp)(Default)).To(HaveField("Status.PoolStatuses", ConsistOf(HaveField("Message", HavePrefix("HostMachine ")))))
 	})
 
 	It("is quoted, without the advice to remove finalizers, while a deletion delays a scale-up", expectations.Periodic, func() {
@@ -96,7 +98,7 @@ var _ = Describe("A fault of the infrastructure provider", func() {
 		expectations.Delete(ctx, env.Client, override)
 
 		const patch = `{"metadata":{"finalizers":null}}`
-		Eventually(message(sp, v1alpha1.ReadyCondition)).Should(MatchRegexp("0 of 1 Nodes are Ready.*the credentials have expired"))
+		Eventually(message(sp, v1alpha1.ReadyCondition)).Should(MatchRegexp("the credentials have expired.*0 of 1 Nodes are Ready"))
 		Expect(message(sp, v1alpha1.ReadyCondition)(Default)).NotTo(ContainSubstring("finalizers"))
 		Expect(condition(sp, v1alpha1.ReadyCondition)(Default)).NotTo(HaveSuffix(v1alpha1.PoolScalingBlockedReason))
 		Expect(env.Client.Patch(ctx, host, client.RawPatch(types.MergePatchType, []byte(patch)))).To(Succeed())
