@@ -27,7 +27,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/fields"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -87,7 +86,7 @@ func (e *examiner) findGateLag(g *v1alpha1.NodeGate, entry v1alpha1.NodeGateClus
 }
 
 func (e *examiner) missed(due time.Time) lag {
-	return lag{due, "The status should have changed at " + timezone.Format(due.In(e.Now.Location()))}
+	return lag{due, "The status should have changed at " + due.UTC().Format(time.RFC3339)}
 }
 
 // findCountLag reports a count of Ready Nodes that is above that of Cluster API. Either count may be the first to change.

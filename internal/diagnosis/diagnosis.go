@@ -100,8 +100,11 @@ func (r Result) Verdict(who Subject) Verdict {
 		return v
 	}
 	v.ReadyNodes = new(int32)
-	if !v.SurvivesOutage() {
-		v.Cause = capi.DescribeOutage(who.ClusterKey().String())
+	if v.SurvivesOutage() {
+		return v
+	}
+	v.Cause = capi.DescribeOutage(who.ClusterKey().String())
+	if v.Reason != v1alpha1.ClusterUnreachableReason || v.Message == "" { // Only the manager knows the connection's error.
 		v.Finding = health.Of(v1alpha1.ClusterUnreachableReason, v.Cause)
 	}
 	return v

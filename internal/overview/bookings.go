@@ -101,9 +101,9 @@ func (r *Report) describeBookings(i Item, withReason bool) []string {
 		}
 		text := "booked by " + b.By
 		if b.From.After(r.At) {
-			text += " from " + r.when(b.From.In(r.At.Location()))
+			text += " from " + r.when(i, b.From.Time)
 		}
-		text += " until " + r.when(b.Until.In(r.At.Location()))
+		text += " until " + r.when(i, b.Until.Time)
 		if withReason && b.Reason != "" {
 			text += " (" + b.Reason + ")"
 		}

@@ -35,7 +35,7 @@ var content string
 
 var pageTemplate = webpage.MustParse(content)
 
-// maxFirstLines keeps the lines that need attention from pushing the table off the first screen.
+// maxFirstLines keeps a section from pushing the table off the first screen.
 const maxFirstLines = 5
 
 // page is the data of the HTML template.
@@ -44,8 +44,24 @@ type page struct {
 	Days   []day
 	Total  chart
 	Groups [][]row
-	// FirstLines holds the most serious lines of [Report.Attention]. The page shows MoreLines only on request.
-	FirstLines, MoreLines []Line
+	// Sections holds the lists that precede the table.
+	Sections []section
+}
+
+// section is a list with a title. The page shows More only on request.
+type section struct {
+	Title       string
+	First, More []Line
+}
+
+// addSection adds a list, with its most serious lines first, unless it is empty.
+func (p *page) addSection(title string, lines []Line) {
+	if len(lines) == 0 {
+		return
+	}
+	slices.SortStableFunc(lines, func(a, b Line) int { return cmp.Compare(b.Health, a.Health) })
+	shown := min(len(lines), maxFirstLines)
+	p.Sections = append(p.Sections, section{Title: title, First: lines[:shown], More: lines[shown:]})
 }
 
 // day is the part of a day that lies within the week. Start and Width are percentages of the week.
@@ -69,18 +85,16 @@ type chart struct {
 
 // HTML writes the report as a self-contained page with the coming week.
 func (r *Report) HTML(w io.Writer) error {
-	p := page{Report: r, Days: r.days(), Total: r.chart(r.totalSteps())}
-	lines := r.Attention()
-	slices.SortStableFunc(lines, func(a, b Line) int { return cmp.Compare(b.Health, a.Health) })
-	p.FirstLines = lines[:min(len(lines), maxFirstLines)]
-	p.MoreLines = lines[len(p.FirstLines):]
+	p := page{Report: r, Days: r.days(), Total: r.chart(Item{week: r.totalSteps()})}
+	p.addSection("Needs attention", r.Attention())
+	p.addSection("Waiting for a provider", r.waiting())
 	for i, item := range r.Items {
 		if i == 0 || item.clusterKey() != r.Items[i-1].clusterKey() {
 			p.Groups = append(p.Groups, nil)
 		}
 		next, group := row{Item: item}, &p.Groups[len(p.Groups)-1]
 		if len(item.week) > 0 {
-			next.Chart = new(r.chart(item.week))
+			next.Chart = new(r.chart(item))
 		}
 		*group = append(*group, next)
 	}
@@ -92,9 +106,10 @@ func (r *Report) percent(t time.Time) float64 { return min(100*t.Sub(r.At).Hours
 
 func (r *Report) days() (days []day) {
 	const minLabelWidth = 7
+	now := r.At.In(r.Zone())
 	for i, start := 0, 0.0; start < 100; i++ {
 		at := func(hour int) time.Time {
-			return time.Date(r.At.Year(), r.At.Month(), r.At.Day()+i, hour, 0, 0, 0, r.At.Location())
+			return time.Date(now.Year(), now.Month(), now.Day()+i, hour, 0, 0, 0, now.Location())
 		}
 		end := r.percent(at(24))
 		d := day{Start: start, Width: end - start}
@@ -127,11 +142,11 @@ func (r *Report) totalSteps() []step {
 	return total
 }
 
-func (r *Report) chart(steps []step) (c chart) {
+func (r *Report) chart(item Item) (c chart) {
 	var lower, upper, sizes []string
-	for _, s := range steps {
+	for _, s := range item.week {
 		lower, upper = append(lower, fmt.Sprintf("H%.2fV%d", r.percent(s.from), -s.min)), append(upper, fmt.Sprintf("H%.2fV%d", r.percent(s.from), -s.max))
-		sizes, c.Peak = append(sizes, pool.Range(s.min, s.max).String()+" from "+r.when(s.from.In(r.At.Location()))), max(c.Peak, s.max)
+		sizes, c.Peak = append(sizes, pool.Range(s.min, s.max).String()+" from "+r.when(item, s.from)), max(c.Peak, s.max)
 	}
 	path := func(parts []string) string { return "M0 0" + strings.Join(parts, "") + "H100V0Z" }
 	c.Min, c.Max, c.Label = path(lower), path(upper), "Nodes: "+strings.Join(sizes, ", ")

@@ -62,7 +62,7 @@ func (r *Report) describeManager(ctx context.Context, c client.Reader) string {
 		duration := time.Duration(ptr.Deref(lease.Spec.LeaseDurationSeconds, 0)) * time.Second
 		if r.At.Sub(renewed) > duration+diagnosis.Allowance {
 			return fmt.Sprintf("%sLease %s was last renewed at %s. Check the Pods in that namespace, or delete the Lease if no manager uses it",
-				stoppedManager, client.ObjectKeyFromObject(&lease), timezone.Format(renewed.In(r.At.Location())))
+				stoppedManager, client.ObjectKeyFromObject(&lease), timezone.Format(renewed.In(r.Zone())))
 		}
 	}
 	if len(leases) == 0 && r.expectsLease(ctx, c) {

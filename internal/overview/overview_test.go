@@ -107,29 +107,29 @@ func TestReportShowsTheHealthAndPlanOfEachObject(t *testing.T) {
 		healthy bool
 		want    string // A regular expression for the text, with single spaces.
 	}{
-		{"a healthy fleet", func(*office) {}, true, `^CLUSTER .*\ndev md/workers OK 3 3 0 at Mon 17:00 -\ndev sm/batch OK 1 1 0 at Mon 17:00 -\n\n` +
+		{"a healthy fleet", func(*office) {}, true, `^CLUSTER .*\ndev md/workers OK 3 3 0 at Mon 18:00 CET -\ndev sm/batch OK 1 1 0 at Mon 18:00 CET -\n\n` +
 			`.* 4 of 4 wanted Nodes are Ready. Objects: 2 OK.\nNext 7 days: 200 machine-hours scheduled, 472 saved`},
 		{"a pool with two schedules counts once", func(f *office) { f.Schedule(f.md, "base", environment.AlwaysOpen(), 2) }, true,
-			`(?s)md/workers OK 3 3 2 at Mon 17:00.* 436 machine-hours scheduled, 236 saved`},
+			`(?s)md/workers OK 3 3 2 at Mon 17:00 UTC.* 436 machine-hours scheduled, 236 saved`},
 		{"hibernation", func(f *office) { f.sp.Spec.Inside = nil }, true, `200 machine-hours scheduled, 472 saved`},
 		{"a pool without a schedule", func(f *office) { f.Deployment("dev", "other", 5) }, true, `(?s)Objects: 2 OK.*\n1 pool with 5 Machines has no schedule`},
 		{"a pool without a schedule that is being deleted", func(f *office) {
 			md := f.Deployment("dev", "other", 5)
 			md.DeletionTimestamp, md.Finalizers = new(metav1.NewTime(f.Now)), []string{clusterv1.MachineDeploymentFinalizer}
 		}, true, `always on.\n$`},
-		{"an override", func(f *office) { f.Start(f.sp, 10*time.Hour).Spec.By = "anna\x1b\tb" }, true, `OK 3 3 0 at Mon 22:00 started by anna b until Mon 22:00\n`},
+		{"an override", func(f *office) { f.Start(f.sp, 10*time.Hour).Spec.By = "anna\x1b\tb" }, true, `OK 3 3 0 at Mon 23:00 CET started by anna b until Mon 23:00 CET\n`},
 		{"Bookings", func(f *office) {
 			f.Book("dev", "late", 0, 10*time.Hour)
 			f.Book("dev", "saturday", 117*time.Hour, 8*time.Hour).Spec.ScheduledMachine = "batch"
-		}, true, `(?s)0 at Mon 22:00 booked by anna until Mon 22:00\n.* booked by anna from Sat 09:00 until Sat 17:00\n.* 223 machine-hours scheduled, 449 saved`},
+		}, true, `(?s)0 at Mon 23:00 CET booked by anna until Mon 23:00 CET\n.* booked by anna from Sat 10:00 CET until Sat 18:00 CET\n.* 223 machine-hours scheduled, 449 saved`},
 		{"a Booking that matches nothing", func(f *office) {
 			f.Book("prod", "typo", 0, time.Hour).Status.Conditions = f.Ready(isFalse, v1alpha1.ClusterNotFoundReason, "")
 		}, true, `prod booking/typo Warning: ClusterNotFound`},
-		{"a change after the week", func(f *office) { f.Start(f.sp, 202*time.Hour) }, true, `OK 3 3 0 at 2026-12-29 22:00 `},
+		{"a change after the week", func(f *office) { f.Start(f.sp, 202*time.Hour) }, true, `OK 3 3 0 at 2026-12-29 23:00 CET `},
 		{"an edit that settles", func(f *office) {
 			f.sp.Spec.Inside.Replicas, f.sp.Generation, f.sp.Status.ObservedGeneration = new(int32(1)), 2, 2
 			f.reconcile(t, time.Minute)
-		}, true, `md/workers Settling 3 3 1 at Mon 12:01 \(edit\)`},
+		}, true, `md/workers Settling 3 3 1 at Mon 13:01 CET \(edit\)`},
 		{"a pool left on saves nothing", func(f *office) {
 			f.Now, f.options.Selector, f.sp.Labels = f.Now.Add(9*time.Hour), labels.Set{"a": "b"}.AsSelector(), labels.Set{"a": "b"}
 			f.reconcile(t, 0)
@@ -139,7 +139,7 @@ func TestReportShowsTheHealthAndPlanOfEachObject(t *testing.T) {
 			f.Schedule(f.md, "peak", fleetfixture.Weekdays("15:00", "16:00"), 5)
 			f.reconcile(t, 0)
 			f.sp.Spec.Schedule.Timezone = "Nowhere"
-		}, true, `(?s)The pool does not shrink.*md/workers Warning: InvalidSchedule \d 3 5 at Mon 14:00`},
+		}, true, `(?s)The pool does not shrink.*md/workers Warning: InvalidSchedule \d 3 5 at Mon 15:00 CET`},
 		{"a paused Cluster", func(f *office) { f.cluster.Spec.Paused = new(true) }, true, `(?s)Cluster dev is paused.*Warning: SchedulePaused 3 3 - .* 0 saved`},
 		{"a normal scale-up", func(f *office) { f.sp.Status.Conditions = f.Ready(isFalse, v1alpha1.PoolScalingUpReason, "") }, true, `md/workers ScalingUp`},
 		{"a slow early start", func(f *office) { f.startSlowly(v1alpha1.PoolScalingUpReason) }, true, `md/workers ScalingUp 3 0`},
@@ -159,7 +159,7 @@ func TestReportShowsTheHealthAndPlanOfEachObject(t *testing.T) {
 				{Kind: "MachineDeployment", Name: "workers", Ready: metav1.ConditionTrue, Reason: v1alpha1.PoolAtSizeReason, ReadyNodes: 3},
 			}
 		}, false, `md/workers-2 Problem: ScalingBlocked .*\ndev md/workers OK`},
-		{"a MachinePool", func(f *office) { f.selectMachinePool() }, true, `(?s)mp/spot OK 3 3 0 at Mon 17:00.* 7 of 7 wanted`},
+		{"a MachinePool", func(f *office) { f.selectMachinePool() }, true, `(?s)mp/spot OK 3 3 0 at Mon 18:00 CET.* 7 of 7 wanted`},
 		{"missing Nodes that an earlier manager does not locate", func(f *office) { f.loseNodes(2, v1alpha1.NodeMissingReason, "MachinePool spot: not Ready") }, false,
 			`(?s)sp/office: MachinePool spot: not Ready.*sp/office Problem: NodeMissing .*mp/spot OK 3 3`},
 		{"a list that an earlier manager has left behind", func(f *office) {
@@ -173,7 +173,7 @@ func TestReportShowsTheHealthAndPlanOfEachObject(t *testing.T) {
 			f.selectMachinePool().Status.Replicas = new(int32(4))
 			f.sp.Status.Outcome = &v1alpha1.Outcome{UnwantedHosts: &v1alpha1.Deviation{Count: 1, Overdue: true}}
 		}, false, `mp/spot Problem: HostNotDeleted .*\ndev md/workers OK`},
-		{"the variable", func(f *office) { f.useVariable(t) }, true, `(?s)md/workers OK 3 3 0 at Mon 17:00.* 472 saved`},
+		{"the variable", func(f *office) { f.useVariable(t) }, true, `(?s)md/workers OK 3 3 0 at Mon 17:00 UTC.* 472 saved`},
 		{"the variable with missing Nodes", func(f *office) {
 			f.useVariable(t)
 			f.md.Status.ReadyReplicas = nil
@@ -207,7 +207,7 @@ func TestReportShowsTheHealthAndPlanOfEachObject(t *testing.T) {
 		}, false, `(?s)OVERRIDE\ndev sm/batch Problem: TemplateNotFound.* 354 saved`},
 		{"no status", func(f *office) { f.sm.Status.Conditions = nil }, false, `sm/batch: The object has no status yet`},
 		{"an unprocessed edit", func(f *office) { f.sp.Generation++ }, false, `md/workers Unknown: StatusOutOfDate`},
-		{"a missed transition", func(f *office) { f.sp.Status.NextChange.Time = f.Now.Add(-time.Hour) }, false, `should have changed at Mon 2026-12-21 11:00 UTC`},
+		{"a missed transition", func(f *office) { f.sp.Status.NextChange.Time = f.Now.Add(-time.Hour) }, false, `should have changed at Mon 2026-12-21 12:00 CET`},
 		{"an unprocessed override", func(f *office) { f.Start(f.sm, time.Hour).Spec.State = v1alpha1.OverrideStopped }, false, `sm/batch Unknown: StatusOutOfDate 0 1`},
 		{"a gate that fails in one Cluster", func(f *office) {
 			cni := f.Gate("cni")

@@ -75,7 +75,7 @@ func (r *Report) pauseLines() []Line {
 	}
 	var lines []Line
 	for _, s := range summaries {
-		line := Line{health.Warning, fmt.Sprintf("Paused %s. Affected objects: %d", s.Describe(r.At.Location()), s.affected)}
+		line := Line{health.Warning, fmt.Sprintf("Paused %s. Affected objects: %d", s.Describe(r.Zone()), s.affected)}
 		if s.delayed > 0 {
 			line.Health = health.Problem
 			line.Text += fmt.Sprintf(", of which %d should have started or stopped", s.delayed)

@@ -45,7 +45,8 @@ func TestReportHasOneLineForAllObjectsOfAPause(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
-			hours := fleetfixture.Weekdays("08:00", "18:00")
+			hours := fleetfixture.Weekdays("07:00", "17:00")
+			hours.Timezone = "UTC"
 			f := &office{Fleet: fleetfixture.Fleet{Now: time.Date(2026, 12, 21, 12, 0, 0, 0, time.UTC)}}
 			f.cluster = f.Cluster("dev")
 			f.sm = f.Machine("dev", "batch", hours, true)

@@ -61,6 +61,10 @@ func (b *builder) addPools(ctx context.Context) {
 		item := newItem("ScheduledPool", sp, sp.Spec.ClusterName)
 		objects, err := inputs.ReadPool(ctx, b.reader, sp)
 		item.addOverride(b.Now, objects.Override, objects.SharedOverride)
+		if err == nil {
+			plan, _ := objects.Plan() // The status reports an invalid spec.
+			item.zone = plan.Zone()
+		}
 		_, item.hasPoolItems = matched[client.ObjectKeyFromObject(sp)]
 		delete(matched, client.ObjectKeyFromObject(sp))
 		switch {
@@ -99,6 +103,7 @@ func (b *builder) addPool(ctx context.Context, evaluator *pool.Evaluator, p pool
 	if err = cmp.Or(err, clusterErr); err != nil {
 		item.Finding = unreadable(err)
 	} else {
+		item.zone = zoneOfPool(d)
 		item.addBookings(b.Now, d.Bookings())
 		b.forecastPool(&item, d, d.ObstacleOf(p, cluster))
 	}

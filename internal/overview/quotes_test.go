@@ -59,9 +59,13 @@ func TestReportNamesTheErrorOfAProviderBeforeTheDeadline(t *testing.T) {
 		report, err := Read(t.Context(), f.Client(), Options{Now: f.Now})
 		g.Expect(err).NotTo(HaveOccurred())
 
-		var text strings.Builder
+		var text, page strings.Builder
 		g.Expect(report.Text(&text, TextOptions{})).To(Succeed())
-		g.Expect(strings.Contains(text.String(), message)).To(Equal(isListed), text.String())
+		g.Expect(report.HTML(&page)).To(Succeed())
+		for _, output := range []string{text.String(), page.String()} {
+			g.Expect(strings.Contains(output, "Waiting for a provider")).To(Equal(isListed), output)
+			g.Expect(strings.Contains(output, message)).To(Equal(isListed), output)
+		}
 		g.Expect(report.Healthy).To(BeTrue())
 	}
 }

@@ -39,7 +39,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
 
 // Options selects a part of the fleet.
@@ -105,6 +104,7 @@ func Read(ctx context.Context, c client.Reader, options Options) (*Report, error
 		b.add(newItem("AetherInstallation", &o, o.Name), o.Labels)
 	}
 	b.diagnose(ctx)
+	b.report.localize()
 	b.report.summarize()
 	b.report.summarizeUnscheduled()
 	return &b.report, nil
@@ -223,7 +223,6 @@ func (b *builder) diagnose(ctx context.Context) {
 		}
 		item.Finding = v.Finding
 		item.Cause = v.Cause
-		item.Message = timezone.ConvertTimestamps(item.Message, b.Now.Location())
 		items = append(items, item)
 	}
 	b.report.Items = items

@@ -34,7 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
-// Report describes the fleet at one time. All its times are in the zone of At.
+// Report describes the fleet at one time. The times in its fields are in the zone of At.
 type Report struct {
 	At time.Time `json:"at"`
 	// Healthy is false if no manager is running, a kind could not be listed, or an item has the health Problem or Unknown.
@@ -52,6 +52,9 @@ type Report struct {
 	ControlPlanes []Item `json:"-"`
 	// Money is nil unless the user gave a price.
 	Money *Money `json:"money,omitempty"`
+
+	// zone is the time zone that all schedules share, or nil.
+	zone *time.Location
 }
 
 // Money is the cost of the machine-hours in the next seven days.
@@ -74,6 +77,17 @@ func (r *Report) SetPrice(price money.Price) {
 
 // IsEmpty reports whether the report has no item, and no kind that could not be listed.
 func (r *Report) IsEmpty() bool { return len(r.Items)+len(r.Forbidden) == 0 }
+
+// Worst returns the first of the least healthy selected items. It returns false if no item is selected.
+func (r *Report) Worst(selects func(Item) bool) (worst Item, found bool) {
+	for _, item := range r.Items {
+		if selects(item) && (!found || item.Health > worst.Health) {
+			worst = item
+			found = true
+		}
+	}
+	return worst, found
+}
 
 // Totals sums the ScheduledMachines and pools.
 type Totals struct {
@@ -109,6 +123,8 @@ type Item struct {
 	// Pauses holds the pauses that `kubectl 5spot pause` has set on the object or on its ScheduledPools.
 	Pauses []pause.Record `json:"pauses,omitempty"`
 
+	// zone is the time zone of the schedule, or nil if there is none.
+	zone *time.Location
 	// week holds the current size and each later one. It is empty if the schedule could not be read.
 	week []step
 	// limit is the largest size that the schedules of a pool allow now, or nil.

@@ -29,6 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
 
 func (b *builder) addMachine(ctx context.Context, sm *v1alpha1.ScheduledMachine) {
@@ -76,6 +77,7 @@ func compareMachine(sm *v1alpha1.ScheduledMachine, state schedule.State) *diagno
 // forecastMachine adds the coming week of a ScheduledMachine to the item, and returns the current state.
 func (b *builder) forecastMachine(item *Item, objects inputs.Objects) schedule.State {
 	plan, _ := objects.Plan() // The status reports an invalid spec.
+	item.zone = plan.Zone()
 	sm, current := objects.ScheduledMachine, plan.At(b.Now)
 	var machines int32
 	if sm.Status.MachineRef != nil {
@@ -110,6 +112,7 @@ func (b *builder) forecastMachine(item *Item, objects inputs.Objects) schedule.S
 
 func (b *builder) addSharedSchedule(ctx context.Context, shared *v1alpha1.SharedSchedule) {
 	item, st := newItem("SharedSchedule", shared, ""), &shared.Status
+	item.zone, _ = timezone.Load(shared.Spec.Timezone) // The status reports an invalid zone.
 	next := st.NextTransitionTime.Time
 	override, err := inputs.ReadOverride(ctx, b.reader, shared)
 	if err != nil {

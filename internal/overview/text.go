@@ -24,7 +24,6 @@ import (
 	"slices"
 	"strings"
 	"text/tabwriter"
-	"time"
 	"unicode"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
@@ -44,6 +43,15 @@ func (i Item) Place() string {
 	return "Cluster " + i.clusterKey().String()
 }
 
+// describe returns the place, the name and the message of the item on one line.
+func (i Item) describe() string {
+	var sentences []string
+	for line := range strings.Lines(cmp.Or(i.Message, i.Reason)) { // Cluster API's messages are lists.
+		sentences = append(sentences, strings.Trim(line, "*. \n"))
+	}
+	return fmt.Sprintf("%s, %s: %s", i.Place(), i.Ref(), strings.Join(sentences, ". "))
+}
+
 // State returns the health, and the reason unless it adds nothing.
 func (i Item) State() string {
 	switch {
@@ -58,20 +66,12 @@ func (i Item) State() string {
 // Size formats the wanted Nodes, such as "3" or "2-20".
 func (n Nodes) Size() string { return pool.Range(n.Wanted, n.Max).String() }
 
-// when formats a time, with its date if the weekday would be ambiguous.
-func (r *Report) when(t time.Time) string {
-	if t.Sub(r.At) >= week-24*time.Hour {
-		return t.Format("2006-01-02 15:04")
-	}
-	return t.Format("Mon 15:04")
-}
-
 // DescribeChange formats the next change of an item, or returns "".
 func (r *Report) DescribeChange(i Item) string {
 	if i.NextChange == nil {
 		return ""
 	}
-	text := i.NextChange.To + " at " + r.when(i.NextChange.At)
+	text := i.NextChange.To + " at " + r.when(i, i.NextChange.At)
 	if i.NextChange.Edit {
 		text += " (edit)"
 	}
@@ -84,7 +84,7 @@ func (r *Report) DescribeOverrides(i Item, withReason bool) string {
 	for _, o := range i.Overrides {
 		text := strings.ToLower(string(o.State)) + " by " + o.By
 		if !o.Until.IsZero() {
-			text += " until " + r.when(o.Until.Time)
+			text += " until " + r.when(i, o.Until.Time)
 		}
 		if withReason && o.Reason != "" {
 			text += " (" + o.Reason + ")"
@@ -120,7 +120,7 @@ func (r *Report) Attention() (lines []Line) {
 		switch {
 		case !i.NeedsAttention(), i.reportsOnlyPause():
 		case i.Cause == "":
-			lines = append(lines, Line{i.Health, fmt.Sprintf("%s, %s: %s", i.Place(), i.Ref(), cmp.Or(i.Message, i.Reason))})
+			lines = append(lines, Line{i.Health, i.describe()})
 		case affected[i.Cause] > 0:
 			lines = append(lines, Line{i.Health, fmt.Sprintf("%s. Affected objects: %d", strings.TrimSuffix(i.Cause, "."), affected[i.Cause])})
 			delete(affected, i.Cause)
@@ -161,7 +161,7 @@ func (r *Report) summarizeSchedules() []string {
 	}
 	t := r.Totals
 	lines := []string{
-		fmt.Sprintf("%s: %d of %d wanted Nodes are Ready. Objects: %s.", r.At.Format("Mon 2006-01-02 15:04 MST"), t.ReadyNodes, t.WantedNodes, cmp.Or(strings.Join(parts, ", "), "none")),
+		fmt.Sprintf("%s: %d of %d wanted Nodes are Ready. Objects: %s.", r.At.In(r.Zone()).Format("Mon 2006-01-02 15:04 MST"), t.ReadyNodes, t.WantedNodes, cmp.Or(strings.Join(parts, ", "), "none")),
 		fmt.Sprintf("Next 7 days: %.0f machine-hours scheduled, %.0f saved compared with always on.%s", t.MachineHours, t.SavedMachineHours, note),
 	}
 	if m := r.Money; m != nil {

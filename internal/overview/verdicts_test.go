@@ -202,5 +202,5 @@ func TestTextEndsWithTheFailedHostsOfALargeFleet(t *testing.T) {
 	g.Expect(report.Healthy).To(BeTrue())
 	var text strings.Builder
 	g.Expect(report.Text(&text, TextOptions{})).To(Succeed())
-	g.Expect(text.String()).To(MatchRegexp(`\nNeeds attention\n.* sm/pc-77: .*2026-12-18 07:00.*The host has not joined\n\n.*1 Warning, 299 OK.\n.*\n$`))
+	g.Expect(text.String()).To(MatchRegexp(`\nNeeds attention\n.* sm/pc-77: .*2026-12-18 08:00 CET.*The host has not joined\n\n.*1 Warning, 299 OK.\n.*\n$`))
 }

@@ -27,24 +27,28 @@ import (
 // maxWaiting keeps the list short while a whole fleet starts.
 const maxWaiting = 5
 
-// writeWaiting lists the starts and stops that are still in time, but about which a provider has something to say. An
+// waiting describes the starts and stops that are still in time, but about which a provider has something to say. An
 // error such as missing capacity would otherwise stay hidden until the deadline.
-func (r *Report) writeWaiting(out io.Writer) {
-	var lines []string
+func (r *Report) waiting() (lines []Line) {
 	for _, i := range r.Items {
 		if i.Health == health.Progressing && stuck.HasQuote(i.Message) {
-			lines = append(lines, fmt.Sprintf("%s, %s: %s", i.Place(), i.Ref(), singleLine(i.Message)))
+			lines = append(lines, Line{i.Health, i.describe()})
 		}
 	}
+	return lines
+}
+
+func (r *Report) writeWaiting(out io.Writer) {
+	lines := r.waiting()
 	if len(lines) == 0 {
 		return
 	}
-	if len(lines) > maxWaiting {
-		lines = append(lines[:maxWaiting], fmt.Sprintf("And %d more. For all messages, add -o wide.", len(lines)-maxWaiting))
-	}
 	fmt.Fprintln(out, "Waiting for a provider")
-	for _, line := range lines {
-		fmt.Fprintln(out, "  "+line)
+	for _, line := range lines[:min(len(lines), maxWaiting)] {
+		fmt.Fprintln(out, "  "+singleLine(line.Text))
+	}
+	if len(lines) > maxWaiting {
+		fmt.Fprintf(out, "  And %d more. For all messages, add -o wide.\n", len(lines)-maxWaiting)
 	}
 	fmt.Fprintln(out)
 }

@@ -18,6 +18,7 @@ package calendar_test
 
 import (
 	"fmt"
+	"io"
 	"strings"
 	"testing"
 	"time"
@@ -57,7 +58,8 @@ func fleetReport(t *testing.T, overrideReason string) *overview.Report {
 	f.Start(f.Schedule(f.Deployment("ci", "staging", 3), "staging", fleetfixture.Weekdays("09:00", "17:00"), 3), 13*time.Hour).Spec.Reason = overrideReason
 	failed := f.Machine("ci", "arm-builder", fleetfixture.Weekdays("09:00", "17:00"), true)
 	failed.Status.Outcome = outcome.Measure(nil, outcome.Observation{WantedNodes: 1, MissingSince: f.Now.Add(-time.Hour)}, f.Now)
-	failed.Status.Conditions = f.Ready(metav1.ConditionFalse, v1alpha1.NodeMissingReason, outcome.Overdue(failed.Status.Outcome).Message)
+	failed.Status.Conditions = f.Ready(metav1.ConditionFalse, v1alpha1.NodeMissingReason,
+		"AWSMachine arm-builder reports InstanceReady: InsufficientInstanceCapacity. "+outcome.Overdue(failed.Status.Outcome).Message)
 
 	report, err := overview.Read(t.Context(), f.Client(), overview.Options{Now: f.Now})
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
@@ -80,7 +82,7 @@ func TestFleetPageDrawsTheTotalOverTime(t *testing.T) {
 		}
 	}
 	g.Expect(ask[[]string](t, tab, "[...document.querySelectorAll('.item [role=img] title')].map(e => e.textContent)")).To(
-		And(HaveLen(6), ContainElement(HavePrefix("Nodes: 6-12 from Tue 10:00, 2 from Tue 20:00, "))))
+		And(HaveLen(6), ContainElement(HavePrefix("Nodes: 6-12 from Tue 10:00 CEST, 2 from Tue 20:00 CEST, "))))
 }
 
 func TestFleetPageShowsUserTextAsTextOnAPhone(t *testing.T) {
@@ -90,6 +92,30 @@ func TestFleetPageShowsUserTextAsTextOnAPhone(t *testing.T) {
 	g.Expect(ask[string](t, tab, "document.querySelector('.override').textContent")).To(ContainSubstring(reason))
 	g.Expect(ask[int](t, tab, "document.querySelectorAll('img, b').length + performance.getEntriesByType('resource').length")).To(BeZero())
 	g.Expect(ask[int](t, tab, "document.documentElement.scrollWidth")).To(BeNumerically("<=", 360))
+}
+
+func TestPagesNeedNoSidewaysScrolling(t *testing.T) {
+	fleet := fleetReport(t, "release night")
+	fleet.Items[1].Finding = health.Progressing.Because(v1alpha1.PoolScalingUpReason, "AWSMachine runners-x7k2p reports InstanceReady: VcpuLimitExceeded")
+	fleet.Items[2].Finding = health.Problem.Because(v1alpha1.ScheduleNotFoundReason, "There is no SharedSchedule office-hours")
+	fleet.Totals.UnscheduledPools = 1
+	fleet.Totals.UnscheduledMachines = 2
+	fleet.UnscheduledPools = []overview.UnscheduledPool{{Namespace: "default", Cluster: "ci", Kind: "MachineDeployment", Name: "system", Machines: 2}}
+	for name, page := range map[string]interface{ HTML(io.Writer) error }{"fleet": fleet, "preview": shown(t)} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			tab := open(t, page)
+			for _, width := range []int64{390, 1440} {
+				g.Expect(chromedp.Do(tab, chromedp.EmulateViewport(width, 800))).To(Succeed())
+				screenshot(t, tab, "light", "")
+				const cutOff = `[...document.querySelectorAll('html, .scroll, th, td, .bar span')]
+					.filter(e => e.scrollWidth > e.clientWidth + 1 || e.getBoundingClientRect().right > innerWidth).map(e => e.outerHTML)`
+				g.Expect(ask[[]string](t, tab, cutOff)).To(BeEmpty(), "at %d pixels", width)
+				const hidden = `[...document.querySelectorAll('td:not(:empty)')].filter(e => !e.checkVisibility()).length`
+				g.Expect(ask[int](t, tab, hidden)).To(BeZero(), "at %d pixels", width)
+			}
+		})
+	}
 }
 
 // largeFleetReport returns 242 pools with names of up to 63 characters. Twelve warnings precede two problems.

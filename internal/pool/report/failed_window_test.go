@@ -64,8 +64,8 @@ func TestVerdictWarnsFromTheEndOfAFailedWindowUntilTheNextOneHasItsNodes(t *test
 		f.g.Expect(f.observeAt(elapsed, 0, 0)).To(Equal("Warning/LastWindowFailed"))
 	}
 	f.g.Expect(f.sp.Status.PoolStatuses[0].LastFailedWindow).To(And(
-		HaveField("Time.Time", morning), HaveField("Reason", v1alpha1.NodeMissingReason), HaveField("Message", HaveSuffix("1 of 2 Nodes are Ready"))))
-	f.g.Expect(f.sp.Status.Verdict.Message).To(MatchRegexp("^The last window failed at 2026-12-21T08:00:00Z: .*1 of 2"))
+		HaveField("Time.Time", morning), HaveField("Reason", v1alpha1.NodeMissingReason), HaveField("Message", HavePrefix("1 of 2 Nodes are Ready"))))
+	f.g.Expect(f.sp.Status.Verdict.Message).To(HavePrefix("MachineDeployment office: The last window failed at 2026-12-21T08:00:00Z: 1 of 2"))
 	f.g.Expect(conditions.IsTrue(f.sp, v1alpha1.ReadyCondition)).To(BeTrue())
 	f.g.Expect(conditions.Has(f.sp, v1alpha1.StalledCondition)).To(BeFalse())
 

@@ -72,7 +72,7 @@ func TestStatusKeepsItsDeadlineIfTheCRDPrunesTheListOfPools(t *testing.T) {
 	empty.Name = "empty"
 	f.others = append(f.others, empty)
 	for _, want := range []string{"ScalingUp", "ScalingUp", "NodeMissing"} {
-		f.g.Expect(f.update()).To(MatchRegexp("^False/" + want + ": .*empty: 0 of 2 Nodes are Ready$"))
+		f.g.Expect(f.update()).To(MatchRegexp("^False/" + want + ": .*empty: 0 of 2 Nodes are Ready"))
 		f.sp.Status.PoolStatuses = nil
 		f.now = f.now.Add(10 * time.Minute)
 	}
