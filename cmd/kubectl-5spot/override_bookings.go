@@ -33,7 +33,8 @@ func (t *overrideTarget) readBookings(ctx context.Context, management live.Reade
 		t.booked, t.bookedErr = management.BookingsOf(ctx, t.Object, now)
 		return
 	}
-	for _, member := range t.members {
+	for i := range t.members {
+		member := &t.members[i]
 		if member.hasOwnOverride(now) {
 			continue
 		}

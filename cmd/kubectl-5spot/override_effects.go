@@ -55,6 +55,7 @@ func (t overrideTarget) effectsOf(change overrideChange, now time.Time) override
 		case !schedule.IsScheduleReason(state.Reason):
 			all.details = append(all.details, name+" is not affected: "+state.Message)
 		default:
+			member.isBeingStopped = t.isBeingStopped
 			effects := member.effectsOfPlan(plan, now)
 			all.details = append(all.details, strings.Join(slices.Insert(effects.details, 0, name+" is "+describeState(plan, now)+"."), " "))
 			all.goals = append(all.goals, effects.goals...)
@@ -86,7 +87,7 @@ func (t overrideTarget) effectsOfPlan(plan *schedule.Plan, now time.Time) (e ove
 		return e
 	}
 	on := state.Wants == schedule.On
-	e.goals, e.warnings = []goal{t.goalFor(state)}, t.poolWarnings(state)
+	e.goals, e.warnings = []goal{t.goalFor(state)}, t.poolWarnings(plan, now)
 	if on && plan.StopsOnlyByOverride() {
 		e.warnings = append(e.warnings, t.keepsRunningWarning())
 	}

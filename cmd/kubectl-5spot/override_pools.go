@@ -29,6 +29,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
 
 // readPools predicts the size of each pool of a ScheduledPool, or of the ScheduledPools that use a SharedSchedule.
@@ -85,18 +87,40 @@ func (t overrideTarget) describePools(sp *v1alpha1.ScheduledPool, on bool) (deta
 }
 
 // poolWarnings describes the pools that do not follow the command.
-func (t overrideTarget) poolWarnings(state schedule.State) []string {
+func (t overrideTarget) poolWarnings(plan *schedule.Plan, now time.Time) []string {
 	warnings := t.pausedPools()
+	state := plan.At(now)
 	for _, c := range t.pools {
-		if others := c.KeptOnBy(); len(others) > 0 && state.Wants == schedule.Off {
+		others := c.KeptOnBy()
+		if len(others) == 0 || state.Wants != schedule.Off {
+			continue
+		}
+		causes := strings.Join(t.describeKeepers(c, plan.Zone(), now), " and ")
+		warning := fmt.Sprintf("%s %s keeps %s because of %s", c.Kind, c.Name, preview.FormatSize(&c.Resulting), causes)
+		if t.isBeingStopped {
 			end := "--for 1h"
 			if !state.Until.IsZero() {
-				end = "--until " + state.Until.UTC().Format(time.RFC3339)
+				end = "--until " + state.Until.In(plan.Zone()).Format(time.RFC3339)
 			}
-			names := "sp/" + strings.Join(others, " sp/")
-			warnings = append(warnings, fmt.Sprintf("%s %s keeps %s because of %s. To stop that too, run `kubectl 5spot stop %s -n %s %s`",
-				c.Kind, c.Name, preview.FormatSize(&c.Resulting), names, names, t.ref.namespace, end))
+			warning += fmt.Sprintf(". To stop that too, run `kubectl 5spot stop sp/%s -n %s %s`", strings.Join(others, " sp/"), t.ref.namespace, end)
 		}
+		warnings = append(warnings, warning)
 	}
 	return warnings
+}
+
+// describeKeepers names the running Bookings and the other ScheduledPools that keep a pool up.
+func (t overrideTarget) describeKeepers(c preview.PoolChange, zone *time.Location, now time.Time) (causes []string) {
+	for _, b := range t.booked {
+		if b.Spec.ClusterName == c.Cluster && bookings.IsRunning(b, now) {
+			causes = append(causes, schedule.DescribeBooking(b)+" until "+timezone.Format(b.Spec.Until.In(zone)))
+		}
+	}
+	isBooked := len(causes) > 0
+	for _, name := range c.KeptOnBy() {
+		if name != t.ref.name || !isBooked {
+			causes = append(causes, "sp/"+name)
+		}
+	}
+	return causes
 }

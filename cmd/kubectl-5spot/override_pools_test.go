@@ -93,3 +93,19 @@ func TestGoalLeavesOutPausedPools(t *testing.T) {
 		})
 	}
 }
+
+func TestResumeNamesWhatKeepsAPoolUpAndSuggestsNoStop(t *testing.T) {
+	g := NewWithT(t)
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	md := f.Deployment(f.Cluster("dev").Name, "workers", 2)
+	f.Start(f.Schedule(md, "workers", v1alpha1.Schedule{OnDemand: true}, 2), time.Hour)
+	f.Book("dev", "evening", -time.Hour, 4*time.Hour).Spec.By = "ben"
+	logInToFleet(t, f)
+	const booked = `keeps 2 Machines because of Booking evening by ben until \w{3} [\d: -]+ UTC`
+	g.Expect(execute(t, "resume", "sp/workers", "--dry-run")).To(MatchRegexp(booked + `\n$`))
+	g.Expect(execute(t, "stop", "sp/workers", "--dry-run")).To(MatchRegexp(booked + `\. To stop that too`))
+
+	f.Schedule(md, "other-team", environment.AlwaysOpen(), 2)
+	logInToFleet(t, f)
+	g.Expect(execute(t, "resume", "sp/workers", "--dry-run")).To(MatchRegexp(booked + ` and sp/other-team\n$`))
+}

@@ -116,6 +116,7 @@ func (r *overrideRun) readAndDecide(management live.Reader, ref objectRef) (appl
 		return appliedChange{}, err
 	}
 	target.bySelector = !r.selection.names(ref)
+	target.isBeingStopped = r.cmd.Name() == "stop"
 	now := time.Now().Truncate(time.Second) // ScheduleOverrides store whole seconds.
 	if r.before == nil {
 		r.before = new(management.Snapshot(r.selection.allNamespaces))

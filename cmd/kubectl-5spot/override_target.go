@@ -46,6 +46,8 @@ type overrideTarget struct {
 	ref objectRef
 	// bySelector is true if the user selected the object with -l, --all or its Cluster instead of naming it.
 	bySelector bool
+	// isBeingStopped is true for the stop command, which alone may suggest stopping more.
+	isBeingStopped bool
 	// override is the object's own ScheduleOverride, and sharedOverride is the one that it inherits from a
 	// SharedSchedule. Each may be nil.
 	override, sharedOverride *v1alpha1.ScheduleOverride
