@@ -129,8 +129,8 @@ func TestCommandsAcceptKubectlArgumentForms(t *testing.T) {
 func TestCommandsRejectUnknownAndInvalidNames(t *testing.T) {
 	logIn(t, management(t))
 	for command, says := range map[string]string{
-		"explain nobody":                "there is no ScheduledMachine nobody in namespace default, and no Machine or Node of that name that 5-Spot manages: ",
-		"preview nobody":                "there is no ScheduledMachine nobody in namespace default: list them with `kubectl get scheduledmachines --all-namespaces`",
+		"explain nobody":                "nothing found for nobody in namespace default: list the names with `kubectl 5spot status -A -o wide`",
+		"preview nobody":                "nothing found for nobody in namespace default: list the names with `kubectl 5spot status -A -o wide`",
 		"explain sm/ip-10-0-42-17":      "there is no ScheduledMachine ip-10-0-42-17 in namespace default: ",
 		"explain machine/ip-10-0-42-17": "there is no Machine ip-10-0-42-17 in namespace default that 5-Spot manages: ",
 		"explain node/batch-worker":     "there is no Node batch-worker in namespace default that 5-Spot manages: ",
@@ -139,7 +139,7 @@ func TestCommandsRejectUnknownAndInvalidNames(t *testing.T) {
 		"explain 50%":                   `"50%" is not a valid argument`,
 		"preview machine/batch-worker":  `"machine/batch-worker" is not a valid argument for this command: use NAME, or sm/NAME for a ScheduledMachine`,
 		"preview sharedschedule/a":      "there is no SharedSchedule a in namespace default: ",
-		"resume workers":                "there is no ScheduledMachine workers in namespace default: list them with `kubectl get scheduledmachines --all-namespaces`, or select another namespace with -n. No ScheduledPool has that name either. For a MachineDeployment or MachinePool, specify md/workers or mp/workers",
+		"resume workers":                "nothing found for workers in namespace default: ",
 		"preview sp/a":                  "this cluster has no ScheduledPool CRD: ",
 		"stop machine batch-worker":     `"machine batch-worker" is not a valid argument`,
 		"nodes nobody":                  "no Node found for nobody in namespace default: run `kubectl 5spot explain nobody`",

@@ -106,7 +106,7 @@ func TestCommandsShowWhoHasBookedWhat(t *testing.T) {
 		"explain md/dev-2":                                 `add hours:\n  ` + weekend + `$`,
 		"explain sm/desk":                                  `add hours:\n  Booking render .*\n$`,
 		"status booking/late -o jsonpath={.items[*].name}": `^dev-1$`,
-		"explain booking/late":                             late,
+		"explain booking/late":                             `^\S.*\. ` + late,
 		"stop sp/nightly --for 3d --dry-run":               `interrupts ` + late + `.*interrupts ` + weekend,
 		"stop sp/nightly --dry-run":                        `skips the rest of the running Bookings.*\n.*interrupts ` + late + `$`,
 		"stop sp/nightly --dry-run -o jsonpath={..until}":  f.Now.Add(2 * time.Hour).UTC().Format(time.RFC3339),

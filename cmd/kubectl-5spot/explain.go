@@ -34,17 +34,22 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 )
 
 func (p plugin) explainCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "explain (NAME... | TYPE/NAME... | [TYPE] -l SELECTOR | [TYPE] --all)",
-		Short: "Explain why a Machine does or does not exist, and the state of its Node's taints",
-		Long: "Explain why a Machine does or does not exist, and the state of its Node's taints.\n\n" +
-			"NAME is a ScheduledMachine, a Machine or Node that `kubectl 5spot nodes` lists, or else a ScheduledPool.\n" +
-			"Use TYPE/NAME, as in kubectl, to select the kind, or to explain a ScheduledPool (sp), a SharedSchedule,\n" +
-			"a MachineDeployment (md), a MachinePool (mp), a NodeGate, a Booking, or all schedules of a Cluster.",
-		Example: `  # Find out why no Machine was created, or why a taint is missing
+		Short: "Explain the state of a Cluster, a pool, a Machine or a Node",
+		Long: "Explain the state of a Cluster, a pool, a Machine or a Node. The first line has the verdict that `kubectl 5spot status`\n" +
+			"prints, and its cause follows. Times are in the time zone of the schedule.\n\n" +
+			"NAME is a ScheduledMachine, a Machine or Node that `kubectl 5spot nodes` lists, a ScheduledPool, or else a Cluster.\n" +
+			"Use TYPE/NAME, as in kubectl, to select the kind, or to explain a SharedSchedule, a MachineDeployment (md),\n" +
+			"a MachinePool (mp), a NodeGate or a Booking.",
+		Example: `  # Find out why a Cluster has no workers
+  kubectl 5spot explain dev-1
+
+  # Find out why no Machine was created, or why a taint is missing
   kubectl 5spot explain batch-worker
 
   # Explain a ScheduledMachine in another namespace
@@ -66,13 +71,18 @@ func (p plugin) explainCommand() *cobra.Command {
 			return err
 		}
 		if s.empty() {
-			return errors.New("specify a ScheduledMachine, or a Machine or Node that `kubectl 5spot nodes` lists")
+			return errors.New("specify a Cluster, a schedule, a Machine or a Node: list the names with `kubectl 5spot status` or `kubectl 5spot nodes`")
 		}
 		s.readOnly = true
 		s.keepsPools = true
+		s.namesMachines = true
+		run := &explainRun{selection: &s}
 		var all []explanation
-		err = p.forEachSelected(cmd, s, func(management live.Reader, ref objectRef) error {
-			found, err := explainObject(cmd.Context(), management, ref)
+		err = p.forEachSelected(cmd, &s, func(management live.Reader, ref objectRef) error {
+			found, err := run.explainObject(cmd.Context(), management, ref)
+			for i := range found {
+				run.addVerdict(cmd.Context(), management, &found[i])
+			}
 			all = append(all, found...)
 			return err
 		})
@@ -91,6 +101,12 @@ type explanation struct {
 	Namespace string               `json:"namespace"`
 	Name      string               `json:"name"`
 	Sections  []explanationSection `json:"sections"`
+	// Verdict is nil if `kubectl 5spot status` has none, as for a pool without a schedule.
+	Verdict *health.Finding `json:"verdict,omitempty"`
+
+	// judgedBy is the object whose verdict applies, and causes holds the messages that follow the verdict.
+	judgedBy objectRef
+	causes   []string
 }
 
 // explanationSection is an [explain.Answer] with the field names of the JSON output.
@@ -100,17 +116,19 @@ type explanationSection struct {
 }
 
 func newExplanation(ref objectRef, answers []explain.Answer) explanation {
-	e := explanation{Kind: ref.kind.Kind, Namespace: ref.namespace, Name: ref.name}
+	e := explanation{Kind: ref.kind.Kind, Namespace: ref.namespace, Name: ref.name, judgedBy: ref}
 	for _, a := range answers {
 		e.Sections = append(e.Sections, explanationSection{Summary: a.Says, Reasons: a.Because})
 	}
 	return e
 }
 
+// printExplanations writes the least healthy objects first.
 func printExplanations(w io.Writer, all []explanation, withNamespace bool) {
+	slices.SortStableFunc(all, func(a, b explanation) int { return cmp.Compare(b.severity(), a.severity()) })
 	separator := ""
 	for _, e := range all {
-		for _, section := range e.Sections {
+		for _, section := range e.sectionsForPeople() {
 			if withNamespace {
 				section.Summary = e.Namespace + ": " + section.Summary
 			}
@@ -125,18 +143,18 @@ func printExplanations(w io.Writer, all []explanation, withNamespace bool) {
 }
 
 // explainObject explains the objects that match ref. One name can match several Nodes, each in a different Cluster.
-func explainObject(ctx context.Context, management live.Reader, ref objectRef) ([]explanation, error) {
+func (r *explainRun) explainObject(ctx context.Context, management live.Reader, ref objectRef) ([]explanation, error) {
 	var answers []explain.Answer
 	var err error
 	switch ref.kind {
 	case sharedScheduleKind:
 		answers, err = explainSharedSchedule(ctx, management, ref)
 	case scheduledPoolKind:
-		answers, err = explainScheduledPool(ctx, management, ref)
+		answers, err = explainScheduledPool(ctx, management, ref, r.clusterOf(ref))
 	case machineDeploymentKind, machinePoolKind:
 		answers, err = explainPool(ctx, management, ref)
 	case bookingKind:
-		answers, err = explainBooking(ctx, management, ref)
+		answers, err = explainBooking(ctx, management, ref, r.zoneOf(ctx, management, ref))
 	case nodeGateKind:
 		var o client.Object
 		if o, err = management.Get(ctx, ref.kind, ref.key()); err == nil {
@@ -158,7 +176,7 @@ func explainMachines(ctx context.Context, management live.Reader, ref objectRef)
 	}
 	var all []explanation
 	for _, s := range situations {
-		answers := append(management.ExplainOutages(ctx, ref.namespace, s.ClusterName()), explain.Answers(s, err)...)
+		answers := append(explain.Answers(s, err), management.ExplainOutages(ctx, ref.namespace, s.ClusterName())...)
 		if s.NodeName() != "" {
 			gates, err := management.ExplainGates(ctx, client.ObjectKey{Namespace: s.Machine.Namespace, Name: s.Machine.Spec.ClusterName}, s.NodeName())
 			if err != nil {
@@ -167,7 +185,9 @@ func explainMachines(ctx context.Context, management live.Reader, ref objectRef)
 			answers = append(answers, gates...)
 		}
 		if s.ScheduledMachine == nil {
-			all = append(all, newExplanation(refTo(machineKind, s.Machine), answers))
+			e := newExplanation(refTo(machineKind, s.Machine), answers)
+			e.judgedBy = poolOfMachine(s.Machine)
+			all = append(all, e)
 			continue
 		}
 		answers = append(answers, explainBookingsOf(ctx, management, s.ScheduledMachine, s.ScheduledMachine)...)

@@ -23,6 +23,7 @@ import (
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -34,17 +35,32 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
-func explainScheduledPool(ctx context.Context, management live.Reader, ref objectRef) ([]explain.Answer, error) {
-	pool, err := management.Get(ctx, ref.kind, ref.key())
+// explainScheduledPool describes a ScheduledPool and its pools. Unless cluster is empty, it omits the other Clusters.
+func explainScheduledPool(ctx context.Context, management live.Reader, ref objectRef, cluster string) ([]explain.Answer, error) {
+	o, err := management.Get(ctx, ref.kind, ref.key())
 	if err != nil {
 		return nil, err
 	}
-	answers, err := management.ExplainPool(ctx, pool.(*v1alpha1.ScheduledPool))
+	pool := o.(*v1alpha1.ScheduledPool)
+	if cluster != "" {
+		limitToCluster(&pool.Spec, cluster)
+	}
+	answers, err := management.ExplainPool(ctx, pool)
 	if err != nil {
 		return nil, err
 	}
 	answers = append(answers, explainBookingsOf(ctx, management, pool, pool)...)
 	return append(answers, explainNoticeAndExceptions(ctx, management, ref)...), nil
+}
+
+// limitToCluster makes a ScheduledPool select only the pools that it has in one of its Clusters.
+func limitToCluster(spec *v1alpha1.ScheduledPoolSpec, cluster string) {
+	spec.ClusterName = cluster
+	if spec.ClusterSelector != nil {
+		spec.Selector = cmp.Or(spec.PoolSelector, &metav1.LabelSelector{})
+		spec.ClusterSelector = nil
+		spec.PoolSelector = nil
+	}
 }
 
 // explainPool describes a MachineDeployment or MachinePool, and then each of its ScheduledPools.
@@ -60,7 +76,12 @@ func explainPool(ctx context.Context, management live.Reader, ref objectRef) ([]
 	}
 	answers = append(answers, explainBookingsOf(ctx, management, o, withSchedule)...)
 	for _, sp := range schedules {
-		answers = append(answers, explainNoticeAndExceptions(ctx, management, refTo(scheduledPoolKind, sp))...)
+		for _, a := range explainNoticeAndExceptions(ctx, management, refTo(scheduledPoolKind, sp)) {
+			if len(schedules) > 1 {
+				a.Says = "ScheduledPool " + sp.Name + ": " + a.Says
+			}
+			answers = append(answers, a)
+		}
 	}
 	return answers, err
 }
@@ -122,12 +143,12 @@ func explainBookingsOf(ctx context.Context, management live.Reader, o, withSched
 	return []explain.Answer{{Says: "These Bookings add hours:", Because: bookings.Describe(all, management.ZoneOf(ctx, withSchedule))}}
 }
 
-func explainBooking(ctx context.Context, management live.Reader, ref objectRef) ([]explain.Answer, error) {
+func explainBooking(ctx context.Context, management live.Reader, ref objectRef, zone *time.Location) ([]explain.Answer, error) {
 	b, err := management.Get(ctx, ref.kind, ref.key())
 	if err != nil {
 		return nil, err
 	}
-	return []explain.Answer{explain.Booking(b.(*v1alpha1.Booking))}, nil
+	return explain.InZone(zone.String(), explain.Booking(b.(*v1alpha1.Booking))), nil
 }
 
 func explainNotice(target overrideTarget, plan *schedule.Plan) []explain.Answer {
@@ -142,7 +163,7 @@ func explainNotice(target overrideTarget, plan *schedule.Plan) []explain.Answer 
 	if len(entries) == 0 {
 		return nil
 	}
-	a := explain.Answer{Says: target.ref.describe(target.ref.namespace) + " has a shutdown notice.", Because: explain.Notices(entries)}
+	a := explain.Answer{Says: "The schedule has a shutdown notice.", Because: explain.Notices(entries)}
 	if warning := shutdown.ParseNotices(entries).WholeWindowWarning(policy, plan, time.Now()); warning != "" {
 		a.Because = append(a.Because, warning+".")
 	}

@@ -95,7 +95,7 @@ func newCommand() *cobra.Command {
 		Short:       "Preview, troubleshoot, book, start, stop and pause ScheduledMachines and ScheduledPools",
 		Long: "Preview when ScheduledMachines and ScheduledPools run, explain the state of their Machines and taints,\nand book, start, stop or pause them temporarily.\n\n" +
 			"The plugin uses your own RBAC permissions. Select the management cluster with the same flags as in kubectl.",
-		Example: "  kubectl 5spot status --all-namespaces\n  kubectl 5spot preview -f machine.yaml\n  kubectl 5spot explain batch-worker\n  kubectl 5spot nodes --all-namespaces\n" +
+		Example: "  kubectl 5spot status --all-namespaces\n  kubectl 5spot preview -f machine.yaml\n  kubectl 5spot explain dev-1\n  kubectl 5spot nodes --all-namespaces\n" +
 			"  kubectl 5spot book dev-1 --for 3h\n  kubectl 5spot start batch-worker --until 22:00",
 		Version:           version.Get().Version,
 		CompletionOptions: cobra.CompletionOptions{DisableDefaultCmd: true},

@@ -190,8 +190,8 @@ func TestErrorsNameTheRemedy(t *testing.T) {
 		args  string
 		error string
 	}{
-		{"preview", "specify a ScheduledMachine, or a manifest file with -f"},
-		{"explain", "specify a ScheduledMachine, or a Machine or Node that `kubectl 5spot nodes` lists"},
+		{"preview", "specify a Cluster or a schedule, or a manifest file with -f"},
+		{"explain", "specify a Cluster, a schedule, a Machine or a Node"},
 		{"preview -f " + two + " -o html", "-o html shows one object, but 2 are selected: specify the name of one, such as batch-worker"},
 		{"preview -f " + file + " -n team-b", `its namespace "default" does not match -n team-b: omit -n`},
 		{"preview -f " + twice, "has 2 ScheduledMachines named batch-worker: select a namespace with -n, or rename one"},
@@ -204,7 +204,7 @@ func TestErrorsNameTheRemedy(t *testing.T) {
 		{"explain a -l team=a", `"a" cannot be combined with -l, --all or -A`},
 		{"explain --all -l team=a", "specify either -l or --all, not both"},
 		{"explain -l =", `invalid label selector "="`},
-		{"stop -A", "specify a ScheduledMachine, -l or --all"},
+		{"stop -A", "specify a schedule, cluster/NAME, -l or --all"},
 		{"stop x --dry-run=yes", "use none, client or server"},
 		{"stop x --for 0s", "use a duration of at least 1s"},
 		{"stop x --until=", "specify an end time"},
@@ -212,7 +212,7 @@ func TestErrorsNameTheRemedy(t *testing.T) {
 		{"start x --for 1h --until 22:00", "specify either --until or --for, not both"},
 		{"resume x y z", "skipped the remaining 2 of 3 objects"},
 		{"start x --till 22:00", "unknown flag: --till: see `kubectl 5spot start --help`"},
-		{"start --for 1h", "specify a ScheduledMachine"},
+		{"start --for 1h", "specify a schedule"},
 		{"stop pod/a", `"pod/a" is not a valid argument for this command: use NAME, or sm/NAME for a ScheduledMachine`},
 		{"holidays", "specify one iCalendar file, or - for standard input"},
 		{"holidays " + file, file + ": not an iCalendar file"},

@@ -18,6 +18,7 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -33,6 +34,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -75,7 +77,8 @@ func (p plugin) nodesCommand() *cobra.Command {
 		err = nodeReadErrors(found)
 		for _, ref := range s.refs {
 			if !slices.ContainsFunc(found, selection{refs: []objectRef{ref}}.matchesNode) {
-				err = errors.Join(err, fmt.Errorf("no Node found for %s%s: run `kubectl 5spot explain %s` to find out why", ref.name, scope, ref.argument()))
+				ref.namespace = namespace
+				err = errors.Join(err, noNodeFound(cmd.Context(), management, ref, scope))
 			}
 		}
 		switch {
@@ -92,6 +95,16 @@ func (p plugin) nodesCommand() *cobra.Command {
 		return err
 	}
 	return cmd
+}
+
+// noNodeFound returns the error for an argument that selects no Node.
+func noNodeFound(ctx context.Context, management live.Reader, ref objectRef, scope string) error {
+	if ref.kind.Empty() {
+		if hint := suggestType(ctx, management, ref, groupKinds); hint != nil {
+			return hint
+		}
+	}
+	return fmt.Errorf("no Node found for %s%s: run `kubectl 5spot explain %s` to find out why", ref.name, scope, ref.argument())
 }
 
 // fallBackToScheduledPools makes each name without a type refer to a ScheduledPool if only that has Nodes.

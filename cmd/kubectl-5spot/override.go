@@ -131,13 +131,13 @@ func (p plugin) overrideCommand(decide decideFunc, cmd *cobra.Command) *cobra.Co
 		case err != nil:
 			return err
 		case len(run.selection.refs) == 0 && *flags.LabelSelector == "" && !*flags.All: // -A alone must not change everything.
-			return errors.New("specify a ScheduledMachine, -l or --all: list them with `kubectl get scheduledmachines`")
+			return errors.New("specify a schedule, cluster/NAME, -l or --all: list the names with `kubectl 5spot status -o wide`")
 		}
 		if err := checkDryRunAndTimeout(run.dryRun, *timeout); err != nil {
 			return err
 		}
 		run.selection.starts = cmd.Name() == "start"
-		err = p.forEachSelected(cmd, run.selection, run.apply)
+		err = p.forEachSelected(cmd, &run.selection, run.apply)
 		run.report()
 		if run.output.structured() {
 			err = printResults(run.output, cmd.OutOrStdout(), run.overrides, run.selection.single(), err)

@@ -54,6 +54,8 @@ type pauseChange struct {
 	// updated is the object to store, or nil if it stays as it is.
 	updated          client.Object
 	summary, warning string
+	// previous is the pause whose description completes the summary, or nil.
+	previous *pause.Record
 }
 
 const otherPause = "unchanged, because another user or tool has set the annotation " + clusterv1.PausedAnnotation
@@ -65,7 +67,7 @@ func decidePause(o client.Object, record pause.Record) pauseChange {
 	case existing == nil && annotations.HasPaused(o):
 		return pauseChange{summary: otherPause, warning: "Flux ends a pause that was set with kubectl, so check that this one lasts"}
 	case existing != nil && existing.By != record.By:
-		return pauseChange{summary: "unchanged, already paused " + existing.Describe(time.Local)}
+		return pauseChange{summary: "unchanged, already paused", previous: existing}
 	case existing != nil:
 		record.Reason = cmp.Or(record.Reason, existing.Reason)
 	}
@@ -82,7 +84,7 @@ func decideUnpause(o client.Object) pauseChange {
 	case existing == nil:
 		return pauseChange{summary: "unchanged, not paused"}
 	}
-	return pauseChange{updated: withoutPause(o), summary: "ended the pause " + existing.Describe(time.Local)}
+	return pauseChange{updated: withoutPause(o), summary: "ended the pause", previous: existing}
 }
 
 func withoutPause(o client.Object) client.Object {
@@ -138,7 +140,7 @@ func (r *pauseRun) changeAll(ctx context.Context, objects []pausable, decide fun
 		label := r.prefix(p.ref.namespace) + p.ref.argument()
 		change, err := r.change(ctx, p, decide)
 		if err == nil {
-			r.report(label, change)
+			r.report(ctx, label, p.object, change)
 			continue
 		}
 		if isTemporary(err) {
@@ -174,7 +176,10 @@ func (r *pauseRun) change(ctx context.Context, p pausable, decide func(client.Ob
 	return change, err
 }
 
-func (r *pauseRun) report(label string, change pauseChange) {
+func (r *pauseRun) report(ctx context.Context, label string, o client.Object, change pauseChange) {
+	if change.previous != nil {
+		change.summary += " " + change.previous.Describe(r.management.ZoneOf(ctx, o))
+	}
 	r.print(label + ": " + change.summary + dryRunSuffixes[r.dryRun])
 	if change.warning != "" {
 		fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: %s: %s\n", label, change.warning)

@@ -53,7 +53,7 @@ func (p plugin) readPausable(cmd *cobra.Command, s selection) ([]pausable, error
 		s.keepsPools = true
 	}
 	c := pausableCollector{seen: sets.New[objectRef]()}
-	err := p.forEachSelected(cmd, s, func(management live.Reader, ref objectRef) error {
+	err := p.forEachSelected(cmd, &s, func(management live.Reader, ref objectRef) error {
 		if c.snapshot == nil {
 			c.snapshot = new(management.Snapshot(s.allNamespaces))
 		}

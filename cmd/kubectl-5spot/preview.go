@@ -48,16 +48,23 @@ func (p plugin) previewCommand() *cobra.Command {
 	run := &previewRun{started: time.Now()}
 	cmd := &cobra.Command{
 		Use:   "preview [-f FILE] [NAME... | TYPE/NAME... | [TYPE] -l SELECTOR | [TYPE] --all]",
-		Short: "Show when a ScheduledMachine will run, which objects it creates and which taints it applies",
-		Long: "Show a calendar of when a ScheduledMachine will run, in the schedule's time zone and in UTC. The preview also lists\n" +
-			"the objects it creates, the taints it applies, and any conflicts with the taints on its current Node.\n\n" +
-			"With -f, preview a manifest without applying it. This also works without a cluster; the output then lists the\n" +
-			"checks that were skipped. The calendar includes the Bookings in the files. The fields inside bootstrapSpec and\n" +
-			"infrastructureSpec are checked only after you apply the manifest, in the ObjectsValid condition.\n\n" +
-			"For a ScheduledPool (sp/NAME), the preview shows sizes and machine-hours. For a SharedSchedule, it shows only\n" +
-			"the calendar. cluster/NAME, md/NAME and mp/NAME select all schedules of a Cluster or pool.",
-		Example: `  # Preview a manifest before applying it
+		Short: "Show the calendar, sizes and savings of a schedule, even before you apply it",
+		Long: "Show a calendar of when a Cluster, a pool or a ScheduledMachine will run, in the schedule's time zone and in UTC.\n\n" +
+			"NAME is a ScheduledMachine, or else a ScheduledPool, or else a Cluster. cluster/NAME, md/NAME and mp/NAME select\n" +
+			"all schedules of a Cluster or pool. For a ScheduledPool, the preview adds sizes and machine-hours. For a\n" +
+			"ScheduledMachine, it adds the objects that it creates, its taints, and any conflicts with those on its Node.\n\n" +
+			"With -f, preview a manifest without applying it. For a SharedSchedule, this lists the pools and ScheduledMachines\n" +
+			"that would change now. It also works without a cluster; the output then lists the checks that were skipped.\n" +
+			"The calendar includes the Bookings in the files. The fields inside bootstrapSpec and infrastructureSpec are\n" +
+			"checked only after you apply the manifest, in the ObjectsValid condition.",
+		Example: `  # Show when a Cluster runs
+  kubectl 5spot preview dev-1
+
+  # Preview a manifest before applying it
   kubectl 5spot preview -f machine.yaml
+
+  # Show which pools an edit of shared hours would start or stop
+  kubectl 5spot preview -f office-hours.yaml
 
   # Include a SharedSchedule from another file
   kubectl 5spot preview -f machine.yaml -f holidays.yaml
@@ -94,9 +101,9 @@ func (p plugin) previewCommand() *cobra.Command {
 		case run.onlyUnscheduled:
 			return errors.New("--unscheduled needs a schedule to try: pass the manifest of a ScheduledPool with -f")
 		case s.empty():
-			return errors.New("specify a ScheduledMachine, or a manifest file with -f")
+			return errors.New("specify a Cluster or a schedule, or a manifest file with -f")
 		default:
-			err = p.previewLive(cmd, run, s)
+			err = p.previewLive(cmd, run, &s)
 		}
 		for _, result := range run.results {
 			result.SeePrice(*price)
@@ -129,7 +136,7 @@ func useColor(w io.Writer) bool {
 	return ok && os.Getenv("NO_COLOR") == "" && term.IsTerminal(int(file.Fd()))
 }
 
-func (p plugin) previewLive(cmd *cobra.Command, run *previewRun, s selection) error {
+func (p plugin) previewLive(cmd *cobra.Command, run *previewRun, s *selection) error {
 	run.shared, s.readOnly = schedule.Shared{}, true
 	return p.forEachSelected(cmd, s, func(management live.Reader, ref objectRef) error {
 		object, err := management.Get(cmd.Context(), cmp.Or(ref.kind, scheduledMachineKind), ref.key())
@@ -149,6 +156,7 @@ func (p plugin) previewFiles(cmd *cobra.Command, run *previewRun, files []string
 	if err != nil {
 		return err
 	}
+	run.fromFiles = true
 	run.shared = m.shared
 	var invalidBookings error
 	run.bookings, invalidBookings = m.decodeBookings()
@@ -188,6 +196,7 @@ func (p plugin) previewFiles(cmd *cobra.Command, run *previewRun, files []string
 		}
 		errs = append(errs, err)
 	}
+	run.warnAboutEditedShared(cmd.Context(), cmd.ErrOrStderr(), m, found)
 	if len(run.results) > 0 && s.empty() {
 		run.warnAboutUnusedBookings(cmd.ErrOrStderr(), m.source)
 	}
@@ -200,6 +209,8 @@ type previewRun struct {
 	weeks int
 	// started is the present for all ScheduledMachines, so that their previews can be equal.
 	started time.Time
+	// fromFiles is true if the previewed objects are manifests.
+	fromFiles bool
 	// onlyUnscheduled limits the previews to the pools in unscheduled.
 	onlyUnscheduled bool
 	unscheduled     []overview.UnscheduledPool
@@ -238,13 +249,7 @@ func (r *previewRun) add(ctx context.Context, object client.Object) (err error) 
 	case *v1alpha1.ScheduledPool:
 		result, err = r.previewPool(ctx, o)
 	case *v1alpha1.SharedSchedule:
-		objects, key := inputs.SharedObjects{SharedSchedule: o, Others: r.shared}, client.ObjectKeyFromObject(o)
-		r.shared[key] = o
-		readErr := r.read(func() (err error) {
-			objects, err = r.management.SharedInputs(ctx, key, r.shared)
-			return err
-		})
-		result, err = preview.Shared(objects, readErr, time.Now(), r.at, r.weeks)
+		result, err = r.previewShared(ctx, o)
 	}
 	if err == nil {
 		r.results = append(r.results, result)

@@ -73,6 +73,8 @@ type selection struct {
 	pauses bool
 	// keepsPools is true if the command handles a MachineDeployment or MachinePool itself, instead of its schedules.
 	keepsPools bool
+	// namesMachines is true if a name without a type can also be that of a Machine or Node.
+	namesMachines bool
 	// cluster limits the selector to the schedules of the Clusters with this name, unless it is empty.
 	cluster string
 }
@@ -244,34 +246,17 @@ func (p plugin) takeClusterFlag(s selection) (string, error) {
 	return name, nil
 }
 
-// visitOrFallBack calls visit for ref. If that finds nothing for a name without a type, it tries the ScheduledPool.
-func visitOrFallBack(ctx context.Context, management live.Reader, ref objectRef, visit func(live.Reader, objectRef) error) error {
-	err := visit(management, ref)
-	if !ref.kind.Empty() || !isNotFound(err) {
-		return err
-	}
-	ref.kind = scheduledPoolKind
-	_, poolErr := management.Get(ctx, ref.kind, ref.key())
-	switch {
-	case poolErr == nil:
-		return visit(management, ref)
-	case isNotFound(poolErr), meta.IsNoMatchError(poolErr):
-		return fmt.Errorf("%w. No ScheduledPool has that name either. For a MachineDeployment or MachinePool, specify md/%[2]s or mp/%[2]s", err, ref.name)
-	default:
-		return errors.Join(err, poolErr)
-	}
-}
-
 func isNotFound(err error) bool {
 	var notFound live.NotFoundError
 	return errors.As(err, &notFound)
 }
 
 // forEachSelected calls visit for each selected object in the cluster, and returns all errors. It continues after an
-// error, unless the cluster is unreachable: every further request would wait for the same timeout.
-func (p plugin) forEachSelected(cmd *cobra.Command, s selection, visit func(live.Reader, objectRef) error) error {
+// error, unless the cluster is unreachable: every further request would wait for the same timeout. It
+// completes s with the meaning that its names have in the cluster.
+func (p plugin) forEachSelected(cmd *cobra.Command, s *selection, visit func(live.Reader, objectRef) error) error {
 	var err error
-	s.cluster, err = p.takeClusterFlag(s)
+	s.cluster, err = p.takeClusterFlag(*s)
 	if err != nil {
 		return err
 	}
@@ -282,6 +267,12 @@ func (p plugin) forEachSelected(cmd *cobra.Command, s selection, visit func(live
 	management = management.WithWarnings(cmd.ErrOrStderr())
 	if s.readOnly && s.selector != nil {
 		management = management.Snapshot(s.allNamespaces)
+	}
+	if s.readOnly {
+		s.refs, err = s.withClusterNames(cmd.Context(), management, namespace)
+		if err != nil {
+			return err
+		}
 	}
 	refs, err := s.targets(cmd.Context(), management, namespace, cmd.ErrOrStderr())
 	if err != nil {

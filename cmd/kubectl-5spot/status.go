@@ -17,14 +17,17 @@ limitations under the License.
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
 )
 
@@ -41,9 +44,13 @@ func (p plugin) statusCommand() *cobra.Command {
 		Short: "Show what runs, what is wrong and what changes next, by Cluster",
 		Long: "Show ScheduledMachines, scheduled pools, SharedSchedules, NodeGates and Aether by Cluster, with problems first.\n" +
 			"The last line counts the pools that have no schedule, and -o wide lists them.\n\n" +
-			"-l matches the labels of an object, its Cluster and its ScheduledPools. Times are in your local time zone.",
+			"NAME is a row or a ScheduledPool, or else a Cluster. -l matches the labels of an object, its Cluster and its\n" +
+			"ScheduledPools. Times are in the time zone of each schedule.",
 		Example: `  # Show the whole fleet
   kubectl 5spot status --all-namespaces
+
+  # Show one Cluster
+  kubectl 5spot status dev-1
 
   # Show one pool, and the pools of a ScheduledPool
   kubectl 5spot status md/workers sp/office
@@ -76,9 +83,15 @@ func (p plugin) statusCommand() *cobra.Command {
 		if *cluster != "" {
 			scope = " in Cluster " + *cluster + scope
 		}
-		report, err := management.Overview(cmd.Context(), overview.Options{
-			Namespace: namespace, Cluster: *cluster, Selector: s.selector, Includes: s.includesItem, CheckManager: true, Now: time.Now().Truncate(time.Second),
-		})
+		management = management.Snapshot(s.allNamespaces)
+		options := overview.Options{Namespace: namespace, Cluster: *cluster, Selector: s.selector, Now: time.Now().Truncate(time.Second)}
+		s.refs, err = s.withClusterRows(cmd.Context(), management, options, cmd.ErrOrStderr())
+		if err != nil {
+			return err
+		}
+		options.Includes = s.includesItem
+		options.CheckManager = true
+		report, err := management.Overview(cmd.Context(), options)
 		if err != nil {
 			return err
 		}
@@ -148,15 +161,46 @@ func (s selection) refsWithoutItem(items []overview.Item) []objectRef {
 	return slices.DeleteFunc(slices.Clone(s.refs), func(ref objectRef) bool { return slices.ContainsFunc(items, ref.includesItem) })
 }
 
-// checkAllShown returns an error for each argument without a row, so that a misspelled name does not look healthy.
-func (s selection) checkAllShown(report *overview.Report, scope string) error {
+// shownItems returns the rows of a report, and the pools without a schedule that the arguments can name.
+func (s selection) shownItems(report *overview.Report) []overview.Item {
 	shown := slices.Concat(report.Items, s.namedControlPlanes(report))
 	for _, p := range report.UnscheduledPools {
 		shown = append(shown, p.Item())
 	}
+	return shown
+}
+
+// withClusterRows returns the references of the selection, in which a name without a type refers to the Cluster of
+// that name, unless it selects a row by itself.
+func (s selection) withClusterRows(ctx context.Context, management live.Reader, options overview.Options, warnings io.Writer) ([]objectRef, error) {
+	if !slices.ContainsFunc(s.refs, func(ref objectRef) bool { return ref.kind.Empty() }) {
+		return s.refs, nil
+	}
+	report, err := management.Overview(ctx, options)
+	if err != nil {
+		return nil, err
+	}
+	shown := s.shownItems(report)
+	refs := slices.Clone(s.refs)
+	for i, ref := range refs {
+		asCluster := objectRef{kind: clusterKind, name: ref.name}
+		isLeftOut := func(item overview.Item) bool { return asCluster.includesItem(item) && !ref.includesItem(item) }
+		switch {
+		case !ref.kind.Empty(), !slices.ContainsFunc(shown, isLeftOut):
+		case slices.ContainsFunc(shown, ref.includesItem):
+			fmt.Fprintf(warnings, "Warning: %s is also the name of a Cluster. To show all of it, use %s\n", ref.name, asCluster.argument())
+		default:
+			refs[i] = asCluster
+		}
+	}
+	return refs, nil
+}
+
+// checkAllShown returns an error for each argument without a row, so that a misspelled name does not look healthy.
+func (s selection) checkAllShown(report *overview.Report, scope string) error {
 	var errs []error
-	for _, ref := range s.refsWithoutItem(shown) {
-		errs = append(errs, fmt.Errorf("nothing found for %s%s: list the names with `kubectl 5spot status -A -o wide`", ref.argument(), scope))
+	for _, ref := range s.refsWithoutItem(s.shownItems(report)) {
+		errs = append(errs, nothingFound(ref, scope))
 	}
 	return errors.Join(errs...)
 }

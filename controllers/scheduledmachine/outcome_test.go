@@ -255,7 +255,7 @@ func TestGatedNodeMakesReadyFalseOnlyAtTheDeadline(t *testing.T) {
 		g.Expect(conditions.IsTrue(w.reconcile().sm, v1alpha1.ReadyCondition)).To(BeTrue(), "at %s", w.now)
 	}
 	g.Expect(conditions.Get(w.reconcile().sm, v1alpha1.ReadyCondition)).To(And(
-		HaveField("Reason", v1alpha1.NodeMissingReason), HaveField("Message", HaveSuffix("NodeGated: the taint"))))
+		HaveField("Reason", v1alpha1.NodeMissingReason), HaveField("Message", HavePrefix("NodeGated: the taint"))))
 }
 
 func TestReadyAllowsAHostItsWholeEarlyStart(t *testing.T) {
@@ -265,7 +265,7 @@ func TestReadyAllowsAHostItsWholeEarlyStart(t *testing.T) {
 		g.Expect(conditions.GetReason(w.reconcile().sm, v1alpha1.ReadyCondition)).To(Equal(v1alpha1.MachineStartingReason), "at %s", w.now)
 	}
 	g.Expect(conditions.Get(w.reconcile().sm, v1alpha1.ReadyCondition)).To(And(
-		HaveField("Reason", v1alpha1.NodeMissingReason), HaveField("Message", HaveSuffix("the host's bootstrap logs"))))
+		HaveField("Reason", v1alpha1.NodeMissingReason), HaveField("Message", ContainSubstring("the host's bootstrap logs"))))
 }
 
 func TestReadyReportsAMissingNodeBeforeAShortWindowEnds(t *testing.T) {

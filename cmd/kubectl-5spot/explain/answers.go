@@ -59,20 +59,25 @@ func InZone(zone string, answers ...Answer) []Answer {
 	return converted
 }
 
-// explainReady describes a Ready condition, which may be nil. current is true if it describes the latest spec.
-func explainReady(subject string, ready *metav1.Condition, current bool) Answer {
+// explainReady adds the message of a Ready condition, which may be nil, to a summary. The summary does not repeat the
+// condition's status, which can contradict the verdict. current is true if the condition describes the latest spec.
+func explainReady(summary string, ready *metav1.Condition, current bool) Answer {
+	a := Answer{Says: summary}
 	if ready == nil {
-		return Answer{Says: subject + " has no status yet.", Because: []string{"Check that the manager is running and that it watches this namespace."}}
-	}
-	a := Answer{Says: subject + " is Ready."}
-	if ready.Status != metav1.ConditionTrue {
-		a.Says = fmt.Sprintf("%s is not Ready (%s).", subject, ready.Reason)
+		a.addReason("It has no status yet. Check that the manager is running and that it watches this namespace.")
+		return a
 	}
 	if !current {
 		a.addReason("The manager has not processed the latest change to the spec yet.")
 	}
-	if ready.Message != "" {
-		a.addReason(withPeriod(ready.Message))
-	}
+	a.addFact(ready.Message)
 	return a
+}
+
+// count returns a number with its noun, such as "1 pool" or "2 pools".
+func count(n int32, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", n, noun)
 }

@@ -17,17 +17,21 @@ limitations under the License.
 package explain
 
 import (
+	"fmt"
 	"time"
 
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 // Booking explains whether the Nodes of a Booking are usable.
 func Booking(b *v1alpha1.Booking) Answer {
-	a := explainReady("Booking "+b.Name, conditions.Get(b, v1alpha1.ReadyCondition), b.Status.ObservedGeneration == b.Generation)
-	a.Because = append(a.Because, bookings.Describe([]*v1alpha1.Booking{b}, time.UTC)...)
-	return a
+	period := "until " + b.Spec.Until.UTC().Format(time.RFC3339)
+	if !b.Spec.From.IsZero() {
+		period = "from " + b.Spec.From.UTC().Format(time.RFC3339) + " " + period
+	}
+	summary := fmt.Sprintf("%s: Cluster %s %s.", schedule.DescribeBooking(b), b.Spec.ClusterName, period)
+	return explainReady(summary, conditions.Get(b, v1alpha1.ReadyCondition), b.Status.ObservedGeneration == b.Generation)
 }

@@ -144,12 +144,13 @@ func (a *Answer) addGateStatus(g *v1alpha1.NodeGate, cluster, node string) {
 // NodeGate explains the status of a NodeGate in all its Clusters.
 func NodeGate(g *v1alpha1.NodeGate) Answer {
 	st, ready := g.Status, conditions.Get(g, v1alpha1.ReadyCondition)
-	a := explainReady("NodeGate "+g.Name, ready, st.ObservedGeneration == g.Generation)
+	summary := fmt.Sprintf("NodeGate %s applies to %s.", g.Name, count(ptr.Deref(st.Clusters, 0), "Cluster"))
+	a := explainReady(summary, ready, st.ObservedGeneration == g.Generation)
 	if ready == nil {
 		return a
 	}
-	a.addReason(fmt.Sprintf("Clusters: %d. Nodes: %d, of which %d are gated and %d are unprotected.",
-		ptr.Deref(st.Clusters, 0), ptr.Deref(st.Nodes, 0), ptr.Deref(st.GatedNodes, 0), ptr.Deref(st.UnprotectedNodes, 0)))
+	a.addReason(fmt.Sprintf("Nodes: %d, of which %d are gated and %d are unprotected.",
+		ptr.Deref(st.Nodes, 0), ptr.Deref(st.GatedNodes, 0), ptr.Deref(st.UnprotectedNodes, 0)))
 	for _, p := range st.Problems {
 		place := "Cluster " + p.Cluster
 		if p.Node != "" {

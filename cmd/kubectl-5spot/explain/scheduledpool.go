@@ -19,50 +19,47 @@ package explain
 import (
 	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/sentences"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	poolreport "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// ScheduledPool explains the state of a ScheduledPool's schedule, and whether its pools follow it.
+// ScheduledPool explains the state of a ScheduledPool's schedule. It omits what the status reports about a single pool,
+// which [ReportedPoolSize] has.
 func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 	ready, active := conditions.Get(sp, v1alpha1.ReadyCondition), conditions.Get(sp, v1alpha1.ScheduleActiveCondition)
 	subject := "ScheduledPool " + sp.Name
-	verdict, published := health.Published(sp)
-	if !published {
-		verdict = health.JudgeFaults(sp.Status.Conditions)
-	}
-	hasProblem := verdict.Health == health.Problem
 	switch {
 	case conditions.IsTrue(sp, v1alpha1.PausedCondition):
-		a := Answer{Says: subject + " is paused, so its pools keep their size.", Because: []string{withPeriod(conditions.GetMessage(sp, v1alpha1.PausedCondition))}}
-		if published && hasProblem {
-			a.addFact(verdict.Message)
-		}
-		return a
+		return Answer{Says: subject + " is paused, so its pools keep their size.", Because: []string{withPeriod(conditions.GetMessage(sp, v1alpha1.PausedCondition))}}
 	case ready == nil || active == nil:
-		return explainReady(subject, nil, false)
+		return explainReady(subject+" has not been reconciled.", nil, false)
 	}
-	a := explainReady(subject, ready, sp.Status.ObservedGeneration == sp.Generation)
-	switch {
-	case hasProblem && ready.Status == metav1.ConditionTrue:
-		a.Says = fmt.Sprintf("%s is Ready, but has a problem (%s).", subject, verdict.Reason)
-	case hasProblem && published:
-		a.Says = fmt.Sprintf("%s is not Ready (%s).", subject, verdict.Reason)
+	isAboutPools := hasReportWithReason(sp, ready.Reason)
+	own := *ready
+	if isAboutPools {
+		own.Message = ""
 	}
-	a.addFact(active.Message)
-	a.addFaults(sp)
-	if published && verdict.NeedsAttention() {
-		a.addFact(verdict.Message)
+	summary := fmt.Sprintf("%s matches %s.", subject, count(ptr.Deref(sp.Status.Pools, 0), "pool"))
+	a := explainReady(summary, &own, sp.Status.ObservedGeneration == sp.Generation)
+	if !a.mentions(active.Message) {
+		a.addReason(scheduleMessage(active))
 	}
-	for _, sentence := range describeOutcome(sp.Status.Outcome) {
-		a.addReason(sentence)
+	if isAboutPools {
+		a.addFaults(sp, pool.ScheduleAtRiskCondition)
+	} else {
+		a.addFaults(sp)
+		a.Because = append(a.Because, describeOutcome(sp.Status.Outcome)...)
 	}
 	inside := "its previous size"
 	if sp.Spec.Inside != nil {
@@ -87,6 +84,11 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 	return a
 }
 
+// hasReportWithReason reports whether the status lists a pool that is in the given state.
+func hasReportWithReason(sp *v1alpha1.ScheduledPool, reason string) bool {
+	return slices.ContainsFunc(sp.Status.PoolStatuses, func(p v1alpha1.PoolStatus) bool { return p.Reason == reason })
+}
+
 // PoolSize explains the size of a MachineDeployment or MachinePool. It omits facts that the earlier answer
 // already contains.
 func PoolSize(p pool.Pool, progress pool.Progress, earlier Answer) Answer {
@@ -96,19 +98,46 @@ func PoolSize(p pool.Pool, progress pool.Progress, earlier Answer) Answer {
 // ReportedPoolSize is like [PoolSize], and adds what the status of the pool's schedules reports about it.
 func ReportedPoolSize(p pool.Pool, progress pool.Progress, earlier Answer, schedules ...*v1alpha1.ScheduledPool) Answer {
 	a := countReadyNodes(p, progress, schedules)
-	facts := []string{
-		conditions.GetMessage(p, pool.ReplicasScheduledCondition), conditions.GetMessage(p, pool.ScheduleAtRiskCondition),
-		ownership.DescribeManualScaling(p), progress.Shortfall, progress.Removal, describeFailedWindow(p, schedules),
-	}
+	facts := append(describeReports(p, schedules), progress.Shortfall, progress.Removal, conditions.GetMessage(p, pool.ScheduleAtRiskCondition),
+		describeFailedWindow(p, schedules), conditions.GetMessage(p, pool.ReplicasScheduledCondition), ownership.DescribeManualScaling(p))
 	if state := p.State(); state.Saved.Replicas != nil && state.InvalidSavedSize() == "" {
-		facts = append(facts, fmt.Sprint("When no schedule sets the size of the pool, its replicas will return to ", *state.Saved.Replicas))
+		facts = append(facts, describeSavedSize(p, *state.Saved.Replicas, schedules))
+	}
+	known := slices.Clone(earlier.Because)
+	for _, sp := range schedules { // Each schedule has a section with its state.
+		known = append(known, conditions.GetMessage(sp, v1alpha1.ScheduleActiveCondition))
 	}
 	for _, fact := range facts {
-		if !earlier.mentions(fact) {
-			a.addFact(fact)
-		}
+		a.addFact(sentences.Without(fact, strings.Join(slices.Concat(known, a.Because), "\n")))
 	}
 	return a
+}
+
+// describeReports returns the messages and the deadlines that the status of each schedule lists for a pool.
+func describeReports(p pool.Pool, schedules []*v1alpha1.ScheduledPool) (facts []string) {
+	for _, sp := range schedules {
+		report, found := pool.ReportsOf(sp).Of(p)
+		if !found {
+			continue
+		}
+		if report.Verdict.Message != poolreport.GroupMessage {
+			facts = append(facts, report.Verdict.Message)
+		}
+		if !conditions.IsTrue(sp, v1alpha1.PausedCondition) { // A pause freezes all but the verdict.
+			facts = append(facts, report.Message)
+			facts = append(facts, describeOutcome(report.Outcome)...)
+		}
+	}
+	return facts
+}
+
+// describeSavedSize says when a pool returns to its own size. A schedule with an inside size takes precedence over it.
+func describeSavedSize(p pool.Pool, replicas int32, schedules []*v1alpha1.ScheduledPool) string {
+	hasInside := slices.ContainsFunc(schedules, func(sp *v1alpha1.ScheduledPool) bool { return sp.Spec.Inside != nil })
+	if p.Replicas() < replicas && !hasInside {
+		return "It wakes with " + count(replicas, "Machine")
+	}
+	return "Without a schedule, it returns to " + count(replicas, "Machine")
 }
 
 // describeFailedWindow returns the warning about the last window of a pool, or "" if that has not failed.
@@ -141,5 +170,9 @@ func countReadyNodes(p pool.Pool, progress pool.Progress, schedules []*v1alpha1.
 		}
 		return a
 	}
-	return Answer{Says: fmt.Sprintf("%s has %d of %d Nodes Ready, according to Cluster API. %s", subject, progress.ReadyNodes, p.Replicas(), caveat)}
+	a := Answer{Says: fmt.Sprintf("%s has %d of %d Nodes Ready, according to Cluster API.", subject, progress.ReadyNodes, p.Replicas())}
+	if progress.ReadyNodes > 0 {
+		a.Says += " " + caveat
+	}
+	return a
 }

@@ -20,6 +20,7 @@ package explain
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -167,11 +168,12 @@ func (a *Answer) addFact(message string) {
 	}
 }
 
-// addFaults adds each condition for which `kubectl 5spot status` would show a warning or a problem.
-func (a *Answer) addFaults(o conditions.Getter) {
+// addFaults adds each condition for which `kubectl 5spot status` would show a warning or a problem. It omits the
+// given types, and a conflict, which the sections about taints describe.
+func (a *Answer) addFaults(o conditions.Getter, omitted ...string) {
 	for _, c := range o.GetConditions() {
-		// The sections about taints describe a conflict.
-		if c.Type != v1alpha1.TaintOwnershipConflictCondition && health.JudgeFaults([]metav1.Condition{c}).NeedsAttention() {
+		isOmitted := c.Type == v1alpha1.TaintOwnershipConflictCondition || slices.Contains(omitted, c.Type)
+		if !isOmitted && health.JudgeFaults([]metav1.Condition{c}).NeedsAttention() {
 			a.addFact(c.Message)
 		}
 	}

@@ -30,7 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 )
 
-func TestExplanationOfAPoolBeginsWithAnOutageAndNamesItsProblem(t *testing.T) {
+func TestExplanationOfAPoolNamesItsProblemAndAnOutage(t *testing.T) {
 	g := NewWithT(t)
 	f := &fleetfixture.Fleet{Now: time.Now()}
 	cluster := f.Cluster("dev")
@@ -44,11 +44,10 @@ func TestExplanationOfAPoolBeginsWithAnOutageAndNamesItsProblem(t *testing.T) {
 
 	ofSchedule, err := r.ExplainPool(t.Context(), sp)
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(ofSchedule[0].Says).To(HavePrefix("Cluster default/dev is unreachable"))
-	g.Expect(ofSchedule[1].Says).To(Equal("ScheduledPool office is Ready, but has a problem (PoolTemplateMissing)."))
-	g.Expect(ofSchedule[1].Because).To(ContainElement("No template."))
+	g.Expect(ofSchedule[0].Because).To(ContainElement("No template."))
+	g.Expect(ofSchedule[1].Says).To(HavePrefix("Cluster default/dev is unreachable"))
 
 	ofPool, _, err := r.ExplainSchedulesOf(t.Context(), md)
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(ofPool[0]).To(Equal(ofSchedule[0]))
+	g.Expect(ofPool[1]).To(Equal(ofSchedule[1]))
 }

@@ -30,8 +30,10 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
 // Named finds the Machines that `kubectl 5spot explain` can describe by matching key.Name against Machine
@@ -94,12 +96,13 @@ func (r Reader) ExplainPool(ctx context.Context, sp *v1alpha1.ScheduledPool) ([]
 	switch {
 	case apierrors.IsForbidden(err):
 		details = []explain.Answer{{Says: "The individual pools cannot be shown.", Because: []string{err.Error()}}}
+		details[0].Because = append(details[0].Because, "The manager reports: "+conditions.GetMessage(sp, v1alpha1.ReadyCondition))
 	case err != nil:
 		return nil, wrapReadError("the pools of ScheduledPool "+sp.Name, err)
 	}
 	zone := cmp.Or(r.sharedTimezone(ctx, sp), sp.Spec.Schedule.Timezone)
 	outages := r.ExplainOutages(ctx, sp.Namespace, append(clusters, sp.Spec.ClusterName)...)
-	return explain.InZone(zone, slices.Concat(outages, []explain.Answer{summary}, details)...), nil
+	return explain.InZone(zone, slices.Concat([]explain.Answer{summary}, outages, details)...), nil
 }
 
 // ExplainOutages returns a section for each of the Clusters that is unreachable.
@@ -113,22 +116,51 @@ func (r Reader) ExplainOutages(ctx context.Context, namespace string, clusters .
 	return answers
 }
 
+// explainPoolSizes describes the pools of a ScheduledPool, the least healthy first, and returns their Clusters.
 func (r Reader) explainPoolSizes(ctx context.Context, sp *v1alpha1.ScheduledPool, summary explain.Answer) (answers []explain.Answer, clusters []string, err error) {
-	matching, err := pool.List(ctx, r.management, sp)
+	matching, controlPlanes, err := pool.Selected(ctx, r.management, sp)
 	if err != nil {
 		return nil, nil, err
 	}
 	for _, p := range matching {
 		clusters = append(clusters, p.ClusterName())
 	}
+	verdicts := pool.VerdictsOf(sp)
+	slices.SortStableFunc(matching, func(a, b pool.Pool) int { return cmp.Compare(verdicts[b.String()].Health, verdicts[a.String()].Health) })
 	for _, p := range matching {
-		progress, err := p.ReadProgress(ctx, r.management)
+		progress, err := r.readProgress(ctx, p, sp)
 		if err != nil {
 			return nil, clusters, err
 		}
-		answers = append(answers, explain.ReportedPoolSize(p, progress, summary, sp))
+		a := explain.ReportedPoolSize(p, progress, summary, sp)
+		verdict := verdicts[p.String()]
+		if len(matching) > 1 && verdict.NeedsAttention() {
+			a.Says = overview.Item{Finding: verdict}.State() + ". " + a.Says
+		}
+		answers = append(answers, a)
+	}
+	if len(controlPlanes) > 0 && len(matching) > 0 { // Otherwise the summary names them.
+		answers = append(answers, explain.Answer{Says: pool.DescribeControlPlanes(controlPlanes...) + "."})
 	}
 	return answers, clusters, nil
+}
+
+// readProgress compares a pool with its Machines. The status of a ScheduledPool has no messages for the pools that it
+// only counts, so for these it also reads the provider's error, if the user may.
+func (r Reader) readProgress(ctx context.Context, p pool.Pool, schedules ...*v1alpha1.ScheduledPool) (pool.Progress, error) {
+	machines, err := p.Machines(ctx, r.management)
+	if err != nil {
+		return pool.Progress{}, err
+	}
+	progress, err := p.ProgressOf(ctx, r.management, machines)
+	lacksMessage := slices.ContainsFunc(schedules, func(sp *v1alpha1.ScheduledPool) bool {
+		report, _ := pool.ReportsOf(sp).Of(p)
+		return sp.Status.OmittedPools > 0 && report.Message == ""
+	})
+	if progress.Shortfall != "" && lacksMessage && !progress.Blocked {
+		progress.Shortfall = cmp.Or(p.ExplainStart(ctx, stuck.NewExplainer(r.management, r.management), machines), progress.Shortfall)
+	}
+	return progress, err
 }
 
 // ExplainSchedulesOf describes a MachineDeployment or MachinePool and its ScheduledPools, which it also returns.
@@ -138,13 +170,14 @@ func (r Reader) ExplainSchedulesOf(ctx context.Context, o client.Object) ([]expl
 	if err != nil {
 		return nil, nil, wrapReadError("the schedules of "+p.String(), err)
 	}
-	progress, err := p.ReadProgress(ctx, r.management)
+	progress, err := r.readProgress(ctx, p, schedules...)
 	if apierrors.IsForbidden(err) {
 		progress = pool.Progress{ReadyNodes: p.ReadyReplicas(), Shortfall: "Its Machines cannot be shown: " + err.Error()}
 	} else if err != nil {
 		return nil, nil, wrapReadError("the Machines of "+p.String(), err)
 	}
-	answers := append(r.ExplainOutages(ctx, p.GetNamespace(), p.ClusterName()), explain.ReportedPoolSize(p, progress, explain.Answer{}, schedules...))
+	answers := []explain.Answer{explain.ReportedPoolSize(p, progress, explain.Answer{}, schedules...)}
+	answers = append(answers, r.ExplainOutages(ctx, p.GetNamespace(), p.ClusterName())...)
 	zone := ""
 	for _, sp := range schedules {
 		answers, zone = append(answers, explain.ScheduledPool(sp)), cmp.Or(zone, r.sharedTimezone(ctx, sp), sp.Spec.Schedule.Timezone)

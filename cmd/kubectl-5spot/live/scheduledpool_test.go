@@ -55,20 +55,21 @@ func TestExplainPoolNamesThePodThatBlocksADrain(t *testing.T) {
 	machine.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: md.Name}
 	machine.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineDeletingCondition, Message: "* Pod default/db: cannot evict pod"}}
 	r := Reader{management: fake.NewClientBuilder().WithScheme(scheme).WithObjects(md, machine).Build()}
-	g.Expect(r.ExplainPool(t.Context(), sp)).To(ContainElement(HaveField("Says", "ScheduledPool office has no status yet.")))
+	g.Expect(r.ExplainPool(t.Context(), sp)).To(ContainElement(HaveField("Says", "ScheduledPool office has not been reconciled.")))
 
+	sp.Status.Pools = new(int32(1))
 	sp.Status.Conditions = []metav1.Condition{
 		{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.HostNotDeletedReason, Message: "Due since 2026-12-21T17:00:00Z"},
 		{Type: v1alpha1.ScheduleActiveCondition, Message: "Off until Tuesday"},
 	}
 	g.Expect(r.ExplainPool(t.Context(), sp)).To(Equal([]explain.Answer{{
-		Says: "ScheduledPool office is not Ready (HostNotDeleted).",
+		Says: "ScheduledPool office matches 1 pool.",
 		Because: []string{
 			"Due since Mon 2026-12-21 18:00 CET.", "Off until Tuesday.", "Each pool should have its previous size inside the schedule and size 0 outside it.",
 		},
 	}, {
-		Says:    "MachineDeployment office of Cluster dev has 0 of 0 Nodes Ready, according to Cluster API. That count can include cordoned and gated Nodes, which accept no Pods.",
-		Because: []string{"Machine office: Pod default/db: cannot evict pod.", "When no schedule sets the size of the pool, its replicas will return to 3."},
+		Says:    "MachineDeployment office of Cluster dev has 0 of 0 Nodes Ready, according to Cluster API.",
+		Because: []string{"Machine office: Pod default/db: cannot evict pod.", "It wakes with 3 Machines."},
 	}}))
 
 	since := time.Date(2026, time.December, 22, 7, 0, 0, 0, time.UTC)

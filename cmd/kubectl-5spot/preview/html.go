@@ -33,7 +33,8 @@ func (p *Preview) HTML(w io.Writer) error {
 	return pageTemplate.Execute(w, struct {
 		*Preview
 		ShowsBookedHours bool
-	}{p, p.showsBookedHours()})
+		Effects          []section
+	}{p, p.showsBookedHours(), p.effects()})
 }
 
 // HoursOn returns the number of hours of the day in which the schedule is fully or partly active.

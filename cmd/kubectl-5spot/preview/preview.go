@@ -93,7 +93,9 @@ type Preview struct {
 	Totals       Totals `json:"totals"`
 	// Pool is set only for a ScheduledPool.
 	Pool *PoolSizes `json:"pool,omitempty"`
-	// Pools lists the pools that a ScheduledPool matches, if the cluster could be read.
+	// Pools lists the pools that a ScheduledPool matches, if the cluster could be read. For the manifest of a
+	// SharedSchedule, it lists the pools and ScheduledMachines that use it. A Cluster in another namespace then has
+	// that namespace as a prefix.
 	Pools []PoolChange `json:"pools,omitempty"`
 	// Notices describes each taint of shutdownNotice.
 	Notices []string `json:"shutdownNotices,omitempty"`

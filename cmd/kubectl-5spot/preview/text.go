@@ -129,11 +129,8 @@ func (p *Preview) writeDetails(w io.Writer, color bool) {
 	if p.Pool != nil {
 		fmt.Fprintf(w, "\nSize of %s\n  %s\n", p.Pool.Target, strings.Join(p.Pool.Lines(), "\n  "))
 	}
-	if len(p.Pools) > 0 {
-		fmt.Fprintln(w, "\nEffect on the pools now")
-		for _, change := range p.Pools {
-			fmt.Fprintf(w, "  %s\n", change)
-		}
+	for _, s := range p.effects() {
+		fmt.Fprintf(w, "\n%s\n  %s\n", s.Title, strings.Join(s.Lines, "\n  "))
 	}
 	if len(p.Creates) > 0 {
 		fmt.Fprintln(w, "\nObjects created for each window")

@@ -74,7 +74,7 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 
 		admin.Runs("sed -i /takeOver/d office.yaml")
 		admin.Runs(applySchedule)
-		Eventually(admin.Tries).WithArguments("kubectl 5spot explain sp/office").Should(ContainSubstring("ScheduledPool office is not Ready (ReplicasPinned)."))
+		Eventually(admin.Tries).WithArguments("kubectl 5spot explain sp/office").Should(HavePrefix("Problem: ReplicasPinned. ScheduledPool office "))
 		Expect(doctest.ApplyEdit(guide, heading, directory)).To(Succeed())
 		admin.Runs(applyPool)
 		Expect(expectations.PoolSize(ctx, env.Client, builders)(Default)).To(Equal("3"))

@@ -99,15 +99,15 @@ var _ = Describe("A pool of a Cluster's topology", expectations.Periodic, func()
 		Expect(cells(shown("5spot", "nodes"), name)).To(
 			Equal([]string{"default", name, cluster, "gpu", name, "true", "gpu", "workload (conflict)", "-", "-", "-"}))
 		Expect(cells(shown("5spot", "nodes", "-o", "wide"), name)).To(ContainElements("gpu=a100:NoSchedule", "workload=web:NoSchedule (conflict)"))
-		const want = "Machine my-cluster-gpu-x7k2p-9w8dm-5mzkh exists.\n" +
-			"  The Machine belongs to MachineDeployment gpu of Cluster my-cluster.\n" +
+		const want = "  The Machine belongs to MachineDeployment gpu of Cluster my-cluster.\n" +
 			"  Scheduled replicas: 1. Active indefinitely (UTC): in windows[0], mon-sun 00:00 to 00:00 of the next day.\n" +
 			"  The Machine is Ready.\n" +
 			"\n" +
 			"Node my-cluster-gpu-x7k2p-9w8dm-5mzkh has 1 of 2 declared taints.\n" +
 			"  Conflict: Taint workload:NoSchedule should have the value \"batch\", but another user or controller changed it from \"batch\" to \"web\". In variable nodeTaints of MachineDeployment gpu, set the taint to the value that it has on the Node, or delete the entry. Alternatively, remove the taint from the Node. Get the kubeconfig with `WORKLOAD=$(mktemp); clusterctl get kubeconfig my-cluster -n default > $WORKLOAD`, then run: kubectl --kubeconfig $WORKLOAD taint node my-cluster-gpu-x7k2p-9w8dm-5mzkh workload:NoSchedule-\n" +
 			"  gpu=a100:NoSchedule is present, applied by 5-Spot.\n"
-		Expect(shown("5spot", "explain", machine.Name)).To(Equal(want))
+		Eventually(shown).WithArguments("5spot", "explain", machine.Name).Should(And(
+			HavePrefix("Problem: TaintOwnershipConflict. Machine "+name+" exists.\n"), HaveSuffix(want)))
 	})
 })
 
@@ -132,14 +132,13 @@ var _ = Describe("A conflicting taint set by an administrator", func() {
 			Equal([]string{"default", sm.Name, cluster, "-", sm.Name, "true", "dedicated", "workload (conflict)", "-", "-", "-"}))
 		eventually(sm, v1alpha1.MachineReadyCondition, "True/Ready")
 		explained := says("5spot", "explain", sm.Name)
-		const want = "Machine batch-worker exists.\n" +
-			"  The schedule is active indefinitely (UTC): in windows[0], mon-sun 00:00 to 00:00 of the next day.\n" +
+		const want = "  The schedule is active indefinitely (UTC): in windows[0], mon-sun 00:00 to 00:00 of the next day.\n" +
 			"  The Machine is Ready.\n" +
 			"\n" +
 			"Node batch-worker has 1 of 2 declared taints.\n" +
 			"  Conflict: Taint workload:NoSchedule should have the value \"batch\", but another user or controller set it to \"web\". In spec.nodeTaints, set the taint to the value that it has on the Node, or delete the entry. Alternatively, remove the taint from the Node. Get the kubeconfig with `WORKLOAD=$(mktemp); clusterctl get kubeconfig my-cluster -n default > $WORKLOAD`, then run: kubectl --kubeconfig $WORKLOAD taint node batch-worker workload:NoSchedule-\n" +
 			"  dedicated=ml:NoExecute is present, applied by 5-Spot.\n"
-		Expect(explained).To(Equal(want))
+		Expect(explained).To(And(HavePrefix("Problem: TaintOwnershipConflict. Machine batch-worker exists.\n"), HaveSuffix(want)))
 
 		By("running the suggested command")
 		advice := regexp.MustCompile(`kubectl .*`).FindString(explained)
@@ -165,7 +164,7 @@ var _ = It("kubectl 5spot preview reports missing prerequisites", expectations.P
 var _ = Describe("kubectl 5spot explain", expectations.Periodic, func() {
 	It("says why there is no Machine", func() {
 		create(cluster, "closed", v1alpha1.ReadyCondition, "True/OutOfWindow", func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() })
-		Expect(says("5spot", "explain", "closed")).To(Equal("Machine closed does not exist.\n" +
+		Expect(says("5spot", "explain", "closed")).To(Equal("OK. Machine closed does not exist.\n" +
 			"  The schedule is inactive indefinitely (UTC): outside all exceptions, and the schedule has no weekly windows.\n\n" +
 			"There is no Node.\n  There is no Machine.\n"))
 	})

@@ -86,14 +86,14 @@ var _ = Describe("Overrides", func() {
 		By("continuing after an error")
 		out, err := ben("5spot start requested-a missing requested-b --for 3h --wait --timeout 2m")
 		Expect(err).To(HaveOccurred())
-		Expect(out).To(MatchRegexp(`requested-a is Ready\n.*requested-b is Ready\nerror: there is no ScheduledMachine missing .*\n$`))
+		Expect(out).To(MatchRegexp(`requested-a is Ready\n.*requested-b is Ready\nerror: nothing found for missing .*\n$`))
 
 		By("showing the override without permission to read Machines")
 		revoke("ben", "machines", "bookings") // The Role of earlier releases lacks them.
 		Eventually(ben).WithArguments("5spot explain requested-a").Should(ContainSubstring("exists, according to"))
 		Expect(ben("5spot resume requested-a --dry-run=server")).To(ContainSubstring("(server dry run)"))
 		Expect(ben("5spot preview requested-a -o jsonpath={.active}")).To(Equal("true"))
-		Expect(ben("5spot explain requested-a")).To(And(HavePrefix("Machine requested-a exists, according to"), ContainSubstring("started by ben")))
+		Expect(ben("5spot explain requested-a")).To(And(MatchRegexp(`^\S.*\. Machine requested-a exists, according to`), ContainSubstring("started by ben")))
 
 		By("stopping twice")
 		Expect(ben("5spot stop -l team=a -o name --wait --timeout 2m")).To(ContainSubstring("scheduleoverride.5spot.finos.org/requested-b.scheduledmachine\n"))
@@ -126,7 +126,8 @@ var _ = Describe("Overrides", func() {
 		By("removing a Machine that was added by hand, also while the pool is already stopped")
 		for range 2 {
 			says("scale", "machinedeployment", "-l", clusterv1.ClusterTopologyMachineDeploymentNameLabel+"=requested", "--replicas=1")
-			Eventually(func() string { return says("5spot", "explain", "sp/requested") }).Should(ContainSubstring("above the scheduled size of 0"))
+			says("wait", "sp/requested", `--for=jsonpath={.status.conditions[?(@.type=="Ready")].reason}=`+v1alpha1.PoolAboveSizeReason, "--timeout=2m")
+			Expect(says("5spot", "explain", "sp/requested")).To(ContainSubstring("above the scheduled size of 0"))
 			says("5spot", "stop", "sp/requested", "--wait", "--timeout", "2m")
 			Expect(says("get", "sp", "requested", "-o", "jsonpath={.status.desiredReplicas}")).To(Equal("0"))
 		}

@@ -74,7 +74,7 @@ var _ = Describe("A pool", Ordered, func() {
 		Expect(plugin("status --cluster typo")).To(Equal("No resources found in Cluster typo in namespace default.\n"))
 		Expect(plugin("status -l pool=shared -o yaml")).To(ContainSubstring("\nhealthy: true\n"))
 		Expect(plugin("status -l pool=shared -o html")).To(ContainSubstring(">md/shared<"))
-		Expect(plugin("explain md/shared")).To(MatchRegexp(`(?s)^MachineDeployment shared .* 1 of 1 .*ScheduledPool base is.*ScheduledPool office is`))
+		Expect(plugin("explain md/shared")).To(MatchRegexp(`(?s)^OK\. MachineDeployment shared .* 1 of 1 .*ScheduledPool base matches.*ScheduledPool office matches`))
 	})
 
 	It("is a problem while one of its Nodes has no Machine", func() {
@@ -133,7 +133,7 @@ var _ = Describe("A pool", Ordered, func() {
 		Eventually(plugin).WithArguments(`nodes -o jsonpath={.items[?(@.pool=="shared")].taints[*].owner}`).Should(MatchRegexp("(?i)^5-spot 5-spot$"))
 		node := says("5spot", "nodes", "sp/"+base.Name, "-o", `jsonpath={.items[*].node}`)
 		Expect(plugin("explain " + node)).To(MatchRegexp(`1 of 1 declared taints.\n  ci=true:NoSchedule is present, applied by 5-Spot.\n.*within-3h:NoSchedule announces .*\n$`))
-		Expect(plugin("explain md/shared")).To(MatchRegexp(`(?s)should have the taint ci=true.*3h before its drain.*covers a whole window`))
+		Expect(plugin("explain md/shared")).To(MatchRegexp(`(?s)covers a whole window.*should have the taint ci=true.*ScheduledPool base: .*3h before its drain`))
 		taint(node, "ci=false:NoSchedule")
 		Expect(plugin("nodes " + node)).To(ContainSubstring("ci (conflict)"))
 		Expect(plugin("explain " + node)).To(ContainSubstring("In spec.nodeTaints of ScheduledPool office, "))
