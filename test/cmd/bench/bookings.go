@@ -45,7 +45,7 @@ func bookCluster(ctx context.Context, n int) (_ []row, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, ports.Release(port)) }()
-	env, manager, err := startFleetWith(ctx, environment.Options{}, "", "--pool-settling-time=0s", "--insecure-diagnostics", "--diagnostics-address="+port.Address())
+	env, manager, err := startFleetWith(ctx, environment.Options{}, "--pool-settling-time=0s", "--insecure-diagnostics", "--diagnostics-address="+port.Address())
 	if err != nil {
 		return nil, err
 	}

@@ -178,7 +178,7 @@ func (f *fleet) markProvisioned(ctx context.Context, cluster *clusterv1.Cluster)
 
 // startManager turns settling off, so that an edit of the SharedSchedule acts like a schedule transition.
 func (f *fleet) startManager(ctx context.Context) (err error) {
-	f.manager, err = startManager(ctx, f.env, "", "--pool-settling-time=0s",
+	f.manager, err = startManager(ctx, f.env, "--pool-settling-time=0s",
 		"--insecure-diagnostics", "--diagnostics-address="+f.metrics.Address(), "--profiler-address="+f.profiler.Address())
 	if err != nil {
 		return err

@@ -83,7 +83,7 @@ func rebootGatedNode(ctx context.Context, n int) (_ []row, err error) {
 	}); err != nil {
 		return nil, err
 	}
-	if err := createGates(ctx, env, 2, g); err != nil {
+	if err := createGate(ctx, env, 2, g); err != nil {
 		return nil, err
 	}
 	with, err := measureReboots(ctx, c, node, gate.Key(g.Spec.Taint.Key), n, "with the example NodeGate")
@@ -125,16 +125,13 @@ func measureReboots(ctx context.Context, c *cluster.Cluster, node *nodes.Node, k
 	}, nil
 }
 
-// createGates creates NodeGates and waits until each is Ready and covers the given number of Nodes.
-func createGates(ctx context.Context, env *environment.Environment, nodeCount int, gates ...*v1alpha1.NodeGate) error {
-	return each(len(gates), "starting NodeGates", func(i int) error {
-		g := gates[i]
-		if err := env.Client.Create(ctx, g); err != nil {
-			return err
-		}
-		return until(ctx, 100*time.Millisecond, "NodeGate "+g.Name+" is Ready", func(ctx context.Context) (bool, error) {
-			err := env.Client.Get(ctx, client.ObjectKeyFromObject(g), g)
-			return conditions.IsTrue(g, v1alpha1.ReadyCondition) && int(*g.Status.Nodes) == nodeCount && *g.Status.GatedNodes == 0, err
-		})
+// createGate creates a NodeGate and waits until it is Ready and covers the given number of Nodes.
+func createGate(ctx context.Context, env *environment.Environment, nodeCount int, g *v1alpha1.NodeGate) error {
+	if err := env.Client.Create(ctx, g); err != nil {
+		return err
+	}
+	return until(ctx, 100*time.Millisecond, "NodeGate "+g.Name+" is Ready", func(ctx context.Context) (bool, error) {
+		err := env.Client.Get(ctx, client.ObjectKeyFromObject(g), g)
+		return conditions.IsTrue(g, v1alpha1.ReadyCondition) && int(*g.Status.Nodes) == nodeCount && *g.Status.GatedNodes == 0, err
 	})
 }

@@ -20,7 +20,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -34,84 +33,16 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/watch"
-	"k8s.io/utils/clock"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent/guard"
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/e2e/aether/cluster"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/versions"
 )
 
 // noHeartbeatArgs stops kube-controller-manager from marking simulated Nodes, which send no heartbeats, as unreachable.
 var noHeartbeatArgs = []string{"--node-monitor-grace-period=24h", "--node-startup-grace-period=24h"}
-
-// guardDecisions measures one reconcile of the guard, in a small and in a large cluster.
-func guardDecisions(ctx context.Context, size int) (_ []row, err error) {
-	setActivity("starting a control plane")
-	server, err := controlplane.Start(ctx, controlplane.Options{
-		Name: "bench", ControllerManager: true, Scheduler: true, ControllerManagerArgs: noHeartbeatArgs, Out: os.Stderr,
-	})
-	if err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, server.Stop()) }()
-	c, err := client.NewWithWatch(server.Config(), client.Options{})
-	if err != nil {
-		return nil, err
-	}
-	if err := (&cluster.Cluster{ControlPlane: server, Client: c}).Apply(ctx, manifests.Base); err != nil {
-		return nil, err
-	}
-	manager, err := ctrl.NewManager(server.Config(), ctrl.Options{Cache: guard.CacheOptions(), Metrics: metricsserver.Options{BindAddress: "0"}})
-	if err != nil {
-		return nil, err
-	}
-	r := &guard.Reconciler{Clock: clock.RealClock{}}
-	if err := r.SetupWithManager(ctx, manager); err != nil {
-		return nil, err
-	}
-	ctx, cancel := context.WithCancel(ctx)
-	ended := make(chan error, 1)
-	go func() { ended <- manager.Start(ctx) }()
-	defer func() {
-		cancel()
-		err = errors.Join(err, <-ended)
-	}()
-	const calls = 10_000
-	few, known := min(50, size), 0
-	var rows []row
-	var took durations
-	for _, n := range []int{few, size} {
-		if err := addSimulatedNodes(ctx, c, known, n); err != nil {
-			return nil, err
-		}
-		known, took = n, nil
-		setActivity("reconciling with %d Nodes", n)
-		if err := until(ctx, 100*time.Millisecond, "the guard's cache has all agent Pods", func(ctx context.Context) (bool, error) {
-			pods := &corev1.PodList{}
-			err := manager.GetCache().List(ctx, pods)
-			return len(slices.DeleteFunc(pods.Items, func(pod corev1.Pod) bool { return !isReady(&pod) })) == n, err
-		}); err != nil {
-			return nil, err
-		}
-		for i := range calls {
-			began := time.Now()
-			if _, err := r.Reconcile(ctx, reconcile.Request{NamespacedName: client.ObjectKey{Name: nodeName(i % n)}}); err != nil {
-				return nil, err
-			}
-			took = append(took, time.Since(began))
-		}
-		rows = append(rows, took.medianRow(fmt.Sprintf("One decision of the guard with %d Nodes", n)))
-	}
-	return rows, nil
-}
 
 // aetherMemory measures the memory of the guard and the agent on a real node, in a cluster whose other
 // Nodes are simulated.
@@ -121,7 +52,7 @@ func aetherMemory(ctx context.Context, size int) (_ []row, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, c.Stop()) }()
-	if err := addSimulatedNodes(ctx, c.Client, 0, size-1); err != nil {
+	if err := addSimulatedNodes(ctx, c.Client, size-1); err != nil {
 		return nil, err
 	}
 	if err := restartAether(ctx, c.Client, "real"); err != nil {
@@ -159,7 +90,7 @@ func nodeName(i int) string { return fmt.Sprintf("node-%d", i) }
 
 // addSimulatedNodes creates simulated Nodes and waits until each has a Ready agent Pod. The real controllers create and
 // bind the Pods, and this function marks them Ready.
-func addSimulatedNodes(ctx context.Context, c client.WithWatch, from, to int) (err error) {
+func addSimulatedNodes(ctx context.Context, c client.WithWatch, n int) (err error) {
 	kubelets, ctx := errgroup.WithContext(ctx)
 	kubelets.SetLimit(20)
 	defer func() { err = errors.Join(err, kubelets.Wait()) }()
@@ -183,12 +114,12 @@ func addSimulatedNodes(ctx context.Context, c client.WithWatch, from, to int) (e
 		return err
 	}
 	defer func() { err = errors.Join(err, stop()) }()
-	if err := each(to-from, "registering Nodes", func(i int) error { return c.Create(ctx, newSimulatedNode(nodeName(from+i))) }); err != nil {
+	if err := each(n, "registering Nodes", func(i int) error { return c.Create(ctx, newSimulatedNode(nodeName(i))) }); err != nil {
 		return err
 	}
 	return until(ctx, 100*time.Millisecond, "each Node has an agent", func(context.Context) (bool, error) {
-		setActivity("%d of %d Nodes have an agent", ready.Load(), to-from)
-		return int(ready.Load()) >= to-from, nil
+		setActivity("%d of %d Nodes have an agent", ready.Load(), n)
+		return int(ready.Load()) >= n, nil
 	})
 }
 

@@ -17,17 +17,21 @@ limitations under the License.
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"os"
 	"slices"
 	"time"
 
+	dto "github.com/prometheus/client_model/go"
+	"github.com/prometheus/common/expfmt"
+	"github.com/prometheus/common/model"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
@@ -44,18 +48,17 @@ var (
 // startFleet starts a management cluster, and the manager as a separate process with its default flags and RBAC
 // permissions.
 func startFleet(ctx context.Context, options environment.Options) (*environment.Environment, *process.Process, error) {
-	return startFleetWith(ctx, options, "")
+	return startFleetWith(ctx, options)
 }
 
-// startFleetWith is like startFleet, but passes flags to the manager. If binary is not empty, it runs that manager
-// instead of the current one.
-func startFleetWith(ctx context.Context, options environment.Options, binary string, flags ...string) (*environment.Environment, *process.Process, error) {
+// startFleetWith is like startFleet, but passes flags to the manager.
+func startFleetWith(ctx context.Context, options environment.Options, flags ...string) (*environment.Environment, *process.Process, error) {
 	options.ControllerManager = true
 	env, err := startManagement(ctx, options)
 	if err != nil {
 		return nil, nil, err
 	}
-	manager, err := startManager(ctx, env, binary, flags...)
+	manager, err := startManager(ctx, env, flags...)
 	if err != nil {
 		return nil, nil, errors.Join(err, env.Stop())
 	}
@@ -69,11 +72,11 @@ func startManagement(ctx context.Context, options environment.Options) (*environ
 	return environment.Start(ctx, options)
 }
 
-// startManager starts the given binary, the manager that the command line names, or the current one.
-func startManager(ctx context.Context, env *environment.Environment, binary string, flags ...string) (_ *process.Process, err error) {
+// startManager starts the manager that the command line names, or the current one.
+func startManager(ctx context.Context, env *environment.Environment, flags ...string) (_ *process.Process, err error) {
 	flags = slices.Concat(flags, managerFlags)
 	env.ManagerEnv = managerEnv
-	binary = cmp.Or(binary, managerBinary)
+	binary := managerBinary
 	if binary == "" && managerCommit != "" {
 		if binary, err = released.Manager(ctx, os.Stderr, managerCommit); err != nil {
 			return nil, err
@@ -116,4 +119,30 @@ func untilRunning(ctx context.Context, env *environment.Environment, cluster str
 		setActivity("%d Machines are running, waiting for %d", run, n)
 		return run == n && len(all) == n, err
 	})
+}
+
+// untilAll waits until all ScheduledMachines meet the condition.
+func untilAll(ctx context.Context, env *environment.Environment, what string, condition func(*v1alpha1.ScheduledMachine) bool) error {
+	return until(ctx, 2*time.Second, "all "+what, func(ctx context.Context) (bool, error) {
+		all := &v1alpha1.ScheduledMachineList{}
+		err := env.Client.List(ctx, all)
+		n := 0
+		for i := range all.Items {
+			if condition(&all.Items[i]) {
+				n++
+			}
+		}
+		setActivity("%d of %d %s", n, len(all.Items), what)
+		return n == len(all.Items), err
+	})
+}
+
+func scrapeManager(address string) (map[string]*dto.MetricFamily, error) {
+	response, err := http.Get("http://" + address + "/metrics")
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = response.Body.Close() }()
+	parser := expfmt.NewTextParser(model.LegacyValidation)
+	return parser.TextToMetricFamilies(response.Body)
 }

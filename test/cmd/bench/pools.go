@@ -47,20 +47,14 @@ const poolWorkers = 10
 
 func poolName(i int) string { return fmt.Sprintf("pool-%d", i) }
 
-// poolLayout describes how the pools are scheduled.
-type poolLayout struct {
-	// selector replaces the ScheduledPool of each pool with one for all.
-	selector bool
-}
-
 var selectedPools = map[string]string{"scheduled": "true"}
 
-// measure measures how long one transition of n pools takes, and compares it with a plain client
+// scaleSelectedPools measures how long one transition of n pools takes, and compares it with a plain client
 // that sends the same patches. The transition raises the autoscaler bounds of empty MachineDeployments. A change
 // of replicas uses the same request, but the result would mostly show how fast Cluster API creates Machines.
-func (l poolLayout) measure(ctx context.Context, n int) (_ []row, err error) {
+func scaleSelectedPools(ctx context.Context, n int) (_ []row, err error) {
 	// The end of the settling time would patch each pool once more, possibly during the measurement.
-	env, manager, err := startFleetWith(ctx, environment.Options{}, "", "--pool-settling-time=0s")
+	env, manager, err := startFleetWith(ctx, environment.Options{}, "--pool-settling-time=0s")
 	if err != nil {
 		return nil, err
 	}
@@ -71,7 +65,7 @@ func (l poolLayout) measure(ctx context.Context, n int) (_ []row, err error) {
 	if err := createPools(ctx, env, n, "bench"); err != nil {
 		return nil, err
 	}
-	override, err := l.schedulePools(ctx, env, n)
+	override, err := schedulePools(ctx, env)
 	if err != nil {
 		return nil, err
 	}
@@ -84,10 +78,7 @@ func (l poolLayout) measure(ctx context.Context, n int) (_ []row, err error) {
 	if err != nil {
 		return nil, err
 	}
-	sample := fmt.Sprintf("%d ScheduledPools, each with one MachineDeployment", n)
-	if l.selector {
-		sample = fmt.Sprintf("One selector for %d MachineDeployments", n)
-	}
+	sample := fmt.Sprintf("One selector for %d MachineDeployments", n)
 	memory, err := peakMemory(env, manager, sample)
 	if err = errors.Join(err, manager.Stop()); err != nil {
 		return nil, err
@@ -151,28 +142,22 @@ func emptyPool(cluster, name, templates string) *clusterv1.MachineDeployment {
 	return md
 }
 
-// schedulePools creates the ScheduledPools of n MachineDeployments. It returns the override that keeps them
+// schedulePools creates a ScheduledPool that selects all MachineDeployments. It returns the override that keeps it
 // inactive, so that the transition can begin when the setup has ended, however long that takes.
-func (l poolLayout) schedulePools(ctx context.Context, env *environment.Environment, n int) (client.Object, error) {
+func schedulePools(ctx context.Context, env *environment.Environment) (client.Object, error) {
 	hours := &v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "hours"}, Spec: environment.AlwaysOpen()}
 	override := environment.Override(hours, v1alpha1.OverrideStopped, time.Now().Add(timeout))
 	if err := errors.Join(env.Client.Create(ctx, hours), env.Client.Create(ctx, override)); err != nil {
 		return nil, err
 	}
-	if l.selector {
-		n = 1
-	}
-	if err := each(n, "creating ScheduledPools", func(i int) error {
-		return env.Client.Create(ctx, environment.ScheduledPool("bench", poolName(i), func(sp *v1alpha1.ScheduledPool) {
-			if l.selector {
-				sp.Spec.ClusterName, sp.Spec.MachineDeployment = "", ""
-				sp.Spec.Selector = &metav1.LabelSelector{MatchLabels: selectedPools}
-			}
-			sp.Spec.Schedule = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: hours.Name}}
-			sp.Spec.Inside = &v1alpha1.PoolSize{Min: ptr.To[int32](0), Max: ptr.To[int32](10)}
-			sp.Spec.Outside = v1alpha1.PoolSize{Min: ptr.To[int32](0), Max: ptr.To[int32](0)}
-		}))
-	}); err != nil {
+	sp := environment.ScheduledPool("", "selected", func(sp *v1alpha1.ScheduledPool) {
+		sp.Spec.MachineDeployment = ""
+		sp.Spec.Selector = &metav1.LabelSelector{MatchLabels: selectedPools}
+		sp.Spec.Schedule = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: hours.Name}}
+		sp.Spec.Inside = &v1alpha1.PoolSize{Min: ptr.To[int32](0), Max: ptr.To[int32](10)}
+		sp.Spec.Outside = v1alpha1.PoolSize{Min: ptr.To[int32](0), Max: ptr.To[int32](0)}
+	})
+	if err := env.Client.Create(ctx, sp); err != nil {
 		return nil, err
 	}
 	return override, untilPoolsAreReady(ctx, env, false)

@@ -37,6 +37,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/versions"
 )
 
+// withoutPodAndNodeAdmission is the flag for an API server that has simulated Pods and Nodes, but no controllers.
+const withoutPodAndNodeAdmission = "--disable-admission-plugins=PodSecurity,ServiceAccount,TaintNodesByCondition"
+
 // virtualClusters are the virtual clusters of one API server.
 type virtualClusters struct {
 	all []*virtualCluster
