@@ -107,7 +107,7 @@ func (f *fleet) measurePhase(ctx context.Context, name string, do func(context.C
 	if err != nil {
 		return p, err
 	}
-	saveProfiles := f.profile(ctx, name)
+	saveProfiles := startProfiles(ctx, f.profiler.Address(), fmt.Sprintf("%d-%s", f.size, name))
 	began := time.Now()
 	before, beforeErr := f.readCounters()
 	doErr := do(ctx)
@@ -128,17 +128,18 @@ func (f *fleet) measurePhase(ctx context.Context, name string, do func(context.C
 
 // readCounters returns the totals since the start of the processes.
 func (f *fleet) readCounters() (phase, error) {
-	ours, err := process.UsageOf(f.manager.Pid())
-	theirs, coreErr := process.UsageOf(f.env.Core.Process().Pid())
-	return phase{ours: ours, theirs: theirs, traffic: f.workloads.traffic()}, errors.Join(err, coreErr)
+	ours, theirs, err := usageOfManagers(f.env, f.manager)
+	return phase{ours: ours, theirs: theirs, traffic: f.workloads.traffic()}, err
 }
 
-func idle(ctx context.Context) error {
+func idle(ctx context.Context) error { return idleFor(ctx, fleetRest) }
+
+func idleFor(ctx context.Context, d time.Duration) error {
 	setActivity("resting")
 	select {
 	case <-ctx.Done():
 		return ctx.Err()
-	case <-time.After(fleetRest):
+	case <-time.After(d):
 		return nil
 	}
 }
@@ -206,7 +207,7 @@ func (f *fleet) measureRestart(ctx context.Context) (r restart, err error) {
 	if err := f.startManager(ctx); err != nil {
 		return r, err
 	}
-	saveProfiles := f.profile(ctx, "restart")
+	saveProfiles := startProfiles(ctx, f.profiler.Address(), fmt.Sprintf("%d-restart", f.size))
 	defer func() { err = errors.Join(err, saveProfiles()) }()
 	if err := until(ctx, 250*time.Millisecond, "the new manager has caught up", func(ctx context.Context) (bool, error) {
 		current, err := f.isStatusCurrent(ctx, true)

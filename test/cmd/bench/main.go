@@ -52,8 +52,8 @@ type row struct{ measurement, result, sample string }
 
 var benchmarks = []benchmark{
 	{"schedule", "Compute the next schedule transition", 1_000_000, "calls per schedule", false, nextTransition},
-	{"machine-cost", "Count the requests and CPU time of a window of ScheduledMachines", 200, "Machines", false, asScheduledMachines.measure},
-	{"pool-cost", "Count the requests and CPU time of a window of one pool", 200, "Machines", false, asOnePool.measure},
+	{"machine-cost", "Count the requests and CPU time of a day of ScheduledMachines", 200, "Machines", false, atTwoSizes(measureDay)},
+	{"pool-cost", "Count the requests and CPU time of a window of one pool", 200, "Machines", false, atTwoSizes(asOnePool.measureWindow)},
 	{"selector", "Scale the pools of one selector", 100, "pools", false, scaleSelectedPools},
 	{"manyselector", "Scale many pools of one selector", 1000, "pools", false, scaleSelectedPools},
 	{"fleet", "Hibernate a fleet and a tenth of it, compared with Cluster API", 100, "Clusters", false, compareFleets},
@@ -83,8 +83,8 @@ func main() {
 	flags.StringVar(&managerBinary, "manager-binary", "", "Measure the manager at this path instead of the current one")
 	flags.StringArrayVar(&managerFlags, "manager-flag", nil, "Pass a flag to the manager, such as --profiler-address=localhost:6060")
 	flags.StringArrayVar(&managerEnv, "manager-env", nil, "Set an environment variable of the manager, such as GOMEMLIMIT=425MiB")
-	flags.StringVar(&profileDir, "profiles", "", "Save the manager's CPU, heap and goroutine profiles for each phase of fleet and empty-fleet in this directory")
-	flags.BoolVar(&singleSize, "single-size", false, "Run fleet only at its full size, and not also at a tenth")
+	flags.StringVar(&profileDir, "profiles", "", "Save the manager's CPU, heap and goroutine profiles for each phase of fleet, empty-fleet and machine-cost in this directory")
+	flags.BoolVar(&singleSize, "single-size", false, "Run fleet, machine-cost and pool-cost only at their full size, and not also at a tenth")
 	for _, name := range replacedByFleet {
 		flags.Int(name, 0, "")
 		_ = flags.MarkDeprecated(name, "it has no effect; use --fleet") // The flag exists.

@@ -91,12 +91,11 @@ func startManager(ctx context.Context, env *environment.Environment, flags ...st
 
 // peakMemory returns one row each for the peak memory of this provider's manager and Cluster API's.
 func peakMemory(env *environment.Environment, manager *process.Process, sample string) ([]row, error) {
-	ours, err := process.UsageOf(manager.Pid())
-	theirs, other := process.UsageOf(env.Core.Process().Pid())
+	ours, theirs, err := usageOfManagers(env, manager)
 	return []row{
 		{"Peak memory of this provider's manager", fmt.Sprintf("%d MiB", ours.Peak>>20), sample},
 		{"Peak memory of Cluster API's manager", fmt.Sprintf("%d MiB", theirs.Peak>>20), sample},
-	}, errors.Join(err, other)
+	}, err
 }
 
 // machinesOf lists the Machines of a Cluster.

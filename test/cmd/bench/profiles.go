@@ -34,17 +34,17 @@ import (
 // profileDir is an option of the command line. If it is empty, no profiles are taken.
 var profileDir string
 
-// profile starts a CPU profile of the manager. save ends it, and writes it together with a heap and a goroutine
+// startProfiles starts a CPU profile of the manager. save ends it, and writes it together with a heap and a goroutine
 // profile, to files such as 100-night-cpu.pprof.
-func (f *fleet) profile(ctx context.Context, phase string) (save func() error) {
+func startProfiles(ctx context.Context, address, name string) (save func() error) {
 	if profileDir == "" {
 		return func() error { return nil }
 	}
 	var ended atomic.Bool
 	done := make(chan error, 1)
-	prefix := filepath.Join(profileDir, fmt.Sprintf("%d-%s-", f.size, phase))
+	prefix := filepath.Join(profileDir, name+"-")
 	go func() {
-		cpu, err := profileCPU(ctx, f.profiler.Address(), &ended)
+		cpu, err := profileCPU(ctx, address, &ended)
 		if err == nil {
 			err = writeProfile(prefix+"cpu.pprof", cpu)
 		}
@@ -54,7 +54,7 @@ func (f *fleet) profile(ctx context.Context, phase string) (save func() error) {
 		ended.Store(true)
 		errs := []error{<-done}
 		for _, kind := range []string{"heap", "goroutine"} {
-			p, err := fetchProfile(ctx, f.profiler.Address(), kind)
+			p, err := fetchProfile(ctx, address, kind)
 			if err == nil {
 				err = writeProfile(prefix+kind+".pprof", p)
 			}

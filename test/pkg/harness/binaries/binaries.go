@@ -76,6 +76,8 @@ const (
 	Demo     Name = "demo"
 	Run      Name = "run"
 	LinkOnce Name = "linkonce"
+	// ClockedManager is a manager whose clock the benchmarks can move.
+	ClockedManager Name = "clockedmanager"
 )
 
 // Prepared is an environment variable. If it is set, Ensure assumes that this repository's existing binaries are

@@ -68,7 +68,7 @@ func own(root string) source {
 		target: filepath.Join(root, "bin"),
 		programs: map[Name]string{
 			Manager: ownModule, Plugin: ownModule + "/cmd/kubectl-5spot", Cluster: ownModule + "/test/cmd/cluster", Demo: ownModule + "/test/cmd/demo", Run: ownModule + "/test/cmd/run",
-			LinkOnce: ownModule + "/test/pkg/harness/cmd/linkonce",
+			LinkOnce: ownModule + "/test/pkg/harness/cmd/linkonce", ClockedManager: ownModule + "/test/cmd/bench/clockedmanager",
 		},
 		ldflags:          "-s -w",
 		mutable:          true,

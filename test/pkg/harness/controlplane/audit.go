@@ -33,9 +33,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// auditPolicy logs Pod evictions and requests for Nodes, Events and the objects of Cluster API and this provider.
-// Writes are logged on arrival and on completion, and other requests only on completion. Requests to barrierPath
-// show how far the log has been written.
+// auditPolicy logs Pod evictions, reads of single Secrets and CRDs, and requests for Nodes, Events and the objects of
+// Cluster API and this provider. Writes are logged on arrival and on completion, and other requests only on
+// completion. Requests to barrierPath show how far the log has been written.
 const auditPolicy = `apiVersion: audit.k8s.io/v1
 kind: Policy
 rules:
@@ -57,6 +57,12 @@ rules:
   - group: runtime.cluster.x-k8s.io
 - level: Metadata
   resources: *logged
+  omitStages: [RequestReceived]
+- level: Metadata
+  verbs: [get]
+  resources:
+  - {group: "", resources: [secrets]}
+  - {group: apiextensions.k8s.io}
   omitStages: [RequestReceived]
 - level: None
 `
