@@ -52,7 +52,7 @@ func ManagerOptions(name, namespace string, syncPeriod time.Duration) ctrl.Optio
 	}
 	// The cache holds only some Secrets, so the client must read them from the API server.
 	reads := &client.CacheOptions{Unstructured: true, DisableFor: []client.Object{&corev1.Secret{}, &corev1.ConfigMap{}}}
-	return ctrl.Options{Scheme: scheme, Cache: cache, NewCache: availability.NewCache, Client: client.Options{Cache: reads}}
+	return ctrl.Options{Scheme: scheme, Cache: cache, NewCache: availability.NewCache, NewClient: newClient, Client: client.Options{Cache: reads}}
 }
 
 // hasClusterName selects the objects that belong to any Cluster.
