@@ -23,6 +23,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -39,14 +40,21 @@ const (
 	// startDelay applies to the first status of a starting or edited ScheduledMachine. When many windows open, it lets their
 	// Machines be created first.
 	startDelay = 500 * time.Millisecond
+	// The progress of a ScheduledMachine waits delayPerObject longer for each other object that has progress to report, up
+	// to maxProgressDelay. When many windows open, all Machines start more slowly, and each would report more steps.
+	delayPerObject, maxProgressDelay = 500 * time.Millisecond, time.Minute
 )
 
 // Combiner combines status writes that only report progress. A status write costs the API server as much as
 // creating a Machine, and a starting Machine changes many times. Results and problems are never delayed. The zero
 // value is ready to use. A nil Combiner delays nothing.
 type Combiner struct {
-	since sync.Map // since maps an object's key to the time since which its status has been pending.
+	mu sync.Mutex
+	// pending holds the objects whose status is waiting.
+	pending map[client.ObjectKey]pendingStatus
 }
+
+type pendingStatus struct{ since, due time.Time }
 
 // Delay returns zero if a status should be written now. Otherwise the caller should discard the status, and
 // compute it again after the delay. Delay sets the verdict of the updated object.
@@ -54,8 +62,8 @@ func (c *Combiner) Delay(before, updated Object, now time.Time) time.Duration {
 	key := client.ObjectKeyFromObject(updated)
 	Publish(updated, now)
 	if limit := longestDelay(before, updated); c != nil && limit > 0 && Differs(before, updated) {
-		since, _ := c.since.LoadOrStore(key, now)
-		if delay := since.(time.Time).Add(limit).Sub(now); delay > 0 {
+		_, isMachine := updated.(*v1alpha1.ScheduledMachine)
+		if delay := c.postpone(key, now, limit, isMachine && limit == progressDelay); delay > 0 {
 			return delay
 		}
 	}
@@ -63,11 +71,43 @@ func (c *Combiner) Delay(before, updated Object, now time.Time) time.Duration {
 	return 0
 }
 
+// postpone marks the status of an object as pending, and returns how much of the limit is left.
+func (c *Combiner) postpone(key client.ObjectKey, now time.Time, limit time.Duration, growsWithLoad bool) time.Duration {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.pending == nil {
+		c.pending = map[client.ObjectKey]pendingStatus{}
+	}
+	p, isPending := c.pending[key]
+	others := len(c.pending)
+	if isPending {
+		others--
+	} else {
+		p.since = now
+	}
+	if growsWithLoad {
+		limit = min(limit+time.Duration(others)*delayPerObject, maxProgressDelay)
+	}
+	p.due = p.since.Add(limit)
+	c.pending[key] = p
+	return p.due.Sub(now)
+}
+
+// Remaining returns how long the status of an object will still wait, or zero. Until then, further progress needs no reconcile.
+func (c *Combiner) Remaining(key client.ObjectKey, now time.Time) time.Duration {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return max(c.pending[key].due.Sub(now), 0)
+}
+
 // Forget drops the state of an object that is no longer reconciled.
 func (c *Combiner) Forget(key client.ObjectKey) {
-	if c != nil {
-		c.since.Delete(key)
+	if c == nil {
+		return
 	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	delete(c.pending, key)
 }
 
 // longestDelay returns progressDelay if Ready keeps a reason of progress, the phase stays, and no other condition
@@ -76,7 +116,7 @@ func longestDelay(before, updated Object) time.Duration {
 	reason := conditions.GetReason(updated, v1alpha1.ReadyCondition)
 	sm, isMachine := updated.(*v1alpha1.ScheduledMachine)
 	switch {
-	case changesOnlyPoolMessages(before, updated):
+	case changesOnlyPoolMessages(before, updated), isMachine && changesOnlyWhyNodeIsMissing(before.(*v1alpha1.ScheduledMachine), sm):
 		return progressDelay
 	case !health.RuleOf(reason).Frequent:
 		return 0
@@ -111,9 +151,26 @@ func changesOnlyPoolMessages(before, updated Object) bool {
 	return isPool && equality.Semantic.DeepEqual(withoutMessages(before), withoutMessages(updated))
 }
 
+// changesOnlyWhyNodeIsMissing reports whether two versions of a ScheduledMachine without a Node differ only in the message
+// of NodeTainted. That message can change before Ready shows that a Machine is starting.
+func changesOnlyWhyNodeIsMissing(before, updated *v1alpha1.ScheduledMachine) bool {
+	old := conditions.Get(before, v1alpha1.NodeTaintedCondition)
+	if old == nil || old.Reason != v1alpha1.NoNodeYetReason || old.Message == conditions.GetMessage(updated, old.Type) {
+		return false
+	}
+	reverted := updated.Status.DeepCopy()
+	reverted.Verdict = before.Status.Verdict
+	if c := meta.FindStatusCondition(reverted.Conditions, old.Type); c != nil {
+		c.Message = old.Message
+	}
+	return equality.Semantic.DeepEqual(&before.Status, reverted)
+}
+
 func haveSameResult(a, b metav1.Condition) bool {
 	isPending := func(c metav1.Condition) bool {
-		return c.Type != v1alpha1.ReadyCondition && c.Status != metav1.ConditionTrue && !NeedsUserAction(c.Reason)
+		// A Machine that has become Ready is reported together with the taints of its Node, which follow at once.
+		isResult := c.Status == metav1.ConditionTrue && c.Type != v1alpha1.MachineReadyCondition
+		return c.Type != v1alpha1.ReadyCondition && !isResult && !NeedsUserAction(c.Reason)
 	}
 	return a.Type == b.Type && a.ObservedGeneration == b.ObservedGeneration && (a.Status == b.Status && a.Reason == b.Reason || isPending(a) && isPending(b)) &&
 		(a.Type != v1alpha1.ScheduleActiveCondition || a.Message == b.Message) // The message has the next transition.

@@ -17,11 +17,13 @@ limitations under the License.
 package status
 
 import (
+	"strconv"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
@@ -59,4 +61,43 @@ func TestCombinerWritesAChangeOfReadyOrAProblemAtOnce(t *testing.T) {
 	g.Expect(delay(func(ready, _ *metav1.Condition) { ready.ObservedGeneration++ })).To(BeZero())
 	g.Expect(delay(func(_, other *metav1.Condition) { other.Status = metav1.ConditionTrue })).To(BeZero())
 	g.Expect(delay(func(_, other *metav1.Condition) { other.Reason = v1alpha1.PatchFailedReason })).To(BeZero())
+}
+
+// startingMachine returns a ScheduledMachine without a Node, with the given reason of Ready.
+func startingMachine(name, reason string) *v1alpha1.ScheduledMachine {
+	return &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Name: name}, Status: v1alpha1.ScheduledMachineStatus{Conditions: []metav1.Condition{
+		{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionTrue, Reason: reason},
+		{Type: v1alpha1.MachineReadyCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.MachineNotReadyReason},
+		{Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionUnknown, Reason: v1alpha1.NoNodeYetReason},
+	}}}
+}
+
+func TestCombinerDelaysTheStepsOfAStartingMachine(t *testing.T) {
+	delay := func(reason string, change func(machine, node *metav1.Condition)) time.Duration {
+		updated := startingMachine("a", reason)
+		change(&updated.Status.Conditions[1], &updated.Status.Conditions[2])
+		return (&Combiner{}).Delay(startingMachine("a", reason), updated, time.Now())
+	}
+	g := NewWithT(t)
+	g.Expect(delay(v1alpha1.OutOfWindowReason, func(_, node *metav1.Condition) { node.Message = "No Node yet" })).To(Equal(progressDelay))
+	g.Expect(delay(v1alpha1.MachineStartingReason, func(machine, _ *metav1.Condition) {
+		machine.Status = metav1.ConditionTrue
+		machine.Reason = v1alpha1.MachineReadyReason
+	})).To(Equal(progressDelay))
+	g.Expect(delay(v1alpha1.MachineStartingReason, func(_, node *metav1.Condition) { node.Status = metav1.ConditionTrue })).To(BeZero())
+	g.Expect(delay(v1alpha1.MachineStartingReason, func(machine, _ *metav1.Condition) { machine.Reason = v1alpha1.CreateFailedReason })).To(BeZero())
+}
+
+func TestCombinerDelaysProgressLongerWhileManyMachinesStart(t *testing.T) {
+	g, c, now := NewWithT(t), &Combiner{}, time.Now()
+	var delays []time.Duration
+	for i := range 200 {
+		before := startingMachine(strconv.Itoa(i), v1alpha1.MachineStartingReason)
+		updated := before.DeepCopy()
+		updated.Status.Conditions[1].Message = "Booting"
+		delays = append(delays, c.Delay(before, updated, now))
+	}
+	g.Expect([]time.Duration{delays[0], delays[20], delays[199]}).To(Equal([]time.Duration{3 * time.Second, 13 * time.Second, time.Minute}))
+	g.Expect(c.Remaining(client.ObjectKey{Name: "20"}, now.Add(time.Second))).To(Equal(12 * time.Second))
+	g.Expect(c.Remaining(client.ObjectKey{Name: "other"}, now)).To(BeZero())
 }
