@@ -87,7 +87,7 @@ const (
 	ScheduleValidCondition = "ScheduleValid"
 	// ObjectsValidCondition reports whether the management cluster accepts the next Machine and its bootstrap
 	// and infrastructure objects in a dry run, and whether the control plane supports the Machine's version. The
-	// check runs after a spec change and at least once an hour, even outside the schedule window.
+	// check runs after a spec change, within an hour of a template change, before each window, and daily.
 	ObjectsValidCondition = "ObjectsValid"
 	// MachineReadyCondition mirrors the Ready condition of the Machine, or explains why there is no Machine.
 	MachineReadyCondition = "MachineReady"

@@ -22,6 +22,7 @@ import (
 	"errors"
 	"time"
 
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
@@ -45,6 +46,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -108,14 +110,16 @@ type Reconciler struct {
 	// value. If it is empty, all objects are reconciled.
 	WatchFilterValue string
 
-	childWatcher providers.Watcher
-	drainer      *drain.Drainer
-	expectations expectations
-	explainer    *stuck.Explainer
-	preflight    preflight.Checker
-	deletions    throttle.Deletions
-	writes       throttle.Writes
-	progress     status.Combiner
+	childWatcher  providers.Watcher
+	sharedReads   providers.SharedReads
+	confirmations memo.Reads[readKey, runtime.Object]
+	drainer       *drain.Drainer
+	expectations  expectations
+	explainer     *stuck.Explainer
+	preflight     preflight.Checker
+	deletions     throttle.Deletions
+	writes        throttle.Writes
+	progress      status.Combiner
 
 	removesFinalizers bool
 }
@@ -142,7 +146,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Watches(&v1alpha1.ScheduledMachine{}, enqueueByPriority, builder.WithPredicates(filter)).
 		Watches(&v1alpha1.ScheduledMachine{}, handler.EnqueueRequestsFromMapFunc(preflight.SameHostName(r.Client)),
 			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&clusterv1.Machine{}, enqueueOwner(), builder.WithPredicates(r.expectations.clearOnMachineEvents())).
+		Watches(&clusterv1.Machine{}, r.enqueueOwner(), builder.WithPredicates(r.expectations.clearOnMachineEvents())).
 		Watches(&clusterv1.Machine{}, r.warnAboutDrainTimeouts()).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(index.ScheduledMachinesOf(r.Client)),
 			builder.WithPredicates(filter, predicate.Or[client.Object](index.ClusterLifecycle(), preflight.ClusterChanged))).
@@ -154,7 +158,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		return err
 	}
 	r.childWatcher.Start = func(kind client.Object) error {
-		return c.Watch(source.Kind(mgr.GetCache(), kind, enqueueOwner(), metadataChanged(), predicates.ResourceNotPaused(mgr.GetScheme(), log)))
+		return c.Watch(source.Kind(mgr.GetCache(), kind, r.enqueueOwner(), metadataChanged(), predicates.ResourceNotPaused(mgr.GetScheme(), log)))
 	}
 	if r.Nodes == nil {
 		return nil

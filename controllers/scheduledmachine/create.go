@@ -83,7 +83,7 @@ func (r *Reconciler) createChild(ctx context.Context, o observed, c providers.So
 	if err := r.objects().CheckContract(ctx, c); err != nil {
 		return o, err
 	}
-	obj, template, err := r.newChild(ctx, o, c)
+	obj, template, err := r.newChild(ctx, r.objects(), o, c)
 	if err != nil {
 		return o, err
 	}
@@ -113,8 +113,8 @@ func (r *Reconciler) createChild(ctx context.Context, o observed, c providers.So
 
 // newChild builds the bootstrap or infrastructure object without creating it. If the object is cloned,
 // newChild also returns the template.
-func (r *Reconciler) newChild(ctx context.Context, o observed, c providers.Source) (obj, template *unstructured.Unstructured, err error) {
-	if obj, template, err = r.objects().Build(ctx, o.sm, c); err != nil {
+func (r *Reconciler) newChild(ctx context.Context, objects providers.Client, o observed, c providers.Source) (obj, template *unstructured.Unstructured, err error) {
+	if obj, template, err = objects.Build(ctx, o.sm, c); err != nil {
 		return nil, nil, err
 	}
 	labels, _ := templateMetadata(o.sm.Spec)

@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -49,7 +50,7 @@ func TestNewChildWithHoldUntilTainted(t *testing.T) {
 			g, o := NewWithT(t), newObserved(schedule.On, func(o *observed) {
 				o.sm.Spec.HoldUntilTainted, o.sm.Spec.BootstrapSpec.Kind, o.sm.Spec.BootstrapSpec.Spec.Raw = row.hold, row.kind, []byte(row.spec)
 			})
-			obj, _, err := (&Reconciler{}).newChild(t.Context(), o, o.sources.Bootstrap)
+			obj, _, err := (&Reconciler{}).newChild(t.Context(), providers.Client{}, o, o.sources.Bootstrap)
 			if row.wantErr != "" {
 				g.Expect(err).To(MatchError(And(HavePrefix("spec.bootstrapSpec: "), HaveSuffix(row.wantErr))))
 				return

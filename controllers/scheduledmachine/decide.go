@@ -156,10 +156,16 @@ func decideMachine(o observed) step {
 		next = o.drainFirst(next)
 	}
 	stays := next.action == actionNone || o.failed.has(actionDeleteMachine)
-	if stays && !equality.Semantic.DeepEqual(o.machine, o.desiredMachine()) {
+	if stays && o.needsUpdate() {
 		next.action = actionUpdateMachine
 	}
 	return next
+}
+
+// needsUpdate reports whether the Machine differs from the desired one. It skips the status, which is large and the same.
+func (o observed) needsUpdate() bool {
+	desired := o.desiredMachine()
+	return !equality.Semantic.DeepEqual(&desired.ObjectMeta, &o.machine.ObjectMeta) || !equality.Semantic.DeepEqual(&desired.Spec, &o.machine.Spec)
 }
 
 // needsUpdateBeforeDeletion reports whether the Machine still lacks hooks or timeouts that protect its Pods. If the

@@ -32,7 +32,7 @@ limitations under the License.
 // Three mechanisms compensate for an informer cache that does not contain the controller's own writes yet:
 //
 //   - expectations tracks recent Machine creations and deletions, so that they are not repeated. An entry
-//     is cleared by the Machine's watch event or after two seconds.
+//     is cleared by the Machine's watch event or after two seconds. It also tracks writes of the UpToDate condition.
 //   - preflight keeps the latest ObjectsValid condition of each ScheduledMachine, so that a stale read
 //     neither drops the condition nor repeats the dry runs. An entry lasts until it is replaced or the
 //     ScheduledMachine is deleted.
@@ -45,7 +45,9 @@ limitations under the License.
 // The remaining state limits load, orders writes or tracks watches:
 //
 //   - preflight also counts the checks in progress and tracks the kinds whose dry run recently timed out.
-//     It shares one read of a control plane between the ScheduledMachines of a Cluster for ten seconds.
+//     It shares the reads of a control plane, and the repeated dry runs of equal objects.
+//   - sharedReads shares the reads of templates and Secrets, and confirmations shares the reads before a deletion. Only
+//     a preflight check reuses a read that started before it asked.
 //   - drainer shares its reads of MachineDrainRules, Namespaces, DaemonSets and VolumeAttachments for ten seconds.
 //   - throttle.Deletions holds the deletion times assigned to the Machines of unreachable clusters.
 //   - throttle.Writes counts the writes in progress, so that a hanging webhook cannot occupy all workers.

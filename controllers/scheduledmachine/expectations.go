@@ -22,6 +22,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/cache"
+	"k8s.io/apimachinery/pkg/util/resourceversion"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
@@ -52,6 +53,34 @@ func (e expectations) forget(uid types.UID) { e.Delete(uid) }
 func (e expectations) isPending(uid types.UID) bool {
 	_, exists := e.Get(uid)
 	return exists
+}
+
+// conditionKey identifies a condition of a Machine, and writtenCondition is its last write.
+type (
+	conditionKey struct {
+		machine       types.UID
+		conditionType string
+	}
+	writtenCondition struct {
+		metav1.Condition
+		resourceVersion string
+	}
+)
+
+// expectCondition takes the Machine that the API server returned for the write of a condition.
+func (e expectations) expectCondition(written client.Object, c metav1.Condition) {
+	e.Set(conditionKey{written.GetUID(), c.Type}, writtenCondition{c, written.GetResourceVersion()}, time.Minute)
+}
+
+// hasWrittenCondition reports whether a cached Machine lacks a condition only because it is older than the write.
+func (e expectations) hasWrittenCondition(cached client.Object, c metav1.Condition) bool {
+	stored, _ := e.Get(conditionKey{cached.GetUID(), c.Type})
+	last, found := stored.(writtenCondition)
+	if !found || last.Status != c.Status || last.Message != c.Message {
+		return false
+	}
+	order, err := resourceversion.CompareResourceVersion(cached.GetResourceVersion(), last.resourceVersion)
+	return err == nil && order < 0
 }
 
 // clearOnMachineEvents returns a predicate that accepts every Machine event and clears the expectations that

@@ -56,3 +56,16 @@ func TestExpectationsAreClearedByMachineEvents(t *testing.T) {
 		})
 	}
 }
+
+func TestExpectationsCoverAConditionOnlyUntilTheCacheHasItsWrite(t *testing.T) {
+	version := func(resourceVersion string) *clusterv1.Machine {
+		return &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{UID: "1", ResourceVersion: resourceVersion}}
+	}
+	upToDate := metav1.Condition{Type: clusterv1.MachineUpToDateCondition, Status: metav1.ConditionTrue}
+	outdated := metav1.Condition{Type: clusterv1.MachineUpToDateCondition, Status: metav1.ConditionFalse}
+	g, e := NewWithT(t), newExpectations()
+	e.expectCondition(version("10"), upToDate)
+	g.Expect(e.hasWrittenCondition(version("9"), upToDate)).To(BeTrue())
+	g.Expect(e.hasWrittenCondition(version("9"), outdated)).To(BeFalse())
+	g.Expect(e.hasWrittenCondition(version("11"), upToDate)).To(BeFalse())
+}

@@ -18,8 +18,10 @@ package scheduledmachine
 
 import (
 	"context"
+	"maps"
 	"reflect"
 	"slices"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -27,6 +29,7 @@ import (
 	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/collections"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
@@ -37,6 +40,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
 const (
@@ -91,9 +96,13 @@ func onlyStatusChanged(before, after client.Object) bool {
 }
 
 func enqueueWithPriority(q queue, name types.NamespacedName, priority int) {
+	enqueueAfter(q, name, priority, 0)
+}
+
+func enqueueAfter(q queue, name types.NamespacedName, priority int, delay time.Duration) {
 	req := reconcile.Request{NamespacedName: name}
 	if pq, ok := q.(priorityqueue.PriorityQueue[reconcile.Request]); ok {
-		pq.AddWithOpts(priorityqueue.AddOpts{Priority: &priority}, req)
+		pq.AddWithOpts(priorityqueue.AddOpts{Priority: &priority, After: delay}, req)
 		return
 	}
 	q.Add(req)
@@ -103,7 +112,9 @@ func enqueueWithPriority(q queue, name types.NamespacedName, priority int) {
 // references were removed. It uses low priority, so that creating Machines takes precedence over status
 // updates. When an object is deleted, the ScheduledMachine with the same name is enqueued regardless of
 // ownership, because it may be waiting for the name to become free.
-func enqueueOwner() handler.EventHandler {
+//
+// While the status of the owner is waiting for more progress, an update that is only progress waits with it.
+func (r *Reconciler) enqueueOwner() handler.EventHandler {
 	owner := func(o client.Object) (name string) {
 		if i := slices.IndexFunc(o.GetOwnerReferences(), isScheduledMachine); i >= 0 {
 			return o.GetOwnerReferences()[i].Name
@@ -121,6 +132,11 @@ func enqueueOwner() handler.EventHandler {
 		CreateFunc: func(_ context.Context, e event.CreateEvent, q queue) { enqueue(owner(e.Object), e.Object, q) },
 		UpdateFunc: func(_ context.Context, e event.UpdateEvent, q queue) {
 			oldOwner, newOwner := owner(e.ObjectOld), owner(e.ObjectNew)
+			if newOwner != "" && oldOwner == newOwner && isOnlyProgress(e.ObjectOld, e.ObjectNew) {
+				key := types.NamespacedName{Namespace: e.ObjectNew.GetNamespace(), Name: newOwner}
+				enqueueAfter(q, key, handler.LowPriority, r.progress.Remaining(key, time.Now()))
+				return
+			}
 			enqueue(newOwner, e.ObjectNew, q)
 			if oldOwner != newOwner { // Enqueuing the same owner twice could cause two reconciles.
 				enqueue(oldOwner, e.ObjectOld, q)
@@ -129,6 +145,34 @@ func enqueueOwner() handler.EventHandler {
 		DeleteFunc: func(_ context.Context, e event.DeleteEvent, q queue) {
 			q.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(e.Object)})
 		},
+	}
+}
+
+// isOnlyProgress reports whether an update of a Machine or of its objects calls for no action, and is no result or failure.
+func isOnlyProgress(before, after client.Object) bool {
+	if isDeleting(before) != isDeleting(after) {
+		return false
+	}
+	machine, isMachine := after.(*clusterv1.Machine)
+	if !isMachine {
+		return true
+	}
+	return resultsOf(before.(*clusterv1.Machine)) == resultsOf(machine) && maps.Equal(before.GetAnnotations(), after.GetAnnotations()) &&
+		reflect.DeepEqual(before.GetOwnerReferences(), after.GetOwnerReferences())
+}
+
+// machineResults are the facts in the status of a Machine that must be acted on or reported at once.
+type machineResults struct {
+	isReady, isReadyExceptForNode, needsReplacement bool
+	failure                                         string
+}
+
+func resultsOf(machine *clusterv1.Machine) machineResults {
+	return machineResults{
+		isReady:              conditions.IsTrue(machine, clusterv1.MachineReadyCondition),
+		isReadyExceptForNode: capi.IsReadyExceptForNode(machine),
+		needsReplacement:     collections.IsUnhealthyAndOwnerRemediated(machine),
+		failure:              stuck.TerminalFailure(machine),
 	}
 }
 

@@ -74,8 +74,35 @@ func TestEnqueueOwnerIncludesPreviousOwner(t *testing.T) {
 	o := newObserved(schedule.On, running)
 	lost := o.machine.DeepCopy()
 	lost.OwnerReferences, lost.Labels = nil, nil
-	enqueueOwner().Update(t.Context(), event.UpdateEvent{ObjectOld: o.machine, ObjectNew: lost}, q)
+	(&Reconciler{}).enqueueOwner().Update(t.Context(), event.UpdateEvent{ObjectOld: o.machine, ObjectNew: lost}, q)
 	NewWithT(t).Expect(q.Len()).To(Equal(1))
-	enqueueOwner().Update(t.Context(), event.UpdateEvent{ObjectOld: o.machine, ObjectNew: o.machine}, q)
+	(&Reconciler{}).enqueueOwner().Update(t.Context(), event.UpdateEvent{ObjectOld: o.machine, ObjectNew: o.machine}, q)
 	NewWithT(t).Expect(q.added).To(Equal(2), "once for each event")
+}
+
+func TestIsOnlyProgress(t *testing.T) {
+	set := func(status metav1.ConditionStatus, types ...string) func(*clusterv1.Machine) {
+		return func(m *clusterv1.Machine) {
+			for _, conditionType := range types {
+				conditions.Set(m, metav1.Condition{Type: conditionType, Status: status, Reason: "Changed"})
+			}
+		}
+	}
+	for name, row := range map[string]struct {
+		change func(*clusterv1.Machine)
+		want   bool
+	}{
+		"another step of the start": {set(metav1.ConditionFalse, clusterv1.MachineReadyCondition), true},
+		"a provider ID":             {func(m *clusterv1.Machine) { m.Spec.ProviderID = "host://1" }, true},
+		"the Machine is Ready":      {set(metav1.ConditionTrue, clusterv1.MachineReadyCondition), false},
+		"a failed health check":     {set(metav1.ConditionFalse, clusterv1.MachineHealthCheckSucceededCondition, clusterv1.MachineOwnerRemediatedCondition), false},
+		"a deletion":                {func(m *clusterv1.Machine) { m.DeletionTimestamp = new(metav1.Now()) }, false},
+		"an annotation":             {func(m *clusterv1.Machine) { m.Annotations = map[string]string{"a": "b"} }, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			after := &clusterv1.Machine{}
+			row.change(after)
+			NewWithT(t).Expect(isOnlyProgress(&clusterv1.Machine{}, after)).To(Equal(row.want))
+		})
+	}
 }

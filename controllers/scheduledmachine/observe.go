@@ -280,5 +280,5 @@ func (r *Reconciler) reader(live bool) client.Reader {
 
 // objects returns the client for bootstrap and infrastructure objects.
 func (r *Reconciler) objects() providers.Client {
-	return providers.Client{Client: r.Client, APIReader: r.APIReader, Cache: r.Cache, Watcher: &r.childWatcher, RemovesFinalizers: r.removesFinalizers}
+	return providers.Client{Client: r.Client, APIReader: r.APIReader, Cache: r.Cache, Watcher: &r.childWatcher, Shared: &r.sharedReads, RemovesFinalizers: r.removesFinalizers}
 }

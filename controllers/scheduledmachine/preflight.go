@@ -29,7 +29,7 @@ import (
 )
 
 func (r *Reconciler) subject(o observed) preflight.Subject {
-	return preflight.Subject{ScheduledMachine: o.sm, Cluster: o.cluster, Sources: o.sources, Objects: r.objects(), Now: o.now}
+	return preflight.Subject{ScheduledMachine: o.sm, Cluster: o.cluster, Sources: o.sources, Objects: r.objects(), Now: o.now, NextWindow: o.nextActivation}
 }
 
 // setObjectsValid updates ObjectsValid, given the error of this reconcile's writes. The dry run comes after those
@@ -62,8 +62,8 @@ type nextMachine struct {
 	observed
 }
 
-func (n nextMachine) Child(ctx context.Context, c providers.Source) (obj, template *unstructured.Unstructured, err error) {
-	return n.r.newChild(ctx, n.observed, c)
+func (n nextMachine) Child(ctx context.Context, objects providers.Client, c providers.Source) (obj, template *unstructured.Unstructured, err error) {
+	return n.r.newChild(ctx, objects, n.observed, c)
 }
 
 func (n nextMachine) Machine(version string) *clusterv1.Machine {
@@ -82,11 +82,11 @@ func (n nextMachine) CheckNames(ctx context.Context) (errs []error) {
 	return append(errs, err)
 }
 
-func (n nextMachine) CheckOwner(ctx context.Context, c providers.Source) error {
+func (n nextMachine) CheckOwner(ctx context.Context, c providers.Source, live bool) error {
 	if n.machine != nil {
 		return nil
 	}
-	obj, err := n.r.objects().Get(ctx, c.Kind, n.sm, true)
+	obj, err := n.r.objects().Get(ctx, c.Kind, n.sm, live)
 	if err == nil && obj != nil && !n.ownsChild(obj) {
 		return nameTaken(obj)
 	}

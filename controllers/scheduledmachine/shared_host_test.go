@@ -37,6 +37,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -110,7 +111,7 @@ func TestCreateIfHostIsFreeStartsExactlyOneMachine(t *testing.T) {
 
 func TestCreateIfHostIsFreeNamesTheHolderOnlyInItsNamespace(t *testing.T) {
 	day := onSharedHost("finance", "day")
-	claim, _, err := (&Reconciler{}).newChild(t.Context(), day, day.sources.Infrastructure)
+	claim, _, err := (&Reconciler{}).newChild(t.Context(), providers.Client{}, day, day.sources.Infrastructure)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	reclaim := &v1alpha1.ScheduleOverride{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "finance", Name: "day" + v1alpha1.ScheduledMachineOverrideSuffix},
@@ -159,7 +160,7 @@ func TestCreateIfHostIsFreeProtectsTheReclaimedHostAfterASpecChange(t *testing.T
 
 func TestCreateIfHostIsFreeFollowsAnAddressThatWasEditedInPlace(t *testing.T) {
 	g, day := NewWithT(t), onHost("finance", "day", "192.0.2.11")
-	claim, _, err := (&Reconciler{}).newChild(t.Context(), day, day.sources.Infrastructure)
+	claim, _, err := (&Reconciler{}).newChild(t.Context(), providers.Client{}, day, day.sources.Infrastructure)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(unstructured.SetNestedField(claim.Object, "192.0.2.10", "spec", "address")).To(Succeed())
 	g.Expect(startOrWait(t, withFrozenCache(claim), onSharedHost("finance", "night"))).To(ContainSubstring("RemoteMachine day uses"))

@@ -58,7 +58,7 @@ func (r *Reconciler) setMachineUpToDate(ctx context.Context, s *statusBuilder) {
 			o.children.Set(c.Role, obj)
 		}
 	}
-	if version, err := r.preflight.MachineVersion(ctx, r.subject(o)); err == nil || !providers.IsInconclusive(err) {
+	if version, err := r.preflight.MachineVersion(ctx, r.subject(o).ForStatus()); err == nil || !providers.IsInconclusive(err) {
 		s.setCondition(o.machineUpToDateCondition(version))
 	}
 }
@@ -150,14 +150,21 @@ func (r *Reconciler) writeUpToDateCondition(ctx context.Context, s *statusBuilde
 	if c := conditions.Get(s.machine, desired.Type); c != nil && c.Status == desired.Status && c.Message == desired.Message {
 		return nil
 	}
+	if r.expectations.hasWrittenCondition(s.machine, desired) {
+		return nil
+	}
 	// Server-side apply changes one condition without a lock, so it does not conflict with Cluster API's frequent writes.
 	body, err := json.Marshal(map[string]any{
 		"apiVersion": clusterv1.GroupVersion.String(), "kind": "Machine",
 		"metadata": map[string]any{"name": s.machine.Name},
 		"status":   map[string]any{"conditions": []metav1.Condition{desired}},
 	})
+	written := s.machine.DeepCopy()
 	if err == nil {
-		err = r.Client.Status().Patch(ctx, s.machine.DeepCopy(), client.RawPatch(types.ApplyPatchType, body), client.FieldOwner(v1alpha1.FieldManager), client.ForceOwnership)
+		err = r.Client.Status().Patch(ctx, written, client.RawPatch(types.ApplyPatchType, body), client.FieldOwner(v1alpha1.FieldManager), client.ForceOwnership)
+	}
+	if err == nil {
+		r.expectations.expectCondition(written, desired)
 	}
 	if err != nil && !status.IsStaleWrite(err) {
 		return fmt.Errorf("setting the UpToDate condition of Machine %s: %w", s.machine.Name, err)

@@ -17,6 +17,8 @@ limitations under the License.
 package scheduledmachine_test
 
 import (
+	"slices"
+	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -27,6 +29,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
 	hostbootstrapv1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/bootstrap/v1beta2"
 	hostcontrolplanev1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/controlplane/v1beta2"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
@@ -43,9 +46,54 @@ var _ = Describe("The preflight check", func() {
 
 		expectNoMoreWrites(sm)
 		expectations.Delete(ctx, env.Client, template)
-		now.Jump(minutes(now.Now(), 10))
+		now.Jump(minutes(now.Now(), 60))
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("False/TemplateNotFound"))
 		Eventually(events(sm, v1alpha1.TemplateNotFoundReason)).Should(HaveLen(1))
+	})
+
+	It("shares its requests between equal ScheduledMachines, and still notices a template that has changed", func() {
+		meta := metav1.ObjectMeta{Namespace: environment.Namespace, Name: "alike"}
+		template := expectations.Create(ctx, env.Client, &infrav1.HostMachineTemplate{ObjectMeta: meta})
+		expectations.Create(ctx, env.Client, &hostbootstrapv1.HostConfigTemplate{ObjectMeta: meta})
+		opens := minutes(now.TransitionTime(), 8*60)
+		var hosts []*v1alpha1.ScheduledMachine
+		for _, name := range []string{"alike-a", "alike-b", "alike-c", "alike-d"} {
+			sm := create(name, fromTemplates(meta.Name), schedule(environment.Window(opens, minutes(opens, 60))))
+			Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/Accepted"))
+			hosts = append(hosts, sm)
+		}
+		// requestsAt returns the resources of the requests that the hosts send at the given times.
+		requestsAt := func(times ...time.Time) (resources []string) {
+			began := time.Now()
+			for _, t := range times {
+				now.Jump(t)
+				for _, sm := range hosts {
+					expectations.Reconcile(ctx, env.Client, sm)
+				}
+			}
+			requests, err := env.Management.Audit(func(e controlplane.AuditEvent) bool {
+				return e.Received.After(began) && strings.HasPrefix(e.Name, meta.Name) && expectations.ByManager(e) && e.Resource != "scheduledmachines"
+			})
+			Expect(err).NotTo(HaveOccurred())
+			for _, e := range requests {
+				resources = append(resources, e.Resource)
+			}
+			return resources
+		}
+		templates := []string{"hostconfigtemplates", "hostmachinetemplates"}
+		names := []string{"secrets", "secrets", "secrets", "secrets"}
+		dryRuns := []string{"hostconfigs", "hostmachines", "machines"}
+
+		By("resting for an hour")
+		start := now.Now()
+		Expect(requestsAt(minutes(start, 15), minutes(start, 30), minutes(start, 45), minutes(start, 59))).To(ConsistOf(templates))
+
+		By("editing a template")
+		expectations.Edit(ctx, env.Client, template, func(t *infrav1.HostMachineTemplate) { t.Spec.Template.Spec.Simulated.NodeName = "edited" })
+		Expect(requestsAt(minutes(start, 120))).To(ConsistOf(slices.Concat(templates, names, dryRuns)))
+
+		By("approaching the window")
+		Expect(requestsAt(minutes(opens, -120), minutes(opens, -100))).To(ConsistOf(slices.Concat(templates, names, dryRuns)))
 	})
 
 	It("warns about version skew, or waits until the control plane has been upgraded", expectations.Periodic, func() {

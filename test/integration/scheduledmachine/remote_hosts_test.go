@@ -148,6 +148,16 @@ var _ = Describe("A ScheduledMachine with a RemoteMachine", Ordered, ContinueOnF
 		Expect(condition(sm, v1alpha1.ReadyCondition)(Default)).To(Equal("True/ShuttingDown"))
 	})
 
+	It("reports an SSH Secret that is deleted while there is no Machine", func() {
+		key := secret("deleted-key")
+		sm := create("key-deleted", remote(`{"address": "192.0.2.12", "sshKeyRef": {"name": "deleted-key"}}`), killed(true))
+		Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/NoHostCleanup"))
+		expectNoMoreWrites(sm)
+		Expect(env.Client.Delete(ctx, key)).To(Succeed())
+		now.Jump(minutes(now.Now(), 60))
+		Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("False/SSHKeyNotFound"))
+	})
+
 	It("neither creates nor replaces a Machine whose SSH Secret is missing", func() {
 		withKey := func(name string) change {
 			return remote(`{"address": "192.0.2.11", "sshKeyRef": {"name": "` + name + `"}}`)

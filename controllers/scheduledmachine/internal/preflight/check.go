@@ -35,6 +35,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -52,9 +53,8 @@ const (
 	// Within these bounds, the delay equals the time for which the check has been failing. Polling is needed
 	// because templates are not watched.
 	minPreflightRetry, maxPreflightRetry = 3 * time.Second, 10 * time.Minute
-	// recheckInterval is the longest time for which a successful check is trusted. templateRecheckInterval applies if
-	// the spec refers to a template, because templates are routinely replaced and deleted.
-	recheckInterval, templateRecheckInterval = time.Hour, 10 * time.Minute
+	// sharedDryRunMaxAge is how long an accepted dry run serves the repeated checks of equal objects.
+	sharedDryRunMaxAge = time.Hour
 )
 
 // Subject is the ScheduledMachine to check.
@@ -66,36 +66,52 @@ type Subject struct {
 	Objects          providers.Client
 	// Now comes from the clock that evaluates schedules.
 	Now time.Time
+	// NextWindow is the time at which the next Machine will be created, or zero if there is none.
+	NextWindow time.Time
 	// NoticeWarning describes a problem with spec.shutdownNotice, or is empty.
 	NoticeWarning string
+}
+
+// ForStatus returns the subject for a result that is only reported, and may therefore come from a recent read.
+func (s Subject) ForStatus() Subject {
+	s.Objects.Freshness = memo.Freshness{MaxAge: s.polling().maxAge, Now: s.Now}
+	return s
 }
 
 // Builder builds the next Machine and its objects without creating them.
 type Builder interface {
 	// Child returns the bootstrap or infrastructure object, and its template if it has one.
-	Child(context.Context, providers.Source) (obj, template *unstructured.Unstructured, err error)
+	Child(context.Context, providers.Client, providers.Source) (obj, template *unstructured.Unstructured, err error)
 	// Machine returns the Machine with the given Kubernetes version.
 	Machine(version string) *clusterv1.Machine
 	// CheckNames returns errors if unrelated objects have the name of the Machine or of its bootstrap Secret.
 	CheckNames(context.Context) []error
-	// CheckOwner returns an error if an existing bootstrap or infrastructure object has another owner.
-	CheckOwner(context.Context, providers.Source) error
+	// CheckOwner returns an error if an existing bootstrap or infrastructure object has another owner. It reads the
+	// cache unless live is true.
+	CheckOwner(ctx context.Context, c providers.Source, live bool) error
 }
 
 // Run creates the next Machine and its objects in a dry run, compares the spec with the Cluster, and reports
 // the result in the ObjectsValid condition. The dry run happens after a spec change, when the result of the
-// comparison changes, and periodically. Run returns the time at which to call it again.
+// comparison or a template changes, and before each window. Run returns the time at which to call it again.
 func (r *Checker) Run(ctx context.Context, s Subject, next Builder) (retryAt time.Time) {
 	last := r.restore(s)
-	findings := slices.Concat(hostNameWarnings(ctx, s), r.compareWithCluster(ctx, s))
+	compared := s
+	if last.isSuccess() && !last.hasFindings() { // Otherwise, the user may be waiting for the result of an edit or a repair.
+		compared = s.ForStatus()
+	}
+	findings := slices.Concat(hostNameWarnings(ctx, s), r.compareWithCluster(ctx, compared))
 	if s.NoticeWarning != "" {
 		findings = append(findings, warning{status.NewProblem(v1alpha1.MachineNoticeTooLongReason, s.NoticeWarning)})
 	}
-	if last.isDue(s.Now, findings) {
+	if last.isDue(ctx, s, findings) {
 		retryAt = s.Now.Add(minPreflightRetry) // This applies if too many other checks are in progress.
 		r.runIfBelowLimit(func() {
-			status.Set(s.ScheduledMachine, objectsValidCondition(append(findings, r.dryRunAll(ctx, s, next)...)))
-			last, retryAt = r.record(s, findings), time.Time{}
+			run := r.newDryRuns(s, next, last)
+			status.Set(s.ScheduledMachine, objectsValidCondition(append(findings, run.all(ctx)...)))
+			last = r.record(s, findings)
+			last.templates = run.templates
+			retryAt = time.Time{}
 		})
 	}
 	c := Current(s.ScheduledMachine)
@@ -104,7 +120,7 @@ func (r *Checker) Run(ctx context.Context, s Subject, next Builder) (retryAt tim
 		// LastTransitionTime is in real time, so it cannot be compared with the injected clock.
 		retryAt = s.Now.Add(preflightRetryDelay(c.Reason, time.Since(c.LastTransitionTime.Time)))
 	case retryAt.IsZero():
-		retryAt = last.recheckAt
+		retryAt = last.pollAt
 	}
 	if c != nil && c.Reason == v1alpha1.ObjectsAcceptedReason {
 		// Check for outdated API versions on every reconcile, because a provider upgrade can make a version outdated
@@ -136,7 +152,9 @@ func (r *Checker) restore(s Subject) *checkResult {
 		return last
 	}
 	if c := Current(s.ScheduledMachine); c != nil && c.Reason == v1alpha1.ObjectsAcceptedReason {
-		return r.record(s, nil)
+		restored := r.record(s, nil)
+		restored.checked = time.Time{} // The time of that check is unknown, so the first poll repeats it.
+		return restored
 	}
 	return nil
 }

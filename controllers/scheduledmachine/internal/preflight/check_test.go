@@ -144,7 +144,7 @@ func TestPreflightKeepsResultWhileCacheLags(t *testing.T) {
 	r.running.Store(maxConcurrentPreflights) // Others are asked of.
 	kept := func(change func(*v1alpha1.ScheduledMachine)) bool {
 		s := newSubject()
-		r.record(newSubject(checked(errors.New("rejected"))), nil).checkedAt = time.Time{}
+		r.record(newSubject(checked(errors.New("rejected"))), nil).realTime = time.Time{}
 		change(s.ScheduledMachine)
 		r.Run(t.Context(), s, nil)
 		c := Current(s.ScheduledMachine)

@@ -23,7 +23,6 @@ import (
 	"sync"
 	"time"
 
-	"golang.org/x/sync/singleflight"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -35,10 +34,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 )
 
 const (
-	// ControlPlaneTTL is how long one read of a control plane serves all ScheduledMachines of an unchanged Cluster.
+	// ControlPlaneTTL is how long one read of a control plane serves all decisions about the Machines of an unchanged Cluster.
 	ControlPlaneTTL = 10 * time.Second
 	// controlPlaneTimeout limits the read, which can depend on the provider's conversion webhook.
 	controlPlaneTimeout = 3 * time.Second
@@ -93,26 +93,50 @@ var ClusterChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool 
 
 // controlPlaneCache shares the reads of control plane objects between reconciles. The zero value is ready to use.
 type controlPlaneCache struct {
-	once    sync.Once
+	once sync.Once
+	// results maps the UID of a Cluster to its latest controlPlaneRead.
 	results *cache.Expiring
-	reads   singleflight.Group
+	reads   memo.Reads[string, controlPlaneRead]
+}
+
+type controlPlaneRead struct {
+	fingerprint string
+	state       controlPlaneState
+	err         error
+	// readAt is on the injected clock.
+	readAt, realTime time.Time
 }
 
 // get returns the recent result for a Cluster, or calls read. Errors are cached too, so that a request that hangs
 // is not repeated for each ScheduledMachine.
-func (c *controlPlaneCache) get(cluster *clusterv1.Cluster, read func() (controlPlaneState, error)) (controlPlaneState, error) {
+func (c *controlPlaneCache) get(ctx context.Context, s Subject, read func() (controlPlaneState, error)) (controlPlaneState, error) {
 	c.once.Do(func() { c.results = cache.NewExpiring() })
-	key := clusterFingerprint(cluster)
-	state, err, _ := c.reads.Do(key, func() (any, error) {
-		result, found := c.results.Get(key)
-		if !found {
-			state, err := read()
-			result = singleflight.Result{Val: state, Err: err}
-			c.results.Set(key, result, ControlPlaneTTL)
+	fingerprint := clusterFingerprint(s.Cluster)
+	if last, found := c.recent(s, fingerprint); found {
+		return last.state, last.err
+	}
+	result, err := c.reads.Get(ctx, fingerprint, memo.Freshness{}, func() (controlPlaneRead, error) {
+		if last, found := c.recent(s, fingerprint); found { // Another worker was faster.
+			return last, nil
 		}
-		return result.(singleflight.Result).Val, result.(singleflight.Result).Err
+		state, err := read()
+		result := controlPlaneRead{fingerprint: fingerprint, state: state, err: err, readAt: s.Now, realTime: time.Now()}
+		c.results.Set(s.Cluster.UID, result, usualPolling.maxAge)
+		return result, nil
 	})
-	return state.(controlPlaneState), err
+	return result.state, cmp.Or(err, result.err)
+}
+
+// recent returns the last read if it is fresh enough for the subject. Only a control plane at rest is trusted for
+// longer than ControlPlaneTTL.
+func (c *controlPlaneCache) recent(s Subject, fingerprint string) (controlPlaneRead, bool) {
+	stored, _ := c.results.Get(s.Cluster.UID)
+	last, found := stored.(controlPlaneRead)
+	if !found || last.fingerprint != fingerprint {
+		return last, false
+	}
+	isAtRest := last.err == nil && !last.state.provisioning && !IsOlder(last.state.version, last.state.target)
+	return last, time.Since(last.realTime) < ControlPlaneTTL || isAtRest && s.Objects.Freshness.Accepts(last.readAt)
 }
 
 // HasExternalControlPlane reports whether the Cluster's control plane is known to report status.externalManagedControlPlane.
@@ -129,7 +153,7 @@ func (r *Checker) readControlPlane(ctx context.Context, s Subject) (controlPlane
 	if !ref.IsDefined() {
 		return newControlPlaneState(cluster, obj), nil
 	}
-	return r.controlPlanes.get(cluster, func() (controlPlaneState, error) {
+	return r.controlPlanes.get(ctx, s, func() (controlPlaneState, error) {
 		gvk, err := s.Objects.ServedVersion(ctx, ref.GroupKind())
 		if err == nil {
 			ctx, cancel := context.WithTimeout(ctx, controlPlaneTimeout)

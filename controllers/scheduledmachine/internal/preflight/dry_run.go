@@ -18,6 +18,7 @@ package preflight
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -30,43 +31,74 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// dryRunAll creates the next Machine and its bootstrap and infrastructure objects in a dry run. It returns
+// dryRuns are the requests of one check.
+type dryRuns struct {
+	checker *Checker
+	subject Subject
+	next    Builder
+	// isRepeated is true if the previous check of the same spec has succeeded. The check can then share its requests
+	// with equal ScheduledMachines. The first one cannot, because a provider or a policy may reject only some names.
+	isRepeated bool
+	// templates receives the versions of the templates that were used.
+	templates templateVersions
+}
+
+func (r *Checker) newDryRuns(s Subject, next Builder, last *checkResult) *dryRuns {
+	if last.isSuccess() {
+		s = s.ForStatus()
+	}
+	return &dryRuns{checker: r, subject: s, next: next, isRepeated: last.isSuccess()}
+}
+
+// all creates the next Machine and its bootstrap and infrastructure objects in a dry run. It returns
 // all errors and warnings.
-func (r *Checker) dryRunAll(ctx context.Context, s Subject, next Builder) []error {
-	errs := next.CheckNames(ctx)
-	nextVersion, err := r.MachineVersion(ctx, s)
+func (d *dryRuns) all(ctx context.Context) []error {
+	s := d.subject
+	errs := d.next.CheckNames(ctx)
+	nextVersion, err := d.checker.MachineVersion(ctx, s)
 	if err == nil && nextVersion == "" && s.FollowsControlPlane() {
 		err = warning{s.versionMissing()}
 	}
 	errs = append(errs, err)
 	allAccepted := true
 	for _, c := range s.Sources.All() {
-		accepted, childErrs := r.dryRunChild(ctx, s, next, c)
+		accepted, childErrs := d.child(ctx, c)
 		allAccepted = allAccepted && accepted
 		errs = append(errs, childErrs...)
 	}
 	if allAccepted {
-		machine := next.Machine(nextVersion)
-		if err := r.dryRun(ctx, s, machine, metav1.FieldValidationIgnore); client.IgnoreAlreadyExists(err) != nil {
-			errs = append(errs, fmt.Errorf("creating Machine %s: %w", machine.Name, err))
-		}
+		errs = append(errs, d.machine(ctx, nextVersion))
 	}
 	return slices.DeleteFunc(errs, func(err error) bool { return err == nil })
 }
 
-// dryRunChild creates a bootstrap or infrastructure object in a dry run. It reports whether the object was
+func (d *dryRuns) machine(ctx context.Context, version string) error {
+	machine := d.next.Machine(version)
+	if d.isAcceptedForAll(ctx, machine, metav1.FieldValidationIgnore) {
+		return nil
+	}
+	if err := d.checker.dryRun(ctx, d.subject, machine, metav1.FieldValidationIgnore); client.IgnoreAlreadyExists(err) != nil {
+		return fmt.Errorf("creating Machine %s: %w", machine.Name, err)
+	}
+	return nil
+}
+
+// child creates a bootstrap or infrastructure object in a dry run. It reports whether the object was
 // accepted, and returns all errors and warnings.
-func (r *Checker) dryRunChild(ctx context.Context, s Subject, next Builder, c providers.Source) (bool, []error) {
+func (d *dryRuns) child(ctx context.Context, c providers.Source) (bool, []error) {
+	s := d.subject
 	if err := s.Objects.CheckContract(ctx, c); err != nil {
 		return false, []error{err}
 	}
-	obj, template, err := next.Child(ctx, c)
+	obj, template, err := d.next.Child(ctx, s.Objects, c)
 	if err != nil {
 		return false, []error{err}
 	}
+	d.templates.Set(c.Role, versionOf(template))
 	errs := templateWarnings(c, template)
 	for _, p := range providers.HostWarnings(s.ScheduledMachine.Spec, obj) {
 		errs = append(errs, warning{p})
@@ -75,20 +107,42 @@ func (r *Checker) dryRunChild(ctx context.Context, s Subject, next Builder, c pr
 	if template != nil {
 		errs = append(errs, s.Objects.EnsureTemplateOwner(ctx, s.Cluster, template))
 	}
-	err = r.dryRun(ctx, s, obj, metav1.FieldValidationStrict)
+	if d.isAcceptedForAll(ctx, obj, metav1.FieldValidationStrict) {
+		return true, append(errs, d.next.CheckOwner(ctx, c, false))
+	}
+	err = d.checker.dryRun(ctx, s, obj, metav1.FieldValidationStrict)
 	if fields := unknownFields(err); fields != "" {
 		errs = append(errs, status.NewProblem(v1alpha1.UnknownFieldReason, fmt.Sprintf("spec.%s: %s: %s in %s has no such field, so it is dropped when the object is created; correct or remove the field",
 			c.SpecField(), fields, obj.GetKind(), obj.GetAPIVersion())))
 		// Retry without strict validation, because an unknown field hides all other errors.
-		err = r.dryRun(ctx, s, obj, metav1.FieldValidationIgnore)
+		err = d.checker.dryRun(ctx, s, obj, metav1.FieldValidationIgnore)
 	}
 	switch {
 	case apierrors.IsAlreadyExists(err):
-		return true, append(errs, next.CheckOwner(ctx, c))
+		return true, append(errs, d.next.CheckOwner(ctx, c, true))
 	case client.IgnoreAlreadyExists(err) != nil:
 		return false, append(errs, c.WrapCreateError(obj, err))
 	}
 	return true, errs
+}
+
+// isAcceptedForAll reports whether a repeated check can rely on one dry run for all objects that differ only in their
+// names. If that dry run fails, each ScheduledMachine sends its own, so that its message names its own object.
+func (d *dryRuns) isAcceptedForAll(ctx context.Context, o client.Object, validation string) bool {
+	if !d.isRepeated {
+		return false
+	}
+	encoded, err := json.Marshal(o)
+	if err != nil {
+		return false
+	}
+	sm := d.subject.ScheduledMachine
+	anonymous := strings.NewReplacer(`"name":"`+sm.Name+`"`, "", `"`+v1alpha1.ScheduledMachineLabel+`":"`+sm.Name+`"`, "", `"uid":"`+string(sm.UID)+`"`, "")
+	recent := memo.Freshness{MaxAge: sharedDryRunMaxAge, Now: d.subject.Now}
+	_, err = d.checker.accepted.Get(ctx, providers.HashJSON(anonymous.Replace(string(encoded))), recent, func() (struct{}, error) {
+		return struct{}{}, client.IgnoreAlreadyExists(d.checker.dryRun(ctx, d.subject, o, validation))
+	})
+	return err == nil
 }
 
 // dryRun sends a dry-run create request. The API server validates the object before it checks for an

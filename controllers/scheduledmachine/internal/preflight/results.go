@@ -17,6 +17,7 @@ limitations under the License.
 package preflight
 
 import (
+	"context"
 	"fmt"
 	"sync"
 	"sync/atomic"
@@ -25,11 +26,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 )
 
 // minRepeatInterval is the shortest time between two failing dry runs of the same spec.
@@ -44,6 +45,8 @@ type Checker struct {
 	timeouts sync.Map
 	// running is the number of preflight checks in progress.
 	running atomic.Int32
+	// accepted holds the recent dry runs that have succeeded, by the hash of their object without its name.
+	accepted memo.Reads[string, struct{}]
 	// controlPlanes holds the recently read versions of control planes.
 	controlPlanes controlPlaneCache
 }
@@ -57,34 +60,46 @@ type checkResult struct {
 	specHash  string
 	// findings describes the errors and warnings in the condition that did not come from the dry run.
 	findings string
-	// checkedAt is the real time of the check. recheckAt is when a successful check expires, on the injected clock.
-	checkedAt, recheckAt time.Time
+	// templates are those that the dry run has used.
+	templates templateVersions
+	// realTime is the real time of the check.
+	realTime time.Time
+	// checked is the time of the check, and pollAt that of the next poll, both on the injected clock.
+	checked, pollAt time.Time
 }
 
 // isDue reports whether the check must run again. The receiver is nil if there is no result for the current spec.
-func (r *checkResult) isDue(now time.Time, findings []error) bool {
+func (r *checkResult) isDue(ctx context.Context, s Subject, findings []error) bool {
 	switch {
 	case r == nil, r.findings != fmt.Sprint(findings):
 		return true
-	case r.condition.Status == metav1.ConditionTrue:
-		return !now.Before(r.recheckAt)
+	case r.isSuccess():
+		return !s.Now.Before(r.pollAt) && !r.renew(ctx, s)
 	default:
 		// Do not repeat a dry run that has only just failed. Writing its result to the status triggers another
 		// reconcile, which would otherwise repeat it immediately.
-		return time.Since(r.checkedAt) > minRepeatInterval
+		return time.Since(r.realTime) > minRepeatInterval
 	}
 }
 
-// record stores the current ObjectsValid condition as the result of a preflight check. The time of the next check
-// has jitter, so that ScheduledMachines that were created together are not checked together.
-func (r *Checker) record(s Subject, findings []error) *checkResult {
-	interval := recheckInterval
-	if s.ScheduledMachine.Spec.BootstrapRef != nil || s.ScheduledMachine.Spec.InfrastructureRef != nil {
-		interval = templateRecheckInterval
+func (r *checkResult) isSuccess() bool { return r != nil && r.condition.Status == metav1.ConditionTrue }
+
+func (r *checkResult) hasFindings() bool { return r.findings != fmt.Sprint([]error{}) }
+
+// renew keeps a successful result until the next poll, and reports false if it has expired or its inputs have changed.
+func (r *checkResult) renew(ctx context.Context, s Subject) bool {
+	isValid := s.Now.Before(s.expiryOf(r.checked)) && s.hasSameInputs(ctx, r.templates)
+	if isValid {
+		r.pollAt = s.nextPoll()
 	}
+	return isValid
+}
+
+// record stores the current ObjectsValid condition as the result of a preflight check.
+func (r *Checker) record(s Subject, findings []error) *checkResult {
 	result := &checkResult{
 		condition: *Current(s.ScheduledMachine), uid: s.ScheduledMachine.UID, specHash: hashWithoutTaints(s.ScheduledMachine.Spec), findings: fmt.Sprint(findings),
-		checkedAt: time.Now(), recheckAt: s.Now.Add(wait.Jitter(interval/2, 1)),
+		realTime: time.Now(), checked: s.Now, pollAt: s.nextPoll(),
 	}
 	r.results.Store(client.ObjectKeyFromObject(s.ScheduledMachine), result)
 	return result

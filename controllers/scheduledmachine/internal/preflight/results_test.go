@@ -19,6 +19,7 @@ package preflight
 import (
 	"errors"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 
@@ -51,11 +52,26 @@ func TestPreflightRepeatsSuccessfulCheck(t *testing.T) {
 	g, r := NewWithT(t), &Checker{}
 	s := newSubject(checked())
 	last := r.restore(s)
-	g.Expect(last.isDue(noon, nil)).To(BeFalse(), "after a restart")
-	g.Expect(last.isDue(noon.Add(templateRecheckInterval), nil)).To(BeTrue(), "periodically")
-	g.Expect(last.isDue(noon, []error{errors.New("skew")})).To(BeTrue(), "after the Cluster changed")
+	g.Expect(last.isDue(t.Context(), s, nil)).To(BeFalse(), "after a restart")
+	g.Expect(last.isDue(t.Context(), s, []error{errors.New("skew")})).To(BeTrue(), "after the Cluster changed")
+	later := s
+	later.Now = noon.Add(usualPolling.interval)
+	g.Expect(last.isDue(t.Context(), later, nil)).To(BeTrue(), "at the first poll after a restart")
 
 	r.ReportFailedCreation(s, status.NewProblem(v1alpha1.TemplateNotFoundReason, "no template"))
 	g.Expect(Current(s.ScheduledMachine).Reason).To(Equal(v1alpha1.TemplateNotFoundReason))
-	g.Expect(r.restore(s).isDue(noon, nil)).To(BeTrue(), "after a failed creation")
+	g.Expect(r.restore(s).isDue(t.Context(), s, nil)).To(BeTrue(), "after a failed creation")
+}
+
+func TestSuccessfulCheckExpiresOnceBeforeEachWindow(t *testing.T) {
+	expiry := func(untilWindow time.Duration) time.Duration {
+		s := newSubject()
+		s.NextWindow = noon.Add(untilWindow)
+		return s.expiryOf(noon).Sub(noon)
+	}
+	g := NewWithT(t)
+	g.Expect(expiry(7*time.Hour)).To(BeNumerically("~", 270*time.Minute, 30*time.Minute), "2 to 3 hours before the window")
+	g.Expect(expiry(time.Hour)).To(Equal(24*time.Hour), "the check was recent enough for this window")
+	g.Expect(expiry(72*time.Hour)).To(Equal(24*time.Hour), "a weekend")
+	g.Expect(newSubject().expiryOf(noon)).To(Equal(noon.Add(24*time.Hour)), "no window")
 }

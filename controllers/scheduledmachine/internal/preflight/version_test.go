@@ -66,7 +66,7 @@ func TestControlPlaneCacheReadsAgainAfterChangeOrExpiry(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g, cache, reads := NewWithT(t), &controlPlaneCache{}, 0
 		readsAfter := func(topology string) (int, error) {
-			_, err := cache.get(cluster(topology, nil), func() (controlPlaneState, error) {
+			_, err := cache.get(t.Context(), Subject{Cluster: cluster(topology, nil)}, func() (controlPlaneState, error) {
 				reads++
 				return controlPlaneState{}, nil
 			})
@@ -116,7 +116,7 @@ func TestDryRunAllWarnsIfTheDefaultVersionIsUnknown(t *testing.T) {
 		s := newSubject(func(s *Subject) {
 			s.ScheduledMachine.Spec.BootstrapSpec.Kind, s.Objects.Client = kind, fake.NewFakeClient()
 		})
-		NewWithT(t).Expect((&Checker{}).dryRunAll(t.Context(), s, freeNames{})).To(ContainElement(
+		NewWithT(t).Expect((&Checker{}).newDryRuns(s, freeNames{}, nil).all(t.Context())).To(ContainElement(
 			And(BeAssignableToTypeOf(warning{}), MatchError(ContainSubstring(kind+" without a version")))))
 	}
 }
@@ -152,6 +152,32 @@ func TestVersionProblem(t *testing.T) {
 			} else {
 				g.Expect(p).To(MatchError(ContainSubstring(row.want)))
 			}
+		})
+	}
+}
+
+func TestControlPlaneCacheKeepsOnlyAStateAtRestForTheStatus(t *testing.T) {
+	for name, row := range map[string]struct {
+		state controlPlaneState
+		err   error
+		reads int
+	}{
+		"at rest":        {controlPlaneState{version: "v1.36.3", target: "v1.36.3"}, nil, 1},
+		"being upgraded": {controlPlaneState{version: "v1.36.3", target: "v1.37.0"}, nil, 2},
+		"unreadable":     {controlPlaneState{}, context.DeadlineExceeded, 2},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				cache, reads := &controlPlaneCache{}, 0
+				for range 2 {
+					_, _ = cache.get(t.Context(), Subject{Cluster: cluster("", nil), Now: time.Now()}.ForStatus(), func() (controlPlaneState, error) {
+						reads++
+						return row.state, row.err
+					})
+					time.Sleep(10 * time.Minute)
+				}
+				NewWithT(t).Expect(reads).To(Equal(row.reads))
+			})
 		})
 	}
 }

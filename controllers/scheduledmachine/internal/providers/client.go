@@ -37,6 +37,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 )
 
 // Client reads and writes objects whose kinds are only known at run time.
@@ -46,6 +47,9 @@ type Client struct {
 	APIReader client.Reader
 	Cache     cache.Cache
 	Watcher   *Watcher
+	// Shared is optional. Freshness specifies how old a shared read of a template or a Secret may be.
+	Shared    *SharedReads
+	Freshness memo.Freshness
 	// RemovesFinalizers is true if the remotemachines controller runs in the same manager.
 	RemovesFinalizers bool
 }
@@ -106,6 +110,12 @@ func (r Client) ProviderID(ctx context.Context, infrastructure *unstructured.Uns
 // of the CRD, because the RESTMapper caches the preferred version, which a provider upgrade may have
 // removed.
 func (r Client) ServedVersion(ctx context.Context, gk schema.GroupKind) (schema.GroupVersionKind, error) {
+	crd, crdErr := r.CRDMetadata(ctx, gk)
+	labelled := ContractVersion(crd.Labels)
+	_, isNamespaced := r.shared().namespacedCRDs.Load(namespacedCRD{gk, crd.UID})
+	if isNamespaced && labelled != "" {
+		return gk.WithVersion(labelled), nil // The RESTMapper is slow, and each reconcile would need it several times.
+	}
 	mapping, err := r.Client.RESTMapper().RESTMapping(gk)
 	if err != nil {
 		return schema.GroupVersionKind{}, fmt.Errorf("looking up the API resource for kind %s: %w", gk, err)
@@ -115,24 +125,34 @@ func (r Client) ServedVersion(ctx context.Context, gk schema.GroupKind) (schema.
 	if mapping.Scope.Name() != meta.RESTScopeNameNamespace {
 		return schema.GroupVersionKind{}, fmt.Errorf("kind %s is cluster-scoped and cannot be created by a ScheduledMachine; use a namespaced kind", gk)
 	}
-	crd, err := r.CRDMetadata(ctx, gk)
-	if client.IgnoreNotFound(err) != nil {
-		return schema.GroupVersionKind{}, err
+	if client.IgnoreNotFound(crdErr) != nil {
+		return schema.GroupVersionKind{}, crdErr
 	}
-	if labelled := ContractVersion(crd.Labels); labelled != "" {
-		return gk.WithVersion(labelled), nil
+	if labelled == "" {
+		return mapping.GroupVersionKind, nil
 	}
-	return mapping.GroupVersionKind, nil
+	r.shared().namespacedCRDs.Store(namespacedCRD{gk, crd.UID}, true)
+	return gk.WithVersion(labelled), nil
 }
+
+// crdNames maps the kinds whose CRD has been found to its name, because computing a plural is slow.
+var crdNames sync.Map
 
 // CRDMetadata reads the metadata of a kind's CRD from the cache. The name of the returned object is set
 // even on error, so that callers can use it in messages.
 func (r Client) CRDMetadata(ctx context.Context, gk schema.GroupKind) (*metav1.PartialObjectMetadata, error) {
 	crd := &metav1.PartialObjectMetadata{}
 	crd.SetGroupVersionKind(schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"})
-	crd.Name = contract.CalculateCRDName(gk.Group, gk.Kind)
+	name, isKnown := crdNames.Load(gk)
+	if !isKnown {
+		name = contract.CalculateCRDName(gk.Group, gk.Kind)
+	}
+	crd.Name = name.(string)
 	if err := r.Client.Get(ctx, client.ObjectKeyFromObject(crd), crd); err != nil {
 		return crd, fmt.Errorf("reading CustomResourceDefinition %s: %w", crd.Name, err)
+	}
+	if !isKnown {
+		crdNames.Store(gk, name)
 	}
 	return crd, nil
 }

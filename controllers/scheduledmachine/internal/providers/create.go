@@ -102,9 +102,7 @@ func fromEmbedded(e *v1alpha1.EmbeddedObject) (*unstructured.Unstructured, error
 // fromTemplate clones a template in the same way as a MachineDeployment. It returns the clone and the
 // template.
 func (r Client) fromTemplate(ctx context.Context, sm *v1alpha1.ScheduledMachine, c Source) (obj, template *unstructured.Unstructured, err error) {
-	template, err = external.GetObjectFromContractVersionedRef(ctx, r.APIReader, clusterv1.ContractVersionedObjectReference{
-		APIGroup: c.Template.APIGroup, Kind: c.Template.Kind, Name: c.Template.Name,
-	}, sm.Namespace)
+	template, err = r.readTemplate(ctx, c.Template, sm.Namespace)
 	switch {
 	case apierrors.IsForbidden(err) || err != nil && IsInconclusive(err):
 		return nil, nil, fmt.Errorf("reading %s %s: %w", c.Template.Kind, c.Template.Name, err)
@@ -132,6 +130,7 @@ func (r Client) EnsureTemplateOwner(ctx context.Context, cluster *clusterv1.Clus
 	if util.HasExactOwnerRef(template.GetOwnerReferences(), owner) {
 		return nil
 	}
+	defer r.forgetTemplate(template)
 	original := template.DeepCopy()
 	template.SetOwnerReferences(util.EnsureOwnerRef(template.GetOwnerReferences(), owner))
 	if err := r.Client.Patch(ctx, template, client.MergeFromWithOptions(original, client.MergeFromWithOptimisticLock{}), client.FieldOwner(v1alpha1.FieldManager)); err != nil {

@@ -22,7 +22,6 @@ import (
 	"net"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -104,7 +103,7 @@ func (r Client) missingSSHKey(ctx context.Context, obj *unstructured.Unstructure
 	if !usesSSHKey(obj) || name == "" {
 		return "", nil
 	}
-	switch err := r.APIReader.Get(ctx, client.ObjectKey{Namespace: obj.GetNamespace(), Name: name}, &corev1.Secret{}); {
+	switch err := r.findSecret(ctx, client.ObjectKey{Namespace: obj.GetNamespace(), Name: name}); {
 	case apierrors.IsNotFound(err):
 		return name, nil
 	case err != nil:
