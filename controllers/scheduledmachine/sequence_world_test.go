@@ -33,7 +33,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -66,7 +65,9 @@ type world struct {
 	management, workload *server
 	controllers          []*loop
 	history              []string
-	kind                 clusterKind
+	// requests lists what the manager has sent to the management cluster, including Events.
+	requests []string
+	kind     clusterKind
 	// drainable is since when the manager has been able to remove the Machine, for the same wish and spec.
 	drainable observation
 	// leavingSeen is like stopSeen, but includes killSwitch.
@@ -138,13 +139,16 @@ func (w *world) log(format string, args ...any) {
 func (w *world) startManager() {
 	clear(w.stale)
 	w.frozen = false
-	cached, recorder, statusCache := laggingClient{w.management, w.stale}, &record.FakeRecorder{}, status.NewWriteCache()
-	keeper := &nodes.Keeper{APIReader: w.management, Recorder: recorder, StatusCache: statusCache}
+	live := countingClient{Client: w.management, requests: &w.requests}
+	cached := countingClient{Client: laggingClient{w.management, w.stale}, requests: &w.requests, isCached: true}
+	recorder := countingRecorder{requests: &w.requests}
+	statusCache := status.NewWriteCache()
+	keeper := &nodes.Keeper{APIReader: live, Recorder: recorder, StatusCache: statusCache}
 	workloadtest.Connect(&keeper.Nodes, clusterKey, w.workload)
-	writer := status.Writer{Client: cached, Live: w.management, Cache: statusCache, Recorder: recorder}
+	writer := status.Writer{Client: cached, Live: live, Cache: statusCache, Recorder: recorder}
 	w.managerDown, w.controllers = false, []*loop{
 		{Reconciler: scheduledmachine.WithoutManager(&scheduledmachine.Reconciler{
-			Client: cached, Cache: syncedCache{}, APIReader: w.management, StatusCache: statusCache, Recorder: recorder, Clock: clock.RealClock{},
+			Client: cached, Cache: syncedCache{}, APIReader: live, StatusCache: statusCache, Recorder: recorder, Clock: clock.RealClock{},
 			Nodes: w.nodesToDrain(),
 		}), watches: managementKinds},
 		{Reconciler: &nodetaints.Reconciler{Client: cached, Nodes: keeper, Clock: clock.RealClock{}}, minDelay: time.Minute,
