@@ -36,8 +36,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 )
 
-// fleetReport returns the fleet in the README's picture, on a Tuesday at 10:00. It includes two documented manifests.
-func fleetReport(t *testing.T, overrideReason string) *overview.Report {
+// workingFleet returns the fleet in the README's picture, on a Tuesday at 10:00. It includes two documented manifests.
+func workingFleet(t *testing.T, overrideReason string) *fleetfixture.Fleet {
 	berlin, err := timezone.Load("Europe/Berlin")
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	f := &fleetfixture.Fleet{Now: time.Date(2026, 10, 13, 10, 0, 0, 0, berlin)}
@@ -56,18 +56,28 @@ func fleetReport(t *testing.T, overrideReason string) *overview.Report {
 	runners := f.Schedule(autoscaled, "runners", fleetfixture.Weekdays("07:00", "20:00"), 0)
 	runners.Spec.Inside, runners.Spec.Outside.Replicas = &v1alpha1.PoolSize{Min: new(int32(6)), Max: new(int32(12))}, new(int32(2))
 	f.Start(f.Schedule(f.Deployment("ci", "staging", 3), "staging", fleetfixture.Weekdays("09:00", "17:00"), 3), 13*time.Hour).Spec.Reason = overrideReason
-	failed := f.Machine("ci", "arm-builder", fleetfixture.Weekdays("09:00", "17:00"), true)
+	f.Machine("ci", "arm-builder", fleetfixture.Weekdays("09:00", "17:00"), true)
+	return f
+}
+
+// fleetReport returns the report about that fleet with one more ScheduledMachine, whose host does not start.
+func fleetReport(t *testing.T, overrideReason string) *overview.Report {
+	f := workingFleet(t, overrideReason)
+	failed := f.Machine("ci", "gpu-builder", fleetfixture.Weekdays("09:00", "17:00"), true)
 	failed.Status.Outcome = outcome.Measure(nil, outcome.Observation{WantedNodes: 1, MissingSince: f.Now.Add(-time.Hour)}, f.Now)
 	failed.Status.Conditions = f.Ready(metav1.ConditionFalse, v1alpha1.NodeMissingReason,
-		"AWSMachine arm-builder reports InstanceReady: InsufficientInstanceCapacity. "+outcome.Overdue(failed.Status.Outcome).Message)
+		"AWSMachine gpu-builder reports InstanceReady: InsufficientInstanceCapacity. "+outcome.Overdue(failed.Status.Outcome).Message)
+	return reportOf(t, f)
+}
 
+func reportOf(t *testing.T, f *fleetfixture.Fleet) *overview.Report {
 	report, err := overview.Read(t.Context(), f.Client(), overview.Options{Now: f.Now})
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	return report
 }
 
 func TestFleetPageDrawsTheTotalOverTime(t *testing.T) {
-	g, tab := NewWithT(t), open(t, fleetReport(t, ""))
+	g, tab := NewWithT(t), open(t, reportOf(t, workingFleet(t, "")))
 	g.Expect(chromedp.Do(tab, chromedp.EmulateViewport(1240, 500))).To(Succeed())
 	for _, scheme := range []string{"light", "dark"} {
 		drawn := screenshot(t, tab, scheme, "fleet")
@@ -127,8 +137,7 @@ func largeFleetReport(t *testing.T) *overview.Report {
 			f.Schedule(f.Deployment(cluster, name, 3), name, fleetfixture.Weekdays("08:00", "18:00"), 3)
 		}
 	}
-	report, err := overview.Read(t.Context(), f.Client(), overview.Options{Now: f.Now})
-	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	report := reportOf(t, f)
 	const message = "The pool has 5 replicas, but its scheduled size is 3. The additional Machines run until the next transition: scale the pool down if they are no longer needed"
 	for i := range 14 {
 		level := health.Warning
