@@ -42,7 +42,8 @@ type pausable struct {
 // could be paused. A paused pool stays selectable if its schedules change.
 func hasOwnPause(p pool.Pool, schedules []*v1alpha1.ScheduledPool) bool {
 	hasOnlyVariable := len(schedules) == 0 && p.WasScheduled() && !p.IsControlPlane()
-	return hasOnlyVariable || pause.Of(p) != nil
+	isStaying := p.GetDeletionTimestamp().IsZero() // A pause would block the deletion.
+	return hasOnlyVariable && isStaying || pause.Of(p) != nil
 }
 
 // readPausable reads the selected objects. After an error, the result holds those that could be read.

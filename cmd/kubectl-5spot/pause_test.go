@@ -128,6 +128,14 @@ func TestPauseChangesNothingForAWrongSelectionOrADryRun(t *testing.T) {
 	g.Expect(server.pausedObjects()).To(BeEmpty())
 }
 
+func TestPauseLeavesOutAPoolThatIsBeingDeleted(t *testing.T) {
+	f, _ := sleepingCluster()
+	addVariablePool(f).DeletionTimestamp = new(metav1.Now())
+	server := logInToFleet(t, f)
+	NewWithT(t).Expect(execute(t, "pause", "--all")).Error().NotTo(HaveOccurred())
+	NewWithT(t).Expect(server.pausedObjects()).To(ConsistOf("scheduledmachines/desk", "scheduledpools/workers"))
+}
+
 func TestPauseAndUnpauseKeepThePauseOfAnotherTool(t *testing.T) {
 	g := NewWithT(t)
 	f, desk := sleepingCluster()

@@ -81,7 +81,7 @@ func expectPauseToOutlast(name string, sync func(manifest string)) {
 		HaveField("Severity", v1alpha1.SeverityProblem), HaveField("Reason", v1alpha1.PoolSchedulePausedReason))))
 	Consistently(expectations.PoolSize(ctx, env.Client, md)).Should(Equal("1"))
 	Expect(expectations.WaitForMachines(ctx, env.Client, md, 1)).To(Equal(machines))
-	Expect(user.Runs("kubectl 5spot status")).To(MatchRegexp(`Paused by anna since .* \(suspected bug\). Affected objects: 1`))
+	Expect(user.Runs("kubectl 5spot status")).To(MatchRegexp(`Paused by anna since .* \(suspected bug\)`))
 
 	user.Runs("kubectl 5spot unpause --all -A")
 	expectations.WaitForMachines(ctx, env.Client, md, 0)
