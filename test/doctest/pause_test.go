@@ -1,0 +1,34 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package doctest_test
+
+import (
+	"regexp"
+	"testing"
+
+	. "github.com/onsi/gomega"
+)
+
+// Flux removes the fields of kubectl's default field managers, which would end a pause or a protection from pruning.
+func TestDocumentedPausesOutlastASyncOfFlux(t *testing.T) {
+	protects := regexp.MustCompile(`paused=|"paused": ?true|prune=disabled`)
+	forEachMatch(t, `kubectl .*(annotate|label|patch) .*`, func(g Gomega, found []string, file string) {
+		if protects.MatchString(found[0]) {
+			g.Expect(found[0]).To(ContainSubstring("--field-manager=flux-client-side-apply"), file)
+		}
+	})
+}
