@@ -19,31 +19,67 @@ package pool
 import "slices"
 
 // Daytime returns the replicas and bounds with which a pool runs when its schedules are removed for good: the largest
-// size of its schedules with both sizes, or else its own size. It never lowers the replicas.
+// size of its schedules with both sizes, or else its own size. It lowers the replicas only as the end of a peak would.
 //
 // The result does not depend on the time, so pauses, overrides, Bookings and invalid calendars do not change it.
 func (in Input) Daytime() State {
+	stored := in.State.withoutHold()
+	goal := in.daytimeGoal()
+	day := goal.daytimeSize(stored)
+	kept := stored.Replicas
+	if goal.hasPeakReplicas(stored) && !goal.lacksSizeWithoutPeak(stored) {
+		// Below its maximum, the autoscaler decides. The end of a Booking does not undo earlier manual scaling.
+		kept = min(kept, max(day.Size().Max, stored.seen.Manual.Replicas))
+	}
+	day.Replicas = max(day.Replicas, kept)
+	return day
+}
+
+// LacksSizeWithoutPeak reports whether [Input.Daytime] keeps the replicas of a peak, because the size before it is unknown.
+func (in Input) LacksSizeWithoutPeak() bool {
+	stored := in.State.withoutHold()
+	goal := in.daytimeGoal()
+	return goal.hasPeakReplicas(stored) && goal.lacksSizeWithoutPeak(stored)
+}
+
+// daytimeGoal includes the ScheduledPools with an invalid calendar, because the CRD validates their sizes.
+func (in Input) daytimeGoal() Goal {
 	sources := slices.Clone(in.Sources)
 	for i := range sources {
-		if sources[i].Name != "" { // The CRD validates the sizes of a ScheduledPool.
+		if sources[i].Name != "" {
 			sources[i].Problem = ""
 		}
 	}
-	stored := in.State.withoutHold()
-	goal := wanted(stored, sources)
-	day := goal.release(stored)
-	if goal.Target.precedence != bothSizes {
+	return wanted(in.State.withoutHold(), sources)
+}
+
+// daytimeSize returns the daytime bounds, and the replicas to which a smaller pool grows.
+func (g Goal) daytimeSize(s State) State {
+	day := State{Replicas: g.Own.Replicas, Bounds: g.Own.Bounds}
+	if g.Target.precedence != bothSizes {
 		return day
 	}
-	if !stored.TakenOver { // Only a tool would bring the own size back.
-		day.Replicas = stored.Replicas
+	baseline := Decision{Goal: g}.Baseline()
+	day.Replicas = baseline.Hosts
+	if s.TakenOver { // Only a tool would bring the own size back.
+		day.Replicas = max(day.Replicas, g.Own.Replicas)
 	}
-	baseline := Decision{Goal: goal}.Baseline()
-	day.Replicas = max(day.Replicas, baseline.Hosts)
-	toolSetsBounds := stored.TakenOver && goal.Own.Bounds.Exist()
-	scheduleSetsBounds := baseline.Size.Bounds || goal.writesBounds(stored)
+	toolSetsBounds := s.TakenOver && g.Own.Bounds.Exist()
+	scheduleSetsBounds := baseline.Size.Bounds || g.writesBounds(s)
 	if scheduleSetsBounds && !toolSetsBounds {
 		day.Bounds = boundsFor(baseline.Size)
 	}
 	return day
+}
+
+// hasPeakReplicas reports whether an enabled peak has raised the pool, and nobody has scaled it beyond that peak.
+func (g Goal) hasPeakReplicas(s State) bool {
+	hasPeak := slices.ContainsFunc(g.Target.Sources, func(source Source) bool { return source.OnlyRaises })
+	isRaised := s.seen.RaisedTo > 0 && s.HasScheduledSize()
+	return hasPeak && isRaised && s.Replicas <= s.seen.RaisedTo
+}
+
+func (g Goal) lacksSizeWithoutPeak(s State) bool {
+	lacksOwnSize := s.Saved.Replicas == nil || s.seen.LostSize != nil
+	return lacksOwnSize && g.Target.precedence != bothSizes
 }

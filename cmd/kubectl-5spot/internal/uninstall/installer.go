@@ -53,7 +53,8 @@ func describeLastCommands(ctx context.Context, c client.Client, f *fleet) (strin
 		providers = append(providers, items[*unstructured.Unstructured](ctx, l, l.listOfKind(kind)...)...)
 	}
 	providers = slices.DeleteFunc(providers, func(o *unstructured.Unstructured) bool { return !isThisProvider(o) })
-	text := "Nothing depends on the provider anymore. Cluster API starts the Machines of the pools: see `kubectl get machinedeployments,machinepools -A`.\n" +
+	text := "Cluster API now scales the pools. Wait until `kubectl get machines -A` shows no Machine in the phase Deleting.\n" +
+		"The drain timeouts of the schedules no longer apply, so a PodDisruptionBudget can block a drain. `kubectl describe machine` names it.\n" +
 		"Remove the deleted objects and the variable schedule from your manifests, before a tool applies them again.\n\n" +
 		describeDeletionOfProvider(f, providers) + "\n\n" +
 		"Then delete anything that the installer has left behind:\n  " + strings.Join(leftoverCommands, "\n  ") + "\n"

@@ -51,7 +51,7 @@ func (c *Command) execute(ctx context.Context, p *plan) error {
 	}{
 		// A pool would follow its remaining schedules while the others are deleted. One paused ScheduledPool prevents that.
 		{"Pausing the schedules", r.pauseSchedules},
-		// If the API server rejects a size, nothing has been deleted yet.
+		// If the API server rejects a size, no schedule has been deleted yet.
 		{"Giving the pools their final sizes", r.resizePools},
 		// The variable cannot be paused, so it goes while the paused ScheduledPools still hold its pools.
 		{"Removing the variable schedule", r.removeVariables},
@@ -89,7 +89,7 @@ func (r *run) pauseSchedules(ctx context.Context) error {
 func (r *run) resizePools(ctx context.Context) error {
 	for _, planned := range r.plan.sizes {
 		p := planned.pool
-		if _, err := edit(ctx, r.Management, p.Object, fieldManagerFor(p), func() { resizeAndRecord(p, planned.final) }); err != nil {
+		if _, err := edit(ctx, r.Management, p.Object, fieldManagerFor(p), planned.resizeAndRecord); err != nil {
 			return fmt.Errorf("resizing %w", err)
 		}
 	}

@@ -118,7 +118,7 @@ workers: {machineDeployments: [{name: variable, variables: {overrides: [%[1]s]}}
 }
 
 var daytimeSizes = map[string]string{
-	"hibernated": "2 (autoscaler bounds 1-5)", "autoscaled": "1 (autoscaler bounds 1-6)", "late": "3", "peak": "5", "charted": "3 (autoscaler bounds 2-7)",
+	"hibernated": "2 (autoscaler bounds 1-5)", "autoscaled": "1 (autoscaler bounds 1-6)", "late": "3", "peak": "1", "charted": "3 (autoscaler bounds 2-7)",
 	"variable": "2", "paused-variable": "2", "both": "4", "fixed": "7",
 }
 
@@ -190,8 +190,11 @@ Final sizes of the pools:
   MachineDeployment default/hibernated: 2 (autoscaler bounds 1-5), now 0 (autoscaler bounds 0-0)
   MachineDeployment default/late: 3
   MachineDeployment default/paused-variable: 2, now 0
-  MachineDeployment default/peak: 5. No Machine is removed: scale it down to 1 if you do not need the others
+  MachineDeployment default/peak: 1, now 5
   MachineDeployment default/variable: 2, now 0
+
+Machines of peaks that are removed, without a notice or grace period:
+  4 of MachineDeployment default/peak
 
 Machines that are drained and deleted:
   Machine default/desk
