@@ -27,9 +27,11 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -72,7 +74,7 @@ func (r *run) releasePools(ctx context.Context) error {
 
 func (r *run) cleanUp(ctx context.Context) error {
 	remaining := func(f *fleet) []client.Object { return slices.Concat(f.poolSchedules(), f.ownObjects(), f.aether) }
-	return r.repeatPass(ctx, remaining, func(ctx context.Context, p *pass) error {
+	err := r.repeatPass(ctx, remaining, func(ctx context.Context, p *pass) error {
 		if err := p.releasePools(ctx); err != nil {
 			return err
 		}
@@ -83,6 +85,24 @@ func (r *run) cleanUp(ctx context.Context) error {
 		}
 		return p.unmarkObjects(ctx, r.plan.givenUp)
 	})
+	if err != nil {
+		return err
+	}
+	return r.removeHandOvers(ctx)
+}
+
+// removeHandOvers removes the annotation with which users hand a size over. It does not check again, because a topology
+// or a tool restores the annotation until the user removes it from the manifest.
+func (r *run) removeHandOvers(ctx context.Context) error {
+	l := &lister{client: r.Management}
+	// Cluster API copies the annotation from a MachineDeployment to its MachineSets, so these come last.
+	for _, o := range items[client.Object](ctx, l, &clusterv1.MachineDeploymentList{}, &clusterv1.MachinePoolList{}, &clusterv1.MachineSetList{}) {
+		_, err := edit(ctx, r.Management, o, fieldManager, func() { delete(o.GetAnnotations(), v1alpha1.ReplicasOwnerAnnotation) })
+		if err != nil {
+			return fmt.Errorf("cleaning %w", err)
+		}
+	}
+	return l.err
 }
 
 func (p *pass) checkAgain(subject string) {

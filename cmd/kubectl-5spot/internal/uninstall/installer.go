@@ -55,7 +55,8 @@ func describeLastCommands(ctx context.Context, c client.Client, f *fleet) (strin
 	providers = slices.DeleteFunc(providers, func(o *unstructured.Unstructured) bool { return !isThisProvider(o) })
 	text := "Cluster API now scales the pools. Wait until `kubectl get machines -A` shows no Machine in the phase Deleting.\n" +
 		"The drain timeouts of the schedules no longer apply, so a PodDisruptionBudget can block a drain. `kubectl describe machine` names it.\n" +
-		"Remove the deleted objects and the variable schedule from your manifests, before a tool applies them again.\n\n" +
+		"Remove the deleted objects, the variable schedule and the annotation " + v1alpha1.ReplicasOwnerAnnotation + " from your manifests\n" +
+		"and topologies, or they are applied again.\n\n" +
 		describeDeletionOfProvider(f, providers) + "\n\n" +
 		"Then delete anything that the installer has left behind:\n  " + strings.Join(leftoverCommands, "\n  ") + "\n"
 	return text, l.err

@@ -60,7 +60,7 @@ var (
 	}
 )
 
-// isOwnKey leaves out the annotation that users write, because a topology or a tool would restore it at once.
+// isOwnKey leaves out the annotation that users write, which [run.removeHandOvers] removes.
 func isOwnKey(key, _ string) bool {
 	return strings.HasPrefix(key, keyPrefix) && key != v1alpha1.ReplicasOwnerAnnotation
 }
@@ -91,7 +91,6 @@ func releasePool(cluster *clusterv1.Cluster, p pool.Pool) {
 	_, isRecorded := recordedSize(p)
 	if isRecorded || p.WasScheduled() {
 		resize(p, planPool(cluster, p, nil).final)
-		delete(p.GetAnnotations(), v1alpha1.ReplicasOwnerAnnotation)
 		// A tool that applies the size without force would get a conflict with these field managers.
 		p.SetManagedFields(slices.DeleteFunc(p.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool {
 			return slices.Contains([]string{ownership.FieldManager, ownership.TakeOverManager, fieldManager}, e.Manager)

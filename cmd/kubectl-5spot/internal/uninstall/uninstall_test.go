@@ -69,10 +69,10 @@ status: {conditions: [{type: NodeTainted}, {type: NodeGated}, {type: NodeHeld}, 
 		bounded(deployment("charted", 3), "2", "7"), closed("charted", "charted", `takeOver: true, inside: {replicas: 2}, outside: {replicas: 0}`),
 		inTopology(deployment("variable", 1)), inTopology(deployment("paused-variable", 1)),
 		inTopology(deployment("both", 1)), open("both", "both", `inside: {replicas: 4}, outside: {replicas: 0}`),
-		deployment("fixed", 7),
+		parse(deployment("fixed", 7), `{metadata: {annotations: {5spot.finos.org/replicas: scheduled}}}`),
 		desk, deskMachine, remote, remoteMachine, idle, with(runningGate(reachable+"=x,"+unreachable+"=x"), pauseByPlugin),
 		parse(&bootstrapv1.KubeadmConfig{ObjectMeta: named("desk")}, `{metadata: {labels: {5spot.finos.org/host: a}, annotations: {5spot.finos.org/source-hash: a}}}`),
-		parse(&clusterv1.MachineSet{ObjectMeta: named("old")}, `{metadata: {annotations: {5spot.finos.org/saved-replicas: "2"}}}`),
+		parse(&clusterv1.MachineSet{ObjectMeta: named("old")}, `{metadata: {annotations: {5spot.finos.org/saved-replicas: "2", 5spot.finos.org/replicas: scheduled}}}`),
 		parse(&clusterv1.Machine{ObjectMeta: named("member")}, `
 metadata: {annotations: {5spot.finos.org/pool-shutdown: "{}", cluster.x-k8s.io/delete-machine: 5spot-pools}}
 spec: {clusterName: %s}`, reachable),
