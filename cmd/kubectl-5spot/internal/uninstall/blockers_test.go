@@ -49,6 +49,7 @@ func TestUninstallChangesNothingWhileSomethingWouldStrandNodesOrHang(t *testing.
 	withVariable := func(variable string) *clusterv1.Cluster { // The Cluster is being created, so it needs no API server.
 		return parse(&clusterv1.Cluster{ObjectMeta: named("new")}, `{spec: {topology: {classRef: {name: class}, variables: [%s]}}}`, variable)
 	}
+	const taintsVariable = `{name: nodeTaints, value: [{key: a, effect: NoSchedule}]}`
 	schedule := func(metadata string) client.Object { return parse(closed("a", "a", ""), `{metadata: %s}`, metadata) }
 	const byFlux = `{labels: {kustomize.toolkit.fluxcd.io/name: apps, kustomize.toolkit.fluxcd.io/namespace: flux-system}}`
 	kustomization := func(spec string) client.Object {
@@ -97,7 +98,14 @@ func TestUninstallChangesNothingWhileSomethingWouldStrandNodesOrHang(t *testing.
 		"the variable holdUntilTainted":       {objects: objects{withVariable(`{name: holdUntilTainted, value: true}`)}, want: "sets the variable holdUntilTainted"},
 		"the variable nodeTaints":             {objects: objects{withVariable(`{name: nodeTaints, value: []}`)}, want: "sets the variable nodeTaints"},
 		"other variables with the same names": {objects: objects{withVariable(`{name: nodeTaints, value: a}, {name: schedule, value: a}, {name: holdUntilTainted, value: false}`)}},
-		"a required schedule":                 {objects: objects{withVariable(closedVariable), class(`{variables: [{name: schedule, required: true}]}`)}, want: "ClusterClass default/class requires"},
+		"another list named nodeTaints":       {objects: objects{withVariable(`{name: nodeTaints, value: [{name: a}]}`)}},
+		"nodeTaints for an inline patch": {objects: objects{withVariable(taintsVariable),
+			class(`{patches: [{definitions: [{jsonPatches: [{valueFrom: {template: "{{ toJson .nodeTaints }}"}}]}]}]}`)}},
+		"nodeTaints of another extension": {objects: objects{withVariable(taintsVariable), parse(class(`{patches: [{name: a, external: {discoverVariablesExtension: a.other}}]}`),
+			`{status: {variables: [{name: nodeTaints, definitions: [{from: a}]}]}}`)}},
+		"nodeTaints beside other patches": {objects: objects{withVariable(taintsVariable), class(`{patches: [{name: nodeTaints, external: {discoverVariablesExtension: a.other}}]}`)},
+			want: "sets the variable nodeTaints"},
+		"a required schedule": {objects: objects{withVariable(closedVariable), class(`{variables: [{name: schedule, required: true}]}`)}, want: "ClusterClass default/class requires"},
 
 		"Flux":                    {objects: objects{schedule(byFlux), kustomization(`{}`)}, want: "would apply ScheduledPool default/a again.*flux suspend kustomization apps -n flux-system"},
 		"Flux with the variable":  {objects: objects{parse(withVariable(closedVariable), `{metadata: %s}`, byFlux), kustomization(`{}`)}, want: "would apply Cluster default/new again"},

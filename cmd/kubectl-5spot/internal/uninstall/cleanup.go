@@ -105,7 +105,11 @@ func (r *run) removeHandOvers(ctx context.Context) error {
 	return l.err
 }
 
-func (p *pass) checkAgain(subject string) {
+// checkAgain asks for another pass, unless the manager would keep marking the objects of the Cluster.
+func (p *pass) checkAgain(cluster client.ObjectKey, subject string) {
+	if staysMarked(p.clusters[cluster]) {
+		return
+	}
 	p.pending = append(p.pending, subject+" to stay free of this provider's annotations, labels, conditions and taints")
 }
 
@@ -122,7 +126,7 @@ func (p *pass) unmark(ctx context.Context, o client.Object, manager string, chan
 		return fmt.Errorf("cleaning %w", err)
 	}
 	if written {
-		p.checkAgain(describe(o))
+		p.checkAgain(clusterOf(o), describe(o))
 	}
 	return nil
 }
@@ -173,7 +177,7 @@ func (p *pass) unmarkNodes(ctx context.Context, w *workloadCluster) error {
 			return fmt.Errorf("cleaning %s: %w", describe(w.cluster), err)
 		}
 		if written {
-			p.checkAgain(describe(node) + " of " + describe(w.cluster))
+			p.checkAgain(clusterOf(w.cluster), describe(node)+" of "+describe(w.cluster))
 		}
 	}
 	return nil

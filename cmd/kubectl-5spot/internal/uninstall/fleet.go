@@ -217,6 +217,10 @@ func clusterOf(o client.Object) client.ObjectKey {
 	switch o := o.(type) {
 	case *clusterv1.Cluster:
 		key.Name = o.Name
+	case *clusterv1.MachineDeployment, *clusterv1.MachinePool:
+		key.Name = pool.Of(o).ClusterName()
+	case *clusterv1.MachineSet:
+		key.Name = o.Spec.ClusterName
 	case *clusterv1.Machine:
 		key.Name = o.Spec.ClusterName
 	case *v1alpha1.ScheduledMachine:

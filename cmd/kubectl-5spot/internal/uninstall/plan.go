@@ -114,6 +114,7 @@ func (p *plan) print(w io.Writer) {
 		{"Gates that are removed", p.describeGates()},
 		{"Clusters that lose the variable schedule", describeAll(p.clustersWithScheduleVariable())},
 		{"Clusters that are given up, so their Machines and Nodes can keep taints and annotations", p.describeGivenUp()},
+		{"Clusters that keep a variable on which the manager may report, so run the command again after you have deleted the provider", p.describeStillMarked()},
 		{"Objects that are deleted", countByKind(p.ownObjects())},
 		{"Problems that block the uninstall", p.blockers},
 	}
@@ -194,6 +195,10 @@ func (p *plan) describeGates() (lines []string) {
 
 func (p *plan) describeGivenUp() []string {
 	return describeAll(slices.DeleteFunc(p.sortedClusters(), func(cluster *clusterv1.Cluster) bool { return !p.givenUp.Has(clusterOf(cluster)) }))
+}
+
+func (p *plan) describeStillMarked() []string {
+	return describeAll(slices.DeleteFunc(p.sortedClusters(), func(cluster *clusterv1.Cluster) bool { return !staysMarked(cluster) }))
 }
 
 func countByKind(objects []client.Object) (lines []string) {

@@ -38,6 +38,9 @@ type setting struct {
 	problem string
 }
 
+// ownExtension matches the handlers of this provider's runtime extension.
+var ownExtension = regexp.MustCompile(`^(discover-variables|generate-patches|validate-topology)\.5spot$`)
+
 // taintPattern matches a taint key, also within an argument of the kubelet.
 func taintPattern(key string) *regexp.Regexp {
 	return regexp.MustCompile(`(^|[^\w./-])` + regexp.QuoteMeta(key) + `($|[^\w./-])`)
@@ -47,7 +50,7 @@ func (f *fleet) settings() []setting {
 	all := []setting{
 		{taintPattern(v1alpha1.PendingTaint), "has the taint " + v1alpha1.PendingTaint + ", so new Nodes would stay unschedulable: " +
 			"remove the taint, and wait for the rollout, which replaces the Machines"},
-		{regexp.MustCompile(`^(discover-variables|generate-patches|validate-topology)\.5spot$`),
+		{ownExtension,
 			"uses the runtime extension, so Cluster API could not reconcile its Clusters: " +
 				"remove that patch, and in the same edit define the variables that its Clusters still set"},
 	}
@@ -159,7 +162,7 @@ func (p *plan) findVariables() (blockers []string) {
 			blockers = append(blockers, describe(cluster)+" sets the variable holdUntilTainted, so new Nodes would stay unschedulable: "+
 				"remove the variable, and wait for the rollout, which replaces the Machines")
 		}
-		if hasVariable(cluster, isNodeTaints) {
+		if hasVariable(cluster, isNodeTaints) && !appliesNodeTaints(class) {
 			blockers = append(blockers, describe(cluster)+" sets the variable nodeTaints, so new Nodes would lack these taints: "+
 				"set them another way if you need them, and remove the variable and its default in the ClusterClass")
 		}

@@ -277,6 +277,24 @@ func TestUninstallStopsIfAToolRecreatesASchedule(t *testing.T) {
 	})
 }
 
+func TestUninstallKeepsAnotherVariableNamedScheduleAndDoesNotWaitForTheManager(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := newWorld(t, append(installation(), inTopology(deployment("a", 2)))...)
+		change(w, cluster(reachable), func(c *clusterv1.Cluster) {
+			parse(&c.Spec.Topology, `{classRef: {name: class}, variables: [{name: schedule, value: {replicas: {backup: 1}}}], workers: {machineDeployments: [{name: a}]}}`)
+		})
+		w.managerIsFast = true
+		w.Expect(w.uninstall(Options{})).To(ContainSubstring("again after you have deleted the provider:\n  Cluster default/shop\n"))
+		w.Expect(w.manifests()).To(HaveKeyWithValue("MachineDeployment default/a", ContainSubstring("InvalidSchedule")))
+
+		w.managerIsFast = false
+		w.Expect(w.run(Options{})).To(Succeed())
+		w.Expect(w.manifests()).To(HaveKeyWithValue("MachineDeployment default/a", Not(ContainSubstring("Schedule"))))
+		w.Expect(w.manifests()).To(HaveKeyWithValue("Cluster default/shop", ContainSubstring("backup: 1")))
+		w.Expect(w.sizes()).To(HaveKeyWithValue("a", "2"))
+	})
+}
+
 func TestUninstallRejectsAnUnknownOrAmbiguousClusterName(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, append(installation(), with(cluster(reachable), func(c *clusterv1.Cluster) { c.Namespace = "team" }))...)

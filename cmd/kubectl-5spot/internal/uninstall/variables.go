@@ -19,8 +19,10 @@ package uninstall
 import (
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -32,13 +34,59 @@ import (
 // A ClusterClass can use the names of this provider's variables for other purposes, so their values are checked too.
 
 func isSchedule(v clusterv1.ClusterVariable) bool {
-	var value struct{ Replicas map[string]any }
-	return v.Name == variables.Schedule && json.Unmarshal(v.Value.Raw, &value) == nil && value.Replicas != nil
+	var value struct{ Replicas variables.Replicas }
+	isDecoded := v.Name == variables.Schedule && json.Unmarshal(v.Value.Raw, &value) == nil
+	return isDecoded && value.Replicas != variables.Replicas{}
 }
 
 func isNodeTaints(v clusterv1.ClusterVariable) bool {
 	var value []v1alpha1.NodeTaint
-	return v.Name == variables.NodeTaints && json.Unmarshal(v.Value.Raw, &value) == nil
+	isDecoded := v.Name == variables.NodeTaints && json.Unmarshal(v.Value.Raw, &value) == nil
+	return isDecoded && !slices.ContainsFunc(value, func(taint v1alpha1.NodeTaint) bool { return taint.Key == "" })
+}
+
+// nodeTaintsReference matches the use of the variable nodeTaints in a patch, as its path or within a template.
+var nodeTaintsReference = regexp.MustCompile(`(^|\.)` + variables.NodeTaints + `\b`)
+
+// appliesNodeTaints reports whether a class uses the variable nodeTaints without this provider, in an inline patch or
+// through the runtime extension of another project. class may be nil.
+func appliesNodeTaints(class *clusterv1.ClusterClass) bool {
+	if class == nil {
+		return false
+	}
+	for _, patch := range class.Spec.Patches {
+		content, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&patch) // The patch was decoded from JSON.
+		if slices.ContainsFunc(stringsIn(content["definitions"]), nodeTaintsReference.MatchString) {
+			return true
+		}
+		isOtherExtension := patch.External != nil && !ownExtension.MatchString(patch.External.DiscoverVariablesExtension)
+		if isOtherExtension && slices.Contains(definersOfNodeTaints(class), patch.Name) {
+			return true
+		}
+	}
+	return false
+}
+
+// definersOfNodeTaints returns the names of the patches that define the variable nodeTaints.
+func definersOfNodeTaints(class *clusterv1.ClusterClass) (names []string) {
+	for _, v := range class.Status.Variables {
+		if v.Name != variables.NodeTaints {
+			continue
+		}
+		for _, definition := range v.Definitions {
+			names = append(names, definition.From)
+		}
+	}
+	return names
+}
+
+// staysMarked reports whether a Cluster keeps a variable that a running manager may take for its own. The manager then
+// reports on that Cluster's pools and Machines until it is deleted. cluster may be nil.
+func staysMarked(cluster *clusterv1.Cluster) bool {
+	return cluster != nil && hasVariable(cluster, func(v clusterv1.ClusterVariable) bool {
+		isOtherSchedule := v.Name == variables.Schedule && !isSchedule(v)
+		return isOtherSchedule || v.Name == variables.NodeTaints || isHold(v)
+	})
 }
 
 func isHold(v clusterv1.ClusterVariable) bool {

@@ -76,6 +76,8 @@ type world struct {
 	// forbidden is a resource that the user may not write.
 	forbidden        string
 	managerIsStopped bool
+	// managerIsFast lets the manager scale the pools whenever the command lists them.
+	managerIsFast bool
 	// scaleDowns describes each time that the manager has removed replicas.
 	scaleDowns []string
 }
@@ -183,6 +185,10 @@ func (w *world) asUser(c client.WithWatch) client.Client {
 			switch list.(type) {
 			case *v1alpha1.ScheduledMachineList, *v1alpha1.NodeGateList:
 				w.finalize()
+			case *clusterv1.MachineDeploymentList:
+				if w.managerIsFast {
+					w.runManager()
+				}
 			}
 			return c.List(ctx, list, options...)
 		},
