@@ -34,9 +34,10 @@ import (
 // A ClusterClass can use the names of this provider's variables for other purposes, so their values are checked too.
 
 func isSchedule(v clusterv1.ClusterVariable) bool {
-	var value struct{ Replicas variables.Replicas }
+	var value struct{ Replicas struct{ Inside, Outside any } } // Invalid sizes must be reported.
 	isDecoded := v.Name == variables.Schedule && json.Unmarshal(v.Value.Raw, &value) == nil
-	return isDecoded && value.Replicas != variables.Replicas{}
+	hasSize := value.Replicas.Inside != nil || value.Replicas.Outside != nil
+	return isDecoded && hasSize
 }
 
 func isNodeTaints(v clusterv1.ClusterVariable) bool {
