@@ -79,7 +79,7 @@ func TestReconcilerReportsWhetherTheBookedNodesAreUsable(t *testing.T) {
 		"False/Starting: .*waiting for the manager":            {asleep},
 		"False/Starting: .*Node a is cordoned":                 {cordoned},
 		"False/Starting: .*scale the MachineSets up":           {stillShrinking},
-		"False/Starting: .*a is cordoned.*missing since":      {cordoned, overdue},
+		"False/Starting: .*a is cordoned.*missing since":       {cordoned, overdue},
 		"False/ClusterUnreachable":                             {unreachable},
 		"False/Upcoming: .*21:00:00Z for MachineDeployment":    {later},
 		"False/Upcoming: .*would not start .* stopped by root": {later, stopped},
