@@ -23,8 +23,10 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -55,7 +57,7 @@ func predictUnpause(ctx context.Context, c client.Reader, ending []pausable, now
 			if err != nil {
 				return nil, err
 			}
-			effects = append(effects, predictMachine(objects, now))
+			effects = append(effects, predictMachine(objects, ownsMachine(ctx, c, o), now))
 		case *v1alpha1.ScheduledPool:
 			matched, err := addSchedule(ctx, evaluator, o)
 			if err != nil {
@@ -92,12 +94,22 @@ func addSchedule(ctx context.Context, evaluator *pool.Evaluator, sp *v1alpha1.Sc
 	return pool.List(ctx, evaluator.Reader, sp)
 }
 
+// ownsMachine reports whether a ScheduledMachine has a Machine. The status lacks a Machine that was created just before
+// the pause. If the Machine cannot be read, the result follows the status.
+func ownsMachine(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine) bool {
+	if sm.Status.MachineRef != nil {
+		return true
+	}
+	machine := &clusterv1.Machine{}
+	err := c.Get(ctx, client.ObjectKeyFromObject(sm), machine)
+	return err == nil && metav1.IsControlledBy(machine, sm)
+}
+
 // predictMachine returns an effect without a message if nothing changes.
-func predictMachine(objects inputs.Objects, now time.Time) unpauseEffect {
+func predictMachine(objects inputs.Objects, hasMachine bool, now time.Time) unpauseEffect {
 	sm := objects.ScheduledMachine
 	plan, _ := objects.Plan() // The state reports an invalid spec.
 	state := plan.At(now)
-	hasMachine := sm.Status.MachineRef != nil
 	effect := func(machines int32, text string) unpauseEffect {
 		message := fmt.Sprintf("ScheduledMachine %s of Cluster %s %s", sm.Name, sm.Spec.ClusterName, text)
 		return unpauseEffect{namespace: sm.Namespace, message: message, machines: machines}

@@ -212,6 +212,20 @@ sm/closed: ended the pause by ben since .* \(suspected bug\)`))
 	g.Expect(server.pausedObjects()).To(ConsistOf("scheduledpools/by-hand"))
 }
 
+func TestUnpauseCountsAMachineThatWasCreatedJustBeforeThePause(t *testing.T) {
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	f.Cluster("dev")
+	sm := f.Machine("dev", "desk", environment.NeverOpen(), false)
+	sm.UID = "desk"
+	pauseAs("ben", sm)
+	owner := metav1.NewControllerRef(sm, v1alpha1.GroupVersion.WithKind("ScheduledMachine"))
+	f.Objects = append(f.Objects, &clusterv1.Machine{
+		ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name, OwnerReferences: []metav1.OwnerReference{*owner}},
+	})
+	logInToFleet(t, f)
+	NewWithT(t).Expect(execute(t, "unpause", "--all", "--dry-run")).To(HavePrefix("Machines that the schedules will remove: 1."))
+}
+
 func TestUnpauseFindsAPausedPoolThatHasGainedAScheduledPool(t *testing.T) {
 	g := NewWithT(t)
 	f := &fleetfixture.Fleet{Now: time.Now()}
