@@ -77,7 +77,7 @@ func (p plugin) resumeCommand() *cobra.Command {
 		Use:   "resume (NAME... | TYPE/NAME... | [TYPE] -l SELECTOR | [TYPE] --all)",
 		Short: "Remove the override created by start, stop or a reclaim, and return to the schedule",
 		Long: "Remove the override created by start, stop or a reclaim, and return to the schedule. A reclaimed ScheduledMachine\n" +
-			"is resumed only if you specify its name, because its host may still be in use.\n\n" + targetsHelp,
+			"is resumed only if you specify its name, because its host may still be in use. To end a pause, use unpause.\n\n" + targetsHelp,
 		Example: "  kubectl 5spot resume office\n  kubectl 5spot resume --all",
 	})
 }

@@ -57,6 +57,9 @@ type decideFunc func(target overrideTarget, now time.Time) (overrideChange, erro
 
 func decideResume(target overrideTarget, now time.Time) (overrideChange, error) {
 	change := overrideChange{summary: resumeMessage(target.planWith(nil).At(now))}
+	if target.paused {
+		change.summary = "still paused, because resume removes only an override"
+	}
 	if schedule.Reclaimed(target.override, now) {
 		if target.bySelector {
 			return keepReclaim(target), nil

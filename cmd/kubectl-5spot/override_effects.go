@@ -29,6 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -81,7 +82,11 @@ func (t overrideTarget) effectsOf(change overrideChange, now time.Time) override
 func (t overrideTarget) effectsOfPlan(plan *schedule.Plan, now time.Time) (e overrideEffects) {
 	state := plan.At(now)
 	if t.paused {
-		return overrideEffects{warnings: []string{"nothing starts or stops while the " + t.ref.kind.Kind + " or its Cluster is paused"}}
+		warning := "nothing starts or stops while the " + t.ref.kind.Kind + " or its Cluster is paused"
+		if pause.Of(t.Object) != nil {
+			warning += ". To end the pause, run `kubectl 5spot unpause`"
+		}
+		return overrideEffects{warnings: []string{warning}}
 	}
 	if !schedule.IsScheduleReason(state.Reason) {
 		return e

@@ -191,6 +191,10 @@ func TestDecideOverride(t *testing.T) {
 
 		{"resume during an upgrade with versionSkewPolicy Wait", decideResume, officeTarget(upgrading(v1alpha1.VersionSkewPolicyWait), withOverride(stopped, evening)), noon,
 			`remove\n.*\nWarning: the Machine waits for the control plane: being upgraded`},
+		{"resume after pause", decideResume, officeTarget(func(o *inputs.Objects) { pauseAs("ben", o.ScheduledMachine) }), noon,
+			`.*\nstill paused, .*\nWarning: .* To end the pause, run .kubectl 5spot unpause.`},
+		{"resume in a paused Cluster", decideResume, officeTarget(func(o *inputs.Objects) { o.Cluster.Spec.Paused = new(true) }), noon,
+			`.*\nstill paused, .*\nWarning: .* or its Cluster is paused`},
 		{"start during an upgrade with the default policy", start("22:00"), officeTarget(upgrading("")), evening, `Started.*\n.*\nA Machine is created now.`},
 
 		{"start while the referenced schedule is missing", start("22:00"), officeTarget(withSharedSchedule, func(o *inputs.Objects) { o.Shared = nil }), evening,
