@@ -56,7 +56,8 @@ func (f *fleet) settings() []setting {
 	}
 	for _, condition := range machineConditions {
 		all = append(all, setting{regexp.MustCompile("^" + condition + "$"), "depends on the condition " + condition +
-			", so new Machines would not become Ready or be checked: remove it from the readiness gates and health checks"})
+			", so new Machines would not become Ready or be checked: " +
+			"remove it from readinessGates, or from the unhealthyMachineConditions of a health check"})
 	}
 	var keys []string
 	for _, gate := range f.gates {
