@@ -49,10 +49,10 @@ func (p plugin) nodesCommand() *cobra.Command {
 			"are listed under ADMIN. READY is Gone if the Node was deleted before its Machine, and Unknown if it cannot be read.\n\n" +
 			"NAME is a Machine or Node, or else a ScheduledPool. sp/NAME, md/NAME, mp/NAME and cluster/NAME select all their Nodes.\n" +
 			"-l matches the labels of the Node, its Machine and its ScheduledMachine.",
-		Example: `  # List Nodes with the keys of their taints
+		Example: `  # List Nodes with short taint keys, such as gpu for nvidia.com/gpu
   kubectl 5spot nodes
 
-  # Include all namespaces, and show taint values and effects
+  # Include all namespaces, and show whole taints with their values and effects
   kubectl 5spot nodes --all-namespaces -o wide`,
 	}
 	flags, output := p.addSelectionFlags(cmd, scheduledMachineKind, machineKind, nodeKind, scheduledPoolKind, clusterKind, machineDeploymentKind, machinePoolKind), addOutputFlag(cmd, "wide")
