@@ -62,6 +62,9 @@ var _ = It("Teams in Berlin and New York share a pool, and the documented Role c
 	Eventually(size).Should(Equal("1"))
 	Eventually(expectations.Events(ctx, env.Client, workers, pool.ScaledEvent)).Should(ContainElement(HaveSuffix("Last edit: SharedSchedule team-a-hours changed")))
 
+	By("letting the team read its schedule with the plugin")
+	Expect(team.Runs("kubectl 5spot explain sharedschedule/team-a-hours")).To(ContainSubstring("SharedSchedule team-a-hours is "))
+
 	By("rejecting the team's other changes")
 	for _, command := range []string{
 		"kubectl patch sharedschedule team-b-hours" + nightShift,
