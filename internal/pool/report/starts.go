@@ -64,7 +64,8 @@ func (t *StartTimer) Update(seen Observation, now time.Time) (finished []Finishe
 		}
 		start := previous[p.String()].next(p, p.isActiveFor(sp), now)
 		t.pools[p.String()] = start
-		if !start.Ready.IsZero() && !p.decision.DependsOnLeadTime() {
+		canBeStored := p.WasScheduled() && !p.decision.DependsOnLeadTime()
+		if canBeStored && !start.Ready.IsZero() {
 			finished = append(finished, FinishedStart{Pool: p.Pool, LastStarts: p.LastStartsWith(start.MachineStart, sp)})
 		}
 	}
@@ -100,7 +101,7 @@ func (s timedStart) next(p *observedPool, active bool, now time.Time) timedStart
 // canBeTimed reports whether the pool follows its schedules, and its Nodes can be counted.
 func (p observedPool) canBeTimed() bool {
 	isHindered := p.paused || p.unreachable || p.decision.ObstacleOf(p.Pool, nil) != nil
-	return p.WasScheduled() && !isHindered
+	return !isHindered
 }
 
 // isActiveFor reports whether a ScheduledPool is active for this pool, with its lead time and its Bookings.

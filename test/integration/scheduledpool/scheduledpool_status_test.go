@@ -24,6 +24,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -39,6 +40,8 @@ var _ = Describe("The status of a ScheduledPool", func() {
 
 	It("follows a SharedSchedule, its holidays, startEarly and overrides", func() {
 		const name = "status-shared"
+		// The manager does not time the start of a pool whose Cluster is unreachable.
+		Eventually(expectations.Condition(ctx, env.Client, workload.Cluster, clusterv1.ClusterRemoteConnectionProbeCondition)).Should(HavePrefix("True/"))
 		sp := expectations.Create(ctx, env.Client, environment.ScheduledPool(workload.Cluster.Name, name, func(sp *v1alpha1.ScheduledPool) {
 			sp.Spec.Schedule, sp.Spec.StartEarly = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: name}}, v1alpha1.StartEarlyAuto
 			sp.Spec.Inside.Replicas = ptr.To[int32](1)
