@@ -19,6 +19,7 @@ package status
 import (
 	"context"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/cluster-api/util/paused"
@@ -52,7 +53,7 @@ func Paused[S any, T object[S]](ctx context.Context, c client.Client, cluster *c
 }
 
 // PublishPause records in the verdict of a paused ScheduledMachine whether the pause delays a start or a stop. Its
-// conditions cannot show that, because they are not updated.
+// conditions cannot show that, because they are not updated. It also removes the next size, which the pause prevents.
 func PublishPause(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine, delays bool) error {
 	if !conditions.IsTrue(sm, v1alpha1.PausedCondition) || !conditions.Has(sm, v1alpha1.ReadyCondition) {
 		return nil
@@ -62,7 +63,11 @@ func PublishPause(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMa
 		verdict = VerdictOf(health.OfPause("A pause delays a start or a stop: unpause the ScheduledMachine or its Cluster", true))
 	}
 	return Write(ctx, Writer{Client: c}, OwnedFields[*v1alpha1.ScheduledMachine]{
-		Copy: func(_, to *v1alpha1.ScheduledMachine) { to.Status.Verdict = verdict },
+		Copy: func(_, to *v1alpha1.ScheduledMachine) {
+			to.Status.Verdict = verdict
+			to.Status.NextSize = ""
+			to.Status.NextSizeTime = metav1.Time{}
+		},
 	}, sm, sm.DeepCopy())
 }
 

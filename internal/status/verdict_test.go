@@ -155,7 +155,11 @@ func TestPublishPauseKeepsADelayUntilItEnds(t *testing.T) {
 	c, _, read := setUp(t)
 	sm := withCondition(read, v1alpha1.ReadyCondition, metav1.ConditionTrue, v1alpha1.MachineReadyReason)
 	sm = withCondition(sm, v1alpha1.PausedCondition, metav1.ConditionTrue, "Paused")
+	sm.Status.NextSize = "0"
+	sm.Status.NextSizeTime = metav1.Now()
 	g.Expect(Write(t.Context(), Writer{Client: c}, wholeStatus, read, sm)).To(Succeed())
+	g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(sm), sm)).To(Succeed())
+	g.Expect(sm.Status.NextSize).To(Equal("0"))
 	for _, step := range []struct {
 		delays bool
 		want   v1alpha1.Severity
@@ -164,6 +168,8 @@ func TestPublishPauseKeepsADelayUntilItEnds(t *testing.T) {
 		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(sm), sm)).To(Succeed())
 		Publish(sm, time.Now())
 		g.Expect(sm.Status.Verdict.Severity).To(Equal(step.want))
+		g.Expect(sm.Status.NextSize).To(BeEmpty())
+		g.Expect(sm.Status.NextSizeTime.IsZero()).To(BeTrue())
 	}
 }
 
