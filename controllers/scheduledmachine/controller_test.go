@@ -130,3 +130,25 @@ func TestReconcileHonorsKillSwitchIfMetadataPatchIsRejected(t *testing.T) {
 	g.Expect(err).To(MatchError(ContainSubstring("can't delete")))
 	g.Expect(events.Events).NotTo(Receive(), "it was told")
 }
+
+func TestReconcileReportsAPauseThatKeepsAMachineWhichTheStatusLacks(t *testing.T) {
+	g := NewWithT(t)
+	meta := metav1.ObjectMeta{Namespace: "team", Name: "worker", UID: "1"}
+	sm := &v1alpha1.ScheduledMachine{ObjectMeta: meta, Spec: validSpec()}
+	sm.Annotations = map[string]string{clusterv1.PausedAnnotation: ""}
+	sm.Spec.Schedule = v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{{From: "2000-01-01", To: "2000-01-01", Active: ptr.To(true)}}}
+	conditions.Set(sm, metav1.Condition{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.OutOfWindowReason})
+	machine := &clusterv1.Machine{ObjectMeta: meta}
+	machine.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(sm, scheduledMachineKind)}
+	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: sm.Spec.ClusterName}}
+	c := fake.NewClientBuilder().WithScheme(newScheme()).WithStatusSubresource(sm).WithObjects(sm, machine, cluster).Build()
+	r := &Reconciler{Client: c, Clock: clock.RealClock{}}
+	request := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(sm)}
+
+	for range 2 { // The first reconcile writes the condition Paused.
+		g.Expect(r.Reconcile(t.Context(), request)).Error().NotTo(HaveOccurred())
+	}
+
+	g.Expect(c.Get(t.Context(), request.NamespacedName, sm)).To(Succeed())
+	g.Expect(sm.Status.Verdict.Severity).To(Equal(v1alpha1.SeverityProblem))
+}
