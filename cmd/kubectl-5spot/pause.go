@@ -97,11 +97,13 @@ func (p plugin) withPauseFlags(cmd *cobra.Command, act func(*pauseRun) error) *c
 }
 
 // connectAndAct gives a run its clients, and calls act.
-func (p plugin) connectAndAct(run *pauseRun, act func(*pauseRun) error) (err error) {
-	run.management, run.namespace, err = p.managementReader()
+func (p plugin) connectAndAct(run *pauseRun, act func(*pauseRun) error) error {
+	management, namespace, err := p.managementReader()
 	if err != nil {
 		return err
 	}
+	run.management = management
+	run.namespace = namespace
 	cfg, err := p.managementConfig()
 	if err != nil {
 		return err

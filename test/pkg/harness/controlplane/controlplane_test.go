@@ -105,7 +105,7 @@ func testItComesBack(t *testing.T, cp *controlplane.ControlPlane, out *gbytes.Bu
 	before := cp.Pids()
 	g.Expect(syscall.Kill(before[len(before)-2], syscall.SIGKILL)).To(Succeed()) // Etcd is the last.
 	g.Eventually(out, timeouts.Unit).Should(gbytes.Say("Restarting the API server of one: kube-apiserver .* exited: signal: killed"))
-	g.Expect(crds.InstallFiles(t.Context(), cp.Config(), "../../../../config/crd/bases")).To(Succeed(), "it waits until somebody answers")
+	g.Expect(crds.InstallFiles(t.Context(), cp.Config(), "../../../../config/crd/bases")).To(Succeed(), "InstallFiles waits until the API server responds")
 	g.Expect(cp.Pids()).To(HaveLen(len(before)))
 }
 
