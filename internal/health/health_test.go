@@ -29,6 +29,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 )
 
 func TestReasonsHasExactlyOneRuleForEachDeclaredReason(t *testing.T) {
@@ -95,6 +96,27 @@ func TestJudgeObjectWarnsAboutAFailedWindowUnlessSomethingIsWorseOrSuspended(t *
 		sm.Status.LastFailedWindow = &v1alpha1.FailedWindow{Time: metav1.NewTime(began), Reason: v1alpha1.NoNodeYetReason}
 		f := JudgeObject(sm, began)
 		NewWithT(t).Expect(f.Health.String()+" "+f.Reason).To(Equal(want), conditions)
+	}
+}
+
+func TestJudgeObjectAddsTheStateOfANewStartToAFailedWindow(t *testing.T) {
+	const failure = "The last window failed, with no usable Node since 2026-12-21T08:00:00Z. No route to host"
+	missing := outcome.Measure(nil, outcome.Observation{WantedNodes: 1, MissingSince: began}, began)
+	for _, row := range []struct {
+		reason   string
+		measured *v1alpha1.Outcome
+		want     string
+	}{
+		{v1alpha1.MachineStartingReason, missing, failure + ". Starting again: the key was rejected"},
+		{v1alpha1.MachineDeletingReason, &v1alpha1.Outcome{}, failure},
+		{v1alpha1.OutOfWindowReason, nil, failure},
+	} {
+		sm := &v1alpha1.ScheduledMachine{}
+		sm.Status.Conditions = parseConditions("Ready/True/" + row.reason)
+		sm.Status.Conditions[0].Message = "the key was rejected"
+		sm.Status.Outcome = row.measured
+		sm.Status.LastFailedWindow = &v1alpha1.FailedWindow{Time: metav1.NewTime(began), Message: "No route to host"}
+		NewWithT(t).Expect(JudgeObject(sm, began).Message).To(Equal(row.want), row.reason)
 	}
 }
 

@@ -17,6 +17,7 @@ limitations under the License.
 package health
 
 import (
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -67,7 +68,7 @@ func judgeScheduledMachine(sm *v1alpha1.ScheduledMachine, now time.Time) Finding
 	f := Judge(sm.Status.Conditions, sm.Status.Outcome, now)
 	// A failure replaces other warnings, because those often apply to all hosts of a fleet.
 	if f.Health <= Warning && reportsFailedWindow(sm) {
-		f = OfFailedWindow(*sm.Status.LastFailedWindow)
+		f = OfFailedWindow(*sm.Status.LastFailedWindow).WithNextStart(readyOf(sm), sm.Status.Outcome)
 	}
 	tainted := ptr.Deref(conditions.Get(sm, v1alpha1.NodeTaintedCondition), metav1.Condition{})
 	hasOutlivedCluster := f.Reason == v1alpha1.ClusterNotFoundReason && sm.Status.LastScheduledTime != nil
@@ -91,6 +92,17 @@ func reportsFailedWindow(sm *v1alpha1.ScheduledMachine) bool {
 // OfFailedWindow returns the warning about a failed window.
 func OfFailedWindow(failed v1alpha1.FailedWindow) Finding {
 	return Of(v1alpha1.LastWindowFailedReason, "The last window failed, with no usable Node since "+failed.Time.UTC().Format(time.RFC3339)+". "+failed.Message)
+}
+
+// WithNextStart adds the state of a start in progress to the warning about a failed window. That start may fail for
+// another reason, which the warning would hide until the deadline. measured may be nil.
+func (f Finding) WithNextStart(ready metav1.Condition, measured *v1alpha1.Outcome) Finding {
+	lacksNodes := measured != nil && measured.MissingNodes != nil
+	isStarting := lacksNodes && rules[ready.Reason].Health == Progressing
+	if isStarting && ready.Message != "" {
+		f.Message = strings.TrimSuffix(f.Message, ".") + ". Starting again: " + ready.Message
+	}
+	return f
 }
 
 func judgeScheduledPool(sp *v1alpha1.ScheduledPool, now time.Time) Finding {

@@ -71,6 +71,7 @@ func TestVerdictWarnsFromTheEndOfAFailedWindowUntilTheNextOneHasItsNodes(t *test
 
 	f.md.Status.Conditions = nil
 	f.g.Expect(f.observeAt(day, 2, 1)).To(Equal("Warning/LastWindowFailed"))
+	f.g.Expect(f.sp.Status.Verdict.Message).To(ContainSubstring(". Starting again: 1 of 2 Nodes are Ready"))
 	f.disconnected = true
 	f.g.Expect(f.observeAt(day+time.Minute, 2, 2)).To(Equal("Warning/LastWindowFailed"))
 	f.disconnected = false
