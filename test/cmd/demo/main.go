@@ -194,10 +194,5 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	}
 	s.printNextSteps()
 	t.heartbeat.Stop()
-	select {
-	case <-ctx.Done():
-	case err := <-managerExited:
-		return fmt.Errorf("the manager exited unexpectedly: %w", err)
-	}
-	return nil
+	return s.waitForInterrupt(ctx)
 }

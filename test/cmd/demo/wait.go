@@ -85,6 +85,24 @@ func (s *scenario) waitFor(ctx context.Context, what string, done func() (bool, 
 	}
 }
 
+// waitForInterrupt keeps the clusters running. It fails if the manager exits, unless the user has uninstalled the provider.
+func (s *scenario) waitForInterrupt(ctx context.Context) error {
+	select {
+	case <-ctx.Done():
+		return nil
+	case exitErr := <-s.managerExited:
+		crd, err := s.runKubectl(ctx, s.management, "get", "crd", "scheduledmachines."+v1alpha1.GroupVersion.Group, "--ignore-not-found")
+		isUninstalled := err == nil && len(crd) == 0
+		if !isUninstalled {
+			return fmt.Errorf("the manager exited unexpectedly: %w", exitErr)
+		}
+	}
+	s.printf("the provider is uninstalled, so its manager has stopped. The clusters keep running until you press Ctrl-C")
+	s.heartbeat.Stop()
+	<-ctx.Done()
+	return nil
+}
+
 func (s *scenario) waitForReady(ctx context.Context, what string, o status.Object) error {
 	return s.waitFor(ctx, what+" to be Ready", func() (bool, error) {
 		err := s.env.Client.Get(ctx, client.ObjectKeyFromObject(o), o)
