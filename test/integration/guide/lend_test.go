@@ -109,8 +109,8 @@ var _ = It("The guide to lending hosts ends with a status that names only the fa
 	By("testing a repair")
 	admin.Runs(`kubectl patch sm pc-011 --type merge -p 'spec: {infrastructureSpec: {spec: {simulated: {joinAfter: 0s}}}}'`)
 	now.Reset()
-	admin.Runs("kubectl 5spot start pc-011 --for 30m")
-	Eventually(expectations.Get(ctx, env.Client, host("pc-011"))).Should(HaveField("Status.Verdict.Severity", v1alpha1.SeverityOK))
+	admin.Follows(lendHosts, "Test a repair")
+	Eventually(func() []string { return attention.FindAllString(admin.Runs("kubectl 5spot status"), -1) }).Should(ConsistOf(ContainSubstring("pc-017")))
 
 	By("losing a night to a reclaim")
 	expectations.Create(ctx, env.Client, environment.Override(expectations.Get(ctx, env.Client, host("pc-002"))(Default), v1alpha1.OverrideReclaimed, time.Time{}))
