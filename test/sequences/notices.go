@@ -21,9 +21,24 @@ func (s Setup) hasNotice() bool { return s.longest().notice > 0 }
 // fewestReplicasSoon returns the lowest limit that a transition within the notice sets. It returns false if no
 // notice can have begun.
 func (s Setup) fewestReplicasSoon() (fewest int32, found bool) {
+	return s.lowestSoon(func(w wish) int32 { return w.size.Max })
+}
+
+// fewestNodesThatStay is like [Setup.fewestReplicasSoon], but considers that hibernation never raises a pool. After
+// a peak, the pool returns to its own size if that is below its outside size.
+func (h *history) fewestNodesThatStay() (fewest int32, found bool) {
+	return h.now.lowestSoon(func(w wish) int32 {
+		if w.ceiling.Set {
+			return max(w.raisedTo, min(w.ceiling.Max, h.ownMin))
+		}
+		return w.size.Max
+	})
+}
+
+func (s Setup) lowestSoon(limitOf func(wish) int32) (fewest int32, found bool) {
 	for end := s.Now.Add(s.longest().notice); s.hasNotice() && !s.nextTransition().After(end); {
 		s.Now = s.nextTransition()
-		if limit := s.wish().size.Max; !found || limit < fewest {
+		if limit := limitOf(s.wish()); !found || limit < fewest {
 			fewest, found = limit, true
 		}
 	}
@@ -76,7 +91,7 @@ func removedNodesHadNotice(h *history) string {
 }
 
 func noticesHaveACause(h *history) string {
-	switch fewest, found := h.now.fewestReplicasSoon(); {
+	switch fewest, found := h.fewestNodesThatStay(); {
 	case h.now.NotifiedNodes == 0:
 	case !found || h.now.NotifiedNodes > h.now.Replicas-fewest:
 		return "a Node that stays has a notice"

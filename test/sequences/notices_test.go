@@ -50,6 +50,11 @@ func TestNoticeFollowsEachStepOfOverlappingSchedules(t *testing.T) {
 	expectNotices(t, s, "16:00 2 of 5", "17:00 4 of 5", "18:00 2 of 3", "19:00 0 of 1")
 }
 
+func TestNoticeReachesAllNodesOfAPeakIfTheOwnSizeIsBelowTheOutsideSize(t *testing.T) {
+	s := settled(1, Size{}, spec{hours: byDay, outside: exactly(2)}, spec{hours: byDay, inside: exactly(3)}.withNotice())
+	expectNotices(t, s, "12:00 0 of 3", "16:00 2 of 3", "18:00 0 of 1")
+}
+
 func TestNoticeCountsFromTheEndOfTheGracePeriodAndSkipsAChangeOfShift(t *testing.T) {
 	s := settled(2, Size{}, sized(byDay, exactly(2)).withNotice().withGracePeriod(), sized(inTheEvening, exactly(2)))
 	expectNotices(t, s, "20:30 2 of 2", "22:30 0 of 0")
