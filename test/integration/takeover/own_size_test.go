@@ -37,7 +37,9 @@ import (
 // emptyPool creates a pool without a schedule, for dry runs.
 func emptyPool(name string) *clusterv1.MachineDeployment {
 	GinkgoHelper()
-	return expectations.Create(ctx, env.Client, environment.MachineDeployment(cluster, name, cluster, 0))
+	md := expectations.Create(ctx, env.Client, environment.MachineDeployment(cluster, name, cluster, 0))
+	DeferCleanup(func() { expectations.Delete(ctx, env.Client, md) }) // The next spec can reuse the name only once the pool is gone.
+	return md
 }
 
 // firstPolicyCommit is the first release with the policy. clusterctl does not upgrade the policy, so it can outlast any release.
