@@ -35,6 +35,14 @@ func TestPoolRunsUntilTheLastBookingEnds(t *testing.T) {
 	expectSizes(t, s, "18:00:00 0", "19:00:00 3", "23:00:00 0", "08:00:00 3")
 }
 
+func TestEndOfABookingHasTheDrainTimeoutOfTheBookedScheduleAfterARestore(t *testing.T) {
+	s := settled(1, Size{}, sized(inTheEvening, exactly(4)), spec{hours: byDay, inside: exactly(1), outside: exactly(1)})
+	s.scale(3)
+	s.book(0, 13*time.Hour, time.Hour)
+	s.restoreOldBackup(func() { s.waitUntil("23:00:00") }, 6*time.Hour)
+	expectSizes(t, s, "13:00:00 3", "02:00:00 4", "03:10:00 1")
+}
+
 func TestBookingInsideAWindowKeepsManualScaling(t *testing.T) {
 	s := settled(3, Size{}, sized(byDay, exactly(3)), sized(inTheEvening, exactly(1)))
 	s.scale(5)

@@ -66,7 +66,8 @@ func (trace Trace) checkAgainst(regular Trace) error {
 		without := regular.until(now)
 		got := with.last().Replicas
 		want := without.last().Replicas
-		if with.differsWhenScaled(without) || with.hadLongerGracePeriod() && without.hasKeptSurplus() {
+		mayWaitLonger := with.hadLongerGracePeriod() || without.wasDisconnected()
+		if with.differsWhenScaled(without) || mayWaitLonger && without.hasKeptSurplus() {
 			if !without.growsAtTransition(now) {
 				continue
 			}
@@ -107,6 +108,12 @@ func (trace Trace) scalings() (before Trace) {
 // gets the shorter one, whereas the other run may keep its surplus Machines for the period that had begun.
 func (trace Trace) hadLongerGracePeriod() bool {
 	return slices.ContainsFunc(trace, func(m Moment) bool { return m.longest().grace > trace.last().longest().grace })
+}
+
+// wasDisconnected reports whether a scale-down may have waited for Cluster API to look up Nodes. The drain timeout limits
+// that wait, and the end of a Booking can have another timeout than the scale-down of the other run.
+func (trace Trace) wasDisconnected() bool {
+	return slices.ContainsFunc(trace, func(m Moment) bool { return m.disconnected })
 }
 
 // hasKeptSurplus reports whether the current replicas are too many, or were so before a window opened for them.
