@@ -288,7 +288,7 @@ func (w *world) checkNotice() {
 func (w *world) checkItConverges() {
 	const guarantee = "It converges"
 	limit := duration(w.sm().Spec.GracefulShutdownTimeout)
-	if w.isNodeUnknown() {
+	if w.mayHaveUnknownNode() {
 		limit += duration(w.sm().Spec.NodeDrainTimeout)
 	}
 	overdue := w.wish() == shouldStopNow || exceeds(w.offSince, limit) || exceeds(w.idleSince, 3*time.Minute)

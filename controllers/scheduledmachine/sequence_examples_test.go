@@ -203,6 +203,20 @@ func TestRestoredHostIsReportedUntilTheNextWindowAdoptsIt(t *testing.T) {
 	}
 }
 
+func TestRestoredMachineWithoutAHostWaitsForTheDrainTimeoutIfClusterAPICannotTell(t *testing.T) {
+	runExample(t, func(g Gomega, w *world) {
+		edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "10m" })
+		w.disconnected = true
+		w.hostsFail = true
+		w.removeHost()
+		w.restore(managementKinds, 15*time.Minute)
+		w.run(9 * time.Minute)
+		g.Expect(w.machine()).NotTo(BeNil())
+		w.run(time.Minute)
+		g.Expect(w.machine()).To(BeNil())
+	})
+}
+
 func TestDeletionOfAScheduledMachineWaitsUntilItsRestoredHostIsRemoved(t *testing.T) {
 	runExample(t, func(g Gomega, w *world) {
 		w.restoreWithoutMachine(false)

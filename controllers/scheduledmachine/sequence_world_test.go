@@ -339,6 +339,12 @@ func (w *world) isNodeUnknown() bool {
 	return w.machine() != nil && w.node() != nil && !w.machine().Status.NodeRef.IsDefined()
 }
 
+// mayHaveUnknownNode also reports true if the host of a restored Machine is gone, which only Cluster API could tell the manager.
+func (w *world) mayHaveUnknownNode() bool {
+	m := w.machine()
+	return w.isNodeUnknown() || m != nil && m.Spec.ProviderID != "" && !m.Status.NodeRef.IsDefined()
+}
+
 func (w *world) isTerminating() bool {
 	return w.machine() != nil && w.machine().DeletionTimestamp != nil
 }
