@@ -104,10 +104,15 @@ func (trace Trace) scalings() (before Trace) {
 	return before
 }
 
-// hadLongerGracePeriod reports whether an edit has shortened the grace period. A scale-down that a Booking delayed then
-// gets the shorter one, whereas the other run may keep its surplus Machines for the period that had begun.
+// hadLongerGracePeriod reports whether an edit has shortened the grace period, even if it was reverted later. A scale-down
+// that a Booking delayed then gets the shorter one, whereas the other run may keep its surplus Machines for the period that had begun.
 func (trace Trace) hadLongerGracePeriod() bool {
-	return slices.ContainsFunc(trace, func(m Moment) bool { return m.longest().grace > trace.last().longest().grace })
+	for i, m := range trace[1:] {
+		if m.longest().grace < trace[i].longest().grace {
+			return true
+		}
+	}
+	return false
 }
 
 // wasDisconnected reports whether a scale-down may have waited for Cluster API to look up Nodes. The drain timeout limits
