@@ -275,6 +275,18 @@ func TestOpeningOfARaisingWindowKeepsManualScaling(t *testing.T) {
 	}
 }
 
+func TestSizeOfAToolReplacesManualScalingWhenTheRaisingWindowEnds(t *testing.T) {
+	s := newSequence(1, Size{})
+	s.Actions[0].takeOver = true
+	s.apply(write{0, peak(byDay, 4)})
+	s.waitUntil("13:00:00")
+	s.scale(0)
+	s.waitUntil("14:00:00")
+	s.applySize(exactly(2))
+	s.waitUntil("18:00:00")
+	expectSizes(t, s, "12:00:00 4", "13:00:00 0", "18:00:00 2")
+}
+
 func TestReleaseOfARaisedPoolWarnsThatItsOwnSizeIsForgotten(t *testing.T) {
 	s := settled(3, Size{}, peak(byDay, 10))
 	s.apply(write{0, gone})

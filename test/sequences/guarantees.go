@@ -170,6 +170,7 @@ func validSchedulesStillAdd(h *history) string {
 func sizesAreNotLost(h *history) string {
 	switch {
 	case !h.wish.own:
+	case h.now.takeOver && h.wish.raised && h.scaledByHand: // A size that a tool applies is saved until the peak ends.
 	case h.now.Replicas < h.ownMin:
 		return fmt.Sprintf("the pool has not returned to its own size of %d", h.ownMin)
 	case h.ownBounds.Set && !h.mayHoldMaximum() && h.now.Bounds.Max < h.ownBounds.Max:
