@@ -54,7 +54,7 @@ type NodeState struct {
 	removedAt time.Time
 	placement
 
-	// The remaining fields are set by the most recent call to Decide.
+	// The remaining fields are set by the most recent call to Decide. A reboot also clears AgentReady.
 
 	// evaluated is true if the Node has been evaluated at least once.
 	evaluated bool
@@ -152,6 +152,8 @@ func (store *Store) Observe(key Key, node *corev1.Node, now time.Time) {
 	if rebooted {
 		s.Startup, s.removals = Startup{At: now, Reason: ReasonReboot}, 0
 		s.Startup.firstHeartbeat = conditionOf(node, corev1.NodeReady).LastHeartbeatTime.Time
+		// Until its next evaluation, the Node would otherwise count as a ready peer, and restart the deadlines of other Nodes.
+		s.AgentReady = false
 	}
 	s.bootID, s.Startup.unobserved = boot, s.Startup.unobserved || unobserved
 	outdated := IsOlder(node.ResourceVersion, s.WrittenVersion)

@@ -155,6 +155,18 @@ func TestStoreResetsRecreatedNode(t *testing.T) {
 	g.Expect(m.nodes).To(BeEmpty())
 }
 
+func TestStoreDoesNotCountARebootedNodeAsAReadyPeer(t *testing.T) {
+	g := NewWithT(t)
+	var store Store
+	node := NewNode(WithBootID("a"))
+	store.Observe(Aether, node, Now)
+	store.Update(node, func(s *NodeState) { s.AgentReady = true })
+	g.Expect(store.HasReadyPeer(NodeState{})).To(BeTrue())
+
+	store.Observe(Aether, NewNode(WithBootID("b")), Now)
+	g.Expect(store.HasReadyPeer(NodeState{})).To(BeFalse())
+}
+
 func TestStoreRejectsStaleUpdate(t *testing.T) {
 	g := NewWithT(t)
 	var m Store
