@@ -117,7 +117,7 @@ func (w *world) trackTimes() {
 	wanted := w.wish()
 	switch {
 	case !w.canAct():
-	case wanted == shouldRun:
+	case wanted == shouldRun && !w.requestsReclaim():
 		w.stopSeen = time.Time{}
 	case wanted == shouldStop && w.stopSeen.IsZero():
 		w.stopSeen = time.Now()

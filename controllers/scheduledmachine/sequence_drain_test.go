@@ -81,7 +81,7 @@ func (w *world) trackDrain(wanted wish) {
 	}
 	switch {
 	case !w.canAct():
-	case wanted == shouldRun:
+	case wanted == shouldRun && !w.requestsReclaim():
 		w.leavingSeen = time.Time{}
 	case isLeaving && w.leavingSeen.IsZero():
 		w.leavingSeen = time.Now()
@@ -97,6 +97,12 @@ func (w *world) gracePeriod() time.Duration {
 }
 
 func (w *world) isReclaimed() bool { return w.overrideAt(time.Now()) == "Reclaimed" }
+
+// requestsReclaim reports whether the Node asks for a reclaim, which replaces a start before that can cancel a shutdown.
+func (w *world) requestsReclaim() bool {
+	isArmed := len(w.sm().Spec.KillIfCommands) > 0
+	return isArmed && w.node() != nil && metav1.HasAnnotation(w.node().ObjectMeta, "5spot.finos.org/reclaim-requested")
+}
 
 // isDrainOverdue allows for one more attempt after the timeout.
 func (w *world) isDrainOverdue() bool {
