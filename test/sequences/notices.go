@@ -35,6 +35,16 @@ func (h *history) fewestNodesThatStay() (fewest int32, found bool) {
 	})
 }
 
+// mostNodesThatStay is like [Setup.fewestReplicasSoon], but considers that the pool keeps its own size after a peak.
+func (h *history) mostNodesThatStay() (most int32, found bool) {
+	return h.now.lowestSoon(func(w wish) int32 {
+		if w.own {
+			return max(w.size.Max, h.ownMax)
+		}
+		return w.size.Max
+	})
+}
+
 func (s Setup) lowestSoon(limitOf func(wish) int32) (fewest int32, found bool) {
 	for end := s.Now.Add(s.longest().notice); s.hasNotice() && !s.nextTransition().After(end); {
 		s.Now = s.nextTransition()
@@ -55,8 +65,8 @@ func (h *history) trackNotices() {
 	if h.now.Text != "" || grew { // In the model, new Machines look like the others at once.
 		h.acted = h.now.Now
 	}
-	fewest, mayHaveBegun := h.now.fewestReplicasSoon()
-	woke := h.before.ReadyNodes <= fewest && (h.now.Bounds.Max > h.before.Bounds.Max || h.now.Replicas > h.before.Replicas)
+	staying, mayHaveBegun := h.mostNodesThatStay()
+	woke := h.before.ReadyNodes <= staying && (h.now.Bounds.Max > h.before.Bounds.Max || h.now.Replicas > h.before.Replicas)
 	if woke && mayHaveBegun {
 		h.wakingNoticeEnd = h.now.Now.Add(h.now.longest().notice)
 	}

@@ -55,6 +55,11 @@ func TestNoticeReachesAllNodesOfAPeakIfTheOwnSizeIsBelowTheOutsideSize(t *testin
 	expectNotices(t, s, "12:00 0 of 3", "16:00 2 of 3", "18:00 0 of 1")
 }
 
+func TestPeakThatOpensDuringItsNoticeKeepsItsBounds(t *testing.T) {
+	s := settled(1, Size{}, spec{hours: hours{19, 21}, inside: between(2, 5)}.withNotice())
+	expectNotices(t, s, "19:00 1 of 2 in 2-5", "21:00 0 of 1")
+}
+
 func TestNoticeCountsFromTheEndOfTheGracePeriodAndSkipsAChangeOfShift(t *testing.T) {
 	s := settled(2, Size{}, sized(byDay, exactly(2)).withNotice().withGracePeriod(), sized(inTheEvening, exactly(2)))
 	expectNotices(t, s, "20:30 2 of 2", "22:30 0 of 0")
