@@ -71,6 +71,17 @@ func TestParkedPoolKeepsTheMachinesThatAUserAddsAtNight(t *testing.T) {
 	expectSizes(t, s, "20:00:00 3")
 }
 
+func TestOwnBoundsBelowTheCeilingEndManualScalingAfterTheGracePeriod(t *testing.T) {
+	s := newSequence(1, between(1, 3))
+	s.Actions[0].takeOver = true
+	s.apply(write{0, hibernationTo(exactly(2)).withGrace(30 * time.Minute)})
+	s.waitUntil("20:00:00")
+	s.scale(5)
+	s.waitUntil("21:00:00")
+	s.applySize(between(0, 2))
+	expectSizes(t, s, "18:00:00 1 in 1-2", "20:00:00 5 in 1-2", "21:00:00 5 in 5-5", "21:30:00 2 in 0-2")
+}
+
 func TestTakenOverPoolGetsAnOwnSizeBelowItsCeilingAtNight(t *testing.T) {
 	s := newSequence(5, Size{})
 	s.Actions[0].takeOver = true

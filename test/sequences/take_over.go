@@ -121,6 +121,7 @@ func (h *history) noteManifest() {
 	case !size.Set:
 	case size.Bounds && size != h.before.Bounds:
 		h.scaledByHand = h.scaledByHand || h.now.Bounds != h.before.Bounds
+		h.hasCause = h.hasCause || size.Min < h.wish.ceiling.Max
 		h.ownBounds = size
 		h.ownMax = max(h.ownMax, size.Min)
 	case !size.Bounds && size.Min != h.before.Replicas:
@@ -135,7 +136,9 @@ func toolsDoNotResize(h *history) string {
 	schedulesBounds := !h.now.enabled()[variableSlot].exists() // The variable sets none, and can supersede the others.
 	changed := h.now.Replicas != h.before.Replicas || schedulesBounds && h.now.Bounds != h.before.Bounds
 	belowCeiling := !h.wish.explicit && max(h.now.Replicas, h.now.Bounds.Max) <= h.now.largestOutside()
-	if h.now.manifest.Set && h.now.hasTakeOver() && follows && changed && !belowCeiling {
+	// A lower own size is a new scheduled size, which ends manual scaling after the grace period.
+	isOnItsWay := !h.wish.explicit && h.now.Scheduled == pool.GracePeriodReason && h.now.manifest.Min < h.now.largestOutside()
+	if h.now.manifest.Set && h.now.hasTakeOver() && follows && changed && !belowCeiling && !isOnItsWay {
 		return "a tool has resized a pool that its schedules hold"
 	}
 	return ""
