@@ -19,6 +19,7 @@ package sequences
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -42,7 +43,8 @@ func TestSequencesOfWritesHaveTheSameResultInAnyOrder(t *testing.T) {
 			return
 		}
 		slices.Reverse(batch)
-		if second, secondTrace := resultOf(t, rt, *g.Sequence, batch); first != second {
+		second, secondTrace := resultOf(t, rt, *g.Sequence, batch)
+		if withoutFixedBounds(first, firstTrace) != withoutFixedBounds(second, secondTrace) {
 			rt.Fatalf("order does not matter: the result is %s after:\n%s\nbut %s after:\n%s", first, firstTrace, second, secondTrace)
 		}
 	})
@@ -60,6 +62,13 @@ func resultOf(t *testing.T, report rapid.TB, s Sequence, batch []write) (string,
 	before, after := trace[slices.IndexFunc(trace, func(m Moment) bool { return m.Text == marker })], trace[len(trace)-1]
 	survivors := slices.DeleteFunc(before.running(), func(uid types.UID) bool { return !slices.Contains(after.running(), uid) })
 	return fmt.Sprintf("size %s with the Machines %s", after.size(), survivors), trace
+}
+
+// withoutFixedBounds removes bounds that equal the replicas from a result, because the pool has the same size without
+// them. It gets such bounds if a schedule with bounds is deleted only after another one has set the replicas.
+func withoutFixedBounds(result string, trace Trace) string {
+	replicas := trace.last().Replicas
+	return strings.Replace(result, fmt.Sprintf(" in %s ", between(replicas, replicas)), " ", 1)
 }
 
 func TestManualScalingIsOverriddenInAnyOrderIfARaisingScheduleIsReplaced(t *testing.T) {
