@@ -149,6 +149,26 @@ func (w *world) setKillSwitch() {
 	edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.KillSwitch = true })
 }
 
+func TestStartDoesNotCancelARemovalWhileTheNodeRequestsAReclaim(t *testing.T) {
+	runDrainExample(t, func(g Gomega, w *world) {
+		edit(w.management, func(sm *v1alpha1.ScheduledMachine) {
+			sm.Spec.KillIfCommands = []string{"game"}
+			sm.Spec.GracefulShutdownTimeout = "5m"
+		})
+		w.rejectsDeletions = true
+		w.budgetBlocks = false
+		edit(w.workload, func(n *corev1.Node) {
+			metav1.SetMetaDataAnnotation(&n.ObjectMeta, "5spot.finos.org/reclaim-requested", "true")
+		})
+		w.run(20 * time.Minute)
+		for _, state := range []v1alpha1.OverrideState{v1alpha1.OverrideStarted, v1alpha1.OverrideStopped} {
+			w.overrideForAnHour("worker.scheduledmachine", state)
+			w.run(3 * time.Second)
+			g.Expect(w.isReclaimed()).To(BeTrue())
+		}
+	})
+}
+
 func TestManagerEvictsAPodWhenItsBudgetAllowsAndThenDeletesTheMachine(t *testing.T) {
 	for name, remove := range map[string]func(*world){
 		"the window closes": (*world).closeWindow,

@@ -43,6 +43,17 @@ func TestEndOfABookingHasTheDrainTimeoutOfTheBookedScheduleAfterARestore(t *test
 	expectSizes(t, s, "13:00:00 3", "02:00:00 4", "03:10:00 1")
 }
 
+func TestBookingThatEndsWhileAScheduleIsDeletedGetsNoGracePeriodFromIt(t *testing.T) {
+	patient := sized(byDay, exactly(3)).withGrace(4 * time.Hour)
+	s := settled(3, Size{}, patient, sized(byDay, exactly(3)))
+	s.waitUntil("18:10:00")
+	s.book(0, 0, time.Hour)
+	s.apply(write{0, gone})
+	s.waitUntil("19:20:00")
+	s.apply(write{0, patient})
+	expectSizes(t, s, "19:10:00 0")
+}
+
 func TestBookingInsideAWindowKeepsManualScaling(t *testing.T) {
 	s := settled(3, Size{}, sized(byDay, exactly(3)), sized(inTheEvening, exactly(1)))
 	s.scale(5)

@@ -71,6 +71,16 @@ func withoutFixedBounds(result string, trace Trace) string {
 	return strings.Replace(result, fmt.Sprintf(" in %s ", between(replicas, replicas)), " ", 1)
 }
 
+func TestPoolHasTheSameReplicasInAnyOrderIfAScheduleWithBoundsIsReplaced(t *testing.T) {
+	s := settled(3, Size{}, spec{hours: byDay, inside: exactly(3), outside: between(0, 2)}.withGrace(4*time.Hour))
+	s.waitUntil("19:00:00")
+	remove := write{0, gone}
+	create := write{1, sized(hours{18, 23}, exactly(3))}
+	first, firstTrace := resultOf(t, t, *s, []write{remove, create})
+	second, secondTrace := resultOf(t, t, *s, []write{create, remove})
+	NewWithT(t).Expect(withoutFixedBounds(second, secondTrace)).To(Equal(withoutFixedBounds(first, firstTrace)))
+}
+
 func TestManualScalingIsOverriddenInAnyOrderIfARaisingScheduleIsReplaced(t *testing.T) {
 	s := settled(1, Size{}, sized(byDay, between(0, 3)), spec{hours: byDay, inside: between(0, 3)})
 	s.scale(5)
