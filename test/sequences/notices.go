@@ -24,17 +24,6 @@ func (s Setup) fewestReplicasSoon() (fewest int32, found bool) {
 	return s.lowestSoon(func(w wish) int32 { return w.size.Max })
 }
 
-// fewestNodesThatStay is like [Setup.fewestReplicasSoon], but considers that hibernation never raises a pool. After
-// a peak, the pool returns to its own size if that is below its outside size.
-func (h *history) fewestNodesThatStay() (fewest int32, found bool) {
-	return h.now.lowestSoon(func(w wish) int32 {
-		if w.ceiling.Set {
-			return max(w.raisedTo, min(w.ceiling.Max, h.ownMin))
-		}
-		return w.size.Max
-	})
-}
-
 // mostNodesThatStay is like [Setup.fewestReplicasSoon], but considers that the pool keeps its own size after a peak.
 func (h *history) mostNodesThatStay() (most int32, found bool) {
 	return h.now.lowestSoon(func(w wish) int32 {
@@ -45,6 +34,7 @@ func (h *history) mostNodesThatStay() (most int32, found bool) {
 	})
 }
 
+// lowestSoon returns the lowest result of limitOf for the transitions within the notice.
 func (s Setup) lowestSoon(limitOf func(wish) int32) (fewest int32, found bool) {
 	for end := s.Now.Add(s.longest().notice); s.hasNotice() && !s.nextTransition().After(end); {
 		s.Now = s.nextTransition()
@@ -101,7 +91,7 @@ func removedNodesHadNotice(h *history) string {
 }
 
 func noticesHaveACause(h *history) string {
-	switch fewest, found := h.fewestNodesThatStay(); {
+	switch fewest, found := h.now.lowestSoon(h.surelyWanted); {
 	case h.now.NotifiedNodes == 0:
 	case !found || h.now.NotifiedNodes > h.now.Replicas-fewest:
 		return "a Node that stays has a notice"

@@ -137,8 +137,8 @@ func toolsDoNotResize(h *history) string {
 	changed := h.now.Replicas != h.before.Replicas || schedulesBounds && h.now.Bounds != h.before.Bounds
 	belowCeiling := !h.wish.explicit && max(h.now.Replicas, h.now.Bounds.Max) <= h.now.largestOutside()
 	// A lower own size is a new scheduled size, which ends manual scaling after the grace period.
-	isOnItsWay := !h.wish.explicit && h.now.Scheduled == pool.GracePeriodReason && h.now.manifest.Min < h.now.largestOutside()
-	if h.now.manifest.Set && h.now.hasTakeOver() && follows && changed && !belowCeiling && !isOnItsWay {
+	shrinksAfterGrace := !h.wish.explicit && h.now.Scheduled == pool.GracePeriodReason && h.now.manifest.Min < h.now.largestOutside()
+	if h.now.manifest.Set && h.now.hasTakeOver() && follows && changed && !belowCeiling && !shrinksAfterGrace {
 		return "a tool has resized a pool that its schedules hold"
 	}
 	return ""
