@@ -23,6 +23,12 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
+    - jsonPath: .status.verdict.severity
+      name: Severity
+      type: string
+    - jsonPath: .status.verdict.reason
+      name: Verdict
+      type: string
     - jsonPath: .status.clusters
       name: Clusters
       type: integer
@@ -32,12 +38,13 @@ spec:
     - jsonPath: .status.readyClusters
       name: Running
       type: integer
-    - jsonPath: .status.conditions[?(@.type=="Ready")].status
-      name: Ready
-      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      priority: 1
+      type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].message
       name: Why
       priority: 1
@@ -680,21 +687,29 @@ spec:
     - jsonPath: .spec.addonName
       name: Addon
       type: string
-    - jsonPath: .status.conditions[?(@.type=="Ready")].status
-      name: Ready
+    - jsonPath: .status.verdict.severity
+      name: Severity
       type: string
-    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
-      name: State
+    - jsonPath: .status.verdict.reason
+      name: Verdict
       type: string
-    - jsonPath: .status.agents.ready
-      name: Agents
-      type: integer
     - jsonPath: .status.agents.desired
       name: Desired
+      type: integer
+    - jsonPath: .status.agents.ready
+      name: Agents
       type: integer
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: State
+      priority: 1
+      type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].message
       name: Why
       priority: 1
@@ -1300,26 +1315,35 @@ spec:
     - jsonPath: .spec.clusterName
       name: Cluster
       type: string
-    - jsonPath: .spec.from
-      name: From
+    - jsonPath: .status.verdict.severity
+      name: Severity
       type: string
-    - jsonPath: .spec.until
-      name: Until
+    - jsonPath: .status.verdict.reason
+      name: Verdict
       type: string
     - jsonPath: .spec.by
       name: By
       type: string
-    - jsonPath: .status.conditions[?(@.type=="Ready")].status
-      name: Ready
-      type: string
-    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
-      name: Reason
+    - jsonPath: .spec.until
+      name: Until
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .spec.from
+      name: From
+      priority: 1
+      type: string
     - jsonPath: .spec.reason
       name: Purpose
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
       priority: 1
       type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].message
@@ -1566,6 +1590,12 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
+    - jsonPath: .status.verdict.severity
+      name: Severity
+      type: string
+    - jsonPath: .status.verdict.reason
+      name: Verdict
+      type: string
     - jsonPath: .status.clusters
       name: Clusters
       type: integer
@@ -1578,17 +1608,19 @@ spec:
     - jsonPath: .status.unprotectedNodes
       name: Unprotected
       type: integer
-    - jsonPath: .status.conditions[?(@.type=="Ready")].status
-      name: Ready
-      type: string
-    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
-      name: Reason
-      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
     - jsonPath: .spec.taint.key
       name: Taint
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
       priority: 1
       type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].message
@@ -2222,35 +2254,46 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
-    - jsonPath: .status.phase
-      name: Phase
-      type: string
-    - jsonPath: .status.inSchedule
-      name: In Schedule
-      type: boolean
     - jsonPath: .spec.clusterName
       name: Cluster
-      type: string
-    - jsonPath: .status.nodeRef.name
-      name: Node
-      type: string
-    - jsonPath: .status.conditions[?(@.type=="NodeTainted")].status
-      name: Tainted
-      type: string
-    - jsonPath: .status.nextChange
-      name: Next Change
-      type: string
-    - jsonPath: .metadata.creationTimestamp
-      name: Age
-      type: date
-    - jsonPath: .status.conditions[?(@.type=="ScheduleActive")].reason
-      name: Because
       type: string
     - jsonPath: .status.verdict.severity
       name: Severity
       type: string
     - jsonPath: .status.verdict.reason
       name: Verdict
+      type: string
+    - jsonPath: .status.phase
+      name: Phase
+      type: string
+    - jsonPath: .status.nextSizeTime
+      name: Next Change
+      type: string
+    - jsonPath: .status.nextSize
+      name: To
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.nodeRef.name
+      name: Node
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="NodeTainted")].status
+      name: Tainted
+      priority: 1
+      type: string
+    - jsonPath: .status.inSchedule
+      name: In Schedule
+      priority: 1
+      type: boolean
+    - jsonPath: .status.conditions[?(@.type=="ScheduleActive")].reason
+      name: Because
+      priority: 1
+      type: string
+    - jsonPath: .status.nextChange
+      name: Next Transition
+      priority: 1
       type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].status
       name: Ready
@@ -2612,7 +2655,7 @@ spec:
               nodeDrainTimeout:
                 default: 5m
                 description: |-
-                  nodeDrainTimeout limits how long Cluster API drains the Node, and is copied to the Machine. It is a
+                  nodeDrainTimeout limits how long the Node is drained, and is copied to the Machine. It is a
                   duration of at most 24h, such as 30s, 5m or 1h30m. With 0s, the drain times out immediately. Defaults to
                   5m.
                 maxLength: 32
@@ -2693,7 +2736,7 @@ spec:
               nodeVolumeDetachTimeout:
                 default: 30m
                 description: |-
-                  nodeVolumeDetachTimeout limits how long Cluster API waits for volumes to detach after the drain, and is
+                  nodeVolumeDetachTimeout limits how long the deletion waits for volumes to detach after the drain, and is
                   copied to the Machine. It is a duration of at most 24h, such as 30s, 5m or 1h30m. With 0s, the wait
                   times out immediately. Defaults to 30m.
                 maxLength: 32
@@ -2785,7 +2828,7 @@ spec:
                   enabled:
                     default: true
                     description: |-
-                      enabled can be set to false to suspend the schedule. No new Machine is then created, and whenDisabled
+                      enabled can be set to false to disable the schedule. No new Machine is then created, and whenDisabled
                       determines what happens to an existing one. Defaults to true.
                     type: boolean
                   exceptions:
@@ -3667,6 +3710,37 @@ spec:
                 - kind
                 - name
                 type: object
+              lastFailedWindow:
+                description: |-
+                  lastFailedWindow has the time and the cause of the latest window that ended without a usable Node. It is set
+                  before the end of the window if a Machine has already failed. It is removed when a Node is usable again, or when a
+                  reclaimed host is resumed.
+                properties:
+                  message:
+                    description: message describes the last cause. It includes the
+                      provider's error, if there was one.
+                    maxLength: 1024
+                    type: string
+                  reason:
+                    description: reason names the last cause, such as NoNodeYet, NodeNotReady
+                      or Reclaimed.
+                    maxLength: 1024
+                    minLength: 1
+                    type: string
+                  time:
+                    description: time is the time at which the failure began.
+                    format: date-time
+                    type: string
+                required:
+                - reason
+                - time
+                type: object
+              lastNodeName:
+                description: |-
+                  lastNodeName is the name of the previous Machine's Node, or of its host if Cluster API found no Node. It
+                  identifies a host that registers again under its own name, without a providerID.
+                maxLength: 256
+                type: string
               lastProviderID:
                 description: |-
                   lastProviderID is the providerID of the previous Machine. It identifies a host that registers again after its
@@ -3748,6 +3822,12 @@ spec:
                 description: nextSize is the number of Machines from nextChange on,
                   "0" or "1". It is absent if the schedule is not in effect.
                 maxLength: 32
+                type: string
+              nextSizeTime:
+                description: |-
+                  nextSizeTime is the time at which nextSize applies. A grace period starts then. Unlike nextChange, it is absent if
+                  the schedule is not in effect, for example while killSwitch is set.
+                format: date-time
                 type: string
               nodeRef:
                 description: nodeRef refers to the Machine's Node once it has registered.
@@ -4012,35 +4092,46 @@ spec:
     - jsonPath: .spec.clusterName
       name: Cluster
       type: string
-    - jsonPath: .status.inSchedule
-      name: In Schedule
-      type: boolean
-    - jsonPath: .status.pools
-      name: Pools
-      type: integer
+    - jsonPath: .status.verdict.severity
+      name: Severity
+      type: string
+    - jsonPath: .status.verdict.reason
+      name: Verdict
+      type: string
     - jsonPath: .status.desiredReplicas
       name: Desired
       type: integer
     - jsonPath: .status.readyNodes
       name: Nodes
       type: integer
-    - jsonPath: .status.conditions[?(@.type=="Ready")].status
-      name: Ready
-      type: string
-    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
-      name: Reason
-      type: string
-    - jsonPath: .status.nextChange
+    - jsonPath: .status.nextSizeTime
       name: Next Change
+      type: string
+    - jsonPath: .status.nextSize
+      name: To
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
-    - jsonPath: .status.verdict.severity
-      name: Severity
+    - jsonPath: .status.pools
+      name: Pools
+      priority: 1
+      type: integer
+    - jsonPath: .status.inSchedule
+      name: In Schedule
+      priority: 1
+      type: boolean
+    - jsonPath: .status.nextChange
+      name: Next Transition
+      priority: 1
       type: string
-    - jsonPath: .status.verdict.reason
-      name: Verdict
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
       type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].message
       name: Why
@@ -4419,7 +4510,7 @@ spec:
                   enabled:
                     default: true
                     description: |-
-                      enabled can be set to false to suspend the schedule. No new Machine is then created, and whenDisabled
+                      enabled can be set to false to disable the schedule. No new Machine is then created, and whenDisabled
                       determines what happens to an existing one. Defaults to true.
                     type: boolean
                   exceptions:
@@ -5143,7 +5234,7 @@ spec:
                   takeOver lets the schedule scale pools whose replicas or autoscaler bounds are set by a chart, a GitOps tool or the
                   Cluster's topology. While the schedule holds a pool at another size, such a tool changes only the size to which
                   the pool returns. It requires the admission policy in the release file take-over-policy.yaml. Without that policy,
-                  the pools keep their own size. Defaults to false.
+                  the pools are scheduled as if takeOver were not set. Defaults to false.
                 type: boolean
             required:
             - schedule
@@ -5275,6 +5366,35 @@ spec:
                   inSchedule reports whether the schedule is active now. It is absent if the schedule is not evaluated,
                   for example because it is disabled or invalid.
                 type: boolean
+              knownHosts:
+                description: |-
+                  knownHosts lists the latest 500 Nodes of these pools that were not named after their Machines, or fewer if the
+                  names are very long. A restarted manager uses it to recognize a host that registers again without a Machine.
+                items:
+                  description: KnownHost links the name of a current or former Node
+                    to its pool.
+                  properties:
+                    nodeName:
+                      description: nodeName is the name of the Node.
+                      maxLength: 253
+                      type: string
+                    pool:
+                      description: pool is the kind and the name of the pool, such
+                        as MachineDeployment/workers.
+                      maxLength: 317
+                      type: string
+                    providerID:
+                      description: providerID is the provider ID that the Node had
+                        with its Machine.
+                      maxLength: 512
+                      type: string
+                  required:
+                  - nodeName
+                  - pool
+                  type: object
+                maxItems: 500
+                type: array
+                x-kubernetes-list-type: atomic
               lastMatchedCluster:
                 description: |-
                   lastMatchedCluster is the Cluster of the first pool that matches or last matched. If that Cluster has been
@@ -5311,12 +5431,25 @@ spec:
                 format: date-time
                 type: string
               nextChange:
-                description: nextChange is the earlier of nextActivation and nextCleanup.
+                description: |-
+                  nextChange is the earlier of nextActivation and nextCleanup. It ignores Bookings and the other schedules of
+                  a pool, so the size can change at another time. See nextSizeTime.
                 format: date-time
                 type: string
               nextCleanup:
                 description: nextCleanup is the next time at which the schedule becomes
                   inactive.
+                format: date-time
+                type: string
+              nextSize:
+                description: nextSize is the sum of the sizes of all pools from nextSizeTime
+                  on, such as "3", or "2-20" with autoscaler bounds.
+                maxLength: 32
+                type: string
+              nextSizeTime:
+                description: |-
+                  nextSizeTime is the next time at which the size of any pool changes, with all schedules, Bookings and overrides.
+                  A grace period starts then. It is absent if no change is in sight, or if the schedule is paused or disabled.
                 format: date-time
                 type: string
               observedGeneration:
@@ -5331,7 +5464,7 @@ spec:
                   grouped by their state.
                 items:
                   description: PoolGroup is a short form of PoolStatus for pools that
-                    have the same state. It has no details or deadlines.
+                    have the same state. It has no message.
                   properties:
                     bookedSize:
                       description: bookedSize is the size during a Booking of this
@@ -5342,6 +5475,30 @@ spec:
                       description: kind is MachineDeployment or MachinePool.
                       maxLength: 63
                       type: string
+                    lastFailedWindow:
+                      description: |-
+                        lastFailedWindow describes the latest failed window of each pool, as in poolStatuses. It has no message if the
+                        omitted pools have more than 400 different states.
+                      properties:
+                        message:
+                          description: message describes the last cause. It includes
+                            the provider's error, if there was one.
+                          maxLength: 1024
+                          type: string
+                        reason:
+                          description: reason names the last cause, such as NoNodeYet,
+                            NodeNotReady or Reclaimed.
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        time:
+                          description: time is the time at which the failure began.
+                          format: date-time
+                          type: string
+                      required:
+                      - reason
+                      - time
+                      type: object
                     names:
                       description: names are the names of the pools.
                       items:
@@ -5370,6 +5527,93 @@ spec:
                         in each pool whose Machine does not exist.
                       format: int32
                       type: integer
+                    outcome:
+                      description: |-
+                        outcome reports the missing Nodes and surplus hosts of each pool, with their deadlines. It is absent if there
+                        are none, or if the omitted pools have more than 1,000 different states.
+                      properties:
+                        missingNodes:
+                          description: |-
+                            missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
+                            minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
+                            before the window closes.
+                          properties:
+                            count:
+                              description: count is the number of affected Nodes or
+                                hosts.
+                              format: int32
+                              minimum: 1
+                              type: integer
+                            deadline:
+                              description: deadline is the time by which a normal
+                                startup or deletion has finished.
+                              format: date-time
+                              type: string
+                            overdue:
+                              description: overdue is true after the deadline. The
+                                Ready condition is then False.
+                              type: boolean
+                            since:
+                              description: |-
+                                since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
+                                change it.
+                              format: date-time
+                              type: string
+                          required:
+                          - count
+                          - deadline
+                          - since
+                          type: object
+                        nodeLost:
+                          description: nodeLost is true if a missing Node was Ready
+                            and schedulable earlier, so that this is not a normal
+                            startup.
+                          type: boolean
+                        replacements:
+                          description: |-
+                            replacements is the number of Machines that were replaced before their Node became Ready and schedulable.
+                            It is reset when no Node is missing.
+                          format: int32
+                          minimum: 0
+                          type: integer
+                        unwantedHosts:
+                          description: |-
+                            unwantedHosts is set while hosts that should be deleted still exist. A host in its grace period does not
+                            count. Its deadline is 20 minutes after the drain and volume detach timeouts.
+                          properties:
+                            count:
+                              description: count is the number of affected Nodes or
+                                hosts.
+                              format: int32
+                              minimum: 1
+                              type: integer
+                            deadline:
+                              description: deadline is the time by which a normal
+                                startup or deletion has finished.
+                              format: date-time
+                              type: string
+                            overdue:
+                              description: overdue is true after the deadline. The
+                                Ready condition is then False.
+                              type: boolean
+                            since:
+                              description: |-
+                                since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
+                                change it.
+                              format: date-time
+                              type: string
+                          required:
+                          - count
+                          - deadline
+                          - since
+                          type: object
+                        wantedNodes:
+                          description: wantedNodes is the number of Ready, schedulable
+                            Nodes that the schedule requires now.
+                          format: int32
+                          minimum: 0
+                          type: integer
+                      type: object
                     ready:
                       description: ready is the status that the Ready condition would
                         have if these were the only pools.
@@ -5577,6 +5821,31 @@ spec:
                       description: kind is MachineDeployment or MachinePool.
                       maxLength: 63
                       type: string
+                    lastFailedWindow:
+                      description: |-
+                        lastFailedWindow has the time and the cause of the latest window in which the pool never had its wanted Nodes, or
+                        which ended during a rollout in which no new Machine had become available. It is removed when the pool has its Nodes
+                        in a later window.
+                      properties:
+                        message:
+                          description: message describes the last cause. It includes
+                            the provider's error, if there was one.
+                          maxLength: 1024
+                          type: string
+                        reason:
+                          description: reason names the last cause, such as NoNodeYet,
+                            NodeNotReady or Reclaimed.
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        time:
+                          description: time is the time at which the failure began.
+                          format: date-time
+                          type: string
+                      required:
+                      - reason
+                      - time
+                      type: object
                     message:
                       description: message explains the reason. It is absent if the
                         pool has its desired size.
@@ -5840,14 +6109,18 @@ spec:
     - jsonPath: .spec.state
       name: State
       type: string
-    - jsonPath: .spec.until
-      name: Until
-      type: string
     - jsonPath: .spec.by
       name: By
       type: string
+    - jsonPath: .spec.until
+      name: Until
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
     - jsonPath: .spec.reason
       name: Reason
+      priority: 1
       type: string
     name: v1alpha1
     schema:
@@ -5941,27 +6214,35 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
+    - jsonPath: .status.verdict.severity
+      name: Severity
+      type: string
+    - jsonPath: .status.verdict.reason
+      name: Verdict
+      type: string
     - jsonPath: .status.active
       name: Active
       type: boolean
-    - jsonPath: .status.nextTransitionTime
-      name: Next Change
-      type: string
-    - jsonPath: .spec.timezone
-      name: Time Zone
-      type: string
-    - jsonPath: .status.conditions[?(@.type=="Ready")].status
-      name: Ready
-      type: string
     - jsonPath: .status.users
       name: Users
       type: integer
     - jsonPath: .status.coversUntil
       name: Covers Until
       type: string
+    - jsonPath: .status.nextTransitionTime
+      name: Next Change
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .spec.timezone
+      name: Time Zone
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      priority: 1
+      type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].message
       name: Why
       priority: 1
@@ -6032,7 +6313,7 @@ spec:
               enabled:
                 default: true
                 description: |-
-                  enabled can be set to false to suspend the schedule. No new Machine is then created, and whenDisabled
+                  enabled can be set to false to disable the schedule. No new Machine is then created, and whenDisabled
                   determines what happens to an existing one. Defaults to true.
                 type: boolean
               exceptions:
