@@ -67,7 +67,8 @@ var _ = Describe("A program with the CRDs and RBAC of its release", func() {
 		Entry("v0.1.2", "v0.1.2", released.ThirdCommit),
 		Entry("v0.1.3", "v0.1.3", released.FourthCommit),
 		Entry("v0.1.4", "v0.1.4", released.FifthCommit),
-		Entry("v0.1.5", "v0.1.5", released.Commit),
+		Entry("v0.1.5", "v0.1.5", released.SixthCommit),
+		Entry("v0.1.6", "v0.1.6", released.Commit),
 	)
 
 	It("runs single reconcilers", func() {
@@ -79,7 +80,7 @@ var _ = Describe("A program with the CRDs and RBAC of its release", func() {
 
 	It("runs a single reconciler with Cluster API's ClusterCache", func() {
 		const conditionType = "example.com/DriverReady"
-		startProgram("v0.1.5-single", released.Commit)
+		startProgram("v0.1.5-single", released.SixthCommit)
 		// The Clusters of other specs have the same API server, so the gate must not select them.
 		expectations.Edit(ctx, env.Client, workload.Cluster, func(c *clusterv1.Cluster) { metav1.SetMetaDataLabel(&c.ObjectMeta, "gated", "true") })
 		nodeGate := expectations.Create(ctx, env.Client, environment.ConditionGate("driver", conditionType), func(g *v1alpha1.NodeGate) {

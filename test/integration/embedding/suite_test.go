@@ -47,6 +47,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/integration/embedding/testdata/v013"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/integration/embedding/testdata/v014"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/integration/embedding/testdata/v015"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/integration/embedding/testdata/v016"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
@@ -74,7 +75,7 @@ var (
 var programs = map[string]func(context.Context, *rest.Config) error{
 	"v0.1.0": v010.Run, "v0.1.0-single": v010.RunSingleReconcilers, "v0.1.1": v011.Run, "v0.1.2": v012.Run, "v0.1.3": v013.Run,
 	"v0.1.4": v014.Run, "v0.1.5": v014.Run, // v0.1.5 added nothing to controllers.Options.
-	"v0.1.5-single": v015.RunNodeGates,
+	"v0.1.5-single": v015.RunNodeGates, "v0.1.6": v016.Run,
 }
 
 func TestMain(m *testing.M) {

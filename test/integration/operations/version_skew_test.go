@@ -118,6 +118,12 @@ var _ = It("The plugins and managers of this and the latest release work togethe
 	s.expectOneStatus()
 })
 
+var _ = It("The manager does not repeat a status that the CRDs of a release without failed windows prune", expectations.Periodic, func() {
+	s := startSkew()
+	installCRDs(released.SixthCommit)
+	s.expectOneStatus()
+})
+
 var _ = It("The plugins ignore the verdict that a rollback to a release without verdicts leaves behind", expectations.Periodic, func() {
 	const withoutVerdicts = "v0.1.4"
 	s := startSkew()

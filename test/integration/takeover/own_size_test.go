@@ -43,7 +43,7 @@ func emptyPool(name string) *clusterv1.MachineDeployment {
 }
 
 // firstPolicyCommit is the first release with the policy. clusterctl does not upgrade the policy, so it can outlast any release.
-const firstPolicyCommit = "eba5bfe39ea08caceeaf4723c44d0c8a7fcb3490"
+const firstPolicyCommit = released.SixthCommit
 
 // useFirstPolicy installs the policy of that release for one spec.
 func useFirstPolicy() {
