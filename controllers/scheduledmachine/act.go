@@ -91,14 +91,10 @@ func (r *Reconciler) runStep(ctx context.Context, o observed, next step) (observ
 		return r.recordShutdown(ctx, o, next)
 	case actionStartDrain:
 		return r.startDrain(ctx, o, next.deletionCause)
-	case actionEvictPods:
-		o.evictions = new(r.drainer.EvictPods(ctx, o.cluster, o.machine))
-		return o, nil
-	case actionEndDrain:
-		return r.endDrain(ctx, o)
-	case actionCheckVolumes:
-		o.volumes = new(r.drainer.CheckVolumes(ctx, o.cluster, o.machine))
-		return o, nil
+	case actionDrain:
+		return r.attemptDrain(ctx, o), nil
+	case actionStoreDrain:
+		return r.storeDrain(ctx, o, o.drainAfterAttempt())
 	case actionUncordon:
 		return r.uncordon(ctx, o), nil
 	case actionDeleteMachine:

@@ -71,8 +71,8 @@ func (r *Reconciler) confirm(ctx context.Context, cached observed) (observed, er
 	}
 	current.attempted = cached.attempted
 	current.failed = cached.failed
-	if current.currentDrain().Ended.Equal(cached.currentDrain().Ended) {
-		current.volumes = cached.volumes
+	if current.drainsNode && cached.drainsNode && current.machine.ResourceVersion == cached.machine.ResourceVersion {
+		current.drainAttempt = cached.drainAttempt // A newer Machine could have a Node that the attempt did not find.
 	}
 	return current, nil
 }

@@ -224,6 +224,7 @@ func (r *Reconciler) report(ctx context.Context, o observed, last step, err erro
 	if delay := r.progress.Delay(o.sm, s.sm, o.realNow); delay > 0 {
 		return o.resultForStatus(requeue.After(o.now, o.now.Add(delay), requeue.Next(o.now, s.nextRequeueTime()))), err
 	}
+	logDrainProgress(ctx, s, o.sm)
 	err = errors.Join(err, r.writeStatus(ctx, s, o.sm), r.writeUpToDateCondition(ctx, s), r.reconcileOverride(ctx, s))
 	return s.result(r.Clock.Now()), err
 }

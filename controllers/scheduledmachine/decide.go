@@ -58,11 +58,10 @@ const (
 	actionUpdateMachine
 	// actionRecordShutdown stores the start or the cancellation of the grace period on the Machine.
 	actionRecordShutdown
-	// actionStartDrain, actionEvictPods, actionEndDrain, actionCheckVolumes and actionUncordon are the steps in drain.go.
+	// actionStartDrain, actionDrain, actionStoreDrain and actionUncordon are the steps in drain.go.
 	actionStartDrain
-	actionEvictPods
-	actionEndDrain
-	actionCheckVolumes
+	actionDrain
+	actionStoreDrain
 	actionUncordon
 	// actionDeleteMachine deletes the Machine. Cluster API then drains the Node, unless the manager had to, and
 	// deletes the related objects.
@@ -87,6 +86,8 @@ type step struct {
 	waiting bool
 	// reason and message are reported in the MachineReady condition if waiting is true.
 	reason, message string
+	// keepsCondition is true if the reconcile has learned nothing new about a wait that MachineReady already reports.
+	keepsCondition bool
 	// requeueAt is the time at which to reconcile again. It is zero if watch events are sufficient.
 	requeueAt time.Time
 	// deletionCause explains in the Event and the log why the Machine is being deleted.

@@ -65,6 +65,7 @@ func (r *Reconciler) deleteMachine(ctx context.Context, o observed, why string) 
 		cause := o.causeFor(why)
 		r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineDeletedEvent, "Deleting Machine %s: %s", machine.Name, cause.Text)
 		r.warnIfNodeIsUnknown(o)
+		r.warnIfDrainTimedOut(o)
 		logCause(ctx, "Deleting Machine", machine.Name, cause)
 	}
 	// Treat the Machine as terminating. If it has already been removed, a watch event triggers another

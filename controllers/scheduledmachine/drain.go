@@ -20,7 +20,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -42,13 +41,13 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// In some Clusters, Cluster API deletes a Machine without a drain. The manager then takes these steps before it
-// deletes the Machine:
+// In some Clusters, Cluster API deletes a Machine without a drain. The manager then repeats one step for as long as the
+// Machine stays: it cordons the Node, evicts its Pods and checks its volumes. Only the attempt of the same reconcile can
+// allow the deletion.
 //
-//  1. Store the start of the drain on the Machine, so that a restart neither resets nor skips the timeout.
-//  2. Cordon the Node and evict its Pods, until none remains or nodeDrainTimeout expires.
-//  3. Store the end of the drain.
-//  4. Wait until the volumes have detached or nodeVolumeDetachTimeout expires.
+// Any Pod delays the deletion until nodeDrainTimeout expires. Afterwards, volumes, stopping Pods and a Node that cannot
+// be checked delay it until nodeVolumeDetachTimeout expires. Annotations on the Machine store the starts of both
+// timeouts, so that a restart neither resets nor skips them.
 //
 // The annotations block nothing, unlike a deletion hook. If the Machine is wanted again, desiredMachine removes them,
 // and the nodetaints controller then removes the cordon.
@@ -112,61 +111,66 @@ func (o observed) drainClock() time.Time {
 	return o.realNow
 }
 
-// drainFirst returns the next step of the manager's own drain, or the given deletion if no such step remains.
+// drainFirst returns the next step of the manager's own drain, or the given deletion if the drain is over.
 func (o observed) drainFirst(deletion step) step {
-	progress := o.currentDrain()
-	switch {
-	case !o.drainsNode:
+	if !o.drainsNode {
 		return deletion
+	}
+	next := o.waitForDrain()
+	switch {
 	case annotations.HasPaused(o.machine):
-		return o.waitForDrain(deletionStageOf(o.machine), nil)
 	case o.awaitsShutdownRecord(): // The drain belongs to the shutdown, which decide records next.
-		return o.waitForDrain(deletionStage{description: drainingDescription}, nil)
-	case progress.Started.IsZero():
-		next := o.waitForDrain(deletionStage{description: drainingDescription}, nil)
+	case o.currentDrain().Started.IsZero():
 		next.action = actionStartDrain
 		next.deletionCause = deletion.deletionCause
-		return next
-	case progress.Ended.IsZero():
-		return o.decideEvictions(deletion)
-	default:
-		return o.decideVolumeWait(deletion)
-	}
-}
-
-const drainingDescription = "the manager is draining the Node"
-
-// drainStage returns the stage in which the manager evicts Pods.
-func (o observed) drainStage() deletionStage {
-	started := o.currentDrain().Started
-	return deletionStage{description: drainingDescription, started: started, timesOut: started.Add(*shutdown.ForMachine(o.sm.Spec).DrainTimeout)}
-}
-
-func (o observed) decideEvictions(deletion step) step {
-	stage := o.drainStage()
-	next := o.waitForDrain(stage, o.evictions)
-	switch {
-	case o.isExcludedBy(clusterv1.ExcludeNodeDrainingAnnotation), o.hasEnded(stage, o.evictions):
-		next.action = actionEndDrain
+	case o.drainAttempt == nil:
+		next.action = actionDrain
+	case o.drainAttempt.Postponed:
+	case o.drainAttempt.Done:
+		return deletion
+	case !o.drainAfterAttempt().Equal(o.currentDrain()):
+		next.action = actionStoreDrain
 		next.deletionCause = deletion.deletionCause
-	case o.evictions == nil:
-		next.action = actionEvictPods
-	}
-	return next
-}
-
-func (o observed) decideVolumeWait(deletion step) step {
-	started := o.currentDrain().Ended
-	seconds := *shutdown.WithTimeouts(clusterv1.MachineDeletionSpec{}, o.sm.Spec).NodeVolumeDetachTimeoutSeconds
-	stage := deletionStage{description: "the manager is waiting for volumes to detach", started: started, timesOut: started.Add(time.Duration(seconds) * time.Second)}
-	if o.isExcludedBy(clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation) || o.hasEnded(stage, o.volumes) {
+	case o.hasEnded(o.drainStage(), o.drainAttempt):
 		return deletion
 	}
-	next := o.waitForDrain(stage, o.volumes)
-	if o.volumes == nil {
-		next.action = actionCheckVolumes
-	}
 	return next
+}
+
+// drainAfterAttempt returns the starts of the timeouts that apply to what this reconcile's attempt has found.
+func (o observed) drainAfterAttempt() shutdown.Drain {
+	progress := o.currentDrain()
+	found := o.drainAttempt
+	hasJoinedSince := found.NodeCreated.After(progress.Started) && !found.NodeCreated.After(o.realNow)
+	waitsForPods := !found.PodsAreGone && o.realNow.Before(o.drainTimesOut())
+	switch {
+	case hasJoinedSince:
+		return shutdown.Drain{Started: o.drainClock()}
+	case waitsForPods:
+		progress.Ended = time.Time{}
+	case progress.Ended.IsZero() && found.NeedsMoreTime():
+		progress.Ended = o.drainClock()
+	}
+	return progress
+}
+
+func (o observed) drainTimesOut() time.Time {
+	return o.currentDrain().Started.Add(*shutdown.ForMachine(o.sm.Spec).DrainTimeout)
+}
+
+// drainStage describes the drain, with the timeout that is running.
+func (o observed) drainStage() deletionStage {
+	if annotations.HasPaused(o.machine) {
+		return deletionStageOf(o.machine)
+	}
+	progress := o.currentDrain()
+	stage := deletionStage{description: "the manager is draining the Node", started: progress.Started, timesOut: o.drainTimesOut()}
+	needsMoreTime := o.drainAttempt == nil || o.drainAttempt.NeedsMoreTime()
+	if needsMoreTime && !progress.Ended.IsZero() {
+		seconds := *shutdown.WithTimeouts(clusterv1.MachineDeletionSpec{}, o.sm.Spec).NodeVolumeDetachTimeoutSeconds
+		stage.timesOut = progress.Ended.Add(time.Duration(seconds) * time.Second)
+	}
+	return stage
 }
 
 // hasEnded reports whether a stage is done or has timed out. A timeout counts only after an attempt, so that Pods are
@@ -178,8 +182,10 @@ func (o observed) hasEnded(stage deletionStage, attempt *drain.Report) bool {
 	return attempt.Done || !o.realNow.Before(stage.timesOut)
 }
 
-// waitForDrain returns a step that reports a stage, and the result of this reconcile's attempt if there is one.
-func (o observed) waitForDrain(stage deletionStage, attempt *drain.Report) step {
+// waitForDrain returns a step that reports the drain, and the result of this reconcile's attempt if there is one.
+func (o observed) waitForDrain() step {
+	stage := o.drainStage()
+	attempt := o.drainAttempt
 	reason := v1alpha1.MachineDeletingReason
 	if o.want == schedule.Off {
 		reason = v1alpha1.WaitingForShutdownGraceReason // A window that opens still keeps the Machine.
@@ -189,12 +195,12 @@ func (o observed) waitForDrain(stage deletionStage, attempt *drain.Report) step 
 	if attempt == nil {
 		return next
 	}
-	previous := conditions.GetMessage(o.sm, v1alpha1.MachineReadyCondition)
+	isSameWait := !o.attempted.has(actionStartDrain) && conditions.GetReason(o.sm, v1alpha1.MachineReadyCondition) == reason
 	switch {
 	case attempt.Obstacle != "":
 		next.message += ": " + attempt.Obstacle
-	case attempt.Postponed && strings.HasPrefix(previous, next.message): // Keep the last known obstacle.
-		next.message = previous
+	case attempt.Postponed && isSameWait:
+		next.keepsCondition = true
 	}
 	next.requeueAt = o.now.Add(attempt.RetryAfter)
 	if stage.timesOut.After(o.realNow) {
@@ -253,18 +259,32 @@ func (r *Reconciler) startDrain(ctx context.Context, o observed, why string) (ob
 	return o, nil
 }
 
-func (r *Reconciler) endDrain(ctx context.Context, o observed) (observed, error) {
-	o, err := r.storeDrain(ctx, o, shutdown.Drain{Started: o.currentDrain().Started, Ended: o.drainClock()})
-	if err != nil || o.awaitingCache {
-		return o, err
+func (r *Reconciler) attemptDrain(ctx context.Context, o observed) observed {
+	skips := drain.Skips{
+		Pods:    o.isExcludedBy(clusterv1.ExcludeNodeDrainingAnnotation),
+		Volumes: o.isExcludedBy(clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation),
 	}
+	o.drainAttempt = new(r.drainer.Drain(ctx, o.cluster, o.machine, skips))
+	return o
+}
+
+// logDrainProgress logs the obstacle of this reconcile's attempt if it changes the status.
+func logDrainProgress(ctx context.Context, s *statusBuilder, before *v1alpha1.ScheduledMachine) {
+	hasChanged := conditions.GetMessage(before, v1alpha1.MachineReadyCondition) != conditions.GetMessage(s.sm, v1alpha1.MachineReadyCondition)
+	if hasChanged && s.drainAttempt != nil && s.drainAttempt.Obstacle != "" {
+		ctrl.LoggerFrom(ctx).Info("The drain is not complete", "Machine", s.machine.Name, "obstacle", s.drainAttempt.Obstacle)
+	}
+}
+
+// warnIfDrainTimedOut emits a Warning if the manager has deleted the Machine although Pods remain, or may remain. It is
+// the only place where the manager gives up on its own drain.
+func (r *Reconciler) warnIfDrainTimedOut(o observed) {
 	timeout := *shutdown.ForMachine(o.sm.Spec).DrainTimeout
-	timedOut := o.evictions != nil && !o.evictions.Done
-	if timedOut && waitsForDrain(timeout) {
-		message := describeDrainTimeout("Machine "+o.machine.Name, timeout) + " The last attempt reported: " + o.evictions.Obstacle
+	leavesPods := o.drainAttempt != nil && !o.drainAttempt.PodsAreGone
+	if leavesPods && waitsForDrain(timeout) {
+		message := describeDrainTimeout("Machine "+o.machine.Name, timeout) + " The last attempt reported: " + o.drainAttempt.Obstacle
 		r.Recorder.Event(o.sm, corev1.EventTypeWarning, v1alpha1.DrainTimedOutEvent, status.Message(message))
 	}
-	return o, nil
 }
 
 // storeDrain writes the progress of the drain to the Machine. It sets awaitingCache if the Machine has changed.

@@ -84,24 +84,31 @@ func TestMustDrain(t *testing.T) {
 	}
 }
 
+func drainFinds(report drain.Report) change { return func(o *observed) { o.drainAttempt = &report } }
+
 func TestDrainFirst(t *testing.T) {
-	overdue := drainedByManager(shutdown.Drain{Started: noon.Add(-time.Hour)})
 	started := drainedByManager(shutdown.Drain{Started: noon})
-	ended := drainedByManager(shutdown.Drain{Started: noon, Ended: noon})
-	evictions := func(report drain.Report) change { return func(o *observed) { o.evictions = &report } }
+	overdue := drainedByManager(shutdown.Drain{Started: noon.Add(-time.Hour)})
+	ended := drainedByManager(shutdown.Drain{Started: noon.Add(-time.Hour), Ended: noon.Add(-29 * time.Minute)})
+	expired := drainedByManager(shutdown.Drain{Started: noon.Add(-time.Hour), Ended: noon.Add(-30 * time.Minute)})
+	unreachable := drainFinds(drain.Report{})
+	blocked := drainFinds(drain.Report{VolumesAreDetached: true})
+	stopping := drainFinds(drain.Report{VolumesAreDetached: true, IsEvicting: true})
 	for name, row := range map[string]struct {
 		changes []change
 		want    action
 	}{
-		"evicts once more after the timeout":          {[]change{overdue}, actionEvictPods},
-		"waits for the connection after the timeout":  {[]change{overdue, evictions(drain.Report{Postponed: true})}, actionNone},
-		"waits for an unreachable cluster":            {[]change{started, evictions(drain.Report{Obstacle: "unreachable"})}, actionNone},
-		"gives up on that cluster after the timeout":  {[]change{overdue, evictions(drain.Report{Obstacle: "unreachable"})}, actionEndDrain},
-		"starts again if the clock was set back":      {[]change{drainedByManager(shutdown.Drain{Started: noon.Add(time.Hour)})}, actionStartDrain},
-		"leaves the Node of a paused Machine alone":   {[]change{started, annotated("", clusterv1.PausedAnnotation)}, actionNone},
-		"evicts no Pod if the drain is excluded":      {[]change{started, annotated("", clusterv1.ExcludeNodeDrainingAnnotation)}, actionEndDrain},
-		"checks the volumes after the drain":          {[]change{ended}, actionCheckVolumes},
-		"deletes at once if the volumes are excluded": {[]change{ended, annotated("", clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation)}, actionDeleteMachine},
+		"evicts once more after both timeouts":           {[]change{expired}, actionDrain},
+		"waits for the connection after both timeouts":   {[]change{expired, drainFinds(drain.Report{Postponed: true})}, actionNone},
+		"waits for a blocked Pod":                        {[]change{started, blocked}, actionNone},
+		"gives up on that Pod after the drain timeout":   {[]change{overdue, blocked}, actionDeleteMachine},
+		"gives up on that Pod when the others have gone": {[]change{ended, blocked}, actionDeleteMachine},
+		"waits for an unreachable cluster":               {[]change{ended, unreachable}, actionNone},
+		"gives up on that cluster after both timeouts":   {[]change{expired, unreachable}, actionDeleteMachine},
+		"waits for a stopping Pod":                       {[]change{ended, stopping}, actionNone},
+		"gives up on that Pod after both timeouts":       {[]change{expired, stopping}, actionDeleteMachine},
+		"starts again if the clock was set back":         {[]change{drainedByManager(shutdown.Drain{Started: noon.Add(time.Hour)})}, actionStartDrain},
+		"leaves the Node of a paused Machine alone":      {[]change{started, annotated("", clusterv1.PausedAnnotation)}, actionNone},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := newObserved(schedule.Gone, append([]change{running, joined}, row.changes...)...)
@@ -110,16 +117,54 @@ func TestDrainFirst(t *testing.T) {
 	}
 }
 
-func TestEndDrainWarnsAboutTheRemainingPods(t *testing.T) {
-	g := NewWithT(t)
-	o := newObserved(schedule.Gone, running, joined, drainedByManager(shutdown.Drain{Started: noon.Add(-time.Hour)}))
-	o.evictions = &drain.Report{Obstacle: "Pod jobs/build: cannot evict pod"}
-	recorder := record.NewFakeRecorder(1)
-	r := &Reconciler{Client: fake.NewClientBuilder().WithScheme(newScheme()).Build(), Recorder: recorder}
-	g.Expect(r.Client.Create(t.Context(), o.machine)).To(Succeed())
+// After a rollback, the manager evicts no Pod once the end is stored, and waits for volumes from that time.
+func TestDrainAfterAttemptHasAnEndOnlyIfThePodsAreGoneOrOutOfTime(t *testing.T) {
+	recent := noon.Add(-time.Minute)
+	old := noon.Add(-time.Hour)
+	for name, row := range map[string]struct {
+		stored shutdown.Drain
+		report drain.Report
+		want   shutdown.Drain
+	}{
+		"a Pod is stopping":         {shutdown.Drain{Started: recent}, drain.Report{IsEvicting: true}, shutdown.Drain{Started: recent}},
+		"only volumes remain":       {shutdown.Drain{Started: recent}, drain.Report{PodsAreGone: true}, shutdown.Drain{Started: recent, Ended: noon}},
+		"a Pod has appeared":        {shutdown.Drain{Started: recent, Ended: recent}, drain.Report{}, shutdown.Drain{Started: recent}},
+		"the timeout has expired":   {shutdown.Drain{Started: old}, drain.Report{}, shutdown.Drain{Started: old, Ended: noon}},
+		"a Node has joined":         {shutdown.Drain{Started: old, Ended: old}, drain.Report{NodeCreated: recent}, shutdown.Drain{Started: noon}},
+		"the Node's clock is ahead": {shutdown.Drain{Started: recent}, drain.Report{NodeCreated: noon.Add(time.Hour)}, shutdown.Drain{Started: recent}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := newObserved(schedule.Gone, running, joined, drainedByManager(row.stored), drainFinds(row.report))
+			NewWithT(t).Expect(o.drainAfterAttempt()).To(Equal(row.want))
+		})
+	}
+}
 
-	g.Expect(r.endDrain(t.Context(), o)).Error().NotTo(HaveOccurred())
-	g.Expect(recorder.Events).To(Receive(MatchRegexp(`^Warning DrainTimedOut The drain of Machine worker timed out after 5m0s.*Pod jobs/build`)))
+func TestPostponedDrainKeepsTheReportedObstacle(t *testing.T) {
+	o := newObserved(schedule.Gone, running, joined, drainedByManager(shutdown.Drain{Started: noon}), drainFinds(drain.Report{Postponed: true}))
+	reported := newCondition(v1alpha1.MachineReadyCondition, metav1.ConditionFalse, v1alpha1.MachineDeletingReason, "Pod jobs/build remains")
+	o.sm.Status.Conditions = []metav1.Condition{reported}
+	NewWithT(t).Expect(newStatusBuilder(o, o.waitForDrain(), nil).machineReadyCondition()).To(Equal(reported))
+}
+
+func TestDeleteMachineWarnsOnlyIfPodsRemain(t *testing.T) {
+	for obstacle, podsAreGone := range map[string]bool{"Pod jobs/build: cannot evict pod": false, "Still attached: data": true} {
+		t.Run(obstacle, func(t *testing.T) {
+			g := NewWithT(t)
+			o := newObserved(schedule.Gone, running, joined, drainedByManager(shutdown.Drain{Started: noon.Add(-time.Hour)}),
+				drainFinds(drain.Report{PodsAreGone: podsAreGone, Obstacle: obstacle}))
+			recorder := record.NewFakeRecorder(2)
+			r := &Reconciler{Client: fake.NewClientBuilder().WithScheme(newScheme()).Build(), Recorder: recorder, expectations: newExpectations()}
+			g.Expect(r.Client.Create(t.Context(), o.machine)).To(Succeed())
+
+			g.Expect(r.deleteMachine(t.Context(), o, "killSwitch is set")).Error().NotTo(HaveOccurred())
+			g.Expect(recorder.Events).To(Receive(HavePrefix("Normal MachineDeleted")))
+			if !podsAreGone {
+				g.Expect(recorder.Events).To(Receive(MatchRegexp(`^Warning DrainTimedOut The drain of Machine worker timed out after 5m0s.*Pod jobs/build`)))
+			}
+			g.Expect(recorder.Events).NotTo(Receive())
+		})
+	}
 }
 
 func TestDeleteLastNodeKeepsTheNodeOfAnOrphanedMachine(t *testing.T) {

@@ -63,10 +63,10 @@ type writeClass struct {
 func (r *Reconciler) runLimitedStep(ctx context.Context, o observed, next step) (after observed, postponed *throttle.Postponement, err error) {
 	class := writeClass{action: next.action}
 	switch next.action {
-	case actionEvictPods, actionCheckVolumes, actionUncordon: // The limit of the workload cluster applies instead.
+	case actionDrain, actionUncordon: // The limit of the workload cluster applies instead.
 		after, err = r.runStep(ctx, o, next)
 		return after, nil, err
-	case actionRecordShutdown, actionStartDrain, actionEndDrain:
+	case actionRecordShutdown, actionStartDrain, actionStoreDrain:
 		class.action = actionUpdateMachine
 	case actionCreate, actionDeleteChildren:
 		class.kinds.Infrastructure, class.kinds.Bootstrap = o.sources.Infrastructure.Kind, o.sources.Bootstrap.Kind

@@ -79,8 +79,8 @@ type observed struct {
 	fault fault
 	// drainsNode is true if the deletion of the Machine is due, and the manager has to drain its Node first.
 	drainsNode bool
-	// evictions and volumes are the results of this reconcile's attempts to end that drain, or nil.
-	evictions, volumes *drain.Report
+	// drainAttempt is the result of this reconcile's attempt to drain that Node, or nil.
+	drainAttempt *drain.Report
 	// uncordoning is the result of this reconcile's attempt to uncordon the Node of an orphaned Machine, or nil.
 	uncordoning *drain.Report
 	// readErr is the error that left this snapshot incomplete, if any.

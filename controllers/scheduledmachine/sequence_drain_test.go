@@ -17,10 +17,12 @@ limitations under the License.
 package scheduledmachine_test
 
 import (
+	"errors"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"github.com/go-logr/logr/funcr"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -69,6 +71,8 @@ type observation struct {
 	wish       wish
 	generation int64
 	since      time.Time
+	// neededTime is the last time at which needsMoreTime was true.
+	neededTime time.Time
 }
 
 func (w *world) trackDrain(wanted wish) {
@@ -78,6 +82,9 @@ func (w *world) trackDrain(wanted wish) {
 		w.drainable = observation{}
 	case w.drainable.wish != wanted, w.drainable.generation != w.sm().Generation:
 		w.drainable = observation{wish: wanted, generation: w.sm().Generation, since: time.Now()}
+	}
+	if w.needsMoreTime() {
+		w.drainable.neededTime = time.Now()
 	}
 	switch {
 	case !w.canAct():
@@ -104,9 +111,26 @@ func (w *world) requestsReclaim() bool {
 	return isArmed && w.node() != nil && metav1.HasAnnotation(w.node().ObjectMeta, "5spot.finos.org/reclaim-requested")
 }
 
-// isDrainOverdue allows for one more attempt after the timeout.
+const (
+	podGracePeriod = time.Minute
+	volumeTimeout  = 30 * time.Minute
+)
+
+// needsMoreTime reports whether the Machine must outlast nodeDrainTimeout, because its Pods are stopping or unknown.
+func (w *world) needsMoreTime() bool {
+	pod := get[corev1.Pod](w.workload)
+	return w.node() != nil && w.refusesPodList || pod != nil && pod.DeletionTimestamp != nil
+}
+
+// isDrainOverdue allows for one more attempt after each limit.
 func (w *world) isDrainOverdue() bool {
-	return w.isReclaimed() || exceeds(w.drainable.since, w.gracePeriod()+duration(w.sm().Spec.NodeDrainTimeout)+10*time.Second)
+	const attempt = 10 * time.Second
+	limit := w.gracePeriod() + duration(w.sm().Spec.NodeDrainTimeout) + attempt
+	if !w.drainable.neededTime.IsZero() && !exceeds(w.drainable.neededTime, attempt) {
+		limit += volumeTimeout
+	}
+	hasNewNode := w.node() != nil && !exceeds(w.node().CreationTimestamp.Time, limit)
+	return w.isReclaimed() || exceeds(w.drainable.since, limit) && !hasNewNode
 }
 
 func (w *world) checkEvictionIsDue() {
@@ -121,8 +145,16 @@ func (w *world) checkNodeWasDrained() {
 	if w.kind == withControlPlane || w.isReclaimed() || get[corev1.Pod](w.workload) == nil {
 		return
 	}
-	waited := time.Since(w.leavingSeen) - w.gracePeriod()
-	w.require(waited >= duration(w.sm().Spec.NodeDrainTimeout), "Work is protected", "the Node runs a Pod, and its drain lasted only %s", waited)
+	const guarantee = "Work is protected"
+	timeout := duration(w.sm().Spec.NodeDrainTimeout)
+	waited := min(time.Since(w.leavingSeen)-w.gracePeriod(), time.Since(w.node().CreationTimestamp.Time))
+	w.require(waited >= timeout, guarantee, "the Node runs a Pod, and its drain lasted only %s", waited)
+	if waited >= timeout+volumeTimeout {
+		return
+	}
+	w.require(w.node().Spec.Unschedulable, guarantee, "the Node runs a Pod, and is not cordoned")
+	w.require(!w.needsMoreTime(), guarantee, "the Pod is stopping or cannot be listed, and the drain lasted only %s", waited)
+	w.require(w.budgetBlocks, guarantee, "the Pod was not evicted, although its budget allows that")
 }
 
 func (w *world) checkCordonEnds() {
@@ -190,7 +222,7 @@ func TestManagerEvictsAPodWhenItsBudgetAllowsAndThenDeletesTheMachine(t *testing
 					MatchRegexp(`(?s)the manager is draining the Node \(started .*, times out .*Pod jobs/build: cannot evict pod`))
 
 				w.budgetBlocks = false
-				w.run(21 * time.Second)
+				w.run(podGracePeriod + 21*time.Second)
 				g.Expect(w.machine()).To(BeNil())
 			})
 		})
@@ -325,8 +357,86 @@ func TestManagerWaitsForVolumesUntilTheirOwnTimeout(t *testing.T) {
 		edit(w.workload, func(n *corev1.Node) { n.Status.VolumesAttached = []corev1.AttachedVolume{{Name: "data"}} })
 		w.closeWindow()
 		w.run(40*time.Minute - time.Second)
-		g.Expect(conditions.GetMessage(w.sm(), v1alpha1.MachineReadyCondition)).To(MatchRegexp(`waiting for volumes to detach .*Still attached: data`))
+		g.Expect(conditions.GetMessage(w.sm(), v1alpha1.MachineReadyCondition)).To(MatchRegexp(`(?s)times out \S+T01:40:00Z.*Still attached: data`))
 		w.run(2 * time.Second)
 		g.Expect(w.machine()).To(BeNil())
+	})
+}
+
+func TestPodIsEvictedAndGetsItsGracePeriodAfterTheDrainTimeout(t *testing.T) {
+	for name, delay := range map[string]func(*world){
+		"the cluster was unreachable": func(w *world) {
+			w.workload.admit = func(string, string) error { return errors.New("connection refused") }
+			w.closeWindow()
+			w.run(15 * time.Minute)
+			w.workload.admit = w.admit
+		},
+		"a budget blocked it while a volume was attached": func(w *world) {
+			edit(w.workload, func(n *corev1.Node) { n.Status.VolumesAttached = []corev1.AttachedVolume{{Name: "data"}} })
+			w.closeWindow()
+			w.run(15 * time.Minute)
+		},
+		"the first eviction after a restart failed": func(w *world) {
+			w.closeWindow()
+			w.managerDown = true
+			w.run(15 * time.Minute)
+			w.startManager()
+			w.writesUntilFailure = 1
+		},
+		"the manager was down": func(w *world) {
+			w.closeWindow()
+			w.managerDown = true
+			w.run(45 * time.Minute)
+			w.startManager()
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			runDrainExample(t, func(g Gomega, w *world) {
+				delay(w)
+				w.budgetBlocks = false
+				w.run(podGracePeriod - time.Second)
+				g.Expect(w.machine()).NotTo(BeNil())
+				g.Expect(get[corev1.Pod](w.workload).DeletionTimestamp).NotTo(BeNil())
+
+				edit(w.workload, func(n *corev1.Node) { n.Status.VolumesAttached = nil })
+				w.run(21 * time.Second)
+				g.Expect(w.machine()).To(BeNil())
+			})
+		})
+	}
+}
+
+// startHostWithoutANode runs until 02:50, when the Machine of the next window has a host that has not joined.
+func (w *world) startHostWithoutANode() {
+	w.hostsFail = true
+	w.run(2 * time.Hour)
+	edit(w.management, func(m *clusterv1.Machine) { m.Spec.ProviderID = "host://1" })
+}
+
+func TestNodeThatJoinsDuringADelayedDeletionGetsAFullDrain(t *testing.T) {
+	runDrainExample(t, func(g Gomega, w *world) {
+		w.startHostWithoutANode()
+		w.rejectsDeletions = true
+		w.closeWindow()
+		w.run(20*time.Minute + time.Second)
+		w.hostsFail = false
+		w.rejectsDeletions = false
+		w.run(10*time.Minute - time.Second)
+		g.Expect(w.machine()).NotTo(BeNil())
+		g.Expect(w.node().Spec.Unschedulable).To(BeTrue())
+		w.run(2 * time.Second)
+		g.Expect(w.machine()).To(BeNil())
+	})
+}
+
+func TestDrainLogsOnlyAChangeByDefault(t *testing.T) {
+	runDrainExample(t, func(g Gomega, w *world) {
+		w.closeWindow()
+		var lines []string
+		w.logger = funcr.New(func(_, line string) { lines = append(lines, line) }, funcr.Options{Verbosity: 2})
+		w.run(5 * time.Minute)
+		w.budgetBlocks = false
+		w.run(podGracePeriod)
+		g.Expect(lines).To(ConsistOf(ContainSubstring("Pod jobs/build: deletionTimestamp set")))
 	})
 }

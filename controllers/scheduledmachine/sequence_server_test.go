@@ -24,6 +24,7 @@ import (
 	"maps"
 	"reflect"
 	"strconv"
+	"time"
 
 	jsonpatch "github.com/evanphx/json-patch/v5"
 	corev1 "k8s.io/api/core/v1"
@@ -258,7 +259,7 @@ func (w statusWriter) Patch(ctx context.Context, o client.Object, patch client.P
 	return w.server.Patch(ctx, o, patch)
 }
 
-// SubResource supports only evictions. The Pod ends at once.
+// SubResource supports only evictions. A Pod without a termination grace period ends at once.
 func (s *server) SubResource(string) client.SubResourceClient { return evictions{server: s} }
 
 type evictions struct {
@@ -267,11 +268,22 @@ type evictions struct {
 }
 
 func (e evictions) Create(context.Context, client.Object, client.Object, ...client.SubResourceCreateOption) error {
-	err := e.server.admit("evict", "Pod")
-	if err == nil {
-		e.server.remove("Pod")
+	if err := e.server.admit("evict", "Pod"); err != nil {
+		return err
 	}
-	return err
+	edit(e.server, func(pod *corev1.Pod) {
+		gracePeriod := time.Duration(ptr.Deref(pod.Spec.TerminationGracePeriodSeconds, 0)) * time.Second
+		pod.DeletionTimestamp = &metav1.Time{Time: time.Now().Add(gracePeriod)}
+	})
+	e.server.removeStoppedPod()
+	return nil
+}
+
+func (s *server) removeStoppedPod() {
+	pod := get[corev1.Pod](s)
+	if pod != nil && pod.DeletionTimestamp != nil && !pod.DeletionTimestamp.After(time.Now()) {
+		s.remove("Pod")
+	}
 }
 
 // laggingClient reads some kinds from an earlier state, like an informer cache that is behind.

@@ -72,6 +72,8 @@ type world struct {
 	drainable observation
 	// leavingSeen is like stopSeen, but includes killSwitch.
 	leavingSeen time.Time
+	// logger receives the log of the manager.
+	logger logr.Logger
 
 	// These fields are the faults that steps turn on and off.
 	managerDown, rejectsDeletions, refusesPodList, hostsFail, restoring bool
@@ -202,6 +204,7 @@ func (w *world) run(d time.Duration) {
 
 // settle runs the controllers and Cluster API until nothing changes.
 func (w *world) settle() {
+	w.workload.removeStoppedPod()
 	for round, lagged := 0, 0; ; round++ {
 		w.require(round < 30, "It converges", "the manager keeps writing")
 		before := w.version()
@@ -264,7 +267,7 @@ func (w *world) thaw() {
 func (w *world) reconcile(c *loop) {
 	c.seen = w.cached(c.watches)
 	c.due = time.Time{}
-	ctx := logr.NewContext(context.Background(), logr.Discard())
+	ctx := logr.NewContext(context.Background(), w.logger)
 	result, err := c.Reconcile(ctx, reconcile.Request{NamespacedName: client.ObjectKey{Namespace: worker.Namespace, Name: worker.Name}})
 	switch {
 	case err != nil && strings.Contains(err.Error(), refusal) && !strings.Contains(err.Error(), "overloaded"):
@@ -364,7 +367,10 @@ func (w *world) isNodeReady() bool {
 
 func (w *world) startPod() {
 	if w.node() != nil && !w.hasTaint(v1alpha1.ClosingTaint) && !w.hasDrainCordon() {
-		w.workload.put(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "jobs", Name: "build"}})
+		w.workload.put(&corev1.Pod{
+			ObjectMeta: metav1.ObjectMeta{Namespace: "jobs", Name: "build"},
+			Spec:       corev1.PodSpec{TerminationGracePeriodSeconds: new(int64(podGracePeriod.Seconds()))},
+		})
 	}
 }
 

@@ -284,6 +284,8 @@ func (s *statusBuilder) machineReadyCondition() metav1.Condition {
 	switch {
 	case s.problem != nil:
 		return newCondition(t, metav1.ConditionFalse, s.problem.Reason, s.problem.Message)
+	case s.next.keepsCondition:
+		return *conditions.Get(s.sm, t)
 	case s.next.waiting:
 		return newCondition(t, metav1.ConditionFalse, s.next.reason, s.withProviderError(s.next.message)+s.deletionRemedy)
 	case s.machine == nil:

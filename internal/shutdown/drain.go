@@ -45,7 +45,8 @@ const cordonAnnotation = "5spot.finos.org/drain-cordon"
 type Drain struct {
 	// Started is zero if there is no such drain.
 	Started time.Time
-	// Ended is set when the Pods are gone or the drain has timed out. It is the start of the wait for volumes.
+	// Ended is set when the Pods are gone or the drain has timed out. It is the start of nodeVolumeDetachTimeout.
+	// Evictions continue afterwards.
 	Ended time.Time
 }
 
@@ -55,6 +56,11 @@ func DrainOf(machine *clusterv1.Machine) Drain {
 	d.Started, _ = time.Parse(time.RFC3339Nano, machine.Annotations[DrainStartAnnotation])
 	d.Ended, _ = time.Parse(time.RFC3339Nano, machine.Annotations[DrainEndAnnotation])
 	return d
+}
+
+// Equal reports whether two drains have the same times.
+func (d Drain) Equal(other Drain) bool {
+	return d.Started.Equal(other.Started) && d.Ended.Equal(other.Ended)
 }
 
 // SetOn writes the annotations, and removes those whose time is zero.

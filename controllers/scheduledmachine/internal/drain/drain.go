@@ -26,6 +26,7 @@ import (
 	"fmt"
 	"net/url"
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -59,6 +60,13 @@ type Drainer struct {
 type Report struct {
 	// Done is true if no Pod or volume remains, or if the Node does not exist.
 	Done bool
+	// PodsAreGone and VolumesAreDetached are false if the attempt could not find that out.
+	PodsAreGone, VolumesAreDetached bool
+	// IsEvicting is true if an evicted Pod is within its termination grace period, or if an eviction has failed for
+	// another reason than a disruption budget, and must be repeated.
+	IsEvicting bool
+	// NodeCreated is zero if the Node is missing or could not be read.
+	NodeCreated time.Time
 	// Postponed is true if no attempt was made although the cluster is healthy, for example while the manager connects.
 	Postponed bool
 	// Obstacle names the remaining Pods or volumes, or explains why they are unknown.
@@ -66,6 +74,10 @@ type Report struct {
 	// RetryAfter is the delay before the next attempt.
 	RetryAfter time.Duration
 }
+
+// NeedsMoreTime reports whether the Machine should stay even after its drain timeout: a Pod is being evicted, or
+// volumes may be attached. That includes a Node that could not be checked.
+func (r Report) NeedsMoreTime() bool { return r.IsEvicting || !r.VolumesAreDetached }
 
 // visit holds the objects of one attempt.
 type visit struct {
@@ -76,68 +88,111 @@ type visit struct {
 	helper  *capidrain.Helper
 }
 
-// EvictPods cordons the Machine's Node, and requests the eviction of the Pods that are next in the drain order.
-func (d *Drainer) EvictPods(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) Report {
-	progress := shutdown.DrainOf(machine)
-	return d.attempt(ctx, cluster, machine, func(ctx context.Context, v visit) (string, error) {
-		if err := progress.Cordon(ctx, v.remote, v.node); err != nil {
-			return "", err
-		}
-		pods, err := v.listPods(ctx)
-		if err != nil {
-			return "", err
-		}
-		return v.helper.EvictPods(ctx, pods).ConditionMessage(metav1.NewTime(progress.Started)), nil
-	})
+// Skips specifies the parts of a drain from which a Machine is excluded. They count as done.
+type Skips struct {
+	Pods, Volumes bool
 }
 
-// Uncordon removes the cordon that EvictPods has set. It leaves any other cordon in place.
+// Drain cordons the Machine's Node, evicts the Pods that are next in the drain order, and checks the volumes.
+func (d *Drainer) Drain(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine, skips Skips) Report {
+	report := Report{PodsAreGone: skips.Pods, VolumesAreDetached: skips.Volumes}
+	result := d.attempt(ctx, cluster, machine, func(ctx context.Context, v visit) error {
+		report.NodeCreated = v.node.CreationTimestamp.Time
+		if !skips.Pods {
+			if err := v.evictPods(ctx, &report); err != nil {
+				return err
+			}
+		}
+		if skips.Volumes {
+			return nil
+		}
+		attached, err := v.describeAttachedVolumes(ctx)
+		report.VolumesAreDetached = attached == "" && err == nil
+		report.addObstacle(attached)
+		return err
+	})
+	return report.after(result)
+}
+
+func (v visit) evictPods(ctx context.Context, report *Report) error {
+	progress := shutdown.DrainOf(v.machine)
+	if err := progress.Cordon(ctx, v.remote, v.node); err != nil {
+		return err
+	}
+	pods, err := v.listPods(ctx)
+	if err != nil {
+		return err
+	}
+	evictions := v.helper.EvictPods(ctx, pods)
+	report.PodsAreGone = evictions.DrainCompleted()
+	report.IsEvicting = slices.ContainsFunc(evictions.PodsDeletionTimestampSet, isInGracePeriod)
+	for failure := range evictions.PodsFailedEviction { // Cluster API returns only the text of the API server's error.
+		if !strings.Contains(failure, "violate the pod's disruption budget") {
+			report.IsEvicting = true
+		}
+	}
+	report.addObstacle(evictions.ConditionMessage(metav1.NewTime(progress.Started)))
+	return nil
+}
+
+// isInGracePeriod reports whether an evicted Pod still has time to stop. Its deletionTimestamp is the end of that time,
+// and is missing if this attempt has evicted it. The kubelet gets one more interval to remove the Pod.
+func isInGracePeriod(pod *corev1.Pod) bool {
+	return pod.DeletionTimestamp == nil || time.Since(pod.DeletionTimestamp.Time) < PollInterval
+}
+
+// Uncordon removes the cordon that Drain has set. It leaves any other cordon in place.
 func (d *Drainer) Uncordon(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) Report {
-	return d.attempt(ctx, cluster, machine, func(ctx context.Context, v visit) (string, error) {
+	result := d.attempt(ctx, cluster, machine, func(ctx context.Context, v visit) error {
 		if !shutdown.HasDrainCordon(v.node) {
-			return "", nil
+			return nil
 		}
-		return "", shutdown.Uncordon(ctx, v.remote, v.node)
+		return shutdown.Uncordon(ctx, v.remote, v.node)
 	})
+	return Report{}.after(result)
 }
 
-// attempt calls step with the Machine's Node, if there is one. step returns the obstacle, or "" if there is none.
-func (d *Drainer) attempt(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine, step func(context.Context, visit) (string, error)) Report {
-	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).V(2)) // Cluster API's package logs the Pods in each attempt.
+// attempt calls step with the Machine's Node, if there is one.
+func (d *Drainer) attempt(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine, step func(context.Context, visit) error) workload.Result {
+	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).V(4)) // Cluster API's package logs each attempt. The manager's default level is 2.
 	rules, err := d.reads.drainRules(ctx, d.APIReader, machine.Namespace)
 	if err != nil {
-		return Report{Obstacle: status.Message(err.Error()), RetryAfter: PollInterval}
+		return workload.Result{Outcome: workload.Waiting, Err: err}
 	}
-	var obstacle string
 	key := client.ObjectKeyFromObject(cluster)
-	result := d.Nodes.Do(ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(machine)}, cluster, func(ctx context.Context) error {
+	return d.Nodes.Do(ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(machine)}, cluster, func(ctx context.Context) error {
 		return d.Nodes.Clusters.Do(ctx, key, func(live client.Client) error {
 			node, err := d.readNode(ctx, live, key, machine)
 			if node == nil {
 				return err
 			}
 			remote := sharingClient{Client: live, cluster: key, reads: &d.reads}
-			obstacle, err = step(ctx, visit{cluster: cluster, machine: machine, node: node, remote: remote, helper: newHelper(rules, remote, node)})
-			return err
+			return step(ctx, visit{cluster: cluster, machine: machine, node: node, remote: remote, helper: newHelper(rules, remote, node)})
 		})
 	})
-	return reportOf(result, obstacle)
 }
 
-func reportOf(result workload.Result, obstacle string) Report {
+// after completes a report with the result of its attempt.
+func (r Report) after(result workload.Result) Report {
 	var unlisted unlistedPods
 	switch {
-	case result.Outcome == workload.Done:
-		return Report{Done: obstacle == "", Obstacle: status.Message(obstacle), RetryAfter: PollInterval}
+	case result.Outcome == workload.Done && r.Obstacle == "":
+		return Report{Done: true, PodsAreGone: true, VolumesAreDetached: true}
 	case errors.As(result.Err, &unlisted):
-		return Report{Obstacle: status.Message(unlisted.Error()), RetryAfter: PollInterval}
+		r.addObstacle(unlisted.Error())
 	case result.Outcome != workload.Waiting:
-		return Report{Obstacle: result.Message, RetryAfter: PollInterval}
+		r.addObstacle(result.Message)
 	case result.Err != nil:
-		return Report{Obstacle: status.Message(result.Err.Error()), RetryAfter: PollInterval}
+		r.addObstacle(result.Err.Error())
 	default:
 		return Report{Postponed: true, RetryAfter: result.RetryAfter}
 	}
+	r.RetryAfter = PollInterval
+	return r
+}
+
+func (r *Report) addObstacle(text string) {
+	r.Obstacle = status.Message(strings.TrimSpace(r.Obstacle + "\n" + text))
 }
 
 // newHelper configures the drain as Cluster API's Machine controller does. The Pods of an unreachable Node never

@@ -124,7 +124,7 @@ func rejecting[List client.ObjectList](err error) func(client.ObjectList) error 
 
 var errForbidden = apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("no permission"))
 
-func TestEvictPodsSkipsThePodsThatTheIdleWaitSkips(t *testing.T) {
+func TestDrainSkipsThePodsThatTheIdleWaitSkips(t *testing.T) {
 	g := NewWithT(t)
 	f := newFixture()
 	static := pod("static")
@@ -132,12 +132,12 @@ func TestEvictPodsSkipsThePodsThatTheIdleWaitSkips(t *testing.T) {
 	labeled := pod("labeled")
 	labeled.Labels[clusterv1.PodDrainLabel] = "skip"
 
-	report := f.drainer(pod("web"), daemonPod(), static, labeled, pod("cache"), ruleThatSkips("cache")).EvictPods(t.Context(), f.cluster, f.machine)
+	report := f.drainer(pod("web"), daemonPod(), static, labeled, pod("cache"), ruleThatSkips("cache")).Drain(t.Context(), f.cluster, f.machine, Skips{})
 	g.Expect(f.evicted).To(Equal(map[string]*int64{"web": nil}))
 	g.Expect(report).To(And(HaveField("Done", false), HaveField("Obstacle", ContainSubstring("Pod jobs/web"))))
 }
 
-func TestEvictPodsDoesNotWaitForThePodsOfAnUnreachableNode(t *testing.T) {
+func TestDrainDoesNotWaitForThePodsOfAnUnreachableNode(t *testing.T) {
 	g := NewWithT(t)
 	f := newFixture()
 	f.loseNode()
@@ -145,37 +145,37 @@ func TestEvictPodsDoesNotWaitForThePodsOfAnUnreachableNode(t *testing.T) {
 	stuck.Finalizers = []string{"example.com/kubelet"}
 	stuck.DeletionTimestamp = &metav1.Time{Time: time.Now().Add(-time.Minute)}
 
-	report := f.drainer(pod("web"), stuck).EvictPods(t.Context(), f.cluster, f.machine)
+	report := f.drainer(pod("web"), stuck).Drain(t.Context(), f.cluster, f.machine, Skips{})
 	g.Expect(f.evicted).To(Equal(map[string]*int64{"web": new(int64(1))}))
 	g.Expect(report.Obstacle).NotTo(ContainSubstring("stuck"))
 }
 
-func TestEvictPodsLeavesTheNodeOfAnotherMachineAlone(t *testing.T) {
+func TestDrainLeavesTheNodeOfAnotherMachineAlone(t *testing.T) {
 	g := NewWithT(t)
 	f := newFixture()
 	f.node.Annotations = map[string]string{clusterv1.MachineAnnotation: "other"}
-	g.Expect(f.drainer(pod("web")).EvictPods(t.Context(), f.cluster, f.machine).Done).To(BeTrue())
+	g.Expect(f.drainer(pod("web")).Drain(t.Context(), f.cluster, f.machine, Skips{}).Done).To(BeTrue())
 	g.Expect(f.evicted).To(BeEmpty())
 }
 
-func TestEvictPodsFindsNoNodeForAMachineWithoutAProviderID(t *testing.T) {
+func TestDrainFindsNoNodeForAMachineWithoutAProviderID(t *testing.T) {
 	g := NewWithT(t)
 	f := newFixture()
 	f.machine.Spec.ProviderID = ""
 	f.node.Spec.ProviderID = ""
 
-	g.Expect(f.drainer(pod("web")).EvictPods(t.Context(), f.cluster, f.machine).Done).To(BeTrue())
+	g.Expect(f.drainer(pod("web")).Drain(t.Context(), f.cluster, f.machine, Skips{}).Done).To(BeTrue())
 	g.Expect(f.evicted).To(BeEmpty())
 }
 
-func TestEvictPodsNeedsNoPermissionForMachineDrainRules(t *testing.T) {
+func TestDrainNeedsNoPermissionForMachineDrainRules(t *testing.T) {
 	f := newFixture()
 	f.listErr = rejecting[*clusterv1.MachineDrainRuleList](errForbidden)
-	f.drainer(pod("web")).EvictPods(t.Context(), f.cluster, f.machine)
+	f.drainer(pod("web")).Drain(t.Context(), f.cluster, f.machine, Skips{})
 	NewWithT(t).Expect(f.evicted).To(HaveKey("web"))
 }
 
-func TestEvictPodsReportsAFailedReadAndEvictsNothing(t *testing.T) {
+func TestDrainReportsAFailedReadAndEvictsNothing(t *testing.T) {
 	for want, listErr := range map[string]func(client.ObjectList) error{
 		"listing MachineDrainRules: busy":           rejecting[*clusterv1.MachineDrainRuleList](apierrors.NewServiceUnavailable("busy")),
 		"The workload cluster rejected the request": rejecting[*corev1.PodList](errForbidden),
@@ -185,14 +185,15 @@ func TestEvictPodsReportsAFailedReadAndEvictsNothing(t *testing.T) {
 			g := NewWithT(t)
 			f := newFixture()
 			f.listErr = listErr
-			report := f.drainer(pod("web")).EvictPods(t.Context(), f.cluster, f.machine)
+			report := f.drainer(pod("web")).Drain(t.Context(), f.cluster, f.machine, Skips{})
 			g.Expect(report).To(And(HaveField("Done", false), HaveField("Postponed", false), HaveField("Obstacle", ContainSubstring(want))))
+			g.Expect(report).To(And(HaveField("PodsAreGone", false), HaveField("NeedsMoreTime()", true)))
 			g.Expect(f.evicted).To(BeEmpty())
 		})
 	}
 }
 
-func TestEvictPodsSharesTheListOfNamespaces(t *testing.T) {
+func TestDrainSharesTheListOfNamespaces(t *testing.T) {
 	f := newFixture()
 	lists := 0
 	f.listErr = func(list client.ObjectList) error {
@@ -202,21 +203,66 @@ func TestEvictPodsSharesTheListOfNamespaces(t *testing.T) {
 		return nil
 	}
 	d := f.drainer(pod("web"))
-	d.EvictPods(t.Context(), f.cluster, f.machine)
-	second := d.EvictPods(t.Context(), f.cluster, f.machine)
+	d.Drain(t.Context(), f.cluster, f.machine, Skips{})
+	second := d.Drain(t.Context(), f.cluster, f.machine, Skips{})
 	g := NewWithT(t)
 	g.Expect(second.Obstacle).To(ContainSubstring("Pod jobs/web"))
 	g.Expect(lists).To(Equal(1))
 }
 
-func TestCheckVolumes(t *testing.T) {
-	attachedTo := func(node string) *storagev1.VolumeAttachment {
-		return &storagev1.VolumeAttachment{
-			ObjectMeta: metav1.ObjectMeta{Name: "attachment"},
-			Spec:       storagev1.VolumeAttachmentSpec{NodeName: node, Source: storagev1.VolumeAttachmentSource{PersistentVolumeName: new("data")}},
-			Status:     storagev1.VolumeAttachmentStatus{Attached: true},
-		}
+func TestDrainKeepsTheSharedReadsOfTwoClustersApart(t *testing.T) {
+	for name, other := range map[string]metav1.ObjectMeta{
+		"another name":      {Namespace: "team", Name: "test"},
+		"another namespace": {Namespace: "other", Name: "prod"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			first := newFixture()
+			d := first.drainer(daemonPod())
+			g.Expect(d.Drain(t.Context(), first.cluster, first.machine, Skips{}).Done).To(BeTrue())
+
+			// The second Cluster has a volume and one more Namespace, and lacks the DaemonSet.
+			second := newFixture()
+			second.cluster.ObjectMeta = other
+			web := pod("web")
+			web.Namespace = "shop"
+			connected := second.drainer(daemonPod(), attachedTo("pc-1"), web, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "shop"}})
+			g.Expect(connected.APIReader.(client.Client).Delete(t.Context(), &appsv1.DaemonSet{ObjectMeta: inJobs("agent")})).To(Succeed())
+			d.Nodes = connected.Nodes
+
+			g.Expect(d.Drain(t.Context(), second.cluster, second.machine, Skips{}).Obstacle).To(ContainSubstring("Still attached: data"))
+			g.Expect(second.evicted).To(And(HaveKey("agent"), HaveKey("web")))
+		})
 	}
+}
+
+func TestDrainLeavesOutWhatTheMachineIsExcludedFrom(t *testing.T) {
+	g := NewWithT(t)
+	f := newFixture()
+	d := f.drainer(pod("web"), attachedTo("pc-1"))
+	g.Expect(d.Drain(t.Context(), f.cluster, f.machine, Skips{Pods: true})).To(And(HaveField("PodsAreGone", true), HaveField("Obstacle", "Still attached: data")))
+	g.Expect(f.evicted).To(BeEmpty())
+	g.Expect(d.Drain(t.Context(), f.cluster, f.machine, Skips{Volumes: true})).To(And(HaveField("PodsAreGone", false), HaveField("VolumesAreDetached", true)))
+}
+
+func TestDrainGivesNoMoreTimeToAPodThatOutlastsItsGracePeriod(t *testing.T) {
+	f := newFixture()
+	stuck := pod("stuck")
+	stuck.Finalizers = []string{"example.com/backup"}
+	stuck.DeletionTimestamp = &metav1.Time{Time: time.Now().Add(-time.Minute)}
+	report := f.drainer(stuck).Drain(t.Context(), f.cluster, f.machine, Skips{})
+	NewWithT(t).Expect(report).To(And(HaveField("PodsAreGone", false), HaveField("NeedsMoreTime()", false)))
+}
+
+func attachedTo(node string) *storagev1.VolumeAttachment {
+	return &storagev1.VolumeAttachment{
+		ObjectMeta: metav1.ObjectMeta{Name: "attachment"},
+		Spec:       storagev1.VolumeAttachmentSpec{NodeName: node, Source: storagev1.VolumeAttachmentSource{PersistentVolumeName: new("data")}},
+		Status:     storagev1.VolumeAttachmentStatus{Attached: true},
+	}
+}
+
+func TestDrainChecksTheVolumes(t *testing.T) {
 	inStatus := func(f *fixture) {
 		f.node.Status.VolumesAttached = []corev1.AttachedVolume{{Name: "kubernetes.io/csi/disk^42"}}
 	}
@@ -240,7 +286,7 @@ func TestCheckVolumes(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture()
 			row.change(f)
-			report := f.drainer(row.objects...).CheckVolumes(t.Context(), f.cluster, f.machine)
+			report := f.drainer(row.objects...).Drain(t.Context(), f.cluster, f.machine, Skips{})
 			NewWithT(t).Expect(report).To(And(HaveField("Obstacle", row.want), HaveField("Done", row.want == "")))
 		})
 	}

@@ -23,7 +23,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/noderefutil"
 	capilog "sigs.k8s.io/cluster-api/util/log"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -32,24 +31,22 @@ import (
 // namedVolumes limits how many volumes a message names.
 const namedVolumes = 3
 
-// CheckVolumes reports the volumes that are still attached to the Machine's Node. Like Cluster API, it ignores the
-// volumes of an unreachable Node and of the Pods that the drain skips, because they never detach.
-func (d *Drainer) CheckVolumes(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) Report {
-	return d.attempt(ctx, cluster, machine, func(ctx context.Context, v visit) (string, error) {
-		if noderefutil.IsNodeUnreachable(v.node) {
-			return "", nil
-		}
-		attached, err := v.attachedVolumes(ctx)
-		if err != nil || len(attached) == 0 {
-			return "", err
-		}
-		kept, err := v.volumesOfSkippedPods(ctx)
-		remaining := sets.List(attached.Difference(kept))
-		if err != nil || len(remaining) == 0 {
-			return "", err
-		}
-		return "Still attached: " + capilog.ListToString(remaining, func(name string) string { return name }, namedVolumes), nil
-	})
+// describeAttachedVolumes names the volumes that are still attached to the Node, or returns "". Like Cluster API, it
+// ignores the volumes of an unreachable Node and of the Pods that the drain skips, because they never detach.
+func (v visit) describeAttachedVolumes(ctx context.Context) (string, error) {
+	if noderefutil.IsNodeUnreachable(v.node) {
+		return "", nil
+	}
+	attached, err := v.attachedVolumes(ctx)
+	if err != nil || len(attached) == 0 {
+		return "", err
+	}
+	kept, err := v.volumesOfSkippedPods(ctx)
+	remaining := sets.List(attached.Difference(kept))
+	if err != nil || len(remaining) == 0 {
+		return "", err
+	}
+	return "Still attached: " + capilog.ListToString(remaining, func(name string) string { return name }, namedVolumes), nil
 }
 
 // attachedVolumes returns the volumes in the Node's status, and the PersistentVolumes of its VolumeAttachments. Both are
