@@ -24,13 +24,13 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -89,7 +89,7 @@ func (r *Reconciler) reportCluster(ctx context.Context, g selection, all []selec
 			fmt.Sprintf("NodeGate %s already manages the taint %s. Delete one of the two NodeGates, or change its clusterSelector", owner.Name, g.key()))
 	case unreachable != "":
 		// A Cluster that is still being created has no Nodes to protect.
-		if g.listed.has(cluster.Name) || ptr.Deref(cluster.Status.Initialization.ControlPlaneInitialized, false) {
+		if g.listed.has(cluster.Name) || capi.ShouldAnswer(cluster) {
 			report.addProblem(v1alpha1.ClusterUnreachableReason, unreachable)
 		}
 	case syncErr != nil:

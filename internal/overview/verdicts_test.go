@@ -27,6 +27,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -94,6 +95,18 @@ func (f *office) editedAgo(o client.Object, age time.Duration) {
 	entry.FieldsV1 = metav1.NewFieldsV1(`{"f:spec": {"f:clusterName": {}}}`)
 	entry.Time = new(metav1.NewTime(f.Now.Add(-age)))
 	o.SetManagedFields([]metav1.ManagedFieldsEntry{entry})
+}
+
+func TestReportShowsTheOutageOfAClusterWithoutAControlPlane(t *testing.T) {
+	g, f := NewWithT(t), newReportedOffice(t)
+	f.cluster.Status.Initialization = clusterv1.ClusterInitializationStatus{InfrastructureProvisioned: new(true)}
+	f.cluster.Status.Conditions = []metav1.Condition{
+		{Type: clusterv1.ClusterControlPlaneMachinesReadyCondition, Status: metav1.ConditionTrue, Reason: clusterv1.ClusterControlPlaneMachinesReadyNoReplicasReason},
+		{Type: clusterv1.ClusterRemoteConnectionProbeCondition, Status: metav1.ConditionFalse},
+	}
+	rows, healthy := f.rows(t)
+	g.Expect(rows).To(ContainElement(HaveSuffix(v1alpha1.ClusterUnreachableReason)))
+	g.Expect(healthy).To(BeFalse())
 }
 
 func TestReportAllowsTheManagerOneMinute(t *testing.T) {

@@ -22,13 +22,23 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 )
 
-// IsUnreachable reports whether Cluster API has lost its connection to a provisioned Cluster, which may be nil.
-func IsUnreachable(cluster *clusterv1.Cluster) bool {
+// ShouldAnswer reports whether a Cluster, which may be nil, has an API server, because it is neither being created nor
+// being deleted. A Cluster without a control plane adds Machines to an API server that already exists.
+func ShouldAnswer(cluster *clusterv1.Cluster) bool {
 	if cluster == nil || !cluster.DeletionTimestamp.IsZero() {
 		return false
 	}
-	provisioned := ptr.Deref(cluster.Status.Initialization.ControlPlaneInitialized, false)
-	return provisioned && conditions.IsFalse(cluster, clusterv1.ClusterRemoteConnectionProbeCondition)
+	if HasNoControlPlane(cluster) {
+		return ptr.Deref(cluster.Status.Initialization.InfrastructureProvisioned, false)
+	}
+	// For control plane Machines without a control plane object, Cluster API sets only the condition.
+	return ptr.Deref(cluster.Status.Initialization.ControlPlaneInitialized, false) ||
+		conditions.IsTrue(cluster, clusterv1.ClusterControlPlaneInitializedCondition)
+}
+
+// IsUnreachable reports whether Cluster API has no connection to a Cluster that should answer. cluster may be nil.
+func IsUnreachable(cluster *clusterv1.Cluster) bool {
+	return ShouldAnswer(cluster) && conditions.IsFalse(cluster, clusterv1.ClusterRemoteConnectionProbeCondition)
 }
 
 // DescribeOutage returns the message for an unreachable Cluster.

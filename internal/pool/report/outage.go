@@ -20,17 +20,18 @@ import (
 	"context"
 	"strings"
 
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 )
 
 // KnownOutageFunc explains why the manager's own connection to a Cluster fails, or returns "". It must not connect.
 type KnownOutageFunc func(ctx context.Context, cluster client.ObjectKey) string
 
-// describe returns a sentence about the failure, or "". A control plane that is still starting has no outage. f may be nil.
+// describe returns a sentence about the failure, or "". A Cluster that is being created or deleted has no outage. f may be nil.
 func (f KnownOutageFunc) describe(ctx context.Context, cluster *clusterv1.Cluster) string {
-	if f == nil || cluster == nil || !ptr.Deref(cluster.Status.Initialization.ControlPlaneInitialized, false) {
+	if f == nil || !capi.ShouldAnswer(cluster) {
 		return ""
 	}
 	cause := f(ctx, client.ObjectKeyFromObject(cluster))

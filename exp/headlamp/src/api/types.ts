@@ -80,12 +80,13 @@ interface PoolTopology {
 export type Cluster = Resource<
   {
     paused?: boolean;
+    controlPlaneRef?: { name: string };
     topology?: {
       variables?: Variable[];
       workers?: { machineDeployments?: PoolTopology[]; machinePools?: PoolTopology[] };
     };
   },
-  { initialization: { controlPlaneInitialized?: boolean } }
+  { initialization: { controlPlaneInitialized?: boolean; infrastructureProvisioned?: boolean } }
 >;
 
 export const poolKinds = ['MachineDeployment', 'MachinePool'] as const;

@@ -139,11 +139,15 @@ describe('viewFleet', () => {
     ]);
   });
 
-  it('reports an outage', () => {
+  it.each([
+    ['with', { controlPlaneRef: { name: 'dev' } }, { controlPlaneInitialized: true }],
+    ['without', {}, { infrastructureProvisioned: true }],
+  ])('reports the outage of a Cluster %s a control plane', (_, spec, initialization) => {
     const cluster = object(
       'dev',
-      {},
-      { initialization: { controlPlaneInitialized: true } },
+      spec,
+      { initialization },
+      condition('ControlPlaneMachinesReady', 'True', 'NoReplicas'),
       condition('RemoteConnectionProbe', 'False', 'ProbeFailed')
     );
     const items = { ...fleet({ dev: awake }), Cluster: [cluster] };

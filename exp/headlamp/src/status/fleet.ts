@@ -218,10 +218,24 @@ function summarize(members: Members, failures: ListFailure[]): ClusterRow {
   };
 }
 
+/** Has the same rule as ShouldAnswer in internal/kube/capi. */
+function shouldAnswer(cluster: Cluster | undefined): boolean {
+  if (!cluster || cluster.metadata.deletionTimestamp) {
+    return false;
+  }
+  const initialization = cluster.status?.initialization;
+  const isInitialized =
+    initialization?.controlPlaneInitialized ||
+    conditionOf(cluster, 'ControlPlaneInitialized')?.status === 'True';
+  const hasNoControlPlane =
+    !cluster.spec.controlPlaneRef &&
+    !cluster.spec.topology &&
+    conditionOf(cluster, 'ControlPlaneMachinesReady')?.reason === 'NoReplicas';
+  return isInitialized || (hasNoControlPlane && !!initialization?.infrastructureProvisioned);
+}
+
 function checkOutage(cluster: Cluster | undefined): Verdict | undefined {
-  const isProvisioned =
-    cluster?.status?.initialization?.controlPlaneInitialized && !cluster.metadata.deletionTimestamp;
-  if (!isProvisioned || conditionOf(cluster, 'RemoteConnectionProbe')?.status !== 'False') {
+  if (!shouldAnswer(cluster) || conditionOf(cluster, 'RemoteConnectionProbe')?.status !== 'False') {
     return undefined;
   }
   const message = 'The Cluster is unreachable. Check its API server and its kubeconfig Secret.';
