@@ -17,9 +17,15 @@ limitations under the License.
 package scheduledmachine
 
 import (
+	"context"
+
+	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
 // WithoutManager prepares a Reconciler for a test that calls Reconcile itself.
@@ -29,4 +35,14 @@ func WithoutManager(r *Reconciler) *Reconciler {
 		r.drainer = &drain.Drainer{Nodes: r.Nodes, APIReader: r.APIReader}
 	}
 	return r
+}
+
+// AskProviders makes a Reconciler poll the infrastructure object of a Machine that does not start.
+func AskProviders(r *Reconciler) { r.explainer = stuck.NewExplainer(r.Client, r.APIReader) }
+
+// WatchDrain passes an update of a Machine to the handler that looks for drain timeouts.
+func WatchDrain(r *Reconciler, before, after client.Object) {
+	q := workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedItemBasedRateLimiter[reconcile.Request]())
+	defer q.ShutDown()
+	r.warnAboutDrainTimeouts().Update(context.Background(), event.UpdateEvent{ObjectOld: before, ObjectNew: after}, q)
 }

@@ -184,6 +184,7 @@ func (w *world) checkQuietState() {
 	}
 	w.checkNotice()
 	w.checkCordonEnds()
+	w.checkNoSilentLoss()
 }
 
 func (w *world) checkNoAccidentalRemoval(kind string) {

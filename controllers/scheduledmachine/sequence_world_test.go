@@ -101,6 +101,7 @@ type world struct {
 	offSince, idleSince, refusedSince, missingSince time.Time
 	// pausedNode is the Node after the previous step, if the manager was not allowed to change it.
 	pausedNode *corev1.Node
+	witness    witness
 }
 
 // loop is a controller with the state of its work queue.
@@ -123,6 +124,7 @@ func newWorldIn(kind clusterKind, spec v1alpha1.ScheduledMachineSpec) *world {
 		return &v1alpha1.EmbeddedObject{APIVersion: kind.GroupVersion().String(), Kind: kind.Kind}
 	}
 	spec.ClusterName, spec.BootstrapSpec, spec.InfrastructureSpec = clusterKey.Name, embed(providerKinds[0]), embed(providerKinds[1])
+	spec.Version = "v1.36.0" // Without it, a Warning would hide every verdict of OK.
 	w.management.put(&clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: clusterKey.Namespace, Name: clusterKey.Name}})
 	w.management.put(&v1alpha1.ScheduledMachine{ObjectMeta: worker, Spec: spec})
 	w.startManager()
@@ -177,6 +179,9 @@ func (w *world) admit(verb, kind string) error {
 	if kind == "Machine" && verb != "update" {
 		w.log("  the manager %ss the Machine", verb)
 	}
+	if kind == "Machine" && verb == "delete" {
+		w.witness.isScheduledRemoval = w.wish() == shouldStop
+	}
 	w.checkWrite(verb, kind)
 	return nil
 }
@@ -186,6 +191,7 @@ const refusal = "denied by policy"
 // run lets time pass. Controllers run only after a change or at the time that they asked for.
 func (w *world) run(d time.Duration) {
 	for end := time.Now().Add(d); ; {
+		w.watchOutage(time.Now())
 		w.settle()
 		next := end
 		for _, c := range w.controllers {
@@ -193,6 +199,7 @@ func (w *world) run(d time.Duration) {
 				next = c.due
 			}
 		}
+		w.watchHostUntil(next)
 		if !time.Now().Before(end) {
 			return
 		}
@@ -289,7 +296,9 @@ func (w *world) playClusterAPI() {
 			w.removeHost()
 		}
 	case w.isDrainBlocked():
+		w.reportDrain()
 	case m.DeletionTimestamp != nil:
+		w.finishDrain()
 		w.management.remove("Machine", "HostConfig", "HostMachine")
 		w.removeHost()
 	case w.node() == nil && !w.hostsFail:
@@ -385,6 +394,7 @@ func (w *world) restore(order []string, age time.Duration) {
 	clear(w.management.objects)
 	time.Sleep(age)
 	w.restored = time.Now()
+	w.witness = witness{}
 	w.startManager()
 	for _, kind := range order {
 		if backup[kind] == nil {

@@ -56,6 +56,7 @@ type model struct {
 	// reported is the version of the store for which status was last computed. That waits while statusLags is true.
 	reported   int
 	statusLags bool
+	killedPod  bool
 	trace      Trace
 }
 
@@ -142,7 +143,8 @@ func (m *model) perform(ctx context.Context, a Action) error {
 			seen.Warnings = append(seen.Warnings, words[1])
 		}
 	}
-	moment := Moment{Action: a, Snapshot: seen, Annotations: m.pool().Annotations}
+	moment := Moment{Action: a, Snapshot: seen, Annotations: m.pool().Annotations, killedPod: m.killedPod, statusLags: m.statusLags}
+	m.killedPod = false
 	if a.event == predict && err == nil {
 		moment.predicted, err = m.predictSize(ctx)
 	}

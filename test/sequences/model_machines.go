@@ -111,6 +111,7 @@ func (m *model) advance(o *clusterv1.Machine) {
 	case o.DeletionTimestamp != nil:
 		blocked := m.setup.drainsBlocked || o.Annotations[protectedAnnotation] != ""
 		if !hasNode || !blocked || o.Annotations[clusterv1.ExcludeNodeDrainingAnnotation] != "" {
+			m.killedPod = m.killedPod || hasNode && blocked
 			m.remove(o)
 		}
 	case !hasNode && o.Spec.ProviderID != "" && m.setup.disconnected:

@@ -41,6 +41,9 @@ func verify(t *testing.T, report rapid.TB, s *Sequence) Trace {
 	if err := trace.Check(); err != nil {
 		report.Fatal(err)
 	}
+	if err := noSilentLoss(trace); err != nil {
+		report.Fatal(err)
+	}
 	regular, hasBookings := s.withoutBookings()
 	if !hasBookings {
 		return trace

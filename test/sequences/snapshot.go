@@ -39,6 +39,8 @@ type Snapshot struct {
 	machines []machine
 	// risk is the reason of the pool's ScheduleAtRisk condition.
 	risk string
+	// verdicts holds the verdict of each ScheduledPool.
+	verdicts [variableSlot]v1alpha1.Verdict
 	// Warnings holds the reasons of recent Warning Events. The caller of [User.Observe] sets it.
 	Warnings []string
 }
@@ -130,6 +132,7 @@ func (u User) Observe(ctx context.Context) (s Snapshot, err error) {
 		if err := u.Client.Get(ctx, client.ObjectKeyFromObject(sp), sp, client.UnsafeDisableDeepCopy); client.IgnoreNotFound(err) != nil {
 			return s, err
 		}
+		s.verdicts[slot] = sp.Status.Verdict
 		if conditions.IsTrue(sp, v1alpha1.PausedCondition) {
 			s.Ready[slot] = v1alpha1.PausedCondition
 		} else if c := conditions.Get(sp, v1alpha1.ReadyCondition); c != nil && c.ObservedGeneration == sp.Generation {
@@ -147,6 +150,10 @@ type Moment struct {
 	Annotations map[string]string
 	// predicted is the size that the kubectl plugin predicts, if the action asks for it.
 	predicted string
+	// killedPod is true if a drain was ended while a disruption budget protected a Pod.
+	killedPod bool
+	// statusLags is true if the status of the ScheduledPools is from an earlier moment.
+	statusLags bool
 }
 
 // Trace is the record of a sequence. It has a moment for each action and for each timer of the manager.

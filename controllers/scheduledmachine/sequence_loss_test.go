@@ -1,0 +1,260 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine_test
+
+import (
+	"cmp"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine"
+)
+
+// overdueAfter is the documented deadline of a Node, plus the time by which the world slows polling down.
+const overdueAfter = 22 * time.Minute
+
+// witness remembers what has happened to the host and its Pod.
+type witness struct {
+	// loss describes a loss after which no Node was usable. unseenLoss is one during the manager's current outage.
+	loss, unseenLoss string
+	// shortSince is the time since which the Node has been missing, or zero.
+	shortSince time.Time
+	// outageVersion is the version of the world when the manager went down, or zero while it runs.
+	outageVersion int
+	// isBlind is true during an outage that began during a change, or in which something has changed.
+	isBlind bool
+	// isScheduledRemoval is true if the last Machine was deleted because its window had closed.
+	isScheduledRemoval bool
+}
+
+// checkNoSilentLoss checks that the verdict is not OK between a loss and the next usable Node. A loss is a window that
+// ended with an overdue Node, or a Pod that a scheduled removal stopped without an eviction. The exceptions are those
+// under "Losses that status does not show" in docs/guarantees.md.
+func (w *world) checkNoSilentLoss() {
+	if w.witness.loss == "" || w.managerDown {
+		return
+	}
+	sm := w.sm()
+	isOutOfService := sm.Spec.KillSwitch || !ptr.Deref(sm.Spec.Schedule.Enabled, true)
+	w.require(isOutOfService || sm.Status.Verdict.Severity != v1alpha1.SeverityOK, "No silent loss", "%s, but the verdict is OK", w.witness.loss)
+}
+
+// watchHostUntil covers a time in which no object changes. Windows, Bookings and overrides end at whole minutes.
+func (w *world) watchHostUntil(end time.Time) {
+	w.watchHostAt(time.Now())
+	for t := time.Now().Truncate(time.Minute).Add(time.Minute); t.Before(end); t = t.Add(time.Minute) {
+		w.watchHostAt(t)
+	}
+}
+
+func (w *world) watchHostAt(t time.Time) {
+	seen := &w.witness
+	w.watchOutage(t)
+	wanted := w.wishAt(t)
+	isUsable := w.isNodeReady() && !w.isTerminating()
+	switch {
+	case isUsable, w.overrideAt(t) == "Reclaimed":
+		seen.loss = ""
+		seen.unseenLoss = ""
+	case w.isPaused(), w.isMachinePaused():
+	case wanted == shouldRun:
+		seen.shortSince = cmp.Or(seen.shortSince, t)
+		return
+	case wanted != shouldStop, !seen.isOverdueAt(t):
+	case w.managerDown:
+		seen.unseenLoss = "the manager missed the end of a window with an overdue Node at " + t.UTC().Format(time.TimeOnly)
+	default:
+		seen.loss = "a window ended with an overdue Node at " + t.UTC().Format(time.TimeOnly)
+	}
+	seen.shortSince = time.Time{}
+}
+
+func (seen *witness) isOverdueAt(t time.Time) bool {
+	return !seen.shortSince.IsZero() && t.Sub(seen.shortSince) >= overdueAfter
+}
+
+func (w *world) watchOutage(t time.Time) {
+	seen := &w.witness
+	switch {
+	case w.managerDown && seen.outageVersion == 0:
+		seen.outageVersion = w.version()
+		seen.isBlind = w.machine() != nil && !seen.isOverdueAt(t)
+	case seen.outageVersion != 0:
+		seen.isBlind = seen.isBlind || w.version() != seen.outageVersion
+	}
+	if w.managerDown || seen.outageVersion == 0 {
+		return
+	}
+	if !seen.isBlind {
+		seen.loss = cmp.Or(seen.unseenLoss, seen.loss)
+	}
+	*seen = witness{loss: seen.loss, isScheduledRemoval: seen.isScheduledRemoval}
+}
+
+// reportDrain shows a blocked drain on the Machine, as Cluster API does.
+func (w *world) reportDrain() {
+	if w.machine().Status.Deletion != nil {
+		return
+	}
+	edit(w.management, func(m *clusterv1.Machine) {
+		m.Status.Deletion = &clusterv1.MachineDeletionStatus{NodeDrainStartTime: *m.DeletionTimestamp}
+		conditions.Set(m, metav1.Condition{
+			Type: clusterv1.MachineDeletingCondition, Status: metav1.ConditionTrue,
+			Reason: clusterv1.MachineDeletingDrainingNodeReason, Message: "Pod jobs/build: cannot evict pod",
+		})
+	})
+}
+
+// finishDrain runs just before the host of a terminating Machine stops. Only the manager's watch sees this last update
+// of the Machine, because the Machine is gone before the next reconcile.
+func (w *world) finishDrain() {
+	if w.managerDown {
+		return
+	}
+	drained := w.machine().DeepCopy()
+	conditions.Delete(drained, clusterv1.MachineDeletingCondition)
+	scheduledmachine.WatchDrain(w.controllers[0].Reconciler.(*scheduledmachine.Reconciler), w.machine(), drained)
+
+	pod := get[corev1.Pod](w.workload)
+	isRunning := pod != nil && pod.DeletionTimestamp == nil
+	isEvictedNow := w.kind == withControlPlane && !w.budgetBlocks && !w.isNodeUnknown()
+	isReclaimed := metav1.HasAnnotation(drained.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation)
+	if isRunning && !isEvictedNow && w.witness.isScheduledRemoval && !isReclaimed && !w.isPaused() {
+		w.witness.loss = "a Pod was stopped without an eviction at " + time.Now().UTC().Format(time.TimeOnly)
+	}
+}
+
+const isOK, hasFailedWindow = "^OK", "^Warning/LastWindowFailed: .*"
+
+// runLossExample runs steps at 01:30, between two windows of an hour.
+func runLossExample(t *testing.T, name string, kind clusterKind, steps func(Gomega, *world)) {
+	t.Run(name, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
+			defer func() { NewWithT(t).Expect(recover()).To(BeNil()) }()
+			w := newWorldIn(kind, v1alpha1.ScheduledMachineSpec{Schedule: everyOtherHour("even"), GracefulShutdownTimeout: "0s", NodeDrainTimeout: "5m"})
+			w.run(90 * time.Minute)
+			steps(NewWithT(t), w)
+		})
+	})
+}
+
+func (w *world) verdictAfter(d time.Duration) string {
+	w.run(d)
+	w.checkNoSilentLoss()
+	v := w.sm().Status.Verdict
+	return string(v.Severity) + "/" + v.Reason + ": " + v.Message
+}
+
+func TestLossOfAPodToTheDrainTimeoutIsAWarningUntilTheNextNode(t *testing.T) {
+	for name, kind := range map[string]clusterKind{"Cluster API drains": withControlPlane, "the manager drains": withoutControlPlane} {
+		runLossExample(t, name, kind, func(g Gomega, w *world) {
+			w.budgetBlocks = true
+			g.Expect(w.verdictAfter(2 * time.Hour)).To(MatchRegexp("(?s)" + hasFailedWindow + "Pod jobs/build"))
+			g.Expect(w.sm().Status.LastFailedWindow.Reason).To(Equal(v1alpha1.DrainTimedOutEvent))
+			g.Expect(w.verdictAfter(time.Hour)).To(MatchRegexp(isOK))
+
+			w.run(32 * time.Minute)
+			w.budgetBlocks = false
+			g.Expect(w.verdictAfter(30*time.Minute)).To(MatchRegexp(isOK), "the next drain ends in time")
+		})
+	}
+}
+
+func TestLossOfAWindowIsAWarningUntilTheNextNode(t *testing.T) {
+	for cause, lose := range map[string]func(*world){
+		"The manager did not run": func(w *world) {
+			w.managerDown = true
+			w.run(2 * time.Hour)
+		},
+		"Node node is not Ready": func(w *world) {
+			w.run(35 * time.Minute)
+			edit(w.workload, func(n *corev1.Node) { n.Status.Conditions[0].Status = corev1.ConditionFalse })
+			w.run(85 * time.Minute)
+		},
+	} {
+		runLossExample(t, cause, withControlPlane, func(g Gomega, w *world) {
+			lose(w)
+			w.startManager()
+			g.Expect(w.verdictAfter(time.Minute)).To(MatchRegexp(hasFailedWindow + cause))
+			g.Expect(w.verdictAfter(2 * time.Hour)).To(MatchRegexp(isOK))
+		})
+	}
+}
+
+func TestInterruptedStartIsALossOnlyIfTheProviderReportsAnError(t *testing.T) {
+	for reason, want := range map[string]string{"InstanceProvisionFailed": hasFailedWindow + "InstanceProvisionFailed", "InstanceNotReady": isOK} {
+		runLossExample(t, reason, withControlPlane, func(g Gomega, w *world) {
+			scheduledmachine.AskProviders(w.controllers[0].Reconciler.(*scheduledmachine.Reconciler))
+			w.hostsFail = true
+			w.overrideForAnHour("worker.scheduledmachine", v1alpha1.OverrideStarted)
+			w.run(time.Second)
+			host := clone(w.management.objects["HostMachine"]).(*unstructured.Unstructured)
+			host.Object["status"] = map[string]any{"conditions": []any{map[string]any{"type": "InstanceReady", "status": "False", "reason": reason}}}
+			w.management.put(host)
+			w.run(5 * time.Minute)
+
+			w.stale["ScheduledMachine"] = w.sm()
+			w.management.remove("ScheduleOverride")
+			g.Expect(w.verdictAfter(5 * time.Minute)).To(MatchRegexp(want))
+		})
+	}
+}
+
+func TestWindowThatAUserSkippedIsNoLoss(t *testing.T) {
+	around := func(change func(*world)) func(*world) {
+		return func(w *world) {
+			change(w)
+			w.run(2 * time.Hour)
+			change(w)
+		}
+	}
+	duringOutage := func(change func(*world)) func(*world) {
+		return func(w *world) {
+			w.managerDown = true
+			w.run(30 * time.Minute)
+			change(w)
+			w.run(90 * time.Minute)
+			w.startManager()
+		}
+	}
+	editSpec := func(change func(*v1alpha1.ScheduledMachineSpec)) func(*world) {
+		return func(w *world) { edit(w.management, func(sm *v1alpha1.ScheduledMachine) { change(&sm.Spec) }) }
+	}
+	for name, skip := range map[string]func(*world){
+		"a pause":             around(func(w *world) { edit(w.management, func(c *clusterv1.Cluster) { toggle(&c.Spec.Paused, new(true)) }) }),
+		"a disabled schedule": around(editSpec(func(s *v1alpha1.ScheduledMachineSpec) { toggle(&s.Schedule.Enabled, new(false)) })),
+		"killSwitch":          around(editSpec(func(s *v1alpha1.ScheduledMachineSpec) { toggle(&s.KillSwitch, true) })),
+		"a stop":              duringOutage(func(w *world) { w.overrideForAnHour("worker.scheduledmachine", v1alpha1.OverrideStopped) }),
+		"an edit":             duringOutage(editSpec(func(s *v1alpha1.ScheduledMachineSpec) { s.Schedule.HoursOfDay = []string{"1"} })),
+		"a restore or move":   func(w *world) { w.restore(managementKinds, 2*time.Hour) },
+	} {
+		runLossExample(t, name, withControlPlane, func(g Gomega, w *world) {
+			skip(w)
+			g.Expect(w.verdictAfter(time.Minute)).To(MatchRegexp(isOK))
+		})
+	}
+}

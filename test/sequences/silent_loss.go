@@ -1,0 +1,121 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// overdueAfter is the documented deadline of a Node, plus the time for which the model lets the status lag.
+const overdueAfter = 25 * time.Minute
+
+// noSilentLoss checks that no verdict is OK between a loss and the next usable Node. A loss is a window that ended with
+// overdue Nodes, or a Pod that a scheduled removal stopped without an eviction. The exceptions are those under
+// "Losses that status does not show" in docs/guarantees.md.
+func noSilentLoss(trace Trace) error {
+	var witnesses [variableSlot]witness
+	for i := 1; i < len(trace); i++ {
+		now := trace[i]
+		for slot := range witnesses {
+			w := &witnesses[slot]
+			w.watch(trace[i-1], now, slot)
+			isCurrent := !now.ManagerDown && !now.statusLags
+			if isCurrent && w.loss != "" && now.verdicts[slot].Severity == v1alpha1.SeverityOK {
+				return fmt.Errorf("no silent loss: %s, but %s is OK, after these steps:\n%s", w.loss, slotNames[slot], trace[:i+1])
+			}
+		}
+	}
+	return nil
+}
+
+// witness remembers what has happened to the hosts and Pods of the pool during the life of one ScheduledPool.
+type witness struct {
+	// loss describes a loss after which no Node has become usable. unseenLoss is one during the manager's current outage.
+	loss, unseenLoss string
+	// shortSince is the time since which Nodes have been missing, or zero.
+	shortSince time.Time
+	// isBlind is true during an outage of the manager that began during a change, or in which something has changed.
+	isBlind bool
+}
+
+func (w *witness) watch(before, now Moment, slot int) {
+	isRestored := now.event == restore || now.event == dropStatus
+	if isRestored || !now.enabled()[slot].exists() {
+		*w = witness{isBlind: now.ManagerDown}
+		return
+	}
+	isOverdue := !w.shortSince.IsZero() && now.Now.Sub(w.shortSince) >= overdueAfter
+	w.watchOutage(before, now, isOverdue)
+	at := now.Now.Format("Mon 15:04:05")
+	switch {
+	case now.hasGainedNodeSince(before):
+		*w = witness{isBlind: w.isBlind}
+	case now.killedPod:
+		w.loss = "a Pod was stopped without an eviction at " + at
+	case !isOverdue, now.neededNodes() >= before.neededNodes(), now.isSuspended():
+	case now.ManagerDown:
+		w.unseenLoss = "the manager missed the end of a window with overdue Nodes at " + at
+	default:
+		w.loss = "a window ended with overdue Nodes at " + at
+	}
+	switch {
+	case now.ReadyNodes >= now.neededNodes(), now.isSuspended():
+		w.shortSince = time.Time{}
+	case w.shortSince.IsZero():
+		w.shortSince = now.Now
+	}
+}
+
+func (w *witness) watchOutage(before, now Moment, isOverdue bool) {
+	switch {
+	case now.ManagerDown && !before.ManagerDown:
+		isStarting := before.ReadyNodes < max(before.Replicas, before.neededNodes()) && !isOverdue
+		w.isBlind = isStarting || before.statusLags
+	case now.ManagerDown:
+		w.isBlind = w.isBlind || now.Text != ""
+	case before.ManagerDown:
+		if !w.isBlind && w.unseenLoss != "" {
+			w.loss = w.unseenLoss
+		}
+		*w = witness{loss: w.loss}
+	}
+}
+
+// neededNodes returns the written minimum of the pool. A pool that runs with its own size needs at least one Node.
+func (m Moment) neededNodes() int32 {
+	w := m.wish()
+	if w.own && w.scheduled {
+		return max(w.size.Min, min(m.Replicas, 1))
+	}
+	return w.size.Min
+}
+
+// isSuspended reports whether a schedule is paused or cannot be evaluated.
+func (m Moment) isSuspended() bool {
+	m.ManagerDown = false
+	return m.wish().frozen
+}
+
+func (m Moment) hasGainedNodeSince(before Moment) bool {
+	return m.ReadyNodes > before.ReadyNodes || slices.ContainsFunc(m.machines, func(one machine) bool {
+		return one.ready && !one.terminating && !slices.Contains(before.running(), one.uid)
+	})
+}

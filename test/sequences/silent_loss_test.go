@@ -1,0 +1,136 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+)
+
+const isOK, hasFailedWindow = "OK/AtDesiredSize", "Warning/LastWindowFailed"
+
+var atNight = hours{1, 7}
+
+// expectVerdictAt waits until a time of day, checks the guarantees, and compares the verdict of the first ScheduledPool.
+func expectVerdictAt(t *testing.T, s *Sequence, timeOfDay, want string) {
+	t.Helper()
+	s.waitUntil(timeOfDay)
+	trace := verify(t, t, s)
+	verdict := trace[len(trace)-1].verdicts[0]
+	NewWithT(t).Expect(string(verdict.Severity)+"/"+verdict.Reason).To(Equal(want), trace.String())
+}
+
+func TestLossOfAllNodesIsAWarningUntilTheNextStart(t *testing.T) {
+	s := settled(2, Size{}, sized(atNight, exactly(2)))
+	s.waitUntil("01:05:00")
+	s.onNode(failNode, 0)
+	s.onNode(failNode, 1)
+	expectVerdictAt(t, s, "09:00:00", hasFailedWindow)
+	expectVerdictAt(t, s, "02:00:00", isOK)
+}
+
+func TestLossOfAPeakOutlastsASmallerWindowAndTheRecoveryOfAnOldNode(t *testing.T) {
+	s := settled(1, Size{}, spec{hours: byDay, inside: exactly(1), outside: exactly(1)}, spec{hours: hours{1, 6}, inside: exactly(5)})
+	s.do("hosts fail").noBoots = true
+	expectVerdictAt(t, s, "10:00:00", hasFailedWindow)
+	s.onNode(failNode, 0)
+	s.wait(time.Minute)
+	s.do("all Nodes recover").event = repairNodes
+	expectVerdictAt(t, s, "11:00:00", hasFailedWindow)
+}
+
+func TestLossOutsideTheWindowIsAWarningUntilTheNextStart(t *testing.T) {
+	for name, inside := range map[string]int32{"no Node stays": 0, "one Node stays": 1} {
+		t.Run(name, func(t *testing.T) {
+			s := settled(3, Size{}, spec{hours: byDay, inside: exactly(inside), outside: exactly(3), drain: drainTimeout})
+			s.do("hosts fail").noBoots = true
+			expectVerdictAt(t, s, "10:00:00", hasFailedWindow)
+			s.do("hosts boot").noBoots = false
+			expectVerdictAt(t, s, "19:00:00", isOK)
+		})
+	}
+}
+
+func TestLossOfAPodToTheDrainTimeoutIsAWarningUntilTheNextStart(t *testing.T) {
+	for name, outside := range map[string]int32{"no Node stays": 0, "one Node stays": 1} {
+		t.Run(name, func(t *testing.T) {
+			s := settled(3, Size{}, spec{hours: byDay, inside: exactly(3), outside: exactly(outside), drain: drainTimeout})
+			s.do("block drains").drainsBlocked = true
+			expectVerdictAt(t, s, "07:00:00", hasFailedWindow)
+			expectVerdictAt(t, s, "18:05:00", "Progressing/ScalingDown")
+			s.do("allow drains").drainsBlocked = false
+			expectVerdictAt(t, s, "19:00:00", isOK)
+		})
+	}
+}
+
+func TestLossOfAWindowThatTheManagerMissedIsAWarningUntilTheNextStart(t *testing.T) {
+	for name, schedules := range map[string][]spec{
+		"both sizes":                {sized(atNight, exactly(2))},
+		"hibernation":               {{hours: atNight, outside: exactly(0), drain: drainTimeout}},
+		"a peak after a scale-down": {sized(byDay, exactly(2)), sized(atNight, exactly(4))},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := settled(2, Size{}, schedules...)
+			s.toggleManager()
+			s.waitUntil("07:10:00")
+			s.toggleManager()
+			expectVerdictAt(t, s, "07:30:00", hasFailedWindow)
+			expectVerdictAt(t, s, "02:00:00", isOK)
+		})
+	}
+}
+
+func TestWindowThatAUserSkippedIsNoLoss(t *testing.T) {
+	nightly := sized(atNight, exactly(2))
+	passNight := func(s *Sequence) { s.waitUntil("07:10:00") }
+	around := func(toggle func(*Sequence)) func(*Sequence) {
+		return func(s *Sequence) {
+			toggle(s)
+			passNight(s)
+			toggle(s)
+		}
+	}
+	duringOutage := func(change func(*Sequence)) func(*Sequence) {
+		return func(s *Sequence) {
+			s.toggleManager()
+			change(s)
+			passNight(s)
+			s.toggleManager()
+		}
+	}
+	for name, skip := range map[string]func(*Sequence){
+		"a pause of the Cluster":  around((*Sequence).toggleClusterPause),
+		"a pause of the schedule": around(func(s *Sequence) { s.togglePause(0) }),
+		"a disabled schedule": around(func(s *Sequence) {
+			toggled := s.setup().schedules[0]
+			toggled.disabled = !toggled.disabled
+			s.apply(write{0, toggled})
+		}),
+		"a stop":    duringOutage(func(s *Sequence) { s.override(0, false, 18*time.Hour) }),
+		"an edit":   duringOutage(func(s *Sequence) { s.apply(write{0, sized(byDay, exactly(2))}) }),
+		"a restore": func(s *Sequence) { s.restoreOldBackup(func() { passNight(s) }, time.Minute) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := settled(2, Size{}, nightly)
+			skip(s)
+			expectVerdictAt(t, s, "07:30:00", isOK)
+		})
+	}
+}
