@@ -49,7 +49,7 @@ func newRecorder(ctx context.Context, mgr ctrl.Manager) (record.EventRecorder, e
 	}
 	lifetime, stop := context.WithCancel(context.WithoutCancel(ctx))
 	recorder := &events.Recorder{
-		Lifetime:  lifetime,
+		Lifetime:  ctrl.LoggerInto(lifetime, mgr.GetLogger()),
 		Sink:      &typedcorev1.EventSinkImpl{Interface: api.Events("")},
 		Scheme:    mgr.GetScheme(),
 		Component: "5spot",

@@ -17,26 +17,19 @@ limitations under the License.
 package scheduledmachine
 
 import (
-	"bytes"
 	"encoding/json"
-	"os/exec"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/client-go/tools/record"
-	"k8s.io/klog/v2/textlogger"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
 // runUntil reconciles every five minutes until a time after noon, each time from what the API server would have stored.
@@ -85,24 +78,6 @@ func TestFailedWindowOutlastsTheShutdownOfAGatedNode(t *testing.T) {
 	w.gated = false // Gates and cordons are not reported during a shutdown.
 	g.Expect(w.runUntil(g, 3*time.Hour)).To(HaveLen(1))
 	g.Expect(w.verdict()).To(Equal("Warning LastWindowFailed"))
-}
-
-func TestDocumentedLogQueryFindsAFailedWindow(t *testing.T) {
-	g, w := NewWithT(t), newSimulation()
-	w.neverJoins = true
-	w.runUntil(g, 2*time.Hour)
-	before := w.sm
-	c := fake.NewClientBuilder().WithScheme(newScheme()).WithObjects(before).WithStatusSubresource(before).Build()
-	var log bytes.Buffer
-	ctx := ctrl.LoggerInto(t.Context(), textlogger.NewLogger(textlogger.NewConfig(textlogger.Output(&log))))
-	r := &Reconciler{Client: c, Recorder: record.NewFakeRecorder(10)}
-	g.Expect(r.writeStatus(ctx, w.reconcile(), before)).To(Succeed())
-
-	page, err := doctest.ReadSection("docs/monitoring.md", "What happened last night")
-	g.Expect(err).NotTo(HaveOccurred())
-	query := exec.CommandContext(ctx, "sh", "-c", "kubectl() { cat; }; "+page.Commands[0].Line)
-	query.Stdin = &log
-	g.Expect(query.Output()).To(ContainSubstring("The host has not joined"))
 }
 
 func TestFailedWindowKeepsTheErrorOfAMachineThatWasReplacedJustBeforeTheEnd(t *testing.T) {

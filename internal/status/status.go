@@ -27,13 +27,11 @@ import (
 	"slices"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/record"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -60,8 +58,7 @@ type OwnedFields[T Object] struct {
 	Events func(before, updated T, emit EmitFunc)
 }
 
-// EmitFunc emits an Event, and also logs it if it is a Warning. It does nothing if one of the controller's
-// conditions already had the same message.
+// EmitFunc emits an Event. It does nothing if one of the controller's conditions already had the same message.
 type EmitFunc func(eventType, reason, message string)
 
 // Writer holds the clients that [Write] uses.
@@ -113,7 +110,7 @@ func Write[S any, T object[S]](ctx context.Context, w Writer, owned OwnedFields[
 				}
 				*updated = *next
 				w.Cache.store(updated)
-				owned.emitEvents(ctx, w.Recorder, before, updated)
+				owned.emitEvents(w.Recorder, before, updated)
 				return nil
 			case IsStaleWrite(err) && (w.Live == nil || apierrors.IsNotFound(err)):
 				return nil
@@ -148,7 +145,7 @@ func (owned OwnedFields[T]) mergeInto(read, from, to T) {
 	}
 }
 
-func (owned OwnedFields[T]) emitEvents(ctx context.Context, recorder record.EventRecorder, before, updated T) {
+func (owned OwnedFields[T]) emitEvents(recorder record.EventRecorder, before, updated T) {
 	if owned.Events == nil {
 		return
 	}
@@ -158,9 +155,6 @@ func (owned OwnedFields[T]) emitEvents(ctx context.Context, recorder record.Even
 			return c.Message == message && (owned.Conditions == nil || slices.Contains(owned.Conditions, c.Type))
 		}) {
 			return
-		}
-		if eventType == corev1.EventTypeWarning {
-			ctrl.LoggerFrom(ctx).Info("Warning: "+message, "reason", reason)
 		}
 		emitted[reason+message] = true
 		recorder.Event(updated, eventType, reason, message)

@@ -70,7 +70,8 @@ func init() {
 	}
 }
 
-// Recorder emits Events, and logs and counts each one that it cannot write. It runs no goroutine while it is idle.
+// Recorder emits Events, and logs and counts each one that it cannot write. It also logs every Warning, because Events
+// expire. It runs no goroutine while it is idle.
 type Recorder struct {
 	// Lifetime provides the logger. When it is done, the remaining Events are dropped.
 	Lifetime context.Context
@@ -115,6 +116,9 @@ func (r *Recorder) AnnotatedEventf(object runtime.Object, annotations map[string
 	if err != nil {
 		r.drop(event, writeFailed, err)
 		return
+	}
+	if eventType == corev1.EventTypeWarning {
+		ctrl.LoggerFrom(r.Lifetime).Info("Warning: "+event.Message, "kind", involved.Kind, "namespace", involved.Namespace, "name", involved.Name, "reason", reason)
 	}
 	event.InvolvedObject = *involved
 	event.Name = recordutil.GenerateEventName(involved.Name, now.UnixNano())

@@ -17,8 +17,10 @@ limitations under the License.
 package events
 
 import (
+	"bytes"
 	"context"
 	"errors"
+	"os/exec"
 	"strconv"
 	"sync"
 	"sync/atomic"
@@ -35,6 +37,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/tools/record"
+	"k8s.io/klog/v2/textlogger"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
 // slowSink takes 50 ms for each write.
@@ -140,4 +146,21 @@ func TestRecorderCountsRepetitionsUntilItHasBeenIdleForLong(t *testing.T) {
 		hasCount := func(count int32) OmegaMatcher { return HaveField("Count", count) }
 		NewWithT(t).Expect(sink.written).To(HaveExactElements(hasCount(1), hasCount(2), hasCount(1)))
 	})
+}
+
+func TestDocumentedLogQueryFindsTheWarningsAboutALoss(t *testing.T) {
+	g := NewWithT(t)
+	page, err := doctest.ReadSection("docs/monitoring.md", "What happened last night")
+	g.Expect(err).NotTo(HaveOccurred())
+	for _, reason := range []string{v1alpha1.LastWindowFailedReason, v1alpha1.DrainTimedOutEvent} {
+		var log bytes.Buffer
+		ctx := logr.NewContext(t.Context(), textlogger.NewLogger(textlogger.NewConfig(textlogger.Output(&log))))
+		r := &Recorder{Lifetime: ctx, Sink: &slowSink{}, Scheme: clientgoscheme.Scheme}
+		r.Event(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "workers"}}, corev1.EventTypeWarning, reason, "Remaining:\n* Pod jobs/build")
+		r.Flush(ctx)
+
+		query := exec.CommandContext(ctx, "sh", "-c", "kubectl() { cat; }; "+page.Commands[0].Line)
+		query.Stdin = &log
+		g.Expect(query.Output()).To(MatchRegexp(`Pod jobs/build.*namespace="default" name="workers"`))
+	}
 }

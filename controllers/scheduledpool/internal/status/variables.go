@@ -23,7 +23,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/klog/v2"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -220,7 +219,6 @@ func writeVerdict(ctx context.Context, writer status.Writer, p pool.Pool, found 
 	} else {
 		status.Set(updated, pool.VerdictCondition(found.Finding))
 	}
-	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues(p.Kind(), klog.KObj(p)))
 	mp, isMachinePool := p.Object.(*clusterv1.MachinePool)
 	if isMachinePool {
 		return status.Write(ctx, writer, ownedVerdict[*clusterv1.MachinePool](failed), mp, updated.(*clusterv1.MachinePool))
