@@ -241,7 +241,6 @@ func (r *Reconciler) uncordon(ctx context.Context, o observed) observed {
 	givesUp := !o.uncordoning.Done && o.hasEnded(o.uncordonStage(), o.uncordoning)
 	if givesUp && !shutdown.DrainOf(o.machine).Started.IsZero() {
 		message := "The Node of the orphaned Machine " + o.machine.Name + " may still be cordoned: uncordon it in the workload cluster. " + o.uncordoning.Obstacle
-		ctrl.LoggerFrom(ctx).Info("Warning: "+message, "reason", v1alpha1.NodeCordonedReason)
 		r.Recorder.Event(o.sm, corev1.EventTypeWarning, v1alpha1.NodeCordonedReason, status.Message(message))
 	}
 	return o
@@ -283,7 +282,7 @@ func (r *Reconciler) warnIfDrainTimedOut(o observed) {
 	leavesPods := o.drainAttempt != nil && !o.drainAttempt.PodsAreGone
 	if leavesPods && waitsForDrain(timeout) {
 		message := describeDrainTimeout("Machine "+o.machine.Name, timeout) + " The last attempt reported: " + o.drainAttempt.Obstacle
-		r.Recorder.Event(o.sm, corev1.EventTypeWarning, v1alpha1.DrainTimedOutEvent, status.Message(message))
+		r.reportDrainTimeout(o.sm, message)
 	}
 }
 

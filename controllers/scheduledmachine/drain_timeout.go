@@ -23,6 +23,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -34,18 +35,42 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
+// drainTimeoutKey identifies the last drain timeout of a ScheduledMachine among the expectations.
+type drainTimeoutKey types.UID
+
+// drainTimeoutTTL is how long a drain timeout waits for a status write, which a pause or an outage can delay.
+const drainTimeoutTTL = 7 * 24 * time.Hour
+
+// reportDrainTimeout emits the Warning about Pods that stop with their host, and passes it to the next status.
+func (r *Reconciler) reportDrainTimeout(sm *v1alpha1.ScheduledMachine, message string) {
+	r.Recorder.Event(sm, corev1.EventTypeWarning, v1alpha1.DrainTimedOutEvent, status.Message(message))
+	r.expectations.Set(drainTimeoutKey(sm.UID), status.NewFailedWindow(time.Now(), v1alpha1.DrainTimedOutEvent, message), drainTimeoutTTL)
+}
+
+// recallDrainTimeout returns the last drain timeout until a Node is usable again, and otherwise nil.
+func (r *Reconciler) recallDrainTimeout(o observed) *v1alpha1.FailedWindow {
+	key := drainTimeoutKey(o.sm.UID)
+	if o.keepsUsableNode() {
+		r.expectations.Delete(key)
+	}
+	stored, _ := r.expectations.Get(key)
+	failed, _ := stored.(*v1alpha1.FailedWindow)
+	return failed
+}
+
 // warnAboutDrainTimeouts returns a handler for Machines that emits a Warning if a drain ends by timeout. A
 // reconcile could miss that moment: Cluster API overwrites the list of remaining Pods, and may remove the
 // Machine immediately afterwards.
 func (r *Reconciler) warnAboutDrainTimeouts() handler.EventHandler {
-	return handler.Funcs{UpdateFunc: func(ctx context.Context, e event.UpdateEvent, _ queue) {
+	return handler.Funcs{UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) {
 		message := drainTimeoutMessage(e.ObjectOld.(*clusterv1.Machine), e.ObjectNew.(*clusterv1.Machine), time.Now())
 		if message == "" {
 			return
 		}
 		sm := &v1alpha1.ScheduledMachine{}
 		if r.Client.Get(ctx, client.ObjectKeyFromObject(e.ObjectOld), sm) == nil && metav1.IsControlledBy(e.ObjectOld, sm) && index.Ours(sm, r.WatchFilterValue) {
-			r.Recorder.Event(sm, corev1.EventTypeWarning, v1alpha1.DrainTimedOutEvent, message)
+			r.reportDrainTimeout(sm, message)
+			enqueueWithPriority(q, client.ObjectKeyFromObject(sm), priorityOf(sm))
 		}
 	}}
 }

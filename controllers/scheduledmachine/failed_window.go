@@ -17,7 +17,9 @@ limitations under the License.
 package scheduledmachine
 
 import (
+	"cmp"
 	"context"
+	"slices"
 	"strings"
 	"time"
 
@@ -38,6 +40,8 @@ type fault struct {
 	cause *status.Problem
 	// isFinal is true if the Machine has had its chance. A new Machine only shows how far its start has come.
 	isFinal bool
+	// providerFails is true if the provider reports an error. It may still succeed while the window is open.
+	providerFails bool
 }
 
 // findFault must run before the Machine is deleted, because the deletion replaces its conditions and its provider's error.
@@ -48,9 +52,11 @@ func (r *Reconciler) findFault(ctx context.Context, o observed) fault {
 	isUnhealthy := conditions.IsFalse(o.machine, clusterv1.MachineHealthCheckSucceededCondition)
 	isOld := o.realNow.Sub(o.machine.CreationTimestamp.Time) >= outcome.ProgressDeadline
 	isOverdue := isOld && outcome.IsOverdue(o.measureOutcome(), v1alpha1.NodeMissingReason)
+	explanation := r.explainer.Explain(ctx, o.machine)
 	return fault{
-		cause:   o.faultOfMachine(r.explainer.Explain(ctx, o.machine).Cause),
-		isFinal: isUnhealthy || isOverdue || stuck.TerminalFailure(o.machine) != "",
+		cause:         o.faultOfMachine(explanation.Cause),
+		providerFails: explanation.IsError,
+		isFinal:       isUnhealthy || isOverdue || stuck.TerminalFailure(o.machine) != "",
 	}
 }
 
@@ -58,8 +64,9 @@ func (r *Reconciler) findFault(ctx context.Context, o observed) fault {
 func (o observed) faultOfMachine(providerError string) *status.Problem {
 	const notReady = v1alpha1.MachineNotReadyReason
 	missing := o.describeMissingNode()
+	isNodeUnready := conditions.GetReason(o.sm, v1alpha1.NodeTaintedCondition) == v1alpha1.NodeNotReadyReason
 	switch {
-	case o.isMachineReady():
+	case o.isMachineReady() && !isNodeUnready:
 		return o.faultOfReadyNode()
 	case providerError != "":
 		return status.NewProblem(notReady, providerError)
@@ -109,18 +116,41 @@ func (s *statusBuilder) lastFailedWindow(measured *v1alpha1.Outcome) *v1alpha1.F
 	stored := s.sm.Status.LastFailedWindow
 	wasReclaimed := stored != nil && stored.Reason == v1alpha1.ReclaimedReason
 	isReclaimed := s.reason == v1alpha1.ReclaimedReason
-	staysUp := s.isScheduledToRun() || s.want == schedule.Keep // Gates and cordons are not reported during a shutdown.
 	switch {
 	case wasReclaimed && isReclaimed:
 		return stored
-	case wasReclaimed, staysUp && s.hasUsableNode():
+	case wasReclaimed, s.keepsUsableNode():
 		return nil
 	case isReclaimed:
 		return s.failureOfReclaim()
 	case s.isScheduledToRun():
-		return s.failureOfOpenWindow(measured)
+		return cmp.Or(s.missedWindow(), s.failureOfOpenWindow(measured), s.drainFailure)
 	}
-	return s.failureOfClosedWindow()
+	return cmp.Or(s.missedWindow(), s.failureOfClosedWindow(), s.drainFailure) // A missing Node can be the cause of a drain timeout.
+}
+
+// keepsUsableNode is false during a shutdown, in which gates and cordons are not reported.
+func (o observed) keepsUsableNode() bool {
+	staysUp := o.isScheduledToRun() || o.want == schedule.Keep
+	return staysUp && o.hasUsableNode()
+}
+
+// missedWindow returns the failure of a window that has opened and closed since the previous status, or nil.
+func (s *statusBuilder) missedWindow() *v1alpha1.FailedWindow {
+	demand := func(t time.Time) (nodes int32, until time.Time) {
+		plan, _ := s.inputs.Plan() // ScheduleValid reports an invalid spec.
+		state := plan.At(t)
+		if state.Wants == schedule.On {
+			nodes = 1
+		}
+		return nodes, state.Until
+	}
+	start := outcome.Announcement{Time: s.sm.Status.NextSizeTime.Time, Min: 1, Max: 1, Created: s.sm.CreationTimestamp.Time}
+	opened := start.MissedWindow(s.previousOutcome().WantedNodes, demand, s.now)
+	if opened.IsZero() || s.fault.cause == nil { // Without a fault, the last Machine has kept running.
+		return nil
+	}
+	return status.NewFailedWindow(opened, v1alpha1.NodeMissingReason, outcome.MissedWindowMessage)
 }
 
 // failureOfOpenWindow records the fault of a Machine that has failed, because its replacement may be too new to show
@@ -140,7 +170,7 @@ func (s *statusBuilder) failureOfClosedWindow() *v1alpha1.FailedWindow {
 		scheduledEnd = st.NextCleanup.Time
 	}
 	isRecorded := describesMissingNode(st.LastFailedWindow, st.Outcome)
-	if isRecorded || s.fault.cause == nil || !outcome.HasFailed(st.Outcome, scheduledEnd) {
+	if isRecorded || s.fault.cause == nil || !outcome.HasFailed(st.Outcome, scheduledEnd, s.fault.providerFails) {
 		return st.LastFailedWindow
 	}
 	return status.NewFailedWindow(st.Outcome.MissingNodes.Since.Time, s.fault.cause.Reason, s.fault.cause.Message)
@@ -179,19 +209,24 @@ func (s *statusBuilder) reclaimedAt() time.Time {
 	return created
 }
 
-// hasNewFailedWindow reports whether a status change is the first to show that a window has ended without a usable Node.
+// hasNewFailedWindow reports whether a status change is the first to show that a failed window has ended.
 func hasNewFailedWindow(before, after v1alpha1.ScheduledMachineStatus) bool {
-	if after.LastFailedWindow == nil || wantsNode(after) {
+	if after.LastFailedWindow == nil || describesMissingNode(after.LastFailedWindow, after.Outcome) {
 		return false
 	}
 	isNew := before.LastFailedWindow == nil || !before.LastFailedWindow.Time.Equal(&after.LastFailedWindow.Time)
 	return isNew || describesMissingNode(after.LastFailedWindow, before.Outcome)
 }
 
-// judgesWindowAgain reports whether a new status has a failure for a window whose end is already stored. That happens
+// judgesWindowAgain reports whether a new status judges the start of a window whose end is already stored. That happens
 // if the cache was behind, and the Machine that showed the cause is gone by then.
 func judgesWindowAgain(stored, updated v1alpha1.ScheduledMachineStatus) bool {
-	hasFailedStart := updated.LastFailedWindow != nil && updated.LastFailedWindow.Reason != v1alpha1.ReclaimedReason
+	failed := updated.LastFailedWindow
+	if updated.Phase == v1alpha1.PhaseShuttingDown || updated.Phase == v1alpha1.PhaseInactive { // No Node can have ended the stored failure.
+		failed = cmp.Or(failed, stored.LastFailedWindow)
+	}
+	foundBetweenWindows := []string{v1alpha1.ReclaimedReason, v1alpha1.DrainTimedOutEvent, v1alpha1.NodeMissingReason}
+	hasFailedStart := failed != nil && !slices.Contains(foundBetweenWindows, failed.Reason)
 	return hasFailedStart && !wantsNode(stored) && !wantsNode(updated)
 }
 

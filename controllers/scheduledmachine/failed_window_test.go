@@ -59,9 +59,9 @@ func TestFailedWindowIsAWarningUntilANodeIsUsable(t *testing.T) {
 	g, w := NewWithT(t), newSimulation()
 	w.neverJoins = true
 	g.Expect(w.runUntil(g, 2*time.Hour)).To(BeEmpty())
-	g.Expect(w.runUntil(g, 4*time.Hour)).To(ConsistOf(MatchRegexp("since 2026-12-01T12:00:00Z. The host has not joined")))
+	g.Expect(w.runUntil(g, 4*time.Hour)).To(ConsistOf(MatchRegexp("at 2026-12-01T12:00:00Z: The host has not joined")))
 	g.Expect(w.verdict()).To(Equal("Warning LastWindowFailed"))
-	g.Expect(w.runUntil(g, 8*time.Hour)).To(ConsistOf(MatchRegexp("since 2026-12-01T16:00:00Z. The host has not joined")))
+	g.Expect(w.runUntil(g, 8*time.Hour)).To(ConsistOf(MatchRegexp("at 2026-12-01T16:00:00Z: The host has not joined")))
 
 	w.neverJoins = false
 	w.runUntil(g, 8*time.Hour+time.Minute)
@@ -147,7 +147,7 @@ func TestFailedWindowHasTheDateOfAReclaimFromTheEndOfTheWindowUntilTheResume(t *
 	g.Expect(w.reconcile().nextRequeueTime()).To(BeTemporally("==", noon.Add(2*time.Hour)))
 	g.Expect(w.verdict()).To(Equal("OK Reclaimed"))
 
-	g.Expect(w.runUntil(g, 7*time.Hour)).To(ConsistOf(MatchRegexp("since 2026-12-01T13:00:00Z. The host was reclaimed.*kubectl 5spot resume")))
+	g.Expect(w.runUntil(g, 7*time.Hour)).To(ConsistOf(MatchRegexp("at 2026-12-01T13:00:00Z: The host was reclaimed.*kubectl 5spot resume")))
 	g.Expect(w.verdict()).To(Equal("Warning LastWindowFailed"))
 	w.override = nil
 	w.reconcile()

@@ -20,7 +20,6 @@ import (
 	"slices"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -79,7 +78,7 @@ func (o observed) waitForNodeLookup() step {
 // warnIfNodeIsUnknown emits a Warning for a deletion that has waited for its Node in vain.
 func (r *Reconciler) warnIfNodeIsUnknown(o observed) {
 	if o.mayWaitForNode() && capi.IsNodeUnknown(o.machine) && !o.drainsNode {
-		r.Recorder.Eventf(o.sm, corev1.EventTypeWarning, v1alpha1.DrainTimedOutEvent,
-			"Cluster API did not find the Node of Machine %s in time, so its host may be deleted without a drain. To wait longer, increase spec.nodeDrainTimeout", o.machine.Name)
+		r.reportDrainTimeout(o.sm, "Cluster API did not find the Node of Machine "+o.machine.Name+
+			" in time, so its host may be deleted without a drain. To wait longer, increase spec.nodeDrainTimeout")
 	}
 }

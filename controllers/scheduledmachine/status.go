@@ -99,6 +99,8 @@ type statusBuilder struct {
 	problem *status.Problem
 	// explanation is the provider's account of a Machine that does not start or does not go away.
 	explanation stuck.Explanation
+	// drainFailure describes a drain that has timed out since a Node was last usable, or is nil.
+	drainFailure *v1alpha1.FailedWindow
 	// deletionRemedy is appended to the message about a deletion that does not end.
 	deletionRemedy string
 	// refreshAt is the next time at which the status changes without a watch event. preflightRetryAt is the

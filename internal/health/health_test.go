@@ -100,7 +100,7 @@ func TestJudgeObjectWarnsAboutAFailedWindowUnlessSomethingIsWorseOrSuspended(t *
 }
 
 func TestJudgeObjectAddsTheStateOfANewStartToAFailedWindow(t *testing.T) {
-	const failure = "The last window failed, with no usable Node since 2026-12-21T08:00:00Z. No route to host"
+	const failure = "The last window failed at 2026-12-21T08:00:00Z: No route to host"
 	missing := outcome.Measure(nil, outcome.Observation{WantedNodes: 1, MissingSince: began}, began)
 	for _, row := range []struct {
 		reason   string

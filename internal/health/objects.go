@@ -17,6 +17,7 @@ limitations under the License.
 package health
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -91,7 +92,7 @@ func reportsFailedWindow(sm *v1alpha1.ScheduledMachine) bool {
 
 // OfFailedWindow returns the warning about a failed window.
 func OfFailedWindow(failed v1alpha1.FailedWindow) Finding {
-	return Of(v1alpha1.LastWindowFailedReason, "The last window failed, with no usable Node since "+failed.Time.UTC().Format(time.RFC3339)+". "+failed.Message)
+	return Of(v1alpha1.LastWindowFailedReason, "The last window failed at "+failed.Time.UTC().Format(time.RFC3339)+": "+cmp.Or(failed.Message, failed.Reason))
 }
 
 // WithNextStart adds the state of a start in progress to the warning about a failed window. That start may fail for

@@ -28,11 +28,14 @@ const (
 	// starts with the severity, and it is False for a Problem. Without the schedule variable, it exists only while taints fail.
 	ScheduleVerdictCondition = "ScheduleVerdict"
 	// LastWindowFailedCondition holds the time and the cause of a failed window for a pool that has the schedule variable
-	// but no ScheduledPool. It is absent once the pool has its Nodes in a later window.
+	// but no ScheduledPool. It is absent once a new Node completes the pool.
 	LastWindowFailedCondition = "LastWindowFailed"
 	// RolloutInterruptedCondition exists from the start of a MachineDeployment's rollout until a new Machine is available.
 	// It turns True if the pool is scaled to zero before then, which counts as a failed window.
 	RolloutInterruptedCondition = "RolloutInterrupted"
+	// DrainTimedOutCondition exists from the timeout of a drain in a scheduled scale-down until a new Machine is Ready.
+	// It counts as a failed window.
+	DrainTimedOutCondition = "DrainTimedOut"
 )
 
 // Reasons of ReplicasScheduled.

@@ -17,7 +17,6 @@ limitations under the License.
 package pool
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -42,9 +41,26 @@ func (l DrainLimit) Policy() shutdown.Policy {
 	return shutdown.Policy{DrainTimeout: &l.Timeout.Duration}
 }
 
+// TimedOutAt returns the time at which a timeout ends the drain of a terminating Machine, or the zero time if none has
+// expired. now must be the real time.
+func (l DrainLimit) TimedOutAt(m *clusterv1.Machine, now time.Time) time.Time {
+	stage, _ := l.Policy().At(shutdown.Progress{Machine: m}, now)
+	if stage == shutdown.DrainOverdue {
+		return now
+	}
+	// Cluster API can be the first to notice the Machine's own timeout. Its times have whole seconds.
+	own := ownDrainTimeout(&m.Spec)
+	steps := ptr.Deref(m.Status.Deletion, clusterv1.MachineDeletionStatus{})
+	ended := steps.WaitForNodeVolumeDetachStartTime.Time
+	if own <= time.Second || steps.NodeDrainStartTime.IsZero() || ended.Before(steps.NodeDrainStartTime.Add(own)) {
+		return time.Time{}
+	}
+	return ended
+}
+
 // deletionTimeout returns how long the drain of a Machine and the wait for its volumes may take.
 func (l DrainLimit) deletionTimeout(m *clusterv1.Machine) time.Duration {
-	return shorterTimeout(l.Timeout.Duration, ownDrainTimeout(&m.Spec)) + l.Policy().VolumeTimeout(m)
+	return shutdown.ShorterTimeout(l.Timeout.Duration, ownDrainTimeout(&m.Spec)) + l.Policy().VolumeTimeout(m)
 }
 
 // drainLimitFor returns the limit for a scale-down to the given replicas: the longest timeout of any schedule. There is no
@@ -123,9 +139,4 @@ func longerTimeout(a, b time.Duration) time.Duration {
 		return 0
 	}
 	return max(a, b)
-}
-
-// shorterTimeout is the opposite of [longerTimeout].
-func shorterTimeout(a, b time.Duration) time.Duration {
-	return min(cmp.Or(a, b), cmp.Or(b, a))
 }

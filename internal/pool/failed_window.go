@@ -26,7 +26,6 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
@@ -47,10 +46,24 @@ func FailureCondition(failed v1alpha1.FailedWindow) metav1.Condition {
 	}
 }
 
-// JudgeFailure returns the warning about a failed window of a pool, which may have had some of its Nodes.
-func JudgeFailure(failed v1alpha1.FailedWindow) health.Finding {
-	began := failed.Time.UTC().Format(time.RFC3339)
-	return health.Of(v1alpha1.LastWindowFailedReason, "The last window failed at "+began+": "+cmp.Or(failed.Message, failed.Reason))
+// NewestReady returns the creation time of the newest Machine that is Ready, or the zero time.
+func NewestReady(machines []clusterv1.Machine) (created time.Time) {
+	for i := range machines {
+		if conditions.IsTrue(&machines[i], clusterv1.MachineReadyCondition) {
+			created = latest(created, machines[i].CreationTimestamp.Time)
+		}
+	}
+	return created
+}
+
+// DemandAt returns the Nodes that the pool's current schedules want at another time, and their next transition.
+func (d Decision) DemandAt(t time.Time) (nodes int32, until time.Time) {
+	var sources []Source
+	for _, s := range d.Target.Sources {
+		sources = append(sources, s.at(t))
+	}
+	goal := wanted(d.Own, sources)
+	return max(goal.Wanted.Min, min(goal.fewestReplicas(), 1)), goal.Target.Until
 }
 
 // ExplainStart returns why Machines of the pool have not started, in the words of their provider if it has any.

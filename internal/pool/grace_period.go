@@ -22,6 +22,7 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // Each replica gets one grace period, from the time at which the manager first sees that it is surplus. A later
@@ -90,7 +91,7 @@ func (c situation) lower(s State, replicas int32) State {
 	limit := s.drainLimitFor(replicas)
 	if c.in.UnknownNodes {
 		wait := nodeLookup{Since: requeue.Earliest(earlier.Since, c.in.Now.UTC().Truncate(time.Second))}
-		timeout := shorterTimeout(limit.Timeout.Duration, c.in.ownDrainTimeout)
+		timeout := shutdown.ShorterTimeout(limit.Timeout.Duration, c.in.ownDrainTimeout)
 		if timeout > 0 {
 			wait.Until = wait.Since.Add(timeout)
 		}

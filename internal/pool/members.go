@@ -76,6 +76,10 @@ type Progress struct {
 	Blocked   bool
 	// QuotesProvider is true if [Progress.Explain] has added the provider's words about a start to Shortfall.
 	QuotesProvider bool
+	// ProviderFails is true if [Progress.Explain] has found that the provider reports an error about a start.
+	ProviderFails bool
+	// NewestReady is the result of [NewestReady].
+	NewestReady time.Time
 	// Unschedulable describes the first Node that [Progress.ExcludeUnschedulable] excluded.
 	Unschedulable string
 	// UnreadNodes is true if [Progress.ExcludeUnschedulable] could not read all Nodes.
@@ -124,6 +128,7 @@ func (p Pool) ReadProgress(ctx context.Context, c client.Reader) (Progress, erro
 func (p Pool) ProgressOf(ctx context.Context, c client.Reader, machines []clusterv1.Machine) (Progress, error) {
 	removed, deletionTimeout := p.removedMachines(machines)
 	progress := Progress{Hosts: int32(len(machines)), Surplus: p.surplus(machines, int32(len(removed))), DeletionTimeout: deletionTimeout}
+	progress.NewestReady = NewestReady(machines)
 	var deleting, stillClosed string
 	for i := range removed {
 		m := &removed[i]

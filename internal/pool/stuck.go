@@ -115,6 +115,7 @@ func (progress *Progress) Explain(ctx context.Context, explainer *stuck.Explaine
 		s.cause = joinSentences(s.cause, explanation.Remedy)
 		progress.Shortfall = s.describe()
 		progress.QuotesProvider = explanation.Cause != ""
+		progress.ProviderFails = explanation.IsError
 	}
 	if s.removed != nil {
 		explanation := progress.ask(ctx, explainer, s.removed)

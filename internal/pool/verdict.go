@@ -77,7 +77,7 @@ func VerdictsOf(sp *v1alpha1.ScheduledPool) map[string]health.Finding {
 		}
 		f := health.FindingOf(group.Verdict)
 		if f.Reason == v1alpha1.LastWindowFailedReason && group.LastFailedWindow != nil { // The verdict on a group has no details.
-			f.Message = JudgeFailure(*group.LastFailedWindow).Message
+			f.Message = health.OfFailedWindow(*group.LastFailedWindow).Message
 		}
 		for _, name := range group.Names {
 			all[group.Kind+" "+name] = f

@@ -17,6 +17,7 @@ limitations under the License.
 package shutdown
 
 import (
+	"cmp"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -101,12 +102,18 @@ func (p Policy) deletionAt(machine *clusterv1.Machine, now time.Time) (Stage, ti
 	deletion := ptr.Deref(machine.Status.Deletion, clusterv1.MachineDeletionStatus{})
 	switch conditions.GetReason(machine, clusterv1.MachineDeletingCondition) {
 	case clusterv1.MachineDeletingDrainingNodeReason:
-		return limit(deletion.NodeDrainStartTime, ptr.Deref(p.DrainTimeout, 0), Draining, DrainOverdue)
+		own := time.Duration(ptr.Deref(machine.Spec.Deletion.NodeDrainTimeoutSeconds, 0)) * time.Second
+		return limit(deletion.NodeDrainStartTime, ShorterTimeout(ptr.Deref(p.DrainTimeout, 0), own), Draining, DrainOverdue)
 	case clusterv1.MachineDeletingWaitingForVolumeDetachReason:
 		return limit(deletion.WaitForNodeVolumeDetachStartTime, p.VolumeTimeout(machine), DetachingVolumes, VolumesOverdue)
 	default:
 		return Terminating, time.Time{}
 	}
+}
+
+// ShorterTimeout returns the shorter of two timeouts, for which zero means no limit.
+func ShorterTimeout(a, b time.Duration) time.Duration {
+	return min(cmp.Or(a, b), cmp.Or(b, a))
 }
 
 // VolumeTimeout returns how long the volumes of a Machine may take to detach after the drain. Zero means

@@ -62,6 +62,8 @@ func NewExplainer(cached, live client.Reader) *Explainer {
 type Explanation struct {
 	// Cause quotes the provider on one line. It is empty if the provider reports nothing.
 	Cause string
+	// IsError is true if the provider reports a failure, and not only its progress.
+	IsError bool
 	// Remedy is the command that ends a deletion, or the permission that the manager needs to find the cause.
 	Remedy string
 	// IsSlowDeletion is true from the time that [SlowAt] returns.
@@ -76,6 +78,7 @@ func (e *Explainer) Explain(ctx context.Context, machine *clusterv1.Machine) Exp
 		return Explanation{}
 	}
 	explanation := Explanation{Cause: TerminalFailure(machine)}
+	explanation.IsError = explanation.Cause != ""
 	isDeleting := !machine.DeletionTimestamp.IsZero()
 	if e == nil || !isDeleting && !WaitsForHost(machine) {
 		return explanation
@@ -99,6 +102,7 @@ func (e *Explainer) Explain(ctx context.Context, machine *clusterv1.Machine) Exp
 	ref := machine.Spec.InfrastructureRef
 	seen := e.read(ctx, machine, now)
 	explanation.RecheckAfter = interval
+	explanation.IsError = explanation.IsError || seen.isError
 	if seen.quote != "" {
 		explanation.Cause = join(". ", explanation.Cause, fmt.Sprintf("%s %s reports %s", ref.Kind, ref.Name, seen.quote))
 	}

@@ -99,6 +99,19 @@ func TestExplainQuotesTheProvider(t *testing.T) {
 	}
 }
 
+func TestExplainTellsAnErrorFromProgress(t *testing.T) {
+	for status, want := range map[string]bool{
+		`{failureMessage: terminated}`: true,
+		`{conditions: [{type: Ready, status: "False", reason: ProvisioningFailed}]}`:               true,
+		`{conditions: [{type: VM, status: "False", reason: NoImage, severity: Error}]}`:            true,
+		`{conditions: [{type: VM, status: "False", reason: InstanceNotReady, severity: Warning}]}`: false,
+		`{conditions: [{type: VM, status: "False", reason: WaitingForFailureDomain}]}`:             false,
+	} {
+		p := newProvider("status: " + status)
+		NewWithT(t).Expect(p.Explain(t.Context(), p.machine("a")).IsError).To(Equal(want), status)
+	}
+}
+
 func TestExplainFollowsTheProviderWithoutAChangeOfTheMachine(t *testing.T) {
 	g, p := NewWithT(t), newProvider(`status: {}`)
 	m := p.machine("a")

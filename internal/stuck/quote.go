@@ -17,6 +17,8 @@ limitations under the License.
 package stuck
 
 import (
+	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -33,9 +35,13 @@ const maxQuoteBytes = 400
 // statusPaths lists the places of conditions and failures. Each contract has one for the fields of the other.
 var statusPaths = [][]string{{"status"}, {"status", "v1beta2"}, {"status", "deprecated", "v1beta1"}}
 
+// errorWords tells an error such as InstanceProvisionFailed from progress such as InstanceNotReady. Both are False
+// conditions, and the v1beta2 contract has no severity.
+var errorWords = regexp.MustCompile(`Fail(ed|ure$)|Error`)
+
 // quote returns the failureMessage and the False conditions of an infrastructure object. Those with a message come
-// first, so that the limit does not cut off the error.
-func quote(obj *unstructured.Unstructured) string {
+// first, so that the limit does not cut off the error. isError is false if they may only describe a normal start.
+func quote(obj *unstructured.Unstructured) (quoted string, isError bool) {
 	var failures, messages, reasons []string
 	var ready string
 	seen := map[string]bool{}
@@ -51,6 +57,7 @@ func quote(obj *unstructured.Unstructured) string {
 				continue
 			}
 			seen[conditionType] = true
+			isError = isError || errorWords.MatchString(text(c, "reason")+text(c, "severity"))
 			description := join(": ", conditionType, text(c, "reason"), text(c, "message"))
 			switch {
 			case conditionType == clusterv1.ReadyCondition:
@@ -62,11 +69,12 @@ func quote(obj *unstructured.Unstructured) string {
 			}
 		}
 	}
+	isError = isError || cmp.Or(failures...) != ""
 	details := join("; ", slices.Concat(failures, messages, reasons)...)
 	if details == "" && obj.GetDeletionTimestamp() != nil {
-		return plainText(ready) // During a start, the Machine's own message has it.
+		return plainText(ready), isError // During a start, the Machine's own message has it.
 	}
-	return plainText(details)
+	return plainText(details), isError
 }
 
 // reportsProblem reports whether a condition is False, and False is not its normal state.

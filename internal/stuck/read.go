@@ -53,6 +53,7 @@ var requestID = regexp.MustCompile(`[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-
 // reading is what is known about an infrastructure object.
 type reading struct {
 	quote       string
+	isError     bool
 	finalizers  []string
 	deleted     *metav1.Time
 	isGone      bool
@@ -79,7 +80,7 @@ func (e *Explainer) read(ctx context.Context, machine *clusterv1.Machine, now ti
 		e.memory.storeFailure(ref.GroupKind(), failure{at: now, isForbidden: last.isForbidden})
 		return last
 	default:
-		current.quote = quote(obj)
+		current.quote, current.isError = quote(obj)
 		current.finalizers = obj.GetFinalizers()
 		current.deleted = obj.GetDeletionTimestamp()
 	}

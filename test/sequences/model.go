@@ -143,13 +143,24 @@ func (m *model) perform(ctx context.Context, a Action) error {
 			seen.Warnings = append(seen.Warnings, words[1])
 		}
 	}
-	moment := Moment{Action: a, Snapshot: seen, Annotations: m.pool().Annotations, killedPod: m.killedPod, statusLags: m.statusLags}
+	moment := Moment{Action: a, Snapshot: seen, Annotations: m.pool().Annotations, killedPod: m.killedPod, statusLags: m.isStatusDue()}
 	m.killedPod = false
 	if a.event == predict && err == nil {
 		moment.predicted, err = m.predictSize(ctx)
 	}
 	m.trace = append(m.trace, moment)
 	return errors.Join(err, readErr)
+}
+
+// isStatusDue reports whether a change or a timer waits for the controller that writes the status.
+func (m *model) isStatusDue() bool {
+	for _, sp := range all[*v1alpha1.ScheduledPool](m.store) {
+		due, found := m.timers[sp.Name]
+		if found && !due.After(m.setup.Now) {
+			return true
+		}
+	}
+	return m.reported != m.version
 }
 
 // converge runs the controllers until none of them writes. As in a real manager, a controller runs only after a

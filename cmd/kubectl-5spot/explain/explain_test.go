@@ -240,5 +240,5 @@ func TestMachineShowsTheTimeAndCauseOfAFailedWindow(t *testing.T) {
 	sm := scheduled(closed)
 	sm.Status.LastFailedWindow = &v1alpha1.FailedWindow{Time: metav1.Date(2026, 10, 22, 7, 0, 0, 0, time.UTC), Message: "The host has not joined"}
 	NewWithT(t).Expect(Machine(Situation{ScheduledMachine: sm}).Because).To(HaveExactElements(
-		isShut, "The last window failed, with no usable Node since 2026-10-22T07:00:00Z. The host has not joined."))
+		isShut, "The last window failed at 2026-10-22T07:00:00Z: The host has not joined."))
 }

@@ -28,6 +28,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/sentences"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	poolreport "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
@@ -150,7 +151,7 @@ func describeFailedWindow(p pool.Pool, schedules []*v1alpha1.ScheduledPool) stri
 	if failed == nil {
 		return ""
 	}
-	return pool.JudgeFailure(*failed).Message
+	return health.OfFailedWindow(*failed).Message
 }
 
 // countReadyNodes reports how many Nodes of a pool are Ready. It prefers the manager's count, which omits the Nodes

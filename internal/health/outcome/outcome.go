@@ -156,17 +156,6 @@ func IsStarting(o *v1alpha1.Outcome) bool {
 	return o != nil && o.MissingNodes != nil && !o.MissingNodes.Overdue && !o.NodeLost && o.Replacements == 0
 }
 
-// HasFailed reports whether a window that ends with this outcome has failed: Nodes are missing, and their deadline has
-// passed or a Machine was replaced. A start that was only interrupted has not failed. scheduledEnd is zero if the window
-// was cut short. Otherwise it also reveals a deadline that passed while the manager was down.
-func HasFailed(last *v1alpha1.Outcome, scheduledEnd time.Time) bool {
-	if last == nil || last.MissingNodes == nil {
-		return false
-	}
-	missedDeadline := last.MissingNodes.Overdue || !scheduledEnd.Before(last.MissingNodes.Deadline.Time)
-	return missedDeadline || last.Replacements > 0
-}
-
 // Finding describes a deviation for users.
 type Finding struct {
 	v1alpha1.Deviation

@@ -118,6 +118,31 @@ func TestHasFailedIsTrueOnlyForAStartThatHadItsTime(t *testing.T) {
 		"a Machine was replaced":                {after(time.Minute, Observation{Replacements: 1}), cutShort, true},
 		"the deadline passed without a manager": {after(time.Minute, Observation{}), start.Add(time.Hour), true},
 	} {
-		NewWithT(t).Expect(HasFailed(row.last, row.scheduledEnd)).To(Equal(row.want), name)
+		NewWithT(t).Expect(HasFailed(row.last, row.scheduledEnd, false)).To(Equal(row.want), name)
+	}
+}
+
+func TestMissedWindowIsOneThatHasEndedWithoutItsNodes(t *testing.T) {
+	end := start.Add(time.Hour)
+	twoForAnHour := func(at time.Time) (int32, time.Time) {
+		if at.Before(end) {
+			return 2, end
+		}
+		return 0, time.Time{}
+	}
+	announced := Announcement{Time: start, Min: 2, Max: 2}
+	for name, row := range map[string]struct {
+		Announcement
+		started   int32
+		now, want time.Time
+	}{
+		"the window has ended":     {announced, 1, end, start},
+		"the window is still open": {announced, 1, end.Add(-time.Second), time.Time{}},
+		"the Nodes kept running":   {announced, 2, end, time.Time{}},
+		"nothing was announced":    {Announcement{}, 0, end, time.Time{}},
+		"the schedule was edited":  {Announcement{Time: start, Min: 1, Max: 1}, 0, end, time.Time{}},
+		"the status was restored":  {Announcement{Time: start, Min: 2, Max: 2, Created: end}, 0, end, time.Time{}},
+	} {
+		NewWithT(t).Expect(row.MissedWindow(row.started, twoForAnHour, row.now)).To(Equal(row.want), name)
 	}
 }

@@ -28,18 +28,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
-
-// reactionTime is how long after the opening of a window the manager may first count its missing Nodes.
-const reactionTime = time.Minute
 
 // cause is the last explanation of a pool's missing Nodes. It lives in memory, because the Machines may be gone when the
 // status finds that their window has ended, and the status has no message for an omitted pool.
 type cause struct {
 	message        string
 	quotesProvider bool
+	providerFails  bool
 }
 
 // nextCause returns the cause to keep after a report.
@@ -54,41 +51,46 @@ func (p observedPool) nextCause(report v1alpha1.PoolStatus) cause {
 	case last.quotesProvider && !p.QuotesProvider: // The provider has not reported on a replacement yet.
 		return last
 	case report.Reason == v1alpha1.NodeMissingReason, report.Reason == v1alpha1.PoolScalingUpReason:
-		return cause{p.WithProviderHint(describeMissingNodes(p)), p.QuotesProvider}
+		return cause{p.WithProviderHint(describeMissingNodes(p)), p.QuotesProvider, p.ProviderFails}
 	}
 	return cause{message: report.Message}
 }
 
-// lastFailedWindow returns the latest failure that no later window has made up for, or nil. The pool must have been measured.
+// lastFailedWindow returns the latest failure that no new Node has made up for, or nil. The pool must have been measured.
 func (p observedPool) lastFailedWindow(now time.Time) *v1alpha1.FailedWindow {
-	failed := p.previous.LastFailedWindow
+	failed := cmp.Or(p.missedWindow(now), p.previous.LastFailedWindow)
 	switch {
-	case p.hasNodesOfNewWindow():
+	case p.wantsFewerNodes() && p.hasFailed(now):
+		failed = p.describeFailure()
+	case failed != nil && p.isCompletedAfter(*failed):
 		failed = nil
-	case p.wantsFewerNodes() && p.hasMissedWindow(now):
-		failed = p.describeMissedWindow()
 	}
-	// Only the controller that scales the pool is sure to see the Machines of a rollout before they are deleted.
+	// Only the controller that scales the pool is sure to see the Machines of a rollout or a drain before they are deleted.
 	interrupted := p.FailureIn(pool.RolloutInterruptedCondition)
 	if interrupted != nil && (failed == nil || failed.Time.Before(&interrupted.Time)) {
 		return interrupted
 	}
+	timedOut := p.FailureIn(pool.DrainTimedOutCondition)
+	if failed == nil && timedOut != nil && timedOut.Time.After(p.NewestReady) { // A missing Node can be the cause of the timeout.
+		return timedOut
+	}
 	return failed
 }
 
-// hasNodesOfNewWindow reports whether the pool has its Nodes, and the last transition of its schedules opened a window.
-// The few Nodes that remain after a window has closed do not show that the next one can succeed.
-func (p observedPool) hasNodesOfNewWindow() bool {
-	sources := p.decision.Target.Sources
+// isCompletedAfter reports whether a new Node has completed the pool since the previous report. The few Nodes that remain
+// after a failure do not show that the next window can succeed, even if they are lost and recover.
+func (p observedPool) isCompletedAfter(failed v1alpha1.FailedWindow) bool {
 	wanted := p.decision.WantedNodes()
-	if len(sources) == 0 || wanted == 0 || p.ReadyNodes < wanted || p.UnreadNodes {
+	if wanted == 0 || p.ReadyNodes < wanted {
 		return false
 	}
-	insideOf := func(s pool.Source) int32 { return ptr.Deref(s.Inside, pool.Size{}).Min }
-	latest := slices.MaxFunc(sources, func(a, b pool.Source) int {
-		return cmp.Or(a.State.Since.Compare(b.State.Since), cmp.Compare(insideOf(a), insideOf(b)))
-	})
-	return latest.State.Wants == schedule.On
+	if failed.Reason == pool.RolloutInterruptedEvent || failed.Reason == pool.RolloutGatedReason {
+		return !p.UnreadNodes // The pool was empty, so all Nodes are new. The rollout can end after their arrival.
+	}
+	hasGainedNode := p.previous.Reason != "" && p.ReadyNodes > p.previous.ReadyNodes
+	endsStart := p.previous.ReadyNodes < wanted && !ptr.Deref(p.previous.Outcome, v1alpha1.Outcome{}).NodeLost
+	hasNewMachine := p.ReadyNodes >= p.Replicas() && !p.NewestReady.Before(failed.Time.Time)
+	return hasGainedNode && (endsStart || hasNewMachine)
 }
 
 // wantsFewerNodes reports whether a window has ended since the previous report, on schedule or because of a user.
@@ -96,8 +98,8 @@ func (p observedPool) wantsFewerNodes() bool {
 	return p.previous.Outcome != nil && p.decision.WantedNodes() < p.previous.Outcome.WantedNodes
 }
 
-// hasMissedWindow reports whether the pool had the time to get the Nodes of the previous report, and never had them all.
-func (p observedPool) hasMissedWindow(now time.Time) bool {
+// hasFailed judges the window that has ended since the previous report.
+func (p observedPool) hasFailed(now time.Time) bool {
 	last := p.previous.Outcome
 	// If the manager was down at the deadline, only the pool itself shows that the Nodes did not arrive meanwhile.
 	var scheduledEnd time.Time
@@ -105,18 +107,18 @@ func (p observedPool) hasMissedWindow(now time.Time) bool {
 	if isStillShort && !p.previous.NextChange.After(now) {
 		scheduledEnd = p.previous.NextChange.Time
 	}
-	if !outcome.HasFailed(last, scheduledEnd) {
-		return false
-	}
-	return !last.NodeLost || p.hasOpenedBetween(last.MissingNodes.Since.Add(-reactionTime), now)
+	return outcome.HasFailed(last, scheduledEnd, p.ProviderFails || p.cause.providerFails)
 }
 
-// hasOpenedBetween reports whether a window of the pool opened between two times.
-func (p observedPool) hasOpenedBetween(from, to time.Time) bool {
-	return slices.ContainsFunc(p.decision.Target.Sources, func(s pool.Source) bool {
-		opening, _ := s.Plan().Edges(from)
-		return !opening.IsZero() && opening.Before(to)
-	})
+// missedWindow returns the failure of a window that has opened and closed since the previous report, or nil.
+func (p observedPool) missedWindow(now time.Time) *v1alpha1.FailedWindow {
+	size, _ := pool.ParseSize(p.previous.NextSize) // The text comes from pool.Size.String.
+	announced := outcome.Announcement{Time: p.previous.NextSizeTime.Time, Min: size.Min, Max: size.Max, Created: p.GetCreationTimestamp().Time}
+	opened := announced.MissedWindow(max(p.previous.WantedNodes, p.previous.ReadyNodes, p.ReadyNodes), p.decision.DemandAt, now)
+	if opened.IsZero() || p.keepsSize {
+		return nil
+	}
+	return status.NewFailedWindow(opened, v1alpha1.NodeMissingReason, outcome.MissedWindowMessage)
 }
 
 // EmitFailedWindow emits a Warning if a pool has a failed window other than the one that was stored before. Both may be nil.
@@ -124,7 +126,7 @@ func EmitFailedWindow(poolName string, before, after *v1alpha1.FailedWindow, emi
 	if after == nil || before != nil && before.Time.Equal(&after.Time) {
 		return
 	}
-	warning := pool.JudgeFailure(*after)
+	warning := health.OfFailedWindow(*after)
 	emit(corev1.EventTypeWarning, warning.Reason, poolName+": "+warning.Message)
 }
 
@@ -140,7 +142,7 @@ func emitFailedWindows(before, after v1alpha1.ScheduledPoolStatus, emit status.E
 	}
 }
 
-func (p observedPool) describeMissedWindow() *v1alpha1.FailedWindow {
+func (p observedPool) describeFailure() *v1alpha1.FailedWindow {
 	reason := p.previous.Reason
 	if health.RuleOf(reason).Health != health.Problem {
 		reason = v1alpha1.NodeMissingReason

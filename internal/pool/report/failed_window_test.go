@@ -91,7 +91,7 @@ func TestEachFailedWindowEmitsOneWarning(t *testing.T) {
 	}
 }
 
-func TestStatusRemembersAWindowOnlyIfThePoolNeverHadItsNodes(t *testing.T) {
+func TestStatusRemembersAWindowOnlyIfItEndsWithOverdueNodes(t *testing.T) {
 	for name, row := range map[string]struct {
 		run    func(*fixture)
 		failed bool
@@ -121,7 +121,7 @@ func TestStatusRemembersAWindowOnlyIfThePoolNeverHadItsNodes(t *testing.T) {
 			f.observeAt(0, 2, 2)
 			f.observeAt(time.Hour, 2, 1)
 			f.observeAt(2*time.Hour, 2, 1)
-		}, false},
+		}, true},
 		"the only Node that arrived is lost": {func(f *fixture) {
 			f.missFirstWindow()
 			f.observeAt(2*time.Hour, 2, 0)
@@ -154,7 +154,7 @@ func TestStatusRemembersAWindowOnlyIfThePoolNeverHadItsNodes(t *testing.T) {
 			f.missFirstWindow()
 			*f.sp.Spec.Inside.Replicas = 1
 			f.observeAt(2*time.Hour, 1, 1)
-		}, false},
+		}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t)
@@ -165,8 +165,8 @@ func TestStatusRemembersAWindowOnlyIfThePoolNeverHadItsNodes(t *testing.T) {
 	}
 }
 
-func TestFailedWindowKeepsTheQuoteAboutAMachineThatWasReplaced(t *testing.T) {
-	f := newFixture(t)
+// startWithProviderError reports a start in which the provider has given up on a Machine.
+func (f *fixture) startWithProviderError() {
 	f.keptObserver = &Observer{}
 	f.setReadyMachines(1)
 	f.md.Status.ReadyReplicas = new(int32(0))
@@ -175,6 +175,19 @@ func TestFailedWindowKeepsTheQuoteAboutAMachineThatWasReplaced(t *testing.T) {
 	broken.Status.Deprecated = &clusterv1.MachineDeprecatedStatus{}
 	f.g.Expect(json.Unmarshal([]byte(`{"v1beta1": {"failureMessage": "the image does not exist"}}`), broken.Status.Deprecated)).To(Succeed())
 	f.update()
+}
+
+func TestWindowFailsBeforeItsDeadlineIfTheProviderReportsAnError(t *testing.T) {
+	f := newFixture(t)
+	f.now = evening.Add(-5 * time.Minute)
+	f.startWithProviderError()
+	f.g.Expect(f.observeAt(10*time.Hour, 0, 0)).To(Equal("Warning/LastWindowFailed"))
+	f.g.Expect(f.sp.Status.Verdict.Message).To(ContainSubstring("the image does not exist"))
+}
+
+func TestFailedWindowKeepsTheQuoteAboutAMachineThatWasReplaced(t *testing.T) {
+	f := newFixture(t)
+	f.startWithProviderError()
 	f.observeAt(time.Hour, 2, 0)
 
 	unwritten := f.sp.Status.DeepCopy()
@@ -192,8 +205,12 @@ func TestVerdictWarnsAboutAnInterruptedRolloutUntilAWindowHasItsNodes(t *testing
 	})
 	f.g.Expect(f.observeAt(10*time.Hour, 0, 0)).To(Equal("Warning/LastWindowFailed"))
 	f.g.Expect(f.sp.Status.PoolStatuses[0].LastFailedWindow).To(Equal(&v1alpha1.FailedWindow{Time: metav1.NewTime(evening), Reason: pool.RolloutGatedReason, Message: "gated"}))
+	interrupted := f.md.Status.Conditions
 	f.md.Status.Conditions = nil
 	f.g.Expect(f.observeAt(day, 2, 1)).To(Equal("Warning/LastWindowFailed"))
+	f.md.Status.Conditions = interrupted
+	f.g.Expect(f.observeAt(day, 2, 2)).To(Equal("Warning/LastWindowFailed"), "the Machines are Ready, but not available yet")
+	f.md.Status.Conditions = nil
 	f.g.Expect(f.observeAt(day, 2, 2)).To(Equal("OK/AtDesiredSize"))
 }
 

@@ -105,7 +105,7 @@ func (p observedPool) judge(report v1alpha1.PoolStatus, from scheduleFacts) heal
 	f.Raise(from.coverage)
 	// A failure replaces other warnings, because those often apply to all pools of a fleet.
 	if report.LastFailedWindow != nil && f.Health <= health.Warning && !p.isPaused() {
-		f = pool.JudgeFailure(*report.LastFailedWindow).WithNextStart(ready, report.Outcome)
+		f = health.OfFailedWindow(*report.LastFailedWindow).WithNextStart(ready, report.Outcome)
 	}
 	hasOutage := p.unreachable || p.connectionFailure != ""
 	if hasOutage && !f.SurvivesOutage() {

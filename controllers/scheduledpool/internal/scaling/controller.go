@@ -116,6 +116,9 @@ func (r *Reconciler) reconcilePool(ctx context.Context, req ctrl.Request, p pool
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	d := decide(o, time.Now())
+	if !r.recordDrainTimeout(ctx, o, d) {
+		return ctrl.Result{RequeueAfter: staleRetry, Priority: ptr.To(0)}, nil
+	}
 	var result ctrl.Result
 	writesPool := d.claim || !o.pool.Has(d.State)
 	if writesPool {

@@ -84,7 +84,7 @@ func (r *Reconciler) limitDeletion(ctx context.Context, o *observed, m *clusterv
 	case shutdown.DrainOverdue:
 		shutdown.SkipDrain(&desired, ownership.FieldManager)
 		reason = v1alpha1.DrainTimedOutEvent
-		message = fmt.Sprintf("nodeDrainTimeout expired, so Machine %s is deleted with its remaining Pods", m.Name)
+		message = describeDrainTimeout(m)
 	case shutdown.VolumesOverdue:
 		shutdown.SkipVolumeWait(&desired, ownership.FieldManager)
 		reason = pool.VolumeDetachTimedOutEvent

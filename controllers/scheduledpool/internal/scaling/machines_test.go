@@ -184,3 +184,15 @@ func TestDeletionTimeoutIncludesTheDrainTimeoutThatEndsFirst(t *testing.T) {
 		g.Expect(pool.Of(f.md).ReadProgress(t.Context(), newClientBuilder(g).WithObjects(m).Build())).To(HaveField("DeletionTimeout", want))
 	}
 }
+
+func TestDrainTimeoutIncludesTheTimeoutOfTheMachineTemplate(t *testing.T) {
+	for _, step := range []string{clusterv1.MachineDeletingDrainingNodeReason, clusterv1.MachineDeletingWaitingForVolumeDetachReason} {
+		for seconds, timedOut := range map[int32]bool{0: false, 3600: true, 7200: false} {
+			f := drainingPool(nil, step, time.Hour)
+			f.machines[0].Spec.Deletion.NodeDrainTimeoutSeconds = &seconds
+			o := f.observe()
+			at, _ := o.findDrainTimeout(decide(o, noon), time.Now())
+			NewWithT(t).Expect(!at.IsZero()).To(Equal(timedOut), "%s with a timeout of %d seconds", step, seconds)
+		}
+	}
+}

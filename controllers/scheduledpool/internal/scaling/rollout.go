@@ -52,9 +52,7 @@ type rollout struct {
 // checkRollout keeps the stored condition if it cannot read the MachineSets. realNow is compared with the timestamps of
 // Machines. Cluster API does not report the rollouts of a MachinePool.
 func (r *Reconciler) checkRollout(ctx context.Context, o *observed, realNow time.Time) (rollout, error) {
-	// The stored state outlasts an invalid or renamed schedule, and so must the condition.
-	isScheduled := len(o.target.Sources) > 0 || o.pool.WasScheduled()
-	if !isScheduled || o.pool.IsMachinePool() {
+	if !o.isScheduled() || o.pool.IsMachinePool() {
 		return rollout{}, nil
 	}
 	stored := cmp.Or(conditions.Get(o.pool, pool.RolloutInterruptedCondition), releasedRolloutWarning(o.pool))
@@ -135,7 +133,7 @@ func interrupt(stored *metav1.Condition, now time.Time) *metav1.Condition {
 }
 
 // recordRollout stores the state of a rollout and its cause just before the pool is scaled to zero. A later reconcile may
-// find no Machines. It updates the observed pool, so that the scale-down does not conflict with this write.
+// find no Machines.
 func (r *Reconciler) recordRollout(ctx context.Context, o *observed) error {
 	found, err := r.checkRollout(ctx, o, time.Now())
 	if err != nil {
@@ -155,13 +153,7 @@ func (r *Reconciler) recordRollout(ctx context.Context, o *observed) error {
 	if c == nil && !conditions.Has(o.pool, pool.RolloutInterruptedCondition) {
 		return nil
 	}
-	written, err := r.writeConditions(ctx, o, map[string]*metav1.Condition{pool.RolloutInterruptedCondition: c})
-	if err != nil {
-		return err
-	}
-	o.pool.SetResourceVersion(written.GetResourceVersion())
-	o.pool.SetConditions(written.GetConditions())
-	return nil
+	return r.recordCondition(ctx, o, pool.RolloutInterruptedCondition, c)
 }
 
 // gateRisk returns the message for RolloutGated, or "".

@@ -52,6 +52,7 @@ func (r *Reconciler) report(ctx context.Context, o *observed, d decision, writeE
 	o.logRequestChange(ctx, d, scheduled)
 	_, statusErr := r.writeConditions(ctx, o, map[string]*metav1.Condition{
 		pool.ReplicasScheduledCondition: scheduled, pool.ScheduleAtRiskCondition: risk, pool.RolloutInterruptedCondition: rollout.condition,
+		pool.DrainTimedOutCondition: o.drainTimeout(d, realNow),
 	})
 	return result, errors.Join(rolloutErr, err, statusErr)
 }
@@ -75,6 +76,20 @@ func (r *Reconciler) withOutcome(ctx context.Context, o *observed, c *metav1.Con
 	return c, progress.RecheckAfter, err
 }
 
+// isScheduled stays true while a schedule is invalid or being renamed, so that the conditions about a failure outlast that.
+func (o *observed) isScheduled() bool { return len(o.target.Sources) > 0 || o.pool.WasScheduled() }
+
+// recordCondition writes one condition. It updates the observed pool, so that the next write does not conflict with this one.
+func (r *Reconciler) recordCondition(ctx context.Context, o *observed, conditionType string, c *metav1.Condition) error {
+	written, err := r.writeConditions(ctx, o, map[string]*metav1.Condition{conditionType: c})
+	if err != nil {
+		return err
+	}
+	o.pool.SetResourceVersion(written.GetResourceVersion())
+	o.pool.SetConditions(written.GetConditions())
+	return nil
+}
+
 // writeConditions sets conditions by their type, and removes those that are nil. It returns the updated pool.
 func (r *Reconciler) writeConditions(ctx context.Context, o *observed, all map[string]*metav1.Condition) (status.Object, error) {
 	updated := o.pool.DeepCopyObject().(status.Object)
@@ -96,7 +111,7 @@ func (r *Reconciler) writeConditions(ctx context.Context, o *observed, all map[s
 // schedule is at risk, or cannot be applied although it is enabled and not paused.
 func ownedStatus[T status.Object]() status.OwnedFields[T] {
 	return status.OwnedFields[T]{
-		Conditions: []string{pool.ReplicasScheduledCondition, pool.ScheduleAtRiskCondition, pool.RolloutInterruptedCondition},
+		Conditions: []string{pool.ReplicasScheduledCondition, pool.ScheduleAtRiskCondition, pool.RolloutInterruptedCondition, pool.DrainTimedOutCondition},
 		Events: func(before, p T, emit status.EmitFunc) {
 			c := conditions.Get(p, pool.ReplicasScheduledCondition)
 			if c != nil && c.Status == metav1.ConditionFalse && health.RuleOf(c.Reason).Health == health.Problem {

@@ -163,10 +163,9 @@ func (r *Reconciler) emitScalingEvents(o *observed, d decision) {
 	case hasBounds && before != after:
 		r.Recorder.Eventf(object, corev1.EventTypeNormal, pool.ScaledEvent, "Set the autoscaler bounds to %s: %s", after, o.causeOf(d).Text)
 	}
-	unknown := o.machineWithUnknownNode()
-	if d.Replicas < o.current.Replicas && unknown != "" {
-		r.Recorder.Eventf(o.pool.Object, corev1.EventTypeWarning, v1alpha1.DrainTimedOutEvent,
-			"Cluster API did not find the Node of Machine %s in time, so hosts may be deleted without a drain. To wait longer, increase nodeDrainTimeout", unknown)
+	skipped := o.describeSkippedDrain(d)
+	if skipped != "" {
+		r.Recorder.Event(o.pool.Object, corev1.EventTypeWarning, v1alpha1.DrainTimedOutEvent, skipped)
 	}
 	if d.Released {
 		r.warnAboutRelease(o, d)

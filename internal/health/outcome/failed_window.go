@@ -1,0 +1,78 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package outcome
+
+import (
+	"time"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// The window of a ScheduledMachine or a pool fails in three ways: it ends without its Nodes ([HasFailed]), it passes
+// without the manager ([Announcement.MissedWindow]), or its drain causes the Event DrainTimedOut.
+
+// HasFailed reports whether a window that ends with this outcome has failed: Nodes are missing, and their deadline has
+// passed, a Machine was replaced, or the provider reports an error. A start that was only interrupted has not failed.
+// scheduledEnd is zero if the window was cut short. Otherwise it also reveals a deadline that passed while the manager
+// was down.
+func HasFailed(last *v1alpha1.Outcome, scheduledEnd time.Time, providerFails bool) bool {
+	if last == nil || last.MissingNodes == nil {
+		return false
+	}
+	missedDeadline := last.MissingNodes.Overdue || !scheduledEnd.Before(last.MissingNodes.Deadline.Time)
+	return missedDeadline || last.Replacements > 0 || providerFails
+}
+
+// MissedWindowMessage is the cause of a failure that [Announcement.MissedWindow] has found.
+const MissedWindowMessage = "The manager did not run during the window, so its Machines were not created: check the manager's Pod and its log"
+
+// Announcement is the next size in a stored status. A running manager replaces it at its time. The status of a paused,
+// disabled or new object has none.
+type Announcement struct {
+	Time     time.Time
+	Min, Max int32
+	// Created is the creation time of the object, which reveals a status that was restored from a backup.
+	Created time.Time
+}
+
+// Demand returns the number of Nodes that a schedule wants at a time, and its next transition or the zero time.
+type Demand func(time.Time) (nodes int32, until time.Time)
+
+// MissedWindow returns the start of the first window since the announced time that has ended, and that wanted more than
+// the Nodes that were already started. It returns the zero time if there is none.
+func (a Announcement) MissedWindow(started int32, demand Demand, now time.Time) time.Time {
+	if !a.Time.After(a.Created) || now.Sub(a.Time) < reportTime {
+		return time.Time{}
+	}
+	start := a.Time
+	wanted, until := demand(start)
+	if wanted < a.Min || wanted > a.Max { // A user has edited or overridden the schedule, so its past is unknown.
+		return time.Time{}
+	}
+	for !until.IsZero() && !until.After(now) {
+		next, nextUntil := demand(until)
+		if wanted > max(next, started) {
+			return start
+		}
+		if next != wanted {
+			start = until
+		}
+		wanted = next
+		until = nextUntil
+	}
+	return time.Time{}
+}
