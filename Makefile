@@ -292,8 +292,11 @@ test-images: images release-artifacts ## Build the images and files of a release
 servers: runner ## Keep control planes running for repeated runs of a suite, until Ctrl-C
 	@exec $(BIN)/run host
 
+# Each benchmark builds the programs that it uses, but does not download them.
 .PHONY: bench
-bench: binaries ## Run the benchmarks of docs/benchmarks.md (some need root). ARGS=NAME runs one
+bench: export SERVERS := $(or $(SERVERS),build)
+bench: ## Run the benchmarks of docs/benchmarks.md (some need root). ARGS=NAME runs one
+	@$(if $(filter-out build,$(SERVERS)),exec $(PREPARE) $(CONTROL_PLANE_BINARIES))
 	@echo "compiling the benchmarks"
 	@$(GO) build -v -o $(BIN)/bench ./test/cmd/bench
 	@exec $(BIN)/bench $(ARGS)

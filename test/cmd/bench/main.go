@@ -23,7 +23,6 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
-	"slices"
 	"strings"
 	"syscall"
 	"text/tabwriter"
@@ -69,57 +68,18 @@ var benchmarks = []benchmark{
 	{"clusters", "Install Aether in many Clusters", 200, "Clusters", false, installInClusters},
 }
 
-// replacedByFleet are the names of earlier benchmarks. They now select fleet.
-var replacedByFleet = []string{"spread", "manyspread", "gate-clusters"}
-
 // timeout is the time after which a benchmark fails.
 const timeout = time.Hour
 
 func main() {
-	// Use a separate flag set, because a library registers a flag in the global one.
-	flags := pflag.NewFlagSet("bench", pflag.ExitOnError)
-	flags.SortFlags = false
-	flags.StringVar(&managerCommit, "manager-commit", "", "Measure the manager of this Git commit instead of the current one")
-	flags.StringVar(&managerBinary, "manager-binary", "", "Measure the manager at this path instead of the current one")
-	flags.StringArrayVar(&managerFlags, "manager-flag", nil, "Pass a flag to the manager, such as --profiler-address=localhost:6060")
-	flags.StringArrayVar(&managerEnv, "manager-env", nil, "Set an environment variable of the manager, such as GOMEMLIMIT=425MiB")
-	flags.StringVar(&profileDir, "profiles", "", "Save the manager's CPU, heap and goroutine profiles for each phase of fleet, empty-fleet and machine-cost in this directory")
-	flags.BoolVar(&singleSize, "single-size", false, "Run fleet, machine-cost and pool-cost only at their full size, and not also at a tenth")
-	for _, name := range replacedByFleet {
-		flags.Int(name, 0, "")
-		_ = flags.MarkDeprecated(name, "it has no effect; use --fleet") // The flag exists.
+	chosen, err := parseArguments(os.Args[1:], os.Stderr)
+	if errors.Is(err, pflag.ErrHelp) {
+		return
 	}
-	var names []string
-	for i := range benchmarks {
-		b := &benchmarks[i]
-		names = append(names, b.name)
-		flags.IntVar(&b.size, b.name, b.size, b.description+": number of "+b.unit)
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "bench:", err)
+		os.Exit(2)
 	}
-	flags.Usage = func() {
-		fmt.Printf(`make bench runs the benchmarks of docs/benchmarks.md and prints their results. Benchmarks with real nodes need root.
-
-Usage: make bench [ARGS='NAME… --NAME=SIZE…']
-
-NAME selects a benchmark. --NAME=SIZE sets its size, and a size of 0 skips it.
-
-%s`, flags.FlagUsages())
-	}
-	_ = flags.Parse(os.Args[1:]) // Parse exits on an error.
-	selected := flags.Args()
-	for i, name := range selected {
-		if slices.Contains(replacedByFleet, name) {
-			fmt.Fprintf(os.Stderr, "bench: fleet has replaced %s\n", name)
-			selected[i] = "fleet"
-			continue
-		}
-		if !slices.Contains(names, name) {
-			fmt.Fprintf(os.Stderr, "bench: unknown benchmark %q; choose from %s\n", name, strings.Join(names, ", "))
-			os.Exit(2)
-		}
-	}
-	chosen := slices.DeleteFunc(benchmarks, func(b benchmark) bool {
-		return b.size <= 0 || flags.NArg() > 0 && !slices.Contains(selected, b.name)
-	})
 	ctrl.SetLogger(logr.Discard())
 	klog.SetLogger(logr.Discard())
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)

@@ -1,0 +1,117 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/pflag"
+)
+
+// replacements maps each deprecated name to the nearest benchmark.
+var replacements = map[string]string{
+	"gate-clusters": "fleet",
+	"gates":         "fleet",
+	"guard":         "nodes",
+	"manypools":     "manyselector",
+	"manyspread":    "fleet",
+	"open":          "machine-cost",
+	"pools":         "selector",
+	"ready":         "taints",
+	"shared":        "machine-cost",
+	"silent":        "machine-cost",
+	"spread":        "fleet",
+	"webhook":       "machine-cost",
+	"windows":       "machine-cost",
+}
+
+// parseArguments returns the benchmarks that the command line selects, with their sizes.
+func parseArguments(arguments []string, warnings io.Writer) ([]benchmark, error) {
+	flags := newFlagSet()
+	flags.SetOutput(warnings)
+	sizes := map[string]*int{}
+	var names []string
+	for _, b := range benchmarks {
+		names = append(names, b.name)
+		sizes[b.name] = flags.Int(b.name, b.size, b.description+": number of "+b.unit)
+	}
+	for name, replacement := range replacements {
+		sizes[name] = flags.Int(name, 0, "")
+		_ = flags.MarkDeprecated(name, "use --"+replacement) // The flag exists.
+	}
+	if err := flags.Parse(arguments); err != nil {
+		return nil, err
+	}
+
+	selected := names
+	if flags.NArg() > 0 {
+		selected = flags.Args()
+	}
+	wanted := map[string]int{}
+	for _, name := range selected {
+		if slices.Contains(names, name) {
+			wanted[name] = *sizes[name]
+			continue
+		}
+		replacement, isDeprecated := replacements[name]
+		if !isDeprecated {
+			return nil, fmt.Errorf("unknown benchmark %q; choose from %s", name, strings.Join(names, ", "))
+		}
+		fmt.Fprintf(warnings, "Benchmark %s has been deprecated, running %s instead\n", name, replacement)
+		size := *sizes[replacement]
+		if flags.Changed(name) {
+			// The units can differ, so a deprecated flag only shortens the run.
+			size = min(size, *sizes[name])
+		}
+		wanted[replacement] = max(wanted[replacement], size)
+	}
+
+	var chosen []benchmark
+	for _, b := range benchmarks {
+		b.size = wanted[b.name]
+		if b.size > 0 {
+			chosen = append(chosen, b)
+		}
+	}
+	return chosen, nil
+}
+
+// newFlagSet returns the flags that all benchmarks share.
+func newFlagSet() *pflag.FlagSet {
+	// Use a separate flag set, because a library registers a flag in the global one.
+	flags := pflag.NewFlagSet("bench", pflag.ContinueOnError)
+	flags.SortFlags = false
+	flags.StringVar(&managerCommit, "manager-commit", "", "Measure the manager of this Git commit instead of the current one")
+	flags.StringVar(&managerBinary, "manager-binary", "", "Measure the manager at this path instead of the current one")
+	flags.StringArrayVar(&managerFlags, "manager-flag", nil, "Pass a flag to the manager, such as --profiler-address=localhost:6060")
+	flags.StringArrayVar(&managerEnv, "manager-env", nil, "Set an environment variable of the manager, such as GOMEMLIMIT=425MiB")
+	flags.StringVar(&profileDir, "profiles", "", "Save the manager's CPU, heap and goroutine profiles for each phase of fleet, empty-fleet and machine-cost in this directory")
+	flags.BoolVar(&singleSize, "single-size", false, "Run fleet, machine-cost and pool-cost only at their full size, and not also at a tenth")
+	flags.Usage = func() {
+		fmt.Printf(`make bench runs the benchmarks of docs/benchmarks.md and prints their results. Benchmarks with real nodes need root.
+
+Usage: make bench [ARGS='NAME… --NAME=SIZE…']
+
+NAME selects a benchmark. --NAME=SIZE sets its size, and a size of 0 skips it.
+
+%s`, flags.FlagUsages())
+	}
+	return flags
+}
