@@ -5,6 +5,10 @@ on:
   - cron: "17 2 * * *"
   workflow_dispatch:
   workflow_call:
+    inputs:
+      parts:
+        description: The parts to run, separated by spaces. The default is all parts.
+        type: string
 
 permissions:
   contents: read
@@ -20,7 +24,9 @@ jobs:
       with:
         persist-credentials: false
     - id: list
-      run: echo "parts=$(make list-parts | jq --raw-input --compact-output 'split(" ")')" >> "$GITHUB_OUTPUT"
+      run: echo "parts=$(make list-parts ${SELECTED:+"PARTS=$SELECTED"} | jq --raw-input --compact-output 'split(" ")')" >> "$GITHUB_OUTPUT"
+      env:
+        SELECTED: ${{ inputs.parts }}
 
   test:
     needs: list

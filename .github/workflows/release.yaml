@@ -43,6 +43,9 @@ jobs:
   periodic:
     needs: check
     uses: ./.github/workflows/periodic.yaml
+    with:
+      # These parts test installations and upgrades. None uses new random inputs, so a commit always gets the same result.
+      parts: specs recovery slow e2e compat images
     permissions:
       contents: read
 

@@ -21,9 +21,11 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
+	"sigs.k8s.io/yaml"
 )
 
 func TestWorkflowsPinActionsByHash(t *testing.T) {
@@ -37,6 +39,23 @@ func TestWorkflowsPinActionsByHash(t *testing.T) {
 		actions = append(actions, regexp.MustCompile(`uses: [^.].*`).FindAllString(string(text), -1)...)
 	}
 	g.Expect(actions).To(HaveEach(MatchRegexp(`@[0-9a-f]{40} # v\d+\.\d+\.\d+$`)))
+}
+
+func TestReleaseWorkflowWaitsForUpgradesButForNoRandomSearch(t *testing.T) {
+	g := NewWithT(t)
+	text, err := os.ReadFile("../../../.github/workflows/release.yaml")
+	g.Expect(err).NotTo(HaveOccurred())
+	var workflow struct {
+		Jobs map[string]struct {
+			Needs any
+			With  struct{ Parts string }
+		}
+	}
+	g.Expect(yaml.Unmarshal(text, &workflow)).To(Succeed())
+	g.Expect(workflow.Jobs["release"].Needs).To(ConsistOf("ci", "periodic"))
+	parts := strings.Fields(workflow.Jobs["periodic"].With.Parts)
+	g.Expect(parts).To(ContainElements("recovery", "e2e", "compat"))
+	g.Expect(parts).NotTo(ContainElement(BeElementOf("schedules", "sequences", "fuzz")))
 }
 
 func TestMakeTakesTheRegistryFromTheRepository(t *testing.T) {
