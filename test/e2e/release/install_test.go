@@ -184,8 +184,12 @@ var _ = Describe("A user without a checkout", Ordered, func() {
 		for _, spec := range image.Release() {
 			reference := releasedImage(spec.Name)
 			mirrored[spec.Name] = strings.Replace(reference, registryHost+"/example-org", mirror, 1)
-			copyImage(reference, registryHost+"/mirror/"+spec.Name+":"+version)
 		}
+		scripts, err := doctest.Scripts("docs/installation.md", heading)
+		Expect(err).NotTo(HaveOccurred())
+		u.installSkopeo()
+		u.run("cp " + uploaded(release.ImagesFile) + " .")
+		u.run(strings.ReplaceAll(scripts[0], documented, registryHost+"/mirror"))
 		u.run(fmt.Sprintf("mkdir -p repository/addon-5spot && cp -r %s repository/addon-5spot/%s", uploaded(), version))
 		_, section, _ := strings.Cut(read(filepath.Join(root, "docs/installation.md")), "\n## "+heading+"\n")
 		configuration := regexp.MustCompile("(?m)^ +providers:\n[^`]*").FindString(section)

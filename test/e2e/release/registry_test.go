@@ -17,6 +17,8 @@ limitations under the License.
 package release_test
 
 import (
+	"fmt"
+	"os"
 	"runtime"
 
 	"github.com/google/go-containerregistry/pkg/name"
@@ -43,10 +45,10 @@ func labelsOf(reference string) map[string]string {
 	return file.Config.Labels
 }
 
-// copyImage copies an image with all its platforms, which keeps its digest.
-func copyImage(from, to string) {
+// installSkopeo adds skopeo to the user's PATH, and lets it use the test's registry, which has no TLS and no signatures.
+func (u user) installSkopeo() {
 	GinkgoHelper()
-	index, err := remote.Index(parseReference(from), remote.WithContext(ctx))
-	Expect(err).NotTo(HaveOccurred())
-	Expect(remote.WriteIndex(parseReference(to), index, remote.WithContext(ctx))).To(Succeed())
+	run(root, os.Environ(), `source hack/scripts/require.sh; require skopeo 1.22.0; ln -s "$(command -v skopeo)" `+u.home)
+	u.write(".config/containers/registries.conf", fmt.Sprintf("[[registry]]\nlocation = %q\ninsecure = true\n", registryHost))
+	u.write(".config/containers/policy.json", `{"default": [{"type": "insecureAcceptAnything"}]}`)
 }
