@@ -52,7 +52,7 @@ var _ = BeforeSuite(func(ctx context.Context) {
 	broken, unknown = storeBroken(ctx), storeUnknown(ctx)
 
 	// It is there wherever Cluster API is.
-	stop, err := issuer.Start(context.Background(), cluster.Config())
+	stop, err := issuer.Start(context.Background(), cluster)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(stop)
 	components = expectations.Kustomize("config/default")

@@ -38,7 +38,7 @@ func startIssuer() {
 	GinkgoHelper()
 	// Keep the issuer from replacing the CA of Cluster API's webhooks.
 	run("kubectl annotate crds,mutatingwebhookconfigurations,validatingwebhookconfigurations --all cert-manager.io/inject-ca-from-")
-	stopIssuer, err := issuer.Start(ctx, env.Management.Config())
+	stopIssuer, err := issuer.Start(ctx, env.Management)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(stopIssuer)
 }

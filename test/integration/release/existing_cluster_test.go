@@ -137,7 +137,7 @@ func startManagementCluster(t *testing.T, core release.ClusterAPI) (*controlplan
 	cluster, err := controlplane.Start(ctx, controlplane.Options{Name: "management", Out: t.Output()})
 	g.Expect(err).NotTo(HaveOccurred())
 	t.Cleanup(func() { g.Expect(cluster.Stop()).To(Succeed()) })
-	stopIssuer, err := issuer.Start(ctx, cluster.Config())
+	stopIssuer, err := issuer.Start(ctx, cluster)
 	g.Expect(err).NotTo(HaveOccurred())
 	t.Cleanup(func() { g.Expect(stopIssuer()).To(Succeed()) })
 	g.Expect(capi.Install(ctx, cluster.Config())).To(Succeed())

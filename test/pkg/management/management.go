@@ -96,7 +96,7 @@ func Start(ctx context.Context, o Options) (_ *Cluster, err error) {
 	}
 	c.stops.Push(c.Node.Delete)
 	node.Store(c.Node)
-	stop, err := issuer.Start(ctx, c.Config())
+	stop, err := issuer.Start(ctx, c.ControlPlane)
 	if err != nil {
 		return nil, err
 	}

@@ -226,8 +226,13 @@ func (cp *ControlPlane) runAPIServer() (*process.Process, error) {
 		Name: "kube-apiserver",
 		Path: cp.bin.Path(binaries.KubeAPIServer),
 		Args: cp.apiServer.args,
-		// Less frequent garbage collection makes startup 10% faster, at a cost of 100 MiB.
-		Env:    []string{"GOGC=300"},
+		Env: []string{
+			// Less frequent garbage collection makes startup 10% faster, at a cost of 100 MiB.
+			"GOGC=300",
+			// Trust the cluster's CA for webhooks without a caBundle. The API server caches each webhook configuration by
+			// name, and can miss an update that arrives while it fills that cache, such as the injection of the caBundle.
+			"SSL_CERT_FILE=" + cp.work.Path(caCertFile),
+		},
 		LogDir: cp.work.Path(),
 	})
 }

@@ -94,6 +94,7 @@ func TestControlPlane(t *testing.T) {
 	testAuditShowsAPatchAndItsUserAgent(t, cp)
 	testUsersHaveWhatRBACGivesThem(t, cp)
 	testPodsAreRestricted(t, cp)
+	testAWebhookNeedsNoCABundle(t, cp)
 	testItComesBack(t, cp, out)
 	testAuditHasEveryAnsweredRequest(t, cp) // It stops the server.
 	testOutage(t, cp)

@@ -34,7 +34,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/client-go/rest"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -43,6 +42,7 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/crds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/pki"
 )
@@ -53,16 +53,18 @@ const injectFrom = "cert-manager.io/inject-ca-from"
 var group = schema.GroupVersion{Group: "cert-manager.io", Version: "v1"}
 
 // Start installs the Issuer and Certificate CRDs, and runs the controllers until stop is called or ctx is done.
-func Start(ctx context.Context, cfg *rest.Config) (stop func() error, err error) {
+// It signs with the cluster's CA, which the API server trusts even if it misses an injection.
+func Start(ctx context.Context, cluster *controlplane.ControlPlane) (stop func() error, err error) {
 	defer func() {
 		if err != nil {
 			err = fmt.Errorf("starting the certificate issuer: %w", err)
 		}
 	}()
+	cfg := cluster.Config()
 	if err := crds.Install(ctx, cfg, kind("Issuer"), kind("Certificate")); err != nil {
 		return nil, err
 	}
-	ca, err := pki.NewCA("issuer")
+	ca, err := pki.LoadCA(cluster.Authority())
 	if err != nil {
 		return nil, err
 	}
