@@ -44,7 +44,7 @@ const (
 	// handling schedule transitions. The limit is per request because the dry runs of all objects together can
 	// take longer on a busy API server.
 	dryRunTimeout = 2 * time.Second
-	// timedOutKindBackoff is how long dry runs of a kind are skipped after one of them has timed out.
+	// timedOutKindBackoff is how long dry runs of a kind are skipped in a namespace after one of them has timed out.
 	timedOutKindBackoff = time.Minute
 	// maxConcurrentPreflights limits the number of concurrent preflight checks. Without a limit, a burst of
 	// checks would overload the API server, which makes dry runs time out and delays the creation of Machines.

@@ -217,12 +217,25 @@ func TestCompareWithClusterWarnsAboutUnknownFailureDomain(t *testing.T) {
 	g.Expect(r.compareWithCluster(t.Context(), o)).To(BeEmpty())
 }
 
-func TestDryRunBacksOffMachinesByTheirKind(t *testing.T) {
-	r, s, scheme := &Checker{}, newSubject(), runtime.NewScheme()
-	NewWithT(t).Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
-	s.Objects.Client = fake.NewClientBuilder().WithScheme(scheme).Build()
-	r.backOff(clusterv1.GroupVersion.WithKind("Machine").GroupKind())
-	NewWithT(t).Expect(r.dryRun(t.Context(), s, &clusterv1.Machine{}, metav1.FieldValidationIgnore)).To(MatchError(context.DeadlineExceeded))
+func TestDryRunBacksOffOnlyInTheNamespaceOfATimeout(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g, r, s, scheme := NewWithT(t), &Checker{}, newSubject(), runtime.NewScheme()
+		g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
+		s.Objects.Client = fake.NewClientBuilder().WithScheme(scheme).WithInterceptorFuncs(interceptor.Funcs{
+			Create: func(ctx context.Context, _ client.WithWatch, o client.Object, _ ...client.CreateOption) error {
+				if o.GetNamespace() == "slow" {
+					<-ctx.Done()
+				}
+				return ctx.Err()
+			},
+		}).Build()
+		dryRunIn := func(namespace string) error {
+			return r.dryRun(t.Context(), s, &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: namespace}}, metav1.FieldValidationIgnore)
+		}
+		g.Expect(dryRunIn("slow")).To(MatchError(context.DeadlineExceeded))
+		g.Expect(r.isBackingOff(dryRunClass{clusterv1.GroupVersion.WithKind("Machine").GroupKind(), "slow"})).To(BeTrue())
+		g.Expect(dryRunIn("other")).To(Succeed())
+	})
 }
 
 func TestPreflightRetryDelayIsShortAfterAnInconclusiveCheck(t *testing.T) {

@@ -152,15 +152,15 @@ func (r *Checker) dryRun(ctx context.Context, s Subject, o client.Object, valida
 	if err != nil {
 		return err
 	}
-	kind := gvk.GroupKind()
-	if r.isBackingOff(kind) {
+	class := dryRunClass{kind: gvk.GroupKind(), namespace: o.GetNamespace()}
+	if r.isBackingOff(class) {
 		return fmt.Errorf("postponing validation because a recent dry-run request to create the same resource type timed out: %w", context.DeadlineExceeded)
 	}
 	ctx, cancel := context.WithTimeout(ctx, dryRunTimeout)
 	defer cancel()
 	err = s.Objects.Create(ctx, o.DeepCopyObject().(client.Object), client.DryRunAll, client.FieldValidation(validation))
 	if ctx.Err() != nil {
-		r.backOff(kind)
+		r.backOff(class)
 	}
 	return err
 }

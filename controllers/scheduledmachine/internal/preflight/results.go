@@ -41,7 +41,7 @@ const minRepeatInterval = 2 * time.Second
 type Checker struct {
 	// results maps the key of each ScheduledMachine to its latest *checkResult.
 	results sync.Map
-	// timeouts maps a GroupKind to the time at which a dry run of that kind last timed out.
+	// timeouts maps a dryRunClass to the time at which such a dry run last timed out.
 	timeouts sync.Map
 	// running is the number of preflight checks in progress.
 	running atomic.Int32
@@ -140,11 +140,17 @@ func (r *Checker) runIfBelowLimit(check func()) {
 	}
 }
 
-// backOff suspends dry runs of a kind for timedOutKindBackoff.
-func (r *Checker) backOff(kind schema.GroupKind) { r.timeouts.Store(kind, time.Now()) }
+// dryRunClass identifies the dry runs that pass through the same webhooks. A webhook can select namespaces.
+type dryRunClass struct {
+	kind      schema.GroupKind
+	namespace string
+}
 
-// isBackingOff reports whether dry runs of a kind are suspended after a recent timeout.
-func (r *Checker) isBackingOff(kind schema.GroupKind) bool {
-	timedOut, ok := r.timeouts.Load(kind)
+// backOff suspends the dry runs of a class for timedOutKindBackoff.
+func (r *Checker) backOff(class dryRunClass) { r.timeouts.Store(class, time.Now()) }
+
+// isBackingOff reports whether the dry runs of a class are suspended after a recent timeout.
+func (r *Checker) isBackingOff(class dryRunClass) bool {
+	timedOut, ok := r.timeouts.Load(class)
 	return ok && time.Since(timedOut.(time.Time)) <= timedOutKindBackoff
 }
