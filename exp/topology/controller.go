@@ -148,7 +148,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		Outdated: func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, cluster, machine) },
 	}
 	ofPool.addTo(d)
-	protectControlPlane(d)
+	d.ProtectControlPlane(machine.Labels)
 	result, err := r.Nodes.Keep(ctx, req, d)
 	if poolNeedsHold && d.NeverHeld {
 		r.holdWarnings.emitOnce(r.Nodes.Recorder, ofPool.pool, machine)

@@ -17,14 +17,10 @@ limitations under the License.
 package topology
 
 import (
-	"strings"
-
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
@@ -38,23 +34,6 @@ func declaredTaints(cluster *clusterv1.Cluster, ref variables.Pool) (list []v1al
 		return nil, true, field.ErrorList{field.Invalid(path, field.OmitValueType{}, "must be a list of taints, each with a key, an effect and an optional value: "+err.Error())}
 	}
 	return list, declared, taints.Validate(list, path)
-}
-
-// protectControlPlane removes the taints that must not reach a control plane Node from a declaration, and names them in
-// the message of NodeTainted. That condition stays True, because it can be a readiness gate.
-func protectControlPlane(d *nodes.Declaration) {
-	d.Retained, _ = pool.TaintsAllowedOn(d.Machine, d.Retained)
-	allowed, skipped := pool.TaintsAllowedOn(d.Machine, d.Taints)
-	if len(skipped) == 0 {
-		return
-	}
-	var names []string
-	for _, taint := range skipped {
-		names = append(names, taints.Format(taint))
-	}
-	message := "A control plane Node gets no NoExecute taints, because they would evict its Pods. Skipped: " + strings.Join(names, ", ")
-	d.Taints = allowed
-	d.AppliedMessage = strings.TrimPrefix(d.AppliedMessage+". "+message, ". ")
 }
 
 // Inherited returns the taints that a Cluster declares for all its Nodes, including the Nodes of

@@ -55,8 +55,8 @@ func controlPlaneLabel(labels map[string]string) string {
 
 // TaintsAllowedOn splits declared taints into those that the Node of a Machine gets, and those that it must not get.
 // A NoExecute taint would evict the Pods that the cluster depends on from a control plane Node.
-func TaintsAllowedOn(machine *clusterv1.Machine, declared []v1alpha1.NodeTaint) (allowed, skipped []v1alpha1.NodeTaint) {
-	if controlPlaneLabel(machine.Labels) == "" {
+func TaintsAllowedOn(machineLabels map[string]string, declared []v1alpha1.NodeTaint) (allowed, skipped []v1alpha1.NodeTaint) {
+	if controlPlaneLabel(machineLabels) == "" {
 		return declared, nil
 	}
 	for _, taint := range declared {

@@ -66,7 +66,7 @@ func PoolOf(cluster *clusterv1.Cluster, machine *clusterv1.Machine) *Pool {
 	if !hasTaints && !scheduled {
 		return nil
 	}
-	allowed, _ := pool.TaintsAllowedOn(machine, declared) // The Machine's NodeTainted condition names the others.
+	allowed, _ := pool.TaintsAllowedOn(machine.Labels, declared) // The Machine's NodeTainted condition names the others.
 	p := &Pool{Pool: topologyPool, Taints: allowed, Scheduled: scheduled}
 	if schedule != nil {
 		p.Timezone = schedule.Timezone
