@@ -204,6 +204,7 @@ func (r *Reconciler) newDeclaration(objects inputs.Objects, stage machineStage, 
 		d.Taints, d.Clashes = taints.Merge(d.Taints, inherited)
 		d.Invalid = append(d.Invalid, invalid...)
 	}
+	d.ProtectControlPlane(nodes.MachineLabels(sm, objects.Machine))
 	return d
 }
 

@@ -29,6 +29,7 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -107,6 +108,31 @@ func TestReconcileWritesNode(t *testing.T) {
 			g.Expect(r.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(sm)})).Error().NotTo(HaveOccurred())
 			g.Expect(written).To(Equal(row.written))
 			g.Expect(read).To(Equal(row.read))
+		})
+	}
+}
+
+func TestReconcileKeepsNoExecuteTaintsOffAControlPlaneNode(t *testing.T) {
+	role := map[string]string{"rke.cattle.io/control-plane-role": "true"}
+	for name, row := range map[string]struct{ declared, actual map[string]string }{
+		"the Machine has the label":             {actual: role},
+		"the Machine is about to get the label": {declared: role},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, sm := NewWithT(t), onSundays()
+			sm.Spec.Schedule.DaysOfWeek = []string{"tue"}
+			sm.Spec.NodeTaints = []v1alpha1.NodeTaint{{Key: "evicts", Effect: "NoExecute"}, {Key: "repels", Effect: "NoSchedule"}}
+			sm.Spec.MachineTemplate = &v1alpha1.MachineTemplate{Labels: row.declared}
+			machine := machineOf(sm, "node")
+			machine.Labels = row.actual
+			s := newSite(t, sm, machine)
+			node := s.register("node", corev1.ConditionTrue)
+			s.reconcile()
+
+			g.Expect(s.remote.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
+			g.Expect(node.Spec.Taints).To(ConsistOf(HaveField("Key", "repels")))
+			g.Expect(conditions.IsTrue(sm, v1alpha1.NodeTaintedCondition)).To(BeTrue())
+			g.Expect(conditions.GetMessage(sm, v1alpha1.NodeTaintedCondition)).To(HaveSuffix("Skipped: evicts:NoExecute"))
 		})
 	}
 }

@@ -19,6 +19,11 @@ package nodes
 import (
 	"strings"
 
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
@@ -38,4 +43,14 @@ func (d *Declaration) ProtectControlPlane(machineLabels map[string]string) {
 	message := "A control plane Node gets no NoExecute taints, because they would evict its Pods. Skipped: " + strings.Join(names, ", ")
 	d.Taints = allowed
 	d.AppliedMessage = strings.TrimPrefix(d.AppliedMessage+". "+message, ". ")
+}
+
+// MachineLabels returns the labels that the Machine of a ScheduledMachine has or is about to get, because one edit can add
+// both a label and a taint. machine may be nil.
+func MachineLabels(sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) map[string]string {
+	declared := ptr.Deref(sm.Spec.MachineTemplate, v1alpha1.MachineTemplate{}).Labels
+	if machine == nil {
+		return declared
+	}
+	return util.MergeMap(declared, machine.Labels)
 }

@@ -30,6 +30,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
@@ -102,7 +104,8 @@ func (s Situation) Declared() Declaration {
 		return d
 	}
 	sm := s.ScheduledMachine
-	return Declaration{Taints: sm.Spec.NodeTaints, In: specNodeTaintsPath, cluster: sm.Spec.ClusterName, namespace: sm.Namespace}
+	allowed, _ := pool.TaintsAllowedOn(nodes.MachineLabels(sm, s.Machine), sm.Spec.NodeTaints) // NodeTainted names the others.
+	return Declaration{Taints: allowed, In: specNodeTaintsPath, cluster: sm.Spec.ClusterName, namespace: sm.Namespace}
 }
 
 // conditionSource returns the object on which this provider reports conditions. That is the
