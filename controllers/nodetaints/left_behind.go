@@ -71,7 +71,7 @@ func keepUnreportedName(sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) {
 func (r *Reconciler) reconcileLeftNodes(ctx context.Context, sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) (ctrl.Result, error) {
 	hasNode := d.Machine != nil && d.Machine.Status.NodeRef.IsDefined()
 	switch {
-	case leftbehind.ReportsRestoredHost(sm), waitsForOldObjects(sm):
+	case waitsForOldObjects(sm):
 		return ctrl.Result{}, nil // The scheduledmachine controller reports these hosts, and may adopt them.
 	case d.Cluster != nil && d.Machine == nil && d.NodeRef != nil:
 		return ctrl.Result{}, nil // The Node of the previous Machine is about to be deleted.
@@ -102,10 +102,11 @@ func (r *Reconciler) reconcileLeftNodes(ctx context.Context, sm *v1alpha1.Schedu
 	return util.LowestNonZeroResult(recheck, ctrl.Result{RequeueAfter: written.RetryAfter}), written.Err
 }
 
-// waitsForOldObjects reports whether objects of an earlier Machine still exist, for example in the middle of a restore.
+// waitsForOldObjects reports whether objects of an earlier Machine still exist, for example during or after a restore.
 func waitsForOldObjects(sm *v1alpha1.ScheduledMachine) bool {
-	isWaiting := conditions.GetReason(sm, v1alpha1.MachineReadyCondition) == v1alpha1.WaitingForPreviousReason
-	return isWaiting && sm.Status.InfrastructureRef != nil
+	reason := conditions.GetReason(sm, v1alpha1.MachineReadyCondition)
+	keepsRestoredHost := reason == v1alpha1.NodeWithoutMachineReason
+	return keepsRestoredHost || reason == v1alpha1.WaitingForPreviousReason && sm.Status.InfrastructureRef != nil
 }
 
 func reportLeftNodes(sm *v1alpha1.ScheduledMachine, found []leftbehind.Node) {

@@ -26,7 +26,6 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -114,17 +113,18 @@ func (o observed) describeRestoredHost() string {
 		next = "To finish the deletion of the ScheduledMachine"
 	}
 	host := o.restoredHost
-	return fmt.Sprintf("%[1]s %[2]s "+leftbehind.RestoredHostPhrase+", so host %[3]s may still be running. "+
+	return fmt.Sprintf("%[1]s %[2]s was restored without its Machine, so host %[3]s may still be running. "+
 		"%[4]s, drain its Node, delete the host and the Node if they exist, and then delete %[1]s %[2]s", host.GetKind(), host.GetName(), host.providerID, next)
 }
 
-// reportRestoredHost updates the NodeLeftBehind condition, unless the objects could not be read. The nodetaints
-// controller reports Nodes in the same condition.
-func (s *statusBuilder) reportRestoredHost() {
+// reportRestoredHost repeats the next MachineReady condition in NodeLeftBehind while it is about a restored host. At other
+// times, the nodetaints controller owns NodeLeftBehind.
+func (s *statusBuilder) reportRestoredHost(machineReady metav1.Condition) {
+	wasReported := conditions.GetReason(s.sm, v1alpha1.MachineReadyCondition) == v1alpha1.NodeWithoutMachineReason
 	switch {
-	case s.keepsRestoredHost():
-		s.setCondition(newCondition(v1alpha1.NodeLeftBehindCondition, metav1.ConditionTrue, v1alpha1.NodeWithoutMachineReason, s.describeRestoredHost()))
-	case leftbehind.ReportsRestoredHost(s.sm) && s.readErr == nil:
+	case machineReady.Reason == v1alpha1.NodeWithoutMachineReason:
+		s.setCondition(newCondition(v1alpha1.NodeLeftBehindCondition, metav1.ConditionTrue, machineReady.Reason, s.describeRestoredHost()))
+	case wasReported && s.readErr == nil:
 		conditions.Delete(s.sm, v1alpha1.NodeLeftBehindCondition)
 	}
 }

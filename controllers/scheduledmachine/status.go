@@ -173,9 +173,10 @@ func (s *statusBuilder) computeStatus(servedVersion func(schema.GroupKind) (sche
 	st.Phase = s.phase()
 	s.setCondition(s.scheduleValidCondition())
 	s.setCondition(s.scheduleActiveCondition())
-	s.setCondition(s.machineReadyCondition())
+	machineReady := s.machineReadyCondition()
+	s.reportRestoredHost(machineReady)
+	s.setCondition(machineReady)
 	s.setCondition(s.readyCondition())
-	s.reportRestoredHost()
 	s.recordStart()
 	s.describeSchedule()
 	if delay := status.Stall(s.sm, ctrl.Result{}).RequeueAfter; delay != 0 {

@@ -28,7 +28,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
-	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
@@ -166,12 +165,3 @@ func isOtherHost(node *corev1.Node, lastProviderID string) bool {
 
 // differ reports whether two provider IDs are known to name different hosts.
 func differ(a, b string) bool { return a != "" && b != "" && a != b }
-
-// RestoredHostPhrase is part of the message of NodeLeftBehind if the infrastructure object of a ScheduledMachine has no Machine.
-const RestoredHostPhrase = "was restored without its Machine"
-
-// ReportsRestoredHost reports whether NodeLeftBehind is about an infrastructure object. The scheduledmachine controller
-// then owns that condition, and otherwise the nodetaints controller does.
-func ReportsRestoredHost(sm *v1alpha1.ScheduledMachine) bool {
-	return strings.Contains(conditions.GetMessage(sm, v1alpha1.NodeLeftBehindCondition), RestoredHostPhrase)
-}
