@@ -42,6 +42,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -85,7 +86,8 @@ type Reconciler struct {
 	// nil, no taints are inherited.
 	Inherited func(*clusterv1.Cluster) ([]v1alpha1.NodeTaint, field.ErrorList)
 
-	lists shutdown.Lists
+	lists     shutdown.Lists
+	deletions leftbehind.MachineDeletions
 
 	progress status.Combiner
 }
@@ -107,7 +109,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		For(&v1alpha1.ScheduledMachine{}, builder.WithPredicates(filter)).
 		Watches(&clusterv1.Machine{},
 			handler.EnqueueRequestForOwner(mgr.GetScheme(), mgr.GetRESTMapper(), &v1alpha1.ScheduledMachine{}, handler.OnlyControllerOwner()),
-			builder.WithPredicates(nodes.MachineChanged())).
+			builder.WithPredicates(r.deletions.Watch(), nodes.MachineChanged())).
 		Watches(&v1alpha1.Booking{}, bookings.EnqueueMachine()).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(index.ScheduledMachinesOf(r.Client)),
 			builder.WithPredicates(filter, predicate.GenerationChangedPredicate{})),

@@ -146,6 +146,7 @@ func TestReconcileDeletesAReportedDeadNodeUnlessItIsPaused(t *testing.T) {
 	})
 	s := newSite(t, sm)
 	node := s.register(sm.Name, corev1.ConditionUnknown)
+	s.reconciler.deletions.Record(client.ObjectKey{Namespace: sm.Namespace, Name: sm.Spec.ClusterName}, sm.Name, node.CreationTimestamp.Add(time.Hour))
 	g.Expect(s.reconcile()).To(Equal(v1alpha1.NodeWithoutProviderIDReason))
 	g.Expect(s.remote.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
 
@@ -153,4 +154,17 @@ func TestReconcileDeletesAReportedDeadNodeUnlessItIsPaused(t *testing.T) {
 	g.Expect(s.management.Update(t.Context(), sm)).To(Succeed())
 	g.Expect(s.reconcile()).To(BeEmpty())
 	g.Expect(s.remote.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(MatchError(apierrors.IsNotFound, "IsNotFound"))
+}
+
+func TestReconcileEmitsAnEventWhenItDeletesTheNodeOfThePreviousMachine(t *testing.T) {
+	g, sm := NewWithT(t), onSundays()
+	sm.Status.NodeRef = &v1alpha1.NodeReference{Name: "pc", UID: "2"}
+	s, recorder := newSite(t, sm), record.NewFakeRecorder(10)
+	s.reconciler.Nodes.Recorder = recorder
+	node := s.register("pc", corev1.ConditionUnknown)
+	node.Annotations = map[string]string{clusterv1.MachineAnnotation: sm.Name}
+	g.Expect(s.remote.Update(t.Context(), node)).To(Succeed())
+
+	g.Expect(s.reconcile()).To(BeEmpty())
+	g.Expect(recorder.Events).To(Receive(HavePrefix("Normal NodeDeleted Deleted Node pc,")))
 }

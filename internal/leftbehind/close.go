@@ -36,12 +36,14 @@ import (
 )
 
 // Closer adds the closing taint to Nodes that are left behind, and removes it when they have a Machine again. It deletes
-// those that are dead.
+// those that stopped with their Machines.
 type Closer struct {
 	Nodes *workload.Nodes
 	// APIReader reads Machines from the API server, because a cache may lack the newest one.
 	APIReader client.Reader
 	Recorder  record.EventRecorder
+	// Deletions is optional. Without it, no Node is deleted.
+	Deletions *MachineDeletions
 }
 
 func (n Node) needsWrite() bool { return n.needsClosing() || n.needsReopening() }
@@ -53,12 +55,15 @@ var gone = Node{claim: adopted}
 // Update returns the Nodes that are left behind, without those about which the caches were wrong. If the outcome is neither Done nor Refused, the
 // remaining Nodes are unconfirmed.
 func (c Closer) Update(ctx context.Context, owner client.Object, cluster *clusterv1.Cluster, found []Node) ([]Node, workload.Result) {
+	key := client.ObjectKeyFromObject(cluster)
 	found = slices.Clone(found)
+	for i := range found {
+		found[i].machineEnd = c.Deletions.endOf(key, found[i].machine)
+	}
 	hasMachine := func(n Node) bool { return !n.IsLeftBehind() }
 	if !slices.ContainsFunc(found, Node.needsWrite) && !slices.ContainsFunc(found, Node.needsDeletion) {
 		return slices.DeleteFunc(found, hasMachine), workload.Result{Outcome: workload.Done}
 	}
-	key := client.ObjectKeyFromObject(cluster)
 	machines := &clusterMachines{reader: c.APIReader, cluster: key}
 	result := c.Nodes.Do(ctx, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(owner)}, cluster, func(ctx context.Context) error {
 		return c.Nodes.Clusters.Do(ctx, key, func(live client.Client) (err error) {
@@ -71,7 +76,7 @@ func (c Closer) Update(ctx context.Context, owner client.Object, cluster *cluste
 					return err
 				}
 			}
-			return deleteDead(ctx, live, machines, found)
+			return c.deleteDead(ctx, live, owner, machines, found)
 		})
 	})
 	if result.Failed() {

@@ -21,23 +21,38 @@ import (
 	"errors"
 	"fmt"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/client-go/tools/record"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
+
+// Reasons of Events about Nodes without a Machine.
+const (
+	// NodeDeletedEvent: the manager deleted the Node of a deleted Machine, because Cluster API had left it. A
+	// ScheduledPool gets this Event too.
+	NodeDeletedEvent = "NodeDeleted"
+)
+
+// ReportDeletion logs the deletion of a Node, and emits an Event for owner.
+func ReportDeletion(ctx context.Context, recorder record.EventRecorder, owner client.Object, node, machine string) {
+	ctrl.LoggerFrom(ctx).Info("Deleted the Node of a deleted Machine", "Node", node, "Machine", machine)
+	recorder.Eventf(owner, corev1.EventTypeNormal, NodeDeletedEvent, "Deleted Node %s, which Cluster API did not delete with Machine %s", node, machine)
+}
 
 // maxDeletions keeps one operation on a workload cluster within its timeout. Each deletion starts another search.
 const maxDeletions = 10
 
 // deleteDead deletes the Nodes that need it, and stores the results in found.
-func deleteDead(ctx context.Context, live client.Client, machines *clusterMachines, found []Node) (err error) {
+func (c Closer) deleteDead(ctx context.Context, live client.Client, owner client.Object, machines *clusterMachines, found []Node) (err error) {
 	attempts := 0
 	for i, node := range found {
 		if !node.needsDeletion() || attempts == maxDeletions {
 			continue
 		}
 		attempts++
-		found[i], err = deleteNode(ctx, live, machines, node)
+		found[i], err = c.deleteNode(ctx, live, owner, machines, node)
 		if err != nil {
 			return err
 		}
@@ -47,7 +62,7 @@ func deleteDead(ctx context.Context, live client.Client, machines *clusterMachin
 
 // deleteNode returns no error if the workload cluster rejects the deletion, because restricted credentials need not allow it.
 // The status then reports the Node.
-func deleteNode(ctx context.Context, live client.Client, machines *clusterMachines, cached Node) (Node, error) {
+func (c Closer) deleteNode(ctx context.Context, live client.Client, owner client.Object, machines *clusterMachines, cached Node) (Node, error) {
 	current, node, err := confirm(ctx, live, machines, cached)
 	if err != nil || !current.needsDeletion() {
 		return current, err
@@ -57,7 +72,7 @@ func deleteNode(ctx context.Context, live client.Client, machines *clusterMachin
 	var rejection apierrors.APIStatus
 	switch {
 	case err == nil:
-		ctrl.LoggerFrom(ctx).Info("Deleted a stopped Node that has no Machine", "Node", node.Name)
+		ReportDeletion(ctx, c.Recorder, owner, node.Name, current.machine)
 		return gone, nil
 	case apierrors.IsNotFound(err):
 		return gone, nil

@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -44,7 +45,15 @@ const (
 	kept    fate = "kept"
 )
 
-var dead = readiness(corev1.ConditionUnknown)
+// dead marks a Node as Kubernetes does if its host stops with its Machine.
+var dead = silentSince(machineDeleted + 50)
+
+func silentSince(seconds int64) func(*corev1.Node) {
+	return func(node *corev1.Node) {
+		readiness(corev1.ConditionUnknown)(node)
+		node.Status.Conditions[0].LastTransitionTime = metav1.Unix(seconds, 0)
+	}
+}
 
 // fateOf runs the search and the Closer. Only the warning about stopped Nodes counts as a report.
 func fateOf(t *testing.T, remote client.Client, name string, suspects []Suspect, cached, live client.Reader) fate {
@@ -77,7 +86,6 @@ func TestCloserDeletesOnlyTheDeadNodeOfAScheduledMachine(t *testing.T) {
 		m.Status.Addresses = []clusterv1.MachineAddress{{Type: clusterv1.MachineHostName, Address: host}}
 		return m
 	}
-	joinedEarlier := func(n *corev1.Node) { n.CreationTimestamp = metav1.Unix(0, 0) }
 	for name, row := range map[string]struct {
 		node    corev1.Node
 		machine client.Object
@@ -97,7 +105,11 @@ func TestCloserDeletesOnlyTheDeadNodeOfAScheduledMachine(t *testing.T) {
 		"the host's own name":                  {newNode("pc-0077", "", dead), nil, warned},
 		"another shift starts on that host":    {newNode("desk", "", dead), startingOn("DESK.example.com"), warned},
 		"a Machine starts on another host":     {newNode("desk", "", dead), startingOn("desk-2"), deleted},
-		"older than the last Machine":          {newNode("desk", "", dead, joinedEarlier), nil, warned},
+		"joined after the Machine was deleted": {newNode("desk", "", dead, joinedAt(machineDeleted+1)), nil, warned},
+		"ran after the Machine was deleted":    {newNode("desk", "", silentSince(machineDeleted+120)), nil, warned},
+		"closed, with a provider ID":           {newNode("desk", "host://1", taints.CloseLeftBehind, dead), nil, warned},
+		"a control plane Node":                 {newNode("desk", "", dead, controlPlane), nil, warned},
+		"older than the last Machine":          {newNode("desk", "", dead, joinedAt(0)), nil, warned},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -121,6 +133,7 @@ func TestCloserDeletesOnlyTheDeadNodeOfAPool(t *testing.T) {
 		"a domain":                         {machine + ".dc-1.example.com", machineSet(), nil, deleted},
 		"its Machine is starting":          {machine + ".dc-1.example.com", machineSet(), newMachine(machine, "", "", 1), kept},
 		"no such MachineSet":               {machine, nil, nil, kept},
+		"a deletion that was not seen":     {"workers-x7k2p-zzzzz", machineSet(), nil, warned},
 		"a suffix that was not generated":  {"workers-x7k2p-node1", machineSet(), nil, warned},
 		"the host's own name":              {"pc-0077", machineSet(), nil, warned},
 		"a MachineSet of another Cluster":  {machine, machineSet(func(s *clusterv1.MachineSet) { s.Spec.ClusterName = "lab" }), nil, warned},
@@ -194,7 +207,7 @@ func TestCloserReportsADeletionThatTimesOut(t *testing.T) {
 	remote := fake.NewClientBuilder().WithObjects(&node).WithInterceptorFuncs(failingDeletions(context.DeadlineExceeded)).Build()
 	found, err := Find(t.Context(), management(g), clusterKey, OfScheduledMachine(desk(), nil, []corev1.Node{node}))
 	g.Expect(err).NotTo(HaveOccurred())
-	closer := Closer{Nodes: workloadtest.Connect(&workload.Nodes{}, clusterKey, remote), APIReader: management(g)}
+	closer := Closer{Nodes: workloadtest.Connect(&workload.Nodes{}, clusterKey, remote), APIReader: management(g), Deletions: deletions()}
 	remaining, result := closer.Update(t.Context(), cluster, cluster, found)
 	g.Expect(result.Outcome).To(Equal(workload.Unreachable))
 	g.Expect(DescribeStopped(cluster.Name, remaining)).To(ContainSubstring("deletion failed. Workload cluster office is unreachable"))
@@ -228,6 +241,9 @@ func TestCloserDeletesTheDeadNodeOfAPoolThatClusterAPIHasLeft(t *testing.T) {
 	}{
 		"the annotation of a deleted Machine": {newNode("pc", "host://1", adopted, dead), machineSet(), nil, deleted},
 		"only the name of a deleted Machine":  {newNode(machine, "host://1", dead), machineSet(), nil, deleted},
+		"ran after the Machine was deleted":   {newNode("pc", "host://1", adopted, silentSince(machineDeleted+120)), machineSet(), nil, warned},
+		"joined after that deletion":          {newNode(machine, "", dead, joinedAt(machineDeleted+1)), machineSet(), nil, warned},
+		"a control plane Node":                {newNode("pc", "host://1", adopted, dead, controlPlane), machineSet(), nil, warned},
 		"its host runs":                       {newNode("pc", "host://1", adopted), machineSet(), nil, kept},
 		"not Ready, but its kubelet reports":  {newNode("pc", "host://1", adopted, readiness(corev1.ConditionFalse)), machineSet(), nil, kept},
 		"its Machine exists":                  {newNode("pc", "host://1", adopted, dead), machineSet(), newMachine(machine, "host://1", "pc", 1), kept},
@@ -245,4 +261,18 @@ func TestCloserDeletesTheDeadNodeOfAPoolThatClusterAPIHasLeft(t *testing.T) {
 			g.Expect(fateOf(t, remote, row.node.Name, suspects, c, c)).To(Equal(row.want))
 		})
 	}
+}
+
+func TestMachineDeletionsRecordOnlyWhatTheWatchHasSeen(t *testing.T) {
+	g, d := NewWithT(t), &MachineDeletions{}
+	machine := newMachine("desk", "", "", 1).(*clusterv1.Machine)
+	machine.Spec.ClusterName = cluster.Name
+	g.Expect(d.Watch().Create(event.CreateEvent{Object: machine})).To(BeTrue())
+	machine.DeletionTimestamp = new(metav1.Unix(2, 0))
+	g.Expect(d.Watch().Delete(event.DeleteEvent{Object: machine, DeleteStateUnknown: true})).To(BeTrue())
+	g.Expect(d.endOf(clusterKey, "desk")).To(BeZero())
+
+	g.Expect(d.Watch().Delete(event.DeleteEvent{Object: machine})).To(BeTrue())
+	g.Expect(d.endOf(clusterKey, "desk")).To(BeTemporally(">", machine.DeletionTimestamp.Time), "the host runs during the drain")
+	g.Expect(d.endOf(client.ObjectKey{Namespace: cluster.Namespace, Name: "lab"}, "desk")).To(BeZero())
 }

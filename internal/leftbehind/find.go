@@ -47,7 +47,7 @@ type claim int
 const (
 	// unclaimed means that the Node has no Machine.
 	unclaimed claim = iota
-	// contested means that the Node is left behind, but a Machine may still take it over. It is reported, and not changed.
+	// contested means that the Node is left behind, but may be in other use or be taken over by a Machine. It is reported, and not changed.
 	contested
 	// awaited means that the Node may turn out to belong to a Machine.
 	awaited
@@ -73,7 +73,7 @@ func (n Node) IsLeftBehind() bool {
 // IsStopped reports whether the kubelet of the Node has stopped. Without a provider ID, it may never have reported.
 func (n Node) IsStopped() bool {
 	wasNeverAdopted := n.ProviderID == "" && n.annotated == ""
-	return n.isDead || !n.isRunning && wasNeverAdopted
+	return n.isDead || !n.isRunning && (wasNeverAdopted || n.isClosed)
 }
 
 func (n Node) needsClosing() bool {
@@ -82,7 +82,7 @@ func (n Node) needsClosing() bool {
 }
 
 func (n Node) needsDeletion() bool {
-	return n.isDead && n.hasMachineName && n.machineIsGone && n.claim == unclaimed
+	return n.stoppedWithMachine() && n.hasMachineName && n.machineIsGone && n.claim == unclaimed
 }
 
 func (n Node) needsReopening() bool { return n.isClosed && n.claim == adopted }
@@ -157,7 +157,7 @@ func (m *clusterMachines) list(ctx context.Context) ([]clusterv1.Machine, error)
 // judge finds the strongest claim on a Node. It lists the Machines of the Cluster only if the expected Machine does not
 // account for the Node.
 func (m *clusterMachines) judge(ctx context.Context, suspect Suspect) (Node, error) {
-	node := Node{Suspect: suspect}
+	node := Node{Suspect: suspect, claim: suspect.minClaim}
 	if suspect.machine != "" {
 		expected := &clusterv1.Machine{}
 		err := m.reader.Get(ctx, client.ObjectKey{Namespace: m.cluster.Namespace, Name: suspect.machine}, expected, client.UnsafeDisableDeepCopy)
@@ -167,7 +167,7 @@ func (m *clusterMachines) judge(ctx context.Context, suspect Suspect) (Node, err
 		case err != nil:
 			return node, err
 		default:
-			node.claim = claimOf(expected, suspect)
+			node.claim = max(node.claim, claimOf(expected, suspect))
 		}
 		if node.claim == adopted || node.claim == awaited && !suspect.isClosed {
 			return node, nil
@@ -232,10 +232,12 @@ func Running(found []Node) (names []string) {
 	return names
 }
 
+const howToKeep = "To keep a Node that joined by hand, join it under another name, or delete the ScheduledMachine of its host if there is one"
+
 // Describe returns the message about the result of [Running].
 func Describe(cluster string, names []string) string {
 	return fmt.Sprintf("Cluster %s has Nodes without a Machine, whose hosts keep running: %s. "+
-		"Drain them, reset or delete the hosts, and then delete the Nodes. A host that is not reset may fail to join again. "+
+		"Drain them, reset or delete the hosts, and then delete the Nodes. A host that is not reset may fail to join again. "+howToKeep+". "+
 		"If a Node keeps its taint after it has a Machine again, run `kubectl taint node NODE %s-`", cluster, status.JoinTruncated(names), v1alpha1.ClosingTaint)
 }
 
@@ -255,7 +257,7 @@ func DescribeStopped(cluster string, found []Node) string {
 		return ""
 	}
 	message := fmt.Sprintf("Cluster %s has stopped Nodes that Cluster API did not delete with their Machines, usually because they have no provider ID: %s. "+
-		"If their hosts were reset or deleted, run `kubectl delete node NODE`", cluster, status.JoinTruncated(names))
+		"If their hosts were reset or deleted, run `kubectl delete node NODE`. "+howToKeep, cluster, status.JoinTruncated(names))
 	if failure != "" {
 		message += ". The manager's own deletion failed. " + failure
 	}

@@ -20,6 +20,7 @@ import (
 	"context"
 	"strings"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -42,8 +43,26 @@ var (
 	foreignTaint = corev1.Taint{Key: "admin", Effect: corev1.TaintEffectNoSchedule}
 )
 
-// The Nodes register at this time, in seconds.
-const registered = 1000
+// The Nodes register, and their Machines are deleted, at these times in seconds.
+const registered, machineDeleted = 1000, 2000
+
+// deletions has the Machine of desk and several Machines of the pool workers.
+func deletions() *MachineDeletions {
+	d := &MachineDeletions{}
+	d.Record(clusterKey, "desk", time.Unix(machineDeleted, 0))
+	for _, letter := range "bcdfghjklmnp" {
+		d.Record(clusterKey, "workers-x7k2p-4bq9"+string(letter), time.Unix(machineDeleted, 0))
+	}
+	return d
+}
+
+func joinedAt(seconds int64) func(*corev1.Node) {
+	return func(node *corev1.Node) { node.CreationTimestamp = metav1.Unix(seconds, 0) }
+}
+
+func controlPlane(node *corev1.Node) {
+	node.Labels = map[string]string{"node-role.kubernetes.io/control-plane": ""}
+}
 
 func newNode(name, providerID string, changes ...func(*corev1.Node)) corev1.Node {
 	node := corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, UID: "1", CreationTimestamp: metav1.Unix(registered, 0)}}
@@ -96,7 +115,7 @@ func apply(t *testing.T, remote client.Client, suspects []Suspect, cached, live 
 	g := NewWithT(t)
 	found, err := Find(t.Context(), cached, clusterKey, suspects)
 	g.Expect(err).NotTo(HaveOccurred())
-	closer := Closer{Nodes: workloadtest.Connect(&workload.Nodes{}, clusterKey, remote), APIReader: live, Recorder: &record.FakeRecorder{}}
+	closer := Closer{Nodes: workloadtest.Connect(&workload.Nodes{}, clusterKey, remote), APIReader: live, Recorder: &record.FakeRecorder{}, Deletions: deletions()}
 	found, result := closer.Update(t.Context(), cluster, cluster, found)
 	g.Expect(result.Outcome).To(Equal(workload.Done))
 	return found
@@ -136,6 +155,10 @@ func TestNodesOfAScheduledMachineAreClosedOnlyWithoutAMachine(t *testing.T) {
 		"registered and not Ready yet":               {newNode("desk", "", readiness(corev1.ConditionFalse)), nil, true, true},
 		"another shift may use the name":             {newNode("desk", ""), newMachine("night", "", "", before), false, false},
 		"another host with the same name":            {newNode("desk", "host://2"), nil, false, false},
+		"a control plane Node":                       {newNode("desk", "", controlPlane), nil, true, false},
+		"older than the Machine":                     {newNode("desk", "", joinedAt(0)), nil, true, false},
+		"older, and the Machine has another Node":    {newNode("desk", "", joinedAt(0)), newMachine("desk", "host://3", "pc-3", after), true, false},
+		"older, with the Machine's provider ID":      {newNode("desk", "host://1", joinedAt(0)), nil, true, true},
 		"an unrelated Node":                          {newNode("pc", ""), nil, false, false},
 		"its Machine is starting":                    {newNode("desk", ""), newMachine("desk", "", "", before), false, false},
 		"its Machine was restored":                   {newNode("pc", "host://1", lost), newMachine("desk", "host://1", "", after), false, false},
@@ -219,6 +242,7 @@ func TestNodesOfAPoolAreClosedOnlyIfTheyRegisteredAgain(t *testing.T) {
 		"a starting Machine and a domain":  {newNode("workers-abcde-fghij.novalocal", ""), newMachine("workers-abcde-fghij", "", "", 1), false, false},
 		"registered and not Ready yet":     {newNode("workers-abcde-fghij", "", readiness(corev1.ConditionFalse)), nil, true, true},
 		"a domain":                         {newNode("workers-abcde-fghij.lab.example.com", ""), nil, true, true},
+		"a control plane Node":             {newNode("workers-abcde-fghij", "", controlPlane), nil, true, false},
 		"a domain with a hyphen":           {newNode("workers-abcde-fghij.dc-1.example.com", ""), nil, true, true},
 		"the MachineSet in the domain":     {newNode("pc.workers-abcde-fghij.example.com", ""), nil, false, false},
 		"closed, with a similar name":      {newNode("workers-desk-1", "", taints.CloseLeftBehind), nil, false, true},

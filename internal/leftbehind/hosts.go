@@ -47,9 +47,9 @@ type Hosts struct {
 	cluster client.ObjectKey
 }
 
-type hostKey struct {
+type nameInCluster struct {
 	cluster client.ObjectKey
-	node    string
+	name    string
 }
 
 type host struct {
@@ -60,12 +60,12 @@ type host struct {
 func (h Hosts) remember(node *corev1.Node) {
 	hasMachine := node.Annotations[clusterv1.MachineAnnotation] != ""
 	if hasMachine && !isNamedAfterMachineSet(node) {
-		h.all.Add(hostKey{h.cluster, node.Name}, host{pool: annotatedPool(node), providerID: node.Spec.ProviderID})
+		h.all.Add(nameInCluster{h.cluster, node.Name}, host{pool: annotatedPool(node), providerID: node.Spec.ProviderID})
 	}
 }
 
 func (h Hosts) get(node string) (host, bool) {
-	value, _ := h.all.Get(hostKey{h.cluster, node})
+	value, _ := h.all.Get(nameInCluster{h.cluster, node})
 	last, found := value.(host)
 	return last, found
 }

@@ -75,7 +75,7 @@ func (m *HostMemory) Restore(stored []v1alpha1.KnownHost, pools []Pool) sets.Set
 		hosts := m.Of(p.Cluster)
 		_, isKnown := hosts.get(entry.NodeName)
 		if !isKnown {
-			hosts.all.Add(hostKey{p.Cluster, entry.NodeName}, host{pool: p.key(), providerID: entry.ProviderID})
+			hosts.all.Add(nameInCluster{p.Cluster, entry.NodeName}, host{pool: p.key(), providerID: entry.ProviderID})
 			outdated.Insert(p.Cluster)
 		}
 	}

@@ -17,7 +17,6 @@ limitations under the License.
 package leftbehind
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -29,9 +28,6 @@ import (
 
 // Cluster API names a MachineSet after its MachineDeployment and a hyphen, cut to this length, and adds a suffix.
 const maxSetPrefix, setSuffix = 58, 5
-
-// generatedSuffix matches the end of a Machine's name that a MachineSet has generated.
-var generatedSuffix = regexp.MustCompile(`-[bcdfghjklmnpqrstvwxz2456789]{5}$`)
 
 // PoolIndex holds the suspects of all pools of a Cluster.
 type PoolIndex map[string][]Suspect
@@ -84,7 +80,7 @@ func (index PoolIndex) addByName(node *corev1.Node, hosts Hosts) {
 	for _, machine := range machineNamesIn(node.Name) {
 		suspect := poolSuspectOf(node, machine)
 		suspect.machineSet = machineSetOf(machine)
-		suspect.hasMachineName = generatedSuffix.MatchString(machine)
+		suspect.hasMachineName = true
 		index.add(ownerKey("MachineSet", suspect.machineSet), suspect)
 	}
 }

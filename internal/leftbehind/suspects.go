@@ -16,12 +16,13 @@ limitations under the License.
 
 // Package leftbehind finds the Nodes that have outlived their Machines, for ScheduledMachines and pools, and keeps new
 // Pods off them. Such a Node either kept running while its Machine was lost, as in a restore, or has registered again
-// because its host was not reset. It deletes only a Node that Cluster API has left, and whose kubelet has stopped.
+// because its host was not reset. It deletes only a Node that Cluster API has left, and that stopped with its Machine.
 package leftbehind
 
 import (
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -36,6 +37,9 @@ import (
 
 // cloudTaint keeps Pods off a Node until a cloud controller manager has set its provider ID.
 const cloudTaint = "node.cloudprovider.kubernetes.io/uninitialized"
+
+// controlPlaneRoles are the Node roles with which kubeadm, k0s, k3s and Rancher mark a control plane or etcd.
+var controlPlaneRoles = []string{"control-plane", "controlplane", "master", "etcd"}
 
 // Suspect is a Node that appears to come from a Machine of a ScheduledMachine or pool.
 type Suspect struct {
@@ -53,8 +57,12 @@ type Suspect struct {
 	keepsWorking bool
 	// mayBeReused is true if the link to the Machine would also hold for a host that another Machine is starting on.
 	mayBeReused bool
-	// hasMachineName is true if the Node certainly got its name or its annotation from the Machine. Only such a Node can be deleted.
+	// hasMachineName is true if the Node got its name or its annotation from the Machine. Only such a Node can be deleted.
 	hasMachineName bool
+	// minClaim applies even if no Machine claims the Node.
+	minClaim claim
+	// machineEnd is when the Machine last existed, or zero if that is unknown. Only a [Closer] sets it.
+	machineEnd time.Time
 	// isOfPool is false for a ScheduledMachine, which deletes the Node that Cluster API has adopted by its UID.
 	isOfPool bool
 	// annotated is the Machine in Cluster API's annotation.
@@ -63,6 +71,8 @@ type Suspect struct {
 	isClosed  bool
 	// isDead is true if the kubelet has stopped reporting, and nothing else deletes the Node once its Machine is gone.
 	isDead bool
+	// readinessChanged is the last transition of the Ready condition.
+	readinessChanged time.Time
 }
 
 func suspectOf(node *corev1.Node, machine string) Suspect {
@@ -79,7 +89,22 @@ func (s Suspect) withStateOf(node *corev1.Node) Suspect {
 	s.isRunning = isRunning(node)
 	s.isClosed = taints.IsLeftBehind(node)
 	s.isDead = (s.isOfPool || wasNeverAdopted(node)) && workload.Readiness(node) == corev1.ConditionUnknown
+	for _, c := range node.Status.Conditions {
+		if c.Type == corev1.NodeReady {
+			s.readinessChanged = c.LastTransitionTime.Time
+		}
+	}
+	hasRole := func(role string) bool { return metav1.HasLabel(node.ObjectMeta, "node-role.kubernetes.io/"+role) }
+	if slices.ContainsFunc(controlPlaneRoles, hasRole) {
+		s.minClaim = max(s.minClaim, contested)
+	}
 	return s
+}
+
+// stoppedWithMachine is false for a Node that registered or ran after its Machine was deleted. Its kubelet may only have
+// missed some heartbeats, and would not register again.
+func (s Suspect) stoppedWithMachine() bool {
+	return s.isDead && s.created.Time.Before(s.machineEnd) && s.readinessChanged.Before(s.machineEnd.Add(StopTime))
 }
 
 // Changed reports whether an update of a Node can change the result of a search.
@@ -117,7 +142,10 @@ func OfScheduledMachine(sm *v1alpha1.ScheduledMachine, hostNames []string, nodes
 		case hasNameOf(node, sm, hostNames):
 			suspect := suspectOf(node, sm.Name)
 			suspect.mayBeReused = true // Another shift can use the host's own name.
-			suspect.hasMachineName = isNamedAfter(node.Name, sm.Name) && registeredForLastMachine(node, sm)
+			suspect.hasMachineName = isNamedAfter(node.Name, sm.Name)
+			if !hasLastID && !registeredSinceLastMachine(node, sm) {
+				suspect.minClaim = contested
+			}
 			suspects = append(suspects, suspect)
 		case hasLastID:
 			suspect := suspectOf(node, "")
@@ -147,8 +175,8 @@ func hasNameOf(node *corev1.Node, sm *v1alpha1.ScheduledMachine, hostNames []str
 // isNamedAfter reports whether a Node has the name of a Machine. A host can add its domain.
 func isNamedAfter(node, machine string) bool { return strings.HasPrefix(node+".", machine+".") }
 
-// registeredForLastMachine is false for a host that has the name of the ScheduledMachine, but had joined by other means.
-func registeredForLastMachine(node *corev1.Node, sm *v1alpha1.ScheduledMachine) bool {
+// registeredSinceLastMachine is false for a host that has the name of the ScheduledMachine, but had joined by other means.
+func registeredSinceLastMachine(node *corev1.Node, sm *v1alpha1.ScheduledMachine) bool {
 	return sm.Status.LastScheduledTime != nil && !node.CreationTimestamp.Before(sm.Status.LastScheduledTime)
 }
 

@@ -22,13 +22,13 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
@@ -45,7 +45,7 @@ func (k *Keeper) DeleteLeftNode(ctx context.Context, req reconcile.Request, d *D
 }
 
 func (k *Keeper) deleteNode(ctx context.Context, d *Declaration) error {
-	err := k.deleteOrphan(ctx, d.clusterKey(), d.Object.GetName(), d.NodeRef)
+	err := k.deleteOrphan(ctx, d.clusterKey(), d.Object, d.NodeRef)
 	switch {
 	case apierrors.IsForbidden(err): // A missing permission to delete Nodes must not block the next Machine.
 		d.NoNode(fmt.Sprintf("There is no Machine. Node %s of the previous Machine could not be deleted and must be removed manually: %v", d.NodeRef.Name, err))
@@ -57,8 +57,9 @@ func (k *Keeper) deleteNode(ctx context.Context, d *Declaration) error {
 	return nil
 }
 
-// deleteOrphan deletes a Node if it still belongs to the named Machine and that Machine no longer exists.
-func (k *Keeper) deleteOrphan(ctx context.Context, cluster client.ObjectKey, machine string, ref *v1alpha1.NodeReference) error {
+// deleteOrphan deletes a Node if it still belongs to owner's Machine and that Machine no longer exists.
+func (k *Keeper) deleteOrphan(ctx context.Context, cluster client.ObjectKey, owner client.Object, ref *v1alpha1.NodeReference) error {
+	machine := owner.GetName()
 	err := k.Clusters.Do(ctx, cluster, func(live client.Client) error {
 		node := &corev1.Node{}
 		if err := live.Get(ctx, client.ObjectKey{Name: ref.Name}, node); err != nil {
@@ -74,9 +75,11 @@ func (k *Keeper) deleteOrphan(ctx context.Context, cluster client.ObjectKey, mac
 		case !apierrors.IsNotFound(err):
 			return fmt.Errorf("%w: %w", workload.ErrManagementCluster, err)
 		}
-		ctrl.LoggerFrom(ctx).Info("Deleting the orphaned Node of the previous Machine", "Node", node.Name)
-		uid := types.UID(ref.UID)
-		return live.Delete(ctx, node, client.Preconditions{UID: &uid})
+		err := live.Delete(ctx, node, client.Preconditions{UID: &node.UID})
+		if err == nil {
+			leftbehind.ReportDeletion(ctx, k.Recorder, owner, node.Name, machine)
+		}
+		return err
 	})
 	if apierrors.IsConflict(err) {
 		return nil // The Node was recreated.

@@ -52,7 +52,7 @@ func (k *Keeper) DeletePredecessorNodes(ctx context.Context, sm *v1alpha1.Schedu
 			continue
 		}
 		// A missing permission to delete Nodes must not block the Machine. A cordon is reported later.
-		if err := k.deleteOrphan(ctx, cluster, sm.Name, nodeReference(node.Name, string(node.UID))); err != nil && !apierrors.IsForbidden(err) {
+		if err := k.deleteOrphan(ctx, cluster, sm, nodeReference(node.Name, string(node.UID))); err != nil && !apierrors.IsForbidden(err) {
 			return fmt.Errorf("deleting orphaned Node %s of an earlier ScheduledMachine with this name: %w", node.Name, err)
 		}
 	}

@@ -109,9 +109,6 @@ func (o Observation) SetLeftBehind(cluster client.ObjectKey, remaining []leftbeh
 	}
 }
 
-// stopTime is how long the Node of a deleted host can appear to be running. Kubernetes notices after 50 seconds by default.
-const stopTime = 2 * time.Minute
-
 // stoppingNodes times the running Nodes without a Machine, in the pools whose Nodes Cluster API does not delete. Every
 // scale-down leaves such Nodes there. A restart of the manager starts the timers again.
 type stoppingNodes struct {
@@ -136,7 +133,7 @@ func (s *stoppingNodes) withhold(pools []observedPool, now time.Time) {
 			}
 			key := poolNode{p.String(), n.Name}
 			s.since[key] = cmp.Or(previous[key], now)
-			return now.Sub(s.since[key]) < stopTime
+			return now.Sub(s.since[key]) < leftbehind.StopTime
 		})
 	}
 }

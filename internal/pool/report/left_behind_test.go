@@ -27,6 +27,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
@@ -109,7 +110,7 @@ func TestStatusGivesAHostTimeToStopIfClusterAPILeavesItsNode(t *testing.T) {
 			f.keptObserver = &Observer{}
 			f.nodes = []corev1.Node{readyNode("first", "office-abcde")}
 			f.update()
-			f.now = f.now.Add(stopTime - time.Second)
+			f.now = f.now.Add(leftbehind.StopTime - time.Second)
 			f.nodes = append(f.nodes, readyNode("second", "office-abcde"))
 			f.update()
 			f.g.Expect(conditions.Has(f.sp, v1alpha1.NodeLeftBehindCondition)).To(BeFalse())

@@ -153,7 +153,7 @@ func trim(node *corev1.Node) *corev1.Node {
 	kept.Status.NodeInfo.BootID = node.Status.NodeInfo.BootID
 	kept.Status.Conditions = make([]corev1.NodeCondition, len(node.Status.Conditions))
 	for i, c := range node.Status.Conditions {
-		kept.Status.Conditions[i] = corev1.NodeCondition{Type: unique.Make(c.Type).Value(), Status: unique.Make(c.Status).Value(), LastHeartbeatTime: c.LastHeartbeatTime}
+		kept.Status.Conditions[i] = corev1.NodeCondition{Type: unique.Make(c.Type).Value(), Status: unique.Make(c.Status).Value(), LastHeartbeatTime: c.LastHeartbeatTime, LastTransitionTime: c.LastTransitionTime}
 	}
 	if slices.ContainsFunc(node.Spec.Taints, isStartupTaint) { // A NodeGate names the controller that keeps adding its taint.
 		managers := fields.Managers(node, "spec", "taints")

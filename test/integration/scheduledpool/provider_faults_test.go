@@ -165,6 +165,7 @@ var _ = Describe("A fault of the infrastructure provider", func() {
 			const unknown = `{"status":{"conditions":[{"type":"Ready","status":"Unknown"}]}}`
 			Expect(workload.Client.Status().Patch(ctx, node, client.RawPatch(types.StrategicMergePatchType, []byte(unknown)))).To(Succeed())
 			Eventually(expectations.Gone(ctx, workload.Client, node)).Should(BeTrue())
+			Eventually(expectations.Events(ctx, env.Client, owner, "NodeDeleted")).Should(ConsistOf(ContainSubstring(name)))
 			Eventually(condition(owner, v1alpha1.NodeLeftBehindCondition)).Should(BeEmpty())
 			Expect(expectations.Events(ctx, env.Client, owner, v1alpha1.NodeWithoutProviderIDReason)(Default)).To(BeEmpty())
 		}

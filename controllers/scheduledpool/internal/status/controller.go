@@ -127,7 +127,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	r.awaitsNodes = r.Nodes.Clusters.AwaitsNodes
 	r.knownOutage = r.Nodes.Clusters.KnownOutage
 	r.explainer = stuck.NewExplainer(r.Client, mgr.GetAPIReader())
-	r.closer = &leftbehind.Closer{Nodes: r.Nodes, APIReader: mgr.GetAPIReader(), Recorder: r.Recorder}
+	r.closer = &leftbehind.Closer{Nodes: r.Nodes, APIReader: mgr.GetAPIReader(), Recorder: r.Recorder, Deletions: &leftbehind.MachineDeletions{}}
 	r.ListNodes = r.Nodes.List
 	r.ReadNode = r.Nodes.Cached
 	r.WhyUnschedulable = r.Nodes.WhyUnschedulable
@@ -143,7 +143,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Watches(&clusterv1.MachineDeployment{}, enqueueBatched(r.schedulesOfPool)).
 		Watches(&clusterv1.MachinePool{}, enqueueBatched(r.schedulesOfPool)).
 		Watches(&clusterv1.MachineSet{}, enqueueBatched(r.schedulesOfMember)).
-		Watches(&clusterv1.Machine{}, enqueueBatched(r.schedulesOfMember))
+		Watches(&clusterv1.Machine{}, enqueueBatched(r.schedulesOfMember), builder.WithPredicates(r.closer.Deletions.Watch()))
 	reconciler := overrides.DeletingOrphans(r, r.Client, mgr.GetAPIReader(), &v1alpha1.ScheduledPool{})
 	return r.Nodes.Build(watches, reconciler, r.requestsForCluster, options.MaxConcurrentReconciles)
 }

@@ -95,7 +95,8 @@ func TestReconcilerWarnsAboutADeadNodeUntilItCanDeleteIt(t *testing.T) {
 		r := restarted(c, true)
 		r.Nodes = workloadtest.Connect(&workload.Nodes{}, dev, remote)
 		r.ListNodes = r.Nodes.List
-		r.closer = &leftbehind.Closer{Nodes: r.Nodes, APIReader: c, Recorder: r.Recorder}
+		r.closer = &leftbehind.Closer{Nodes: r.Nodes, APIReader: c, Recorder: r.Recorder, Deletions: &leftbehind.MachineDeletions{}}
+		r.closer.Deletions.Record(dev, node.Name, noon)
 		g.Expect(r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(sp)})).Error().NotTo(HaveOccurred())
 		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(sp), sp)).To(Succeed())
 	}
