@@ -36,8 +36,11 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/lateness"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // deleteMachine requests the deletion of the Machine. Cluster API drains the Node and deletes the
@@ -96,6 +99,9 @@ func (r *Reconciler) removeFinalizer(ctx context.Context, o observed) (observed,
 	if err := r.deleteLastNode(ctx, o); err != nil {
 		return o, err
 	}
+	if err := r.releaseLeftNodes(ctx, o); err != nil {
+		return o, err
+	}
 	sm := o.sm.DeepCopy()
 	if _, err := status.Metadata(ctx, r.Client, sm, func(sm *v1alpha1.ScheduledMachine) {
 		controllerutil.RemoveFinalizer(sm, v1alpha1.ScheduledMachineFinalizer)
@@ -104,6 +110,26 @@ func (r *Reconciler) removeFinalizer(ctx context.Context, o observed) (observed,
 	}
 	o.sm = sm
 	return o, nil
+}
+
+// releaseLeftNodes removes the closing taint from the Nodes that have outlived a Machine. If the workload cluster fails, it
+// returns an error until nodeDrainTimeout has passed, and then only warns.
+func (r *Reconciler) releaseLeftNodes(ctx context.Context, o observed) error {
+	if r.Nodes == nil || o.cluster == nil || isDeleting(o.cluster) {
+		return nil
+	}
+	closer := leftbehind.Closer{Nodes: r.Nodes, APIReader: r.APIReader, Recorder: r.Recorder}
+	result := closer.Release(ctx, o.sm, o.cluster)
+	deadline := o.sm.DeletionTimestamp.Add(*shutdown.ForMachine(o.sm.Spec).DrainTimeout)
+	switch {
+	case result.Outcome == workload.Done:
+		return nil
+	case !result.Failed(), o.realNow.Before(deadline):
+		return fmt.Errorf("removing the taint %s from the Nodes without a Machine: %s", v1alpha1.ClosingTaint, cmp.Or(result.Message, "the request will be repeated"))
+	}
+	r.Recorder.Eventf(o.sm, corev1.EventTypeWarning, v1alpha1.NodeWithoutMachineReason,
+		"A Node without a Machine may still be tainted: run `kubectl taint node NODE %s-` in the workload cluster. %s", v1alpha1.ClosingTaint, result.Message)
+	return nil
 }
 
 // deleteIfClusterGone deletes a ScheduledMachine whose Cluster existed and has since been deleted. It

@@ -26,11 +26,13 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/tools/record"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
@@ -92,6 +94,21 @@ func (c Closer) Update(ctx context.Context, owner client.Object, cluster *cluste
 // Reopen removes the closing taint from the cached Node of a Machine, whichever object added it.
 func (c Closer) Reopen(ctx context.Context, machine *clusterv1.Machine, cluster *clusterv1.Cluster, node *corev1.Node) workload.Result {
 	_, result := c.Update(ctx, machine, cluster, []Node{{Suspect: suspectOf(node, machine.Name), claim: adopted}})
+	return result
+}
+
+// Release removes the closing taint from the Nodes of a terminating ScheduledMachine, because nothing would report it afterwards.
+func (c Closer) Release(ctx context.Context, sm *v1alpha1.ScheduledMachine, cluster *clusterv1.Cluster) workload.Result {
+	linked, known := c.Nodes.Lookup(ctx, client.ObjectKeyFromObject(cluster), []string{sm.Name, sm.Status.LastNodeName, sm.Status.LastProviderID})
+	if !known && conditions.Has(sm, v1alpha1.NodeLeftBehindCondition) {
+		return workload.Result{Outcome: workload.Unreachable, Message: capi.DescribeOutage(cluster.Name)}
+	}
+	var released []Node
+	for _, suspect := range OfScheduledMachine(sm, nil, linked) {
+		suspect.minClaim = adopted
+		released = append(released, Node{Suspect: suspect, claim: adopted})
+	}
+	_, result := c.Update(ctx, sm, cluster, released)
 	return result
 }
 

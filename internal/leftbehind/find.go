@@ -51,7 +51,7 @@ const (
 	contested
 	// awaited means that the Node may turn out to belong to a Machine.
 	awaited
-	// adopted means that a Machine refers to the Node.
+	// adopted means that a Machine refers to the Node, or that the Node is left to the user.
 	adopted
 )
 

@@ -134,6 +134,11 @@ var _ = Describe("A fault of the infrastructure provider", func() {
 			Eventually(condition(owner, v1alpha1.StalledCondition)).Should(HaveSuffix("/" + v1alpha1.NodeWithoutMachineReason))
 		}
 
+		By("keeping one of the Nodes without its ScheduledMachine")
+		expectations.Delete(ctx, env.Client, byOwnName)
+		Eventually(expectations.Gone(ctx, env.Client, byOwnName)).Should(BeTrue())
+		Expect(nodeTaints("pc-0077")(Default)).NotTo(ContainElement(closed))
+
 		By("giving one of the Nodes a Machine again")
 		expectations.Delete(ctx, env.Client, overrides["workstation"])
 		Eventually(nodeTaints("workstation")).Should(And(ContainElement("desk=true:NoSchedule"), Not(ContainElement(closed))))
