@@ -88,6 +88,7 @@ func (r *Reconciler) createChild(ctx context.Context, o observed, c providers.So
 		return o, err
 	}
 	if template != nil {
+		providers.RecordTemplate(o.sm, obj, template)
 		if err := r.objects().EnsureTemplateOwner(ctx, o.cluster, template); err != nil {
 			return o, err
 		}

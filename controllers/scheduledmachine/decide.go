@@ -284,6 +284,8 @@ func decideRunning(o observed) step {
 		return deleteBecause("its infrastructure object no longer exists")
 	case o.isOutdatedWithoutHost():
 		return deleteBecause("the spec changed before it had a host, so it will be replaced")
+	case o.hasCorrection:
+		return deleteBecause("its template changed before it had a host, so it will be replaced")
 	case o.terminatingChild() != nil:
 		return waitForDeletion(o.terminatingChild())
 	case slices.ContainsFunc(o.sources.All(), o.isMissing):

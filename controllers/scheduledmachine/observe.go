@@ -57,6 +57,10 @@ type observed struct {
 	// previousKindChildren are bootstrap or infrastructure objects left over because the kind in the spec
 	// changed before the Machine was created.
 	previousKindChildren []*unstructured.Unstructured
+	// editedTemplates has the version of each template that has changed since the Machine's object was cloned from it.
+	editedTemplates providers.Pair[string]
+	// hasCorrection is true if the Machine has no host, and the preflight check accepts its edited templates.
+	hasCorrection bool
 	// restoredHost is nil unless an infrastructure object with a provider ID was restored without its Machine.
 	restoredHost *restoredHost
 	// nameConflict is an unrelated object that has a name this ScheduledMachine needs, or nil if there is
@@ -184,6 +188,9 @@ func (r *Reconciler) readObjects(ctx context.Context, o observed, live bool) (ob
 	}
 	if o.needsChildren() {
 		o = r.readChildren(ctx, o)
+	}
+	if o.awaitsHostFromTemplate() {
+		o = r.findCorrection(ctx, o)
 	}
 	if o.want == schedule.On && machine == nil && o.readErr == nil {
 		o.leftover, o.readErr = r.findLeftover(ctx, o)

@@ -29,7 +29,9 @@ import (
 )
 
 func (r *Reconciler) subject(o observed) preflight.Subject {
-	return preflight.Subject{ScheduledMachine: o.sm, Cluster: o.cluster, Sources: o.sources, Objects: r.objects(), Now: o.now, NextWindow: o.nextActivation}
+	return preflight.Subject{
+		ScheduledMachine: o.sm, Cluster: o.cluster, Sources: o.sources, Objects: r.objects(), Now: o.now, NextWindow: o.nextActivation, EditedTemplates: o.editedTemplates,
+	}
 }
 
 // setObjectsValid updates ObjectsValid, given the error of this reconcile's writes. The dry run comes after those

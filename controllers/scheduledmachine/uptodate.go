@@ -47,6 +47,9 @@ func (r *Reconciler) setMachineUpToDate(ctx context.Context, s *statusBuilder) {
 	if len(s.specErrors) > 0 || s.cluster == nil {
 		return // Leave the condition unchanged until the next Machine can be determined.
 	}
+	if s.awaitsHostFromTemplate() {
+		s.scheduleRefresh(s.now.Add(templatePollInterval))
+	}
 	// After a read error, keep the previous condition. MachineReady reports read errors that affect the Machine.
 	o := s.observed
 	for _, c := range o.sources.All() {
@@ -58,7 +61,13 @@ func (r *Reconciler) setMachineUpToDate(ctx context.Context, s *statusBuilder) {
 			o.children.Set(c.Role, obj)
 		}
 	}
-	if version, err := r.preflight.MachineVersion(ctx, r.subject(o).ForStatus()); err == nil || !providers.IsInconclusive(err) {
+	subject := r.subject(o).ForStatus()
+	edited, err := o.readEditedTemplates(ctx, subject.Objects)
+	if err != nil && providers.IsInconclusive(err) {
+		return
+	}
+	o.editedTemplates = edited
+	if version, err := r.preflight.MachineVersion(ctx, subject); err == nil || !providers.IsInconclusive(err) {
 		s.setCondition(o.machineUpToDateCondition(version))
 	}
 }
@@ -67,6 +76,11 @@ func (r *Reconciler) setMachineUpToDate(ctx context.Context, s *statusBuilder) {
 func (o observed) machineUpToDateCondition(nextVersion string) metav1.Condition {
 	const t = v1alpha1.MachineUpToDateCondition
 	changed := o.changedFields()
+	for _, c := range o.sources.All() {
+		if o.editedTemplates.Get(c.Role) != "" {
+			changed = append(changed, "the template in spec."+c.SpecField())
+		}
+	}
 	if (preflight.Subject{ScheduledMachine: o.sm, Sources: o.sources}).FollowsControlPlane() && preflight.IsOlder(o.machine.Spec.Version, nextVersion) {
 		changed = append(changed, fmt.Sprintf("the control plane's version (from %s to %s)", o.machine.Spec.Version, nextVersion))
 	}

@@ -51,6 +51,34 @@ var _ = Describe("The preflight check", func() {
 		Eventually(events(sm, v1alpha1.TemplateNotFoundReason)).Should(HaveLen(1))
 	})
 
+	It("lets a corrected template replace only the Machine that has no host", func() {
+		meta := metav1.ObjectMeta{Namespace: environment.Namespace, Name: "corrected"}
+		template := expectations.Create(ctx, env.Client, &infrav1.HostMachineTemplate{ObjectMeta: meta})
+		expectations.Create(ctx, env.Client, &hostbootstrapv1.HostConfigTemplate{ObjectMeta: meta})
+		setHost := func(host infrav1.SimulatedMachine) {
+			expectations.Edit(ctx, env.Client, template, func(t *infrav1.HostMachineTemplate) { t.Spec.Template.Spec.Simulated = host })
+		}
+		running := createReady("corrected-running", fromTemplates(meta.Name))
+		setHost(infrav1.SimulatedMachine{StartError: "no such image"})
+		failing, booting := create("corrected-failing", fromTemplates(meta.Name)), create("corrected-booting", fromTemplates(meta.Name))
+		for _, sm := range []*v1alpha1.ScheduledMachine{failing, booting} {
+			Eventually(condition(sm, v1alpha1.MachineReadyCondition)).Should(Equal("False/NotReady"))
+		}
+		expectations.Edit(ctx, env.Client, named[infrav1.HostMachine](booting), func(h *infrav1.HostMachine) { h.Spec.ProviderID = "host://booting" })
+
+		setHost(infrav1.SimulatedMachine{HeartbeatInterval: &metav1.Duration{Duration: 5 * time.Second}})
+		now.Jump(minutes(now.Now(), 1))
+		collected(condition(failing, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
+
+		now.Jump(minutes(now.Now(), 15))
+		for _, sm := range []*v1alpha1.ScheduledMachine{running, booting} {
+			Eventually(message(sm, v1alpha1.MachineUpToDateCondition)).Should(ContainSubstring("the template in spec.infrastructureRef"))
+			Expect(events(sm, v1alpha1.MachineDeletedEvent)(Default)).To(BeEmpty())
+		}
+		Expect(events(failing, v1alpha1.MachineDeletedEvent)(Default)).To(ConsistOf(ContainSubstring("its template changed")))
+		Expect(condition(failing, v1alpha1.MachineUpToDateCondition)(Default)).To(HavePrefix("True/"))
+	})
+
 	It("shares its requests between equal ScheduledMachines, and still notices a template that has changed", func() {
 		meta := metav1.ObjectMeta{Namespace: environment.Namespace, Name: "alike"}
 		template := expectations.Create(ctx, env.Client, &infrav1.HostMachineTemplate{ObjectMeta: meta})

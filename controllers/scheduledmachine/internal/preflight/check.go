@@ -70,6 +70,8 @@ type Subject struct {
 	NextWindow time.Time
 	// NoticeWarning describes a problem with spec.shutdownNotice, or is empty.
 	NoticeWarning string
+	// EditedTemplates has the versions of the templates that are known to have changed. They are checked without waiting for a poll.
+	EditedTemplates providers.Pair[string]
 }
 
 // ForStatus returns the subject for a result that is only reported, and may therefore come from a recent read.

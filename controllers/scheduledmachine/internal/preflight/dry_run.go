@@ -98,7 +98,7 @@ func (d *dryRuns) child(ctx context.Context, c providers.Source) (bool, []error)
 	if err != nil {
 		return false, []error{err}
 	}
-	d.templates.Set(c.Role, versionOf(template))
+	d.templates.Set(c.Role, providers.TemplateVersion(template))
 	errs := templateWarnings(c, template)
 	for _, p := range providers.HostWarnings(s.ScheduledMachine.Spec, obj) {
 		errs = append(errs, warning{p})

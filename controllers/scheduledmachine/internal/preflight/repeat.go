@@ -18,11 +18,9 @@ package preflight
 
 import (
 	"context"
-	"fmt"
 	"hash/fnv"
 	"time"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
@@ -75,19 +73,12 @@ func (s Subject) expiryOf(checked time.Time) time.Time {
 // templateVersions identifies the templates that a check has seen. The value is empty for an embedded object.
 type templateVersions = providers.Pair[string]
 
-func versionOf(template *unstructured.Unstructured) string {
-	if template == nil {
-		return ""
-	}
-	return fmt.Sprintf("%s/%d", template.GetUID(), template.GetGeneration())
-}
-
 // hasSameInputs reports whether the objects can still be built, and from the same templates.
 func (s Subject) hasSameInputs(ctx context.Context, checked templateVersions) bool {
 	objects := s.ForStatus().Objects
 	for _, c := range s.Sources.All() {
 		_, template, err := objects.Build(ctx, s.ScheduledMachine, c)
-		if err != nil || versionOf(template) != checked.Get(c.Role) {
+		if err != nil || providers.TemplateVersion(template) != checked.Get(c.Role) {
 			return false
 		}
 	}

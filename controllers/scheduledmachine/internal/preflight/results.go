@@ -19,6 +19,7 @@ package preflight
 import (
 	"context"
 	"fmt"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -74,7 +75,7 @@ func (r *checkResult) isDue(ctx context.Context, s Subject, findings []error) bo
 	case r == nil, r.findings != fmt.Sprint(findings):
 		return true
 	case r.isSuccess():
-		return !s.Now.Before(r.pollAt) && !r.renew(ctx, s)
+		return !r.coversEdits(s) || !s.Now.Before(r.pollAt) && !r.renew(ctx, s)
 	default:
 		// Do not repeat a dry run that has only just failed. Writing its result to the status triggers another
 		// reconcile, which would otherwise repeat it immediately.
@@ -83,6 +84,19 @@ func (r *checkResult) isDue(ctx context.Context, s Subject, findings []error) bo
 }
 
 func (r *checkResult) isSuccess() bool { return r != nil && r.condition.Status == metav1.ConditionTrue }
+
+func (r *checkResult) coversEdits(s Subject) bool {
+	return !slices.ContainsFunc(s.Sources.All(), func(c providers.Source) bool {
+		edited := s.EditedTemplates.Get(c.Role)
+		return edited != "" && edited != r.templates.Get(c.Role)
+	})
+}
+
+// AcceptsEdits reports whether the latest check has used the edited templates, and has not failed.
+func (r *Checker) AcceptsEdits(s Subject) bool {
+	last := r.lastResult(s.ScheduledMachine)
+	return last != nil && last.condition.Status != metav1.ConditionFalse && last.coversEdits(s)
+}
 
 func (r *checkResult) hasFindings() bool { return r.findings != fmt.Sprint([]error{}) }
 

@@ -75,3 +75,20 @@ func TestSuccessfulCheckExpiresOnceBeforeEachWindow(t *testing.T) {
 	g.Expect(expiry(72*time.Hour)).To(Equal(24*time.Hour), "a weekend")
 	g.Expect(newSubject().expiryOf(noon)).To(Equal(noon.Add(24*time.Hour)), "no window")
 }
+
+func TestAcceptsEditsOnlyAfterTheEditedTemplateHasPassedACheck(t *testing.T) {
+	g, r, s := NewWithT(t), &Checker{}, newSubject(checked())
+	s.EditedTemplates.Infrastructure = "a/2"
+	last := r.record(s, nil)
+	last.templates.Infrastructure = "a/1"
+	g.Expect(r.AcceptsEdits(s)).To(BeFalse())
+	g.Expect(last.isDue(t.Context(), s, nil)).To(BeTrue())
+
+	last.templates = s.EditedTemplates
+	g.Expect(r.AcceptsEdits(s)).To(BeTrue())
+	g.Expect(last.isDue(t.Context(), s, nil)).To(BeFalse())
+
+	checked(errors.New("rejected"))(&s)
+	r.record(s, nil).templates = s.EditedTemplates
+	g.Expect(r.AcceptsEdits(s)).To(BeFalse())
+}
