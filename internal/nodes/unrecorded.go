@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
@@ -64,10 +65,11 @@ func (k *Keeper) DeletePredecessorNodes(ctx context.Context, sm *v1alpha1.Schedu
 // exception is the last Node of a terminating ScheduledMachine, whose host may have stopped only seconds ago.
 func isPredecessorNode(node *corev1.Node, sm *v1alpha1.ScheduledMachine) bool {
 	isLastNode := !sm.DeletionTimestamp.IsZero() && sm.Status.NodeRef != nil && sm.Status.NodeRef.UID == string(node.UID)
+	hasStopped := !util.IsNodeReady(node) && !taints.IsLeftBehind(node) // That taint shows that the Node has outlived its Machine.
 	return node.Annotations[clusterv1.MachineAnnotation] == sm.Name &&
 		node.Annotations[clusterv1.ClusterNamespaceAnnotation] == sm.Namespace &&
 		node.Annotations[clusterv1.OwnerKindAnnotation] == "ScheduledMachine" &&
-		(isLastNode || node.Spec.Unschedulable || !util.IsNodeReady(node))
+		(isLastNode || node.Spec.Unschedulable || hasStopped)
 }
 
 func (d *Declaration) isOlderThanMachine(node *corev1.Node) bool {

@@ -25,6 +25,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 func TestIsPredecessorNode(t *testing.T) {
@@ -33,8 +34,12 @@ func TestIsPredecessorNode(t *testing.T) {
 		change func(*corev1.Node)
 		want   bool
 	}{
-		"cordoned":          {func(*corev1.Node) {}, true},
-		"not Ready":         {func(n *corev1.Node) { n.Spec.Unschedulable, n.Status.Conditions = false, nil }, true},
+		"cordoned":  {func(*corev1.Node) {}, true},
+		"not Ready": {func(n *corev1.Node) { n.Spec.Unschedulable, n.Status.Conditions = false, nil }, true},
+		"not Ready after it ran without a Machine": {func(n *corev1.Node) {
+			n.Spec.Unschedulable, n.Status.Conditions = false, nil
+			taints.CloseLeftBehind(n)
+		}, false},
 		"in service":        {func(n *corev1.Node) { n.Spec.Unschedulable = false }, false},
 		"another Machine":   {func(n *corev1.Node) { n.Annotations[clusterv1.MachineAnnotation] = "other" }, false},
 		"another namespace": {func(n *corev1.Node) { n.Annotations[clusterv1.ClusterNamespaceAnnotation] = "other" }, false},
