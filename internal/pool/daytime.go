@@ -19,27 +19,14 @@ package pool
 import "slices"
 
 // Daytime returns the replicas and bounds with which a pool runs when its schedules are removed for good: the largest
-// size of its schedules with both sizes, or else its own size. It lowers the replicas only as the end of a peak would.
+// size of its schedules with both sizes, or else its own size. It never lowers the replicas.
 //
 // The result does not depend on the time, so pauses, overrides, Bookings and invalid calendars do not change it.
 func (in Input) Daytime() State {
 	stored := in.State.withoutHold()
-	goal := in.daytimeGoal()
-	day := goal.daytimeSize(stored)
-	kept := stored.Replicas
-	if goal.hasPeakReplicas(stored) && !goal.lacksSizeWithoutPeak(stored) {
-		// Below its maximum, the autoscaler decides. The end of a Booking does not undo earlier manual scaling.
-		kept = min(kept, max(day.Size().Max, stored.seen.Manual.Replicas))
-	}
-	day.Replicas = max(day.Replicas, kept)
+	day := in.daytimeGoal().daytimeSize(stored)
+	day.Replicas = max(day.Replicas, stored.Replicas)
 	return day
-}
-
-// LacksSizeWithoutPeak reports whether [Input.Daytime] keeps the replicas of a peak, because the size before it is unknown.
-func (in Input) LacksSizeWithoutPeak() bool {
-	stored := in.State.withoutHold()
-	goal := in.daytimeGoal()
-	return goal.hasPeakReplicas(stored) && goal.lacksSizeWithoutPeak(stored)
 }
 
 // daytimeGoal includes the ScheduledPools with an invalid calendar, because the CRD validates their sizes.
@@ -70,16 +57,4 @@ func (g Goal) daytimeSize(s State) State {
 		day.Bounds = boundsFor(baseline.Size)
 	}
 	return day
-}
-
-// hasPeakReplicas reports whether an enabled peak has raised the pool, and nobody has scaled it beyond that peak.
-func (g Goal) hasPeakReplicas(s State) bool {
-	hasPeak := slices.ContainsFunc(g.Target.Sources, func(source Source) bool { return source.OnlyRaises })
-	isRaised := s.seen.RaisedTo > 0 && s.HasScheduledSize()
-	return hasPeak && isRaised && s.Replicas <= s.seen.RaisedTo
-}
-
-func (g Goal) lacksSizeWithoutPeak(s State) bool {
-	lacksOwnSize := s.Saved.Replicas == nil || s.seen.LostSize != nil
-	return lacksOwnSize && g.Target.precedence != bothSizes
 }

@@ -38,6 +38,11 @@ func (e *TopologyEntry) Path() string {
 	return fmt.Sprintf("spec.topology.workers.%s[%s]", e.list, e.name)
 }
 
+// SetsFewerThan reports whether the entry, which may be nil, sets fewer than the given replicas.
+func (e *TopologyEntry) SetsFewerThan(replicas int32) bool {
+	return e != nil && e.replicas != nil && *e.replicas < replicas
+}
+
 // TopologyOf returns nil if the pool was not created from the topology or has been removed from it.
 func TopologyOf(cluster *clusterv1.Cluster, p pool.Pool) *TopologyEntry {
 	workers, name := cluster.Spec.Topology.Workers, p.TopologyName()

@@ -208,9 +208,9 @@ func (f *nightFleet) addGate() {
 }
 
 var _ = It("The uninstall at night leaves every pool at its daytime size, although a Cluster is unreachable", func() {
-	running := []string{"late: 2", "remote: 1"}
-	night := append([]string{"hibernated: 0 in 0-0", "stopped: 0", "reduced: 1", "autoscaled: 0", "charted: 0", "variable: 0", "peak: 2"}, running...)
-	day := append([]string{"hibernated: 2 in 1-5", "stopped: 3", "reduced: 2", "autoscaled: 1 in 1-6", "charted: 1", "variable: 2", "peak: 1"}, running...)
+	running := []string{"late: 2", "remote: 1", "peak: 2"}
+	night := append([]string{"hibernated: 0 in 0-0", "stopped: 0", "reduced: 1", "autoscaled: 0", "charted: 0", "variable: 0"}, running...)
+	day := append([]string{"hibernated: 2 in 1-5", "stopped: 3", "reduced: 2", "autoscaled: 1 in 1-6", "charted: 1", "variable: 2"}, running...)
 	steps := readUninstall()
 
 	Expect(feature.MutableGates.Set(string(feature.ScheduledPools) + "=true")).To(Succeed())
@@ -255,12 +255,12 @@ var _ = It("The uninstall at night leaves every pool at its daytime size, althou
 	By("uninstalling")
 	output := outputOf(uninstall + " --yes")
 	GinkgoWriter.Print(output)
-	Expect(output).To(ContainSubstring("grace period:\n  1 of MachineDeployment default/peak\n"))
+	Expect(output).To(ContainSubstring("MachineDeployment default/peak: 2. No Machine is removed"))
 	Expect(output).To(And(ContainSubstring("Waiting for NodeGate default/cni"), ContainSubstring("kubectl delete -f install.yaml")))
 	Expect(strings.Fields(output)).To(ContainElements(strings.Fields(strings.ReplaceAll(steps.cleanUp, `\`, ""))))
 	Expect(f.sizes(Default)).To(ConsistOf(day))
 	Expect(outputOf("kubectl get mutatingadmissionpolicies,validatingadmissionpolicies,validatingadmissionpolicybindings -o name")).NotTo(ContainSubstring("take-over"))
-	Eventually(machines).Should(And(HaveLen(16), HaveEach(HaveField("Status.NodeRef.Name", Not(BeEmpty())))))
+	Eventually(machines).Should(And(HaveLen(17), HaveEach(HaveField("Status.NodeRef.Name", Not(BeEmpty())))))
 
 	By("deleting the provider with kubectl")
 	Expect(stop()).To(Succeed())
@@ -281,5 +281,5 @@ var _ = It("The uninstall at night leaves every pool at its daytime size, althou
 			removed = append(removed, before.Name)
 		}
 	}
-	Expect(removed).To(ConsistOf(sm.Name, HavePrefix("peak-")))
+	Expect(removed).To(ConsistOf(sm.Name))
 })

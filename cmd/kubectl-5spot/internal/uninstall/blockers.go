@@ -52,7 +52,7 @@ func (c *Command) findBlockers(ctx context.Context, p *plan) ([]string, error) {
 		}
 	}
 	all := slices.Concat(permissions, findStoppedManager(ctx, c.Management, p), p.findUnreachable(), p.findPauses(), tools,
-		p.findAether(), p.findVariables(), p.findSettings(), p.findUnknownSizes(), p.findNodesWithoutMachine())
+		p.findAether(), p.findVariables(), p.findSettings(), p.findSizeProblems(), p.findNodesWithoutMachine())
 	return withoutDuplicates(all), nil
 }
 
@@ -144,10 +144,10 @@ func (p *plan) findAether() []string {
 		"and wait until `kubectl get aetheraddons,aetherinstallations -A` lists nothing"}
 }
 
-func (p *plan) findUnknownSizes() (blockers []string) {
+func (p *plan) findSizeProblems() (blockers []string) {
 	for _, planned := range p.sizes {
 		if planned.problem != "" {
-			blockers = append(blockers, "The daytime size of "+describe(planned.pool.Object)+" is unknown: "+planned.problem)
+			blockers = append(blockers, planned.problem)
 		}
 	}
 	return blockers

@@ -56,7 +56,7 @@ func (c *Command) readPlan(ctx context.Context) (*plan, error) {
 		return nil, err
 	}
 	p.workloads = c.readWorkloads(ctx, f, p.givenUp)
-	if p.sizes, err = planPools(ctx, c.Management, f, p.givenUp); err != nil {
+	if p.sizes, err = planPools(ctx, c.Management, f); err != nil {
 		return nil, err
 	}
 	if p.blockers, err = c.findBlockers(ctx, p); err != nil {
@@ -96,7 +96,7 @@ func (p *plan) machinesOfSchedules(orphaned bool) (machines []*clusterv1.Machine
 // includesRemovalsOf reports whether this plan lists every Machine, taint and gate that another plan removes.
 func (p *plan) includesRemovalsOf(other *plan) bool {
 	removals := func(p *plan) []string {
-		return slices.Concat(p.describePeaks(), describeAll(p.deletedMachines()), p.describeTaints(), p.describeGates())
+		return slices.Concat(describeAll(p.deletedMachines()), p.describeTaints(), p.describeGates())
 	}
 	return sets.New(removals(p)...).HasAll(removals(other)...)
 }
@@ -107,7 +107,6 @@ func (p *plan) print(w io.Writer) {
 		lines []string
 	}{
 		{"Final sizes of the pools", p.describeSizes()},
-		{"Machines of peaks that are removed, without a notice or grace period", p.describePeaks()},
 		{"Machines that are drained and deleted", describeAll(p.deletedMachines())},
 		{"Machines that keep running without a schedule", describeAll(p.keptMachines())},
 		{"Taints that are removed", p.describeTaints()},
@@ -148,16 +147,6 @@ func (p *plan) describeSizes() (lines []string) {
 			line += ". " + planned.note
 		}
 		lines = append(lines, line)
-	}
-	return lines
-}
-
-// describePeaks counts the Machines, because Cluster API chooses them.
-func (p *plan) describePeaks() (lines []string) {
-	for _, planned := range p.sizes {
-		if planned.removed > 0 {
-			lines = append(lines, fmt.Sprintf("%d of %s", planned.removed, describe(planned.pool.Object)))
-		}
 	}
 	return lines
 }

@@ -24,13 +24,11 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/apimachinery/pkg/util/sets"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
@@ -54,14 +52,12 @@ func (s finalSize) String() string {
 type poolPlan struct {
 	pool  pool.Pool
 	final finalSize
-	// removed is the number of replicas that go with the end of a peak.
-	removed int32
-	// note explains a result that the user may not expect. problem explains why the final size is unknown.
+	// note explains a result that the user may not expect. problem explains why the pool blocks the uninstall.
 	note, problem string
 }
 
 // planPools returns the plans for all pools that have a schedule or its stored state.
-func planPools(ctx context.Context, c client.Client, f *fleet, givenUp sets.Set[client.ObjectKey]) (plans []poolPlan, err error) {
+func planPools(ctx context.Context, c client.Client, f *fleet) (plans []poolPlan, err error) {
 	evaluator := &pool.Evaluator{Reader: pool.Indexed(listing.NewClient(c, true)), Now: time.Now()}
 	for _, p := range f.pools {
 		var sources []pool.Source
@@ -77,48 +73,13 @@ func planPools(ctx context.Context, c client.Client, f *fleet, givenUp sets.Set[
 		}
 		_, isRecorded := recordedSize(p)
 		if len(sources) > 0 || p.WasScheduled() || isRecorded {
-			plans = append(plans, f.withoutUnsafeRemoval(planPool(cluster, p, sources), givenUp))
+			plans = append(plans, planPool(cluster, p, sources))
 		}
 	}
 	return plans, nil
 }
 
-// withoutUnsafeRemoval leaves a pool the Machines of its peak if they could not be drained now.
-func (f *fleet) withoutUnsafeRemoval(planned poolPlan, givenUp sets.Set[client.ObjectKey]) poolPlan {
-	var cause string
-	switch {
-	case planned.removed == 0:
-		return planned
-	case givenUp.Has(planned.pool.ClusterKey()):
-		cause = "its Cluster is given up"
-	case isPausedByOthers(planned.pool):
-		cause = "it stays paused"
-	case f.hasUnknownNode(planned.pool):
-		cause = "Cluster API has not found all its Nodes, and would not drain them"
-	default:
-		return planned
-	}
-	planned.note = fmt.Sprintf("It keeps the Machines of its peak, because %s: scale it down to %d later", cause, planned.final.Replicas)
-	planned.final.Replicas += planned.removed
-	planned.removed = 0
-	return planned
-}
-
 func isPausedByOthers(p pool.Pool) bool { return annotations.HasPaused(p) && pause.Of(p) == nil }
-
-func (f *fleet) hasUnknownNode(p pool.Pool) bool {
-	if capi.HasNoControlPlane(f.clusterOfPool(p)) { // Cluster API drains no Node there.
-		return false
-	}
-	label, name := p.MemberLabel()
-	for _, machine := range f.machines {
-		isMember := machine.Namespace == p.GetNamespace() && machine.Labels[label] == name
-		if isMember && !isTerminating(machine) && capi.IsNodeUnknown(machine) {
-			return true
-		}
-	}
-	return false
-}
 
 // clusterOfPool returns an empty Cluster if the pool has none.
 func (f *fleet) clusterOfPool(p pool.Pool) *clusterv1.Cluster {
@@ -159,9 +120,14 @@ func planPool(cluster *clusterv1.Cluster, p pool.Pool, sources []pool.Source) po
 		day.Bounds = in.State.Bounds
 	}
 
-	planned := poolPlan{pool: p, final: finalSize{Replicas: day.Replicas, Bounds: day.Bounds}, problem: whyUnknown(in)}
-	planned.removed = max(p.Replicas()-day.Replicas, 0)
+	planned := poolPlan{pool: p, final: finalSize{Replicas: day.Replicas, Bounds: day.Bounds}}
+	unknown := whyUnknown(in)
 	switch {
+	case unknown != "":
+		planned.problem = "The daytime size of " + describe(p.Object) + " is unknown: " + unknown
+	case claims.TakenOver && claims.Topology.SetsFewerThan(p.Replicas()): // Unlike a tool, a topology cannot be stopped.
+		planned.problem = fmt.Sprintf("%s would lose Machines when its topology sets its size again: set %s.replicas of %s to %d, or wait until the pool is smaller",
+			describe(p.Object), claims.Topology.Path(), describe(cluster), p.Replicas())
 	case isPinned:
 		planned.note = "Another controller sets its size"
 	case isPausedByOthers(p):
@@ -195,10 +161,10 @@ func noteOnSize(in pool.Input, d pool.Decision, day pool.State) string {
 	switch {
 	case day.Replicas == 0 && day.Size().Max == 0:
 		return "No enabled schedule or saved size gives it Machines: scale it up if it needs any"
-	case in.LacksSizeWithoutPeak():
-		return "It keeps the Machines of its peak, because its size without the peak is unknown: scale it to the size that it needs"
 	case d.LostSizeWarning() != "":
 		return "Its own size was lost earlier: scale it to the size that it needs"
+	case in.State.TakenOver && !day.Bounds.Exist() && day.Replicas > d.Own.Replicas:
+		return fmt.Sprintf("Its manifest can scale it down to %d again: change the size there to keep the Machines", d.Own.Replicas)
 	case keepsSurplus && !hasInvalidSchedule: // The baseline leaves out invalid schedules.
 		return fmt.Sprintf("No Machine is removed: scale it down to %d if you do not need the others", usual)
 	default:
@@ -235,13 +201,9 @@ func resize(p pool.Pool, size finalSize) {
 }
 
 // resizeAndRecord makes the final size the pool's own. The saved size is dropped, because the manager would restore it
-// when the last schedule is deleted. No other write removes replicas, so a second run cannot remove them again.
+// when the last schedule is deleted.
 func (planned poolPlan) resizeAndRecord() {
 	p := planned.pool
-	hasGrownSincePlan := p.Replicas() > planned.final.Replicas+planned.removed
-	if !hasGrownSincePlan {
-		setReplicas(p, planned.final.Replicas)
-	}
 	resize(p, planned.final)
 	text, _ := json.Marshal(planned.final) // Numbers and strings can always be encoded.
 	annotations.AddAnnotations(p, map[string]string{finalSizeAnnotation: string(text)})

@@ -66,6 +66,7 @@ status: {conditions: [{type: NodeTainted}, {type: NodeGated}, {type: NodeHeld}, 
 		closed("weekdays", "autoscaled", `inside: {min: 1, max: 2}, outside: {replicas: 0}`),
 		deployment("late", 1), open("a-late", "late", `inside: {replicas: 3}, outside: {replicas: 0}`), closed("b-late", "late", `inside: {replicas: 1}, outside: {replicas: 0}`),
 		deployment("peak", 1), open("peak", "peak", `inside: {replicas: 5}`),
+		deployment("charted-peak", 1), open("charted-peak", "charted-peak", `takeOver: true, inside: {replicas: 4}`),
 		bounded(deployment("charted", 3), "2", "7"), closed("charted", "charted", `takeOver: true, inside: {replicas: 2}, outside: {replicas: 0}`),
 		inTopology(deployment("variable", 1)), inTopology(deployment("paused-variable", 1)),
 		inTopology(deployment("both", 1)), open("both", "both", `inside: {replicas: 4}, outside: {replicas: 0}`),
@@ -111,14 +112,14 @@ workers: {machineDeployments: [{name: variable, variables: {overrides: [%[1]s]}}
 	w.Expect(w.management.Status().Update(w.ctx, late)).To(Succeed())
 	w.Expect(w.sizes()).To(Equal(map[string]string{
 		"hibernated": "0 (autoscaler bounds 0-0)", "autoscaled": "0 (autoscaler bounds 0-0)", "late": "3", "peak": "5", "charted": "0 (autoscaler bounds 0-0)",
-		"variable": "0", "paused-variable": "0", "both": "4", "fixed": "7",
+		"variable": "0", "paused-variable": "0", "both": "4", "fixed": "7", "charted-peak": "4",
 	}))
 	w.scaleDowns = nil
 	return w
 }
 
 var daytimeSizes = map[string]string{
-	"hibernated": "2 (autoscaler bounds 1-5)", "autoscaled": "1 (autoscaler bounds 1-6)", "late": "3", "peak": "1", "charted": "3 (autoscaler bounds 2-7)",
+	"hibernated": "2 (autoscaler bounds 1-5)", "autoscaled": "1 (autoscaler bounds 1-6)", "late": "3", "peak": "5", "charted-peak": "4", "charted": "3 (autoscaler bounds 2-7)",
 	"variable": "2", "paused-variable": "2", "both": "4", "fixed": "7",
 }
 
@@ -187,14 +188,12 @@ Final sizes of the pools:
   MachineDeployment default/autoscaled: 1 (autoscaler bounds 1-6), now 0 (autoscaler bounds 0-0)
   MachineDeployment default/both: 4
   MachineDeployment default/charted: 3 (autoscaler bounds 2-7), now 0 (autoscaler bounds 0-0)
+  MachineDeployment default/charted-peak: 4. Its manifest can scale it down to 1 again: change the size there to keep the Machines
   MachineDeployment default/hibernated: 2 (autoscaler bounds 1-5), now 0 (autoscaler bounds 0-0)
   MachineDeployment default/late: 3
   MachineDeployment default/paused-variable: 2, now 0
-  MachineDeployment default/peak: 1, now 5
+  MachineDeployment default/peak: 5. No Machine is removed: scale it down to 1 if you do not need the others
   MachineDeployment default/variable: 2, now 0
-
-Machines of peaks that are removed, without a notice or grace period:
-  4 of MachineDeployment default/peak
 
 Machines that are drained and deleted:
   Machine default/desk
@@ -219,7 +218,7 @@ Objects that are deleted:
   NodeGates: 1
   ScheduleOverrides: 1
   ScheduledMachines: 3
-  ScheduledPools: 8
+  ScheduledPools: 9
   SharedSchedules: 1
 
 `))
