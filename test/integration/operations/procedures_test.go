@@ -194,5 +194,23 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		expectations.WaitForMachines(ctx, env.Client, charted.md, 1)
 		Expect(expectations.Get(ctx, env.Client, machineNamed(f.desk.Name))(Default)).To(And(HaveField("UID", desk), HaveField("DeletionTimestamp", BeNil())))
 		expectNothingOfTheProvider()
+		Expect(taintedNodes()).To(HaveLen(1))
+	})
+
+	It("has its kept Machine adopted, with its taint, after a reinstall", func() {
+		machine := expectations.Get(ctx, env.Client, machineNamed(f.desk.Name))(Default)
+		kept := machine.UID
+		Eventually(outputOf).WithArguments("kubectl get namespace --ignore-not-found " + config.Namespace).Should(BeEmpty())
+		follow("clusterctl init --addon 5spot:" + earlier)
+		runManager(later)
+		desk := environment.ScheduledMachine(clusterName, f.desk.Name, environment.Taints(declaredTaint))
+		Eventually(func() error { return env.Client.Create(ctx, desk) }).Should(Succeed())
+		Eventually(condition(desk, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
+		Eventually(condition(desk, v1alpha1.MachineUpToDateCondition)).Should(HavePrefix("True/"))
+		Expect(expectations.Get(ctx, env.Client, machine)(Default).UID).To(Equal(kept))
+		Expect(metav1.IsControlledBy(machine, desk)).To(BeTrue())
+
+		expectations.Edit(ctx, env.Client, desk, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeTaints = nil })
+		Eventually(taintedNodes).Should(BeEmpty())
 	})
 })

@@ -21,6 +21,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -73,18 +74,33 @@ func failureOf(command string) string {
 	return outputOf("code=0; " + command + " 2>&1 || code=$?; [ $code = 1 ]")
 }
 
+// declaredTaint is the only entry of nodeTaints in the fleets of this suite.
+const declaredTaint = "team=a:NoSchedule"
+
+// taintedNodes returns the names of the Nodes that have the declared taint.
+func taintedNodes() (names []string) {
+	for _, node := range nodes() {
+		if slices.Contains(expectations.TaintsOf(&node), declaredTaint) {
+			names = append(names, node.Name)
+		}
+	}
+	return names
+}
+
 // expectNothingOfTheProvider searches the Nodes and the objects of Cluster API, except those of the given Clusters.
+// It accepts the declared taint, and the keys with which a ScheduledMachine adopts a kept Machine.
 func expectNothingOfTheProvider(givenUp ...string) {
 	GinkgoHelper()
+	withoutKeptKeys := strings.NewReplacer(v1alpha1.ScheduledMachineLabel, "", v1alpha1.SourceHashAnnotation, "", v1alpha1.AppliedTaintsAnnotation, "").Replace
 	for _, node := range nodes() {
-		Expect(expectations.TaintsOf(&node)).To(BeEmpty(), node.Name)
-		Expect(fmt.Sprint(node.Annotations, node.Labels, environment.TaintTexts(&node))).NotTo(ContainSubstring("5spot"), node.Name)
+		Expect(expectations.TaintsOf(&node)).To(Or(BeEmpty(), ConsistOf(declaredTaint)), node.Name)
+		Expect(withoutKeptKeys(fmt.Sprint(node.Annotations, node.Labels, environment.TaintTexts(&node)))).NotTo(ContainSubstring("5spot"), node.Name)
 	}
 	selector := "cluster.x-k8s.io/cluster-name notin (" + strings.Join(givenUp, ",") + ")"
 	objects := outputOf("kubectl get clusters,machinedeployments,machinesets,machines,hostmachines,hostconfigs -A -l '" + selector + "' -o yaml")
 	Expect(objects).To(ContainSubstring("kind: Machine\n"))
 	marks := regexp.MustCompile(`.*(5spot|cluster.x-k8s.io/paused|name: schedule|type: (\w*Schedule\w*|NodeTainted|NodeGated|NodeHeld|TaintOwnershipConflict)).*`)
-	Expect(marks.FindAllString(objects, -1)).To(BeEmpty())
+	Expect(marks.FindAllString(withoutKeptKeys(objects), -1)).To(BeEmpty())
 }
 
 // nightFleet holds pools that are below their daytime size, and some that are not.
@@ -141,7 +157,7 @@ func createNightFleet() *nightFleet {
 		return environment.MachineDeployment(clusterName, name, templates, replicas)
 	}
 	stillOpen := func(sp *v1alpha1.ScheduledPool) { sp.Spec.Schedule = environment.AlwaysOpen() }
-	tainted := func(sp *v1alpha1.ScheduledPool) { sp.Spec.NodeTaints = environment.ParseTaints("team=a:NoSchedule") }
+	tainted := func(sp *v1alpha1.ScheduledPool) { sp.Spec.NodeTaints = environment.ParseTaints(declaredTaint) }
 
 	hibernated := newPool("hibernated", 2)
 	hibernated.Annotations = expectations.AutoscalerBounds(1, 5)
@@ -225,7 +241,7 @@ var _ = It("The uninstall at night leaves every pool at its daytime size, althou
 	Eventually(condition(sm, v1alpha1.MachineReadyCondition)).Should(HavePrefix("True/"))
 	Eventually(condition(kept, v1alpha1.MachineReadyCondition)).Should(HavePrefix("True/"))
 	Eventually(machines).Should(And(HaveLen(8), HaveEach(HaveField("Status.NodeRef.Name", Not(BeEmpty())))))
-	Eventually(nodes).Should(ContainElement(HaveField("Spec.Taints", ContainElement(HaveField("Key", "team")))))
+	Eventually(taintedNodes).Should(HaveLen(2))
 	awake := machines()
 	f.addGate()
 	Expect(f.lost.StopAPIServer()).To(Succeed())
@@ -237,7 +253,7 @@ var _ = It("The uninstall at night leaves every pool at its daytime size, althou
 	expectations.Edit(ctx, env.Client, f.withVariable, func(c *clusterv1.Cluster) { c.Spec.Paused = new(true) })
 	Expect(failureOf(steps.plan)).To(And(
 		ContainSubstring("MachineDeployment default/hibernated: 2 (autoscaler bounds 1-5), now 0"),
-		ContainSubstring("team=a:NoSchedule from the Nodes of MachineDeployment default/late"),
+		ContainSubstring("MachineDeployment default/late: "+declaredTaint),
 		MatchRegexp("Cluster default/lost is unreachable.*--give-up default/lost"),
 		ContainSubstring("Cluster default/outlet is paused"),
 		ContainSubstring("MachineDeployment default/gated depends on the condition NodeGated"),
@@ -271,6 +287,7 @@ var _ = It("The uninstall at night leaves every pool at its daytime size, althou
 	run(steps.cleanUp)
 	Expect(f.sizes(Default)).To(ConsistOf(day))
 	expectNothingOfTheProvider(f.lost.Cluster.Name)
+	Expect(taintedNodes()).To(HaveLen(2))
 	Expect(expectations.ChildKinds(ctx, env.Client, sm)(Default)).To(BeEmpty())
 	var removed []string
 	for _, before := range awake {

@@ -62,6 +62,7 @@ func TestUninstallChangesNothingWhileSomethingWouldStrandNodesOrHang(t *testing.
 	sm, machine := runningMachine(reachable, "desk")
 	starting := with(machine.DeepCopy(), func(m *clusterv1.Machine) { m.Status = clusterv1.MachineStatus{} })
 	held := parse(&bootstrapv1.KubeadmConfig{ObjectMeta: named("desk")}, `{metadata: {ownerReferences: [{kind: Machine, name: desk}]}, spec: `+registration+`}`, v1alpha1.PendingTaint)
+	heldNode := parse(node("desk"), `{spec: {taints: [{key: %s, effect: NoSchedule}]}}`, v1alpha1.PendingTaint)
 	expiredLease := parse(&coordinationv1.Lease{}, `{metadata: {namespace: caap5spot-system, name: controller-leader-election-caap5spot}, spec: {renewTime: "1999-01-01T00:00:00.000000Z"}}`)
 	paused := parse(&clusterv1.Cluster{ObjectMeta: named("moving")}, `{spec: {paused: true}}`)
 
@@ -91,6 +92,7 @@ func TestUninstallChangesNothingWhileSomethingWouldStrandNodesOrHang(t *testing.
 		"a held Machine that is kept":         {objects: objects{sm, starting, held}, options: Options{KeepMachines: true}, want: "Machine default/desk is starting"},
 		"a held Machine that is deleted":      {objects: objects{sm, starting, held}},
 		"a held Machine that has joined":      {objects: objects{sm, machine, held}, options: Options{KeepMachines: true}},
+		"a held Node that is kept":            {objects: objects{sm, machine, held, heldNode}, options: Options{KeepMachines: true}, want: "Machine default/desk is starting"},
 		"a readiness gate":                    {objects: objects{with(deployment("a", 0), environment.ReadyOnceUngated)}, want: "MachineDeployment default/a depends on the condition NodeGated"},
 		"a health check":                      {objects: objects{parse(&clusterv1.MachineHealthCheck{ObjectMeta: named("a")}, `{spec: {checks: {unhealthyMachineConditions: [{type: NodeTainted}]}}}`)}, want: "MachineHealthCheck default/a depends"},
 		"the runtime extension":               {objects: objects{class(`{patches: [{external: {discoverVariablesExtension: discover-variables.5spot}}]}`)}, want: "uses the runtime extension"},

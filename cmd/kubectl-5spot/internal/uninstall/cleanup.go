@@ -68,6 +68,17 @@ func (f *fleet) poolSchedules() []client.Object {
 	return slices.Concat(asObjects(f.scheduledPools), asObjects(f.clustersWithScheduleVariable()))
 }
 
+func (r *run) keepPoolTaints(ctx context.Context) error {
+	return r.repeatPass(ctx, func(f *fleet) []client.Object { return f.aether }, func(ctx context.Context, p *pass) error {
+		for _, w := range r.readWorkloads(ctx, p.fleet, r.plan.givenUp) {
+			if err := p.editNodes(ctx, w, disownTaints); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
 func (r *run) releasePools(ctx context.Context) error {
 	return r.repeatPass(ctx, (*fleet).poolSchedules, func(ctx context.Context, p *pass) error { return p.releasePools(ctx) })
 }
@@ -161,10 +172,6 @@ func (p *pass) unmarkObjects(ctx context.Context, givenUp sets.Set[client.Object
 }
 
 func (p *pass) unmarkNodes(ctx context.Context, w *workloadCluster) error {
-	if w.err != nil {
-		p.pending = append(p.pending, fmt.Sprintf("%s, which is unreachable: %v", describe(w.cluster), w.err))
-		return nil
-	}
 	for _, node := range w.nodes {
 		if taints.IsLeftBehind(node) {
 			return errors.New(describeLeftBehind(w.cluster, node.Name))
@@ -172,7 +179,18 @@ func (p *pass) unmarkNodes(ctx context.Context, w *workloadCluster) error {
 		if err := deleteReclaimConfig(ctx, w.client, node); err != nil {
 			return fmt.Errorf("cleaning %s: %w", describe(w.cluster), err)
 		}
-		written, err := edit(ctx, w.client, node, fieldManager, func() { unmarkNode(node, p.machineOfNode(w.cluster, node)) })
+	}
+	return p.editNodes(ctx, w, unmarkNode)
+}
+
+// editNodes applies a change to each marked Node of a Cluster, or waits for that Cluster.
+func (p *pass) editNodes(ctx context.Context, w *workloadCluster, change func(*corev1.Node, *clusterv1.Machine)) error {
+	if w.err != nil {
+		p.pending = append(p.pending, fmt.Sprintf("%s, which is unreachable: %v", describe(w.cluster), w.err))
+		return nil
+	}
+	for _, node := range w.nodes {
+		written, err := edit(ctx, w.client, node, fieldManager, func() { change(node, p.machineOfNode(w.cluster, node)) })
 		if err != nil {
 			return fmt.Errorf("cleaning %s: %w", describe(w.cluster), err)
 		}

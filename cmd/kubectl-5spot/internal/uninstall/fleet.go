@@ -205,10 +205,14 @@ func (f *fleet) machineOf(sm *v1alpha1.ScheduledMachine) *clusterv1.Machine {
 	if machine == nil {
 		return nil
 	}
-	if metav1.IsControlledBy(machine, sm) || metav1.HasLabel(machine.ObjectMeta, v1alpha1.ScheduledMachineLabel) {
+	if metav1.IsControlledBy(machine, sm) || hasScheduledMachineLabel(machine) {
 		return machine
 	}
 	return nil
+}
+
+func hasScheduledMachineLabel(machine *clusterv1.Machine) bool {
+	return machine != nil && metav1.HasLabel(machine.ObjectMeta, v1alpha1.ScheduledMachineLabel)
 }
 
 // clusterOf returns the key of the Cluster that an object belongs to. The name is empty if there is none.

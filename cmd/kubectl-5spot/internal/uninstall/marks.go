@@ -60,9 +60,16 @@ var (
 	}
 )
 
-// isOwnKey leaves out the annotation that users write, which [run.removeHandOvers] removes.
-func isOwnKey(key, _ string) bool {
-	return strings.HasPrefix(key, keyPrefix) && key != v1alpha1.ReplicasOwnerAnnotation
+// keptKeys need no manager.
+var keptKeys = []string{
+	// With these, the same ScheduledMachine can adopt its Machine and its taints again. Health checks select by the label.
+	v1alpha1.ScheduledMachineLabel, v1alpha1.SourceHashAnnotation, v1alpha1.AppliedTaintsAnnotation,
+	// Users write this annotation. [run.removeHandOvers] removes it.
+	v1alpha1.ReplicasOwnerAnnotation,
+}
+
+func isRemovedKey(key, _ string) bool {
+	return strings.HasPrefix(key, keyPrefix) && !slices.Contains(keptKeys, key)
 }
 
 func unmark(o metav1.Object) {
@@ -71,10 +78,10 @@ func unmark(o metav1.Object) {
 	if isRecorded && annotations[autoscalerTaints] == written {
 		delete(annotations, autoscalerTaints)
 	}
-	maps.DeleteFunc(annotations, isOwnKey)
+	maps.DeleteFunc(annotations, isRemovedKey)
 	o.SetAnnotations(annotations)
 	labels := o.GetLabels()
-	maps.DeleteFunc(labels, isOwnKey)
+	maps.DeleteFunc(labels, isRemovedKey)
 	o.SetLabels(labels)
 }
 
@@ -120,8 +127,8 @@ func unmarkMachine(machine *clusterv1.Machine) {
 // isMarked reports whether a Node has an annotation, label or taint of this provider.
 func isMarked(node *corev1.Node) bool {
 	for _, all := range []map[string]string{node.Annotations, node.Labels} {
-		for key, value := range all {
-			if isOwnKey(key, value) {
+		for key := range all {
+			if strings.HasPrefix(key, keyPrefix) {
 				return true
 			}
 		}
@@ -139,15 +146,27 @@ func declaredTaints(node *corev1.Node) []v1alpha1.NodeTaint {
 	return recorded
 }
 
-// unmarkNode keeps a cordon unless the Node has a Machine that stays. machine may be nil.
+// disownTaints makes the declared taints of a pool's Node count as those of another user. Otherwise the manager, of any
+// release, would remove them when the ScheduledPool is deleted. machine may be nil.
+func disownTaints(node *corev1.Node, machine *clusterv1.Machine) {
+	if len(declaredTaints(node)) > 0 && !hasScheduledMachineLabel(machine) {
+		// Without the annotation, the manager would take the Node for a new one.
+		node.Annotations[v1alpha1.AppliedTaintsAnnotation] = taints.EncodeRecord(nil)
+	}
+}
+
+// unmarkNode keeps the declared taints. It also keeps a cordon if machine is nil.
 func unmarkNode(node *corev1.Node, machine *clusterv1.Machine) {
-	declared := declaredTaints(node)
-	node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, func(t corev1.Taint) bool {
-		return isOwnTaint(t) || slices.Contains(declared, v1alpha1.NodeTaint{Key: t.Key, Value: t.Value, Effect: v1alpha1.TaintEffect(t.Effect)})
-	})
+	if machine != nil && isTerminating(machine) { // Its Node must get no new Pods.
+		return
+	}
+	node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, isOwnTaint)
 	hasOwnCordon := shutdown.HasDrainCordon(node) || metav1.HasAnnotation(node.ObjectMeta, reclaimCordon)
-	if hasOwnCordon && machine != nil && !isTerminating(machine) {
+	if hasOwnCordon && machine != nil {
 		node.Spec.Unschedulable = false
+	}
+	if len(declaredTaints(node)) == 0 {
+		delete(node.Annotations, v1alpha1.AppliedTaintsAnnotation)
 	}
 	unmark(node)
 }

@@ -23,9 +23,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 // declaredValues returns the values of the manager's string constants whose names match a pattern.
@@ -77,4 +79,22 @@ func TestUninstallKnowsEveryTaint(t *testing.T) {
 	g := NewWithT(t)
 	others := slices.DeleteFunc(declaredValues(g, `\w+Taint(?:Prefix)?`), func(key string) bool { return isOwnTaint(corev1.Taint{Key: key}) })
 	g.Expect(others).To(ConsistOf("node.cloudprovider.kubernetes.io/uninitialized"), "if the manager adds the taint, remove it in marks.go")
+}
+
+func TestUninstallKeepsPodsOffTheNodeOfATerminatingOrMissingMachine(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const draining = `
+metadata: {annotations: {5spot.finos.org/drain-cordon: a}}
+spec: {unschedulable: true, taints: [{key: 5spot.finos.org/closing, effect: NoSchedule}]}`
+		_, machine := runningMachine(reachable, "terminating")
+		machine.Finalizers = []string{"example.com/drain"}
+		machine.DeletionTimestamp = new(metav1.Now())
+		terminating := parse(node(machine.Name), draining)
+		w := newWorld(t, append(installation(), machine, terminating, parse(node("missing"), draining))...)
+		w.Expect(w.run(Options{})).To(Succeed())
+		w.Expect(all[*corev1.Node](w, w.workload, &corev1.NodeList{})).To(HaveExactElements(
+			HaveField("Spec.Unschedulable", true),
+			HaveField("Spec", terminating.Spec),
+		))
+	})
 }

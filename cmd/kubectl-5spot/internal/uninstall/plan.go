@@ -109,7 +109,7 @@ func (p *plan) print(w io.Writer) {
 		{"Final sizes of the pools", p.describeSizes()},
 		{"Machines that are drained and deleted", describeAll(p.deletedMachines())},
 		{"Machines that keep running without a schedule", describeAll(p.keptMachines())},
-		{"Taints that are removed", p.describeTaints()},
+		{"Taints that new Nodes will lack, unless you add them to the pool's bootstrap template", p.describeTaints()},
 		{"Gates that are removed", p.describeGates()},
 		{"Clusters that lose the variable schedule", describeAll(p.clustersWithScheduleVariable())},
 		{"Clusters that are given up, so their Machines and Nodes can keep taints and annotations", p.describeGivenUp()},
@@ -117,7 +117,7 @@ func (p *plan) print(w io.Writer) {
 		{"Objects that are deleted", countByKind(p.ownObjects())},
 		{"Problems that block the uninstall", p.blockers},
 	}
-	fmt.Fprintln(w, "The uninstall removes this provider's objects, annotations, conditions and taints in all namespaces.")
+	fmt.Fprintln(w, "The uninstall removes this provider's objects in all namespaces. Nodes keep the nodeTaints that they have.")
 	for _, section := range sections {
 		if len(section.lines) > 0 {
 			fmt.Fprintf(w, "\n%s:\n  %s\n", section.title, strings.Join(section.lines, "\n  "))
@@ -151,25 +151,16 @@ func (p *plan) describeSizes() (lines []string) {
 	return lines
 }
 
-// describeTaints lists the declared taints of pools, even of those without Nodes, and of the Machines that stay.
+// describeTaints lists the declared taints of pools, even of those without Nodes.
 func (p *plan) describeTaints() (lines []string) {
-	add := func(subject string, list []v1alpha1.NodeTaint) {
-		for _, taint := range list {
-			lines = append(lines, taints.Format(taint)+" from "+subject)
-		}
-	}
 	for _, pool := range p.pools {
 		stored, _ := pool.Taints() // An invalid annotation declares no taints.
-		add("the Nodes of "+describe(pool.Object), stored.All())
-	}
-	deleted := sets.New(p.deletedMachines()...)
-	for _, w := range p.workloads {
-		for _, node := range w.nodes {
-			machine := p.machineOfNode(w.cluster, node)
-			isInPool := machine != nil && !metav1.HasLabel(machine.ObjectMeta, v1alpha1.ScheduledMachineLabel)
-			if !isInPool && !deleted.Has(machine) {
-				add("Node "+node.Name+" of "+describe(w.cluster), declaredTaints(node))
+		for _, taint := range stored.All() {
+			line := describe(pool.Object) + ": " + taints.Format(taint)
+			if p.givenUp.Has(pool.ClusterKey()) {
+				line += ". Its Cluster is given up, so its current Nodes lose the taint too if the manager can reach them"
 			}
+			lines = append(lines, line)
 		}
 	}
 	return lines

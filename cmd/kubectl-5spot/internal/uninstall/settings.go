@@ -22,6 +22,7 @@ import (
 	"regexp"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -29,6 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // setting is a value in the spec of another object that works only while the provider runs.
@@ -89,7 +91,7 @@ func (p *plan) findSettings() (blockers []string) {
 			}
 			machine := p.machineOwning(o)
 			if machine != nil {
-				blockers = append(blockers, describe(machine)+" is starting with a taint that only the manager removes: wait until it has a Node, or delete it")
+				blockers = append(blockers, describe(machine)+" is starting with a taint that only the manager removes: wait until its Node has joined and lost that taint, or delete the Machine")
 				break
 			}
 			blockers = append(blockers, describe(o)+" "+s.problem)
@@ -102,8 +104,8 @@ func (p *plan) findSettings() (blockers []string) {
 func (p *plan) affectsNewNodes(o client.Object) bool {
 	machine := p.machineOwning(o)
 	if machine != nil {
-		isStarting := !machine.Status.NodeRef.IsDefined() && !isTerminating(machine)
-		return isStarting && !slices.Contains(p.deletedMachines(), machine)
+		isStarting := !machine.Status.NodeRef.IsDefined() || p.hasHeldNode(machine)
+		return isStarting && !isTerminating(machine) && !slices.Contains(p.deletedMachines(), machine)
 	}
 	_, isSet := o.(*clusterv1.MachineSet)
 	if isSet {
@@ -111,6 +113,15 @@ func (p *plan) affectsNewNodes(o client.Object) bool {
 	}
 	_, isScheduled := o.GetLabels()[v1alpha1.ScheduledMachineLabel]
 	return !isScheduled // Without a Machine, the object is deleted with its ScheduledMachine.
+}
+
+// hasHeldNode reports whether the Node of a Machine still waits for its declared taints.
+func (p *plan) hasHeldNode(machine *clusterv1.Machine) bool {
+	return slices.ContainsFunc(p.workloads, func(w *workloadCluster) bool {
+		return slices.ContainsFunc(w.nodes, func(node *corev1.Node) bool {
+			return taints.IsHeld(node) && p.machineOfNode(w.cluster, node) == machine
+		})
+	})
 }
 
 // machineOwning returns the Machine of a bootstrap or infrastructure object, or nil.

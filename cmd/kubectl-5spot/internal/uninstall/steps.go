@@ -55,6 +55,7 @@ func (c *Command) execute(ctx context.Context, p *plan) error {
 		{"Giving the pools their final sizes", r.resizePools},
 		// The variable cannot be paused, so it goes while the paused ScheduledPools still hold its pools.
 		{"Removing the variable schedule", r.removeVariables},
+		{"Keeping the taints of the pools on their Nodes", r.keepPoolTaints},
 		{"Deleting the ScheduledPools", r.deleteScheduledPools},
 		{"Releasing the pools", r.releasePools},
 		{"Deleting the ScheduledMachines", r.deleteScheduledMachines},
@@ -62,7 +63,7 @@ func (c *Command) execute(ctx context.Context, p *plan) error {
 		// Until now, these objects could be the reason why a Machine runs.
 		{"Deleting the Bookings, ScheduleOverrides and SharedSchedules", r.deleteInputs},
 		{"Deleting the policy for takeOver", r.deleteTakeOverPolicy},
-		{"Removing annotations, labels, conditions and taints", r.cleanUp},
+		{"Removing annotations, labels, conditions and temporary taints", r.cleanUp},
 	}
 	for i, step := range steps {
 		fmt.Fprintf(c.Out, "[%d/%d] %s\n", i+1, len(steps), step.title)

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package uninstall removes this provider's objects, and everything that the manager has written on other objects, so
+// Package uninstall removes this provider's objects, and everything on other objects that needs the manager, so
 // that an installer can delete the provider without harm.
 //
 // It computes a plan from the objects, and then runs the steps in steps.go. Each step can be repeated, and the only

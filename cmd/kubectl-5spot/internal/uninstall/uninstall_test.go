@@ -89,6 +89,12 @@ spec:
   unschedulable: true
   taints: [{key: edited, value: b, effect: NoSchedule}, {key: example.com/cni-not-ready, effect: NoSchedule}, {key: %s1h}, {key: %s}, {key: %s}]`,
 			v1alpha1.NoticeTaintPrefix, v1alpha1.PoolClosingTaint, v1alpha1.PendingTaint),
+		parse(&clusterv1.Machine{ObjectMeta: named("worker")}, `{spec: {clusterName: %s}}`, reachable),
+		parse(node("worker"), `
+metadata:
+  labels: {cluster.x-k8s.io/deployment-name: peak}
+  annotations: {5spot.finos.org/applied-taints: '[{"key":"gpu","value":"","effect":"NoSchedule"}]'}
+spec: {taints: [{key: gpu, effect: NoSchedule}]}`),
 		environment.Override(desk, v1alpha1.OverrideStarted, time.Now().AddDate(1, 0, 0)),
 		environment.Booking(unreachable, "demo", time.Time{}, time.Now().Add(time.Hour)),
 		&v1alpha1.SharedSchedule{ObjectMeta: named("holidays")},
@@ -123,7 +129,7 @@ var daytimeSizes = map[string]string{
 	"variable": "2", "paused-variable": "2", "both": "4", "fixed": "7",
 }
 
-func TestUninstallLeavesDaytimeSizesAndNothingOfTheProvider(t *testing.T) {
+func TestUninstallLeavesDaytimeSizesAndNothingThatNeedsTheManager(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := nightFleet(t)
 		out, err := w.uninstall(Options{KeepMachines: true, GiveUp: []string{unreachable}})
@@ -132,18 +138,27 @@ func TestUninstallLeavesDaytimeSizesAndNothingOfTheProvider(t *testing.T) {
 		w.Expect(out).To(ContainSubstring("Waiting for NodeGate default/cni: the manager has not removed its taint in these Clusters: lost\n"))
 
 		manifests := w.manifests()
-		w.Expect(manifests).To(HaveKeyWithValue("Machine default/remote", ContainSubstring(v1alpha1.ScheduledMachineLabel)), "its Cluster was given up")
+		for name, key := range map[string]string{
+			"Machine default/remote":     v1alpha1.ScheduledMachineLabel,
+			"Machine default/desk":       v1alpha1.ScheduledMachineLabel,
+			"KubeadmConfig default/desk": v1alpha1.SourceHashAnnotation,
+			"Node desk":                  v1alpha1.AppliedTaintsAnnotation + `: '[{"key":"team","value":"a","effect":"NoSchedule"}]'`,
+		} {
+			w.Expect(manifests).To(HaveKeyWithValue(name, ContainSubstring(key)), "an adoption needs it")
+			manifests[name] = strings.Replace(manifests[name], key, "", 1)
+		}
 		for name, manifest := range manifests {
-			if name != "Machine default/remote" && !strings.HasPrefix(name, "CustomResourceDefinition") {
+			if !strings.HasPrefix(name, "CustomResourceDefinition") {
 				w.Expect(manifest).NotTo(MatchRegexp(`5spot|[sS]chedule[^\n]|cluster.x-k8s.io/paused|type: (Node|Taint|Last|Rollout)|NodeTainted|exclude-node|/taints|not-ready`), name)
 			}
 		}
 		w.Expect(manifests["Machine default/desk"]).To(And(ContainSubstring("conditionType: Other"), ContainSubstring("type: Ready")))
 		w.Expect(manifests["Cluster default/shop"]).To(ContainSubstring("name: region"))
 		w.Expect(all[*corev1.Node](w, w.workload, &corev1.NodeList{})).To(HaveExactElements(
-			HaveField("Spec", BeZero()),
+			HaveField("Spec", corev1.NodeSpec{Taints: []corev1.Taint{{Key: "team", Value: "a", Effect: corev1.TaintEffectNoSchedule}}}),
 			HaveField("Spec", corev1.NodeSpec{Unschedulable: true, Taints: []corev1.Taint{{Key: "edited", Value: "b", Effect: corev1.TaintEffectNoSchedule}}}),
-		), "the cordon and the taint of another user stay")
+			HaveField("Spec", corev1.NodeSpec{Taints: []corev1.Taint{{Key: "gpu", Effect: corev1.TaintEffectNoSchedule}}}),
+		), "declared taints stay, and so do the cordon and the taint of another user")
 	})
 }
 
@@ -182,7 +197,7 @@ func TestUninstallPrintsThePlanWithoutChangesInADryRun(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := nightFleet(t)
 		w.Expect(w.uninstall(Options{DryRun: true, GiveUp: []string{"default/" + unreachable}})).To(Equal(
-			`The uninstall removes this provider's objects, annotations, conditions and taints in all namespaces.
+			`The uninstall removes this provider's objects in all namespaces. Nodes keep the nodeTaints that they have.
 
 Final sizes of the pools:
   MachineDeployment default/autoscaled: 1 (autoscaler bounds 1-6), now 0 (autoscaler bounds 0-0)
@@ -201,8 +216,8 @@ Machines that are drained and deleted:
 Machines that keep running without a schedule:
   Machine default/remote
 
-Taints that are removed:
-  gpu:NoSchedule from the Nodes of MachineDeployment default/hibernated
+Taints that new Nodes will lack, unless you add them to the pool's bootstrap template:
+  MachineDeployment default/hibernated: gpu:NoSchedule
 
 Gates that are removed:
   NodeGate default/cni, with its taint example.com/cni-not-ready
@@ -222,8 +237,8 @@ Objects that are deleted:
   SharedSchedules: 1
 
 `))
-		w.Expect(w.uninstall(Options{DryRun: true, KeepMachines: true, GiveUp: []string{unreachable}})).
-			To(ContainSubstring("team=a:NoSchedule from Node desk of Cluster default/shop"))
+		w.Expect(w.uninstall(Options{DryRun: true, GiveUp: []string{reachable, unreachable}})).
+			To(ContainSubstring("gpu:NoSchedule. Its Cluster is given up, so its current Nodes lose the taint too"))
 		w.Expect(w.writes).To(BeZero())
 	})
 }

@@ -33,6 +33,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -58,6 +59,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 )
 
@@ -223,6 +225,7 @@ func all[T client.Object](w *world, c client.Client, lists ...client.ObjectList)
 
 // finalize stands in for the manager, Cluster API and the garbage collector. They never finish in the unreachable Cluster.
 func (w *world) finalize() {
+	w.removeUndeclaredTaints()
 	for _, o := range all[client.Object](w, w.management, &v1alpha1.ScheduledMachineList{}, &v1alpha1.NodeGateList{}) {
 		if !isTerminating(o) || annotations.HasPaused(o) || w.managerIsStopped {
 			continue
@@ -236,6 +239,23 @@ func (w *world) finalize() {
 		}
 		if !equality.Semantic.DeepEqual(before, o) {
 			w.Expect(w.management.Update(w.ctx, o)).To(Succeed())
+		}
+	}
+}
+
+// removeUndeclaredTaints applies the manager's rules to each Node of a pool that has lost the ScheduledPool of its name.
+func (w *world) removeUndeclaredTaints() {
+	for _, node := range all[*corev1.Node](w, w.workload, &corev1.NodeList{}) {
+		name, isInPool := node.Labels[clusterv1.MachineDeploymentNameLabel]
+		plan := taints.For(node, nil)
+		if !isInPool || plan.Empty() {
+			continue
+		}
+		err := w.management.Get(w.ctx, client.ObjectKey{Namespace: environment.Namespace, Name: name}, &v1alpha1.ScheduledPool{})
+		if apierrors.IsNotFound(err) {
+			node.Spec.Taints = plan.Taints
+			node.Annotations[v1alpha1.AppliedTaintsAnnotation] = taints.EncodeRecord(plan.Owned)
+			w.Expect(w.workload.Update(w.ctx, node)).To(Succeed())
 		}
 	}
 }
