@@ -38,12 +38,12 @@ func (p plugin) uninstallCommand() *cobra.Command {
 		Use:   "uninstall",
 		Short: "Remove all schedules and gates, so that the provider can be deleted",
 		Long: "Remove this provider's objects in all namespaces, and its annotations, labels, conditions and temporary taints from Cluster API's\n" +
-			"objects and from Nodes. The command prints a plan and asks for confirmation. At the end, it prints the command that\n" +
-			"deletes the provider itself.\n\n" +
+			"objects and from Nodes. The command prints a plan and asks for confirmation. At the end, it prints the steps that\n" +
+			"delete the provider itself.\n\n" +
 			"Each pool gets its daytime size and autoscaler bounds, even if it is paused or stopped. No pool is scaled down.\n" +
 			"The Machines of ScheduledMachines are drained and deleted, unless you pass --keep-machines.\n" +
 			"Nodes that stay keep their nodeTaints, but new Nodes do not get them.\n\n" +
-			"Nothing is changed while a setting needs the provider, a GitOps tool would recreate objects, or a Cluster is unreachable.\n" +
+			"Nothing is changed while a setting needs the provider, Flux or Argo CD would recreate objects, or a Cluster is unreachable.\n" +
 			"If the command is interrupted, run it again with the same flags. You need the permissions of a cluster administrator.",
 		Example: `  # Show the plan, and what blocks it
   kubectl 5spot uninstall --dry-run

@@ -109,12 +109,12 @@ func TestUninstallChangesNothingWhileSomethingWouldStrandNodesOrHang(t *testing.
 			want: "sets the variable nodeTaints"},
 		"a required schedule": {objects: objects{withVariable(closedVariable), class(`{variables: [{name: schedule, required: true}]}`)}, want: "ClusterClass default/class requires"},
 
-		"Flux":                    {objects: objects{schedule(byFlux), kustomization(`{}`)}, want: "would apply ScheduledPool default/a again.*flux suspend kustomization apps -n flux-system"},
+		"Flux":                    {objects: objects{schedule(byFlux), kustomization(`{}`)}, want: "Kustomization flux-system/apps would apply ScheduledPool default/a again: suspend it"},
 		"Flux with the variable":  {objects: objects{parse(withVariable(closedVariable), `{metadata: %s}`, byFlux), kustomization(`{}`)}, want: "would apply Cluster default/new again"},
 		"Flux that is paused":     {objects: objects{schedule(byFlux), kustomization(`{suspend: true}`)}},
 		"Flux in another cluster": {objects: objects{schedule(byFlux)}, want: "pass --ignore-gitops"},
 		"Flux that is ignored":    {objects: objects{schedule(byFlux)}, options: Options{IgnoreGitOps: true}},
-		"Argo CD":                 {objects: objects{byArgo, application(`{automated: {}}`)}, want: "argocd app set apps --sync-policy none"},
+		"Argo CD":                 {objects: objects{byArgo, application(`{automated: {}}`)}, want: "Application apps would apply.*turn off its automated sync"},
 		"Argo CD that is paused":  {objects: objects{byArgo, application(`{automated: {enabled: false}}`)}},
 		"another controller":      {objects: objects{schedule(`{ownerReferences: [{apiVersion: example.com/v1, kind: Team, name: a, controller: true}]}`)}, want: "Team default/a would apply"},
 	} {

@@ -19,19 +19,64 @@ package uninstall
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/fields"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// The kinds with which GitOps tools apply manifests.
+// appliedObjects returns the objects whose manifests would bring a schedule or gate back.
+func (f *fleet) appliedObjects() []client.Object {
+	return slices.Concat(f.ownObjects(), asObjects(f.clustersWithScheduleVariable()))
+}
+
+// describeWriters lists each writer with its objects.
+func (f *fleet) describeWriters() (lines []string) {
+	objects := map[string][]string{}
+	for _, o := range f.appliedObjects() {
+		for writer := range writersOf(o) {
+			objects[writer] = append(objects[writer], describe(o))
+		}
+	}
+	for _, writer := range slices.Sorted(maps.Keys(objects)) {
+		lines = append(lines, writer+": "+status.JoinTruncated(objects[writer]))
+	}
+	return lines
+}
+
+// writersOf names the Helm release of an object, and the field managers of its spec except the manager and this plugin.
+func writersOf(o client.Object) sets.Set[string] {
+	writers := sets.New[string]()
+	release := o.GetAnnotations()["meta.helm.sh/release-name"]
+	if release != "" {
+		writers.Insert("Helm release " + o.GetAnnotations()["meta.helm.sh/release-namespace"] + "/" + release)
+	}
+	_, isCluster := o.(*clusterv1.Cluster)
+	for _, entry := range o.GetManagedFields() {
+		written := fields.Of(entry.FieldsV1).WithPrefix(fieldpath.PathElement{FieldName: new("spec")})
+		if isCluster { // Cluster API writes other parts of the spec.
+			written = written.WithPrefix(fieldpath.PathElement{FieldName: new("topology")})
+		}
+		isOwn := strings.HasPrefix(entry.Manager, "5spot") || entry.Manager == "kubectl-5spot"
+		if !written.Empty() && !isOwn {
+			writers.Insert("Field manager " + entry.Manager)
+		}
+	}
+	return writers
+}
+
+// The kinds of the GitOps tools whose state the uninstall can check.
 var (
 	fluxKustomization = schema.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}
 	fluxHelmRelease   = schema.GroupKind{Group: "helm.toolkit.fluxcd.io", Kind: "HelmRelease"}
@@ -89,14 +134,14 @@ func findTools(ctx context.Context, c client.Client, f *fleet) (blockers []strin
 	l := &lister{client: c}
 	listed := map[schema.GroupKind][]*unstructured.Unstructured{}
 	var seen []source
-	for _, o := range slices.Concat(f.ownObjects(), asObjects(f.clustersWithScheduleVariable())) {
+	for _, o := range f.appliedObjects() {
 		s, found := sourceOf(o)
 		if !found || slices.Contains(seen, s) {
 			continue
 		}
 		seen = append(seen, s)
 		_, isListed := listed[s.kind]
-		if !isListed && s.howToPause() != "" {
+		if !isListed && slices.Contains([]schema.GroupKind{fluxKustomization, fluxHelmRelease, argoApplication}, s.kind) {
 			listed[s.kind] = items[*unstructured.Unstructured](ctx, l, l.listOfKind(s.kind)...)
 		}
 		remedy := s.remedy(listed[s.kind])
@@ -117,19 +162,7 @@ func (s source) remedy(all []*unstructured.Unstructured) string {
 	case len(matching) == 0:
 		return "pause it, and pass --ignore-gitops, because its state cannot be checked in this cluster"
 	case slices.ContainsFunc(matching, s.isRunning):
-		return "pause it with `" + s.howToPause() + "`"
-	default:
-		return ""
-	}
-}
-
-// howToPause returns a command, or "" for an unknown controller.
-func (s source) howToPause() string {
-	switch s.kind {
-	case fluxKustomization, fluxHelmRelease:
-		return fmt.Sprintf("flux suspend %s %s -n %s", strings.ToLower(s.kind.Kind), s.name, s.namespace)
-	case argoApplication:
-		return "argocd app set " + strings.TrimPrefix(s.namespace+"/"+s.name, "/") + " --sync-policy none"
+		return "suspend it or turn off its automated sync, also in any object that generates it"
 	default:
 		return ""
 	}

@@ -53,13 +53,16 @@ func describeLastCommands(ctx context.Context, c client.Client, f *fleet) (strin
 		providers = append(providers, items[*unstructured.Unstructured](ctx, l, l.listOfKind(kind)...)...)
 	}
 	providers = slices.DeleteFunc(providers, func(o *unstructured.Unstructured) bool { return !isThisProvider(o) })
-	text := "Cluster API now scales the pools. Wait until `kubectl get machines -A` shows no Machine in the phase Deleting.\n" +
-		"The drain timeouts of the schedules no longer apply, so a PodDisruptionBudget can block a drain. `kubectl describe machine` names it.\n" +
-		"Remove the deleted objects, the variable schedule and the annotation " + v1alpha1.ReplicasOwnerAnnotation + " from your manifests\n" +
-		"and topologies, or they are applied again.\n\n" +
-		describeDeletionOfProvider(f, providers) + "\n\n" +
-		"Then delete anything that the installer has left behind:\n  " + strings.Join(leftoverCommands, "\n  ") + "\n"
-	return text, l.err
+	const indent = "\n     "
+	removal := "1. Remove the deleted objects, the variable schedule and the annotation " + v1alpha1.ReplicasOwnerAnnotation + " from your manifests and topologies."
+	return strings.Join([]string{
+		"Cluster API now scales the pools. Finish in this order:",
+		strings.Join(append([]string{removal}, f.describeWriters()...), indent),
+		"2. Apply the changed manifests, and start your tools again. Run `helm upgrade` for each Helm release that had such an object.",
+		"   If you delete the CRDs first, Helm can neither upgrade nor uninstall that release.",
+		"3. Delete the provider:" + indent + describeDeletionOfProvider(providers),
+		"4. Delete anything that the installer has left behind:" + indent + strings.Join(leftoverCommands, indent),
+	}, "\n") + "\n", l.err
 }
 
 func isThisProvider(o *unstructured.Unstructured) bool {
@@ -69,29 +72,21 @@ func isThisProvider(o *unstructured.Unstructured) bool {
 }
 
 // describeDeletionOfProvider names the deletion with the installer. The first of the providers is its record, if it keeps one.
-func describeDeletionOfProvider(f *fleet, providers []*unstructured.Unstructured) string {
-	const intro = "Now delete the provider:\n  "
-	fromGit := func(s source) string { return fmt.Sprintf("Now remove the provider from the manifests of %s.", s) }
+func describeDeletionOfProvider(providers []*unstructured.Unstructured) string {
 	if len(providers) == 0 {
-		for _, crd := range f.crds {
-			s, found := sourceOf(crd)
-			if found && strings.HasSuffix(crd.Name, "."+v1alpha1.GroupVersion.Group) {
-				return fromGit(s)
-			}
-		}
-		return "Now delete the provider, with the file that you applied:\n  kubectl delete -f install.yaml"
+		return "Remove it from the manifests of the tool that installed it. If you applied a file, run `kubectl delete -f install.yaml`."
 	}
 	provider := providers[0]
 	kind := provider.GroupVersionKind().GroupKind()
 	s, isFromGit := sourceOf(provider)
 	switch {
 	case isFromGit:
-		return fromGit(s)
+		return fmt.Sprintf("Remove it from the manifests of %s.", s)
 	case kind != clusterctlProvider:
-		return intro + fmt.Sprintf("kubectl delete %s %s -n %s", strings.ToLower(kind.String()), provider.GetName(), provider.GetNamespace())
+		return fmt.Sprintf("kubectl delete %s %s -n %s", strings.ToLower(kind.String()), provider.GetName(), provider.GetNamespace())
 	case provider.GetNamespace() != config.Namespace:
-		return intro + "clusterctl delete --addon 5spot --include-crd"
+		return "clusterctl delete --addon 5spot --include-crd"
 	default:
-		return intro + "clusterctl delete --addon 5spot --include-crd --include-namespace"
+		return "clusterctl delete --addon 5spot --include-crd --include-namespace"
 	}
 }

@@ -28,9 +28,10 @@ func TestUninstallEndsWithTheCommandOfTheInstaller(t *testing.T) {
 		return object("clusterctl.cluster.x-k8s.io/v1alpha3", "Provider", "metadata: {namespace: "+namespace+", name: "+name+"}")
 	}
 	operator := object("operator.cluster.x-k8s.io/v1alpha2", "AddonProvider", "metadata: {namespace: caap5spot-system, name: 5spot}")
-	byFlux := crd("bookings.5spot.finos.org", "kustomize.toolkit.fluxcd.io/name: addons, kustomize.toolkit.fluxcd.io/namespace: flux-system")
+	byFlux := inventory("caap5spot-system", "addon-5spot")
+	byFlux.SetLabels(map[string]string{"kustomize.toolkit.fluxcd.io/name": "addons", "kustomize.toolkit.fluxcd.io/namespace": "flux-system"})
 	for want, objects := range map[string][]client.Object{
-		"kubectl delete -f install.yaml":                                                   {inventory("capi-system", "cluster-api")},
+		"If you applied a file, run `kubectl delete -f install.yaml`.":                     {inventory("capi-system", "cluster-api")},
 		"clusterctl delete --addon 5spot --include-crd --include-namespace":                {inventory("caap5spot-system", "addon-5spot")},
 		"clusterctl delete --addon 5spot --include-crd":                                    {inventory("shared", "addon-5spot")},
 		"kubectl delete addonprovider.operator.cluster.x-k8s.io 5spot -n caap5spot-system": {operator, inventory("caap5spot-system", "addon-5spot")},

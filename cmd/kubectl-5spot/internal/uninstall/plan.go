@@ -115,6 +115,7 @@ func (p *plan) print(w io.Writer) {
 		{"Clusters that are given up, so their Machines and Nodes can keep taints and annotations", p.describeGivenUp()},
 		{"Clusters that keep a variable on which the manager may report, so run the command again after you have deleted the provider", p.describeStillMarked()},
 		{"Objects that are deleted", countByKind(p.ownObjects())},
+		{"Writers of these objects. Stop any that applies them automatically, or pools can return to their night size", p.describeWriters()},
 		{"Problems that block the uninstall", p.blockers},
 	}
 	fmt.Fprintln(w, "The uninstall removes this provider's objects in all namespaces. Nodes keep the nodeTaints that they have.")

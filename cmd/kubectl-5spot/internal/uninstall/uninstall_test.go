@@ -253,7 +253,7 @@ func TestUninstallChangesNothingWithoutTheConfirmationOfItsCurrentPlan(t *testin
 		w.Expect(w.run(Options{}, windowOpens)).To(MatchError(ContainSubstring("the plan has changed")))
 		w.Expect(w.writes).To(BeZero())
 
-		w.Expect(w.uninstall(Options{}, func() error { return nil })).To(ContainSubstring("Now delete the provider"))
+		w.Expect(w.uninstall(Options{}, func() error { return nil })).To(ContainSubstring("Delete the provider"))
 		w.Expect(w.manifests()).NotTo(HaveKey(ContainSubstring("desk")))
 	})
 }
@@ -265,7 +265,7 @@ func TestUninstallKeepsTheMachinesThatAnEarlierRunBeganToKeep(t *testing.T) {
 		w.managerIsStopped = true
 		out, err := w.uninstall(Options{KeepMachines: true})
 		w.Expect(err).To(MatchError(MatchRegexp(`(?s)Check that the manager is running.*Waiting for ScheduledMachine default/desk.*Run the same command again`)))
-		w.Expect(out).NotTo(ContainSubstring("Now delete the provider"))
+		w.Expect(out).NotTo(ContainSubstring("Delete the provider"))
 		w.Expect(w.uninstall(Options{DryRun: true})).To(ContainSubstring("keep running without a schedule:\n  Machine default/desk"))
 
 		w.Expect(w.run(Options{})).To(HaveOccurred())
