@@ -43,7 +43,7 @@ func (p plugin) uninstallCommand() *cobra.Command {
 			"Each pool gets its daytime size and autoscaler bounds, even if it is paused or stopped. No pool is scaled down.\n" +
 			"The Machines of ScheduledMachines are drained and deleted, unless you pass --keep-machines.\n" +
 			"Nodes that stay keep their nodeTaints, but new Nodes do not get them.\n\n" +
-			"Nothing is changed while a setting needs the provider, Flux or Argo CD would recreate objects, or a Cluster is unreachable.\n" +
+			"Nothing is changed while a setting needs the provider, Flux or Argo CD would recreate objects, or a needed Cluster is unreachable.\n" +
 			"If the command is interrupted, run it again with the same flags. You need the permissions of a cluster administrator.",
 		Example: `  # Show the plan, and what blocks it
   kubectl 5spot uninstall --dry-run

@@ -83,12 +83,14 @@ func giveUpHint(cluster client.ObjectKey) string {
 }
 
 func (p *plan) findUnreachable() (blockers []string) {
+	scheduled := p.scheduledClusters()
 	for _, w := range p.workloads {
-		hint := giveUpHint(clusterOf(w.cluster))
+		key := clusterOf(w.cluster)
+		hint := giveUpHint(key)
 		switch {
-		case w.err != nil:
+		case w.err != nil && !p.unchecked.Has(key):
 			blockers = append(blockers, fmt.Sprintf("%s is unreachable: restore the access through its kubeconfig Secret, %s. The error is: %v", describe(w.cluster), hint, w.err))
-		case capi.IsUnreachable(w.cluster):
+		case capi.IsUnreachable(w.cluster) && scheduled.Has(key):
 			blockers = append(blockers, fmt.Sprintf("%s is unreachable from the management cluster: restore the connection, %s", describe(w.cluster), hint))
 		}
 	}
@@ -98,16 +100,7 @@ func (p *plan) findUnreachable() (blockers []string) {
 // findPauses returns the paused Clusters and Machines that the uninstall would change. It does not end their pauses itself,
 // because they may protect a move or a repair.
 func (p *plan) findPauses() (blockers []string) {
-	affected := sets.New[client.ObjectKey]()
-	for _, planned := range p.sizes {
-		affected.Insert(planned.pool.ClusterKey())
-	}
-	for _, gate := range p.gates {
-		affected.Insert(gatedClusters(gate)...)
-	}
-	for _, sm := range p.scheduledMachines {
-		affected.Insert(clusterOf(sm))
-	}
+	affected := p.scheduledClusters()
 	for _, cluster := range p.sortedClusters() {
 		key := clusterOf(cluster)
 		isChanged := affected.Has(key) && !p.givenUp.Has(key)

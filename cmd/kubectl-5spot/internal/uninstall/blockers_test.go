@@ -72,8 +72,8 @@ func TestUninstallChangesNothingWhileSomethingWouldStrandNodesOrHang(t *testing.
 		// want is a pattern for the only blocker, or empty if there is none.
 		want string
 	}{
-		"an unreachable Cluster":       {objects: objects{cluster(unreachable)}, want: "Cluster default/lost is unreachable.*--give-up default/lost.*connection refused"},
-		"a Cluster that is given up":   {objects: objects{cluster(unreachable)}, options: Options{GiveUp: []string{unreachable}}},
+		"an unreachable Cluster":       {objects: objects{cluster(unreachable), runningGate("lost=x")}, want: "Cluster default/lost is unreachable.*--give-up default/lost.*connection refused"},
+		"a Cluster that is given up":   {objects: objects{cluster(unreachable), runningGate("lost=x")}, options: Options{GiveUp: []string{unreachable}}},
 		"a paused Cluster with a gate": {objects: objects{paused, runningGate("moving=x")}, want: "Cluster default/moving is paused.*5spot pause --all -A"},
 		"another paused Cluster":       {objects: objects{paused}},
 		"a paused Machine":             {objects: objects{sm, with(machine.DeepCopy(), pauseByPlugin)}, want: "Machine default/desk is paused"},

@@ -69,8 +69,9 @@ func (f *fleet) poolSchedules() []client.Object {
 }
 
 func (r *run) keepPoolTaints(ctx context.Context) error {
-	return r.repeatPass(ctx, func(f *fleet) []client.Object { return f.aether }, func(ctx context.Context, p *pass) error {
-		for _, w := range r.readWorkloads(ctx, p.fleet, r.plan.givenUp) {
+	nothing := func(*fleet) []client.Object { return nil }
+	return r.repeatPass(ctx, nothing, func(ctx context.Context, p *pass) error {
+		for _, w := range r.readWorkloads(ctx, p.fleet, r.plan.skipped()) {
 			if err := p.editNodes(ctx, w, disownTaints); err != nil {
 				return err
 			}
@@ -89,7 +90,7 @@ func (r *run) cleanUp(ctx context.Context) error {
 		if err := p.releasePools(ctx); err != nil {
 			return err
 		}
-		for _, w := range r.readWorkloads(ctx, p.fleet, r.plan.givenUp) {
+		for _, w := range r.readWorkloads(ctx, p.fleet, r.plan.skipped()) {
 			if err := p.unmarkNodes(ctx, w); err != nil {
 				return err
 			}

@@ -39,6 +39,8 @@ type plan struct {
 	keepMachines bool
 	givenUp      sets.Set[client.ObjectKey]
 	workloads    []*workloadCluster
+	// unchecked holds the unreachable Clusters that do not block the uninstall.
+	unchecked sets.Set[client.ObjectKey]
 
 	sizes    []poolPlan
 	blockers []string
@@ -59,6 +61,7 @@ func (c *Command) readPlan(ctx context.Context) (*plan, error) {
 	if p.sizes, err = planPools(ctx, c.Management, f); err != nil {
 		return nil, err
 	}
+	p.unchecked = p.findUnchecked()
 	if p.blockers, err = c.findBlockers(ctx, p); err != nil {
 		return nil, err
 	}
@@ -67,6 +70,9 @@ func (c *Command) readPlan(ctx context.Context) (*plan, error) {
 	}
 	return p, nil
 }
+
+// skipped returns the Clusters whose Nodes the steps do not read.
+func (p *plan) skipped() sets.Set[client.ObjectKey] { return p.givenUp.Union(p.unchecked) }
 
 // orphans reports whether a ScheduledMachine is deleted without its Machine. In a Cluster that is given up, a Node could
 // not be drained.
@@ -112,7 +118,8 @@ func (p *plan) print(w io.Writer) {
 		{"Taints that new Nodes will lack, unless you add them to the pool's bootstrap template", p.describeTaints()},
 		{"Gates that are removed", p.describeGates()},
 		{"Clusters that lose the variable schedule", describeAll(p.clustersWithScheduleVariable())},
-		{"Clusters that are given up, so their Machines and Nodes can keep taints and annotations", p.describeGivenUp()},
+		{"Clusters that are given up, so their Machines and Nodes can keep taints and annotations", p.describeClusters(p.givenUp)},
+		{"Clusters that this command cannot reach, so their Nodes are not checked for leftover taints and annotations", p.describeClusters(p.unchecked)},
 		{"Clusters that keep a variable on which the manager may report, so run the command again after you have deleted the provider", p.describeStillMarked()},
 		{"Objects that are deleted", countByKind(p.ownObjects())},
 		{"Writers of these objects. Stop any that applies them automatically, or pools can return to their night size", p.describeWriters()},
@@ -174,8 +181,8 @@ func (p *plan) describeGates() (lines []string) {
 	return lines
 }
 
-func (p *plan) describeGivenUp() []string {
-	return describeAll(slices.DeleteFunc(p.sortedClusters(), func(cluster *clusterv1.Cluster) bool { return !p.givenUp.Has(clusterOf(cluster)) }))
+func (p *plan) describeClusters(keys sets.Set[client.ObjectKey]) []string {
+	return describeAll(slices.DeleteFunc(p.sortedClusters(), func(cluster *clusterv1.Cluster) bool { return !keys.Has(clusterOf(cluster)) }))
 }
 
 func (p *plan) describeStillMarked() []string {

@@ -26,10 +26,12 @@ import (
 	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
@@ -45,13 +47,13 @@ type workloadCluster struct {
 	err   error
 }
 
-// readWorkloads reads the Nodes of all Clusters that are not given up. Every Cluster counts, because only its Nodes show
+// readWorkloads reads the Nodes of all Clusters that are not skipped. Every Cluster counts, because only its Nodes show
 // whether an earlier schedule or gate has left something there.
-func (c *Command) readWorkloads(ctx context.Context, f *fleet, givenUp sets.Set[client.ObjectKey]) (all []*workloadCluster) {
+func (c *Command) readWorkloads(ctx context.Context, f *fleet, skipped sets.Set[client.ObjectKey]) (all []*workloadCluster) {
 	var reads errgroup.Group
 	reads.SetLimit(parallelClusters)
 	for _, cluster := range f.sortedClusters() {
-		if givenUp.Has(clusterOf(cluster)) {
+		if skipped.Has(clusterOf(cluster)) {
 			continue
 		}
 		w := &workloadCluster{cluster: cluster}
@@ -62,12 +64,57 @@ func (c *Command) readWorkloads(ctx context.Context, f *fleet, givenUp sets.Set[
 		})
 	}
 	_ = reads.Wait() // Each Cluster has its own error.
-	return slices.DeleteFunc(all, func(w *workloadCluster) bool { return w.err != nil && !shouldAnswer(w.cluster) })
+	return slices.DeleteFunc(all, func(w *workloadCluster) bool { return w.err != nil && !capi.ShouldAnswer(w.cluster) })
 }
 
-// shouldAnswer reports whether a Cluster has an API server, because it is neither being created nor being deleted.
-func shouldAnswer(cluster *clusterv1.Cluster) bool {
-	return ptr.Deref(cluster.Status.Initialization.ControlPlaneInitialized, false) && !isTerminating(cluster)
+// scheduledClusters returns the Clusters that have a schedule, a gate or the stored size of a pool.
+func (p *plan) scheduledClusters() sets.Set[client.ObjectKey] {
+	keys := p.clustersOfPoolsAndGates()
+	for _, sm := range p.scheduledMachines {
+		keys.Insert(clusterOf(sm))
+	}
+	return keys
+}
+
+func (p *plan) clustersOfPoolsAndGates() sets.Set[client.ObjectKey] {
+	keys := sets.New[client.ObjectKey]()
+	for _, planned := range p.sizes {
+		keys.Insert(planned.pool.ClusterKey())
+	}
+	for _, gate := range p.gates {
+		keys.Insert(gatedClusters(gate)...)
+	}
+	return keys
+}
+
+// findUnchecked returns the Clusters that the command cannot reach and does not need. It needs a Cluster to clean the
+// Nodes that stay, and if nothing else shows that the other Nodes can be drained.
+func (p *plan) findUnchecked() sets.Set[client.ObjectKey] {
+	needed := p.clustersOfPoolsAndGates()
+	deleted := sets.New(p.deletedMachines()...)
+	for _, machine := range p.machines {
+		if hasScheduledMachineLabel(machine) && !deleted.Has(machine) { // An earlier run may have deleted its ScheduledMachine.
+			needed.Insert(clusterOf(machine))
+		}
+	}
+	for _, sm := range p.scheduledMachines {
+		isConnected := conditions.IsTrue(p.clusters[clusterOf(sm)], clusterv1.ClusterRemoteConnectionProbeCondition)
+		if !isConnected || reportsOutage(sm) {
+			needed.Insert(clusterOf(sm))
+		}
+	}
+	unchecked := sets.New[client.ObjectKey]()
+	for _, w := range p.workloads {
+		if w.err != nil && !needed.Has(clusterOf(w.cluster)) {
+			unchecked.Insert(clusterOf(w.cluster))
+		}
+	}
+	return unchecked
+}
+
+// reportsOutage reports whether the manager has last seen the Cluster of a ScheduledMachine as unreachable.
+func reportsOutage(sm *v1alpha1.ScheduledMachine) bool {
+	return conditions.GetReason(sm, v1alpha1.NodeTaintedCondition) == v1alpha1.ClusterUnreachableReason
 }
 
 func (c *Command) readNodes(ctx context.Context, w *workloadCluster) (err error) {
