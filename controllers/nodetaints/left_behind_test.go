@@ -146,7 +146,7 @@ func TestReconcileDeletesAReportedDeadNodeUnlessItIsPaused(t *testing.T) {
 	})
 	s := newSite(t, sm)
 	node := s.register(sm.Name, corev1.ConditionUnknown)
-	s.reconciler.deletions.Record(client.ObjectKey{Namespace: sm.Namespace, Name: sm.Spec.ClusterName}, sm.Name, node.CreationTimestamp.Add(time.Hour))
+	s.reconciler.Nodes.Deletions.Record(client.ObjectKey{Namespace: sm.Namespace, Name: sm.Spec.ClusterName}, sm.Name, node.CreationTimestamp.Add(time.Hour))
 	g.Expect(s.reconcile()).To(Equal(v1alpha1.NodeWithoutProviderIDReason))
 	g.Expect(s.remote.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
 

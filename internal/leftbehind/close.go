@@ -60,7 +60,7 @@ func (c Closer) Update(ctx context.Context, owner client.Object, cluster *cluste
 	key := client.ObjectKeyFromObject(cluster)
 	found = slices.Clone(found)
 	for i := range found {
-		found[i].machineEnd = c.Deletions.endOf(key, found[i].machine)
+		found[i].machineEnd = c.Deletions.EndOf(key, found[i].machine)
 	}
 	hasMachine := func(n Node) bool { return !n.IsLeftBehind() }
 	if !slices.ContainsFunc(found, Node.needsWrite) && !slices.ContainsFunc(found, Node.needsDeletion) {

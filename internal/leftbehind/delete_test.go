@@ -270,9 +270,9 @@ func TestMachineDeletionsRecordOnlyWhatTheWatchHasSeen(t *testing.T) {
 	g.Expect(d.Watch().Create(event.CreateEvent{Object: machine})).To(BeTrue())
 	machine.DeletionTimestamp = new(metav1.Unix(2, 0))
 	g.Expect(d.Watch().Delete(event.DeleteEvent{Object: machine, DeleteStateUnknown: true})).To(BeTrue())
-	g.Expect(d.endOf(clusterKey, "desk")).To(BeZero())
+	g.Expect(d.EndOf(clusterKey, "desk")).To(BeZero())
 
 	g.Expect(d.Watch().Delete(event.DeleteEvent{Object: machine})).To(BeTrue())
-	g.Expect(d.endOf(clusterKey, "desk")).To(BeTemporally(">", machine.DeletionTimestamp.Time), "the host runs during the drain")
-	g.Expect(d.endOf(client.ObjectKey{Namespace: cluster.Namespace, Name: "lab"}, "desk")).To(BeZero())
+	g.Expect(d.EndOf(clusterKey, "desk")).To(BeTemporally(">", machine.DeletionTimestamp.Time), "the host runs during the drain")
+	g.Expect(d.EndOf(client.ObjectKey{Namespace: cluster.Namespace, Name: "lab"}, "desk")).To(BeZero())
 }

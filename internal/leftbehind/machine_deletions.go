@@ -62,8 +62,8 @@ func (d *MachineDeletions) Watch() predicate.Predicate {
 	return events
 }
 
-// endOf returns the zero time if the deletion of a Machine was not seen. d may be nil.
-func (d *MachineDeletions) endOf(cluster client.ObjectKey, machine string) time.Time {
+// EndOf returns the zero time if the deletion of a Machine was not seen. d may be nil.
+func (d *MachineDeletions) EndOf(cluster client.ObjectKey, machine string) time.Time {
 	if d == nil {
 		return time.Time{}
 	}

@@ -19,10 +19,13 @@ package nodes
 import (
 	"context"
 	"fmt"
+	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/controllers/noderefutil"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -68,6 +71,9 @@ func (k *Keeper) deleteOrphan(ctx context.Context, cluster client.ObjectKey, own
 		if string(node.UID) != ref.UID || node.Annotations[clusterv1.MachineAnnotation] != machine {
 			return nil // The Node was recreated or belongs to another Machine.
 		}
+		if mayHaveOutlived(node, k.Deletions.EndOf(cluster, machine)) {
+			return nil // The package leftbehind reports the Node.
+		}
 		// Confirm that the Machine was deleted. It may only have lost its owner reference.
 		switch err := k.APIReader.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: machine}, &clusterv1.Machine{}); {
 		case err == nil:
@@ -85,4 +91,15 @@ func (k *Keeper) deleteOrphan(ctx context.Context, cluster client.ObjectKey, own
 		return nil // The Node was recreated.
 	}
 	return client.IgnoreNotFound(err)
+}
+
+// mayHaveOutlived reports whether a Node's kubelet ran after the end of its Machine, for example because the host joined
+// by hand during an outage of the manager. If that end is unknown, it is true for any Node that is in service.
+func mayHaveOutlived(node *corev1.Node, machineEnd time.Time) bool {
+	if machineEnd.IsZero() {
+		return noderefutil.IsNodeReady(node) && !node.Spec.Unschedulable
+	}
+	return slices.ContainsFunc(node.Status.Conditions, func(c corev1.NodeCondition) bool {
+		return c.Type == corev1.NodeReady && c.LastHeartbeatTime.After(machineEnd.Add(leftbehind.StopTime))
+	})
 }

@@ -41,6 +41,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -63,6 +64,8 @@ type Keeper struct {
 	StatusCache *status.WriteCache
 	// Recorder emits Events.
 	Recorder record.EventRecorder
+	// Deletions shows whether a Node has stopped with its Machine. The controller fills it.
+	Deletions leftbehind.MachineDeletions
 	// PendingGates returns the names of the NodeGates that may still have to taint a new Node. It is optional.
 	PendingGates func(context.Context, *clusterv1.Cluster, *corev1.Node) ([]string, error)
 }

@@ -83,6 +83,7 @@ func TestKeeperDoesNotBlameWorkloadClusterForManagementErrors(t *testing.T) {
 			d.Outdated = func(context.Context) (bool, error) { return true, trouble }
 			g.Expect(k.Keep(t.Context(), reconcile.Request{}, d)).Error().To(MatchError(trouble))
 			d.Object.SetName("worker") // Its Machine is gone, and left the Node.
+			k.Deletions.Record(d.clusterKey(), "worker", machineCreated)
 			g.Expect(k.DeleteLeftNode(t.Context(), reconcile.Request{}, d)).Error().To(MatchError(trouble))
 			g.Expect(conditions.Has(d.Object, v1alpha1.NodeTaintedCondition)).To(BeFalse())
 			g.Expect(k.Do(t.Context(), reconcile.Request{}, d.Cluster, func(context.Context) error { return nil }).Outcome).To(Equal(workload.Done))
