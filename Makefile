@@ -256,7 +256,7 @@ SCHEDULES ?= 100000
 
 .PHONY: test-schedules
 test-schedules: ## Compare random schedules with a reference implementation. SCHEDULES=1000000 sets the number
-	$(GO_TEST) -count=1 -v -timeout 0 -run '^TestRandomSchedulesMatchOracle$$' ./internal/schedule -rapid.checks=$(SCHEDULES) $(GOTEST_ARGS)
+	$(GO_TEST) -count=1 -v -timeout 0 -run '^TestRandomSchedulesMatchOracle$$' ./internal/schedule -rapid.seed=0 -rapid.checks=$(SCHEDULES) $(GOTEST_ARGS)
 
 .PHONY: test-sequences
 test-sequences: runner ## Search for violations of the guarantees with new seeds. SEQUENCES=1000 REAL_SEQUENCES=5 set the numbers

@@ -240,8 +240,9 @@ func TestEditNeverRevertsARacingWrite(t *testing.T) {
 	var written atomic.Int64
 	go func() {
 		var err error
+		random := rand.New(rand.NewPCG(1, 2))
 		for n := range now {
-			time.Sleep(time.Duration(rand.IntN(50)) * time.Microsecond)
+			time.Sleep(time.Duration(random.IntN(50)) * time.Microsecond)
 			text := fmt.Sprintf(`{"name":"%d","plugins":[{"type":"bridge"}]}`, n)
 			err = errors.Join(err, os.WriteFile(path+".tmp", []byte(text), 0o644), os.Rename(path+".tmp", path))
 			written.Store(n)

@@ -25,6 +25,8 @@ import (
 
 	"github.com/containernetworking/cni/libcni"
 	"pgregory.net/rapid"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 // Configuration lists as nobody would write them, but the runtime would load them.
@@ -97,7 +99,7 @@ var genList = rapid.Custom(func(t *rapid.T) string {
 })
 
 func TestChainAddsOneEntryAndChangesNothingElse(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		before := genList.Draw(t, "list")
 		entry := genObject(t, `"type":"aether-cni"`)
 		after, err := Chain([]byte(before), []byte(genBlank.Draw(t, "blank")+entry+"\n"))
@@ -156,7 +158,7 @@ func fieldsExceptPlugins(t *rapid.T, text string) map[string]any {
 }
 
 func TestChainRejectsTruncatedConfig(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		whole := strings.TrimRight(genList.Draw(t, "list"), jsonWhitespace)
 		part := whole[:rapid.IntRange(0, len(whole)-1).Draw(t, "length")]
 		if _, err := Chain([]byte(part), []byte(ours)); !errors.Is(err, ErrMalformed) {
@@ -166,7 +168,7 @@ func TestChainRejectsTruncatedConfig(t *testing.T) {
 }
 
 func TestChainReturnsLoadableConfigOrError(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		text := genList.Draw(t, "list")
 		at := rapid.IntRange(0, len(text)).Draw(t, "at")
 		text = text[:at] + rapid.OneOf(rapid.String(), genValue(1), rapid.SampledFrom([]string{"{", "]", ",", ":", `"`})).Draw(t, "noise") + text[at:]

@@ -36,6 +36,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 // machine has two folders for CNI configurations and two for plugins. Its runtime uses the first of
@@ -159,7 +160,7 @@ func TestUninstallRestoresNodeAfterAnySequenceOfChanges(t *testing.T) {
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	defer func() { NewWithT(t).Expect(os.RemoveAll(dir)).To(Succeed()) }()
 	synctest.Test(t, func(t *testing.T) {
-		rapid.Check(inBubble{t}, func(t *rapid.T) {
+		property.Check(inBubble{t}, func(t *rapid.T) {
 			g := NewWithT(t)
 			work, err := os.MkdirTemp(dir, "")
 			g.Expect(err).NotTo(HaveOccurred())

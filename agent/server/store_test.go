@@ -27,6 +27,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
@@ -58,7 +59,7 @@ func TestStoreRemovesCorruptRecords(t *testing.T) {
 
 func TestStoreAcceptsAnyContainerIDAndInterfaceName(t *testing.T) {
 	dir := t.TempDir()
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		g := NewWithT(t)
 		r, err := openStore(dir, logr.Discard())
 		g.Expect(err).NotTo(HaveOccurred())

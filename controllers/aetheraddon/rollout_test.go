@@ -26,6 +26,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 // pick tells which Clusters are begun of those at these places.
@@ -83,7 +84,7 @@ func TestNewMemberSkipsAnUnsupportedCluster(t *testing.T) {
 // A fleet lives through changes that succeed or fail, Clusters that go away and come back,
 // and budgets that are edited.
 func TestSelectBatchNeverExceedsMaxClusters(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		fleet := make([]rolloutState, rapid.IntRange(0, 20).Draw(t, "clusters"))
 		maxClusters := rapid.IntRange(1, 5).Draw(t, "most")
 		for i := range fleet {

@@ -17,24 +17,18 @@ limitations under the License.
 package nodegate
 
 import (
-	"flag"
 	"testing"
 
-	. "github.com/onsi/gomega"
 	"pgregory.net/rapid"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/gatesequence"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 // TestSequences searches for a sequence of events that violates a guarantee about gates or taints. Pass
 // -rapid.seed=0 for a random seed.
 func TestSequences(t *testing.T) {
-	defaults := map[string]string{"rapid.seed": "1", "rapid.checks": "1000", "rapid.nofailfile": "true"}
-	flag.Visit(func(f *flag.Flag) { delete(defaults, f.Name) })
-	for name, value := range defaults {
-		NewWithT(t).Expect(flag.Set(name, value)).To(Succeed())
-	}
-	rapid.Check(t, func(t *rapid.T) {
+	property.CheckN(t, 1000, func(t *rapid.T) {
 		choose := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "choice") }
 		failOn := func(err error) {
 			if err != nil {

@@ -18,7 +18,6 @@ package scheduledmachine_test
 
 import (
 	"encoding/json"
-	"flag"
 	"maps"
 	"reflect"
 	"runtime/debug"
@@ -29,7 +28,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -37,6 +35,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 const (
@@ -53,12 +52,7 @@ func TestSequences(t *testing.T) { checkSequences(t, withControlPlane) }
 func TestSequencesWithoutAControlPlane(t *testing.T) { checkSequences(t, withoutControlPlane) }
 
 func checkSequences(t *testing.T, kind clusterKind) {
-	defaults := map[string]string{"rapid.seed": "1", "rapid.checks": "200", "rapid.nofailfile": "true"}
-	flag.Visit(func(f *flag.Flag) { delete(defaults, f.Name) })
-	for name, value := range defaults {
-		NewWithT(t).Expect(flag.Set(name, value)).To(Succeed())
-	}
-	rapid.Check(t, func(rt *rapid.T) {
+	property.CheckN(t, 200, func(rt *rapid.T) {
 		var stopped any // rapid ends a sequence with a panic, which must reach it outside the bubble.
 		var stack []byte
 		synctest.Test(t, func(*testing.T) {

@@ -26,6 +26,7 @@ import (
 	"pgregory.net/rapid"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 // bookingMonday is the start of a week in UTC.
@@ -41,7 +42,7 @@ func bookingOfHours(name string, from, until int) *v1alpha1.Booking {
 }
 
 func TestPlanWithBookingsIsActiveInTheUnionOfAllWindows(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		early := rapid.IntRange(0, 3).Draw(t, "early")
 		stoppedUntil := rapid.IntRange(0, 30).Draw(t, "stopped until")
 		in := Inputs{

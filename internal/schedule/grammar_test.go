@@ -24,6 +24,8 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 // grammars are the parsers beside the patterns that say the same.
@@ -87,7 +89,7 @@ func genAlmostValid() *rapid.Generator[string] {
 }
 
 func TestPropertyParsersMatchCRDPatterns(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		checkGrammars(t, genAlmostValid().Draw(t, "input"))
 		checkGrammars(t, rapid.String().Draw(t, "anything"))
 	})
@@ -104,7 +106,7 @@ func TestParseDateRoundTripsEveryDayOfACentury(t *testing.T) {
 }
 
 func TestPropertyDayAndHourRangesRoundTrip(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		var days, gotDays daySet
 		var hours, gotHours hourSet
 		days[rapid.IntRange(0, daysInWeek-1).Draw(t, "at least")] = true

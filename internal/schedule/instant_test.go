@@ -25,6 +25,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 func TestInstantParsesTimesInScheduleTimezone(t *testing.T) {
@@ -68,7 +69,7 @@ func TestInstantParsesTimesInScheduleTimezone(t *testing.T) {
 
 // A time of day is the first minute at which the clock comes to show it, or passes it.
 func TestPropertyInstantIsNextOccurrenceOfTimeOfDay(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		zone := rapid.SampledFrom(oddZones).Draw(rt, "zone")
 		plan := compiled(t, v1alpha1.Schedule{Timezone: zone, DaysOfWeek: list("mon"), HoursOfDay: list("9")})
 		// Since 1975 clocks shift at whole minutes, and by such.

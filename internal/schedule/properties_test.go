@@ -24,6 +24,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 // drawSpan gives how far the oracle looks: less far where it goes by seconds.
@@ -35,7 +36,7 @@ func drawSpan(t *rapid.T, q question) time.Duration {
 }
 
 func TestPropertyNextMatchesOracle(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		q := draw(rt, t)
 		until := q.instant.Add(drawSpan(rt, q))
 		expected, found := q.oracle.next(q.instant, until)
@@ -50,7 +51,7 @@ func TestPropertyNextMatchesOracle(t *testing.T) {
 }
 
 func TestPropertyPreviousMatchesOracle(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		q := draw(rt, t)
 		since := q.instant.Add(-drawSpan(rt, q))
 		expected, found := q.oracle.previous(q.instant, since)
@@ -65,7 +66,7 @@ func TestPropertyPreviousMatchesOracle(t *testing.T) {
 }
 
 func TestPropertyTransitionsMatchOracle(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		q := draw(rt, t)
 		until := q.instant.Add(drawSpan(rt, q))
 		expectedOn, expectedOff := q.oracle.edges(q.instant, until)
@@ -85,7 +86,7 @@ func TestPropertyTransitionsMatchOracle(t *testing.T) {
 }
 
 func TestPropertySpansMatchOracle(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		q := draw(rt, t)
 		until := q.instant.Add(drawSpan(rt, q))
 		var expected []Span
@@ -115,7 +116,7 @@ func TestPropertySpansMatchOracle(t *testing.T) {
 // Exceptions alone change at local midnights and at shifts, which since 1975 are at
 // quarters of an hour: coarse steps let the oracle look over two years.
 func TestPropertyTransitionsMatchOracleOverTwoYears(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		zone := rapid.SampledFrom(oddZones).Draw(rt, "zone")
 		start := time.Unix(rapid.Int64Range(unixDate(1975), unixDate(2060)).Draw(rt, "start")/900*900, 0).UTC()
 		spec := v1alpha1.Schedule{
@@ -149,7 +150,7 @@ func TestPropertyTransitionsMatchOracleOverTwoYears(t *testing.T) {
 }
 
 func TestPropertyNextAndPreviousVisitSameTransitions(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		q := draw(rt, t)
 		instant := q.instant
 		previous, known := q.Previous(instant)
@@ -188,7 +189,7 @@ func TestPropertyNextAndPreviousVisitSameTransitions(t *testing.T) {
 }
 
 func TestPropertyResultIsIndependentOfCallerTimezone(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		q := draw(rt, t)
 		elsewhere := q.instant.In(time.FixedZone("elsewhere", rapid.IntRange(-50_000, 50_000).Draw(rt, "offset")))
 		if q.At(q.instant) != q.At(elsewhere) {
@@ -204,7 +205,7 @@ func TestPropertyResultIsIndependentOfCallerTimezone(t *testing.T) {
 
 // A condition must not change from one reconcile to the next.
 func TestPropertyMessageIsStableUntilNextTransition(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		zone := rapid.SampledFrom(oddZones).Draw(rt, "zone")
 		instant := genInstant(zone).Draw(rt, "instant")
 		s := compiled(t, v1alpha1.Schedule{Timezone: zone, DaysOfWeek: genDays().Draw(rt, "days"), HoursOfDay: genHours().Draw(rt, "hours")})
@@ -222,7 +223,7 @@ func TestPropertyMessageIsStableUntilNextTransition(t *testing.T) {
 }
 
 func TestPropertyLastOverlappingExceptionWins(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		const days = 40
 		var spans []exceptionSpan
 		var painted [days]*exceptionSpan

@@ -17,29 +17,20 @@ limitations under the License.
 package schedule
 
 import (
-	"flag"
-	"math/rand/v2"
-	"strconv"
 	"testing"
 	"time"
 
 	"pgregory.net/rapid"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 // TestRandomSchedulesMatchOracle holds random schedules against the oracle at single seconds, those around edges above all:
 // it asks little of each, and so has thousands where the other properties have a hundred. Rapid's flags say how
-// many and from which seed; `make test-schedules` has more.
+// many and from which seed; `make test-schedules` has more, with new seeds.
 func TestRandomSchedulesMatchOracle(t *testing.T) {
-	preset(t, "rapid.checks", "5000")
-	seed := preset(t, "rapid.seed", strconv.FormatUint(rand.Uint64(), 10))
-	t.Logf("the seed is %s", seed)
-	defer func() {
-		if t.Failed() {
-			t.Log("Rerun: go test ./internal/schedule -run '^TestRandomSchedulesMatchOracle$' # begins with the schedule that failed")
-		}
-	}()
 	n, began, told := 0, time.Now(), time.Now()
-	rapid.Check(t, func(rt *rapid.T) {
+	property.CheckN(t, 5000, func(rt *rapid.T) {
 		if n++; time.Since(told) > 10*time.Second {
 			told = time.Now()
 			t.Logf("%d schedules after %s", n, told.Sub(began).Round(time.Second))
@@ -64,17 +55,4 @@ func TestRandomSchedulesMatchOracle(t *testing.T) {
 			from = next
 		}
 	})
-}
-
-// preset gives a flag a value for this test, unless somebody has, and returns what it has then.
-func preset(t *testing.T, name, value string) string {
-	t.Helper()
-	f := flag.Lookup(name)
-	if f.Value.String() == f.DefValue {
-		t.Cleanup(func() { _ = f.Value.Set(f.DefValue) })
-		if err := f.Value.Set(value); err != nil {
-			t.Fatal(err)
-		}
-	}
-	return f.Value.String()
 }

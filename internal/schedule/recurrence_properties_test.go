@@ -24,6 +24,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 // drawRecurrence returns a valid recurrence that often matches a date near the given time.
@@ -83,7 +84,7 @@ func addRecurringRules(t *rapid.T, spec *v1alpha1.Schedule, around time.Time) {
 
 // The range includes the end of February and the DST changes of spring. 2000 and 2028 are leap years, and 2100 is not.
 func TestPropertyRecurringRulesMatchOracleAcrossLeapDayAndDST(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		around := time.Date(rapid.SampledFrom([]int{2028, 2027, 2000, 2100}).Draw(rt, "year"), time.February, 29, 0, 0, 0, 0, time.UTC)
 		spec := genSpec(rapid.SampledFrom(oddZones).Draw(rt, "zone"), around).Draw(rt, "spec")
 		addRecurringRules(rt, &spec, around)
@@ -105,7 +106,7 @@ func TestPropertyRecurringRulesMatchOracleAcrossLeapDayAndDST(t *testing.T) {
 }
 
 func TestPropertyKeepTimezoneMatchesOracleInSourceZone(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		// Clocks in these zones only move forward in spring, so no local time is ambiguous.
 		zones := rapid.SampledFrom([]string{"America/New_York", "Europe/London", "Asia/Kathmandu", "Pacific/Kiritimati", "Pacific/Pago_Pago"})
 		around := time.Date(2028, time.March, rapid.SampledFrom([]int{1, 12, 26}).Draw(rt, "day"), 0, 0, 0, 0, time.UTC)

@@ -24,6 +24,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 // tzif writes a zone in the format of RFC 9636, version 2: standard times of so many
@@ -94,7 +95,7 @@ func TestSegmentContainsLastDayOfLeapYear(t *testing.T) {
 }
 
 func TestPropertySegmentContainsInstantAndHasOneOffset(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		name := rapid.SampledFrom(oddZones).Draw(t, "zone")
 		instant := genInstant(name).Draw(t, "instant")
 		zone, err := timezone.Load(name)

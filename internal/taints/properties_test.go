@@ -28,6 +28,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 // The alphabets are small so that what is declared, present and recorded meets often.
@@ -102,7 +103,7 @@ func values(taints []v1alpha1.NodeTaint) map[identity]string {
 // else claims it and its key is not reserved; all others stay as they are, in their
 // order; what is added stands at the end.
 func TestForNeverChangesForeignTaints(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		node := genNode().Draw(t, "node")
 		desired := genTaints(8).Draw(t, "desired")
 		before := node.DeepCopy()
@@ -154,7 +155,7 @@ func TestForNeverChangesForeignTaints(t *testing.T) {
 }
 
 func TestForIsIdempotent(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		node := genNode().Draw(t, "node")
 		desired := genTaints(8).Draw(t, "desired")
 		first := For(node, desired)
@@ -173,7 +174,7 @@ func TestForIsIdempotent(t *testing.T) {
 
 // TestPlanIsConsistent: what the fields of a plan say agrees with what it sends.
 func TestPlanIsConsistent(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		node := genNode().Draw(t, "node")
 		desired := genTaints(8).Draw(t, "desired")
 		p := For(node, desired)
@@ -239,7 +240,7 @@ func TestPlanIsConsistent(t *testing.T) {
 // the record, of who set each value. Whatever an admin set stays until an admin
 // changes it.
 func TestForKeepsOwnershipAcrossSequencesOfEdits(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		node := nodeWith(nil, nil)
 		theirs := map[identity]string{} // what an admin set, and is there
 		ours := map[identity]string{}   // what we set, and still claim
@@ -314,7 +315,7 @@ func TestForAcceptsArbitraryInput(t *testing.T) {
 		}
 	})
 	annotation := rapid.OneOf(rapid.String(), rapid.Just("[{}]"), rapid.Just(`[null,1]`), rapid.Just(`[{"key":"a","effect":"NoSchedule"}]`))
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		node := &corev1.Node{}
 		for _, taint := range rapid.SliceOf(anything).Draw(t, "onNode") {
 			node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{Key: taint.Key, Value: taint.Value, Effect: corev1.TaintEffect(taint.Effect)})

@@ -24,6 +24,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 func TestDecodeRecord(t *testing.T) {
@@ -79,7 +80,7 @@ func TestEncodeRecord(t *testing.T) {
 }
 
 func TestRecordRoundTrip(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		record := distinct(genTaints(10).Draw(t, "record"))
 		shuffled := rapid.Permutation(record).Draw(t, "shuffled")
 		text := EncodeRecord(shuffled)

@@ -26,10 +26,12 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/types"
 	"pgregory.net/rapid"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 func TestSequencesOfWritesHaveTheSameResultInAnyOrder(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	property.Check(t, func(rt *rapid.T) {
 		g := generator{newSequence(rapid.Int32Range(1, 3).Draw(rt, "replicas"), anyBounds.Draw(rt, "bounds")), true}
 		g.changeSchedules(rt)
 		g.wait(rapid.SampledFrom([]time.Duration{time.Hour, 7 * time.Hour, 12 * time.Hour}).Draw(rt, "wait"))

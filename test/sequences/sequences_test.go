@@ -22,6 +22,8 @@ import (
 
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"pgregory.net/rapid"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 func TestMain(m *testing.M) {
@@ -59,9 +61,9 @@ func verify(t *testing.T, report rapid.TB, s *Sequence) Trace {
 }
 
 func TestSequences(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) { verify(t, rt, generate(rt, true).Sequence) })
+	property.Check(t, func(rt *rapid.T) { verify(t, rt, generate(rt, true).Sequence) })
 }
 
 func TestSequencesWithTakeOver(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) { verify(t, rt, generateWithTakeOver(rt)) })
+	property.Check(t, func(rt *rapid.T) { verify(t, rt, generateWithTakeOver(rt)) })
 }

@@ -32,6 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 // taintedPool is a pool with one Node, whose taints follow the production decision and plan.
@@ -52,7 +53,7 @@ var (
 )
 
 func TestSequencesOfTaints(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		md := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Name: modelName, Annotations: map[string]string{}}}
 		p := &taintedPool{pool: pool.Of(md), schedules: map[string]*v1alpha1.ScheduledPool{}, now: Start, runningSince: Start}
 		p.node.Spec.Taints = []corev1.Taint{adminTaint}

@@ -32,6 +32,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	propertytest "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 // exceptions parses a manifest and checks that the controller accepts it.
@@ -55,7 +56,7 @@ func next(date string) string {
 }
 
 func TestPropertyExceptionsCoverExactlyTheDaysOfEvents(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	propertytest.Check(t, func(t *rapid.T) {
 		text, off := "BEGIN:VCALENDAR\n", map[string]bool{}
 		for range rapid.IntRange(1, 30).Draw(t, "events") {
 			begins := now.AddDate(0, 0, rapid.IntRange(-20, 80).Draw(t, "from now"))
@@ -97,7 +98,7 @@ func TestPropertyExceptionsCoverExactlyTheDaysOfEvents(t *testing.T) {
 func TestPropertyEquivalentCalendarsGiveSameExceptions(t *testing.T) {
 	const name = "Fête du Travail – 1er mai"
 	plain := calendar("SUMMARY:"+name, "DTSTART;VALUE=DATE:20270501")
-	rapid.Check(t, func(t *rapid.T) {
+	propertytest.Check(t, func(t *rapid.T) {
 		width := rapid.IntRange(1, 80).Draw(t, "bytes in a line")
 		end := rapid.SampledFrom([]string{"\n", "\r\n", "\r", "\r\r\n"}).Draw(t, "end of a line")
 		code := rapid.SampledFrom([]encoding.Encoding{

@@ -44,11 +44,12 @@ func TestShutDownDoesNotHangUnderLoad(t *testing.T) {
 	for round := range 100 {
 		q := newTestQueue()
 		var workers sync.WaitGroup
-		for range 20 {
+		for worker := range uint64(20) {
 			workers.Go(func() {
+				random := rand.New(rand.NewPCG(uint64(round), worker))
 				for {
-					r := named(fmt.Sprint(rand.Int()))
-					q.AddWithOpts(priorityqueue.AddOpts{Priority: ptr.To(rand.Int())}, r)
+					r := named(fmt.Sprint(random.Int()))
+					q.AddWithOpts(priorityqueue.AddOpts{Priority: ptr.To(random.Int())}, r)
 					got, _, shutdown := q.GetWithPriority()
 					if shutdown {
 						return
@@ -58,7 +59,7 @@ func TestShutDownDoesNotHangUnderLoad(t *testing.T) {
 				}
 			})
 		}
-		time.Sleep(time.Duration(rand.IntN(3000)) * time.Microsecond)
+		time.Sleep(time.Duration(round) * 30 * time.Microsecond)
 		q.ShutDown()
 		ended := make(chan struct{})
 		go func() {

@@ -58,6 +58,7 @@ var _ = It("Concurrent taint edits neither lose nor restore the taints of anothe
 	func() {
 		defer their.Wait()
 		defer close(stop)
+		random := rand.New(rand.NewPCG(1, 2))
 		for round, burst := 0, 0; round < rounds; round++ {
 			before := sm.DeepCopy()
 			sm.Spec.NodeTaints = declaredIn(round)
@@ -66,7 +67,7 @@ var _ = It("Concurrent taint edits neither lose nor restore the taints of anothe
 			if burst--; burst < 0 || round == rounds-1 {
 				Eventually(func() string { return latest.Load().Annotations[v1alpha1.AppliedTaintsAnnotation] }).
 					WithPolling(time.Millisecond).Should(Equal(taints.EncodeRecord(sm.Spec.NodeTaints)), "round %d", round)
-				burst = rand.IntN(3)
+				burst = random.IntN(3)
 			}
 		}
 	}()

@@ -28,6 +28,7 @@ import (
 	"fmt"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -65,6 +66,9 @@ func Run(t *testing.T, name string) {
 	reporter.NoColor = true // go test captures the output, which is often read outside a terminal.
 	if suite.LabelFilter == "" && len(suite.FocusStrings) == 0 {
 		suite.LabelFilter = os.Getenv(labelFilterVariable)
+	}
+	if !slices.ContainsFunc(os.Args, func(arg string) bool { return strings.Contains(arg, "-ginkgo.seed") }) {
+		suite.RandomSeed = 1 // By default, the time decides the order of the specs.
 	}
 	var readCoreLog func() string
 	BeforeEach(func() { readCoreLog = environment.TailCoreLog() })

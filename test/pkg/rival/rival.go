@@ -56,6 +56,7 @@ var Rounds = flag.Int("rounds", 50, "number of taint changes to make while a con
 // key to value. It retries on conflicts, and pauses after each write so that it does not starve other writers.
 func Write(ctx context.Context, c client.Client, node string, pause time.Duration, stop <-chan struct{}) (left map[string]string, err error) {
 	left = map[string]string{}
+	random := rand.New(rand.NewPCG(1, 2))
 	var wait time.Duration
 	for count := 0; ; {
 		select {
@@ -68,7 +69,7 @@ func Write(ctx context.Context, c client.Client, node string, pause time.Duratio
 		if err := c.Get(ctx, client.ObjectKey{Name: node}, n); err != nil {
 			return left, fmt.Errorf("reading Node %s: %w", node, err)
 		}
-		key, value, add := prefix+strconv.Itoa(rand.IntN(taints)), strconv.Itoa(count), rand.IntN(2) == 0
+		key, value, add := prefix+strconv.Itoa(random.IntN(taints)), strconv.Itoa(count), random.IntN(2) == 0
 		n.Spec.Taints = slices.DeleteFunc(n.Spec.Taints, func(t corev1.Taint) bool { return t.Key == key })
 		if add {
 			n.Spec.Taints = append(n.Spec.Taints, corev1.Taint{Key: key, Value: value, Effect: corev1.TaintEffectNoSchedule})
