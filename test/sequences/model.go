@@ -70,7 +70,8 @@ func (s *Sequence) Run(t *testing.T) (trace Trace, err error) {
 				timer.Now = due
 				err = m.perform(ctx, timer)
 			}
-			m.statusLags = s.lazyStatus && i+1 < len(s.Actions) && s.Actions[i+1].Now.Sub(a.Now) < time.Minute
+			nextIsSoon := i+1 < len(s.Actions) && s.Actions[i+1].Now.Sub(a.Now) < time.Minute
+			m.statusLags = s.withoutStatus || s.lazyStatus && nextIsSoon
 			if err == nil {
 				err = m.perform(ctx, a)
 			}

@@ -31,7 +31,7 @@ import (
 )
 
 func TestSequencesOfWritesHaveTheSameResultInAnyOrder(t *testing.T) {
-	property.Check(t, func(rt *rapid.T) {
+	property.CheckN(t, sequenceCount, func(rt *rapid.T) {
 		g := generator{newSequence(rapid.Int32Range(1, 3).Draw(rt, "replicas"), anyBounds.Draw(rt, "bounds")), true}
 		g.changeSchedules(rt)
 		g.wait(rapid.SampledFrom([]time.Duration{time.Hour, 7 * time.Hour, 12 * time.Hour}).Draw(rt, "wait"))
@@ -40,6 +40,9 @@ func TestSequencesOfWritesHaveTheSameResultInAnyOrder(t *testing.T) {
 		}
 		batch := g.batch(rt)
 		first, firstTrace := resultOf(t, rt, *g.Sequence, batch)
+		if len(batch) == 1 {
+			return
+		}
 		// A hibernation schedule can grow the pool before the schedule that supersedes it arrives.
 		if !g.setup().wish().explicit && firstTrace[len(firstTrace)-1].wish().explicit && slices.ContainsFunc(batch, func(w write) bool { return w.spec.exists() && !w.spec.inside.Set }) {
 			return

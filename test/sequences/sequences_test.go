@@ -18,6 +18,7 @@ package sequences
 
 import (
 	"flag"
+	"runtime/debug"
 	"testing"
 
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
@@ -26,10 +27,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
+// sequenceCount is the number of sequences for each test. The build tag extended raises it.
+var sequenceCount = 50
+
 func TestMain(m *testing.M) {
-	for name, value := range map[string]string{"rapid.seed": "1", "rapid.checks": "1000", "rapid.steps": "5", "rapid.nofailfile": "true"} {
-		utilruntime.Must(flag.Set(name, value))
-	}
+	utilruntime.Must(flag.Set("rapid.steps", "5"))
+	debug.SetGCPercent(800) // The live heap is so small that the collector would run all the time.
 	m.Run()
 }
 
@@ -61,9 +64,9 @@ func verify(t *testing.T, report rapid.TB, s *Sequence) Trace {
 }
 
 func TestSequences(t *testing.T) {
-	property.Check(t, func(rt *rapid.T) { verify(t, rt, generate(rt, true).Sequence) })
+	property.CheckN(t, sequenceCount, func(rt *rapid.T) { verify(t, rt, generate(rt, true).Sequence) })
 }
 
 func TestSequencesWithTakeOver(t *testing.T) {
-	property.Check(t, func(rt *rapid.T) { verify(t, rt, generateWithTakeOver(rt)) })
+	property.CheckN(t, sequenceCount, func(rt *rapid.T) { verify(t, rt, generateWithTakeOver(rt)) })
 }

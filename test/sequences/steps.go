@@ -67,6 +67,8 @@ type Sequence struct {
 	Actions  []Action
 	// lazyStatus lets the status of ScheduledPools lag behind quick successions of actions, which saves most reconciles.
 	lazyStatus bool
+	// withoutStatus leaves that status out, for a run of which only the sizes are compared.
+	withoutStatus bool
 }
 
 func newSequence(replicas int32, bounds Size) *Sequence {

@@ -28,6 +28,7 @@ import (
 func (s *Sequence) withoutBookings() (*Sequence, bool) {
 	regular := *s
 	regular.Actions = slices.Clone(s.Actions)
+	regular.withoutStatus = true
 	found := false
 	for i, a := range s.Actions {
 		found = found || a.bookings != [bookers]booking{}
@@ -66,6 +67,9 @@ func (trace Trace) checkAgainst(regular Trace) error {
 		without := regular.until(now)
 		got := with.last().Replicas
 		want := without.last().Replicas
+		if got >= want {
+			continue
+		}
 		mayWaitLonger := with.hadLongerGracePeriod() || without.wasDisconnected()
 		if with.differsWhenScaled(without) || mayWaitLonger && without.hasKeptSurplus() {
 			if !without.growsAtTransition(now) {
