@@ -220,8 +220,8 @@ func (c situation) isStartedBelowMinimum(s State) bool {
 // startedReplicas returns the minimum that a start restores. It includes the pool's own replicas if a schedule only raises them.
 func (c situation) startedReplicas() int32 { return max(c.Wanted.Min, c.fewestReplicas()) }
 
-// apply starts to give the pool a new size. That overrides manual scaling, with three exceptions: waking, the start of a
-// Booking and the opening of a window without an outside size do not lower the replicas.
+// apply starts to give the pool a new size. That overrides manual scaling, with four exceptions: waking, the start of a
+// Booking, the opening of a window without an outside size and a tool's new size do not lower the replicas.
 func (c situation) apply(s State) State {
 	next := c.recordAsApplied(c.saveOwnSize(s))
 	scaledUpByOthers := s.Replicas > c.Limit() && s.GracePeriod == nil
@@ -231,6 +231,8 @@ func (c situation) apply(s State) State {
 		return c.withWantedSize(next)
 	case scaledUpByOthers && c.onlyRaiseBegins(s):
 		return c.raise(next, c.Wanted, c.Wanted.Min)
+	case scaledUpByOthers && c.keepsCeiling(s) && !raiseEnds && !s.wasResizedBelowHeldSize():
+		return c.withWantedSize(next)
 	default:
 		return c.resize(next)
 	}

@@ -71,15 +71,60 @@ func TestParkedPoolKeepsTheMachinesThatAUserAddsAtNight(t *testing.T) {
 	expectSizes(t, s, "20:00:00 3")
 }
 
-func TestOwnBoundsBelowTheCeilingEndManualScalingAfterTheGracePeriod(t *testing.T) {
-	s := newSequence(1, between(1, 3))
+// takenOverAtNight returns a pool with takeOver at 20:00.
+func takenOverAtNight(replicas int32, bounds Size, schedule spec) *Sequence {
+	s := newSequence(replicas, bounds)
 	s.Actions[0].takeOver = true
-	s.apply(write{0, hibernationTo(exactly(2)).withGrace(30 * time.Minute)})
+	s.apply(write{0, schedule})
 	s.waitUntil("20:00:00")
-	s.scale(5)
+	return s
+}
+
+func TestSizeOfAToolKeepsTheMachinesThatAUserAddsAtNight(t *testing.T) {
+	for name, row := range map[string]struct {
+		bounds, outside, applied Size
+		want                     string
+	}{
+		"wider bounds":     {between(1, 3), exactly(1), between(0, 10), "5 in 0-1"},
+		"a higher maximum": {between(1, 3), exactly(4), between(1, 10), "5 in 1-4"},
+		"lower bounds":     {between(1, 3), exactly(4), between(0, 2), "5 in 0-2"},
+		"more replicas":    {Size{}, exactly(3), exactly(4), "5"},
+		"fewer replicas":   {Size{}, exactly(3), exactly(1), "5"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			schedule := hibernationTo(row.outside)
+			for _, committed := range []spec{schedule, schedule.withGrace(gracePeriod)} { // The same commit may edit the schedule.
+				s := takenOverAtNight(2, row.bounds, schedule)
+				s.scale(5)
+				s.waitUntil("21:00:00")
+				s.apply(write{0, committed})
+				s.applySize(row.applied)
+				s.waitUntil("07:00:00")
+				trace := verify(t, t, s)
+				NewWithT(t).Expect(trace.last().size()).To(Equal(row.want), trace.String())
+			}
+		})
+	}
+}
+
+func TestTakenOverPoolLosesTheMachinesThatAUserAddedAfterAStopOrALowerOutsideSize(t *testing.T) {
+	for want, change := range map[string]func(*Sequence){
+		"20:00:00 2": func(s *Sequence) { s.override(0, false, 2*time.Hour) },
+		"20:01:00 1": func(s *Sequence) { s.apply(write{0, hibernationTo(exactly(1))}) },
+	} {
+		s := takenOverAtNight(3, Size{}, hibernationTo(exactly(2)))
+		s.scale(5)
+		change(s)
+		expectSizes(t, s, "18:00:00 2", "20:00:00 5", want)
+	}
+}
+
+func TestLowerMinimumOfAToolAppliesDuringAPeakAtNight(t *testing.T) {
+	s := takenOverAtNight(1, between(1, 3), hibernationTo(exactly(1)))
+	s.apply(write{1, spec{hours: hours{20, 23}, inside: between(0, 3)}})
 	s.waitUntil("21:00:00")
 	s.applySize(between(0, 2))
-	expectSizes(t, s, "18:00:00 1 in 1-2", "20:00:00 5 in 1-2", "21:00:00 5 in 5-5", "21:30:00 2 in 0-2")
+	expectSizes(t, s, "18:00:00 1 in 1-1", "20:00:00 1 in 1-3", "21:00:00 1 in 0-3")
 }
 
 func TestTakenOverPoolGetsAnOwnSizeBelowItsCeilingAtNight(t *testing.T) {

@@ -121,7 +121,6 @@ func (h *history) noteManifest() {
 	case !size.Set:
 	case size.Bounds && size != h.before.Bounds:
 		h.scaledByHand = h.scaledByHand || h.now.Bounds != h.before.Bounds
-		h.hasCause = h.hasCause || size.Min < h.wish.ceiling.Max
 		h.ownBounds = size
 		h.ownMax = max(h.ownMax, size.Min)
 	case !size.Bounds && size.Min != h.before.Replicas:
@@ -133,23 +132,21 @@ func (h *history) noteManifest() {
 
 func toolsDoNotResize(h *history) string {
 	follows := h.wish.scheduled && !h.wish.own && !h.wish.frozen && h.now.Now.Sub(h.runningSince) >= SettlingTime
+	if !h.now.manifest.Set || !h.now.hasTakeOver() || !follows {
+		return ""
+	}
+	// A hibernating pool follows its own size, up to its outside size or that of an active peak.
+	isWithinCeiling := func(n int32) bool { return h.wish.ceiling.Set && n <= h.wish.size.Max }
 	schedulesBounds := !h.now.enabled()[variableSlot].exists() // The variable sets none, and can supersede the others.
-	changed := h.now.Replicas != h.before.Replicas || schedulesBounds && h.now.Bounds != h.before.Bounds
-	belowCeiling := !h.wish.explicit && max(h.now.Replicas, h.now.Bounds.Max) <= h.now.largestOutside()
-	// A lower own size is a new scheduled size, which ends manual scaling after the grace period.
-	shrinksAfterGrace := !h.wish.explicit && h.now.Scheduled == pool.GracePeriodReason && h.now.manifest.Min < h.now.largestOutside()
-	if h.now.manifest.Set && h.now.hasTakeOver() && follows && changed && !belowCeiling && !shrinksAfterGrace {
+	switch {
+	case h.now.manifest.Bounds && h.shrank():
+		return "the bounds of a tool have removed Machines"
+	case h.now.Replicas != h.before.Replicas && !isWithinCeiling(max(h.now.Replicas, h.before.Replicas)):
 		return "a tool has resized a pool that its schedules hold"
+	case schedulesBounds && h.now.Bounds != h.before.Bounds && !isWithinCeiling(h.now.Bounds.Max):
+		return "a tool has changed bounds that the schedules hold"
 	}
 	return ""
-}
-
-// largestOutside returns the size up to which a hibernating pool follows its own size.
-func (s Setup) largestOutside() (largest int32) {
-	for _, one := range s.enabled() {
-		largest = max(largest, one.outside.Max)
-	}
-	return largest
 }
 
 // hasTakeOver reports whether an enabled ScheduledPool takes the pool over.
