@@ -127,6 +127,11 @@ func (s Source) nextTransition() time.Time { return requeue.Earliest(s.State.Unt
 // isBridged reports whether a Booking has kept the schedule active across its previous regular transition.
 func (s Source) isBridged() bool { return s.State.Since.Before(s.lastTransition()) }
 
+// hasJustBridged reports whether such a transition was less than a minute ago. Those of unsettled schedules are not stored.
+func (t Target) hasJustBridged(now time.Time) bool {
+	return slices.ContainsFunc(t.Sources, func(s Source) bool { return s.isBridged() && now.Sub(s.lastTransition()) < time.Minute })
+}
+
 // hasBegunBooking reports whether an active schedule of the pool has a Booking that is running or has just ended.
 func (t Target) hasBegunBooking(now time.Time) bool {
 	return slices.ContainsFunc(t.Sources, func(s Source) bool { return s.regular != nil && s.isActive() && s.plan.IsBookedBefore(now) })

@@ -80,7 +80,8 @@ func readNews(stored State, goal Goal, in Input) (State, news) {
 	n.requested = len(edits) == 0 && overrides.confirm(s.seen.Settling.Changed, target)
 	if known {
 		settles := s.seen.Settling.inProgress() && !n.unsettled
-		regularMayHaveChanged := stored.seen.Next.hasPassed(in.Now) || overrides.resumed || settles
+		passedTransition := stored.seen.Next.hasPassed(in.Now) || n.unsettled && target.hasJustBridged(in.Now)
+		regularMayHaveChanged := passedTransition || overrides.resumed || settles
 		n.started = overrides.started || regularMayHaveChanged && target.hasBegunBooking(in.Now)
 		n.transition = n.transition || overrides.stopPool(s, target)
 	}

@@ -54,6 +54,15 @@ func TestBookingThatEndsWhileAScheduleIsDeletedGetsNoGracePeriodFromIt(t *testin
 	expectSizes(t, s, "19:10:00 0")
 }
 
+func TestOpeningDuringABookingRestoresTheSizeBeforeTheScheduleHasSettled(t *testing.T) {
+	s := settled(1, Size{})
+	s.apply(write{0, sized(inTheEvening, exactly(4))})
+	s.restoreOldBackup(func() { s.waitUntil("17:59:58") }, 0)
+	s.book(0, 0, time.Hour)
+	s.scale(0)
+	expectSizes(t, s, "17:59:58 4", "17:59:58 0", "18:00:00 4")
+}
+
 func TestBookingInsideAWindowKeepsManualScaling(t *testing.T) {
 	s := settled(3, Size{}, sized(byDay, exactly(3)), sized(inTheEvening, exactly(1)))
 	s.scale(5)
