@@ -51,7 +51,12 @@ func TestBookingThatEndsWhileAScheduleIsDeletedGetsNoGracePeriodFromIt(t *testin
 	s.apply(write{0, gone})
 	s.waitUntil("19:20:00")
 	s.apply(write{0, patient})
+	s.waitUntil("22:00:00")
 	expectSizes(t, s, "19:10:00 0")
+
+	regular, _ := s.withoutBookings()
+	regular.withoutStatus = false
+	expectSizes(t, regular, "22:00:00 0")
 }
 
 func TestOpeningDuringABookingRestoresTheSizeBeforeTheScheduleHasSettled(t *testing.T) {

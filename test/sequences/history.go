@@ -63,6 +63,8 @@ type history struct {
 	// acted is the time of the last action, and openUntil the last time at which each Machine had no notice.
 	acted     time.Time
 	openUntil map[types.UID]time.Time
+	// replicasBeforePeak is from the last moment at which no schedule set or raised the size.
+	replicasBeforePeak int32
 	// wokeDuringNotice is true if the pool had no Node to protect when its notice began.
 	wokeDuringNotice bool
 	// wakingNoticeEnd is the latest end of that notice, which continues if its schedule is removed and applied again.

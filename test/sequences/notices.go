@@ -28,7 +28,7 @@ func (s Setup) fewestReplicasSoon() (fewest int32, found bool) {
 func (h *history) mostNodesThatStay() (most int32, found bool) {
 	return h.now.lowestSoon(func(w wish) int32 {
 		if w.own {
-			return max(w.size.Max, h.ownMax)
+			return max(w.size.Max, h.replicasBeforePeak)
 		}
 		return w.size.Max
 	})
@@ -54,6 +54,9 @@ func (h *history) trackNotices() {
 	grew := h.now.Replicas > h.before.Replicas || len(h.now.running()) > len(h.before.running())
 	if h.now.Text != "" || grew { // In the model, new Machines look like the others at once.
 		h.acted = h.now.Now
+	}
+	if previous := h.before.wish(); previous.own && !previous.raised {
+		h.replicasBeforePeak = h.before.Replicas
 	}
 	staying, mayHaveBegun := h.mostNodesThatStay()
 	woke := h.before.ReadyNodes <= staying && (h.now.Bounds.Max > h.before.Bounds.Max || h.now.Replicas > h.before.Replicas)

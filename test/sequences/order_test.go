@@ -49,7 +49,12 @@ func TestSequencesOfWritesHaveTheSameResultInAnyOrder(t *testing.T) {
 		}
 		slices.Reverse(batch)
 		second, secondTrace := resultOf(t, rt, *g.Sequence, batch)
-		if withoutFixedBounds(first, firstTrace) != withoutFixedBounds(second, secondTrace) {
+		onlyOneHasBounds := firstTrace.last().Bounds.Set != secondTrace.last().Bounds.Set
+		if onlyOneHasBounds && !g.Bounds.Set && g.setup().losesScheduleWithBounds(batch) {
+			first = withoutBounds(first, firstTrace)
+			second = withoutBounds(second, secondTrace)
+		}
+		if first != second {
 			rt.Fatalf("order does not matter: the result is %s after:\n%s\nbut %s after:\n%s", first, firstTrace, second, secondTrace)
 		}
 	})
@@ -69,11 +74,31 @@ func resultOf(t *testing.T, report rapid.TB, s Sequence, batch []write) (string,
 	return fmt.Sprintf("size %s with the Machines %s", after.size(), survivors), trace
 }
 
-// withoutFixedBounds removes bounds that equal the replicas from a result, because the pool has the same size without
-// them. It gets such bounds if a schedule with bounds is deleted only after another one has set the replicas.
-func withoutFixedBounds(result string, trace Trace) string {
-	replicas := trace.last().Replicas
-	return strings.Replace(result, fmt.Sprintf(" in %s ", between(replicas, replicas)), " ", 1)
+// losesScheduleWithBounds reports whether a batch replaces a schedule that has given the pool autoscaler bounds. The pool
+// can keep bounds if another schedule sets its size before that one is gone.
+func (s Setup) losesScheduleWithBounds(batch []write) bool {
+	return slices.ContainsFunc(batch, func(w write) bool {
+		replaced := s.enabled()[w.slot]
+		return replaced.inside.Bounds || replaced.outside.Bounds
+	})
+}
+
+func withoutBounds(result string, trace Trace) string {
+	return strings.Replace(result, fmt.Sprintf(" in %s ", trace.last().Bounds), " ", 1)
+}
+
+func TestOrderDecidesTheBoundsAndTheLaterSizeIfAPeakReplacesASchedule(t *testing.T) {
+	create := write{2, peak(byDay, 4)}
+	remove := write{0, gone}
+	for batch, want := range map[[2]write][]string{{create, remove}: {"5 in 4-4", "1"}, {remove, create}: {"5", "5"}} {
+		s := settled(1, Size{}, spec{hours: byDay, inside: between(0, 3), outside: between(0, 2)}, peak(hours{20, 21}, 1))
+		s.scale(5)
+		s.apply(batch[:]...)
+		s.waitUntil("19:00:00")
+		trace := verify(t, t, s)
+		duringPeak := trace.until(Start.Add(2 * time.Hour))
+		NewWithT(t).Expect([]string{duringPeak.last().size(), trace.last().size()}).To(Equal(want), trace.String())
+	}
 }
 
 func TestPoolHasTheSameReplicasInAnyOrderIfAScheduleWithBoundsIsReplaced(t *testing.T) {
@@ -83,7 +108,7 @@ func TestPoolHasTheSameReplicasInAnyOrderIfAScheduleWithBoundsIsReplaced(t *test
 	create := write{1, sized(hours{18, 23}, exactly(3))}
 	first, firstTrace := resultOf(t, t, *s, []write{remove, create})
 	second, secondTrace := resultOf(t, t, *s, []write{create, remove})
-	NewWithT(t).Expect(withoutFixedBounds(second, secondTrace)).To(Equal(withoutFixedBounds(first, firstTrace)))
+	NewWithT(t).Expect(withoutBounds(second, secondTrace)).To(Equal(withoutBounds(first, firstTrace)))
 }
 
 func TestManualScalingIsOverriddenInAnyOrderIfARaisingScheduleIsReplaced(t *testing.T) {

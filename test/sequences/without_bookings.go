@@ -20,6 +20,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
 // Bookings must never make a pool smaller. One run cannot show that, so each sequence with Bookings runs again without them.
@@ -70,8 +72,8 @@ func (trace Trace) checkAgainst(regular Trace) error {
 		if got >= want {
 			continue
 		}
-		mayWaitLonger := with.hadLongerGracePeriod() || without.wasDisconnected()
-		if with.differsWhenScaled(without) || mayWaitLonger && without.hasKeptSurplus() {
+		mayWaitLonger := with.hadLongerGracePeriod() && without.keptReplicasSince(hasSurplus) || without.keptReplicasSince(waitsForNodes)
+		if with.differsWhenScaled(without) || mayWaitLonger {
 			if !without.growsAtTransition(now) {
 				continue
 			}
@@ -119,19 +121,22 @@ func (trace Trace) hadLongerGracePeriod() bool {
 	return false
 }
 
-// wasDisconnected reports whether a scale-down may have waited for Cluster API to look up Nodes. The drain timeout limits
+func hasSurplus(m Moment) bool { return m.Replicas > m.wish().size.Max }
+
+// waitsForNodes reports whether a scale-down waits for Cluster API to look up Nodes. The drain timeout limits
 // that wait, and the end of a Booking can have another timeout than the scale-down of the other run.
-func (trace Trace) wasDisconnected() bool {
-	return slices.ContainsFunc(trace, func(m Moment) bool { return m.disconnected })
+func waitsForNodes(m Moment) bool {
+	hasUnknownNode := slices.ContainsFunc(m.machines, func(one machine) bool { return one.unknownNode })
+	return m.disconnected && hasUnknownNode && hasSurplus(m) && m.Scheduled == pool.GracePeriodReason
 }
 
-// hasKeptSurplus reports whether the current replicas are too many, or were so before a window opened for them.
-func (trace Trace) hasKeptSurplus() bool {
+// keptReplicasSince reports whether the replicas are unchanged since a matching moment. A window may have opened for them meanwhile.
+func (trace Trace) keptReplicasSince(matches func(Moment) bool) bool {
 	for _, m := range slices.Backward(trace) {
 		if m.Replicas != trace.last().Replicas {
 			return false
 		}
-		if m.Replicas > m.wish().size.Max {
+		if matches(m) {
 			return true
 		}
 	}
