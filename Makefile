@@ -259,7 +259,7 @@ test-schedules: ## Compare random schedules with a reference implementation. SCH
 	$(GO_TEST) -count=1 -v -timeout 0 -run '^TestRandomSchedulesMatchOracle$$' ./internal/schedule -rapid.seed=0 -rapid.checks=$(SCHEDULES) $(GOTEST_ARGS)
 
 .PHONY: test-sequences
-test-sequences: runner ## Search for violations of the guarantees with new seeds. SEQUENCES=1000 REAL_SEQUENCES=5 set the numbers
+test-sequences: runner ## Search for violations of the guarantees with new seeds. MODEL_SECONDS=1200 sets the time, and CHECKS=all runs all checks
 	@hack/scripts/test-sequences.sh $(GOTEST_ARGS)
 
 FUZZTIME ?= 30s

@@ -28,7 +28,7 @@ import (
 // TestSequences searches for a sequence of events that violates a guarantee about gates or taints. Pass
 // -rapid.seed=0 for a random seed.
 func TestSequences(t *testing.T) {
-	property.CheckN(t, 1000, func(t *rapid.T) {
+	property.CheckSequences(t, 1000, func(t *rapid.T) {
 		choose := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "choice") }
 		failOn := func(err error) {
 			if err != nil {

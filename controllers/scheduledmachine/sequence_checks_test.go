@@ -32,6 +32,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 // The checks in this file restate the documentation. They call no code of the manager.
@@ -162,6 +163,9 @@ func (w *world) checkWrite(verb, kind string) {
 	if verb == "delete" {
 		w.checkNoAccidentalRemoval(kind)
 	}
+	if *property.BasicChecks {
+		return
+	}
 	if verb == "delete" && kind == "Machine" {
 		w.checkWorkIsProtected()
 		w.checkNodeWasDrained()
@@ -176,6 +180,10 @@ func (w *world) checkWrite(verb, kind string) {
 
 // checkQuietState runs after each step, when the manager has had time to react.
 func (w *world) checkQuietState() {
+	w.checkNoSilentLoss()
+	if *property.BasicChecks {
+		return
+	}
 	w.checkTaintsHaveOneOwner()
 	if w.canAct() && !w.isMachinePaused() {
 		w.checkItConverges()
@@ -184,7 +192,6 @@ func (w *world) checkQuietState() {
 	}
 	w.checkNotice()
 	w.checkCordonEnds()
-	w.checkNoSilentLoss()
 }
 
 func (w *world) checkNoAccidentalRemoval(kind string) {

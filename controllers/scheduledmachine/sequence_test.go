@@ -52,7 +52,7 @@ func TestSequences(t *testing.T) { checkSequences(t, withControlPlane) }
 func TestSequencesWithoutAControlPlane(t *testing.T) { checkSequences(t, withoutControlPlane) }
 
 func checkSequences(t *testing.T, kind clusterKind) {
-	property.CheckN(t, 200, func(rt *rapid.T) {
+	property.CheckSequences(t, 200, func(rt *rapid.T) {
 		var stopped any // rapid ends a sequence with a panic, which must reach it outside the bubble.
 		var stack []byte
 		synctest.Test(t, func(*testing.T) {

@@ -40,7 +40,6 @@ var (
 		{"Bookings only add", bookingsRestoreTheMinimum},
 		{"work is protected", workIsProtected},
 		{"work is protected", removedNodesHadNotice},
-		{"usable Nodes stay", usableNodesStay},
 		{"no accidental removal", controlPlanesAreLeftAlone},
 		{"sizes are not lost", noOutdatedSize},
 		{"it converges", toolsDoNotResize},
@@ -93,10 +92,6 @@ func noAccidentalRemoval(h *history) string {
 		return "a Machine was replaced"
 	case to >= from:
 		return ""
-	case h.wish.frozen:
-		return "the pool shrank while a schedule was paused or could not be evaluated"
-	case !h.wish.scheduled:
-		return "the pool shrank without a schedule"
 	case h.wish.own && !h.allows(h.wish, to):
 		return "the pool shrank when it returned to its own size"
 	case !h.allows(h.wish, to):

@@ -31,8 +31,8 @@ func restTime(grace time.Duration) time.Duration { return SettlingTime + grace +
 
 // history is what a user who watches the pool knows at one moment.
 type history struct {
-	before, now Moment
-	wish        wish
+	change
+	wish wish
 
 	// edited is the time of the last change to the schedules, and disturbed of any action or transition.
 	edited, disturbed time.Time
@@ -73,8 +73,11 @@ type history struct {
 
 // Check returns the first violation of a guarantee, with the steps that led to it.
 func (trace Trace) Check() error {
+	if err := trace.checkBasics(); err != nil {
+		return err
+	}
 	first := trace[0]
-	h := &history{now: first, wish: first.wish(), openUntil: map[types.UID]time.Time{}}
+	h := &history{change: change{now: first}, wish: first.wish(), openUntil: map[types.UID]time.Time{}}
 	h.removals = removals{drains: map[types.UID]drain{}, runningUntil: map[types.UID]time.Time{}}
 	for i := 1; i < len(trace); i++ {
 		next := trace[i]
@@ -174,25 +177,6 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 }
 
 func (h *history) isSettled() bool { return h.now.Now.Sub(h.edited) >= SettlingTime }
-
-// startingReplicas returns the replicas before the manager reacted to the action.
-func (h *history) startingReplicas() int32 {
-	if h.now.scale.Set {
-		return h.now.scale.Min
-	}
-	return h.before.Replicas
-}
-
-// removed returns the Machines whose deletion began with the action.
-func (h *history) removed() (removed []machine) {
-	running := h.now.running()
-	for _, m := range h.before.machines {
-		if !m.terminating && !slices.Contains(running, m.uid) {
-			removed = append(removed, m)
-		}
-	}
-	return removed
-}
 
 func (h *history) noteResult() {
 	h.warned = h.warned || slices.Contains(h.now.Warnings, v1alpha1.NodeMissingReason)

@@ -31,7 +31,7 @@ import (
 )
 
 func TestSequencesOfWritesHaveTheSameResultInAnyOrder(t *testing.T) {
-	property.CheckN(t, sequenceCount, func(rt *rapid.T) {
+	property.CheckSequences(t, sequenceCount, func(rt *rapid.T) {
 		g := generator{newSequence(rapid.Int32Range(1, 3).Draw(rt, "replicas"), anyBounds.Draw(rt, "bounds")), true}
 		g.changeSchedules(rt)
 		g.wait(rapid.SampledFrom([]time.Duration{time.Hour, 7 * time.Hour, 12 * time.Hour}).Draw(rt, "wait"))

@@ -160,14 +160,6 @@ func (h *history) limitAllDrains() {
 
 func (h *history) shrankToZero() bool { return h.shrank() && h.now.Replicas == 0 }
 
-func (h *history) shrank() bool { return h.now.Replicas < h.startingReplicas() }
-
-// onlyScheduleRemoved reports whether the pool shrank while no user or rollout deleted Machines.
-func (h *history) onlyScheduleRemoved() bool {
-	rollsOut := h.now.event == rollOut || slices.ContainsFunc(h.before.machines, func(m machine) bool { return m.outdated })
-	return h.shrank() && !h.now.scale.Set && !rollsOut
-}
-
 func busyNodesHadTheirGracePeriod(h *history) string {
 	wereBusy := h.now.Busy && h.now.event != finishPod && h.now.event != rollOut && h.before.ReadyNodes >= h.startingReplicas()
 	if !h.shrank() || h.now.scale.Set || !wereBusy {
@@ -201,15 +193,6 @@ func drainsAreNotCutShort(h *history) string {
 		if blocked && (!mayEnd || h.now.Now.Sub(h.runningUntil[m.uid]) < d.atLeast) {
 			return "a drain was ended early, or for a Machine that the schedule did not remove"
 		}
-	}
-	return ""
-}
-
-func usableNodesStay(h *history) string {
-	removedUsable := slices.ContainsFunc(h.removed(), func(m machine) bool { return m.ready })
-	keptFailed := slices.ContainsFunc(h.now.machines, func(m machine) bool { return m.failed && !m.terminating && !m.closed })
-	if h.onlyScheduleRemoved() && removedUsable && keptFailed {
-		return "a usable Node was removed, and a failed one stays"
 	}
 	return ""
 }

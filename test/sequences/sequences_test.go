@@ -43,14 +43,18 @@ func verify(t *testing.T, report rapid.TB, s *Sequence) Trace {
 	if err != nil {
 		report.Fatalf("%v, after these steps:\n%s", err, trace)
 	}
-	if err := trace.Check(); err != nil {
+	check := trace.Check
+	if *property.BasicChecks {
+		check = trace.checkBasics
+	}
+	if err := check(); err != nil {
 		report.Fatal(err)
 	}
 	if err := noSilentLoss(trace); err != nil {
 		report.Fatal(err)
 	}
 	regular, hasBookings := s.withoutBookings()
-	if !hasBookings {
+	if !hasBookings || *property.BasicChecks {
 		return trace
 	}
 	regularTrace, err := regular.Run(t)
@@ -64,9 +68,9 @@ func verify(t *testing.T, report rapid.TB, s *Sequence) Trace {
 }
 
 func TestSequences(t *testing.T) {
-	property.CheckN(t, sequenceCount, func(rt *rapid.T) { verify(t, rt, generate(rt, true).Sequence) })
+	property.CheckSequences(t, sequenceCount, func(rt *rapid.T) { verify(t, rt, generate(rt, true).Sequence) })
 }
 
 func TestSequencesWithTakeOver(t *testing.T) {
-	property.CheckN(t, sequenceCount, func(rt *rapid.T) { verify(t, rt, generateWithTakeOver(rt)) })
+	property.CheckSequences(t, sequenceCount, func(rt *rapid.T) { verify(t, rt, generateWithTakeOver(rt)) })
 }

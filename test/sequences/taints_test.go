@@ -53,7 +53,7 @@ var (
 )
 
 func TestSequencesOfTaints(t *testing.T) {
-	property.CheckN(t, sequenceCount, func(t *rapid.T) {
+	property.CheckSequences(t, sequenceCount, func(t *rapid.T) {
 		md := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Name: modelName, Annotations: map[string]string{}}}
 		p := &taintedPool{pool: pool.Of(md), schedules: map[string]*v1alpha1.ScheduledPool{}, now: Start, runningSince: Start}
 		p.node.Spec.Taints = []corev1.Taint{adminTaint}

@@ -25,6 +25,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 const (
@@ -35,15 +36,26 @@ const (
 )
 
 func (w *world) checkAll() {
-	w.verify(false, w.eachGate(gatesNeedEvidence))
+	w.checkEvidence()
 	w.verify(false, w.eachHost(taintsHaveOneOwner))
 	w.verify(true, w.eachHost(holdEndsWithAllTaints))
-	w.verify(true, w.eachGate(taintsGoWithTheirCause))
-	w.verify(true, w.eachGate(noNodeWaitsForever))
-	w.verify(true, w.eachGate(waitsAndReleasesAreReported))
-	w.verify(true, w.noFalseAlarm)
+	if *property.BasicChecks {
+		w.verify(true, w.eachGate(readyNodesAreReleased))
+	} else {
+		w.verify(true, w.eachGate(taintsGoWithTheirCause))
+		w.verify(true, w.eachGate(noNodeWaitsForever))
+		w.verify(true, w.eachGate(waitsAndReleasesAreReported))
+		w.verify(true, w.noFalseAlarm)
+	}
 	w.Advance(time.Second)
 	w.verify(false, w.eachGate(noteGatedNode))
+}
+
+// checkEvidence is not a basic check, because it rebuilds the deadline of each Node.
+func (w *world) checkEvidence() {
+	if !*property.BasicChecks {
+		w.verify(false, w.eachGate(gatesNeedEvidence))
+	}
 }
 
 func (w *world) eachHost(check func(*world, *host, *corev1.Node) error) func() error {
@@ -119,11 +131,18 @@ func holdEndsWithAllTaints(w *world, h *host, node *corev1.Node) error {
 	return nil
 }
 
-func taintsGoWithTheirCause(_ *world, a *agent, h *host, tainted bool) error {
-	if p := h.agents[a]; tainted && (p.ready || !a.appliesTo(h) && p.elapsed-p.forgotten > removalDelay) {
-		return fmt.Errorf("the Node has had nothing to wait for since %s, but keeps the taint", p.elapsed)
+func readyNodesAreReleased(_ *world, a *agent, h *host, tainted bool) error {
+	if tainted && h.agents[a].ready {
+		return fmt.Errorf("the agent is ready, but the Node keeps the taint %s", a.key)
 	}
 	return nil
+}
+
+func taintsGoWithTheirCause(w *world, a *agent, h *host, tainted bool) error {
+	if p := h.agents[a]; tainted && !a.appliesTo(h) && p.elapsed-p.forgotten > removalDelay {
+		return fmt.Errorf("the Node has had nothing to wait for since %s, but keeps the taint", p.elapsed)
+	}
+	return readyNodesAreReleased(w, a, h, tainted)
 }
 
 func noNodeWaitsForever(_ *world, a *agent, h *host, tainted bool) error {

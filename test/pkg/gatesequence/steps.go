@@ -101,7 +101,7 @@ func failAgent(w *world, h *host) {
 func reboot(w *world, h *host) {
 	w.log("%s reports a new boot ID", h.name)
 	w.boot(h)
-	w.verify(false, w.eachGate(gatesNeedEvidence))
+	w.checkEvidence()
 	w.stopAgents(h, w.agents...)
 }
 

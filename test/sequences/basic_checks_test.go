@@ -1,0 +1,51 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+)
+
+func TestBasicChecksRejectAWrongScaleDown(t *testing.T) {
+	usable := machine{uid: "usable", ready: true}
+	failed := machine{uid: "failed", failed: true}
+	for name, row := range map[string]struct {
+		change func(*Moment)
+		want   string
+	}{
+		"a pause":             {func(m *Moment) { m.paused[0] = true }, "was paused"},
+		"an invalid schedule": {func(m *Moment) { m.schedules[0].shared = true }, "could not be evaluated"},
+		"no schedule":         {func(m *Moment) { m.schedules[0] = gone }, "without a schedule"},
+		"a larger size":       {func(m *Moment) { m.schedules[0].inside = exactly(2) }, "below a size"},
+		"a larger peak":       {func(m *Moment) { m.schedules[0] = peak(byDay, 2) }, "below a size"},
+		"the wrong Machine":   {func(m *Moment) { m.machines = []machine{failed} }, "a usable Node was removed"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			action := Action{Text: "reconcile", Setup: Setup{Now: Start, schedules: [slots]spec{sized(byDay, exactly(1))}}}
+			trace := Trace{
+				{Action: action, Snapshot: Snapshot{Summary: Summary{Replicas: 2}, machines: []machine{usable, failed}}},
+				{Action: action, Snapshot: Snapshot{Summary: Summary{Replicas: 1}, machines: []machine{usable}}},
+			}
+			g := NewWithT(t)
+			g.Expect(trace.checkBasics()).To(Succeed())
+			row.change(&trace[1])
+			g.Expect(trace.checkBasics()).To(MatchError(ContainSubstring(row.want)))
+		})
+	}
+}
