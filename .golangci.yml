@@ -4,7 +4,7 @@ version: "2"
 run:
   # The first run analyzes all dependencies, which can take very long on a busy machine. 0 sets no limit.
   timeout: 0s
-  build-tags: [headlamp]
+  build-tags: [integration, extended, periodic, e2e, headlamp]
 linters:
   default: standard
   enable:

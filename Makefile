@@ -155,24 +155,18 @@ release-draft: release-files ## Run release-files and release-upload
 # test/conformance has its own modules, which test/integration/conformance builds and runs.
 TEST_FILES := $(shell find . \( -path ./bin -o -path ./test/conformance -o -name '.?*' -o -name testdata -o -name node_modules \) -prune -o -name '*_test.go' -print)
 packages-of = $(sort $(patsubst %/,%,$(dir $(1))))
-# marked TIER returns the packages in which a test file has the line //tier:TIER.
-marked = $(call packages-of,$(shell grep -lx '//tier:$(1)' $(TEST_FILES)))
-# Only `make test-headlamp` runs test/headlamp, because the caller must supply Headlamp.
-TEST_PACKAGES := $(filter-out ./test/headlamp,$(call packages-of,$(TEST_FILES)))
-MARKED_PERIODIC := $(call marked,periodic)
+# tagged CONSTRAINT returns the packages in which a test file has that build constraint. test/tags_test.go lists them.
+tagged = $(call packages-of,$(shell grep -lx '//go:build $(1)' $(TEST_FILES)))
+UNTAGGED_PACKAGES := $(call packages-of,$(shell grep -L '^//go:build' $(TEST_FILES)))
+# `make test` leaves the tests of our tooling to `make test-extended`.
+TOOLING := ./hack/% ./test/pkg/harness/% ./test/pkg/infrastructure/%
 
-# Every test package belongs to the first of these five groups that matches it.
-# Suites on real nodes, which need root.
-E2E_PACKAGES := $(filter ./test/e2e% ./test/pkg/harness/nodes,$(TEST_PACKAGES))
-# Suites that only `make test-periodic` runs.
-PERIODIC_PACKAGES := $(filter-out $(E2E_PACKAGES),$(MARKED_PERIODIC))
-# Tests that CI runs and `make test` leaves out. They need earlier releases or Prometheus, or test our tooling.
-EXTENDED_PACKAGES := $(filter-out $(E2E_PACKAGES) $(PERIODIC_PACKAGES),\
-	$(call marked,extended) $(filter ./hack/% ./test/pkg/harness/% ./test/pkg/infrastructure%,$(TEST_PACKAGES)))
-# The main suites on real API servers.
-INTEGRATION_PACKAGES := $(filter-out $(PERIODIC_PACKAGES) $(EXTENDED_PACKAGES),$(filter ./test/integration/%,$(TEST_PACKAGES)))
-# Tests that need no server.
-UNIT_PACKAGES := $(filter-out $(E2E_PACKAGES) $(PERIODIC_PACKAGES) $(EXTENDED_PACKAGES) $(INTEGRATION_PACKAGES),$(TEST_PACKAGES))
+UNIT_PACKAGES := $(filter-out $(TOOLING),$(UNTAGGED_PACKAGES))
+INTEGRATION_PACKAGES := $(call tagged,integration)
+EXTENDED_PACKAGES := $(sort $(call tagged,extended) $(filter $(TOOLING),$(UNTAGGED_PACKAGES)))
+PERIODIC_PACKAGES := $(call tagged,periodic)
+E2E_PACKAGES := $(call tagged,e2e)
+PERIODIC_E2E_PACKAGES := $(call tagged,e2e && periodic)
 
 # Packages whose goroutines share memory. They also run with the race detector.
 RACE_PACKAGES := $(addprefix ./agent/,conflist guard remover server socket) ./controllers/... ./internal/kube/queue ./internal/kube/availability ./controllers/internal/events ./internal/workload/... ./controllers/internal/throttle ./internal/nodes ./test/integration/nodetaints
@@ -187,18 +181,21 @@ LINK_CACHE_FLAG = $(if $(LINKED),'-toolexec=$(abspath $(BIN)/linkonce $(LINKED))
 # Tests run with -vet=off, because `make lint` runs go vet.
 GO_TEST := $(GO) test -vet=off
 PREBUILD = env $(BUILD_ENV) $(GO) run ./test/cmd/prebuild
-# compile PACKAGES compiles tests before any of them runs, so that no spec competes with the compiler.
-compile = env $(BUILD_ENV) hack/scripts/compile-tests.sh $(1)
-# run-suites LABEL_FILTER,PACKAGES runs tests beside a shared management cluster.
-run-suites = $(call compile,$(2)) && env $(BUILD_ENV) SPECS='$(1)' \
-	$(BIN)/run -vet=off -p $(LANES) -timeout 45m $(LINK_CACHE_FLAG) $(GOTEST_ARGS) $(call slowest-first,$(2))
-# run-on-nodes LABEL_FILTER,PACKAGES runs suites on real nodes. They link their images, so the link cache is in GOFLAGS.
-run-on-nodes = $(call compile,$(2)) && env $(BUILD_ENV) SPECS='$(1)' GOFLAGS="$(GOFLAGS) $(LINK_CACHE_FLAG)" \
-	hack/scripts/test-e2e.sh $(REPEAT) $(GOTEST_ARGS) $(call slowest-first,$(2))
+comma := ,
+# tags-flag TAGS turns a list of build tags into a flag for the go command.
+tags-flag = -tags=$(subst $() ,$(comma),$(1))
+# compile TAGS,PACKAGES compiles tests before any of them runs, so that no spec competes with the compiler.
+compile = env $(BUILD_ENV) hack/scripts/compile-tests.sh $(call tags-flag,$(1)) $(2)
+# run-suites TAGS,LABEL_FILTER,PACKAGES runs tests beside a shared management cluster.
+run-suites = $(call compile,$(1),$(3)) && env $(BUILD_ENV) SPECS='$(2)' \
+	$(BIN)/run $(call tags-flag,$(1)) -vet=off -p $(LANES) -timeout 45m $(LINK_CACHE_FLAG) $(GOTEST_ARGS) $(call slowest-first,$(3))
+# run-on-nodes TAGS,LABEL_FILTER,PACKAGES runs suites on real nodes. They link their images, so the link cache is in GOFLAGS.
+run-on-nodes = $(call compile,$(1),$(3)) && env $(BUILD_ENV) SPECS='$(2)' GOFLAGS="$(GOFLAGS) $(LINK_CACHE_FLAG)" \
+	hack/scripts/test-e2e.sh $(REPEAT) $(call tags-flag,$(1)) $(GOTEST_ARGS) $(call slowest-first,$(3))
 
 .PHONY: test
 test: runner ## Run the unit tests and the main suites on real control planes
-	@$(call run-suites,!periodic,$(INTEGRATION_PACKAGES) $(UNIT_PACKAGES))
+	@$(call run-suites,integration,!periodic,$(INTEGRATION_PACKAGES) $(UNIT_PACKAGES))
 
 .PHONY: test-unit
 test-unit: ## Run only the unit and property tests
@@ -206,11 +203,11 @@ test-unit: ## Run only the unit and property tests
 
 .PHONY: test-extended
 test-extended: prebuild-latest-release prebuild-flux ## Test upgrades, crash recovery, embedding, alert rules and the tooling, as CI does
-	@$(call run-suites,!periodic,$(EXTENDED_PACKAGES))
+	@$(call run-suites,extended,!periodic,$(EXTENDED_PACKAGES))
 
 .PHONY: test-nodes
 test-nodes: prebuild-nodes ## Test each main path on real nodes, as CI does (needs root)
-	@$(call run-on-nodes,!periodic,$(filter-out $(MARKED_PERIODIC),$(E2E_PACKAGES)))
+	@$(call run-on-nodes,e2e,!periodic,$(E2E_PACKAGES))
 
 # Each part NAME is the target test-NAME. .github/workflows/periodic.yaml runs one job for each.
 PARTS ?= specs recovery slow e2e race schedules sequences fuzz compat conda images
@@ -234,21 +231,21 @@ test-integration: test-specs test-recovery test-slow ## Run all specs of all sui
 
 .PHONY: test-specs
 test-specs: prebuild-latest-release prebuild-earlier-releases ## Run all specs of the suites of `make test`
-	@$(call run-suites,,$(INTEGRATION_PACKAGES))
+	@$(call run-suites,integration,,$(INTEGRATION_PACKAGES))
 
 .PHONY: test-recovery
 test-recovery: prebuild-latest-release prebuild-earlier-releases prebuild-neighbors ## Run all specs of the suites of `make test-extended`
-	@$(call run-suites,,$(EXTENDED_PACKAGES))
+	@$(call run-suites,extended,,$(EXTENDED_PACKAGES))
 
 .PHONY: test-slow
 test-slow: LANES = 2
 test-slow: prebuild-neighbors ## Run the suites for GitOps tools, outages, metrics, templates and browsers
-	@$(call run-suites,,$(PERIODIC_PACKAGES))
+	@$(call run-suites,periodic,,$(PERIODIC_PACKAGES))
 
 # The sequence tests run one reconcile at a time, so the race detector would only slow them down.
 .PHONY: test-race
 test-race: runner ## Test concurrent code with the race detector (needs a C compiler)
-	env $(BUILD_ENV) CGO_ENABLED=1 $(GO_TEST) -exec 'env -u GOGC' -race -skip '^TestSequences$$' -trimpath=false -p 2 -timeout 30m \
+	env $(BUILD_ENV) CGO_ENABLED=1 $(GO_TEST) -tags=integration -exec 'env -u GOGC' -race -skip '^TestSequences$$' -trimpath=false -p 2 -timeout 30m \
 		$(LINK_CACHE_FLAG) $(GOTEST_ARGS) $(RACE_PACKAGES)
 
 # The default takes about two minutes of CPU time.
@@ -272,7 +269,7 @@ REPEAT ?= 1
 
 .PHONY: test-e2e
 test-e2e: prebuild-nodes ## Run all specs on real nodes (needs root). REPEAT=10 runs them ten times
-	@$(call run-on-nodes,,$(E2E_PACKAGES))
+	@$(call run-on-nodes,e2e periodic,,$(E2E_PACKAGES) $(PERIODIC_E2E_PACKAGES))
 
 .PHONY: test-compat
 test-compat: ## Run the demo on the oldest supported Kubernetes and Cluster API, and the policies on the newest Kubernetes (needs micromamba)
@@ -315,7 +312,8 @@ prebuild-%: binaries runner
 
 .PHONY: prebuild
 prebuild: prebuild-latest-release prebuild-flux prebuild-nodes $(addprefix $(TOOLS)/,controller-gen crd-ref-docs golangci-lint) ## Build everything that CI runs
-	@$(call compile,$(filter-out $(MARKED_PERIODIC),$(TEST_PACKAGES)))
+	@$(call compile,integration,$(INTEGRATION_PACKAGES) $(UNIT_PACKAGES))
+	@$(call compile,extended e2e,$(EXTENDED_PACKAGES) $(E2E_PACKAGES))
 
 ##@ Develop
 
@@ -365,8 +363,8 @@ pictures: binaries ## Regenerate the pictures in docs/images (needs npm; takes s
 	@mkdir -p $(PICTURES_DIR) && cp hack/pictures/* $(PICTURES_DIR)/
 	npm --prefix $(PICTURES_DIR) install --ignore-scripts --no-audit --no-fund --loglevel=error
 	npm --prefix $(PICTURES_DIR) run build
-	ARTIFACTS=$(CURDIR)/docs/images $(GO) test -count=1 ./test/calendar/
-	PICTURES=$(CURDIR)/docs/images $(GO) test -count=1 -run FleetDashboard ./test/alerts/
+	ARTIFACTS=$(CURDIR)/docs/images $(GO) test -tags=periodic -count=1 ./test/calendar/
+	PICTURES=$(CURDIR)/docs/images $(GO) test -tags=extended -count=1 -run FleetDashboard ./test/alerts/
 
 .PHONY: time-zones
 time-zones: ## Update the embedded time zone rules, which change several times a year (needs Debian)

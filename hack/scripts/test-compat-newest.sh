@@ -28,6 +28,6 @@ if [ ! -x "$KUBEBUILDER_ASSETS/kube-apiserver" ]; then
 fi
 
 echo "testing with $("$KUBEBUILDER_ASSETS/kube-apiserver" --version)"
-"$go" test -vet=off -count=1 -timeout 30m ./test/integration/takeover -ginkgo.label-filter='!periodic'
-"$go" test -vet=off -count=1 ./test/integration/aetheragent -ginkgo.focus="Aether's admission policy" -ginkgo.fail-on-empty
-"$go" test -vet=off -count=1 -v -run '^TestInstallFile' ./test/integration/release
+"$go" test -tags=extended -vet=off -count=1 -timeout 30m ./test/integration/takeover -ginkgo.label-filter='!periodic'
+"$go" test -tags=integration -vet=off -count=1 ./test/integration/aetheragent -ginkgo.focus="Aether's admission policy" -ginkgo.fail-on-empty
+"$go" test -tags=extended -vet=off -count=1 -v -run '^TestInstallFile' ./test/integration/release

@@ -36,6 +36,6 @@ echo "compiling the conformance spec with the oldest libraries that its go.mod a
 GOWORK=off "$go" -C test/conformance build ./...
 
 echo "testing with $("$KUBEBUILDER_ASSETS/kube-apiserver" --version) and Cluster API $cluster_api"
-"$go" test -vet=off -count=1 -v -run '^TestInstallFile' ./test/integration/release
-"$go" test -vet=off -count=1 -v -run '^TestReadmeManifest' ./test/integration/release
+"$go" test -tags=extended -vet=off -count=1 -v -run '^TestInstallFile' ./test/integration/release
+"$go" test -tags=extended -vet=off -count=1 -v -run '^TestReadmeManifest' ./test/integration/release
 "${MAKE:-make}" --no-print-directory demo ARGS=--exit

@@ -1,3 +1,5 @@
+//go:build extended
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -17,8 +19,6 @@ limitations under the License.
 // Package alerts_test tests the Prometheus files in templates/ without a cluster. It uses promtool to run the
 // alerting rules' unit tests, evaluate the dashboard queries and check target discovery.
 package alerts_test
-
-//tier:extended
 
 import (
 	"bytes"

@@ -1,3 +1,5 @@
+//go:build periodic
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -17,8 +19,6 @@ limitations under the License.
 // Package calendar_test opens the output of `kubectl 5spot preview` and `status` in a browser and tests its rendering,
 // screen reader support and keyboard navigation.
 package calendar_test
-
-//tier:periodic
 
 import (
 	"bytes"

@@ -94,6 +94,6 @@ func test(ctx context.Context, environ, args []string) error {
 		err := command.Wait()
 		ended <- errors.Join(err, output.Close())
 	}()
-	reportErr := report(events, os.Stdout, time.Tick(5*time.Second)) // Output pauses for at most two ticks.
+	reportErr := report(events, os.Stdout, args, time.Tick(5*time.Second)) // Output pauses for at most two ticks.
 	return errors.Join(reportErr, <-ended)
 }

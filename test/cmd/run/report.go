@@ -25,6 +25,7 @@ import (
 	"path"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 )
@@ -39,17 +40,21 @@ type event struct {
 type progress struct {
 	out     io.Writer
 	started time.Time
+	// command is the start of a command that reruns a test.
+	command string
 	// running holds the output of the running packages, by package and test.
 	running map[string]map[string][]string
 	done    int
 	failed  []string
 	quiet   bool
+	// tests counts the top-level Go tests that ran, and specs the Ginkgo specs.
+	tests, specs int
 }
 
 // report prints a line for each finished package, and a status line if nothing was printed since the last tick. If
-// tests failed, it returns an error that summarizes them.
-func report(events io.Reader, out io.Writer, tick <-chan time.Time) error {
-	p := &progress{out: out, started: time.Now(), running: map[string]map[string][]string{}}
+// tests failed, it returns an error that summarizes them. args are the arguments of go test.
+func report(events io.Reader, out io.Writer, args []string, tick <-chan time.Time) error {
+	p := &progress{out: out, started: time.Now(), command: rerunCommand(args), running: map[string]map[string][]string{}}
 	lines := make(chan []byte)
 	go func() {
 		defer close(lines)
@@ -84,6 +89,19 @@ func report(events io.Reader, out io.Writer, tick <-chan time.Time) error {
 	}
 }
 
+// rerunCommand returns a go test command with the build tags of args. As in go test, the last -tags flag applies.
+func rerunCommand(args []string) string {
+	for i, arg := range slices.Backward(args) {
+		if strings.HasPrefix(arg, "-tags=") {
+			return "go test " + arg
+		}
+		if i > 0 && args[i-1] == "-tags" {
+			return "go test -tags=" + arg
+		}
+	}
+	return "go test"
+}
+
 func (p *progress) printf(format string, args ...any) {
 	_, _ = fmt.Fprintf(p.out, format+"\n", args...) // Failing to print progress must not fail the run.
 	p.quiet = false
@@ -98,7 +116,24 @@ func (p *progress) names() string {
 	return strings.Join(names, ", ")
 }
 
+// specsRan matches the summary line of a Ginkgo suite.
+var specsRan = regexp.MustCompile(`^Ran (\d+) of \d+ Specs`)
+
+// count adds the tests or specs whose end an event reports.
+func (p *progress) count(e event) {
+	isTopLevel := e.Test != "" && !strings.Contains(e.Test, "/")
+	hasRun := e.Action == "pass" || e.Action == "fail"
+	if isTopLevel && hasRun {
+		p.tests++
+	}
+	if match := specsRan.FindStringSubmatch(e.Output); match != nil {
+		specs, _ := strconv.Atoi(match[1]) // The pattern matches only digits.
+		p.specs += specs
+	}
+}
+
 func (p *progress) handleEvent(e event) {
+	p.count(e)
 	switch e.Action {
 	case "start":
 		p.running[e.Package] = map[string][]string{}
@@ -142,7 +177,7 @@ func (p *progress) finish(e event) {
 		p.printf("%s", strings.Join(outputs[test], ""))
 		summary := excerpt(strings.Join(outputs[test], ""))
 		if !strings.Contains(summary, "Rerun: ") { // Ginkgo suites print their own command for each spec.
-			summary += "\nRerun: go test " + e.Package
+			summary += "\nRerun: " + p.command + " " + e.Package
 			if test != "" {
 				summary += " -run '^" + strings.ReplaceAll(test, "/", "$/^") + "$'"
 			}
@@ -172,6 +207,7 @@ func excerpt(output string) string {
 }
 
 func (p *progress) end() error {
+	p.printf("ran %d Go tests and %d Ginkgo specs in %s", p.tests, p.specs, time.Since(p.started).Round(time.Second))
 	if len(p.failed) == 0 {
 		return nil
 	}

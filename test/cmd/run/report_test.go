@@ -36,9 +36,29 @@ func TestReportListsFailuresWithRerunCommands(t *testing.T) {
 {"Action":"fail","Package":"m/bad","Test":"TestA"}
 {"Action":"output","Package":"m/bad","Output":"FAIL\n"}
 {"Action":"fail","Package":"m/bad","Elapsed":1}
-`), &out, nil)
+`), &out, []string{"-tags=integration,extended", "-p", "4"}, nil)
 	g.Expect(out.String()).To(HavePrefix("ok  \tm/good\t0.1s\nFAIL\tm/bad\t1.000s\n"))
-	g.Expect(err).To(MatchError(HaveSuffix("a_test.go:7: expected 1, was 2\nRerun: go test m/bad -run '^TestA$/^one_of_two$'")))
+	g.Expect(err).To(MatchError(HaveSuffix("a_test.go:7: expected 1, was 2\nRerun: go test -tags=integration,extended m/bad -run '^TestA$/^one_of_two$'")))
+}
+
+func TestRerunCommandKeepsTheLastTags(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect(rerunCommand([]string{"./..."})).To(Equal("go test"))
+	g.Expect(rerunCommand([]string{"-tags=integration", "-tags", "e2e", "./..."})).To(Equal("go test -tags=e2e"))
+}
+
+func TestReportCountsTheTestsAndSpecsThatRan(t *testing.T) {
+	g := NewWithT(t)
+	var out strings.Builder
+	g.Expect(report(strings.NewReader(`{"Action":"output","Package":"m/a","Test":"TestA","Output":"Ran 12 of 30 Specs in 1.000 seconds\n"}
+{"Action":"pass","Package":"m/a","Test":"TestA"}
+{"Action":"pass","Package":"m/a"}
+{"Action":"output","Package":"m/b","Test":"TestB","Output":"Ran 3 of 3 Specs in 1.000 seconds\n"}
+{"Action":"pass","Package":"m/b","Test":"TestB/subtest"}
+{"Action":"pass","Package":"m/b","Test":"TestB"}
+{"Action":"skip","Package":"m/b","Test":"TestC"}
+`), &out, nil, nil)).To(Succeed())
+	g.Expect(out.String()).To(HavePrefix("ran 2 Go tests and 15 Ginkgo specs in "))
 }
 
 func TestExcerptKeepsTheStartAndEndOfALongFailure(t *testing.T) {

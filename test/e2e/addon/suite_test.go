@@ -1,3 +1,5 @@
+//go:build e2e && periodic
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -17,8 +19,6 @@ limitations under the License.
 // Package addon_test tests AetherAddon on workload clusters with real nodes. The provider accesses them only
 // through their kubeconfig Secrets.
 package addon_test
-
-//tier:periodic
 
 import (
 	"context"

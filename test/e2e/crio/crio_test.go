@@ -1,3 +1,5 @@
+//go:build e2e && periodic
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -17,8 +19,6 @@ limitations under the License.
 // Package crio_test checks that the agent and CRI-O select the same CNI configuration. It runs CRI-O's CNI library
 // on the directories that the installer and the agent write to.
 package crio_test
-
-//tier:periodic
 
 import (
 	"bufio"

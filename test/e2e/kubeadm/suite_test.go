@@ -1,3 +1,5 @@
+//go:build e2e && periodic
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -17,8 +19,6 @@ limitations under the License.
 // Package kubeadm_test tests ScheduledMachines that use Cluster API's kubeadm bootstrap provider and join as real
 // nodes with `kubeadm join`.
 package kubeadm_test
-
-//tier:periodic
 
 import (
 	"context"

@@ -1,3 +1,5 @@
+//go:build e2e && periodic
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -18,8 +20,6 @@ limitations under the License.
 // infrastructure provider, its kubeadm providers and its ClusterClass. The in-memory API server has no server-side
 // apply, scheduler or kubelet, so other suites cover taints and drains.
 package providers_test
-
-//tier:periodic
 
 import (
 	"context"

@@ -1,3 +1,5 @@
+//go:build e2e && periodic
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -16,8 +18,6 @@ limitations under the License.
 
 // Package release_test rehearses a release by another owner, and installs it as a user who has no checkout.
 package release_test
-
-//tier:periodic
 
 import (
 	"context"

@@ -1,3 +1,5 @@
+//go:build extended
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -17,8 +19,6 @@ limitations under the License.
 // Package conformance_test builds the modules in test/conformance, and runs them as a user does, against the host
 // provider.
 package conformance_test
-
-//tier:extended
 
 import (
 	"context"

@@ -1,3 +1,5 @@
+//go:build extended
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -17,8 +19,6 @@ limitations under the License.
 // Package crash_test kills the manager between any two of its writes, and runs competing managers, on real API
 // servers. The next manager must always recover from the stored state.
 package crash_test
-
-//tier:extended
 
 import (
 	"context"

@@ -1,3 +1,5 @@
+//go:build extended
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -17,8 +19,6 @@ limitations under the License.
 // Package embedding_test runs the controllers with missing CRDs and permissions, both in programs that were written
 // against earlier releases and in the manager.
 package embedding_test
-
-//tier:extended
 
 import (
 	"context"

@@ -1,3 +1,5 @@
+//go:build periodic
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -17,8 +19,6 @@ limitations under the License.
 // Package gitops_test syncs ScheduledMachines and AetherAddons to a real management cluster with the libraries of
 // Flux and Argo CD.
 package gitops_test
-
-//tier:periodic
 
 import (
 	"bytes"

@@ -1,3 +1,5 @@
+//go:build periodic
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -17,8 +19,6 @@ limitations under the License.
 // Package goinstall_test checks that `go install` works for a tagged release. It uses a local Git repository and no
 // network access.
 package goinstall_test
-
-//tier:periodic
 
 import (
 	"bytes"

@@ -1,3 +1,5 @@
+//go:build extended
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -16,8 +18,6 @@ limitations under the License.
 
 // Package guide_test follows the guide from Git to production, the recipes for pools and the guide to lending hosts, in clusters like those of the demo.
 package guide_test
-
-//tier:extended
 
 import (
 	"context"

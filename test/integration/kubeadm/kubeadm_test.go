@@ -1,3 +1,5 @@
+//go:build periodic
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -17,8 +19,6 @@ limitations under the License.
 // Package kubeadm_test tests ScheduledMachines with Cluster API's kubeadm bootstrap provider and simulated nodes.
 // test/e2e/kubeadm covers real nodes.
 package kubeadm_test
-
-//tier:periodic
 
 import (
 	"context"

@@ -1,3 +1,5 @@
+//go:build periodic
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -19,8 +21,6 @@ limitations under the License.
 //
 // Aether's guard and agent run in the test process, because they need no real node to export metrics.
 package metrics_test
-
-//tier:periodic
 
 import (
 	"context"

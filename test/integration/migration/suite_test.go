@@ -1,3 +1,5 @@
+//go:build periodic
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -17,8 +19,6 @@ limitations under the License.
 // Package migration_test follows the page on migrating from FINOS 5-Spot. It needs its own management cluster,
 // because it replaces the ScheduledMachine CRD.
 package migration_test
-
-//tier:periodic
 
 import (
 	"context"

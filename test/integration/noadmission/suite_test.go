@@ -1,3 +1,5 @@
+//go:build periodic
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -17,8 +19,6 @@ limitations under the License.
 // Package noadmission_test checks that the controller rejects invalid specs itself if the CRD validation rules and
 // the admission policy are missing. The manager runs with its shipped RBAC permissions.
 package noadmission_test
-
-//tier:periodic
 
 import (
 	"context"

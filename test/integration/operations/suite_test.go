@@ -1,3 +1,5 @@
+//go:build extended
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -16,8 +18,6 @@ limitations under the License.
 
 // Package operations_test runs the commands of the documented procedures against running Machines.
 package operations_test
-
-//tier:extended
 
 import (
 	"context"

@@ -1,3 +1,5 @@
+//go:build periodic
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -18,8 +20,6 @@ limitations under the License.
 // denies permissions. Its ScheduledMachines must report the problem and recover without a manager restart. Other
 // clusters must be unaffected.
 package outage_test
-
-//tier:periodic
 
 import (
 	"context"

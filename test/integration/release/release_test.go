@@ -1,3 +1,5 @@
+//go:build extended
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -16,8 +18,6 @@ limitations under the License.
 
 // Package release_test checks how clusterctl and kubectl process and install the release files.
 package release_test
-
-//tier:extended
 
 import (
 	"bytes"

@@ -1,3 +1,5 @@
+//go:build periodic
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -17,8 +19,6 @@ limitations under the License.
 // Package scale_test counts the operations of many concurrent ScheduledMachines. It does not measure time; use
 // `make bench` for that.
 package scale_test
-
-//tier:periodic
 
 import (
 	"fmt"

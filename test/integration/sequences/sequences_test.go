@@ -1,3 +1,5 @@
+//go:build extended
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -17,8 +19,6 @@ limitations under the License.
 // Package sequences_test replays generated sequences on a real API server, with the manager and Cluster API. After
 // each action, the pool must reach the same state as in the model of test/sequences, and keep the same guarantees.
 package sequences_test
-
-//tier:extended
 
 import (
 	"context"

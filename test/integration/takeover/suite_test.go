@@ -1,3 +1,5 @@
+//go:build extended
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -17,8 +19,6 @@ limitations under the License.
 // Package takeover_test schedules pools whose size a topology, Flux, kubectl, Helm or Argo CD keeps writing. It runs
 // the admission policy of config/take-over in a real API server.
 package takeover_test
-
-//tier:extended
 
 import (
 	"context"

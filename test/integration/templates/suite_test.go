@@ -1,3 +1,5 @@
+//go:build periodic
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -18,8 +20,6 @@ limitations under the License.
 // with each provider's CRDs and webhooks must accept them. Cluster API's end-to-end framework also runs the host
 // provider's template.
 package templates_test
-
-//tier:periodic
 
 import (
 	"context"

@@ -28,6 +28,7 @@ import (
 	"fmt"
 	"os"
 	"regexp"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"testing"
@@ -97,11 +98,25 @@ func Run(t *testing.T, name string) {
 // failureSummary returns a spec's failure message and location, and a command that reruns the spec.
 func failureSummary(dir string, spec SpecReport) string {
 	text := fmt.Sprintf("%s\n%s\n%s\n", spec.FullText(), spec.FailureMessage(), spec.FailureLocation())
-	command := "go test ./" + dir[strings.LastIndex(dir, "/test/")+1:]
+	command := "go test -tags=" + buildTags() + " ./" + dir[strings.LastIndex(dir, "/test/")+1:]
 	if spec.LeafNodeText != "" {
 		command += fmt.Sprintf(" -ginkgo.focus='%s'", strings.ReplaceAll(regexp.QuoteMeta(spec.LeafNodeText), "'", "."))
 	}
 	return text + "Rerun: " + command
+}
+
+// buildTags returns the tags that this test binary was built with, separated by commas.
+func buildTags() string {
+	info, found := debug.ReadBuildInfo()
+	if !found {
+		return ""
+	}
+	for _, setting := range info.Settings {
+		if setting.Key == "-tags" {
+			return setting.Value
+		}
+	}
+	return ""
 }
 
 // SuiteContext returns a context for servers that outlive the Ginkgo node that starts them, such as BeforeSuite. Until

@@ -49,7 +49,8 @@ const (
 )
 
 // Rounds is the number of taint changes that a test makes while the rival runs. A write without optimistic locking
-// is detected in the first rounds. To find rarer races, run `go test ./test/integration/nodetaints -rounds=1000`.
+// is detected in the first rounds. To find rarer races, run
+// `go test -tags=integration ./test/integration/nodetaints -rounds=1000`.
 var Rounds = flag.Int("rounds", 50, "number of taint changes to make while a concurrent writer runs")
 
 // Write changes the rival's taints on a Node until stop is closed, and returns the remaining ones as a map from

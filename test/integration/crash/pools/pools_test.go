@@ -1,3 +1,5 @@
+//go:build extended
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -17,8 +19,6 @@ limitations under the License.
 // Package pools_test kills the manager after each write to a pool, its Machines and their Nodes. It is separate from
 // the parent suite, which runs Cluster API in a faster mode that does not support MachineSets.
 package pools_test
-
-//tier:extended
 
 import (
 	"maps"

@@ -1,3 +1,5 @@
+//go:build e2e && periodic
+
 /*
 Copyright 2026 The 5-Spot Authors.
 
@@ -15,8 +17,6 @@ limitations under the License.
 */
 
 package nodes_test
-
-//tier:periodic
 
 import (
 	"context"

@@ -18,7 +18,7 @@ limitations under the License.
 // cgroups, nftables rules or harness directories. It ignores resources that existed before or that another run is
 // using.
 //
-//	go run ./test/pkg/harness/cmd/clean go test ./test/e2e
+//	go run ./test/pkg/harness/cmd/clean go test -tags=e2e ./test/e2e
 package main
 
 import (
