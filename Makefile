@@ -159,10 +159,11 @@ packages-of = $(sort $(patsubst %/,%,$(dir $(1))))
 tagged = $(call packages-of,$(shell grep -lx '//go:build $(1)' $(TEST_FILES)))
 UNTAGGED_PACKAGES := $(call packages-of,$(shell grep -L '^//go:build' $(TEST_FILES)))
 # `make test` leaves the tests of our tooling to `make test-extended`.
-TOOLING := ./hack/% ./test/pkg/harness/% ./test/pkg/infrastructure/%
+TOOLING := ./hack/% ./test/cmd/% ./test/pkg/%
 
 UNIT_PACKAGES := $(filter-out $(TOOLING),$(UNTAGGED_PACKAGES))
 INTEGRATION_PACKAGES := $(call tagged,integration)
+MAIN_PATH_PACKAGES := $(call packages-of,$(shell grep -lF expectations.MainPath $(filter ./test/integration/%,$(TEST_FILES))))
 EXTENDED_PACKAGES := $(sort $(call tagged,extended) $(filter $(TOOLING),$(UNTAGGED_PACKAGES)))
 PERIODIC_PACKAGES := $(call tagged,periodic)
 E2E_PACKAGES := $(call tagged,e2e)
@@ -172,7 +173,9 @@ PERIODIC_E2E_PACKAGES := $(call tagged,e2e && periodic)
 RACE_PACKAGES := $(addprefix ./agent/,conflist guard remover server socket) ./controllers/... ./internal/kube/queue ./internal/kube/availability ./controllers/internal/events ./internal/workload/... ./controllers/internal/throttle ./internal/nodes ./test/integration/nodetaints
 
 # slowest-first PACKAGES reorders packages, because a run ends sooner if the slowest suites start first.
-SLOWEST := $(addprefix ./test/integration/,operations scheduledmachine scheduledpool nodetaints aetherinstallation crash) $(addprefix ./test/e2e/,clusterctl providers aether kubeadm)
+SLOWEST := $(addprefix ./test/integration/,operations scheduledpool scheduledmachine) ./test/sequences \
+	$(addprefix ./test/integration/,crash kubectl booking gatedmachines aetherinstallation) ./controllers/scheduledmachine \
+	$(addprefix ./test/e2e/,clusterctl providers aether kubeadm)
 slowest-first = $(filter $(1),$(SLOWEST)) $(filter-out $(SLOWEST),$(1))
 
 # The number of packages that are tested in parallel. Suites mostly wait, so it may exceed the number of CPUs.
@@ -181,29 +184,31 @@ LINK_CACHE_FLAG = $(if $(LINKED),'-toolexec=$(abspath $(BIN)/linkonce $(LINKED))
 # Tests run with -vet=off, because `make lint` runs go vet.
 GO_TEST := $(GO) test -vet=off
 PREBUILD = env $(BUILD_ENV) $(GO) run ./test/cmd/prebuild
+# BATCH runs a command with the batch scheduling policy of Linux, under which the servers preempt each other less often.
+BATCH = $(shell chrt --batch 0 echo chrt --batch 0 2> /dev/null)
 comma := ,
 # tags-flag TAGS turns a list of build tags into a flag for the go command.
 tags-flag = -tags=$(subst $() ,$(comma),$(1))
 # compile TAGS,PACKAGES compiles tests before any of them runs, so that no spec competes with the compiler.
 compile = env $(BUILD_ENV) hack/scripts/compile-tests.sh $(call tags-flag,$(1)) $(2)
-# run-suites TAGS,LABEL_FILTER,PACKAGES runs tests beside a shared management cluster.
-run-suites = $(call compile,$(1),$(3)) && env $(BUILD_ENV) SPECS='$(2)' \
+# run-suites TAGS,LABEL_FILTER,PACKAGES runs tests beside a shared management cluster. GOGC trades memory for CPU time.
+run-suites = $(call compile,$(1),$(3)) && $(BATCH) env GOGC=400 $(BUILD_ENV) SPECS='$(2)' \
 	$(BIN)/run $(call tags-flag,$(1)) -vet=off -p $(LANES) -timeout 45m $(LINK_CACHE_FLAG) $(GOTEST_ARGS) $(call slowest-first,$(3))
 # run-on-nodes TAGS,LABEL_FILTER,PACKAGES runs suites on real nodes. They link their images, so the link cache is in GOFLAGS.
 run-on-nodes = $(call compile,$(1),$(3)) && env $(BUILD_ENV) SPECS='$(2)' GOFLAGS="$(GOFLAGS) $(LINK_CACHE_FLAG)" \
 	hack/scripts/test-e2e.sh $(REPEAT) $(call tags-flag,$(1)) $(GOTEST_ARGS) $(call slowest-first,$(3))
 
 .PHONY: test
-test: runner ## Run the unit tests and the main suites on real control planes
-	@$(call run-suites,integration,!periodic,$(INTEGRATION_PACKAGES) $(UNIT_PACKAGES))
+test: runner ## Run the unit tests and the main paths on real control planes
+	@$(call run-suites,integration,main && !periodic,$(MAIN_PATH_PACKAGES) $(UNIT_PACKAGES))
 
 .PHONY: test-unit
 test-unit: ## Run only the unit and property tests
 	@$(GO_TEST) $(GOTEST_ARGS) $(UNIT_PACKAGES)
 
 .PHONY: test-extended
-test-extended: prebuild-latest-release prebuild-flux ## Test upgrades, crash recovery, embedding, alert rules and the tooling, as CI does
-	@$(call run-suites,extended,!periodic,$(EXTENDED_PACKAGES))
+test-extended: prebuild-latest-release prebuild-flux ## Test variations of the main paths, upgrades, crash recovery, embedding, alert rules and the tooling, as CI does
+	@$(call run-suites,integration extended,!main && !periodic,$(sort $(INTEGRATION_PACKAGES) $(EXTENDED_PACKAGES)))
 
 .PHONY: test-nodes
 test-nodes: prebuild-nodes ## Test each main path on real nodes, as CI does (needs root)
@@ -230,11 +235,11 @@ test-integration: test-specs test-recovery test-slow ## Run all specs of all sui
 ##@ Parts of test-periodic
 
 .PHONY: test-specs
-test-specs: prebuild-latest-release prebuild-earlier-releases ## Run all specs of the suites of `make test`
+test-specs: prebuild-latest-release prebuild-earlier-releases ## Run all specs of the suites with the tag integration
 	@$(call run-suites,integration,,$(INTEGRATION_PACKAGES))
 
 .PHONY: test-recovery
-test-recovery: prebuild-latest-release prebuild-earlier-releases prebuild-neighbors ## Run all specs of the suites of `make test-extended`
+test-recovery: prebuild-latest-release prebuild-earlier-releases prebuild-neighbors ## Run all specs of the suites with the tag extended
 	@$(call run-suites,extended,,$(EXTENDED_PACKAGES))
 
 .PHONY: test-slow
@@ -277,8 +282,9 @@ test-compat: ## Run the demo on the oldest supported Kubernetes and Cluster API,
 	@hack/scripts/test-compat-newest.sh
 
 .PHONY: test-conda
-test-conda: ## Run `make test` on the servers of conda-forge (needs micromamba)
-	@$(MAKE) --no-print-directory test SERVERS=conda
+test-conda: ## Run the suites with the tag integration on the servers of conda-forge (needs micromamba)
+	@$(MAKE) --no-print-directory runner SERVERS=conda
+	@export SERVERS=conda && $(call run-suites,integration,!periodic,$(INTEGRATION_PACKAGES))
 
 .PHONY: test-images
 test-images: images release-artifacts ## Build the images and files of a release for all platforms

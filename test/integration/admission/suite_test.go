@@ -41,7 +41,7 @@ var (
 	admin   client.Client
 )
 
-func TestAdmission(t *testing.T) { expectations.Run(t, "Admission") }
+func TestAdmission(t *testing.T) { expectations.Run(t, "Admission", expectations.MainPath) }
 
 var _ = BeforeSuite(func(ctx context.Context) {
 	// The controller manager fills the role of ours that is aggregated.

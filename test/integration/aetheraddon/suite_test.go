@@ -70,7 +70,7 @@ var (
 	ctx context.Context
 )
 
-func TestAetherAddon(t *testing.T) { expectations.Run(t, "AetherAddon") }
+func TestAetherAddon(t *testing.T) { expectations.Run(t, "AetherAddon", expectations.MainPath) }
 
 var _ = BeforeSuite(func() {
 	var cancel context.CancelFunc

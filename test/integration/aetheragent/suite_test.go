@@ -36,7 +36,7 @@ var (
 	admin   client.WithWatch
 )
 
-func TestAgent(t *testing.T) { expectations.Run(t, "Aether agent") }
+func TestAgent(t *testing.T) { expectations.Run(t, "Aether agent", expectations.MainPath) }
 
 var _ = BeforeSuite(func(ctx SpecContext) {
 	cluster, admin = expectations.StartServer(controlplane.Options{Name: "agent", Audit: true})

@@ -52,7 +52,7 @@ var (
 	admin   client.Client
 )
 
-func TestGuard(t *testing.T) { expectations.Run(t, "Aether guard") }
+func TestGuard(t *testing.T) { expectations.Run(t, "Aether guard", expectations.MainPath) }
 
 var _ = BeforeSuite(func(ctx SpecContext) {
 	cluster, admin = expectations.StartServer(controlplane.Options{Name: "guard", Audit: true})

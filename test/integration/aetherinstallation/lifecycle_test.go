@@ -96,7 +96,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		waitForCondition(i, running)
 	})
 
-	It("becomes Ready, and causes no requests while nothing changes", func() {
+	It("becomes Ready, and causes no requests while nothing changes", expectations.MainPath, func() {
 		Expect(i.Status.Agents).To(Equal(v1alpha1.AgentCount{Desired: ptr.To[int32](1), Ready: ptr.To[int32](1)}))
 		Expect(i.Status.ReadyGeneration).To(Equal(i.Generation))
 		Expect(i.OwnerReferences).To(ConsistOf(HaveField("UID", c.object.UID)))

@@ -75,7 +75,7 @@ var _ = Describe("Development clusters", Ordered, func() {
 		ben.Runs("kubectl delete bookings --all")
 	})
 
-	It("wake only the booked Cluster, and once for overlapping Bookings", func() {
+	It("wake only the booked Cluster, and once for overlapping Bookings", expectations.MainPath, func() {
 		Expect(anna.Runs("kubectl 5spot book dev-1 --for 3h --name late --wait")).To(ContainSubstring("dev-1-workers: 6.0 extra machine-hours"))
 		machines = expectations.MachineUIDs(ctx, env.Client, workers["dev-1"])(Default)
 		Expect(machines).To(HaveLen(2))
@@ -86,7 +86,7 @@ var _ = Describe("Development clusters", Ordered, func() {
 		Eventually(expectations.Message(ctx, env.Client, nightly, v1alpha1.ReadyCondition)).Should(HaveSuffix("Booked Clusters: dev-1."))
 	})
 
-	It("do not let a user book another Cluster, stop anything, or touch another user's Booking", func() {
+	It("do not let a user book another Cluster, stop anything, or touch another user's Booking", expectations.MainPath, func() {
 		for command, message := range map[string]string{
 			"5spot book dev-2 --for 1h":                            "user ben may not book Cluster dev-2",
 			"5spot book dev-2 --for 1h --dry-run=server":           "user ben may not book Cluster dev-2",
@@ -101,7 +101,7 @@ var _ = Describe("Development clusters", Ordered, func() {
 		}
 	})
 
-	It("keep the same Machines until the last Booking ends, and then sleep with their saved size", func() {
+	It("keep the same Machines until the last Booking ends, and then sleep with their saved size", expectations.MainPath, func() {
 		ben.Runs("kubectl delete booking long")
 		now.Jump(booking("short").Spec.Until.Time)
 		Eventually(readiness("short")).Should(Equal("False/Ended"))

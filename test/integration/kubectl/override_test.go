@@ -74,7 +74,7 @@ var _ = Describe("Overrides", func() {
 		sm.Labels, sm.Spec.Schedule, sm.Spec.GracefulShutdownTimeout = map[string]string{"team": "a"}, v1alpha1.Schedule{OnDemand: true}, "0s"
 	}
 
-	It("can be tried, applied, awaited and inspected with the documented Role", func() {
+	It("can be tried, applied, awaited and inspected with the documented Role", expectations.MainPath, func() {
 		kubeconfig := logInWithOverrideRole("ben")
 		ben := func(command string) (string, error) { return kubectl(kubeconfig, strings.Fields(command)...) }
 		first := create(cluster, "requested-a", v1alpha1.ScheduleActiveCondition, "False/OutOfWindow", onDemand)

@@ -39,7 +39,7 @@ func registerWithPendingTaint(sm *v1alpha1.ScheduledMachine) {
 var _ = Describe("holdUntilTainted", func() {
 	havePendingTaint := HaveField("Spec.Taints", ContainElement(HaveField("Key", v1alpha1.PendingTaint)))
 
-	It("reports a long hold, and replaces the pending taint in one write when the Node is Ready", func() {
+	It("reports a long hold, and replaces the pending taint in one write when the Node is Ready", expectations.MainPath, func() {
 		sm := create(holdUntilTainted, registerWithPendingTaint, readyOnRequest, environment.Taints("w=1:NoSchedule"))
 		Eventually(condition(sm, v1alpha1.NodeHeldCondition)).Should(Equal("True/WaitingForTaints"))
 

@@ -37,7 +37,7 @@ import (
 )
 
 var _ = Describe("Declared taints", func() {
-	It("are applied with one write and one Event, and heartbeats cause no further writes", func() {
+	It("are applied with one write and one Event, and heartbeats cause no further writes", expectations.MainPath, func() {
 		sm := createTainted([]string{"workload=batch:NoSchedule", "dedicated=ml:NoExecute"}, func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.InfrastructureSpec.Spec.Raw = []byte(`{"simulated":{"heartbeatInterval":"200ms"}}`)
 		})

@@ -52,7 +52,7 @@ func fromTemplates(name string) change {
 }
 
 var _ = Describe("A ScheduledMachine in its window", func() {
-	It("creates the infrastructure object, bootstrap object and Machine from embedded specs", func() {
+	It("creates the infrastructure object, bootstrap object and Machine from embedded specs", expectations.MainPath, func() {
 		sm := createReady("embedded", func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.NodeDrainTimeout = "1m30s"
 			sm.Spec.InfrastructureSpec.Spec.Raw = []byte(`{"simulated":{"nodeName":"embedded-node"}}`)
@@ -105,7 +105,7 @@ var _ = Describe("A ScheduledMachine in its window", func() {
 		Eventually(events(sm, v1alpha1.MachineCreatedEvent)).Should(HaveLen(1))
 	})
 
-	It("clones its templates and adds the Cluster to their owners", func() {
+	It("clones its templates and adds the Cluster to their owners", expectations.MainPath, func() {
 		host := &infrav1.HostMachineTemplate{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "workers"}}
 		host.Spec.Template.ObjectMeta = clusterv1.ObjectMeta{Labels: map[string]string{"rack": "8"}, Annotations: map[string]string{"example.com/note": "t"}}
 		host.Spec.Template.Spec.Simulated.NodeName = "cloned-node"

@@ -32,7 +32,7 @@ import (
 )
 
 var _ = Describe("Deleting a ScheduledMachine", func() {
-	It("waits for its terminating Machine, whose timeouts can still be changed", func() {
+	It("waits for its terminating Machine, whose timeouts can still be changed", expectations.MainPath, func() {
 		sm := createReady("delete-going", withPreDrainHook)
 		edit(sm, schedule(environment.NeverOpen()))
 		Eventually(condition(sm, v1alpha1.MachineReadyCondition)).Should(Equal("False/Deleting"))

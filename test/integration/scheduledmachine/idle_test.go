@@ -65,7 +65,7 @@ var _ = Describe("shutdownWhenIdle", func() {
 		}
 	}
 
-	It("deletes the Machine after its last Pod ends, including a Pod that was just bound", func() {
+	It("deletes the Machine after its last Pod ends, including a Pod that was just bound", expectations.MainPath, func() {
 		end := now.TransitionTime()
 		sm := createReady("idle", windows(minutes(end, -30), end), whenIdle)
 		batch, late := createPod("batch", sm.Name), createPod("late", "")

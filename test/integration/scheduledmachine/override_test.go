@@ -31,7 +31,7 @@ import (
 )
 
 var _ = Describe("An override", func() {
-	It("keeps the Machine past the end of its window, survives a GitOps sync, and expires", func() {
+	It("keeps the Machine past the end of its window, survives a GitOps sync, and expires", expectations.MainPath, func() {
 		opened := now.TransitionTime()
 		closes, until := minutes(opened, 10), minutes(opened, 15)
 		declared := environment.ScheduledMachine(cluster, "overridden", windows(opened, closes), grace("1m"))

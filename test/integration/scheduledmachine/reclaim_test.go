@@ -82,7 +82,7 @@ var _ = Describe("Emergency reclaim", func() {
 		Expect(workload.Client.Status().Update(ctx, budget)).To(Succeed())
 	}
 
-	It("arms the agent of each Node, deletes only the requesting Machine, and waits for a resume", func() {
+	It("arms the agent of each Node, deletes only the requesting Machine, and waits for a resume", expectations.MainPath, func() {
 		sm, neighbor, unarmed := createReady("reclaimed", killIf("java"), grace("1h")), createReady("reclaim-neighbor", killIf("java")), createReady("reclaim-unarmed")
 		Eventually(condition(sm, v1alpha1.ReclaimArmedCondition)).Should(Equal("False/ReclaimAgentNotReady"))
 		Eventually(events(sm, v1alpha1.ReclaimAgentNotReadyReason)).Should(ContainElement(ContainSubstring("has no namespace 5spot-system")))

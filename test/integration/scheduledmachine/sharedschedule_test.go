@@ -130,7 +130,7 @@ var _ = Describe("A SharedSchedule", func() {
 		Eventually(users(counted)).Should(HaveValue(BeEquivalentTo(1)))
 	})
 
-	It("starts the grace period at an edit, and keeps the Machine when it is deleted", func() {
+	It("starts the grace period at an edit, and keeps the Machine when it is deleted", expectations.MainPath, func() {
 		opened := now.TransitionTime()
 		declared := sharedSchedule("edited", environment.Window(opened, minutes(opened, 600)))
 		office := expectations.Create(ctx, env.Client, declared.DeepCopy())

@@ -55,8 +55,8 @@ func TestScheduledMachine(t *testing.T) { expectations.Run(t, "ScheduledMachine 
 
 var _ = BeforeSuite(func() {
 	// Garbage collection by owner references is part of a Cluster's deletion.
-	// This suite changes CRDs, which would pause the garbage collector of a shared cluster.
-	ctx, env = expectations.Start(environment.Options{ControllerManager: true, CoreUnlimited: true})
+	// Specs other than the main paths change CRDs, which would pause the garbage collector of a shared cluster.
+	ctx, env = expectations.Start(environment.Options{Shared: expectations.OnlyMainPaths(), ControllerManager: true, CoreUnlimited: true})
 	var err error
 	workload, err = env.AddWorkload(ctx, cluster, controlplane.Options{})
 	Expect(err).NotTo(HaveOccurred())

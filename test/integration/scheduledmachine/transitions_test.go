@@ -106,7 +106,7 @@ func phases(sm *v1alpha1.ScheduledMachine) func() []v1alpha1.Phase {
 }
 
 var _ = Describe("Schedule transitions", func() {
-	It("create and delete the Machine on time", func() {
+	It("create and delete the Machine on time", expectations.MainPath, func() {
 		first := now.TransitionTime()
 		end, second := minutes(first, 1), minutes(first, 2)
 		last := minutes(second, 30)

@@ -50,7 +50,7 @@ func window() (opening, closing time.Time) {
 }
 
 var _ = Describe("A pool with the schedule variable", func() {
-	It("scales up when the window opens and down when it closes, with one write each", func() {
+	It("scales up when the window opens and down when it closes, with one write each", expectations.MainPath, func() {
 		opening, closing := window()
 		md := addPool("office", scheduled(opening, closing, 3, 1))
 		becomes(md, outOfWindow)

@@ -115,7 +115,7 @@ var _ = Describe("Scaling by a ScheduledPool", func() {
 		Eventually(size(md)).Should(Equal("0"))
 	})
 
-	It("returns hibernated pools to their sizes, also after a restore and when the ScheduledPool is deleted", func() {
+	It("returns hibernated pools to their sizes, also after a restore and when the ScheduledPool is deleted", expectations.MainPath, func() {
 		opening, closing := window()
 		labels := map[string]string{"hibernate": "nightly"}
 		fixed := addDeployment("hibernated", 2, func(md *clusterv1.MachineDeployment) { md.Labels = maps.Clone(labels) })

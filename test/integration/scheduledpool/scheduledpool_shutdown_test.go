@@ -69,7 +69,7 @@ var _ = Describe("Scale-down by a ScheduledPool", func() {
 		Eventually(pool.Of(md).Machines).WithArguments(ctx, env.Client).Should(HaveEach(HaveField("Annotations", Not(HaveKey(pool.ShutdownAnnotation)))))
 	})
 
-	It("gives notice to the least busy Node, withdraws it for an extension, and removes that Node", func() {
+	It("gives notice to the least busy Node, withdraws it for an extension, and removes that Node", expectations.MainPath, func() {
 		const notice = v1alpha1.NoticeTaintPrefix + "10m"
 		opening, closing := openWindow()
 		md := addDeployment("notice", 2)

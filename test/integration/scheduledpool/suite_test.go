@@ -57,9 +57,11 @@ func TestScheduledPool(t *testing.T) { expectations.Run(t, "ScheduledPool and Cl
 
 var _ = BeforeSuite(func() {
 	Expect(feature.MutableGates.Set(string(feature.ScheduledPools) + "=true")).To(Succeed())
-	// This suite changes CRDs, which would pause the garbage collector of a shared cluster.
+	// Specs other than the main paths change CRDs, which would pause the garbage collector of a shared cluster.
 	ctx, env = expectations.Start(environment.Options{
-		ControllerManager: true, CoreFeatureGates: map[string]bool{"ClusterTopology": true, "MachineTaintPropagation": true},
+		Shared:            expectations.OnlyMainPaths(),
+		ControllerManager: true,
+		CoreFeatureGates:  map[string]bool{"ClusterTopology": true, "MachineTaintPropagation": true},
 	})
 	_, err := env.AddClass(ctx, "class", environment.WithInlineVariables)
 	Expect(err).NotTo(HaveOccurred())

@@ -67,7 +67,7 @@ var _ = Describe("The nodeTaints variable", func() {
 		}
 	})
 
-	It("updates the taints of each pool's Nodes in place, and keeps an administrator's taints", func() {
+	It("updates the taints of each pool's Nodes in place, and keeps an administrator's taints", expectations.MainPath, func() {
 		edit(everywhere("team=a:NoSchedule"), override("gpu", "team=gpu:NoSchedule", "gpu:PreferNoSchedule"))
 		Eventually(taints("plain")).Should(ConsistOf("team=a:NoSchedule"))
 		Eventually(taints("gpu")).Should(ConsistOf("team=gpu:NoSchedule", "gpu:PreferNoSchedule"))

@@ -43,6 +43,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
+// MainPath labels the specs or suites with the tag integration that `make test` runs. `make test-extended` runs the others.
+var MainPath = Label("main")
+
+// OnlyMainPaths reports whether the running suite has the label filter of `make test`.
+func OnlyMainPaths() bool { return GinkgoLabelFilter() == "main && !periodic" }
+
 // Periodic labels specs that do not block a change. `make test-periodic` runs them.
 var Periodic = Label("periodic")
 
@@ -50,8 +56,9 @@ var Periodic = Label("periodic")
 // test binaries without Ginkgo reject. If it is unset, all specs run.
 const labelFilterVariable = "SPECS"
 
-// Run runs the specs of a package. At the end, it prints each failure with a command that reruns the spec.
-func Run(t *testing.T, name string) {
+// Run runs the specs of a package, and gives all of them the labels. At the end, it prints each failure with a command
+// that reruns the spec.
+func Run(t *testing.T, name string, labels ...Labels) {
 	RegisterFailHandler(Fail)
 	// Without this, an Eventually with a context never times out.
 	EnforceDefaultTimeoutsWhenUsingContexts()
@@ -89,7 +96,7 @@ func Run(t *testing.T, name string) {
 			}
 		}
 	})
-	RunSpecs(t, name, suite, reporter)
+	RunSpecs(t, name, suite, reporter, slices.Concat(labels...))
 	if len(failed) > 0 {
 		t.Log("\n" + strings.Join(failed, "\n"))
 	}
