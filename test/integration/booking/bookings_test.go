@@ -117,6 +117,7 @@ var _ = Describe("Development clusters", Ordered, func() {
 
 	It("have Ready Nodes at the start of a Booking on a holiday, with startEarly", func() {
 		from := now.Now().Add(48 * time.Hour).Truncate(time.Second)
+		anna.Runs("kubectl 5spot book dev-1 --name earlier --for 1h --from " + from.Add(-40*time.Hour).Format(time.RFC3339))
 		anna.Runs("kubectl 5spot book dev-1 --name holiday --for 8h --from " + from.Format(time.RFC3339))
 		Eventually(readiness("holiday")).Should(Equal("False/Upcoming"))
 		Expect(sizes(Default)).To(Equal(asleep))
