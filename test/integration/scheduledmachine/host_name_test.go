@@ -19,10 +19,15 @@ limitations under the License.
 package scheduledmachine_test
 
 import (
+	"context"
+	"time"
+
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
@@ -30,8 +35,22 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
+// waitForPromptDryRuns waits out the first seconds of a CRD, in which the API server delays each creation by two
+// seconds. The manager's dry run would time out, and it would not try again for a minute.
+func waitForPromptDryRuns(apiVersion, kind string) {
+	GinkgoHelper()
+	Eventually(func() error {
+		ctx, cancel := context.WithTimeout(ctx, time.Second)
+		defer cancel()
+		return env.Client.Create(ctx, &unstructured.Unstructured{Object: map[string]any{
+			"apiVersion": apiVersion, "kind": kind, "metadata": map[string]any{"namespace": environment.Namespace, "name": "probe"},
+		}}, client.DryRunAll)
+	}).Should(Succeed())
+}
+
 var _ = It("A ScheduledMachine with a GCPMachine warns as long as another namespace uses its name", func() {
 	installKind(infrav1.GroupVersion.Group, "GCPMachine")
+	waitForPromptDryRuns(infrav1.GroupVersion.Group+"/v1beta1", "GCPMachine")
 	sleepingOnGCP := func(sm *v1alpha1.ScheduledMachine) {
 		sm.Spec.InfrastructureSpec = environment.Embedded(infrav1.GroupVersion.Group+"/v1beta1", "GCPMachine", `{}`)
 		sm.Spec.Schedule = environment.Window(minutes(now.Now(), 120), minutes(now.Now(), 180))
