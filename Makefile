@@ -173,10 +173,12 @@ PERIODIC_E2E_PACKAGES := $(call tagged,e2e && periodic)
 RACE_PACKAGES := $(addprefix ./agent/,conflist guard remover server socket) ./controllers/... ./internal/kube/queue ./internal/kube/availability ./controllers/internal/events ./internal/workload/... ./controllers/internal/throttle ./internal/nodes ./test/integration/nodetaints
 
 # slowest-first PACKAGES reorders packages, because a run ends sooner if the slowest suites start first.
+# booking and kubectl start later: together with scheduledpool, they would overload their shared API server.
 SLOWEST := $(addprefix ./test/integration/,operations scheduledpool scheduledmachine) ./test/sequences \
-	$(addprefix ./test/integration/,crash kubectl booking gatedmachines aetherinstallation) ./controllers/scheduledmachine \
+	$(addprefix ./test/integration/,crash aetherinstallation) ./controllers/scheduledmachine \
 	$(addprefix ./test/e2e/,clusterctl providers aether kubeadm)
-slowest-first = $(filter $(1),$(SLOWEST)) $(filter-out $(SLOWEST),$(1))
+slowest-first = $(filter $(1),$(SLOWEST)) $(call suites-first,$(filter-out $(SLOWEST),$(1)))
+suites-first = $(filter ./test/integration/%,$(1)) $(filter-out ./test/integration/%,$(1))
 
 # The number of packages that are tested in parallel. Suites mostly wait, so it may exceed the number of CPUs.
 LANES ?= 4

@@ -114,7 +114,7 @@ var _ = Describe("A pool of a Cluster's topology", expectations.Periodic, func()
 })
 
 var _ = Describe("A conflicting taint set by an administrator", func() {
-	It("is reported by preview, nodes and explain, and the suggested command resolves it", expectations.MainPath, func() {
+	It("is reported by preview, nodes and explain, and the suggested command resolves it", func() {
 		sm := create(cluster, "batch-worker", v1alpha1.NodeTaintedCondition, "True/Applied", environment.Taints("dedicated=ml:NoExecute"))
 		taint(sm.Name, "workload=web:NoSchedule")
 

@@ -36,7 +36,7 @@ import (
 )
 
 var _ = Describe("A NodeGate", func() {
-	It("taints a new or rebooted Node until its Pod is Ready, and then stops writing", func() {
+	It("taints a new or rebooted Node until its Pod is Ready, and then stops writing", expectations.MainPath, func() {
 		node := joinGated()
 		setPod(node, corev1.ConditionFalse)
 		pod := "kube-system/" + daemonSet.Name + "-" + node.Name

@@ -63,7 +63,7 @@ var (
 // gracePeriod is so long that it ends only when a spec advances the clock.
 const gracePeriod = time.Hour
 
-func TestNodeGate(t *testing.T) { expectations.Run(t, "NodeGate", expectations.MainPath) }
+func TestNodeGate(t *testing.T) { expectations.Run(t, "NodeGate") }
 
 var _ = BeforeSuite(func() {
 	ctx, env = expectations.Start(environment.Options{Shared: true, CoreUnlimited: true})
