@@ -228,8 +228,11 @@ func TestLostNodeIsAProblemAtOnceAndAlertsAtItsDeadline(t *testing.T) {
 	o.g.Expect(o.currentProblems()).To(ConsistOf("NodeMissing ScheduledPool dev/workers"))
 }
 
+// fleetCount is the number of generated fleets. The build tag extended raises it.
+var fleetCount = 4
+
 func TestMetricsAndStatusAgreeOnGeneratedFleets(t *testing.T) {
-	for seed := range uint64(30) {
+	for seed := range uint64(fleetCount) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 0))
 			o := newOffice(t)

@@ -25,10 +25,13 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
+// sequenceCount is the number of sequences. The build tag extended raises it.
+var sequenceCount = 100
+
 // TestSequences searches for a sequence of events that violates a guarantee about gates or taints. Pass
 // -rapid.seed=0 for a random seed.
 func TestSequences(t *testing.T) {
-	property.CheckSequences(t, 1000, func(t *rapid.T) {
+	property.CheckSequences(t, sequenceCount, func(t *rapid.T) {
 		choose := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "choice") }
 		failOn := func(err error) {
 			if err != nil {

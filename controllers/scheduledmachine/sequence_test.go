@@ -44,6 +44,9 @@ const (
 	invalidTimeout = "soon"
 )
 
+// sequenceCount is the number of sequences for each test. The build tag extended raises it.
+var sequenceCount = 25
+
 // TestSequences searches for a sequence of steps that breaks a guarantee. Pass -rapid.checks for more sequences,
 // and -rapid.seed=0 for new ones.
 func TestSequences(t *testing.T) { checkSequences(t, withControlPlane) }
@@ -52,7 +55,7 @@ func TestSequences(t *testing.T) { checkSequences(t, withControlPlane) }
 func TestSequencesWithoutAControlPlane(t *testing.T) { checkSequences(t, withoutControlPlane) }
 
 func checkSequences(t *testing.T, kind clusterKind) {
-	property.CheckSequences(t, 200, func(rt *rapid.T) {
+	property.CheckSequences(t, sequenceCount, func(rt *rapid.T) {
 		var stopped any // rapid ends a sequence with a panic, which must reach it outside the bubble.
 		var stack []byte
 		synctest.Test(t, func(*testing.T) {

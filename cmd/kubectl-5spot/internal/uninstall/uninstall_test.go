@@ -162,6 +162,9 @@ func TestUninstallLeavesDaytimeSizesAndNothingThatNeedsTheManager(t *testing.T) 
 	})
 }
 
+// interruptionStep is the distance between the interrupted writes. With the build tag extended, it is 1.
+var interruptionStep = 10
+
 func TestUninstallReachesTheSameResultAfterAnInterruptionAtEachWrite(t *testing.T) {
 	for name, keepMachines := range map[string]bool{"deleting Machines": false, "keeping Machines": true} {
 		t.Run(name, func(t *testing.T) {
@@ -174,7 +177,7 @@ func TestUninstallReachesTheSameResultAfterAnInterruptionAtEachWrite(t *testing.
 				_, isKept := want["Machine default/desk"]
 				uninterrupted.Expect(isKept).To(Equal(keepMachines))
 
-				for write := 1; write <= uninterrupted.writes; write++ {
+				for write := 1; write <= uninterrupted.writes; write += interruptionStep {
 					w := newWorld(t, start...)
 					w.failAt = write
 					w.Expect(w.run(options)).To(MatchError(errInterrupted), "write %d", write)
