@@ -50,6 +50,25 @@ func matchConditions(policyName string) []admissionregistrationv1.MatchCondition
 	return expectations.Get(ctx, env.Client, policy)(Default).Spec.MatchConditions
 }
 
+// moveTo moves all objects to another management cluster, which the spec uses from then on.
+func moveTo(target *environment.Environment) {
+	GinkgoHelper()
+	sourceManager := manager
+	onSource := run
+	onTarget := expectations.Shell(ctx, target.Management, dir)
+	env = target
+	run = onTarget
+	manager = nil
+	initialize(later)
+	Expect(env.InstallTakeOverPolicy(ctx)).To(Succeed())
+	restartManager()
+	run(`cp "$KUBECONFIG" target.kubeconfig`)
+	run = onSource
+	follow(scripts(backupPage, "Move to another management cluster")...)
+	Expect(sourceManager.Stop()).To(Succeed())
+	run = onTarget
+}
+
 var _ = Describe("A fleet that the last release created", Ordered, func() {
 	var (
 		f       *fleet
@@ -130,19 +149,7 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 	It("is unchanged by a move", func() {
 		Expect(f.early.Status.LastStarts).To(HaveLen(1))
 		source := env
-		sourceManager := manager
-		onSource := run
-		onTarget := expectations.Shell(ctx, target.Management, dir)
-		env = target
-		run = onTarget
-		manager = nil
-		initialize(later)
-		Expect(env.InstallTakeOverPolicy(ctx)).To(Succeed())
-		restartManager()
-		run(`cp "$KUBECONFIG" target.kubeconfig`)
-		run = onSource
-		follow(scripts(backupPage, "Move to another management cluster")...)
-		Expect(sourceManager.Stop()).To(Succeed())
+		moveTo(target)
 
 		By("checking the source cluster")
 		for _, o := range []client.Object{f.desk, f.early, f.closed, f.gate} {
@@ -153,7 +160,6 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 			NotTo(ContainElement(HaveField("Verb", "delete")))
 
 		By("checking the target cluster")
-		run = onTarget
 		writes = 7 // clusterctl creates each Machine once.
 		Eventually(condition(f.early, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 		expectUnchanged()
