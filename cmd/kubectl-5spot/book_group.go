@@ -21,6 +21,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/labels"
@@ -29,6 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 )
 
@@ -82,18 +84,19 @@ func (r *bookRun) bookGroup(ctx context.Context) error {
 	return fmt.Errorf("could not book %d of %d Clusters:\n%w", len(errs), len(clusters), errors.Join(errs...))
 }
 
-// bookCluster books the pools of a Cluster and, with --running-machines, its running ScheduledMachines.
+// bookCluster books the pools of a Cluster and, with --running-machines, its running ScheduledMachines and peaks.
 func (r *bookRun) bookCluster(ctx context.Context, cluster client.ObjectKey) error {
 	err := r.book(ctx, r.newBooking(cluster))
 	if !r.runningMachines || isUnreachable(err) {
 		return err
 	}
-	requests, listErr := r.newMachineBookings(ctx, cluster)
-	errs := []error{err, listErr}
-	for _, b := range requests {
+	machines, machinesErr := r.newMachineBookings(ctx, cluster)
+	peaks, peaksErr := r.newPeakBookings(ctx, cluster)
+	errs := []error{err, machinesErr, peaksErr}
+	for _, b := range slices.Concat(machines, peaks) {
 		err := r.book(ctx, b)
 		if err != nil {
-			errs = append(errs, fmt.Errorf("ScheduledMachine %s: %w", b.Spec.ScheduledMachine, err))
+			errs = append(errs, fmt.Errorf("booking/%s: %w", b.Name, err))
 		}
 		if isUnreachable(err) {
 			break
@@ -119,6 +122,34 @@ func (r *bookRun) newMachineBookings(ctx context.Context, cluster client.ObjectK
 		b.Name = r.group + "." + sm.Name
 		b.Spec.ScheduledMachine = sm.Name
 		if hasRunningMachine(sm) || r.isInEffect(ctx, b) {
+			requests = append(requests, b)
+		}
+	}
+	return requests, nil
+}
+
+// newPeakBookings returns a Booking without times for each peak that raises a pool of a Cluster.
+func (r *bookRun) newPeakBookings(ctx context.Context, cluster client.ObjectKey) ([]*v1alpha1.Booking, error) {
+	schedules, err := r.snapshot.List(ctx, scheduledPoolKind, cluster.Namespace, labels.Everything())
+	if err != nil {
+		return nil, err
+	}
+	var requests []*v1alpha1.Booking
+	for _, o := range schedules {
+		sp := o.(*v1alpha1.ScheduledPool)
+		isPeak := sp.Spec.Outside == v1alpha1.PoolSize{}
+		if !isPeak || cmp.Or(sp.Spec.ClusterName, cluster.Name) != cluster.Name {
+			continue
+		}
+		b := r.newBooking(cluster)
+		b.Name += "." + sp.Name
+		b.Spec.ScheduledPool = sp.Name
+		found, err := r.snapshot.TargetsWithout(ctx, b, r.now)
+		if err != nil {
+			return requests, err
+		}
+		isRaised := func(t *targets.Target) bool { return t.Decision.IsRaisedBy(sp.Name) || r.isInEffect(ctx, b) }
+		if slices.ContainsFunc(found.Targets, isRaised) {
 			requests = append(requests, b)
 		}
 	}

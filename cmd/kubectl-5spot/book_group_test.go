@@ -28,9 +28,13 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 )
 
@@ -123,6 +127,36 @@ func TestBookAddsTheRunningScheduledMachinesToTheGroup(t *testing.T) {
 				HaveField("Spec.ScheduledMachine", "running"), HaveField("Spec.Until.Time", BeTemporally(">", time.Now().Add(2*time.Hour))))))
 		})
 	}
+}
+
+func TestBookAddsTheRunningPeaksToTheGroup(t *testing.T) {
+	g := NewWithT(t)
+	f := twoNamespaces()
+	addPeak := func(md *clusterv1.MachineDeployment, name string, hours v1alpha1.Schedule, replicas int32) *v1alpha1.ScheduledPool {
+		sp := f.Schedule(md, name, hours, replicas)
+		sp.Spec.Outside = v1alpha1.PoolSize{}
+		return sp
+	}
+	running := addPeak(f.Deployment("dev", "running", 3), "running", environment.AlwaysOpen(), 3)
+	raised := f.Deployment("dev", "raised", 1)
+	open := pool.Source{Name: "ending", OnlyRaises: true, Inside: new(pool.Exactly(3)), State: schedule.State{Wants: schedule.On}}
+	applied := pool.Decide(pool.Of(raised).Input([]pool.Source{open}, f.Now))
+	raised.Annotations = applied.Annotations()
+	raised.Spec.Replicas = &applied.Replicas
+	addPeak(raised, "ending", environment.NeverOpen(), 3)
+	addPeak(raised, "larger", environment.NeverOpen(), 9)
+	server := logInToFleet(t, f)
+
+	out, _, err := executeLine(t, "book --all --running-machines --name x --for 1h")
+	g.Expect(out, err).To(ContainSubstring("MachineDeployment raised: 2.0 extra machine-hours"))
+	g.Expect(server.bookingKeys()).To(ConsistOf("default/x-dev", "default/x-dev.running", "default/x-dev.ending", "default/x-production"))
+
+	closed := running.DeepCopy()
+	closed.Spec.Schedule = environment.NeverOpen()
+	server.put(closed)
+	_, _, err = executeLine(t, "book --all --running-machines --name x --for 3h")
+	g.Expect(server.find("bookings", "", "x-dev.running"), err).To(ConsistOf(And(HaveField("Labels", HaveKeyWithValue(groupLabel, "x")),
+		HaveField("Spec.ScheduledPool", "running"), HaveField("Spec.Until.Time", BeTemporally(">", time.Now().Add(2*time.Hour))))))
 }
 
 func TestBookPrintsAListForASelector(t *testing.T) {

@@ -159,6 +159,16 @@ func (t Target) IsBooked() bool {
 	return slices.ContainsFunc(t.Sources, func(s Source) bool { return s.isBooked })
 }
 
+// IsRaisedBy reports whether the named peak is active, or has ended while the pool still has its size, for example
+// during the grace period.
+func (d Decision) IsRaisedBy(name string) bool {
+	raisedTo := d.in.State.seen.RaisedTo
+	return slices.ContainsFunc(d.Target.Sources, func(s Source) bool {
+		isEnding := raisedTo > d.Target.Raise.Max && raisedTo == s.withActive(true).size().Max
+		return s.Name == name && s.OnlyRaises && (s.isActive() || isEnding)
+	})
+}
+
 // RaisedSize returns the size to which a running Booking raises the pool, unless something outranks it. It returns false
 // if the regular schedules alone ask for that size, both now and at an earlier time. Other Bookings do not count.
 func (d Decision) RaisedSize(booking v1alpha1.BookingSpec, earlier time.Time) (Size, bool) {
