@@ -45,6 +45,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
@@ -127,7 +128,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, err
 	}
 	// The scheduledmachine controller writes the first status of a new object. Wait for that, to avoid write conflicts.
-	if isPausedOrDeleting(objects) || objects.Machine == nil && !conditions.Has(sm, v1alpha1.ReadyCondition) {
+	if isFrozenOrDeleting(objects) || objects.Machine == nil && !conditions.Has(sm, v1alpha1.ReadyCondition) {
 		return ctrl.Result{}, nil
 	}
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues("cluster", sm.Spec.ClusterName))
@@ -236,12 +237,17 @@ func (r *Reconciler) readObjects(ctx context.Context, sm *v1alpha1.ScheduledMach
 	return objects, nil
 }
 
-// isPausedOrDeleting reports whether the ScheduledMachine is being deleted, or it, its Cluster or its Machine
-// is paused.
-func isPausedOrDeleting(objects inputs.Objects) bool {
+// isFrozenOrDeleting reports whether the ScheduledMachine is being deleted, or a pause forbids changes to its Nodes.
+func isFrozenOrDeleting(objects inputs.Objects) bool {
 	sm := objects.ScheduledMachine
-	return !sm.DeletionTimestamp.IsZero() || annotations.HasPaused(sm) || objects.Cluster != nil && annotations.IsPaused(objects.Cluster, sm) ||
-		objects.Machine != nil && annotations.HasPaused(objects.Machine)
+	switch {
+	case !sm.DeletionTimestamp.IsZero(), pause.Freezes(objects.Cluster, sm):
+		return true
+	case objects.Machine == nil: // No pause updates the status that tells a restored host from a leftover Node.
+		return annotations.HasPaused(sm)
+	default:
+		return annotations.HasPaused(objects.Machine)
+	}
 }
 
 // isCacheOutdated reads the ScheduledMachine and its Machine from the API server, and reports whether they
@@ -261,5 +267,5 @@ func (r *Reconciler) isCacheOutdated(ctx context.Context, objects inputs.Objects
 		return true, client.IgnoreNotFound(err)
 	}
 	return live.ScheduledMachine.UID != objects.ScheduledMachine.UID || live.ScheduledMachine.Generation != objects.ScheduledMachine.Generation ||
-		live.Machine.UID != objects.Machine.UID || isPausedOrDeleting(live) || r.stageOf(live) != stage, nil
+		live.Machine.UID != objects.Machine.UID || isFrozenOrDeleting(live) || r.stageOf(live) != stage, nil
 }

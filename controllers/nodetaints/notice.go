@@ -24,6 +24,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -60,7 +61,7 @@ type notice struct {
 // until its time, because the schedule may be repaired before then.
 func (r *Reconciler) noticeOf(objects inputs.Objects) notice {
 	sm := objects.ScheduledMachine
-	if len(sm.Spec.ShutdownNotice) == 0 || objects.Machine == nil {
+	if len(sm.Spec.ShutdownNotice) == 0 || objects.Machine == nil || annotations.HasPaused(sm) {
 		return notice{}
 	}
 	now := r.Clock.Now()

@@ -23,6 +23,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 
@@ -68,6 +69,9 @@ func (r *Reconciler) stageOf(objects inputs.Objects) machineStage {
 // changes the taints would still change the Node.
 func (r *Reconciler) isShuttingDown(objects inputs.Objects) bool {
 	begun := shutdown.HasBegun(objects.ScheduledMachine, objects.Machine)
+	if annotations.HasPaused(objects.ScheduledMachine) {
+		return begun
+	}
 	if r.Leaving != nil {
 		return begun || r.Leaving(objects.ScheduledMachine, objects.Cluster, objects.Machine)
 	}

@@ -186,7 +186,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	case o.paused:
 		// This also applies during a deletion. `clusterctl move` must not lead to a new finalizer or a deleted Machine
 		// in the source cluster.
-		return r.reportPause(ctx, o)
+		return r.reconcilePaused(ctx, o)
 	case o.awaitingCache:
 		return o.resultForStatus(cacheRetry), nil
 	}

@@ -103,6 +103,9 @@ func (o observed) failingSince() time.Time {
 		return time.Time{}
 	}
 	age := min(o.conditionAge(v1alpha1.ScheduleActiveCondition), o.conditionAge(v1alpha1.MachineReadyCondition))
+	if conditions.Has(o.sm, v1alpha1.PausedCondition) { // The Node may have accepted Pods during a pause.
+		age = min(age, o.conditionAge(v1alpha1.PausedCondition))
+	}
 	return o.now.Add(-max(age-time.Second, 0)) // A condition's time is rounded down to a second.
 }
 

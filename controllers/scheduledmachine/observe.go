@@ -95,7 +95,7 @@ type observed struct {
 	awaitingCache bool
 	// attempted holds the actions that this reconcile has tried, and failed those that it could not complete.
 	attempted, failed actions
-	// paused is true if reconciliation is paused. The Machine and its objects are not read in that case.
+	// paused is true if reconciliation is paused. The objects of the Machine are not read in that case.
 	paused bool
 }
 

@@ -117,6 +117,8 @@ func (w *world) trackTimes() {
 	}
 	wanted := w.wish()
 	switch {
+	case w.isHeld():
+		w.stopSeen = time.Time{}
 	case !w.canAct():
 	case wanted == shouldRun && !w.requestsReclaim():
 		w.stopSeen = time.Time{}
@@ -175,6 +177,7 @@ func (w *world) checkWrite(verb, kind string) {
 	}
 	if verb == "create" && kind == "Machine" && !w.isCacheBehind() {
 		w.require(w.wish() == shouldRun, "It converges", "the manager starts a host that should %s", w.wish())
+		w.require(!w.isPaused(), "It converges", "the manager starts a host during a pause")
 	}
 }
 
@@ -192,6 +195,7 @@ func (w *world) checkQuietState() {
 	}
 	w.checkNotice()
 	w.checkCordonEnds()
+	w.checkHeldNodeWorks()
 }
 
 func (w *world) checkNoAccidentalRemoval(kind string) {
@@ -236,6 +240,9 @@ func (w *world) checkTaintsHaveOneOwner() {
 	w.require(slices.Contains(node.Spec.Taints, adminTaint), guarantee, "the administrator's taint is gone")
 	edited := w.editedNode == node.UID
 	w.require(!edited || slices.Contains(node.Spec.Taints, editedTaint), guarantee, "the taint that the administrator changed is gone")
+	if w.isHeld() && !w.isMachinePaused() {
+		return // See checkHeldNodeWorks.
+	}
 	if !w.canAct() || w.isMachinePaused() {
 		w.require(before == nil || before.UID != node.UID || reflect.DeepEqual(before.Spec.Taints, node.Spec.Taints), guarantee, "the taints changed during a pause")
 		w.pausedNode = node

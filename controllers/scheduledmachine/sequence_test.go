@@ -229,6 +229,7 @@ func (w *world) operatorSteps() map[string]func(*rapid.T) {
 		"pause the ScheduledMachine": func(*rapid.T) {
 			edit(w.management, func(sm *v1alpha1.ScheduledMachine) { togglePause("ScheduledMachine", &sm.ObjectMeta) })
 		},
+		"kubectl 5spot pause": func(*rapid.T) { w.toggleCommandPause() },
 		"pause the Machine": func(*rapid.T) {
 			edit(w.management, func(m *clusterv1.Machine) { togglePause("Machine", &m.ObjectMeta) })
 		},

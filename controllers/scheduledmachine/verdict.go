@@ -17,19 +17,11 @@ limitations under the License.
 package scheduledmachine
 
 import (
-	"context"
-
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 // describeSchedule sets the next size, the override, and the condition about exceptions that run out.
@@ -64,22 +56,4 @@ func (s *statusBuilder) describeSchedule() {
 		return
 	}
 	s.setCondition(*coverage)
-}
-
-// reportPause updates the verdict of a paused ScheduledMachine, and requeues at its next transition.
-func (r *Reconciler) reportPause(ctx context.Context, o observed) (ctrl.Result, error) {
-	lacksNode := o.want == schedule.On && outcome.ReadyNodes(o.sm.Status.Outcome) == 0
-	keepsMachine := o.want.Leaving() && r.hasMachine(ctx, o.sm)
-	err := status.PublishPause(ctx, r.Client, o.sm, lacksNode || keepsMachine)
-	return ctrl.Result{RequeueAfter: requeue.AfterReconcile(o.now, r.Clock.Now(), o.nextActivation, o.nextCleanup)}, err
-}
-
-// hasMachine also reads the cache, because a pause that closely follows the creation of a Machine keeps it out of the status.
-func (r *Reconciler) hasMachine(ctx context.Context, sm *v1alpha1.ScheduledMachine) bool {
-	if sm.Status.MachineRef != nil {
-		return true
-	}
-	machine := &clusterv1.Machine{}
-	err := r.Client.Get(ctx, client.ObjectKeyFromObject(sm), machine)
-	return err == nil && ownsMachine(sm, machine)
 }

@@ -64,8 +64,10 @@ func decideSize(in Input) Decision {
 
 	d := Decision{Goal: c.Goal, Obstacle: c.findObstacle(), in: in}
 	switch {
-	case d.IsPaused():
+	case d.IsFrozen():
 		d.State = in.State
+	case d.IsPaused(): // The Nodes accept Pods again, so they need a new grace period afterwards.
+		d.State = in.State.withGracePeriodReset()
 	case d.Obstacle != nil: // Edits are not recorded, so they settle when the obstacle has ended.
 		d.State = c.onlyAdd(stored).suspended(in)
 	case !c.mayRemove():
@@ -103,6 +105,9 @@ func wanted(s State, sources []Source) Goal {
 
 // findObstacle returns nil if the pool can follow its schedules.
 func (c situation) findObstacle() *Obstacle {
+	if c.in.Paused {
+		return &Obstacle{SchedulePausedReason, "the pool has the annotation " + clusterv1.PausedAnnotation}
+	}
 	for _, s := range c.in.Sources {
 		if s.Paused {
 			return &Obstacle{SchedulePausedReason, fmt.Sprintf("%s has the annotation %s", s, clusterv1.PausedAnnotation)}

@@ -18,6 +18,7 @@ package pool
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -43,6 +44,8 @@ type Input struct {
 
 	// SettlingTime is the length of a wait that starts now. The end of a running wait is part of State.
 	SettlingTime time.Duration
+	// Paused is true if `kubectl 5spot pause` has paused the pool itself.
+	Paused bool
 	// Reset is true if the replicas fell back to their default, so that the scheduled size must be written again.
 	Reset bool
 	// UnknownNodes is true if Cluster API has not looked up the Node of a Machine, and would therefore not drain it.
@@ -98,9 +101,14 @@ type Decision struct {
 	nextNotice        time.Time
 }
 
-// IsPaused reports whether a pause keeps the pool from changing.
+// IsPaused reports whether a pause keeps the size from changing.
 func (d Decision) IsPaused() bool {
 	return d.Obstacle != nil && d.Obstacle.Reason == SchedulePausedReason
+}
+
+// IsFrozen reports whether a pause also keeps a shutdown as it is. Any other pause cancels the shutdown.
+func (d Decision) IsFrozen() bool {
+	return d.IsPaused() && slices.ContainsFunc(d.in.Sources, func(s Source) bool { return s.frozen })
 }
 
 // IsSettling reports whether the schedules were changed less than the settling time ago.

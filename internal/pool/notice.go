@@ -46,6 +46,9 @@ func (t Target) Notices() (all shutdown.Notices) {
 
 // KeepsNotices reports whether the time of the next scale-down is in doubt. Notices then neither begin nor end early.
 func (d Decision) KeepsNotices() bool {
+	if d.IsPaused() {
+		return d.IsFrozen()
+	}
 	return d.Obstacle != nil || d.IsSettling() || d.WaitsForNodeLookup()
 }
 

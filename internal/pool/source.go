@@ -33,6 +33,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
@@ -44,7 +45,8 @@ type Source struct {
 	State schedule.State
 	// Problem explains why the schedule cannot be evaluated. It is empty for a valid or disabled schedule.
 	Problem string
-	Paused  bool
+	// Paused is true for any pause of the ScheduledPool, and frozen if [pause.Freezes] applies to it.
+	Paused, frozen bool
 	// Inside is nil if the pool hibernates.
 	Inside  *Size
 	Outside Size
@@ -184,6 +186,7 @@ func sourceOf(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorL
 		Policy: shutdown.ForPool(sp.Spec), Notices: shutdown.ParseNotices(sp.Spec.ShutdownNotice),
 		OnlyRaises: sp.Spec.Outside == v1alpha1.PoolSize{}, LearnsLeadTime: sp.Spec.StartEarly == v1alpha1.StartEarlyAuto && len(sp.Status.LastStarts) == 0,
 	}
+	s.frozen = pause.Freezes(nil, sp)
 	s.TakeOver = sp.Spec.TakeOver
 	if sp.Spec.Inside != nil {
 		s.Inside = ptr.To(SizeOf(*sp.Spec.Inside))

@@ -28,6 +28,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -106,13 +107,17 @@ func (p Pool) DecideTaints(schedules []*v1alpha1.ScheduledPool, now time.Time, s
 	return d
 }
 
-// taintSources returns the ScheduledPools whose taints apply, and an obstacle if another one is paused or invalid.
+// taintSources returns the ScheduledPools whose taints apply, and an obstacle if any one is paused or invalid.
 func taintSources(schedules []*v1alpha1.ScheduledPool) (valid []*v1alpha1.ScheduledPool, obstacle *Obstacle) {
 	for _, sp := range schedules {
-		switch {
-		case !sp.DeletionTimestamp.IsZero():
-		case annotations.HasPaused(sp):
+		if !sp.DeletionTimestamp.IsZero() {
+			continue
+		}
+		if annotations.HasPaused(sp) {
 			obstacle = &Obstacle{SchedulePausedReason, "ScheduledPool " + sp.Name + " is paused: unpause it"}
+		}
+		switch {
+		case pause.Freezes(nil, sp):
 		case hasInvalidSelector(sp), len(taints.Validate(sp.Spec.NodeTaints, nil)) > 0:
 			obstacle = &Obstacle{v1alpha1.InvalidTaintsReason, "ScheduledPool " + sp.Name + " is invalid: fix it"}
 		default:

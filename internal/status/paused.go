@@ -53,8 +53,8 @@ func Paused[S any, T object[S]](ctx context.Context, c client.Client, cluster *c
 }
 
 // PublishPause records in the verdict of a paused ScheduledMachine whether the pause delays a start or a stop. Its
-// conditions cannot show that, because they are not updated. It also removes the next size, which the pause prevents.
-func PublishPause(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine, delays bool) error {
+// conditions cannot show that, because they are not updated. It also stores the outcome, and removes the next size.
+func PublishPause(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine, measured *v1alpha1.Outcome, delays bool) error {
 	if !conditions.IsTrue(sm, v1alpha1.PausedCondition) || !conditions.Has(sm, v1alpha1.ReadyCondition) {
 		return nil
 	}
@@ -65,6 +65,7 @@ func PublishPause(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMa
 	return Write(ctx, Writer{Client: c}, OwnedFields[*v1alpha1.ScheduledMachine]{
 		Copy: func(_, to *v1alpha1.ScheduledMachine) {
 			to.Status.Verdict = verdict
+			to.Status.Outcome = measured
 			to.Status.NextSize = ""
 			to.Status.NextSizeTime = metav1.Time{}
 		},

@@ -212,7 +212,11 @@ func (g generator) interrupt(t *rapid.T) {
 		func(bool) { g.toggleManager() },
 		func(bool) { g.toggleClusterPause() },
 		func(begin bool) {
-			if s := g.setup(); s.schedules[slot].exists() && s.paused[slot] != begin {
+			switch s := g.setup(); {
+			case !s.schedules[slot].exists(), s.paused[slot] == begin:
+			case begin && rapid.Bool().Draw(t, "by command"):
+				g.pauseByCommand(slot)
+			default:
 				g.togglePause(slot)
 			}
 		},

@@ -42,6 +42,7 @@ var (
 		{"work is protected", removedNodesHadNotice},
 		{"no accidental removal", controlPlanesAreLeftAlone},
 		{"sizes are not lost", noOutdatedSize},
+		{"taints have one owner", pausedNodesKeepWorking},
 		{"it converges", toolsDoNotResize},
 		{"it converges", transitionsDoNotWait},
 		{"it converges", validSchedulesStillAdd},
@@ -116,10 +117,18 @@ func controlPlanesAreLeftAlone(h *history) string {
 }
 
 func workIsProtected(h *history) string {
-	if h.now.isPaused() && (h.before.ClosedNodes != h.now.ClosedNodes || h.before.NotifiedNodes != h.now.NotifiedNodes) {
+	if h.now.freezesNodes() && (h.before.ClosedNodes != h.now.ClosedNodes || h.before.NotifiedNodes != h.now.NotifiedNodes) {
 		return "a pause changed which Nodes accept Pods"
 	}
 	return cmp.Or(drainsAreNotCutShort(h), busyNodesHadTheirGracePeriod(h))
+}
+
+func pausedNodesKeepWorking(h *history) string {
+	onlyHolds := h.now.isPaused() && !h.now.freezesNodes() && !h.now.controlPlane
+	if onlyHolds && h.now.ClosedNodes+h.now.NotifiedNodes > 0 {
+		return "a Node keeps the taint of a shutdown that the command pause has cancelled"
+	}
+	return ""
 }
 
 func noOutdatedSize(h *history) string {

@@ -120,6 +120,8 @@ type Setup struct {
 	paused                                [slots]bool
 	sharedHours                           hours
 	clusterPaused, drainsBlocked, noBoots bool
+	// byCommand is true if `kubectl 5spot pause` has paused a slot, so that the pause only holds the size.
+	byCommand [slots]bool
 	// disconnected is true if Cluster API cannot look up the Nodes of restored Machines.
 	disconnected bool
 	// controlPlane is true if the pool's Machine template has the label of a control plane.
@@ -160,6 +162,16 @@ func (s Setup) longest() (longest spec) {
 func (s Setup) isOverridden(slot int) bool { return s.Now.Before(s.overrides[slot].until) }
 
 func (s Setup) isPaused() bool { return s.clusterPaused || slices.Contains(s.paused[:], true) }
+
+// freezesNodes reports whether a pause also keeps the taints of a shutdown.
+func (s Setup) freezesNodes() bool {
+	for slot, paused := range s.paused {
+		if paused && !s.byCommand[slot] {
+			return true
+		}
+	}
+	return s.clusterPaused
+}
 
 // nextTransition returns the next time at which a window or Booking opens or closes, or an override expires. If there is
 // none, it returns the same time tomorrow.

@@ -133,8 +133,17 @@ func (s *Sequence) toggleClusterPause() {
 	s.toggle("pause the Cluster", "unpause the Cluster", func(s *Setup) *bool { return &s.clusterPaused })
 }
 
+func (s *Sequence) pauseByCommand(slot int) {
+	a := s.do("kubectl 5spot pause %s", slotNames[slot])
+	a.paused[slot] = true
+	a.byCommand[slot] = true
+}
+
 func (s *Sequence) togglePause(slot int) {
-	s.toggle("pause "+slotNames[slot], "unpause "+slotNames[slot], func(s *Setup) *bool { return &s.paused[slot] })
+	s.toggle("pause "+slotNames[slot], "unpause "+slotNames[slot], func(s *Setup) *bool {
+		s.byCommand[slot] = false
+		return &s.paused[slot]
+	})
 }
 
 func (s *Sequence) toggleManager() {

@@ -29,6 +29,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/retry"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
@@ -126,6 +127,9 @@ func (u User) writeSchedule(ctx context.Context, setup Setup, slot int) error {
 		}
 		if setup.paused[slot] {
 			sp.Annotations = map[string]string{clusterv1.PausedAnnotation: ""}
+		}
+		if setup.paused[slot] && setup.byCommand[slot] {
+			pause.Set(sp, pause.Record{By: "anna"})
 		}
 	})
 }

@@ -29,6 +29,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/feature"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
@@ -39,7 +40,7 @@ import (
 func Node(s Situation) Answer {
 	a := explainNodeTaints(s)
 	held := s.Node != nil && taints.IsHeld(s.Node)
-	if held && conditions.IsTrue(s.conditionSource(), v1alpha1.PausedCondition) {
+	if held && s.pauseFreezesTaints() {
 		a.addReason("The Node keeps the holdUntilTainted taint, which blocks new Pods, while reconciliation is paused.")
 	}
 	// The condition NodeHeld=True is stale if the Node no longer has the holdUntilTainted taint. That happens,
@@ -92,14 +93,19 @@ func explainNodeTaints(s Situation) Answer {
 	case tainted != nil && (tainted.Reason == v1alpha1.PatchFailedReason || tainted.Reason == v1alpha1.InvalidTaintsReason):
 		a.addReason(withPeriod(tainted.Message))
 	}
-	paused := conditions.IsTrue(s.conditionSource(), v1alpha1.PausedCondition)
-	for _, taint := range describeTaints(s.Node, declared, paused || s.taintsAreFrozen()) {
+	for _, taint := range describeTaints(s.Node, declared, s.pauseFreezesTaints() || s.taintsAreFrozen()) {
 		a.addReason(taint.Text)
 	}
 	for _, taint := range unrelatedTaints(s.Node, declared.Taints) {
 		a.addReason(fmt.Sprintf("%s is also present: %s.", taints.Format(taint.NodeTaint), describeOwner(taint)))
 	}
 	return a
+}
+
+// pauseFreezesTaints reports whether there is a pause other than that of `kubectl 5spot pause`.
+func (s Situation) pauseFreezesTaints() bool {
+	byCommand := s.ScheduledMachine != nil && pause.Of(s.ScheduledMachine) != nil
+	return !byCommand && conditions.IsTrue(s.conditionSource(), v1alpha1.PausedCondition)
 }
 
 // taintsAreFrozen reports whether the controller has stopped updating the declared taints because the

@@ -27,6 +27,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
 var pendingTaint = corev1.Taint{Key: v1alpha1.PendingTaint, Effect: corev1.TaintEffectNoSchedule}
@@ -78,4 +79,11 @@ func TestNodeAnnouncesNoChangeWhileTaintsAreNotUpdated(t *testing.T) {
 		reasons := Node(Situation{ScheduledMachine: sm, Machine: machine(joined), Node: node("True", "[]")}).Because
 		NewWithT(t).Expect(reasons).To(ContainElements("workload=batch:NoSchedule is missing.", "dedicated=ml:NoExecute is missing."), name)
 	}
+}
+
+func TestNodeDoesNotBlameThePluginsPauseForAHold(t *testing.T) {
+	sm := scheduled(isPaused)
+	pause.Set(sm, pause.Record{By: "anna"})
+	reasons := Node(Situation{ScheduledMachine: sm, Machine: machine(joined), Node: node("False", "", pendingTaint)}).Because
+	NewWithT(t).Expect(reasons).NotTo(ContainElement(ContainSubstring("paused")))
 }

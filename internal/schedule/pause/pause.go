@@ -16,8 +16,8 @@ limitations under the License.
 
 // Package pause reads and writes the record that `kubectl 5spot pause` leaves on an object.
 //
-// The record is the value of Cluster API's paused annotation. Controllers check only that the annotation exists, so every
-// release of the manager honors the pause, and a record cannot outlive it.
+// The record is the value of Cluster API's paused annotation. Every release of the manager therefore honors the pause,
+// and a record cannot outlive it.
 package pause
 
 import (
@@ -25,6 +25,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
@@ -55,6 +56,14 @@ func Of(o metav1.Object) *Record {
 		return nil
 	}
 	return &value.Record
+}
+
+// Freezes reports whether a pause forbids all changes for an object, as a move or a restore needs. A pause with a record
+// does not: it only holds Machines and sizes, and their Nodes keep working. cluster may be nil.
+func Freezes(cluster *clusterv1.Cluster, o metav1.Object) bool {
+	_, isPaused := o.GetAnnotations()[clusterv1.PausedAnnotation]
+	isClusterPaused := cluster != nil && ptr.Deref(cluster.Spec.Paused, false)
+	return isClusterPaused || isPaused && Of(o) == nil
 }
 
 // Set pauses an object in memory.

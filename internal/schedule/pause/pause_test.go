@@ -31,8 +31,10 @@ func pausedWith(value string) *metav1.ObjectMeta {
 	return &metav1.ObjectMeta{Annotations: map[string]string{clusterv1.PausedAnnotation: value}}
 }
 
+const storedRecord = `{"origin":"kubectl 5spot pause","by":"anna","reason":"suspected bug","since":"2026-12-21T12:00:00Z"}`
+
 func TestOfReadsTheStoredFormat(t *testing.T) {
-	record := pause.Of(pausedWith(`{"origin":"kubectl 5spot pause","by":"anna","reason":"suspected bug","since":"2026-12-21T12:00:00Z"}`))
+	record := pause.Of(pausedWith(storedRecord))
 	NewWithT(t).Expect(record.Describe(time.UTC)).To(Equal("by anna since Mon 2026-12-21 12:00 UTC (suspected bug)"))
 }
 
@@ -40,4 +42,13 @@ func TestOfIgnoresThePausesOfOtherTools(t *testing.T) {
 	for _, value := range []string{"", "true", "null", `{"by":"anna"}`, `{"origin":"velero"}`} {
 		NewWithT(t).Expect(pause.Of(pausedWith(value))).To(BeNil(), value)
 	}
+}
+
+func TestFreezesIsTrueForEveryPauseWithoutARecord(t *testing.T) {
+	g := NewWithT(t)
+	moving := &clusterv1.Cluster{Spec: clusterv1.ClusterSpec{Paused: new(true)}}
+	g.Expect(pause.Freezes(nil, &metav1.ObjectMeta{})).To(BeFalse())
+	g.Expect(pause.Freezes(&clusterv1.Cluster{}, pausedWith(storedRecord))).To(BeFalse())
+	g.Expect(pause.Freezes(nil, pausedWith(""))).To(BeTrue())
+	g.Expect(pause.Freezes(moving, pausedWith(storedRecord))).To(BeTrue())
 }

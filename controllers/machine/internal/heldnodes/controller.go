@@ -41,6 +41,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
@@ -159,7 +160,7 @@ func (r *Reconciler) remedy(cluster *clusterv1.Cluster, node *corev1.Node, owner
 	switch _, isMachine := owner.(*clusterv1.Machine); {
 	case node.Spec.ProviderID == "":
 		return "the Node has no providerID. Check that the cloud controller manager tolerates the taint"
-	case owner != nil && annotations.IsPaused(cluster, owner):
+	case owner != nil && pause.Freezes(cluster, owner):
 		return "the Cluster, the ScheduledMachine or the Machine is paused. End the pause, or remove the taint with kubectl taint"
 	case isMachine && !r.TopologyTaints && !conditions.IsTrue(owner, v1alpha1.NodeHeldCondition):
 		return "the feature gate TopologyTaints is off. Turn it on, or set the variable holdUntilTainted to false"

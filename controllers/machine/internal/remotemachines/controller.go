@@ -43,6 +43,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
 // ControllerName identifies the [Reconciler] in logs and metrics.
@@ -121,7 +122,7 @@ func (r *Reconciler) release(ctx context.Context, machine *clusterv1.Machine) (t
 		return 0, err
 	}
 	isOurs := owner != nil && index.Ours(cluster, r.WatchFilterValue)
-	if !isOurs || annotations.IsPaused(cluster, machine) || annotations.HasPaused(owner) {
+	if !isOurs || annotations.IsPaused(cluster, machine) || pause.Freezes(cluster, owner) {
 		return pollInterval, nil
 	}
 	remote, err := external.GetObjectFromContractVersionedRef(ctx, r.APIReader, machine.Spec.InfrastructureRef, machine.Namespace)

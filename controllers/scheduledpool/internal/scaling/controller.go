@@ -32,7 +32,6 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
-	"sigs.k8s.io/cluster-api/util/annotations"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -41,6 +40,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
@@ -153,7 +153,7 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 		return nil, err
 	}
 	leftTopology := p.TopologyName() != "" && ownership.TopologyOf(cluster, p) == nil
-	if leftTopology || annotations.IsPaused(cluster, p) || !cluster.DeletionTimestamp.IsZero() || !p.GetDeletionTimestamp().IsZero() {
+	if leftTopology || pause.Freezes(cluster, p) || !cluster.DeletionTimestamp.IsZero() || !p.GetDeletionTimestamp().IsZero() {
 		return nil, nil
 	}
 	now := r.Clock.Now()

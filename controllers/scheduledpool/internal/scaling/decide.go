@@ -26,6 +26,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
 // observed holds all inputs of a decision. The Machines are shared with the cache.
@@ -55,6 +56,7 @@ func newObserved(cluster *clusterv1.Cluster, p pool.Pool, machines []clusterv1.M
 	if len(in.Sources) > 0 || p.WasScheduled() { // Most pools have no schedule, and parsing managedFields is slow.
 		o.owners = ownership.Of(p)
 	}
+	in.Paused = pause.Of(p) != nil
 	in.Reset = o.wasResetToDefault()
 	in.UnknownNodes = o.machineWithUnknownNode() != ""
 	o.scheduled = pool.Decide(in)
@@ -103,8 +105,10 @@ func decide(o *observed, realNow time.Time) decision {
 	case d.Obstacle != nil:
 		d.condition = notScaling(d.Obstacle.Reason, d.Obstacle.Message)
 		d.cause = cmp.Or(o.target.Deciding.State.Message, d.Obstacle.Message)
-		if pinned || d.IsPaused() {
+		if pinned {
 			d.State = o.current
+		}
+		if pinned || d.IsPaused() {
 			return o.withNotices(d)
 		}
 	case len(o.target.Sources) == 0:

@@ -29,6 +29,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
 // closingPool returns a hibernating pool of the Machines a, b and c, with shutdownWhenIdle and a grace period of
@@ -62,6 +63,17 @@ func TestGracePeriodHoldsTheSizeUntilItsEnd(t *testing.T) {
 	g.Expect(f.settle()).To(Equal("0 in 0-0"))
 	f.transition(schedule.On)
 	g.Expect(f.settle()).To(Equal("3 in 1-5"))
+}
+
+func TestPauseOfThePoolItselfReopensItsNodesAndKeepsItsSize(t *testing.T) {
+	g, f := NewWithT(t), closingPool(0).withBounds("1", "5")
+	f.settle()
+	g.Expect(pool.ShutdownOf(&f.machines[0]).Stage).To(Equal(pool.Closing))
+	pause.Set(f.md, pause.Record{By: "anna"})
+	f.now = noon.Add(2 * time.Hour)
+	g.Expect(f.settle()).To(Equal("3 in 3-3 a:Reopening b:Reopening c:Reopening"))
+	pause.Clear(f.md)
+	g.Expect(f.step().GraceEnd()).To(BeTemporally("==", noon.Add(3*time.Hour)))
 }
 
 func TestGracePeriodIsSkippedIfTheReplicasFitTheBounds(t *testing.T) {

@@ -45,7 +45,7 @@ const quickDeletion = 10 * time.Second
 // updateMachines writes the stages of a shutdown to the pool's Machines, and ends overdue drains and waits
 // for volumes.
 func (r *Reconciler) updateMachines(ctx context.Context, o *observed, d decision) (ctrl.Result, error) {
-	if d.IsPaused() {
+	if d.IsFrozen() {
 		return ctrl.Result{}, nil
 	}
 	now := time.Now() // Cluster API records the steps of a deletion in real time.
@@ -57,6 +57,9 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *observed, d decision
 		errs = append(errs, r.annotate(ctx, m.machine, desired.Annotations))
 	}
 	for _, m := range o.current.ScaledAway(o.machines) {
+		if d.IsPaused() { // Ending a drain would delete its remaining Pods.
+			break
+		}
 		deadline, err := r.limitDeletion(ctx, o, m, now)
 		deadlines = append(deadlines, deadline)
 		errs = append(errs, err)

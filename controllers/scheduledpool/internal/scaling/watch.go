@@ -42,6 +42,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
@@ -184,8 +185,8 @@ func controlPlaneChanged() predicate.Predicate {
 // schedule depends on the status.
 func scheduledPoolChanged() predicate.Predicate {
 	return updated(func(before, after *v1alpha1.ScheduledPool) bool {
-		return before.Generation != after.Generation || annotations.HasPaused(before) != annotations.HasPaused(after) ||
-			!equality.Semantic.DeepEqual(before.Status.LastStarts, after.Status.LastStarts)
+		pauseChanged := annotations.HasPaused(before) != annotations.HasPaused(after) || pause.Freezes(nil, before) != pause.Freezes(nil, after)
+		return before.Generation != after.Generation || pauseChanged || !equality.Semantic.DeepEqual(before.Status.LastStarts, after.Status.LastStarts)
 	})
 }
 

@@ -1,0 +1,149 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine_test
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// commandPause is the annotation that every release of `kubectl 5spot pause` writes.
+const commandPause = `{"origin":"kubectl 5spot pause","by":"anna","since":"2000-01-01T00:00:00Z"}`
+
+func (w *world) hasCommandPause() bool {
+	return w.sm() != nil && w.sm().Annotations[clusterv1.PausedAnnotation] == commandPause
+}
+
+func (w *world) toggleCommandPause() {
+	begins := !w.hasCommandPause()
+	w.log("the plugin has paused the ScheduledMachine: %t", begins)
+	edit(w.management, func(sm *v1alpha1.ScheduledMachine) {
+		delete(sm.Annotations, clusterv1.PausedAnnotation)
+		if begins {
+			metav1.SetMetaDataAnnotation(&sm.ObjectMeta, clusterv1.PausedAnnotation, commandPause)
+		}
+	})
+}
+
+// isHeld reports whether only the plugin's pause keeps the manager from acting.
+func (w *world) isHeld() bool {
+	if !w.hasCommandPause() || w.managerDown || w.restoring {
+		return false
+	}
+	return !ptr.Deref(get[clusterv1.Cluster](w.management).Spec.Paused, false)
+}
+
+func (w *world) hasShutdownMark() bool {
+	return w.hasTaint(v1alpha1.ClosingTaint) || w.hasTaint(v1alpha1.NoticeTaintPrefix+notice) || w.hasDrainCordon()
+}
+
+func (w *world) checkHeldNodeWorks() {
+	const guarantee = "Taints have one owner"
+	if !w.isHeld() || !w.isNodeManaged() || !w.isNodeReady() {
+		return
+	}
+	w.require(!w.hasShutdownMark(), guarantee, "the Node accepts no Pods during the pause: %v", w.node().Spec)
+	w.require(w.sm().Spec.NodeTaints == nil || w.hasTaint(declaredTaint), guarantee, "the Node lacks its declared taint")
+}
+
+func TestPauseReopensTheNodeAndTheShutdownStartsAgain(t *testing.T) {
+	for stage, elapsed := range map[string]time.Duration{"notice": time.Minute, "idle wait": 12 * time.Minute, "drain": 17 * time.Minute} {
+		t.Run(stage, func(t *testing.T) {
+			runDrainExample(t, func(g Gomega, w *world) {
+				edit(w.management, func(sm *v1alpha1.ScheduledMachine) {
+					sm.Spec.ShutdownNotice = []string{notice}
+					sm.Spec.ShutdownWhenIdle = true
+					sm.Spec.GracefulShutdownTimeout = "5m"
+				})
+				w.run(elapsed)
+				g.Expect(w.hasShutdownMark()).To(BeTrue())
+				g.Expect(w.node().Spec.Unschedulable).To(Equal(stage == "drain"))
+
+				w.toggleCommandPause()
+				w.run(time.Second)
+				g.Expect(w.hasShutdownMark()).To(BeFalse())
+				w.run(20 * time.Minute)
+				g.Expect(w.sm().Status.Verdict.Severity).To(Equal(v1alpha1.SeverityProblem), "the pause delays a stop")
+
+				w.toggleCommandPause()
+				w.run(5*time.Minute - time.Second)
+				g.Expect(w.node().Spec.Unschedulable).To(BeFalse())
+				w.run(10 * time.Minute)
+				g.Expect(w.node().Spec.Unschedulable).To(BeTrue())
+				g.Expect(w.sm().Status.LastFailedWindow).To(BeNil())
+				w.run(2 * time.Second)
+				g.Expect(w.machine()).To(BeNil())
+			})
+		})
+	}
+}
+
+func TestGracePeriodStartsAgainAfterAPauseThatFollowedARejectedDeletion(t *testing.T) {
+	runExample(t, func(g Gomega, w *world) {
+		edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.GracefulShutdownTimeout = "5m" })
+		w.rejectsDeletions = true
+		w.run(20 * time.Minute)
+		w.toggleCommandPause()
+		w.rejectsDeletions = false
+		w.run(10 * time.Minute)
+		w.toggleCommandPause()
+		w.run(5*time.Minute - time.Second)
+		g.Expect(w.machine()).NotTo(BeNil())
+	})
+}
+
+func TestHostThatJoinsDuringAPauseGetsItsTaintsAndFailsNoWindow(t *testing.T) {
+	runExample(t, func(g Gomega, w *world) {
+		edit(w.management, func(sm *v1alpha1.ScheduledMachine) {
+			sm.Spec.NodeTaints = []v1alpha1.NodeTaint{{Key: declaredTaint, Effect: "NoSchedule"}}
+		})
+		w.hostsFail = true
+		w.run(71 * time.Minute)
+		w.toggleCommandPause()
+		w.run(time.Minute)
+		w.hostsFail = false
+		w.run(time.Minute)
+		g.Expect(w.hasTaint(declaredTaint)).To(BeTrue())
+		g.Expect(w.sm().Status.Outcome.MissingNodes).To(BeNil())
+		g.Expect(w.sm().Status.Verdict.Severity).To(Equal(v1alpha1.SeverityWarning), "the pause delays nothing")
+
+		w.run(time.Hour)
+		w.toggleCommandPause()
+		w.run(time.Minute)
+		g.Expect(w.machine()).To(BeNil())
+		g.Expect(w.sm().Status.LastFailedWindow).To(BeNil())
+	})
+}
+
+func TestWindowThatAPauseSkipsHasNotFailed(t *testing.T) {
+	runExample(t, func(g Gomega, w *world) {
+		w.run(20 * time.Minute)
+		w.toggleCommandPause()
+		w.run(2 * time.Hour)
+		g.Expect(w.machine()).To(BeNil())
+		w.toggleCommandPause()
+		w.run(time.Minute)
+		g.Expect(w.sm().Status.LastFailedWindow).To(BeNil())
+	})
+}
