@@ -52,7 +52,7 @@ func (p plugin) bookCommand() *cobra.Command {
 			"To cancel, run `kubectl delete booking NAME`. To shorten or move a running Booking, create another one first.\n\n" +
 			"-l and --all select Clusters. Each gets its own Booking, and the output has the command that deletes them all.\n" +
 			"These Bookings have the label " + groupLabel + "=NAME. --running-machines adds a Booking to this group for\n" +
-			"each ScheduledMachine that has a Machine now.",
+			"each ScheduledMachine that has a Machine now, and for each running peak (a ScheduledPool without outside).",
 		Example: `  # Use the Cluster for three hours, and wait until its Nodes are Ready
   kubectl 5spot book dev-1 --for 3h --wait
 
@@ -62,7 +62,7 @@ func (p plugin) bookCommand() *cobra.Command {
   # Book only one ScheduledPool. Repeating the command extends the Booking
   kubectl 5spot book dev-1 --schedule sp/gpu --for 2h --name training
 
-  # Keep all pools and all running ScheduledMachines up during an incident
+  # Keep all pools, running peaks and running ScheduledMachines up during an incident
   kubectl 5spot book --all -A --running-machines --for 1d --name incident`,
 	}
 	o := &bookOptions{output: addOutputFlag(cmd, "name"), selection: p.addSelectionFlags(cmd, clusterKind)}
@@ -79,7 +79,7 @@ func (p plugin) bookCommand() *cobra.Command {
 		return err
 	})
 	flags.StringVar(&o.schedule, "schedule", "", "Book only this schedule of the Cluster: sp/NAME for a ScheduledPool, or sm/NAME for a ScheduledMachine")
-	flags.BoolVar(&o.runningMachines, "running-machines", false, "Also book each ScheduledMachine that has a Machine now")
+	flags.BoolVar(&o.runningMachines, "running-machines", false, "Also book each ScheduledMachine that has a Machine now, and each running peak")
 	flags.StringVar(&o.name, "name", "", "Name of the Booking, or NAME-CLUSTER with -l, --all or --running-machines. If you have a Booking of this name, it is extended. By default, a name is generated")
 	flags.StringVar(&o.reason, "reason", "", "Reason to show to other users")
 	flags.BoolVar(&o.wait, "wait", false, "Wait until the booked Nodes are usable")
@@ -95,6 +95,11 @@ func (p plugin) bookCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
+		run.spec.By, err = run.management.UserName(cmd.Context())
+		if err != nil {
+			return err
+		}
+		p.warnIfManagerIsDown(cmd)
 		return run.execute(cmd.Context())
 	}
 	return cmd

@@ -68,10 +68,6 @@ type bookingRequest struct {
 
 func (r *bookRun) execute(ctx context.Context) (err error) {
 	r.snapshot = r.management.Snapshot(r.clusters.allNamespaces)
-	r.spec.By, err = r.management.UserName(ctx)
-	if err != nil {
-		return err
-	}
 	if r.isGroup(r.clusters) {
 		err = r.bookGroup(ctx)
 	} else {

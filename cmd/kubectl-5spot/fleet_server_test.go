@@ -30,6 +30,7 @@ import (
 	"sync"
 	"testing"
 
+	coordinationv1 "k8s.io/api/coordination/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
@@ -46,6 +47,7 @@ var servedKinds = map[schema.GroupVersion][]string{
 	v1alpha1.GroupVersion:                           {"ScheduledMachine", "ScheduledPool", "SharedSchedule", "ScheduleOverride", "Booking"},
 	clusterv1.GroupVersion:                          {"Cluster", "MachineDeployment", "MachinePool", "Machine", "MachineSet"},
 	{Group: "authentication.k8s.io", Version: "v1"}: {"SelfSubjectReview"},
+	coordinationv1.SchemeGroupVersion:               {"Lease"},
 }
 
 // fleetServer is an API server for the objects of a fleet. Its user is anna, who can write Bookings and ScheduleOverrides,
@@ -53,6 +55,8 @@ var servedKinds = map[schema.GroupVersion][]string{
 type fleetServer struct {
 	mu      sync.Mutex
 	objects []client.Object
+	// unreadable is a resource that anna may not read.
+	unreadable string
 	// beforeWrite, if not nil, runs before each write. If it returns false, the server does not handle the request.
 	beforeWrite func(http.ResponseWriter, *http.Request) bool
 }
@@ -163,6 +167,8 @@ func (s *fleetServer) read(r *http.Request, resource, namespace, name string) an
 	switch {
 	case err != nil:
 		return apierrors.NewBadRequest(err.Error())
+	case resource == s.unreadable:
+		return apierrors.NewForbidden(schema.GroupResource{Resource: resource}, name, errors.New("may not read"))
 	case name == "":
 		return map[string]any{"items": slices.DeleteFunc(found, func(o client.Object) bool { return !selector.Matches(labels.Set(o.GetLabels())) })}
 	case len(found) == 0:

@@ -31,13 +31,19 @@ import (
 	"github.com/go-logr/logr"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+	appsv1 "k8s.io/api/apps/v1"
+	coordinationv1 "k8s.io/api/coordination/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	_ "k8s.io/client-go/plugin/pkg/client/auth" // Registers the same auth providers as kubectl, such as oidc.
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/klog/v2"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
@@ -165,6 +171,20 @@ func (p plugin) managementReader() (live.Reader, string, error) {
 	}
 	reader, err := live.NewReader(cfg)
 	return reader, namespace, err
+}
+
+// managementClient returns a client for the cluster that the kubectl flags select. dryRun is the value of --dry-run.
+func (p plugin) managementClient(dryRun string) (client.Client, error) {
+	cfg, err := p.managementConfig()
+	if err != nil {
+		return nil, err
+	}
+	scheme := runtime.NewScheme()
+	kinds := runtime.NewSchemeBuilder(appsv1.AddToScheme, coordinationv1.AddToScheme, clusterv1.AddToScheme, v1alpha1.AddToScheme)
+	if err := kinds.AddToScheme(scheme); err != nil {
+		return nil, err
+	}
+	return client.New(cfg, client.Options{Scheme: scheme, DryRun: new(dryRun == dryRunServer)})
 }
 
 // managementConfig returns the client configuration for the cluster that the kubectl flags select.

@@ -139,6 +139,9 @@ func (p plugin) overrideCommand(decide decideFunc, cmd *cobra.Command) *cobra.Co
 		run.selection.starts = cmd.Name() == "start"
 		err = p.forEachSelected(cmd, &run.selection, run.apply)
 		run.report()
+		if len(run.pending.Overrides) > 0 {
+			p.warnIfManagerIsDown(cmd)
+		}
 		if run.output.structured() {
 			err = printResults(run.output, cmd.OutOrStdout(), run.overrides, run.selection.single(), err)
 		}

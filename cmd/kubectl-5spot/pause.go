@@ -22,11 +22,6 @@ import (
 	"slices"
 
 	"github.com/spf13/cobra"
-	"k8s.io/apimachinery/pkg/runtime"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
 // pauseTargetsHelp describes the arguments of pause and unpause.
@@ -41,9 +36,10 @@ func (p plugin) pauseCommand() *cobra.Command {
 		Short: "Keep schedules from starting or removing any Machine, until you unpause them",
 		Long: "Keep schedules from starting or removing any Machine, until you run `kubectl 5spot unpause`. A pause does not\n" +
 			"expire, and outlasts a sync of Flux, Argo CD or Helm. Bookings, overrides, killSwitch and reclaims wait for its end.\n" +
-			"A Machine that is already being deleted is not restored.\n\n" +
-			"If a pool has only the ClusterClass variable, the pool itself is paused, so Cluster API neither scales it nor rolls\n" +
-			"it out.\n\n" + pauseTargetsHelp,
+			"The Nodes keep working: they get their declared taints, and a notice, a grace period or a drain by the manager is\n" +
+			"cancelled. A Machine that is already being deleted is not restored.\n\n" +
+			"If a pool has only the ClusterClass variable, the pool itself is paused. Scaling, rollouts, and the deletion of the\n" +
+			"pool or its Cluster then wait too.\n\n" + pauseTargetsHelp,
 		Example: `  # Pause the whole fleet
   kubectl 5spot pause --all -A --reason "suspected bug"
 
@@ -59,7 +55,8 @@ func (p plugin) unpauseCommand() *cobra.Command {
 		Use:   "unpause (NAME... | TYPE/NAME... | [TYPE] -l SELECTOR | [TYPE] --all)",
 		Short: "End the pauses that the pause command has set, and return to the schedules",
 		Long: "End the pauses that `kubectl 5spot pause` has set, for any user. Other pauses stay, such as that of a Cluster.\n" +
-			"The command first prints the Machines that the schedules will then remove or start.\n\n" + pauseTargetsHelp,
+			"The command first prints the Machines that the schedules will then remove or start. A shutdown that is overdue\n" +
+			"gets its whole grace period again, but does not wait for a notice.\n\n" + pauseTargetsHelp,
 		Example: `  # Show what the schedules would do
   kubectl 5spot unpause --all -A --dry-run
 
@@ -104,17 +101,10 @@ func (p plugin) connectAndAct(run *pauseRun, act func(*pauseRun) error) error {
 	}
 	run.management = management
 	run.namespace = namespace
-	cfg, err := p.managementConfig()
+	run.client, err = p.managementClient(run.dryRun)
 	if err != nil {
 		return err
 	}
-	scheme := runtime.NewScheme()
-	if err := errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)); err != nil {
-		return err
-	}
-	run.client, err = client.New(cfg, client.Options{Scheme: scheme, DryRun: new(run.dryRun == dryRunServer)})
-	if err != nil {
-		return err
-	}
+	p.warnIfManagerIsDown(run.cmd)
 	return act(run)
 }

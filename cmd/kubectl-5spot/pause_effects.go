@@ -34,6 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // unpauseEffect is what the schedules do to a ScheduledMachine or a pool when a pause ends.
@@ -57,7 +58,7 @@ func predictUnpause(ctx context.Context, c client.Reader, ending []pausable, now
 			if err != nil {
 				return nil, err
 			}
-			effects = append(effects, predictMachine(objects, ownsMachine(ctx, c, o), now))
+			effects = append(effects, predictMachine(objects, readMachine(ctx, c, o), now))
 		case *v1alpha1.ScheduledPool:
 			matched, err := addSchedule(ctx, evaluator, o)
 			if err != nil {
@@ -94,19 +95,37 @@ func addSchedule(ctx context.Context, evaluator *pool.Evaluator, sp *v1alpha1.Sc
 	return pool.List(ctx, evaluator.Reader, sp)
 }
 
-// ownsMachine reports whether a ScheduledMachine has a Machine. The status lacks a Machine that was created just before
-// the pause. If the Machine cannot be read, the result follows the status.
-func ownsMachine(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine) bool {
-	if sm.Status.MachineRef != nil {
-		return true
-	}
+// readMachine returns the Machine of a ScheduledMachine, or nil if it has none that runs. The status may not show that,
+// because it is not updated during a pause. If the Machine cannot be read, an empty one stands for that of the status.
+func readMachine(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine) *clusterv1.Machine {
 	machine := &clusterv1.Machine{}
 	err := c.Get(ctx, client.ObjectKeyFromObject(sm), machine)
-	return err == nil && metav1.IsControlledBy(machine, sm)
+	runs := err == nil && machine.DeletionTimestamp.IsZero() && (sm.Status.MachineRef != nil || metav1.IsControlledBy(machine, sm))
+	isUnreadable := client.IgnoreNotFound(err) != nil
+	if runs || isUnreadable && sm.Status.MachineRef != nil {
+		return machine
+	}
+	return nil
+}
+
+// uncancelledGracePeriod applies if the manager was down during the pause, or is of a release whose pauses freeze everything.
+const uncancelledGracePeriod = " (the manager has not cancelled the grace period from before the pause, so it may be over)"
+
+// describeGracePeriod returns how long a Machine that should stop still runs.
+func describeGracePeriod(sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine, wants schedule.Wants) string {
+	period := shutdown.ForMachine(sm.Spec).GracePeriod
+	switch {
+	case wants != schedule.Off, period == 0:
+		return ", without a grace period"
+	case shutdown.HasBegun(sm, machine):
+		return uncancelledGracePeriod
+	default:
+		return fmt.Sprintf(", with a grace period of %s", period)
+	}
 }
 
 // predictMachine returns an effect without a message if nothing changes.
-func predictMachine(objects inputs.Objects, hasMachine bool, now time.Time) unpauseEffect {
+func predictMachine(objects inputs.Objects, machine *clusterv1.Machine, now time.Time) unpauseEffect {
 	sm := objects.ScheduledMachine
 	plan, _ := objects.Plan() // The state reports an invalid spec.
 	state := plan.At(now)
@@ -117,9 +136,9 @@ func predictMachine(objects inputs.Objects, hasMachine bool, now time.Time) unpa
 	switch {
 	case objects.Cluster != nil && ptr.Deref(objects.Cluster.Spec.Paused, false):
 		return effect(0, "stays as it is: Cluster "+sm.Spec.ClusterName+" is paused")
-	case hasMachine && state.Wants.Leaving():
-		return effect(-1, "loses its Machine: "+state.Message)
-	case !hasMachine && state.Wants == schedule.On:
+	case machine != nil && state.Wants.Leaving():
+		return effect(-1, "loses its Machine"+describeGracePeriod(sm, machine, state.Wants)+": "+state.Message)
+	case machine == nil && state.Wants == schedule.On:
 		return effect(1, "gets a Machine: "+state.Message)
 	default:
 		return unpauseEffect{}
@@ -141,5 +160,9 @@ func predictPool(ctx context.Context, evaluator *pool.Evaluator, p pool.Pool) (u
 	if d.Obstacle == nil && equality.Semantic.DeepEqual(change.Current, change.Resulting) {
 		return unpauseEffect{}, nil
 	}
-	return unpauseEffect{namespace: p.GetNamespace(), message: change.String(), machines: *change.Resulting.Replicas - *change.Current.Replicas}, nil
+	effect := unpauseEffect{namespace: p.GetNamespace(), message: change.String(), machines: *change.Resulting.Replicas - *change.Current.Replicas}
+	if effect.machines < 0 && len(p.State().GraceStarts()) > 0 {
+		effect.message += uncancelledGracePeriod
+	}
+	return effect, nil
 }

@@ -60,6 +60,8 @@ type pauseChange struct {
 
 const otherPause = "unchanged, because another user or tool has set the annotation " + clusterv1.PausedAnnotation
 
+const pausedPoolWarning = "the pool itself is paused, so scaling by you or the autoscaler, rollouts, and the deletion of the pool or its Cluster also wait"
+
 // decidePause keeps the pauses of others, so that their reasons are not lost and unpause does not end those of other tools.
 func decidePause(o client.Object, record pause.Record) pauseChange {
 	existing := pause.Of(o)
@@ -73,7 +75,12 @@ func decidePause(o client.Object, record pause.Record) pauseChange {
 	}
 	updated := o.DeepCopyObject().(client.Object)
 	pause.Set(updated, record)
-	return pauseChange{updated: updated, summary: "paused"}
+	change := pauseChange{updated: updated, summary: "paused"}
+	switch o.(type) {
+	case *clusterv1.MachineDeployment, *clusterv1.MachinePool:
+		change.warning = pausedPoolWarning
+	}
+	return change
 }
 
 func decideUnpause(o client.Object) pauseChange {
@@ -114,10 +121,14 @@ func (r *pauseRun) unpause(ctx context.Context) error {
 	}
 	ending := slices.DeleteFunc(slices.Clone(paused), func(p pausable) bool { return pause.Of(p.object) == nil })
 	effects, err := predictUnpause(ctx, listing.NewClient(r.client, r.allNamespaces), ending, time.Now())
-	if err != nil {
+	switch {
+	case apierrors.IsForbidden(err): // A user who may pause must be able to unpause.
+		fmt.Fprintln(r.cmd.ErrOrStderr(), "Warning: the effect on the Machines cannot be shown: "+withoutControlCharacters(err.Error()))
+	case err != nil:
 		return fmt.Errorf("nothing was unpaused, because the effect on the Machines cannot be shown: %w", err)
+	default:
+		r.printEffects(effects)
 	}
-	r.printEffects(effects)
 	return r.changeAll(ctx, paused, decideUnpause)
 }
 

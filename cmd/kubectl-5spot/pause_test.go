@@ -19,6 +19,7 @@ package main
 import (
 	"errors"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -101,7 +102,11 @@ func TestPauseAndUnpauseSelectSchedulesAndPoolsWithTheVariable(t *testing.T) {
 			server := logInToFleet(t, f)
 
 			_, warnings, err := executeLine(t, "pause "+args)
-			g.Expect(warnings, err).To(BeEmpty())
+			wantWarnings := ""
+			if slices.Contains(want, variable) {
+				wantWarnings = "Warning: (default: )?md/variable: " + pausedPoolWarning + "\n"
+			}
+			g.Expect(warnings, err).To(MatchRegexp("^" + wantWarnings + "$"))
 			g.Expect(server.pausedObjects()).To(ConsistOf(want))
 			_, warnings, err = executeLine(t, "unpause "+args)
 			g.Expect(warnings, err).To(BeEmpty())
@@ -188,8 +193,8 @@ func TestUnpauseFirstPrintsTheMachinesThatAreRemovedOrStarted(t *testing.T) {
 	held := f.Deployment("dev", "held", 4)
 	f.Schedule(held, "by-hand", closed, 4).Annotations = map[string]string{clusterv1.PausedAnnotation: ""}
 	pauseAs("ben",
-		f.Machine("dev", "closed", closed, true), f.Machine("dev", "opened", opened, false),
-		f.Machine("dev", "running", opened, true), f.Machine("moving", "moved", closed, true),
+		addMachineOf(f, f.Machine("dev", "closed", closed, true), nil), f.Machine("dev", "opened", opened, false),
+		addMachineOf(f, f.Machine("dev", "running", opened, true), nil), f.Machine("moving", "moved", closed, true),
 		f.Schedule(twice, "first", closed, 4), f.Schedule(twice, "second", closed, 4), f.Schedule(held, "held", closed, 4),
 		f.Schedule(f.Deployment("dev", "waking", 0), "waking", opened, 2), f.Schedule(f.Deployment("dev", "awake", 2), "awake", opened, 2),
 		addVariablePool(f))
@@ -200,7 +205,7 @@ func TestUnpauseFirstPrintsTheMachinesThatAreRemovedOrStarted(t *testing.T) {
 		g.Expect(server.pausedObjects()).To(Equal(before))
 		out, _, err := executeLine(t, "unpause --all "+flags)
 		g.Expect(out, err).To(MatchRegexp(`^Machines that the schedules will remove: 8. Machines that they will start: 3.
-  ScheduledMachine closed of Cluster dev loses its Machine: .*
+  ScheduledMachine closed of Cluster dev loses its Machine, .*
   ScheduledMachine opened of Cluster dev gets a Machine: .*
   ScheduledMachine moved of Cluster moving stays as it is: Cluster moving is paused
   MachineDeployment variable of Cluster classy changes from 3 to 0
@@ -212,18 +217,66 @@ sm/closed: ended the pause by ben since .* \(suspected bug\)`))
 	g.Expect(server.pausedObjects()).To(ConsistOf("scheduledpools/by-hand"))
 }
 
-func TestUnpauseCountsAMachineThatWasCreatedJustBeforeThePause(t *testing.T) {
-	f := &fleetfixture.Fleet{Now: time.Now()}
-	f.Cluster("dev")
-	sm := f.Machine("dev", "desk", environment.NeverOpen(), false)
-	sm.UID = "desk"
-	pauseAs("ben", sm)
+// addMachineOf adds the Machine of a ScheduledMachine.
+func addMachineOf(f *fleetfixture.Fleet, sm *v1alpha1.ScheduledMachine, stored map[string]string) *v1alpha1.ScheduledMachine {
 	owner := metav1.NewControllerRef(sm, v1alpha1.GroupVersion.WithKind("ScheduledMachine"))
 	f.Objects = append(f.Objects, &clusterv1.Machine{
-		ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name, OwnerReferences: []metav1.OwnerReference{*owner}},
+		ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name, Annotations: stored, OwnerReferences: []metav1.OwnerReference{*owner}},
 	})
+	return sm
+}
+
+func TestUnpauseCountsMachinesThatWereCreatedOrDeletedAfterTheLastStatus(t *testing.T) {
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	f.Cluster("dev")
+	pauseAs("ben", addMachineOf(f, f.Machine("dev", "created", environment.NeverOpen(), false), nil), f.Machine("dev", "deleted", environment.AlwaysOpen(), true))
 	logInToFleet(t, f)
-	NewWithT(t).Expect(execute(t, "unpause", "--all", "--dry-run")).To(HavePrefix("Machines that the schedules will remove: 1."))
+
+	NewWithT(t).Expect(execute(t, "unpause", "--all", "--dry-run")).To(HavePrefix("Machines that the schedules will remove: 1. Machines that they will start: 1."))
+}
+
+func TestUnpausePromisesAGracePeriodOnlyIfItStartsAgain(t *testing.T) {
+	const since = "2001-01-01T18:00:00Z"
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	f.Cluster("dev")
+	for name, stored := range map[string]map[string]string{"held": nil, "killed": nil, "frozen": {v1alpha1.ShutdownSinceAnnotation: since}} {
+		sm := addMachineOf(f, f.Machine("dev", name, environment.NeverOpen(), true), stored)
+		sm.Spec.GracefulShutdownTimeout = "20m"
+		sm.Spec.KillSwitch = name == "killed"
+		pauseAs("ben", sm)
+	}
+	for name, stored := range map[string]string{"held": "3", "frozen": "3 since " + since} {
+		md := f.Deployment("dev", name, 3)
+		md.Annotations = map[string]string{pool.GracePeriodAnnotation: stored}
+		sp := f.Schedule(md, name, environment.NeverOpen(), 3)
+		sp.Spec.GracefulShutdownTimeout = "20m"
+		pauseAs("ben", sp)
+	}
+	logInToFleet(t, f)
+
+	NewWithT(t).Expect(execute(t, "unpause", "--all")).To(And(
+		ContainSubstring("held of Cluster dev loses its Machine, with a grace period of 20m0s: "),
+		ContainSubstring("killed of Cluster dev loses its Machine, without a grace period: "),
+		ContainSubstring("frozen of Cluster dev loses its Machine"+uncancelledGracePeriod),
+		ContainSubstring("held of Cluster dev changes from 3 to 0, with a grace period of 20m0s\n"),
+		ContainSubstring("frozen of Cluster dev changes from 3 to 0, with a grace period of 20m0s"+uncancelledGracePeriod)))
+}
+
+func TestUnpauseWarnsAndContinuesIfTheForecastIsForbidden(t *testing.T) {
+	for _, resource := range []string{"scheduleoverrides", "clusters", "machinedeployments"} {
+		t.Run(resource, func(t *testing.T) {
+			g := NewWithT(t)
+			f, _ := sleepingCluster()
+			server := logInToFleet(t, f)
+			server.unreadable = resource
+			g.Expect(execute(t, "pause", "sm/desk", "sp/workers")).To(HavePrefix("sm/desk: paused\nsp/workers: paused\n"))
+
+			out, warnings, err := executeLine(t, "unpause sm/desk sp/workers")
+			g.Expect(out, err).To(HavePrefix("sm/desk: ended the pause"))
+			g.Expect(warnings).To(HavePrefix("Warning: the effect on the Machines cannot be shown: "))
+			g.Expect(server.pausedObjects()).To(BeEmpty())
+		})
+	}
 }
 
 func TestUnpauseFindsAPausedPoolThatHasGainedAScheduledPool(t *testing.T) {

@@ -8,4 +8,5 @@ rules:
 - {apiGroups: [5spot.finos.org], resources: [scheduledpools], verbs: [get, list, watch, create, update, patch, delete]}
 - {apiGroups: [cluster.x-k8s.io], resources: [machinedeployments, machinepools], verbs: [list, patch]}
 - {apiGroups: [cluster.x-k8s.io], resources: [clusters, machinesets, machines], verbs: [get, list]}   # for kubectl 5spot explain
+- {apiGroups: [5spot.finos.org], resources: [sharedschedules, scheduleoverrides], verbs: [get, list]}   # for the forecast of unpause
 - {apiGroups: [5spot.finos.org], resources: [bookings], verbs: [list]}
