@@ -52,7 +52,9 @@ var _ = BeforeSuite(func() {
 	// The management cluster is not shared, because the step for alerts needs more CRDs.
 	ctx, env = expectations.Start(environment.Options{ControllerManager: true})
 	var err error
-	workload, err = env.AddWorkload(ctx, "workload-1", controlplane.Options{ExtraArgs: []string{"--disable-admission-plugins=TaintNodesByCondition"}})
+	workload, err = env.AddWorkload(ctx, "workload-1", controlplane.Options{
+		Scheduler: true, ExtraArgs: []string{"--disable-admission-plugins=TaintNodesByCondition,ServiceAccount"},
+	})
 	Expect(err).NotTo(HaveOccurred())
 	Expect(env.AddMachineTemplates(ctx, "demo", infrav1.HostMachineSpec{})).To(Succeed())
 
