@@ -246,6 +246,7 @@ func TestWindowThatAUserSkippedIsNoLoss(t *testing.T) {
 	}
 	for name, skip := range map[string]func(*world){
 		"a pause":             around(func(w *world) { edit(w.management, func(c *clusterv1.Cluster) { toggle(&c.Spec.Paused, new(true)) }) }),
+		"kubectl 5spot pause": around((*world).toggleCommandPause),
 		"a disabled schedule": around(editSpec(func(s *v1alpha1.ScheduledMachineSpec) { toggle(&s.Schedule.Enabled, new(false)) })),
 		"killSwitch":          around(editSpec(func(s *v1alpha1.ScheduledMachineSpec) { toggle(&s.KillSwitch, true) })),
 		"a stop":              duringOutage(func(w *world) { w.overrideForAnHour("worker.scheduledmachine", v1alpha1.OverrideStopped) }),

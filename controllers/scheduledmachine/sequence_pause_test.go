@@ -135,15 +135,3 @@ func TestHostThatJoinsDuringAPauseGetsItsTaintsAndFailsNoWindow(t *testing.T) {
 		g.Expect(w.sm().Status.LastFailedWindow).To(BeNil())
 	})
 }
-
-func TestWindowThatAPauseSkipsHasNotFailed(t *testing.T) {
-	runExample(t, func(g Gomega, w *world) {
-		w.run(20 * time.Minute)
-		w.toggleCommandPause()
-		w.run(2 * time.Hour)
-		g.Expect(w.machine()).To(BeNil())
-		w.toggleCommandPause()
-		w.run(time.Minute)
-		g.Expect(w.sm().Status.LastFailedWindow).To(BeNil())
-	})
-}

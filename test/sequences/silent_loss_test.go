@@ -118,6 +118,11 @@ func TestWindowThatAUserSkippedIsNoLoss(t *testing.T) {
 	for name, skip := range map[string]func(*Sequence){
 		"a pause of the Cluster":  around((*Sequence).toggleClusterPause),
 		"a pause of the schedule": around(func(s *Sequence) { s.togglePause(0) }),
+		"kubectl 5spot pause": func(s *Sequence) {
+			s.pauseByCommand(0)
+			passNight(s)
+			s.togglePause(0)
+		},
 		"a disabled schedule": around(func(s *Sequence) {
 			toggled := s.setup().schedules[0]
 			toggled.disabled = !toggled.disabled

@@ -101,6 +101,9 @@ func (p observedPool) wantsFewerNodes() bool {
 // hasFailed judges the window that has ended since the previous report.
 func (p observedPool) hasFailed(now time.Time) bool {
 	last := p.previous.Outcome
+	if p.isPaused() && p.Replicas() < last.WantedNodes { // The pause has skipped the window.
+		return false
+	}
 	// If the manager was down at the deadline, only the pool itself shows that the Nodes did not arrive meanwhile.
 	var scheduledEnd time.Time
 	isStillShort := p.Replicas() >= last.WantedNodes && p.ReadyNodes < last.WantedNodes

@@ -17,6 +17,7 @@ limitations under the License.
 package report
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"testing"
@@ -30,6 +31,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
 const day = 24 * time.Hour
@@ -47,6 +49,14 @@ func (f *fixture) observeAt(elapsed time.Duration, replicas, ready int32) string
 func (f *fixture) missFirstWindow() {
 	f.observeAt(0, 2, 0)
 	f.g.Expect(f.observeAt(time.Hour, 2, 1)).To(Equal("Problem/NodeMissing"))
+}
+
+// pauseAnotherSchedule holds the pool, while the status of f.sp is still updated.
+func (f *fixture) pauseAnotherSchedule() {
+	other := f.sp.DeepCopy()
+	other.Name = "other"
+	pause.Set(other, pause.Record{By: "anna"})
+	f.others = append(f.others, other)
 }
 
 func (f *fixture) stop() {
@@ -113,6 +123,25 @@ func TestStatusRemembersAWindowOnlyIfItEndsWithOverdueNodes(t *testing.T) {
 			f.stop()
 			f.observeAt(2*time.Hour, 0, 0)
 		}, true},
+		"a pause skips the window": {func(f *fixture) {
+			f.pauseAnotherSchedule()
+			f.observeAt(0, 0, 0)
+			f.observeAt(time.Hour, 0, 0)
+		}, false},
+		"a pause holds a pool whose start has failed": {func(f *fixture) {
+			f.missFirstWindow()
+			f.pauseAnotherSchedule()
+			f.observeAt(10*time.Hour, 2, 1)
+		}, true},
+		"the provider recovers during a pause of the schedule": {func(f *fixture) {
+			f.startWithProviderError()
+			pause.Set(f.sp, pause.Record{By: "anna"})
+			f.setReadyMachines(2)
+			seen, err := f.observer().Observe(context.Background(), f.client(), f.sp, f.now)
+			f.g.Expect(err).NotTo(HaveOccurred())
+			ComputePausedStatus(seen, f.now)
+			pause.Clear(f.sp)
+		}, false},
 		"the Nodes arrive late": {func(f *fixture) {
 			f.missFirstWindow()
 			f.observeAt(2*time.Hour, 2, 2)
