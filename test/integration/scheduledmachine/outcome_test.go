@@ -117,6 +117,7 @@ var _ = Describe("The outcome of a ScheduledMachine", func() {
 			}))).To(Succeed())
 			return events(sm, v1alpha1.DrainTimedOutEvent)(g)
 		}).Should(ConsistOf(ContainSubstring(pod.Name)))
+		Eventually(expectations.Get(ctx, env.Client, sm)).Should(HaveField("Status.LastFailedWindow", HaveValue(HaveField("Message", ContainSubstring(pod.Name)))))
 	})
 
 	It("is not affected by a webhook that hangs for more ScheduledMachines than there are workers", expectations.Periodic, func() {
