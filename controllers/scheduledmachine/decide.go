@@ -242,6 +242,10 @@ func decideRunning(o observed) step {
 	case schedule.Keep:
 		return step{}
 	case schedule.Gone:
+		if o.cluster == nil && o.reason == v1alpha1.KillSwitchReason {
+			// A restore can create the Cluster last. Until then, the Node cannot be drained, and Cluster API deletes no host.
+			return waitFor(v1alpha1.ClusterNotFoundReason, "Machine %s cannot be drained, because Cluster %s does not exist: restore it", o.machine.Name, o.sm.Spec.ClusterName)
+		}
 		if o.awaitsNodeLookup() {
 			return o.waitForNodeLookup()
 		}

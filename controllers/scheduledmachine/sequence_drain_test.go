@@ -249,6 +249,10 @@ func TestDrainStartsAgainAfterAnInterruption(t *testing.T) {
 			edit(w.management, func(c *clusterv1.Cluster) { c.Spec.Paused = nil })
 		},
 		"a restore": func(w *world) { w.restore(managementKinds, 20*time.Minute) },
+		"a restore with killSwitch": func(w *world) {
+			w.setKillSwitch()
+			w.restore(managementKinds, 20*time.Minute)
+		},
 		"a window that the manager missed": func(w *world) {
 			w.managerDown = true
 			w.run(2 * time.Hour)
