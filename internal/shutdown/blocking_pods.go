@@ -30,6 +30,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 )
 
 // blockingPods returns the Pods that keep a Machine's Node from being idle, as namespace/name. These are the
@@ -65,7 +67,8 @@ func (n Node) blockingPods(ctx context.Context, now time.Time) ([]string, error)
 }
 
 func (n Node) readNamespaceLabels(ctx context.Context, now time.Time) (map[string]labels.Set, error) {
-	return readOncePerPoll(&n.Lists.namespaces, client.ObjectKeyFromObject(n.Cluster).String(), now, func() (map[string]labels.Set, error) {
+	fresh := memo.Freshness{MaxAge: idlePollInterval, Now: now}
+	return n.Lists.namespaces.Get(ctx, client.ObjectKeyFromObject(n.Cluster).String(), fresh, func() (map[string]labels.Set, error) {
 		namespaces, err := n.listMetadata(ctx, "NamespaceList")
 		byName := map[string]labels.Set{}
 		for _, namespace := range namespaces {
@@ -103,7 +106,8 @@ type drainRules []clusterv1.MachineDrainRule
 // readDrainRules returns the rules that select a Machine. It returns none if they cannot be read, which can only
 // delay a shutdown until the end of its grace period.
 func (n Node) readDrainRules(ctx context.Context, now time.Time) drainRules {
-	all, err := readOncePerPoll(&n.Lists.rules, n.Machine.Namespace, now, func() (drainRules, error) {
+	fresh := memo.Freshness{MaxAge: idlePollInterval, Now: now}
+	all, err := n.Lists.rules.Get(ctx, n.Machine.Namespace, fresh, func() (drainRules, error) {
 		list := &clusterv1.MachineDrainRuleList{}
 		err := n.APIReader.List(ctx, list, client.InNamespace(n.Machine.Namespace))
 		return list.Items, err

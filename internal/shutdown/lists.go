@@ -17,8 +17,6 @@ limitations under the License.
 package shutdown
 
 import (
-	"time"
-
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
@@ -27,16 +25,6 @@ import (
 // Lists lets the idle checks of all Nodes share one list of MachineDrainRules and one list of Namespaces in each
 // poll interval. The zero value is ready to use.
 type Lists struct {
-	rules      memo.Cache[string, drainRules]
-	namespaces memo.Cache[string, map[string]labels.Set]
-}
-
-// readOncePerPoll shares the result of a successful read for one poll interval.
-func readOncePerPoll[T any](results *memo.Cache[string, T], key string, now time.Time, read func() (T, error)) (T, error) {
-	results.Expire(now, idlePollInterval)
-	value, err := results.Get(key, read)
-	if err != nil {
-		results.Forget(key)
-	}
-	return value, err
+	rules      memo.Reads[string, drainRules]
+	namespaces memo.Reads[string, map[string]labels.Set]
 }

@@ -38,7 +38,7 @@ import (
 // sharedReads lets the drains of all Nodes share, for one poll interval, the reads that do not depend on the Node.
 // Cluster API's package expects a cache for them, and hundreds of Nodes can close at once. The results must not be modified.
 type sharedReads struct {
-	results memo.Cache[readKey, any]
+	results memo.Reads[readKey, any]
 }
 
 // readKey identifies a read. An empty cluster stands for the management cluster, and an empty name for a list.
@@ -48,19 +48,16 @@ type readKey struct {
 	object  client.ObjectKey
 }
 
-// share stores the result of a recent read in into. If there is none, it calls read, which must fill into. A missing
-// object is a result, but other errors are not kept.
-func share[T any](reads *sharedReads, key readKey, into *T, read func() error) error {
+// share stores the result of a recent successful read in into. If there is none, it calls read, which must fill into.
+func share[T any](ctx context.Context, reads *sharedReads, key readKey, into *T, read func() error) error {
 	key.kind = fmt.Sprintf("%T", into)
-	reads.results.Expire(time.Now(), PollInterval)
-	result, err := reads.results.Get(key, func() (any, error) {
+	result, err := reads.results.Get(ctx, key, memo.Freshness{MaxAge: PollInterval, Now: time.Now()}, func() (any, error) {
 		err := read()
 		return *into, err
 	})
-	if client.IgnoreNotFound(err) != nil {
-		reads.results.Forget(key)
+	if err == nil {
+		*into = result.(T)
 	}
-	*into = result.(T)
 	return err
 }
 
@@ -68,7 +65,7 @@ func share[T any](reads *sharedReads, key readKey, into *T, read func() error) e
 // not read them, because a drain without rules protects more Pods than no drain.
 func (s *sharedReads) drainRules(ctx context.Context, management client.Reader, namespace string) (client.Client, error) {
 	rules := &clusterv1.MachineDrainRuleList{}
-	err := share(s, readKey{object: client.ObjectKey{Namespace: namespace}}, rules, func() error {
+	err := share(ctx, s, readKey{object: client.ObjectKey{Namespace: namespace}}, rules, func() error {
 		err := management.List(ctx, rules, client.InNamespace(namespace))
 		if apierrors.IsForbidden(err) {
 			ctrl.LoggerFrom(ctx).Error(err, "Draining without MachineDrainRules: grant the manager list on them")
@@ -111,16 +108,16 @@ func (c sharingClient) Get(ctx context.Context, key client.ObjectKey, o client.O
 	if !isDaemonSet {
 		return read()
 	}
-	return share(c.reads, readKey{cluster: c.cluster, object: key}, daemonSet, read)
+	return share(ctx, c.reads, readKey{cluster: c.cluster, object: key}, daemonSet, read)
 }
 
 func (c sharingClient) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
 	read := func() error { return c.Client.List(ctx, list, options...) }
 	switch list := list.(type) {
 	case *corev1.NamespaceList:
-		return share(c.reads, readKey{cluster: c.cluster}, list, read)
+		return share(ctx, c.reads, readKey{cluster: c.cluster}, list, read)
 	case *storagev1.VolumeAttachmentList:
-		return share(c.reads, readKey{cluster: c.cluster}, list, read)
+		return share(ctx, c.reads, readKey{cluster: c.cluster}, list, read)
 	default:
 		return read()
 	}
