@@ -32,7 +32,9 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/throttle"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -257,7 +259,7 @@ func decideRunning(o observed) step {
 		return waitFor(v1alpha1.MachineDeletingReason, "Waiting for Cluster API to delete Machine %s together with Cluster %s", o.machine.Name, o.cluster.Name)
 	case schedule.Off:
 		since, _ := o.shutdownSince()
-		noNode := o.hasNoNode()
+		noNode := o.hasNoNode() || o.foundNoNode
 		switch stage, deadline := shutdown.ForMachine(o.sm.Spec).At(shutdown.Progress{Since: since, Idle: noNode || o.isNodeIdle()}, o.now); {
 		case stage == shutdown.Expired && o.awaitsNodeLookup():
 			return o.waitForNodeLookup()
@@ -272,6 +274,9 @@ func decideRunning(o observed) step {
 		default:
 			next := waitFor(v1alpha1.WaitingForShutdownGraceReason, "Machine %s will be deleted %s", o.machine.Name, o.describeGracePeriod())
 			next.requeueAt = deadline
+			if o.searchesForNode() { // This controller gets no event when the Nodes can be read again.
+				next.requeueAt = requeue.Earliest(deadline, o.now.Add(drain.PollInterval))
+			}
 			return next
 		}
 	}

@@ -174,7 +174,7 @@ func (r *Reconciler) emitShutdownEvent(ctx context.Context, o observed, next ste
 	switch {
 	case o.want == schedule.Off:
 		r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.ShutdownStartedEvent, "%s; %s", strings.TrimSuffix(o.message, "."), next.message)
-		logCause(ctx, "Shutdown started", o.machine.Name, o.causeFor(o.message), "deadline", next.requeueAt)
+		logCause(ctx, "Shutdown started", o.machine.Name, o.causeFor(o.message), "deadline", o.gracePeriodEnd())
 	case o.isScheduledToRun():
 		r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.ShutdownCancelledEvent, "Cancelled the shutdown of Machine %s because the schedule window opened again", o.machine.Name)
 		logCause(ctx, "Cancelled the shutdown because the schedule window opened again", o.machine.Name, o.causeFor(o.message))

@@ -27,6 +27,8 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 // With spec.shutdownWhenIdle, a Machine is deleted before the end of its grace period if no workload Pods
@@ -45,6 +47,13 @@ func (o observed) currentNodeWork() *v1alpha1.NodeWork {
 		return nil
 	}
 	return work
+}
+
+// searchesForNode reports whether the idle wait needs the manager to find out if the host has joined. Without a control
+// plane, Cluster API never reports a missing Node.
+func (o observed) searchesForNode() bool {
+	waitsForIdle := o.machine != nil && o.want == schedule.Off && o.sm.Spec.ShutdownWhenIdle
+	return waitsForIdle && capi.HasNoControlPlane(o.cluster) && capi.IsNodeUnknown(o.machine)
 }
 
 func (o observed) isNodeIdle() bool {

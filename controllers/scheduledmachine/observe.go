@@ -81,6 +81,8 @@ type observed struct {
 	obstacleErr error
 	// fault is why there was no usable Node before this reconcile acted. It is only set for the status.
 	fault fault
+	// foundNoNode is true if searchesForNode applies, and the host is known not to have joined.
+	foundNoNode bool
 	// drainsNode is true if the deletion of the Machine is due, and the manager has to drain its Node first.
 	drainsNode bool
 	// drainAttempt is the result of this reconcile's attempt to drain that Node, or nil.
@@ -205,6 +207,7 @@ func (r *Reconciler) readObjects(ctx context.Context, o observed, live bool) (ob
 	if o.want == schedule.On && machine == nil && o.readErr == nil && r.subject(o).WaitsForControlPlane() {
 		o.versionBlocker, o.readErr = r.preflight.VersionProblem(ctx, r.subject(o))
 	}
+	o.foundNoNode = r.drainer != nil && o.searchesForNode() && r.drainer.FindsNoNode(ctx, machine)
 	o.drainsNode = r.mustDrain(ctx, o)
 	return o, nil
 }

@@ -444,3 +444,25 @@ func TestDrainLogsOnlyAChangeByDefault(t *testing.T) {
 		g.Expect(lines).To(ConsistOf(ContainSubstring("Pod jobs/build: deletionTimestamp set")))
 	})
 }
+
+func TestIdleWaitEndsAtOnceOnlyIfTheHostHasNotJoined(t *testing.T) {
+	for name, joins := range map[string]bool{"the host never joined": false, "Cluster API has not found the Node after a restore": true} {
+		t.Run(name, func(t *testing.T) {
+			runDrainExample(t, func(g Gomega, w *world) {
+				if joins {
+					w.disconnected = true
+					w.restore(managementKinds, time.Minute)
+				} else {
+					w.startHostWithoutANode()
+				}
+				edit(w.management, func(sm *v1alpha1.ScheduledMachine) {
+					sm.Spec.ShutdownWhenIdle = true
+					sm.Spec.GracefulShutdownTimeout = "45m"
+				})
+				w.budgetBlocks = false
+				w.closeWindow()
+				g.Expect(w.machine() != nil).To(Equal(joins))
+			})
+		})
+	}
+}

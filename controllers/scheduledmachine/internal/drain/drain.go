@@ -231,6 +231,12 @@ func (d *Drainer) readNode(ctx context.Context, live client.Client, cluster clie
 	return node, nil
 }
 
+// FindsNoNode reports whether the Nodes of the Machine's Cluster are known, and none of them belongs to the Machine.
+func (d *Drainer) FindsNoNode(ctx context.Context, machine *clusterv1.Machine) bool {
+	name, err := d.nodeName(ctx, client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}, machine)
+	return name == "" && err == nil
+}
+
 // nodeName returns the name of the Machine's Node, or "". A Machine lacks its nodeRef after a restore, and Cluster API
 // sets it late in a Cluster without a control plane, whose Nodes it does not watch.
 func (d *Drainer) nodeName(ctx context.Context, cluster client.ObjectKey, machine *clusterv1.Machine) (string, error) {

@@ -168,6 +168,16 @@ func TestDrainFindsNoNodeForAMachineWithoutAProviderID(t *testing.T) {
 	g.Expect(f.evicted).To(BeEmpty())
 }
 
+func TestFindsNoNodeIsFalseIfTheNodesCannotBeRead(t *testing.T) {
+	g := NewWithT(t)
+	f := newFixture()
+	f.machine.Spec = clusterv1.MachineSpec{ClusterName: f.cluster.Name, ProviderID: "host://2"}
+	d := f.drainer()
+	g.Expect(d.FindsNoNode(t.Context(), f.machine)).To(BeTrue())
+	f.listErr = rejecting[*corev1.NodeList](errForbidden)
+	g.Expect(d.FindsNoNode(t.Context(), f.machine)).To(BeFalse())
+}
+
 func TestDrainNeedsNoPermissionForMachineDrainRules(t *testing.T) {
 	f := newFixture()
 	f.listErr = rejecting[*clusterv1.MachineDrainRuleList](errForbidden)
