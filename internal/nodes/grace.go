@@ -18,6 +18,7 @@ package nodes
 
 import (
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -45,6 +46,8 @@ func (d *Declaration) isReportedTainted(node *corev1.Node) bool {
 // reportUnwritten sets the status for a Node whose taints this reconcile leaves unchanged.
 func (d *Declaration) reportUnwritten(node *corev1.Node, plan taints.Plan) {
 	switch frozen := d.isFrozen(node); {
+	case !util.IsNodeReady(node):
+		d.reportNode(node, plan)
 	case frozen && d.isReportedTainted(node):
 		// Taints are not reconciled during the grace period, so the last reported status stays.
 	case frozen && !plan.Empty():

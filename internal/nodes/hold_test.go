@@ -178,6 +178,10 @@ func TestKeepInGracePeriod(t *testing.T) {
 		"never tainted": {func(*Declaration, *corev1.Node) {}, []string{"workload"}, true},
 		"recreated":     {func(d *Declaration, _ *corev1.Node) { reportTainted(d, "earlier") }, []string{"workload"}, true},
 		"first taint declared during the grace period": {func(d *Declaration, _ *corev1.Node) { reportTainted(d, "1") }, nil, true},
+		"no longer Ready": {func(d *Declaration, node *corev1.Node) {
+			reportTainted(d, "1")
+			node.Status.Conditions = nil
+		}, nil, false},
 		"tainted before, with other taints": {func(_ *Declaration, node *corev1.Node) {
 			node.Annotations = map[string]string{v1alpha1.AppliedTaintsAnnotation: "[]"}
 		}, nil, false},

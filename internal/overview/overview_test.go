@@ -81,6 +81,14 @@ func (f *office) startSlowly(reason string) {
 	f.Now = f.Now.Add(25 * time.Minute)
 }
 
+// drainNode makes the ScheduledMachine report a drain, and the given reason for its Node.
+func (f *office) drainNode(reason string) {
+	f.sm.Status.Outcome = &v1alpha1.Outcome{}
+	f.sm.Status.NodeRef = &v1alpha1.NodeReference{Name: "batch"}
+	conditions.Set(f.sm, metav1.Condition{Type: v1alpha1.MachineReadyCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.WaitingForShutdownGraceReason})
+	conditions.Set(f.sm, metav1.Condition{Type: v1alpha1.NodeTaintedCondition, Reason: reason})
+}
+
 // gateNode adds a NodeGate that is Ready and has tainted one Node.
 func (f *office) gateNode() *v1alpha1.NodeGate {
 	cni := f.Gate("cni")
@@ -111,6 +119,8 @@ func TestReportShowsTheHealthAndPlanOfEachObject(t *testing.T) {
 			`.* 4 of 4 wanted Nodes are Ready. Objects: 2 OK.\nNext 7 days: 200 machine-hours scheduled, 472 saved`},
 		{"a pool with two schedules counts once", func(f *office) { f.Schedule(f.md, "base", environment.AlwaysOpen(), 2) }, true,
 			`(?s)md/workers OK 3 3 2 at Mon 17:00 UTC.* 436 machine-hours scheduled, 236 saved`},
+		{"a Ready Node that is being drained", func(f *office) { f.drainNode(v1alpha1.TaintsAppliedReason) }, true, `sm/batch OK 1 1 `},
+		{"an unready Node that is being drained", func(f *office) { f.drainNode(v1alpha1.NodeNotReadyReason) }, true, `sm/batch OK 1 0 `},
 		{"hibernation", func(f *office) { f.sp.Spec.Inside = nil }, true, `200 machine-hours scheduled, 472 saved`},
 		{"a pool without a schedule", func(f *office) { f.Deployment("dev", "other", 5) }, true, `(?s)Objects: 2 OK.*\n1 pool with 5 Machines has no schedule`},
 		{"a pool without a schedule that is being deleted", func(f *office) {

@@ -36,8 +36,8 @@ func (b *builder) addMachine(ctx context.Context, sm *v1alpha1.ScheduledMachine)
 	item, st := newItem("ScheduledMachine", sm, sm.Spec.ClusterName), &sm.Status
 	wanted := ptr.Deref(st.Outcome, v1alpha1.Outcome{}).WantedNodes
 	item.Nodes = &Nodes{Wanted: wanted, Max: wanted, Ready: outcome.ReadyNodes(st.Outcome), Baseline: 1}
-	inGracePeriod := st.NodeRef != nil && conditions.GetReason(sm, v1alpha1.MachineReadyCondition) == v1alpha1.WaitingForShutdownGraceReason
-	if wanted == 0 && (inGracePeriod || conditions.IsTrue(sm, v1alpha1.MachineReadyCondition)) {
+	inGracePeriod := conditions.GetReason(sm, v1alpha1.MachineReadyCondition) == v1alpha1.WaitingForShutdownGraceReason
+	if wanted == 0 && (inGracePeriod && hasReadyNode(sm) || conditions.IsTrue(sm, v1alpha1.MachineReadyCondition)) {
 		item.Nodes.Ready = 1
 	}
 	if ref := sm.Spec.Schedule.Ref; ref != nil {
@@ -57,6 +57,12 @@ func (b *builder) addMachine(ctx context.Context, sm *v1alpha1.ScheduledMachine)
 		b.hosts = append(b.hosts, hosts)
 	}
 	b.add(item, sm.Labels)
+}
+
+// hasReadyNode reports whether the manager last saw the Node as Ready. During a shutdown, MachineReady does not show that.
+func hasReadyNode(sm *v1alpha1.ScheduledMachine) bool {
+	reason := conditions.GetReason(sm, v1alpha1.NodeTaintedCondition)
+	return sm.Status.NodeRef != nil && reason != v1alpha1.NodeNotReadyReason && reason != v1alpha1.NoNodeYetReason
 }
 
 // compareMachine compares the status with the current state of the schedule, because the plugin reads no Machines.
