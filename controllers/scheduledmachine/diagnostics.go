@@ -29,6 +29,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
@@ -48,8 +49,7 @@ func (s *statusBuilder) withProviderError(message string) string {
 func (s *statusBuilder) withDiagnostics(message string) string {
 	lines := []string{s.withProviderError(message) + bullets(s.explanation.Remedy) + s.obstacleHint()}
 	if childDeleted(s.machine) {
-		lines = append(lines, fmt.Sprintf("* The bootstrap or infrastructure object was deleted and cannot be recreated for a provisioned Machine. Delete the Machine to replace it: "+
-			"kubectl delete machine %s --namespace %s", s.machine.Name, s.machine.Namespace))
+		lines = append(lines, "* The bootstrap or infrastructure object was deleted and cannot be recreated for a provisioned Machine"+s.replacementAdvice())
 	}
 	bootstrapOverdue := s.bootstrapOverdueAt()
 	s.scheduleRefresh(bootstrapOverdue)
@@ -63,6 +63,19 @@ func (s *statusBuilder) withDiagnostics(message string) string {
 		lines = append(lines, "* "+missing.Message)
 	}
 	return strings.Join(lines, "\n")
+}
+
+// replacementAdvice returns a sentence to append to a message, or "" if the Machine is already leaving or would not be
+// replaced. It uses killSwitch, because `kubectl delete machine` skips the drain in some Clusters. The wait covers the
+// longest timeouts.
+func (o observed) replacementAdvice() string {
+	if o.want != schedule.On || o.drainsNode || conditions.IsFalse(o.sm, v1alpha1.ObjectsValidCondition) {
+		return ""
+	}
+	return fmt.Sprintf(". To drain and replace the Machine now, set killSwitch until it is gone: "+
+		"`kubectl patch scheduledmachine %[1]s -n %[2]s --type merge -p 'spec: {killSwitch: true}' && "+
+		"kubectl wait machine.cluster.x-k8s.io %[1]s -n %[2]s --for=delete --timeout=49h && "+
+		"kubectl patch scheduledmachine %[1]s -n %[2]s --type merge -p 'spec: {killSwitch: false}'`", o.sm.Name, o.sm.Namespace)
 }
 
 // describeMissingNode names the step of the start that the Machine has not passed, or returns nil if its Node is Ready.

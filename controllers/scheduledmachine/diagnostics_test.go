@@ -17,6 +17,7 @@ limitations under the License.
 package scheduledmachine
 
 import (
+	"errors"
 	"testing"
 	"time"
 
@@ -27,6 +28,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 func TestMachineReadyDiagnostics(t *testing.T) {
@@ -74,5 +76,17 @@ func TestMachineReadyDiagnostics(t *testing.T) {
 			}
 			g.Expect(s.nextRequeueTime()).To(Equal(row.next))
 		})
+	}
+}
+
+func TestReplacementAdviceIsOmittedIfTheMachineIsLeavingOrWouldNotReturn(t *testing.T) {
+	for name, o := range map[string]observed{
+		"killSwitch is set":            newObserved(schedule.Gone, running),
+		"the window has closed":        newObserved(schedule.Off, running),
+		"the schedule is disabled":     newObserved(schedule.Keep, running),
+		"it is being replaced":         newObserved(schedule.On, unhealthy, func(o *observed) { o.drainsNode = true }),
+		"the next Machine is rejected": newObserved(schedule.On, running, checked(errors.New("denied"))),
+	} {
+		NewWithT(t).Expect(o.replacementAdvice()).To(BeEmpty(), name)
 	}
 }

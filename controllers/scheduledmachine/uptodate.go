@@ -86,8 +86,8 @@ func (o observed) machineUpToDateCondition(nextVersion string) metav1.Condition 
 	}
 	if len(changed) > 0 {
 		return newCondition(t, metav1.ConditionFalse, v1alpha1.NextMachineReason, fmt.Sprintf(
-			"These fields changed after Machine %s was created: %s. The changes apply to the next Machine. To drain and replace the Machine now, run: kubectl delete machine %s --namespace %s",
-			o.machine.Name, strings.Join(changed, ", "), o.machine.Name, o.machine.Namespace))
+			"These fields changed after Machine %s was created: %s. The changes apply to the next Machine%s",
+			o.machine.Name, strings.Join(changed, ", "), o.replacementAdvice()))
 	}
 	for _, obj := range o.children.All() {
 		if obj != nil && !providers.HashOf(obj).IsKnown() {

@@ -52,7 +52,7 @@ func TestSetMachineUpToDate(t *testing.T) {
 			}
 			g.Expect(string(is.Status) + "/" + is.Reason).To(Equal(row.says))
 			if row.says == "False/NextMachine" {
-				g.Expect(is.Message).To(And(ContainSubstring("spec.version, spec.infrastructureRef."), ContainSubstring("kubectl delete machine worker --namespace team")))
+				g.Expect(is.Message).To(And(ContainSubstring("spec.version, spec.infrastructureRef."), ContainSubstring("kubectl patch scheduledmachine worker -n team")))
 			}
 		})
 	}

@@ -7,7 +7,7 @@ metadata:
 rules:
 - {apiGroups: [5spot.finos.org], resources: [scheduledmachines], verbs: [get, list, watch, create, update, patch, delete]}
 - {apiGroups: [cluster.x-k8s.io], resources: [machines], verbs: [get, list, watch, create]}
-# To replace a running Machine. List the team's ScheduledMachines: without names, this also covers control plane Machines.
+# To remove a Machine that never got a host. List the team's ScheduledMachines: without names, this also covers control plane Machines.
 - {apiGroups: [cluster.x-k8s.io], resources: [machines], resourceNames: [batch-worker], verbs: [delete]}
 # For kubectl describe, and for kubectl 5spot preview, explain and nodes.
 - {apiGroups: [""], resources: [events], verbs: [list, watch]}

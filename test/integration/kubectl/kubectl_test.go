@@ -36,6 +36,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure"
 )
 
 var taints = environment.Taints("workload=batch:NoSchedule", "dedicated=ml:NoExecute")
@@ -215,5 +217,41 @@ var _ = Describe("A workload cluster that cannot be read", expectations.Periodic
 			out, _ := kubectl(management, append([]string{"5spot"}, args...)...)
 			Expect(out).To(And(ContainSubstring("the value in Secret broken-kubeconfig is not a kubeconfig"), Not(ContainSubstring("hunter2"))))
 		}
+	})
+})
+
+var _ = Describe("An outdated Machine in a Cluster without a control plane", func() {
+	It("is drained and replaced by the command that explain prints", func() {
+		kubeconfig, err := env.Management.Kubeconfig(workload.Config())
+		Expect(err).NotTo(HaveOccurred())
+		imported, err := infrastructure.NewCluster(ctx, env.Client, infrastructure.ClusterOptions{
+			Namespace: environment.Namespace, Name: "imported", Kubeconfig: kubeconfig, WithoutControlPlane: true,
+		})
+		Expect(err).NotTo(HaveOccurred())
+		DeferCleanup(func() {
+			Expect(env.Client.Delete(ctx, imported)).To(Succeed())
+			Eventually(expectations.Gone(ctx, env.Client, imported)).Should(BeTrue())
+		})
+		sm := create(imported.Name, "outdated", v1alpha1.NodeTaintedCondition, "True/Applied")
+		job := &corev1.Pod{
+			ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: "job"},
+			Spec:       corev1.PodSpec{NodeName: sm.Name, TerminationGracePeriodSeconds: new(int64), Containers: []corev1.Container{{Name: "job", Image: "job"}}},
+		}
+		Expect(workload.Client.Create(ctx, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: job.Namespace, Name: "default"}})).To(Succeed())
+		Expect(workload.Client.Create(ctx, job)).To(Succeed())
+		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.FailureDomain = "zone-b" })
+		eventually(sm, v1alpha1.MachineUpToDateCondition, "False/NextMachine")
+
+		advice := regexp.MustCompile("`(kubectl patch .*)`").FindStringSubmatch(says("5spot", "explain", sm.Name))
+		Expect(advice).To(HaveLen(2))
+		command := strings.ReplaceAll(advice[1], "default", sm.Namespace) // says has replaced the namespace.
+		out, err := run(exec.CommandContext(ctx, "timeout", "3m", "bash", "-c", command), management)
+		Expect(err).NotTo(HaveOccurred(), out)
+
+		Expect(workload.Audit(func(e controlplane.AuditEvent) bool {
+			return e.Subresource == "eviction" && e.Name == job.Name && e.Code < 300
+		})).To(ConsistOf(Satisfy(expectations.ByManager)))
+		eventually(sm, v1alpha1.MachineUpToDateCondition, "True/UpToDate")
+		eventually(sm, v1alpha1.ReadyCondition, "True/Ready")
 	})
 })
