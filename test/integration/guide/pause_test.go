@@ -26,6 +26,7 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -43,6 +44,11 @@ var _ = It("A pause lets Pods start on Nodes that had a notice, and taints the h
 	closes := time.Now().Add(time.Hour)
 	hours := environment.Window(closes.Add(-5*time.Hour), closes)
 
+	taintsOf := func(node string) func(Gomega) []string { // expectations.NodeTaints omits notices.
+		return func(g Gomega) []string {
+			return environment.TaintTexts(expectations.Get(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: node}})(g))
+		}
+	}
 	// addHosts returns the names of the Machines of a new ScheduledMachine and a new pool.
 	addHosts := func(name, startError string) []string {
 		Expect(env.AddMachineTemplates(ctx, name, infrav1.HostMachineSpec{Simulated: infrav1.SimulatedMachine{StartError: startError}})).To(Succeed())
@@ -78,7 +84,7 @@ var _ = It("A pause lets Pods start on Nodes that had a notice, and taints the h
 
 	var pods []*corev1.Pod
 	for _, node := range notified {
-		Eventually(expectations.NodeTaints(ctx, workload.Client, node)).Should(ConsistOf(gpu, HavePrefix(v1alpha1.NoticeTaintPrefix)))
+		Eventually(taintsOf(node)).Should(ConsistOf(gpu, HavePrefix(v1alpha1.NoticeTaintPrefix)))
 		pod := expectations.NewPod(node, "")
 		pod.Spec.NodeSelector = map[string]string{corev1.LabelHostname: node}
 		pod.Spec.Tolerations = []corev1.Toleration{{Key: "nvidia.com/gpu", Operator: corev1.TolerationOpExists}}
@@ -99,7 +105,7 @@ var _ = It("A pause lets Pods start on Nodes that had a notice, and taints the h
 	}
 	for _, name := range booting {
 		expectations.Edit(ctx, env.Client, &infrav1.HostMachine{ObjectMeta: named(name)}, func(h *infrav1.HostMachine) { h.Spec.Simulated.StartError = "" })
-		Eventually(expectations.NodeTaints(ctx, workload.Client, name)).Should(ConsistOf(gpu))
+		Eventually(taintsOf(name)).Should(ConsistOf(gpu))
 	}
 
 	By("unpausing long after the window has closed")
@@ -107,7 +113,7 @@ var _ = It("A pause lets Pods start on Nodes that had a notice, and taints the h
 	Expect(team.Runs("kubectl 5spot unpause sp/notified sp/booting")).To(HavePrefix("Machines that the schedules will remove: "))
 	admin.Runs("kubectl 5spot unpause sm/notified sm/booting")
 	for _, name := range slices.Concat(notified, booting) {
-		Eventually(expectations.NodeTaints(ctx, workload.Client, name)).Should(ContainElement(HavePrefix(v1alpha1.NoticeTaintPrefix)))
+		Eventually(taintsOf(name)).Should(ContainElement(HavePrefix(v1alpha1.NoticeTaintPrefix)))
 		Expect(expectations.Get(ctx, env.Client, &clusterv1.Machine{ObjectMeta: named(name)})(Default).DeletionTimestamp).To(BeNil())
 	}
 	Eventually(expectations.Condition(ctx, env.Client, &v1alpha1.ScheduledPool{ObjectMeta: named("booting")}, v1alpha1.ScheduleActiveCondition)).Should(HavePrefix("False/"))

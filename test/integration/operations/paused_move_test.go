@@ -35,6 +35,7 @@ var _ = It("A move of a paused fleet keeps its hosts and its pauses", expectatio
 	_, target := expectations.Start(environment.Options{ControllerManager: true})
 	start(environment.Options{ControllerManager: true})
 	publish()
+	run("cp -r bin/repository/addon-5spot .config/cluster-api/repository/")
 	initialize(later)
 	restartManager()
 	p := createPair("closing", environment.AlwaysOpen(), "1h", "2h")
