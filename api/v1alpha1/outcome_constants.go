@@ -39,8 +39,8 @@ const (
 	// HostNotDeletedReason: a host that should be deleted still exists 20 minutes after its drain and volume
 	// detach timeouts. The message describes what blocks the deletion.
 	HostNotDeletedReason = "HostNotDeleted"
-	// LastWindowFailedReason: the last window ended without the Nodes that it needed. The message gives the time and the
-	// cause. This is a warning, and lasts until a Node is usable again.
+	// LastWindowFailedReason: the last window ended without the Nodes that it needed, or its drain timed out. The message
+	// gives the time and the cause. This is a warning, and lasts until a Node is usable again.
 	LastWindowFailedReason = "LastWindowFailed"
 	// NodeCordonedReason: the Node is cordoned, so it accepts no new Pods.
 	NodeCordonedReason = "NodeCordoned"

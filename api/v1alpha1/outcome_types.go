@@ -70,13 +70,13 @@ type Deviation struct {
 	Overdue bool `json:"overdue,omitempty"`
 }
 
-// FailedWindow describes a window that did not get the Nodes that the schedule required.
+// FailedWindow describes a window that did not get the Nodes that the schedule required, or whose drain timed out.
 type FailedWindow struct {
 	// time is the time at which the failure began.
 	// +required
 	Time metav1.Time `json:"time,omitzero"`
 
-	// reason names the last cause, such as NoNodeYet, NodeNotReady or Reclaimed.
+	// reason names the last cause, such as NoNodeYet, NodeNotReady, DrainTimedOut or Reclaimed.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024

@@ -152,9 +152,9 @@ type ScheduledMachineStatus struct {
 	// +optional
 	Outcome *Outcome `json:"outcome,omitempty"`
 
-	// lastFailedWindow has the time and the cause of the latest window that ended without a usable Node. It is set
-	// before the end of the window if a Machine has already failed. It is removed when a Node is usable again, or when a
-	// reclaimed host is resumed.
+	// lastFailedWindow has the time and the cause of the latest window that ended without a usable Node, or whose
+	// drain timed out. It is set before the end of the window if a Machine has already failed. It is removed when a Node is
+	// usable again, or when a reclaimed host is resumed.
 	// +optional
 	LastFailedWindow *FailedWindow `json:"lastFailedWindow,omitempty"`
 

@@ -198,9 +198,9 @@ type PoolStatus struct {
 	// +optional
 	Outcome *Outcome `json:"outcome,omitempty"`
 
-	// lastFailedWindow has the time and the cause of the latest window in which the pool never had its wanted Nodes, or
-	// which ended during a rollout in which no new Machine had become available. It is removed when the pool has its Nodes
-	// in a later window.
+	// lastFailedWindow has the time and the cause of the latest window that ended without its Nodes, with a drain timeout,
+	// or during a rollout in which no new Machine had become available.
+	// It is removed when a new Node completes the pool.
 	// +optional
 	LastFailedWindow *FailedWindow `json:"lastFailedWindow,omitempty"`
 
