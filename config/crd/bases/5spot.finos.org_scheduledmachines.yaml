@@ -1481,9 +1481,9 @@ spec:
                 type: object
               lastFailedWindow:
                 description: |-
-                  lastFailedWindow has the time and the cause of the latest window that ended without a usable Node. It is set
-                  before the end of the window if a Machine has already failed. It is removed when a Node is usable again, or when a
-                  reclaimed host is resumed.
+                  lastFailedWindow has the time and the cause of the latest window that ended without a usable Node, or whose
+                  drain timed out. It is set before the end of the window if a Machine has already failed. It is removed when a Node is
+                  usable again, or when a reclaimed host is resumed.
                 properties:
                   message:
                     description: message describes the last cause. It includes the
@@ -1491,8 +1491,8 @@ spec:
                     maxLength: 1024
                     type: string
                   reason:
-                    description: reason names the last cause, such as NoNodeYet, NodeNotReady
-                      or Reclaimed.
+                    description: reason names the last cause, such as NoNodeYet, NodeNotReady,
+                      DrainTimedOut or Reclaimed.
                     maxLength: 1024
                     minLength: 1
                     type: string

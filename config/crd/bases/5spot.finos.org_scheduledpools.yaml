@@ -1421,7 +1421,7 @@ spec:
                           type: string
                         reason:
                           description: reason names the last cause, such as NoNodeYet,
-                            NodeNotReady or Reclaimed.
+                            NodeNotReady, DrainTimedOut or Reclaimed.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -1757,9 +1757,9 @@ spec:
                       type: string
                     lastFailedWindow:
                       description: |-
-                        lastFailedWindow has the time and the cause of the latest window in which the pool never had its wanted Nodes, or
-                        which ended during a rollout in which no new Machine had become available. It is removed when the pool has its Nodes
-                        in a later window.
+                        lastFailedWindow has the time and the cause of the latest window that ended without its Nodes, with a drain timeout,
+                        or during a rollout in which no new Machine had become available.
+                        It is removed when a new Node completes the pool.
                       properties:
                         message:
                           description: message describes the last cause. It includes
@@ -1768,7 +1768,7 @@ spec:
                           type: string
                         reason:
                           description: reason names the last cause, such as NoNodeYet,
-                            NodeNotReady or Reclaimed.
+                            NodeNotReady, DrainTimedOut or Reclaimed.
                           maxLength: 1024
                           minLength: 1
                           type: string
