@@ -19,6 +19,7 @@ limitations under the License.
 package e2e_test
 
 import (
+	"net/http"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -27,6 +28,7 @@ import (
 	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/client-go/rest"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -34,14 +36,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/fault"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure"
 )
 
 // importCluster registers the workload cluster a second time, without a control plane. It returns the change that
 // moves a ScheduledMachine there.
-func importCluster(name string) change {
+func importCluster(name string, config *rest.Config) change {
 	GinkgoHelper()
-	kubeconfig, err := env.Management.Kubeconfig(workload.Config())
+	kubeconfig, err := env.Management.Kubeconfig(config)
 	Expect(err).NotTo(HaveOccurred())
 	imported, err := infrastructure.NewCluster(ctx, env.Client, infrastructure.ClusterOptions{
 		Namespace: environment.Namespace, Name: name, Kubeconfig: kubeconfig, WithoutControlPlane: true,
@@ -52,9 +55,15 @@ func importCluster(name string) change {
 	return func(sm *v1alpha1.ScheduledMachine) { sm.Spec.ClusterName = name }
 }
 
+func evictionsOf(pod *corev1.Pod) ([]controlplane.AuditEvent, error) {
+	return workload.Audit(func(e controlplane.AuditEvent) bool {
+		return e.Subresource == "eviction" && e.Name == pod.Name && e.Code < 300
+	})
+}
+
 var _ = Describe("A Cluster without a control plane", func() {
 	It("keeps a Machine while a disruption budget protects its Pod, and evicts the Pod when the budget allows", func() {
-		imported := importCluster("imported")
+		imported := importCluster("imported", workload.Config())
 		end := now.TransitionTime()
 		sm := createTainted("lent", imported, environment.Taints(batch), schedule(environment.Window(end.Add(-time.Hour), end)),
 			func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "10m" })
@@ -87,11 +96,47 @@ var _ = Describe("A Cluster without a control plane", func() {
 		})
 		Eventually(expectations.Get(ctx, env.Client, sm)).Should(expectations.HavePhase(v1alpha1.PhaseInactive))
 		Expect(log.text()).To(ContainSubstring("received SIGTERM"))
-		Expect(workload.Audit(func(e controlplane.AuditEvent) bool {
-			return e.Subresource == "eviction" && e.Name == guarded.Name && e.Code < 300
-		})).To(ConsistOf(Satisfy(expectations.ByManager)))
+		Expect(evictionsOf(guarded)).To(ConsistOf(Satisfy(expectations.ByManager)))
 
 		By("waiting for the manager to delete the Node, which Cluster API leaves behind")
 		Eventually(expectations.Gone(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: sm.Name}})).Should(BeTrue())
+	})
+
+	It("evicts a Pod before its host is deleted, after an outage that outlasts nodeDrainTimeout", expectations.Periodic, func() {
+		const drainTimeout, timeToStop = 10 * time.Second, 5 * time.Second
+		// Only the management cluster uses the proxy, so the kubelet and its Pod keep running during the outage.
+		link, err := fault.New(workload.Config())
+		Expect(err).NotTo(HaveOccurred())
+		DeferCleanup(link.Close)
+		end := now.TransitionTime()
+		sm := createTainted("remote", importCluster("branch-office", link.Config()), environment.Taints(batch),
+			schedule(environment.Window(end.Add(-time.Hour), end)),
+			func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = drainTimeout.String() })
+		job := createPod("remote-job", onNode(sm.Name), tolerates(batch), args("--linger="+timeToStop.String()))
+		Eventually(state(job)).Should(Equal("ready on remote"))
+		log := follow(job)
+		machineDeletions := func() []controlplane.AuditEvent {
+			isDeletion := func(e controlplane.AuditEvent) bool { return e.Verb == "delete" }
+			return expectations.Writes(env.Management, isDeletion, "machines", client.ObjectKeyFromObject(sm))
+		}
+
+		By("closing the window during an outage")
+		endOutage := link.OnRequest(func(*http.Request) fault.Action { return fault.Drop })
+		DeferCleanup(endOutage)
+		now.Jump(end)
+		Eventually(expectations.Message(ctx, env.Client, sm, v1alpha1.MachineReadyCondition)).Should(ContainSubstring("draining"))
+		Consistently(machineDeletions, 3*drainTimeout, time.Second).Should(BeEmpty())
+		Expect(nodeOf(sm).Spec.Unschedulable).To(BeFalse(), "the manager cannot reach the Node")
+		Expect(state(job)()).To(Equal("ready on remote"))
+
+		By("ending the outage")
+		endOutage()
+		Eventually(expectations.Get(ctx, env.Client, sm)).Should(expectations.HavePhase(v1alpha1.PhaseInactive))
+		evictions, err := evictionsOf(job)
+		Expect(err).NotTo(HaveOccurred())
+		Expect(evictions).To(ConsistOf(Satisfy(expectations.ByManager)))
+		Expect(log.between("received SIGTERM", "exiting")).To(BeNumerically(">=", timeToStop))
+		Expect(machineDeletions()).To(HaveEach(HaveField("Received", BeTemporally(">", evictions[0].Received.Add(timeToStop)))))
+		Eventually(expectations.Gone(ctx, workload.Client, expectations.NewNode(sm.Name))).Should(BeTrue())
 	})
 })
