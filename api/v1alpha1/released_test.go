@@ -77,6 +77,15 @@ func TestReleasedObjectsRoundTripWithoutLoss(t *testing.T) {
 		"eba5bfe3/asleep-scheduledpool": {&v1alpha1.ScheduledPool{}, nil},
 		"eba5bfe3/awake-scheduledpool":  {&v1alpha1.ScheduledPool{}, nil},
 		"eba5bfe3/nodegate":             {&v1alpha1.NodeGate{}, []string{v1alpha1.NodeGateFinalizer}},
+
+		"73c5b825/failed-scheduledmachine":               {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+		"73c5b825/draining-scheduledmachine":             {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+		"73c5b825/paused-scheduledmachine":               {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+		"73c5b825/uninstalling-scheduledmachine":         {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+		"73c5b825/failed-scheduledpool":                  {&v1alpha1.ScheduledPool{}, nil},
+		"73c5b825/paused-scheduledpool":                  {&v1alpha1.ScheduledPool{}, nil},
+		"73c5b825/uninstalling-hibernated-scheduledpool": {&v1alpha1.ScheduledPool{}, nil},
+		"73c5b825/uninstalling-office-scheduledpool":     {&v1alpha1.ScheduledPool{}, nil},
 	} {
 		t.Run(file, func(t *testing.T) {
 			const impact = "an upgrade or rollback would lose part of this object"

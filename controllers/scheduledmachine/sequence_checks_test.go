@@ -64,6 +64,9 @@ func (w *world) hours() []string {
 	if shared := get[v1alpha1.SharedSchedule](w.management); shared != nil && w.sm().Spec.Schedule.Ref != nil {
 		return shared.Spec.HoursOfDay
 	}
+	if w.windowHours != nil {
+		return w.windowHours
+	}
 	return w.sm().Spec.Schedule.HoursOfDay
 }
 

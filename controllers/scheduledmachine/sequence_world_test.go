@@ -87,6 +87,8 @@ type world struct {
 	// budgetBlocks keeps a drain from evicting the Pod.
 	budgetBlocks bool
 
+	// windowHours lists the hours of a schedule that uses windows, because the checks read only hoursOfDay.
+	windowHours []string
 	// restored is the time of the last restore.
 	restored time.Time
 	// editedNode is the Node on which an administrator has changed the value of the declared taint.

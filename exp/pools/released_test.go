@@ -29,6 +29,8 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/record"
 	clocktesting "k8s.io/utils/clock/testing"
@@ -40,9 +42,11 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/pools"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
 // The pools of c888d9c1 have a daily window from 08:00 to 12:36 UTC, which has just closed.
@@ -83,7 +87,7 @@ func loadPool(t *testing.T, name string, others ...client.Object) storedPool {
 	g, scheme := NewWithT(t), runtime.NewScheme()
 	g.Expect(errors.Join(v1alpha1.AddToScheme(scheme), clusterv1.AddToScheme(scheme))).To(Succeed())
 	s := storedPool{t: t, pool: readStored(t, name+"-pool", &clusterv1.MachineDeployment{}), schedule: readStored(t, name+"-scheduledpool", &v1alpha1.ScheduledPool{})}
-	b := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(s.pool).WithReturnManagedFields().
+	b := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(s.pool, s.schedule).WithReturnManagedFields().
 		WithObjects(readStored(t, filepath.Dir(name)+"/cluster", &clusterv1.Cluster{}), s.pool, s.schedule).WithObjects(others...)
 	g.Expect(pool.AddIndexes(t.Context(), indexingManager{builder: b})).To(Succeed())
 	s.Client = b.Build()
@@ -285,4 +289,70 @@ func TestReconcilerHibernatesAPoolThatAReleaseTookOver(t *testing.T) {
 	g.Expect(s.pool.Annotations).To(HaveKeyWithValue("5spot.finos.org/saved-replicas", "2"))
 	g.Expect(s.pool.Annotations).To(HaveKeyWithValue("5spot.finos.org/saved-bounds", `{"min":"1","max":"4"}`))
 	g.Expect(s.pool.Annotations).To(HaveKeyWithValue("5spot.finos.org/take-over", "size"))
+}
+
+// The pools of 73c5b825 have a daily window from 06:00 to 13:00 UTC.
+var (
+	afternoon   = time.Date(2026, time.December, 31, 15, 0, 0, 0, time.UTC)
+	nextMorning = time.Date(2027, time.January, 1, 6, 0, 0, 0, time.UTC)
+)
+
+// statusAt returns the status that a new manager writes at a time, if the workload cluster has the given Nodes.
+func (s storedPool) statusAt(now time.Time, nodes ...corev1.Node) v1alpha1.ScheduledPoolStatus {
+	g, key := NewWithT(s.t), client.ObjectKeyFromObject(s.schedule)
+	r := &scheduledpool.StatusReconciler{Client: s.Client, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(now)}
+	r.ListNodes = func(context.Context, client.ObjectKey) ([]corev1.Node, bool) { return nodes, true }
+	r.WhyUnschedulable = func(context.Context, client.ObjectKey, string, []v1alpha1.NodeTaint) (string, bool) { return "", true }
+	g.Expect(r.Reconcile(s.t.Context(), ctrl.Request{NamespacedName: key})).Error().NotTo(HaveOccurred())
+	g.Expect(s.Get(s.t.Context(), key, s.schedule)).To(Succeed())
+	return s.schedule.Status
+}
+
+func TestFailedWindowOfAReleaseStaysAWarningUntilThePoolHasItsNodes(t *testing.T) {
+	g := NewWithT(t)
+	s := loadPool(t, "73c5b825/failed")
+	failed := s.schedule.Status.PoolStatuses[0].LastFailedWindow.DeepCopy()
+	g.Expect(s.sizeAt(afternoon)).To(Equal("0"))
+	asleep := s.statusAt(afternoon)
+	g.Expect(asleep.PoolStatuses).To(ConsistOf(HaveField("LastFailedWindow", BeComparableTo(failed))))
+	g.Expect(asleep.Verdict).To(And(HaveField("Severity", v1alpha1.SeverityWarning), HaveField("Reason", "LastWindowFailed")))
+
+	g.Expect(s.sizeAt(nextMorning)).To(Equal("1"))
+	g.Expect(s.statusAt(nextMorning).PoolStatuses).To(ConsistOf(HaveField("LastFailedWindow", BeComparableTo(failed))))
+	machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: s.pool.Namespace, Name: "lab-a"}}
+	machine.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: s.pool.Name}
+	machine.Status.NodeRef.Name = "pc-0077"
+	machine.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionTrue}}
+	g.Expect(s.Create(t.Context(), machine)).To(Succeed())
+	s.pool.Status.ReadyReplicas = new(int32(1))
+	g.Expect(s.Status().Update(t.Context(), s.pool)).To(Succeed())
+	g.Expect(s.statusAt(nextMorning.Add(time.Minute)).PoolStatuses).To(ConsistOf(HaveField("LastFailedWindow", BeNil())))
+}
+
+func TestKnownHostOfAReleaseIsReportedIfItRegistersWithoutAMachine(t *testing.T) {
+	g := NewWithT(t)
+	s := loadPool(t, "73c5b825/failed")
+	known := slices.Clone(s.schedule.Status.KnownHosts)
+	g.Expect(s.statusAt(afternoon).KnownHosts).To(Equal(known), "a rollback needs these hosts")
+
+	node := corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "pc-0077", CreationTimestamp: metav1.NewTime(afternoon)}}
+	node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
+	s.statusAt(afternoon, node)
+	g.Expect(s.statusAt(afternoon.Add(time.Hour), node).Verdict).To(And(HaveField("Reason", "NodeWithoutMachine"), HaveField("Message", ContainSubstring(node.Name))))
+}
+
+// The pause began inside the window. The grace period is 30 minutes.
+func TestReconcilerHoldsAPoolUntilThePauseOfAReleaseEnds(t *testing.T) {
+	g := NewWithT(t)
+	s := loadPool(t, "73c5b825/paused")
+	g.Expect(pause.Of(s.schedule)).To(HaveField("Reason", "storage incident"))
+	g.Expect(s.sizeAt(afternoon)).To(Equal("2"))
+	unpaused := afternoon.Add(time.Hour)
+	g.Expect(s.sizeAt(unpaused)).To(Equal("2"))
+
+	pause.Clear(s.schedule)
+	g.Expect(s.Update(t.Context(), s.schedule)).To(Succeed())
+	g.Expect(s.sizeAt(unpaused)).To(Equal("2"))
+	g.Expect(s.sizeAt(unpaused.Add(30*time.Minute - time.Second))).To(Equal("2"))
+	g.Expect(s.sizeAt(unpaused.Add(30 * time.Minute))).To(Equal("0"))
 }

@@ -33,15 +33,18 @@ func TestPublishedAcceptsTheVerdictsOfARelease(t *testing.T) {
 		object conditions.Getter
 		want   string
 	}{
-		"scheduledmachine":     {&v1alpha1.ScheduledMachine{}, "OK Ready"},
-		"sharedschedule":       {&v1alpha1.SharedSchedule{}, "OK InWindow"},
-		"booking":              {&v1alpha1.Booking{}, "OK Upcoming"},
-		"asleep-scheduledpool": {&v1alpha1.ScheduledPool{}, "OK AtDesiredSize"},
-		"nodegate":             {&v1alpha1.NodeGate{}, "OK Active"},
+		"eba5bfe3/scheduledmachine":     {&v1alpha1.ScheduledMachine{}, "OK Ready"},
+		"eba5bfe3/sharedschedule":       {&v1alpha1.SharedSchedule{}, "OK InWindow"},
+		"eba5bfe3/booking":              {&v1alpha1.Booking{}, "OK Upcoming"},
+		"eba5bfe3/asleep-scheduledpool": {&v1alpha1.ScheduledPool{}, "OK AtDesiredSize"},
+		"eba5bfe3/nodegate":             {&v1alpha1.NodeGate{}, "OK Active"},
+
+		"73c5b825/failed-scheduledmachine": {&v1alpha1.ScheduledMachine{}, "Warning LastWindowFailed"},
+		"73c5b825/failed-scheduledpool":    {&v1alpha1.ScheduledPool{}, "Warning LastWindowFailed"},
 	} {
 		t.Run(file, func(t *testing.T) {
 			g := NewWithT(t)
-			data, err := os.ReadFile("../../hack/compatibility/released/stored/eba5bfe3/" + file + ".yaml")
+			data, err := os.ReadFile("../../hack/compatibility/released/stored/" + file + ".yaml")
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(yaml.UnmarshalStrict(data, row.object)).To(Succeed())
 			verdict, isCurrent := health.Published(row.object)
