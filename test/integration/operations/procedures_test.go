@@ -187,6 +187,7 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 
 	It("keeps its pools after an uninstall with the manager of the last release", func() {
 		steps := readUninstall()
+		declareNoLeaderElection()
 		runManager(earlier)
 		desk := expectations.Get(ctx, env.Client, machineNamed(f.desk.Name))(Default).UID
 		Expect(outputOf(steps.uninstall + " --keep-machines --yes")).To(ContainSubstring(steps.removeByClusterctl))

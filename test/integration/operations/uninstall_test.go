@@ -66,8 +66,16 @@ func readUninstall() (steps uninstallSteps) {
 // outputOf runs a script, and returns its standard output.
 func outputOf(script string) string {
 	GinkgoHelper()
-	run("{\n" + script + "\n} > output.txt")
+	run("{\n" + script + "\n} | tee output.txt")
 	return string(must(os.ReadFile(filepath.Join(dir, "output.txt"))))
+}
+
+// declareNoLeaderElection removes the arguments of the manager's Deployment, because the process that stands in for its
+// Pod holds no Lease. A minute after the installation, the uninstall would otherwise take the manager for stopped.
+func declareNoLeaderElection() {
+	GinkgoHelper()
+	run("kubectl patch deployment caap5spot-controller-manager -n " + config.Namespace +
+		` --type json -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/args"}]'`)
 }
 
 // failureOf runs a command that must exit with 1, and returns all its output.
@@ -235,6 +243,7 @@ var _ = It("The uninstall at night leaves every pool at its daytime size, althou
 	DeferCleanup(feature.MutableGates.Set, string(feature.ScheduledPools)+"=false")
 	start(environment.Options{ControllerManager: true, CoreFeatureGates: map[string]bool{"ClusterTopology": true}})
 	install("bin/release")
+	declareNoLeaderElection()
 	stop := expectations.StartManager(env, environment.ManagerOptions{}) // No settling time hides a wrong order of the steps.
 	f := createNightFleet()
 	sm := create(env.Client, environment.ScheduledMachine(clusterName, "removed"))
