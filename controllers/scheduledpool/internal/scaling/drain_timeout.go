@@ -52,7 +52,7 @@ func (r *Reconciler) recordDrainTimeout(ctx context.Context, o *observed, d deci
 // drainTimeout returns the DrainTimedOut condition, or nil. It describes the first timeout since a Machine was started.
 func (o *observed) drainTimeout(d decision, realNow time.Time) *metav1.Condition {
 	c := conditions.Get(o.pool, pool.DrainTimedOutCondition)
-	if c == nil && !d.IsPaused() {
+	if c == nil && !d.IsFrozen() {
 		at, message := o.findDrainTimeout(d, realNow)
 		c = &metav1.Condition{
 			Type: pool.DrainTimedOutCondition, Status: metav1.ConditionTrue, LastTransitionTime: metav1.NewTime(at).Rfc3339Copy(),
@@ -72,7 +72,7 @@ func (o *observed) findDrainTimeout(d decision, realNow time.Time) (at time.Time
 		return realNow, skipped
 	}
 	for _, m := range o.current.ScaledAway(o.machines) {
-		timedOut := o.current.DrainLimitOf(m).TimedOutAt(m, realNow)
+		timedOut := o.drainLimit(d, m).TimedOutAt(m, realNow)
 		if timedOut.After(at) {
 			at = timedOut
 			message = describeDrainTimeout(m) + ". " + conditions.GetMessage(m, clusterv1.MachineDeletingCondition)

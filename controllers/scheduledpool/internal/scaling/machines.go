@@ -57,10 +57,7 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *observed, d decision
 		errs = append(errs, r.annotate(ctx, m.machine, desired.Annotations))
 	}
 	for _, m := range o.current.ScaledAway(o.machines) {
-		if d.IsPaused() { // Ending a drain would delete its remaining Pods.
-			break
-		}
-		deadline, err := r.limitDeletion(ctx, o, m, now)
+		deadline, err := r.limitDeletion(ctx, o, d, m, now)
 		deadlines = append(deadlines, deadline)
 		errs = append(errs, err)
 	}
@@ -70,11 +67,22 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *observed, d decision
 	return ctrl.Result{RequeueAfter: requeue.After(now, deadlines...)}, errors.Join(slices.DeleteFunc(errs, isStale)...)
 }
 
+// drainLimit returns no limit during a pause. Cluster API still enforces the Machine's own timeout then.
+func (o *observed) drainLimit(d decision, m *clusterv1.Machine) pool.DrainLimit {
+	if d.IsPaused() {
+		return pool.DrainLimit{}
+	}
+	return o.current.DrainLimitOf(m)
+}
+
 // limitDeletion records the drain limit on a Machine that the schedule removed, and ends an overdue step of its
 // deletion. It returns when to check the Machine again.
-func (r *Reconciler) limitDeletion(ctx context.Context, o *observed, m *clusterv1.Machine, now time.Time) (time.Time, error) {
-	limit := o.current.DrainLimitOf(m)
+func (r *Reconciler) limitDeletion(ctx context.Context, o *observed, d decision, m *clusterv1.Machine, now time.Time) (time.Time, error) {
+	limit := o.drainLimit(d, m)
 	stage, deadline := limit.Policy().At(shutdown.Progress{Machine: m}, now)
+	if d.IsPaused() { // Ending a drain would delete its remaining Pods.
+		return deadline, nil
+	}
 	slowFrom := m.DeletionTimestamp.Add(quickDeletion)
 	if stage == shutdown.Terminating && now.Before(slowFrom) {
 		return slowFrom, nil

@@ -196,3 +196,29 @@ func TestDrainTimeoutIncludesTheTimeoutOfTheMachineTemplate(t *testing.T) {
 		}
 	}
 }
+
+func TestDrainTimeoutDuringAPauseIsOnlyThatOfTheMachineTemplate(t *testing.T) {
+	for name, row := range map[string]struct {
+		seconds            int32
+		timedOut, requeues bool
+	}{
+		"no timeout":         {},
+		"a running timeout":  {seconds: 7200, requeues: true},
+		"an expired timeout": {seconds: 1800, timedOut: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			f := drainingPool(new(time.Minute), clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
+			f.machines[0].Spec.Deletion.NodeDrainTimeoutSeconds = &row.seconds
+			f.sources[0].Paused = true
+			o := f.observe()
+			d := decide(o, noon)
+
+			g.Expect(o.drainTimeout(d, time.Now()) != nil).To(Equal(row.timedOut))
+			g.Expect(annotationsAfterUpdate(t, o)).To(BeEmpty())
+			result, err := (&Reconciler{}).updateMachines(t.Context(), o, d)
+			g.Expect(err).NotTo(HaveOccurred())
+			g.Expect(result.RequeueAfter > 0).To(Equal(row.requeues))
+		})
+	}
+}
