@@ -61,13 +61,16 @@ func (r *Reconciler) holdMachine(ctx context.Context, o observed) (time.Time, er
 }
 
 // reportPause updates the verdict. A Node that arrives during the pause is no longer missing, so that the pause counts
-// neither as a failed window nor as the time of a start.
+// neither as a failed window nor as the time of a start. Like any new Node, it ends an earlier failure.
 func (r *Reconciler) reportPause(ctx context.Context, o observed) error {
 	measured := o.sm.Status.Outcome
+	failed := o.sm.Status.LastFailedWindow
 	if o.hasUsableNode() && o.previousOutcome().MissingNodes != nil {
 		measured = &v1alpha1.Outcome{WantedNodes: 1}
+		failed = nil
+		r.expectations.Delete(drainTimeoutKey(o.sm.UID))
 	}
 	lacksNode := o.want == schedule.On && !o.hasUsableNode()
 	keepsMachine := o.want.Leaving() && o.machine != nil
-	return status.PublishPause(ctx, r.Client, o.sm, measured, lacksNode || keepsMachine)
+	return status.PublishPause(ctx, r.Client, o.sm, measured, failed, lacksNode || keepsMachine)
 }

@@ -135,3 +135,19 @@ func TestHostThatJoinsDuringAPauseGetsItsTaintsAndFailsNoWindow(t *testing.T) {
 		g.Expect(w.sm().Status.LastFailedWindow).To(BeNil())
 	})
 }
+
+func TestHostThatJoinsDuringAPauseEndsAnEarlierFailure(t *testing.T) {
+	runLossExample(t, "a drain timeout", withControlPlane, func(g Gomega, w *world) {
+		w.budgetBlocks = true
+		g.Expect(w.verdictAfter(2 * time.Hour)).To(MatchRegexp(hasFailedWindow))
+		w.budgetBlocks = false
+		w.hostsFail = true
+		w.run(31 * time.Minute)
+		w.toggleCommandPause()
+		w.run(time.Minute)
+		w.hostsFail = false
+		w.run(time.Hour)
+		w.toggleCommandPause()
+		g.Expect(w.verdictAfter(10 * time.Minute)).To(MatchRegexp(isOK))
+	})
+}

@@ -53,8 +53,9 @@ func Paused[S any, T object[S]](ctx context.Context, c client.Client, cluster *c
 }
 
 // PublishPause records in the verdict of a paused ScheduledMachine whether the pause delays a start or a stop. Its
-// conditions cannot show that, because they are not updated. It also stores the outcome, and removes the next size.
-func PublishPause(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine, measured *v1alpha1.Outcome, delays bool) error {
+// conditions cannot show that, because they are not updated. It also stores the outcome and the failed window, and
+// removes the next size.
+func PublishPause(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine, measured *v1alpha1.Outcome, failed *v1alpha1.FailedWindow, delays bool) error {
 	if !conditions.IsTrue(sm, v1alpha1.PausedCondition) || !conditions.Has(sm, v1alpha1.ReadyCondition) {
 		return nil
 	}
@@ -66,6 +67,7 @@ func PublishPause(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMa
 		Copy: func(_, to *v1alpha1.ScheduledMachine) {
 			to.Status.Verdict = verdict
 			to.Status.Outcome = measured
+			to.Status.LastFailedWindow = failed
 			to.Status.NextSize = ""
 			to.Status.NextSizeTime = metav1.Time{}
 		},

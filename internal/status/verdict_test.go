@@ -164,7 +164,7 @@ func TestPublishPauseKeepsADelayUntilItEnds(t *testing.T) {
 		delays bool
 		want   v1alpha1.Severity
 	}{{true, v1alpha1.SeverityProblem}, {false, v1alpha1.SeverityWarning}} {
-		g.Expect(PublishPause(t.Context(), c, sm, nil, step.delays)).To(Succeed())
+		g.Expect(PublishPause(t.Context(), c, sm, nil, nil, step.delays)).To(Succeed())
 		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(sm), sm)).To(Succeed())
 		Publish(sm, time.Now())
 		g.Expect(sm.Status.Verdict.Severity).To(Equal(step.want))
