@@ -28,6 +28,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -135,6 +137,18 @@ func TestMachineExplainsEachScheduledMachineState(t *testing.T) {
 	} {
 		t.Run(row.what, func(t *testing.T) { NewWithT(t).Expect(Machine(row.is)).To(Equal(row.says)) })
 	}
+}
+
+func TestMachineDoesNotReportADrainThatAPauseCancelled(t *testing.T) {
+	g := NewWithT(t)
+	sm := scheduled(closed, isPaused, machineReady(metav1.ConditionFalse, v1alpha1.WaitingForShutdownGraceReason, "the manager is draining the Node"))
+	sm.Status.Outcome = &v1alpha1.Outcome{UnwantedHosts: &v1alpha1.Deviation{Count: 1}}
+	pause.Set(sm, pause.Record{By: "anna"})
+	s := Situation{ScheduledMachine: sm, Machine: machine()}
+	g.Expect(Machine(s).Because).To(HaveExactElements(ContainSubstring("is paused"), isShut, HavePrefix("The pause has cancelled the shutdown.")))
+
+	shutdown.Drain{Started: time.Now()}.SetOn(&s.Machine.ObjectMeta)
+	g.Expect(Machine(s).Because).To(ContainElement("Before the pause: the manager is draining the Node."))
 }
 
 // node has the taints, those of the record being ours.

@@ -28,6 +28,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 const notReconciledMessage = "The ScheduledMachine has not been reconciled yet. Check that the manager is running (kubectl -n caap5spot-system get pods,leases) " +
@@ -41,7 +43,8 @@ func Machine(s Situation) Answer {
 	if sm != nil && !sm.DeletionTimestamp.IsZero() {
 		a.addReason(fmt.Sprintf("The ScheduledMachine is being deleted (since %s).", sm.DeletionTimestamp.UTC().Format(time.RFC3339)))
 	}
-	if conditions.IsTrue(s.conditionSource(), v1alpha1.PausedCondition) {
+	isPaused := conditions.IsTrue(s.conditionSource(), v1alpha1.PausedCondition)
+	if isPaused {
 		a.addReason("Reconciliation is paused: " + withPeriod(conditions.GetMessage(s.conditionSource(), v1alpha1.PausedCondition)))
 	}
 	if s.Pool != nil {
@@ -68,6 +71,10 @@ func Machine(s Situation) Answer {
 	case ready == nil, ready.Reason == v1alpha1.NoMachineReason: // It repeats the state of the schedule.
 	case ready.Status == metav1.ConditionTrue:
 		a.addReason(s.readyMessage())
+	case s.pauseCancelledShutdown():
+		a.addReason("The pause has cancelled the shutdown. If it is still due when the pause ends, it starts again.")
+	case isPaused:
+		a.addReason("Before the pause: " + withPeriod(ready.Message))
 	case owned && conditions.GetReason(sm, v1alpha1.ReadyCondition) == v1alpha1.MachineStartingReason:
 		a.addReason("The Machine is starting: " + withPeriod(ready.Message))
 	case owned && s.Machine.DeletionTimestamp.IsZero() && !conditions.IsTrue(sm, v1alpha1.ReadyCondition):
@@ -75,11 +82,21 @@ func Machine(s Situation) Answer {
 	default: // Includes expected states, such as the grace period, in which the ScheduledMachine is still Ready.
 		a.addFact(ready.Message)
 	}
-	a.Because = append(a.Because, describeOutcome(sm.Status.Outcome)...)
+	if !s.pauseCancelledShutdown() {
+		a.Because = append(a.Because, describeOutcome(sm.Status.Outcome)...)
+	}
 	a.addFailedWindow(sm.Status.LastFailedWindow)
 	a.addFaults(sm)
 	a.addFact(conditions.GetMessage(sm, v1alpha1.NodeGatedCondition))
 	return a
+}
+
+// pauseCancelledShutdown reports whether the status of a paused ScheduledMachine describes a shutdown that its Machine no longer has.
+func (s Situation) pauseCancelledShutdown() bool {
+	sm := s.ScheduledMachine
+	reason := conditions.GetReason(sm, v1alpha1.MachineReadyCondition)
+	wasLeaving := reason == v1alpha1.WaitingForShutdownGraceReason || reason == v1alpha1.MachineDeletingReason
+	return wasLeaving && pause.Of(sm) != nil && s.Machine != nil && !shutdown.HasBegun(sm, s.Machine)
 }
 
 // addFailedWindow adds the time of a failure, which may be nil, and its cause unless that would be a repetition.
