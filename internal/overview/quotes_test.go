@@ -69,3 +69,9 @@ func TestReportNamesTheErrorOfAProviderBeforeTheDeadline(t *testing.T) {
 		g.Expect(report.Healthy).To(BeTrue())
 	}
 }
+
+func TestItemDescribesAListAsSentences(t *testing.T) {
+	var item Item
+	item.Message = "Drain not completed yet:\n* Pod jobs/build: cannot evict pod"
+	NewWithT(t).Expect(item.describe()).To(HaveSuffix(": Drain not completed yet. Pod jobs/build: cannot evict pod"))
+}

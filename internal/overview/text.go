@@ -47,7 +47,7 @@ func (i Item) Place() string {
 func (i Item) describe() string {
 	var sentences []string
 	for line := range strings.Lines(cmp.Or(i.Message, i.Reason)) { // Cluster API's messages are lists.
-		sentences = append(sentences, strings.Trim(line, "*. \n"))
+		sentences = append(sentences, strings.Trim(line, "*.: \n"))
 	}
 	return fmt.Sprintf("%s, %s: %s", i.Place(), i.Ref(), strings.Join(sentences, ". "))
 }
