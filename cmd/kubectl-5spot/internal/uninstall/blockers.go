@@ -158,7 +158,8 @@ func (p *plan) findNodesWithoutMachine() (blockers []string) {
 }
 
 func describeLeftBehind(cluster *clusterv1.Cluster, node string) string {
-	return fmt.Sprintf("Node %s of %s has no Machine, so it must not lose the taint %s: reset its host, and delete the Node", node, describe(cluster), v1alpha1.ClosingTaint)
+	return fmt.Sprintf("Node %s of %s has no Machine, so it must not lose the taint %s: reset its host, and delete the Node. "+
+		"To keep a Node that joined by hand, delete the ScheduledMachine of its host first", node, describe(cluster), v1alpha1.ClosingTaint)
 }
 
 // neededPermissions returns the writes of the uninstall. Reading the plan has checked the other permissions.

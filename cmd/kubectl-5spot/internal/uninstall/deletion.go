@@ -24,6 +24,7 @@ import (
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -40,7 +41,26 @@ import (
 const giveUpAfter = 10 * time.Second
 
 func (r *run) deleteScheduledMachines(ctx context.Context) error {
-	return r.deleteAll(ctx, asObjects(r.plan.scheduledMachines), &v1alpha1.ScheduledMachineList{})
+	err := r.deleteAll(ctx, asObjects(r.plan.scheduledMachines), &v1alpha1.ScheduledMachineList{})
+	r.printDrainTimeouts(ctx)
+	return err
+}
+
+// printDrainTimeouts repeats the Events about Pods that stopped with their hosts, because no status remains to show them.
+func (r *run) printDrainTimeouts(ctx context.Context) {
+	events := &corev1.EventList{}
+	err := r.Management.List(ctx, events, client.MatchingFields{"reason": v1alpha1.DrainTimedOutEvent})
+	if err != nil {
+		fmt.Fprintf(r.Out, "Warning: cannot check whether a drain timed out: %v\n", err)
+		return
+	}
+	for _, sm := range r.plan.scheduledMachines {
+		for _, event := range events.Items {
+			if event.InvolvedObject.UID == sm.UID {
+				fmt.Fprintf(r.Out, "Warning: %s: %q\n", describe(sm), event.Message)
+			}
+		}
+	}
 }
 
 func (r *run) deleteGates(ctx context.Context) error {

@@ -126,6 +126,7 @@ func newWorld(t *testing.T, objects ...client.Object) *world {
 	for _, kind := range []client.Object{&v1alpha1.ScheduledPool{}, &v1alpha1.Booking{}, &clusterv1.MachineSet{}, &clusterv1.Machine{}} {
 		builder = builder.WithIndex(kind, pool.IndexName, pool.IndexKeys)
 	}
+	builder = builder.WithIndex(&corev1.Event{}, "reason", func(o client.Object) []string { return []string{o.(*corev1.Event).Reason} })
 	w.management = builder.WithIndex(&coordinationv1.Lease{}, "metadata.name", func(o client.Object) []string { return []string{o.GetName()} }).Build()
 	w.workload = newBuilder(nodes).Build()
 	return w
