@@ -92,6 +92,10 @@ func (r *bookRun) bookCluster(ctx context.Context, cluster client.ObjectKey) err
 	}
 	machines, machinesErr := r.newMachineBookings(ctx, cluster)
 	peaks, peaksErr := r.newPeakBookings(ctx, cluster)
+	if apierrors.IsForbidden(peaksErr) { // Booking a Cluster does not require permission to read its pools.
+		fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: the peaks of Cluster %s are not booked: %s\n", cluster.Name, withoutControlCharacters(peaksErr.Error()))
+		peaksErr = nil
+	}
 	errs := []error{err, machinesErr, peaksErr}
 	for _, b := range slices.Concat(machines, peaks) {
 		err := r.book(ctx, b)

@@ -223,3 +223,12 @@ func TestBookStoresNothingForAWrongSelection(t *testing.T) {
 	}
 	NewWithT(t).Expect(server.bookingKeys()).To(HaveLen(1))
 }
+
+func TestBookWarnsAndContinuesIfThePeaksCannotBeRead(t *testing.T) {
+	g := NewWithT(t)
+	server := logInToFleet(t, twoNamespaces())
+	server.unreadable = "scheduledpools"
+	_, warnings, err := executeLine(t, "book dev --running-machines --name x --for 1h")
+	g.Expect(warnings, err).To(ContainSubstring("Warning: the peaks of Cluster dev are not booked"))
+	g.Expect(server.bookingKeys()).To(ContainElement("default/x-dev"))
+}
