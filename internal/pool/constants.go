@@ -52,7 +52,7 @@ const (
 	// InvalidScheduleReason: a schedule of the pool is invalid or refers to a missing SharedSchedule, so the
 	// pool does not shrink. It still grows for its other schedules.
 	InvalidScheduleReason = "InvalidSchedule"
-	// SchedulePausedReason: a ScheduledPool that matches the pool is paused, so the size is left unchanged.
+	// SchedulePausedReason: the pool or one of its ScheduledPools is paused, so the size is left unchanged.
 	SchedulePausedReason = "SchedulePaused"
 	// ControlPlanePoolReason: the schedule variable is set for a pool whose Machines run the control plane or etcd.
 	// Only workers are scheduled.
