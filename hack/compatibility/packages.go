@@ -45,7 +45,7 @@ func load(mode packages.LoadMode, patterns ...string) ([]*packages.Package, erro
 	return all, nil
 }
 
-var private = regexp.MustCompile(`^` + module + `/(test|hack)/|/internal(/|$)`)
+var private = regexp.MustCompile(`^` + module + `/(test|hack)(/|$)|/internal(/|$)`)
 
 // public returns the import paths of the libraries and commands outside test/, hack/ and internal/.
 func public() (libraries, programs []string, err error) {
