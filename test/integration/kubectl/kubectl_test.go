@@ -233,10 +233,9 @@ var _ = Describe("An outdated Machine in a Cluster without a control plane", fun
 			Eventually(expectations.Gone(ctx, env.Client, imported)).Should(BeTrue())
 		})
 		sm := create(imported.Name, "outdated", v1alpha1.NodeTaintedCondition, "True/Applied")
-		job := &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: "job"},
-			Spec:       corev1.PodSpec{NodeName: sm.Name, TerminationGracePeriodSeconds: new(int64), Containers: []corev1.Container{{Name: "job", Image: "job"}}},
-		}
+		job := expectations.NewPod("job", sm.Name)
+		job.Namespace = metav1.NamespaceSystem
+		job.Spec.TerminationGracePeriodSeconds = new(int64)
 		Expect(workload.Client.Create(ctx, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: job.Namespace, Name: "default"}})).To(Succeed())
 		Expect(workload.Client.Create(ctx, job)).To(Succeed())
 		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.FailureDomain = "zone-b" })
