@@ -74,6 +74,7 @@ var _ = BeforeSuite(func() {
 	class, err := env.AddClass(ctx, "class", environment.WithInlineVariables)
 	Expect(err).NotTo(HaveOccurred())
 	workload, err = env.AddTopologyWorkload(ctx, cluster, class.Name, controlplane.Options{
+		Audit: true,
 		// Nobody would take that plugin's taint off Nodes that are Ready.
 		ExtraArgs: []string{"--disable-admission-plugins=TaintNodesByCondition"},
 	})
