@@ -18,6 +18,7 @@ spec:
         replicas: 1
         variables:
           overrides:
+          # Not held: this class lacks the variable holdUntilTainted, which the classes in templates/ have.
           - name: nodeTaints
             value: [{key: workload, value: batch, effect: NoSchedule}]
       - class: gpu # Also gets the taint of its worker class.

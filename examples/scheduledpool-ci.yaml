@@ -1,6 +1,7 @@
 # CI runners that run on weekdays until 20:00. Only CI jobs use them, and no job starts too late to finish.
 #
-# Also add these lines to spec.template.spec of the pool's KubeadmConfigTemplate. Without them, any waiting Pod can
+# Not held: a ScheduledPool cannot change the taints with which its Nodes register.
+# Add these lines to spec.template.spec of the pool's KubeadmConfigTemplate. Without them, any waiting Pod can
 # start on a new Node before the Node is tainted.
 #
 #   joinConfiguration:

@@ -20,14 +20,14 @@ package guide_test
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -38,28 +38,54 @@ import (
 
 const lendHosts = "docs/how-to/emergency-reclaim.md"
 
-// saveLendingFiles saves the manifests of the page for the host provider, with a night that begins at the given time.
-// In the list of hosts, the settings of each simulated host take the place of its address.
-func saveLendingFiles(opens, closes time.Time, faults map[string]string) {
+// demoScripts returns the commands that copy the demo's files, start the hosts with a job, and finish that job.
+func demoScripts() (copyFiles, startJob, finishJob string) {
 	GinkgoHelper()
-	page, err := doctest.Read(lendHosts)
+	scripts, err := doctest.Scripts(lendHosts, "Practice in the demo")
 	Expect(err).NotTo(HaveOccurred())
-	adapt := strings.NewReplacer(
-		"Europe/Berlin", "UTC", "19:00", opens.Format("15:04"), "07:00", closes.Format("15:04"),
-		"K0sWorkerConfigTemplate", "HostConfigTemplate", "RemoteMachine", "HostMachine",
-		"{address: host-address, user: root, sshKeyRef: {name: lent-hosts-ssh}}", "{simulated: {host-address}}")
-	for name, text := range page.Manifests {
-		page.Manifests[name] = adapt.Replace(text)
-	}
-	Expect(page.Save(directory)).To(Succeed())
-
-	var list strings.Builder
-	for i := range 20 {
-		name := fmt.Sprintf("pc-%03d", i+1)
-		fmt.Fprintf(&list, "%s nodeName: %s, %s\n", name, name, faults[name])
-	}
-	Expect(os.WriteFile(filepath.Join(directory, "hosts.txt"), []byte(list.String()), 0o600)).To(Succeed())
+	Expect(scripts).To(HaveLen(3))
+	return scripts[0], scripts[1], scripts[2]
 }
+
+var _ = It("The guide to lending hosts keeps other Pods off the hosts, and replaces a Machine after its job", func() {
+	expectations.StartManager(env, environment.ManagerOptions{})
+	kubeconfig, err := workload.WriteKubeconfig("lending", workload.Config())
+	Expect(err).NotTo(HaveOccurred())
+	placeholders := strings.NewReplacer("$WORKLOAD", kubeconfig, "NAME", "pc-001", "NODE", "pc-001")
+	run := func(script string) string { return admin.Runs(placeholders.Replace(script)) }
+	intolerant := expectations.NewPod("intolerant", "")
+	intolerant.Spec.NodeSelector = map[string]string{corev1.LabelHostname: "pc-001"}
+	expectations.Create(ctx, workload.Client, intolerant)
+
+	copyFiles, startJob, finishJob := demoScripts()
+	run(copyFiles)
+	admin.Follows(lendHosts, "Create the ScheduledMachines")
+	DeferCleanup(func() {
+		run("kubectl delete -f hosts.yaml -f shared.yaml")
+		run("kubectl --kubeconfig $WORKLOAD delete pod job --ignore-not-found --force")
+	})
+	run(startJob)
+	node := expectations.Get(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "pc-001"}})
+	original := node(Default).UID
+
+	steps, err := doctest.Scripts("docs/api/scheduledmachine.md", "Replace a Machine")
+	Expect(err).NotTo(HaveOccurred())
+	Expect(steps).To(HaveLen(3))
+	cordon, listPods, replace := steps[0], steps[1], steps[2]
+	run(cordon)
+	Eventually(admin.Tries).WithArguments("kubectl 5spot explain pc-001").Should(ContainSubstring("cordoned"))
+	Expect(run(listPods)).To(MatchRegexp(`job .* Pending`))
+	run(finishJob)
+	Expect(run(listPods)).To(MatchRegexp(`job .* (Succeeded|Completed)`))
+	run(replace)
+
+	Eventually(node).Should(And(
+		HaveField("UID", Not(Equal(original))),
+		HaveField("Spec.Unschedulable", BeFalse()),
+		HaveField("Spec.Taints", ConsistOf(HaveField("Key", "lent")))))
+	Eventually(admin.Tries).WithArguments("kubectl 5spot explain pc-001").Should(HavePrefix("OK"))
+	Expect(expectations.Get(ctx, workload.Client, intolerant)(Default).Spec.NodeName).To(BeEmpty())
+})
 
 var _ = It("The guide to lending hosts ends with a status that names only the failed hosts, and their causes", func() {
 	now := &environment.Clock{}
@@ -68,8 +94,17 @@ var _ = It("The guide to lending hosts ends with a status that names only the fa
 	// The plugin uses the real time, which stays outside this window.
 	opens := time.Now().UTC().Truncate(time.Hour).Add(2 * time.Hour)
 	closes := opens.Add(12 * time.Hour)
-	saveLendingFiles(opens, closes, map[string]string{"pc-004": "startError: no route to host", "pc-011": "joinAfter: 100h", "pc-017": "readyAfter: 100h"})
+	copyFiles, _, _ := demoScripts()
+	admin.Runs(copyFiles)
+	admin.Runs(fmt.Sprintf(`sed -i 's|Europe/Berlin|UTC|; s|start: .*}|start: "%s", end: "%s"}|' shared.yaml`, opens.Format("15:04"), closes.Format("15:04")))
 	admin.Follows(lendHosts, "Create the ScheduledMachines")
+	simulate := func(name, setting string) {
+		admin.Runs(fmt.Sprintf("kubectl patch sm %s --type merge -p 'spec: {infrastructureSpec: {spec: {simulated: {%s}}}}'", name, setting))
+	}
+	simulate("pc-004", "startError: no route to host")
+	simulate("pc-007", "joinAfter: 100h")
+	simulate("pc-009", "readyAfter: 100h")
+	admin.Runs("kubectl wait -f hosts.yaml --for=condition=ObjectsValid --timeout=2m")
 	host := func(name string) *v1alpha1.ScheduledMachine {
 		return &v1alpha1.ScheduledMachine{ObjectMeta: named(name)}
 	}
@@ -88,20 +123,20 @@ var _ = It("The guide to lending hosts ends with a status that names only the fa
 
 	By("opening the window")
 	now.Jump(opens)
-	Eventually(hostsWith(v1alpha1.MachineReadyReason)).Should(Equal(17))
+	Eventually(hostsWith(v1alpha1.MachineReadyReason)).Should(Equal(7))
 	Eventually(expectations.Message(ctx, env.Client, host("pc-004"), v1alpha1.ReadyCondition)).Should(ContainSubstring("no route to host"))
-	Eventually(expectations.Get(ctx, env.Client, host("pc-011"))).Should(HaveField("Status.ProviderID", Not(BeEmpty())))
-	Eventually(expectations.Condition(ctx, env.Client, host("pc-017"), v1alpha1.NodeTaintedCondition)).Should(Equal("False/NodeNotReady"))
+	Eventually(expectations.Get(ctx, env.Client, host("pc-007"))).Should(HaveField("Status.ProviderID", Not(BeEmpty())))
+	Eventually(expectations.Condition(ctx, env.Client, host("pc-009"), v1alpha1.NodeTaintedCondition)).Should(Equal("False/NodeNotReady"))
 
 	By("closing the window, and restarting the manager")
 	now.Jump(closes)
-	Eventually(hostsWith(v1alpha1.OutOfWindowReason)).Should(Equal(20))
+	Eventually(hostsWith(v1alpha1.OutOfWindowReason)).Should(Equal(10))
 	Expect(stop()).To(Succeed())
 	expectations.StartManager(env, environment.ManagerOptions{Clock: now})
 	DeferCleanup(func() { admin.Runs("kubectl delete -f hosts.yaml -f shared.yaml") })
-	// The edit shows when the new manager has written each status.
+	// The edit shows when the new manager has written each status, because kubectl waits for the current generation.
 	admin.Runs(`sed 's/value: "true"/value: "yes"/' hosts.yaml | kubectl apply -f -`)
-	admin.Runs("kubectl wait -f hosts.yaml --for=jsonpath={.status.observedGeneration}=2 --timeout=2m")
+	admin.Runs("kubectl wait -f hosts.yaml --for=condition=Ready --timeout=2m")
 
 	admin.Follows(lendHosts, "Check in the morning")
 	attention := regexp.MustCompile(`(?m)^  Cluster .*, sm/\S+: `)
@@ -109,10 +144,10 @@ var _ = It("The guide to lending hosts ends with a status that names only the fa
 	Expect(admin.Runs("kubectl 5spot explain pc-004")).To(MatchRegexp("The last window failed.*no route to host"))
 
 	By("testing a repair")
-	admin.Runs(`kubectl patch sm pc-011 --type merge -p 'spec: {infrastructureSpec: {spec: {simulated: {joinAfter: 0s}}}}'`)
+	simulate("pc-007", "joinAfter: 0s")
 	now.Reset()
 	admin.Follows(lendHosts, "Test a repair")
-	Eventually(func() []string { return attention.FindAllString(admin.Runs("kubectl 5spot status"), -1) }).Should(ConsistOf(ContainSubstring("pc-017")))
+	Eventually(func() []string { return attention.FindAllString(admin.Runs("kubectl 5spot status"), -1) }).Should(ConsistOf(ContainSubstring("pc-009")))
 
 	By("losing a night to a reclaim")
 	expectations.Create(ctx, env.Client, environment.Override(expectations.Get(ctx, env.Client, host("pc-002"))(Default), v1alpha1.OverrideReclaimed, time.Time{}))

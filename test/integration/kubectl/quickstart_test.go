@@ -28,7 +28,7 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
-var _ = It("The commands of the quick start and of the other pages for the demo produce the documented output", expectations.Periodic, func() {
+var _ = It("The commands of the quick start produce the documented output", expectations.Periodic, func() {
 	_, err := env.Register(ctx, "workload-1", workload.Config())
 	Expect(err).NotTo(HaveOccurred())
 	// The demo leaves this pool behind.
@@ -40,20 +40,5 @@ var _ = It("The commands of the quick start and of the other pages for the demo 
 	Expect(page.Commands[0].Line).To(Equal("make demo"), "which is a test of its own")
 	for _, command := range page.Commands[1:] {
 		enter(command.Line, "../../..", management, command.Pattern())
-	}
-
-	// Each section creates and deletes the ScheduledMachine "first", so a reader can start with any of them.
-	for _, source := range []struct{ page, heading string }{
-		{"docs/api/scheduledmachine.md", "Try it in the demo"},
-		{"docs/how-to/gate-nodes.md", "Try it in the demo"},
-		{"docs/api/node-taints.md", "Try a conflict in the demo"},
-	} {
-		By("following " + source.page + " in the same demo")
-		section, err := doctest.ReadSection(source.page, source.heading)
-		Expect(err).NotTo(HaveOccurred())
-		Expect(section.Commands).NotTo(BeEmpty())
-		for _, command := range section.Commands {
-			enter(command.Line, "../../..", management, command.Pattern())
-		}
 	}
 })

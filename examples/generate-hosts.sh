@@ -1,0 +1,44 @@
+#!/bin/sh
+# Prints a copy of a manifest for each host in a list. See docs/how-to/emergency-reclaim.md.
+# If a line is invalid, it prints no manifest, so that you cannot apply a part of the list by accident.
+set -eu
+list=${2:?usage: generate-hosts.sh MANIFEST LIST}
+MANIFEST=$(cat "$1")
+export MANIFEST LC_ALL=C
+
+# tr removes quotes, and the zero bytes of UTF-16.
+tr -d '"\000' < "$list" | awk -v RS='\r\n|\r|\n' -F ' *[,;\t] *| +' '
+  function report(text) { print text | "cat >&2" }
+  function reject(problem) { report("line " NR ": " problem); failed = 1 }
+  BEGIN {
+    label = "[a-z0-9]([-a-z0-9]*[a-z0-9])?"
+    octet = "([1-9]?[0-9]|1[0-9][0-9]|2[0-4][0-9]|25[0-5])"
+    ipv4 = octet "[.]" octet "[.]" octet "[.]" octet
+    ipv6 = "[0-9a-f][0-9a-f][0-9a-f][0-9a-f]:[0-9a-f]*:[0-9a-f:]+"
+    domain = "(" label "[.])+[a-z]" label
+  }
+  { sub(/^(\357\273\277|\377\376|\376\377)? */, "") }   # a byte order mark
+  /^#/ || /^[ \t,;]*$/ { next }
+  {
+    name = tolower($1)
+    address = tolower($2)
+    if (address !~ "^(" ipv4 "|" ipv6 "|" domain ")$")
+      reject("the second column must be an IP address or a full DNS name, but is \"" $2 "\": correct it, or delete the line if it is a header")
+    else if (name !~ "^(" label "[.])*" label "$")
+      reject("\"" $1 "\" is not a valid name: use the letters a to z, digits and hyphens")
+    else if (name in names || address in addresses)
+      reject("an earlier line has the name " name " or the address " address ": list each host once")
+    names[name] = addresses[address] = 1
+    manifest = ENVIRON["MANIFEST"]
+    gsub(/host-name/, name, manifest)
+    gsub(/host-address/, address, manifest)
+    manifests = manifests "---\n" manifest "\n"
+    hosts = hosts name " " address "\n"
+    count++
+  }
+  END {
+    if (!count) report("the list has no hosts")
+    if (failed || !count) exit 1
+    printf "%s", manifests
+    report(hosts "Hosts: " count)
+  }'

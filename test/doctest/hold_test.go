@@ -1,0 +1,137 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package doctest_test
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
+)
+
+var (
+	yamlBlock       = regexp.MustCompile("(?s)```yaml\n(.*?)```")
+	reservingEffect = regexp.MustCompile(`\bNo(Schedule|Execute)\b`)
+	reasonNotToHold = regexp.MustCompile(`# Not held: \S+`)
+)
+
+// yamlDocuments returns the documents of a YAML file, or of all YAML blocks of a page.
+func yamlDocuments(g Gomega, file string) (documents []string) {
+	text, err := os.ReadFile(file)
+	g.Expect(err).NotTo(HaveOccurred())
+	if filepath.Ext(file) == ".yaml" {
+		return strings.Split(string(text), "\n---\n")
+	}
+	for _, block := range yamlBlock.FindAllStringSubmatch(string(text), -1) {
+		documents = append(documents, strings.Split(block[1], "\n---\n")...)
+	}
+	return documents
+}
+
+func hasPendingTaint(value any) bool {
+	return strings.Contains(fmt.Sprint(value), v1alpha1.PendingTaint)
+}
+
+// reservations returns each spec, and each list of topology variables, whose nodeTaints keep Pods off a Node.
+func reservations(value any) (found []map[string]any) {
+	settings := map[string]any{}
+	switch value := value.(type) {
+	case map[string]any:
+		settings = value
+		for _, field := range value {
+			found = append(found, reservations(field)...)
+		}
+	case []any:
+		for _, item := range value {
+			if variable, ok := item.(map[string]any); ok {
+				settings[fmt.Sprint(variable["name"])] = variable["value"]
+			}
+			found = append(found, reservations(item)...)
+		}
+	}
+	// Some bootstrap configurations also have a field nodeTaints, in which they set the pending taint.
+	taints := settings["nodeTaints"]
+	if reservingEffect.MatchString(fmt.Sprint(taints)) && !hasPendingTaint(taints) {
+		found = append(found, settings)
+	}
+	return found
+}
+
+// bootstrapLacksPendingTaint reports whether a spec names a bootstrap configuration that cannot hold its Node.
+// It looks for a referenced template in the given documents.
+func bootstrapLacksPendingTaint(spec map[string]any, documents []string) bool {
+	if embedded, ok := spec["bootstrapSpec"].(map[string]any); ok {
+		return embedded["kind"] != "KubeadmConfig" && !hasPendingTaint(embedded)
+	}
+	ref, ok := spec["bootstrapRef"].(map[string]any)
+	if !ok || ref["kind"] == "KubeadmConfigTemplate" {
+		return false
+	}
+	return !slices.ContainsFunc(documents, func(document string) bool {
+		template := &unstructured.Unstructured{}
+		isReferenced := yaml.Unmarshal([]byte(document), template) == nil && template.GetKind() == ref["kind"] && template.GetName() == ref["name"]
+		return isReferenced && hasPendingTaint(template.Object)
+	})
+}
+
+// Without the hold, the scheduler binds waiting Pods to a new Node before the manager can taint it.
+func TestManifestsThatReserveANodeHoldItOrSayWhyNot(t *testing.T) {
+	g := NewWithT(t)
+	files, err := filepath.Glob("../../templates/*.yaml")
+	g.Expect(err).NotTo(HaveOccurred())
+	files = append(files, "../cmd/demo/lend/shared.yaml", "../cmd/demo/lend/host.yaml")
+	pages, err := doctest.All()
+	g.Expect(err).NotTo(HaveOccurred())
+	for _, page := range pages {
+		files = append(files, "../../"+page.Name)
+	}
+	var all []string
+	for _, file := range files {
+		all = append(all, yamlDocuments(g, file)...)
+	}
+
+	var held, notHeld []string
+	for _, file := range files {
+		for _, document := range yamlDocuments(g, file) {
+			if !strings.Contains(document, "nodeTaints") || reasonNotToHold.MatchString(document) {
+				continue
+			}
+			var manifest any
+			g.Expect(yaml.Unmarshal([]byte(document), &manifest)).To(Succeed(), file)
+			for _, spec := range reservations(manifest) {
+				holds, _ := spec["holdUntilTainted"].(bool)
+				if holds && !bootstrapLacksPendingTaint(spec, all) {
+					held = append(held, file)
+				} else {
+					notHeld = append(notHeld, file)
+				}
+			}
+		}
+	}
+	g.Expect(notHeld).To(BeEmpty(), `set holdUntilTainted and register the Node with the pending taint, or add the comment "# Not held: REASON"`)
+	g.Expect(held).To(ContainElements("../../README.md", "../../"+lendHosts, "../../templates/cluster-template-clusterclass.yaml"))
+}
