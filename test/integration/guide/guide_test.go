@@ -157,7 +157,8 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 	It("shows the savings to the team", func() {
 		Expect(developer.Runs("kubectl 5spot preview sp/office --at 2026-11-02 --weeks 2")).To(
 			MatchRegexp(`Machine-hours: 315, compared with 1008 if always on\s+Machine-hours saved: 693`))
-		developer.Follows(guide, "8. Find the savings")
+		Expect(developer.Runs("kubectl 5spot status --price 0.12")).To(
+			MatchRegexp(`Next 7 days: .* saved compared with always on\.\s+At 0\.12 per machine-hour: .* spent, .* saved\.`))
 	})
 
 	It("runs the pool on the booked Saturday, and shows the team why a Node is missing", func() {
