@@ -19,6 +19,7 @@ limitations under the License.
 package operations_test
 
 import (
+	"slices"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -33,6 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	hostbootstrapv1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/bootstrap/v1beta2"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
@@ -48,6 +50,18 @@ func matchConditions(policyName string) []admissionregistrationv1.MatchCondition
 	GinkgoHelper()
 	policy := &admissionregistrationv1.ValidatingAdmissionPolicy{ObjectMeta: metav1.ObjectMeta{Name: policyName}}
 	return expectations.Get(ctx, env.Client, policy)(Default).Spec.MatchConditions
+}
+
+// orphan lets a Machine outlive its ScheduledMachine. It does not leave the provider's objects to the garbage collector, which
+// lags after a change of CRDs. clusterctl does not move an object that still refers to a missing owner.
+func orphan(machine *clusterv1.Machine, owner *v1alpha1.ScheduledMachine) {
+	GinkgoHelper()
+	expectations.Edit(ctx, env.Client, machine, func(m *clusterv1.Machine) { m.OwnerReferences = nil })
+	isOwner := func(ref metav1.OwnerReference) bool { return ref.UID == owner.UID }
+	name := metav1.ObjectMeta{Namespace: machine.Namespace, Name: machine.Name}
+	for _, child := range []client.Object{&infrav1.HostMachine{ObjectMeta: name}, &hostbootstrapv1.HostConfig{ObjectMeta: name}} {
+		expectations.Edit(ctx, env.Client, child, func(o client.Object) { o.SetOwnerReferences(slices.DeleteFunc(o.GetOwnerReferences(), isOwner)) })
+	}
 }
 
 // moveTo moves all objects to another management cluster, which the spec uses from then on.
@@ -126,7 +140,7 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		By("losing objects of every kind")
 		stopManager()
 		machine := machineNamed(f.desk.Name)
-		expectations.Edit(ctx, env.Client, machine, func(m *clusterv1.Machine) { m.OwnerReferences = nil })
+		orphan(machine, f.desk)
 		for _, o := range []client.Object{f.base, f.peak, f.suspended, f.nights, f.override, f.booking, f.desk, f.closed, f.never, f.gate, charted.schedule} {
 			expectations.Edit(ctx, env.Client, o, func(o client.Object) { o.SetFinalizers(nil) })
 			expectations.Delete(ctx, env.Client, o)
