@@ -24,6 +24,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/noderefutil"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -81,6 +82,9 @@ func (k *Keeper) deleteOrphan(ctx context.Context, cluster client.ObjectKey, own
 		case !apierrors.IsNotFound(err):
 			return fmt.Errorf("%w: %w", workload.ErrManagementCluster, err)
 		}
+		if err := k.confirmNoMove(ctx, cluster); err != nil {
+			return fmt.Errorf("%w: %w", workload.ErrManagementCluster, err)
+		}
 		err := live.Delete(ctx, node, client.Preconditions{UID: &node.UID})
 		if err == nil {
 			leftbehind.ReportDeletion(ctx, k.Recorder, owner, node.Name, machine)
@@ -91,6 +95,19 @@ func (k *Keeper) deleteOrphan(ctx context.Context, cluster client.ObjectKey, own
 		return nil // The Node was recreated.
 	}
 	return client.IgnoreNotFound(err)
+}
+
+// confirmNoMove returns an error if the Cluster is paused or gone. `clusterctl move` deletes Machines whose hosts keep
+// running, and the cache can show that before it shows the pause.
+func (k *Keeper) confirmNoMove(ctx context.Context, key client.ObjectKey) error {
+	cluster := &clusterv1.Cluster{}
+	if err := k.APIReader.Get(ctx, key, cluster); err != nil {
+		return err
+	}
+	if ptr.Deref(cluster.Spec.Paused, false) {
+		return errOutdated
+	}
+	return nil
 }
 
 // mayHaveOutlived reports whether a Node's kubelet ran after the end of its Machine, for example because the host joined

@@ -55,7 +55,7 @@ func TestDeleteLeftNodeKeepsANodeThatMayHaveOutlivedItsMachine(t *testing.T) {
 			g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
 			k := newKeeper(remote, d)
 			k.Deletions.Record(d.clusterKey(), "worker", row.machineEnd)
-			k.APIReader = fake.NewClientBuilder().WithScheme(scheme).Build()
+			k.APIReader = fake.NewClientBuilder().WithScheme(scheme).WithObjects(d.Cluster).Build()
 
 			g.Expect(k.DeleteLeftNode(t.Context(), reconcile.Request{}, d)).Error().NotTo(HaveOccurred())
 			left := &corev1.NodeList{}
@@ -64,4 +64,26 @@ func TestDeleteLeftNodeKeepsANodeThatMayHaveOutlivedItsMachine(t *testing.T) {
 			g.Expect(d.NodeRef).To(BeNil())
 		})
 	}
+}
+
+func TestDeleteLeftNodeKeepsTheNodeOfAMovedMachineIfTheCacheLacksThePause(t *testing.T) {
+	g := NewWithT(t)
+	node := readyNode("a", "host://1")
+	annotateMachine(node, "worker")
+	d := newDeclaration()
+	d.Object.SetName("worker")
+	d.NodeRef = nodeReference(node.Name, string(node.UID))
+	remote := fake.NewClientBuilder().WithObjects(node).Build()
+	scheme := runtime.NewScheme()
+	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
+	paused := d.Cluster.DeepCopy()
+	paused.Spec.Paused = new(true)
+	k := newKeeper(remote, d)
+	k.Deletions.Record(d.clusterKey(), "worker", machineCreated.Add(time.Hour))
+	k.APIReader = fake.NewClientBuilder().WithScheme(scheme).WithObjects(paused).Build()
+
+	g.Expect(k.DeleteLeftNode(t.Context(), reconcile.Request{}, d)).Error().To(MatchError(errOutdated))
+	left := &corev1.NodeList{}
+	g.Expect(remote.List(t.Context(), left)).To(Succeed())
+	g.Expect(left.Items).To(HaveLen(1))
 }
