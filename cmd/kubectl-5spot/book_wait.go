@@ -31,7 +31,9 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
 )
 
 var (
@@ -42,8 +44,8 @@ var (
 	stoppedReasons = []string{v1alpha1.OverriddenOffReason, v1alpha1.KillSwitchReason, v1alpha1.ReclaimedReason}
 )
 
-// waitForBookings waits until the Nodes of each awaited Booking are usable. It polls, so that users need no watch
-// permission.
+// waitForBookings waits until the Nodes of each awaited Booking are usable, and the status shows that. It polls, so
+// that users need no watch permission.
 func (r *bookRun) waitForBookings(ctx context.Context) error {
 	deadline := time.Now().Add(r.timeout)
 	limited, cancel := context.WithDeadline(ctx, deadline)
@@ -62,7 +64,30 @@ func (r *bookRun) waitForBookings(ctx context.Context) error {
 			errs = append(errs, fmt.Errorf("%s%w", r.prefix(b), err))
 		}
 	}
+	if len(errs) == 0 && len(r.awaited) > 0 {
+		// The Nodes are usable, so a status that stays behind does not fail the command.
+		_ = wait.PollUntilContextTimeout(limited, time.Second, diagnosis.Allowance, true, r.hasCurrentStatus)
+	}
 	return errors.Join(errs...)
+}
+
+// hasCurrentStatus reports whether the status of the booked objects has caught up with their Bookings, which count the
+// Nodes directly.
+func (r *bookRun) hasCurrentStatus(ctx context.Context) (bool, error) {
+	namespace, _ := r.clusters.scope(r.namespace)
+	report, err := r.management.Overview(ctx, overview.Options{Namespace: namespace, Includes: r.awaits, Now: time.Now()})
+	if err != nil {
+		return false, err
+	}
+	isPending := func(item overview.Item) bool { return item.Reason == diagnosis.PendingReason }
+	return !slices.ContainsFunc(report.Items, isPending), nil
+}
+
+// awaits reports whether an awaited Booking applies to a row of the status.
+func (r *bookRun) awaits(item overview.Item) bool {
+	return slices.ContainsFunc(r.awaited, func(b *v1alpha1.Booking) bool {
+		return b.Namespace == item.Namespace && objectRef{kind: bookingKind, name: b.Name}.includesItem(item)
+	})
 }
 
 // bookingWait is the wait for one Booking.

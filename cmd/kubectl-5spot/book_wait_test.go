@@ -108,6 +108,26 @@ func TestBookingWaitContinuesIfAStopEndsInTime(t *testing.T) {
 	}
 }
 
+func TestBookWaitsOnlyForAPendingStatusOfTheBookedPools(t *testing.T) {
+	for booked, waits := range map[string]bool{"workers": true, "current": false} {
+		g := NewWithT(t)
+		f := &fleetfixture.Fleet{Now: time.Now()}
+		f.Cluster("dev")
+		f.Schedule(f.Deployment("dev", "current", 2), "current", environment.AlwaysOpen(), 2)
+		f.Schedule(f.Deployment("dev", "workers", 2), "workers", environment.AlwaysOpen(), 2).Status.NextChange.Time = f.Now.Add(-time.Second)
+		b := f.Book("dev", "ci", 0, time.Hour)
+		b.Spec.ScheduledPool = booked
+		logInToFleet(t, f)
+		management, namespace, err := newPlugin(&pflag.FlagSet{}).managementReader()
+		g.Expect(err).NotTo(HaveOccurred())
+		r := &bookRun{management: management, namespace: namespace, awaited: []*v1alpha1.Booking{b}}
+		g.Expect(r.hasCurrentStatus(t.Context())).To(Equal(!waits), booked)
+
+		_, _, err = executeLine(t, "book dev --name ci --for 30m --wait --timeout 100ms")
+		g.Expect(err).NotTo(HaveOccurred(), "the Nodes are usable")
+	}
+}
+
 func TestBookWarnsFirstIfTheNoticeCoversTheBooking(t *testing.T) {
 	const warning = `^Warning: Pods without a toleration for \S+closes-within-2h cannot start on the booked Nodes of `
 	const pool, silent = warning + `MachineDeployment workers, .*Book for more than `, `^booking/.*\n  .*hours\n$`

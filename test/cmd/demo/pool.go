@@ -33,6 +33,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
@@ -62,10 +63,7 @@ func (s *scenario) schedulePool(ctx context.Context) error {
 	}
 	s.printf("ScheduledPool %s created with takeOver: %t. The pool keeps its size from %s to %s UTC, and has no Machines at other times",
 		name, s.takeOver, opens.Format("15:04"), s.poolWindowEnd.Format("15:04"))
-	if err := s.showPoolAtSize(ctx, poolSize); err != nil {
-		return err
-	}
-	return s.showKubectl(ctx, s.management, "5spot", "explain", "scheduledpool/"+name)
+	return s.showPoolAtSize(ctx, poolSize)
 }
 
 // addPool creates the MachineDeployment. Without takeOver, no tool may own its size.
@@ -120,7 +118,8 @@ func (s *scenario) showSyncAtNight(ctx context.Context) error {
 	return nil
 }
 
-// showFleet wakes the pool with a Booking, and prints the status.
+// showFleet wakes the pool with a Booking, and prints the status. The plugin uses real time, so it agrees with the
+// manager only after the clock has been reset.
 func (s *scenario) showFleet(ctx context.Context) error {
 	if err := s.showKubectl(ctx, s.management, "5spot", "book", "workload-1", "--schedule", "sp/"+name, "--for", "3h", "--wait", "--timeout", "5m"); err != nil {
 		return err
@@ -134,9 +133,13 @@ func (s *scenario) showFleet(ctx context.Context) error {
 	if err := s.waitFor(ctx, "the status of all objects to be current and healthy", func() (bool, error) {
 		var err error
 		out, err = s.runKubectl(ctx, s.management, status...)
-		return err == nil, nil
+		isBehind := strings.Contains(string(out), diagnosis.PendingReason) || strings.Contains(string(out), v1alpha1.PoolScalingUpReason)
+		return err == nil && !isBehind, nil
 	}); err != nil {
 		return fmt.Errorf("%w\nLast output of kubectl 5spot status:\n%s", err, out)
+	}
+	if err := s.showKubectl(ctx, s.management, "5spot", "explain", "scheduledpool/"+name); err != nil {
+		return err
 	}
 	return s.showKubectl(ctx, s.management, status...)
 }
