@@ -34,6 +34,7 @@ type bookOptions struct {
 	name, reason, schedule string
 	dryRun                 string
 	wait, runningMachines  bool
+	onlyRunning            bool
 	timeout                time.Duration
 	output                 *outputFlag
 	selection              selectionFlags
@@ -80,6 +81,7 @@ func (p plugin) bookCommand() *cobra.Command {
 	})
 	flags.StringVar(&o.schedule, "schedule", "", "Book only this schedule of the Cluster: sp/NAME for a ScheduledPool, or sm/NAME for a ScheduledMachine")
 	flags.BoolVar(&o.runningMachines, "running-machines", false, "Also book each ScheduledMachine that has a Machine now, and each running peak")
+	flags.BoolVar(&o.onlyRunning, "only-running", false, "Like --running-machines, but wake no sleeping pool")
 	flags.StringVar(&o.name, "name", "", "Name of the Booking, or NAME-CLUSTER with -l, --all or --running-machines. If you have a Booking of this name, it is extended. By default, a name is generated")
 	flags.StringVar(&o.reason, "reason", "", "Reason to show to other users")
 	flags.BoolVar(&o.wait, "wait", false, "Wait until the booked Nodes are usable")
@@ -107,6 +109,7 @@ func (p plugin) bookCommand() *cobra.Command {
 
 // newRun checks the arguments and flags. It does not contact the cluster.
 func (o *bookOptions) newRun(cmd *cobra.Command, args []string) (*bookRun, error) {
+	o.runningMachines = o.runningMachines || o.onlyRunning
 	clusters, err := o.parseClusters(args)
 	if err != nil {
 		return nil, err
@@ -115,7 +118,7 @@ func (o *bookOptions) newRun(cmd *cobra.Command, args []string) (*bookRun, error
 		return nil, err
 	}
 	if o.runningMachines && o.schedule != "" {
-		return nil, errors.New("specify either --schedule or --running-machines, not both")
+		return nil, errors.New("--schedule cannot be combined with --running-machines or --only-running: remove one of the flags")
 	}
 	spec, err := o.parseSchedule()
 	if err != nil {

@@ -31,6 +31,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 )
 
@@ -86,18 +88,26 @@ func (r *bookRun) bookGroup(ctx context.Context) error {
 
 // bookCluster books the pools of a Cluster and, with --running-machines, its running ScheduledMachines and peaks.
 func (r *bookRun) bookCluster(ctx context.Context, cluster client.ObjectKey) error {
-	err := r.book(ctx, r.newBooking(cluster))
-	if !r.runningMachines || isUnreachable(err) {
-		return err
+	allPools := r.newBooking(cluster)
+	if !r.runningMachines {
+		return r.book(ctx, allPools)
 	}
 	machines, machinesErr := r.newMachineBookings(ctx, cluster)
-	peaks, peaksErr := r.newPeakBookings(ctx, cluster)
-	if apierrors.IsForbidden(peaksErr) { // Booking a Cluster does not require permission to read its pools.
-		fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: the peaks of Cluster %s are not booked: %s\n", cluster.Name, withoutControlCharacters(peaksErr.Error()))
-		peaksErr = nil
+	schedules, schedulesErr := r.newScheduleBookings(ctx, cluster)
+	if apierrors.IsForbidden(schedulesErr) && !r.onlyRunning { // Booking a Cluster does not require permission to read its pools.
+		fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: the peaks of Cluster %s are not booked: %s\n", cluster.Name, withoutControlCharacters(schedulesErr.Error()))
+		schedulesErr = nil
 	}
-	errs := []error{err, machinesErr, peaksErr}
-	for _, b := range slices.Concat(machines, peaks) {
+	requests := slices.Concat(machines, schedules)
+	needsAllPools, poolsErr := r.needsBookingOfAllPools(ctx, allPools, len(requests) > 0)
+	if needsAllPools {
+		requests = slices.Insert(requests, 0, allPools)
+	}
+	errs := []error{machinesErr, cmp.Or(schedulesErr, poolsErr)}
+	if len(requests) == 0 && errors.Join(errs...) == nil {
+		fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: no schedule of Cluster %s is running, so nothing was booked. To wake its pools, omit --only-running\n", cluster.Name)
+	}
+	for _, b := range requests {
 		err := r.book(ctx, b)
 		if err != nil {
 			errs = append(errs, fmt.Errorf("booking/%s: %w", b.Name, err))
@@ -107,6 +117,46 @@ func (r *bookRun) bookCluster(ctx context.Context, cluster client.ObjectKey) err
 		}
 	}
 	return errors.Join(errs...)
+}
+
+// needsBookingOfAllPools reports whether the group needs the Booking that names no schedule. With --only-running, that is
+// the case only for the ClusterClass variable, which has no name.
+func (r *bookRun) needsBookingOfAllPools(ctx context.Context, b *v1alpha1.Booking, hasOthers bool) (bool, error) {
+	found, err := r.snapshot.TargetsWithout(ctx, b, r.now)
+	switch {
+	case found.IsUnscheduled(b):
+		return !hasOthers && !r.onlyRunning, nil
+	case !r.onlyRunning, found.Mismatch != nil, r.isInEffect(ctx, b): // Storing the Booking reports any error.
+		return true, nil
+	case err != nil:
+		return false, err
+	}
+	var unnamed, asleep targets.Result
+	for _, t := range found.Targets {
+		if runsBy(t.Decision, "") {
+			unnamed.Targets = append(unnamed.Targets, t)
+		}
+		wouldStart := func(s pool.Source) bool { return s.IsBookedBy(b.Spec) && !runsBy(t.Decision, s.Name) }
+		if slices.ContainsFunc(t.Decision.Target.Sources, wouldStart) {
+			asleep.Targets = append(asleep.Targets, t)
+		}
+	}
+	if len(unnamed.Targets) > 0 && len(asleep.Targets) > 0 {
+		return false, fmt.Errorf("cannot book the ClusterClass variable of %s without waking %s: to accept that, use --running-machines instead",
+			unnamed.Names(), asleep.Names())
+	}
+	return len(unnamed.Targets) > 0, nil
+}
+
+// runsBy reports whether the named schedule of a pool is active, or was the last to end before the current grace period.
+func runsBy(d pool.Decision, name string) bool {
+	return d.IsRaisedBy(name) || slices.ContainsFunc(d.Target.Sources, func(s pool.Source) bool {
+		endedLater := func(other pool.Source) bool {
+			return other.State.Wants != schedule.On && other.State.Since.After(s.State.Since)
+		}
+		isEnding := d.GracePeriod != nil && !s.OnlyRaises && !slices.ContainsFunc(d.Target.Sources, endedLater)
+		return s.Name == name && (s.State.Wants == schedule.On || isEnding)
+	})
 }
 
 // newMachineBookings returns a Booking without times for each running ScheduledMachine of a Cluster. A ScheduledMachine
@@ -132,8 +182,9 @@ func (r *bookRun) newMachineBookings(ctx context.Context, cluster client.ObjectK
 	return requests, nil
 }
 
-// newPeakBookings returns a Booking without times for each peak that raises a pool of a Cluster.
-func (r *bookRun) newPeakBookings(ctx context.Context, cluster client.ObjectKey) ([]*v1alpha1.Booking, error) {
+// newScheduleBookings returns a Booking without times for each running peak of a Cluster or, with --only-running, for each
+// running ScheduledPool.
+func (r *bookRun) newScheduleBookings(ctx context.Context, cluster client.ObjectKey) ([]*v1alpha1.Booking, error) {
 	schedules, err := r.snapshot.List(ctx, scheduledPoolKind, cluster.Namespace, labels.Everything())
 	if err != nil {
 		return nil, err
@@ -142,7 +193,8 @@ func (r *bookRun) newPeakBookings(ctx context.Context, cluster client.ObjectKey)
 	for _, o := range schedules {
 		sp := o.(*v1alpha1.ScheduledPool)
 		isPeak := sp.Spec.Outside == v1alpha1.PoolSize{}
-		if !isPeak || cmp.Or(sp.Spec.ClusterName, cluster.Name) != cluster.Name {
+		isBookedByName := isPeak || r.onlyRunning
+		if !isBookedByName || cmp.Or(sp.Spec.ClusterName, cluster.Name) != cluster.Name {
 			continue
 		}
 		b := r.newBooking(cluster)
@@ -152,8 +204,8 @@ func (r *bookRun) newPeakBookings(ctx context.Context, cluster client.ObjectKey)
 		if err != nil {
 			return requests, err
 		}
-		isRaised := func(t *targets.Target) bool { return t.Decision.IsRaisedBy(sp.Name) || r.isInEffect(ctx, b) }
-		if slices.ContainsFunc(found.Targets, isRaised) {
+		isRunning := func(t *targets.Target) bool { return runsBy(t.Decision, sp.Name) || r.isInEffect(ctx, b) }
+		if slices.ContainsFunc(found.Targets, isRunning) {
 			requests = append(requests, b)
 		}
 	}
@@ -166,7 +218,7 @@ func hasRunningMachine(sm *v1alpha1.ScheduledMachine) bool {
 
 // isInEffect reports whether the group is known to have a running Booking of the requested name.
 func (r *bookRun) isInEffect(ctx context.Context, requested *v1alpha1.Booking) bool {
-	existing, _ := r.readExisting(ctx, requested) // The Booking of the Cluster has reported a failure to read Bookings.
+	existing, _ := r.readExisting(ctx, requested) // Storing a Booking reports a failure to read Bookings.
 	return existing != nil && bookings.IsRunning(existing, r.now)
 }
 

@@ -34,6 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 )
@@ -100,7 +101,7 @@ func TestBookTreatsAClusterWithItsTypeLikeItsName(t *testing.T) {
 
 func TestBookAddsTheRunningScheduledMachinesToTheGroup(t *testing.T) {
 	for selection, want := range map[string][]string{
-		"--all -A": {"default/x-dev", "default/x.running", "team/x-dev", "default/x-production", "default/x.elsewhere"},
+		"--all -A": {"default/x-dev", "default/x.running", "team/x-dev", "default/x.elsewhere"},
 		"dev":      {"default/x-dev", "default/x.running"},
 	} {
 		t.Run(selection, func(t *testing.T) {
@@ -159,6 +160,61 @@ func TestBookAddsTheRunningPeaksToTheGroup(t *testing.T) {
 		HaveField("Spec.ScheduledPool", "running"), HaveField("Spec.Until.Time", BeTemporally(">", time.Now().Add(2*time.Hour))))))
 }
 
+func TestBookOnlyRunningKeepsBothKindsAndWakesNothing(t *testing.T) {
+	g := NewWithT(t)
+	f, _ := sleepingCluster()
+	f.Machine("dev", "host", environment.AlwaysOpen(), true)
+	night := f.Deployment("dev", "night", 2)
+	f.Schedule(night, "night", environment.AlwaysOpen(), 2)
+	f.Schedule(night, "larger", v1alpha1.Schedule{OnDemand: true}, 9)
+	ending := f.Deployment("dev", "ending", 2)
+	f.Schedule(ending, "ending", environment.Window(f.Now.Add(-time.Hour), f.Now.Add(-time.Minute)), 2).Spec.GracefulShutdownTimeout = "30m"
+	f.Schedule(ending, "earlier", environment.Window(f.Now.Add(-5*time.Hour), f.Now.Add(-4*time.Hour)), 9)
+	server := logInToFleet(t, f)
+
+	for _, length := range []string{"1h", "2h"} {
+		_, warnings, err := executeLine(t, "book dev --only-running --name x --for "+length)
+		g.Expect(warnings, err).To(BeEmpty())
+		g.Expect(server.bookingKeys()).To(ConsistOf("default/x.host", "default/x-dev.night", "default/x-dev.ending"))
+	}
+}
+
+func TestBookOnlyRunningReportsThatItBookedNothing(t *testing.T) {
+	g := NewWithT(t)
+	server := logInToFleet(t, twoNamespaces())
+	_, warnings, err := executeLine(t, "book dev --only-running --for 1h")
+	g.Expect(warnings, err).To(ContainSubstring("nothing was booked"))
+	_, _, err = executeLine(t, "book typo --only-running --for 1h")
+	g.Expect(err).To(MatchError(ContainSubstring("typo")))
+	server.unreadable = "scheduledpools"
+	_, _, err = executeLine(t, "book dev --only-running --for 1h")
+	g.Expect(err).To(MatchError(ContainSubstring("could not book")))
+	g.Expect(server.bookingKeys()).To(BeEmpty())
+}
+
+func TestBookOnlyRunningKeepsAPoolWithTheVariableUnlessAnotherWouldWake(t *testing.T) {
+	g := NewWithT(t)
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	variable := clusterv1.ClusterVariable{Name: variables.Schedule}
+	variable.Value.Raw = []byte(`{"windows": [{"days": ["mon-sun"], "start": "00:00", "end": "00:00"}], "replicas": {"inside": 2, "outside": 0}}`)
+	for _, name := range []string{"awake", "mixed"} {
+		cluster := f.Cluster(name)
+		topology := &cluster.Spec.Topology
+		topology.ClassRef.Name = "class"
+		topology.Variables = []clusterv1.ClusterVariable{variable}
+		topology.Workers.MachineDeployments = []clusterv1.MachineDeploymentTopology{{Name: "workers"}}
+		md := f.Deployment(name, name, 2)
+		md.Labels = map[string]string{clusterv1.ClusterTopologyOwnedLabel: "", clusterv1.ClusterTopologyMachineDeploymentNameLabel: "workers"}
+		sources := (&pool.Evaluator{Now: f.Now}).WithVariable(nil, cluster, pool.Of(md))
+		md.Annotations = pool.Decide(pool.Of(md).Input(sources, f.Now)).Annotations()
+	}
+	f.Schedule(f.Deployment("mixed", "gpu", 0), "gpu", v1alpha1.Schedule{OnDemand: true}, 2)
+	server := logInToFleet(t, f)
+	_, _, err := executeLine(t, "book --all --only-running --name x --for 1h")
+	g.Expect(err).To(MatchError(ContainSubstring("variable of MachineDeployment mixed without waking MachineDeployment gpu")))
+	g.Expect(server.bookingKeys()).To(ConsistOf("default/x-awake"))
+}
+
 func TestBookPrintsAListForASelector(t *testing.T) {
 	g := NewWithT(t)
 	server := logInToFleet(t, twoNamespaces())
@@ -213,7 +269,7 @@ func TestBookStoresNothingForAWrongSelection(t *testing.T) {
 		"dev --all":    "cannot be combined with -l, --all or -A",
 		"dev -A":       "cannot be combined with -l, --all or -A",
 		"--all -l a=b": "either -l or --all",
-		"dev --running-machines --schedule sp/workers": "either --schedule or --running-machines",
+		"dev --running-machines --schedule sp/workers": "--schedule cannot be combined with --running-machines",
 		"-l name=typo":   "no Cluster in namespace default is selected",
 		"--all --name x": "--name: ben uses x for Booking x-other",
 		"--all --name " + strings.Repeat("x", 64): "use at most 63",
