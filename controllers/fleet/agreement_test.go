@@ -189,7 +189,7 @@ func (o *office) expectAgreement() {
 		parts := strings.Fields(problem)
 		cluster, name, _ := strings.Cut(parts[2], "/")
 		suppressed := o.Unreachable.Has(cluster) && parts[1] != "Cluster" // The alert rules do this.
-		if !suppressed {
+		if !suppressed && parts[0] != "NeedsAttention" {
 			exported.Insert(cmp.Or(cluster, name) + " " + parts[0])
 		}
 	}
@@ -210,7 +210,9 @@ func (o *office) expectAgreement() {
 func (o *office) expectMetricForEachProblem() {
 	exported := o.currentProblems()
 	for _, item := range o.status().Items {
-		if item.Health >= health.Unknown {
+		// The Warning about a pause needs a published verdict, which the model has only for the pools of a ScheduledPool.
+		warnsAboutPool := item.Health == health.Warning && len(item.Schedules) > 0 && o.PublishesVerdicts
+		if item.Health >= health.Unknown || warnsAboutPool {
 			place := cmp.Or(item.Cluster, item.Name)
 			o.g.Expect(exported).To(ContainElement(MatchRegexp(" %s/| /%[1]s$", place)), "%s %s", item.Ref(), item.State())
 		}
@@ -279,7 +281,7 @@ func TestDisabledScheduleIsNoProblem(t *testing.T) {
 	o.g.Expect(o.currentProblems()).To(BeEmpty())
 }
 
-func TestSelectorWhoseLastClusterWasDeletedIsNoProblem(t *testing.T) {
+func TestSelectorWhoseLastClusterWasDeletedIsOnlyAWarning(t *testing.T) {
 	o := newOffice(t)
 	o.useSelector()
 	o.runUntil("09:00")
@@ -289,7 +291,7 @@ func TestSelectorWhoseLastClusterWasDeletedIsNoProblem(t *testing.T) {
 	o.runUntil("10:00")
 	o.g.Expect(o.rows()).To(ContainElement("sp/workers Warning: PoolNotFound 0/0"))
 	o.g.Expect(o.status().Healthy).To(BeTrue())
-	o.g.Expect(o.currentProblems()).To(BeEmpty())
+	o.g.Expect(o.currentProblems()).To(ConsistOf("NeedsAttention ScheduledPool /workers", "NeedsAttention ScheduledMachine dev/desk"))
 }
 
 func TestStatusShowsTheSchedulableNodesOfEachSelectedPool(t *testing.T) {
@@ -319,13 +321,13 @@ func TestStartingPoolDoesNotInheritTheDeadlineOfAnother(t *testing.T) {
 	o.g.Expect(conditions.Has(o.workers.Schedule, v1alpha1.StalledCondition)).To(BeFalse())
 }
 
-func TestFailedWindowOfAPoolIsAWarningWithoutAnAlert(t *testing.T) {
+func TestFailedWindowOfAPoolIsAWarningWithASeries(t *testing.T) {
 	o := newOffice(t)
 	o.PublishesVerdicts = true
 	o.workers.JoinFails = true
 	o.runUntil("19:30")
 	o.g.Expect(o.rows()).To(ContainElement("md/workers Warning: LastWindowFailed 0/0"))
-	o.g.Expect(o.currentProblems()).To(BeEmpty())
+	o.g.Expect(o.currentProblems()).To(ConsistOf("NeedsAttention MachineDeployment dev/workers"))
 	o.g.Expect(o.status().Healthy).To(BeTrue())
 }
 
@@ -375,7 +377,7 @@ func TestFaultThatPreventsTheNextStartIsAProblemAtOnce(t *testing.T) {
 		o.g.Expect(o.Reconcile()).To(Succeed())
 		o.g.Expect(conditions.GetReason(o.workers.Schedule, pool.ScheduleAtRiskCondition)).To(Equal(reason))
 		o.g.Expect(conditions.Has(o.workers.Schedule, v1alpha1.StalledCondition)).To(Equal(stalls))
-		o.g.Expect(o.currentProblems()).To(ConsistOf("Stalled MachineDeployment dev/workers", "Stalled ScheduledMachine dev/desk"))
+		o.g.Expect(o.currentProblems()).To(ConsistOf("Stalled MachineDeployment dev/workers", "Stalled ScheduledMachine dev/desk", "NeedsAttention MachineDeployment prod/other"))
 		o.g.Expect(o.rows()).To(ConsistOf("md/workers Problem: "+reason+" 0/0", "md/other Warning: ClientSideApply 0/0", "sm/desk Problem: TemplateNotFound 0/0"))
 		o.g.Expect(o.status().Healthy).To(BeFalse())
 	}

@@ -26,7 +26,7 @@ import (
 
 var (
 	objectProblem = prometheus.NewDesc("caap5spot_object_problem",
-		"1 while an object has a problem. The problem label is the name of the alert that fires if it lasts, without the prefix FiveSpot. NotReady has no alert of its own, and covers the other problems that kubectl 5spot status shows.",
+		"1 while an object has a problem. The problem label is the name of the alert that fires if it lasts, without the prefix FiveSpot. If no specific alert applies, it is NeedsAttention for the verdict Warning, and NotReady for a worse one.",
 		[]string{"kind", "object_namespace", "name", "cluster_name", "problem", "reason"}, nil)
 	objectStalled = prometheus.NewDesc("caap5spot_object_stalled",
 		"1 while the Stalled condition of an object is True.", []string{"kind", "object_namespace", "name", "cluster_name", "reason"}, nil)

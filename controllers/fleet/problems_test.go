@@ -22,6 +22,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetmodel"
 )
@@ -84,11 +85,11 @@ func TestCollectorReportsASharedScheduleInsteadOfItsUsers(t *testing.T) {
 	o.g.Expect(problemsIn(o.scrape())).To(ConsistOf("Stalled SharedSchedule /hours"))
 }
 
-func TestCollectorReportsAPausedGateOnlyIfANodeWaits(t *testing.T) {
+func TestCollectorReportsAGateAsPausedTooLongOnlyIfANodeWaits(t *testing.T) {
 	o, gate := newOffice(t), &v1alpha1.NodeGate{ObjectMeta: fleetmodel.Named("cni")}
 	gate.Status.Problems = []v1alpha1.NodeGateProblem{{Cluster: "dev", Reason: v1alpha1.GatePausedReason}}
 	o.pause(gate)
-	o.g.Expect(problemsIn(o.scrape())).To(BeEmpty())
+	o.g.Expect(problemsIn(o.scrape())).To(HaveEach(HavePrefix("NeedsAttention NodeGate")))
 	gate.Status.Problems = append(gate.Status.Problems, v1alpha1.NodeGateProblem{Cluster: "dev", Node: "a", Reason: v1alpha1.GateNodeGatedReason})
 	o.g.Expect(problemsIn(o.scrape())).To(ConsistOf("PausedTooLong NodeGate dev/cni"))
 }
@@ -148,4 +149,29 @@ func TestCollectorHidesProblemsOnlyBehindAPauseThatIsReported(t *testing.T) {
 	o.g.Expect(o.currentProblems()).To(ConsistOf("Stalled ScheduledMachine dev/desk", "NodeHeld ScheduledMachine dev/held", "TaintConflict ScheduledPool dev/workers"))
 	o.runUntil("19:00")
 	o.g.Expect(o.currentProblems()).To(ConsistOf("PausedTooLong Cluster dev/dev"))
+}
+
+func TestCollectorReportsAWarningBesideTheProblemOfAnotherPoolOfTheSchedule(t *testing.T) {
+	o := newOffice(t)
+	other := o.AddPool(o.cluster, "other", 3)
+	o.Delete(other.Schedule)
+	o.useSelector()
+	other.JoinFails = true
+	o.setRisk(pool.ClientSideApplyReason)
+	o.runUntil("09:00")
+	o.g.Expect(o.currentProblems()).To(ConsistOf("NodeMissing ScheduledPool dev/workers", "NeedsAttention MachineDeployment dev/workers"))
+}
+
+func TestCollectorReportsOnlyTheBookingsThatTheirUsersMustCorrect(t *testing.T) {
+	o := newOffice(t)
+	add := func(name string, ready bool, reason string) {
+		b := &v1alpha1.Booking{ObjectMeta: fleetmodel.Named(name), Spec: v1alpha1.BookingSpec{ClusterName: "dev"}}
+		b.Status.ObservedGeneration = 1
+		fleetmodel.SetCondition(b, v1alpha1.ReadyCondition, ready, reason)
+		o.Apply(b)
+	}
+	add("typo", false, v1alpha1.BookingNothingMatchesReason)
+	add("unscheduled", true, v1alpha1.BookingNothingMatchesReason)
+	add("waiting", false, v1alpha1.PoolScaleFailedReason)
+	o.g.Expect(problemsIn(o.scrape())).To(ConsistOf("NeedsAttention Booking dev/typo"))
 }

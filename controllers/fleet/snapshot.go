@@ -29,6 +29,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -116,8 +117,23 @@ func (c *Collector) read(ctx context.Context) (*snapshot, error) {
 	s.ScheduledMachines, s.ScheduledPools, s.SharedSchedules = watched(scheduled.Items, s.filter), watched(schedules.Items, s.filter), watched(shared.Items, s.filter)
 	s.Gates, s.Addons, s.Installations = watched(gates.Items, s.filter), watched(addons.Items, s.filter), watched(installed.Items, s.filter)
 	s.Machines = watched(machines.Items, s.filter)
+	s.Bookings = s.failedBookings(bookingList.Items)
 	s.pools = append(asPools(watched(deployments.Items, s.filter)), asPools(watched(machinePools.Items, s.filter))...)
 	return s, nil
+}
+
+// failedBookings returns the Bookings that their users must correct. The Booking of a Cluster that never sleeps has no
+// target either, but is Ready.
+func (s *snapshot) failedBookings(all []v1alpha1.Booking) (failed []v1alpha1.Booking) {
+	for i := range all {
+		b := &all[i]
+		cluster := s.Cluster(client.ObjectKey{Namespace: b.Namespace, Name: b.Spec.ClusterName})
+		isWatched := cluster == nil || index.Ours(cluster, s.filter)
+		if isWatched && diagnosis.HasNoTarget(b) && conditions.IsFalse(b, v1alpha1.ReadyCondition) {
+			failed = append(failed, *b)
+		}
+	}
+	return failed
 }
 
 func (s *snapshot) filterMetrics() []prometheus.Metric {

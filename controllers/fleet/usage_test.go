@@ -184,8 +184,12 @@ var situations = map[string]struct {
 		problems: []string{"NotReconciled ScheduledMachine dev/new"},
 	},
 	"pause that delays nothing": {
-		at: "19:00", change: func(o *office) { o.pause(o.desk.Object, o.workers.Deployment) },
-		until: "21:00",
+		at: "19:00", change: func(o *office) {
+			o.PublishesVerdicts = true
+			o.pause(o.desk.Object, o.workers.Deployment)
+		},
+		until:    "21:00",
+		problems: []string{"NeedsAttention ScheduledMachine dev/desk", "NeedsAttention MachineDeployment dev/workers"},
 	},
 	"pause before a stop": {
 		at: "17:00", change: func(o *office) { o.pause(o.desk.Object, o.workers.Deployment) },

@@ -70,16 +70,22 @@ func (o *office) column(object status.Object, name string) string {
 	return out.String()
 }
 
-// expectVerdict checks the columns of an object, and the row and the metrics of the only pool or ScheduledMachine.
+// expectVerdict checks the columns of an object, and the row, series and alert of the only pool or ScheduledMachine.
 func (o *office) expectVerdict(object status.Object, want health.Health, reason string) {
 	o.g.Expect(o.column(object, "Severity")).To(Equal(want.String()), "the column for "+reason)
 	o.g.Expect(o.column(object, "Verdict")).To(Equal(reason))
 	o.g.Expect(o.status().Items).To(ConsistOf(And(HaveField("Health", want), HaveField("Reason", reason))), "status for "+reason)
 	o.StartManager()
-	// The series of an expired list is on its SharedSchedule, and not on each user. A risk always has its own.
-	blamesList := reason == v1alpha1.ExceptionsExpiredReason && !conditions.Has(object, pool.ScheduleAtRiskCondition)
-	hasSeries := want >= health.Unknown && !blamesList
-	o.g.Expect(len(o.currentProblems()) > 0).To(Equal(hasSeries), "the metrics for "+reason)
+	// The series of a list that runs out is on its SharedSchedule, and not on each user. A risk names no list.
+	runsOut := reason == v1alpha1.ExceptionsExpiredReason || reason == v1alpha1.ExceptionsRunningOutReason
+	blamesList := runsOut && !conditions.Has(object, pool.ScheduleAtRiskCondition)
+	problems := o.currentProblems()
+	o.g.Expect(len(problems) > 0).To(Equal(want >= health.Warning && !blamesList), "the metrics for "+reason)
+	for _, problem := range problems {
+		alert, _, _ := strings.Cut(problem, " ")
+		o.g.Expect(alert == "NeedsAttention").To(Equal(want == health.Warning), "%s raises %s", reason, alert)
+		o.g.Expect(os.ReadFile("../../templates/alerts/5spot.yaml")).To(ContainSubstring("- alert: FiveSpot%s\n", alert))
+	}
 }
 
 // headlampCase returns one line of the file. It omits the fields that do not affect a verdict.

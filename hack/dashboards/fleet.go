@@ -36,7 +36,7 @@ func fleetDashboard() *dashboard.DashboardBuilder {
 		WithVariable(filterVariable("namespace", "Namespace", `caap5spot_object_machines{cluster=~"$cluster"}`, "object_namespace")).
 		WithVariable(filterVariable("workload", "Cluster", `caap5spot_object_machines{cluster=~"$cluster", object_namespace=~"$namespace"}`, "cluster_name")).
 		WithVariable(dashboard.NewTextBoxVariableBuilder("price").Label("Price per machine-hour").DefaultValue(dashboard.StringOrMap{String: new("")}))
-	fleet = withObjectPanels(withNodeGatePanels(withOverviewPanels(fleet))).
+	fleet = withObjectPanels(withOverviewPanels(fleet)).
 		WithRow(dashboard.NewRowBuilder("Current state" + unfiltered)).
 		WithPanel(statPanel("ScheduledMachines", "Number of ScheduledMachines by phase.",
 			`sum by (phase) (`+deduplicated(`caap5spot_scheduledmachines{cluster=~"$cluster"}`, "phase")+`) > 0`, "{{phase}}").Span(half)).
@@ -64,5 +64,5 @@ func fleetDashboard() *dashboard.DashboardBuilder {
 			`sum by (reason) (`+deduplicated(`rate(caap5spot_node_writes_total{cluster=~"$cluster"}[$__rate_interval])`, "pod", "reason")+`)`, "{{reason}}")).
 		WithPanel(timeSeriesPanel("Elected leaders", "Each management cluster should have exactly one leader at all times.",
 			`sum by (cluster) (`+deduplicated(`leader_election_master_status{cluster=~"$cluster", name="controller-leader-election-caap5spot"}`, "pod")+`)`, "leaders {{cluster}}"))
-	return withPoolPanels(fleet)
+	return withNodeGatePanels(withPoolPanels(fleet))
 }

@@ -39,24 +39,30 @@ func hosts(states string) string {
 	return deduplicated(`caap5spot_object_machines{`+selected+`, state=~"`+states+`"}`, objectLabels, "state")
 }
 
-// withOverviewPanels adds the rows that show whether everything is up, what was left on, and what was saved.
+// withOverviewPanels adds the rows that show what needs attention, what was left on, and what was saved.
 func withOverviewPanels(fleet *dashboard.DashboardBuilder) *dashboard.DashboardBuilder {
 	wastedNow := deduplicated(`rate(caap5spot_object_machine_seconds_total{`+selected+`, account="wasted"}[5m])`, "pod", objectLabels)
+	problems := `caap5spot_object_problem{` + selected + `}`
+	// These get a higher value, which sorts them below the failures. They often apply to all hosts of a fleet.
+	otherWarnings := `2 * caap5spot_object_problem{` + selected + `, problem="NeedsAttention", reason!="LastWindowFailed"}`
+	zeroIfMeasured := `0 * count(caap5spot_observed_seconds_total{cluster=~"$cluster"})`
 	return fleet.WithRow(dashboard.NewRowBuilder("Overview")).
+		WithPanel(statPanel("Needs attention", "Number of objects in the table Problems, including the hosts and pools whose last window failed.",
+			`count(`+deduplicated(problems, objectLabels)+`) or `+zeroIfMeasured, "").Thresholds(threshold(1, "red")).Span(sixth)).
 		WithPanel(statPanel("Wanted Nodes that are Ready", "Share of the Nodes that the schedules want now and that accept Pods. It is 100% if no Node is wanted.",
 			`1 - sum(clamp_min(`+hosts("wanted")+` - ignoring (state) `+hosts("ready")+`, 0)) / clamp_min(sum(`+hosts("wanted")+`), 1)`, "").Unit("percentunit").
 			Thresholds(dashboard.NewThresholdsConfigBuilder().Mode(dashboard.ThresholdsModeAbsolute).Steps([]dashboard.Threshold{{Color: "orange"}, {Value: new(1.0), Color: "green"}}))).
 		WithPanel(statPanel("Hosts left on", "Hosts above their scheduled number in the last 5 minutes. Rollouts, grace periods and timely drains are not counted.",
-			`round(sum(`+wastedNow+`))`, "").Thresholds(threshold(1, "orange"))).
+			`round(sum(`+wastedNow+`))`, "").Thresholds(threshold(1, "orange")).Span(sixth)).
 		WithPanel(statPanel("Machine-hours saved", "Hours in the selected range for which a schedule kept hosts off. Failures, pauses and gaps in the data save nothing.",
 			machineHours("saved", ""), "").Decimals(0)).
 		WithPanel(statPanel("Money saved", "The saved machine-hours times the price at the top of the dashboard, in the currency of that price.",
-			machineHours("saved", "")+" * "+enteredPrice, "").NoValue("Enter a price").Decimals(2)).
-		WithPanel(tablePanel("Problems", "Current problems. Except for NotReady, each raises the alert of the same name if it lasts.",
-			deduplicated(`caap5spot_object_problem{`+selected+`}`, objectLabels, "problem", "reason"), "", "problem", "kind", "object_namespace", "name", "cluster_name", "reason").
-			NoValue("None reported").Height(low).Span(full)).
+			machineHours("saved", "")+" * "+enteredPrice, "").NoValue("Enter a price").Decimals(2).Span(sixth)).
+		WithPanel(tablePanel("Problems", "Current problems and failed windows, followed by other Warnings. Each raises the alert of the same name if it lasts.",
+			`sort(`+deduplicated(otherWarnings+` or `+problems, objectLabels, "problem", "reason")+`)`, "", "problem", "kind", "object_namespace", "name", "cluster_name", "reason").
+			NoValue("None reported").Height(tall).Span(full)).
 		WithRow(dashboard.NewRowBuilder("Machine time")).
-		WithPanel(statPanel("Machine-hours", "Used: a host existed. Saved: a schedule kept it off. Missed: a wanted Node was not Ready. Wasted: the part of the used hours above the scheduled size.",
+		WithPanel(statPanel("Machine-hours", "Used: a Machine existed, even if its start failed. Saved: a schedule kept it off. Missed: a wanted Node was not Ready. Wasted: the part of the used hours above the scheduled size.",
 			machineHours(".*", "account"), "{{account}}").Decimals(0).Span(full - quarter)).
 		WithPanel(statPanel("Unmeasured time", "Share of the selected range in which no manager measured the fleet. It is in none of the accounts.",
 			`clamp_min(1 - min(sum by (cluster) (`+deduplicated(`increase(caap5spot_observed_seconds_total{cluster=~"$cluster"}[$__range])`, "pod")+`)) / $__range_s, 0)`, "").

@@ -31,6 +31,7 @@ import (
 
 // Panel widths and heights in Grafana's grid, which has 24 columns.
 const (
+	sixth   = 4
 	quarter = 6
 	third   = 8
 	half    = 12
@@ -38,6 +39,7 @@ const (
 
 	low  = 5
 	high = 8
+	tall = 13
 )
 
 // datasource refers to the Prometheus selected at the top of the dashboard. The variable has no braces,

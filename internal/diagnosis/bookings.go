@@ -24,7 +24,17 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// checkBooking sets only a verdict, because a Booking has no alert.
+// HasNoTarget reports whether a Booking applies to no pool or ScheduledMachine. The targets of any other Booking report
+// its problems.
+func HasNoTarget(b *v1alpha1.Booking) bool {
+	switch conditions.GetReason(b, v1alpha1.ReadyCondition) {
+	case v1alpha1.InvalidSpecReason, v1alpha1.ClusterNotFoundReason, v1alpha1.BookingNothingMatchesReason, v1alpha1.BookingLimitExceededReason:
+		return true
+	}
+	return false
+}
+
+// checkBooking sets only a verdict, because no alert is specific to Bookings.
 func (e *examiner) checkBooking(b *v1alpha1.Booking) {
 	var nextChange time.Time
 	if conditions.GetReason(b, v1alpha1.ReadyCondition) == v1alpha1.BookingUpcomingReason {

@@ -34,7 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// Values of [Problem.Alert]. Except for notReady, each has a rule in templates/alerts/5spot.yaml.
+// Values of [Problem.Alert]. Each has a rule in templates/alerts/5spot.yaml.
 const (
 	clusterUnreachable     = "ClusterUnreachable"
 	edgeMissed             = "EdgeMissed"
@@ -42,6 +42,7 @@ const (
 	hostNotDeleted         = "HostNotDeleted"
 	installationStuck      = "InstallationStuck"
 	machineMissing         = "MachineMissing"
+	needsAttention         = "NeedsAttention"
 	nodeGateNotReady       = "NodeGateNotReady"
 	nodeHeld               = "NodeHeld"
 	nodeMissing            = "NodeMissing"
@@ -142,7 +143,8 @@ func Diagnose(f *Fleet, hosts []*Hosts) Result {
 	return e.Result
 }
 
-// reportRemaining adds a problem for each bad verdict that has none, such as a lost Node before its deadline.
+// reportRemaining adds a problem for each verdict that needs attention and has none, such as a failed window, or a
+// lost Node before its deadline.
 func (e *examiner) reportRemaining(hosts []*Hosts) {
 	reported := sets.New[Subject]()
 	inSomeCluster := sets.New[Subject]()
@@ -151,6 +153,9 @@ func (e *examiner) reportRemaining(hosts []*Hosts) {
 		inSomeCluster.Insert(p.inAnyCluster())
 	}
 	for _, h := range hosts {
+		if e.verdict(h.Subject).Health == health.Warning { // The problem of its schedule is then about another pool.
+			continue
+		}
 		for _, sp := range h.Schedules {
 			if reported.HasAny(SubjectOf(sp, ""), SubjectOf(sp, h.ClusterName)) {
 				reported.Insert(h.Subject)
@@ -160,7 +165,11 @@ func (e *examiner) reportRemaining(hosts []*Hosts) {
 	for who, v := range e.verdicts {
 		hasProblem := inSomeCluster.Has(who) || reported.HasAny(who, who.inAnyCluster(), clusterSubject(who.ClusterKey()))
 		explained := hasProblem || v.Covered || v.Cause != ""
-		if v.Health >= health.Unknown && !explained {
+		switch {
+		case explained, !v.NeedsAttention():
+		case v.Health == health.Warning:
+			e.Problems.Insert(Problem{who, needsAttention, v.Reason})
+		default:
 			e.Problems.Insert(Problem{who, notReady, v.Reason})
 		}
 	}

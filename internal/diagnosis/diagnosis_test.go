@@ -189,7 +189,11 @@ func TestDiagnoseReportsOneProblemForEachCause(t *testing.T) {
 		"a missing Node in a Cluster that is being deleted": {func(f *fleet) {
 			f.cluster.DeletionTimestamp = &anHourAgo
 			f.missNode()
-		}, nil},
+		}, []string{"ScheduledMachine gpu: NeedsAttention NodeMissing"}},
+		"a reclaimed host": {func(f *fleet) {
+			set(f.sm, v1alpha1.ScheduleActiveCondition, metav1.ConditionFalse, v1alpha1.ReclaimedReason)
+			f.sm.Status.LastFailedWindow = &v1alpha1.FailedWindow{Time: anHourAgo, Reason: v1alpha1.ReclaimedReason}
+		}, []string{"ScheduledMachine gpu: NeedsAttention LastWindowFailed"}},
 
 		"an installation that fails": {
 			func(f *fleet) { stall(f.installation, "ApplyFailed") },

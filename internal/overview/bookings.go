@@ -21,8 +21,6 @@ import (
 	"slices"
 	"time"
 
-	"sigs.k8s.io/cluster-api/util/conditions"
-
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
@@ -47,11 +45,7 @@ func (i *Item) addBookings(now time.Time, all []*v1alpha1.Booking) {
 func (b *builder) addBooking(booking *v1alpha1.Booking) {
 	item := newItem("Booking", booking, booking.Spec.ClusterName)
 	item.addBookings(b.Now, []*v1alpha1.Booking{booking})
-	switch conditions.GetReason(booking, v1alpha1.ReadyCondition) {
-	case v1alpha1.InvalidSpecReason, v1alpha1.ClusterNotFoundReason, v1alpha1.BookingNothingMatchesReason, v1alpha1.BookingLimitExceededReason:
-	default:
-		item.onlyIfStale = true
-	}
+	item.onlyIfStale = !diagnosis.HasNoTarget(booking)
 	hasEnded := len(item.Bookings) == 0
 	if !item.onlyIfStale || !hasEnded {
 		b.add(item, booking.Labels)

@@ -1,6 +1,8 @@
 # Prometheus alerting rules for the manager. Prometheus must scrape the manager. If it covers several
 # management clusters, the `cluster` label distinguishes them. Several jobs can scrape the same manager: only
 # the leader exports object counts, and the `pod` label distinguishes replicas.
+#
+# A summary names its object. A description names at most the Cluster, so that it serves a whole group of alerts.
 groups:
 - name: 5spot
   rules:
@@ -103,8 +105,8 @@ groups:
     annotations:
       summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is in phase Error and needs user action."
       description: >-
-        Its Machine cannot be created or deleted.
-        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+        A Machine cannot be created or deleted.
+        Run `kubectl 5spot status -n {{ $labels.object_namespace }}{{ with $labels.cluster_name }} --cluster {{ . }}{{ end }}` to see the cause.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#no-machine-is-created
 
   # The next two rules need no `for`, because the manager reports these problems only after a deadline.
@@ -118,7 +120,7 @@ groups:
       summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is missing a Ready, schedulable Node."
       description: >-
         A host was not created, did not join the cluster or was lost, or its Node accepts no Pods.
-        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+        Run `kubectl 5spot status -n {{ $labels.object_namespace }}{{ with $labels.cluster_name }} --cluster {{ . }}{{ end }}` to see the cause.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-node-is-missing
 
   - alert: FiveSpotHostNotDeleted
@@ -131,7 +133,7 @@ groups:
       summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} cannot delete a host."
       description: >-
         The host may still incur costs, and can keep the next window from getting a Node.
-        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+        Run `kubectl 5spot status -n {{ $labels.object_namespace }}{{ with $labels.cluster_name }} --cluster {{ . }}{{ end }}` to see the cause.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-host-is-past-its-deletion-deadline
 
   # A pool that only the ClusterClass variable schedules has no status with a deadline.
@@ -146,7 +148,7 @@ groups:
       summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is missing a Ready, schedulable Node."
       description: >-
         A host was not created, did not join the cluster or was lost, or its Node accepts no Pods.
-        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+        Run `kubectl 5spot status -n {{ $labels.object_namespace }}{{ with $labels.cluster_name }} --cluster {{ . }}{{ end }}` to see the cause.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-node-is-missing
 
   - alert: FiveSpotPoolLeftOn
@@ -172,6 +174,7 @@ groups:
       summary: "{{ if ne $labels.kind `Cluster` }}{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is paused, which delays a start or a stop."
       description: >-
         Neither the schedule nor killSwitch takes effect during a pause.
+        Run `kubectl 5spot status -n {{ $labels.object_namespace }}{{ with $labels.cluster_name }} --cluster {{ . }}{{ end }}` to see the cause.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-pause-delays-the-schedule
 
   - alert: FiveSpotPoolScheduleNotApplied
@@ -183,7 +186,7 @@ groups:
       summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}The schedule of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is not being applied."
       description: >-
         The pools do not follow this schedule at its transitions.
-        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+        Run `kubectl 5spot status -n {{ $labels.object_namespace }}{{ with $labels.cluster_name }} --cluster {{ . }}{{ end }}` to see the cause.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/api/scheduledpool.md#troubleshooting
 
   - alert: FiveSpotScheduleMissing
@@ -218,8 +221,9 @@ groups:
     annotations:
       summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} has a taint conflict."
       description: >-
-        A taint on a Node has a different value than the declared one. The manager does not overwrite it.
-        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+        Another user or controller has changed a declared taint on a Node, or keeps removing it.
+        Run `kubectl 5spot status -n {{ $labels.object_namespace }}{{ with $labels.cluster_name }} --cluster {{ . }}{{ end }}` to see the cause.
+        If the alert names a Machine, run `kubectl describe` on it instead.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/api/node-taints.md#resolve-a-conflict
 
   - alert: FiveSpotNodeHeld
@@ -234,7 +238,8 @@ groups:
       description: >-
         The Node still has the taint startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending, which keeps Pods off
         it.
-        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+        Run `kubectl 5spot status -n {{ $labels.object_namespace }}{{ with $labels.cluster_name }} --cluster {{ . }}{{ end }}` to see the cause.
+        If the alert names a Machine, run `kubectl describe` on it instead.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-node-keeps-the-pending-taint
 
   - alert: FiveSpotReclaimNotArmed
@@ -249,7 +254,7 @@ groups:
       description: >-
         The processes in spec.killIfCommands do not stop the Machine. Usually the reclaim agent is not running on its
         Node.
-        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+        Run `kubectl 5spot status -n {{ $labels.object_namespace }}{{ with $labels.cluster_name }} --cluster {{ . }}{{ end }}` to see the cause.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/how-to/emergency-reclaim.md
 
   - alert: FiveSpotNodeGated
@@ -271,8 +276,8 @@ groups:
     annotations:
       summary: "NodeGate {{ $labels.nodegate }} has kept Pods off a Node of Cluster {{ $labels.cluster_name }} for {{ $value | humanizeDuration }}."
       description: >-
-        Run `kubectl -n {{ $labels.object_namespace }} describe nodegates`. The problems in the status name the Node,
-        the Pod that it waits for, and the cause.
+        The Node waits for an agent to become ready.
+        Run `kubectl 5spot status -n {{ $labels.object_namespace }}{{ with $labels.cluster_name }} --cluster {{ . }}{{ end }}` to see the cause.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/api/nodegate.md#troubleshooting
 
   - alert: FiveSpotNodeGateNotReady
@@ -288,7 +293,7 @@ groups:
       summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is not Ready."
       description: >-
         Pods may be scheduled on Nodes whose DaemonSets are not ready.
-        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+        Run `kubectl 5spot status -n {{ $labels.object_namespace }}{{ with $labels.cluster_name }} --cluster {{ . }}{{ end }}` to see the cause.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/api/nodegate.md#troubleshooting
 
   - alert: FiveSpotInstallationStuck
@@ -302,7 +307,7 @@ groups:
       summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is not Ready."
       description: >-
         A failed update of Aether also blocks the rollout to other Clusters.
-        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+        Run `kubectl 5spot status -n {{ $labels.object_namespace }}{{ with $labels.cluster_name }} --cluster {{ . }}{{ end }}` to see the cause.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/api/aetheraddon.md#status
 
   - alert: FiveSpotStalled
@@ -314,8 +319,35 @@ groups:
       summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} needs user action ({{ $labels.reason }})."
       description: >-
         The manager cannot solve the problem by retrying.
-        Run `kubectl -n {{ $labels.object_namespace }} describe {{ $labels.kind }} {{ $labels.name }}` to see the cause.
+        Run `kubectl 5spot status -n {{ $labels.object_namespace }}{{ with $labels.cluster_name }} --cluster {{ . }}{{ end }}` to see the cause.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/reference/conditions.md
+
+  # The next two rules cover each verdict that has no specific alert. The first waits longer than the deadline of a
+  # lost Node, which then gets FiveSpotNodeMissing instead.
+  - alert: FiveSpotNotReady
+    expr: |
+      max without (problem, reason) (caap5spot:object_problem:max{problem="NotReady"})
+      unless on (cluster, object_namespace, cluster_name) caap5spot:unreachable_clusters:alerting
+    for: 30m
+    labels:
+      severity: warning
+    annotations:
+      summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} is not in its wanted state."
+      description: >-
+        The verdict has been Problem or Unknown for 30 minutes.
+        Run `kubectl 5spot status -n {{ $labels.object_namespace }}{{ with $labels.cluster_name }} --cluster {{ . }}{{ end }}` to see the cause.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md
+
+  - alert: FiveSpotNeedsAttention
+    expr: max without (problem) (caap5spot:object_problem:max{problem="NeedsAttention"})
+    for: 15m
+    labels:
+      severity: warning
+    annotations:
+      summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} needs attention ({{ $labels.reason }})."
+      description: >-
+        Run `kubectl 5spot status -n {{ $labels.object_namespace }}{{ with $labels.cluster_name }} --cluster {{ . }}{{ end }}` to see the cause.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md
 
   - alert: FiveSpotAllObjectsFiltered
     expr: |

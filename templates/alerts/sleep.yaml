@@ -1,5 +1,5 @@
-# An optional Prometheus rule that announces that a Cluster is about to sleep. It fires every evening, so give it a
-# route of its own in Alertmanager. See docs/monitoring.md.
+# An optional Prometheus rule that announces that Machines of a Cluster are about to stop. It fires every day, so
+# its receiver should page nobody. See docs/monitoring.md.
 groups:
 - name: 5spot-sleep
   rules:
@@ -9,15 +9,20 @@ groups:
     expr: |
       label_join(
         min by (cluster, object_namespace, cluster_name) (
-          caap5spot_object_next_size_timestamp_seconds{size="0", kind!="ScheduledMachine"}
+          caap5spot_object_next_size_timestamp_seconds{size="0"}
         ) <= time() + 15 * 60,
         "namespace", "", "object_namespace"
       )
     labels:
       severity: none
     annotations:
-      summary: "Cluster {{ $labels.object_namespace }}/{{ $labels.cluster_name }} sleeps within 15 minutes."
+      summary: "Machines of Cluster {{ $labels.object_namespace }}/{{ $labels.cluster_name }} stop within 15 minutes."
       description: >-
-        At least one of its pools begins to shut down at {{ $value | humanizeTimestamp }}.
-        To stay longer, run `kubectl 5spot book {{ $labels.cluster_name }} -n {{ $labels.object_namespace }} --for 2h`.
+        The shutdown begins at {{ $value | humanizeTimestamp }}, and affects
+        {{ range $i, $object := printf `group by (kind, name) (caap5spot_object_next_size_timestamp_seconds{size="0",
+        cluster=%q, object_namespace=%q, cluster_name=%q} <= time() + 15 * 60)`
+        $labels.cluster $labels.object_namespace $labels.cluster_name | query | sortByLabel "name" -}}
+        {{ if $i }}, {{ end }}{{ $object.Labels.kind }}{{ with $object.Labels.name }} {{ . }}{{ end }}{{ end }}.
+        To keep the running Machines for 2 hours, run
+        `kubectl 5spot book {{ $labels.cluster_name }} -n {{ $labels.object_namespace }} --only-running --for 2h`.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/monitoring.md#warn-before-a-cluster-sleeps

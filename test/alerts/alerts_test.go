@@ -128,6 +128,7 @@ func TestReleasedAlertsLinkToExistingSections(t *testing.T) {
 		"docs/debugging-gated-nodes.md",
 		"docs/how-to/emergency-reclaim.md",
 		"docs/monitoring.md#alerts",
+		"docs/monitoring.md#warn-before-a-cluster-sleeps",
 		"docs/operations/configuration.md#missing-crds-and-permissions",
 		"docs/reference/conditions.md",
 		"docs/security.md#authorization-during-upgrades",

@@ -49,6 +49,8 @@ var alertCases = map[string]alertCase{
 	"FiveSpotReclaimNotArmed":        problemCase("ReclaimNotArmed", 10, `severity="warning"`),
 	"FiveSpotNodeGateNotReady":       problemCase("NodeGateNotReady", 15, `severity="warning", nodegate="team/m"`),
 	"FiveSpotInstallationStuck":      problemCase("InstallationStuck", 30, `severity="warning"`),
+	"FiveSpotNotReady":               problemCase("NotReady", 30, `severity="warning"`),
+	"FiveSpotNeedsAttention":         problemCase("NeedsAttention", 15, `severity="warning", reason="r"`),
 	"FiveSpotStalled":                problemCase("Stalled", 5, `severity="warning", reason="r"`),
 
 	"FiveSpotAllObjectsFiltered":  {`caap5spot_watch_filter_objects{state="excluded"}`, "0x70", "3x70", `severity="warning"`},

@@ -35,6 +35,7 @@ import (
 // expectedSamples holds each panel's expected result for the series of twoClusters, in promtool's format. The
 // key of a panel's second query ends with its letter.
 var expectedSamples = map[string][]sample{
+	"Needs attention":             {{"{}", 2}},
 	"Wanted Nodes that are Ready": {{"{}", 0.75}},
 	"Hosts left on":               {{"{}", 2}},
 	"Machine-hours saved":         {{"{}", 2}},
@@ -135,6 +136,23 @@ func panelExpressions(g Gomega) map[string]string {
 		}
 	}
 	return all
+}
+
+func TestFleetDashboardStartsWithTheProblemsAndEndsWithTheNodeGates(t *testing.T) {
+	g := NewWithT(t)
+	data, err := os.ReadFile("../../templates/dashboards/fleet.json")
+	g.Expect(err).NotTo(HaveOccurred())
+	var dashboard struct {
+		Panels []struct {
+			Title   string
+			GridPos struct{ Y, H int }
+		}
+	}
+	g.Expect(json.Unmarshal(data, &dashboard)).To(Succeed())
+	const belowFirstFigures, tenTableRows = 6, 12
+	g.Expect(dashboard.Panels).To(ContainElement(And(
+		HaveField("Title", "Problems"), HaveField("GridPos.Y", belowFirstFigures), HaveField("GridPos.H", BeNumerically(">=", tenTableRows)))))
+	g.Expect(dashboard.Panels[len(dashboard.Panels)-1].Title).To(ContainSubstring("NodeGate"))
 }
 
 // Flux substitutes ${...} expressions in every manifest that it applies.

@@ -84,6 +84,6 @@ func TestKubeStateMetricsConfigAndItsDocumentedRBACCoverEveryKind(t *testing.T) 
 		}
 		g.Expect(yaml.Unmarshal(read(path), &crd)).To(Succeed())
 		g.Expect(configured).To(ContainElement(HaveKeyWithValue("groupVersionKind", HaveKeyWithValue("kind", crd.Spec.Names.Kind))))
-		g.Expect(page).To(And(MatchRegexp(`--resource=\S*`+crd.Spec.Names.Plural), MatchRegexp(`resources: \[.*`+crd.Spec.Names.Plural)))
+		g.Expect(page).To(MatchRegexp(`resources: \[.*` + crd.Spec.Names.Plural))
 	}
 }

@@ -53,7 +53,7 @@ tests:
         summary: "Cluster dev-1: ScheduledPool team/nightly is missing a Ready, schedulable Node."
         description: >-
           A host was not created, did not join the cluster or was lost, or its Node accepts no Pods.
-          Run `kubectl -n team describe ScheduledPool nightly` to see the cause.
+          Run `kubectl 5spot status -n team --cluster dev-1` to see the cause.
         runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-node-is-missing
   - alertname: FiveSpotPausedTooLong
     eval_time: 25m
@@ -61,10 +61,14 @@ tests:
     - exp_labels: {severity: warning, kind: Cluster, namespace: team, object_namespace: team, name: dev-2, cluster_name: dev-2}
       exp_annotations:
         summary: Cluster team/dev-2 is paused, which delays a start or a stop.
-        description: &pause Neither the schedule nor killSwitch takes effect during a pause.
+        description: >-
+          Neither the schedule nor killSwitch takes effect during a pause.
+          Run `kubectl 5spot status -n team --cluster dev-2` to see the cause.
         runbook_url: &runbook https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-pause-delays-the-schedule
     - exp_labels: {severity: warning, kind: ScheduledPool, namespace: team, object_namespace: team, name: nightly}
       exp_annotations:
         summary: ScheduledPool team/nightly is paused, which delays a start or a stop.
-        description: *pause
+        description: >-
+          Neither the schedule nor killSwitch takes effect during a pause.
+          Run `kubectl 5spot status -n team` to see the cause.
         runbook_url: *runbook

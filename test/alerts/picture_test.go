@@ -42,7 +42,6 @@ func TestFleetDashboardShowsAWorkingFleet(t *testing.T) {
 	r.runUntil(7*day - 2*time.Hour)
 	r.ScaleByHand(workers, 14)
 	r.runUntil(7 * day)
-	r.addGateSeries()
 
 	server, err := prometheus.Start(t.Context(), t.Output(), nil, r.writeOpenMetrics())
 	r.g.Expect(err).NotTo(HaveOccurred())
@@ -52,6 +51,8 @@ func TestFleetDashboardShowsAWorkingFleet(t *testing.T) {
 		panel, namespace, cluster string
 		want                      float64
 	}{
+		{"Needs attention", ".*", ".*", 1},
+		{"Needs attention", "team", "ci", 0},
 		{"Wanted Nodes that are Ready", ".*", ".*", 1},
 		{"Hosts left on", ".*", ".*", 2},
 		{"Hosts left on", "team", "ci", 0},
@@ -64,22 +65,6 @@ func TestFleetDashboardShowsAWorkingFleet(t *testing.T) {
 	if dir := os.Getenv("PICTURES"); dir != "" {
 		picture := dashboards.Picture{Name: "fleet", CropAt: "Objects", Prometheus: server.URL, From: r.start, To: end, Step: 5 * time.Minute}
 		r.g.Expect(picture.Draw(t.Context(), t.Output(), dir)).To(Succeed())
-	}
-}
-
-// addGateSeries simulates a NodeGate that gates the workers while they boot. The model has no NodeGate controller.
-func (r *recording) addGateSeries() {
-	const workers = `caap5spot_object_machines{cluster_name="dev",kind="MachineDeployment",name="workers",object_namespace="team",state=`
-	var added, age float64
-	for _, scraped := range r.scrapes {
-		gated := max(scraped[workers+`"wanted"}`]-scraped[workers+`"ready"}`], 0)
-		if age == 0 {
-			added += gated
-		}
-		age = min(gated, 1) * (age + r.interval.Seconds())
-		scraped[`caap5spot_nodegate_nodes{nodegate="team/cni",cluster_name="dev",state="gated"}`] = gated
-		scraped[`caap5spot_nodegate_longest_gated_seconds{nodegate="team/cni",cluster_name="dev"}`] = age
-		scraped[`caap5spot_nodegate_taints_added_total{nodegate="team/cni",reason="NewNode"}`] = added
 	}
 }
 

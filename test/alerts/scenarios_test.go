@@ -31,6 +31,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/dashboards"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetmodel"
 )
 
@@ -81,7 +82,7 @@ func TestDocumentedQueryGivesTheMachineHoursOfATroubledWeek(t *testing.T) {
 	r.expect(queries...)
 }
 
-func TestRulesRaiseNothingInAHealthyWeek(t *testing.T) {
+func TestRulesRaiseOnlyWarningsForADeletedClusterAndAPauseInAHealthyWeek(t *testing.T) {
 	r := record(t, 0, 5*time.Minute)
 	dev, preview := r.AddCluster("dev"), r.AddCluster("preview")
 	r.AddMachine(dev, "desk")
@@ -104,7 +105,12 @@ func TestRulesRaiseNothingInAHealthyWeek(t *testing.T) {
 	r.runUntil(5 * day)
 	dev.Spec.Paused = new(true)
 	r.runUntil(7 * day)
-	r.expect(firedUntil("7d"), query{`sum(increase(caap5spot_object_machine_seconds_total{account=~"missed|wasted"}[7d]))`, "7d", []sample{{"{}", 0}}})
+	r.expect(
+		firedUntil("58h"),
+		query{`group by (alertname) (count_over_time(ALERTS{alertstate="firing"}[7d]))`, "7d", []sample{{`{alertname="FiveSpotNeedsAttention"}`, 1}}},
+		query{`group by (name) (count_over_time(ALERTS{alertstate="firing"}[5d]))`, "5d", []sample{{`{name="runner"}`, 1}, {`{name="builders"}`, 1}}},
+		query{`sum(increase(caap5spot_object_machine_seconds_total{account=~"missed|wasted"}[7d]))`, "7d", []sample{{"{}", 0}}},
+	)
 }
 
 func TestRulesRaiseOneAlertForAnUnreachableCluster(t *testing.T) {
@@ -141,7 +147,7 @@ func TestRulesRaiseOneAlertForAnUnreachableCluster(t *testing.T) {
 	)
 }
 
-func TestRulesAlertInTheEveningOnlyForRisksThatPreventTheNextStart(t *testing.T) {
+func TestRulesRaiseStalledInTheEveningOnlyForRisksThatPreventTheNextStart(t *testing.T) {
 	r := record(t, 20*time.Hour, time.Minute)
 	dev := r.AddCluster("dev")
 	for name, reason := range map[string]string{
@@ -153,7 +159,7 @@ func TestRulesAlertInTheEveningOnlyForRisksThatPreventTheNextStart(t *testing.T)
 	fleetmodel.SetCondition(r.AddMachine(dev, "same-name").Object, v1alpha1.ObjectsValidCondition, true, v1alpha1.NameTakenReason)
 	r.runUntil(30 * time.Minute)
 	alerts := []string{"FiveSpotStalled no-template", "FiveSpotStalled behind", "FiveSpotStalled no-size", "FiveSpotStalled rejected"}
-	r.expect(firedUntil("6m", alerts...), firedUntil("30m", alerts...))
+	r.expect(firedUntil("6m", alerts...), firedUntil("30m", append(alerts, "FiveSpotNeedsAttention applied", "FiveSpotNeedsAttention same-name")...))
 }
 
 func TestSleepRuleFiresOnceForEachClusterInItsLast15Minutes(t *testing.T) {
@@ -167,7 +173,7 @@ func TestSleepRuleFiresOnceForEachClusterInItsLast15Minutes(t *testing.T) {
 		ClusterName: booked.Name, From: metav1.NewTime(r.start), Until: metav1.NewTime(r.start.Add(2 * time.Hour)),
 	}})
 	r.AddPool(smaller, "system", 3).Schedule.Spec.Outside.Replicas = new(int32(1))
-	r.AddMachine(smaller, "desk")
+	r.AddMachine(regular, "desk")
 	r.runUntil(150 * time.Minute)
 
 	const firing = `count by (cluster_name) (ALERTS{alertstate="firing"})`
@@ -181,19 +187,25 @@ func TestSleepRuleFiresOnceForEachClusterInItsLast15Minutes(t *testing.T) {
 	)
 }
 
-func TestDocumentedQueryFindsTheHostsThatFailedAfterTheirWindowHasClosed(t *testing.T) {
+func TestAlertsAndDashboardNameTheFailuresAfterTheirWindowHasClosed(t *testing.T) {
 	r := record(t, 7*time.Hour, 5*time.Minute)
+	r.PublishesVerdicts = true
 	dev := r.AddCluster("dev")
 	r.AddMachine(dev, "healthy")
-	r.AddMachine(dev, "not-joined").JoinFails = true
-	r.AddMachine(dev, "not-created").CreateFails = true
+	desk := r.AddMachine(dev, "desk")
+	desk.JoinFails = true
 	r.AddPool(dev, "workers", 3).JoinFails = true
+	r.runUntil(11 * time.Hour)
+	// The model records a failed window only for pools.
+	desk.Object.Status.LastFailedWindow = &v1alpha1.FailedWindow{Time: metav1.NewTime(r.Clock.Now()), Reason: v1alpha1.NodeMissingReason}
 	r.runUntil(15 * time.Hour)
-	page, err := os.ReadFile("../../docs/monitoring.md")
-	r.g.Expect(err).NotTo(HaveOccurred())
-	documented := regexp.MustCompile(`(?s)group by \(object_namespace.*?\n\)`).FindString(string(page))
+
+	failed := []sample{{`{name="desk", reason="LastWindowFailed"}`, 1}, {`{name="workers", reason="LastWindowFailed"}`, 1}}
+	panels := panelExpressions(r.g)
 	r.expect(
-		query{"caap5spot_object_problem", "14h", nil},
-		query{"count by (name) (" + documented + ")", "14h", []sample{{`{name="not-joined"}`, 1}, {`{name="not-created"}`, 1}, {`{name="workers"}`, 1}}},
+		query{`count by (alertname) (ALERTS)`, "14h", []sample{{`{alertname="FiveSpotNeedsAttention"}`, 2}}},
+		query{`count by (name, reason) (ALERTS{alertstate="firing"})`, "14h", failed},
+		query{"sum by (name, reason) (" + dashboards.Substitute(panels["Problems"], day) + ")", "14h", failed},
+		query{dashboards.Substitute(panels["Needs attention"], day), "14h", []sample{{"{}", 2}}},
 	)
 }
