@@ -20,7 +20,6 @@ package guide_test
 
 import (
 	"fmt"
-	"path/filepath"
 	"strings"
 	"time"
 
@@ -32,41 +31,28 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/ports"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/prometheus"
 )
 
-// startMonitoredManager starts the manager, and a Prometheus that scrapes it and has the optional rule about sleep.
-func startMonitoredManager() *prometheus.Server {
-	GinkgoHelper()
-	port, err := ports.Reserve()
-	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(func() { Expect(ports.Release(port)).To(Succeed()) })
-	expectations.StartManager(env, environment.ManagerOptions{MetricsAddress: port.Address()})
-	server, err := prometheus.Start(ctx, GinkgoWriter, fmt.Appendf(nil, `
-global: {scrape_interval: 1s, evaluation_interval: 1s}
-rule_files: [%q]
-scrape_configs: [{job_name: manager, static_configs: [{targets: [%q]}]}]
-`, filepath.Join(root, "templates", "alerts", "sleep.yaml"), port.Address()))
-	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(server.Stop)
-	return server
-}
-
-var _ = It("Prometheus warns 15 minutes before a booked Cluster sleeps, with a command that keeps it awake", expectations.Periodic, func() {
+var _ = It("Prometheus warns 15 minutes before booked Machines stop, with a command that keeps them and wakes no pool", expectations.Periodic, func() {
 	const notice = 15 * time.Minute
-	server := startMonitoredManager()
+	server, messages := startMonitoredManager("sleep.yaml")
 	alerts := func(g Gomega) []promv1.Alert {
 		result, err := server.Alerts(ctx)
 		g.Expect(err).NotTo(HaveOccurred())
 		return result.Alerts
 	}
 	start := time.Now().UTC().Truncate(time.Minute)
-	booking := expectations.Create(ctx, env.Client, environment.Booking("workload-1", "late", start, start.Add(time.Hour)))
+	booking := expectations.Create(ctx, env.Client, environment.Booking("workload-1", "late", start, start.Add(time.Hour)), func(b *v1alpha1.Booking) {
+		b.Spec.ScheduledPool = "evening"
+	})
 	workers := expectations.Create(ctx, env.Client, environment.MachineDeployment("workload-1", "evening", "demo", 1))
 	sp := environment.ScheduledPool("workload-1", workers.Name)
 	sp.Spec.Schedule = environment.Window(start.Add(-time.Hour), start.Add(10*time.Minute))
 	expectations.Create(ctx, env.Client, sp)
+	morning := expectations.Create(ctx, env.Client, environment.MachineDeployment("workload-1", "morning", "demo", 0))
+	asleep := environment.ScheduledPool("workload-1", "morning")
+	asleep.Spec.Schedule = v1alpha1.Schedule{OnDemand: true}
+	expectations.Create(ctx, env.Client, asleep)
 	DeferCleanup(func() { admin.Runs("kubectl delete bookings --all") })
 
 	By("staying silent before the regular closing time")
@@ -85,11 +71,19 @@ var _ = It("Prometheus warns 15 minutes before a booked Cluster sleeps, with a c
 	Eventually(alerts).Should(ConsistOf(HaveField("State", promv1.AlertStateFiring)))
 	alert := alerts(Default)[0]
 	Expect(alert.ActiveAt).To(BeTemporally(">=", end.Add(-notice)))
-	Expect(alert.Annotations).To(HaveKeyWithValue(model.LabelName("summary"), BeEquivalentTo("Cluster default/workload-1 sleeps within 15 minutes.")))
-	description := string(alert.Annotations["description"])
-	Expect(description).To(ContainSubstring(end.Format(time.DateTime)))
+	Eventually(messages).Should(Receive(HaveField("Text", And(
+		HavePrefix("Machines of Cluster default/workload-1 stop within 15 minutes."), ContainSubstring(end.Format(time.DateTime))))))
+
+	By("naming a host that stops too")
+	host := environment.ScheduledMachine("workload-1", "lent")
+	host.Spec.Schedule = sp.Spec.Schedule
+	expectations.Create(ctx, env.Client, host)
+	expectations.WaitForPhase(ctx, env.Client, host, v1alpha1.PhaseActive)
+	Eventually(alerts).Should(ConsistOf(HaveField("Annotations", ContainElement(
+		WithTransform(func(text model.LabelValue) string { return string(text) }, ContainSubstring("MachineDeployment evening, ScheduledMachine lent."))))))
 
 	By("resolving after the command in the description")
-	admin.Runs(strings.Split(description, "`")[1])
+	admin.Runs(strings.Split(string(alert.Annotations["description"]), "`")[1] + " --wait")
 	Eventually(alerts).Should(BeEmpty())
+	Expect(expectations.Get(ctx, env.Client, morning)(Default).Spec.Replicas).To(HaveValue(BeZero()))
 })

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package prometheus runs Prometheus for tests. It unpacks the Debian package into bin/prometheus/, because
-// installing the package would start a service.
+// Package prometheus runs Prometheus and Alertmanager for tests. It unpacks their Debian packages into bin/, because
+// installing them would start services.
 package prometheus
 
 import (
@@ -43,19 +43,28 @@ func Ensure(ctx context.Context, out io.Writer) (Programs, error) {
 	if missing == nil && err == nil {
 		return Programs{Prometheus: server, Promtool: tool}, nil
 	}
-	root, err := binaries.Repository()
+	target, err := unpack(ctx, out, "prometheus")
 	if err != nil {
-		return Programs{}, err
-	}
-	target := filepath.Join(root, "bin", "prometheus")
-	if _, err := os.Stat(target); errors.Is(err, fs.ErrNotExist) {
-		fmt.Fprintf(out, "prometheus was not found: unpacking the Debian package into %s without installing it\n", target)
-		if err := apt.Unpack(ctx, target, "download", "prometheus"); err != nil {
-			return Programs{}, fmt.Errorf("downloading Debian package prometheus (on other systems, add prometheus and promtool to PATH): %w", err)
-		}
+		return Programs{}, fmt.Errorf("%w (on other systems, add prometheus and promtool to PATH)", err)
 	}
 	return Programs{
 		Prometheus: filepath.Join(target, "usr", "bin", "prometheus"),
 		Promtool:   filepath.Join(target, "usr", "bin", "promtool"),
 	}, nil
+}
+
+// unpack returns the directory with the files of a Debian package, which it downloads if necessary.
+func unpack(ctx context.Context, out io.Writer, name string) (string, error) {
+	root, err := binaries.Repository()
+	if err != nil {
+		return "", err
+	}
+	target := filepath.Join(root, "bin", name)
+	if _, err := os.Stat(target); errors.Is(err, fs.ErrNotExist) {
+		fmt.Fprintf(out, "%s was not found: unpacking the Debian package into %s without installing it\n", name, target)
+		if err := apt.Unpack(ctx, target, "download", name); err != nil {
+			return "", fmt.Errorf("downloading Debian package %s: %w", name, err)
+		}
+	}
+	return target, nil
 }

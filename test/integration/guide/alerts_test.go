@@ -1,0 +1,138 @@
+//go:build extended
+
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package guide_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/ports"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/prometheus"
+)
+
+// chatMessage is a message that Alertmanager has delivered.
+type chatMessage struct{ Title, Text string }
+
+// startChat returns the URL of a stand-in for Slack, and the messages that it receives.
+func startChat() (string, <-chan chatMessage) {
+	messages := make(chan chatMessage, 100)
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		defer GinkgoRecover()
+		var body struct{ Attachments []chatMessage }
+		Expect(json.NewDecoder(r.Body).Decode(&body)).To(Succeed())
+		GinkgoWriter.Printf("Delivered: %+v\n", body.Attachments)
+		messages <- body.Attachments[0]
+		fmt.Fprint(w, "ok")
+	}))
+	DeferCleanup(server.Close)
+	return server.URL, messages
+}
+
+// startAlertmanager adds the documented route and receiver to a configuration that has short delays and discards all
+// other alerts.
+func startAlertmanager(address string) <-chan chatMessage {
+	GinkgoHelper()
+	page, err := os.ReadFile(filepath.Join(root, "docs", "monitoring.md"))
+	Expect(err).NotTo(HaveOccurred())
+	documented := regexp.MustCompile("(?s)### Route alerts\n.*?```yaml\n(.*?)```").FindStringSubmatch(string(page))
+	Expect(documented).NotTo(BeNil())
+	url, messages := startChat()
+	configuration := strings.NewReplacer(
+		"route:\n", "route:\n  receiver: nobody\n  group_wait: 1s\n  group_interval: 1s\n",
+		"receivers:\n", "receivers:\n- name: nobody\n",
+		"/etc/alertmanager/secrets/slack/url", writeTemporaryFile([]byte(url)),
+	).Replace(documented[1])
+	server, err := prometheus.StartAlertmanager(ctx, GinkgoWriter, GinkgoT().TempDir(), address, []byte(configuration))
+	Expect(err).NotTo(HaveOccurred())
+	DeferCleanup(server.Stop)
+	Eventually(server.LogTail).Should(ContainSubstring("Listening"))
+	return messages
+}
+
+func writeTemporaryFile(content []byte) string {
+	GinkgoHelper()
+	path := filepath.Join(GinkgoT().TempDir(), "file")
+	Expect(os.WriteFile(path, content, 0o600)).To(Succeed())
+	return path
+}
+
+// startMonitoredManager starts the manager, Alertmanager, and Prometheus with a file of templates/alerts. The rules fire
+// without their delays, which test/alerts covers.
+func startMonitoredManager(ruleFile string) (*prometheus.Server, <-chan chatMessage) {
+	GinkgoHelper()
+	reserved, err := ports.ReserveN(2)
+	Expect(err).NotTo(HaveOccurred())
+	DeferCleanup(func() { Expect(ports.Release(reserved...)).To(Succeed()) })
+	manager, alertmanager := reserved[0].Address(), reserved[1].Address()
+	// The manager is a separate process, because a process can register its metrics only once.
+	process, err := env.StartManagerProcess(ctx, nil, "--insecure-diagnostics", "--diagnostics-address="+manager)
+	Expect(err).NotTo(HaveOccurred())
+	DeferCleanup(process.Stop)
+	messages := startAlertmanager(alertmanager)
+
+	rules, err := os.ReadFile(filepath.Join(root, "templates", "alerts", ruleFile))
+	Expect(err).NotTo(HaveOccurred())
+	rules = regexp.MustCompile(`(?m)^ +for: \w+\n`).ReplaceAll(rules, nil)
+	server, err := prometheus.Start(ctx, GinkgoWriter, fmt.Appendf(nil, `
+global: {scrape_interval: 1s, evaluation_interval: 1s}
+rule_files: [%q]
+scrape_configs: [{job_name: manager, static_configs: [{targets: [%q]}]}]
+alerting: {alertmanagers: [{static_configs: [{targets: [%q]}]}]}
+`, writeTemporaryFile(rules), manager, alertmanager))
+	Expect(err).NotTo(HaveOccurred())
+	DeferCleanup(server.Stop)
+	return server, messages
+}
+
+var _ = It("Alertmanager delivers one message that names both failed hosts after their window has closed", expectations.Periodic, func() {
+	_, messages := startMonitoredManager("5spot.yaml")
+	for _, name := range []string{"broken-1", "broken-2"} {
+		sm := environment.ScheduledMachine("workload-1", name)
+		sm.Spec.InfrastructureSpec.Spec.Raw = []byte(`{"simulated":{"joinAfter":"100h"}}`)
+		sm.Spec.GracefulShutdownTimeout = "0s"
+		expectations.Create(ctx, env.Client, sm)
+		expectations.MakeOverdue(ctx, env.Client, sm, v1alpha1.NodeMissingReason)
+		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() })
+		expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseInactive)
+	}
+
+	var message chatMessage
+	Eventually(messages).Should(Receive(&message, HaveField("Text", And(
+		ContainSubstring("default/broken-1 needs attention (LastWindowFailed).\n"),
+		ContainSubstring("default/broken-2 needs attention (LastWindowFailed).\n"),
+	))))
+	Expect(message.Title).To(HavePrefix("FiveSpotNeedsAttention"))
+
+	By("running the only command of the message")
+	parts := strings.Split(message.Text, "`")
+	Expect(parts).To(HaveLen(3))
+	Expect(admin.Runs(parts[1])).To(And(MatchRegexp("broken-1 .*LastWindowFailed"), MatchRegexp("broken-2 .*LastWindowFailed")))
+})
