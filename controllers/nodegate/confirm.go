@@ -22,6 +22,7 @@ import (
 	"fmt"
 	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -59,7 +60,7 @@ func isPastDeadline(in gate.Input) bool {
 }
 
 // confirm returns an error if a change releases a Node because of cached objects that may be outdated. A watch can be
-// mute or failing, so Ready agents are read again. The other causes of a release last longer than a mute watch does.
+// mute or failing, so the Ready agents are read again, or else the DaemonSets that exempt the Node.
 func (w *gatedCluster) confirm(ctx context.Context, c taintChange) error {
 	switch {
 	case !c.decision.Remove, c.decision.Phase == gate.PhaseExpired:
@@ -69,8 +70,27 @@ func (w *gatedCluster) confirm(ctx context.Context, c taintChange) error {
 	case c.hasFailingWatch:
 		return errOutdated
 	default:
-		return nil
+		return w.withClient(ctx, func(live client.Client) error { return confirmDaemonSets(ctx, live, c) })
 	}
+}
+
+// confirmDaemonSets returns errOutdated if one of the gate's DaemonSets has been created or edited since it was cached.
+func confirmDaemonSets(ctx context.Context, live client.Reader, c taintChange) error {
+	for _, entry := range c.entries {
+		list := &appsv1.DaemonSetList{}
+		if err := live.List(ctx, list, client.InNamespace(entry.Namespace)); err != nil {
+			return fmt.Errorf("reading the DaemonSets in namespace %s: %w", entry.Namespace, err)
+		}
+		for _, ds := range list.Items {
+			isCached := slices.ContainsFunc(c.daemonSets, func(cached requiredDaemonSet) bool {
+				return cached.UID == ds.UID && cached.Generation == ds.Generation
+			})
+			if !isCached && gate.MatchesDaemonSet(entry, &ds) {
+				return errOutdated
+			}
+		}
+	}
+	return nil
 }
 
 // confirmAgents repeats a decision with the current state of the agents that were Ready.

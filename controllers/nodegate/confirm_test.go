@@ -22,6 +22,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -68,6 +69,22 @@ func TestGateDoesNotConcludeFromAFailingWatchThatItDoesNotApply(t *testing.T) {
 	s.Expect(s.gatedAfter(time.Minute)).To(ConsistOf(nodes))
 	s.daemonSets.Err = nil
 	s.Expect(s.gatedAfter(time.Second)).To(BeEmpty())
+}
+
+func TestGateDoesNotConcludeFromAMuteWatchThatItDoesNotApply(t *testing.T) {
+	for name, change := range map[string]func(*appsv1.DaemonSet){
+		"the DaemonSet was edited":    func(ds *appsv1.DaemonSet) { ds.Generation++ },
+		"the DaemonSet was recreated": func(ds *appsv1.DaemonSet) { ds.UID = "new" },
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newScenario(t, gatetest.SelectingPool("gpu"))
+			change(&s.liveDaemonSets[0])
+			nodes := s.join(1, withTaint(scenarioKey), func(n *corev1.Node) { n.Labels["pool"] = "cpu" })
+			s.Expect(s.gatedAfter(time.Minute)).To(ConsistOf(nodes))
+			s.liveDaemonSets[0] = *s.agent
+			s.Expect(s.gatedAfter(time.Second)).To(BeEmpty())
+		})
+	}
 }
 
 func TestGateReleasesANodeAtItsDeadlineIfTheReleaseCannotBeConfirmed(t *testing.T) {

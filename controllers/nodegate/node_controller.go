@@ -57,6 +57,8 @@ type taintChange struct {
 	recordOnly bool
 	// undo replaces the decision with the removal of what the gate wrote before its dry run began.
 	undo bool
+	// entries is spec.daemonSets of the gate.
+	entries []v1alpha1.NodeGateDaemonSet
 	// daemonSets has an entry for each of in.Agents.
 	daemonSets []requiredDaemonSet
 	// hasFailingWatch is true if in may be outdated because a watch was failing.
@@ -187,7 +189,7 @@ func (w *gatedCluster) evaluate(g *runningGate, node *corev1.Node) (change *tain
 	case g.paused:
 	case d.AddReason != "", d.Remove:
 		d.State.Tainting = !d.Remove && !g.object.Spec.DryRun
-		change = &taintChange{owner: g, in: in, decision: d, daemonSets: g.daemonSets, hasFailingWatch: w.watchError(g) != nil}
+		change = &taintChange{owner: g, in: in, decision: d, entries: g.object.Spec.DaemonSets, daemonSets: g.daemonSets, hasFailingWatch: w.watchError(g) != nil}
 	case record != "" && record != node.Annotations[in.Key.Annotation()] && !g.object.Spec.DryRun:
 		change = &taintChange{owner: g, in: in, decision: d, recordOnly: true}
 	}

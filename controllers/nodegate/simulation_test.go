@@ -66,9 +66,10 @@ type simulation struct {
 	nodeWatch, daemonSets *workload.Informer
 	pods                  map[types.UID]*workload.Informer
 	aetherPods            map[string][]corev1.Pod
-	// livePods and liveCSINodes are in the API server. If podWatchIsMute is true, changes of Pods reach no watch.
+	// The live objects are in the API server. If podWatchIsMute is true, changes of Pods reach no watch.
 	livePods        map[string]corev1.Pod
 	liveCSINodes    []storagev1.CSINode
+	liveDaemonSets  []appsv1.DaemonSet
 	podWatchIsMute  bool
 	podsAreDenied   bool
 	unscheduled     []corev1.Pod
@@ -170,6 +171,7 @@ func (s *simulation) Verify(_ bool, check func() error) error {
 
 func (s *simulation) CreateDaemonSet(ds *appsv1.DaemonSet) {
 	ds.UID, ds.CreationTimestamp = types.UID(ds.Name), metav1.NewTime(s.Now())
+	s.liveDaemonSets = append(s.liveDaemonSets, *ds)
 	s.must(s.daemonSets.Store.Add(trimDaemonSet(ds)))
 	s.pods[ds.UID] = syncedInformer(podIndexers)
 	s.syncGates()
@@ -284,6 +286,8 @@ func (a simulatedAPI) List(_ context.Context, list client.ObjectList, options ..
 		if pod, exists := a.s.livePods[name]; exists {
 			list.Items = []corev1.Pod{pod}
 		}
+	case *appsv1.DaemonSetList:
+		list.Items = slices.Clone(a.s.liveDaemonSets)
 	case *storagev1.CSINodeList:
 		list.Items = slices.Clone(a.s.liveCSINodes)
 	case *corev1.NodeList:
