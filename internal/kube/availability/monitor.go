@@ -19,18 +19,22 @@ package availability
 import (
 	"cmp"
 	"context"
+	"reflect"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 )
 
 const (
-	// retryInterval is the time between checks of an unavailable kind, and recheckInterval of an available one.
-	retryInterval, recheckInterval = 5 * time.Second, time.Minute
+	// retryInterval is the time between checks of an unavailable kind.
+	retryInterval = 5 * time.Second
+	// recheckInterval is the time between checks of an available kind, if the cache reports no errors.
+	recheckInterval = time.Minute
 	// informerBackoff is the longest time that a failing informer waits before it lists its objects again.
 	informerBackoff = time.Minute
 )
@@ -57,7 +61,7 @@ func (r monitor) Start(ctx context.Context) error {
 			select {
 			case <-ctx.Done():
 				return
-			case <-time.After(k.checkInterval()):
+			case <-k.nextCheck(m.Manager.GetCache()):
 				m.check(ctx, k, time.Now())
 			}
 		}
@@ -65,13 +69,17 @@ func (r monitor) Start(ctx context.Context) error {
 	return nil
 }
 
-func (k *kind) checkInterval() time.Duration {
+// nextCheck returns a channel that has an element when the kind must be checked. A working informer needs no check.
+func (k *kind) nextCheck(c cache.Cache) <-chan time.Time {
 	k.mu.RLock()
 	defer k.mu.RUnlock()
-	if k.problem == nil && k.differsSince.IsZero() {
-		return recheckInterval
+	if k.problem != nil || !k.differsSince.IsZero() {
+		return time.After(retryInterval)
 	}
-	return retryInterval
+	if scoped, is := c.(*scopedCache); is {
+		return scoped.failuresOf(reflect.TypeOf(k.object).String())
+	}
+	return time.After(recheckInterval) // An embedding program has built its own cache.
 }
 
 // check updates the state of a kind, and announces a change to the user and the controllers.

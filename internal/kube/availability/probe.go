@@ -21,6 +21,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -31,6 +32,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/metadata"
 	"k8s.io/client-go/rest"
+	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 )
@@ -38,20 +40,40 @@ import (
 // probeTimeout keeps a hanging conversion webhook from delaying the start of the manager.
 const probeTimeout = 10 * time.Second
 
-// scopedCache is a cache that knows its namespaces.
+// scopedCache is a cache that knows its namespaces, and reports the errors of its informers.
 type scopedCache struct {
 	cache.Cache
 	namespaces []string
+	// failures holds the channels of failuresOf.
+	failures sync.Map
 }
 
-// NewCache is like cache.New, but lets [For] check permissions in exactly the namespaces that the cache watches.
-func NewCache(cfg *rest.Config, options cache.Options) (cache.Cache, error) {
-	namespaces := slices.Sorted(maps.Keys(options.DefaultNamespaces))
-	if len(namespaces) == 0 {
-		namespaces = []string{metav1.NamespaceAll}
+// NewCache is like cache.New, but lets [For] check permissions in exactly the namespaces that the cache watches, and
+// repeat a check only after an informer has failed.
+func NewCache(cfg *rest.Config, options cache.Options) (_ cache.Cache, err error) {
+	c := &scopedCache{namespaces: slices.Sorted(maps.Keys(options.DefaultNamespaces))}
+	if len(c.namespaces) == 0 {
+		c.namespaces = []string{metav1.NamespaceAll}
 	}
-	c, err := cache.New(cfg, options)
-	return &scopedCache{c, namespaces}, err
+	handle := options.DefaultWatchErrorHandler
+	if handle == nil {
+		handle = toolscache.DefaultWatchErrorHandler
+	}
+	options.DefaultWatchErrorHandler = func(ctx context.Context, r *toolscache.Reflector, err error) {
+		handle(ctx, r, err)
+		select {
+		case c.failuresOf(r.TypeDescription()) <- time.Now():
+		default: // A check is already due.
+		}
+	}
+	c.Cache, err = cache.New(cfg, options)
+	return c, err
+}
+
+// failuresOf returns a channel that has an element after an informer for the named Go type has failed.
+func (c *scopedCache) failuresOf(typeName string) chan time.Time {
+	failures, _ := c.failures.LoadOrStore(typeName, make(chan time.Time, 1))
+	return failures.(chan time.Time)
 }
 
 // prober finds out whether an informer would work, by sending the same kinds of requests.
