@@ -33,6 +33,16 @@ import (
 
 const rbacMarker = "// +kubebuilder:rbac:"
 
+// inheritedPermissions describes the aggregated role, which has no rules of its own.
+const inheritedPermissions = "\n## Manager: inherited permissions\n\n" +
+	"The ClusterRole `caap5spot-system-aggregated-manager-role` gives the manager all rules of the ClusterRoles with these labels, including any wildcards.\n" +
+	"The manager needs them for the bootstrap and infrastructure kinds of other providers.\n\n" +
+	"| Label | ClusterRoles |\n" +
+	"| --- | --- |\n" +
+	"| `5spot.finos.org/aggregate-to-manager=true` | The role for [provider kinds](#manager-provider-kinds), and the roles that you add |\n" +
+	"| `cluster.x-k8s.io/aggregate-to-manager=true` | The roles that other providers install for Cluster API's manager. Roles with `cluster.x-k8s.io/provider=cluster-api` are excluded |\n\n" +
+	"To list these rules in your cluster, run `kubectl describe clusterrole caap5spot-system-aggregated-manager-role`.\n"
+
 // rbacPage returns the reference of all installed RBAC rules. The purpose of a rule is the comment above it.
 func rbacPage() (string, error) {
 	page := &strings.Builder{}
@@ -47,6 +57,7 @@ these permissions and the Roles that users need.
 	if err := writeMarkers(page); err != nil {
 		return "", err
 	}
+	page.WriteString(inheritedPermissions)
 	for _, part := range []struct{ title, file string }{
 		{"Manager: provider kinds", "config/rbac/provider_role.yaml"},
 		{"Manager: retained policies", "config/rbac/policy_role.yaml"},
