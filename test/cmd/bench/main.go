@@ -80,6 +80,8 @@ func main() {
 		fmt.Fprintln(os.Stderr, "bench:", err)
 		os.Exit(2)
 	}
+	// Configure etcd as kubeadm does. Otherwise, the API servers send no bookmarks on quiet watches.
+	_ = os.Setenv("ETCD_WATCH_PROGRESS_NOTIFY_INTERVAL", "5s") // This fails only for an invalid name or value.
 	ctrl.SetLogger(logr.Discard())
 	klog.SetLogger(logr.Discard())
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
