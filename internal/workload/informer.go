@@ -47,7 +47,7 @@ type Informer struct {
 	Store  toolscache.Store
 	Stop   context.CancelFunc
 	Synced bool
-	// Err is set from a failed request or a mute watch until the objects have been listed again.
+	// Err is set from a failed list or a repeatedly failing watch until the objects have been listed again.
 	Err error
 }
 

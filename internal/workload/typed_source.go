@@ -69,29 +69,27 @@ func (s typedSource[Object, Cached, List]) List(ctx context.Context) (version st
 	}
 }
 
-// listPage has a timeout, because a proxy can lose the response to a list as it can lose a watch.
 func (s typedSource[Object, Cached, List]) listPage(ctx context.Context, token string) (List, error) {
-	ctx, cancel := context.WithTimeout(ctx, watchloop.MaxAge)
+	ctx, cancel := context.WithTimeout(ctx, watchloop.ListTimeout)
 	defer cancel()
 	return s.objects.List(ctx, metav1.ListOptions{LabelSelector: s.selector, Limit: PageSize, Continue: token})
 }
 
-func (s typedSource[Object, Cached, List]) Watch(ctx context.Context, after string) (version string, err error) {
+func (s typedSource[Object, Cached, List]) Watch(ctx context.Context, after string, timeoutSeconds int64, onEvent func(version string)) error {
 	stream, err := s.objects.Watch(ctx, metav1.ListOptions{
-		LabelSelector: s.selector, ResourceVersion: after, AllowWatchBookmarks: true, TimeoutSeconds: new(int64(watchloop.ServerTimeout.Seconds())),
+		LabelSelector: s.selector, ResourceVersion: after, AllowWatchBookmarks: true, TimeoutSeconds: &timeoutSeconds,
 	})
 	if err != nil {
-		return "", err
+		return err
 	}
 	defer stream.Stop()
-	version = after
 	for event := range stream.ResultChan() {
 		if err := s.apply(event); err != nil {
-			return "", err
+			return err
 		}
-		version = event.Object.(metav1.Object).GetResourceVersion()
+		onEvent(event.Object.(metav1.Object).GetResourceVersion())
 	}
-	return version, nil
+	return nil
 }
 
 func (s typedSource[Object, Cached, List]) apply(event watch.Event) error {

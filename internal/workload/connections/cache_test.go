@@ -137,7 +137,7 @@ func TestNodesAreUnknownWithoutWaitingUntilTheFirstAttemptEnds(t *testing.T) {
 
 func TestCacheReportsAnOutageInTimeAndRecovers(t *testing.T) {
 	for name, fault := range map[string]int64{"hangs": hangs, "refuses": refuses, "fails": http.StatusServiceUnavailable} {
-		for _, watchAge := range []time.Duration{0, watchloop.ServerTimeout - time.Second} {
+		for _, watchAge := range []time.Duration{0, watchloop.ShortTimeout - time.Second} {
 			t.Run(fmt.Sprint(name, " after ", watchAge), func(t *testing.T) {
 				test(t, func(f *fixture) {
 					f.connect()
@@ -164,7 +164,7 @@ func TestCacheReportsAnOutageInTimeAndRecovers(t *testing.T) {
 func TestCacheServesNoNodesButReportsNoOutageDuringARestartOfTheAPIServer(t *testing.T) {
 	test(t, func(f *fixture) {
 		f.connect()
-		pass(watchloop.ServerTimeout - time.Second)
+		pass(watchloop.ShortTimeout - time.Second)
 		f.server.fail(refuses)
 		f.server.add("b")
 		pass(9 * time.Second)

@@ -69,6 +69,13 @@ type apiServer struct {
 	// holdsHeaders imitates nginx, which sends the headers of a watch with its first event or its end. If mutesAll is
 	// true, new watches are mute from their start.
 	holdsHeaders, mutesAll atomic.Bool
+	// omitsBookmarks imitates an etcd that reports no progress. If endsWatches is true, new watches end at once.
+	omitsBookmarks, endsWatches atomic.Bool
+	// cutsIdleWatches imitates a proxy that aborts a request after 30 seconds without data.
+	cutsIdleWatches atomic.Bool
+	// isSlow delays each request by almost 4 seconds.
+	isSlow   atomic.Bool
+	requests atomic.Int64
 	// dialed counts the sockets that were ever opened. Those up to the number lostSockets get no more responses.
 	dialed, lostSockets atomic.Int64
 	// closedHost is an address that drops all requests.
@@ -165,6 +172,13 @@ func newNode(name string, version int) corev1.Node {
 }
 
 func (s *apiServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	s.requests.Add(1)
+	if s.isSlow.Load() {
+		select {
+		case <-time.After(3900 * time.Millisecond):
+		case <-r.Context().Done():
+		}
+	}
 	w.Header().Set("Content-Type", "application/json")
 	switch fault := s.fault.Load(); {
 	case fault == hangs, r.Context().Value(socketNumber{}).(int64) <= s.lostSockets.Load():
@@ -238,6 +252,10 @@ func (s *apiServer) watch(w http.ResponseWriter, r *http.Request) {
 	}
 	seconds, _ := strconv.Atoi(r.URL.Query().Get("timeoutSeconds"))
 	timeout := time.After(time.Duration(seconds) * time.Second)
+	if s.endsWatches.Load() {
+		return
+	}
+	bookmarks := time.Tick(time.Minute)
 	isLost := s.mutesAll.Load()
 	s.mu.Lock()
 	epoch := s.epoch
@@ -262,6 +280,14 @@ func (s *apiServer) watch(w http.ResponseWriter, r *http.Request) {
 		}
 		select {
 		case <-changed:
+		case <-bookmarks:
+			if r.URL.Query().Has("allowWatchBookmarks") && !s.omitsBookmarks.Load() {
+				send(watch.Bookmark, newNode("", version))
+			}
+		case <-time.After(30 * time.Second):
+			if s.cutsIdleWatches.Load() {
+				panic(http.ErrAbortHandler)
+			}
 		case <-timeout:
 			return
 		case <-r.Context().Done():

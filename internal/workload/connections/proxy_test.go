@@ -35,11 +35,22 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
 )
 
-// cacheKinds starts each kind of cache that watches through a connection. The result returns the cached Node names.
-var cacheKinds = map[string]func(*fixture) func() ([]string, error){
-	"the Nodes of the connection": func(f *fixture) func() ([]string, error) { return f.nodes },
-	"an informer of a gate":       startInformer,
-	"the watch cache of Aether":   startWatchCache,
+// cacheKinds has each kind of cache that watches through a connection.
+var cacheKinds = map[string]struct {
+	// start returns a function that returns the cached Node names.
+	start func(*fixture) func() ([]string, error)
+	// maxSilence is the time after which the cache replaces a mute watch, and maxDelay the time after which it lists.
+	maxSilence, maxDelay time.Duration
+}{
+	"the Nodes of the connection": {func(f *fixture) func() ([]string, error) { return f.nodes }, 23 * time.Second, 23 * time.Second},
+	"an informer of a gate":       {startInformer, 75 * time.Second, 150 * time.Second},
+	"the watch cache of Aether":   {startWatchCache, 75 * time.Second, 150 * time.Second},
+}
+
+// runningCache is one of cacheKinds.
+type runningCache struct {
+	names                func() ([]string, error)
+	maxSilence, maxDelay time.Duration
 }
 
 func startInformer(f *fixture) func() ([]string, error) {
@@ -78,18 +89,18 @@ func startWatchCache(f *fixture) func() ([]string, error) {
 }
 
 // testEachCache runs with each kind of cache, directly and behind a proxy that holds back the headers of watches.
-func testEachCache(t *testing.T, run func(f *fixture, names func() ([]string, error))) {
-	for kind, start := range cacheKinds {
+func testEachCache(t *testing.T, run func(f *fixture, cache runningCache)) {
+	for name, kind := range cacheKinds {
 		for _, holdsHeaders := range []bool{false, true} {
-			t.Run(fmt.Sprintf("%s, headers held back: %t", kind, holdsHeaders), func(t *testing.T) {
+			t.Run(fmt.Sprintf("%s, headers held back: %t", name, holdsHeaders), func(t *testing.T) {
 				test(t, func(f *fixture) {
 					f.isNeeded.Store(true)
 					f.server.holdsHeaders.Store(holdsHeaders)
 					f.connect()
-					names := start(f)
+					names := kind.start(f)
 					synctest.Wait()
 					f.Expect(names()).To(ConsistOf("a"))
-					run(f, names)
+					run(f, runningCache{names, kind.maxSilence, kind.maxDelay})
 				})
 			})
 		}
@@ -97,42 +108,84 @@ func testEachCache(t *testing.T, run func(f *fixture, names func() ([]string, er
 }
 
 func TestCachesRenewQuietWatchesWithoutAnOutageOrAList(t *testing.T) {
-	testEachCache(t, func(f *fixture, names func() ([]string, error)) {
-		lists := f.server.lists.Load()
-		for range 4 * 60 {
-			pass(time.Second)
-			f.Expect(f.isUnreachable()).To(BeFalse())
-			f.Expect(names()).To(ConsistOf("a"))
-		}
-		f.Expect(f.events.Load()).To(BeZero())
-		f.server.add("b")
-		f.Expect(names()).To(ConsistOf("a", "b"))
-		pass(time.Minute)
-		f.Expect(f.server.lists.Load()).To(Equal(lists))
-	})
+	for name, configure := range map[string]func(*apiServer){
+		"a healthy server": func(*apiServer) {},
+		"a slow server":    func(s *apiServer) { s.isSlow.Store(true) },
+		"a slow server without bookmarks": func(s *apiServer) {
+			s.isSlow.Store(true)
+			s.omitsBookmarks.Store(true)
+		},
+		"a proxy that cuts idle watches": func(s *apiServer) { s.cutsIdleWatches.Store(true) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			testEachCache(t, func(f *fixture, cache runningCache) {
+				configure(f.server)
+				lists := f.server.lists.Load()
+				for range 20 * 60 {
+					pass(time.Second)
+					f.Expect(f.nodes()).To(ConsistOf("a"))
+					f.Expect(f.isUnreachable()).To(BeFalse())
+					f.Expect(cache.names()).To(ConsistOf("a"))
+				}
+				f.Expect(f.events.Load()).To(BeZero())
+				f.server.add("b")
+				f.Eventually(cache.names, 5*time.Second, time.Second).Should(ConsistOf("a", "b"))
+				pass(time.Minute)
+				f.Expect(f.server.lists.Load()).To(Equal(lists))
+			})
+		})
+	}
+}
+
+// The suite aetherinstallation checks that the controllers start these numbers of watches, and send nothing else.
+func TestCachesOfAQuietClusterSendFewRequestsInADay(t *testing.T) {
+	const gateWatches = 2
+	for name, c := range map[string]struct{ aetherWatches, limit int }{
+		"a gate":            {0, 4750},
+		"a gate and Aether": {13, 7300},
+	} {
+		t.Run(name, func(t *testing.T) {
+			test(t, func(f *fixture) {
+				f.isNeeded.Store(true)
+				f.connect()
+				for range gateWatches {
+					startInformer(f)
+				}
+				for range c.aetherWatches {
+					startWatchCache(f)
+				}
+				synctest.Wait()
+				f.server.requests.Store(0)
+				pass(6 * time.Hour)
+				perDay := 4 * f.server.requests.Load()
+				f.Expect(perDay).To(BeNumerically("<=", c.limit))
+				f.Expect(f.server.watches.Load()).To(BeEquivalentTo(1 + gateWatches + c.aetherWatches))
+			})
+		})
+	}
 }
 
 // muteAllowance covers the list after a mute watch, and the probe behind a proxy that holds back headers.
 const muteAllowance = 3 * time.Second
 
-func TestCachesReplaceMuteWatchesAtTheMaximumAge(t *testing.T) {
-	testEachCache(t, func(f *fixture, names func() ([]string, error)) {
+func TestCachesReplaceMuteWatchesInTime(t *testing.T) {
+	testEachCache(t, func(f *fixture, cache runningCache) {
 		f.server.mute()
 		f.server.add("b")
-		f.Expect(names()).To(ConsistOf("a"))
-		pass(watchloop.MaxAge + muteAllowance)
-		f.Expect(names()).To(ConsistOf("a", "b"))
+		f.Expect(cache.names()).To(ConsistOf("a"))
+		pass(cache.maxSilence + muteAllowance)
+		f.Expect(cache.names()).To(ConsistOf("a", "b"))
 		f.Expect(f.isUnreachable()).To(BeFalse())
 	})
 }
 
 func TestCachesStayCurrentThroughListsIfEveryWatchIsMute(t *testing.T) {
-	testEachCache(t, func(f *fixture, names func() ([]string, error)) {
+	testEachCache(t, func(f *fixture, cache runningCache) {
 		f.server.mutesAll.Store(true)
 		f.server.mute()
 		for i := range 5 {
 			f.server.add(fmt.Sprint(i))
-			f.Eventually(names, watchloop.MaxAge+muteAllowance, time.Second).Should(ContainElement(fmt.Sprint(i)))
+			f.Eventually(cache.names, cache.maxDelay+muteAllowance, time.Second).Should(ContainElement(fmt.Sprint(i)))
 			f.Expect(f.isUnreachable()).To(BeFalse())
 		}
 	})
@@ -155,7 +208,7 @@ func TestCacheReplacesLostSocketsWithoutAnOutage(t *testing.T) {
 	})
 }
 
-func TestInformerEndsAMuteWatchWhileTheNodeWatchWorks(t *testing.T) {
+func TestInformerResumesAMuteWatchWithoutAList(t *testing.T) {
 	test(t, func(f *fixture) {
 		f.connect()
 		f.server.mutesAll.Store(true)
@@ -164,23 +217,38 @@ func TestInformerEndsAMuteWatchWhileTheNodeWatchWorks(t *testing.T) {
 		f.server.mutesAll.Store(false)
 		f.server.add("b")
 		f.Expect(names()).To(ConsistOf("a"))
-		pass(watchloop.MaxAge)
+		lists := f.server.lists.Load()
+		pass(watchloop.MaxSilence)
+		f.Expect(names()).To(ConsistOf("a", "b"))
+		f.Expect(f.server.lists.Load()).To(Equal(lists))
+	})
+}
+
+func TestInformerStaysCurrentThroughListsIfEveryWatchEndsAtOnce(t *testing.T) {
+	test(t, func(f *fixture) {
+		f.connect()
+		f.server.endsWatches.Store(true)
+		names := startInformer(f)
+		synctest.Wait()
+		f.server.add("b")
+		pass(5 * time.Second)
 		f.Expect(names()).To(ConsistOf("a", "b"))
 	})
 }
 
 func TestInformerReportsAFailureUntilItHasListedAgain(t *testing.T) {
 	test(t, func(f *fixture) {
+		f.isNeeded.Store(true)
 		f.connect()
 		names := startInformer(f)
 		synctest.Wait()
 		f.server.fail(http.StatusForbidden)
-		pass(watchloop.MaxAge)
+		pass(11 * time.Minute) // The open watch works until it ends.
 		_, err := names()
 		f.Expect(err).To(HaveOccurred())
 		f.server.fail(0)
 		f.server.add("b")
-		pass(watchloop.MaxAge)
+		pass(23 * time.Second)
 		f.Expect(names()).To(ConsistOf("a", "b"))
 	})
 }

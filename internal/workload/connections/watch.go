@@ -40,6 +40,8 @@ import (
 )
 
 const (
+	// maxWatchAge is the age at which a watch counts as lost, because its end has not arrived.
+	maxWatchAge = watchloop.ShortTimeout + 3*time.Second
 	// answerTimeout is how long the API server may take to accept a watch, or to answer a probe instead.
 	answerTimeout = 5 * time.Second
 	// probeDelay is how long a watch can be without response headers before a probe is sent.
@@ -48,7 +50,7 @@ const (
 	minPatience = 2 * answerTimeout
 	// detectionTime is how long a cluster can be silent before its connection is given up. The manual promises a report
 	// within 35 seconds.
-	detectionTime = watchloop.MaxAge + minPatience
+	detectionTime = maxWatchAge + minPatience
 
 	pageSize = 500
 )
@@ -59,8 +61,8 @@ var (
 	negotiator  = runtime.NewClientNegotiator(clientgoscheme.Codecs.WithoutConversion(), corev1.SchemeGroupVersion)
 )
 
-// nodeWatch keeps the Nodes of a connection current. It follows the rules of [watchloop], and also decides whether the
-// Cluster is reachable.
+// nodeWatch keeps the Nodes of a connection current. Unlike those of [watchloop], all its watches are short, because
+// their renewals decide whether the Cluster is reachable.
 type nodeWatch struct {
 	*connection
 	// onResponse is called when the API server has accepted or forbidden a request. nodesChanged is true if the Nodes became readable or forbidden.
@@ -134,7 +136,7 @@ func (w *nodeWatch) attempt(ctx context.Context, giveUpAt time.Time) error {
 	if err != nil {
 		return errors.Join(err, context.Cause(ctx))
 	}
-	silence.Reset(watchloop.MaxAge)
+	silence.Reset(maxWatchAge)
 	w.respond(nil)
 	events, err := request.result()
 	if err == nil {
@@ -238,7 +240,7 @@ func (w *nodeWatch) list(ctx context.Context, onPage func()) error {
 // open starts a watch at a resourceVersion, and waits for its response headers.
 func (w *nodeWatch) open(ctx context.Context, version string) (*restwatch.Decoder, error) {
 	address := w.server.JoinPath("api", "v1", "nodes")
-	address.RawQuery = url.Values{"watch": {"true"}, "resourceVersion": {version}, "timeoutSeconds": {fmt.Sprint(watchloop.ServerTimeout.Seconds())}}.Encode()
+	address.RawQuery = url.Values{"watch": {"true"}, "resourceVersion": {version}, "timeoutSeconds": {fmt.Sprint(watchloop.ShortTimeout.Seconds())}}.Encode()
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address.String(), nil)
 	if err != nil {
 		return nil, err

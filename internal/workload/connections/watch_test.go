@@ -69,7 +69,7 @@ func TestCachePassesOnEachChangeOfANodeOnce(t *testing.T) {
 		f.Expect(cached.Get(f.ctx, client.ObjectKey{Name: "b"}, node)).To(Succeed())
 		f.Expect(node.Spec.Unschedulable).To(BeTrue())
 
-		pass(2 * watchloop.ServerTimeout) // The next watch must start after these changes.
+		pass(2 * watchloop.ShortTimeout) // The next watch must start after these changes.
 		f.Expect(changes()).To(HaveExactElements("none -> b", "b -> cordoned b", "a -> none"))
 	})
 }

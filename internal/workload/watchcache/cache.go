@@ -147,7 +147,7 @@ func (s source) List(ctx context.Context) (version string, err error) {
 		s.Stop()
 		return "", context.Canceled
 	}
-	data, err := s.newRequest(s.resource, "PartialObjectMetadataList").Timeout(watchloop.MaxAge).DoRaw(ctx)
+	data, err := s.newRequest(s.resource, "PartialObjectMetadataList").Timeout(watchloop.ListTimeout).DoRaw(ctx)
 	if err != nil {
 		return "", err
 	}
@@ -170,24 +170,25 @@ func (s source) List(ctx context.Context) (version string, err error) {
 	return list.ResourceVersion, nil
 }
 
-func (s source) Watch(ctx context.Context, after string) (version string, err error) {
+func (s source) Watch(ctx context.Context, after string, timeoutSeconds int64, onEvent func(version string)) error {
 	stream, err := s.newRequest(s.resource, "PartialObjectMetadata").Param("watch", "true").Param("resourceVersion", after).
-		Param("allowWatchBookmarks", "true").Param("timeoutSeconds", fmt.Sprint(watchloop.ServerTimeout.Seconds())).Stream(ctx)
+		Param("allowWatchBookmarks", "true").Param("timeoutSeconds", fmt.Sprint(timeoutSeconds)).Stream(ctx)
 	if err != nil {
-		return "", err
+		return err
 	}
 	defer func() { _ = stream.Close() }()
 	lines := bufio.NewReaderSize(stream, 512)
-	version = after
 	for {
 		// Wait for data here to save memory. Waiting inside handleNextEvent would double the stack size of every
 		// idle watch goroutine.
 		if _, err := lines.Peek(1); errors.Is(err, io.EOF) {
-			return version, nil
+			return nil
 		}
-		if version, err = s.handleNextEvent(lines); err != nil {
-			return "", err
+		version, err := s.handleNextEvent(lines)
+		if err != nil {
+			return err
 		}
+		onEvent(version)
 	}
 }
 

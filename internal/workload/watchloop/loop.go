@@ -14,19 +14,19 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package watchloop keeps a cache current with short watches.
+// Package watchloop keeps a cache current with few requests, even behind a proxy that loses watches.
 //
-// A quiet watch looks the same as one that a proxy has lost, and neither TCP keep-alives nor HTTP/2 pings find the
-// loss. Each watch therefore asks the API server to end it after [ServerTimeout]. If that end has not arrived at
-// [MaxAge], the watch is mute: the client ends it, and lists the objects again.
+// A watch lasts 5 to 10 minutes, as in client-go, and the next one resumes at its last version. Unlike client-go's
+// reflector, the loop does not trust a watch that has been silent for [MaxSilence], because neither TCP keep-alives nor
+// HTTP/2 pings find a watch that a proxy has lost.
 //
-// client-go's reflector trusts a watch for as long as it is open. It also reads its first list from a watch, which a
-// proxy can buffer.
+// One silent or broken watch proves no fault. An API server sends no bookmarks unless etcd reports progress, and many
+// proxies close idle requests. The loop therefore resumes with a short watch, whose end must arrive. It lists the
+// objects again only if that watch fails too, or if the API server rejects the version.
 package watchloop
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -35,49 +35,56 @@ import (
 )
 
 const (
-	// ServerTimeout is the timeoutSeconds of each watch in a workload cluster.
-	ServerTimeout = 20 * time.Second
-	// MaxAge is the age at which the client ends a watch, even if its response headers have not arrived.
-	MaxAge = ServerTimeout + 3*time.Second
+	// ShortTimeout is the duration of a watch whose end shows that the API server is reachable.
+	ShortTimeout = 20 * time.Second
+	// MaxSilence is how long a watch may deliver nothing. The API server sends a bookmark every minute.
+	MaxSilence = 75 * time.Second
+	// ListTimeout limits each list request, because a proxy can lose its response as it can lose a watch.
+	ListTimeout = 23 * time.Second
 
+	// A long watch lasts between longTimeout and twice that time.
+	longTimeout = 5 * time.Minute
 	// clockTolerance allows for an API server whose clock runs faster.
 	clockTolerance = time.Second
 
-	// Failed attempts are repeated with exponential backoff from minDelay to ServerTimeout, plus jitter.
+	// Failed attempts are repeated with exponential backoff from minDelay to ShortTimeout, plus jitter.
 	minDelay = time.Second
 	jitter   = 0.1
-)
-
-var (
-	errMute     = errors.New("the end of a watch did not arrive, so a proxy may have lost its events")
-	errCutShort = errors.New("a watch ended early without an event")
 )
 
 // Source fills the cache of one kind of object.
 type Source interface {
 	// List replaces the cached objects, and returns their resourceVersion.
 	List(ctx context.Context) (version string, err error)
-	// Watch applies the changes after a resourceVersion until the API server or ctx ends the watch, and returns the
-	// last resourceVersion. It must ask for [ServerTimeout] and for bookmarks.
-	Watch(ctx context.Context, after string) (version string, err error)
+	// Watch applies the changes after a resourceVersion until the API server or ctx ends the watch. It must ask for
+	// bookmarks, and pass the resourceVersion of each change and each bookmark to onEvent.
+	Watch(ctx context.Context, after string, timeoutSeconds int64, onEvent func(version string)) error
 }
 
-// Run lists and watches until ctx is done. It passes each failed request or mute watch to onFailure, and then lists again.
+// loop is the state of [Run].
+type loop struct {
+	source Source
+	// version is the resourceVersion of the cache. It is empty if the objects must be listed.
+	version string
+	// isInDoubt is true if the last watch did not work.
+	isInDoubt bool
+}
+
+// Run lists and watches until ctx is done. Each call of onFailure is followed by a list.
 func Run(ctx context.Context, source Source, onFailure func(error)) {
-	version := ""
-	for delay := minDelay; ctx.Err() == nil; delay = min(2*delay, ServerTimeout) {
+	l := &loop{source: source}
+	for delay := minDelay; ctx.Err() == nil; delay = min(2*delay, ShortTimeout) {
 		began := time.Now()
-		var err error
-		version, err = attempt(ctx, source, version)
+		err := l.attempt(ctx)
 		switch {
 		case ctx.Err() != nil:
 			return
-		case err == nil:
-			delay = minDelay
-		case errors.Is(err, errCutShort), apierrors.IsGone(err), apierrors.IsResourceExpired(err):
-			ctrl.LoggerFrom(ctx).V(2).Info("Listing the objects again", "reason", err.Error())
-		default:
+		case err != nil:
 			onFailure(err)
+		case !l.isInDoubt:
+			delay = minDelay
+		case l.version == "":
+			ctrl.LoggerFrom(ctx).V(2).Info("Listing the objects again, because their watch could not be resumed")
 		}
 		select {
 		case <-ctx.Done():
@@ -86,28 +93,49 @@ func Run(ctx context.Context, source Source, onFailure func(error)) {
 	}
 }
 
-// attempt lists the objects if version is empty, and follows one watch to its end. It returns the version at which the
-// next watch can start, or an empty version with an error.
-func attempt(ctx context.Context, source Source, version string) (_ string, err error) {
-	if version == "" {
-		if version, err = source.List(ctx); err != nil {
-			return "", err
+// attempt lists the objects if needed, and follows one watch to its end. It returns the error to report, if any.
+func (l *loop) attempt(ctx context.Context) error {
+	if l.version == "" {
+		version, err := l.source.List(ctx)
+		if err != nil {
+			return err
 		}
+		l.version = version
 	}
-	began := time.Now()
-	ctx, cancel := context.WithTimeout(ctx, MaxAge)
-	defer cancel()
-	last, err := source.Watch(ctx, version)
-	// client-go reports a request that got no response as a watch without events.
-	wasCutShort := last == version && time.Since(began) < ServerTimeout-clockTolerance
+	worked, err := l.watch(ctx)
+	failedTwice := l.isInDoubt && !worked
+	l.isInDoubt = !worked
 	switch {
-	case ctx.Err() != nil:
-		return "", errMute
-	case err != nil:
-		return "", err
-	case wasCutShort:
-		return "", errCutShort
-	default:
-		return last, nil
+	case apierrors.IsGone(err), apierrors.IsResourceExpired(err):
+		l.version = ""
+	case failedTwice:
+		l.version = ""
+		return err
 	}
+	return nil
+}
+
+// watch follows one watch. It has worked if it ends without an error, either after an event or at its timeout.
+func (l *loop) watch(ctx context.Context) (worked bool, err error) {
+	timeout := ShortTimeout
+	if !l.isInDoubt {
+		timeout = wait.Jitter(longTimeout, 1)
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	silence := time.AfterFunc(MaxSilence, cancel)
+	defer silence.Stop()
+	began := time.Now()
+	hadEvent := false
+	err = l.source.Watch(ctx, l.version, int64(timeout.Seconds()), func(version string) {
+		l.version = version
+		hadEvent = true
+		silence.Reset(MaxSilence)
+	})
+	if ctx.Err() != nil {
+		return false, nil
+	}
+	// client-go reports a request that got no response as a watch without events.
+	reachedTimeout := time.Since(began) >= timeout-clockTolerance
+	return err == nil && (hadEvent || reachedTimeout), err
 }

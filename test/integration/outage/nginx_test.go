@@ -65,15 +65,16 @@ var _ = Describe("Behind nginx, the manager", func() {
 		gateReady := expectations.Condition(ctx, env.Client, nodeGate, v1alpha1.ReadyCondition)
 		Eventually(expectations.Get(ctx, env.Client, nodeGate)).Should(HaveField("Status.Nodes", HaveValue(BeEquivalentTo(1))))
 
-		By("waiting for two renewals of each watch")
+		By("waiting until nginx could close the idle watches, and the next ones have ended")
 		Consistently(func(g Gomega) {
 			g.Expect(tainted(sm)(g)).To(ConsistOf(applies))
 			g.Expect(gateReady(g)).NotTo(Or(HaveSuffix(v1alpha1.ClusterUnreachableReason), HaveSuffix(v1alpha1.GateSyncingReason)))
-		}, 2*watchloop.MaxAge, time.Second).Should(Succeed())
+		}, watchloop.MaxSilence+watchloop.ShortTimeout, time.Second).Should(Succeed())
 
 		By("removing the taint")
 		expectations.Edit(ctx, quiet.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: sm.Name}}, func(n *corev1.Node) { n.Spec.Taints = nil })
 		Eventually(applied(quiet, "before", sm)).Should(BeTrue())
 		Expect(managerLog()).NotTo(MatchRegexp(`The workload cluster is unreachable.*%s`, cluster.Name))
+		Expect(managerLog()).NotTo(MatchRegexp(`(Failed to watch objects|Listing the objects again).*%s`, cluster.Name))
 	})
 })
