@@ -134,6 +134,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		after := b.DeepCopy()
 		after.Status.ObservedGeneration = b.Generation
 		conditions.Set(after, ready)
+		reportMiss(b, after, evaluator.Now)
 		result = status.Stall(after, util.LowestNonZeroResult(result, status.RequeueForVerdict(after)))
 		status.Publish(after, time.Now())
 		switch {
@@ -176,12 +177,15 @@ var ownedStatus = status.OwnedFields[*v1alpha1.Booking]{
 	Events: emitEvents,
 }
 
-// emitEvents emits a Warning if a Booking gets a problem or is outranked.
+// emitEvents emits a Warning if a Booking gets a problem, is outranked or was missed.
 func emitEvents(before, b *v1alpha1.Booking, emit status.EmitFunc) {
 	ready := conditions.Get(b, v1alpha1.ReadyCondition)
 	isNew := ready.Reason != conditions.GetReason(before, v1alpha1.ReadyCondition)
 	isNormal := slices.Contains([]string{v1alpha1.BookingUpcomingReason, v1alpha1.BookingStartingReason, v1alpha1.BookingEndedReason}, ready.Reason)
 	if isNew && !isNormal && ready.Status != metav1.ConditionTrue {
 		emit(corev1.EventTypeWarning, ready.Reason, ready.Message)
+	}
+	if missed := conditions.Get(b, pool.LastWindowFailedCondition); missed != nil {
+		emit(corev1.EventTypeWarning, missed.Reason, missed.Message)
 	}
 }

@@ -222,6 +222,7 @@ func TestReconcilerIgnoresAnEndedBookingUntilItIsExtended(t *testing.T) {
 func TestLifecycleReconcilerDeletesABookingADayAfterItsEnd(t *testing.T) {
 	f := newFixture(t)
 	f.start()
+	f.reconcile()
 	r := &LifecycleReconciler{Client: f.Client, Clock: f.clock, apiReader: f.Client}
 	existsAfter := func(d time.Duration) bool {
 		f.clock.SetTime(evening.Add(d))

@@ -24,6 +24,7 @@ import (
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -35,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/parent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -113,6 +115,8 @@ func (r *LifecycleReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 
 	remaining := expiryOf(b).Sub(r.Clock.Now())
 	switch {
+	case remaining <= 0 && wasMissed(b): // The status that reports this triggers the next reconcile.
+		return ctrl.Result{}, nil
 	case remaining <= 0:
 		return ctrl.Result{}, r.delete(ctx, b)
 	case cluster == nil || !parent.ShouldRecord(b, cluster):
@@ -122,9 +126,12 @@ func (r *LifecycleReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 	}
 }
 
-// expiryOf returns the time at which a Booking is deleted. One that was created with an end in the past is kept
-// as long as any other, so that its status can report the mistake.
+// expiryOf returns the time at which a Booking is deleted. One that was created with an end in the past, or that the
+// manager has missed, is kept as long as any other, so that its status can report that.
 func expiryOf(b *v1alpha1.Booking) time.Time {
+	if missed := conditions.Get(b, pool.LastWindowFailedCondition); missed != nil && missed.LastTransitionTime.After(b.Spec.Until.Time) {
+		return missed.LastTransitionTime.Add(retention)
+	}
 	if b.CreationTimestamp.After(b.Spec.Until.Time) {
 		return b.CreationTimestamp.Add(retention)
 	}

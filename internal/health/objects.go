@@ -132,6 +132,9 @@ func judgeSharedSchedule(s *v1alpha1.SharedSchedule, now time.Time) Finding {
 }
 
 func judgeBooking(b *v1alpha1.Booking, now time.Time) Finding {
+	if missed := conditions.Get(b, v1alpha1.LastWindowFailedReason); missed != nil {
+		return Of(missed.Reason, missed.Message)
+	}
 	ready := readyOf(b)
 	switch ready.Reason {
 	case "", v1alpha1.BookingUpcomingReason, v1alpha1.BookingEndedReason: // Ready is False, but no Node is wanted.

@@ -57,11 +57,13 @@ func IndexKeys(b *v1alpha1.Booking) []string {
 
 func machineKey(cluster, name string) string { return cluster + "/" + name }
 
-// isOpen reports whether a Booking is not being deleted, and the manager has not reported its end.
+// isOpen reports whether a Booking is not being deleted, and the manager has not reported its end. A Booking that the
+// manager has missed stays open, so that its schedules can report that window.
 func isOpen(b *v1alpha1.Booking) bool {
 	ready := meta.FindStatusCondition(b.Status.Conditions, v1alpha1.ReadyCondition)
 	ended := ready != nil && ready.Reason == v1alpha1.BookingEndedReason && b.Status.ObservedGeneration == b.Generation
-	return !ended && b.DeletionTimestamp.IsZero()
+	wasMissed := meta.IsStatusConditionTrue(b.Status.Conditions, v1alpha1.LastWindowFailedReason)
+	return (!ended || wasMissed) && b.DeletionTimestamp.IsZero()
 }
 
 // Set holds the Bookings of one Cluster whose end the manager has not reported. They share memory with the reader's
@@ -119,7 +121,7 @@ func claimOf(b *v1alpha1.Booking) claim {
 	switch {
 	case ready == nil:
 		return waiting
-	case ready.Reason == v1alpha1.BookingNothingMatchesReason:
+	case ready.Reason == v1alpha1.BookingNothingMatchesReason, ready.Reason == v1alpha1.BookingEndedReason:
 		return unmatched
 	case ready.Status == metav1.ConditionTrue, ready.Reason == v1alpha1.BookingStartingReason:
 		return inUse

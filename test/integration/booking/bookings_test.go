@@ -122,6 +122,12 @@ var _ = Describe("Development clusters", Ordered, func() {
 		Eventually(readiness("holiday")).Should(Equal("False/Upcoming"))
 		Expect(sizes(Default)).To(Equal(asleep))
 
+		By("missing the earlier Booking")
+		Eventually(expectations.Get(ctx, env.Client, nightly)).Should(HaveField("Status.NextSizeTime.Time", BeTemporally("~", from.Add(-40*time.Hour), time.Hour)))
+		now.Jump(from.Add(-30 * time.Hour))
+		Eventually(anna.Tries).WithArguments("kubectl get booking earlier").Should(MatchRegexp(`Warning +LastWindowFailed `))
+		Eventually(expectations.Get(ctx, env.Client, nightly)).Should(HaveField("Status.PoolStatuses", ContainElement(HaveField("Verdict.Reason", v1alpha1.LastWindowFailedReason))))
+
 		now.Jump(from.Add(-10 * time.Minute))
 		Eventually(expectations.Get(ctx, env.Client, nightly)).Should(HaveField("Status.ReadyNodes", HaveValue(BeEquivalentTo(2))))
 		Expect(readiness("holiday")(Default)).To(Equal("False/Upcoming"))
