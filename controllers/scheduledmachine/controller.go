@@ -200,6 +200,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 
 	found := r.findFault(ctx, o)
+	o = r.storeFailure(ctx, o, o.unseenLoss(found))
 	o, last, actErr := r.act(ctx, o)
 	o.fault = found
 	return r.report(ctx, o, last, errors.Join(err, actErr))
@@ -220,7 +221,7 @@ func (r *Reconciler) report(ctx context.Context, o observed, last step, err erro
 	r.setObjectsValid(ctx, s, err)
 	r.setMachineUpToDate(ctx, s)
 	r.explain(ctx, s)
-	s.drainFailure = r.recallDrainTimeout(o)
+	s.removalFailure = r.recallFailure(o)
 	s.computeStatus(func(gk schema.GroupKind) (schema.GroupVersionKind, error) { return r.objects().ServedVersion(ctx, gk) })
 	if delay := r.progress.Delay(o.sm, s.sm, o.realNow); delay > 0 {
 		return o.resultForStatus(requeue.After(o.now, o.now.Add(delay), requeue.Next(o.now, s.nextRequeueTime()))), err

@@ -46,6 +46,10 @@ import (
 // deleteMachine requests the deletion of the Machine. Cluster API drains the Node and deletes the
 // bootstrap and infrastructure objects.
 func (r *Reconciler) deleteMachine(ctx context.Context, o observed, why string) (observed, error) {
+	timeout := cmp.Or(o.describeAbandonedDrain(), o.describeSkippedDrain())
+	if timeout != "" {
+		o = r.storeFailure(ctx, o, status.NewFailedWindow(o.realNow, v1alpha1.DrainTimedOutEvent, timeout))
+	}
 	machine := o.machine.DeepCopy()
 	r.expectations.expectDeletion(machine.UID)
 	// The UID precondition prevents the deletion of a different Machine that has taken the same name.
@@ -67,8 +71,9 @@ func (r *Reconciler) deleteMachine(ctx context.Context, o observed, why string) 
 		}
 		cause := o.causeFor(why)
 		r.Recorder.Eventf(o.sm, corev1.EventTypeNormal, v1alpha1.MachineDeletedEvent, "Deleting Machine %s: %s", machine.Name, cause.Text)
-		r.warnIfNodeIsUnknown(o)
-		r.warnIfDrainTimedOut(o)
+		if timeout != "" {
+			r.Recorder.Event(o.sm, corev1.EventTypeWarning, v1alpha1.DrainTimedOutEvent, timeout)
+		}
 		logCause(ctx, "Deleting Machine", machine.Name, cause)
 	}
 	// Treat the Machine as terminating. If it has already been removed, a watch event triggers another

@@ -275,15 +275,14 @@ func logDrainProgress(ctx context.Context, s *statusBuilder, before *v1alpha1.Sc
 	}
 }
 
-// warnIfDrainTimedOut emits a Warning if the manager has deleted the Machine although Pods remain, or may remain. It is
-// the only place where the manager gives up on its own drain.
-func (r *Reconciler) warnIfDrainTimedOut(o observed) {
+// describeAbandonedDrain returns a message if the manager deletes the Machine although Pods remain, or may remain, after
+// its own drain. Otherwise it returns "".
+func (o observed) describeAbandonedDrain() string {
 	timeout := *shutdown.ForMachine(o.sm.Spec).DrainTimeout
-	leavesPods := o.drainAttempt != nil && !o.drainAttempt.PodsAreGone
-	if leavesPods && waitsForDrain(timeout) {
-		message := describeDrainTimeout("Machine "+o.machine.Name, timeout) + " The last attempt reported: " + o.drainAttempt.Obstacle
-		r.reportDrainTimeout(o.sm, message)
+	if o.drainAttempt == nil || o.drainAttempt.PodsAreGone || !waitsForDrain(timeout) {
+		return ""
 	}
+	return status.Message(describeDrainTimeout("Machine "+o.machine.Name, timeout) + " The last attempt reported: " + o.drainAttempt.Obstacle)
 }
 
 // storeDrain writes the progress of the drain to the Machine. It sets awaitingCache if the Machine has changed.

@@ -17,6 +17,7 @@ limitations under the License.
 package scheduledmachine
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -26,36 +27,73 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// drainTimeoutKey identifies the last drain timeout of a ScheduledMachine among the expectations.
-type drainTimeoutKey types.UID
+// failureKey is the key among the expectations for a failure that only a ScheduledMachine's deleted Machine showed.
+type failureKey types.UID
 
-// drainTimeoutTTL is how long a drain timeout waits for a status write, which a pause or an outage can delay.
-const drainTimeoutTTL = 7 * 24 * time.Hour
+// failureTTL is how long such a failure waits for a status write, which a pause or an outage can delay.
+const failureTTL = 7 * 24 * time.Hour
 
-// reportDrainTimeout emits the Warning about Pods that stop with their host, and passes it to the next status.
-func (r *Reconciler) reportDrainTimeout(sm *v1alpha1.ScheduledMachine, message string) {
-	r.Recorder.Event(sm, corev1.EventTypeWarning, v1alpha1.DrainTimedOutEvent, status.Message(message))
-	r.expectations.Set(drainTimeoutKey(sm.UID), status.NewFailedWindow(time.Now(), v1alpha1.DrainTimedOutEvent, message), drainTimeoutTTL)
+// storeFailure writes a failure, which may be nil, before the deletion of the Machine destroys its evidence. An error
+// must not delay the schedule, so the failure is also passed to the next status.
+func (r *Reconciler) storeFailure(ctx context.Context, o observed, failed *v1alpha1.FailedWindow) observed {
+	if failed == nil {
+		return o
+	}
+	r.expectations.Set(failureKey(o.sm.UID), failed, failureTTL)
+	owned := status.OwnedFields[*v1alpha1.ScheduledMachine]{
+		Copy: func(_, to *v1alpha1.ScheduledMachine) {
+			to.Status.LastFailedWindow = cmp.Or(to.Status.LastFailedWindow, failed)
+		},
+		Events: emitFailedWindow,
+	}
+	before := o.sm
+	o.sm = before.DeepCopy()
+	if err := status.Write(ctx, r.statusWriter(), owned, before, o.sm); err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to store the failed window")
+	}
+	return o
 }
 
-// recallDrainTimeout returns the last drain timeout until a Node is usable again, and otherwise nil.
-func (r *Reconciler) recallDrainTimeout(o observed) *v1alpha1.FailedWindow {
-	key := drainTimeoutKey(o.sm.UID)
+// recallFailure returns the failure under failureKey until a Node is usable again, and otherwise nil.
+func (r *Reconciler) recallFailure(o observed) *v1alpha1.FailedWindow {
+	key := failureKey(o.sm.UID)
 	if o.keepsUsableNode() {
 		r.expectations.Delete(key)
 	}
 	stored, _ := r.expectations.Get(key)
 	failed, _ := stored.(*v1alpha1.FailedWindow)
 	return failed
+}
+
+// followBlockedDrain updates the DrainBlocked condition, and finds a timeout that the watch has missed. It must run
+// before the outcome is updated.
+func (s *statusBuilder) followBlockedDrain() {
+	var machines []*clusterv1.Machine
+	if s.machine != nil {
+		machines = append(machines, s.machine)
+	}
+	at, message := shutdown.UnseenTimeout(s.sm, machines, *shutdown.ForMachine(s.sm.Spec).DrainTimeout, s.realNow)
+	wasDeleting := s.previousOutcome().UnwantedHosts != nil // An earlier release does not remove the condition.
+	if wasDeleting && !at.IsZero() {
+		s.removalFailure = cmp.Or(s.removalFailure, status.NewFailedWindow(at, v1alpha1.DrainTimedOutEvent, message))
+	}
+	blocked := shutdown.BlockedDrain(s.sm, machines)
+	if blocked == nil {
+		conditions.Delete(s.sm, shutdown.DrainBlockedCondition)
+		return
+	}
+	s.setCondition(*blocked)
 }
 
 // warnAboutDrainTimeouts returns a handler for Machines that emits a Warning if a drain ends by timeout. A
@@ -69,7 +107,8 @@ func (r *Reconciler) warnAboutDrainTimeouts() handler.EventHandler {
 		}
 		sm := &v1alpha1.ScheduledMachine{}
 		if r.Client.Get(ctx, client.ObjectKeyFromObject(e.ObjectOld), sm) == nil && metav1.IsControlledBy(e.ObjectOld, sm) && index.Ours(sm, r.WatchFilterValue) {
-			r.reportDrainTimeout(sm, message)
+			r.Recorder.Event(sm, corev1.EventTypeWarning, v1alpha1.DrainTimedOutEvent, message)
+			r.expectations.Set(failureKey(sm.UID), status.NewFailedWindow(time.Now(), v1alpha1.DrainTimedOutEvent, message), failureTTL)
 			enqueueWithPriority(q, client.ObjectKeyFromObject(sm), priorityOf(sm))
 		}
 	}}

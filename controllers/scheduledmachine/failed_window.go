@@ -42,12 +42,17 @@ type fault struct {
 	isFinal bool
 	// providerFails is true if the provider reports an error. It may still succeed while the window is open.
 	providerFails bool
+	// since is the time since which the Machine has been unready or terminating. It is zero if that is unknown.
+	since time.Time
 }
 
 // findFault must run before the Machine is deleted, because the deletion replaces its conditions and its provider's error.
 func (r *Reconciler) findFault(ctx context.Context, o observed) fault {
-	if o.machine == nil || isDeleting(o.machine) {
+	switch {
+	case o.machine == nil:
 		return fault{cause: o.problemOf(v1alpha1.MachineReadyCondition)}
+	case isDeleting(o.machine):
+		return fault{cause: o.problemOf(v1alpha1.MachineReadyCondition), since: o.machine.DeletionTimestamp.Time}
 	}
 	isUnhealthy := conditions.IsFalse(o.machine, clusterv1.MachineHealthCheckSucceededCondition)
 	isOld := o.realNow.Sub(o.machine.CreationTimestamp.Time) >= outcome.ProgressDeadline
@@ -56,6 +61,7 @@ func (r *Reconciler) findFault(ctx context.Context, o observed) fault {
 	return fault{
 		cause:         o.faultOfMachine(explanation.Cause),
 		providerFails: explanation.IsError,
+		since:         o.nodeMissingSince(),
 		isFinal:       isUnhealthy || isOverdue || stuck.TerminalFailure(o.machine) != "",
 	}
 }
@@ -124,9 +130,9 @@ func (s *statusBuilder) lastFailedWindow(measured *v1alpha1.Outcome) *v1alpha1.F
 	case isReclaimed:
 		return s.failureOfReclaim()
 	case s.isScheduledToRun():
-		return cmp.Or(s.missedWindow(), s.failureOfOpenWindow(measured), s.drainFailure)
+		return cmp.Or(s.missedWindow(), s.failureOfOpenWindow(measured), s.removalFailure)
 	}
-	return cmp.Or(s.missedWindow(), s.failureOfClosedWindow(), s.drainFailure) // A missing Node can be the cause of a drain timeout.
+	return cmp.Or(s.missedWindow(), s.failureOfClosedWindow(), s.removalFailure) // A missing Node can be the cause of a drain timeout.
 }
 
 // keepsUsableNode is false during a shutdown, in which gates and cordons are not reported.
@@ -137,6 +143,11 @@ func (o observed) keepsUsableNode() bool {
 
 // missedWindow returns the failure of a window that has opened and closed since the previous status, or nil.
 func (s *statusBuilder) missedWindow() *v1alpha1.FailedWindow {
+	st := &s.sm.Status
+	hasKeptRunning := s.fault.cause == nil || wantsNode(*st) && s.realNow.Sub(s.fault.since) < outcome.ProgressDeadline
+	if hasKeptRunning || st.NextSizeTime.IsZero() || st.NextActivation == nil { // A paused or disabled object has no next size.
+		return nil
+	}
 	demand := func(t time.Time) (nodes int32, until time.Time) {
 		plan, _ := s.inputs.Plan() // ScheduleValid reports an invalid spec.
 		state := plan.At(t)
@@ -145,12 +156,22 @@ func (s *statusBuilder) missedWindow() *v1alpha1.FailedWindow {
 		}
 		return nodes, state.Until
 	}
-	start := outcome.Announcement{Time: s.sm.Status.NextSizeTime.Time, Min: 1, Max: 1, Created: s.sm.CreationTimestamp.Time}
-	opened := start.MissedWindow(s.previousOutcome().WantedNodes, demand, s.now)
-	if opened.IsZero() || s.fault.cause == nil { // Without a fault, the last Machine has kept running.
+	start := outcome.Announcement{Time: st.NextActivation.Time, Min: 1, Max: 1, Since: s.sm.CreationTimestamp.Time}
+	opened := start.MissedWindow(0, demand, s.now)
+	if opened.IsZero() {
 		return nil
 	}
 	return status.NewFailedWindow(opened, v1alpha1.NodeMissingReason, outcome.MissedWindowMessage)
+}
+
+// unseenLoss returns the failure of a window whose Node was usable in the previous status, and overdue at its end, or nil.
+func (o observed) unseenLoss(found fault) *v1alpha1.FailedWindow {
+	end := o.sm.Status.NextCleanup
+	wasLost := outcome.ReadyNodes(o.sm.Status.Outcome) > 0 && found.cause != nil && !found.since.IsZero()
+	if !wasLost || end == nil || end.After(o.now) || o.toRealTime(end.Time).Sub(found.since) < outcome.ProgressDeadline {
+		return nil
+	}
+	return status.NewFailedWindow(found.since, v1alpha1.NodeMissingReason, outcome.LostNodeMessage)
 }
 
 // failureOfOpenWindow records the fault of a Machine that has failed, because its replacement may be too new to show

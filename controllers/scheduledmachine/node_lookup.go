@@ -75,10 +75,11 @@ func (o observed) waitForNodeLookup() step {
 	return next
 }
 
-// warnIfNodeIsUnknown emits a Warning for a deletion that has waited for its Node in vain.
-func (r *Reconciler) warnIfNodeIsUnknown(o observed) {
-	if o.mayWaitForNode() && capi.IsNodeUnknown(o.machine) && !o.drainsNode {
-		r.reportDrainTimeout(o.sm, "Cluster API did not find the Node of Machine "+o.machine.Name+
-			" in time, so its host may be deleted without a drain. To wait longer, increase spec.nodeDrainTimeout")
+// describeSkippedDrain returns a message if a deletion has waited for its Node in vain, and "" otherwise.
+func (o observed) describeSkippedDrain() string {
+	if !o.mayWaitForNode() || !capi.IsNodeUnknown(o.machine) || o.drainsNode {
+		return ""
 	}
+	return "Cluster API did not find the Node of Machine " + o.machine.Name +
+		" in time, so its host may be deleted without a drain. To wait longer, increase spec.nodeDrainTimeout"
 }

@@ -68,7 +68,7 @@ func (r *Reconciler) reportPause(ctx context.Context, o observed) error {
 	if o.hasUsableNode() && o.previousOutcome().MissingNodes != nil {
 		measured = &v1alpha1.Outcome{WantedNodes: 1}
 		failed = nil
-		r.expectations.Delete(drainTimeoutKey(o.sm.UID))
+		r.expectations.Delete(failureKey(o.sm.UID))
 	}
 	lacksNode := o.want == schedule.On && !o.hasUsableNode()
 	keepsMachine := o.want.Leaving() && o.machine != nil

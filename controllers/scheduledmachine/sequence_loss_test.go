@@ -18,6 +18,7 @@ package scheduledmachine_test
 
 import (
 	"cmp"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -29,6 +30,7 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine"
@@ -43,10 +45,14 @@ type witness struct {
 	loss, unseenLoss string
 	// shortSince is the time since which the Node has been missing, or zero.
 	shortSince time.Time
-	// outageVersion is the version of the world when the manager went down, or zero while it runs.
-	outageVersion int
-	// isBlind is true during an outage that began during a change, or in which something has changed.
+	// outageInputs holds the objects of users when the manager went down, or nil while it runs.
+	outageInputs []client.Object
+	// isBlind is true during an outage in which a user has changed one of them, or Cluster API does not check the Node.
 	isBlind bool
+	// wasOverdue is true if the Node has been overdue since before the outage.
+	wasOverdue bool
+	// sawBlockedDrain is true if the last drain was blocked while the manager ran, and nothing was paused since.
+	sawBlockedDrain bool
 	// isScheduledRemoval is true if the last Machine was deleted because its window had closed.
 	isScheduledRemoval bool
 }
@@ -81,6 +87,7 @@ func (w *world) watchHostAt(t time.Time) {
 		seen.loss = ""
 		seen.unseenLoss = ""
 	case w.isPaused(), w.isMachinePaused():
+		seen.sawBlockedDrain = false
 	case wanted == shouldRun:
 		seen.shortSince = cmp.Or(seen.shortSince, t)
 		return
@@ -99,14 +106,21 @@ func (seen *witness) isOverdueAt(t time.Time) bool {
 
 func (w *world) watchOutage(t time.Time) {
 	seen := &w.witness
-	switch {
-	case w.managerDown && seen.outageVersion == 0:
-		seen.outageVersion = w.version()
-		seen.isBlind = w.machine() != nil && !seen.isOverdueAt(t)
-	case seen.outageVersion != 0:
-		seen.isBlind = seen.isBlind || w.version() != seen.outageVersion
+	if !w.managerDown && seen.outageInputs == nil {
+		return
 	}
-	if w.managerDown || seen.outageVersion == 0 {
+	var inputs []client.Object
+	for _, kind := range append([]string{"SharedSchedule", "ScheduleOverride", "ScheduledMachine", "Cluster"}, bookingNames...) {
+		inputs = append(inputs, w.management.objects[kind])
+	}
+	if seen.outageInputs == nil {
+		seen.outageInputs = inputs
+		seen.wasOverdue = seen.isOverdueAt(t)
+	}
+	seen.wasOverdue = seen.wasOverdue && !w.isNodeReady()
+	isUnchecked := w.node() != nil && (w.kind == withoutControlPlane || w.isMachinePaused())
+	seen.isBlind = seen.isBlind || isUnchecked && !seen.wasOverdue || !slices.Equal(inputs, seen.outageInputs)
+	if w.managerDown {
 		return
 	}
 	if !seen.isBlind {
@@ -115,11 +129,27 @@ func (w *world) watchOutage(t time.Time) {
 	*seen = witness{loss: seen.loss, isScheduledRemoval: seen.isScheduledRemoval}
 }
 
+// reportNodeHealth copies the readiness of the Node to its Machine, which Cluster API does only with a control plane.
+func (w *world) reportNodeHealth() {
+	ready := w.node().Status.Conditions[0].Status
+	if w.kind == withoutControlPlane || w.isNodeReady() == conditions.IsTrue(w.machine(), clusterv1.MachineReadyCondition) {
+		return
+	}
+	reason := clusterv1.MachineNotReadyReason
+	if w.isNodeReady() {
+		reason = clusterv1.MachineReadyReason
+	}
+	edit(w.management, func(m *clusterv1.Machine) {
+		conditions.Set(m, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionStatus(ready), Reason: reason})
+	})
+}
+
 // reportDrain shows a blocked drain on the Machine, as Cluster API does.
 func (w *world) reportDrain() {
 	if w.machine().Status.Deletion != nil {
 		return
 	}
+	w.witness.sawBlockedDrain = !w.managerDown
 	edit(w.management, func(m *clusterv1.Machine) {
 		m.Status.Deletion = &clusterv1.MachineDeletionStatus{NodeDrainStartTime: *m.DeletionTimestamp}
 		conditions.Set(m, metav1.Condition{
@@ -132,20 +162,25 @@ func (w *world) reportDrain() {
 // finishDrain runs just before the host of a terminating Machine stops. Only the manager's watch sees this last update
 // of the Machine, because the Machine is gone before the next reconcile.
 func (w *world) finishDrain() {
-	if w.managerDown {
-		return
-	}
 	drained := w.machine().DeepCopy()
 	conditions.Delete(drained, clusterv1.MachineDeletingCondition)
-	scheduledmachine.WatchDrain(w.controllers[0].Reconciler.(*scheduledmachine.Reconciler), w.machine(), drained)
+	if !w.managerDown {
+		scheduledmachine.WatchDrain(w.controllers[0].Reconciler.(*scheduledmachine.Reconciler), w.machine(), drained)
+	}
 
 	pod := get[corev1.Pod](w.workload)
 	isRunning := pod != nil && pod.DeletionTimestamp == nil
 	isEvictedNow := w.kind == withControlPlane && !w.budgetBlocks && !w.isNodeUnknown()
 	isReclaimed := metav1.HasAnnotation(drained.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation)
-	if isRunning && !isEvictedNow && w.witness.isScheduledRemoval && !isReclaimed && !w.isPaused() {
-		w.witness.loss = "a Pod was stopped without an eviction at " + time.Now().UTC().Format(time.TimeOnly)
+	loss := "a Pod was stopped without an eviction at " + time.Now().UTC().Format(time.TimeOnly)
+	switch {
+	case !isRunning, isEvictedNow, !w.witness.isScheduledRemoval, isReclaimed, w.isPaused():
+	case !w.managerDown:
+		w.witness.loss = loss
+	case w.witness.sawBlockedDrain:
+		w.witness.unseenLoss = loss
 	}
+	w.witness.sawBlockedDrain = false
 }
 
 const isOK, hasFailedWindow = "^OK", "^Warning/LastWindowFailed: .*"
@@ -190,6 +225,26 @@ func TestLossOfAWindowIsAWarningUntilTheNextNode(t *testing.T) {
 			w.managerDown = true
 			w.run(2 * time.Hour)
 		},
+		"The manager did not run during": func(w *world) { // A Booking passes.
+			w.run(91 * time.Minute)
+			w.book(bookingNames[0], worker.Name, 5*time.Minute, 10*time.Minute)
+			w.run(time.Minute)
+			w.managerDown = true
+			w.run(28 * time.Minute)
+		},
+		"A Node was overdue": func(w *world) {
+			w.run(35 * time.Minute)
+			w.managerDown = true
+			edit(w.workload, func(n *corev1.Node) { n.Status.Conditions[0].Status = corev1.ConditionFalse })
+			w.run(85 * time.Minute)
+		},
+		"Pods may have stopped.*Pod jobs/build": func(w *world) {
+			w.budgetBlocks = true
+			w.run(91 * time.Minute)
+			w.managerDown = true
+			w.run(29 * time.Minute)
+			w.budgetBlocks = false
+		},
 		"Node node is not Ready": func(w *world) {
 			w.run(35 * time.Minute)
 			edit(w.workload, func(n *corev1.Node) { n.Status.Conditions[0].Status = corev1.ConditionFalse })
@@ -201,6 +256,33 @@ func TestLossOfAWindowIsAWarningUntilTheNextNode(t *testing.T) {
 			w.startManager()
 			g.Expect(w.verdictAfter(time.Minute)).To(MatchRegexp(hasFailedWindow + cause))
 			g.Expect(w.verdictAfter(2 * time.Hour)).To(MatchRegexp(isOK))
+		})
+	}
+}
+
+func TestLossOfAPodIsStoredBeforeTheManagerDeletesTheMachine(t *testing.T) {
+	runLossExample(t, "the manager drains", withoutControlPlane, func(g Gomega, w *world) {
+		var stored *v1alpha1.FailedWindow
+		w.management.admit = func(verb, kind string) error {
+			if verb == "delete" && kind == "Machine" {
+				stored = w.sm().Status.LastFailedWindow
+			}
+			return w.admit(verb, kind)
+		}
+		w.budgetBlocks = true
+		w.run(2 * time.Hour)
+		g.Expect(stored).To(HaveField("Reason", v1alpha1.DrainTimedOutEvent))
+	})
+}
+
+func TestOutageThatOnlyDelaysAShutdownIsNoLoss(t *testing.T) {
+	for _, outage := range []time.Duration{time.Hour, 3 * time.Hour} {
+		runLossExample(t, outage.String(), withControlPlane, func(g Gomega, w *world) {
+			w.run(time.Hour)
+			w.managerDown = true
+			w.run(outage)
+			w.startManager()
+			g.Expect(w.verdictAfter(time.Minute)).To(MatchRegexp(isOK))
 		})
 	}
 }

@@ -317,6 +317,8 @@ func (w *world) playClusterAPI() {
 			m.Spec.ProviderID, m.Status.NodeRef.Name, m.Status.Initialization.InfrastructureProvisioned = "host://1", "node", ptr.To(true)
 			conditions.Set(m, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionTrue, Reason: "Ready"})
 		})
+	case w.node() != nil && !w.isNodeUnknown():
+		w.reportNodeHealth()
 	}
 }
 

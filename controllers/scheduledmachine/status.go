@@ -38,6 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
@@ -56,6 +57,7 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 		v1alpha1.MachineUpToDateCondition,
 		v1alpha1.NodeLeftBehindCondition,
 		v1alpha1.ExceptionsCurrentCondition,
+		shutdown.DrainBlockedCondition,
 	},
 	Copy: func(from, to *v1alpha1.ScheduledMachine) {
 		existing := to.Status
@@ -83,11 +85,15 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 			}
 			emit(corev1.EventTypeWarning, warning.Reason, message)
 		}
-		if hasNewFailedWindow(before.Status, sm.Status) {
-			failed := health.OfFailedWindow(*sm.Status.LastFailedWindow)
-			emit(corev1.EventTypeWarning, failed.Reason, failed.Message)
-		}
+		emitFailedWindow(before, sm, emit)
 	},
+}
+
+func emitFailedWindow(before, sm *v1alpha1.ScheduledMachine, emit status.EmitFunc) {
+	if hasNewFailedWindow(before.Status, sm.Status) {
+		failed := health.OfFailedWindow(*sm.Status.LastFailedWindow)
+		emit(corev1.EventTypeWarning, failed.Reason, failed.Message)
+	}
 }
 
 // statusBuilder computes the status and the requeue time from the final observed state and the last step
@@ -99,8 +105,8 @@ type statusBuilder struct {
 	problem *status.Problem
 	// explanation is the provider's account of a Machine that does not start or does not go away.
 	explanation stuck.Explanation
-	// drainFailure describes a drain that has timed out since a Node was last usable, or is nil.
-	drainFailure *v1alpha1.FailedWindow
+	// removalFailure is a failure that was found when a Machine was removed, such as a drain timeout. It is usually nil.
+	removalFailure *v1alpha1.FailedWindow
 	// deletionRemedy is appended to the message about a deletion that does not end.
 	deletionRemedy string
 	// refreshAt is the next time at which the status changes without a watch event. preflightRetryAt is the
@@ -138,7 +144,11 @@ func (s *statusBuilder) isFullyShutDown() bool {
 }
 
 func (r *Reconciler) writeStatus(ctx context.Context, s *statusBuilder, before *v1alpha1.ScheduledMachine) error {
-	return status.Write(ctx, status.Writer{Client: r.Client, Live: r.APIReader, Cache: r.StatusCache, Recorder: r.Recorder}, ownedStatus, before, s.sm)
+	return status.Write(ctx, r.statusWriter(), ownedStatus, before, s.sm)
+}
+
+func (r *Reconciler) statusWriter() status.Writer {
+	return status.Writer{Client: r.Client, Live: r.APIReader, Cache: r.StatusCache, Recorder: r.Recorder}
 }
 
 // nameTaken returns the problem for an unrelated object that has a name the ScheduledMachine needs.
@@ -156,6 +166,7 @@ func nameTaken(o client.Object) *status.Problem {
 func (s *statusBuilder) computeStatus(servedVersion func(schema.GroupKind) (schema.GroupVersionKind, error)) {
 	st := &s.sm.Status
 	s.recordUsableNode()
+	s.followBlockedDrain()
 	measured := s.measureOutcome()
 	st.LastFailedWindow = s.lastFailedWindow(measured)
 	st.Outcome = measured

@@ -41,7 +41,7 @@ var conditionSections = []section{{
 		"reason as `Ready`.",
 	id:    "Condition types of a ScheduledMachine",
 	block: "ReadyCondition",
-	add:   []string{"NodeCordonedCondition", "NodeGatedCondition", "NodeLeftBehindCondition", "IdleCheckFailedCondition"},
+	add:   []string{"NodeCordonedCondition", "NodeGatedCondition", "NodeLeftBehindCondition", "IdleCheckFailedCondition", "shutdown.DrainBlockedCondition"},
 }, {
 	text: "### Ready\n\n" +
 		"If no Machine is scheduled, `Ready` has the reason of `ScheduleActive`. If another condition reports a problem,\n" +
@@ -150,7 +150,8 @@ var conditionSections = []section{{
 	add:  []string{"TargetNotFoundEvent"},
 }, {
 	text: "## Booking\n\n" +
-		"A Booking has the conditions `Ready` and `Stalled`. If something outranks the Booking, `Ready` has the reason `SchedulePaused` or a\n" +
+		"A Booking has the conditions `Ready` and `Stalled`, and `LastWindowFailed` if it began and ended while the manager was down.\n" +
+		"If something outranks the Booking, `Ready` has the reason `SchedulePaused` or a\n" +
 		"[reason of ScheduleActive](#scheduleactive), such as `OverriddenOff`. If a problem keeps the booked Nodes from starting, `Ready` has its reason.\n" +
 		"Both cases produce a Warning Event. Otherwise the reason is `InvalidSpec`, `ClusterNotFound`, `ClusterDeleting` or one of these.",
 	id:    "Reasons of Ready on a Booking",
@@ -225,6 +226,7 @@ var conditionSections = []section{{
 		"A MachineDeployment or MachinePool has these conditions if a ScheduledPool or the ClusterClass variable `schedule` applies to it.",
 	id:    "Condition types of a MachineDeployment that has a schedule",
 	block: "pool.ReplicasScheduledCondition",
+	add:   []string{"shutdown.DrainBlockedCondition"},
 }, {
 	text:  "### ReplicasScheduled",
 	id:    "Reasons of ReplicasScheduled and of Events on a MachineDeployment",

@@ -33,9 +33,9 @@ const (
 	// RolloutInterruptedCondition exists from the start of a MachineDeployment's rollout until a new Machine is available.
 	// It turns True if the pool is scaled to zero before then, which counts as a failed window.
 	RolloutInterruptedCondition = "RolloutInterrupted"
-	// DrainTimedOutCondition exists from the timeout of a drain in a scheduled scale-down until a new Machine is Ready.
-	// It counts as a failed window.
-	DrainTimedOutCondition = "DrainTimedOut"
+	// WindowFailedCondition holds a failed window that only the removed Machines or the previous size showed: a drain
+	// timed out, or Nodes were missing while the manager was down. It exists until a new Machine is Ready.
+	WindowFailedCondition = "WindowFailed"
 )
 
 // Reasons of ReplicasScheduled.

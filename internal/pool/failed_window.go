@@ -22,10 +22,12 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
@@ -64,6 +66,56 @@ func (d Decision) DemandAt(t time.Time) (nodes int32, until time.Time) {
 	}
 	goal := wanted(d.Own, sources)
 	return max(goal.Wanted.Min, min(goal.fewestReplicas(), 1)), goal.Target.Until
+}
+
+// UnseenFailure describes a window that ended without its Nodes while the manager was down, or returns "". The next write
+// of the pool destroys the evidence. since is the time since which the pool has followed its schedules.
+func (p Pool) UnseenFailure(d Decision, machines []clusterv1.Machine, since time.Time) string {
+	stored := d.in.State
+	next := stored.seen.Next
+	announced := outcome.Announcement{Time: next.At.Time, Min: next.Min, Max: next.Max, Since: latest(since, stored.Applied.Since)}
+	if !announced.WasMissed(d.in.Now) || stored.seen.Settling.inProgress() || !d.isScheduled() {
+		return ""
+	}
+	if next.Own {
+		announced.Max = anyReplicas
+	}
+	before := max(stored.appliedSize().Min, 1)
+	after, _ := d.DemandAt(announced.Time)
+	if after < before && p.nodesAt(announced.Time, machines) < min(before, stored.Replicas) {
+		return outcome.LostNodeMessage
+	}
+	opened := announced.MissedWindow(p.nodesAt(d.in.Now, machines), d.DemandAt, d.in.Now)
+	if opened.IsZero() {
+		return ""
+	}
+	return outcome.MissedWindowMessage + ". The window opened at " + opened.UTC().Format(time.RFC3339)
+}
+
+// nodesAt returns the number of replicas whose Machines do not show that their Node was overdue at a time.
+func (p Pool) nodesAt(t time.Time, machines []clusterv1.Machine) (count int32) {
+	if p.IsMachinePool() && len(machines) == 0 {
+		return p.Replicas()
+	}
+	for i := range machines {
+		since := unreadySince(&machines[i])
+		if since.IsZero() || t.Sub(since) < outcome.ProgressDeadline {
+			count++
+		}
+	}
+	return min(count, p.Replicas())
+}
+
+// unreadySince returns the zero time for a Machine that is Ready.
+func unreadySince(m *clusterv1.Machine) time.Time {
+	ready := conditions.Get(m, clusterv1.MachineReadyCondition)
+	switch {
+	case ready == nil, !m.Status.NodeRef.IsDefined():
+		return m.CreationTimestamp.Time
+	case ready.Status != metav1.ConditionTrue:
+		return ready.LastTransitionTime.Time
+	}
+	return ptr.Deref(m.DeletionTimestamp, metav1.Time{}).Time
 }
 
 // ExplainStart returns why Machines of the pool have not started, in the words of their provider if it has any.

@@ -41,7 +41,7 @@ func MachineChanged() predicate.Predicate {
 			after := e.ObjectNew.(*clusterv1.Machine)
 			stage, _ := shutdown.Policy{}.At(shutdown.Progress{Machine: after}, time.Time{})
 			nodeLookupEnded := capi.IsNodeUnknown(before) && !capi.IsNodeUnknown(after)
-			return nodeLookupEnded || isShuttingDown(after) && stage != shutdown.Terminating
+			return nodeLookupEnded || capi.IsDrainBlocked(before) || isShuttingDown(after) && stage != shutdown.Terminating
 		},
 	}
 }

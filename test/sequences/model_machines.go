@@ -44,6 +44,7 @@ func (m *model) edit(stored *clusterv1.Machine, change func(*clusterv1.Machine))
 // runClusterAPI takes one step toward the pool's replicas. Hosts boot and drains end at once, unless the setup
 // blocks them. A terminating Machine counts as a replica, unless a rollout replaces it.
 func (m *model) runClusterAPI() {
+	m.reportPause()
 	if m.setup.clusterPaused {
 		return
 	}
@@ -85,6 +86,19 @@ func (m *model) runClusterAPI() {
 		conditions.Set(md, metav1.Condition{Type: clusterv1.RollingOutCondition, Status: rollingOut})
 		m.put(md)
 	}
+}
+
+func (m *model) reportPause() {
+	if m.setup.clusterPaused == conditions.IsTrue(m.pool(), clusterv1.PausedCondition) {
+		return
+	}
+	paused := metav1.Condition{Type: clusterv1.PausedCondition, Status: metav1.ConditionFalse}
+	if m.setup.clusterPaused {
+		paused.Status = metav1.ConditionTrue
+	}
+	md := m.pool().DeepCopy()
+	conditions.Set(md, paused)
+	m.put(md)
 }
 
 func deletionPriority(o *clusterv1.Machine) int {

@@ -32,11 +32,19 @@ const overdueAfter = 25 * time.Minute
 // "Losses that status does not show" in docs/guarantees.md.
 func noSilentLoss(trace Trace) error {
 	var witnesses [variableSlot]witness
+	var changed time.Time
+	var isUndated bool
 	for i := 1; i < len(trace); i++ {
-		now := trace[i]
+		before, now := trace[i-1], trace[i]
+		if before.isChange() {
+			changed = before.Now
+		}
+		if !before.ManagerDown {
+			isUndated = now.Now.Sub(changed) <= SettlingTime || before.hasUndatedShortfall()
+		}
 		for slot := range witnesses {
 			w := &witnesses[slot]
-			w.watch(trace[i-1], now, slot)
+			w.watch(before, now, slot, isUndated)
 			isCurrent := !now.ManagerDown && !now.statusLags
 			if isCurrent && w.loss != "" && now.verdicts[slot].Severity == v1alpha1.SeverityOK {
 				return fmt.Errorf("no silent loss: %s, but %s is OK, after these steps:\n%s", w.loss, slotNames[slot], trace[:i+1])
@@ -56,14 +64,15 @@ type witness struct {
 	isBlind bool
 }
 
-func (w *witness) watch(before, now Moment, slot int) {
+// watch takes one step. isUndated is true if the pool and its Machines cannot date the losses of the current outage.
+func (w *witness) watch(before, now Moment, slot int, isUndated bool) {
 	isRestored := now.event == restore || now.event == dropStatus
 	if isRestored || !now.enabled()[slot].exists() {
 		*w = witness{isBlind: now.ManagerDown}
 		return
 	}
 	isOverdue := !w.shortSince.IsZero() && now.Now.Sub(w.shortSince) >= overdueAfter
-	w.watchOutage(before, now, isOverdue)
+	w.watchOutage(before, now, isOverdue, isUndated)
 	at := now.Now.Format("Mon 15:04:05")
 	switch {
 	case now.hasGainedNodeSince(before):
@@ -84,19 +93,26 @@ func (w *witness) watch(before, now Moment, slot int) {
 	}
 }
 
-func (w *witness) watchOutage(before, now Moment, isOverdue bool) {
+func (w *witness) watchOutage(before, now Moment, isOverdue, isUndated bool) {
 	switch {
 	case now.ManagerDown && !before.ManagerDown:
 		isStarting := before.ReadyNodes < max(before.Replicas, before.neededNodes()) && !isOverdue
-		w.isBlind = isStarting || before.statusLags
+		w.isBlind = isStarting && isUndated || before.statusLags
 	case now.ManagerDown:
-		w.isBlind = w.isBlind || now.Text != ""
+		w.isBlind = w.isBlind || now.isChange() || now.event == failNode && isUndated
 	case before.ManagerDown:
 		if !w.isBlind && w.unseenLoss != "" {
 			w.loss = w.unseenLoss
 		}
 		*w = witness{loss: w.loss}
 	}
+}
+
+func (m Moment) isChange() bool { return m.Text != "" && m.event != failNode }
+
+// hasUndatedShortfall reports whether Nodes are missing because of a gate or manual scaling.
+func (m Moment) hasUndatedShortfall() bool {
+	return m.Replicas < m.neededNodes() || slices.ContainsFunc(m.machines, func(one machine) bool { return one.gated })
 }
 
 // neededNodes returns the written minimum of the pool. A pool that runs with its own size needs at least one Node.

@@ -97,6 +97,39 @@ func TestLossOfAWindowThatTheManagerMissedIsAWarningUntilTheNextStart(t *testing
 	}
 }
 
+func TestLossDuringAnOutageOfTheManagerIsAWarning(t *testing.T) {
+	for name, lose := range map[string]func(*Sequence){
+		"a Node fails": func(s *Sequence) {
+			s.waitUntil("02:00:00")
+			s.toggleManager()
+			s.onNode(failNode, 0)
+		},
+		"a start fails": func(s *Sequence) {
+			s.do("hosts fail").noBoots = true
+			s.waitUntil("01:05:00")
+			s.toggleManager()
+		},
+		"a Booking passes": func(s *Sequence) {
+			s.waitUntil("07:10:00")
+			s.book(0, time.Hour, time.Hour)
+			s.wait(5 * time.Minute)
+			s.toggleManager()
+		},
+		"a user enlarges the missed window": func(s *Sequence) {
+			s.toggleManager()
+			s.apply(write{0, sized(atNight, exactly(3))})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := settled(2, Size{}, sized(atNight, exactly(2)))
+			lose(s)
+			s.waitUntil("09:30:00")
+			s.toggleManager()
+			expectVerdictAt(t, s, "10:00:00", hasFailedWindow)
+		})
+	}
+}
+
 func TestWindowThatAUserSkippedIsNoLoss(t *testing.T) {
 	nightly := sized(atNight, exactly(2))
 	passNight := func(s *Sequence) { s.waitUntil("07:10:00") }

@@ -64,7 +64,7 @@ func (s Summary) size() string {
 
 type machine struct {
 	uid                                           types.UID
-	terminating, outdated, idle, notified         bool
+	terminating, outdated, idle, notified, gated  bool
 	closed, ready, failed, protected, unknownNode bool
 }
 
@@ -114,6 +114,7 @@ func (u User) Observe(ctx context.Context) (s Snapshot, err error) {
 			closed:      progress.Stage == pool.Closing,
 			ready:       conditions.IsTrue(m, clusterv1.MachineReadyCondition),
 			failed:      hasFailed(m),
+			gated:       has(gatedAnnotation),
 			protected:   has(protectedAnnotation),
 			unknownNode: m.Spec.ProviderID != "" && !m.Status.NodeRef.IsDefined(),
 		})

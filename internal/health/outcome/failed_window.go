@@ -38,15 +38,22 @@ func HasFailed(last *v1alpha1.Outcome, scheduledEnd time.Time, providerFails boo
 }
 
 // MissedWindowMessage is the cause of a failure that [Announcement.MissedWindow] has found.
-const MissedWindowMessage = "The manager did not run during the window, so its Machines were not created: check the manager's Pod and its log"
+const MissedWindowMessage = "The manager did not run during the window, so its Nodes were missing: check the manager's Pod and its log"
 
-// Announcement is the next size in a stored status. A running manager replaces it at its time. The status of a paused,
-// disabled or new object has none.
+// LostNodeMessage is the cause of a failure that only a Machine shows, because the status was not updated in time.
+const LostNodeMessage = "A Node was overdue when the window ended, and the manager did not run or was paused: check the host's logs and the manager's Pod"
+
+// Announcement is the next size that an object stores. A running manager replaces it at its time.
 type Announcement struct {
 	Time     time.Time
 	Min, Max int32
-	// Created is the creation time of the object, which reveals a status that was restored from a backup.
-	Created time.Time
+	// Since is the time since which the object has been scheduled. An earlier Time fell into a pause, or is from a backup.
+	Since time.Time
+}
+
+// WasMissed reports whether the manager did not run at the announced time.
+func (a Announcement) WasMissed(now time.Time) bool {
+	return a.Time.After(a.Since) && now.Sub(a.Time) >= reportTime
 }
 
 // Demand returns the number of Nodes that a schedule wants at a time, and its next transition or the zero time.
@@ -55,12 +62,13 @@ type Demand func(time.Time) (nodes int32, until time.Time)
 // MissedWindow returns the start of the first window since the announced time that has ended, and that wanted more than
 // the Nodes that were already started. It returns the zero time if there is none.
 func (a Announcement) MissedWindow(started int32, demand Demand, now time.Time) time.Time {
-	if !a.Time.After(a.Created) || now.Sub(a.Time) < reportTime {
+	if !a.WasMissed(now) {
 		return time.Time{}
 	}
 	start := a.Time
 	wanted, until := demand(start)
-	if wanted < a.Min || wanted > a.Max { // A user has edited or overridden the schedule, so its past is unknown.
+	isNewWindow := wanted > a.Max && a.Min <= started
+	if wanted < a.Min || isNewWindow { // A user has edited or overridden the schedule, so its past is unknown.
 		return time.Time{}
 	}
 	for !until.IsZero() && !until.After(now) {

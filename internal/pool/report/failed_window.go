@@ -70,9 +70,9 @@ func (p observedPool) lastFailedWindow(now time.Time) *v1alpha1.FailedWindow {
 	if interrupted != nil && (failed == nil || failed.Time.Before(&interrupted.Time)) {
 		return interrupted
 	}
-	timedOut := p.FailureIn(pool.DrainTimedOutCondition)
-	if failed == nil && timedOut != nil && timedOut.Time.After(p.NewestReady) { // A missing Node can be the cause of the timeout.
-		return timedOut
+	recorded := p.FailureIn(pool.WindowFailedCondition)
+	if failed == nil && recorded != nil && recorded.Time.After(p.NewestReady) { // A missing Node can be the cause of a drain timeout.
+		return recorded
 	}
 	return failed
 }
@@ -116,7 +116,7 @@ func (p observedPool) hasFailed(now time.Time) bool {
 // missedWindow returns the failure of a window that has opened and closed since the previous report, or nil.
 func (p observedPool) missedWindow(now time.Time) *v1alpha1.FailedWindow {
 	size, _ := pool.ParseSize(p.previous.NextSize) // The text comes from pool.Size.String.
-	announced := outcome.Announcement{Time: p.previous.NextSizeTime.Time, Min: size.Min, Max: size.Max, Created: p.GetCreationTimestamp().Time}
+	announced := outcome.Announcement{Time: p.previous.NextSizeTime.Time, Min: size.Min, Max: size.Max, Since: p.GetCreationTimestamp().Time}
 	opened := announced.MissedWindow(max(p.previous.WantedNodes, p.previous.ReadyNodes, p.ReadyNodes), p.decision.DemandAt, now)
 	if opened.IsZero() || p.keepsSize {
 		return nil

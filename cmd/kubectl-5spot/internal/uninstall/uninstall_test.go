@@ -114,7 +114,7 @@ workers: {machineDeployments: [{name: variable, variables: {overrides: [%[1]s]}}
 	})
 	late := deployment("late", 0)
 	change(w, late, func(*clusterv1.MachineDeployment) {})
-	late.Status.Conditions = append(late.Status.Conditions, []metav1.Condition{{Type: "ScheduleAtRisk"}, {Type: "ScheduleVerdict"}, {Type: "LastWindowFailed"}, {Type: "RolloutInterrupted"}, {Type: "DrainTimedOut"}}...)
+	late.Status.Conditions = append(late.Status.Conditions, []metav1.Condition{{Type: "ScheduleAtRisk"}, {Type: "ScheduleVerdict"}, {Type: "LastWindowFailed"}, {Type: "RolloutInterrupted"}, {Type: "WindowFailed"}, {Type: "DrainBlocked"}}...)
 	w.Expect(w.management.Status().Update(w.ctx, late)).To(Succeed())
 	w.Expect(w.sizes()).To(Equal(map[string]string{
 		"hibernated": "0 (autoscaler bounds 0-0)", "autoscaled": "0 (autoscaler bounds 0-0)", "late": "3", "peak": "5", "charted": "0 (autoscaler bounds 0-0)",

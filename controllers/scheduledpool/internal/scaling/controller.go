@@ -116,7 +116,7 @@ func (r *Reconciler) reconcilePool(ctx context.Context, req ctrl.Request, p pool
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	d := decide(o, time.Now())
-	if !r.recordDrainTimeout(ctx, o, d) {
+	if !r.recordFailure(ctx, o, d) {
 		return ctrl.Result{RequeueAfter: staleRetry, Priority: ptr.To(0)}, nil
 	}
 	var result ctrl.Result

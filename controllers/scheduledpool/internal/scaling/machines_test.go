@@ -214,7 +214,7 @@ func TestDrainTimeoutDuringAPauseIsOnlyThatOfTheMachineTemplate(t *testing.T) {
 			o := f.observe()
 			d := decide(o, noon)
 
-			g.Expect(o.drainTimeout(d, time.Now()) != nil).To(Equal(row.timedOut))
+			g.Expect(o.failure(d, time.Now()) != nil).To(Equal(row.timedOut))
 			g.Expect(annotationsAfterUpdate(t, o)).To(BeEmpty())
 			result, err := (&Reconciler{}).updateMachines(t.Context(), o, d)
 			g.Expect(err).NotTo(HaveOccurred())

@@ -31,6 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -52,7 +53,7 @@ func (r *Reconciler) report(ctx context.Context, o *observed, d decision, writeE
 	o.logRequestChange(ctx, d, scheduled)
 	_, statusErr := r.writeConditions(ctx, o, map[string]*metav1.Condition{
 		pool.ReplicasScheduledCondition: scheduled, pool.ScheduleAtRiskCondition: risk, pool.RolloutInterruptedCondition: rollout.condition,
-		pool.DrainTimedOutCondition: o.drainTimeout(d, realNow),
+		pool.WindowFailedCondition: o.failure(d, realNow), shutdown.DrainBlockedCondition: shutdown.BlockedDrain(o.pool, o.current.ScaledAway(o.machines)),
 	})
 	return result, errors.Join(rolloutErr, err, statusErr)
 }
@@ -111,7 +112,9 @@ func (r *Reconciler) writeConditions(ctx context.Context, o *observed, all map[s
 // schedule is at risk, or cannot be applied although it is enabled and not paused.
 func ownedStatus[T status.Object]() status.OwnedFields[T] {
 	return status.OwnedFields[T]{
-		Conditions: []string{pool.ReplicasScheduledCondition, pool.ScheduleAtRiskCondition, pool.RolloutInterruptedCondition, pool.DrainTimedOutCondition},
+		Conditions: []string{
+			pool.ReplicasScheduledCondition, pool.ScheduleAtRiskCondition, pool.RolloutInterruptedCondition, pool.WindowFailedCondition, shutdown.DrainBlockedCondition,
+		},
 		Events: func(before, p T, emit status.EmitFunc) {
 			c := conditions.Get(p, pool.ReplicasScheduledCondition)
 			if c != nil && c.Status == metav1.ConditionFalse && health.RuleOf(c.Reason).Health == health.Problem {

@@ -1,0 +1,95 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scaling
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+)
+
+func TestFailureOfAPoolWithOnlyTheVariableIsFoundAfterAnOutage(t *testing.T) {
+	const lost, missed = "^A Node was overdue", "^The manager did not run.*2026-12-18T08:00:00Z"
+	const midday, evening = 0, 7 * time.Hour
+	condition := func(conditionType string, is metav1.ConditionStatus, since time.Duration) metav1.Condition {
+		return metav1.Condition{Type: conditionType, Status: is, LastTransitionTime: metav1.NewTime(noon.Add(since))}
+	}
+	failsAt := func(since time.Duration) func(*fixture) {
+		return func(f *fixture) {
+			conditions.Set(&f.machines[0], condition(clusterv1.MachineReadyCondition, metav1.ConditionFalse, since))
+		}
+	}
+	for name, row := range map[string]struct {
+		down   time.Duration
+		change func(*fixture)
+		want   string
+	}{
+		"the Node keeps running":      {midday, func(*fixture) {}, "^$"},
+		"the Node is lost":            {midday, failsAt(time.Hour), lost},
+		"the Node has only just died": {midday, failsAt(31 * time.Hour), "^$"},
+		"the pool sleeps":             {evening, func(*fixture) {}, missed},
+		"the pool is restored":        {evening, func(f *fixture) { f.md.CreationTimestamp.Time = f.now }, "^$"},
+		"the Cluster was paused": {evening, func(f *fixture) {
+			conditions.Set(f.md, condition(clusterv1.PausedCondition, metav1.ConditionFalse, 30*time.Hour))
+		}, "^$"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(1).withMachines("a")
+			f.inTopology(`{"daysOfWeek": ["mon-sun"], "hoursOfDay": ["8-17"], "replicas": {"inside": 1, "outside": 0}}`)
+			conditions.Set(&f.machines[0], condition(clusterv1.MachineReadyCondition, metav1.ConditionTrue, 0))
+			f.now = noon.Add(row.down)
+			f.settle()
+			conditions.Set(f.md, condition(pool.ReplicasScheduledCondition, metav1.ConditionTrue, 0))
+
+			f.now = noon.Add(31 * time.Hour)
+			row.change(f)
+			o := f.observe()
+			failed := ptr.Deref(o.failure(decide(o, f.now), f.now), metav1.Condition{})
+			NewWithT(t).Expect(failed.Message).To(MatchRegexp(row.want))
+		})
+	}
+}
+
+func TestFailureIncludesABlockedDrainWhoseMachineIsGoneAfterItsDeadline(t *testing.T) {
+	g := NewWithT(t)
+	f := drainingPool(nil, clusterv1.MachineDeletingDrainingNodeReason, 0)
+	m := &f.machines[0]
+	m.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(600))
+	f.md.Spec.Template.Spec.Deletion = m.Spec.Deletion
+	failureAfter := func(d time.Duration) *metav1.Condition {
+		o := f.observe()
+		return o.failure(decide(o, noon), m.DeletionTimestamp.Add(d))
+	}
+	g.Expect(shutdown.BlockedDrain(f.md, f.scaledAway())).To(BeNil())
+	m.Status.Conditions[0].Message = "Pod jobs/build: cannot evict pod"
+	conditions.Set(f.md, *shutdown.BlockedDrain(f.md, f.scaledAway()))
+
+	m.Status.Conditions[0].Reason = clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason
+	m.Status.Deletion.WaitForNodeVolumeDetachStartTime.Time = m.DeletionTimestamp.Add(time.Minute)
+	g.Expect(failureAfter(time.Hour)).To(BeNil(), "the Machine shows that its drain ended in time")
+	f.machines = nil
+	g.Expect(failureAfter(9 * time.Minute)).To(BeNil())
+	g.Expect(failureAfter(time.Hour)).To(HaveField("Message", MatchRegexp("may have stopped.*Machine a: Pod jobs/build")))
+}
