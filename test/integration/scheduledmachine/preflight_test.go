@@ -72,7 +72,7 @@ var _ = Describe("The preflight check", func() {
 		now.Jump(minutes(now.Now(), 1))
 		collected(condition(failing, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 
-		now.Jump(minutes(now.Now(), 15))
+		now.Jump(minutes(now.Now(), 60))
 		for _, sm := range []*v1alpha1.ScheduledMachine{running, booting} {
 			Eventually(message(sm, v1alpha1.MachineUpToDateCondition)).Should(ContainSubstring("the template in spec.infrastructureRef"))
 			Expect(events(sm, v1alpha1.MachineDeletedEvent)(Default)).To(BeEmpty())
@@ -85,7 +85,9 @@ var _ = Describe("The preflight check", func() {
 		meta := metav1.ObjectMeta{Namespace: environment.Namespace, Name: "alike"}
 		template := expectations.Create(ctx, env.Client, &infrav1.HostMachineTemplate{ObjectMeta: meta})
 		expectations.Create(ctx, env.Client, &hostbootstrapv1.HostConfigTemplate{ObjectMeta: meta})
-		opens := minutes(now.TransitionTime(), 8*60)
+		const pollPeriod = 55 * time.Minute
+		now.Jump(now.Now().Truncate(pollPeriod).Add(pollPeriod)) // Each step below then has the polls of one period.
+		opens := minutes(now.TransitionTime(), 450)
 		var hosts []*v1alpha1.ScheduledMachine
 		for _, name := range []string{"alike-a", "alike-b", "alike-c", "alike-d"} {
 			sm := create(name, fromTemplates(meta.Name), schedule(environment.Window(opens, minutes(opens, 60))))
@@ -116,7 +118,7 @@ var _ = Describe("The preflight check", func() {
 
 		By("resting for an hour")
 		start := now.Now()
-		Expect(requestsAt(minutes(start, 15), minutes(start, 30), minutes(start, 45), minutes(start, 59))).To(ConsistOf(templates))
+		Expect(requestsAt(minutes(start, 15), minutes(start, 30), minutes(start, 45), minutes(start, 60))).To(ConsistOf(templates))
 
 		By("editing a template")
 		expectations.Edit(ctx, env.Client, template, func(t *infrav1.HostMachineTemplate) { t.Spec.Template.Spec.Simulated.NodeName = "edited" })

@@ -35,7 +35,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -76,7 +76,7 @@ type Subject struct {
 
 // ForStatus returns the subject for a result that is only reported, and may therefore come from a recent read.
 func (s Subject) ForStatus() Subject {
-	s.Objects.Freshness = memo.Freshness{MaxAge: s.polling().maxAge, Now: s.Now}
+	s.Objects.Freshness = s.polling().freshness(s.Now)
 	return s
 }
 
@@ -151,11 +151,13 @@ func (r *Checker) Restore(s Subject) { r.restore(s) }
 func (r *Checker) restore(s Subject) *checkResult {
 	if last := r.lastResult(s.ScheduledMachine); last != nil {
 		status.Set(s.ScheduledMachine, last.condition)
+		last.pollAt = requeue.Earliest(last.pollAt, s.nextPoll(last.checked)) // The next window may have moved.
 		return last
 	}
 	if c := Current(s.ScheduledMachine); c != nil && c.Reason == v1alpha1.ObjectsAcceptedReason {
 		restored := r.record(s, nil)
 		restored.checked = time.Time{} // The time of that check is unknown, so the first poll repeats it.
+		restored.pollAt = requeue.Earliest(restored.pollAt, s.Now.Add(restartDelay+s.spreadOver(restartSpread)))
 		return restored
 	}
 	return nil

@@ -121,7 +121,7 @@ func (c *controlPlaneCache) get(ctx context.Context, s Subject, read func() (con
 		}
 		state, err := read()
 		result := controlPlaneRead{fingerprint: fingerprint, state: state, err: err, readAt: s.Now, realTime: time.Now()}
-		c.results.Set(s.Cluster.UID, result, usualPolling.maxAge)
+		c.results.Set(s.Cluster.UID, result, usualPolling.period)
 		return result, nil
 	})
 	return result.state, cmp.Or(err, result.err)

@@ -21,9 +21,9 @@ import (
 	"hash/fnv"
 	"time"
 
-	"k8s.io/apimachinery/pkg/util/wait"
-
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 )
 
 // A successful check is repeated once before each window, and at least once a day. In between, the templates and
@@ -33,36 +33,56 @@ const (
 	maxResultAge = 24 * time.Hour
 	// minLeadTime and leadTimeSpread specify how long before a window the check is repeated: 2 to 3 hours.
 	minLeadTime, leadTimeSpread = 2 * time.Hour, time.Hour
+	// restartDelay and restartSpread specify how long after a restart the check is repeated at the latest: 10 to 15 minutes.
+	restartDelay, restartSpread = 10 * time.Minute, 5 * time.Minute
 )
 
-// polling specifies how often a ScheduledMachine looks at its inputs, and how old a shared read of them may be. A
-// change is noticed within the sum of both.
-type polling struct{ interval, maxAge time.Duration }
+// polling divides time into periods that are the same for all ScheduledMachines. Each polls once, within maxDelay after
+// a period begins, and accepts any shared read from that period. A change is noticed within the sum of both durations.
+type polling struct{ period, maxDelay time.Duration }
 
 var (
-	usualPolling    = polling{interval: 15 * time.Minute, maxAge: 45 * time.Minute}
-	lastHourPolling = polling{interval: 5 * time.Minute, maxAge: 5 * time.Minute}
+	usualPolling    = polling{period: 55 * time.Minute, maxDelay: 5 * time.Minute}
+	lastHourPolling = polling{period: 9 * time.Minute, maxDelay: time.Minute}
 )
 
-// polling returns the faster polling if the next usual poll would be in the last hour before a window.
+// polling returns the faster polling in the last hour before a window.
 func (s Subject) polling() polling {
-	if !s.NextWindow.IsZero() && s.NextWindow.Sub(s.Now) <= time.Hour+usualPolling.interval {
+	if !s.NextWindow.IsZero() && s.NextWindow.Sub(s.Now) <= time.Hour {
 		return lastHourPolling
 	}
 	return usualPolling
 }
 
-// nextPoll has jitter, so that ScheduledMachines that were created together are not checked together.
-func (s Subject) nextPoll() time.Time {
-	interval := s.polling().interval
-	return s.Now.Add(interval - wait.Jitter(interval/10, 1))
+// freshness accepts the reads of the current period, including one at its first instant.
+func (p polling) freshness(now time.Time) memo.Freshness {
+	elapsed := now.Sub(now.Truncate(p.period))
+	return memo.Freshness{MaxAge: elapsed + time.Nanosecond, Now: now}
+}
+
+// nextPoll returns the next time at which to poll the inputs of a successful check, or to repeat that check.
+func (s Subject) nextPoll(checked time.Time) time.Time {
+	p := s.polling()
+	inNextPeriod := s.Now.Truncate(p.period).Add(p.period + s.delayOf(p))
+	inLastHour := s.NextWindow.Add(-time.Hour + s.delayOf(lastHourPolling))
+	return requeue.Next(s.Now, inNextPeriod, inLastHour, s.expiryOf(checked))
+}
+
+// delayOf is at least half of maxDelay, so that a transition at the start of a period goes before the polls.
+func (s Subject) delayOf(p polling) time.Duration {
+	return p.maxDelay - s.spreadOver(p.maxDelay/2)
+}
+
+// spreadOver returns a duration below the limit that is fixed for each ScheduledMachine, so that not all are checked at once.
+func (s Subject) spreadOver(limit time.Duration) time.Duration {
+	hash := fnv.New32a()
+	_, _ = hash.Write([]byte(s.ScheduledMachine.UID)) // Writing to a hash never fails.
+	return time.Duration(hash.Sum32()) * time.Second % limit
 }
 
 // expiryOf returns the time at which a successful check must be repeated.
 func (s Subject) expiryOf(checked time.Time) time.Time {
-	hash := fnv.New32a()
-	_, _ = hash.Write([]byte(s.ScheduledMachine.UID)) // Writing to a hash never fails.
-	lead := minLeadTime + time.Duration(hash.Sum32())*time.Second%leadTimeSpread
+	lead := minLeadTime + s.spreadOver(leadTimeSpread)
 	beforeWindow := s.NextWindow.Add(-lead)
 	if beforeWindow.After(checked) && beforeWindow.Sub(checked) < maxResultAge {
 		return beforeWindow

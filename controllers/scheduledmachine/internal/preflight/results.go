@@ -104,7 +104,7 @@ func (r *checkResult) hasFindings() bool { return r.findings != fmt.Sprint([]err
 func (r *checkResult) renew(ctx context.Context, s Subject) bool {
 	isValid := s.Now.Before(s.expiryOf(r.checked)) && s.hasSameInputs(ctx, r.templates)
 	if isValid {
-		r.pollAt = s.nextPoll()
+		r.pollAt = s.nextPoll(r.checked)
 	}
 	return isValid
 }
@@ -113,7 +113,7 @@ func (r *checkResult) renew(ctx context.Context, s Subject) bool {
 func (r *Checker) record(s Subject, findings []error) *checkResult {
 	result := &checkResult{
 		condition: *Current(s.ScheduledMachine), uid: s.ScheduledMachine.UID, specHash: hashWithoutTaints(s.ScheduledMachine.Spec), findings: fmt.Sprint(findings),
-		realTime: time.Now(), checked: s.Now, pollAt: s.nextPoll(),
+		realTime: time.Now(), checked: s.Now, pollAt: s.nextPoll(s.Now),
 	}
 	r.results.Store(client.ObjectKeyFromObject(s.ScheduledMachine), result)
 	return result

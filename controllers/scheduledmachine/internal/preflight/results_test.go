@@ -55,7 +55,7 @@ func TestPreflightRepeatsSuccessfulCheck(t *testing.T) {
 	g.Expect(last.isDue(t.Context(), s, nil)).To(BeFalse(), "after a restart")
 	g.Expect(last.isDue(t.Context(), s, []error{errors.New("skew")})).To(BeTrue(), "after the Cluster changed")
 	later := s
-	later.Now = noon.Add(usualPolling.interval)
+	later.Now = noon.Add(15 * time.Minute)
 	g.Expect(last.isDue(t.Context(), later, nil)).To(BeTrue(), "at the first poll after a restart")
 
 	r.ReportFailedCreation(s, status.NewProblem(v1alpha1.TemplateNotFoundReason, "no template"))

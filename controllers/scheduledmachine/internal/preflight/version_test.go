@@ -169,8 +169,10 @@ func TestControlPlaneCacheKeepsOnlyAStateAtRestForTheStatus(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				cache, reads := &controlPlaneCache{}, 0
+				start := time.Now()
 				for range 2 {
-					_, _ = cache.get(t.Context(), Subject{Cluster: cluster("", nil), Now: time.Now()}.ForStatus(), func() (controlPlaneState, error) {
+					now := noon.Truncate(usualPolling.period).Add(time.Since(start))
+					_, _ = cache.get(t.Context(), Subject{Cluster: cluster("", nil), Now: now}.ForStatus(), func() (controlPlaneState, error) {
 						reads++
 						return row.state, row.err
 					})
