@@ -48,6 +48,8 @@ const (
 	defaultPriority = 50
 	// killSwitchBoost is added to the priority while killSwitch is set, so that it exceeds every spec.priority.
 	killSwitchBoost = 256
+	// minProgressDelay combines the writes of one Cluster API reconcile, which patches a Machine up to three times.
+	minProgressDelay = time.Second
 )
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
@@ -113,7 +115,7 @@ func enqueueAfter(q queue, name types.NamespacedName, priority int, delay time.D
 // updates. When an object is deleted, the ScheduledMachine with the same name is enqueued regardless of
 // ownership, because it may be waiting for the name to become free.
 //
-// While the status of the owner is waiting for more progress, an update that is only progress waits with it.
+// An update that is only progress waits for minProgressDelay, or for as long as the status of the owner waits for more progress.
 func (r *Reconciler) enqueueOwner() handler.EventHandler {
 	owner := func(o client.Object) (name string) {
 		if i := slices.IndexFunc(o.GetOwnerReferences(), isScheduledMachine); i >= 0 {
@@ -134,7 +136,7 @@ func (r *Reconciler) enqueueOwner() handler.EventHandler {
 			oldOwner, newOwner := owner(e.ObjectOld), owner(e.ObjectNew)
 			if newOwner != "" && oldOwner == newOwner && isOnlyProgress(e.ObjectOld, e.ObjectNew) {
 				key := types.NamespacedName{Namespace: e.ObjectNew.GetNamespace(), Name: newOwner}
-				enqueueAfter(q, key, handler.LowPriority, r.progress.Remaining(key, time.Now()))
+				enqueueAfter(q, key, handler.LowPriority, max(minProgressDelay, r.progress.Remaining(key, time.Now())))
 				return
 			}
 			enqueue(newOwner, e.ObjectNew, q)
@@ -190,6 +192,9 @@ func enqueueScheduleUsers(c client.Reader) handler.EventHandler {
 		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) { enqueue(ctx, e.Object, q) },
 	}
 }
+
+// ignoreResync drops the periodic resync of Machines, because their ScheduledMachines have their own.
+var ignoreResync = predicate.ResourceVersionChangedPredicate{}
 
 // metadataChanged ignores status updates of bootstrap and infrastructure objects, of which only metadata is cached.
 func metadataChanged() predicate.Predicate {

@@ -18,12 +18,14 @@ package scheduledmachine
 
 import (
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/workqueue"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -78,6 +80,38 @@ func TestEnqueueOwnerIncludesPreviousOwner(t *testing.T) {
 	NewWithT(t).Expect(q.Len()).To(Equal(1))
 	(&Reconciler{}).enqueueOwner().Update(t.Context(), event.UpdateEvent{ObjectOld: o.machine, ObjectNew: o.machine}, q)
 	NewWithT(t).Expect(q.added).To(Equal(2), "once for each event")
+}
+
+// delayRecorder records the delay of each request.
+type delayRecorder struct {
+	priorityqueue.PriorityQueue[reconcile.Request]
+	delays []time.Duration
+}
+
+func (q *delayRecorder) AddWithOpts(o priorityqueue.AddOpts, _ ...reconcile.Request) {
+	q.delays = append(q.delays, o.After)
+}
+
+func TestEnqueueOwnerDelaysProgressButNotADeletion(t *testing.T) {
+	before := newObserved(schedule.On, running).machine
+	progressed := before.DeepCopy()
+	progressed.Spec.ProviderID = "host://new"
+	deleted := before.DeepCopy()
+	deleted.DeletionTimestamp = new(metav1.Now())
+
+	q := &delayRecorder{}
+	for _, after := range []*clusterv1.Machine{progressed, deleted} {
+		(&Reconciler{}).enqueueOwner().Update(t.Context(), event.UpdateEvent{ObjectOld: before, ObjectNew: after}, q)
+	}
+	NewWithT(t).Expect(q.delays).To(Equal([]time.Duration{time.Second, 0}))
+}
+
+func TestIgnoreResyncPassesEachRealUpdate(t *testing.T) {
+	g := NewWithT(t)
+	before := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{ResourceVersion: "1"}}
+	after := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{ResourceVersion: "2"}}
+	g.Expect(ignoreResync.Update(event.UpdateEvent{ObjectOld: before, ObjectNew: before})).To(BeFalse())
+	g.Expect(ignoreResync.Update(event.UpdateEvent{ObjectOld: before, ObjectNew: after})).To(BeTrue())
 }
 
 func TestIsOnlyProgress(t *testing.T) {
