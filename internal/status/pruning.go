@@ -17,6 +17,8 @@ limitations under the License.
 package status
 
 import (
+	"slices"
+
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/lru"
@@ -98,7 +100,7 @@ func withoutPrunedLateField(o Object) Object {
 	return o
 }
 
-// Differs reports whether writing the updated object would change the stored one.
+// Differs reports whether writing the status of the updated object would change the stored one.
 func Differs(stored, updated Object) bool {
 	if !hasLateField(stored) {
 		updated = withoutPrunedLateField(updated)
@@ -106,7 +108,24 @@ func Differs(stored, updated Object) bool {
 	if isPruned(stored) && !hasVerdict(stored) {
 		updated = withoutPrunedFields(updated)
 	}
+	if sm, isMachine := stored.(*v1alpha1.ScheduledMachine); isMachine {
+		return !isSameStatus(sm.Status, updated.(*v1alpha1.ScheduledMachine).Status)
+	}
 	return !equality.Semantic.DeepEqual(stored, updated)
+}
+
+// isSameStatus compares the conditions without reflection, which would be the slowest part of a reconcile that changes nothing.
+func isSameStatus(a, b v1alpha1.ScheduledMachineStatus) bool {
+	hasSameConditions := slices.EqualFunc(a.Conditions, b.Conditions, isSameCondition)
+	a.Conditions = nil
+	b.Conditions = nil
+	return hasSameConditions && equality.Semantic.DeepEqual(&a, &b)
+}
+
+func isSameCondition(a, b metav1.Condition) bool {
+	isSameTime := a.LastTransitionTime.Equal(&b.LastTransitionTime)
+	a.LastTransitionTime = b.LastTransitionTime
+	return isSameTime && a == b
 }
 
 func withoutPrunedFields(o Object) Object {

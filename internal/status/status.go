@@ -27,7 +27,6 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/record"
@@ -135,8 +134,9 @@ func (owned OwnedFields[T]) mergeInto(read, from, to T) {
 		owned.Copy(from, to)
 	}
 	for _, t := range owned.Conditions {
+		old := conditions.Get(read, t)
 		switch c := conditions.Get(from, t); {
-		case equality.Semantic.DeepEqual(c, conditions.Get(read, t)):
+		case c == nil && old == nil, c != nil && old != nil && isSameCondition(*c, *old):
 		case c == nil:
 			conditions.Delete(to, t)
 		default:

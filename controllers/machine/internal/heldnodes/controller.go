@@ -92,7 +92,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 }
 
 // readOwners returns the ScheduledMachine or Machine that reports on each providerID, and whether any of them uses
-// holdUntilTainted. The Machines are shared with the cache.
+// holdUntilTainted. The objects are shared with the cache.
 func (r *Reconciler) readOwners(ctx context.Context, cluster *clusterv1.Cluster) (owners map[string]status.Object, usesHold bool, err error) {
 	machines, err := nodes.ListMachines(ctx, r.Client, client.ObjectKeyFromObject(cluster))
 	if err != nil {
@@ -107,7 +107,7 @@ func (r *Reconciler) readOwners(ctx context.Context, cluster *clusterv1.Cluster)
 			usesHold = usesHold || variables.HoldsUntilTainted(cluster, pool)
 		} else if nodes.OfScheduledMachine(machine) {
 			sm := &v1alpha1.ScheduledMachine{}
-			if err := r.Client.Get(ctx, client.ObjectKeyFromObject(machine), sm); client.IgnoreNotFound(err) != nil {
+			if err := r.Client.Get(ctx, client.ObjectKeyFromObject(machine), sm, client.UnsafeDisableDeepCopy); client.IgnoreNotFound(err) != nil {
 				return nil, false, fmt.Errorf("reading ScheduledMachine %s: %w", machine.Name, err)
 			}
 			if usesHold = usesHold || sm.Spec.HoldUntilTainted; !annotations.HasPaused(machine) {

@@ -139,7 +139,7 @@ func (r Client) ServedVersion(ctx context.Context, gk schema.GroupKind) (schema.
 var crdNames sync.Map
 
 // CRDMetadata reads the metadata of a kind's CRD from the cache. The name of the returned object is set
-// even on error, so that callers can use it in messages.
+// even on error, so that callers can use it in messages. The object shares memory with the cache, and must not be modified.
 func (r Client) CRDMetadata(ctx context.Context, gk schema.GroupKind) (*metav1.PartialObjectMetadata, error) {
 	crd := &metav1.PartialObjectMetadata{}
 	crd.SetGroupVersionKind(schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"})
@@ -148,7 +148,7 @@ func (r Client) CRDMetadata(ctx context.Context, gk schema.GroupKind) (*metav1.P
 		name = contract.CalculateCRDName(gk.Group, gk.Kind)
 	}
 	crd.Name = name.(string)
-	if err := r.Client.Get(ctx, client.ObjectKeyFromObject(crd), crd); err != nil {
+	if err := r.Client.Get(ctx, client.ObjectKeyFromObject(crd), crd, client.UnsafeDisableDeepCopy); err != nil {
 		return crd, fmt.Errorf("reading CustomResourceDefinition %s: %w", crd.Name, err)
 	}
 	if !isKnown {

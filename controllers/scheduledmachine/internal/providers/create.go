@@ -131,7 +131,8 @@ func (r Client) EnsureTemplateOwner(ctx context.Context, cluster *clusterv1.Clus
 		return nil
 	}
 	defer r.forgetTemplate(template)
-	original := template.DeepCopy()
+	original := template
+	template = original.DeepCopy() // Other ScheduledMachines share the original.
 	template.SetOwnerReferences(util.EnsureOwnerRef(template.GetOwnerReferences(), owner))
 	if err := r.Client.Patch(ctx, template, client.MergeFromWithOptions(original, client.MergeFromWithOptimisticLock{}), client.FieldOwner(v1alpha1.FieldManager)); err != nil {
 		return fmt.Errorf("adding the Cluster as an owner of %s %s: %w", template.GetKind(), template.GetName(), err)

@@ -53,14 +53,13 @@ type templateKey struct {
 	name client.ObjectKey
 }
 
-// readTemplate returns a copy of a template.
+// readTemplate returns a template that is shared, and must not be modified.
 func (r Client) readTemplate(ctx context.Context, ref *v1alpha1.TemplateReference, namespace string) (*unstructured.Unstructured, error) {
 	key := templateKey{schema.GroupKind{Group: ref.APIGroup, Kind: ref.Kind}, client.ObjectKey{Namespace: namespace, Name: ref.Name}}
-	template, err := r.shared().templates.Get(ctx, key, r.Freshness, func() (*unstructured.Unstructured, error) {
+	return r.shared().templates.Get(ctx, key, r.Freshness, func() (*unstructured.Unstructured, error) {
 		return external.GetObjectFromContractVersionedRef(ctx, templateReader{Reader: r.APIReader, crds: r.Client},
 			clusterv1.ContractVersionedObjectReference{APIGroup: ref.APIGroup, Kind: ref.Kind, Name: ref.Name}, namespace)
 	})
-	return template.DeepCopy(), err
 }
 
 // forgetTemplate drops the shared copy of a template that is known to be outdated.

@@ -75,8 +75,7 @@ func (r Client) EditedTemplate(ctx context.Context, sm *v1alpha1.ScheduledMachin
 
 // wasEdited requires both a write and new content, because another version of the provider can convert a template or add defaults to it.
 func (cloned origin) wasEdited(sm *v1alpha1.ScheduledMachine, template *unstructured.Unstructured) bool {
-	current := originOf(sm, template)
-	wasOnlyRestored := current.Owner != cloned.Owner && template.GetGeneration() == 1
-	wasWritten := current.Version != cloned.Version && !wasOnlyRestored
-	return wasWritten && current.APIVersion == cloned.APIVersion && current.Hash != cloned.Hash
+	wasOnlyRestored := sm.UID != cloned.Owner && template.GetGeneration() == 1
+	wasWritten := TemplateVersion(template) != cloned.Version && !wasOnlyRestored
+	return wasWritten && template.GetAPIVersion() == cloned.APIVersion && originOf(sm, template).Hash != cloned.Hash
 }
