@@ -17,8 +17,10 @@ limitations under the License.
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -86,6 +88,9 @@ func decodeAndValidate(object *unstructured.Unstructured, into client.Object, va
 	if err != nil {
 		return err
 	}
+	if errs := validateLengths(object.Object, crd.openAPI, nil); len(errs) > 0 {
+		return errs.ToAggregate()
+	}
 	typeErrs, schemaErrs := validateAgainstSchema(object, crd.openAPI)
 	if len(typeErrs) > 0 {
 		return typeErrs.ToAggregate()
@@ -107,6 +112,27 @@ func decodeAndValidate(object *unstructured.Unstructured, into client.Object, va
 		errs = crd.validateRules(object)
 	}
 	return errs.ToAggregate()
+}
+
+// validateLengths returns an error for each list or map that has more entries than its schema allows. It runs before
+// the other checks, because those visit every entry, and some compare it with all others.
+func validateLengths(value any, schema *spec.Schema, path *field.Path) (errs field.ErrorList) {
+	list, _ := value.([]any)
+	fields, _ := value.(map[string]any)
+	length := len(list) + len(fields)
+	limit := cmp.Or(schema.MaxItems, schema.MaxProperties)
+	if limit != nil && length > int(*limit) {
+		return field.ErrorList{field.TooMany(path, length, int(*limit))}
+	}
+	if schema.Items != nil {
+		for i, item := range list {
+			errs = append(errs, validateLengths(item, schema.Items.Schema, path.Index(i))...)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(fields)) {
+		errs = append(errs, validateLengths(fields[name], new(schema.Properties[name]), path.Child(name))...)
+	}
+	return errs
 }
 
 // validateAgainstSchema validates an object against the OpenAPI schema of its CRD. It returns type mismatches

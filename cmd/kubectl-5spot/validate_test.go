@@ -40,7 +40,7 @@ func TestPreviewRejectsInvalidManifests(t *testing.T) {
 		{hours, "hoursOfDay: [8-10, 9]", `spec.schedule.hoursOfDay[1]: Invalid value: 9: must be a string; put it in quotes: "9"`},
 		{hours, "hoursOfDay: 9-17", `spec.schedule.hoursOfDay: Invalid value: "9-17": must be a list: ["9-17"]`},
 		{hours, "hoursOfDay: {from: 9}", `spec.schedule.hoursOfDay: Invalid value: {"from":9}: must be of type array: "object"`},
-		{hours, "hoursOfDay: [" + strings.Repeat("9-17, ", 51) + "]", "spec.schedule.hoursOfDay: Invalid value: should have at most 50 items"},
+		{hours, "hoursOfDay: [" + strings.Repeat("9-17, ", 51) + "]", "spec.schedule.hoursOfDay: Too many: 51: must have at most 50 items"},
 		{hours, hours + "\n    exceptionsFrom: holidays", `spec.schedule.exceptionsFrom: Invalid value: "holidays": must be a list: [{name: holidays}]`},
 		{hours, hours + "\n    exceptionsFrom: [holidays]", `spec.schedule.exceptionsFrom[0]: Invalid value: "holidays": must be an object: {name: holidays}`},
 		{hours, "ref: office-hours", `spec.schedule.ref: Invalid value: "office-hours": must be an object: {name: office-hours}`},
@@ -77,6 +77,23 @@ func TestPreviewRejectsInvalidManifests(t *testing.T) {
 	}
 	_, err := run(t, "preview", "-f", edited(t, value, "value: null"))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred(), "the API server drops null")
+}
+
+// Each entry is invalid too, so any check that visited the entries would add an error.
+func TestPreviewRejectsALongListWithoutCheckingItsEntries(t *testing.T) {
+	entries := func(n int) string { return "[" + strings.Repeat("7, ", n) + "]" }
+	for _, row := range []struct{ kind, spec, error string }{
+		{"ScheduledMachine", "nodeTaints: " + entries(50_000), `spec.nodeTaints: Too many: 50000`},
+		{"ScheduledPool", "shutdownNotice: " + entries(500), `spec.shutdownNotice: Too many: 500`},
+		{"SharedSchedule", "windows: [{days: " + entries(500) + "}]", `spec.windows\[0\].days: Too many: 500`},
+	} {
+		t.Run(row.kind, func(t *testing.T) {
+			file := written(t, "apiVersion: 5spot.finos.org/v1alpha1\nkind: "+row.kind+"\nmetadata: {name: a}\nspec: {"+row.spec+"}")
+			logInToFleet(t, threeClusters())
+			_, err := execute(t, "preview", "-f", file)
+			NewWithT(t).Expect(err).To(MatchError(MatchRegexp(`yaml: ` + row.error + `: must have at most \d+ items$`)))
+		})
+	}
 }
 
 func TestPreviewWarnsIfClusterWouldRejectManifest(t *testing.T) {
