@@ -55,6 +55,10 @@ func management(t *testing.T, silent ...string) string {
 	resource := func(name, kind string) metav1.APIResource {
 		return metav1.APIResource{Name: name, Kind: kind, Namespaced: true}
 	}
+	nights := v1alpha1.SharedSchedule{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "nights"},
+		Spec:       v1alpha1.Schedule{Windows: []v1alpha1.Window{{Days: []string{"mon-sun"}, Start: "22:00", End: "06:00"}}},
+	}
 	answers := map[string]any{
 		"/api": metav1.APIVersions{Versions: []string{"v1"}},
 		"/apis": metav1.APIGroupList{Groups: []metav1.APIGroup{
@@ -66,10 +70,9 @@ func management(t *testing.T, silent ...string) string {
 
 		ours + "/namespaces/default/scheduledmachines":              v1alpha1.ScheduledMachineList{Items: []v1alpha1.ScheduledMachine{*sm}},
 		ours + "/namespaces/default/scheduledmachines/batch-worker": sm,
-		ours + "/namespaces/default/sharedschedules/nights": v1alpha1.SharedSchedule{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "nights"},
-			Spec:       v1alpha1.Schedule{Windows: []v1alpha1.Window{{Days: []string{"mon-sun"}, Start: "22:00", End: "06:00"}}},
-		},
+		ours + "/namespaces/default/sharedschedules/nights":         nights,
+		ours + "/namespaces/default/sharedschedules":                v1alpha1.SharedScheduleList{Items: []v1alpha1.SharedSchedule{nights}},
+
 		capi + "/namespaces/default/machines":              clusterv1.MachineList{Items: []clusterv1.Machine{m}},
 		capi + "/namespaces/default/machines/batch-worker": m,
 		capi + "/namespaces/default/clusters":              clusterv1.ClusterList{},
@@ -110,7 +113,7 @@ func TestCommandsAcceptKubectlArgumentForms(t *testing.T) {
 			for _, command := range []string{"explain ", "preview ", "preview -f " + file + " "} {
 				out, err := execute(t, strings.Fields(command+name)...)
 				g.Expect(err).NotTo(HaveOccurred())
-				g.Expect(out).To(Or(HavePrefix("Machine batch-worker exists."), HavePrefix("default/batch-worker, Cluster my-cluster")))
+				g.Expect(out).To(Or(HavePrefix("Unknown: StatusOutOfDate. Machine batch-worker exists."), HavePrefix("default/batch-worker, Cluster my-cluster")))
 			}
 		})
 	}

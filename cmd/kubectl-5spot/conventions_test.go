@@ -38,7 +38,7 @@ func TestCommandsSelectObjectsAndFormatOutput(t *testing.T) {
 		"preview -A -o jsonpath={.items[*].name}":                                    `^batch-worker$`,
 		"preview --all -n empty -o json":                                             `(?s)^No resources found in namespace empty.\n.*"items": \[\]`,
 		"preview nobody batch-worker":                                                `^default/batch-worker, `,
-		"explain nobody batch-worker":                                                `^Machine batch-worker exists`,
+		"explain nobody batch-worker":                                                `^Unknown: StatusOutOfDate. Machine batch-worker exists`,
 		"explain -A":                                                                 `^default: Machine batch-worker exists`,
 		"explain nodes -l team=a -o jsonpath={.items[*].sections[0].summary}":        `^Machine batch-worker exists.$`,
 		"nodes -l team=a --no-headers":                                               `^default +batch-worker `,

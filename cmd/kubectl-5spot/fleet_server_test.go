@@ -28,6 +28,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
@@ -48,6 +49,9 @@ var servedKinds = map[schema.GroupVersion][]string{
 	clusterv1.GroupVersion:                          {"Cluster", "MachineDeployment", "MachinePool", "Machine", "MachineSet"},
 	{Group: "authentication.k8s.io", Version: "v1"}: {"SelfSubjectReview"},
 	coordinationv1.SchemeGroupVersion:               {"Lease"},
+
+	{Group: "bootstrap.cluster.x-k8s.io", Version: "v1beta2"}:      {"HostConfigTemplate"},
+	{Group: "infrastructure.cluster.x-k8s.io", Version: "v1beta2"}: {"HostMachineTemplate"},
 }
 
 // fleetServer is an API server for the objects of a fleet. Its user is anna, who can write Bookings and ScheduleOverrides,
@@ -55,6 +59,8 @@ var servedKinds = map[schema.GroupVersion][]string{
 type fleetServer struct {
 	mu      sync.Mutex
 	objects []client.Object
+	// requests counts all requests, including discovery.
+	requests atomic.Int32
 	// unreadable is a resource that anna may not read.
 	unreadable string
 	// beforeWrite, if not nil, runs before each write. If it returns false, the server does not handle the request.
@@ -117,6 +123,7 @@ var objectPath = regexp.MustCompile(`^/apis/[^/]+/[^/]+(?:/namespaces/([^/]+))?/
 
 func (s *fleetServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, _ := io.ReadAll(r.Body) // The server notices a closed connection only after this.
+	s.requests.Add(1)
 	parts := objectPath.FindStringSubmatch(r.URL.Path)
 	switch {
 	case parts == nil:

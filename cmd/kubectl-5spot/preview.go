@@ -139,6 +139,9 @@ func useColor(w io.Writer) bool {
 func (p plugin) previewLive(cmd *cobra.Command, run *previewRun, s *selection) error {
 	run.shared, s.readOnly = schedule.Shared{}, true
 	return p.forEachSelected(cmd, s, func(management live.Reader, ref objectRef) error {
+		if len(run.results) > 0 { // Further objects share their reads.
+			management = run.management.Snapshot(false)
+		}
 		object, err := management.Get(cmd.Context(), cmp.Or(ref.kind, scheduledMachineKind), ref.key())
 		if err != nil {
 			return err
@@ -184,10 +187,10 @@ func (p plugin) previewFiles(cmd *cobra.Command, run *previewRun, files []string
 			run.unapplied = append(run.unapplied, object.(*v1alpha1.ScheduledPool))
 		}
 	}
-	if len(run.unapplied) > 1 {
+	found, err := m.find(s, *p.Namespace != "")
+	if len(found) > 1 || len(run.unapplied) > 1 {
 		run.management = run.management.Snapshot(false)
 	}
-	found, err := m.find(s, *p.Namespace != "")
 	errs := []error{invalidBookings, err}
 	for _, manifest := range found {
 		object, err := m.decode(manifest)

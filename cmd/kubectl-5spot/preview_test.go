@@ -17,10 +17,15 @@ limitations under the License.
 package main
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
+	"sigs.k8s.io/yaml"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 )
 
 func TestPreviewScheduledPool(t *testing.T) {
@@ -80,4 +85,39 @@ func TestPreviewCombinesTheScheduledPoolsOfAFile(t *testing.T) {
 	// 3 Machines run for 120 h, and 7 more for 50 h 50 min. Grace periods add up to 5 * 7 + 3 hours.
 	g.Expect(strings.Count(out, "Machine-hours: 716 to 754, compared with 1680")).To(Equal(2), out)
 	g.Expect(out).To(HaveSuffix("Total machine-hours: 716 to 754, compared with 1680 if always on. Saved: 926 to 964\n"))
+}
+
+// hostManifest is a ScheduledMachine of the Cluster ci, with a placeholder for its number.
+const hostManifest = `
+apiVersion: 5spot.finos.org/v1alpha1
+kind: ScheduledMachine
+metadata: {name: host-%d, namespace: default}
+spec:
+  clusterName: ci
+  schedule: {daysOfWeek: [mon-fri], hoursOfDay: ["9-17"]}
+  bootstrapRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: HostConfigTemplate, name: hosts}
+  infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: HostMachineTemplate, name: hosts}
+  nodeTaints: [{key: workload, value: batch, effect: NoSchedule}]
+`
+
+func TestPreviewOfManyHostsSendsNoRequestForEachHost(t *testing.T) {
+	f := &fleetfixture.Fleet{}
+	f.Cluster("ci")
+	var hosts []string
+	for i := range 300 {
+		hosts = append(hosts, fmt.Sprintf(hostManifest, i))
+		sm := &v1alpha1.ScheduledMachine{}
+		NewWithT(t).Expect(yaml.Unmarshal([]byte(hosts[i]), sm)).To(Succeed())
+		f.Objects = append(f.Objects, sm)
+	}
+	for name, argument := range map[string]string{"a file": "--filename=" + written(t, hosts...), "a Cluster": "cluster/ci", "a selector": "--all"} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			server := logInToFleet(t, f)
+			g.Expect(execute(t, "preview", argument)).To(And(
+				HavePrefix("300 ScheduledMachines "), ContainSubstring("There is no HostMachineTemplate hosts"), Not(ContainSubstring("Not checked"))))
+			t.Log("requests:", server.requests.Load())
+			g.Expect(server.requests.Load()).To(BeNumerically("<=", 30))
+		})
+	}
 }

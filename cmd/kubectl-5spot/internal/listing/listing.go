@@ -54,6 +54,7 @@ func NewClient(c client.Client, allNamespaces bool) client.Client {
 type getKey struct {
 	kind   schema.GroupVersionKind
 	object client.ObjectKey
+	goType reflect.Type
 }
 
 type listKey struct {
@@ -70,13 +71,17 @@ type listedObjects struct {
 // Get implements [client.Reader]. It never lists Secrets, so that only the required credentials are read.
 func (c *listingClient) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
 	kind, err := c.GroupVersionKindFor(o)
-	if _, isSecret := o.(*corev1.Secret); isSecret || err != nil || !c.isTyped(kind, o) {
+	if _, isSecret := o.(*corev1.Secret); isSecret || err != nil {
 		return c.Client.Get(ctx, key, o, options...)
 	}
-	listed, err := c.listIncluding(ctx, kind, key.Namespace)
+	var listed listedObjects
+	isTyped := c.isTyped(kind, o)
+	if isTyped {
+		listed, err = c.listIncluding(ctx, kind, key.Namespace)
+	}
 	found := listed.byKey[key]
-	if apierrors.IsForbidden(err) {
-		found, err = c.gets.Get(getKey{kind, key}, func() (client.Object, error) {
+	if !isTyped || apierrors.IsForbidden(err) {
+		found, err = c.gets.Get(getKey{kind, key, reflect.TypeOf(o)}, func() (client.Object, error) {
 			single := o.DeepCopyObject().(client.Object)
 			return single, c.Client.Get(ctx, key, single, options...)
 		})
