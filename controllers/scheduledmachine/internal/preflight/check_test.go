@@ -186,6 +186,11 @@ func TestTemplateWarnings(t *testing.T) {
 	template := func(kind string, labels, spec map[string]any) *unstructured.Unstructured {
 		return &unstructured.Unstructured{Object: map[string]any{"kind": kind, "metadata": map[string]any{"name": "t", "labels": labels}, "spec": spec}}
 	}
+	ownedBy := func(kind string) *unstructured.Unstructured {
+		owned := template("DockerMachineTemplate", nil, nil)
+		owned.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: "cluster.x-k8s.io/v1beta1", Kind: kind}})
+		return owned
+	}
 	c := providers.Source{Role: providers.Infrastructure, Template: &v1alpha1.TemplateReference{}}
 	for _, row := range []struct {
 		what     string
@@ -194,7 +199,9 @@ func TestTemplateWarnings(t *testing.T) {
 	}{
 		{"none", nil, ""},
 		{"a user's template", template("DockerMachineTemplate", nil, nil), ""},
-		{"a template of a ClusterClass pool", template("DockerMachineTemplate", map[string]any{"topology.cluster.x-k8s.io/owned": ""}, nil), "spec.infrastructureRef: DockerMachineTemplate t belongs to a pool"},
+		{"a template of a ClusterClass pool", template("DockerMachineTemplate", map[string]any{"topology.cluster.x-k8s.io/owned": ""}, nil), "remove its label topology.cluster.x-k8s.io/owned"},
+		{"a template of a ClusterClass", ownedBy("ClusterClass"), "spec.infrastructureRef: DockerMachineTemplate t is owned by a ClusterClass, whose patches do not apply"},
+		{"a template of a Cluster", ownedBy("Cluster"), ""},
 		{"a Metal3 template with nodeReuse", template("Metal3MachineTemplate", nil, map[string]any{"nodeReuse": true}), "has nodeReuse"},
 	} {
 		t.Run(row.what, func(t *testing.T) {

@@ -27,6 +27,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -187,7 +188,12 @@ func templateWarnings(c providers.Source, template *unstructured.Unstructured) [
 		warnings = append(warnings, warning{status.NewProblem(v1alpha1.TemplateWillGoReason, fmt.Sprintf("spec.%s: %s %s %s", c.SpecField(), template.GetKind(), template.GetName(), detail))})
 	}
 	if _, owned := template.GetLabels()[clusterv1.ClusterTopologyOwnedLabel]; owned {
-		warn("belongs to a pool that is managed by a ClusterClass, and Cluster API deletes it when the pool's template changes; copy the template and refer to the copy")
+		warn("is labeled as the generated template of a pool, which Cluster API deletes when that pool changes; " +
+			"refer to a copy without labels. If it already is a copy, remove its label " + clusterv1.ClusterTopologyOwnedLabel)
+	}
+	if util.HasOwner(template.GetOwnerReferences(), clusterv1.GroupVersion.String(), []string{clusterv1.ClusterClassKind}) {
+		warn("is owned by a ClusterClass, whose patches do not apply to a ScheduledMachine; " +
+			"copy the template of a pool of this Cluster without its labels and owners, and refer to the copy")
 	}
 	if detail := providers.TemplateWarning(template); detail != "" {
 		warn(detail)

@@ -102,7 +102,9 @@ func (r *checkResult) hasFindings() bool { return r.findings != fmt.Sprint([]err
 
 // renew keeps a successful result until the next poll, and reports false if it has expired or its inputs have changed.
 func (r *checkResult) renew(ctx context.Context, s Subject) bool {
-	isValid := s.Now.Before(s.expiryOf(r.checked)) && s.hasSameInputs(ctx, r.templates)
+	// Removing a label or an owner ends this warning, but does not change the version of the template.
+	warnsAboutTemplate := r.condition.Reason == v1alpha1.TemplateWillGoReason
+	isValid := !warnsAboutTemplate && s.Now.Before(s.expiryOf(r.checked)) && s.hasSameInputs(ctx, r.templates)
 	if isValid {
 		r.pollAt = s.nextPoll(r.checked)
 	}

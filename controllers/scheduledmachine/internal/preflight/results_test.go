@@ -63,6 +63,15 @@ func TestPreflightRepeatsSuccessfulCheck(t *testing.T) {
 	g.Expect(r.restore(s).isDue(t.Context(), s, nil)).To(BeTrue(), "after a failed creation")
 }
 
+func TestPreflightRepeatsACheckWithATemplateWarningAtTheNextPoll(t *testing.T) {
+	g, r := NewWithT(t), &Checker{}
+	s := newSubject(checked(warning{status.NewProblem(v1alpha1.TemplateWillGoReason, "remove its label")}))
+	last := r.record(s, nil)
+	g.Expect(last.isDue(t.Context(), s, nil)).To(BeFalse())
+	s.Now = last.pollAt
+	g.Expect(last.isDue(t.Context(), s, nil)).To(BeTrue())
+}
+
 func TestSuccessfulCheckExpiresOnceBeforeEachWindow(t *testing.T) {
 	expiry := func(untilWindow time.Duration) time.Duration {
 		s := newSubject()
