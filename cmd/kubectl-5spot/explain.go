@@ -75,6 +75,7 @@ func (p plugin) explainCommand() *cobra.Command {
 		}
 		s.readOnly = true
 		s.keepsPools = true
+		s.coversStatus = true
 		s.namesMachines = true
 		run := &explainRun{selection: &s}
 		var all []explanation
@@ -157,9 +158,11 @@ func (r *explainRun) explainObject(ctx context.Context, management live.Reader, 
 		answers, err = explainBooking(ctx, management, ref, r.zoneOf(ctx, management, ref))
 	case nodeGateKind:
 		var o client.Object
-		if o, err = management.Get(ctx, ref.kind, ref.key()); err == nil {
+		if o, err = management.Snapshot(false).Get(ctx, ref.kind, ref.key()); err == nil { // The user may only be allowed to list gates.
 			answers = []explain.Answer{explain.NodeGate(o.(*v1alpha1.NodeGate))}
 		}
+	case v1alpha1.GroupVersion.WithKind("AetherInstallation"): // Its verdict describes any problem.
+		answers = []explain.Answer{{Says: fmt.Sprintf("AetherInstallation %s manages Aether in the Cluster.", ref.name)}}
 	default:
 		return explainMachines(ctx, management, ref)
 	}

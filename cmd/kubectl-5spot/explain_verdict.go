@@ -57,7 +57,8 @@ func (r *explainRun) readFleet(ctx context.Context, management live.Reader, name
 // clusterOf returns the only Cluster through which the user has selected an object, or "".
 func (r *explainRun) clusterOf(ref objectRef) string {
 	s := r.selection
-	if len(s.refs) == 1 && s.refs[0].kind == clusterKind && ref.kind == scheduledPoolKind {
+	spansClusters := ref.kind == scheduledPoolKind || ref.kind == nodeGateKind
+	if len(s.refs) == 1 && s.refs[0].kind == clusterKind && spansClusters {
 		return s.refs[0].name
 	}
 	return s.cluster

@@ -29,6 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	poolreport "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
@@ -111,6 +112,24 @@ func TestExplainNamesEachObjectAndTheCauseOnce(t *testing.T) {
 func TestExplainOfAClusterOmitsTheOtherClustersOfItsSchedule(t *testing.T) {
 	logInToFleet(t, &newFailedStart().Fleet)
 	NewWithT(t).Expect(execute(t, "explain", "good")).To(And(HavePrefix("OK. "), ContainSubstring("good-md"), Not(ContainSubstring("short")), Not(ContainSubstring("missing"))))
+}
+
+func TestExplainOfAClusterWithoutAScheduleCoversTheRowsOfStatus(t *testing.T) {
+	g := NewWithT(t)
+	f := newFailedStart()
+	f.Cluster("tainted")
+	f.Gate("cni")
+	f.Aether("tainted")
+	conditions.Set(f.Deployment("tainted", "batch", 1), metav1.Condition{
+		Type: pool.ScheduleVerdictCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.InvalidTaintsReason, Message: "Problem: The key is reserved",
+	})
+	logInToFleet(t, &f.Fleet)
+	for _, command := range []string{"status", "explain"} {
+		out, err := execute(t, command, "cluster/tainted", "-o", "jsonpath={.items[*].name}")
+		g.Expect(strings.Fields(out), err).To(ConsistOf("batch", "cni", "tainted"), command)
+	}
+	g.Expect(execute(t, "explain", "tainted")).To(MatchRegexp(`^Problem: InvalidTaints\. MachineDeployment batch .*\n  The key is reserved`))
+	g.Expect(execute(t, "explain", "cluster/typo")).Error().To(MatchError(ContainSubstring("Cluster typo")))
 }
 
 func TestExplainBeginsWithWhatOutranksTheStatusOfTheObject(t *testing.T) {

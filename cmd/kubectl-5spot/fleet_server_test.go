@@ -45,7 +45,7 @@ import (
 )
 
 var servedKinds = map[schema.GroupVersion][]string{
-	v1alpha1.GroupVersion:                           {"ScheduledMachine", "ScheduledPool", "SharedSchedule", "ScheduleOverride", "Booking"},
+	v1alpha1.GroupVersion:                           {"ScheduledMachine", "ScheduledPool", "SharedSchedule", "ScheduleOverride", "Booking", "NodeGate", "AetherInstallation"},
 	clusterv1.GroupVersion:                          {"Cluster", "MachineDeployment", "MachinePool", "Machine", "MachineSet"},
 	{Group: "authentication.k8s.io", Version: "v1"}: {"SelfSubjectReview"},
 	coordinationv1.SchemeGroupVersion:               {"Lease"},

@@ -73,6 +73,8 @@ type selection struct {
 	pauses bool
 	// keepsPools is true if the command handles a MachineDeployment or MachinePool itself, instead of its schedules.
 	keepsPools bool
+	// coversStatus is true if a Cluster also stands for its rows in `kubectl 5spot status` that belong to no schedule.
+	coversStatus bool
 	// namesMachines is true if a name without a type can also be that of a Machine or Node.
 	namesMachines bool
 	// cluster limits the selector to the schedules of the Clusters with this name, unless it is empty.
@@ -195,6 +197,7 @@ func (s selection) targets(ctx context.Context, management live.Reader, namespac
 	}
 	groups := newGroupResolver(management.Snapshot(s.allNamespaces), warnings)
 	groups.pauses = s.pauses
+	groups.coversStatus = s.coversStatus && s.cluster == ""
 	refs, err = groups.expand(ctx, s, refs)
 	if err != nil || s.readOnly {
 		return refs, err

@@ -22,6 +22,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/labels"
@@ -31,6 +32,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -42,6 +45,9 @@ type groupResolver struct {
 	warnings   io.Writer
 	// pauses is true if the result includes the pools for which [hasOwnPause] is true.
 	pauses bool
+	// coversStatus is true if the result includes [groupResolver.otherRowsOf], and reports has the rows of each namespace.
+	coversStatus bool
+	reports      memo.Cache[string, *overview.Report]
 	// pools holds the pools of all groups so far, and schedules holds their ScheduledPools.
 	pools     sets.Set[objectRef]
 	schedules map[objectRef]*v1alpha1.ScheduledPool
@@ -119,7 +125,7 @@ func (r *groupResolver) schedulesOf(ctx context.Context, group objectRef) ([]obj
 		}
 		if r.pauses && hasOwnPause(p, schedules) {
 			refs = append(refs, poolRef(p))
-		} else if len(schedules) == 0 && p.WasScheduled() {
+		} else if len(schedules) == 0 && p.WasScheduled() && !r.coversStatus {
 			fmt.Fprintf(r.warnings, "Warning: %s is left out, because it has no ScheduledPool. This command does not cover the ClusterClass variable schedule\n", p)
 		}
 		r.pools.Insert(poolRef(p))
@@ -128,6 +134,32 @@ func (r *groupResolver) schedulesOf(ctx context.Context, group objectRef) ([]obj
 			r.schedules[ref] = sp
 			refs = append(refs, ref)
 		}
+	}
+	if !r.coversStatus {
+		return refs, nil
+	}
+	others, err := r.otherRowsOf(ctx, group)
+	return append(refs, others...), err
+}
+
+// otherRowsOf returns the objects that `kubectl 5spot status` lists for a Cluster, except those that follow a schedule
+// in another object.
+func (r *groupResolver) otherRowsOf(ctx context.Context, cluster objectRef) (refs []objectRef, err error) {
+	report, err := r.reports.Get(cluster.namespace, func() (*overview.Report, error) {
+		return r.management.Overview(ctx, overview.Options{Namespace: cluster.namespace, Now: time.Now()})
+	})
+	if err != nil {
+		return nil, err
+	}
+	for _, item := range report.Items {
+		if !cluster.includesItem(item) || len(item.Schedules) > 0 {
+			continue
+		}
+		kind := clusterv1.GroupVersion.WithKind(item.Kind)
+		if !isGroup(kind) {
+			kind = v1alpha1.GroupVersion.WithKind(item.Kind)
+		}
+		refs = append(refs, objectRef{kind: kind, namespace: item.Namespace, name: item.Name})
 	}
 	return refs, nil
 }
