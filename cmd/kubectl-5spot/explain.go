@@ -179,7 +179,11 @@ func explainMachines(ctx context.Context, management live.Reader, ref objectRef)
 	}
 	var all []explanation
 	for _, s := range situations {
+		inheritErr := addInheritedTaints(ctx, management, &s)
 		answers := append(explain.Answers(s, err), management.ExplainOutages(ctx, ref.namespace, s.ClusterName())...)
+		if inheritErr != nil {
+			answers = append(answers, explain.Answer{Says: fmt.Sprintf("More taints may be declared, because %v.", inheritErr)})
+		}
 		if s.NodeName() != "" {
 			gates, err := management.ExplainGates(ctx, client.ObjectKey{Namespace: s.Machine.Namespace, Name: s.Machine.Spec.ClusterName}, s.NodeName())
 			if err != nil {

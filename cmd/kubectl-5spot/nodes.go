@@ -28,6 +28,7 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/cli-runtime/pkg/printers"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/labels/format"
@@ -68,12 +69,18 @@ func (p plugin) nodesCommand() *cobra.Command {
 			return err
 		}
 		namespace, scope := s.scope(namespace)
+		management = management.Snapshot(s.allNamespaces)
 		found, err := management.WithWarnings(cmd.ErrOrStderr()).Nodes(cmd.Context(), namespace)
 		if err != nil {
 			return err
 		}
 		s.refs = fallBackToScheduledPools(s.refs, found)
 		found = slices.DeleteFunc(found, func(node explain.Situation) bool { return !s.matchesNode(node) })
+		for i := range found {
+			if err := addInheritedTaints(cmd.Context(), management, &found[i]); err != nil {
+				return err
+			}
+		}
 		err = nodeReadErrors(found)
 		for _, ref := range s.refs {
 			if !slices.ContainsFunc(found, selection{refs: []objectRef{ref}}.matchesNode) {
@@ -181,7 +188,7 @@ func nodeReports(found []explain.Situation) []nodeReport {
 	var reports []nodeReport
 	for _, s := range found {
 		report := nodeReport{Namespace: s.Machine.Namespace, Name: s.Machine.Name, Cluster: s.Machine.Spec.ClusterName, Node: s.NodeName()}
-		if s.Pool != nil {
+		if s.Pool != nil && s.ScheduledMachine == nil {
 			report.Pool = cmp.Or(s.Pool.Name, "control plane")
 		}
 		switch {
@@ -197,7 +204,9 @@ func nodeReports(found []explain.Situation) []nodeReport {
 
 func taintReports(s explain.Situation) []taintReport {
 	var reports []taintReport
-	conflicts := taints.For(s.Node, s.Declared().Taints).Conflicts
+	declared := s.Declared().Taints
+	_, clashes := taints.Merge(declared, ptr.Deref(s.Pool, explain.Pool{}).Taints)
+	conflicts := append(taints.For(s.Node, declared).Conflicts, clashes...)
 	for _, taint := range taints.Owners(s.Node) {
 		conflict := slices.ContainsFunc(conflicts, func(c taints.Conflict) bool {
 			return !c.Undeclared() && c.Key == taint.Key && c.Effect == taint.Effect

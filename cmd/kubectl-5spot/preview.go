@@ -267,7 +267,12 @@ func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledM
 		return err
 	})
 	sharedErr := r.read(func() error { return r.management.Shared(ctx, sm, r.shared) })
-	result, err := preview.With(inputs.Objects{ScheduledMachine: sm, Shared: r.shared}, sharedErr, r.started, r.at, r.weeks)
+	objects := inputs.Objects{ScheduledMachine: sm, Shared: r.shared}
+	inheritErr := r.read(func() (err error) {
+		objects.Cluster, err = readClusterOf(ctx, r.management, sm)
+		return err
+	})
+	result, err := preview.With(objects, sharedErr, r.started, r.at, r.weeks)
 	if err != nil {
 		return nil, err
 	}
@@ -282,8 +287,8 @@ func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledM
 		booked = r.readBookings(ctx, result, sm, booked)
 	}
 	r.showBookings(result, booked)
-	if currentErr != nil {
-		result.Unseen = fmt.Sprintf("current cluster state: %v", currentErr)
+	if err := cmp.Or(currentErr, inheritErr); err != nil {
+		result.Unseen = fmt.Sprintf("current cluster state: %v", err)
 	}
 	return result, nil
 }

@@ -22,6 +22,7 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -119,5 +120,19 @@ func TestPreviewOfManyHostsSendsNoRequestForEachHost(t *testing.T) {
 			t.Log("requests:", server.requests.Load())
 			g.Expect(server.requests.Load()).To(BeNumerically("<=", 30))
 		})
+	}
+}
+
+func TestPreviewReportsProblemsWithTheTaintsOfTheCluster(t *testing.T) {
+	for key, want := range map[string]string{
+		"workload":        `Conflict: Taint workload:NoSchedule has the value "batch" in spec.nodeTaints but "" in the Cluster's`,
+		"kubernetes.io/a": "No taints are applied until you fix Cluster ci: variable nodeTaints",
+	} {
+		variable := clusterv1.ClusterVariable{Name: "nodeTaints"}
+		variable.Value.Raw = fmt.Appendf(nil, `[{"key": %q, "effect": "NoSchedule"}]`, key)
+		f := &fleetfixture.Fleet{}
+		f.Cluster("ci").Spec.Topology.Variables = []clusterv1.ClusterVariable{variable}
+		logInToFleet(t, f)
+		NewWithT(t).Expect(execute(t, "preview", "-f", written(t, fmt.Sprintf(hostManifest, 1)))).To(ContainSubstring(want))
 	}
 }

@@ -230,7 +230,7 @@ func TestTaintsDescribesPendingChanges(t *testing.T) {
 		{Text: `Taint kept:NoSchedule is no longer declared, but stays on the Node because another user or controller changed its value from "1" to "2".`},
 		{Text: `Conflict: Taint machine:NoSchedule should have the value "y", but the Machine's own spec.taints sets it to "x". Remove the taint from spec.nodeTaints or from the Machine's spec.taints.`, Conflict: true},
 		{Text: "workload=new:NoSchedule will replace the value that 5-Spot applied earlier, once the Node is Ready."},
-		{Text: "gone:NoSchedule is not in spec.nodeTaints: 5-Spot removes it once the Node is Ready, unless the Cluster's nodeTaints variable declares the taint."},
+		{Text: "gone:NoSchedule is not in spec.nodeTaints: 5-Spot removes it once the Node is Ready."},
 	}))
 	n.Annotations[v1alpha1.AppliedTaintsAnnotation] = "broken"
 	g.Expect(Taints(n, Declaration{})).To(ConsistOf(HaveField("Text", HavePrefix("The Node's taint ownership annotation is invalid. 5-Spot owns no taints until"))))

@@ -47,7 +47,7 @@ func Machine(s Situation) Answer {
 	if isPaused {
 		a.addReason("Reconciliation is paused: " + withPeriod(conditions.GetMessage(s.conditionSource(), v1alpha1.PausedCondition)))
 	}
-	if s.Pool != nil {
+	if s.isInPool() {
 		return explainPoolMachine(s, a)
 	}
 	active := conditions.Get(sm, v1alpha1.ScheduleActiveCondition)

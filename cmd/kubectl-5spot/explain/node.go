@@ -86,7 +86,7 @@ func explainNodeTaints(s Situation) Answer {
 		a.addReason("The Machine is shutting down, so the declared taints are no longer updated.")
 	}
 	switch {
-	case tainted == nil && s.Pool != nil && len(s.Pool.Taints) > 0:
+	case s.isVariableUnprocessed(tainted, declared):
 		a.addReason(featureGateHint(variables.NodeTaints, feature.TopologyTaints))
 	case tainted != nil && tainted.Status == metav1.ConditionUnknown: // The plugin could read the Node, but the controller may be unable to.
 		a.addReason(describeCondition(tainted))
@@ -102,6 +102,15 @@ func explainNodeTaints(s Situation) Answer {
 	return a
 }
 
+// isVariableUnprocessed reports whether the NodeTainted condition, which may be nil, ignores the nodeTaints variable.
+func (s Situation) isVariableUnprocessed(tainted *metav1.Condition, declared Declaration) bool {
+	if tainted == nil {
+		return s.Pool != nil && len(s.Pool.Taints) > 0
+	}
+	lacksInherited := slices.ContainsFunc(taints.For(s.Node, declared.Taints).Added, declared.inherits)
+	return tainted.Status == metav1.ConditionTrue && lacksInherited
+}
+
 // pauseFreezesTaints reports whether there is a pause other than that of `kubectl 5spot pause`.
 func (s Situation) pauseFreezesTaints() bool {
 	byCommand := s.ScheduledMachine != nil && pause.Of(s.ScheduledMachine) != nil
@@ -115,7 +124,7 @@ func (s Situation) taintsAreFrozen() bool {
 	if !s.isShuttingDown() {
 		return false
 	}
-	if s.Pool != nil || !s.Machine.DeletionTimestamp.IsZero() || !s.ScheduledMachine.DeletionTimestamp.IsZero() {
+	if s.isInPool() || !s.Machine.DeletionTimestamp.IsZero() || !s.ScheduledMachine.DeletionTimestamp.IsZero() {
 		return true
 	}
 	return !taints.IsHeld(s.Node) && (taints.WasApplied(s.Node) || conditions.IsTrue(s.ScheduledMachine, v1alpha1.NodeTaintedCondition))

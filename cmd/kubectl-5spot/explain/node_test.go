@@ -87,3 +87,24 @@ func TestNodeDoesNotBlameThePluginsPauseForAHold(t *testing.T) {
 	reasons := Node(Situation{ScheduledMachine: sm, Machine: machine(joined), Node: node("False", "", pendingTaint)}).Because
 	NewWithT(t).Expect(reasons).NotTo(ContainElement(ContainSubstring("paused")))
 }
+
+func TestNodeIncludesTheTaintsThatAScheduledMachineInherits(t *testing.T) {
+	applied := condition(v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, "Applied", "")
+	for name, row := range map[string]struct{ inheritedKey, valueOnNode, summary, reason string }{
+		"present":            {"tier", "standard", "1 of 3", `^tier=standard:NoSchedule is present.* It comes from the Cluster's nodeTaints variable`},
+		"changed":            {"tier", "gold", "0 of 3", `^Conflict: Taint tier:.* In the Cluster's nodeTaints variable, set the taint`},
+		"declared twice":     {"workload", "", "0 of 2", `^Conflict: Taint workload:.* Give both the same value`},
+		"ignored by manager": {"zone", "", "0 of 3", `TopologyTaints feature gate`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			a := Node(Situation{
+				ScheduledMachine: scheduled(applied), Machine: machine(joined),
+				Pool: &Pool{Taints: []v1alpha1.NodeTaint{{Key: row.inheritedKey, Value: "standard", Effect: "NoSchedule"}}},
+				Node: node("True", "[]", corev1.Taint{Key: "tier", Value: row.valueOnNode, Effect: "NoSchedule"}),
+			})
+			g.Expect(a.Says).To(ContainSubstring(row.summary))
+			g.Expect(a.Because[0]).To(MatchRegexp(row.reason))
+		})
+	}
+}

@@ -83,8 +83,8 @@ func (p *Pool) declaration() Declaration {
 	if len(p.Taints) > 0 || len(places) == 0 && p.Replicas == nil {
 		places = append(places, fmt.Sprintf("variable %s of %s", variables.NodeTaints, p))
 	}
-	merged, _ := taints.Merge(p.ScheduledTaints, p.Taints) // The Machine's conditions report different values.
-	return Declaration{Taints: merged, In: cmp.Or(strings.Join(places, " or "), fmt.Sprintf("the nodeTaints of %s", p))}
+	merged, clashes := taints.Merge(p.ScheduledTaints, p.Taints)
+	return Declaration{Taints: merged, In: cmp.Or(strings.Join(places, " or "), fmt.Sprintf("the nodeTaints of %s", p)), clashes: clashes}
 }
 
 // explainPoolMachine completes the explain output for a Machine of a Cluster's topology. It adds the

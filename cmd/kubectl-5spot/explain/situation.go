@@ -25,6 +25,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -34,6 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // Situation is a snapshot of the objects related to one ScheduledMachine, or to one Machine of a Cluster's
@@ -47,7 +49,8 @@ type Situation struct {
 	// Machine is the Machine being explained, or nil if it does not exist. The Machine of a ScheduledMachine
 	// has the same name as the ScheduledMachine.
 	Machine *clusterv1.Machine
-	// Pool is set instead of ScheduledMachine if the Machine belongs to a pool in a Cluster's topology.
+	// Pool is set instead of ScheduledMachine if the Machine belongs to a pool in a Cluster's topology. If both are set,
+	// Pool stands for the whole Cluster, and holds only the Taints that the ScheduledMachine inherits.
 	Pool *Pool
 	// Node is the Node of the Machine. It is nil if the Node does not exist or could not be read. It is also
 	// nil if the Machine has the ScheduledMachine's name but is not owned by it.
@@ -59,10 +62,13 @@ type Situation struct {
 	Timezone string
 }
 
+// isInPool reports whether the Machine belongs to a pool instead of a ScheduledMachine.
+func (s Situation) isInPool() bool { return s.Pool != nil && s.ScheduledMachine == nil }
+
 // Foreign reports whether a Machine has the ScheduledMachine's name but is not owned by it. The controller
 // never changes such a Machine.
 func (s Situation) Foreign() bool {
-	return s.Machine != nil && s.Pool == nil && (s.ScheduledMachine == nil || !metav1.IsControlledBy(s.Machine, s.ScheduledMachine))
+	return s.Machine != nil && !s.isInPool() && (s.ScheduledMachine == nil || !metav1.IsControlledBy(s.Machine, s.ScheduledMachine))
 }
 
 // ClusterName returns the name of the Cluster that the ScheduledMachine or the Machine belongs to.
@@ -89,14 +95,25 @@ type Declaration struct {
 	In     string
 	// cluster and namespace identify the Node's Cluster, if it is known.
 	cluster, namespace string
+	// inherited holds the taints that only the Cluster of a ScheduledMachine declares.
+	inherited []v1alpha1.NodeTaint
+	// clashes holds the taints to which the object and the variable give different values.
+	clashes []taints.Conflict
 }
+
+func (d Declaration) inherits(taint v1alpha1.NodeTaint) bool {
+	return taints.Index(d.inherited, taint) >= 0
+}
+
+// clusterVariable is the place from which a ScheduledMachine inherits taints.
+const clusterVariable = "the Cluster's nodeTaints variable"
 
 // specNodeTaintsPath is the field in which a ScheduledMachine declares taints.
 const specNodeTaintsPath = "spec.nodeTaints"
 
 // Declared returns the taints that the Node should have.
 func (s Situation) Declared() Declaration {
-	if s.Pool != nil {
+	if s.isInPool() {
 		d := s.Pool.declaration()
 		if s.Machine != nil {
 			d.cluster, d.namespace = s.Machine.Spec.ClusterName, s.Machine.Namespace
@@ -104,14 +121,18 @@ func (s Situation) Declared() Declaration {
 		return d
 	}
 	sm := s.ScheduledMachine
-	allowed, _ := pool.TaintsAllowedOn(nodes.MachineLabels(sm, s.Machine), sm.Spec.NodeTaints) // NodeTainted names the others.
-	return Declaration{Taints: allowed, In: specNodeTaintsPath, cluster: sm.Spec.ClusterName, namespace: sm.Namespace}
+	merged, clashes := taints.Merge(sm.Spec.NodeTaints, ptr.Deref(s.Pool, Pool{}).Taints)
+	allowed, _ := pool.TaintsAllowedOn(nodes.MachineLabels(sm, s.Machine), merged) // NodeTainted names the others.
+	return Declaration{
+		Taints: allowed, In: specNodeTaintsPath, cluster: sm.Spec.ClusterName, namespace: sm.Namespace,
+		inherited: merged[len(sm.Spec.NodeTaints):], clashes: clashes,
+	}
 }
 
 // conditionSource returns the object on which this provider reports conditions. That is the
 // ScheduledMachine, or the Machine itself if it belongs to a Cluster's topology.
 func (s Situation) conditionSource() conditions.Getter {
-	if s.Pool != nil {
+	if s.isInPool() {
 		return s.Machine
 	}
 	return s.ScheduledMachine
@@ -126,7 +147,7 @@ func (s Situation) Unseen() bool {
 // isShuttingDown reports whether the Machine is in its shutdown grace period, is being deleted, or belongs
 // to a ScheduledMachine that is being deleted.
 func (s Situation) isShuttingDown() bool {
-	if s.Pool != nil {
+	if s.isInPool() {
 		return !s.Machine.DeletionTimestamp.IsZero()
 	}
 	return shutdown.HasBegun(s.ScheduledMachine, s.Machine)
@@ -146,7 +167,7 @@ func LocalTimes(zoneName, text string) string {
 }
 
 func (s Situation) timezone() string {
-	if s.Pool != nil {
+	if s.isInPool() {
 		return s.Pool.Timezone
 	}
 	return cmp.Or(s.Timezone, s.ScheduledMachine.Spec.Schedule.Timezone)

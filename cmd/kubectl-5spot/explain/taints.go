@@ -19,6 +19,7 @@ package explain
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -48,7 +49,7 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 	if plan.RecordError != nil {
 		result = append(result, Taint{Text: fmt.Sprintf("The Node's taint ownership annotation is invalid. 5-Spot owns no taints until you fix the annotation or the next taint change replaces it: %v.", plan.RecordError)})
 	}
-	for _, c := range plan.Conflicts {
+	for _, c := range slices.Concat(plan.Conflicts, declared.clashes) {
 		if c.Undeclared() {
 			result = append(result, Taint{Text: c.String() + "."})
 			continue
@@ -56,9 +57,6 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 		result = append(result, Taint{Text: "Conflict: " + c.String() + ". " + conflictRemedy(node.Name, declared, c), Conflict: true})
 	}
 	removed := "is not in " + declared.In + ": 5-Spot removes it once the Node is Ready"
-	if declared.In == specNodeTaintsPath {
-		removed += ", unless the Cluster's nodeTaints variable declares the taint"
-	}
 	added, updated := "will be added by 5-Spot once the Node is Ready", "will replace the value that 5-Spot applied earlier, once the Node is Ready"
 	if frozen {
 		added, updated, removed = "is missing", "differs from the value that 5-Spot applied earlier", "is present, but is not in "+declared.In
@@ -88,6 +86,9 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 			if group.willApply && taint.Effect == v1alpha1.TaintEffect(corev1.TaintEffectNoExecute) {
 				text += ", and will evict Pods that do not tolerate it"
 			}
+			if declared.inherits(taint) {
+				text += ". It comes from " + clusterVariable
+			}
 			result = append(result, Taint{Text: text + "."})
 		}
 	}
@@ -113,6 +114,12 @@ func Notices(entries []string) (lines []string) {
 
 // conflictRemedy returns instructions for resolving a taint ownership conflict.
 func conflictRemedy(node string, declared Declaration, c taints.Conflict) string {
+	if c.Reason == taints.DeclaredTwice {
+		return "Give both the same value, or remove one of them."
+	}
+	if declared.inherits(v1alpha1.NodeTaint{Key: c.Key, Effect: c.Effect}) {
+		declared.In = clusterVariable
+	}
 	if c.Reason == taints.HeldByMachine || c.Reason == taints.ClaimedByMachine {
 		return fmt.Sprintf("Remove the taint from %s or from the Machine's spec.taints.", declared.In)
 	}

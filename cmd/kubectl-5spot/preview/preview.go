@@ -33,6 +33,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/exp/topology"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/money"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -145,9 +146,10 @@ func New(sm *v1alpha1.ScheduledMachine, now time.Time, at string, weeks int) (*P
 }
 
 // With is like New, but also takes the SharedSchedules that the schedule references. readErr is the error from
-// reading them from the cluster, if any.
+// reading them from the cluster, if any. If objects has the Cluster, the preview includes its taints.
 func With(objects inputs.Objects, readErr error, now time.Time, at string, weeks int) (*Preview, error) {
 	sm := objects.ScheduledMachine
+	inherited, invalid := topology.Inherited(cmp.Or(objects.Cluster, &clusterv1.Cluster{}))
 	objects.Cluster = &clusterv1.Cluster{} // Assume that the Cluster exists. The caller checks that separately.
 	actualPlan, errs := objects.Plan()
 	if len(errs) > 0 {
@@ -163,7 +165,10 @@ func With(objects inputs.Objects, readErr error, now time.Time, at string, weeks
 	if err != nil {
 		return nil, err
 	}
-	p.declared = explain.Situation{ScheduledMachine: sm}.Declared()
+	if len(invalid) > 0 {
+		p.Notes = append(p.Notes, fmt.Sprintf("No taints are applied until you fix Cluster %s: %v.", p.Cluster, invalid.ToAggregate()))
+	}
+	p.declared = explain.Situation{ScheduledMachine: sm, Pool: &explain.Pool{Taints: inherited}}.Declared()
 	p.Taints = explain.Taints(&corev1.Node{}, p.declared)
 	if sm.Spec.HoldUntilTainted {
 		p.Taints = append(p.Taints, explain.Taint{Text: v1alpha1.PendingTaint + ":NoSchedule keeps Pods off the Node until it has all declared taints (holdUntilTainted)."})
@@ -315,7 +320,7 @@ func (p *Preview) InUTC() bool { return p.Timezone == "UTC" }
 // TaintsTitle returns the heading of the taints section, which names the Node if one exists.
 func (p *Preview) TaintsTitle() string {
 	if p.Pool != nil {
-		return "Taints of each Node"
+		return "Taints that this ScheduledPool adds to each Node"
 	}
 	if p.Node == "" {
 		return "Taints of each new Node"
