@@ -9,8 +9,10 @@ spec:
       name: example
     version: v1.36.4
     variables:
-    - name: nodeTaints # Applies to each pool that does not override it.
+    - name: nodeTaints # Applies to each ScheduledMachine, and to each pool that does not override it.
       value: [{key: tier, value: standard, effect: PreferNoSchedule}]
+    - name: holdUntilTainted # Keep Pods off the new Nodes of the pools until they have their taints.
+      value: true
     workers:
       machineDeployments:
       - class: worker
@@ -18,7 +20,6 @@ spec:
         replicas: 1
         variables:
           overrides:
-          # Not held: this class lacks the variable holdUntilTainted, which the classes in templates/ have.
           - name: nodeTaints
             value: [{key: workload, value: batch, effect: NoSchedule}]
       - class: gpu # Also gets the taint of its worker class.

@@ -1,5 +1,5 @@
-# A ClusterClass with a tainted worker class and the variable nodeTaints. It refers to templates that make demo
-# creates. See docs/how-to/clusterclasses.md, and templates/ for classes for Docker and AWS.
+# A ClusterClass with a tainted worker class and the variables nodeTaints and holdUntilTainted. It refers to templates
+# that make demo creates. See docs/how-to/clusterclasses.md, and templates/ for classes for Docker and AWS.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: ClusterClass
 metadata:
@@ -85,3 +85,20 @@ spec:
         maxItems: 50
         type: array
   # End of nodeTaints.
+  - name: holdUntilTainted
+    required: false
+    schema:
+      openAPIV3Schema: {type: boolean}
+  patches:
+  - name: holdUntilTainted
+    enabledIf: '{{ if .holdUntilTainted }}true{{ end }}'
+    definitions:
+    - selector:
+        apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+        kind: HostConfigTemplate
+        matchResources:
+          machineDeploymentClass: {names: [worker, gpu]}
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/nodeTaints
+        value: [{key: startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending, effect: NoSchedule}]

@@ -13,6 +13,9 @@ spec:
   bootstrapRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: my-cluster-worker}
   infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevMachineTemplate, name: my-cluster-worker}   # Use a template that has a GPU.
   priority: 200                                             # Start before lower-priority Machines that are due at the same time.
+  machineTemplate:
+    labels:
+      node.cluster.x-k8s.io/workload: gpu                   # Cluster API copies labels with this prefix to the Node.
   # Keep Pods off the new Node until its taints are applied.
   holdUntilTainted: true
   nodeTaints:

@@ -19,6 +19,11 @@ limitations under the License.
 package kubectl_test
 
 import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -26,6 +31,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
@@ -56,9 +62,32 @@ var _ = Describe("The example ClusterClass", Ordered, func() {
 		}
 	})
 
-	It("rejects a reserved key with the documented message", func() {
-		command := commandsOf("Invalid taints are rejected")[0]
-		enter("! "+command.Line+" 2>&1", root, management, command.Pattern())
+	It("gives a ScheduledMachine the patches of the class, the taints of the Cluster and its own label", func() {
+		folder := GinkgoT().TempDir()
+		Expect(os.CopyFS(filepath.Join(folder, "examples"), os.DirFS(filepath.Join(root, "examples")))).To(Succeed())
+		expectations.Shell(ctx, env.Management, folder)("jq --version; mkdir bin")
+		for _, command := range commandsOf("Add a ScheduledMachine") {
+			for strings.HasSuffix(command.Line, "|") { // The command continues on the next line.
+				next, output, _ := strings.Cut(command.Output, "\n")
+				command = doctest.Command{Line: command.Line + next, Output: output}
+			}
+			enter(command.Line, folder, management, command.Pattern())
+		}
+		sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: example.Namespace, Name: "night"}}
+		DeferCleanup(func() { expectations.Delete(ctx, env.Client, sm) })
+		eventually(sm, v1alpha1.ObjectsValidCondition, "True/"+v1alpha1.ObjectsAcceptedReason)
+		Expect(says("get", "hostconfig", sm.Name, "-o", "jsonpath={.spec.nodeTaints[*].key}")).To(Equal(v1alpha1.PendingTaint))
+
+		By("changing the inherited taint on the Node")
+		enter("kubectl taint node night tier=gold:PreferNoSchedule --overwrite", folder, "bin/workload-2.kubeconfig", "modified")
+		Expect(cells(says("5spot", "nodes", sm.Name), sm.Name)).To(
+			Equal([]string{"default", sm.Name, example.Name, "-", sm.Name, "true", "workload", "tier (conflict)", "-", "-", "-"}))
+		Expect(says("5spot", "explain", "cluster/"+example.Name)).To(And(
+			ContainSubstring("In the Cluster's nodeTaints variable, set the taint"), Not(ContainSubstring("no longer declared"))))
+
+		By("referring to a template of the class")
+		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.InfrastructureRef.Name = example.Name })
+		eventually(sm, v1alpha1.ObjectsValidCondition, "True/"+v1alpha1.TemplateWillGoReason)
 	})
 
 	DescribeTable("rejects an override with", func(value, message string) {
@@ -69,6 +98,8 @@ var _ = Describe("The example ClusterClass", Ordered, func() {
 	},
 		Entry("a malformed value", `[{key: a, value: "a b", effect: NoSchedule}]`,
 			`machineDeployments\[batch\].*\[nodeTaints\]\.value\[0\]\.value.*must be empty or a valid label value`),
+		Entry("a reserved key", `[{key: node-role.kubernetes.io/infra, effect: NoSchedule}]`,
+			`\[nodeTaints\]\.value\[0\]\.key.*node roles are set with labels: .*In a Cluster topology, add the role to metadata.labels`),
 		Entry("a duplicate", `[{key: a, value: x, effect: NoSchedule}, {key: a, value: z, effect: NoSchedule}]`,
 			"variable nodeTaints: .* remove the duplicate"),
 	)
@@ -82,6 +113,7 @@ var _ = Describe("The example ClusterClass", Ordered, func() {
 		}
 		stored := func(g Gomega) []byte {
 			all := expectations.Get(ctx, env.Client, example)(g).Spec.Topology.Variables
+			all = slices.DeleteFunc(slices.Clone(all), func(v clusterv1.ClusterVariable) bool { return v.Name != variables.NodeTaints })
 			g.Expect(all).To(HaveLen(1))
 			return all[0].Value.Raw
 		}

@@ -36,10 +36,13 @@ import (
 func NewClassTemplates(ctx context.Context, mgmt client.Client, meta metav1.ObjectMeta, endpoint clusterv1.APIEndpoint) error {
 	clusterTemplate := &infrav1.HostClusterTemplate{ObjectMeta: meta}
 	clusterTemplate.Spec.Template.Spec.ControlPlaneEndpoint = endpoint
+	configTemplate := &bootstrapv1.HostConfigTemplate{ObjectMeta: meta}
+	// The patches of a class cannot add a field to a template that has no spec.
+	configTemplate.Spec.Template.Spec.NodeLabels = map[string]string{corev1.LabelOSStable: "linux"}
 	for _, o := range []client.Object{
 		clusterTemplate,
 		&infrav1.HostMachineTemplate{ObjectMeta: meta},
-		&bootstrapv1.HostConfigTemplate{ObjectMeta: meta},
+		configTemplate,
 		&hostcontrolplanev1.HostControlPlaneTemplate{ObjectMeta: meta},
 	} {
 		if err := mgmt.Create(ctx, o); err != nil {
