@@ -40,12 +40,6 @@ const (
 	fieldManager = "5spot-nodegate"
 	// workersPerCluster is the number of Nodes of one cluster that can be written at the same time.
 	workersPerCluster = 4
-
-	// If another controller adds the taint again, the delay before the next removal starts at minConflictDelay.
-	// The conflict is reported after conflictThreshold removals, and forgotten after conflictMemory without one.
-	minConflictDelay  = time.Second
-	conflictThreshold = 3
-	conflictMemory    = 2 * gate.MaxConflictDelay
 )
 
 // taintChange is one gate's change to a Node: a new record, and the addition or removal of the taint unless
@@ -232,11 +226,11 @@ func (g *runningGate) checkConflict(node *corev1.Node, change *taintChange, now 
 	case change == nil:
 		writes.problem = ""
 	case change.recordOnly:
-	case now.Sub(writes.removedAt) > conflictMemory:
+	case now.Sub(writes.removedAt) > gate.ConflictMemory:
 		writes.removals = 0
 	case change.decision.AddReason == "":
-		backoff = max(0, writes.removedAt.Add(gate.ConflictDelay(minConflictDelay, writes.removals)).Sub(now))
-		if writes.removals >= conflictThreshold {
+		backoff = max(0, writes.removedAt.Add(gate.ConflictDelay(gate.MinConflictDelay, writes.removals)).Sub(now))
+		if writes.removals >= gate.ConflictThreshold {
 			writes.problem, writes.message = v1alpha1.GateTaintConflictReason, conflictMessage(node)
 		}
 	}

@@ -30,8 +30,14 @@ const (
 	DefaultGracePeriod = 30 * time.Second
 	// RecheckInterval is the requeue delay for a Node whose taint depends on the state of other Nodes.
 	RecheckInterval = 10 * time.Second
-	// MaxConflictDelay limits the backoff when another controller keeps undoing a NodeGate's writes.
+	// MaxConflictDelay limits the backoff when another controller keeps undoing the manager's change of a taint.
 	MaxConflictDelay = 5 * time.Minute
+	// MinConflictDelay is the start of that backoff.
+	MinConflictDelay = time.Second
+	// ConflictThreshold is the number of repeated changes at which the conflict is reported.
+	ConflictThreshold = 3
+	// ConflictMemory is the time without a repeated change after which the conflict is forgotten.
+	ConflictMemory = 2 * MaxConflictDelay
 
 	// startupWindow is how long a Ready status from before a boot is ignored, and how long the guard treats a Node
 	// as new or rebooted.

@@ -110,7 +110,7 @@ func (d *Declaration) observeNode(node *corev1.Node, plan taints.Plan) {
 }
 
 func (d *Declaration) conflicts(plan taints.Plan) []taints.Conflict {
-	return slices.Concat(plan.Conflicts, d.Clashes)
+	return slices.Concat(plan.Conflicts, d.Clashes, d.contest.conflicts)
 }
 
 // recordedTaints returns the taints that the Node's applied-taints annotation lists, without invalid
@@ -136,7 +136,7 @@ func (d *Declaration) reportNode(node *corev1.Node, plan taints.Plan) {
 	case !util.IsNodeReady(node):
 		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.NodeNotReadyReason,
 			fmt.Sprintf("Node %s is not Ready; the declared taints will be applied when it becomes Ready", node.Name))
-	case plan.Complete() && len(d.Clashes) == 0:
+	case plan.Complete() && len(d.Clashes) == 0 && len(d.contest.conflicts) == 0:
 		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, strings.Trim(d.AppliedMessage+". "+annotationProblem(node), ". "))
 	default:
 		message := joinConflicts(d.conflicts(plan))

@@ -68,6 +68,8 @@ type Keeper struct {
 	Deletions leftbehind.MachineDeletions
 	// PendingGates returns the names of the NodeGates that may still have to taint a new Node. It is optional.
 	PendingGates func(context.Context, *clusterv1.Cluster, *corev1.Node) ([]string, error)
+
+	restores restoreHistory
 }
 
 // Conditions lists the condition types that a Keeper sets.
@@ -133,6 +135,8 @@ type Declaration struct {
 	gatesProblem string
 	// aether is set before a held Node is written, if its cluster has Aether.
 	aether *aetherAgent
+	// contest describes the taints that another user or controller keeps removing from the Node.
+	contest contest
 }
 
 func (d *Declaration) clusterKey() client.ObjectKey { return client.ObjectKeyFromObject(d.Cluster) }
@@ -151,6 +155,9 @@ func (k *Keeper) Keep(ctx context.Context, req reconcile.Request, d *Declaration
 	untilWarning := d.reportHold(time.Now())
 	if err == nil && d.waitsForGates() {
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: gateRetry})
+	}
+	if err == nil && !d.contest.changesAt.IsZero() {
+		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: max(time.Until(d.contest.changesAt), time.Millisecond)})
 	}
 	if d.awaitsHeldNode() {
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: heldNodeSearchInterval})
@@ -175,6 +182,7 @@ func (k *Keeper) reconcileNode(ctx context.Context, d *Declaration) error {
 		return fmt.Errorf("%w: %w", workload.ErrManagementCluster, err)
 	}
 	plan := d.plan(node)
+	d.contest = k.restores.contestOf(node, plan.Owned, time.Now())
 	if d.shouldSkipWrite(node, plan) {
 		d.reportUnwritten(node, plan)
 		return nil
@@ -213,7 +221,7 @@ func (d *Declaration) plan(node *corev1.Node) taints.Plan {
 // shouldSkipWrite reports whether the Node must not, or need not, be written. A Node is not tainted before it is
 // Ready, because the Pods that make it Ready may not tolerate the declared taints.
 func (d *Declaration) shouldSkipWrite(node *corev1.Node, plan taints.Plan) bool {
-	return !util.IsNodeReady(node) || !node.DeletionTimestamp.IsZero() || plan.Empty() || d.isFrozen(node)
+	return !util.IsNodeReady(node) || !node.DeletionTimestamp.IsZero() || !d.contest.needsWrite(plan) || d.isFrozen(node)
 }
 
 // applyWithRetry applies a plan to the Node. After a conflict, it reads the Node from the API server and plans
@@ -233,6 +241,8 @@ func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client
 	for attempt := 1; !d.shouldSkipWrite(node, plan); attempt++ {
 		after, err := taints.Apply(ctx, live, node, d.withAetherTaint(node, plan))
 		if err == nil {
+			k.restores.record(node, plan, time.Now())
+			d.contest = k.restores.contestOf(node, plan.Owned, time.Now())
 			k.recordWrite(ctx, d, after, plan)
 			return nil
 		}

@@ -18,12 +18,13 @@ package taints
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// ConflictReason identifies why a taint cannot be changed as declared. Every reason except DeclaredTwice is also
-// the name of an entry in [Rules].
+// ConflictReason identifies why a taint cannot be changed as declared. Every reason except DeclaredTwice and
+// RemovedRepeatedly is also the name of an entry in [Rules].
 type ConflictReason string
 
 // Reasons of a [Conflict]. [Rules] defines when each one applies.
@@ -41,6 +42,8 @@ const (
 	// DeclaredTwice means that a ScheduledMachine or ScheduledPool and its Cluster declare different values for the
 	// same taint. The object's value takes precedence.
 	DeclaredTwice ConflictReason = "DeclaredTwice"
+	// RemovedRepeatedly means that another user or controller keeps removing a taint that the provider restores.
+	RemovedRepeatedly ConflictReason = "RemovedRepeatedly"
 )
 
 // Conflict describes a taint that the provider leaves unchanged because another user or controller owns it.
@@ -94,7 +97,20 @@ func (c Conflict) String() string {
 	case DeclaredTwice:
 		return fmt.Sprintf("Taint %s has the value %q in spec.nodeTaints but %q in the Cluster's nodeTaints variable, so the first value is used",
 			name, c.Present, c.Declared)
+	case RemovedRepeatedly:
+		remedy := "Stop that controller from removing the taint, or delete the taint from nodeTaints"
+		if IsStartupKey(c.Key) {
+			remedy = StartupKeyAdvice
+		}
+		return fmt.Sprintf("Another user or controller keeps removing the taint %s, so 5-Spot restores it with a growing delay. %s", name, remedy)
 	default:
 		return fmt.Sprintf("Taint %s should have the value %q, but another user or controller set it to %q", name, c.Declared, c.Present)
 	}
 }
+
+// StartupKeyAdvice explains where to declare a taint for which [IsStartupKey] is true.
+const StartupKeyAdvice = "A key that ends in not-ready belongs in the bootstrap configuration or in a NodeGate, " +
+	"because a taint in nodeTaints returns after an agent removes it"
+
+// IsStartupKey reports whether a key is named like a taint that should stay only until an agent is ready.
+func IsStartupKey(key string) bool { return strings.HasSuffix(key, "not-ready") }

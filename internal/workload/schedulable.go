@@ -20,7 +20,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -68,7 +67,7 @@ func StartupTaint(node *corev1.Node, declared []v1alpha1.NodeTaint) string {
 	applied, _ := taints.DecodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation])
 	permanent := slices.Concat(declared, applied)
 	for _, t := range node.Spec.Taints {
-		if strings.HasSuffix(t.Key, "not-ready") && t.Key != corev1.TaintNodeNotReady && t.Effect != corev1.TaintEffectPreferNoSchedule &&
+		if taints.IsStartupKey(t.Key) && t.Key != corev1.TaintNodeNotReady && t.Effect != corev1.TaintEffectPreferNoSchedule &&
 			!slices.ContainsFunc(permanent, func(p v1alpha1.NodeTaint) bool { return p.Key == t.Key }) {
 			return t.Key
 		}

@@ -92,6 +92,11 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 			result = append(result, Taint{Text: text + "."})
 		}
 	}
+	for _, taint := range declared.Taints {
+		if taints.IsStartupKey(taint.Key) {
+			result = append(result, Taint{Text: taint.Key + " looks like a startup taint. " + taints.StartupKeyAdvice + "."})
+		}
+	}
 	for _, taint := range node.Spec.Taints {
 		if taints.IsNotice(taint.Key) {
 			result = append(result, Taint{Text: taint.ToString() + " announces the drain of the Node (shutdownNotice): 5-Spot removes the taint if the drain is postponed."})

@@ -97,6 +97,15 @@ func TestSeeAddsClusterState(t *testing.T) {
 	}
 }
 
+func TestNewAdvisesAgainstDeclaringAStartupTaint(t *testing.T) {
+	g := NewWithT(t)
+	sm := officeHours()
+	advise := ContainSubstring("belongs in the bootstrap configuration or in a NodeGate")
+	g.Expect(text(previewed(g, sm, "", 1), false)).NotTo(advise)
+	sm.Spec.NodeTaints[0].Key = "node.cilium.io/agent-not-ready"
+	g.Expect(text(previewed(g, sm, "", 1), false)).To(advise)
+}
+
 func TestNewNotesKillSwitchAndDisabledSchedule(t *testing.T) {
 	killed, disabled := officeHours(), officeHours()
 	killed.Spec.KillSwitch, disabled.Spec.Schedule.Enabled = true, new(false)
