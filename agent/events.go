@@ -26,7 +26,8 @@ const (
 	// message gives the cause. The agent is not Ready until the cause is fixed.
 	AgentUnchainedEvent = "AgentUnchained"
 	// PodsBypassedEvent means that some Pods on the Node were not set up by the Aether CNI plugin, usually
-	// because they started before it was available.
+	// because they started before it was available. The agent keeps one such Event up to date. It includes the Pods
+	// that tolerate the startup taint.
 	PodsBypassedEvent = "PodsBypassed"
 	// TaintConflictEvent means that another controller keeps adding the startup taint after the agent
 	// removes it. The agent backs off, so the Node stays tainted most of the time.
@@ -37,6 +38,9 @@ const (
 	// PodsAnnotation is the annotation on a PodsBypassed Event that holds the number of Pods that started
 	// without the Aether CNI plugin.
 	PodsAnnotation = "aether.io/pods"
+	// PodNamesAnnotation is the annotation on a PodsBypassed Event that lists those Pods as NAMESPACE/NAME, separated
+	// by commas. It is absent if the agent cannot query its container runtime, or is from an earlier release.
+	PodNamesAnnotation = "aether.io/pod-names"
 	// EventRepeatInterval is how often an agent repeats an Event while the problem persists.
 	// Kubernetes deletes Events after one hour by default.
 	EventRepeatInterval = 30 * time.Minute

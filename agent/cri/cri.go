@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package cri queries a node's container runtime for its CNI settings. They are more reliable than the
+// Package cri queries a node's container runtime for its Pods and CNI settings. The settings are more reliable than the
 // files on disk, because the runtime uses them for the next Pod.
 package cri
 
@@ -62,30 +62,43 @@ var errNoCNISettings = errors.New("the container runtime does not report its CNI
 // sockets under runDir, the mount point of the host's /run. A node can have several runtimes, such as
 // Docker's containerd, and only the one that the kubelet uses runs the Pod.
 func Ask(ctx context.Context, runDir, pod string) (Config, error) {
+	return ask(ctx, runDir, pod, func(client runtimeapi.RuntimeServiceClient, socket string) (Config, error) {
+		if socket == filepath.Join(runDir, crioSocket) {
+			return queryCRIO(ctx, socket)
+		}
+		return queryContainerd(ctx, client)
+	})
+}
+
+// queryFunc reads a value from the container runtime at socket.
+type queryFunc[T any] func(client runtimeapi.RuntimeServiceClient, socket string) (T, error)
+
+// ask runs a query on the container runtime that runs the named Pod.
+func ask[T any](ctx context.Context, runDir, pod string, query queryFunc[T]) (none T, _ error) {
 	errs := []error{errors.New("cannot query the container runtime that runs the agent's Pod")}
 	for _, socket := range sockets {
 		path := filepath.Join(runDir, socket)
 		if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
 			continue
 		}
-		config, err := queryRuntime(ctx, path, pod, socket == crioSocket)
+		result, err := queryRuntime(ctx, path, pod, query)
 		if err == nil {
-			return config, nil
+			return result, nil
 		}
 		errs = append(errs, fmt.Errorf("querying %s: %w", path, err))
 	}
-	return Config{}, errors.Join(errs...)
+	return none, errors.Join(errs...)
 }
 
-// queryRuntime returns the CNI settings of the runtime at socket, or an error if that runtime does not
+// queryRuntime runs a query on the runtime at socket. It fails if that runtime does not
 // run the named Pod.
-func queryRuntime(ctx context.Context, socket, pod string, isCRIO bool) (Config, error) {
+func queryRuntime[T any](ctx context.Context, socket, pod string, query queryFunc[T]) (none T, _ error) {
 	conn, err := grpc.NewClient("passthrough:///localhost",
 		grpc.WithContextDialer(func(ctx context.Context, _ string) (net.Conn, error) { return dialUnix(ctx, socket) }),
 		grpc.WithTransportCredentials(insecure.NewCredentials()),
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxResponseBytes)))
 	if err != nil {
-		return Config{}, fmt.Errorf("creating the CRI client: %w", err)
+		return none, fmt.Errorf("creating the CRI client: %w", err)
 	}
 	defer func() { _ = conn.Close() }()
 	client := runtimeapi.NewRuntimeServiceClient(conn)
@@ -93,15 +106,12 @@ func queryRuntime(ctx context.Context, socket, pod string, isCRIO bool) (Config,
 		Filter: &runtimeapi.PodSandboxFilter{LabelSelector: map[string]string{podNameLabel: pod}},
 	})
 	if err != nil {
-		return Config{}, fmt.Errorf("listing Pod sandboxes: %w", err)
+		return none, fmt.Errorf("listing Pod sandboxes: %w", err)
 	}
 	if len(sandboxes.GetItems()) == 0 {
-		return Config{}, fmt.Errorf("this container runtime does not run Pod %s/%s", agent.Namespace, pod)
+		return none, fmt.Errorf("this container runtime does not run Pod %s/%s", agent.Namespace, pod)
 	}
-	if isCRIO {
-		return queryCRIO(ctx, socket)
-	}
-	return queryContainerd(ctx, client)
+	return query(client, socket)
 }
 
 func dialUnix(ctx context.Context, socket string) (net.Conn, error) {

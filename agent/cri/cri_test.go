@@ -34,6 +34,7 @@ import (
 type fake struct {
 	runtimeapi.UnimplementedRuntimeServiceServer
 	pod, cniconfig string
+	sandboxes      []*runtimeapi.PodSandbox
 }
 
 func (f fake) ListPodSandbox(_ context.Context, r *runtimeapi.ListPodSandboxRequest) (*runtimeapi.ListPodSandboxResponse, error) {
@@ -41,7 +42,22 @@ func (f fake) ListPodSandbox(_ context.Context, r *runtimeapi.ListPodSandboxRequ
 	if r.GetFilter().GetLabelSelector()["io.kubernetes.pod.name"] == f.pod {
 		response.Items = []*runtimeapi.PodSandbox{{Id: "1"}}
 	}
+	for _, sandbox := range f.sandboxes {
+		if wanted := r.GetFilter().GetState(); wanted == nil || wanted.GetState() == sandbox.GetState() {
+			response.Items = append(response.Items, sandbox)
+		}
+	}
 	return response, nil
+}
+
+// PodSandboxStatus reports that only the sandbox "host" is on the host network.
+func (f fake) PodSandboxStatus(_ context.Context, r *runtimeapi.PodSandboxStatusRequest) (*runtimeapi.PodSandboxStatusResponse, error) {
+	options := &runtimeapi.NamespaceOption{}
+	if r.GetPodSandboxId() == "host" {
+		options.Network = runtimeapi.NamespaceMode_NODE
+	}
+	linux := &runtimeapi.LinuxPodSandboxStatus{Namespaces: &runtimeapi.Namespace{Options: options}}
+	return &runtimeapi.PodSandboxStatusResponse{Status: &runtimeapi.PodSandboxStatus{Linux: linux}}, nil
 }
 
 func (f fake) Status(_ context.Context, r *runtimeapi.StatusRequest) (*runtimeapi.StatusResponse, error) {
@@ -133,4 +149,17 @@ func TestAskTimesOutOnUnresponsiveRuntime(t *testing.T) {
 	defer cancel()
 	_, err := Ask(ctx, runDir, "ours")
 	g.Expect(err).To(MatchError(ContainSubstring("containerd.sock")))
+}
+
+func TestUnattachedPodsNamesOnlyRunningPodsThatNeedTheAgent(t *testing.T) {
+	sandbox := func(namespace, name string) *runtimeapi.PodSandbox {
+		return &runtimeapi.PodSandbox{Id: name, Metadata: &runtimeapi.PodSandboxMetadata{Namespace: namespace, Name: name}}
+	}
+	stopped := sandbox("shop", "stopped")
+	stopped.State = runtimeapi.PodSandboxState_SANDBOX_NOTREADY
+	runDir := t.TempDir()
+	fake{pod: "ours", sandboxes: []*runtimeapi.PodSandbox{
+		sandbox("shop", "web"), sandbox("shop", "db"), sandbox("shop", "attached"), sandbox("shop", "host"), sandbox("aether-system", "guard"), stopped,
+	}}.serve(t, runDir, "containerd.sock")
+	NewWithT(t).Expect(UnattachedPods(t.Context(), runDir, "ours", []string{"attached"})).To(HaveExactElements("shop/db", "shop/web"))
 }

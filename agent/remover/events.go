@@ -48,8 +48,7 @@ type Teller struct {
 	// the interval Every, which defaults to one second.
 	Look  func() string
 	Every time.Duration
-	// Tell emits an Event for the problem that the Look function returned. The functions Unchained and
-	// Bypassed are implementations.
+	// Tell emits an Event for the problem that the Look function returned. Unchained is an implementation.
 	Tell func(record.EventRecorder, *corev1.Node, string)
 	// Recorder emits Events on the Node.
 	Recorder record.EventRecorder
@@ -99,6 +98,8 @@ func Unchained(recorder record.EventRecorder, node *corev1.Node, cause string) {
 }
 
 // Bypassed emits an Event with the number of running Pods that did not go through aether-cni.
+//
+// Deprecated: The agent writes this Event itself, with the names of the Pods.
 func Bypassed(recorder record.EventRecorder, node *corev1.Node, count string) {
 	recorder.AnnotatedEventf(node, map[string]string{PodsAnnotation: count}, corev1.EventTypeNormal, PodsBypassedEvent,
 		"Number of Pods on this Node that are not attached to Aether, usually because they started before it was available: %s. "+

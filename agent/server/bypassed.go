@@ -53,3 +53,11 @@ func (s *Server) Bypassed(netns string) int {
 	}
 	return n
 }
+
+// AttachedSandboxes returns the IDs of the Pod sandboxes for which the agent has recorded a CNI ADD request.
+func (s *Server) AttachedSandboxes() (ids []string) {
+	for _, a := range (&store{dir: s.Dir, log: s.Log}).all() {
+		ids = append(ids, a.ContainerID)
+	}
+	return ids
+}

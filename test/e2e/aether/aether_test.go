@@ -73,7 +73,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		}
 		AddReportEntry("from the manifests to running pods", time.Since(began))
 		Eventually(expectations.Events(ctx, aether.Client, getNode(one), remover.PodsBypassedEvent)).Should(
-			ContainElement(MatchRegexp(`started before it was available: [12]\.`)), "the one that tolerates the taint, and a guard that was quicker than the agent")
+			ConsistOf(HaveSuffix("until they are recreated: default/" + early.Name)))
 	})
 
 	It("does not disturb flannel's traffic between Pods on two Nodes", expectations.Periodic, func() {

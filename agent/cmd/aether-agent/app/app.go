@@ -22,7 +22,6 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"strconv"
 	"time"
 
 	"github.com/go-logr/logr"
@@ -100,7 +99,7 @@ func (a *Agent) Run(ctx context.Context) error {
 		gate = append(gate, remover.Condition{Name: "aether-cni is in the CNI configuration", Met: func(context.Context) error { return steady() }})
 		chain = a.withHostPaths(keeper.Ready)
 	}
-	mgr, err := a.newManager(ctx, gate, chain, func() int { return cni.Bypassed(a.Netns) })
+	mgr, err := a.newManager(ctx, gate, chain, cni)
 	if err != nil {
 		return err
 	}
@@ -128,7 +127,7 @@ func (a *Agent) Run(ctx context.Context) error {
 }
 
 // newManager creates the manager that removes the startup taint, emits Events and serves metrics.
-func (a *Agent) newManager(ctx context.Context, gate []remover.Condition, chain func() error, bypassed func() int) (ctrl.Manager, error) {
+func (a *Agent) newManager(ctx context.Context, gate []remover.Condition, chain func() error, cni *server.Server) (ctrl.Manager, error) {
 	options := remover.ManagerOptions(a.Node, a.Pod)
 	options.Logger = a.Log
 	options.Metrics = metricsserver.Options{BindAddress: a.metricsAddress(ctx), ListenConfig: reusePort}
@@ -139,21 +138,17 @@ func (a *Agent) newManager(ctx context.Context, gate []remover.Condition, chain 
 	// Use the core Events API. The events.k8s.io recorder merges a Node's Events into a series and
 	// keeps only the first message.
 	recorder := mgr.GetEventRecorderFor(agent.Name)
-	unchained := remover.Teller{Tell: remover.Unchained, Look: func() string {
+	unchained := &remover.Teller{Client: mgr.GetClient(), Node: a.Node, Recorder: recorder, Clock: clock.RealClock{}, Tell: remover.Unchained, Look: func() string {
 		if err := chain(); err != nil {
 			return err.Error()
 		}
 		return ""
 	}}
-	bypassedPods := remover.Teller{Tell: remover.Bypassed, Every: 3 * time.Second, Look: func() string {
-		if n := bypassed(); n > 0 {
-			return strconv.Itoa(n)
-		}
-		return ""
+	bypassed := &bypassReporter{client: mgr.GetClient(), node: a.Node, log: a.Log, find: func(ctx context.Context) bypassedPods {
+		return a.findBypassedPods(ctx, cni)
 	}}
-	for _, teller := range []*remover.Teller{&unchained, &bypassedPods} {
-		teller.Client, teller.Node, teller.Recorder, teller.Clock = mgr.GetClient(), a.Node, recorder, clock.RealClock{}
-		if err := mgr.Add(teller); err != nil {
+	for _, reporter := range []manager.Runnable{unchained, bypassed} {
+		if err := mgr.Add(reporter); err != nil {
 			return nil, fmt.Errorf("setting up Node Event reporting: %w", err)
 		}
 	}
