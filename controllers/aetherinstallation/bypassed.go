@@ -19,97 +19,184 @@ package aetherinstallation
 import (
 	"context"
 	"fmt"
-	"strconv"
+	"maps"
+	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchcache"
 )
 
-// bypassedReportDelay is how long after becoming Ready the agents may take to report all Pods that run
-// without Aether. Agents ignore Pods younger than 30 seconds, whose network setup may not have finished.
-const bypassedReportDelay = time.Minute
+const (
+	// bypassedReportDelay is how long an agent may take after its start to report the Pods that run without Aether.
+	// It normally needs up to 40 seconds.
+	bypassedReportDelay = 2 * time.Minute
+	// maxPodLists limits the Nodes whose Pods one reconcile lists. After a first installation, every Node has a report.
+	maxPodLists = 20
+)
 
-// bypassedReport is the result of the last check for Pods that run without Aether.
-type bypassedReport struct {
-	// message is empty if no such Pods were found.
-	message   string
-	checkedAt time.Time
+// bypassedEvents selects the Events in which agents report the Pods that run without Aether.
+var bypassedEvents = watchcache.Resource{
+	Kind: corev1.SchemeGroupVersion.WithKind("Event"), Namespace: metav1.NamespaceDefault, FieldSelector: "reason=" + agent.PodsBypassedEvent,
 }
 
-// nextCheck returns when to check again for Pods that run without Aether. readySince is when the agents
-// became Ready. scheduled is false once the agents have had time to report such Pods and have found none,
-// so that a healthy cluster is not polled.
-func (b bypassedReport) nextCheck(readySince time.Time) (at time.Time, scheduled bool) {
-	if b.checkedAt.IsZero() {
-		return time.Time{}, true
-	}
-	if reportedBy := readySince.Add(bypassedReportDelay); b.checkedAt.Before(reportedBy) {
-		return reportedBy, true
-	}
-	return b.checkedAt.Add(agent.EventRepeatInterval), b.message != ""
+func decodeEvent(_ schema.GroupVersionKind, data []byte) (client.Object, error) {
+	event := &corev1.Event{}
+	err := utiljson.Unmarshal(data, event)
+	event.ManagedFields = nil
+	return event, err
 }
 
-// checkBypassedPods returns a message that counts the Pods running without Aether, or "" if there are none.
-func (r *Reconciler) checkBypassedPods(ctx context.Context, s *scope) string {
-	report, now := &s.state.bypassed, time.Now()
-	readySince := now
-	if ready := conditions.Get(s.original, v1alpha1.AgentsReadyCondition); ready != nil && ready.Status == metav1.ConditionTrue {
-		readySince = ready.LastTransitionTime.Time
-		if report.checkedAt.IsZero() {
-			report.message = ready.Message // After a restart, keep the stored message until a check succeeds.
-		}
-	}
-	if at, scheduled := report.nextCheck(readySince); scheduled && !at.After(now) {
-		if err := r.Clusters.Do(ctx, s.key, func(live client.Client) error {
-			var events []corev1.Event
-			for page, err := range workload.ListPages[corev1.EventList](ctx, live, client.InNamespace(metav1.NamespaceDefault), client.MatchingFields{"reason": agent.PodsBypassedEvent}) {
-				if err != nil {
-					return fmt.Errorf("listing Events: %w", err)
-				}
-				events = append(events, page.Items...)
-			}
-			*report = bypassedReport{message: bypassedMessage(events, now), checkedAt: now}
-			return nil
-		}); err != nil {
-			ctrl.LoggerFrom(ctx).Error(err, "Failed to count the Pods that run without Aether")
-			s.requeueAfter(bypassedReportDelay)
-			return report.message
-		}
-	}
-	if at, scheduled := report.nextCheck(readySince); scheduled {
-		s.requeueAfter(at.Sub(now))
-	}
-	return report.message
+// bypassedPods tracks the Pods of one workload cluster that run without Aether.
+type bypassedPods struct {
+	// events is nil while bypassedEvents are not watched.
+	events *watchcache.Cache
+	// agentsVersion is the last seen version of the agent DaemonSet. The agents report its effects by reportsDue.
+	agentsVersion string
+	reportsDue    time.Time
+	// checked holds the result for the latest report of each Node.
+	checked map[string]checkedReport
+	// count is this cluster's share of bypassedPodsGauge.
+	count int
 }
 
-// bypassedMessage returns a message that counts the Pods running without Aether, based on each Node's
-// latest PodsBypassed Event. Old Events are ignored, because an agent repeats the Event while such Pods
-// exist.
-func bypassedMessage(events []corev1.Event, now time.Time) string {
-	const maxAge = agent.EventRepeatInterval + time.Minute
+// checkedReport holds the value of agent.PodNamesAnnotation, and those of its Pods that do not tolerate the startup taint.
+type checkedReport struct {
+	names       string
+	unprotected []string
+}
+
+func (b *bypassedPods) stopWatch() {
+	if b.events != nil {
+		b.events.Stop()
+		b.events = nil
+	}
+}
+
+func (b *bypassedPods) setCount(count int) {
+	bypassedPodsGauge.Add(float64(count - b.count))
+	b.count = count
+}
+
+// reportBypassedPods updates the PodsBypassed condition. Pods bypass Aether while their Node lacks a Ready agent, which
+// changes the status of the DaemonSet. The agents' Events are therefore watched only after such a change, and until
+// the Pods are gone, so that a healthy cluster gets no requests.
+func (r *Reconciler) reportBypassedPods(ctx context.Context, s *scope, now time.Time) (err error) {
+	b := &s.state.bypassed
+	if s.deleting {
+		b.stopWatch()
+		s.setBypassed(nil, nil)
+		return nil
+	}
+	if s.state.cache == nil || s.state.nodes.resourceVersion == "" {
+		return nil // The cluster is not connected, or its Nodes have not been listed yet.
+	}
+	if b.agentsVersion != s.state.nodes.resourceVersion {
+		b.agentsVersion = s.state.nodes.resourceVersion
+		b.reportsDue = now.Add(bypassedReportDelay)
+	}
+	needsWatch := func() bool {
+		return now.Before(b.reportsDue) || conditions.Has(s.installation, aether.PodsBypassedCondition)
+	}
+	if b.events == nil && needsWatch() {
+		b.events, err = r.startWatches(s.key, s.state.cache.connection, watchcache.Options{Resources: []watchcache.Resource{bypassedEvents}, Decode: decodeEvent})
+	}
+	if b.events == nil || !b.events.HasSynced() {
+		return err
+	}
+	complete, err := r.checkReports(ctx, s, b.events.List(bypassedEvents.Kind))
+	if complete && !needsWatch() {
+		b.stopWatch()
+	}
+	s.requeueAfter(max(b.reportsDue.Sub(now), 0))
+	return err
+}
+
+// checkReports sets the condition from the latest Event of each Node. It lists the Pods of a Node only if its report
+// has changed. The stored condition stays until all reports are checked.
+func (r *Reconciler) checkReports(ctx context.Context, s *scope, events []client.Object) (complete bool, err error) {
 	latest := map[string]corev1.Event{}
-	for _, e := range events {
-		if now.Sub(e.LastTimestamp.Time) < maxAge {
-			keepLatest(latest, e)
+	for _, event := range events {
+		keepLatest(latest, *event.(*corev1.Event))
+	}
+	checked := s.state.bypassed.checked
+	maps.DeleteFunc(checked, func(node string, report checkedReport) bool {
+		return report.names != latest[node].Annotations[agent.PodNamesAnnotation]
+	})
+	var pods, uncheckedNodes []string
+	lists := 0
+	for node, event := range latest {
+		names, hasNames := event.Annotations[agent.PodNamesAnnotation]
+		switch {
+		case !s.state.nodes.names.Has(node): // An Event outlives its Node.
+			continue
+		case !hasNames:
+			uncheckedNodes = append(uncheckedNodes, node)
+		case names == checked[node].names:
+		case lists == maxPodLists:
+			s.requeueAfter(time.Second)
+			return false, nil
+		default:
+			lists++
+			checked[node], err = r.checkReport(ctx, s.key, node, names)
+			if err != nil {
+				return false, err
+			}
+		}
+		pods = append(pods, checked[node].unprotected...)
+	}
+	s.setBypassed(pods, uncheckedNodes)
+	return true, nil
+}
+
+// checkReport reads the tolerations of the Pods that the agent of a Node has named.
+func (r *Reconciler) checkReport(ctx context.Context, cluster client.ObjectKey, node, names string) (checkedReport, error) {
+	pods := &corev1.PodList{}
+	err := r.Clusters.Do(ctx, cluster, func(live client.Client) error {
+		return live.List(ctx, pods, client.MatchingFields{"spec.nodeName": node})
+	})
+	if err != nil {
+		return checkedReport{}, fmt.Errorf("listing the Pods of Node %s: %w", node, err)
+	}
+	report := checkedReport{names: names}
+	named := strings.Split(names, ",")
+	for _, pod := range pods.Items {
+		name := pod.Namespace + "/" + pod.Name
+		if slices.Contains(named, name) && !gate.Aether.ToleratedBy(&pod.Spec) {
+			report.unprotected = append(report.unprotected, name)
 		}
 	}
-	pods := 0
-	for _, e := range latest {
-		n, _ := strconv.Atoi(e.Annotations[agent.PodsAnnotation]) // A malformed count is treated as zero.
-		pods += n
+	return report, nil
+}
+
+// setBypassed sets the condition and the gauge. The agents of uncheckedNodes have counted Pods without naming them.
+func (s *scope) setBypassed(pods, uncheckedNodes []string) {
+	slices.Sort(pods)
+	slices.Sort(uncheckedNodes)
+	s.state.bypassed.setCount(len(pods))
+	switch {
+	case len(pods) > 0:
+		s.setCondition(aether.PodsBypassedCondition, metav1.ConditionTrue, aether.PodsBypassedReason, fmt.Sprintf(
+			"%d Pod(s) run without Aether, because they started before it was available: %s. Recreate them. "+
+				"To list all, run `kubectl get events -n default --field-selector %s` in the workload cluster",
+			len(pods), status.JoinTruncated(pods), bypassedEvents.FieldSelector))
+	case len(uncheckedNodes) > 0:
+		s.setCondition(aether.PodsBypassedCondition, metav1.ConditionUnknown, v1alpha1.ObjectsNotCheckedReason,
+			"Agents have counted Pods that run without Aether, which is normal only for Pods that tolerate the startup taint. "+
+				"To name the Pods, an agent must be up to date and find the container runtime's socket. Nodes: "+status.JoinTruncated(uncheckedNodes))
+	default:
+		conditions.Delete(s.installation, aether.PodsBypassedCondition)
 	}
-	if pods == 0 {
-		return ""
-	}
-	return fmt.Sprintf("%d Pod(s) on %d Node(s) are not attached to Aether, usually because they started before it. "+
-		"On a new Node, this is normal for Pods that tolerate the startup taint. Recreate a Pod only if it needs Aether. "+
-		"The affected Nodes have a %s Event", pods, len(latest), agent.PodsBypassedEvent)
 }

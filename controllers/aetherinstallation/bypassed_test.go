@@ -18,38 +18,26 @@ package aetherinstallation
 
 import (
 	"context"
+	"errors"
+	"strconv"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
-
-func TestBypassedMessageSumsLatestEventPerNode(t *testing.T) {
-	now := time.Now()
-	event := func(node, pods string, ago time.Duration) corev1.Event {
-		return corev1.Event{
-			ObjectMeta:     metav1.ObjectMeta{Annotations: map[string]string{agent.PodsAnnotation: pods}},
-			InvolvedObject: corev1.ObjectReference{Kind: "Node", Name: node}, LastTimestamp: metav1.NewTime(now.Add(-ago)),
-		}
-	}
-	g := NewWithT(t)
-	g.Expect(bypassedMessage([]corev1.Event{
-		event("a", "7", 20*time.Minute), event("a", "5", time.Minute), event("b", "1", 30*time.Minute), event("c", "9", 50*time.Minute),
-	}, now)).To(And(HavePrefix("6 Pod(s) on 2 Node(s)"), ContainSubstring("normal for Pods that tolerate the startup taint")))
-	g.Expect(bypassedMessage([]corev1.Event{event("a", "many", 0)}, now)).To(BeEmpty())
-}
 
 // fixedClient is a ClusterCache that returns the same client for every Cluster.
 type fixedClient struct {
@@ -61,25 +49,98 @@ func (c fixedClient) GetUncachedClient(context.Context, client.ObjectKey) (clien
 	return c.live, nil
 }
 
-func TestCheckBypassedPodsFindsPodsThatAgentsReportLate(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		g := NewWithT(t)
-		live := fake.NewClientBuilder().WithIndex(&corev1.Event{}, "reason", func(o client.Object) []string { return []string{o.(*corev1.Event).Reason} }).Build()
-		r := &Reconciler{Clusters: workload.Clusters{ClusterCache: fixedClient{live: live}}}
-		s := &scope{original: &v1alpha1.AetherInstallation{}, state: newClusterState()}
-		conditions.Set(s.original, metav1.Condition{Type: v1alpha1.AgentsReadyCondition, Status: metav1.ConditionTrue})
-		checkAtRequeue := func() string {
-			time.Sleep(s.result.RequeueAfter) // Advances the fake clock.
-			s.result = ctrl.Result{}
-			return r.checkBypassedPods(t.Context(), s)
+// podLister lists the Pods shop/web, shop/db and shop/tolerating for each Node.
+type podLister struct {
+	client.Client
+	lists int
+	err   error
+}
+
+func (l *podLister) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
+	l.lists++
+	list.(*corev1.PodList).Items = []corev1.Pod{
+		{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "web"}},
+		{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "db"}},
+		{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "tolerating"}, Spec: corev1.PodSpec{Tolerations: []corev1.Toleration{{Key: gate.TaintKey, Operator: "Exists"}}}},
+	}
+	return l.err
+}
+
+func clusterWithNodeA() (*Reconciler, *scope, *podLister) {
+	live := &podLister{}
+	s := &scope{installation: &v1alpha1.AetherInstallation{}, state: newClusterState()}
+	s.state.nodes.names = sets.New("a")
+	return &Reconciler{Clusters: workload.Clusters{ClusterCache: fixedClient{live: live}}}, s, live
+}
+
+func reportOf(node, names string) client.Object {
+	return &corev1.Event{
+		ObjectMeta:     metav1.ObjectMeta{Annotations: map[string]string{agent.PodNamesAnnotation: names}},
+		InvolvedObject: corev1.ObjectReference{Name: node}, LastTimestamp: metav1.Now(),
+	}
+}
+
+func TestCheckReportsWarnsOnlyAboutPodsThatDoNotTolerateTheTaint(t *testing.T) {
+	countOnly := &corev1.Event{
+		ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{agent.PodsAnnotation: "2"}}, InvolvedObject: corev1.ObjectReference{Name: "a"},
+	}
+	for name, row := range map[string]struct {
+		events  []client.Object
+		health  health.Health
+		message string
+	}{
+		"two Pods":           {[]client.Object{reportOf("a", "shop/db,shop/tolerating,shop/web")}, health.Warning, `^2 Pod.*: shop/db, shop/web\. Recreate`},
+		"a tolerating Pod":   {[]client.Object{reportOf("a", "shop/tolerating")}, health.OK, "^$"},
+		"a deleted Pod":      {[]client.Object{reportOf("a", "shop/deleted")}, health.OK, "^$"},
+		"a deleted Node":     {[]client.Object{reportOf("b", "shop/web")}, health.OK, "^$"},
+		"a withdrawn report": {[]client.Object{reportOf("a", "")}, health.OK, "^$"},
+		"an earlier agent":   {[]client.Object{countOnly}, health.OK, "Nodes: a$"},
+		"an updated agent":   {[]client.Object{reportOf("a", "shop/db"), countOnly}, health.Warning, `^1 Pod.*: shop/db\.`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			r, s, _ := clusterWithNodeA()
+			g.Expect(r.checkReports(t.Context(), s, []client.Object{reportOf("a", "shop/web")})).To(BeTrue())
+			g.Expect(r.checkReports(t.Context(), s, row.events)).To(BeTrue())
+			g.Expect(health.JudgeObject(s.installation, time.Now()).Health).To(Equal(row.health))
+			g.Expect(conditions.GetMessage(s.installation, aether.PodsBypassedCondition)).To(MatchRegexp(row.message))
+		})
+	}
+}
+
+func TestCheckReportsListsPodsOncePerReportAndKeepsTheWarningAfterAnError(t *testing.T) {
+	g := NewWithT(t)
+	r, s, live := clusterWithNodeA()
+	var events []client.Object
+	for i := range maxPodLists + 1 {
+		s.state.nodes.names.Insert(strconv.Itoa(i))
+		events = append(events, reportOf(strconv.Itoa(i), "shop/web"))
+	}
+	g.Expect(r.checkReports(t.Context(), s, events)).To(BeFalse())
+	g.Expect(s.result.RequeueAfter).To(Equal(time.Second))
+	g.Expect(r.checkReports(t.Context(), s, events)).To(BeTrue())
+	g.Expect(live.lists).To(Equal(len(events)))
+
+	live.err = errors.New("the request was rejected")
+	g.Expect(r.checkReports(t.Context(), s, []client.Object{reportOf("a", "shop/db")})).Error().To(MatchError(live.err))
+	g.Expect(conditions.GetMessage(s.installation, aether.PodsBypassedCondition)).To(HavePrefix("21 Pod(s)"))
+}
+
+func TestReportBypassedPodsWatchesAHealthyClusterOnlyAfterItsAgentsChange(t *testing.T) {
+	g, r, _, state, connect := start(t)
+	connect()
+	s := &scope{key: key, installation: &v1alpha1.AetherInstallation{}, state: state}
+	now := time.Now()
+	for _, version := range []string{"1", "2"} {
+		state.nodes.resourceVersion = version
+		g.Expect(r.reportBypassedPods(t.Context(), s, now)).To(Succeed())
+		g.Eventually(state.bypassed.events.HasSynced).Should(BeTrue())
+		g.Expect(r.reportBypassedPods(t.Context(), s, now)).To(Succeed())
+		g.Expect(s.result.RequeueAfter).To(Equal(bypassedReportDelay))
+		now = now.Add(bypassedReportDelay)
+		for range 2 {
+			g.Expect(r.reportBypassedPods(t.Context(), s, now)).To(Succeed())
+			g.Expect(state.bypassed.events).To(BeNil())
 		}
-		g.Expect(checkAtRequeue()).To(BeEmpty())
-		g.Expect(live.Create(t.Context(), &corev1.Event{
-			ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "a", Annotations: map[string]string{agent.PodsAnnotation: "1"}},
-			Reason:     agent.PodsBypassedEvent, LastTimestamp: metav1.Now(),
-		})).To(Succeed())
-		g.Expect(checkAtRequeue()).To(HavePrefix("1 Pod(s)"))
-		g.Expect(checkAtRequeue()).To(BeEmpty(), "the agent did not repeat the Event")
-		g.Expect(s.result).To(BeZero(), "a healthy cluster is not polled")
-	})
+	}
 }

@@ -95,13 +95,17 @@ type clusterState struct {
 	cache    *watchCache
 	drift    driftBackoff
 	nodes    nodeSummary
-	bypassed bypassedReport
+	bypassed bypassedPods
 	// diagnoses holds the last known reason why each DaemonSet or Deployment is not Ready, by name.
 	diagnoses map[string]diagnosis
 }
 
 func newClusterState() *clusterState {
-	return &clusterState{drift: driftBackoff{objects: map[string]*driftHistory{}}, diagnoses: map[string]diagnosis{}}
+	return &clusterState{
+		drift:     driftBackoff{objects: map[string]*driftHistory{}},
+		bypassed:  bypassedPods{checked: map[string]checkedReport{}},
+		diagnoses: map[string]diagnosis{},
+	}
 }
 
 // scope holds the inputs and findings of one reconcile.
@@ -173,6 +177,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		r.progress.Forget(req.NamespacedName)
 		if state, ok := r.states.LoadAndDelete(req.NamespacedName); ok {
 			state.(*clusterState).stopWatches()
+			state.(*clusterState).bypassed.setCount(0)
 		}
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}

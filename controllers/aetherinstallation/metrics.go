@@ -29,8 +29,14 @@ var writesTotal = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Help:      "Number of writes to Aether objects in workload clusters, by reason: applied, corrected (drift), pruned (no longer needed) or removed (uninstall).",
 }, []string{"reason"})
 
+var bypassedPodsGauge = prometheus.NewGauge(prometheus.GaugeOpts{
+	Namespace: "caap5spot",
+	Name:      "aether_bypassed_pods",
+	Help:      "Number of Pods in all workload clusters that run without Aether although they do not tolerate its startup taint.",
+})
+
 func init() {
-	metrics.Registry.MustRegister(writesTotal)
+	metrics.Registry.MustRegister(writesTotal, bypassedPodsGauge)
 	for _, reason := range []string{"applied", "corrected", "pruned", "removed"} {
 		writesTotal.WithLabelValues(reason) // Start at zero, so that rate() counts the first write.
 	}

@@ -65,6 +65,8 @@ type nodeSummary struct {
 	resourceVersion string
 	// takenAt is the time of the snapshot, and notBefore is the earliest time for the next one.
 	takenAt, notBefore time.Time
+	// names holds the names of all Nodes.
+	names sets.Set[string]
 	// lostAgent names the Nodes that have the CNI plugin but can no longer run an agent.
 	lostAgent []string
 	// canaryNodes are the Nodes on which a test Pod can verify the agents. canaryHash identifies the version
@@ -110,6 +112,10 @@ func (s *scope) refreshNodes(ctx context.Context, live client.Client, inv *inven
 	}
 	summary.resourceVersion, summary.takenAt = ds.ResourceVersion, time.Now()
 	summary.notBefore = summary.takenAt.Add(time.Duration(len(s.snapshot.nodes)/snapshotNodesPerSecond) * time.Second)
+	summary.names = sets.New[string]()
+	for i := range s.snapshot.nodes {
+		summary.names.Insert(s.snapshot.nodes[i].Name)
+	}
 	summary.lostAgent = s.snapshot.nodesThatLostAgent(ds)
 	if daemonSetProblem(ds) == "" || fewNodesMissing(ds) {
 		summary.canaryNodes, summary.canaryHash = selectCanaryNodes(s.snapshot.pods), sourceHash(ds)

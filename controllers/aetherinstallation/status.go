@@ -31,6 +31,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -159,6 +160,9 @@ var ownedStatus = status.OwnedFields[*v1alpha1.AetherInstallation]{
 		becameReady := conditions.IsTrue(after, v1alpha1.ReadyCondition) && !conditions.IsTrue(before, v1alpha1.ReadyCondition)
 		if becameReady && after.Status.ReadyGeneration != before.Status.ReadyGeneration {
 			emit(corev1.EventTypeNormal, v1alpha1.InstalledEvent, fmt.Sprintf("Aether %s is running in Cluster %s", after.Spec.Release, after.Spec.ClusterName))
+		}
+		if conditions.IsTrue(after, aether.PodsBypassedCondition) && !conditions.IsTrue(before, aether.PodsBypassedCondition) {
+			emit(corev1.EventTypeWarning, aether.PodsBypassedReason, conditions.GetMessage(after, aether.PodsBypassedCondition))
 		}
 		for _, t := range summarizedConditions {
 			if conditions.IsFalse(after, t) && status.NeedsUserAction(conditions.GetReason(after, t)) {

@@ -73,23 +73,32 @@ func (r *Reconciler) ensureWatches(ctx context.Context, cluster client.ObjectKey
 		return nil
 	}
 	state.stopWatches()
-	// Start the watches inside a source.Func to get the controller's context. They then outlive this reconcile
-	// and stop with the controller.
-	return r.controller.Watch(source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
-		started, err := r.Clusters.StartWatchCache(ctx, cluster, connection, watchcache.Options{
-			Resources: watchedResources,
-			Decode:    decodeForCache,
-			OnChange:  func() { queue.Add(reconcile.Request{NamespacedName: cluster}) },
-		})
-		if err != nil {
-			return fmt.Errorf("watching Cluster %s: %w", cluster.Name, err)
-		}
-		state.cache = &watchCache{Cache: started, connection: connection}
-		return nil
+	started, err := r.startWatches(cluster, connection, watchcache.Options{Resources: watchedResources, Decode: decodeForCache})
+	if err != nil {
+		return err
+	}
+	state.cache = &watchCache{Cache: started, connection: connection}
+	return nil
+}
+
+// startWatches starts a cache whose changes trigger a reconcile. It does so inside a source.Func to get the controller's
+// context. The watches then outlive this reconcile and stop with the controller.
+func (r *Reconciler) startWatches(cluster client.ObjectKey, connection workload.Connection, options watchcache.Options) (*watchcache.Cache, error) {
+	var started *watchcache.Cache
+	err := r.controller.Watch(source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) (err error) {
+		options.OnChange = func() { queue.Add(reconcile.Request{NamespacedName: cluster}) }
+		started, err = r.Clusters.StartWatchCache(ctx, cluster, connection, options)
+		return err
 	}))
+	if err != nil {
+		return nil, fmt.Errorf("watching Cluster %s: %w", cluster.Name, err)
+	}
+	return started, nil
 }
 
 func (c *clusterState) stopWatches() {
+	c.bypassed.stopWatch()
+	c.bypassed.agentsVersion = "" // Agents may report Pods before the next connection.
 	if c.cache != nil {
 		c.cache.Stop()
 		c.cache = nil

@@ -25,6 +25,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
+	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -93,7 +94,7 @@ func fewNodesMissing(ds *appsv1.DaemonSet) bool {
 	return st.ObservedGeneration == ds.Generation && missing <= max(st.DesiredNumberScheduled/10, 1) && 2*missing <= st.DesiredNumberScheduled
 }
 
-// reportWorkloads sets status.agents, AgentsReady and GuardReady, and decides whether the rollout is
+// reportWorkloads sets status.agents, AgentsReady, GuardReady and PodsBypassed, and decides whether the rollout is
 // done with this Cluster.
 func (r *Reconciler) reportWorkloads(ctx context.Context, s *scope, inv *inventory) {
 	guardReady := r.reportGuard(ctx, s, inv.guard())
@@ -105,6 +106,10 @@ func (r *Reconciler) reportWorkloads(ctx context.Context, s *scope, inv *invento
 	}
 	if ds.Status.ObservedGeneration > 0 { // The counts are valid only once the DaemonSet controller has set the status.
 		s.installation.Status.Agents = v1alpha1.AgentCount{Desired: &ds.Status.DesiredNumberScheduled, Ready: &ds.Status.NumberReady}
+	}
+	if err := r.reportBypassedPods(ctx, s, time.Now()); err != nil { // This must not hold up a rollout.
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to find the Pods that run without Aether")
+		s.requeueAfter(nodeRecheckInterval)
 	}
 	enough, remaining := enoughAgentsReady(ds, inv.observedAt)
 	s.requeueAfter(remaining)
@@ -124,11 +129,7 @@ func (r *Reconciler) reportWorkloads(ctx context.Context, s *scope, inv *invento
 		s.setCondition(v1alpha1.AgentsReadyCondition, metav1.ConditionFalse, reason, message)
 		return
 	}
-	message := ""
-	if s.rolloutDone {
-		message = r.checkBypassedPods(ctx, s)
-	}
-	s.setCondition(v1alpha1.AgentsReadyCondition, metav1.ConditionTrue, v1alpha1.RunningReason, message)
+	s.setCondition(v1alpha1.AgentsReadyCondition, metav1.ConditionTrue, v1alpha1.RunningReason, "")
 }
 
 // agentsProblem returns the reason and message for the agents' most serious problem, or empty strings

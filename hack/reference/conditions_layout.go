@@ -183,9 +183,11 @@ var conditionSections = []section{{
 	id:   "Reasons of an AetherAddon's conditions",
 	add:  []string{"ClustersSelectedReason", "InvalidSelectorReason", "ClusterTakenReason"},
 }, {
-	text: "### RolledOut",
-	id:   "Reasons of an AetherAddon's conditions",
-	add:  []string{"RolledOutReason", "RollingOutReason", "WaitingForClustersReason", "InvalidPatchesReason", "WriteFailedReason"},
+	text: "### RolledOut\n\n" +
+		"After 10 minutes, a rollout stops waiting for a single Node of a Cluster, or for up to 10% of its Nodes. At least half of the Nodes must\n" +
+		"have a Ready, updated agent. Uninstalls come last, so a Cluster keeps Aether if you select it again before its uninstall starts.",
+	id:  "Reasons of an AetherAddon's conditions",
+	add: []string{"RolledOutReason", "RollingOutReason", "WaitingForClustersReason", "InvalidPatchesReason", "WriteFailedReason"},
 }, {
 	text: "### ClustersReady",
 	id:   "Reasons of an AetherAddon's conditions",
@@ -199,6 +201,7 @@ var conditionSections = []section{{
 		"An AetherInstallation has these conditions in addition to `Ready`, `Stalled` and `Paused`.",
 	id:    "Condition types of an AetherInstallation",
 	block: "AppliedCondition",
+	add:   []string{"aether.PodsBypassedCondition"},
 }, {
 	text: "### Applied\n\n" +
 		"The reason can also be `InvalidPatches`, `ClusterUnreachable`, `ClusterNotFound` or `ClusterDeleting`.",
@@ -206,9 +209,14 @@ var conditionSections = []section{{
 	block: "AetherAppliedReason",
 	omit:  []string{"RunningReason", "StartingReason", "PodRejectedReason", "NodesLostAgentReason", "NotInstalledReason"},
 }, {
-	text: "### AgentsReady and GuardReady",
+	text: "### AgentsReady and GuardReady\n\n" +
+		"On a Node with a `NoSchedule` taint that `spec.agent.tolerations` does not list, an existing agent keeps running but is not updated or replaced.",
+	id:  "Reasons of an AetherInstallation's conditions",
+	add: []string{"RunningReason", "StartingReason", "PodRejectedReason", "NodesLostAgentReason", "NotInstalledReason"},
+}, {
+	text: "### PodsBypassed",
 	id:   "Reasons of an AetherInstallation's conditions",
-	add:  []string{"RunningReason", "StartingReason", "PodRejectedReason", "NodesLostAgentReason", "NotInstalledReason"},
+	add:  []string{"aether.PodsBypassedReason"},
 }, {
 	text:  "### AetherInstallation Events",
 	id:    "Reasons of Events on an AetherInstallation",
@@ -255,7 +263,10 @@ var conditionSections = []section{{
 	text: "## Node\n\n" +
 		"Aether emits these Events for Nodes in the workload cluster.",
 }, {
-	text:  "### Guard Events",
+	text: "### Guard Events\n\n" +
+		"The guard holds a Node open if the `maxClosed` limit is reached (`MaxClosed`), or if the Node is older than the installation and has never\n" +
+		"had a Ready agent (`NeverServed`). If at least three Nodes should run an agent and none has been Ready for 10 minutes (`NothingServes`),\n" +
+		"it also holds new and rebooted Nodes open.",
 	id:    "Reasons of the guard's Events on a Node",
 	block: "guard.HeldOpenEvent",
 }, {

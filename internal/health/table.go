@@ -85,6 +85,7 @@ var Reasons = []struct {
 	{Rule{Health: Warning}, []string{"BlocksDaemonSets", "GatesPending"}},
 	{Rule{Health: Warning}, []string{"TooManyPools"}},
 	{Rule{Health: Warning}, []string{"LastWindowFailed"}},
+	{Rule{Health: Warning}, []string{"PodsBypassed"}},
 	{Rule{Health: Unknown, Remote: true, Elsewhere: true}, []string{"ClusterUnreachable"}},
 
 	{Rule{Health: Problem}, []string{
@@ -140,4 +141,5 @@ var Conditions = []struct {
 	{"ScheduleAtRisk", metav1.ConditionTrue},
 	{"PoolsReported", metav1.ConditionFalse},
 	{"ExceptionsCurrent", metav1.ConditionFalse},
+	{"PodsBypassed", metav1.ConditionTrue},
 }

@@ -49,12 +49,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
 )
 
-// Resource selects the objects of one kind, in all namespaces.
+// Resource selects the objects of one kind.
 type Resource struct {
 	// Kind must have a regular plural, because the resource name is derived from it without discovery.
 	Kind schema.GroupVersionKind
-	// LabelSelector restricts the objects that are listed and watched.
-	LabelSelector string
+	// Namespace, LabelSelector and FieldSelector restrict the objects that are listed and watched. Each may be empty.
+	Namespace, LabelSelector, FieldSelector string
 	// MetadataOnly requests PartialObjectMetadata instead of whole objects.
 	MetadataOnly bool
 }
@@ -132,8 +132,8 @@ func (c *Cache) newRequest(resource *Resource, metadataKind string) *rest.Reques
 		accept += ";as=" + metadataKind + ";g=meta.k8s.io;v=v1"
 	}
 	gvr, _ := meta.UnsafeGuessKindToResource(resource.Kind)
-	return c.restClient.Get().AbsPath(root, gvr.Group, gvr.Version, gvr.Resource).
-		SetHeader("Accept", accept).Param("labelSelector", resource.LabelSelector)
+	return c.restClient.Get().AbsPath(root, gvr.Group, gvr.Version).Namespace(resource.Namespace).Resource(gvr.Resource).
+		SetHeader("Accept", accept).Param("labelSelector", resource.LabelSelector).Param("fieldSelector", resource.FieldSelector)
 }
 
 // source is the [watchloop.Source] of one resource.

@@ -75,18 +75,26 @@ func content(o client.Object) func(Gomega) []any {
 	}
 }
 
-var _ = It("A new AetherInstallation reports how many running Pods bypass the plugin", expectations.Periodic, func() {
-	expectations.Create(ctx, c.Client, &corev1.Event{
-		ObjectMeta:     metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "a.bypassed", Annotations: map[string]string{agent.PodsAnnotation: "3"}},
+var _ = It("A new AetherInstallation is Ready, and warns about an older Pod until its agent withdraws the report", func() {
+	pod := expectations.NewPod("older", "a")
+	Eventually(func() error { return c.Client.Create(ctx, pod) }).Should(Succeed()) // The default ServiceAccount may not exist yet.
+	DeferCleanup(func() { expectations.Delete(ctx, c.Client, pod, client.GracePeriodSeconds(0)) })
+	name := client.ObjectKeyFromObject(pod).String()
+	report := expectations.Create(ctx, c.Client, &corev1.Event{
+		ObjectMeta:     metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "a.bypassed", Annotations: map[string]string{agent.PodNamesAnnotation: name}},
 		InvolvedObject: corev1.ObjectReference{APIVersion: "v1", Kind: "Node", Name: "a"}, Reason: agent.PodsBypassedEvent, LastTimestamp: metav1.Now(),
 	})
 	i := install(c.object, quick)
 	waitForCondition(i, running)
-	told := expectations.Message(ctx, env.Client, i, v1alpha1.AgentsReadyCondition)
-	Eventually(told).Should(HavePrefix("3 Pod(s) on 1 Node(s)"))
+	warn := HaveField("Status.Verdict", And(HaveField("Severity", v1alpha1.SeverityWarning), HaveField("Message", ContainSubstring(name))))
+	Eventually(expectations.Get(ctx, env.Client, i)).Should(warn)
+	Expect(i.Status.ReadyGeneration).To(Equal(i.Generation))
 	restart()
 	c.reconcileTwice(i)
-	Expect(told(Default)).To(HavePrefix("3 Pod(s) on 1 Node(s)"))
+	Expect(expectations.Get(ctx, env.Client, i)(Default)).To(warn)
+
+	expectations.Edit(ctx, c.Client, report, func(e *corev1.Event) { e.Annotations[agent.PodNamesAnnotation] = "" })
+	Eventually(expectations.Get(ctx, env.Client, i)).Should(HaveField("Status.Verdict.Severity", v1alpha1.SeverityOK))
 })
 
 var _ = Describe("Aether in a workload cluster", func() {
