@@ -199,6 +199,10 @@ func TestDiagnoseReportsOneProblemForEachCause(t *testing.T) {
 			func(f *fleet) { stall(f.installation, "ApplyFailed") },
 			[]string{"AetherInstallation dev: InstallationStuck ApplyFailed"},
 		},
+		"a Ready installation with Pods that run without Aether": {
+			func(f *fleet) { set(f.installation, "PodsBypassed", metav1.ConditionTrue, "PodsBypassed") },
+			[]string{"AetherInstallation dev: NeedsAttention PodsBypassed"},
+		},
 		"an installation in a Cluster whose Nodes are all off": {func(f *fleet) {
 			notReady(f.installation, v1alpha1.StartingReason)
 			f.installation.Status.Agents.Desired = new(int32(0))
