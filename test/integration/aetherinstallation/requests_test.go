@@ -54,6 +54,7 @@ func (c *requestCounter) count(r *http.Request) fault.Action {
 	case request.Resource == "nodes" && query.Get("limit") == "1": // On a busy machine, a probe follows a late response.
 	case request.Verb != "watch":
 		c.others.Add(1)
+	case query.Get("fieldSelector") == "reason=PodsBypassed": // This watch ends 2 minutes after the agents have started.
 	case request.Resource == "nodes":
 		c.nodeWatches.Add(1)
 	default:
