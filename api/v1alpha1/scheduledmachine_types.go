@@ -306,7 +306,7 @@ type TemplateReference struct {
 
 // MachineTemplate contains metadata for the Machine. Changes are also applied to an existing Machine.
 type MachineTemplate struct {
-	// labels to put on the Machine.
+	// labels to put on the Machine. By default, only the domains node.cluster.x-k8s.io, node-restriction.kubernetes.io and node-role.kubernetes.io reach its Node.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=64
 	// +nullable
