@@ -51,7 +51,7 @@ type AetherInstallationSpec struct {
 // AetherInstallationStatus is the observed state of Aether in one Cluster.
 type AetherInstallationStatus struct {
 	// conditions describe the current state. The types are Ready, Stalled, Applied, AgentsReady,
-	// GuardReady and Paused.
+	// GuardReady, PodsBypassed and Paused.
 	// +optional
 	// +listType=map
 	// +listMapKey=type

@@ -97,7 +97,7 @@ const (
 	// NodeTaintedCondition reports whether the taints in spec.nodeTaints are on the Node.
 	NodeTaintedCondition = "NodeTainted"
 	// TaintOwnershipConflictCondition lists the declared taints that another user or controller has set on the
-	// Node with a different value.
+	// Node with a different value, or keeps removing.
 	TaintOwnershipConflictCondition = "TaintOwnershipConflict"
 	// NodeHeldCondition reports whether the Node still has the pending taint of holdUntilTainted, and why. It is
 	// False if holdUntilTainted is true but the Node registered without that taint. It is absent in all other
@@ -264,7 +264,7 @@ const (
 	// the error.
 	PatchFailedReason = "PatchFailed"
 	// TaintOwnershipConflictReason: another user or controller has set a declared taint with a different
-	// value.
+	// value, or keeps removing it.
 	TaintOwnershipConflictReason = "TaintOwnershipConflict"
 	// NoNodeYetReason: there is no Machine, or Cluster API has not found its Node yet.
 	NoNodeYetReason = "NoNodeYet"
