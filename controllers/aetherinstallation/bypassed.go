@@ -43,6 +43,8 @@ const (
 	// bypassedReportDelay is how long an agent may take after its start to report the Pods that run without Aether.
 	// It normally needs up to 40 seconds.
 	bypassedReportDelay = 2 * time.Minute
+	// bypassedRecheckInterval is the longest time without a watch. It finds Pods that bypassed an agent that stayed Ready.
+	bypassedRecheckInterval = 30 * time.Minute
 	// maxPodLists limits the Nodes whose Pods one reconcile lists. After a first installation, every Node has a report.
 	maxPodLists = 20
 )
@@ -90,9 +92,9 @@ func (b *bypassedPods) setCount(count int) {
 	b.count = count
 }
 
-// reportBypassedPods updates the PodsBypassed condition. Pods bypass Aether while their Node lacks a Ready agent, which
-// changes the status of the DaemonSet. The agents' Events are therefore watched only after such a change, and until
-// the Pods are gone, so that a healthy cluster gets no requests.
+// reportBypassedPods updates the PodsBypassed condition. Pods usually bypass Aether while their Node lacks a Ready agent,
+// which changes the status of the DaemonSet. The agents' Events are watched after such a change or a long rest, and until
+// the Pods are gone. A permanent watch would need many requests, because watches of Events get no bookmarks.
 func (r *Reconciler) reportBypassedPods(ctx context.Context, s *scope, now time.Time) (err error) {
 	b := &s.state.bypassed
 	if s.deleting {
@@ -103,10 +105,12 @@ func (r *Reconciler) reportBypassedPods(ctx context.Context, s *scope, now time.
 	if s.state.cache == nil || s.state.nodes.resourceVersion == "" {
 		return nil // The cluster is not connected, or its Nodes have not been listed yet.
 	}
-	if b.agentsVersion != s.state.nodes.resourceVersion {
+	isRecheckDue := now.Sub(b.reportsDue) >= bypassedRecheckInterval
+	if isRecheckDue || b.agentsVersion != s.state.nodes.resourceVersion {
 		b.agentsVersion = s.state.nodes.resourceVersion
 		b.reportsDue = now.Add(bypassedReportDelay)
 	}
+	s.requeueAfter(b.reportsDue.Add(bypassedRecheckInterval).Sub(now))
 	needsWatch := func() bool {
 		return now.Before(b.reportsDue) || conditions.Has(s.installation, aether.PodsBypassedCondition)
 	}

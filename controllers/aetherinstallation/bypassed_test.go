@@ -126,7 +126,7 @@ func TestCheckReportsListsPodsOncePerReportAndKeepsTheWarningAfterAnError(t *tes
 	g.Expect(conditions.GetMessage(s.installation, aether.PodsBypassedCondition)).To(HavePrefix("21 Pod(s)"))
 }
 
-func TestReportBypassedPodsWatchesAHealthyClusterOnlyAfterItsAgentsChange(t *testing.T) {
+func TestReportBypassedPodsWatchesAHealthyClusterOnlyAfterItsAgentsChangeOrALongRest(t *testing.T) {
 	g, r, _, state, connect := start(t)
 	connect()
 	s := &scope{key: key, installation: &v1alpha1.AetherInstallation{}, state: state}
@@ -143,4 +143,10 @@ func TestReportBypassedPodsWatchesAHealthyClusterOnlyAfterItsAgentsChange(t *tes
 			g.Expect(state.bypassed.events).To(BeNil())
 		}
 	}
+
+	s.result.RequeueAfter = 0
+	g.Expect(r.reportBypassedPods(t.Context(), s, now)).To(Succeed())
+	g.Expect(s.result.RequeueAfter).To(Equal(bypassedRecheckInterval))
+	g.Expect(r.reportBypassedPods(t.Context(), s, now.Add(bypassedRecheckInterval))).To(Succeed())
+	g.Expect(state.bypassed.events).NotTo(BeNil())
 }

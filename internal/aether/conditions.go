@@ -19,7 +19,7 @@ package aether
 const (
 	// PodsBypassedCondition is present only while Pods run without Aether. It affects neither Ready nor a rollout. It is
 	// Unknown, with the reason NotChecked, if agents count such Pods but cannot name them. The manager reads the agents'
-	// reports for 2 minutes after the status of their DaemonSet changes, and while this condition is present.
+	// reports for 2 minutes after the status of their DaemonSet changes, about twice an hour, and while this condition is present.
 	PodsBypassedCondition = "PodsBypassed"
 	// PodsBypassedReason means that Pods run without Aether although they do not tolerate the startup taint. The message
 	// names the first five. The verdict is a Warning until they are gone, and the manager emits a Warning Event.
