@@ -210,7 +210,7 @@ func TestUnpauseFirstPrintsTheMachinesThatAreRemovedOrStarted(t *testing.T) {
   ScheduledMachine moved of Cluster moving stays as it is: Cluster moving is paused
   MachineDeployment variable of Cluster classy changes from 3 to 0
   MachineDeployment twice of Cluster dev changes from 4 to 0.*
-  MachineDeployment held of Cluster dev stays at 4: ScheduledPool by-hand has the annotation .*
+  MachineDeployment held of Cluster dev stays at 4: ScheduledPool by-hand is paused by the annotation .*
   MachineDeployment waking of Cluster dev changes from 0 to 2
 sm/closed: ended the pause by ben since .* \(suspected bug\)`))
 	}

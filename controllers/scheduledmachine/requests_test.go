@@ -145,11 +145,14 @@ func (w countingStatusWriter) Patch(ctx context.Context, o client.Object, patch 
 
 type countingRecorder struct {
 	record.EventRecorder
-	requests *[]string
+	requests, reasons *[]string
 }
 
-func (r countingRecorder) Event(runtime.Object, string, string, string) { count(r.requests, "Event") }
-
-func (r countingRecorder) Eventf(runtime.Object, string, string, string, ...any) {
+func (r countingRecorder) Event(_ runtime.Object, _, reason, _ string) {
 	count(r.requests, "Event")
+	count(r.reasons, reason)
+}
+
+func (r countingRecorder) Eventf(o runtime.Object, eventType, reason, format string, _ ...any) {
+	r.Event(o, eventType, reason, format)
 }

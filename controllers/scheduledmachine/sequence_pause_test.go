@@ -24,6 +24,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
@@ -85,6 +86,11 @@ func TestPauseReopensTheNodeAndTheShutdownStartsAgain(t *testing.T) {
 				g.Expect(w.hasShutdownMark()).To(BeFalse())
 				w.run(20 * time.Minute)
 				g.Expect(w.sm().Status.Verdict.Severity).To(Equal(v1alpha1.SeverityProblem), "the pause delays a stop")
+				g.Expect(w.sm().Status.Verdict.Message).To(HavePrefix("Paused by anna since 2000-01-01T00:00:00Z. A stop is due"))
+				g.Expect(w.sm().Status.Phase).To(Equal(v1alpha1.PhaseActive))
+				g.Expect(w.sm().Status.NextSize).To(BeEmpty())
+				g.Expect(w.sm().Status.NextSizeTime.IsZero()).To(BeTrue())
+				g.Expect(conditions.IsTrue(w.sm(), v1alpha1.MachineReadyCondition)).To(BeTrue())
 
 				w.toggleCommandPause()
 				w.run(5*time.Minute - time.Second)
@@ -97,6 +103,22 @@ func TestPauseReopensTheNodeAndTheShutdownStartsAgain(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestPauseReportsACancelledDrainOnceAndEndsItsDeadline(t *testing.T) {
+	runDrainExample(t, func(g Gomega, w *world) {
+		w.run(12 * time.Minute)
+		g.Expect(w.sm().Status.Outcome.UnwantedHosts).NotTo(BeNil())
+		w.toggleCommandPause()
+		w.run(45 * time.Minute)
+		var events []string
+		g.Expect(w.eventReasons).To(ContainElement(v1alpha1.ShutdownCancelledEvent, &events))
+		g.Expect(events).To(HaveLen(1))
+
+		w.toggleCommandPause()
+		w.run(time.Minute)
+		g.Expect(w.sm().Status.Outcome.UnwantedHosts.Overdue).To(BeFalse())
+	})
 }
 
 func TestGracePeriodStartsAgainAfterAPauseThatFollowedARejectedDeletion(t *testing.T) {
@@ -122,11 +144,13 @@ func TestHostThatJoinsDuringAPauseGetsItsTaintsAndFailsNoWindow(t *testing.T) {
 		w.run(71 * time.Minute)
 		w.toggleCommandPause()
 		w.run(time.Minute)
+		g.Expect(w.sm().Status.Verdict.Message).To(ContainSubstring("A start is due"))
 		w.hostsFail = false
 		w.run(time.Minute)
 		g.Expect(w.hasTaint(declaredTaint)).To(BeTrue())
 		g.Expect(w.sm().Status.Outcome.MissingNodes).To(BeNil())
 		g.Expect(w.sm().Status.Verdict.Severity).To(Equal(v1alpha1.SeverityWarning), "the pause delays nothing")
+		g.Expect(w.sm().Status.Verdict.Message).To(MatchRegexp("^Paused by anna .* Nothing starts or stops"))
 
 		w.run(time.Hour)
 		w.toggleCommandPause()

@@ -65,6 +65,7 @@ type world struct {
 	management, workload *server
 	controllers          []*loop
 	history              []string
+	eventReasons         []string
 	// requests lists what the manager has sent to the management cluster, including Events.
 	requests []string
 	kind     clusterKind
@@ -147,7 +148,7 @@ func (w *world) startManager() {
 	w.frozen = false
 	live := countingClient{Client: w.management, requests: &w.requests}
 	cached := countingClient{Client: laggingClient{w.management, w.stale}, requests: &w.requests, isCached: true}
-	recorder := countingRecorder{requests: &w.requests}
+	recorder := countingRecorder{requests: &w.requests, reasons: &w.eventReasons}
 	statusCache := status.NewWriteCache()
 	keeper := &nodes.Keeper{APIReader: live, Recorder: recorder, StatusCache: statusCache}
 	workloadtest.Connect(&keeper.Nodes, clusterKey, w.workload)

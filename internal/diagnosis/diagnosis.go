@@ -176,11 +176,11 @@ func (e *examiner) reportRemaining(hosts []*Hosts) {
 }
 
 // blamePause reports that a pause delays a start or a stop of an object.
-func (e *examiner) blamePause(who, pause Subject) {
+func (e *examiner) blamePause(who, pause Subject, f health.Finding) {
 	e.Problems.Insert(Problem{pause, pausedTooLong, ""})
 	v := e.verdict(who)
 	v.Cause = ""
-	v.Finding = health.OfPause(pause.Kind+" "+pause.Name+" is paused, which delays a start or a stop", true)
+	v.Finding = f
 }
 
 func each[T any](all []T, check func(*T)) {

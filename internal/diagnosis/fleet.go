@@ -82,10 +82,12 @@ type Hosts struct {
 	LateSince time.Time
 	// Behind is true if a start or a stop has not begun or finished.
 	Behind bool
+	// LacksNodes is true if a wanted Node is not Ready.
+	LacksNodes bool
 
 	// The remaining fields apply only to pools. Schedules holds the enabled ScheduledPools.
-	Schedules                               []*v1alpha1.ScheduledPool
-	LacksNodes, HasSurplus, DeletionOverdue bool
+	Schedules                   []*v1alpha1.ScheduledPool
+	HasSurplus, DeletionOverdue bool
 	// Excess describes the replicas above the scheduled size, and LastTransition is zero if it is unknown.
 	Excess         string
 	LastTransition time.Time

@@ -26,6 +26,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
 // checkGate reads the verdict on each Cluster, so that the problem of one neither hides nor spreads to another.
@@ -63,15 +64,15 @@ func (e *examiner) checkGate(g *v1alpha1.NodeGate) {
 }
 
 func (e *examiner) problemsOfGate(g *v1alpha1.NodeGate, who Subject, entry v1alpha1.NodeGateClusterStatus) (found []Problem) {
-	pause := e.PausedBy(who, g)
+	pausedBy := e.PausedBy(who, g)
 	for _, p := range health.GateProblems(g, entry) {
 		// Nodes that stay gated have their own metric and alert.
 		isGated := p.Reason == v1alpha1.GateNodeGatedReason || p.Reason == v1alpha1.GateAllNodesGatedReason
 		routine := isGated || health.RuleOf(p.Reason).Health == health.Warning
 		switch {
-		case pause != nil && health.KeepsNodeWaiting(g, p):
-			e.blamePause(who, *pause)
-		case pause == nil && !routine && !conditions.IsTrue(g, v1alpha1.ReadyCondition):
+		case pausedBy != nil && health.KeepsNodeWaiting(g, p):
+			e.blamePause(who, *pausedBy, health.OfPause(pause.Cause(e.Cluster(who.ClusterKey()), who.Kind, g), pause.KeepsNodeGated))
+		case pausedBy == nil && !routine && !conditions.IsTrue(g, v1alpha1.ReadyCondition):
 			found = append(found, Problem{who, nodeGateNotReady, p.Reason})
 		}
 	}

@@ -30,6 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
 // checkHosts checks the ScheduledPools, and then whether the hosts follow their schedules.
@@ -48,7 +49,7 @@ func (e *examiner) checkHosts(all []*Hosts) {
 		switch {
 		case delay == nil:
 		case delay.Alert == pausedTooLong:
-			e.blamePause(h.Subject, delay.Subject)
+			e.blamePause(h.Subject, delay.Subject, health.OfPause(e.pauseCause(h), pool.PauseEffect(h.LateEdge, h.LacksNodes)))
 		case !v.awaitsScaling:
 			v.Raise(e.findingOf(lag{h.LateSince, "The current schedule and overrides have not been applied"}))
 		}
@@ -59,6 +60,10 @@ func (e *examiner) checkHosts(all []*Hosts) {
 		if isPool {
 			e.checkPool(p, h, v)
 		}
+		// An earlier manager, and the verdict on a group of pools, omit the user and the reason.
+		if v.IsPause() && v.Health == health.Warning && e.pauseCause(h) != "" {
+			v.Message = health.OfPause(e.pauseCause(h), pause.DelaysNothing).Message
+		}
 		for _, sp := range h.Schedules {
 			whole := e.verdict(SubjectOf(sp, sp.Spec.ClusterName))
 			whole.Covered = whole.Covered || v.Health >= whole.Health
@@ -66,12 +71,21 @@ func (e *examiner) checkHosts(all []*Hosts) {
 	}
 }
 
+// pauseCause describes the pauses of the hosts, their Cluster and their ScheduledPools.
+func (e *examiner) pauseCause(h *Hosts) string {
+	causes := []string{pause.Cause(e.Cluster(h.ClusterKey()), h.Kind, h.Object)}
+	for _, sp := range h.Schedules {
+		causes = append(causes, pause.Cause(nil, "ScheduledPool", sp))
+	}
+	return pause.Join(causes...)
+}
+
 // delayOf explains why the manager has not acted on the current schedule, or returns nil. It needs no status.
 func (e *examiner) delayOf(h *Hosts) *Problem {
-	pause := e.PausedBy(h.Subject, h.Object, h.Schedules...)
+	pausedBy := e.PausedBy(h.Subject, h.Object, h.Schedules...)
 	switch {
-	case pause != nil && h.Behind:
-		return &Problem{*pause, pausedTooLong, ""}
+	case pausedBy != nil && h.Behind:
+		return &Problem{*pausedBy, pausedTooLong, ""}
 	case h.LateEdge != "" && !IsScalingRefused(h.Object):
 		return &Problem{h.Subject, edgeMissed, h.LateEdge}
 	}

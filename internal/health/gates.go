@@ -25,6 +25,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
 const unlistedProblem = "status.problems has no room for the details. Fix the listed problems first, or run `kubectl 5spot explain` for a Node"
@@ -76,7 +77,7 @@ func JudgeGateIn(g *v1alpha1.NodeGate, entry v1alpha1.NodeGateClusterStatus, now
 		nodeWaits = nodeWaits || KeepsNodeWaiting(g, p)
 	}
 	if isPaused && nodeWaits {
-		return OfPause("A Node keeps the taint, because the NodeGate or its Cluster is paused", true)
+		return OfPause("The NodeGate or its Cluster is paused", pause.KeepsNodeGated)
 	}
 	return f
 }

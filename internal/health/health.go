@@ -90,15 +90,6 @@ func RuleOf(reason string) Rule { return rules[reason] }
 // Of returns a finding with the rank of its reason.
 func Of(reason, message string) Finding { return Finding{rules[reason].Health, reason, message} }
 
-// OfPause returns the finding about a pause, which may delay a start or a stop.
-func OfPause(message string, delays bool) Finding {
-	f := Of(v1alpha1.PoolSchedulePausedReason, message)
-	if delays {
-		f.Health = rules[f.Reason].WhileDelaying
-	}
-	return f
-}
-
 // SurvivesOutage reports whether the finding is a problem that an unreachable Cluster cannot have caused. The outage
 // replaces any other finding.
 func (f Finding) SurvivesOutage() bool {

@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
 // JudgeObject returns the most important finding in the conditions of one of the provider's objects.
@@ -110,6 +111,9 @@ func judgeScheduledPool(sp *v1alpha1.ScheduledPool, now time.Time) Finding {
 	f := Judge(sp.Status.Conditions, sp.Status.Outcome, now)
 	if conditions.IsTrue(sp, v1alpha1.PausedCondition) && readyOf(sp).Reason == v1alpha1.PoolAboveSizeReason {
 		f = JudgeFaults(sp.Status.Conditions) // Ready is frozen, and the verdicts on the pools report a current excess.
+	}
+	if f.Reason == v1alpha1.PausedCondition {
+		f.Message = OfPause(PauseCause(sp), pause.DelaysNothing).Message
 	}
 	if HasOutlivedPools(sp) {
 		f.Health = min(f.Health, Warning)

@@ -17,12 +17,10 @@ limitations under the License.
 package overview
 
 import (
-	"fmt"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
@@ -38,50 +36,23 @@ func (i *Item) addPause(o metav1.Object) {
 // isSamePause ignores the time, because a user may need several commands for one pause.
 func isSamePause(a, b pause.Record) bool { return a.By == b.By && a.Reason == b.Reason }
 
-// reportsOnlyPause reports whether a line of [Report.pauseLines] stands for the item's finding.
-func (i Item) reportsOnlyPause() bool {
-	isAboutPause := i.Reason == v1alpha1.PausedCondition || i.Reason == v1alpha1.PoolSchedulePausedReason
-	return isAboutPause && len(i.Pauses) > 0
-}
-
-// pauseSummary counts the items that a pause affects, and those whose start or stop it delays.
-type pauseSummary struct {
-	pause.Record
-	affected, delayed int
-}
-
-func (s *pauseSummary) add(item Item, record pause.Record) {
-	s.affected++
-	if item.reportsOnlyPause() && item.Health == health.Problem {
-		s.delayed++
-	}
-	if record.Since.Before(&s.Since) {
-		s.Since = record.Since
-	}
-}
-
-// pauseLines returns one line for each user and reason.
-func (r *Report) pauseLines() []Line {
-	var summaries []pauseSummary
+// pausedItems returns an item for each pause, even if the verdict on the paused object has another subject.
+func (r *Report) pausedItems() (paused []Item) {
 	for _, item := range r.Items {
+		item.Cause = "" // It has its own line.
+		if item.IsPause() {
+			paused = append(paused, item)
+			continue
+		}
 		for _, record := range item.Pauses {
-			i := slices.IndexFunc(summaries, func(s pauseSummary) bool { return isSamePause(s.Record, record) })
-			if i < 0 {
-				i = len(summaries)
-				summaries = append(summaries, pauseSummary{Record: record})
-			}
-			summaries[i].add(item, record)
+			item.Finding = health.OfPause("Paused "+record.Describe(r.zoneOf(item)), pause.DelaysNothing)
+			paused = append(paused, item)
 		}
 	}
-	var lines []Line
-	for _, s := range summaries {
-		line := Line{health.Warning, fmt.Sprintf("Paused %s. Affected objects: %d", s.Describe(r.Zone()), s.affected)}
-		if s.delayed > 0 {
-			line.Health = health.Problem
-			line.Text += fmt.Sprintf(", of which %d should have started or stopped", s.delayed)
+	for i := range paused {
+		if len(paused[i].Pauses) > 0 {
+			paused[i].Message += ". To end the pause, use `kubectl 5spot unpause`"
 		}
-		line.Text += ". To end the pause, use `kubectl 5spot unpause`"
-		lines = append(lines, line)
 	}
-	return lines
+	return paused
 }

@@ -31,17 +31,19 @@ import (
 )
 
 func TestReportHasOneLineForAllObjectsOfAPause(t *testing.T) {
-	const start = "Paused by anna since Mon 2026-12-21 12:00 UTC (suspected bug). Affected objects: "
+	const cause = ": Paused by anna since Mon 2026-12-21 12:00 UTC (suspected bug). "
 	const remedy = ". To end the pause, use `kubectl 5spot unpause`"
 	for _, row := range []struct {
 		name        string
 		later       time.Duration
 		useVariable bool
-		want        Line
+		want        string
+		health      health.Health
+		wantedNodes int32
 	}{
-		{"by day", time.Hour, false, Line{health.Warning, start + "3" + remedy}},
-		{"with the variable", time.Hour, true, Line{health.Warning, start + "2" + remedy}},
-		{"after closing time", 10 * time.Hour, false, Line{health.Problem, start + "2, of which 2 should have started or stopped" + remedy}},
+		{"by day", time.Hour, false, "md/workers, sm/batch, sp/office" + cause + string(pause.DelaysNothing), health.Warning, 4},
+		{"with the variable", time.Hour, true, "md/workers, sm/batch" + cause + string(pause.DelaysNothing), health.Warning, 4},
+		{"after closing time", 10 * time.Hour, false, "md/workers, sm/batch" + cause + string(pause.DelaysStop), health.Problem, 0},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -58,7 +60,7 @@ func TestReportHasOneLineForAllObjectsOfAPause(t *testing.T) {
 			paused := metav1.Condition{Type: v1alpha1.PausedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.PausedCondition}
 			pause.Set(f.sm, record)
 			conditions.Set(f.sm, paused)
-			record.Since.Time = f.Now.Add(time.Minute)
+			record.Since.Time = f.Now.Add(time.Second)
 			if row.useVariable {
 				f.useVariable(t)
 				pause.Set(f.md, record)
@@ -69,7 +71,14 @@ func TestReportHasOneLineForAllObjectsOfAPause(t *testing.T) {
 
 			report, err := Read(t.Context(), f.Client(), Options{Now: f.Now.Add(row.later)})
 			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(report.Attention()).To(ConsistOf(row.want))
+			g.Expect(report.Attention()).To(ConsistOf(Line{row.health, "Cluster " + f.sm.Namespace + "/dev, " + row.want + remedy}))
+			g.Expect(report.Totals.WantedNodes).To(Equal(row.wantedNodes))
 		})
 	}
+}
+
+func TestAttentionNamesAPauseThatAnotherProblemOutranks(t *testing.T) {
+	item := Item{Finding: health.Of(v1alpha1.TemplateNotFoundReason, "Create the template"), Pauses: []pause.Record{{By: "anna"}}}
+	report := Report{Items: []Item{item}}
+	NewWithT(t).Expect(report.Attention()).To(ConsistOf(ContainSubstring("Paused by anna"), ContainSubstring("Create the template")))
 }

@@ -36,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
@@ -175,6 +176,9 @@ func (b *builder) forecastPool(item *Item, d pool.Decision, obstacle *pool.Obsta
 	if obstacle != nil && !onlyGrows {
 		item.addStep(current, false)
 		item.Finding = health.Warning.Because(obstacle.Reason, "The pool keeps its size: "+obstacle.Message)
+		if item.IsPause() {
+			item.Finding = health.OfPause(obstacle.Message, pause.DelaysNothing)
+		}
 		return
 	}
 	item.limit = new(d.Limit())

@@ -25,6 +25,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 )
 
@@ -73,5 +74,22 @@ func TestReportNamesTheErrorOfAProviderBeforeTheDeadline(t *testing.T) {
 func TestItemDescribesAListAsSentences(t *testing.T) {
 	var item Item
 	item.Message = "Drain not completed yet:\n* Pod jobs/build: cannot evict pod"
-	NewWithT(t).Expect(item.describe()).To(HaveSuffix(": Drain not completed yet. Pod jobs/build: cannot evict pod"))
+	NewWithT(t).Expect(describe(item)).To(HaveSuffix(": Drain not completed yet. Pod jobs/build: cannot evict pod"))
+}
+
+func TestAttentionHasEqualMessagesOnce(t *testing.T) {
+	var report Report
+	add := func(cluster, message string, names ...string) {
+		for _, name := range names {
+			finding := health.Warning.Because(v1alpha1.VersionMissingReason, message)
+			report.Items = append(report.Items, Item{Namespace: "team", Cluster: cluster, Kind: "ScheduledMachine", Name: name, Finding: finding})
+		}
+	}
+	add("dev", "Set spec.version", "a", "b")
+	add("dev", "Another cause", "c")
+	add("lab", "Set spec.version", "d", "e", "f", "g", "h")
+	NewWithT(t).Expect(report.Attention()).To(Equal([]Line{
+		{health.Warning, "Cluster team/dev, sm/a, sm/b, Cluster team/lab, sm/d, sm/e, sm/f and 2 more: Set spec.version"},
+		{health.Warning, "Cluster team/dev, sm/c: Another cause"},
+	}))
 }

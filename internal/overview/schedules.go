@@ -49,7 +49,7 @@ func (b *builder) addMachine(ctx context.Context, sm *v1alpha1.ScheduledMachine)
 		item.addOverride(b.Now, objects.Override, objects.SharedOverride)
 		item.addBookings(b.Now, objects.Bookings)
 		state := b.forecastMachine(&item, objects)
-		hosts := compareMachine(sm, state)
+		hosts := compareMachine(sm, state, item.Nodes.Ready)
 		if hosts.LateEdge != "" {
 			hosts.LateSince = lastChangeOfMachine(objects, state)
 		}
@@ -66,10 +66,11 @@ func hasReadyNode(sm *v1alpha1.ScheduledMachine) bool {
 }
 
 // compareMachine compares the status with the current state of the schedule, because the plugin reads no Machines.
-func compareMachine(sm *v1alpha1.ScheduledMachine, state schedule.State) *diagnosis.Hosts {
+func compareMachine(sm *v1alpha1.ScheduledMachine, state schedule.State, readyNodes int32) *diagnosis.Hosts {
 	h := &diagnosis.Hosts{Subject: diagnosis.SubjectOf(sm, sm.Spec.ClusterName), Object: sm}
 	on := state.Wants == schedule.On
-	h.Behind = on && outcome.ReadyNodes(sm.Status.Outcome) == 0 || state.Wants.Leaving() && sm.Status.MachineRef != nil
+	h.LacksNodes = on && readyNodes == 0
+	h.Behind = h.LacksNodes || state.Wants.Leaving() && sm.Status.MachineRef != nil
 	switch {
 	case !schedule.IsScheduleReason(state.Reason), ptr.Deref(sm.Status.InSchedule, on) == on:
 	case on:
@@ -89,18 +90,16 @@ func (b *builder) forecastMachine(item *Item, objects inputs.Objects) schedule.S
 	if sm.Status.MachineRef != nil {
 		machines = 1
 	}
+	if schedule.IsScheduleReason(current.Reason) {
+		item.Nodes.Wanted = machinesIn(current, machines)
+		item.Nodes.Max = item.Nodes.Wanted
+	}
 	if objects.Cluster != nil && annotations.IsPaused(objects.Cluster, sm) {
 		item.addStep(step{from: b.Now, min: machines, max: machines}, false)
 		return current
 	}
 	for at, state := b.Now, current; ; at, state = state.Until, plan.At(state.Until) {
-		switch state.Wants {
-		case schedule.Keep:
-		case schedule.On:
-			machines = 1
-		default:
-			machines = 0
-		}
+		machines = machinesIn(state, machines)
 		next := step{from: at, min: machines, max: machines}
 		if schedule.IsScheduleReason(current.Reason) {
 			next.saved = item.Nodes.Baseline - machines
@@ -110,10 +109,18 @@ func (b *builder) forecastMachine(item *Item, objects inputs.Objects) schedule.S
 			break
 		}
 	}
-	if schedule.IsScheduleReason(current.Reason) {
-		item.Nodes.Wanted, item.Nodes.Max = item.week[0].min, item.week[0].max
-	}
 	return current
+}
+
+// machinesIn returns the number of Machines in a state, given their number before it.
+func machinesIn(state schedule.State, before int32) int32 {
+	switch state.Wants {
+	case schedule.Keep:
+		return before
+	case schedule.On:
+		return 1
+	}
+	return 0
 }
 
 func (b *builder) addSharedSchedule(ctx context.Context, shared *v1alpha1.SharedSchedule) {

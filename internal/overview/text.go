@@ -28,6 +28,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 var shortNames = map[string]string{"ScheduledMachine": "sm", "ScheduledPool": "sp", "MachineDeployment": "md", "MachinePool": "mp"}
@@ -43,13 +44,45 @@ func (i Item) Place() string {
 	return "Cluster " + i.clusterKey().String()
 }
 
-// describe returns the place, the name and the message of the item on one line.
-func (i Item) describe() string {
-	var sentences []string
-	for line := range strings.Lines(cmp.Or(i.Message, i.Reason)) { // Cluster API's messages are lists.
+// describe returns the places and the names of items that have the same message, and that message, on one line.
+func describe(items ...Item) string {
+	var names, sentences []string
+	for n, i := range items {
+		name := i.Ref()
+		if n == 0 || i.Place() != items[n-1].Place() {
+			name = i.Place() + ", " + name
+		}
+		names = append(names, name)
+	}
+	for line := range strings.Lines(cmp.Or(items[0].Message, items[0].Reason)) { // Cluster API's messages are lists.
 		sentences = append(sentences, strings.Trim(line, "*.: \n"))
 	}
-	return fmt.Sprintf("%s, %s: %s", i.Place(), i.Ref(), strings.Join(sentences, ". "))
+	return status.JoinTruncated(names) + ": " + strings.Join(sentences, ". ")
+}
+
+// linesOf returns one line for each common cause, and one for each distinct message of the other items.
+func linesOf(items []Item) (lines []Line) {
+	var order []Line
+	groups := map[Line][]Item{}
+	for _, i := range items {
+		key := Line{i.Health, cmp.Or(i.Message, i.Reason)}
+		if i.Cause != "" {
+			key = Line{Text: i.Cause}
+		}
+		if groups[key] == nil {
+			order = append(order, key)
+		}
+		groups[key] = append(groups[key], i)
+	}
+	for _, key := range order {
+		group := groups[key]
+		text := describe(group...)
+		if group[0].Cause != "" {
+			text = fmt.Sprintf("%s. Affected objects: %d", strings.TrimSuffix(key.Text, "."), len(group))
+		}
+		lines = append(lines, Line{group[0].Health, text})
+	}
+	return lines
 }
 
 // State returns the health, and the reason unless it adds nothing.
@@ -102,8 +135,8 @@ type Line struct {
 
 func (l Line) String() string { return l.Text }
 
-// Attention returns lines about a stopped manager and the kinds that could not be listed, one for each pause and each common
-// cause, and one for each other item that needs attention.
+// Attention returns lines about a stopped manager and the kinds that could not be listed, then about the pauses, and then
+// about the other items that need attention.
 func (r *Report) Attention() (lines []Line) {
 	if r.Manager != "" {
 		lines = append(lines, Line{health.Problem, r.Manager})
@@ -111,22 +144,8 @@ func (r *Report) Attention() (lines []Line) {
 	if len(r.Forbidden) > 0 {
 		lines = append(lines, Line{health.Unknown, "You may not list " + strings.Join(r.Forbidden, "s, ") + "s, so this report is incomplete. Ask for that RBAC permission."})
 	}
-	lines = append(lines, r.pauseLines()...)
-	affected := map[string]int{}
-	for _, i := range r.Items {
-		affected[i.Cause]++
-	}
-	for _, i := range r.Items {
-		switch {
-		case !i.NeedsAttention(), i.reportsOnlyPause():
-		case i.Cause == "":
-			lines = append(lines, Line{i.Health, i.describe()})
-		case affected[i.Cause] > 0:
-			lines = append(lines, Line{i.Health, fmt.Sprintf("%s. Affected objects: %d", strings.TrimSuffix(i.Cause, "."), affected[i.Cause])})
-			delete(affected, i.Cause)
-		}
-	}
-	return lines
+	others := slices.DeleteFunc(slices.Clone(r.Items), func(i Item) bool { return !i.NeedsAttention() || i.IsPause() })
+	return append(lines, linesOf(append(r.pausedItems(), others...))...)
 }
 
 // Summary returns the lines about the schedules, and one about the pools that have none.

@@ -32,7 +32,7 @@ const maxWaiting = 5
 func (r *Report) waiting() (lines []Line) {
 	for _, i := range r.Items {
 		if i.Health == health.Progressing && stuck.HasQuote(i.Message) {
-			lines = append(lines, Line{i.Health, i.describe()})
+			lines = append(lines, Line{i.Health, describe(i)})
 		}
 	}
 	return lines

@@ -17,7 +17,6 @@ limitations under the License.
 package pool
 
 import (
-	"fmt"
 	"time"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -110,7 +109,7 @@ func (c situation) findObstacle() *Obstacle {
 	}
 	for _, s := range c.in.Sources {
 		if s.Paused {
-			return &Obstacle{SchedulePausedReason, fmt.Sprintf("%s has the annotation %s", s, clusterv1.PausedAnnotation)}
+			return &Obstacle{SchedulePausedReason, s.pauseCause}
 		}
 	}
 	for _, s := range c.in.Sources {

@@ -21,11 +21,11 @@ import (
 	"time"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
 // Time returns the time for which the decision was computed.
@@ -108,11 +108,12 @@ func (d Decision) hoursWithAtLeast(hosts int32, from, to time.Time, load Load) (
 // ObstacleOf explains why the manager does not apply the decision to a pool, or returns nil. In addition to
 // [Decision.Obstacle], it covers the checks of the controller that scales pools. cluster may be nil.
 func (d Decision) ObstacleOf(p Pool, cluster *clusterv1.Cluster) *Obstacle {
+	paused := pause.Cause(cluster, p.Kind(), p)
 	switch {
-	case annotations.HasPaused(p):
-		return &Obstacle{SchedulePausedReason, p.String() + " is paused"}
-	case cluster != nil && annotations.IsPaused(cluster, p):
-		return &Obstacle{SchedulePausedReason, "Cluster " + cluster.Name + " is paused"}
+	case paused != "" && d.IsPaused():
+		return &Obstacle{SchedulePausedReason, pause.Join(paused, d.Obstacle.Message)}
+	case paused != "":
+		return &Obstacle{SchedulePausedReason, paused}
 	case d.Obstacle == nil && d.in.State.Applied.Mode == Pinned && !d.in.State.TakenOver:
 		return &Obstacle{ReplicasPinnedReason, conditions.GetMessage(p, ReplicasScheduledCondition)}
 	}

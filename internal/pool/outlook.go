@@ -21,6 +21,8 @@ import (
 	"time"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/lateness"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
 // This file derives what users are shown from a decision. Nothing here affects the size of a pool.
@@ -81,6 +83,14 @@ func (d Decision) IsBehind(readyNodes int32, hasSurplus bool) bool {
 	tooLarge := d.in.State.Replicas > d.Limit()+d.Excess() && !d.AllowsSurplus()
 	lacksNodes := readyNodes < d.DueNodes()
 	return d.PendingEdge() != "" || lacksNodes || hasSurplus || tooLarge
+}
+
+// PauseEffect returns the change that a pause delays for hosts that are behind. pendingEdge may be empty.
+func PauseEffect(pendingEdge string, lacksNodes bool) pause.Effect {
+	if pendingEdge == lateness.Activation || pendingEdge == "" && lacksNodes {
+		return pause.DelaysStart
+	}
+	return pause.DelaysStop
 }
 
 // LastChange returns the latest time at which the decision changed on its own, such as at a transition or at the end of

@@ -47,6 +47,8 @@ type Source struct {
 	Problem string
 	// Paused is true for any pause of the ScheduledPool, and frozen if [pause.Freezes] applies to it.
 	Paused, frozen bool
+	// pauseCause describes that pause.
+	pauseCause string
 	// Inside is nil if the pool hibernates.
 	Inside  *Size
 	Outside Size
@@ -187,6 +189,7 @@ func sourceOf(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorL
 		OnlyRaises: sp.Spec.Outside == v1alpha1.PoolSize{}, LearnsLeadTime: sp.Spec.StartEarly == v1alpha1.StartEarlyAuto && len(sp.Status.LastStarts) == 0,
 	}
 	s.frozen = pause.Freezes(nil, sp)
+	s.pauseCause = pause.Cause(nil, "ScheduledPool", sp)
 	s.TakeOver = sp.Spec.TakeOver
 	if sp.Spec.Inside != nil {
 		s.Inside = ptr.To(SizeOf(*sp.Spec.Inside))

@@ -19,14 +19,12 @@ package status
 import (
 	"context"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/cluster-api/util/paused"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 )
 
 // Paused updates the Paused condition and reports whether the reconcile should stop. That is the case if
@@ -50,28 +48,6 @@ func Paused[S any, T object[S]](ctx context.Context, c client.Client, cluster *c
 		Conditions: []string{v1alpha1.StalledCondition},
 		Copy:       func(from, to T) { *observedGeneration(to) = *observedGeneration(from) },
 	}, before, o)
-}
-
-// PublishPause records in the verdict of a paused ScheduledMachine whether the pause delays a start or a stop. Its
-// conditions cannot show that, because they are not updated. It also stores the outcome and the failed window, and
-// removes the next size.
-func PublishPause(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine, measured *v1alpha1.Outcome, failed *v1alpha1.FailedWindow, delays bool) error {
-	if !conditions.IsTrue(sm, v1alpha1.PausedCondition) || !conditions.Has(sm, v1alpha1.ReadyCondition) {
-		return nil
-	}
-	var verdict v1alpha1.Verdict
-	if delays {
-		verdict = VerdictOf(health.OfPause("A pause delays a start or a stop: unpause the ScheduledMachine or its Cluster", true))
-	}
-	return Write(ctx, Writer{Client: c}, OwnedFields[*v1alpha1.ScheduledMachine]{
-		Copy: func(_, to *v1alpha1.ScheduledMachine) {
-			to.Status.Verdict = verdict
-			to.Status.Outcome = measured
-			to.Status.LastFailedWindow = failed
-			to.Status.NextSize = ""
-			to.Status.NextSizeTime = metav1.Time{}
-		},
-	}, sm, sm.DeepCopy())
 }
 
 // observedGeneration returns a pointer to status.observedGeneration, or nil if the object's kind does not

@@ -26,6 +26,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
 // maxVerdictBytes keeps the message of a verdict within the limit of the CRDs.
@@ -55,8 +56,10 @@ func Publish(o Object, now time.Time) {
 	case *v1alpha1.NodeGate:
 		f.Raise(publishClusters(o, now))
 	case *v1alpha1.ScheduledMachine:
-		if conditions.IsTrue(o, v1alpha1.PausedCondition) && stored.Reason == v1alpha1.PoolSchedulePausedReason {
-			f = health.FindingOf(*stored) // See PublishPause.
+		// Only the controller knows what a pause delays, because the conditions are not updated.
+		if paused := health.FindingOf(*stored); paused.IsPause() && conditions.IsTrue(o, v1alpha1.PausedCondition) {
+			paused.Raise(f)
+			f = paused
 		}
 	}
 	*stored = VerdictOf(f)
@@ -94,7 +97,7 @@ func summarizePools(sp *v1alpha1.ScheduledPool, fromConditions health.Finding) h
 		worst.Raise(fromConditions)
 	}
 	if conditions.IsTrue(sp, v1alpha1.PausedCondition) {
-		worst.Raise(health.OfPause(conditions.GetMessage(sp, v1alpha1.PausedCondition), false))
+		worst.Raise(health.OfPause(health.PauseCause(sp), pause.DelaysNothing))
 	}
 	return worst
 }

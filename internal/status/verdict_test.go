@@ -150,26 +150,18 @@ func TestWriteDoesNotRepeatLateFieldsOfAScheduledPoolThatTheCRDDrops(t *testing.
 	g.Expect(writes).To(Equal(1))
 }
 
-func TestPublishPauseKeepsADelayUntilItEnds(t *testing.T) {
+func TestPublishKeepsTheVerdictOnAPauseUntilItEnds(t *testing.T) {
 	g := NewWithT(t)
-	c, _, read := setUp(t)
-	sm := withCondition(read, v1alpha1.ReadyCondition, metav1.ConditionTrue, v1alpha1.MachineReadyReason)
-	sm = withCondition(sm, v1alpha1.PausedCondition, metav1.ConditionTrue, "Paused")
-	sm.Status.NextSize = "0"
-	sm.Status.NextSizeTime = metav1.Now()
-	g.Expect(Write(t.Context(), Writer{Client: c}, wholeStatus, read, sm)).To(Succeed())
-	g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(sm), sm)).To(Succeed())
-	g.Expect(sm.Status.NextSize).To(Equal("0"))
-	for _, step := range []struct {
-		delays bool
-		want   v1alpha1.Severity
-	}{{true, v1alpha1.SeverityProblem}, {false, v1alpha1.SeverityWarning}} {
-		g.Expect(PublishPause(t.Context(), c, sm, nil, nil, step.delays)).To(Succeed())
-		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(sm), sm)).To(Succeed())
+	ready := withCondition(&v1alpha1.ScheduledMachine{}, v1alpha1.ReadyCondition, metav1.ConditionTrue, v1alpha1.MachineReadyReason)
+	for reason, severity := range map[string]v1alpha1.Severity{"SchedulePaused": v1alpha1.SeverityProblem, "Paused": v1alpha1.SeverityWarning} {
+		sm := withCondition(ready, v1alpha1.PausedCondition, metav1.ConditionTrue, "Paused")
+		sm.Status.Verdict = v1alpha1.Verdict{Severity: severity, Reason: reason, Message: "Paused by anna"}
 		Publish(sm, time.Now())
-		g.Expect(sm.Status.Verdict.Severity).To(Equal(step.want))
-		g.Expect(sm.Status.NextSize).To(BeEmpty())
-		g.Expect(sm.Status.NextSizeTime.IsZero()).To(BeTrue())
+		g.Expect(sm.Status.Verdict).To(And(HaveField("Severity", severity), HaveField("Message", "Paused by anna")))
+
+		sm = withCondition(sm, v1alpha1.PausedCondition, metav1.ConditionFalse, "NotPaused")
+		Publish(sm, time.Now())
+		g.Expect(sm.Status.Verdict.Severity).To(Equal(v1alpha1.SeverityOK))
 	}
 }
 

@@ -27,9 +27,9 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -125,10 +125,10 @@ func TestMachineExplainsEachScheduledMachineState(t *testing.T) {
 			condition(v1alpha1.MachineUpToDateCondition, metav1.ConditionFalse, v1alpha1.NextMachineReason, "Edited since: spec.version")), Machine: machine()},
 			Answer{"Machine a exists.", []string{isOpen, "Edited since: spec.version.", "The Machine is Ready."}}},
 		{"is paused", Situation{ScheduledMachine: scheduled(isPaused)},
-			Answer{"Machine a does not exist.", []string{"Reconciliation is paused: Cluster spec.paused is set to true."}}},
+			Answer{"Machine a does not exist.", []string{"Cluster spec.paused is set to true."}}},
 		{"is paused while its Machine should be deleted", Situation{ScheduledMachine: beingDeleted(scheduled(open, isPaused, machineReady(metav1.ConditionTrue, "Ready", ""))), Machine: machine()},
 			Answer{"Machine a exists.", []string{"The ScheduledMachine is being deleted (since 2026-10-22T16:00:00Z).",
-				"Reconciliation is paused: Cluster spec.paused is set to true.", isOpen, "The Machine was Ready when it was last checked."}}},
+				"Cluster spec.paused is set to true.", "The Machine was Ready when it was last checked."}}},
 		{"has an unreachable workload cluster", Situation{ScheduledMachine: scheduled(open, unreachable, machineReady(metav1.ConditionTrue, "Ready", "")), Machine: machine()},
 			Answer{"Machine a exists.", []string{isOpen, "The Machine was Ready when it was last checked."}}},
 		{"was never reconciled", Situation{ScheduledMachine: scheduled()}, Answer{"Machine a does not exist.", []string{notReconciledMessage}}},
@@ -139,16 +139,18 @@ func TestMachineExplainsEachScheduledMachineState(t *testing.T) {
 	}
 }
 
-func TestMachineDoesNotReportADrainThatAPauseCancelled(t *testing.T) {
+func TestMachineReportsThePauseInsteadOfFrozenTimes(t *testing.T) {
 	g := NewWithT(t)
 	sm := scheduled(closed, isPaused, machineReady(metav1.ConditionFalse, v1alpha1.WaitingForShutdownGraceReason, "the manager is draining the Node"))
 	sm.Status.Outcome = &v1alpha1.Outcome{UnwantedHosts: &v1alpha1.Deviation{Count: 1}}
-	pause.Set(sm, pause.Record{By: "anna"})
+	pause.Set(sm, pause.Record{By: "anna", Reason: "audit"})
 	s := Situation{ScheduledMachine: sm, Machine: machine()}
-	g.Expect(Machine(s).Because).To(HaveExactElements(ContainSubstring("is paused"), isShut, HavePrefix("The pause has cancelled the shutdown.")))
+	g.Expect(Machine(s).Because).To(HaveExactElements(MatchRegexp(`^Paused by anna .*\(audit\)`), "Before the pause: the manager is draining the Node."))
 
-	shutdown.Drain{Started: time.Now()}.SetOn(&s.Machine.ObjectMeta)
-	g.Expect(Machine(s).Because).To(ContainElement("Before the pause: the manager is draining the Node."))
+	sm.Status.Verdict = v1alpha1.Verdict{
+		Severity: v1alpha1.SeverityProblem, Reason: v1alpha1.PoolSchedulePausedReason, Message: "A stop is due", Basis: health.Basis(sm.Status.Conditions),
+	}
+	g.Expect(Machine(s).Because).To(ContainElement("A stop is due."))
 }
 
 // node has the taints, those of the record being ours.

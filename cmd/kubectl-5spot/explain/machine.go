@@ -28,8 +28,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 const notReconciledMessage = "The ScheduledMachine has not been reconciled yet. Check that the manager is running (kubectl -n caap5spot-system get pods,leases) " +
@@ -44,12 +42,13 @@ func Machine(s Situation) Answer {
 		a.addReason(fmt.Sprintf("The ScheduledMachine is being deleted (since %s).", sm.DeletionTimestamp.UTC().Format(time.RFC3339)))
 	}
 	isPaused := conditions.IsTrue(s.conditionSource(), v1alpha1.PausedCondition)
-	if isPaused {
-		a.addReason("Reconciliation is paused: " + withPeriod(conditions.GetMessage(s.conditionSource(), v1alpha1.PausedCondition)))
-	}
 	if s.isInPool() {
+		if isPaused {
+			a.addReason("Reconciliation is paused: " + withPeriod(conditions.GetMessage(s.Machine, v1alpha1.PausedCondition)))
+		}
 		return explainPoolMachine(s, a)
 	}
+	a.addFact(health.PauseMessage(sm))
 	active := conditions.Get(sm, v1alpha1.ScheduleActiveCondition)
 	if active == nil {
 		if len(a.Because) == 0 {
@@ -60,7 +59,9 @@ func Machine(s Situation) Answer {
 	if active.ObservedGeneration < sm.Generation {
 		a.addReason("The controller has not processed the latest edit yet. The following describes the previous spec.")
 	}
-	a.addReason(scheduleMessage(active))
+	if !isPaused { // A pause freezes the times in this message.
+		a.addReason(scheduleMessage(active))
+	}
 	ready := conditions.Get(sm, v1alpha1.MachineReadyCondition)
 	for _, t := range []string{v1alpha1.ScheduleValidCondition, v1alpha1.ObjectsValidCondition, v1alpha1.MachineUpToDateCondition} {
 		if conditions.IsFalse(sm, t) && conditions.GetReason(sm, t) != conditions.GetReason(sm, v1alpha1.MachineReadyCondition) {
@@ -71,8 +72,6 @@ func Machine(s Situation) Answer {
 	case ready == nil, ready.Reason == v1alpha1.NoMachineReason: // It repeats the state of the schedule.
 	case ready.Status == metav1.ConditionTrue:
 		a.addReason(s.readyMessage())
-	case s.pauseCancelledShutdown():
-		a.addReason("The pause has cancelled the shutdown. If it is still due when the pause ends, it starts again.")
 	case isPaused:
 		a.addReason("Before the pause: " + withPeriod(ready.Message))
 	case owned && conditions.GetReason(sm, v1alpha1.ReadyCondition) == v1alpha1.MachineStartingReason:
@@ -82,21 +81,13 @@ func Machine(s Situation) Answer {
 	default: // Includes expected states, such as the grace period, in which the ScheduledMachine is still Ready.
 		a.addFact(ready.Message)
 	}
-	if !s.pauseCancelledShutdown() {
+	if !isPaused {
 		a.Because = append(a.Because, describeOutcome(sm.Status.Outcome)...)
 	}
 	a.addFailedWindow(sm.Status.LastFailedWindow)
-	a.addFaults(sm)
+	a.addFaults(sm, v1alpha1.PausedCondition)
 	a.addFact(conditions.GetMessage(sm, v1alpha1.NodeGatedCondition))
 	return a
-}
-
-// pauseCancelledShutdown reports whether the status of a paused ScheduledMachine describes a shutdown that its Machine no longer has.
-func (s Situation) pauseCancelledShutdown() bool {
-	sm := s.ScheduledMachine
-	reason := conditions.GetReason(sm, v1alpha1.MachineReadyCondition)
-	wasLeaving := reason == v1alpha1.WaitingForShutdownGraceReason || reason == v1alpha1.MachineDeletingReason
-	return wasLeaving && pause.Of(sm) != nil && s.Machine != nil && !shutdown.HasBegun(sm, s.Machine)
 }
 
 // addFailedWindow adds the time of a failure, which may be nil, and its cause unless that would be a repetition.

@@ -23,6 +23,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -113,8 +114,10 @@ func (s Situation) isVariableUnprocessed(tainted *metav1.Condition, declared Dec
 
 // pauseFreezesTaints reports whether there is a pause other than that of `kubectl 5spot pause`.
 func (s Situation) pauseFreezesTaints() bool {
-	byCommand := s.ScheduledMachine != nil && pause.Of(s.ScheduledMachine) != nil
-	return !byCommand && conditions.IsTrue(s.conditionSource(), v1alpha1.PausedCondition)
+	if s.ScheduledMachine != nil && pause.Of(s.ScheduledMachine) != nil {
+		return conditions.IsTrue(s.Machine, clusterv1.PausedCondition) // It also covers the Cluster.
+	}
+	return conditions.IsTrue(s.conditionSource(), v1alpha1.PausedCondition)
 }
 
 // taintsAreFrozen reports whether the controller has stopped updating the declared taints because the

@@ -108,3 +108,10 @@ func TestNodeIncludesTheTaintsThatAScheduledMachineInherits(t *testing.T) {
 		})
 	}
 }
+
+func TestNodeAnnouncesNoTaintIfTheClusterIsPausedToo(t *testing.T) {
+	s := Situation{ScheduledMachine: scheduled(isPaused), Machine: machine(joined), Node: node("True", "[]")}
+	pause.Set(s.ScheduledMachine, pause.Record{By: "anna"})
+	s.Machine.Status.Conditions = []metav1.Condition{isPaused}
+	NewWithT(t).Expect(Node(s).Because).To(ContainElement("workload=batch:NoSchedule is missing."))
+}

@@ -42,7 +42,7 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 	subject := "ScheduledPool " + sp.Name
 	switch {
 	case conditions.IsTrue(sp, v1alpha1.PausedCondition):
-		return Answer{Says: subject + " is paused, so its pools keep their size.", Because: []string{withPeriod(conditions.GetMessage(sp, v1alpha1.PausedCondition))}}
+		return Answer{Says: subject + " is paused, so its pools keep their size.", Because: []string{withPeriod(health.PauseCause(sp))}}
 	case ready == nil || active == nil:
 		return explainReady(subject+" has not been reconciled.", nil, false)
 	}

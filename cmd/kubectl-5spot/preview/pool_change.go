@@ -27,6 +27,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -133,6 +134,7 @@ func (p *Preview) SeePools(changes []PoolChange, err error, existing func() []st
 		p.Pool.setHours(nil)
 	default:
 		for i := range changes {
+			changes[i].Message = timezone.ConvertTimestamps(changes[i].Message, p.At.Location())
 			changes[i].Hours = p.hoursOf(changes[i])
 			if changes[i].warning != "" {
 				p.Notes = append(p.Notes, changes[i].warning+".")

@@ -34,6 +34,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/topology"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/money"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -289,6 +290,10 @@ func (p *Preview) See(s explain.Situation, missing []string) {
 	}
 	plan, _ := schedule.NewPlan(p.planInputs, nil) // The schedule has already been validated.
 	p.fillCalendar(plan, len(p.Days))
+	if s.ScheduledMachine != nil && health.PauseMessage(s.ScheduledMachine) != "" {
+		paused := explain.LocalTimes(p.Timezone, health.PauseMessage(s.ScheduledMachine))
+		p.Notes = append(p.Notes, paused+". This preview shows the schedule without the pause.")
+	}
 	if s.ScheduledMachine != nil && s.ScheduledMachine.Spec.ClusterName != p.Cluster {
 		p.Notes = append(p.Notes, fmt.Sprintf("The manifest cannot be applied: spec.clusterName is %s and cannot be changed. Delete this ScheduledMachine and create another for the other Cluster.",
 			s.ScheduledMachine.Spec.ClusterName))

@@ -31,6 +31,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
 var now = time.Date(2026, 10, 22, 8, 0, 0, 0, time.UTC)
@@ -162,6 +163,15 @@ func TestPreviewShowsOverrideFromNowOn(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestPreviewNamesThePauseOfTheLiveObject(t *testing.T) {
+	g := NewWithT(t)
+	stored := officeHours()
+	pause.Set(stored, pause.Record{By: "anna", Reason: "audit", Since: metav1.NewTime(now)})
+	p := previewed(g, officeHours(), "", 1)
+	p.See(explain.Situation{ScheduledMachine: stored}, nil)
+	g.Expect(text(p, false)).To(ContainSubstring("Paused by anna since Thu 2026-10-22 10:00 CEST (audit). This preview shows the schedule without the pause."))
 }
 
 func TestPreviewShowsEarlyStart(t *testing.T) {

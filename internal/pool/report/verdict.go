@@ -29,6 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -95,10 +96,9 @@ func (p observedPool) judge(report v1alpha1.PoolStatus, from scheduleFacts) heal
 		f.Raise(health.Of(v1alpha1.PoolAboveSizeReason, excess))
 	}
 	if p.isPaused() {
-		if p.decision.IsBehind(p.ReadyNodes, p.Surplus > 0) {
-			f = health.OfPause(p.pause+", which delays a start or a stop", true)
-		}
-		f.Raise(health.OfPause("The pool keeps its size: "+p.pause, false))
+		paused := health.OfPause(p.pause, p.pauseEffect())
+		paused.Raise(f)
+		f = paused
 	}
 	f.Raise(health.JudgeFaults(p.GetConditions()))
 	f.Raise(p.taintFailure)
@@ -112,6 +112,13 @@ func (p observedPool) judge(report v1alpha1.PoolStatus, from scheduleFacts) heal
 		return health.Of(v1alpha1.ClusterUnreachableReason, cmp.Or(p.connectionFailure, capi.DescribeOutage(p.ClusterKey().String())))
 	}
 	return f
+}
+
+func (p observedPool) pauseEffect() pause.Effect {
+	if !p.decision.IsBehind(p.ReadyNodes, p.Surplus > 0) {
+		return pause.DelaysNothing
+	}
+	return pool.PauseEffect(p.decision.PendingEdge(), p.ReadyNodes < p.decision.DueNodes())
 }
 
 func (p observedPool) describeNodesWithoutMachine(count int32) string {

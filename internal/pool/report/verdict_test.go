@@ -28,6 +28,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
@@ -143,7 +144,7 @@ func TestVerdictTimesAPendingPoolWhileAnotherPoolSetsTheReasonOfReady(t *testing
 func TestPausedScheduledPoolUpdatesOnlyItsVerdictsAndSizes(t *testing.T) {
 	f := newFixture(t)
 	f.update()
-	f.sp.Annotations = map[string]string{clusterv1.PausedAnnotation: ""}
+	pause.Set(f.sp, pause.Record{By: "anna", Reason: "audit"})
 	setCondition(f.sp, v1alpha1.PausedCondition, metav1.ConditionTrue, clusterv1.PausedReason, "")
 	frozen := f.sp.DeepCopy().Status.Conditions
 	updateAt := func(now time.Time) (next time.Time) {
@@ -156,6 +157,7 @@ func TestPausedScheduledPoolUpdatesOnlyItsVerdictsAndSizes(t *testing.T) {
 	f.g.Expect(f.sp.Status.PoolStatuses[0].PoolSizes).To(Equal(v1alpha1.PoolSizes{Size: "2"}))
 	updateAt(evening)
 	f.g.Expect(f.verdict()).To(Equal("Problem/SchedulePaused"))
+	f.g.Expect(f.sp.Status.PoolStatuses[0].Verdict.Message).To(MatchRegexp(`^Paused by anna .*\(audit\). A stop is due`))
 	updateAt(morning.AddDate(0, 0, 1))
 	f.g.Expect(f.verdict()).To(Equal("Warning/SchedulePaused"))
 	f.g.Expect(f.sp.Status.Conditions).To(Equal(frozen))

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package pause reads and writes the record that `kubectl 5spot pause` leaves on an object.
+// Package pause reads and writes the record that `kubectl 5spot pause` leaves on an object, and words all pauses.
 //
 // The record is the value of Cluster API's paused annotation. Every release of the manager therefore honors the pause,
 // and a record cannot outlive it.
@@ -22,7 +22,6 @@ package pause
 
 import (
 	"encoding/json"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -49,12 +48,15 @@ type stored struct {
 }
 
 // Of returns the record of an object, or nil if the object is not paused or was paused in another way.
+// Its texts are safe to print.
 func Of(o metav1.Object) *Record {
 	var value stored
 	err := json.Unmarshal([]byte(o.GetAnnotations()[clusterv1.PausedAnnotation]), &value)
 	if err != nil || value.Origin != origin {
 		return nil
 	}
+	value.By = printable(value.By)
+	value.Reason = printable(value.Reason)
 	return &value.Record
 }
 
@@ -82,13 +84,4 @@ func Clear(o metav1.Object) {
 	annotations := o.GetAnnotations()
 	delete(annotations, clusterv1.PausedAnnotation)
 	o.SetAnnotations(annotations)
-}
-
-// Describe returns text such as "by anna since Mon 2026-12-21 12:00 UTC (suspected bug)".
-func (r Record) Describe(zone *time.Location) string {
-	text := "by " + r.By + " since " + r.Since.In(zone).Format("Mon 2006-01-02 15:04 MST")
-	if r.Reason != "" {
-		text += " (" + r.Reason + ")"
-	}
-	return text
 }

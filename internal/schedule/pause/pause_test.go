@@ -17,6 +17,7 @@ limitations under the License.
 package pause_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -51,4 +52,26 @@ func TestFreezesIsTrueForEveryPauseWithoutARecord(t *testing.T) {
 	g.Expect(pause.Freezes(&clusterv1.Cluster{}, pausedWith(storedRecord))).To(BeFalse())
 	g.Expect(pause.Freezes(nil, pausedWith(""))).To(BeTrue())
 	g.Expect(pause.Freezes(moving, pausedWith(storedRecord))).To(BeTrue())
+}
+
+func TestCauseNamesEachPause(t *testing.T) {
+	g := NewWithT(t)
+	moving := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: "dev"}, Spec: clusterv1.ClusterSpec{Paused: new(true)}}
+	byHand := pausedWith("")
+	byHand.Name = "office"
+	g.Expect(pause.Cause(nil, "ScheduledPool", &metav1.ObjectMeta{})).To(BeEmpty())
+	g.Expect(pause.Cause(nil, "ScheduledPool", byHand)).To(Equal("ScheduledPool office is paused by the annotation cluster.x-k8s.io/paused"))
+	g.Expect(pause.Cause(moving, "ScheduledPool", pausedWith(storedRecord))).To(
+		Equal("Cluster dev is paused. Paused by anna since 2026-12-21T12:00:00Z (suspected bug)"))
+}
+
+func TestOfRemovesControlCharactersAndLineBreaks(t *testing.T) {
+	o := &metav1.ObjectMeta{}
+	pause.Set(o, pause.Record{By: "anna\a", Reason: "größer\r\nb\x1b[2J\u2028c\u202ed\u009b"})
+	NewWithT(t).Expect(pause.Of(o)).To(Equal(&pause.Record{By: "anna", Reason: "größer b [2J c d"}))
+}
+
+func TestRecordShortensALongReason(t *testing.T) {
+	record := pause.Record{Reason: strings.Repeat("ä", 2000)}
+	NewWithT(t).Expect(record.String()).To(MatchRegexp(`\(ä{200} …\)$`))
 }
