@@ -1,18 +1,21 @@
 import { Dialog } from '@kinvolk/headlamp-plugin/lib/CommonComponents';
 import { Box, DialogContent, Paper, Stack, Typography } from '@mui/material';
+import { partition } from 'lodash';
 import { Fragment, type ReactNode } from 'react';
 import type { Kind, Verdict } from '../api/types';
 import { useLists } from '../api/useLists';
 import type { Capacity } from '../status/capacity';
 import type { ClusterRow } from '../status/fleet';
 import type { AetherView, GateView } from '../status/gates';
+import type { MachineView } from '../status/machines';
 import { type Taints, taintsOfMachine, taintsOfPool } from '../status/taints';
-import { needsAttention } from '../status/verdict';
+import { needsAttention, urgentFirst } from '../status/verdict';
 import { BookButton, BookingActions } from './actions';
 import { StateLabel, VerdictMessage } from './labels';
 import { ListAlerts } from './ListAlerts';
+import { MachineTable } from './MachineTable';
 import { ObjectLink } from './ObjectLink';
-import { describeBooking, describeNextChange, describeOverride } from './wording';
+import { describeBooking, describeFindings, describeNextChange, describeOverride } from './wording';
 
 const machineKind = ['Machine'] as const;
 
@@ -31,6 +34,42 @@ export function ClusterDetails({ row, onClose }: { row: ClusterRow; onClose(): v
       facts={facts}
     />
   );
+  const section = (view: { kind: Kind; name: string; verdict: Verdict }, facts: Facts) => ({
+    verdict: view.verdict,
+    content: card(view, facts),
+  });
+  const machineCard = (view: MachineView) =>
+    card(view, { ...capacityFacts(view), ...taintFacts(taintsOfMachine(view.machine)) });
+  const sections = [
+    ...row.bookings.map(view =>
+      section(view, {
+        'Booked by': describeBooking(view.booking),
+        Status: <Status verdict={view.verdict} />,
+        Actions: <BookingActions rowKey={row.key} booking={view.booking} />,
+      })
+    ),
+    ...row.pools.map(view =>
+      section(view, {
+        ...capacityFacts(view),
+        Schedules: [
+          ...view.reports.map(({ schedule: { metadata } }) => (
+            <Box key={metadata.uid}>
+              <ObjectLink kind="ScheduledPool" namespace={namespace} name={metadata.name} />
+            </Box>
+          )),
+          ...(view.variable ? ['The ClusterClass variable "schedule"'] : []),
+        ],
+        ...taintFacts(taintsOfPool(view, row.cluster, machines)),
+      })
+    ),
+    ...row.gates.map(view => section(view, gateFacts(view))),
+    ...row.aether.map(view => section(view, aetherFacts(view))),
+  ];
+  // The table can be long, so no card that needs attention follows it.
+  const [urgent, others] = partition(urgentFirst(sections), each => needsAttention(each.verdict));
+  const table = <MachineTable key="machines" machines={row.machines} renderDetails={machineCard} />;
+  const rest = others.map(each => each.content);
+  const hasUrgentMachine = row.machines.some(view => needsAttention(view.verdict));
   return (
     <Dialog open maxWidth="md" title={row.key} onClose={onClose}>
       <DialogContent>
@@ -40,35 +79,12 @@ export function ClusterDetails({ row, onClose }: { row: ClusterRow; onClose(): v
             {
               State: <StateLabel total={row} />,
               Status: needsAttention(row.verdict) && <Status verdict={row.verdict} />,
+              Objects: row.findings.length > 1 && describeFindings(row.findings),
               Action: <BookButton row={row} />,
             }
           )}
-          {row.bookings.map(view =>
-            card(view, {
-              'Booked by': describeBooking(view.booking),
-              Status: <Status verdict={view.verdict} />,
-              Actions: <BookingActions rowKey={row.key} booking={view.booking} />,
-            })
-          )}
-          {row.pools.map(view =>
-            card(view, {
-              ...capacityFacts(view),
-              Schedules: [
-                ...view.reports.map(({ schedule: { metadata } }) => (
-                  <Box key={metadata.uid}>
-                    <ObjectLink kind="ScheduledPool" namespace={namespace} name={metadata.name} />
-                  </Box>
-                )),
-                ...(view.variable ? ['The ClusterClass variable "schedule"'] : []),
-              ],
-              ...taintFacts(taintsOfPool(view, row.cluster, machines)),
-            })
-          )}
-          {row.machines.map(view =>
-            card(view, { ...capacityFacts(view), ...taintFacts(taintsOfMachine(view.machine)) })
-          )}
-          {row.gates.map(view => card(view, gateFacts(view)))}
-          {row.aether.map(view => card(view, aetherFacts(view)))}
+          {urgent.map(each => each.content)}
+          {hasUrgentMachine ? [table, ...rest] : [...rest, table]}
           {lists && <ListAlerts failures={lists.failures} polled={lists.polled} />}
         </Stack>
       </DialogContent>

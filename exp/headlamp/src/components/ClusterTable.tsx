@@ -1,15 +1,15 @@
 import { Table, type TableColumn } from '@kinvolk/headlamp-plugin/lib/CommonComponents';
 import { Box, Link, Stack, useMediaQuery } from '@mui/material';
 import type { ReactNode } from 'react';
-import { type ClusterRow, urgencyOf } from '../status/fleet';
+import type { ClusterRow } from '../status/fleet';
 import { nextChangeOf } from '../status/sizes';
-import { needsAttention } from '../status/verdict';
+import { needsAttention, urgencyOf } from '../status/verdict';
 import { BookButton } from './actions';
 import { BookingSummary } from './BookingSummary';
 import { Note, SeverityLabel, StateLabel } from './labels';
 import { usePage } from './page';
 import { localizeTimes } from './time';
-import { describeCause, describeNextChange, shorten } from './wording';
+import { describeCause, describeFindings, describeNextChange, shorten } from './wording';
 
 type Render = (row: ClusterRow) => ReactNode;
 
@@ -59,7 +59,7 @@ function describeGated({ gatedNodes }: ClusterRow): string {
 }
 
 function State({ row }: { row: ClusterRow }) {
-  const { verdict, gates, aether } = row;
+  const { verdict, findings, gates, aether } = row;
   const isManaged = row.state !== 'No schedule' || gates.length + aether.length > 0;
   const isTroubled = needsAttention(verdict);
   return (
@@ -68,6 +68,7 @@ function State({ row }: { row: ClusterRow }) {
         <StateLabel total={row} gated={describeGated(row)} />
         {(isManaged || isTroubled) && <SeverityLabel verdict={verdict} />}
       </Box>
+      {findings.length > 1 && <Note color="text.primary">{describeFindings(findings)}</Note>}
       {isTroubled && <Note lines={2}>{localizeTimes(shorten(verdict.message))}</Note>}
     </Box>
   );
@@ -111,8 +112,8 @@ const button = {
 };
 
 const nextTimeOf = (row: ClusterRow) => nextChangeOf([...row.pools, ...row.machines])?.time ?? '';
-const stateOf = ({ state, verdict }: ClusterRow) =>
-  `${state} ${verdict.severity} ${verdict.reason ?? ''}`;
+const stateOf = ({ state, verdict, findings }: ClusterRow) =>
+  [state, verdict.severity, verdict.reason, ...findings.map(each => each.reason)].join(' ');
 
 const name = column(
   'Cluster',

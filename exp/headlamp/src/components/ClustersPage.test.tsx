@@ -403,6 +403,41 @@ describe('ClustersPage', () => {
     ]);
   });
 
+  it('counts the hosts that need attention, and lists them first', async () => {
+    const ready = condition('Ready', 'True', 'OutOfWindow');
+    const spec = { clusterName: 'dev' };
+    const host = (name: string) =>
+      object(name, spec, { nextChange: morning, nextSize: '1' }, ready);
+    const failed = {
+      severity: 'Warning',
+      reason: 'LastWindowFailed',
+      message: 'No route',
+    } as const;
+    const frozen = [
+      condition('Paused', 'True', 'Paused'),
+      condition('ScheduleActive', 'True', 'InWindow', 'Active until'),
+    ];
+    const delayed = { severity: 'Problem', reason: 'SchedulePaused', message: 'By anna' } as const;
+    server.items.ScheduledMachine = [
+      publish(host('a')),
+      publish(host('b'), failed),
+      publish(host('c'), failed),
+      publish(object('d', spec, { machineRef: {} }, ready, ...frozen), delayed),
+    ];
+    await open();
+    expect(text()).toContain(
+      'Asleep, 1 pausedProblem3 need attention: 1 SchedulePaused, 2 LastWindowFailed'
+    );
+    expect(text()).toContain('d: By anna6 Nodes on Tue 7:00 AMOutside its hours');
+
+    await click('dev');
+    expect(dialogText()).toMatch(
+      /dPausedProblemBy anna.*bAsleepWarningNo route.*cAsleep.*aAsleepOK.*MachineDeployment/
+    );
+    await click('d');
+    expect(dialogText()).not.toContain('Active until');
+  });
+
   it('shows the taints, gates and Aether of a Cluster', async () => {
     const nodeTaints = [
       { key: 'a', effect: 'NoSchedule' },
@@ -439,6 +474,7 @@ describe('ClustersPage', () => {
     ];
     await open();
     await click('dev');
+    await click('gpu');
     expect(text()).toContain(
       'a:NoSchedule\nb=1:NoExecuteApplieda:NoScheduleConflictsb has another owner'
     );

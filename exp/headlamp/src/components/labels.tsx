@@ -67,7 +67,8 @@ export function VerdictMessage({ verdict, lines }: { verdict: Verdict; lines?: n
 export function StateLabel({ total, gated = '' }: { total: Total; gated?: string }) {
   const { state } = total;
   const isChanging = state === 'Starting' || state === 'Stopping';
-  const counts = [state === 'Asleep' ? '' : describeNodes(total), gated].filter(Boolean);
+  const paused = total.paused ? `${total.paused} paused` : '';
+  const counts = [state === 'Asleep' ? '' : describeNodes(total), paused, gated].filter(Boolean);
   return (
     <Box>
       <Box component="span" fontWeight="bold">

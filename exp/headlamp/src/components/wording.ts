@@ -1,6 +1,7 @@
 // Turns schedules, overrides and Bookings into sentences.
 
-import type { Booking, Override } from '../api/types';
+import { countBy } from 'lodash';
+import type { Booking, Override, Verdict } from '../api/types';
 import { type Capacity, isScheduled, type Total } from '../status/capacity';
 import { hasPlan, nextChangeOf, type Size } from '../status/sizes';
 import { bookedSizeOf, type Effect, isStopped } from '../status/targets';
@@ -28,6 +29,13 @@ export function shorten(message = ''): string {
   return message
     .replace(/^Machine(Deployment|Pool) \S+: /, '')
     .replace(/^(The booked Nodes) of .* (are usable)$/, '$1 $2');
+}
+
+/** Returns text such as "3 need attention: 1 NodeMissing, 2 LastWindowFailed". */
+export function describeFindings(findings: Verdict[]): string {
+  const counts = Object.entries(countBy(findings, each => each.reason ?? each.severity));
+  const parts = counts.map(([reason, number]) => `${number}\u00a0${reason}`);
+  return `${findings.length} need attention: ${parts.join(', ')}`;
 }
 
 export function describeNodes({ nodes }: Total): string {

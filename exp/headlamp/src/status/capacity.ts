@@ -1,4 +1,4 @@
-import { sumBy } from 'lodash';
+import { partition, sumBy } from 'lodash';
 import type { Condition, Kind, Override, Sizes, Verdict } from '../api/types';
 
 export interface Nodes {
@@ -13,6 +13,7 @@ export type State =
   | 'Starting'
   | 'Stopping'
   | 'Not ready'
+  | 'Paused'
   | 'No schedule'
   | 'Unknown';
 
@@ -48,14 +49,17 @@ export function isScheduled(capacity: Capacity): boolean {
   return capacity.state !== 'No schedule';
 }
 
-export type Total = Pick<Capacity, 'state' | 'nodes'>;
+export interface Total extends Pick<Capacity, 'state' | 'nodes'> {
+  /** The number of members that the state and the Nodes leave out, because their counts are frozen. */
+  paused?: number;
+}
 
 /** Adds up the scheduled capacity of a Cluster. */
 export function totalOf(all: Capacity[]): Total {
-  const scheduled = all.filter(isScheduled);
+  const [paused, scheduled] = partition(all.filter(isScheduled), { state: 'Paused' });
   const states = new Set(scheduled.map(capacity => capacity.state));
   if (states.size === 0) {
-    return { state: 'No schedule' };
+    return { state: paused.length > 0 ? 'Paused' : 'No schedule' };
   }
   if (states.has('Unknown')) {
     return { state: 'Unknown' };
@@ -72,5 +76,6 @@ export function totalOf(all: Capacity[]): Total {
   return {
     state: precedence.find(state => states.has(state)) ?? 'Asleep',
     nodes: { wanted: sumBy(nodes, 'wanted'), ready: sumBy(nodes, 'ready') },
+    paused: paused.length,
   };
 }

@@ -314,7 +314,7 @@ describe('viewFleet while the manager is behind', () => {
       { dev: { nextChange: justNow, verdict: problem('SchedulePaused') } },
       { conditions }
     );
-    expect(summaries(items, afterAllowance)).toEqual(['Unknown, Problem, SchedulePaused']);
+    expect(summaries(items, afterAllowance)).toEqual(['Paused, Problem, SchedulePaused']);
   });
 
   it('blames a paused Cluster for an edit that is not applied', () => {

@@ -18,7 +18,7 @@ import { type AetherView, type GateView, viewAether, viewGate } from './gates';
 import { type MachineView, viewMachine } from './machines';
 import { type PoolView, viewPool } from './pools';
 import { poolKey, reportsOf, unlistedPoolsOf } from './reports';
-import { conditionOf, needsAttention, rankOf, withSubject, worst } from './verdict';
+import { conditionOf, needsAttention, rankOf, urgentFirst, withSubject, worst } from './verdict';
 
 export const capacityKinds = [...poolKinds, 'ScheduledPool', 'ScheduledMachine'] as const;
 export const fleetKinds = [
@@ -48,6 +48,8 @@ interface Members {
 
 export interface ClusterRow extends Members, Total {
   verdict: Verdict;
+  /** The verdicts on the members that need attention, worst first. */
+  findings: Verdict[];
   /** Present if the Cluster is unreachable. */
   outage?: Verdict;
   /** Absent if there is no current count. */
@@ -81,7 +83,7 @@ export function viewFleet({ items, failures }: FleetLists, now: number): Fleet {
     ...addons.map(addon => viewWhole('AetherAddon', addon, { now })),
   ];
   return {
-    rows: sortBy(rows, row => -urgencyOf(row), 'key'),
+    rows: urgentFirst(sortBy(rows, 'key')),
     unassigned: unassigned.filter(needsAttention),
     limitations: [...overfull.map(describeOverflow), ...describeEarlierManager(items)],
   };
@@ -106,11 +108,6 @@ function describeEarlierManager({
   const message =
     'The manager is older than this plugin, so the page shows no sizes and can miss problems. Upgrade the provider and its CRDs.';
   return [...ScheduledPool, ...ScheduledMachine].some(lacksVerdict) ? [message] : [];
-}
-
-/** Normal progress has no urgency, so that a row stays in place while its Cluster wakes. */
-export function urgencyOf({ verdict }: ClusterRow): number {
-  return needsAttention(verdict) ? rankOf(verdict) : 0;
 }
 
 function sortIntoClusters(items: FleetLists['items'], now: number): Members[] {
@@ -196,12 +193,11 @@ function summarize(members: Members, failures: ListFailure[]): ClusterRow {
     .filter(kind => kind !== 'AetherAddon'); // No row depends on them.
   const capacity = [...members.pools, ...members.machines];
   const outage = checkOutage(members.cluster);
-  const verdict = worst([
-    checkInputs(unreadable),
-    outage,
+  const ofMembers = [
     ...members.unmatched,
     ...[...capacity, ...members.gates, ...members.aether, ...members.bookings].map(withSubject),
-  ]);
+  ];
+  const verdict = worst([checkInputs(unreadable), outage, ...ofMembers]);
   const total = totalOf(capacity);
   const hasUnseenNodes =
     outage !== undefined && total.state !== 'Asleep' && total.state !== 'No schedule';
@@ -211,6 +207,7 @@ function summarize(members: Members, failures: ListFailure[]): ClusterRow {
     ...members,
     ...(isUnknown ? { state: 'Unknown' } : total),
     verdict,
+    findings: sortBy(ofMembers.filter(needsAttention), each => -rankOf(each)),
     outage,
     gatedNodes:
       unreadable.includes('NodeGate') || gated.includes(undefined) ? undefined : sum(gated),

@@ -33,11 +33,15 @@ export function viewMachine(machine: ScheduledMachine, context: Context): Machin
     machine,
     state: 'Unknown',
     verdict,
-    hours: conditionOf(machine, 'ScheduleActive'),
-    overrides: published && override ? [override] : [],
+    // During a pause, these can name times that have passed.
+    hours: isFrozen(machine) ? undefined : conditionOf(machine, 'ScheduleActive'),
+    overrides: published && override && !isFrozen(machine) ? [override] : [],
   };
-  if (!isCurrent || isFrozen(machine) || !conditionOf(machine, 'Ready')) {
+  if (!isCurrent || !conditionOf(machine, 'Ready')) {
     return view;
+  }
+  if (isFrozen(machine)) {
+    return { ...view, state: 'Paused', size: machine.status?.machineRef ? '1' : '0' };
   }
   const wanted = outcome?.wantedNodes ?? 0;
   const isReady =

@@ -79,7 +79,7 @@ function fromReports(pool: Pool, first: Report, all: Report[], context: Context)
   const { size, nextSize, nextSizeTime } = first;
   const sizes = { size, nextSize, nextSizeTime };
   if (isFrozen(first.schedule)) {
-    return { ...sizes, state: 'Unknown', verdict };
+    return { ...sizes, state: 'Paused', verdict };
   }
   const nodes = { wanted: first.wantedNodes, ready: first.readyNodes };
   const sleeps = size ? size === '0' : nodes.wanted === 0 && !mayAutoscale(pool);

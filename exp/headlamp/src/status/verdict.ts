@@ -1,5 +1,6 @@
 // Compares and labels verdicts. Only the manager decides which severity a reason has.
 
+import { sortBy } from 'lodash';
 import { type Condition, type Resource, severities, type Verdict } from '../api/types';
 
 export const healthy: Verdict = { severity: 'OK' };
@@ -10,6 +11,16 @@ export function rankOf(verdict: Verdict): number {
 
 export function needsAttention(verdict: Verdict): boolean {
   return rankOf(verdict) >= severities.indexOf('Warning');
+}
+
+/** Normal progress has no urgency, so that a row stays in place while its Nodes start. */
+export function urgencyOf({ verdict }: { verdict: Verdict }): number {
+  return needsAttention(verdict) ? rankOf(verdict) : 0;
+}
+
+/** Moves the entries that need attention to the front. Equally urgent ones keep their order. */
+export function urgentFirst<T extends { verdict: Verdict }>(all: T[]): T[] {
+  return sortBy(all, each => -urgencyOf(each));
 }
 
 /** Returns the first of the worst verdicts. */
