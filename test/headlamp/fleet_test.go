@@ -32,6 +32,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
@@ -143,6 +144,39 @@ func changeFreeze(schedule string) *v1alpha1.ScheduleOverride {
 			Reason: "Change freeze",
 		},
 	}
+}
+
+// lendHostsForANight adds a Cluster with 30 hosts, and ends their window. Five have failed, and pc-20 is paused.
+func lendHostsForANight(cluster string) {
+	Expect(env.AddWorkload(ctx, cluster, workloadOptions)).Error().NotTo(HaveOccurred())
+	now := time.Now()
+	night := &v1alpha1.SharedSchedule{ObjectMeta: named("night"), Spec: environment.Window(now.Add(-8*time.Hour), now.Add(time.Hour))}
+	create(night)
+	var hosts, failing []*v1alpha1.ScheduledMachine
+	for i := 1; i <= 30; i++ {
+		sm := environment.ScheduledMachine(cluster, fmt.Sprintf("pc-%02d", i), environment.Taints("lent=true:NoSchedule"))
+		sm.Spec.Schedule = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: night.Name}}
+		if i%6 == 0 {
+			sm.Spec.InfrastructureSpec = environment.Embedded(infrav1.GroupVersion.String(), "HostMachine", `{"simulated": {"startError": "no route to host"}}`)
+			failing = append(failing, sm)
+		} else {
+			hosts = append(hosts, sm)
+		}
+		create(sm)
+	}
+	for _, sm := range hosts {
+		Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.ReadyCondition)).Should(Equal("True/" + v1alpha1.MachineReadyReason))
+	}
+	for _, sm := range failing {
+		Eventually(expectations.Message(ctx, env.Client, sm, v1alpha1.ReadyCondition)).Should(ContainSubstring("no route to host"))
+	}
+
+	paused := &v1alpha1.ScheduledMachine{ObjectMeta: named("pc-20")}
+	expectations.Edit(ctx, env.Client, paused, func(sm *v1alpha1.ScheduledMachine) {
+		pause.Set(sm, pause.Record{By: "anna", Reason: "render job must finish", Since: metav1.Now()})
+	})
+	Eventually(expectations.Condition(ctx, env.Client, paused, v1alpha1.PausedCondition)).Should(HavePrefix("True"))
+	expectations.Edit(ctx, env.Client, night, func(s *v1alpha1.SharedSchedule) { s.Spec = environment.Window(now.Add(-8*time.Hour), now) })
 }
 
 // useLargeFleet moves the spec to a namespace with many sleeping Clusters. To save time, they have no infrastructure,

@@ -155,6 +155,23 @@ var _ = Describe("The Headlamp plugin", Ordered, ContinueOnFailure, func() {
 		screenshot("linked")
 	})
 
+	It("shows five failed hosts and a pause among 30 hosts without scrolling", func() {
+		lendHostsForANight("office")
+		open("light")
+		Eventually(row("office").text).Should(MatchRegexp(
+			`Asleep, 1 paused Problem 6 need attention: 1 SchedulePaused, 5 LastWindowFailed .*anna .*\(render job must finish\).* 30 Nodes `))
+		screenshot("morning")
+		body.button("office").click()
+		Eventually((dialog + "//tbody").text).Should(MatchRegexp(`^pc-20 Paused .* A stop is due.* pc-06 .*no route to host.* pc-30 .* pc-01 Asleep OK`))
+		screenshot("morning-details")
+		Expect(evaluate[bool](row("pc-30").script() + ".getBoundingClientRect().bottom < innerHeight")).To(BeTrue())
+
+		resize(phone)
+		dialog.button("pc-20").click()
+		Eventually(dialog.text).Should(ContainSubstring("Applied lent=true:NoSchedule"))
+		screenshot("morning-details-390")
+	})
+
 	It("knows the state of 500 Clusters under one ScheduledPool", func() {
 		useLargeFleet(500)
 		grantDocumentedRole()
