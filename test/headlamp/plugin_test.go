@@ -151,7 +151,7 @@ var _ = Describe("The Headlamp plugin", Ordered, ContinueOnFailure, func() {
 		open("light")
 		body.button("dev-1").click()
 		(dialog + "//a[starts-with(., 'ScheduledPool')]").click()
-		Eventually(body.text).Should(MatchRegexp("In Schedule .*Pools 3"))
+		Eventually(body.text).Should(MatchRegexp("ScheduledPool: nightly .* Pools 3 In Schedule false"))
 		screenshot("linked")
 	})
 
