@@ -6,10 +6,11 @@ list=${2:?usage: generate-hosts.sh MANIFEST LIST}
 MANIFEST=$(cat "$1")
 export MANIFEST LC_ALL=C
 
-# tr removes quotes, and the zero bytes of UTF-16.
-tr -d '"\000' < "$list" | awk -v RS='\r\n|\r|\n' -F ' *[,;\t] *| +' '
+# tr removes the zero bytes of UTF-16.
+tr -d '\000' < "$list" | awk -v RS='\r\n|\r|\n' '
   function report(text) { print text | "cat >&2" }
-  function reject(problem) { report("line " NR ": " problem); failed = 1 }
+  function reject(problem) { report("line " line ": " problem); failed = 1 }
+  function endsInsideQuotes(text) { return text ~ /[,;\t]"([^"]|"")*$/ && gsub(/"/, "", text) % 2 }
   BEGIN {
     label = "[a-z0-9]([-a-z0-9]*[a-z0-9])?"
     octet = "([1-9]?[0-9]|1[0-9][0-9]|2[0-4][0-9]|25[0-5])"
@@ -18,14 +19,26 @@ tr -d '"\000' < "$list" | awk -v RS='\r\n|\r|\n' -F ' *[,;\t] *| +' '
     domain = "(" label "[.])+[a-z]" label
   }
   { sub(/^(\357\273\277|\377\376|\376\377)? */, "") }   # a byte order mark
+  {
+    line = NR
+    # A quoted cell can contain line breaks.
+    while (endsInsideQuotes($0) && (getline rest) > 0) $0 = $0 " " rest
+    if (endsInsideQuotes($0)) reject("a cell starts with a quotation mark that is never closed: close or remove it")
+    gsub(/"/, "")
+    sub(/^ +/, "")
+    sub(/ +$/, "")
+  }
   /^#/ || /^[ \t,;]*$/ { next }
   {
-    name = tolower($1)
-    address = tolower($2)
+    # Spaces separate the columns if nothing else does, or if the first cell would include the address.
+    columns = split($0, cell, / *[,;\t] */)
+    if (columns == 1 || cell[1] ~ / .*[.:]/) split($0, cell, /[ ,;\t]+/)
+    name = tolower(cell[1])
+    address = tolower(cell[2])
     if (address !~ "^(" ipv4 "|" ipv6 "|" domain ")$")
-      reject("the second column must be an IP address or a full DNS name, but is \"" $2 "\": correct it, or delete the line if it is a header")
+      reject("the second column must be an IP address or a full DNS name, but is \"" cell[2] "\": correct it, or delete the line if it is a header")
     else if (name !~ "^(" label "[.])*" label "$")
-      reject("\"" $1 "\" is not a valid name: use the letters a to z, digits and hyphens")
+      reject("\"" cell[1] "\" is not a valid name: use the letters a to z, digits and hyphens")
     else if (name in names || address in addresses)
       reject("an earlier line has the name " name " or the address " address ": list each host once")
     names[name] = addresses[address] = 1
