@@ -51,7 +51,7 @@ var _ = It("The guide to lending hosts keeps other Pods off the hosts, and repla
 	expectations.StartManager(env, environment.ManagerOptions{})
 	kubeconfig, err := workload.WriteKubeconfig("lending", workload.Config())
 	Expect(err).NotTo(HaveOccurred())
-	placeholders := strings.NewReplacer("$WORKLOAD", kubeconfig, "NAME", "pc-001", "NODE", "pc-001")
+	placeholders := strings.NewReplacer("$WORKLOAD", kubeconfig, "CLUSTER", "workload-1", "NAME", "pc-001", "NODE", "pc-001")
 	run := func(script string) string { return admin.Runs(placeholders.Replace(script)) }
 	intolerant := expectations.NewPod("intolerant", "")
 	intolerant.Spec.NodeSelector = map[string]string{corev1.LabelHostname: "pc-001"}
@@ -61,7 +61,8 @@ var _ = It("The guide to lending hosts keeps other Pods off the hosts, and repla
 	run(copyFiles)
 	admin.Follows(lendHosts, "Create the ScheduledMachines")
 	DeferCleanup(func() {
-		run("kubectl delete -f hosts.yaml -f shared.yaml")
+		run("kubectl delete -f hosts.yaml")
+		run("kubectl delete -f shared.yaml")
 		run("kubectl --kubeconfig $WORKLOAD delete pod job --ignore-not-found --force")
 	})
 	run(startJob)
@@ -70,9 +71,11 @@ var _ = It("The guide to lending hosts keeps other Pods off the hosts, and repla
 
 	steps, err := doctest.Scripts("docs/api/scheduledmachine.md", "Replace a Machine")
 	Expect(err).NotTo(HaveOccurred())
-	Expect(steps).To(HaveLen(3))
-	cordon, listPods, replace := steps[0], steps[1], steps[2]
+	Expect(steps).To(HaveLen(4))
+	cordon, book, listPods, replace := steps[0], steps[1], steps[2], steps[3]
 	run(cordon)
+	Expect(run(book)).To(ContainSubstring("ScheduledMachine pc-001"))
+	DeferCleanup(func() { run("kubectl delete bookings --all") })
 	Eventually(admin.Tries).WithArguments("kubectl 5spot explain pc-001").Should(ContainSubstring("cordoned"))
 	Expect(run(listPods)).To(MatchRegexp(`job .* Pending`))
 	run(finishJob)
