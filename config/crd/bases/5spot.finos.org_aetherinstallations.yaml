@@ -507,7 +507,7 @@ spec:
               conditions:
                 description: |-
                   conditions describe the current state. The types are Ready, Stalled, Applied, AgentsReady,
-                  GuardReady and Paused.
+                  GuardReady, PodsBypassed and Paused.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.

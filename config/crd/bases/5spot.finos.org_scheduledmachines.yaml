@@ -409,7 +409,9 @@ spec:
                   labels:
                     additionalProperties:
                       type: string
-                    description: labels to put on the Machine.
+                    description: labels to put on the Machine. By default, only the
+                      domains node.cluster.x-k8s.io, node-restriction.kubernetes.io
+                      and node-role.kubernetes.io reach its Node.
                     maxProperties: 64
                     nullable: true
                     type: object
