@@ -141,7 +141,7 @@ func TestMissedWindowIsOneThatHasEndedWithoutItsNodes(t *testing.T) {
 		"the Nodes kept running":   {announced, 2, end, time.Time{}},
 		"nothing was announced":    {Announcement{}, 0, end, time.Time{}},
 		"the schedule was edited":  {Announcement{Time: start, Min: 1, Max: 1}, 0, end, time.Time{}},
-		"the status was restored":  {Announcement{Time: start, Min: 2, Max: 2, Created: end}, 0, end, time.Time{}},
+		"the status was restored":  {Announcement{Time: start, Min: 2, Max: 2, Since: end}, 0, end, time.Time{}},
 	} {
 		NewWithT(t).Expect(row.MissedWindow(row.started, twoForAnHour, row.now)).To(Equal(row.want), name)
 	}
