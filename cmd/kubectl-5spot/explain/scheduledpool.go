@@ -138,6 +138,9 @@ func describeSavedSize(p pool.Pool, replicas int32, schedules []*v1alpha1.Schedu
 	if p.Replicas() < replicas && !hasInside {
 		return "It wakes with " + count(replicas, "Machine")
 	}
+	if p.Replicas() > replicas {
+		return "Its own size is " + count(replicas, "Machine") + ", but removing its schedules does not shrink it"
+	}
 	return "Without a schedule, it returns to " + count(replicas, "Machine")
 }
 

@@ -77,6 +77,24 @@ func TestExplainPoolNamesThePodThatBlocksADrain(t *testing.T) {
 	g.Expect(r.ExplainPool(t.Context(), sp)).To(ContainElement(HaveField("Because", ContainElement(HaveSuffix("The deadline is Tue 2026-12-22 08:20 CET.")))))
 }
 
+func TestExplainPoolPromisesTheSavedSizeOnlyIfThePoolNeedNotShrink(t *testing.T) {
+	g, scheme := NewWithT(t), runtime.NewScheme()
+	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
+	meta := metav1.ObjectMeta{Namespace: "team", Name: "office"}
+	sp := &v1alpha1.ScheduledPool{ObjectMeta: meta, Spec: v1alpha1.ScheduledPoolSpec{
+		ClusterName: "dev", MachineDeployment: "office", Inside: &v1alpha1.PoolSize{Replicas: new(int32(2))},
+	}}
+	for saved, fact := range map[string]string{
+		"1": "Its own size is 1 Machine, but removing its schedules does not shrink it.",
+		"3": "Without a schedule, it returns to 3 Machines.",
+	} {
+		md := &clusterv1.MachineDeployment{ObjectMeta: meta, Spec: clusterv1.MachineDeploymentSpec{ClusterName: "dev", Replicas: new(int32(2))}}
+		md.Annotations = map[string]string{pool.SavedReplicasAnnotation: saved}
+		r := Reader{management: fake.NewClientBuilder().WithScheme(scheme).WithObjects(md).Build()}
+		g.Expect(r.ExplainPool(t.Context(), sp)).To(ContainElement(HaveField("Because", ContainElement(fact))))
+	}
+}
+
 func TestExplainPoolLeadsWithTheManagersCountUnlessPaused(t *testing.T) {
 	g, scheme := NewWithT(t), runtime.NewScheme()
 	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
