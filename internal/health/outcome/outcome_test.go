@@ -140,7 +140,9 @@ func TestMissedWindowIsOneThatHasEndedWithoutItsNodes(t *testing.T) {
 		"the window is still open": {announced, 1, end.Add(-time.Second), time.Time{}},
 		"the Nodes kept running":   {announced, 2, end, time.Time{}},
 		"nothing was announced":    {Announcement{}, 0, end, time.Time{}},
-		"the schedule was edited":  {Announcement{Time: start, Min: 1, Max: 1}, 0, end, time.Time{}},
+		"an edit added the window": {Announcement{Time: start, Min: 1, Max: 1}, 1, end, time.Time{}},
+		"an edit lowered its size": {Announcement{Time: start, Min: 3, Max: 3}, 0, end, time.Time{}},
+		"an edit raised its size":  {Announcement{Time: start, Min: 1, Max: 1}, 0, end, start},
 		"the status was restored":  {Announcement{Time: start, Min: 2, Max: 2, Since: end}, 0, end, time.Time{}},
 	} {
 		NewWithT(t).Expect(row.MissedWindow(row.started, twoForAnHour, row.now)).To(Equal(row.want), name)
