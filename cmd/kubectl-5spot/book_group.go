@@ -133,10 +133,10 @@ func (r *bookRun) needsBookingOfAllPools(ctx context.Context, b *v1alpha1.Bookin
 	}
 	var unnamed, asleep targets.Result
 	for _, t := range found.Targets {
-		if runsBy(t.Decision, "") {
+		if runsBy(t, "") {
 			unnamed.Targets = append(unnamed.Targets, t)
 		}
-		wouldStart := func(s pool.Source) bool { return s.IsBookedBy(b.Spec) && !runsBy(t.Decision, s.Name) }
+		wouldStart := func(s pool.Source) bool { return s.IsBookedBy(b.Spec) && !runsBy(t, s.Name) }
 		if slices.ContainsFunc(t.Decision.Target.Sources, wouldStart) {
 			asleep.Targets = append(asleep.Targets, t)
 		}
@@ -148,13 +148,17 @@ func (r *bookRun) needsBookingOfAllPools(ctx context.Context, b *v1alpha1.Bookin
 	return len(unnamed.Targets) > 0, nil
 }
 
-// runsBy reports whether the named schedule of a pool is active, or was the last to end before the current grace period.
-func runsBy(d pool.Decision, name string) bool {
+// runsBy reports whether the named schedule of a pool is active, or was the last to end before a scale-down that has yet
+// to happen. A grace period, a pause, the settling time or a stopped manager can delay it.
+func runsBy(t *targets.Target, name string) bool {
+	d := t.Decision
+	hasSurplus := t.Pool.State().Replicas > d.Remaining()
+	willShrink := d.GracePeriod != nil || hasSurplus && (d.Due || d.Waiting)
 	return d.IsRaisedBy(name) || slices.ContainsFunc(d.Target.Sources, func(s pool.Source) bool {
 		endedLater := func(other pool.Source) bool {
 			return other.State.Wants != schedule.On && other.State.Since.After(s.State.Since)
 		}
-		isEnding := d.GracePeriod != nil && !s.OnlyRaises && !slices.ContainsFunc(d.Target.Sources, endedLater)
+		isEnding := willShrink && !s.OnlyRaises && !slices.ContainsFunc(d.Target.Sources, endedLater)
 		return s.Name == name && (s.State.Wants == schedule.On || isEnding)
 	})
 }
@@ -204,7 +208,7 @@ func (r *bookRun) newScheduleBookings(ctx context.Context, cluster client.Object
 		if err != nil {
 			return requests, err
 		}
-		isRunning := func(t *targets.Target) bool { return runsBy(t.Decision, sp.Name) || r.isInEffect(ctx, b) }
+		isRunning := func(t *targets.Target) bool { return runsBy(t, sp.Name) || r.isInEffect(ctx, b) }
 		if slices.ContainsFunc(found.Targets, isRunning) {
 			requests = append(requests, b)
 		}

@@ -179,6 +179,47 @@ func TestBookOnlyRunningKeepsBothKindsAndWakesNothing(t *testing.T) {
 	}
 }
 
+// reconcilePool stores the decision that the manager makes for a pool at the given time.
+func reconcilePool(t *testing.T, f *fleetfixture.Fleet, md *clusterv1.MachineDeployment, now time.Time, settlingTime time.Duration) {
+	t.Helper()
+	evaluator := &pool.Evaluator{Reader: f.Client(), Now: now}
+	sources, err := evaluator.Sources(t.Context(), pool.Of(md))
+	NewWithT(t).Expect(sources, err).NotTo(BeEmpty())
+	in := pool.Of(md).Input(sources, now)
+	in.SettlingTime = settlingTime
+	d := pool.Decide(in)
+	md.Annotations = d.Annotations()
+	md.Spec.Replicas = &d.Replicas
+}
+
+func TestBookOnlyRunningKeepsAPoolWhoseStopIsDelayed(t *testing.T) {
+	g := NewWithT(t)
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	f.Cluster("dev")
+	closed := f.Now.Add(-time.Hour)
+	addPool := func(name string, lastReconcile time.Time) (*clusterv1.MachineDeployment, *v1alpha1.ScheduledPool) {
+		md := f.Deployment("dev", name, 2)
+		sp := f.Schedule(md, name, environment.Window(closed.Add(-time.Hour), closed), 2)
+		reconcilePool(t, f, md, lastReconcile, 0)
+		return md, sp
+	}
+	inWindow := closed.Add(-10 * time.Minute)
+	addPool("overdue", inWindow)
+	_, paused := addPool("paused", inWindow)
+	paused.Annotations = map[string]string{clusterv1.PausedAnnotation: ""}
+	_, asleep := addPool("asleep", f.Now)
+	asleep.Annotations = paused.Annotations
+	scaledByHand, _ := addPool("manual", f.Now)
+	scaledByHand.Spec.Replicas = new(int32(1))
+	settling := f.Deployment("dev", "settling", 2)
+	f.Schedule(settling, "settling", environment.NeverOpen(), 2)
+	reconcilePool(t, f, settling, f.Now, time.Hour)
+	server := logInToFleet(t, f)
+
+	_, _, err := executeLine(t, "book dev --only-running --name x --for 1h")
+	g.Expect(server.bookingKeys(), err).To(ConsistOf("default/x-dev.overdue", "default/x-dev.paused", "default/x-dev.settling"))
+}
+
 func TestBookOnlyRunningReportsThatItBookedNothing(t *testing.T) {
 	g := NewWithT(t)
 	server := logInToFleet(t, twoNamespaces())
