@@ -38,7 +38,7 @@ var (
 	upcomingTransitions = prometheus.NewDesc("caap5spot_upcoming_edges",
 		"Number of ScheduledMachines and pools whose schedule is about to become active (edge label 'activation') or inactive (edge label 'cleanup'). The 'within' label specifies how far ahead the count looks.", []string{"edge", "within"}, nil)
 	taintConflicts = prometheus.NewDesc("caap5spot_taint_conflicts",
-		"Number of ScheduledMachines with a taint conflict: another user or controller set a declared taint to a different value on the Node.", nil, nil)
+		"Number of ScheduledMachines with a taint conflict: another user or controller set a declared taint to a different value on the Node, or keeps removing it.", nil, nil)
 	longestConflict = prometheus.NewDesc("caap5spot_longest_taint_conflict_seconds",
 		"Age of the oldest unresolved taint conflict of any ScheduledMachine, or 0 if there is none.", nil, nil)
 )
