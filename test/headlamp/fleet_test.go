@@ -37,6 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
+	hostcontrolplanev1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/controlplane/v1beta2"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
@@ -190,6 +191,8 @@ func useLargeFleet(count int) {
 		cluster := &clusterv1.Cluster{ObjectMeta: named(fmt.Sprintf("team-%03d", i))}
 		cluster.Labels = nightlyLabels
 		cluster.Spec.InfrastructureRef = clusterv1.ContractVersionedObjectReference{APIGroup: infrav1.GroupVersion.Group, Kind: "HostCluster", Name: cluster.Name}
+		// Without this reference, each pool would warn with ProviderSkipsDrain.
+		cluster.Spec.ControlPlaneRef = clusterv1.ContractVersionedObjectReference{APIGroup: hostcontrolplanev1.GroupVersion.Group, Kind: "HostControlPlane", Name: cluster.Name}
 		workers := environment.MachineDeployment(cluster.Name, cluster.Name+"-workers", cluster.Name, 0)
 		workers.Spec.Paused = new(true)
 		Expect(env.AddMachineTemplates(ctx, cluster.Name, infrav1.HostMachineSpec{})).To(Succeed())
