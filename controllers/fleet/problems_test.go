@@ -175,3 +175,13 @@ func TestCollectorReportsOnlyTheBookingsThatTheirUsersMustCorrect(t *testing.T) 
 	add("waiting", false, v1alpha1.PoolScaleFailedReason)
 	o.g.Expect(problemsIn(o.scrape())).To(ConsistOf("NeedsAttention Booking dev/typo"))
 }
+
+func TestCollectorReportsABookingThatTheManagerMissed(t *testing.T) {
+	o := newOffice(t)
+	b := &v1alpha1.Booking{ObjectMeta: fleetmodel.Named("missed"), Spec: v1alpha1.BookingSpec{ClusterName: "dev"}}
+	b.Status.ObservedGeneration = 1
+	fleetmodel.SetCondition(b, v1alpha1.ReadyCondition, false, v1alpha1.BookingEndedReason)
+	fleetmodel.SetCondition(b, "LastWindowFailed", true, v1alpha1.LastWindowFailedReason)
+	o.Apply(b)
+	o.g.Expect(problemsIn(o.scrape())).To(ConsistOf("NeedsAttention Booking dev/missed"))
+}

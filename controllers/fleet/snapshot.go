@@ -122,14 +122,16 @@ func (c *Collector) read(ctx context.Context) (*snapshot, error) {
 	return s, nil
 }
 
-// failedBookings returns the Bookings that their users must correct. The Booking of a Cluster that never sleeps has no
+// failedBookings returns the Bookings whose problems no target is sure to report. The Booking of a Cluster that never sleeps has no
 // target either, but is Ready.
 func (s *snapshot) failedBookings(all []v1alpha1.Booking) (failed []v1alpha1.Booking) {
 	for i := range all {
 		b := &all[i]
 		cluster := s.Cluster(client.ObjectKey{Namespace: b.Namespace, Name: b.Spec.ClusterName})
 		isWatched := cluster == nil || index.Ours(cluster, s.filter)
-		if isWatched && diagnosis.HasNoTarget(b) && conditions.IsFalse(b, v1alpha1.ReadyCondition) {
+		needsCorrection := diagnosis.HasNoTarget(b) && conditions.IsFalse(b, v1alpha1.ReadyCondition)
+		wasMissed := conditions.Has(b, pool.LastWindowFailedCondition)
+		if isWatched && (needsCorrection || wasMissed) {
 			failed = append(failed, *b)
 		}
 	}
