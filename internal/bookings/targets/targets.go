@@ -32,6 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -145,7 +146,7 @@ func findMachine(ctx context.Context, evaluator *pool.Evaluator, cluster *cluste
 	target := &Target{Machine: sm, plans: []*schedule.Plan{plan}}
 	switch {
 	case annotations.IsPaused(cluster, sm):
-		target.Suspension = &pool.Obstacle{Reason: pool.SchedulePausedReason, Message: "the ScheduledMachine or its Cluster is paused"}
+		target.Suspension = &pool.Obstacle{Reason: pool.SchedulePausedReason, Message: pause.Cause(cluster, "ScheduledMachine", sm)}
 	case !schedule.IsScheduleReason(state.Reason):
 		target.Suspension = obstacleOf(state)
 	}
