@@ -208,6 +208,10 @@ func (r *bookRun) newScheduleBookings(ctx context.Context, cluster client.Object
 		if err != nil {
 			return requests, err
 		}
+		if found.ShrinksInWindow {
+			fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: ScheduledPool %[1]s cannot be booked, because it is smaller inside its windows. "+
+				"To keep its Machines, run `kubectl 5spot pause sp/%[1]s -n %[2]s`\n", sp.Name, sp.Namespace)
+		}
 		isRunning := func(t *targets.Target) bool { return runsBy(t, sp.Name) || r.isInEffect(ctx, b) }
 		if slices.ContainsFunc(found.Targets, isRunning) {
 			requests = append(requests, b)

@@ -220,6 +220,17 @@ func TestBookOnlyRunningKeepsAPoolWhoseStopIsDelayed(t *testing.T) {
 	g.Expect(server.bookingKeys(), err).To(ConsistOf("default/x-dev.overdue", "default/x-dev.paused", "default/x-dev.settling"))
 }
 
+func TestBookOnlyRunningNamesAScheduleThatItCannotBook(t *testing.T) {
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	f.Cluster("dev")
+	sp := f.Schedule(f.Deployment("dev", "workers", 2), "nights", environment.NeverOpen(), 0)
+	sp.Spec.Outside = v1alpha1.PoolSize{Replicas: new(int32(2))}
+	logInToFleet(t, f)
+
+	_, warnings, err := executeLine(t, "book dev --only-running --for 1h")
+	NewWithT(t).Expect(warnings, err).To(ContainSubstring("run `kubectl 5spot pause sp/nights -n default`"))
+}
+
 func TestBookOnlyRunningReportsThatItBookedNothing(t *testing.T) {
 	g := NewWithT(t)
 	server := logInToFleet(t, twoNamespaces())

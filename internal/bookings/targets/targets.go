@@ -86,6 +86,8 @@ type Result struct {
 	Cluster  *clusterv1.Cluster
 	Targets  []*Target
 	Mismatch *pool.Obstacle
+	// ShrinksInWindow is true if the Mismatch is a named schedule that removes Nodes, but that no Booking can hold up.
+	ShrinksInWindow bool
 }
 
 // Names lists the targets for messages.
@@ -225,7 +227,9 @@ func explainNoPools(spec v1alpha1.BookingSpec, schedules []pool.Source) Result {
 		return mismatch(reason, "spec.scheduledPool: no pool of Cluster %s has a ScheduledPool %s: list them with `kubectl 5spot status -o wide`",
 			spec.ClusterName, spec.ScheduledPool)
 	case schedules[named].ShrinksInWindow():
-		return mismatch(reason, "spec.scheduledPool: %s is smaller inside its windows than outside, so a Booking would remove Nodes: book another schedule", schedules[named])
+		result := mismatch(reason, "spec.scheduledPool: %s is smaller inside its windows than outside, so a Booking would remove Nodes: book another schedule", schedules[named])
+		result.ShrinksInWindow = true
+		return result
 	default:
 		return mismatch(reason, "spec.scheduledPool: %s has no effect while another schedule has both inside and outside: book that schedule", schedules[named])
 	}
