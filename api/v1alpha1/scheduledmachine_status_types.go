@@ -27,7 +27,7 @@ type Phase string
 const (
 	// PhasePending means that the Machine is being created, or that the schedule has not been evaluated yet.
 	PhasePending Phase = "Pending"
-	// PhaseActive means that the window is open and the Machine exists.
+	// PhaseActive means that the Machine exists, and that its window is open or a pause keeps it running.
 	PhaseActive Phase = "Active"
 	// PhaseShuttingDown means that the window has closed, and the Machine is in its grace period or is being
 	// deleted.
