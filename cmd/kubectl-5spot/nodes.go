@@ -206,7 +206,7 @@ func taintReports(s explain.Situation) []taintReport {
 	var reports []taintReport
 	declared := s.Declared().Taints
 	_, clashes := taints.Merge(declared, ptr.Deref(s.Pool, explain.Pool{}).Taints)
-	conflicts := append(taints.For(s.Node, declared).Conflicts, clashes...)
+	conflicts := slices.Concat(taints.For(s.Node, declared).Conflicts, clashes)
 	for _, taint := range taints.Owners(s.Node) {
 		conflict := slices.ContainsFunc(conflicts, func(c taints.Conflict) bool {
 			return !c.Undeclared() && c.Key == taint.Key && c.Effect == taint.Effect
