@@ -42,8 +42,9 @@ func (s Source) isKnownToEqual(other Source) bool {
 	if s.plan == nil || other.plan == nil || s.regular != nil || other.regular != nil {
 		return false
 	}
-	sameSpec := s.Name == other.Name && s.Revision == other.Revision && s.Paused == other.Paused && s.frozen == other.frozen && s.pauseCause == other.pauseCause
+	sameSpec := s.Name == other.Name && s.Revision == other.Revision
+	samePause := s.Paused == other.Paused && s.frozen == other.frozen && s.pauseCause == other.pauseCause
 	sameState := s.State == other.State && s.Problem == other.Problem && slices.Equal(s.overrides, other.overrides)
 	sameLeadTime := s.plan.LeadTime() == other.plan.LeadTime() && s.LearnsLeadTime == other.LearnsLeadTime
-	return sameSpec && sameState && sameLeadTime
+	return sameSpec && samePause && sameState && sameLeadTime
 }
