@@ -103,6 +103,24 @@ func TestPackagesDoNotImportForwarders(t *testing.T) {
 	})
 }
 
+func TestOnlyThePluginsMainImportsItsCommands(t *testing.T) {
+	const plugin = "cmd/kubectl-5spot"
+	commandOf := regexp.MustCompile(`^` + plugin + `/internal/commands/\w+`).FindString
+	foundCommand := false
+	forEachImport(t, func(file, imported string) {
+		switch command := commandOf(imported); {
+		case command == "" || command == commandOf(file):
+		case path.Dir(file) == plugin:
+			foundCommand = true
+		default:
+			t.Errorf("%s imports the command %s: move the shared code to a package in %s/internal", file, path.Base(command), plugin)
+		}
+	})
+	if !foundCommand {
+		t.Errorf("%s imports no command", plugin)
+	}
+}
+
 // forEachImport calls visit for each import of one of this module's packages. It ignores tests and tools.
 func forEachImport(t *testing.T, visit func(file, imported string)) {
 	t.Helper()

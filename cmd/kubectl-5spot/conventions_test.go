@@ -28,10 +28,12 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
 )
 
 func TestCommandsSelectObjectsAndFormatOutput(t *testing.T) {
-	logIn(t, management(t))
+	plugintest.LogIn(t, plugintest.ServeBatchWorker(t))
 	for command, want := range map[string]string{
 		"preview batch-worker -o yaml": `(?m)^totals:\n  graceHours: 0.83$`,
 		"preview sm/batch-worker sharedschedule/nights -o jsonpath={.items[*].kind}": `^ScheduledMachine SharedSchedule$`,
@@ -48,14 +50,14 @@ func TestCommandsSelectObjectsAndFormatOutput(t *testing.T) {
 		"-v":                                                                         `^kubectl 5spot version \S+\n$`,
 	} {
 		t.Run(command, func(t *testing.T) {
-			out, err := execute(t, strings.Fields(command)...) // Missing objects and unreadable Nodes are errors, but the rest is printed.
+			out, err := plugin.Execute(t, strings.Fields(command)...) // Missing objects and unreadable Nodes are errors, but the rest is printed.
 			NewWithT(t).Expect(out).To(MatchRegexp(want), "error: %v", err)
 		})
 	}
 }
 
 func TestCompletionSuggestsNamesAndFlagValues(t *testing.T) {
-	logIn(t, management(t))
+	plugintest.LogIn(t, plugintest.ServeBatchWorker(t))
 	for typed, want := range map[string]string{
 		"sto":                   "stop\t",
 		"start b":               "batch-worker\n:4\n",
@@ -68,7 +70,7 @@ func TestCompletionSuggestsNamesAndFlagValues(t *testing.T) {
 		"nodes --context ":      "a\n:4\n",
 	} {
 		t.Run(typed, func(t *testing.T) {
-			NewWithT(t).Expect(execute(t, commandArgs(strings.Split("/bin/kubectl_complete-5spot "+typed, " "))...)).To(HavePrefix(want))
+			NewWithT(t).Expect(plugin.Execute(t, commandArgs(strings.Split("/bin/kubectl_complete-5spot "+typed, " "))...)).To(HavePrefix(want))
 		})
 	}
 }
@@ -81,25 +83,25 @@ func TestCommandsUseOIDCAuthProvider(t *testing.T) {
 		w.WriteHeader(http.StatusForbidden)
 	}))
 	defer server.Close()
-	t.Setenv("KUBECONFIG", written(t, fmt.Sprintf(`
+	t.Setenv("KUBECONFIG", plugintest.WriteFile(t, fmt.Sprintf(`
 clusters: [{name: a, cluster: {server: %[1]q, insecure-skip-tls-verify: true}}]
 users: [{name: a, user: {auth-provider: {name: oidc, config: {idp-issuer-url: %[1]q, client-id: a, id-token: %[2]q}}}}]
 contexts: [{name: a, context: {cluster: a, user: a}}]
 current-context: a`, server.URL, token)))
-	_, err := execute(t, "explain", "a")
+	_, err := plugin.Execute(t, "explain", "a")
 	NewWithT(t).Expect(authorization.Load()).To(Equal("Bearer "+token), "error: %v", err)
 }
 
 func TestCommandsNameTheRequiredClusterAPIVersion(t *testing.T) {
-	current, err := url.Parse(management(t))
+	current, err := url.Parse(plugintest.ServeBatchWorker(t))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	mux := http.NewServeMux()
 	mux.Handle("/", httputil.NewSingleHostReverseProxy(current))
 	mux.HandleFunc("/apis/cluster.x-k8s.io/v1beta2", http.NotFound)
 	outdated := httptest.NewServer(mux)
 	defer outdated.Close()
-	logIn(t, outdated.URL)
+	plugintest.LogIn(t, outdated.URL)
 	for _, command := range []string{"explain batch-worker", "nodes", "stop batch-worker"} {
-		NewWithT(t).Expect(execute(t, strings.Fields(command)...)).Error().To(MatchError(ContainSubstring("requires Cluster API 1.12 or later")), command)
+		NewWithT(t).Expect(plugin.Execute(t, strings.Fields(command)...)).Error().To(MatchError(ContainSubstring("requires Cluster API 1.12 or later")), command)
 	}
 }

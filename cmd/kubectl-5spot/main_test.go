@@ -17,10 +17,7 @@ limitations under the License.
 package main
 
 import (
-	"bytes"
-	"fmt"
 	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -29,44 +26,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
 )
 
-// nowhere is a server that refuses every connection.
-const nowhere = "http://127.0.0.1:1"
-
-// written is a new file of YAML documents.
-func written(t *testing.T, documents ...string) string {
-	t.Helper()
-	file := filepath.Join(t.TempDir(), "written.yaml")
-	NewWithT(t).Expect(os.WriteFile(file, []byte(strings.Join(documents, "\n---\n")), 0o600)).To(Succeed())
-	return file
-}
-
-// logIn makes a server the management cluster.
-func logIn(t *testing.T, server string) {
-	t.Helper()
-	content := fmt.Sprintf(`{clusters: [{name: a, cluster: {server: %q}}], contexts: [{name: a, context: {cluster: a}}], current-context: a}`, server)
-	t.Setenv("KUBECONFIG", written(t, content))
-}
-
-// run runs a command of somebody whose cluster is down.
-func run(t *testing.T, args ...string) (string, error) {
-	t.Helper()
-	logIn(t, nowhere)
-	return execute(t, args...)
-}
-
-// execute runs a command of somebody who is logged in.
-func execute(t *testing.T, args ...string) (string, error) {
-	t.Helper()
-	cmd := newCommand()
-	var out bytes.Buffer
-	cmd.SetOut(&out)
-	cmd.SetErr(&out)
-	cmd.SetArgs(args)
-	err := cmd.ExecuteContext(t.Context())
-	return out.String(), err
-}
+var plugin = plugintest.Plugin(newCommand)
 
 func TestCommandsHaveValidExamples(t *testing.T) {
 	root := newCommand()
@@ -94,98 +57,16 @@ func TestFlagsMatchReference(t *testing.T) {
 	}
 }
 
-// manifest writes the documented ScheduledMachine batch-worker to a file.
-func manifest(t *testing.T) string {
-	t.Helper()
-	page, err := doctest.Read("docs/development/local-clusters.md")
-	folder := t.TempDir()
-	if err == nil {
-		err = page.Save(folder)
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	return filepath.Join(folder, "batch-worker.yaml")
-}
-
-func TestPreviewShowsCalendarObjectsAndTaintsWithoutACluster(t *testing.T) {
-	const want = `default/batch-worker, Cluster my-cluster
-Thu 2026-10-22 10:00 CEST: active until Thu 2026-10-22 18:00 CEST (Europe/Berlin): in daysOfWeek mon-fri with hoursOfDay 9-17.
-
-                0     6     12    18      Europe/Berlin  UTC
-Thu 2026-10-22  ·········█████████······  09:00-18:00    07:00-16:00
-Fri 2026-10-23  ·········█████████······  09:00-18:00    07:00-16:00
-Sat 2026-10-24  ························
-Sun 2026-10-25  ························
-                clock change (DST): 03:00 CEST becomes 02:00 CET
-Mon 2026-10-26  ·········█████████······  09:00-18:00    08:00-17:00
-Tue 2026-10-27  ·········█████████······  09:00-18:00    08:00-17:00
-Wed 2026-10-28  ·········█████████······  09:00-18:00    08:00-17:00
-
-Thu 2026-10-29  ·········█████████······  09:00-18:00    08:00-17:00
-Fri 2026-10-30  ·········█████████······  09:00-18:00    08:00-17:00
-Sat 2026-10-31  ························
-Sun 2026-11-01  ························
-Mon 2026-11-02  ·········█████████······  09:00-18:00    08:00-17:00
-Tue 2026-11-03  ·········█████████······  09:00-18:00    08:00-17:00
-Wed 2026-11-04  ·········█████████······  09:00-18:00    08:00-17:00
-
-█ on  ▒ on for part of the hour  · off
-
-Objects created for each window
-  DevMachine batch-worker, from spec.infrastructureSpec
-  KubeadmConfig batch-worker, from spec.bootstrapSpec
-  Machine batch-worker
-  They are deleted 5m after the window closes.
-
-Taints of each new Node
-  workload=batch:NoSchedule will be added by 5-Spot once the Node is Ready.
-  startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending:NoSchedule keeps Pods off the Node until it has all declared taints (holdUntilTainted).
-`
-	g := NewWithT(t)
-	out, err := run(t, "preview", "-f", manifest(t), "--at", "2026-10-22T10:00")
-	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(out).To(And(HavePrefix(want), ContainSubstring(
-		"\nNot checked\n  current cluster state: the management cluster cannot be reached; check --context and --kubeconfig")))
-}
-
-func TestPreviewOfTheReadmeTurnsDevelopmentClustersOffAtNight(t *testing.T) {
-	g := NewWithT(t)
-	readme, err := doctest.Read("README.md")
-	g.Expect(err).NotTo(HaveOccurred())
-	pool := readme.Manifests["dev-clusters.yaml"]
-	g.Expect(pool).To(ContainSubstring("takeOver: true"), "a chart may write the pools")
-	out, err := run(t, "preview", "-f", written(t, pool), "--at", "2026-10-22T10:00", "--weeks", "1")
-	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(out).To(And(
-		ContainSubstring("active until Thu 2026-10-22 18:00 CEST"),
-		ContainSubstring("the Clusters with the labels env=dev\n  On: the size that it had before the scale-down\n  Off: 0 Machines\n"),
-		ContainSubstring("7 days: on for 50 h")))
-}
-
-func TestPreviewPrintsJSONHTMLAndText(t *testing.T) {
-	g, file := NewWithT(t), manifest(t)
-	out, err := run(t, "preview", "-f", file, "-o", "json")
-	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(out).To(And(HavePrefix("{"), ContainSubstring(`"timezone": "Europe/Berlin"`)))
-	out, err = run(t, "preview", "-f", file, "-o", "html")
-	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(out).To(HavePrefix("<!doctype html>"))
-	out, err = run(t, "preview", "-f", "../../examples/scheduledmachine-batch-nights.yaml")
-	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(out).To(ContainSubstring("They are deleted when the Node becomes idle during shutdown or 4h after the window closes, whichever comes first"))
-}
-
 func TestErrorsNameTheRemedy(t *testing.T) {
-	file := manifest(t)
+	file := plugintest.BatchWorkerFile(t)
 	one, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
 	}
-	two := written(t, string(one), strings.ReplaceAll(string(one), "name: batch-worker", "name: other"))
-	twice := written(t, string(one), string(one))
-	everywhere := written(t, string(one), strings.ReplaceAll(string(one), "namespace: default", "namespace: team-a"))
-	typo := written(t, strings.ReplaceAll(string(one), "hoursOfDay", "hours"))
+	two := plugintest.WriteFile(t, string(one), strings.ReplaceAll(string(one), "name: batch-worker", "name: other"))
+	twice := plugintest.WriteFile(t, string(one), string(one))
+	everywhere := plugintest.WriteFile(t, string(one), strings.ReplaceAll(string(one), "namespace: default", "namespace: team-a"))
+	typo := plugintest.WriteFile(t, strings.ReplaceAll(string(one), "hoursOfDay", "hours"))
 	for _, row := range []struct {
 		args  string
 		error string
@@ -222,30 +103,13 @@ func TestErrorsNameTheRemedy(t *testing.T) {
 		{"nodes", "check --context and --kubeconfig"},
 	} {
 		t.Run(row.args, func(t *testing.T) {
-			_, err := run(t, strings.Fields(row.args)...)
+			_, err := plugin.ExecuteOffline(t, strings.Fields(row.args)...)
 			NewWithT(t).Expect(err).To(MatchError(ContainSubstring(row.error)))
 		})
 	}
-	_, err = run(t, "preview", "-f", two, "other")
+	_, err = plugin.ExecuteOffline(t, "preview", "-f", two, "other")
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	out, err := run(t, "preview", "-f", everywhere, "-n", "team-a")
+	out, err := plugin.ExecuteOffline(t, "preview", "-f", everywhere, "-n", "team-a")
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	NewWithT(t).Expect(out).To(HavePrefix("team-a/batch-worker, "))
-}
-
-func TestUseColorRequiresTerminal(t *testing.T) {
-	g := NewWithT(t)
-	terminal, err := os.OpenFile("/dev/ptmx", os.O_RDWR, 0)
-	g.Expect(err).NotTo(HaveOccurred())
-	defer func() { _ = terminal.Close() }()
-	file, err := os.Create(filepath.Join(t.TempDir(), "out"))
-	g.Expect(err).NotTo(HaveOccurred())
-	defer func() { _ = file.Close() }()
-
-	t.Setenv("NO_COLOR", "")
-	g.Expect(useColor(terminal)).To(BeTrue())
-	g.Expect(useColor(file)).To(BeFalse())
-	g.Expect(useColor(&bytes.Buffer{})).To(BeFalse())
-	t.Setenv("NO_COLOR", "1")
-	g.Expect(useColor(terminal)).To(BeFalse())
 }

@@ -24,9 +24,8 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
-	"github.com/spf13/pflag"
-	"k8s.io/client-go/tools/clientcmd"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
@@ -53,15 +52,15 @@ func startUnresponsiveServer(t *testing.T) (server string, accepted <-chan net.C
 
 func TestCommandsTimeOutOnUnresponsiveCluster(t *testing.T) {
 	NewWithT(t).Expect(newCommand().PersistentFlags().Lookup("request-timeout").DefValue).To(Equal("15s"))
-	file := manifest(t)
+	file := plugintest.BatchWorkerFile(t)
 	server, accepted := startUnresponsiveServer(t)
-	logIn(t, server)
+	plugintest.LogIn(t, server)
 	says := And(ContainSubstring("the request to the management cluster timed out"), ContainSubstring(server),
 		ContainSubstring("select another cluster with --context or --kubeconfig"), ContainSubstring("--request-timeout"))
 	for _, command := range []string{"explain x", "nodes", "preview x", "preview sharedschedule/x", "resume x", "preview -f " + file} {
 		t.Run(command, func(t *testing.T) {
 			g := NewWithT(t)
-			out, err := execute(t, append(strings.Fields(command), "--request-timeout=200ms")...)
+			out, err := plugin.Execute(t, append(strings.Fields(command), "--request-timeout=200ms")...)
 			g.Eventually(accepted, timeouts.Unit).Should(Receive())
 			g.Expect(accepted).To(BeEmpty(), "one request is enough to know")
 			if strings.Contains(command, "-f") {
@@ -74,34 +73,17 @@ func TestCommandsTimeOutOnUnresponsiveCluster(t *testing.T) {
 	}
 }
 
-func TestPreviewToleratesTimeoutsOnRelatedObjects(t *testing.T) {
-	for silent, says := range map[string]string{
-		"machines/batch-worker": "\nNot checked\n  current cluster state: the request to the management cluster timed out",
-		"clusters/my-cluster":   "\nNot checked\n  current cluster state: the taints that the Node inherits from its Cluster are unknown: the request to the management cluster timed out",
-
-		"infrastructure.cluster.x-k8s.io/v1beta2": "\nSome prerequisites of the Machine could not be checked: the request to the management cluster timed out",
-	} {
-		t.Run(silent, func(t *testing.T) {
-			g := NewWithT(t)
-			logIn(t, management(t, "/"+silent))
-			out, err := execute(t, "preview", "batch-worker", "--request-timeout=1s")
-			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(out).To(And(ContainSubstring("█ on"), ContainSubstring(says)))
-		})
-	}
-}
-
 func TestCtrlCEndsACommandAtOnce(t *testing.T) {
 	if command := os.Getenv("COMMAND"); command != "" {
 		os.Args = strings.Fields(command)
 		main()
 		return
 	}
-	for _, command := range []string{"explain x", "nodes", "preview x", "preview -f " + manifest(t)} {
+	for _, command := range []string{"explain x", "nodes", "preview x", "preview -f " + plugintest.BatchWorkerFile(t)} {
 		t.Run(command, func(t *testing.T) {
 			g := NewWithT(t)
 			server, accepted := startUnresponsiveServer(t)
-			logIn(t, server)
+			plugintest.LogIn(t, server)
 			again := exec.Command(os.Args[0], "-test.run=^TestCtrlCEndsACommandAtOnce$")
 			again.Env = append(os.Environ(), "COMMAND=kubectl-5spot "+command+" --request-timeout=1h")
 			g.Expect(again.Start()).To(Succeed())
@@ -113,15 +95,4 @@ func TestCtrlCEndsACommandAtOnce(t *testing.T) {
 			g.Eventually(ended, timeouts.Unit).Should(Receive(HaveOccurred()))
 		})
 	}
-}
-
-// client-go uses the ServiceAccount of a Pod only if the flags leave its default configuration unchanged.
-func TestPluginWithoutKubeconfigKeepsTheDefaultConfiguration(t *testing.T) {
-	g := NewWithT(t)
-	t.Setenv("KUBECONFIG", written(t, ""))
-	t.Setenv("KUBERNETES_SERVICE_HOST", "")
-	loader := newPlugin(&pflag.FlagSet{}).ToRawKubeConfigLoader()
-	cfg, err := loader.ClientConfig()
-	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(loader.ConfigAccess().(clientcmd.ClientConfigLoader).IsDefaultConfig(cfg)).To(BeTrue())
 }

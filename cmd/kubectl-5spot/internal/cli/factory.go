@@ -1,0 +1,99 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package cli has what every command gets: the clients, the common flags, the output formats and the exit codes.
+package cli
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/spf13/pflag"
+	appsv1 "k8s.io/api/apps/v1"
+	coordinationv1 "k8s.io/api/coordination/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/cli-runtime/pkg/genericclioptions"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+)
+
+// defaultRequestTimeout is the default of --request-timeout. It replaces the default of kubectl, which waits
+// indefinitely.
+const defaultRequestTimeout = "15s"
+
+// Factory creates clients from the standard kubectl flags, which all commands share.
+type Factory struct {
+	*genericclioptions.ConfigFlags
+	// requestTimeout is the value of --request-timeout.
+	requestTimeout *string
+}
+
+// NewFactory registers the standard kubectl flags.
+func NewFactory(flags *pflag.FlagSet) Factory {
+	f := Factory{ConfigFlags: genericclioptions.NewConfigFlags(true), requestTimeout: new(defaultRequestTimeout)}
+	f.Timeout = f.requestTimeout
+	f.AddFlags(flags)
+	// With a timeout, client-go would not fall back to the ServiceAccount of a Pod, such as that of a CI job.
+	f.Timeout = nil
+	return f
+}
+
+// ManagementReader returns a reader for the cluster that the kubectl flags select, and the selected namespace.
+func (f Factory) ManagementReader() (live.Reader, string, error) {
+	namespace, _, err := f.ToRawKubeConfigLoader().Namespace()
+	if err != nil {
+		return live.Reader{}, "", err
+	}
+	cfg, err := f.ManagementConfig()
+	if err != nil {
+		return live.Reader{}, namespace, err
+	}
+	reader, err := live.NewReader(cfg)
+	return reader, namespace, err
+}
+
+// ManagementClient returns a client for the cluster that the kubectl flags select. dryRun is the value of --dry-run.
+func (f Factory) ManagementClient(dryRun string) (client.Client, error) {
+	cfg, err := f.ManagementConfig()
+	if err != nil {
+		return nil, err
+	}
+	scheme := runtime.NewScheme()
+	kinds := runtime.NewSchemeBuilder(appsv1.AddToScheme, coordinationv1.AddToScheme, clusterv1.AddToScheme, v1alpha1.AddToScheme)
+	if err := kinds.AddToScheme(scheme); err != nil {
+		return nil, err
+	}
+	return client.New(cfg, client.Options{Scheme: scheme, DryRun: new(dryRun == DryRunServer)})
+}
+
+// ManagementConfig returns the client configuration for the cluster that the kubectl flags select.
+func (f Factory) ManagementConfig() (*rest.Config, error) {
+	cfg, err := f.ToRESTConfig()
+	if err != nil {
+		return nil, err
+	}
+	cfg.Timeout, err = clientcmd.ParseTimeout(cmp.Or(*f.requestTimeout, "0"))
+	if err != nil {
+		return nil, fmt.Errorf("--request-timeout: %w", err)
+	}
+	cfg.QPS = -1 // The default of 5 requests per second would slow down commands that select many objects.
+	return cfg, nil
+}

@@ -1,0 +1,253 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package book
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/rand"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
+)
+
+// groupLabel marks the Bookings that book has created with -l, --all or --running-machines. Its value is that of --name.
+const groupLabel = "5spot.finos.org/booking-group"
+
+// maxUnanswered is the number of Clusters in a row without a response after which book gives up. Each of them has
+// taken a whole request timeout.
+const maxUnanswered = 3
+
+var errNotAttempted = errors.New("not attempted, because the management cluster is unreachable")
+
+// bookGroup books each selected Cluster. The error names each Cluster that it could not book.
+func (r *bookRun) bookGroup(ctx context.Context) error {
+	namespace, scope := r.clusters.Scope(r.namespace)
+	clusters, err := r.clusters.Resolve(ctx, r.snapshot, r.namespace)
+	if err != nil {
+		return err
+	}
+	if len(clusters) == 0 {
+		return fmt.Errorf("no Cluster%s is selected, so nothing was booked: list them with `kubectl get clusters --all-namespaces --show-labels`", scope)
+	}
+	r.group = cmp.Or(r.name, "group-"+rand.String(5))
+	if err := r.checkGroupIsOwn(ctx, namespace); err != nil {
+		return err
+	}
+
+	var errs []error
+	unanswered := 0
+	mayHaveStored := false
+	for _, cluster := range clusters {
+		err := errNotAttempted
+		if unanswered < maxUnanswered {
+			err = r.bookCluster(ctx, cluster.Key())
+			unanswered++
+			if !cli.IsUnreachable(err) {
+				unanswered = 0
+			}
+		}
+		mayHaveStored = mayHaveStored || len(r.booked) > 0 || cli.IsTemporary(err)
+		if err != nil {
+			errs = append(errs, fmt.Errorf("  %s: %w", cluster.Describe(namespace), err))
+		}
+	}
+	if mayHaveStored && r.dryRun == cli.DryRunNone {
+		r.printUndo()
+	}
+	if len(errs) == 0 {
+		return nil
+	}
+	return fmt.Errorf("could not book %d of %d Clusters:\n%w", len(errs), len(clusters), errors.Join(errs...))
+}
+
+// bookCluster books the pools of a Cluster and, with --running-machines, its running ScheduledMachines and peaks.
+func (r *bookRun) bookCluster(ctx context.Context, cluster client.ObjectKey) error {
+	allPools := r.newBooking(cluster)
+	if !r.runningMachines {
+		return r.book(ctx, allPools)
+	}
+	machines, machinesErr := r.newMachineBookings(ctx, cluster)
+	schedules, schedulesErr := r.newScheduleBookings(ctx, cluster)
+	if apierrors.IsForbidden(schedulesErr) && !r.onlyRunning { // Booking a Cluster does not require permission to read its pools.
+		fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: the peaks of Cluster %s are not booked: %s\n", cluster.Name, cli.WithoutControlCharacters(schedulesErr.Error()))
+		schedulesErr = nil
+	}
+	requests := slices.Concat(machines, schedules)
+	needsAllPools, poolsErr := r.needsBookingOfAllPools(ctx, allPools, len(requests) > 0)
+	if needsAllPools {
+		requests = slices.Insert(requests, 0, allPools)
+	}
+	errs := []error{machinesErr, cmp.Or(schedulesErr, poolsErr)}
+	if len(requests) == 0 && errors.Join(errs...) == nil {
+		fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: no schedule of Cluster %s is running, so nothing was booked. To wake its pools, omit --only-running\n", cluster.Name)
+	}
+	for _, b := range requests {
+		err := r.book(ctx, b)
+		if err != nil {
+			errs = append(errs, fmt.Errorf("booking/%s: %w", b.Name, err))
+		}
+		if cli.IsUnreachable(err) {
+			break
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// needsBookingOfAllPools reports whether the group needs the Booking that names no schedule. With --only-running, that is
+// the case only for the ClusterClass variable, which has no name.
+func (r *bookRun) needsBookingOfAllPools(ctx context.Context, b *v1alpha1.Booking, hasOthers bool) (bool, error) {
+	found, err := r.snapshot.TargetsWithout(ctx, b, r.now)
+	switch {
+	case found.IsUnscheduled(b):
+		return !hasOthers && !r.onlyRunning, nil
+	case !r.onlyRunning, found.Mismatch != nil, r.isInEffect(ctx, b): // Storing the Booking reports any error.
+		return true, nil
+	case err != nil:
+		return false, err
+	}
+	var unnamed, asleep targets.Result
+	for _, t := range found.Targets {
+		if runsBy(t, "") {
+			unnamed.Targets = append(unnamed.Targets, t)
+		}
+		wouldStart := func(s pool.Source) bool { return s.IsBookedBy(b.Spec) && !runsBy(t, s.Name) }
+		if slices.ContainsFunc(t.Decision.Target.Sources, wouldStart) {
+			asleep.Targets = append(asleep.Targets, t)
+		}
+	}
+	if len(unnamed.Targets) > 0 && len(asleep.Targets) > 0 {
+		return false, fmt.Errorf("cannot book the ClusterClass variable of %s without waking %s: to accept that, use --running-machines instead",
+			unnamed.Names(), asleep.Names())
+	}
+	return len(unnamed.Targets) > 0, nil
+}
+
+// runsBy reports whether the named schedule of a pool is active, or was the last to end before a scale-down that has yet
+// to happen. A grace period, a pause, the settling time or a stopped manager can delay it.
+func runsBy(t *targets.Target, name string) bool {
+	d := t.Decision
+	hasSurplus := t.Pool.State().Replicas > d.Remaining()
+	willShrink := d.GracePeriod != nil || hasSurplus && (d.Due || d.Waiting)
+	return d.IsRaisedBy(name) || slices.ContainsFunc(d.Target.Sources, func(s pool.Source) bool {
+		endedLater := func(other pool.Source) bool {
+			return other.State.Wants != schedule.On && other.State.Since.After(s.State.Since)
+		}
+		isEnding := willShrink && !s.OnlyRaises && !slices.ContainsFunc(d.Target.Sources, endedLater)
+		return s.Name == name && (s.State.Wants == schedule.On || isEnding)
+	})
+}
+
+// newMachineBookings returns a Booking without times for each running ScheduledMachine of a Cluster. A ScheduledMachine
+// that the group keeps running counts even while its Machine is being replaced, so that a repeated command extends it.
+func (r *bookRun) newMachineBookings(ctx context.Context, cluster client.ObjectKey) ([]*v1alpha1.Booking, error) {
+	machines, err := r.snapshot.List(ctx, kinds.ScheduledMachine, cluster.Namespace, labels.Everything())
+	if err != nil {
+		return nil, err
+	}
+	var requests []*v1alpha1.Booking
+	for _, o := range machines {
+		sm := o.(*v1alpha1.ScheduledMachine)
+		if sm.Spec.ClusterName != cluster.Name || !sm.DeletionTimestamp.IsZero() {
+			continue
+		}
+		b := r.newBooking(cluster)
+		b.Name = r.group + "." + sm.Name
+		b.Spec.ScheduledMachine = sm.Name
+		if scheduled.HasRunningMachine(sm) || r.isInEffect(ctx, b) {
+			requests = append(requests, b)
+		}
+	}
+	return requests, nil
+}
+
+// newScheduleBookings returns a Booking without times for each running peak of a Cluster or, with --only-running, for each
+// running ScheduledPool.
+func (r *bookRun) newScheduleBookings(ctx context.Context, cluster client.ObjectKey) ([]*v1alpha1.Booking, error) {
+	schedules, err := r.snapshot.List(ctx, kinds.ScheduledPool, cluster.Namespace, labels.Everything())
+	if err != nil {
+		return nil, err
+	}
+	var requests []*v1alpha1.Booking
+	for _, o := range schedules {
+		sp := o.(*v1alpha1.ScheduledPool)
+		isPeak := sp.Spec.Outside == v1alpha1.PoolSize{}
+		isBookedByName := isPeak || r.onlyRunning
+		if !isBookedByName || cmp.Or(sp.Spec.ClusterName, cluster.Name) != cluster.Name {
+			continue
+		}
+		b := r.newBooking(cluster)
+		b.Name += "." + sp.Name
+		b.Spec.ScheduledPool = sp.Name
+		found, err := r.snapshot.TargetsWithout(ctx, b, r.now)
+		if err != nil {
+			return requests, err
+		}
+		if found.ShrinksInWindow {
+			fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: ScheduledPool %[1]s cannot be booked, because it is smaller inside its windows. "+
+				"To keep its Machines, run `kubectl 5spot pause sp/%[1]s -n %[2]s`\n", sp.Name, sp.Namespace)
+		}
+		isRunning := func(t *targets.Target) bool { return runsBy(t, sp.Name) || r.isInEffect(ctx, b) }
+		if slices.ContainsFunc(found.Targets, isRunning) {
+			requests = append(requests, b)
+		}
+	}
+	return requests, nil
+}
+
+// isInEffect reports whether the group is known to have a running Booking of the requested name.
+func (r *bookRun) isInEffect(ctx context.Context, requested *v1alpha1.Booking) bool {
+	existing, _ := r.readExisting(ctx, requested) // Storing a Booking reports a failure to read Bookings.
+	return existing != nil && bookings.IsRunning(existing, r.now)
+}
+
+// checkGroupIsOwn returns an error if the command that deletes the group would also delete another user's Booking.
+func (r *bookRun) checkGroupIsOwn(ctx context.Context, namespace string) error {
+	members, err := r.snapshot.List(ctx, kinds.Booking, namespace, labels.SelectorFromSet(labels.Set{groupLabel: r.group}))
+	if err != nil && !apierrors.IsForbidden(err) {
+		return err
+	}
+	for _, o := range members {
+		b := o.(*v1alpha1.Booking)
+		if b.Spec.By != r.spec.By {
+			return fmt.Errorf("--name: %s uses %s for Booking %s in namespace %s: choose another name", b.Spec.By, r.group, b.Name, b.Namespace)
+		}
+	}
+	return nil
+}
+
+func (r *bookRun) printUndo() {
+	scope := "-n " + r.namespace
+	if r.clusters.AllNamespaces {
+		scope = "-A"
+	}
+	fmt.Fprintf(r.messages(), "To extend these Bookings, repeat the command with --name %s. To cancel them, run:\n", r.group)
+	fmt.Fprintf(r.messages(), "  kubectl delete bookings %s -l %s=%s\n", scope, groupLabel, r.group)
+}

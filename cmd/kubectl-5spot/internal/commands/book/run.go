@@ -1,0 +1,259 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package book
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/cli-runtime/pkg/printers"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
+)
+
+// bookRun is one execution of the book command.
+type bookRun struct {
+	*bookOptions
+	cmd      *cobra.Command
+	clusters selection.Selection
+	// spec holds the fields that all Bookings of the run share.
+	spec v1alpha1.BookingSpec
+	now  time.Time
+
+	management live.Reader
+	namespace  string
+	// snapshot reads the objects as they were before the run.
+	snapshot live.Reader
+	// group is the value of [groupLabel]. It is empty if the run creates only one Booking.
+	group string
+
+	// booked collects the Bookings for -o, and awaited collects those that --wait waits for.
+	booked, awaited []*v1alpha1.Booking
+}
+
+// bookingRequest is the request for one Cluster.
+type bookingRequest struct {
+	requested *v1alpha1.Booking
+	// expected is the Booking that results from the request, unless another command writes first.
+	expected *v1alpha1.Booking
+	// before holds the targets without the Booking, and plan has the time zone of the request.
+	before targets.Result
+	plan   *schedule.Plan
+}
+
+func (r *bookRun) execute(ctx context.Context) (err error) {
+	r.snapshot = r.management.Snapshot(r.clusters.AllNamespaces)
+	if r.isGroup(r.clusters) {
+		err = r.bookGroup(ctx)
+	} else {
+		err = r.book(ctx, r.newBooking(client.ObjectKey{Namespace: r.namespace, Name: r.clusters.Refs[0].Name}))
+	}
+	err = r.printBookings(err)
+	if r.wait && r.dryRun == cli.DryRunNone {
+		err = errors.Join(err, r.waitForBookings(ctx))
+	}
+	return err
+}
+
+// book adds the times to a Booking, stores it, and prints the result.
+func (r *bookRun) book(ctx context.Context, requested *v1alpha1.Booking) error {
+	request, err := r.prepare(ctx, requested)
+	if err != nil {
+		return err
+	}
+	b := request.expected
+	switch r.dryRun {
+	case cli.DryRunServer:
+		b, err = r.management.DryRun().Book(ctx, request.requested)
+	case cli.DryRunNone:
+		b, err = r.management.Book(ctx, request.requested)
+	}
+	if err != nil {
+		return err
+	}
+	r.booked = append(r.booked, b)
+	if !request.before.IsUnscheduled(b) {
+		r.awaited = append(r.awaited, b)
+	}
+	r.report(ctx, request, b)
+	return nil
+}
+
+// newBooking returns the Booking of a Cluster without its times.
+func (r *bookRun) newBooking(cluster client.ObjectKey) *v1alpha1.Booking {
+	b := &v1alpha1.Booking{Spec: r.spec}
+	b.Namespace = cluster.Namespace
+	b.Spec.ClusterName = cluster.Name
+	switch {
+	case r.group != "":
+		b.Name = r.group + "-" + cluster.Name
+		b.Labels = map[string]string{groupLabel: r.group}
+	case r.name != "":
+		b.Name = r.name
+	default:
+		b.GenerateName = cluster.Name + "-"
+	}
+	return b
+}
+
+// prepare adds the times to a requested Booking, and checks the result.
+func (r *bookRun) prepare(ctx context.Context, requested *v1alpha1.Booking) (bookingRequest, error) {
+	existing, err := r.readExisting(ctx, requested)
+	if err != nil {
+		return bookingRequest{}, err
+	}
+	// The times depend on the time zone of the booked schedule, which can be that of the existing Booking.
+	expected, err := applyRequest(existing, requested, r.now)
+	if err != nil {
+		return bookingRequest{}, err
+	}
+	before, unreadable := r.snapshot.TargetsWithout(ctx, expected, r.now)
+	if unreadable != nil && !apierrors.IsForbidden(unreadable) {
+		return bookingRequest{}, unreadable
+	}
+	if before.Mismatch != nil && !before.IsUnscheduled(expected) {
+		return bookingRequest{}, errors.New(before.Mismatch.Message)
+	}
+
+	plan := scheduled.PlanForTimes(before)
+	period := r.period
+	if existing != nil && existing.Spec.Until.After(r.now) {
+		period.extended = existing
+	}
+	from, until, err := period.resolve(plan, r.now)
+	if err != nil {
+		return bookingRequest{}, err
+	}
+	requested.Spec.From = metav1.NewTime(from)
+	requested.Spec.Until = metav1.NewTime(until)
+	expected, err = applyRequest(existing, requested, r.now)
+	if err != nil {
+		return bookingRequest{}, err
+	}
+	start := expected.Spec.From.Time
+	if r.wait && start.After(r.now.Add(r.timeout)) {
+		return bookingRequest{}, fmt.Errorf("--wait would time out before the Booking starts %s: omit --wait, or increase --timeout", plan.When(start))
+	}
+	return bookingRequest{requested: requested, expected: expected, before: before, plan: plan}, nil
+}
+
+// readExisting returns the stored Booking that has the requested name, or nil.
+func (r *bookRun) readExisting(ctx context.Context, requested *v1alpha1.Booking) (*v1alpha1.Booking, error) {
+	if requested.Name == "" {
+		return nil, nil
+	}
+	o, err := r.snapshot.Get(ctx, kinds.Booking, client.ObjectKeyFromObject(requested))
+	switch {
+	case cli.IsNotFound(err):
+		return nil, nil
+	case err != nil:
+		return nil, err
+	case r.group != "" && o.GetLabels()[groupLabel] != r.group: // Deleting the group would not undo an extension.
+		return nil, fmt.Errorf("--name: Booking %s was created by another command: choose another name", requested.Name)
+	default:
+		return o.(*v1alpha1.Booking), nil
+	}
+}
+
+// applyRequest returns the Booking that results from a request. existing may be nil.
+func applyRequest(existing, requested *v1alpha1.Booking, now time.Time) (*v1alpha1.Booking, error) {
+	if existing == nil {
+		return requested, nil
+	}
+	return bookings.Repeat(existing, requested.Spec, now)
+}
+
+// report prints the period and the effects of a stored Booking.
+func (r *bookRun) report(ctx context.Context, request bookingRequest, b *v1alpha1.Booking) {
+	after, unreadable := r.snapshot.TargetsWith(ctx, b, r.now)
+	r.warn(b, describeCoveringNotices(after, bookings.StartAfter(b, r.now))...)
+	fmt.Fprintln(r.messages(), r.prefix(b)+describeBookedPeriod(b, request.plan, r.now)+cli.DryRunSuffixes[r.dryRun])
+	excludedDay := r.period.describeExcludedDay(request.plan, request.requested.Spec.Until.Time)
+	if excludedDay != "" && b.Spec.Until.Equal(&request.requested.Spec.Until) {
+		fmt.Fprintln(r.messages(), "  "+excludedDay)
+	}
+	r.warn(b, describeKeptPeriod(request.requested, b, r.now)...)
+	if unreadable != nil {
+		r.warn(b, "the booked pools cannot be shown: "+unreadable.Error())
+		return
+	}
+	effects, warnings := describeBookingEffects(b, request.before, after, r.now)
+	for _, line := range effects {
+		fmt.Fprintln(r.messages(), "  "+line)
+	}
+	r.warn(b, warnings...)
+}
+
+// messages returns the writer for text that is meant for people. With -o, standard output is reserved for objects.
+func (r *bookRun) messages() io.Writer {
+	if r.output.Format != "" {
+		return r.cmd.ErrOrStderr()
+	}
+	return r.cmd.OutOrStdout()
+}
+
+// prefix returns the start of a line that names a Booking. It has the namespace if names can be ambiguous.
+func (r *bookRun) prefix(b *v1alpha1.Booking) string {
+	if r.clusters.AllNamespaces {
+		return b.Namespace + ": "
+	}
+	return ""
+}
+
+// subject returns the start of a message that does not name its Booking. It is empty if the run has only one.
+func (r *bookRun) subject(b *v1alpha1.Booking) string {
+	if r.group == "" {
+		return ""
+	}
+	return r.prefix(b) + "booking/" + b.Name + ": "
+}
+
+func (r *bookRun) warn(b *v1alpha1.Booking, warnings ...string) {
+	for _, warning := range warnings {
+		fmt.Fprintln(r.cmd.ErrOrStderr(), "Warning: "+r.subject(b)+cli.WithoutControlCharacters(warning))
+	}
+}
+
+// printBookings writes the Bookings in the format of -o, and returns the command's error.
+func (r *bookRun) printBookings(commandErr error) error {
+	for _, b := range r.booked {
+		b.SetGroupVersionKind(kinds.Booking)
+		b.ManagedFields = nil
+		if r.output.Format == "name" {
+			commandErr = errors.Join(commandErr, (&printers.NamePrinter{}).PrintObj(b, r.cmd.OutOrStdout()))
+		}
+	}
+	if r.output.Structured() {
+		return cli.PrintResults(r.output, r.cmd.OutOrStdout(), r.booked, !r.isGroup(r.clusters), commandErr)
+	}
+	return commandErr
+}

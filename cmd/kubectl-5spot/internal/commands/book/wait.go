@@ -1,0 +1,151 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package book
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
+)
+
+var (
+	// overdueReasons mean that Nodes have missed a deadline of their schedule, but can still arrive. Earlier managers
+	// set Stalled for them.
+	overdueReasons = []string{v1alpha1.NodeMissingReason, v1alpha1.HostNotDeletedReason}
+	// stoppedReasons mean that a user keeps the Machines off.
+	stoppedReasons = []string{v1alpha1.OverriddenOffReason, v1alpha1.KillSwitchReason, v1alpha1.ReclaimedReason}
+)
+
+// waitForBookings waits until the Nodes of each awaited Booking are usable, and the status shows that. It polls, so
+// that users need no watch permission.
+func (r *bookRun) waitForBookings(ctx context.Context) error {
+	deadline := time.Now().Add(r.timeout)
+	limited, cancel := context.WithDeadline(ctx, deadline)
+	defer cancel()
+	var errs []error
+	for _, b := range r.awaited {
+		w := &bookingWait{management: r.management, key: client.ObjectKeyFromObject(b), deadline: deadline, progress: "the manager has not reported on the Booking"}
+		// Read with ctx, so that each Booking is checked at least once, even after the deadline.
+		err := wait.PollUntilContextCancel(limited, time.Second, true, func(context.Context) (bool, error) { return w.poll(ctx) })
+		switch {
+		case err == nil:
+			fmt.Fprintln(r.messages(), r.subject(b)+cli.WithoutControlCharacters(w.progress))
+		case wait.Interrupted(err):
+			errs = append(errs, fmt.Errorf("%stimed out after %s waiting until Booking %s is Ready; it remains in effect. Last status: %s", r.prefix(b), r.timeout, b.Name, w.progress))
+		default:
+			errs = append(errs, fmt.Errorf("%s%w", r.prefix(b), err))
+		}
+	}
+	if len(errs) == 0 && len(r.awaited) > 0 {
+		// The Nodes are usable, so a status that stays behind does not fail the command.
+		_ = wait.PollUntilContextTimeout(limited, time.Second, diagnosis.Allowance, true, r.hasCurrentStatus)
+	}
+	return errors.Join(errs...)
+}
+
+// hasCurrentStatus reports whether the status of the booked objects has caught up with their Bookings, which count the
+// Nodes directly.
+func (r *bookRun) hasCurrentStatus(ctx context.Context) (bool, error) {
+	namespace, _ := r.clusters.Scope(r.namespace)
+	report, err := r.management.Overview(ctx, overview.Options{Namespace: namespace, Includes: r.awaits, Now: time.Now()})
+	if err != nil {
+		return false, err
+	}
+	isPending := func(item overview.Item) bool { return item.Reason == diagnosis.PendingReason }
+	return !slices.ContainsFunc(report.Items, isPending), nil
+}
+
+// awaits reports whether an awaited Booking applies to a row of the status.
+func (r *bookRun) awaits(item overview.Item) bool {
+	return slices.ContainsFunc(r.awaited, func(b *v1alpha1.Booking) bool {
+		return b.Namespace == item.Namespace && selection.Ref{Kind: kinds.Booking, Name: b.Name}.IncludesItem(item)
+	})
+}
+
+// bookingWait is the wait for one Booking.
+type bookingWait struct {
+	management live.Reader
+	key        client.ObjectKey
+	deadline   time.Time
+	// progress is the last message.
+	progress string
+}
+
+// poll reports whether the wait is over. It returns an error if waiting cannot help.
+func (w *bookingWait) poll(ctx context.Context) (bool, error) {
+	o, err := w.management.Get(ctx, kinds.Booking, w.key)
+	if cli.IsTemporary(err) {
+		w.progress = err.Error()
+		return false, nil
+	}
+	if err != nil {
+		return false, err
+	}
+	b := o.(*v1alpha1.Booking)
+	ready := conditions.Get(b, v1alpha1.ReadyCondition)
+	if ready == nil || ready.ObservedGeneration != b.Generation {
+		return false, nil
+	}
+	isNews := w.progress != ready.Message // The message of a stop has its end.
+	w.progress = ready.Message
+
+	// Earlier managers report that the Booking of a Cluster without a schedule is not Ready.
+	isUnscheduled := ready.Reason == v1alpha1.BookingNothingMatchesReason && targets.SelectionOf(b) == targets.Selection{}
+	isStalled := conditions.IsTrue(b, v1alpha1.StalledCondition) && !slices.Contains(overdueReasons, ready.Reason)
+	isStopped := slices.Contains(stoppedReasons, ready.Reason)
+	switch {
+	case ready.Status == metav1.ConditionTrue, isUnscheduled:
+		return true, nil
+	case ready.Reason == v1alpha1.BookingEndedReason, ready.Reason == v1alpha1.PoolScaledByOthersReason, isStalled:
+		return false, fmt.Errorf("the Nodes of Booking %s are not usable (%s): %s", b.Name, ready.Reason, ready.Message)
+	case isStopped && isNews && w.staysStopped(ctx, b):
+		return false, fmt.Errorf("the Nodes of Booking %s cannot start before the timeout (%s): %s. "+
+			"The Booking remains in effect: ask an administrator to end the stop, or try again after it", b.Name, ready.Reason, ready.Message)
+	default:
+		return false, nil
+	}
+}
+
+// staysStopped reports whether a target of a Booking is still stopped at the deadline, or at the end of the Booking.
+func (w *bookingWait) staysStopped(ctx context.Context, b *v1alpha1.Booking) bool {
+	found, err := w.management.Snapshot(false).TargetsWith(ctx, b, time.Now())
+	if err != nil { // The end of the stop is unknown, so waiting may help.
+		return false
+	}
+	last := requeue.Earliest(w.deadline, b.Spec.Until.Add(-time.Second))
+	return slices.ContainsFunc(found.Targets, func(t *targets.Target) bool {
+		obstacle := t.ObstacleAt(last)
+		return obstacle != nil && slices.Contains(stoppedReasons, obstacle.Reason)
+	})
+}

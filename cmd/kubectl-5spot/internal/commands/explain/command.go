@@ -1,0 +1,279 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package explain implements `kubectl 5spot explain`, which describes the state of an object and its cause.
+package explain
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/clustertaints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+)
+
+// NewCommand returns the explain command.
+func NewCommand(f cli.Factory) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "explain (NAME... | TYPE/NAME... | [TYPE] -l SELECTOR | [TYPE] --all)",
+		Short: "Explain the state of a Cluster, a pool, a Machine or a Node",
+		Long: "Explain the state of a Cluster, a pool, a Machine or a Node. The first line has the verdict that `kubectl 5spot status`\n" +
+			"prints, and its cause follows. Times are in the time zone of the schedule.\n\n" +
+			"NAME is a ScheduledMachine, a Machine or Node that `kubectl 5spot nodes` lists, a ScheduledPool, or else a Cluster.\n" +
+			"Use TYPE/NAME, as in kubectl, to select the kind, or to explain a SharedSchedule, a MachineDeployment (md),\n" +
+			"a MachinePool (mp), a NodeGate or a Booking.",
+		Example: `  # Find out why a Cluster has no workers
+  kubectl 5spot explain dev-1
+
+  # Find out why no Machine was created, or why a taint is missing
+  kubectl 5spot explain batch-worker
+
+  # Explain a ScheduledMachine in another namespace
+  kubectl 5spot explain batch-worker -n team-a
+
+  # Find out which NodeGate keeps Pods off a Node, and why
+  kubectl 5spot explain node/worker-7
+
+  # Explain all ScheduledPools as JSON
+  kubectl 5spot explain sp --all-namespaces -o json
+
+  # Use a name as printed by kubectl get -o name
+  kubectl 5spot explain scheduledmachine.5spot.finos.org/batch-worker`,
+	}
+	flags, output := selection.AddFlags(f, cmd, kinds.All...), cli.AddOutputFlag(cmd)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		s, err := flags.Parse(args)
+		if err != nil {
+			return err
+		}
+		if s.Empty() {
+			return errors.New("specify a Cluster, a schedule, a Machine or a Node: list the names with `kubectl 5spot status` or `kubectl 5spot nodes`")
+		}
+		s.ReadOnly = true
+		s.KeepsPools = true
+		s.CoversStatus = true
+		s.NamesMachines = true
+		run := &explainRun{selection: &s}
+		var all []explanation
+		err = selection.ForEach(f, cmd, &s, func(management live.Reader, ref selection.Ref) error {
+			found, err := run.explainObject(cmd.Context(), management, ref)
+			for i := range found {
+				run.addVerdict(cmd.Context(), management, &found[i])
+			}
+			all = append(all, found...)
+			return err
+		})
+		if output.Structured() {
+			return cli.PrintResults(output, cmd.OutOrStdout(), all, s.Single(), err)
+		}
+		printExplanations(cmd.OutOrStdout(), all, s.AllNamespaces)
+		return err
+	}
+	return cmd
+}
+
+// explanation is the output of explain for one object.
+type explanation struct {
+	Kind      string               `json:"kind"`
+	Namespace string               `json:"namespace"`
+	Name      string               `json:"name"`
+	Sections  []explanationSection `json:"sections"`
+	// Verdict is nil if `kubectl 5spot status` has none, as for a pool without a schedule.
+	Verdict *health.Finding `json:"verdict,omitempty"`
+
+	// judgedBy is the object whose verdict applies, and causes holds the messages that follow the verdict.
+	judgedBy selection.Ref
+	causes   []string
+}
+
+// explanationSection is an [explain.Answer] with the field names of the JSON output.
+type explanationSection struct {
+	Summary string   `json:"summary"`
+	Reasons []string `json:"reasons,omitempty"`
+}
+
+func newExplanation(ref selection.Ref, answers []explain.Answer) explanation {
+	e := explanation{Kind: ref.Kind.Kind, Namespace: ref.Namespace, Name: ref.Name, judgedBy: ref}
+	for _, a := range answers {
+		e.Sections = append(e.Sections, explanationSection{Summary: a.Says, Reasons: a.Because})
+	}
+	return e
+}
+
+// printExplanations writes the least healthy objects first.
+func printExplanations(w io.Writer, all []explanation, withNamespace bool) {
+	slices.SortStableFunc(all, func(a, b explanation) int { return cmp.Compare(b.severity(), a.severity()) })
+	separator := ""
+	for _, e := range all {
+		for _, section := range e.sectionsForPeople() {
+			if withNamespace {
+				section.Summary = e.Namespace + ": " + section.Summary
+			}
+			fmt.Fprintln(w, separator+cli.WithoutControlCharacters(section.Summary))
+			separator = "\n"
+			for _, reason := range section.Reasons {
+				// Indent continuation lines, because Cluster API condition messages can be multi-line lists.
+				fmt.Fprintln(w, "  "+strings.ReplaceAll(cli.WithoutControlCharacters(reason), "\n", "\n    "))
+			}
+		}
+	}
+}
+
+// explainObject explains the objects that match ref. One name can match several Nodes, each in a different Cluster.
+func (r *explainRun) explainObject(ctx context.Context, management live.Reader, ref selection.Ref) ([]explanation, error) {
+	var answers []explain.Answer
+	var err error
+	switch ref.Kind {
+	case kinds.SharedSchedule:
+		answers, err = explainSharedSchedule(ctx, management, ref)
+	case kinds.ScheduledPool:
+		answers, err = explainScheduledPool(ctx, management, ref, r.clusterOf(ref))
+	case kinds.MachineDeployment, kinds.MachinePool:
+		answers, err = explainPool(ctx, management, ref)
+	case kinds.Booking:
+		answers, err = explainBooking(ctx, management, ref, r.zoneOf(ctx, management, ref))
+	case kinds.NodeGate:
+		var o client.Object
+		if o, err = management.Snapshot(false).Get(ctx, ref.Kind, ref.Key()); err == nil { // The user may only be allowed to list gates.
+			answers = []explain.Answer{explain.NodeGate(o.(*v1alpha1.NodeGate))}
+		}
+	case v1alpha1.GroupVersion.WithKind("AetherInstallation"): // Its verdict describes any problem.
+		answers = []explain.Answer{{Says: fmt.Sprintf("AetherInstallation %s manages Aether in the Cluster.", ref.Name)}}
+	default:
+		return explainMachines(ctx, management, ref)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return []explanation{newExplanation(ref, answers)}, nil
+}
+
+func explainMachines(ctx context.Context, management live.Reader, ref selection.Ref) ([]explanation, error) {
+	situations, err := findSituations(ctx, management, ref)
+	if len(situations) == 0 {
+		return explainUnmanagedNode(ctx, management, ref, err)
+	}
+	var all []explanation
+	for _, s := range situations {
+		inheritErr := clustertaints.Add(ctx, management, &s)
+		answers := append(explain.Answers(s, err), management.ExplainOutages(ctx, ref.Namespace, s.ClusterName())...)
+		if inheritErr != nil {
+			answers = append(answers, explain.Answer{Says: fmt.Sprintf("More taints may be declared, because %v.", inheritErr)})
+		}
+		if s.NodeName() != "" {
+			gates, err := management.ExplainGates(ctx, client.ObjectKey{Namespace: s.Machine.Namespace, Name: s.Machine.Spec.ClusterName}, s.NodeName())
+			if err != nil {
+				return all, err
+			}
+			answers = append(answers, gates...)
+		}
+		if s.ScheduledMachine == nil {
+			e := newExplanation(selection.RefTo(kinds.Machine, s.Machine), answers)
+			e.judgedBy = poolOfMachine(s.Machine)
+			all = append(all, e)
+			continue
+		}
+		answers = append(answers, explainBookingsOf(ctx, management, s.ScheduledMachine, s.ScheduledMachine)...)
+		ref := selection.RefTo(kinds.ScheduledMachine, s.ScheduledMachine)
+		all = append(all, newExplanation(ref, append(answers, explainNoticeAndExceptions(ctx, management, ref)...)))
+	}
+	return all, nil
+}
+
+// explainUnmanagedNode explains the NodeGates of a Node that has no managed Machine. It returns notFound if no gate
+// applies. It requires node/NAME, so that a misspelled name does not cause a search of all workload clusters.
+func explainUnmanagedNode(ctx context.Context, management live.Reader, ref selection.Ref, notFound error) ([]explanation, error) {
+	if ref.Kind != kinds.Node {
+		return nil, notFound
+	}
+	answers, err := management.ExplainGates(ctx, client.ObjectKey{Namespace: ref.Namespace}, ref.Name)
+	if len(answers) == 0 {
+		return nil, cmp.Or(err, notFound)
+	}
+	return []explanation{newExplanation(ref, answers)}, nil
+}
+
+// findSituations reads the ScheduledMachine with the given name. If there is none, it reads the Machines that have
+// this name or whose Node has it. If the user may read the ScheduledMachine but not its Machine, it returns both the
+// ScheduledMachine and the error.
+func findSituations(ctx context.Context, management live.Reader, ref selection.Ref) ([]explain.Situation, error) {
+	key, namespace := ref.Key(), ref.Namespace
+	if ref.MatchesKind(kinds.ScheduledMachine) {
+		reader := management
+		s, err := waitForFirstStatus(ctx, func() (explain.Situation, error) {
+			s, err := reader.Situation(ctx, key)
+			reader = reader.Direct() // A snapshot would never show the new status.
+			return s, err
+		})
+		switch {
+		case s.ScheduledMachine != nil && (err == nil || apierrors.IsForbidden(err)):
+			return []explain.Situation{s}, err
+		case apierrors.IsForbidden(err): // A misspelled name is more likely to be the problem than the Machine.
+			_, notFound := management.Get(ctx, kinds.ScheduledMachine, key)
+			return nil, cmp.Or(notFound, err)
+		case err != nil:
+			return nil, err
+		}
+	}
+	if ref.Kind == kinds.ScheduledMachine {
+		return nil, live.NotFound(ref.Kind.Kind, key)
+	}
+	found, err := management.Named(ctx, key)
+	found = slices.DeleteFunc(found, func(s explain.Situation) bool {
+		matches := ref.MatchesKind(kinds.Machine) && s.Machine.Name == key.Name || ref.MatchesKind(kinds.Node) && s.NodeName() == key.Name
+		return !matches
+	})
+	if err != nil || len(found) > 0 {
+		return found, err
+	}
+	subject := fmt.Sprintf("%s %s in namespace %s", ref.Kind.Kind, key.Name, namespace)
+	if ref.Kind.Empty() {
+		subject = fmt.Sprintf("ScheduledMachine %s in namespace %s, and no Machine or Node of that name", key.Name, namespace)
+	}
+	return nil, live.NotFoundError(fmt.Sprintf("there is no %s that 5-Spot manages: "+
+		"list them with `kubectl get scheduledmachines --all-namespaces` and `kubectl 5spot nodes --all-namespaces`, or select another namespace with -n", subject))
+}
+
+// firstStatusTimeout is how long explain waits for the controller to write the status of a new ScheduledMachine.
+const firstStatusTimeout = 5 * time.Second
+
+// waitForFirstStatus repeats read while the ScheduledMachine was just created and has no status yet. Otherwise,
+// running explain right after kubectl apply would wrongly suggest that the manager is down.
+func waitForFirstStatus(ctx context.Context, read func() (explain.Situation, error)) (s explain.Situation, err error) {
+	// A timeout is not an error: the result of the last read is returned.
+	_ = wait.PollUntilContextTimeout(ctx, firstStatusTimeout/20, firstStatusTimeout, true, func(context.Context) (bool, error) {
+		s, err = read()
+		return err != nil || !s.Unseen() || time.Since(s.ScheduledMachine.CreationTimestamp.Time) > firstStatusTimeout, nil
+	})
+	return s, cmp.Or(err, ctx.Err())
+}

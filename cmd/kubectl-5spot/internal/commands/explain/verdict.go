@@ -1,0 +1,193 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package explain
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/sentences"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
+	poolreport "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
+)
+
+// explainRun is one execution of the explain command.
+type explainRun struct {
+	selection *selection.Selection
+	// fleet is what `kubectl 5spot status` prints. It is nil until [explainRun.readFleet] has read it.
+	fleet *overview.Report
+}
+
+// readFleet returns the report of `kubectl 5spot status`. It is empty if it cannot be read.
+func (r *explainRun) readFleet(ctx context.Context, management live.Reader, namespace string) *overview.Report {
+	if r.fleet != nil {
+		return r.fleet
+	}
+	options := overview.Options{CheckManager: true, Now: time.Now().Truncate(time.Second)}
+	options.Namespace, _ = r.selection.Scope(namespace)
+	report, _ := management.Overview(ctx, options) // The status of each object stands in for it.
+	r.fleet = cmp.Or(report, &overview.Report{At: options.Now})
+	return r.fleet
+}
+
+// clusterOf returns the only Cluster through which the user has selected an object, or "".
+func (r *explainRun) clusterOf(ref selection.Ref) string {
+	s := r.selection
+	spansClusters := ref.Kind == kinds.ScheduledPool || ref.Kind == kinds.NodeGate
+	if len(s.Refs) == 1 && s.Refs[0].Kind == kinds.Cluster && spansClusters {
+		return s.Refs[0].Name
+	}
+	return s.Cluster
+}
+
+// verdictOn returns the least healthy row that `kubectl 5spot status` prints for an object. If there is none, as for a
+// user who may not list the object, it returns the verdict in the status of that object, if it has one.
+func (r *explainRun) verdictOn(ctx context.Context, management live.Reader, ref selection.Ref) (overview.Item, bool) {
+	cluster := r.clusterOf(ref)
+	row, found := r.readFleet(ctx, management, ref.Namespace).Worst(func(item overview.Item) bool {
+		inCluster := cluster == "" || item.Cluster == cluster
+		return item.Namespace == ref.Namespace && inCluster && ref.IncludesItem(item)
+	})
+	// The rows of a Booking are those of its pools, which are OK if a stop outranks the Booking.
+	isComplete := found && ref.Kind != kinds.Booking
+	if isComplete || ref.Kind.Group != v1alpha1.GroupVersion.Group {
+		return row, found
+	}
+	o, err := management.Get(ctx, ref.Kind, ref.Key())
+	if err != nil || !conditions.Has(o.(conditions.Getter), v1alpha1.ReadyCondition) {
+		return row, found
+	}
+	own, _ := health.Read(o.(conditions.Getter), time.Now())
+	own.Message = timezone.ConvertTimestamps(own.Message, r.zoneOf(ctx, management, ref))
+	row.Raise(own)
+	return row, true
+}
+
+// zoneOf returns the time zone of the schedules that apply to an object.
+func (r *explainRun) zoneOf(ctx context.Context, management live.Reader, ref selection.Ref) *time.Location {
+	o, err := management.Get(ctx, ref.Kind, ref.Key())
+	if err != nil {
+		return time.UTC
+	}
+	booking, isBooking := o.(*v1alpha1.Booking)
+	if !isBooking {
+		return management.ZoneOf(ctx, o)
+	}
+	found, _ := management.Snapshot(false).TargetsWith(ctx, booking, time.Now()) // As in book, UTC applies after an error.
+	return scheduled.PlanForTimes(found).Zone()
+}
+
+// poolOfMachine returns the reference to the MachineDeployment or MachinePool of a Machine.
+func poolOfMachine(m *clusterv1.Machine) selection.Ref {
+	deployment := m.Labels[clusterv1.MachineDeploymentNameLabel]
+	if deployment != "" {
+		return selection.Ref{Kind: kinds.MachineDeployment, Namespace: m.Namespace, Name: deployment}
+	}
+	return selection.Ref{Kind: kinds.MachinePool, Namespace: m.Namespace, Name: m.Labels[clusterv1.MachinePoolNameLabel]}
+}
+
+// addVerdict adds the verdict on the object whose rows stand for the explained one.
+func (r *explainRun) addVerdict(ctx context.Context, management live.Reader, e *explanation) {
+	row, found := r.verdictOn(ctx, management, e.judgedBy)
+	if !found {
+		return
+	}
+	if row.Message == poolreport.GroupMessage { // It refers to this command.
+		row.Message = ""
+	}
+	row.Message = cmp.Or(row.Message, row.Cause)
+	e.Verdict = &row.Finding
+	e.causes = []string{r.fleet.Manager}
+	if row.Health != health.OK {
+		e.causes = append(e.causes, row.Message)
+	}
+	if row.Reason == v1alpha1.ClusterUnreachableReason {
+		e.causes = append(e.causes, row.Cause)
+	}
+}
+
+// severity returns the health in the verdict, or OK if there is none.
+func (e explanation) severity() health.Health {
+	if e.Verdict == nil {
+		return health.OK
+	}
+	return e.Verdict.Health
+}
+
+// sectionsForPeople returns the sections with the verdict and its causes first, and without repetitions of these.
+func (e explanation) sectionsForPeople() []explanationSection {
+	if e.Verdict == nil {
+		return e.Sections
+	}
+	causes := e.distinctCauses()
+	known := strings.Join(causes, "\n")
+	first := e.Sections[0].without(known)
+	first.Summary = overview.Item{Finding: *e.Verdict}.State() + ". " + first.Summary
+	first.Reasons = slices.Concat(causes, first.Reasons)
+	sections := []explanationSection{first}
+	// The remedies in the section about a Node would be unclear without their problems.
+	hasNodeSection := e.Kind == kinds.ScheduledMachine.Kind || e.Kind == kinds.Machine.Kind
+	for _, section := range e.Sections[1:] {
+		if !hasNodeSection {
+			section = section.without(known)
+		}
+		if len(section.Reasons) > 0 || sentences.Without(section.Summary, known) != "" {
+			sections = append(sections, section)
+		}
+	}
+	return sections
+}
+
+// distinctCauses returns the causes as complete sentences, each of them once.
+func (e explanation) distinctCauses() (causes []string) {
+	for _, cause := range e.causes {
+		cause = sentences.Without(cause, strings.Join(causes, "\n"))
+		if cause != "" {
+			causes = append(causes, sentences.Complete(cause))
+		}
+	}
+	return causes
+}
+
+// without removes the known sentences from the reasons. What remains of a reason continues them, so it comes first.
+func (s explanationSection) without(known string) explanationSection {
+	var remains, others []string
+	for _, reason := range s.Reasons {
+		rest := sentences.Without(reason, known)
+		switch rest {
+		case "":
+		case reason:
+			others = append(others, reason)
+		default:
+			remains = append(remains, rest)
+		}
+	}
+	return explanationSection{Summary: s.Summary, Reasons: append(remains, others...)}
+}

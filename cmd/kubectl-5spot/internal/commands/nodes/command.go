@@ -1,0 +1,251 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package nodes implements `kubectl 5spot nodes`, which lists Nodes and their taints.
+package nodes
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"k8s.io/cli-runtime/pkg/printers"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/cluster-api/util"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/clustertaints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+)
+
+// NewCommand returns the nodes command.
+func NewCommand(f cli.Factory) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "nodes [NAME... | -l SELECTOR]",
+		Short: "List the Nodes of ScheduledMachines and pools, with their taints grouped by owner",
+		Long: "List the Nodes of ScheduledMachines and ScheduledPools, and of pools whose Cluster topology sets the\n" +
+			"nodeTaints or schedule variable.\n\n" +
+			"Taints are grouped by owner: 5-Spot, an administrator, Cluster API, Aether or Kubernetes. A taint that conflicts\n" +
+			"with a declared taint is marked (conflict). Run `kubectl 5spot explain` for details. The taints of NodeGates\n" +
+			"are listed under ADMIN. READY is Gone if the Node was deleted before its Machine, and Unknown if it cannot be read.\n\n" +
+			"NAME is a Machine or Node, or else a ScheduledPool. sp/NAME, md/NAME, mp/NAME and cluster/NAME select all their Nodes.\n" +
+			"-l matches the labels of the Node, its Machine and its ScheduledMachine.",
+		Example: `  # List Nodes with short taint keys, such as gpu for nvidia.com/gpu
+  kubectl 5spot nodes
+
+  # Include all namespaces, and show whole taints with their values and effects
+  kubectl 5spot nodes --all-namespaces -o wide`,
+	}
+	flags, output := selection.AddFlags(f, cmd, kinds.ScheduledMachine, kinds.Machine, kinds.Node, kinds.ScheduledPool, kinds.Cluster, kinds.MachineDeployment, kinds.MachinePool), cli.AddOutputFlag(cmd, "wide")
+	cmd.Flag("all").Hidden = true // It is the default.
+	noHeaders := cmd.Flags().Bool("no-headers", false, "Omit the header of the table")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		s, err := flags.Parse(args)
+		if err != nil {
+			return err
+		}
+		management, namespace, err := f.ManagementReader()
+		if err != nil {
+			return err
+		}
+		namespace, scope := s.Scope(namespace)
+		management = management.Snapshot(s.AllNamespaces)
+		found, err := management.WithWarnings(cmd.ErrOrStderr()).Nodes(cmd.Context(), namespace)
+		if err != nil {
+			return err
+		}
+		s.Refs = fallBackToScheduledPools(s.Refs, found)
+		found = slices.DeleteFunc(found, func(node explain.Situation) bool { return !s.MatchesNode(node) })
+		for i := range found {
+			if err := clustertaints.Add(cmd.Context(), management, &found[i]); err != nil {
+				return err
+			}
+		}
+		err = nodeReadErrors(found)
+		for _, ref := range s.Refs {
+			if !slices.ContainsFunc(found, selection.Selection{Refs: []selection.Ref{ref}}.MatchesNode) {
+				ref.Namespace = namespace
+				err = errors.Join(err, noNodeFound(cmd.Context(), management, ref, scope))
+			}
+		}
+		switch {
+		case output.Structured():
+			return cli.PrintResults(output, cmd.OutOrStdout(), nodeReports(found), s.Single() && s.Refs[0].Kind != kinds.ScheduledPool, err)
+		case len(found) > 0:
+			return errors.Join(printNodeTable(cmd.OutOrStdout(), found, output.Format == "wide", !*noHeaders), err)
+		case *flags.LabelSelector != "":
+			fmt.Fprintf(cmd.ErrOrStderr(), "No Nodes found%s with the labels %s.\n", scope, s.Selector)
+		case err == nil:
+			fmt.Fprintf(cmd.ErrOrStderr(), "No Nodes found%s for ScheduledMachines, or for pools with a schedule or the nodeTaints variable. "+
+				"Run `kubectl get scheduledmachines --all-namespaces` to see when the next Machine starts.\n", scope)
+		}
+		return err
+	}
+	return cmd
+}
+
+// noNodeFound returns the error for an argument that selects no Node.
+func noNodeFound(ctx context.Context, management live.Reader, ref selection.Ref, scope string) error {
+	if ref.Kind.Empty() {
+		if hint := selection.SuggestType(ctx, management, ref, kinds.Groups); hint != nil {
+			return hint
+		}
+	}
+	return fmt.Errorf("no Node found for %s%s: run `kubectl 5spot explain %s` to find out why", ref.Name, scope, ref.Argument())
+}
+
+// fallBackToScheduledPools makes each name without a type refer to a ScheduledPool if only that has Nodes.
+func fallBackToScheduledPools(refs []selection.Ref, nodes []explain.Situation) []selection.Ref {
+	refs = slices.Clone(refs)
+	for i, ref := range refs {
+		asPool := selection.Ref{Kind: kinds.ScheduledPool, Name: ref.Name}
+		namesNode := slices.ContainsFunc(nodes, selection.Selection{Refs: []selection.Ref{ref}}.MatchesNode)
+		if ref.Kind.Empty() && !namesNode && slices.ContainsFunc(nodes, asPool.ContainsNode) {
+			refs[i] = asPool
+		}
+	}
+	return refs
+}
+
+// nodeReport is one row of the table, and one item of the JSON output.
+type nodeReport struct {
+	Namespace string `json:"namespace"`
+	Name      string `json:"name"`
+	Cluster   string `json:"cluster"`
+	Pool      string `json:"pool,omitempty"`
+	Node      string `json:"node"`
+	// Ready is nil if the Node was deleted, or if Error explains why it could not be read.
+	Ready  *bool         `json:"ready,omitempty"`
+	Error  string        `json:"error,omitempty"`
+	Taints []taintReport `json:"taints,omitempty"`
+}
+
+type taintReport struct {
+	v1alpha1.NodeTaint
+	Owner taints.Owner `json:"owner"`
+	// Conflict is true if the taint prevents a declared taint from being applied.
+	Conflict bool `json:"conflict,omitempty"`
+}
+
+func nodeReports(found []explain.Situation) []nodeReport {
+	var reports []nodeReport
+	for _, s := range found {
+		report := nodeReport{Namespace: s.Machine.Namespace, Name: s.Machine.Name, Cluster: s.Machine.Spec.ClusterName, Node: s.NodeName()}
+		if s.Pool != nil && s.ScheduledMachine == nil {
+			report.Pool = cmp.Or(s.Pool.Name, "control plane")
+		}
+		switch {
+		case s.NodeProblem != nil:
+			report.Error = s.NodeProblem.Error()
+		case s.Node != nil:
+			report.Ready, report.Taints = new(util.IsNodeReady(s.Node)), taintReports(s)
+		}
+		reports = append(reports, report)
+	}
+	return reports
+}
+
+func taintReports(s explain.Situation) []taintReport {
+	var reports []taintReport
+	declared := s.Declared().Taints
+	_, clashes := taints.Merge(declared, ptr.Deref(s.Pool, explain.Pool{}).Taints)
+	conflicts := slices.Concat(taints.For(s.Node, declared).Conflicts, clashes)
+	for _, taint := range taints.Owners(s.Node) {
+		conflict := slices.ContainsFunc(conflicts, func(c taints.Conflict) bool {
+			return !c.Undeclared() && c.Key == taint.Key && c.Effect == taint.Effect
+		})
+		reports = append(reports, taintReport{NodeTaint: taint.NodeTaint, Owner: taint.Owner, Conflict: conflict})
+	}
+	return reports
+}
+
+// ownerColumns lists the taint owners in the order of their table columns.
+var ownerColumns = []taints.Owner{taints.Ours, taints.Admin, taints.ClusterAPI, taints.Aether, taints.System}
+
+func printNodeTable(w io.Writer, found []explain.Situation, wide, withHeader bool) error {
+	tabs := printers.GetNewTabWriter(w)
+	header := []string{"NAMESPACE", "NAME", "CLUSTER", "POOL", "NODE", "READY"}
+	for _, owner := range ownerColumns {
+		header = append(header, strings.ToUpper(string(owner)))
+	}
+	if withHeader {
+		fmt.Fprintln(tabs, strings.Join(header, "\t"))
+	}
+	for _, r := range nodeReports(found) {
+		row := []string{r.Namespace, r.Name, r.Cluster, cmp.Or(r.Pool, "-"), r.Node}
+		switch {
+		case r.Error != "":
+			row = append(row, "Unknown")
+		case r.Ready == nil: // Cluster API deletes the Node before the Machine.
+			row = append(row, "Gone")
+		default:
+			row = append(row, fmt.Sprint(*r.Ready))
+			row = append(row, taintCells(r.Taints, wide)...)
+		}
+		row = append(row, make([]string, len(header)-len(row))...) // Pad short rows to keep the following rows aligned.
+		fmt.Fprintln(tabs, strings.Join(row, "\t"))
+	}
+	return tabs.Flush()
+}
+
+// taintCells formats the taints of a Node as one table cell per owner.
+func taintCells(reports []taintReport, wide bool) []string {
+	texts := map[taints.Owner][]string{}
+	for _, taint := range reports {
+		text := taint.Key[strings.LastIndex(taint.Key, "/")+1:]
+		if wide {
+			text = taints.Format(taint.NodeTaint)
+		}
+		if taint.Conflict {
+			text += " (conflict)"
+		}
+		if !slices.Contains(texts[taint.Owner], text) { // List a key only once, even if it has several effects.
+			texts[taint.Owner] = append(texts[taint.Owner], text)
+		}
+	}
+	row := make([]string, 0, len(ownerColumns))
+	for _, owner := range ownerColumns {
+		row = append(row, cmp.Or(strings.Join(texts[owner], ", "), "-"))
+	}
+	return row
+}
+
+// nodeReadErrors joins the errors from reading Nodes, without repeating an error for the same Cluster.
+func nodeReadErrors(found []explain.Situation) error {
+	var errs []error
+	seen := map[string]bool{}
+	for _, s := range found {
+		if s.NodeProblem == nil {
+			continue
+		}
+		text := fmt.Sprintf("Cluster %s/%s: %v", s.Machine.Namespace, s.Machine.Spec.ClusterName, s.NodeProblem)
+		if !seen[text] {
+			seen[text] = true
+			errs = append(errs, errors.New(text))
+		}
+	}
+	return errors.Join(errs...)
+}

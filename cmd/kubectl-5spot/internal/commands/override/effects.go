@@ -1,0 +1,191 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package override
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// overrideEffects describes what happens to Machines after start, stop or resume.
+type overrideEffects struct {
+	details, warnings []string
+	goals             []goal
+}
+
+// effectsOf predicts what the controllers do after a change.
+func (t overrideTarget) effectsOf(change overrideChange, now time.Time) overrideEffects {
+	if t.Ref.Kind != kinds.SharedSchedule {
+		return t.effectsOfPlan(t.PlanWith(change.override), now)
+	}
+	var all overrideEffects
+	for _, member := range t.members {
+		name, plan := member.Ref.Describe(t.Ref.Namespace), member.Compile(member.Override, change.override)
+		switch state := plan.At(now); {
+		case member.Paused:
+			all.details = append(all.details, name+" is not affected, because it is paused.")
+		case member.hasOwnOverride(now):
+			all.details = append(all.details, name+" is not affected while it has its own override. "+state.Message)
+		case !schedule.IsScheduleReason(state.Reason):
+			all.details = append(all.details, name+" is not affected: "+state.Message)
+		default:
+			member.isBeingStopped = t.isBeingStopped
+			effects := member.effectsOfPlan(plan, now)
+			all.details = append(all.details, strings.Join(slices.Insert(effects.details, 0, name+" is "+describeState(plan, now)+"."), " "))
+			all.goals = append(all.goals, effects.goals...)
+			for _, warning := range effects.warnings {
+				all.warnings = append(all.warnings, name+": "+warning)
+			}
+		}
+	}
+	for _, importer := range t.importers {
+		all.details = append(all.details, importer.Describe(t.Ref.Namespace)+" is not affected, because it only imports the exceptions.")
+	}
+	if t.membersErr != nil {
+		all.details = append(all.details, fmt.Sprintf("Other objects may be affected: %v.", t.membersErr))
+	}
+	if len(all.goals) == 0 && change.override != nil {
+		all.warnings = append(all.warnings, "found no ScheduledMachine or ScheduledPool that follows this override. "+
+			"Start or stop them by name, or use the SharedSchedule in their spec.schedule.ref")
+	}
+	return all
+}
+
+// effectsOfPlan predicts what happens to a ScheduledMachine or ScheduledPool that follows plan.
+func (t overrideTarget) effectsOfPlan(plan *schedule.Plan, now time.Time) (e overrideEffects) {
+	state := plan.At(now)
+	if t.Paused {
+		warning := "nothing starts or stops while the " + t.Ref.Kind.Kind + " or its Cluster is paused"
+		if pause.Of(t.Object) != nil {
+			warning += ". To end the pause, run `kubectl 5spot unpause`"
+		}
+		return overrideEffects{warnings: []string{warning}}
+	}
+	if !schedule.IsScheduleReason(state.Reason) {
+		return e
+	}
+	on := state.Wants == schedule.On
+	e.goals, e.warnings = []goal{t.goalFor(state)}, t.poolWarnings(plan, now)
+	if on && plan.StopsOnlyByOverride() {
+		e.warnings = append(e.warnings, t.keepsRunningWarning())
+	}
+	if problem := t.knownProblem(on); problem != "" {
+		e.warnings = append(e.warnings, problem)
+		return e
+	}
+	switch o := t.Object.(type) {
+	case *v1alpha1.ScheduledMachine:
+		e.details = machineEffect(o, on, plan, now)
+	case *v1alpha1.ScheduledPool:
+		e.details = t.describePools(o, on)
+	}
+	return e
+}
+
+// knownProblem returns a problem in the status that keeps Machines from starting or a pool from scaling, or "".
+func (t overrideTarget) knownProblem(on bool) string {
+	o := t.Object.(conditions.Getter)
+	if sm, isMachine := o.(*v1alpha1.ScheduledMachine); isMachine {
+		if !on || scheduled.HasRunningMachine(sm) {
+			return ""
+		}
+		if waitsForControlPlane(sm) {
+			return "the Machine waits for the control plane: " + conditions.GetMessage(sm, v1alpha1.ObjectsValidCondition)
+		}
+		if conditions.IsFalse(sm, v1alpha1.ObjectsValidCondition) {
+			return "the Machine may not start until this is fixed: " + conditions.GetMessage(sm, v1alpha1.ObjectsValidCondition)
+		}
+	}
+	// An override applies even if a SharedSchedule is missing.
+	reason := conditions.GetReason(o, v1alpha1.ReadyCondition)
+	if conditions.IsFalse(o, v1alpha1.ReadyCondition) && status.NeedsUserAction(reason) && reason != v1alpha1.ScheduleNotFoundReason {
+		return "the command may have no effect until this is fixed: " + conditions.GetMessage(o, v1alpha1.ReadyCondition)
+	}
+	return ""
+}
+
+// waitsForControlPlane reports whether versionSkewPolicy delays the next Machine. ObjectsValid stays True meanwhile.
+func waitsForControlPlane(sm *v1alpha1.ScheduledMachine) bool {
+	return sm.Spec.VersionSkewPolicy == v1alpha1.VersionSkewPolicyWait &&
+		conditions.GetReason(sm, v1alpha1.ObjectsValidCondition) == v1alpha1.ControlPlaneNotStableReason
+}
+
+// keepsRunningWarning returns the warning for a start that no schedule will end. The suggested stop outlasts the
+// grace period, because its expiry would cancel the shutdown.
+func (t overrideTarget) keepsRunningWarning() string {
+	var subject string
+	var gracePeriod time.Duration
+	switch o := t.Object.(type) {
+	case *v1alpha1.ScheduledMachine:
+		subject, gracePeriod = "the Machine keeps running", shutdown.ForMachine(o.Spec).GracePeriod
+	case *v1alpha1.ScheduledPool:
+		subject, gracePeriod = "each pool keeps its size", shutdown.ForPool(o.Spec).GracePeriod
+	}
+	return fmt.Sprintf("%s after the override expires, as long as the SharedSchedule is missing. To stop it, run `kubectl 5spot stop %s/%s -n %s --for %dh`",
+		subject, kinds.ShortNames[t.Ref.Kind], t.Ref.Name, t.Ref.Namespace, int(gracePeriod.Round(time.Hour).Hours())+1)
+}
+
+func machineEffect(sm *v1alpha1.ScheduledMachine, on bool, plan *schedule.Plan, now time.Time) []string {
+	reason := conditions.GetReason(sm, v1alpha1.MachineReadyCondition)
+	exists, deleting := sm.Status.MachineRef != nil, reason == v1alpha1.MachineDeletingReason
+	switch {
+	case on && deleting:
+		return []string{"A new Machine is created as soon as the previous one has been deleted."}
+	case on && exists:
+		return []string{"The Machine keeps running."}
+	case on:
+		return []string{"A Machine is created now."}
+	case deleting:
+		return []string{"The Machine is being deleted."}
+	case !exists:
+		return nil
+	case reason == v1alpha1.WaitingForShutdownGraceReason: // The controller's message has the deadline.
+		return []string{explain.LocalTimes(plan.Zone().String(), conditions.GetMessage(sm, v1alpha1.MachineReadyCondition)) + "."}
+	}
+	deadline := plan.When(now.Add(shutdown.ForMachine(sm.Spec).GracePeriod))
+	if sm.Spec.ShutdownWhenIdle {
+		return []string{"The Machine is deleted when its Node is idle, at the latest " + deadline + "."}
+	}
+	return []string{"The Machine is deleted when its grace period ends, " + deadline + "."}
+}
+
+// poolEffect describes the size in the spec, for pools that could not be read.
+func poolEffect(sp *v1alpha1.ScheduledPool, on bool) []string {
+	if on {
+		return []string{"The scheduled size of each pool is " + preview.FormatSize(sp.Spec.Inside) + "."}
+	}
+	effect := "The scheduled size of each pool is " + preview.FormatSize(&sp.Spec.Outside) + pool.CeilingSuffix(sp.Spec.Inside, sp.Spec.Outside) + "."
+	if shutdown.ForPool(sp.Spec).GracePeriod > 0 {
+		effect += fmt.Sprintf(" Surplus Machines have a grace period of %s.", sp.Spec.GracefulShutdownTimeout)
+	}
+	return []string{effect}
+}

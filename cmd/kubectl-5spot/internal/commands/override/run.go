@@ -1,0 +1,192 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package override
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/cli-runtime/pkg/printers"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/retry"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// overrideRun is one execution of start, stop or resume.
+type overrideRun struct {
+	cmd       *cobra.Command
+	decide    decideFunc
+	selection selection.Selection
+	output    *cli.OutputFlag
+	dryRun    string
+
+	// overrides collects the objects for -o, and goals collects the states that --wait waits for.
+	overrides []*v1alpha1.ScheduleOverride
+	goals     []goal
+
+	// before is a snapshot from which pools are read, and pending holds the overrides that have changed since.
+	before  *live.Reader
+	pending live.Pending
+	// unreported holds the changes whose result has not been printed yet.
+	unreported []appliedChange
+}
+
+type appliedChange struct {
+	target overrideTarget
+	change overrideChange
+	at     time.Time
+}
+
+// messages returns the writer for text that is meant for people. With -o, standard output is reserved for objects.
+func (r *overrideRun) messages() io.Writer {
+	if r.output.Format != "" {
+		return r.cmd.ErrOrStderr()
+	}
+	return r.cmd.OutOrStdout()
+}
+
+// apply changes the override of one object. The caller must call [overrideRun.report] after the last one.
+func (r *overrideRun) apply(management live.Reader, ref selection.Ref) error {
+	var applied appliedChange
+	var override *v1alpha1.ScheduleOverride
+	// If another user has written the override since it was read, the decision and its warnings are outdated.
+	isOutdated := func(err error) bool { return applied.change.override != nil && status.IsStaleWrite(err) }
+	err := retry.OnError(retry.DefaultBackoff, isOutdated, func() (err error) {
+		applied, err = r.readAndDecide(management, ref)
+		if err != nil {
+			return err
+		}
+		override, err = r.write(management, applied.target, applied.change)
+		if err != nil {
+			return fmt.Errorf("%s: %w", r.label(applied.target.Ref), err)
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	key := inputs.OverrideKey(applied.target.Object)
+	r.pending.Overrides[key] = override
+	if applied.change.override == nil {
+		r.pending.Overrides[key] = nil
+	}
+	r.unreported = append(r.unreported, applied)
+	if r.unreported[0].target.Ref.Kind == kinds.ScheduledMachine { // The size of a pool can depend on the remaining objects.
+		r.report()
+	}
+	if override == nil {
+		return nil
+	}
+	override.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("ScheduleOverride"))
+	override.ManagedFields = nil
+	r.overrides = append(r.overrides, override)
+	if r.output.Format == "name" {
+		return (&printers.NamePrinter{}).PrintObj(override, r.cmd.OutOrStdout())
+	}
+	return nil
+}
+
+// readAndDecide reads one object, and chooses its change.
+func (r *overrideRun) readAndDecide(management live.Reader, ref selection.Ref) (appliedChange, error) {
+	target, err := findTarget(r.cmd.Context(), management, ref)
+	if err != nil {
+		return appliedChange{}, err
+	}
+	target.bySelector = !r.selection.Names(ref)
+	target.isBeingStopped = r.cmd.Name() == "stop"
+	now := time.Now().Truncate(time.Second) // ScheduleOverrides store whole seconds.
+	if r.before == nil {
+		r.before = new(management.Snapshot(r.selection.AllNamespaces))
+		r.pending.Overrides = map[client.ObjectKey]*v1alpha1.ScheduleOverride{}
+	}
+	target.readPools(r.cmd.Context(), *r.before, r.pending, now)
+	target.readBookings(r.cmd.Context(), *r.before, now)
+	change, err := r.decide(target, now)
+	if err != nil {
+		return appliedChange{}, fmt.Errorf("%s: %w", r.label(target.Ref), err)
+	}
+	return appliedChange{target, change, now}, nil
+}
+
+// report prints the result of each unreported change, given all changes so far, and collects the goals.
+func (r *overrideRun) report() {
+	suffix := cli.DryRunSuffixes[r.dryRun]
+	for _, a := range r.unreported {
+		a.target.readPools(r.cmd.Context(), *r.before, r.pending, a.at)
+		label, effects := r.label(a.target.Ref), a.target.effectsOf(a.change, a.at)
+		r.goals = append(r.goals, effects.goals...)
+		fmt.Fprintf(r.messages(), "%s: %s%s\n", label, cli.WithoutControlCharacters(a.change.summary), suffix)
+		for _, line := range slices.Concat(effects.details, a.change.details) {
+			fmt.Fprintf(r.messages(), "  %s\n", cli.WithoutControlCharacters(line))
+		}
+		for _, warning := range slices.Concat(effects.warnings, a.change.warnings) {
+			fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: %s: %s\n", label, cli.WithoutControlCharacters(warning))
+		}
+	}
+	r.unreported = nil
+}
+
+// label returns the name of an object in the output. It adds the kind and the namespace if names can be ambiguous.
+func (r *overrideRun) label(ref selection.Ref) string {
+	label := ref.Name
+	if r.selection.NeedsKinds() {
+		label = ref.Argument()
+	}
+	if r.selection.AllNamespaces {
+		label = ref.Namespace + "/" + label
+	}
+	return label
+}
+
+// write carries out a change. It returns the target's override, which has a deletion timestamp if it was removed, or
+// nil if there is none.
+func (r *overrideRun) write(management live.Reader, target overrideTarget, change overrideChange) (*v1alpha1.ScheduleOverride, error) {
+	ctx := r.cmd.Context()
+	if r.dryRun == cli.DryRunServer {
+		management = management.DryRun()
+	}
+	switch {
+	case change.override == target.Override:
+		return target.Override, nil
+	case change.override != nil && r.dryRun == cli.DryRunClient:
+		return management.NewOverride(ctx, target.Object, change.override.Spec)
+	case change.override != nil:
+		override, err := management.ReplaceOverride(ctx, target.Object, target.Override, change.override.Spec)
+		if apierrors.IsForbidden(err) && change.override.Spec.State == v1alpha1.OverrideStarted {
+			return nil, fmt.Errorf("%w. If you may book the Cluster, run `kubectl 5spot book CLUSTER` instead", err)
+		}
+		return override, err
+	}
+	removed := target.Override.DeepCopy()
+	removed.DeletionTimestamp = new(metav1.Now())
+	if r.dryRun == cli.DryRunClient {
+		return removed, nil
+	}
+	return removed, management.RemoveOverride(ctx, target.Override)
+}

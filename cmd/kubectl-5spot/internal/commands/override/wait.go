@@ -1,0 +1,140 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package override
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+)
+
+// goal is a state that --wait waits for.
+type goal struct {
+	ref selection.Ref
+	on  bool
+	// overridden is true if an override causes the state.
+	overridden bool
+	// replicaLimit is the largest total of replicas that the pools of a ScheduledPool may have in the state.
+	replicaLimit int32
+	// Paused pools are not awaited. pausedShortfall is the number of wanted Nodes that they lack.
+	hasPausedPools  bool
+	pausedShortfall int32
+}
+
+// reached reports whether the status of a ScheduledMachine or ScheduledPool shows the goal. Ready alone is not enough,
+// because it is also True before the controller has seen the override.
+func (g goal) reached(o conditions.Getter) bool {
+	if conditions.IsTrue(o, v1alpha1.ScheduleActiveCondition) != g.on {
+		return false
+	}
+	sm, isMachine := o.(*v1alpha1.ScheduledMachine)
+	switch {
+	case !isMachine:
+		// A stop also applies to a pool that was already off. Only a stop removes Machines that a user has added.
+		stops, reason := g.overridden && !g.on, conditions.GetReason(o, v1alpha1.ReadyCondition)
+		if stops && conditions.GetReason(o, v1alpha1.ScheduleActiveCondition) != v1alpha1.OverriddenOffReason {
+			return false
+		}
+		hiddenByPause := g.hasPausedPools && (reason == v1alpha1.PoolSchedulePausedReason || reason == v1alpha1.NodeMissingReason)
+		if hiddenByPause || reason == v1alpha1.ScheduleNotFoundReason { // An override scales the pools, but Ready stays False.
+			return g.hasSize(o.(*v1alpha1.ScheduledPool).Status)
+		}
+		return reason == v1alpha1.PoolAtSizeReason || reason == v1alpha1.PoolAboveSizeReason && !stops
+	case g.on && conditions.GetReason(sm, v1alpha1.ReadyCondition) == v1alpha1.ScheduleNotFoundReason:
+		// An override starts the Machine even if a SharedSchedule is missing, but Ready stays False.
+		return outcome.ReadyNodes(sm.Status.Outcome) > 0 && conditions.IsTrue(sm, v1alpha1.NodeTaintedCondition)
+	case g.on:
+		return conditions.IsTrue(sm, v1alpha1.MachineReadyCondition) && conditions.IsTrue(sm, v1alpha1.ReadyCondition)
+	}
+	return sm.Status.MachineRef == nil
+}
+
+// hasSize compares the counts in the status with the goal.
+func (g goal) hasSize(st v1alpha1.ScheduledPoolStatus) bool {
+	measured := ptr.Deref(st.Outcome, v1alpha1.Outcome{})
+	return ptr.Deref(st.Pools, 0) > 0 && (g.on || ptr.Deref(st.DesiredReplicas, 0) <= g.replicaLimit) &&
+		measured.UnwantedHosts == nil && (measured.MissingNodes == nil || measured.MissingNodes.Count <= g.pausedShortfall)
+}
+
+// describeResult returns the message for a goal that was reached.
+func (g goal) describeResult() string {
+	switch name := g.ref.Describe(""); {
+	case g.hasPausedPools:
+		return name + " has its scheduled size, except in its paused pools"
+	case g.ref.Kind == kinds.ScheduledPool:
+		return name + " has its scheduled size"
+	case g.on:
+		return name + " is Ready"
+	default:
+		return name + " has no Machine"
+	}
+}
+
+// waitForGoals waits until all goals are reached. It polls, so that users need no watch permission.
+func waitForGoals(ctx context.Context, f cli.Factory, w io.Writer, goals []goal, timeout time.Duration) error {
+	management, _, err := f.ManagementReader()
+	if err != nil {
+		return err
+	}
+	deadline, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	var errs []error
+	for _, g := range goals {
+		var progress, size string
+		// Read with ctx, so that each goal is checked at least once, even after the deadline.
+		err := wait.PollUntilContextCancel(deadline, time.Second, true, func(context.Context) (bool, error) {
+			o, err := management.Get(ctx, g.ref.Kind, g.ref.Key())
+			if cli.IsTemporary(err) {
+				progress = err.Error()
+				return false, nil
+			}
+			if err != nil {
+				return false, err
+			}
+			progress = conditions.GetMessage(o.(conditions.Getter), v1alpha1.ReadyCondition)
+			if sp, ok := o.(*v1alpha1.ScheduledPool); ok {
+				size = ": " + preview.FormatSize(&v1alpha1.PoolSize{Replicas: cmp.Or(sp.Status.DesiredReplicas, new(int32))})
+			}
+			return g.reached(o.(conditions.Getter)), nil
+		})
+		switch {
+		case err == nil && g.hasPausedPools:
+			fmt.Fprintln(w, g.describeResult()+size+" in total")
+		case err == nil:
+			fmt.Fprintln(w, g.describeResult()+size)
+		case wait.Interrupted(err):
+			errs = append(errs, fmt.Errorf("timed out after %s waiting until %s; the change remains in effect. Last status: %s", timeout, g.describeResult(), progress))
+		default:
+			errs = append(errs, err)
+		}
+	}
+	return errors.Join(errs...)
+}

@@ -1,0 +1,106 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package override
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"github.com/spf13/pflag"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
+)
+
+func TestGoalLeavesOutPausedPools(t *testing.T) {
+	for name, row := range map[string]struct {
+		from, to, replicas int32
+		outcome            v1alpha1.Outcome
+		reached            bool
+	}{
+		"in the grace period": {from: 3, replicas: 6},
+		"during the drain":    {from: 3, replicas: 3, outcome: v1alpha1.Outcome{UnwantedHosts: &v1alpha1.Deviation{Count: 1}}},
+		"stopped":             {from: 3, replicas: 3, reached: true},
+		"starting":            {to: 3, replicas: 3, outcome: v1alpha1.Outcome{MissingNodes: &v1alpha1.Deviation{Count: 4}}},
+		"started":             {to: 3, replicas: 3, outcome: v1alpha1.Outcome{MissingNodes: &v1alpha1.Deviation{Count: 3}}, reached: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var f fleetfixture.Fleet
+			state, active := schedule.State{Wants: schedule.Off}, metav1.ConditionFalse
+			if row.to > 0 {
+				state.Wants, active = schedule.On, metav1.ConditionTrue
+			}
+			paused := &clusterv1.Cluster{Spec: clusterv1.ClusterSpec{Paused: new(true)}}
+			target := overrideTarget{pools: []preview.PoolChange{
+				preview.NewPoolChange(pool.Of(f.Deployment("dev", "paused", row.from)), paused, pool.Decision{Goal: pool.Goal{Wanted: pool.Exactly(row.to)}}),
+				{Resulting: v1alpha1.PoolSize{Replicas: &row.to}},
+			}}
+			sp := &v1alpha1.ScheduledPool{Status: v1alpha1.ScheduledPoolStatus{
+				Pools: new(int32(2)), DesiredReplicas: &row.replicas, Outcome: &row.outcome,
+				Conditions: append(f.Ready(metav1.ConditionFalse, v1alpha1.PoolSchedulePausedReason, ""), metav1.Condition{Type: v1alpha1.ScheduleActiveCondition, Status: active}),
+			}}
+			NewWithT(t).Expect(target.goalFor(state).reached(sp)).To(Equal(row.reached))
+		})
+	}
+}
+
+func TestGoalIsReachedWhileASharedScheduleIsMissing(t *testing.T) {
+	g, started := NewWithT(t), goal{on: true}
+	sm := &v1alpha1.ScheduledMachine{Status: v1alpha1.ScheduledMachineStatus{
+		Outcome: &v1alpha1.Outcome{WantedNodes: 1, MissingNodes: &v1alpha1.Deviation{Count: 1}},
+		Conditions: []metav1.Condition{
+			{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.ScheduleNotFoundReason},
+			{Type: v1alpha1.ScheduleActiveCondition, Status: metav1.ConditionTrue},
+			{Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionTrue},
+		},
+	}}
+	g.Expect(started.reached(sm)).To(BeFalse())
+	sm.Status.Outcome.MissingNodes = nil
+	g.Expect(started.reached(sm)).To(BeTrue())
+}
+
+func TestGoalOfAPoolComparesSizesWhileASharedScheduleIsMissing(t *testing.T) {
+	g, stopped := NewWithT(t), goal{overridden: true, replicaLimit: 1}
+	sp := &v1alpha1.ScheduledPool{Status: v1alpha1.ScheduledPoolStatus{Pools: new(int32(1)), DesiredReplicas: new(int32(3)), Conditions: []metav1.Condition{
+		{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.ScheduleNotFoundReason},
+		{Type: v1alpha1.ScheduleActiveCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.OverriddenOffReason},
+	}}}
+	g.Expect(stopped.reached(sp)).To(BeFalse(), "in the grace period")
+	sp.Status.DesiredReplicas, sp.Status.Outcome = new(int32(1)), &v1alpha1.Outcome{UnwantedHosts: &v1alpha1.Deviation{Count: 2}}
+	g.Expect(stopped.reached(sp)).To(BeFalse(), "during the drain")
+	sp.Status.Outcome = nil
+	g.Expect(stopped.reached(sp)).To(BeTrue())
+}
+
+func TestWaitForGoalsReportsEachGoalAfterTimeout(t *testing.T) {
+	plugintest.LogIn(t, plugintest.ServeBatchWorker(t))
+	ref := selection.Ref{Kind: kinds.ScheduledMachine, Namespace: "default", Name: "batch-worker"}
+	var out strings.Builder
+	err := waitForGoals(t.Context(), cli.NewFactory(&pflag.FlagSet{}), &out, []goal{{ref: ref, on: true}, {ref: ref}}, 0)
+	NewWithT(t).Expect(err).To(MatchError(HavePrefix("timed out after 0s waiting until ScheduledMachine default/batch-worker is Ready")))
+	NewWithT(t).Expect(out.String()).To(Equal("ScheduledMachine default/batch-worker has no Machine\n"))
+}

@@ -1,0 +1,169 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package pause
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+)
+
+// unpauseEffect is what the schedules do to a ScheduledMachine or a pool when a pause ends.
+type unpauseEffect struct {
+	namespace, message string
+	// machines is the number of Machines that are started. It is negative if Machines are removed.
+	machines int32
+}
+
+// predictUnpause returns an effect for each ScheduledMachine and pool that changes when the given objects are unpaused, or
+// that still cannot follow its schedules. c must support the index of [pool.Indexed].
+func predictUnpause(ctx context.Context, c client.Reader, ending []pausable, now time.Time) ([]unpauseEffect, error) {
+	evaluator := &pool.Evaluator{Reader: pool.Indexed(c), Now: now}
+	var effects []unpauseEffect
+	// ownPools precede matchedPools, so that the unpaused copy counts if a pool is in both.
+	var ownPools, matchedPools []pool.Pool
+	for _, p := range ending {
+		switch o := withoutPause(p.object).(type) {
+		case *v1alpha1.ScheduledMachine:
+			objects, err := inputs.Read(ctx, evaluator.Reader, o)
+			if err != nil {
+				return nil, err
+			}
+			effects = append(effects, predictMachine(objects, readMachine(ctx, c, o), now))
+		case *v1alpha1.ScheduledPool:
+			matched, err := addSchedule(ctx, evaluator, o)
+			if err != nil {
+				return nil, err
+			}
+			matchedPools = append(matchedPools, matched...)
+		default:
+			ownPools = append(ownPools, pool.Of(o))
+		}
+	}
+	seen := sets.New[selection.Ref]()
+	for _, p := range slices.Concat(ownPools, matchedPools) {
+		if seen.Has(selection.PoolRef(p)) {
+			continue
+		}
+		seen.Insert(selection.PoolRef(p))
+		effect, err := predictPool(ctx, evaluator, p)
+		if err != nil {
+			return nil, err
+		}
+		effects = append(effects, effect)
+	}
+	return slices.DeleteFunc(effects, func(e unpauseEffect) bool { return e.message == "" }), nil
+}
+
+// addSchedule makes the evaluator use a ScheduledPool in place of the stored one, and returns its pools.
+func addSchedule(ctx context.Context, evaluator *pool.Evaluator, sp *v1alpha1.ScheduledPool) ([]pool.Pool, error) {
+	objects, err := inputs.ReadPool(ctx, evaluator.Reader, sp)
+	if err != nil {
+		return nil, err
+	}
+	plan, errs := objects.Plan()
+	evaluator.Add(objects, plan, errs)
+	return pool.List(ctx, evaluator.Reader, sp)
+}
+
+// readMachine returns the Machine of a ScheduledMachine, or nil if it has none that runs. The status may not show that,
+// because it is not updated during a pause. If the Machine cannot be read, an empty one stands for that of the status.
+func readMachine(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine) *clusterv1.Machine {
+	machine := &clusterv1.Machine{}
+	err := c.Get(ctx, client.ObjectKeyFromObject(sm), machine)
+	runs := err == nil && machine.DeletionTimestamp.IsZero() && (sm.Status.MachineRef != nil || metav1.IsControlledBy(machine, sm))
+	isUnreadable := client.IgnoreNotFound(err) != nil
+	if runs || isUnreadable && sm.Status.MachineRef != nil {
+		return machine
+	}
+	return nil
+}
+
+// uncancelledGracePeriod applies if the manager was down during the pause, or is of a release whose pauses freeze everything.
+const uncancelledGracePeriod = " (the manager has not cancelled the grace period from before the pause, so it may be over)"
+
+// describeGracePeriod returns how long a Machine that should stop still runs.
+func describeGracePeriod(sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine, wants schedule.Wants) string {
+	period := shutdown.ForMachine(sm.Spec).GracePeriod
+	switch {
+	case wants != schedule.Off, period == 0:
+		return ", without a grace period"
+	case shutdown.HasBegun(sm, machine):
+		return uncancelledGracePeriod
+	default:
+		return fmt.Sprintf(", with a grace period of %s", period)
+	}
+}
+
+// predictMachine returns an effect without a message if nothing changes.
+func predictMachine(objects inputs.Objects, machine *clusterv1.Machine, now time.Time) unpauseEffect {
+	sm := objects.ScheduledMachine
+	plan, _ := objects.Plan() // The state reports an invalid spec.
+	state := plan.At(now)
+	effect := func(machines int32, text string) unpauseEffect {
+		message := fmt.Sprintf("ScheduledMachine %s of Cluster %s %s", sm.Name, sm.Spec.ClusterName, text)
+		return unpauseEffect{namespace: sm.Namespace, message: message, machines: machines}
+	}
+	switch {
+	case objects.Cluster != nil && ptr.Deref(objects.Cluster.Spec.Paused, false):
+		return effect(0, "stays as it is: Cluster "+sm.Spec.ClusterName+" is paused")
+	case machine != nil && state.Wants.Leaving():
+		return effect(-1, "loses its Machine"+describeGracePeriod(sm, machine, state.Wants)+": "+state.Message)
+	case machine == nil && state.Wants == schedule.On:
+		return effect(1, "gets a Machine: "+state.Message)
+	default:
+		return unpauseEffect{}
+	}
+}
+
+// predictPool returns an effect without a message if the pool has its scheduled size.
+func predictPool(ctx context.Context, evaluator *pool.Evaluator, p pool.Pool) (unpauseEffect, error) {
+	d, err := evaluator.Decide(ctx, p)
+	if err != nil {
+		return unpauseEffect{}, err
+	}
+	cluster, err := inputs.ReadCluster(ctx, evaluator.Reader, p.GetNamespace(), p.ClusterName())
+	if err != nil {
+		return unpauseEffect{}, err
+	}
+	d.Obstacle = d.ObstacleOf(p, cluster)
+	change := preview.NewPoolChange(p, cluster, d)
+	if d.Obstacle == nil && equality.Semantic.DeepEqual(change.Current, change.Resulting) {
+		return unpauseEffect{}, nil
+	}
+	effect := unpauseEffect{namespace: p.GetNamespace(), message: change.String(), machines: *change.Resulting.Replicas - *change.Current.Replicas}
+	if effect.machines < 0 && len(p.State().GraceStarts()) > 0 {
+		effect.message += uncancelledGracePeriod
+	}
+	return effect, nil
+}

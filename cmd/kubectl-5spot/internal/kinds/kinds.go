@@ -1,0 +1,58 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package kinds lists the kinds that commands accept as arguments.
+package kinds
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// The kinds that commands accept in TYPE/NAME arguments, and their kubectl short names.
+var (
+	ScheduledMachine  = v1alpha1.GroupVersion.WithKind("ScheduledMachine")
+	ScheduledPool     = v1alpha1.GroupVersion.WithKind("ScheduledPool")
+	SharedSchedule    = v1alpha1.GroupVersion.WithKind("SharedSchedule")
+	Machine           = clusterv1.GroupVersion.WithKind("Machine")
+	Node              = corev1.SchemeGroupVersion.WithKind("Node")
+	MachineDeployment = clusterv1.GroupVersion.WithKind("MachineDeployment")
+	MachinePool       = clusterv1.GroupVersion.WithKind("MachinePool")
+	Cluster           = clusterv1.GroupVersion.WithKind("Cluster")
+	Booking           = v1alpha1.GroupVersion.WithKind("Booking")
+	NodeGate          = v1alpha1.GroupVersion.WithKind("NodeGate")
+
+	// Schedules are the kinds that have a schedule.
+	Schedules = []schema.GroupVersionKind{ScheduledMachine, ScheduledPool, SharedSchedule}
+	// Groups are the kinds whose names stand for the schedules of a group of Machines.
+	Groups = []schema.GroupVersionKind{Cluster, MachineDeployment, MachinePool}
+	// All are the kinds that any command accepts.
+	All = slices.Concat(Schedules, []schema.GroupVersionKind{Machine, Node, MachineDeployment, MachinePool, NodeGate, Booking, Cluster})
+
+	// ShortNames has the TYPE that messages use for each kind.
+	ShortNames = map[schema.GroupVersionKind]string{
+		ScheduledMachine: "sm", ScheduledPool: "sp", SharedSchedule: "sharedschedule", Machine: "ma", Node: "no",
+		MachineDeployment: "md", MachinePool: "mp", NodeGate: "nodegate", Booking: "booking", Cluster: "cluster",
+	}
+)
+
+// IsGroup reports whether the kind is one of [Groups].
+func IsGroup(kind schema.GroupVersionKind) bool { return slices.Contains(Groups, kind) }

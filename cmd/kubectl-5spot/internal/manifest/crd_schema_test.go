@@ -1,0 +1,32 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package manifest
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+)
+
+func TestCRDSchemasAreCompiledOnce(t *testing.T) {
+	g := NewWithT(t)
+	first, err := crdSchemas()[kinds.SharedSchedule.Kind]()
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(crdSchemas()[kinds.SharedSchedule.Kind]()).To(BeIdenticalTo(first))
+}

@@ -1,0 +1,301 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package selection turns the arguments of a command, and -l, --all and -A, into objects.
+package selection
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/cli-runtime/pkg/genericclioptions"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// Flags are the flags with which a command selects objects: -l, --all and -A.
+type Flags struct {
+	*genericclioptions.ResourceBuilderFlags
+	Kinds []schema.GroupVersionKind
+}
+
+// AddFlags adds the flags to a command that accepts the given kinds, and enables shell completion for its
+// arguments.
+func AddFlags(f cli.Factory, cmd *cobra.Command, kinds ...schema.GroupVersionKind) Flags {
+	flags := new(genericclioptions.ResourceBuilderFlags).WithLabelSelector("").WithAll(false).WithAllNamespaces(false)
+	flags.AddFlags(cmd.Flags())
+	cmd.Flag("selector").Usage = "Label selector, such as team=a or 'tier in (batch,gpu)'"
+	cmd.Flag("all").Usage = "Select all objects in the namespace"
+	cmd.Flag("all-namespaces").Usage = "Select objects in all namespaces"
+	cmd.ValidArgsFunction = completeObjects(f, kinds)
+	return Flags{flags, kinds}
+}
+
+// Selection is the set of objects that the arguments and flags of a command ask for. It has either Refs or a
+// Selector, or neither if the user specified no objects.
+type Selection struct {
+	Refs     []Ref
+	Selector labels.Selector
+	// Kinds are the kinds to which the selector applies. It is empty if the user specified no type.
+	Kinds         []schema.GroupVersionKind
+	AllNamespaces bool
+	// ReadOnly is true if the command changes nothing, so that it can read the selected objects from a snapshot.
+	ReadOnly bool
+	// Starts is true for the start command, whose errors suggest a Booking.
+	Starts bool
+	// Pauses is true for pause and unpause, which act on the pool itself if it has no ScheduledPool.
+	Pauses bool
+	// KeepsPools is true if the command handles a MachineDeployment or MachinePool itself, instead of its schedules.
+	KeepsPools bool
+	// CoversStatus is true if a Cluster also stands for its rows in `kubectl 5spot status` that belong to no schedule.
+	CoversStatus bool
+	// NamesMachines is true if a name without a type can also be that of a Machine or Node.
+	NamesMachines bool
+	// Cluster limits the selector to the schedules of the Clusters with this name, unless it is empty.
+	Cluster string
+}
+
+// Parse combines the flags with the arguments. It does not contact the cluster.
+func (f Flags) Parse(args []string) (s Selection, err error) {
+	s.AllNamespaces = *f.AllNamespaces
+	switch {
+	case *f.LabelSelector == "" && !*f.All && !s.AllNamespaces:
+		s.Refs, err = ParseRefs(args, f.Kinds...)
+		return s, err
+	case *f.LabelSelector != "" && *f.All:
+		return s, errors.New("specify either -l or --all, not both")
+	case len(args) > 0:
+		if s.Kinds = parseKinds(args[0], f.Kinds); s.Kinds == nil || len(args) > 1 {
+			return s, fmt.Errorf("%q cannot be combined with -l, --all or -A: specify only a type, such as sm, or remove the flag", strings.Join(args, " "))
+		}
+	}
+	if s.Selector, err = labels.Parse(*f.LabelSelector); err != nil {
+		return s, fmt.Errorf("invalid label selector %q: %w", *f.LabelSelector, err)
+	}
+	return s, nil
+}
+
+// Empty reports whether the user specified no objects.
+func (s Selection) Empty() bool { return len(s.Refs) == 0 && s.Selector == nil }
+
+// Single reports whether the user named exactly one object. The name of a group can stand for several.
+func (s Selection) Single() bool { return len(s.Refs) == 1 && !s.expands(s.Refs[0].Kind) }
+
+// expands reports whether an object of the kind stands for its schedules.
+func (s Selection) expands(kind schema.GroupVersionKind) bool {
+	return kind == kinds.Cluster || kinds.IsGroup(kind) && !s.KeepsPools
+}
+
+// NeedsKinds reports whether the output must show the kind of each object, because the arguments do not imply it.
+func (s Selection) NeedsKinds() bool {
+	named := sets.New(s.Kinds...)
+	for _, ref := range s.Refs {
+		named.Insert(ref.Kind)
+	}
+	return named.Len() > 1 || named.HasAny(kinds.Groups...)
+}
+
+// Names reports whether the user specified the object by its own name.
+func (s Selection) Names(object Ref) bool {
+	return slices.ContainsFunc(s.Refs, func(ref Ref) bool { return ref.MatchesKind(object.Kind) && ref.Name == object.Name })
+}
+
+// Scope returns the namespace in which to list objects, and a phrase that describes it.
+func (s Selection) Scope(current string) (namespace, phrase string) {
+	if s.AllNamespaces {
+		return metav1.NamespaceAll, ""
+	}
+	return current, " in namespace " + current
+}
+
+// Matches reports whether the selection includes an object, regardless of its namespace. An empty selection includes
+// every object.
+func (s Selection) Matches(kind schema.GroupVersionKind, name string, objectLabels labels.Set) bool {
+	if s.Selector != nil {
+		return (len(s.Kinds) == 0 || slices.Contains(s.Kinds, kind)) && s.Selector.Matches(objectLabels)
+	}
+	return s.Empty() || s.Names(Ref{Kind: kind, Name: name})
+}
+
+// Resolve returns a reference, with a namespace, to each selected object in the cluster. A selector without a type
+// selects ScheduledMachines.
+func (s Selection) Resolve(ctx context.Context, management live.Reader, namespace string) ([]Ref, error) {
+	var refs []Ref
+	for _, ref := range s.Refs {
+		ref.Namespace = namespace
+		refs = append(refs, ref)
+	}
+	if s.Selector == nil {
+		return refs, nil
+	}
+	if len(s.Kinds) == 0 {
+		s.Kinds = []schema.GroupVersionKind{kinds.ScheduledMachine}
+	}
+	namespace, _ = s.Scope(namespace)
+	for _, kind := range s.Kinds {
+		found, err := listRefs(ctx, management, kind, namespace, s.Selector)
+		if err != nil {
+			return nil, err
+		}
+		refs = append(refs, found...)
+	}
+	return refs, nil
+}
+
+// listRefs lists the objects of one kind. Machines and Nodes are limited to those that `kubectl 5spot nodes` shows.
+func listRefs(ctx context.Context, management live.Reader, kind schema.GroupVersionKind, namespace string, selector labels.Selector) (refs []Ref, err error) {
+	if kind != kinds.Machine && kind != kinds.Node {
+		objects, err := management.List(ctx, kind, namespace, selector)
+		for _, o := range objects {
+			refs = append(refs, RefTo(kind, o))
+		}
+		return refs, err
+	}
+	found, err := management.Nodes(ctx, namespace)
+	for _, s := range found {
+		ref := RefTo(kind, s.Machine)
+		if kind == kinds.Node {
+			ref.Name = s.NodeName()
+		}
+		if selector.Matches(nodeLabels(s)) && !slices.Contains(refs, ref) {
+			refs = append(refs, ref)
+		}
+	}
+	return refs, err
+}
+
+// targets returns the objects on which a command acts. It fails if a change would reach pools that are not selected.
+func (s Selection) targets(ctx context.Context, management live.Reader, namespace string, warnings io.Writer) ([]Ref, error) {
+	refs, err := s.Resolve(ctx, management, namespace)
+	if err != nil {
+		return nil, err
+	}
+	groups := newGroupResolver(management.Snapshot(s.AllNamespaces), warnings)
+	groups.pauses = s.Pauses
+	groups.coversStatus = s.CoversStatus && s.Cluster == ""
+	refs, err = groups.expand(ctx, s, refs)
+	if err != nil || s.ReadOnly {
+		return refs, err
+	}
+	return refs, groups.checkNoOtherPools(ctx, s, refs)
+}
+
+// describeLeftOut names the ScheduledPools that a selector omits because it has no type, or returns "".
+func (s Selection) describeLeftOut(ctx context.Context, management live.Reader, namespace string) string {
+	if s.Selector == nil || len(s.Kinds) > 0 {
+		return ""
+	}
+	const rule = "without a type, only ScheduledMachines are selected"
+	s.Kinds = []schema.GroupVersionKind{kinds.ScheduledPool}
+	s.ReadOnly = true
+	refs, err := s.targets(ctx, management, namespace, io.Discard)
+	switch {
+	case apierrors.IsForbidden(err), meta.IsNoMatchError(err): // The user could not select ScheduledPools either.
+		return ""
+	case err != nil:
+		return fmt.Sprintf("%s, and ScheduledPools may be left out: %v", rule, err)
+	case len(refs) == 0:
+		return ""
+	}
+	var names []string
+	for _, ref := range refs {
+		names = append(names, ref.Describe(namespace))
+	}
+	return fmt.Sprintf("%s, which leaves out %s. To select both kinds, add the argument sm,sp", rule, status.JoinTruncated(names))
+}
+
+// takeClusterFlag returns the Cluster that --cluster names, and clears the flag. If the kubeconfig has an entry of
+// that name, the flag keeps the meaning that it has in kubectl, and the result is "".
+func takeClusterFlag(f cli.Factory, s Selection) (string, error) {
+	name := *f.ClusterName
+	if name == "" {
+		return "", nil
+	}
+	withoutOverrides := genericclioptions.ConfigFlags{KubeConfig: f.KubeConfig} // The loader of f would remember the flag.
+	kubeconfig, err := withoutOverrides.ToRawKubeConfigLoader().RawConfig()
+	if err != nil || kubeconfig.Clusters[name] != nil {
+		return "", err
+	}
+	onlySchedules := s.Pauses || sets.New(kinds.ScheduledMachine, kinds.ScheduledPool).HasAll(s.Kinds...)
+	if s.Selector == nil || !onlySchedules {
+		return "", fmt.Errorf("--cluster %s needs -l or --all, and the type sm or sp: to select all schedules of that Cluster, specify cluster/%[1]s instead", name)
+	}
+	*f.ClusterName = ""
+	return name, nil
+}
+
+// ForEach calls visit for each selected object in the cluster, and returns all errors. It continues after an
+// error, unless the cluster is unreachable: every further request would wait for the same timeout. It
+// completes s with the meaning that its names have in the cluster.
+func ForEach(f cli.Factory, cmd *cobra.Command, s *Selection, visit func(live.Reader, Ref) error) error {
+	var err error
+	s.Cluster, err = takeClusterFlag(f, *s)
+	if err != nil {
+		return err
+	}
+	management, namespace, err := f.ManagementReader()
+	if err != nil {
+		return err
+	}
+	management = management.WithWarnings(cmd.ErrOrStderr())
+	if s.ReadOnly && s.Selector != nil {
+		management = management.Snapshot(s.AllNamespaces)
+	}
+	if s.ReadOnly {
+		s.Refs, err = s.withClusterNames(cmd.Context(), management, namespace)
+		if err != nil {
+			return err
+		}
+	}
+	refs, err := s.targets(cmd.Context(), management, namespace, cmd.ErrOrStderr())
+	if err != nil {
+		return err
+	}
+	_, scope := s.Scope(namespace)
+	leftOut := s.describeLeftOut(cmd.Context(), management, namespace)
+	switch {
+	case leftOut != "":
+		fmt.Fprintln(cmd.ErrOrStderr(), "Warning: "+leftOut)
+	case len(refs) == 0 && s.Cluster != "":
+		return fmt.Errorf("--cluster: no selected object%s belongs to Cluster %s: check the name with `kubectl 5spot status -A`", scope, s.Cluster)
+	case len(refs) == 0:
+		fmt.Fprintf(cmd.ErrOrStderr(), "No resources found%s.\n", scope)
+	}
+	var errs []error
+	for i, ref := range refs {
+		err := visitOrFallBack(cmd.Context(), management, ref, visit)
+		errs = append(errs, err)
+		if remaining := len(refs) - i - 1; remaining > 0 && cli.IsUnreachable(err) {
+			errs = append(errs, fmt.Errorf("skipped the remaining %d of %d objects", remaining, len(refs)))
+			break
+		}
+	}
+	return errors.Join(errs...)
+}

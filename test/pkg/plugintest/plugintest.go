@@ -1,0 +1,70 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package plugintest runs commands of the kubectl plugin against fake API servers.
+package plugintest
+
+import (
+	"bytes"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/spf13/cobra"
+)
+
+// Plugin builds the root command for each execution.
+type Plugin func() *cobra.Command
+
+// Nowhere is a server that refuses every connection.
+const Nowhere = "http://127.0.0.1:1"
+
+// LogIn makes a server the management cluster.
+func LogIn(t *testing.T, server string) {
+	t.Helper()
+	content := fmt.Sprintf(`{clusters: [{name: a, cluster: {server: %q}}], contexts: [{name: a, context: {cluster: a}}], current-context: a}`, server)
+	t.Setenv("KUBECONFIG", WriteFile(t, content))
+}
+
+// ExecuteOffline runs a command of somebody whose cluster is down.
+func (p Plugin) ExecuteOffline(t *testing.T, args ...string) (string, error) {
+	t.Helper()
+	LogIn(t, Nowhere)
+	return p.Execute(t, args...)
+}
+
+// Execute runs a command of somebody who is logged in.
+func (p Plugin) Execute(t *testing.T, args ...string) (string, error) {
+	t.Helper()
+	cmd := p()
+	var out bytes.Buffer
+	cmd.SetOut(&out)
+	cmd.SetErr(&out)
+	cmd.SetArgs(args)
+	err := cmd.ExecuteContext(t.Context())
+	return out.String(), err
+}
+
+// ExecuteLine runs a command line, and returns its standard output and its standard error.
+func (p Plugin) ExecuteLine(t *testing.T, line string) (stdout, stderr string, err error) {
+	var out, messages strings.Builder
+	cmd := p()
+	cmd.SetOut(&out)
+	cmd.SetErr(&messages)
+	cmd.SetArgs(strings.Fields(line))
+	err = cmd.ExecuteContext(t.Context())
+	return out.String(), messages.String(), err
+}
