@@ -25,6 +25,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/distinct"
 )
 
 // Effect describes what a pause delays.
@@ -56,13 +58,8 @@ func Cause(cluster *clusterv1.Cluster, kind string, o metav1.Object) string {
 
 // Join combines sentences, and omits empty and repeated ones.
 func Join(sentences ...string) string {
-	var distinct []string
-	for _, sentence := range sentences {
-		if sentence != "" && !slices.Contains(distinct, sentence) {
-			distinct = append(distinct, sentence)
-		}
-	}
-	return strings.Join(distinct, ". ")
+	kept := slices.DeleteFunc(distinct.Values(sentences), func(sentence string) bool { return sentence == "" })
+	return strings.Join(kept, ". ")
 }
 
 // String returns text such as "Paused by anna since 2026-12-21T12:00:00Z (suspected bug)". It names no object, so that

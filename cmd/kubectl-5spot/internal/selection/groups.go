@@ -33,6 +33,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/distinct"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -83,20 +84,7 @@ func (r *groupResolver) expand(ctx context.Context, s Selection, refs []Ref) ([]
 		}
 		expanded = append(expanded, schedules...)
 	}
-	return WithoutDuplicates(expanded), nil
-}
-
-// WithoutDuplicates returns the first occurrence of each reference.
-func WithoutDuplicates(refs []Ref) []Ref {
-	var unique []Ref
-	seen := sets.New[Ref]()
-	for _, ref := range refs {
-		if !seen.Has(ref) {
-			seen.Insert(ref)
-			unique = append(unique, ref)
-		}
-	}
-	return unique
+	return distinct.Values(expanded), nil
 }
 
 // keepCluster returns those of the schedules that apply to a Cluster of the given name.

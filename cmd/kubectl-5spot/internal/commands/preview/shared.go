@@ -37,6 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/distinct"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
@@ -142,7 +143,7 @@ func findAllUsers(ctx context.Context, management live.Reader, shared client.Obj
 		users = append(users, members...)
 		incomplete = cmp.Or(incomplete, err)
 	}
-	return selection.WithoutDuplicates(users), incomplete
+	return distinct.Values(users), incomplete
 }
 
 // effectsOn returns the changes of a ScheduledMachine, or of the pools of a ScheduledPool.

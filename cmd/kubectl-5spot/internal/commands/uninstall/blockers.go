@@ -25,12 +25,12 @@ import (
 
 	authorizationv1 "k8s.io/api/authorization/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/util/sets"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/distinct"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
@@ -53,16 +53,7 @@ func (c *Command) findBlockers(ctx context.Context, p *plan) ([]string, error) {
 	}
 	all := slices.Concat(permissions, findStoppedManager(ctx, c.Management, p), p.findUnreachable(), p.findPauses(), tools,
 		p.findAether(), p.findVariables(), p.findSettings(), p.findSizeProblems(), p.findNodesWithoutMachine())
-	return withoutDuplicates(all), nil
-}
-
-func withoutDuplicates(lines []string) []string {
-	seen := sets.New[string]()
-	return slices.DeleteFunc(lines, func(line string) bool {
-		isDuplicate := seen.Has(line)
-		seen.Insert(line)
-		return isDuplicate
-	})
+	return distinct.Values(all), nil
 }
 
 // findStoppedManager checks the manager, which removes the finalizers of ScheduledMachines and NodeGates. Pools do not need it.
