@@ -42,6 +42,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/commands/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/commands/uninstall"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/commands/version"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
 )
 
 func main() {
@@ -53,7 +54,7 @@ func main() {
 	if err := root.Execute(); errors.Is(err, cli.ErrUnhealthy) {
 		os.Exit(cli.ExitUnhealthy) // The output has the details.
 	} else if err != nil {
-		fmt.Fprintln(os.Stderr, "error:", cli.WithoutControlCharacters(err.Error()))
+		fmt.Fprintln(os.Stderr, "error:", printable.Text(err.Error()))
 		os.Exit(1)
 	}
 }

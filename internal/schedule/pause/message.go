@@ -20,7 +20,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -85,10 +84,4 @@ func (r Record) withTime(since string) string {
 		text += " (" + r.Reason + ")"
 	}
 	return text
-}
-
-// printable replaces line breaks, and the characters that a terminal or a browser would interpret.
-func printable(text string) string {
-	isSeparator := func(r rune) bool { return unicode.In(r, unicode.Cc, unicode.White_Space, unicode.Bidi_Control) }
-	return strings.Join(strings.FieldsFunc(text, isSeparator), " ")
 }

@@ -26,6 +26,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
 )
 
 // FieldManager writes the annotation. Its name must not start with "kubectl", because Flux removes the fields of those
@@ -55,8 +57,8 @@ func Of(o metav1.Object) *Record {
 	if err != nil || value.Origin != origin {
 		return nil
 	}
-	value.By = printable(value.By)
-	value.Reason = printable(value.Reason)
+	value.By = printable.Line(value.By)
+	value.Reason = printable.Line(value.Reason)
 	return &value.Record
 }
 

@@ -26,10 +26,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
 )
 
-func TestWithoutControlCharacters(t *testing.T) {
-	NewWithT(t).Expect(WithoutControlCharacters("a\x1b[2J\nb")).To(Equal("a\uFFFD[2J\nb"))
-}
-
 func TestParseOverrideDuration(t *testing.T) {
 	for text, hours := range map[string]float64{"1.5h": 1.5, "2d": 48, "1d12h": 36, "1w": 168, "0s": 0, "0d": 0, "-1h": 0, "5ms": 0, "2": 0, "": 0, "999999d": 0} {
 		if got, err := ParseDuration(text); got.Hours() != hours || (err != nil) != (hours == 0) {

@@ -23,23 +23,12 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/printers"
 )
-
-// WithoutControlCharacters replaces the characters that a terminal would interpret. Messages can quote files and objects.
-func WithoutControlCharacters(text string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsControl(r) && r != '\n' && r != '\t' {
-			return unicode.ReplacementChar
-		}
-		return r
-	}, text)
-}
 
 // OutputFlag is the value of -o. An unsupported format is rejected when the flags are parsed, before a command
 // changes anything.

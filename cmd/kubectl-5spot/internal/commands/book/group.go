@@ -34,6 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 )
@@ -97,7 +98,7 @@ func (r *bookRun) bookCluster(ctx context.Context, cluster client.ObjectKey) err
 	machines, machinesErr := r.newMachineBookings(ctx, cluster)
 	schedules, schedulesErr := r.newScheduleBookings(ctx, cluster)
 	if apierrors.IsForbidden(schedulesErr) && !r.onlyRunning { // Booking a Cluster does not require permission to read its pools.
-		fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: the peaks of Cluster %s are not booked: %s\n", cluster.Name, cli.WithoutControlCharacters(schedulesErr.Error()))
+		fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: the peaks of Cluster %s are not booked: %s\n", cluster.Name, printable.Text(schedulesErr.Error()))
 		schedulesErr = nil
 	}
 	requests := slices.Concat(machines, schedules)

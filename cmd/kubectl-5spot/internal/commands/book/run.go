@@ -36,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 )
@@ -239,7 +240,7 @@ func (r *bookRun) subject(b *v1alpha1.Booking) string {
 
 func (r *bookRun) warn(b *v1alpha1.Booking, warnings ...string) {
 	for _, warning := range warnings {
-		fmt.Fprintln(r.cmd.ErrOrStderr(), "Warning: "+r.subject(b)+cli.WithoutControlCharacters(warning))
+		fmt.Fprintln(r.cmd.ErrOrStderr(), "Warning: "+r.subject(b)+printable.Text(warning))
 	}
 }
 

@@ -37,6 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
 )
 
 var (
@@ -60,7 +61,7 @@ func (r *bookRun) waitForBookings(ctx context.Context) error {
 		err := wait.PollUntilContextCancel(limited, time.Second, true, func(context.Context) (bool, error) { return w.poll(ctx) })
 		switch {
 		case err == nil:
-			fmt.Fprintln(r.messages(), r.subject(b)+cli.WithoutControlCharacters(w.progress))
+			fmt.Fprintln(r.messages(), r.subject(b)+printable.Text(w.progress))
 		case wait.Interrupted(err):
 			errs = append(errs, fmt.Errorf("%stimed out after %s waiting until Booking %s is Ready; it remains in effect. Last status: %s", r.prefix(b), r.timeout, b.Name, w.progress))
 		default:

@@ -40,6 +40,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
 )
 
 // NewCommand returns the explain command.
@@ -139,11 +140,11 @@ func printExplanations(w io.Writer, all []explanation, withNamespace bool) {
 			if withNamespace {
 				section.Summary = e.Namespace + ": " + section.Summary
 			}
-			fmt.Fprintln(w, separator+cli.WithoutControlCharacters(section.Summary))
+			fmt.Fprintln(w, separator+printable.Text(section.Summary))
 			separator = "\n"
 			for _, reason := range section.Reasons {
 				// Indent continuation lines, because Cluster API condition messages can be multi-line lists.
-				fmt.Fprintln(w, "  "+strings.ReplaceAll(cli.WithoutControlCharacters(reason), "\n", "\n    "))
+				fmt.Fprintln(w, "  "+strings.ReplaceAll(printable.Text(reason), "\n", "\n    "))
 			}
 		}
 	}

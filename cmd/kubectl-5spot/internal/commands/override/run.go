@@ -34,6 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/retry"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -141,12 +142,12 @@ func (r *overrideRun) report() {
 		a.target.readPools(r.cmd.Context(), *r.before, r.pending, a.at)
 		label, effects := r.label(a.target.Ref), a.target.effectsOf(a.change, a.at)
 		r.goals = append(r.goals, effects.goals...)
-		fmt.Fprintf(r.messages(), "%s: %s%s\n", label, cli.WithoutControlCharacters(a.change.summary), suffix)
+		fmt.Fprintf(r.messages(), "%s: %s%s\n", label, printable.Text(a.change.summary), suffix)
 		for _, line := range slices.Concat(effects.details, a.change.details) {
-			fmt.Fprintf(r.messages(), "  %s\n", cli.WithoutControlCharacters(line))
+			fmt.Fprintf(r.messages(), "  %s\n", printable.Text(line))
 		}
 		for _, warning := range slices.Concat(effects.warnings, a.change.warnings) {
-			fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: %s: %s\n", label, cli.WithoutControlCharacters(warning))
+			fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: %s: %s\n", label, printable.Text(warning))
 		}
 	}
 	r.unreported = nil

@@ -35,6 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/retry"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
@@ -124,7 +125,7 @@ func (r *pauseRun) unpause(ctx context.Context) error {
 	effects, err := predictUnpause(ctx, listing.NewClient(r.client, r.allNamespaces), ending, time.Now())
 	switch {
 	case apierrors.IsForbidden(err): // A user who may pause must be able to unpause.
-		fmt.Fprintln(r.cmd.ErrOrStderr(), "Warning: the effect on the Machines cannot be shown: "+cli.WithoutControlCharacters(err.Error()))
+		fmt.Fprintln(r.cmd.ErrOrStderr(), "Warning: the effect on the Machines cannot be shown: "+printable.Text(err.Error()))
 	case err != nil:
 		return fmt.Errorf("nothing was unpaused, because the effect on the Machines cannot be shown: %w", err)
 	default:
@@ -207,5 +208,5 @@ func (r *pauseRun) prefix(namespace string) string {
 }
 
 func (r *pauseRun) print(line string) {
-	fmt.Fprintln(r.cmd.OutOrStdout(), cli.WithoutControlCharacters(line))
+	fmt.Fprintln(r.cmd.OutOrStdout(), printable.Text(line))
 }

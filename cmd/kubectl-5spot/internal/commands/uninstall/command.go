@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
@@ -105,10 +106,10 @@ func confirmUninstall(in io.Reader, prompt io.Writer, server string) error {
 	return nil
 }
 
-// printableWriter applies cli.WithoutControlCharacters to each write.
+// printableWriter applies printable.Text to each write.
 type printableWriter struct{ io.Writer }
 
 func (w printableWriter) Write(text []byte) (int, error) {
-	_, err := io.WriteString(w.Writer, cli.WithoutControlCharacters(string(text)))
+	_, err := io.WriteString(w.Writer, printable.Text(string(text)))
 	return len(text), err
 }
