@@ -22,6 +22,8 @@ import (
 	"io"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
 )
 
 // The character and the ANSI color code for each state of an hour in the text calendar.
@@ -35,8 +37,9 @@ const (
 	clockChangeColor = "35"
 )
 
-// colorize wraps a text in an ANSI color, if color is true and there is a code.
+// colorize makes a text printable, and wraps it in an ANSI color, if color is true and there is a code.
 func colorize(color bool, text, code string) string {
+	text = printable.Text(text)
 	if !color || code == "" {
 		return text
 	}
@@ -63,7 +66,7 @@ func (p *Preview) writeTitle(w io.Writer) {
 }
 
 func (p *Preview) writeState(w io.Writer, color bool) {
-	fmt.Fprintln(w, p.Now())
+	fmt.Fprintln(w, printable.Text(p.Now()))
 	for _, note := range p.Notes {
 		fmt.Fprintln(w, colorize(color, note, warningColor))
 	}
@@ -118,19 +121,19 @@ func (p *Preview) writeCalendar(w io.Writer, color bool) {
 	fmt.Fprintln(w)
 
 	if len(p.Exceptions) > 0 {
-		fmt.Fprintf(w, "\nExceptions\n  %s\n", strings.Join(p.Exceptions, "\n  "))
+		writeSection(w, "Exceptions", p.Exceptions...)
 	}
 }
 
 func (p *Preview) writeDetails(w io.Writer, color bool) {
 	if len(p.Bookings) > 0 {
-		fmt.Fprintf(w, "\n%s\n  %s\n", p.BookingsTitle(), strings.Join(p.Bookings, "\n  "))
+		writeSection(w, p.BookingsTitle(), p.Bookings...)
 	}
 	if p.Pool != nil {
-		fmt.Fprintf(w, "\nSize of %s\n  %s\n", p.Pool.Target, strings.Join(p.Pool.Lines(), "\n  "))
+		writeSection(w, "Size of "+p.Pool.Target, p.Pool.Lines()...)
 	}
 	for _, s := range p.effects() {
-		fmt.Fprintf(w, "\n%s\n  %s\n", s.Title, strings.Join(s.Lines, "\n  "))
+		writeSection(w, s.Title, s.Lines...)
 	}
 	if len(p.Creates) > 0 {
 		fmt.Fprintln(w, "\nObjects created for each window")
@@ -150,13 +153,17 @@ func (p *Preview) writeDetails(w io.Writer, color bool) {
 		fmt.Fprintf(w, "  %s\n", colorize(color, taint.Text, code))
 	}
 	if len(p.Notices) > 0 {
-		fmt.Fprintf(w, "\nShutdown notice\n  %s\n", strings.Join(p.Notices, "\n  "))
+		writeSection(w, "Shutdown notice", p.Notices...)
 	}
 	if p.Unseen != "" {
-		fmt.Fprintf(w, "\nNot checked\n  %s\n", p.Unseen)
+		writeSection(w, "Not checked", p.Unseen)
 	}
 	fmt.Fprintf(w, "\nTime zone database: %s\n%s\n", p.Rules, p.Sum())
 	if p.Money != nil {
 		fmt.Fprintln(w, p.Money)
 	}
+}
+
+func writeSection(w io.Writer, title string, lines ...string) {
+	fmt.Fprintln(w, printable.Text("\n"+title+"\n  "+strings.Join(lines, "\n  ")))
 }

@@ -31,6 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/manifest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
 )
 
 // NewCommand returns the convert command.
@@ -90,7 +91,7 @@ func convertFiles(cmd *cobra.Command, files []string) ([]*unstructured.Unstructu
 	}
 	warnings, err := convert.Objects(objects, validateConverted)
 	for _, warning := range warnings {
-		cmd.PrintErrln("Warning:", warning)
+		cmd.PrintErrln("Warning:", printable.Text(warning))
 	}
 	return objects, err
 }

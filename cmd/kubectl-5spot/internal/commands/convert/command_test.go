@@ -79,6 +79,8 @@ var conversions = []struct{ name, in, out, warning string }{
 	{"exported list", "{apiVersion: v1, kind: List, items: [" + strings.Replace(deskMachine("v1alpha1", deskInline), "metadata: {",
 		"status: {ready: true}, metadata: {uid: a, resourceVersion: '1', finalizers: [5spot.finos.org/scheduledmachine, example.com/audit], ", 1) + "]}",
 		deskMachine("v1alpha1", deskConverted), "removed the finalizer example.com/audit"},
+	{"control character", strings.Replace(deskMachine("v1alpha1", deskInline), "metadata: {", `metadata: {finalizers: ["a\e[2J"], `, 1),
+		deskMachine("v1alpha1", deskConverted), "removed the finalizer a\uFFFD[2J"},
 	{"spaces", deskHours("daysOfWeek: [' mon - wed, fri'], hoursOfDay: ['1, 3'], timezone: Asia/Tokyo"),
 		deskShared("daysOfWeek: ['mon-wed,fri'], hoursOfDay: ['1,3'], timezone: Asia/Tokyo"), ""},
 	{"no hours", deskHours("daysOfWeek: [mon], hoursOfDay: [], enabled: true"), deskShared("enabled: false"), "never active"},

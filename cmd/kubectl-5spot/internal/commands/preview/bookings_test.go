@@ -126,3 +126,10 @@ func TestPreviewOfSeveralClustersMarksTheBookedHours(t *testing.T) {
 	g.Expect(previewWeek(t, "sp/nightly", "-o", "html")).To(And(ContainSubstring(`<span class="booked">`), ContainSubstring("booked for some Clusters")))
 	g.Expect(previewWeek(t, "sp/nightly", "-o", "jsonpath={.totals.onHours}")).To(Equal("50"))
 }
+
+func TestPreviewPrintsABookingWithoutControlCharacters(t *testing.T) {
+	f, _ := plugintest.SleepingCluster()
+	f.Book("dev", "late", 0, time.Hour).Spec.By = "ben\x1b[2J"
+	plugintest.LogInToFleet(t, f)
+	NewWithT(t).Expect(plugin.Execute(t, "preview", "sp/workers")).To(And(ContainSubstring("by ben\uFFFD[2J"), Not(ContainSubstring("\x1b"))))
+}
