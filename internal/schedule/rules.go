@@ -73,33 +73,27 @@ func (r *rules) needsCalendar() bool {
 }
 
 func (r *rules) buildTimeline() timeline {
-	var minutes [minutesInWeek]bool
+	var active []minuteRange
 	for day, dayActive := range r.days {
 		for hour, hourActive := range r.hours {
 			if dayActive && hourActive {
-				markActive(&minutes, day*minutesInDay+hour*60, 60)
+				active = appendMinutes(active, day*minutesInDay+hour*60, 60)
 			}
 		}
 	}
 	for _, w := range r.windows {
 		for day, dayActive := range w.days {
 			if dayActive && w.isWeekly() {
-				markActive(&minutes, day*minutesInDay+w.start, w.length())
+				active = appendMinutes(active, day*minutesInDay+w.start, w.length())
 			}
 		}
 	}
 	if r.needsCalendar() {
-		return timeline{calendar: &calendar{rules: new(*r), week: newWeek(&minutes), months: map[int64]monthPattern{}}}
+		return timeline{calendar: &calendar{rules: new(*r), week: newWeek(active), months: map[int64]monthPattern{}}}
 	}
-	l := timeline{week: newWeek(&minutes)}
+	l := timeline{week: newWeek(active)}
 	for _, e := range r.exceptions {
 		l.exceptions = overlay(l.exceptions, e.exceptionSpan)
 	}
 	return l
-}
-
-func markActive(minutes *[minutesInWeek]bool, start, length int) {
-	for i := start; i < start+length; i++ {
-		minutes[i%minutesInWeek] = true
-	}
 }

@@ -16,7 +16,10 @@ limitations under the License.
 
 package schedule
 
-import "sort"
+import (
+	"slices"
+	"sort"
+)
 
 const (
 	secondsInMinute = 60
@@ -43,16 +46,39 @@ type week struct {
 	activeAtEnd bool
 }
 
-func newWeek(minutes *[minutesInWeek]bool) week {
-	w := week{activeAtEnd: minutes[minutesInWeek-1]}
-	active := w.activeAtEnd
-	for i, next := range minutes {
-		if next != active {
-			w.transitions = append(w.transitions, int64(i)*secondsInMinute)
-			active = next
+// minuteRange is a range [start, end) of minutes since Monday 00:00.
+type minuteRange struct{ start, end int }
+
+// appendMinutes adds a range. Its part after the end of the week continues on Monday.
+func appendMinutes(ranges []minuteRange, start, length int) []minuteRange {
+	end := start + length
+	if end > minutesInWeek {
+		ranges = append(ranges, minuteRange{0, end - minutesInWeek})
+	}
+	return append(ranges, minuteRange{start, min(end, minutesInWeek)})
+}
+
+// newWeek returns the week that is active in the ranges, which may overlap. It sorts them in place.
+func newWeek(active []minuteRange) week {
+	slices.SortFunc(active, func(a, b minuteRange) int { return a.start - b.start })
+	var bounds []int64
+	for _, r := range active {
+		start := int64(r.start) * secondsInMinute
+		end := int64(r.end) * secondsInMinute
+		if last := len(bounds) - 1; last >= 0 && start <= bounds[last] {
+			bounds[last] = max(bounds[last], end)
+		} else {
+			bounds = append(bounds, start, end)
 		}
 	}
-	return w
+	switch last := len(bounds) - 1; {
+	case last < 0 || bounds[last] < secondsInWeek:
+		return week{transitions: bounds}
+	case bounds[0] == 0: // The last range continues in the first one.
+		return week{transitions: bounds[1:last], activeAtEnd: true}
+	default: // The last range ends on Monday at 00:00.
+		return week{transitions: slices.Insert(bounds[:last], 0, 0), activeAtEnd: true}
+	}
 }
 
 // secondOfWeek returns the seconds since Monday 00:00. It is also correct for times before 1970, which are
