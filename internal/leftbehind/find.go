@@ -37,7 +37,7 @@ import (
 const (
 	// RecheckInterval is how often a Node that is left behind is checked again.
 	RecheckInterval = time.Minute
-	// doubtInterval is how often a Node is checked that stays open because it may belong to a starting Machine.
+	// doubtInterval is how often a Node is checked that stays open because it may belong to a starting Machine of another owner.
 	doubtInterval = 5 * time.Second
 )
 
@@ -61,6 +61,8 @@ type Node struct {
 	claim claim
 	// machineIsGone is true if no Machine has the name in Suspect.machine.
 	machineIsGone bool
+	// awaitsOwnMachine is true if that Machine is starting. Its events reach the controller, so no poll is needed.
+	awaitsOwnMachine bool
 	// deletionFailure explains why the Node could not be deleted. It is usually empty.
 	deletionFailure string
 }
@@ -90,7 +92,7 @@ func (n Node) needsReopening() bool { return n.isClosed && n.claim == adopted }
 // RecheckAfter returns the time after which the search that found the Nodes should be repeated, or zero.
 func RecheckAfter(found []Node) time.Duration {
 	switch {
-	case slices.ContainsFunc(found, func(n Node) bool { return n.claim == awaited && !n.isClosed }):
+	case slices.ContainsFunc(found, func(n Node) bool { return n.claim == awaited && !n.isClosed && !n.awaitsOwnMachine }):
 		return doubtInterval
 	case len(found) > 0:
 		return RecheckInterval
@@ -169,7 +171,8 @@ func (m *clusterMachines) judge(ctx context.Context, suspect Suspect) (Node, err
 		default:
 			node.claim = max(node.claim, claimOf(expected, suspect))
 		}
-		if node.claim == adopted || node.claim == awaited && !suspect.isClosed {
+		node.awaitsOwnMachine = node.claim == awaited
+		if node.claim == adopted || node.awaitsOwnMachine && !suspect.isClosed {
 			return node, nil
 		}
 	}

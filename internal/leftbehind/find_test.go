@@ -202,6 +202,14 @@ func TestRecheckAfterIsShortWhileANodeMayBelongToAStartingMachine(t *testing.T) 
 	g.Expect(reported).To(BeEmpty())
 }
 
+func TestRecheckAfterIsLongWhileTheOwnMachineOfANodeIsStarting(t *testing.T) {
+	g := NewWithT(t)
+	suspects := OfScheduledMachine(desk(), nil, []corev1.Node{newNode("desk", "host://1")})
+	found, err := Find(t.Context(), management(g, newMachine("desk", "", "", 1)), clusterKey, suspects)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(RecheckAfter(found)).To(Equal(RecheckInterval))
+}
+
 type listCounter struct {
 	client.Reader
 	lists int
