@@ -168,7 +168,9 @@ func decideMachine(o observed) step {
 // needsUpdate reports whether the Machine differs from the desired one. It skips the status, which is large and the same.
 func (o observed) needsUpdate() bool {
 	desired := o.desiredMachine()
-	return !equality.Semantic.DeepEqual(&desired.ObjectMeta, &o.machine.ObjectMeta) || !equality.Semantic.DeepEqual(&desired.Spec, &o.machine.Spec)
+	hasSameKeys := maps.Equal(desired.Labels, o.machine.Labels) && maps.Equal(desired.Annotations, o.machine.Annotations)
+	hasSameOwners := equality.Semantic.DeepEqual(desired.OwnerReferences, o.machine.OwnerReferences)
+	return !hasSameKeys || !hasSameOwners || !equality.Semantic.DeepEqual(&desired.Spec, &o.machine.Spec)
 }
 
 // needsUpdateBeforeDeletion reports whether the Machine still lacks hooks or timeouts that protect its Pods. If the

@@ -25,7 +25,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -83,7 +82,7 @@ func (r *Reconciler) replacesClusterAPIDrain(ctx context.Context, o observed) bo
 	}
 	machines, err := nodes.ListMachines(ctx, r.Client, client.ObjectKeyFromObject(o.cluster))
 	hasControlPlaneMachine := err == nil && slices.ContainsFunc(machines, func(m clusterv1.Machine) bool {
-		return util.IsControlPlaneMachine(&m) && !isDeleting(&m)
+		return metav1.HasLabel(m.ObjectMeta, clusterv1.MachineControlPlaneLabel) && m.DeletionTimestamp.IsZero()
 	})
 	return !hasControlPlaneMachine && !r.preflight.HasExternalControlPlane(ctx, r.subject(o))
 }
