@@ -56,7 +56,8 @@ type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
 // enqueueByPriority enqueues a ScheduledMachine with its spec.priority. This also applies at startup, so
 // that schedule transitions missed during downtime are handled in priority order. Status-only updates get
-// the lowest priority. They are still enqueued, to correct a status that was computed from a stale cache.
+// the lowest priority. They are still enqueued, to correct a status that was computed from a stale cache, and because
+// some decisions depend on the stored status: for example, a Machine is replaced only after ObjectsValid accepts the new spec.
 var enqueueByPriority = handler.Funcs{
 	CreateFunc: func(_ context.Context, e event.CreateEvent, q queue) {
 		enqueueWithPriority(q, client.ObjectKeyFromObject(e.Object), priorityOf(e.Object))
