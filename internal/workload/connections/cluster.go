@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/failure"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
 )
 
 // Failed attempts to connect are repeated with exponential backoff between these delays, plus jitter.
@@ -142,7 +143,7 @@ func (c *Cache) runConnection(ctx context.Context, k *cluster) (wasReached bool,
 		c.recordResponse(ctx, k, opened, nodesChanged)
 	}}
 	watch.isOutdated = func() bool { return c.isOutdated(ctx, k.key, opened) }
-	err = opened.retries.Annotate(watch.run(ctx))
+	err = opened.retries.Annotate(watchloop.Loop(ctx, watch))
 	if !wasReached {
 		opened.close()
 	}

@@ -61,8 +61,8 @@ var (
 	negotiator  = runtime.NewClientNegotiator(clientgoscheme.Codecs.WithoutConversion(), corev1.SchemeGroupVersion)
 )
 
-// nodeWatch keeps the Nodes of a connection current. Unlike those of [watchloop], all its watches are short, because
-// their renewals decide whether the Cluster is reachable.
+// nodeWatch is the [watchloop.Strategy] for the Nodes of a connection. All its watches are short, because their
+// renewals decide whether the Cluster is reachable.
 type nodeWatch struct {
 	*connection
 	// onResponse is called when the API server has accepted or forbidden a request. nodesChanged is true if the Nodes became readable or forbidden.
@@ -70,42 +70,41 @@ type nodeWatch struct {
 	// isOutdated reports whether a new connection would have another kubeconfig.
 	isOutdated func() bool
 
-	// version is the resourceVersion of the cache. It is empty if the Nodes must be listed.
-	version      string
 	lastResponse time.Time
+	// giveUpAt is zero during the first attempt.
+	giveUpAt time.Time
+	// patience is how long the API server may take to answer the next watch or probe.
+	patience time.Duration
 }
 
-// run returns when the first attempt fails, the kubeconfig changes or is rejected, or the cluster has been silent for
+// Next gives up when the first attempt fails, the kubeconfig changes or is rejected, or the cluster has been silent for
 // too long.
-func (w *nodeWatch) run(ctx context.Context) error {
-	var giveUpAt time.Time
-	for ctx.Err() == nil {
-		next := time.Now().Add(minRetryDelay)
-		err := w.attempt(ctx, giveUpAt)
-		wasReached := !w.lastResponse.IsZero()
-		switch {
-		case wasReached && w.isOutdated():
-			w.nodes.setProblem(ErrStale)
-			return errOutdated
-		case err == nil:
-			giveUpAt = time.Now().Add(max(detectionTime-time.Since(w.lastResponse), minPatience))
-		case apierrors.IsForbidden(err): // The cluster is reachable, and other requests may be allowed.
-			w.respond(err)
-			next = time.Now().Add(minPatience)
-			giveUpAt = time.Now().Add(detectionTime)
-		default:
-			w.nodes.setProblem(fmt.Errorf("%w: %v", ErrStale, err)) //nolint:errorlint // A reader must not mistake the cause, such as NotFound, for its own result.
-			hasTimeLeft := time.Now().Before(giveUpAt) && next.Before(giveUpAt)
-			if !hasTimeLeft || apierrors.IsUnauthorized(err) {
-				return err
-			}
-			if failure.IsTimeout(err) {
-				w.sockets.CloseAll() // A firewall or load balancer may have dropped the socket without notice.
-			}
+func (w *nodeWatch) Next(_ context.Context, last watchloop.Attempt) (time.Time, error) {
+	pause := max(minRetryDelay-time.Since(last.Began), 0)
+	wasReached := !w.lastResponse.IsZero()
+	switch {
+	case wasReached && w.isOutdated():
+		w.nodes.setProblem(ErrStale)
+		return time.Time{}, errOutdated
+	case last.Err == nil:
+		w.giveUpAt = time.Now().Add(max(detectionTime-time.Since(w.lastResponse), minPatience))
+	case apierrors.IsForbidden(last.Err): // The cluster is reachable, and other requests may be allowed.
+		w.respond(last.Err)
+		pause = minPatience
+		w.giveUpAt = time.Now().Add(detectionTime)
+	default:
+		w.nodes.setProblem(fmt.Errorf("%w: %v", ErrStale, last.Err)) //nolint:errorlint // A reader must not mistake the cause, such as NotFound, for its own result.
+		hasTimeLeft := pause < time.Until(w.giveUpAt)
+		if !hasTimeLeft || apierrors.IsUnauthorized(last.Err) {
+			return time.Time{}, last.Err
 		}
-		sleep(ctx, time.Until(next))
+		if failure.IsTimeout(last.Err) {
+			w.sockets.CloseAll() // A firewall or load balancer may have dropped the socket without notice.
+		}
 	}
-	return ctx.Err()
+	next := time.Now().Add(pause)
+	w.patience = min(answerTimeout, w.giveUpAt.Sub(next))
+	return next, nil
 }
 
 // respond records a response of the API server. problem is nil if the cache is current.
@@ -118,112 +117,20 @@ func (w *nodeWatch) respond(problem error) {
 	w.onResponse(wasReadable != isReadable || apierrors.IsForbidden(previous) != apierrors.IsForbidden(problem))
 }
 
-// attempt lists the Nodes if needed, and follows one watch to its end. It returns nil if the API server answered.
-// giveUpAt is zero for the first attempt.
-func (w *nodeWatch) attempt(ctx context.Context, giveUpAt time.Time) error {
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	silence := time.AfterFunc(RequestTimeout, func() { cancel(errNoAnswer) })
-	defer silence.Stop()
-	if err := w.prepare(ctx, silence, giveUpAt); err != nil {
-		return errors.Join(err, context.Cause(ctx))
-	}
-	request := w.start(ctx)
-	err := w.awaitAnswer(request)
-	if apierrors.IsGone(err) || apierrors.IsResourceExpired(err) {
-		w.version = ""
-	}
-	if err != nil {
-		return errors.Join(err, context.Cause(ctx))
-	}
-	silence.Reset(maxWatchAge)
-	w.respond(nil)
-	events, err := request.result()
-	if err == nil {
-		w.follow(events)
-	}
-	isMute := ctx.Err() != nil
-	if isMute || err != nil || w.version == "" { // The watch may have missed changes.
-		w.version = ""
-		w.nodes.setProblem(ErrStale)
-	}
-	return nil
-}
-
-// prepare lists the Nodes if needed. It resets silence to the time that each request may take, including the watch.
-func (w *nodeWatch) prepare(ctx context.Context, silence *time.Timer, giveUpAt time.Time) error {
-	isRenewal := !giveUpAt.IsZero()
-	if isRenewal {
-		silence.Reset(min(answerTimeout, time.Until(giveUpAt)))
-	}
-	if w.version != "" {
-		return nil
-	}
+// List reads the latest version, so the cache never goes back in time.
+func (w *nodeWatch) List(ctx context.Context) (version string, err error) {
+	isRenewal := !w.giveUpAt.IsZero()
 	if isRenewal { // A list on a dead socket would leave no time to try a new socket.
 		if err := w.probe(ctx); err != nil {
-			return err
+			return "", err
 		}
 	}
-	extend := func() { silence.Reset(RequestTimeout) }
-	extend()
-	defer extend()
-	return w.list(ctx, extend)
-}
-
-// watchRequest is a watch whose response headers may not have arrived.
-type watchRequest struct {
-	// pending is done when the headers have arrived, or the request has failed or is being canceled.
-	pending context.Context
-	// finished is closed when events or err is set.
-	finished chan struct{}
-	events   *restwatch.Decoder
-	err      error
-}
-
-// start opens a watch at the version of the cache in the background.
-func (w *nodeWatch) start(ctx context.Context) *watchRequest {
-	version := w.version
-	pending, stop := context.WithCancel(ctx)
-	request := &watchRequest{pending: pending, finished: make(chan struct{})}
-	go func() {
-		defer stop()
-		defer close(request.finished)
-		request.events, request.err = w.open(ctx, version)
-	}()
-	return request
-}
-
-// result waits for the response headers.
-func (r *watchRequest) result() (*restwatch.Decoder, error) {
-	<-r.finished
-	return r.events, r.err
-}
-
-// awaitAnswer returns the result of a watch request, or that of a probe if it comes first. A proxy such as nginx holds
-// back the headers of a watch until its first event, so their absence does not show an outage.
-func (w *nodeWatch) awaitAnswer(request *watchRequest) (err error) {
-	sleep(request.pending, probeDelay)
-	if request.pending.Err() == nil {
-		err = w.probe(request.pending)
-	}
-	if request.pending.Err() != nil {
-		_, err = request.result()
-	}
-	return err
-}
-
-// probe sends a short request.
-func (w *nodeWatch) probe(ctx context.Context) error {
-	return w.live.List(ctx, &corev1.NodeList{}, client.Limit(1))
-}
-
-// list replaces the cached Nodes. It reads the latest version, so the cache never goes back in time.
-func (w *nodeWatch) list(ctx context.Context, onPage func()) error {
+	w.patience = RequestTimeout
 	var all []*corev1.Node
-	for next := ""; ; onPage() {
+	for next := ""; ; {
 		page := &corev1.NodeList{}
 		if err := w.live.List(ctx, page, client.Limit(pageSize), client.Continue(next)); err != nil {
-			return fmt.Errorf("listing Nodes: %w", err)
+			return "", fmt.Errorf("listing Nodes: %w", err)
 		}
 		for i := range page.Items {
 			all = append(all, trim(&page.Items[i]))
@@ -231,10 +138,59 @@ func (w *nodeWatch) list(ctx context.Context, onPage func()) error {
 		next = page.Continue
 		if next == "" {
 			w.nodes.replace(all)
-			w.version = page.ResourceVersion
-			return nil
+			return page.ResourceVersion, nil
 		}
 	}
+}
+
+// Watch returns no error if the API server has accepted the watch, or has answered a probe first. A proxy such as nginx
+// holds back the headers of a watch until its first event, so their absence does not show an outage.
+func (w *nodeWatch) Watch(ctx context.Context, after string, onEvent func(version string)) (canResume bool, err error) {
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	silence := time.AfterFunc(w.patience, func() { cancel(errNoAnswer) })
+	defer silence.Stop()
+	pending, endPending := context.WithCancel(ctx)
+	var events *restwatch.Decoder
+	var openErr error
+	opened := make(chan struct{})
+	go func() {
+		defer endPending()
+		defer close(opened)
+		events, openErr = w.open(ctx, after)
+	}()
+
+	sleep(pending, probeDelay)
+	if pending.Err() == nil {
+		err = w.probe(pending)
+	}
+	if pending.Err() != nil {
+		<-opened
+		err = openErr
+	}
+	if err != nil {
+		return true, errors.Join(err, context.Cause(ctx))
+	}
+	silence.Reset(maxWatchAge)
+	w.respond(nil)
+
+	<-opened
+	if openErr == nil {
+		canResume = w.follow(events, onEvent)
+	}
+	isMute := ctx.Err() != nil
+	if isMute || !canResume { // The watch may have missed changes.
+		w.nodes.setProblem(ErrStale)
+		return false, nil
+	}
+	return true, nil
+}
+
+// probe sends a short request.
+func (w *nodeWatch) probe(ctx context.Context) error {
+	ctx, cancel := context.WithTimeoutCause(ctx, w.patience, errNoAnswer)
+	defer cancel()
+	return w.live.List(ctx, &corev1.NodeList{}, client.Limit(1))
 }
 
 // open starts a watch at a resourceVersion, and waits for its response headers.
@@ -274,22 +230,21 @@ func decoderOf(response *http.Response) (*restwatch.Decoder, error) {
 }
 
 // follow applies the events of a watch to the cache until the watch ends.
-func (w *nodeWatch) follow(events *restwatch.Decoder) {
+func (w *nodeWatch) follow(events *restwatch.Decoder, onEvent func(version string)) (canResume bool) {
 	defer events.Close()
 	for {
 		change, object, err := events.Decode()
 		node, isNode := object.(*corev1.Node)
 		switch {
 		case utilnet.IsProbableEOF(err):
-			return
+			return true
 		case !isNode: // The event is unreadable, or is an error, usually that the version is too old.
-			w.version = ""
-			return
+			return false
 		case change == watch.Deleted:
 			w.nodes.delete(node.Name)
 		default:
 			w.nodes.set(trim(node))
 		}
-		w.version = node.ResourceVersion
+		onEvent(node.ResourceVersion)
 	}
 }

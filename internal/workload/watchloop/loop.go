@@ -15,14 +15,6 @@ limitations under the License.
 */
 
 // Package watchloop keeps a cache current with few requests, even behind a proxy that loses watches.
-//
-// A watch lasts 5 to 10 minutes, as in client-go, and the next one resumes at its last version. Unlike client-go's
-// reflector, the loop does not trust a watch that has been silent for [MaxSilence], because neither TCP keep-alives nor
-// HTTP/2 pings find a watch that a proxy has lost.
-//
-// One silent or broken watch proves no fault. An API server sends no bookmarks unless etcd reports progress, and many
-// proxies close idle requests. The loop therefore resumes with a short watch, whose end must arrive. It lists the
-// objects again only if that watch fails too, or if the API server rejects the version.
 package watchloop
 
 import (
@@ -52,6 +44,54 @@ const (
 	jitter   = 0.1
 )
 
+// Strategy sends the requests of [Loop], and decides when to send the next ones.
+type Strategy interface {
+	// List replaces the cached objects, and returns their resourceVersion.
+	List(ctx context.Context) (version string, err error)
+	// Watch applies the changes after a resourceVersion until the watch ends, and passes each version to onEvent.
+	Watch(ctx context.Context, after string, onEvent func(version string)) (canResume bool, err error)
+	// Next returns the time of the next attempt, or an error that ends the loop.
+	Next(ctx context.Context, last Attempt) (time.Time, error)
+}
+
+// Attempt is the result of one watch, and of the list before it if there was one.
+type Attempt struct {
+	Began time.Time
+	Err   error
+	// NeedsList is true if the next attempt starts with a list.
+	NeedsList bool
+	// isRejected is true if Err says that the version of the watch is too old.
+	isRejected bool
+}
+
+// Loop lists the objects, and then starts each watch at the last version of the previous one. It lists again if the API
+// server rejects that version, or the watch cannot be resumed. It returns when ctx is done or the strategy gives up.
+func Loop(ctx context.Context, strategy Strategy) error {
+	var version string
+	attempt := Attempt{NeedsList: true}
+	for ctx.Err() == nil {
+		attempt = Attempt{Began: time.Now(), NeedsList: attempt.NeedsList}
+		if attempt.NeedsList {
+			version, attempt.Err = strategy.List(ctx)
+		}
+		if attempt.Err == nil {
+			canResume, err := strategy.Watch(ctx, version, func(latest string) { version = latest })
+			attempt.Err = err
+			attempt.isRejected = apierrors.IsGone(err) || apierrors.IsResourceExpired(err)
+			attempt.NeedsList = attempt.isRejected || !canResume || version == ""
+		}
+		next, err := strategy.Next(ctx, attempt)
+		if err != nil {
+			return err
+		}
+		select {
+		case <-ctx.Done():
+		case <-time.After(time.Until(next)):
+		}
+	}
+	return ctx.Err()
+}
+
 // Source fills the cache of one kind of object.
 type Source interface {
 	// List replaces the cached objects, and returns their resourceVersion.
@@ -61,62 +101,45 @@ type Source interface {
 	Watch(ctx context.Context, after string, timeoutSeconds int64, onEvent func(version string)) error
 }
 
-// loop is the state of [Run].
-type loop struct {
-	source Source
-	// version is the resourceVersion of the cache. It is empty if the objects must be listed.
-	version string
+// Run runs [Loop] with long watches until ctx is done. Each call of onFailure is followed by a list.
+//
+// A watch lasts 5 to 10 minutes, as in client-go, and the next one resumes at its last version. Unlike client-go's
+// reflector, the loop does not trust a watch that has been silent for [MaxSilence], because neither TCP keep-alives nor
+// HTTP/2 pings find a watch that a proxy has lost.
+//
+// One silent or broken watch proves no fault. An API server sends no bookmarks unless etcd reports progress, and many
+// proxies close idle requests. The loop therefore resumes with a short watch, whose end must arrive. It lists the
+// objects again only if that watch fails too, or if the API server rejects the version.
+func Run(ctx context.Context, source Source, onFailure func(error)) {
+	_ = Loop(ctx, &longWatches{Source: source, onFailure: onFailure}) // The only error is that of ctx.
+}
+
+// longWatches is the [Strategy] of [Run].
+type longWatches struct {
+	Source
+	onFailure func(error)
+	delay     time.Duration
 	// isInDoubt is true if the last watch did not work.
 	isInDoubt bool
 }
 
-// Run lists and watches until ctx is done. Each call of onFailure is followed by a list.
-func Run(ctx context.Context, source Source, onFailure func(error)) {
-	l := &loop{source: source}
-	for delay := minDelay; ctx.Err() == nil; delay = min(2*delay, ShortTimeout) {
-		began := time.Now()
-		err := l.attempt(ctx)
-		switch {
-		case ctx.Err() != nil:
-			return
-		case err != nil:
-			onFailure(err)
-		case !l.isInDoubt:
-			delay = minDelay
-		case l.version == "":
-			ctrl.LoggerFrom(ctx).V(2).Info("Listing the objects again, because their watch could not be resumed")
-		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(wait.Jitter(delay, jitter) - time.Since(began)):
-		}
-	}
-}
-
-// attempt lists the objects if needed, and follows one watch to its end. It returns the error to report, if any.
-func (l *loop) attempt(ctx context.Context) error {
-	if l.version == "" {
-		version, err := l.source.List(ctx)
-		if err != nil {
-			return err
-		}
-		l.version = version
-	}
-	worked, err := l.watch(ctx)
-	failedTwice := l.isInDoubt && !worked
-	l.isInDoubt = !worked
+func (l *longWatches) Next(ctx context.Context, last Attempt) (time.Time, error) {
+	l.delay = min(max(2*l.delay, minDelay), ShortTimeout)
+	hasFailed := last.Err != nil && last.NeedsList && !last.isRejected
 	switch {
-	case apierrors.IsGone(err), apierrors.IsResourceExpired(err):
-		l.version = ""
-	case failedTwice:
-		l.version = ""
-		return err
+	case ctx.Err() != nil:
+	case hasFailed:
+		l.onFailure(last.Err)
+	case !l.isInDoubt:
+		l.delay = minDelay
+	case last.NeedsList:
+		ctrl.LoggerFrom(ctx).V(2).Info("Listing the objects again, because their watch could not be resumed")
 	}
-	return nil
+	return last.Began.Add(wait.Jitter(l.delay, jitter)), nil
 }
 
-// watch follows one watch. It has worked if it ends without an error, either after an event or at its timeout.
-func (l *loop) watch(ctx context.Context) (worked bool, err error) {
+// Watch follows one watch. It has worked if it ends without an error, either after an event or at its timeout.
+func (l *longWatches) Watch(ctx context.Context, after string, onEvent func(version string)) (canResume bool, err error) {
 	timeout := ShortTimeout
 	if !l.isInDoubt {
 		timeout = wait.Jitter(longTimeout, 1)
@@ -127,15 +150,19 @@ func (l *loop) watch(ctx context.Context) (worked bool, err error) {
 	defer silence.Stop()
 	began := time.Now()
 	hadEvent := false
-	err = l.source.Watch(ctx, l.version, int64(timeout.Seconds()), func(version string) {
-		l.version = version
+	err = l.Source.Watch(ctx, after, int64(timeout.Seconds()), func(version string) {
+		onEvent(version)
 		hadEvent = true
 		silence.Reset(MaxSilence)
 	})
-	if ctx.Err() != nil {
-		return false, nil
-	}
+	isMute := ctx.Err() != nil
 	// client-go reports a request that got no response as a watch without events.
 	reachedTimeout := time.Since(began) >= timeout-clockTolerance
-	return err == nil && (hadEvent || reachedTimeout), err
+	worked := !isMute && err == nil && (hadEvent || reachedTimeout)
+	canResume = worked || !l.isInDoubt
+	l.isInDoubt = !worked
+	if isMute {
+		return canResume, nil
+	}
+	return canResume, err
 }
