@@ -73,7 +73,7 @@ type apiServer struct {
 	omitsBookmarks, endsWatches atomic.Bool
 	// cutsIdleWatches imitates a proxy that aborts a request after 30 seconds without data.
 	cutsIdleWatches atomic.Bool
-	// isSlow delays each request by almost 4 seconds.
+	// isSlow delays each request by 4 seconds.
 	isSlow   atomic.Bool
 	requests atomic.Int64
 	// dialed counts the sockets that were ever opened. Those up to the number lostSockets get no more responses.
@@ -175,7 +175,7 @@ func (s *apiServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	s.requests.Add(1)
 	if s.isSlow.Load() {
 		select {
-		case <-time.After(3900 * time.Millisecond):
+		case <-time.After(4 * time.Second):
 		case <-r.Context().Done():
 		}
 	}

@@ -42,8 +42,9 @@ import (
 const (
 	// maxWatchAge is the age at which a watch counts as lost, because its end has not arrived.
 	maxWatchAge = watchloop.ShortTimeout + 3*time.Second
-	// answerTimeout is how long the API server may take to accept a watch, or to answer a probe instead.
-	answerTimeout = 5 * time.Second
+	// answerTimeout is how long the API server may take to accept a watch, or to answer a probe instead. It allows
+	// for a server that needs 4 seconds for each request.
+	answerTimeout = probeDelay + 4250*time.Millisecond
 	// probeDelay is how long a watch can be without response headers before a probe is sent.
 	probeDelay = time.Second
 	// minPatience allows for one attempt on the current socket, and one on a new socket.
