@@ -35,6 +35,8 @@ const (
 	retryInterval = 5 * time.Second
 	// recheckInterval is the time between checks of an available kind, if the cache reports no errors.
 	recheckInterval = time.Minute
+	// standbyInterval is the time between checks of a kind that a standby replica may not be watching.
+	standbyInterval = 10 * time.Minute
 	// informerBackoff is the longest time that a failing informer waits before it lists its objects again.
 	informerBackoff = time.Minute
 )
@@ -62,8 +64,9 @@ func (r monitor) Start(ctx context.Context) error {
 			case <-ctx.Done():
 				return
 			case <-k.nextCheck(m.Manager.GetCache()):
-				m.check(ctx, k, time.Now())
+			case <-k.nextStandbyCheck(m.Elected()):
 			}
+			m.check(ctx, k, time.Now())
 		}
 	})
 	return nil
@@ -80,6 +83,24 @@ func (k *kind) nextCheck(c cache.Cache) <-chan time.Time {
 		return scoped.failuresOf(reflect.TypeOf(k.object).String())
 	}
 	return time.After(recheckInterval) // An embedding program has built its own cache.
+}
+
+// nextStandbyCheck is like nextCheck for a kind that has no informer yet to report an error. Before the election, only
+// an index starts one.
+func (k *kind) nextStandbyCheck(elected <-chan struct{}) <-chan time.Time {
+	hasIndex := false
+	for range k.indexes.Range {
+		hasIndex = true
+	}
+	if hasIndex {
+		return nil
+	}
+	select {
+	case <-elected:
+		return nil
+	default:
+		return time.After(standbyInterval)
+	}
 }
 
 // check updates the state of a kind, and announces a change to the user and the controllers.

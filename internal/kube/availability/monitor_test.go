@@ -52,6 +52,22 @@ func TestNextCheckIsNeverDueWhileAnInformerIsKnownToWork(t *testing.T) {
 	})
 }
 
+func TestNextStandbyCheckIsDueOnlyForAKindWithoutAnInformer(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		elected := make(chan struct{})
+		secrets := newKinds().of(&corev1.Secret{})
+		g.Eventually(secrets.nextStandbyCheck(elected), 11*time.Minute, time.Second).Should(Receive())
+
+		machines := newKinds().of(&clusterv1.Machine{})
+		machines.indexes.Store("node", true)
+		g.Expect(machines.nextStandbyCheck(elected)).To(BeNil())
+
+		close(elected)
+		g.Expect(secrets.nextStandbyCheck(elected)).To(BeNil())
+	})
+}
+
 // denyingTransport forbids every request.
 type denyingTransport struct{}
 
