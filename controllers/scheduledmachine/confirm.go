@@ -19,15 +19,12 @@ package scheduledmachine
 import (
 	"context"
 	"fmt"
-	"reflect"
 
-	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -55,7 +52,7 @@ func (r *Reconciler) confirm(ctx context.Context, cached observed) (observed, er
 	if sm.UID != cached.sm.UID || sm.Generation != cached.sm.Generation || !index.Ours(sm, r.WatchFilterValue) {
 		return outdated, nil
 	}
-	in, err := inputs.Read(ctx, inputs.Live(r.Client, sharedReader{r.APIReader, &r.confirmations}), sm)
+	in, err := inputs.Read(ctx, inputs.Live(r.Client, r.confirmations.Reader(r.APIReader)), sm)
 	if err != nil {
 		return cached, err
 	}
@@ -75,38 +72,4 @@ func (r *Reconciler) confirm(ctx context.Context, cached observed) (observed, er
 		current.drainAttempt = cached.drainAttempt // A newer Machine could have a Node that the attempt did not find.
 	}
 	return current, nil
-}
-
-// sharedReader lets the ScheduledMachines of one transition share the reads of their Cluster and their schedule. Each
-// caller gets a read that started after its call, so the result is as current as that of a request of its own.
-type sharedReader struct {
-	apiServer client.Reader
-	reads     *memo.Reads[readKey, runtime.Object]
-}
-
-// readKey identifies a request by the type of its result, and by the key of the object or the options of the list.
-type readKey struct {
-	kind   reflect.Type
-	target string
-}
-
-func (r sharedReader) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
-	return r.share(ctx, key.String(), o, func() error { return r.apiServer.Get(ctx, key, o, options...) })
-}
-
-func (r sharedReader) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
-	all := (&client.ListOptions{}).ApplyOptions(options)
-	return r.share(ctx, all.Namespace+"/"+all.AsListOptions().String(), list, func() error { return r.apiServer.List(ctx, list, options...) })
-}
-
-// share fills an object, either by calling read or with a copy of another caller's result.
-func (r sharedReader) share(ctx context.Context, target string, into runtime.Object, read func() error) error {
-	result, err := r.reads.Get(ctx, readKey{reflect.TypeOf(into), target}, memo.Freshness{}, func() (runtime.Object, error) {
-		err := read()
-		return into.DeepCopyObject(), err
-	})
-	if err == nil {
-		reflect.ValueOf(into).Elem().Set(reflect.ValueOf(result.DeepCopyObject()).Elem())
-	}
-	return err
 }

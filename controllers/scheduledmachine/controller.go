@@ -22,7 +22,6 @@ import (
 	"errors"
 	"time"
 
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
@@ -112,7 +111,7 @@ type Reconciler struct {
 
 	childWatcher  providers.Watcher
 	sharedReads   providers.SharedReads
-	confirmations memo.Reads[readKey, runtime.Object]
+	confirmations memo.Requests
 	drainer       *drain.Drainer
 	expectations  expectations
 	explainer     *stuck.Explainer
