@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
@@ -66,7 +67,7 @@ func TestReconcileLowersTheReplicasOnlyIfTheLiveSchedulesAgree(t *testing.T) {
 					WithIndex(&v1alpha1.ScheduledPool{}, pool.IndexName, pool.IndexKeys).WithIndex(&clusterv1.Machine{}, pool.IndexName, pool.IndexKeys).Build()
 			}
 			r := Reconciler{
-				Client: newClient(), APIReader: newClient(row.uncached...), recent: &recentReads{},
+				Client: newClient(), APIReader: newClient(row.uncached...), confirmations: &memo.Requests{},
 				Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(noon), ScheduledPools: true,
 			}
 			key := client.ObjectKeyFromObject(f.md)
@@ -78,18 +79,4 @@ func TestReconcileLowersTheReplicasOnlyIfTheLiveSchedulesAgree(t *testing.T) {
 			g.Expect(result.RequeueAfter == staleRetry).To(Equal(row.uncached != nil))
 		})
 	}
-}
-
-func TestRecentReadsAreSharedOnlyForTheShareTime(t *testing.T) {
-	g := NewWithT(t)
-	cluster := newFixture(0).cluster
-	live := newClientBuilder(g).WithObjects(cluster).Build()
-	recent := &recentReads{}
-	readAfter := func(d time.Duration) error {
-		return recent.reader(live, noon.Add(d)).Get(t.Context(), client.ObjectKeyFromObject(cluster), &clusterv1.Cluster{})
-	}
-	g.Expect(readAfter(0)).To(Succeed())
-	g.Expect(live.Delete(t.Context(), cluster)).To(Succeed())
-	g.Expect(readAfter(shareTime / 2)).To(Succeed())
-	g.Expect(readAfter(shareTime)).To(MatchError(ContainSubstring("not found")))
 }

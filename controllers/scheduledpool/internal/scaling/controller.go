@@ -37,6 +37,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
@@ -81,11 +82,11 @@ type Reconciler struct {
 	// APIReader confirms the inputs of a removal without the cache. SetupWithManager defaults it to that of the manager.
 	APIReader client.Reader
 
-	recent     *recentReads
-	lookups    *lookups
-	explainer  *stuck.Explainer
-	lastProbe  *lastProbe
-	sizeChecks *sizeChecks
+	confirmations *memo.Requests
+	lookups       *lookups
+	explainer     *stuck.Explainer
+	lastProbe     *lastProbe
+	sizeChecks    *sizeChecks
 }
 
 // reader returns the reader for the functions of package pool.
