@@ -20,9 +20,6 @@ import (
 	"cmp"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/utils/ptr"
-
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
@@ -41,19 +38,4 @@ func listClusters(reports []*clusterReport) (list []v1alpha1.NodeGateClusterStat
 	}
 	slices.SortFunc(list, func(a, b v1alpha1.NodeGateClusterStatus) int { return cmp.Compare(a.Name, b.Name) })
 	return list[:min(len(list), maxListedClusters)]
-}
-
-// listPruning detects the CRD of an earlier release, which drops status.clusterStatuses. The manager would otherwise
-// send the list again at every interval.
-type listPruning struct{ detected bool }
-
-// observe takes the status that the API server returned for a write.
-func (p *listPruning) observe(written v1alpha1.NodeGateStatus) {
-	p.detected = ptr.Deref(written.Clusters, 0) > 0 && len(written.ClusterStatuses) == 0
-}
-
-// isFutile reports whether a write would only add a list that the CRD drops.
-func (p *listPruning) isFutile(stored, wanted v1alpha1.NodeGateStatus) bool {
-	wanted.ClusterStatuses = nil
-	return p.detected && equality.Semantic.DeepEqual(stored, wanted)
 }

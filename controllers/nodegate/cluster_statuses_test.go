@@ -43,17 +43,3 @@ func TestStatusDescribesAClusterWhoseProblemsAreNotListed(t *testing.T) {
 		{Name: "limited", GatedNodes: 3, Reason: v1alpha1.GateLimitReachedReason, Since: since},
 	}))
 }
-
-func TestListPruningSkipsOnlyTheWritesThatAnEarlierCRDWouldDrop(t *testing.T) {
-	g := NewWithT(t)
-	stored := v1alpha1.NodeGateStatus{Clusters: new(int32(1))}
-	wanted := stored
-	wanted.ClusterStatuses = []v1alpha1.NodeGateClusterStatus{{Name: "dev"}}
-
-	var pruning listPruning
-	g.Expect(pruning.isFutile(stored, wanted)).To(BeFalse(), "the first write after an upgrade")
-	pruning.observe(stored)
-	g.Expect(pruning.isFutile(stored, wanted)).To(BeTrue())
-	wanted.GatedNodes = new(int32(1))
-	g.Expect(pruning.isFutile(stored, wanted)).To(BeFalse(), "another field has changed")
-}

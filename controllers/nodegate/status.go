@@ -81,7 +81,6 @@ type reporter struct {
 	unsettledSince time.Time
 	// clusters holds the Clusters for which the gate has metrics.
 	clusters sets.Set[string]
-	pruning  listPruning
 }
 
 func (r *Reconciler) reporter(key client.ObjectKey) *reporter {
@@ -123,13 +122,9 @@ func (r *Reconciler) updateStatus(ctx context.Context, g selection, clusters []c
 	}
 	result := status.Stall(updated, ctrl.Result{RequeueAfter: statusInterval})
 	last.exportMetrics(updated, reports)
-	if last.pruning.isFutile(g.Status, updated.Status) {
-		return result, nil
-	}
 	if err := status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, ownedStatus(reports), g.NodeGate, updated); err != nil {
 		return ctrl.Result{}, err
 	}
-	last.pruning.observe(updated.Status)
 	if updated.ResourceVersion != g.ResourceVersion {
 		last.writtenAt = now
 	}

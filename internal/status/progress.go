@@ -142,13 +142,7 @@ func changesOnlyPoolMessages(before, updated Object) bool {
 		return st
 	}
 	_, isPool := updated.(*v1alpha1.ScheduledPool)
-	if isPool && !hasLateField(before) {
-		updated = withoutPrunedLateField(updated)
-	}
-	if isPool && isPruned(before) {
-		updated = withoutPrunedFields(updated)
-	}
-	return isPool && equality.Semantic.DeepEqual(withoutMessages(before), withoutMessages(updated))
+	return isPool && equality.Semantic.DeepEqual(withoutMessages(before), withoutMessages(withoutPrunedFields(updated)))
 }
 
 // changesOnlyWhyNodeIsMissing reports whether two versions of a ScheduledMachine without a Node differ only in the message

@@ -17,97 +17,106 @@ limitations under the License.
 package status
 
 import (
+	"reflect"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/lru"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 )
 
-// A program that embeds the controllers can have the CRDs of an earlier release, which drop the verdict and the fields
-// that came with it. Every reconcile would send them again.
+// A program that embeds the controllers can have the CRDs of an earlier release, which drop the newer status fields.
+// Every reconcile would send them again.
 
 // maxPrunedObjects is more than a management cluster holds.
 const maxPrunedObjects = 100_000
 
-// pruned holds the UIDs of the objects whose last write came back without a verdict. Each other change still sends the
-// verdict, so an upgrade of the CRDs needs no restart.
+// pruned maps the UID of an object to the paths of the status fields that its writes have lost. Each other change still
+// sends these fields, so an upgrade of the CRDs needs no restart.
 var pruned = lru.New(maxPrunedObjects)
 
-// notePruning takes the object that the API server returned for a write with a verdict.
-func notePruning(written Object) {
-	if health.Stored(written).Severity == "" {
-		pruned.Add(written.GetUID(), nil)
-	} else {
+func prunedFields(o Object) sets.Set[string] {
+	value, _ := pruned.Get(o.GetUID())
+	paths, _ := value.(sets.Set[string])
+	return paths
+}
+
+// notePruning records the fields that a write has added and the API server has not returned. It keeps earlier losses,
+// because each controller sends only its own fields.
+func notePruning(before Object, sent sets.Set[string], written Object) {
+	returned := statusFields(written)
+	isCRDUpgraded := prunedFields(written).Intersection(returned).Len() > 0
+	if isCRDUpgraded {
 		pruned.Remove(written.GetUID())
 	}
-}
-
-func isPruned(o Object) bool {
-	_, found := pruned.Get(o.GetUID())
-	return found
-}
-
-func hasVerdict(o Object) bool {
-	v := health.Stored(o)
-	return v != nil && v.Severity != ""
-}
-
-// prunedLateFields is like [pruned] for the fields that came with a later release than the verdict. They are those that
-// [withoutPrunedLateField] removes.
-var prunedLateFields = lru.New(maxPrunedObjects)
-
-// noteLatePruning takes the object that the API server returned for a write with a late field.
-func noteLatePruning(written Object) {
-	if hasLateField(written) {
-		prunedLateFields.Remove(written.GetUID())
-	} else {
-		prunedLateFields.Add(written.GetUID(), nil)
+	lost := sent.Difference(returned)
+	if lost.Len() > 0 {
+		lost = lost.Difference(statusFields(before)) // A patch omits the unchanged fields.
+		pruned.Add(written.GetUID(), lost.Union(prunedFields(written)))
 	}
 }
 
-func hasLateField(o Object) bool {
-	switch o := o.(type) {
-	case *v1alpha1.ScheduledMachine:
-		return o.Status.LastFailedWindow != nil || !o.Status.NextSizeTime.IsZero()
-	case *v1alpha1.ScheduledPool:
-		return len(o.Status.KnownHosts) > 0 || !o.Status.NextSizeTime.IsZero()
-	default:
-		return false
+// statusFields returns the paths of the status fields that are set. It ignores the kinds of Cluster API.
+func statusFields(o Object) sets.Set[string] {
+	if health.Stored(o) == nil {
+		return nil
 	}
+	paths := sets.New[string]()
+	content, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(statusOf(o)) // API types always convert.
+	walkFields(content, "", func(_ map[string]any, _, path string) { paths.Insert(path) })
+	return paths
 }
 
-// withoutPrunedLateField returns the object without a late field that its CRD would drop. The verdict must not depend on
-// such a field: the other writers of the status cannot see it, and would revert the verdict in an endless loop.
-func withoutPrunedLateField(o Object) Object {
-	_, isDropped := prunedLateFields.Get(o.GetUID())
-	if !isDropped || !hasLateField(o) {
+// withoutPrunedFields returns the object as its CRD would store it. It does not modify o.
+func withoutPrunedFields(o Object) Object {
+	lost := prunedFields(o)
+	if lost.Len() == 0 {
 		return o
 	}
-	o = o.DeepCopyObject().(Object)
-	switch o := o.(type) {
-	case *v1alpha1.ScheduledMachine:
-		o.Status.LastFailedWindow = nil
-		o.Status.NextSizeTime = metav1.Time{}
-	case *v1alpha1.ScheduledPool:
-		o.Status.KnownHosts = nil
-		o.Status.NextSize = ""
-		o.Status.NextSizeTime = metav1.Time{}
+	content, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(statusOf(o)) // API types always convert.
+	walkFields(content, "", func(parent map[string]any, name, path string) {
+		if lost.Has(path) {
+			delete(parent, name)
+		}
+	})
+	stored := o.DeepCopyObject().(Object)
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(content, statusOf(stored)); err != nil {
+		return o
 	}
-	return o
+	return stored
+}
+
+// statusOf returns a pointer to the status. Converting the whole object would be several times slower.
+func statusOf(o Object) any {
+	return reflect.ValueOf(o).Elem().FieldByName("Status").Addr().Interface()
+}
+
+// walkFields visits each field that is not null. The items of a list share a path, such as ".poolStatuses.verdict".
+func walkFields(value any, path string, visit func(parent map[string]any, name, path string)) {
+	switch value := value.(type) {
+	case []any:
+		for _, item := range value {
+			walkFields(item, path, visit)
+		}
+	case map[string]any:
+		for name, field := range value {
+			if field != nil {
+				fieldPath := path + "." + name
+				visit(value, name, fieldPath)
+				walkFields(field, fieldPath, visit)
+			}
+		}
+	}
 }
 
 // Differs reports whether writing the status of the updated object would change the stored one.
 func Differs(stored, updated Object) bool {
-	if !hasLateField(stored) {
-		updated = withoutPrunedLateField(updated)
-	}
-	if isPruned(stored) && !hasVerdict(stored) {
-		updated = withoutPrunedFields(updated)
-	}
+	updated = withoutPrunedFields(updated)
 	if sm, isMachine := stored.(*v1alpha1.ScheduledMachine); isMachine {
 		return !isSameStatus(sm.Status, updated.(*v1alpha1.ScheduledMachine).Status)
 	}
@@ -126,29 +135,4 @@ func isSameCondition(a, b metav1.Condition) bool {
 	isSameTime := a.LastTransitionTime.Equal(&b.LastTransitionTime)
 	a.LastTransitionTime = b.LastTransitionTime
 	return isSameTime && a == b
-}
-
-func withoutPrunedFields(o Object) Object {
-	o = o.DeepCopyObject().(Object)
-	*health.Stored(o) = v1alpha1.Verdict{}
-	switch o := o.(type) {
-	case *v1alpha1.ScheduledMachine:
-		o.Status.NextSize = ""
-		o.Status.Override = nil
-	case *v1alpha1.ScheduledPool:
-		o.Status.Override = nil
-		for i := range o.Status.PoolStatuses {
-			o.Status.PoolStatuses[i].Verdict = v1alpha1.Verdict{}
-			o.Status.PoolStatuses[i].PoolSizes = v1alpha1.PoolSizes{}
-		}
-		for i := range o.Status.OmittedPoolGroups {
-			o.Status.OmittedPoolGroups[i].Verdict = v1alpha1.Verdict{}
-			o.Status.OmittedPoolGroups[i].PoolSizes = v1alpha1.PoolSizes{}
-		}
-	case *v1alpha1.NodeGate:
-		for i := range o.Status.ClusterStatuses {
-			o.Status.ClusterStatuses[i].Verdict = v1alpha1.Verdict{}
-		}
-	}
-	return o
 }

@@ -96,17 +96,11 @@ func Write[S any, T object[S]](ctx context.Context, w Writer, owned OwnedFields[
 		if newer, found := newerVersion(w.Cache, before); found {
 			before = newer
 		} else {
-			sendsVerdict := hasVerdict(next)
-			sendsLateField := hasLateField(next)
+			sent := statusFields(next)
 			err := w.Client.Status().Patch(ctx, next, optimisticPatch(before))
 			switch {
 			case err == nil:
-				if sendsVerdict {
-					notePruning(next)
-				}
-				if sendsLateField {
-					noteLatePruning(next)
-				}
+				notePruning(before, sent, next)
 				*updated = *next
 				w.Cache.store(updated)
 				owned.emitEvents(w.Recorder, before, updated)

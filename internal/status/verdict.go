@@ -49,7 +49,8 @@ func Publish(o Object, now time.Time) {
 	if stored == nil || !conditions.Has(o, v1alpha1.ReadyCondition) {
 		return
 	}
-	f := health.JudgeObject(withoutPrunedLateField(o), now)
+	// The other writers of the status cannot see a pruned field, and would revert a verdict that depends on it in an endless loop.
+	f := health.JudgeObject(withoutPrunedFields(o), now)
 	switch o := o.(type) {
 	case *v1alpha1.ScheduledPool:
 		f = summarizePools(o, f)
@@ -117,7 +118,7 @@ func publishClusters(g *v1alpha1.NodeGate, now time.Time) (worst health.Finding)
 func HasCurrentVerdict(o Object) bool {
 	published := o.DeepCopyObject().(Object)
 	Publish(published, time.Now())
-	return *health.Stored(published) == *health.Stored(o) || isPruned(o)
+	return *health.Stored(withoutPrunedFields(published)) == *health.Stored(o)
 }
 
 // RequeueForVerdict requeues at the time at which progress becomes a problem, because no event marks it. Like the

@@ -91,7 +91,7 @@ func TestWriteDoesNotRepeatFieldsThatTheCRDDrops(t *testing.T) {
 func TestWritersAgreeOnTheVerdictIfTheCRDDropsTheFailedWindow(t *testing.T) {
 	g := NewWithT(t)
 	stored, writes, read := setUp(t)
-	t.Cleanup(prunedLateFields.Clear)
+	t.Cleanup(pruned.Clear)
 	drops := true
 	c := interceptor.NewClient(stored.(client.WithWatch), interceptor.Funcs{
 		SubResourcePatch: func(ctx context.Context, c client.Client, sub string, o client.Object, p client.Patch, opts ...client.SubResourcePatchOption) error {
@@ -122,10 +122,10 @@ func TestWritersAgreeOnTheVerdictIfTheCRDDropsTheFailedWindow(t *testing.T) {
 	g.Expect(read.Status.Verdict.Reason).To(Equal(v1alpha1.LastWindowFailedReason))
 }
 
-func TestWriteDoesNotRepeatLateFieldsOfAScheduledPoolThatTheCRDDrops(t *testing.T) {
+func TestWriteDoesNotRepeatFieldsOfAScheduledPoolThatTheCRDDrops(t *testing.T) {
 	g := NewWithT(t)
 	machines, _, _ := setUp(t)
-	t.Cleanup(prunedLateFields.Clear)
+	t.Cleanup(pruned.Clear)
 	read := &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "office", UID: "2"}}
 	writes := 0
 	c := fake.NewClientBuilder().WithScheme(machines.Scheme()).WithObjects(read).WithStatusSubresource(read).WithInterceptorFuncs(interceptor.Funcs{
@@ -133,6 +133,8 @@ func TestWriteDoesNotRepeatLateFieldsOfAScheduledPoolThatTheCRDDrops(t *testing.
 			writes++
 			st := &o.(*v1alpha1.ScheduledPool).Status
 			st.KnownHosts = nil
+			st.PoolStatuses[1].LastFailedWindow = nil
+			st.PoolStatuses[1].PoolSizes = v1alpha1.PoolSizes{}
 			st.NextSize = ""
 			st.NextSizeTime = metav1.Time{}
 			return c.SubResource(sub).Patch(ctx, o, p, opts...)
@@ -143,6 +145,8 @@ func TestWriteDoesNotRepeatLateFieldsOfAScheduledPoolThatTheCRDDrops(t *testing.
 		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(read), read)).To(Succeed())
 		sp := read.DeepCopy()
 		sp.Status.KnownHosts = []v1alpha1.KnownHost{{NodeName: "pc-0077", Pool: "MachineDeployment/workers"}}
+		sp.Status.PoolStatuses = []v1alpha1.PoolStatus{{Name: "a"}, {Name: "b", LastFailedWindow: NewFailedWindow(time.Unix(0, 0), v1alpha1.NoNodeYetReason, "")}}
+		sp.Status.PoolStatuses[1].NextSize = "0"
 		sp.Status.NextSize = "0"
 		sp.Status.NextSizeTime = metav1.Unix(3600, 0)
 		g.Expect(Write(t.Context(), Writer{Client: c}, owned, read, sp)).To(Succeed())
