@@ -70,7 +70,7 @@ func declareAll(all []*types.Package) (string, error) {
 }
 
 // breaks returns the incompatible changes between two archives of declarations. These include references from the
-// old API to types that no longer exist.
+// old API to types that no longer exist. A new name in the plugin is an error, which intended.txt cannot accept.
 func (a *api) breaks(was, is string) ([]string, error) {
 	before, now := newSource(was, a.others), newSource(is, a.others)
 	for _, file := range txtar.Parse([]byte(was)).Files {
@@ -78,15 +78,11 @@ func (a *api) breaks(was, is string) ([]string, error) {
 			before.problems = append(before.problems, short(file.Name)+": the package was removed")
 			continue
 		}
-		old, err := before.Import(file.Name)
+		changes, err := comparePackage(file.Name, before, now)
 		if err != nil {
 			return nil, err
 		}
-		current, err := now.Import(file.Name)
-		if err != nil {
-			return nil, err
-		}
-		for _, change := range apidiff.Changes(old, current).Changes {
+		for _, change := range changes {
 			if !change.Compatible {
 				before.problems = append(before.problems, short(file.Name)+": "+change.Message)
 			}
@@ -95,7 +91,20 @@ func (a *api) breaks(was, is string) ([]string, error) {
 	if len(now.problems) > 0 {
 		return nil, fmt.Errorf("the declarations of the working tree do not compile: %s", strings.Join(now.problems, "; "))
 	}
-	return before.problems, nil
+	return before.problems, a.checkPluginScope(was, is)
+}
+
+// comparePackage returns the changes of a package that both sources have.
+func comparePackage(path string, before, now *source) ([]apidiff.Change, error) {
+	old, err := before.Import(path)
+	if err != nil {
+		return nil, err
+	}
+	current, err := now.Import(path)
+	if err != nil {
+		return nil, err
+	}
+	return apidiff.Changes(old, current).Changes, nil
 }
 
 // short returns a package path relative to this module, for messages.
