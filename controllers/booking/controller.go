@@ -40,6 +40,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
@@ -185,7 +186,7 @@ func emitEvents(before, b *v1alpha1.Booking, emit status.EmitFunc) {
 	if isNew && !isNormal && ready.Status != metav1.ConditionTrue {
 		emit(corev1.EventTypeWarning, ready.Reason, ready.Message)
 	}
-	if missed := conditions.Get(b, pool.LastWindowFailedCondition); missed != nil {
+	if missed := schedule.MissedBooking(b); missed != nil {
 		emit(corev1.EventTypeWarning, missed.Reason, missed.Message)
 	}
 }

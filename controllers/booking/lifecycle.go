@@ -24,7 +24,6 @@ import (
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -36,7 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/parent"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -129,7 +128,7 @@ func (r *LifecycleReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 // expiryOf returns the time at which a Booking is deleted. One that was created with an end in the past, or that the
 // manager has missed, is kept as long as any other, so that its status can report that.
 func expiryOf(b *v1alpha1.Booking) time.Time {
-	if missed := conditions.Get(b, pool.LastWindowFailedCondition); missed != nil && missed.LastTransitionTime.After(b.Spec.Until.Time) {
+	if missed := schedule.MissedBooking(b); missed != nil && missed.LastTransitionTime.After(b.Spec.Until.Time) {
 		return missed.LastTransitionTime.Add(retention)
 	}
 	if b.CreationTimestamp.After(b.Spec.Until.Time) {

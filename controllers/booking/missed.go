@@ -19,12 +19,12 @@ package booking
 import (
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 // wasMissed reports whether the status of a Booking that has ended is from before its start. A Booking that was
@@ -40,9 +40,12 @@ func wasMissed(b *v1alpha1.Booking) bool {
 func reportMiss(before, after *v1alpha1.Booking, now time.Time) {
 	switch {
 	case after.Spec.Until.After(now):
-		conditions.Delete(after, pool.LastWindowFailedCondition)
+		conditions.Delete(after, schedule.MissedBookingCondition)
 	case wasMissed(before):
-		conditions.Set(after, pool.FailureCondition(*status.NewFailedWindow(now, v1alpha1.LastWindowFailedReason,
-			"The manager did not run during the Booking, so it started no Machine: check the manager's Pod and its log")))
+		conditions.Set(after, metav1.Condition{
+			Type: schedule.MissedBookingCondition, Status: metav1.ConditionTrue, LastTransitionTime: metav1.NewTime(now).Rfc3339Copy(),
+			Reason:  v1alpha1.LastWindowFailedReason,
+			Message: "The manager did not run during the Booking, so it started no Machine: check the manager's Pod and its log",
+		})
 	}
 }

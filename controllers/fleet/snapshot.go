@@ -38,6 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/feature"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 // cacheSyncTimeout limits how long a sample waits for the cache to sync.
@@ -130,7 +131,7 @@ func (s *snapshot) failedBookings(all []v1alpha1.Booking) (failed []v1alpha1.Boo
 		cluster := s.Cluster(client.ObjectKey{Namespace: b.Namespace, Name: b.Spec.ClusterName})
 		isWatched := cluster == nil || index.Ours(cluster, s.filter)
 		needsCorrection := diagnosis.HasNoTarget(b) && conditions.IsFalse(b, v1alpha1.ReadyCondition)
-		wasMissed := conditions.Has(b, pool.LastWindowFailedCondition)
+		wasMissed := schedule.MissedBooking(b) != nil
 		if isWatched && (needsCorrection || wasMissed) {
 			failed = append(failed, *b)
 		}

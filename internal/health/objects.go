@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
@@ -136,7 +137,7 @@ func judgeSharedSchedule(s *v1alpha1.SharedSchedule, now time.Time) Finding {
 }
 
 func judgeBooking(b *v1alpha1.Booking, now time.Time) Finding {
-	if missed := conditions.Get(b, v1alpha1.LastWindowFailedReason); missed != nil {
+	if missed := schedule.MissedBooking(b); missed != nil {
 		return Of(missed.Reason, missed.Message)
 	}
 	ready := readyOf(b)

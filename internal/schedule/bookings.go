@@ -23,6 +23,9 @@ import (
 	"sort"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
@@ -196,4 +199,12 @@ func DescribeBooking(b *v1alpha1.Booking) string {
 		text += fmt.Sprintf(", %q", b.Spec.Reason)
 	}
 	return text
+}
+
+// MissedBookingCondition is the type of the condition that [MissedBooking] returns.
+const MissedBookingCondition = "LastWindowFailed"
+
+// MissedBooking returns the condition of a Booking that began and ended while the manager was down, or nil.
+func MissedBooking(b *v1alpha1.Booking) *metav1.Condition {
+	return meta.FindStatusCondition(b.Status.Conditions, MissedBookingCondition)
 }

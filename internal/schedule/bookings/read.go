@@ -32,6 +32,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 // Limit is the largest number of Bookings that apply to one Cluster. Bookings that have ended or match
@@ -62,7 +63,7 @@ func machineKey(cluster, name string) string { return cluster + "/" + name }
 func isOpen(b *v1alpha1.Booking) bool {
 	ready := meta.FindStatusCondition(b.Status.Conditions, v1alpha1.ReadyCondition)
 	ended := ready != nil && ready.Reason == v1alpha1.BookingEndedReason && b.Status.ObservedGeneration == b.Generation
-	wasMissed := meta.IsStatusConditionTrue(b.Status.Conditions, v1alpha1.LastWindowFailedReason)
+	wasMissed := schedule.MissedBooking(b) != nil
 	return (!ended || wasMissed) && b.DeletionTimestamp.IsZero()
 }
 
