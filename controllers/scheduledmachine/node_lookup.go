@@ -20,9 +20,6 @@ import (
 	"slices"
 	"time"
 
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
-
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -55,14 +52,9 @@ func (o observed) nodeLookupDeadline() time.Time {
 	return slices.MaxFunc([]time.Time{due, o.resumedAt()}, time.Time.Compare).Add(*shutdown.ForMachine(o.sm.Spec).DrainTimeout)
 }
 
-// resumedAt returns the real time at which the Machine or its Cluster was created or restored, or at which the last
-// pause ended, whichever is latest.
+// resumedAt extends [shutdown.ResumedAt] to the Machine and its Cluster, which a restore can create later.
 func (o observed) resumedAt() time.Time {
-	starts := []time.Time{o.machine.CreationTimestamp.Time, o.cluster.CreationTimestamp.Time}
-	unpaused := conditions.GetLastTransitionTime(o.sm, clusterv1.PausedCondition)
-	if unpaused != nil {
-		starts = append(starts, unpaused.Time)
-	}
+	starts := []time.Time{shutdown.ResumedAt(o.sm, o.realNow), o.machine.CreationTimestamp.Time, o.cluster.CreationTimestamp.Time}
 	return slices.MaxFunc(starts, time.Time.Compare)
 }
 
