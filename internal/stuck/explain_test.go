@@ -125,7 +125,7 @@ func TestExplainFollowsTheProviderWithoutAChangeOfTheMachine(t *testing.T) {
 	g.Expect(p.Explain(t.Context(), m).Cause).To(BeEmpty())
 	p.now.Step(interval)
 	first := p.Explain(t.Context(), m)
-	g.Expect(first.Cause).To(HaveSuffix("failed"))
+	g.Expect(first.Cause).To(And(HaveSuffix("failed"), Satisfy(HasQuote)))
 
 	p.object = strings.ReplaceAll(p.object, "1", "2")
 	p.now.Step(interval)
