@@ -251,6 +251,27 @@ func takeClusterFlag(f cli.Factory, s Selection) (string, error) {
 	return name, nil
 }
 
+// checkClusterFlag handles a --cluster that selected a kubeconfig entry, but would select less as the name of a Cluster.
+// It returns an error if the command can stop Machines, and otherwise warns.
+func (s Selection) checkClusterFlag(cmd *cobra.Command, management live.Reader, namespace, name string, selected []Ref) error {
+	if name == "" || s.Selector == nil {
+		return nil
+	}
+	s.Cluster = name
+	ofCluster, err := s.targets(cmd.Context(), management, namespace, io.Discard)
+	reachesOtherClusters := err != nil || len(ofCluster) < len(selected)
+	if len(ofCluster) == 0 || !reachesOtherClusters {
+		return nil
+	}
+	problem := fmt.Errorf("--cluster %s selects the kubeconfig entry of that name, so the command covers other Clusters too. "+
+		"For Cluster %[1]s alone, specify cluster/%[1]s. For all Clusters, use --context instead of --cluster", name)
+	if s.ReadOnly || s.Starts || s.Pauses {
+		cmd.PrintErrln("Warning:", problem)
+		return nil
+	}
+	return problem
+}
+
 // ForEach calls visit for each selected object in the cluster, and returns all errors. It continues after an
 // error, unless the cluster is unreachable: every further request would wait for the same timeout. It
 // completes s with the meaning that its names have in the cluster.
@@ -276,6 +297,9 @@ func ForEach(f cli.Factory, cmd *cobra.Command, s *Selection, visit func(live.Re
 	}
 	refs, err := s.targets(cmd.Context(), management, namespace, cmd.ErrOrStderr())
 	if err != nil {
+		return err
+	}
+	if err := s.checkClusterFlag(cmd, management, namespace, *f.ClusterName, refs); err != nil {
 		return err
 	}
 	_, scope := s.Scope(namespace)

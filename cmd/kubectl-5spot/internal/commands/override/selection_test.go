@@ -17,11 +17,13 @@ limitations under the License.
 package override
 
 import (
+	"os"
 	"strings"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/client-go/tools/clientcmd"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -78,6 +80,27 @@ func TestOverrideCommandsChangeNothingIfAGroupCannotBeSelectedExactly(t *testing
 			g.Expect(out).To(BeEmpty())
 		})
 	}
+}
+
+func TestStopRejectsAClusterFlagThatWouldStopOtherClusters(t *testing.T) {
+	g := NewWithT(t)
+	plugintest.LogInToFleet(t, plugintest.ThreeClusters())
+	kubeconfig, err := clientcmd.LoadFromFile(os.Getenv("KUBECONFIG"))
+	g.Expect(err).NotTo(HaveOccurred())
+	kubeconfig.Clusters["ci"] = kubeconfig.Clusters["a"]
+	g.Expect(clientcmd.WriteToFile(*kubeconfig, os.Getenv("KUBECONFIG"))).To(Succeed())
+	const flags = " --all --cluster ci --for 1h --dry-run"
+	namesRemedy := ContainSubstring("For Cluster ci alone, specify cluster/ci.")
+
+	out, _, err := plugin.ExecuteLine(t, "stop sp"+flags)
+	g.Expect(err).To(MatchError(namesRemedy))
+	g.Expect(out).To(BeEmpty())
+
+	_, warnings, err := plugin.ExecuteLine(t, "start sp"+flags)
+	g.Expect(warnings, err).To(namesRemedy)
+
+	_, warnings, err = plugin.ExecuteLine(t, "stop sm"+flags)
+	g.Expect(warnings, err).To(BeEmpty(), "all ScheduledMachines belong to that Cluster")
 }
 
 func TestStopNamesThePoolsThatItLeavesOut(t *testing.T) {
