@@ -57,6 +57,7 @@ func TestUninstallKnowsEveryCondition(t *testing.T) {
 	onlyOnOwnKinds := []string{
 		"Ready", "Stalled", "Paused", "ScheduleActive", "ScheduleValid", "ObjectsValid", "MachineReady", "MachineUpToDate", "ReclaimArmed",
 		"NodeCordoned", "NodeLeftBehind", "IdleCheckFailed", "ExceptionsCurrent", "PoolsReported",
+		"LastWindowFailed", // Bookings have their own constant, beside that of pools.
 	}
 	g.Expect(declaredValues(g, `\w+Condition`)).To(ConsistOf(slices.Concat(machineConditions, poolConditions, onlyOnOwnKinds)),
 		"if Machines or pools get the condition, add it to marks.go")
