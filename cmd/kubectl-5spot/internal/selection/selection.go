@@ -251,25 +251,19 @@ func takeClusterFlag(f cli.Factory, s Selection) (string, error) {
 	return name, nil
 }
 
-// checkClusterFlag handles a --cluster that selected a kubeconfig entry, but would select less as the name of a Cluster.
-// It returns an error if the command can stop Machines, and otherwise warns.
-func (s Selection) checkClusterFlag(cmd *cobra.Command, management live.Reader, namespace, name string, selected []Ref) error {
+// warnAboutClusterFlag warns if --cluster selected a kubeconfig entry, but would select less as the name of a Cluster.
+// An error would break the scripts that mean the entry.
+func (s Selection) warnAboutClusterFlag(cmd *cobra.Command, management live.Reader, namespace, name string, selected []Ref) {
 	if name == "" || s.Selector == nil {
-		return nil
+		return
 	}
 	s.Cluster = name
 	ofCluster, err := s.targets(cmd.Context(), management, namespace, io.Discard)
 	reachesOtherClusters := err != nil || len(ofCluster) < len(selected)
-	if len(ofCluster) == 0 || !reachesOtherClusters {
-		return nil
+	if len(ofCluster) > 0 && reachesOtherClusters {
+		cmd.PrintErrf("Warning: --cluster %s selects the kubeconfig entry of that name, so the command covers other Clusters too. "+
+			"For Cluster %[1]s alone, specify cluster/%[1]s. For all Clusters, use --context instead of --cluster\n", name)
 	}
-	problem := fmt.Errorf("--cluster %s selects the kubeconfig entry of that name, so the command covers other Clusters too. "+
-		"For Cluster %[1]s alone, specify cluster/%[1]s. For all Clusters, use --context instead of --cluster", name)
-	if s.ReadOnly || s.Starts || s.Pauses {
-		cmd.PrintErrln("Warning:", problem)
-		return nil
-	}
-	return problem
 }
 
 // ForEach calls visit for each selected object in the cluster, and returns all errors. It continues after an
@@ -299,9 +293,7 @@ func ForEach(f cli.Factory, cmd *cobra.Command, s *Selection, visit func(live.Re
 	if err != nil {
 		return err
 	}
-	if err := s.checkClusterFlag(cmd, management, namespace, *f.ClusterName, refs); err != nil {
-		return err
-	}
+	s.warnAboutClusterFlag(cmd, management, namespace, *f.ClusterName, refs)
 	_, scope := s.Scope(namespace)
 	leftOut := s.describeLeftOut(cmd.Context(), management, namespace)
 	switch {

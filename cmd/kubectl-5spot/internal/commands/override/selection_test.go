@@ -82,7 +82,7 @@ func TestOverrideCommandsChangeNothingIfAGroupCannotBeSelectedExactly(t *testing
 	}
 }
 
-func TestStopRejectsAClusterFlagThatWouldStopOtherClusters(t *testing.T) {
+func TestStopWarnsIfTheClusterFlagCoversOtherClusters(t *testing.T) {
 	g := NewWithT(t)
 	plugintest.LogInToFleet(t, plugintest.ThreeClusters())
 	kubeconfig, err := clientcmd.LoadFromFile(os.Getenv("KUBECONFIG"))
@@ -92,11 +92,11 @@ func TestStopRejectsAClusterFlagThatWouldStopOtherClusters(t *testing.T) {
 	const flags = " --all --cluster ci --for 1h --dry-run"
 	namesRemedy := ContainSubstring("For Cluster ci alone, specify cluster/ci.")
 
-	out, _, err := plugin.ExecuteLine(t, "stop sp"+flags)
-	g.Expect(err).To(MatchError(namesRemedy))
-	g.Expect(out).To(BeEmpty())
+	out, warnings, err := plugin.ExecuteLine(t, "stop sp"+flags)
+	g.Expect(warnings, err).To(namesRemedy)
+	g.Expect(out).To(ContainSubstring("development"), "the flag keeps its released meaning")
 
-	_, warnings, err := plugin.ExecuteLine(t, "start sp"+flags)
+	_, warnings, err = plugin.ExecuteLine(t, "start sp"+flags)
 	g.Expect(warnings, err).To(namesRemedy)
 
 	_, warnings, err = plugin.ExecuteLine(t, "stop sm"+flags)
