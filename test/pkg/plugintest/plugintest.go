@@ -39,14 +39,14 @@ func LogIn(t *testing.T, server string) {
 	t.Setenv("KUBECONFIG", WriteFile(t, content))
 }
 
-// ExecuteOffline runs a command of somebody whose cluster is down.
+// ExecuteOffline runs a command as a user whose cluster is down.
 func (p Plugin) ExecuteOffline(t *testing.T, args ...string) (string, error) {
 	t.Helper()
 	LogIn(t, Nowhere)
 	return p.Execute(t, args...)
 }
 
-// Execute runs a command of somebody who is logged in.
+// Execute runs a command as a user who is logged in.
 func (p Plugin) Execute(t *testing.T, args ...string) (string, error) {
 	t.Helper()
 	cmd := p()

@@ -31,12 +31,15 @@ import (
 func completeObjects(f cli.Factory, kinds []schema.GroupVersionKind) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 		var candidates []string
-		s, prefix := Selection{Selector: labels.Everything()}, ""
+		var prefix string
+		s := Selection{Selector: labels.Everything()}
 		if len(args) > 0 {
 			s.Kinds = parseKinds(args[0], kinds)
 		}
 		if kind, _, hasType := strings.Cut(typed, "/"); hasType {
-			if s.Kinds, prefix = parseKinds(kind, kinds), kind+"/"; s.Kinds == nil {
+			prefix = kind + "/"
+			s.Kinds = parseKinds(kind, kinds)
+			if s.Kinds == nil {
 				return nil, cobra.ShellCompDirectiveNoFileComp
 			}
 		}

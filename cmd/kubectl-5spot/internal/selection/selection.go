@@ -92,11 +92,13 @@ func (f Flags) Parse(args []string) (s Selection, err error) {
 	case *f.LabelSelector != "" && *f.All:
 		return s, errors.New("specify either -l or --all, not both")
 	case len(args) > 0:
-		if s.Kinds = parseKinds(args[0], f.Kinds); s.Kinds == nil || len(args) > 1 {
+		s.Kinds = parseKinds(args[0], f.Kinds)
+		if s.Kinds == nil || len(args) > 1 {
 			return s, fmt.Errorf("%q cannot be combined with -l, --all or -A: specify only a type, such as sm, or remove the flag", strings.Join(args, " "))
 		}
 	}
-	if s.Selector, err = labels.Parse(*f.LabelSelector); err != nil {
+	s.Selector, err = labels.Parse(*f.LabelSelector)
+	if err != nil {
 		return s, fmt.Errorf("invalid label selector %q: %w", *f.LabelSelector, err)
 	}
 	return s, nil

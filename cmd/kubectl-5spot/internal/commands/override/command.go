@@ -119,10 +119,12 @@ func overrideCommand(f cli.Factory, decide decideFunc, cmd *cobra.Command) *cobr
 	shouldWait := cmd.Flags().Bool("wait", false, "Wait until the Machines are Ready or have been deleted")
 	timeout := cmd.Flags().Duration("timeout", 30*time.Minute, "Time after which --wait fails")
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
-		switch run.selection, err = flags.Parse(args); {
-		case err != nil:
+		run.selection, err = flags.Parse(args)
+		if err != nil {
 			return err
-		case len(run.selection.Refs) == 0 && *flags.LabelSelector == "" && !*flags.All: // -A alone must not change everything.
+		}
+		hasSelector := *flags.LabelSelector != "" || *flags.All // -A alone must not change everything.
+		if len(run.selection.Refs) == 0 && !hasSelector {
 			return errors.New("specify a schedule, cluster/NAME, -l or --all: list the names with `kubectl 5spot status -o wide`")
 		}
 		if err := cli.CheckDryRunAndTimeout(run.dryRun, *timeout); err != nil {
