@@ -131,6 +131,7 @@ func TestPagesNeedNoSidewaysScrolling(t *testing.T) {
 }
 
 // largeFleetReport returns 242 pools with names of up to 63 characters. Twelve warnings precede two problems.
+// Their messages differ, because equal messages share a line.
 func largeFleetReport(t *testing.T) *overview.Report {
 	f := &fleetfixture.Fleet{Now: time.Date(2026, 10, 13, 10, 0, 0, 0, time.UTC)}
 	for i := range 121 {
@@ -140,13 +141,13 @@ func largeFleetReport(t *testing.T) *overview.Report {
 		}
 	}
 	report := reportOf(t, f)
-	const message = "The pool has 5 replicas, but its scheduled size is 3. The additional Machines run until the next transition: scale the pool down if they are no longer needed"
+	const message = "The pool has %d replicas, but its scheduled size is 3. The additional Machines run until the next transition: scale the pool down if they are no longer needed"
 	for i := range 14 {
 		level := health.Warning
 		if i >= 12 {
 			level = health.Problem
 		}
-		report.Items[i].Finding = level.Because(v1alpha1.PoolAboveSizeReason, message)
+		report.Items[i].Finding = level.Because(v1alpha1.PoolAboveSizeReason, fmt.Sprintf(message, 4+i))
 	}
 	return report
 }
