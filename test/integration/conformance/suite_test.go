@@ -22,7 +22,6 @@ package conformance_test
 
 import (
 	"context"
-	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -41,6 +40,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/testcache"
 )
 
 const (
@@ -90,12 +90,7 @@ func addTemplates(name string, joinAfter time.Duration) {
 // build builds the command, and the example suite with only its own go.mod, as another provider would.
 func build() {
 	GinkgoHelper()
-	// Go's test cache notices only the files that the test process itself has accessed.
-	Expect(filepath.Join(root, "Makefile")).To(BeAnExistingFile())
-	Expect(filepath.WalkDir(filepath.Join(root, "test/conformance"), func(path string, _ fs.DirEntry, _ error) error {
-		_, err := os.Stat(path)
-		return err
-	})).To(Succeed())
+	Expect(testcache.DependOn(filepath.Join(root, "Makefile"), filepath.Join(root, "test/conformance"))).To(Succeed())
 
 	Eventually(start("make", "conformance", "ARGS=--help"), runTimeout).Should(gexec.Exit(0))
 	exampleSuite = filepath.Join(GinkgoT().TempDir(), "example.test")
