@@ -183,6 +183,8 @@ suites-first = $(filter ./test/integration/%,$(1)) $(filter-out ./test/integrati
 # The number of packages that are tested in parallel. Suites mostly wait, so it may exceed the number of CPUs.
 LANES ?= 4
 LINK_CACHE_FLAG = $(if $(LINKED),'-toolexec=$(abspath $(BIN)/linkonce $(LINKED))')
+# Go's test cache does not notice the sources of a program that a test builds. Many of the slower tests build one.
+COUNT_FLAG = -count=1
 # Tests run with -vet=off, because `make lint` runs go vet.
 GO_TEST := $(GO) test -vet=off
 PREBUILD = env $(BUILD_ENV) $(GO) run ./test/cmd/prebuild
@@ -195,12 +197,13 @@ tags-flag = -tags=$(subst $() ,$(comma),$(1))
 compile = env $(BUILD_ENV) hack/scripts/compile-tests.sh $(call tags-flag,$(1)) $(2)
 # run-suites TAGS,LABEL_FILTER,PACKAGES runs tests beside a shared management cluster. GOGC trades memory for CPU time.
 run-suites = $(call compile,$(1),$(3)) && $(BATCH) env GOGC=400 $(BUILD_ENV) SPECS='$(2)' \
-	$(BIN)/run $(call tags-flag,$(1)) -vet=off -p $(LANES) -timeout 45m $(LINK_CACHE_FLAG) $(GOTEST_ARGS) $(call slowest-first,$(3))
+	$(BIN)/run $(call tags-flag,$(1)) -vet=off -p $(LANES) -timeout 45m $(COUNT_FLAG) $(LINK_CACHE_FLAG) $(GOTEST_ARGS) $(call slowest-first,$(3))
 # run-on-nodes TAGS,LABEL_FILTER,PACKAGES runs suites on real nodes. They link their images, so the link cache is in GOFLAGS.
 run-on-nodes = $(call compile,$(1),$(3)) && env $(BUILD_ENV) SPECS='$(2)' GOFLAGS="$(GOFLAGS) $(LINK_CACHE_FLAG)" \
 	hack/scripts/test-e2e.sh $(REPEAT) $(call tags-flag,$(1)) $(GOTEST_ARGS) $(call slowest-first,$(3))
 
 .PHONY: test
+test: COUNT_FLAG =
 test: runner ## Run the unit tests and the main paths on real control planes
 	@$(call run-suites,integration,main && !periodic,$(MAIN_PATH_PACKAGES) $(UNIT_PACKAGES))
 
@@ -253,7 +256,7 @@ test-slow: prebuild-neighbors ## Run the suites for GitOps tools, outages, metri
 .PHONY: test-race
 test-race: runner ## Test concurrent code with the race detector (needs a C compiler)
 	env $(BUILD_ENV) CGO_ENABLED=1 $(GO_TEST) -tags=integration -exec 'env -u GOGC' -race -skip '^TestSequences$$' -trimpath=false -p 2 -timeout 30m \
-		$(LINK_CACHE_FLAG) $(GOTEST_ARGS) $(RACE_PACKAGES)
+		$(COUNT_FLAG) $(LINK_CACHE_FLAG) $(GOTEST_ARGS) $(RACE_PACKAGES)
 
 # The default takes about two minutes of CPU time.
 SCHEDULES ?= 100000

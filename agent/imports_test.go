@@ -21,11 +21,14 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/testcache"
 )
 
 // Container runtimes execute these binaries for every Pod, so they must stay small and start quickly.
 func TestCNIBinariesDoNotLinkAPIClients(t *testing.T) {
 	g := NewWithT(t)
+	g.Expect(testcache.DependOn(".", "../internal", "../go.mod")).To(Succeed())
 	deps, err := exec.CommandContext(t.Context(), "go", "list", "-deps", "./cmd/aether-cni", "./cmd/cni-install").CombinedOutput()
 	g.Expect(err).NotTo(HaveOccurred(), string(deps))
 	g.Expect(string(deps)).NotTo(Or(ContainSubstring("google.golang.org/grpc"), ContainSubstring("k8s.io/client-go")))

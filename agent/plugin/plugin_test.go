@@ -170,6 +170,7 @@ func TestAddFailsWithoutPreviousPlugin(t *testing.T) {
 
 func TestVersionListsSupportedCNIVersions(t *testing.T) {
 	g := NewWithT(t)
+	dependOnSources(t)
 	cmd := exec.Command(pluginPath())
 	cmd.Env = []string{"CNI_COMMAND=VERSION"}
 	output, err := cmd.Output()

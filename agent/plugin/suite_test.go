@@ -32,6 +32,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/server"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/testcache"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
@@ -68,6 +69,12 @@ func run(m *testing.M) int {
 
 func socketPath() string { return filepath.Join(runDir, "cni.sock") }
 func pluginPath() string { return filepath.Join(binDir, agent.PluginType) }
+
+// dependOnSources makes the test run again after a change to the sources of the plugin.
+func dependOnSources(t testing.TB) {
+	t.Helper()
+	NewWithT(t).Expect(testcache.DependOn("..", "../../internal", "../../go.mod")).To(Succeed())
+}
 
 // startAgent serves until the test ends, or stop is called.
 func startAgent(t testing.TB) (s *server.Server, stop func()) {
@@ -109,6 +116,7 @@ type runtime struct {
 
 func newRuntime(t testing.TB, version string) *runtime {
 	t.Helper()
+	dependOnSources(t)
 	dir := t.TempDir()
 	result := `{"cniVersion":"` + version + `","interfaces":[{"name":"veth0"},{"name":"$CNI_IFNAME","sandbox":"$CNI_NETNS"}],` +
 		`"ips":[{"version":"4","address":"10.0.0.2/24","gateway":"10.0.0.1","interface":1}],"routes":[{"dst":"0.0.0.0/0","gw":"10.0.0.1"}]}`
