@@ -5,6 +5,9 @@ go 1.26.0
 // Some npm packages of the Headlamp plugin contain Go files.
 ignore node_modules
 
+// So do some Debian packages that the tests unpack.
+ignore ./bin
+
 require (
 	github.com/arran4/golang-ical v0.3.8
 	github.com/chromedp/cdproto v0.160.1
