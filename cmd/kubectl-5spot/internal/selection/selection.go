@@ -82,11 +82,16 @@ type Selection struct {
 	Cluster string
 }
 
+// HasSelector reports whether the user specified -l or --all.
+func (f Flags) HasSelector() bool {
+	return *f.LabelSelector != "" || *f.All
+}
+
 // Parse combines the flags with the arguments. It does not contact the cluster.
 func (f Flags) Parse(args []string) (s Selection, err error) {
 	s.AllNamespaces = *f.AllNamespaces
 	switch {
-	case *f.LabelSelector == "" && !*f.All && !s.AllNamespaces:
+	case !f.HasSelector() && !s.AllNamespaces:
 		s.Refs, err = ParseRefs(args, f.Kinds...)
 		return s, err
 	case *f.LabelSelector != "" && *f.All:

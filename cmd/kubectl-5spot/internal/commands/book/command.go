@@ -137,7 +137,7 @@ func (o *bookOptions) newRun(cmd *cobra.Command, args []string) (*bookRun, error
 
 // parseClusters returns a selection of one named Cluster, or a selector.
 func (o *bookOptions) parseClusters(args []string) (selection.Selection, error) {
-	hasSelector := *o.selection.LabelSelector != "" || *o.selection.All
+	hasSelector := o.selection.HasSelector()
 	switch {
 	case len(args) > 0 && (hasSelector || *o.selection.AllNamespaces):
 		return selection.Selection{}, fmt.Errorf("%q cannot be combined with -l, --all or -A: remove the argument or the flag", args[0])

@@ -123,8 +123,7 @@ func overrideCommand(f cli.Factory, decide decideFunc, cmd *cobra.Command) *cobr
 		if err != nil {
 			return err
 		}
-		hasSelector := *flags.LabelSelector != "" || *flags.All // -A alone must not change everything.
-		if len(run.selection.Refs) == 0 && !hasSelector {
+		if len(run.selection.Refs) == 0 && !flags.HasSelector() { // -A alone must not change everything.
 			return errors.New("specify a schedule, cluster/NAME, -l or --all: list the names with `kubectl 5spot status -o wide`")
 		}
 		if err := cli.CheckDryRunAndTimeout(run.dryRun, *timeout); err != nil {

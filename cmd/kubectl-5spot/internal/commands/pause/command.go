@@ -83,8 +83,7 @@ func withPauseFlags(f cli.Factory, cmd *cobra.Command, act func(*pauseRun) error
 		if err != nil {
 			return err
 		}
-		hasSelector := *flags.LabelSelector != "" || *flags.All
-		if len(s.Refs) == 0 && !hasSelector { // -A alone must not change everything.
+		if len(s.Refs) == 0 && !flags.HasSelector() { // -A alone must not change everything.
 			return errors.New("specify a schedule, cluster/NAME, -l or --all: list the schedules with `kubectl 5spot status -o wide`")
 		}
 		if err := cli.CheckDryRun(run.dryRun); err != nil {
