@@ -18,7 +18,7 @@ GOTEST_ARGS ?=
 
 # All targets except test-race compile with the same settings, so they share Go's build cache.
 export CGO_ENABLED := 0
-export GOFLAGS := $(strip $(GOFLAGS) -trimpath)
+export GOFLAGS := $(strip $(GOFLAGS) $(shell cat hack/pkg/compiler/flags.txt))
 
 # Optional build tuning. It is off by default; .ci/run turns it on.
 # BUILD_ENV holds environment variables for compilers, tests and the linter, for example GOGC=400.

@@ -25,6 +25,8 @@ import (
 	"strings"
 
 	v1 "github.com/google/go-containerregistry/pkg/v1"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/compiler"
 )
 
 // versionVariable is the Go variable that the linker sets to the version, which is also the image tag.
@@ -39,8 +41,9 @@ func compile(ctx context.Context, binary Binary, out string, source Source, plat
 	if platform.OS != "darwin" {
 		ldflags += " -buildid="
 	}
-	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags", ldflags,
-		"-tags="+strings.Join(binary.Tags, ","), "-o", out, binary.Package)
+	args := append([]string{"build", "-buildvcs=false"}, compiler.Flags()...)
+	args = append(args, "-ldflags", ldflags, "-tags="+strings.Join(binary.Tags, ","), "-o", out, binary.Package)
+	cmd := exec.CommandContext(ctx, "go", args...)
 	cmd.Dir = source.Dir
 	cmd.Env = append(goEnv(platform), "GOTMPDIR="+filepath.Dir(out)) // Files of an interrupted build are deleted with the output directory.
 	if text, err := cmd.CombinedOutput(); err != nil {
@@ -51,5 +54,5 @@ func compile(ctx context.Context, binary Binary, out string, source Source, plat
 
 // goEnv returns the environment in which the go command builds for platform.
 func goEnv(platform v1.Platform) []string {
-	return append(os.Environ(), "CGO_ENABLED=0", "GOOS="+platform.OS, "GOARCH="+platform.Architecture)
+	return append(os.Environ(), "CGO_ENABLED=0", compiler.GarbageCollection, "GOOS="+platform.OS, "GOARCH="+platform.Architecture)
 }

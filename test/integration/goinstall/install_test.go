@@ -38,6 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/compiler"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
@@ -105,7 +106,7 @@ func installed(ctx context.Context, programs ...string) string {
 		// … and all others from those that this tree was compiled with. What is compiled of them
 		// serves here, too.
 		"GOPROXY=file://" + modules(ctx) + "/cache/download", "GOSUMDB=off", "GOTOOLCHAIN=local", "GOWORK=off",
-		"GOMODCACHE=" + work.Path("modules"), "GOFLAGS=-trimpath -modcacherw", "GOBIN=" + work.Path("bin"), "CGO_ENABLED=0",
+		"GOMODCACHE=" + work.Path("modules"), "GOFLAGS=-modcacherw " + strings.Join(compiler.Flags(), " "), "GOBIN=" + work.Path("bin"), "CGO_ENABLED=0",
 	}, "go", args...)
 	return work.Path("bin")
 }

@@ -32,6 +32,7 @@ import (
 	"golang.org/x/mod/module"
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/compiler"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
 )
 
@@ -55,7 +56,7 @@ func (s source) build(ctx context.Context, out io.Writer, staging string, names 
 		_ = os.Link(s.path(name), filepath.Join(built, fileOf(s.programs[name])))
 	}
 	started := time.Now()
-	compiler, err := s.goCommand(ctx, staging, "build", append([]string{
+	builder, err := s.goCommand(ctx, staging, "build", append([]string{
 		"-v", "-ldflags", s.ldflags, "-o", built + string(filepath.Separator),
 	}, packages...)...)
 	if err != nil {
@@ -67,9 +68,9 @@ func (s source) build(ctx context.Context, out io.Writer, staging string, names 
 	var lister *process.Process // Lists the packages that still need compiling.
 	for {
 		select {
-		case <-compiler.Done():
-			if err := errors.Join(ctx.Err(), compiler.Err()); err != nil {
-				if messages := read(compiler).messages; ctx.Err() == nil && messages != "" {
+		case <-builder.Done():
+			if err := errors.Join(ctx.Err(), builder.Err()); err != nil {
+				if messages := read(builder).messages; ctx.Err() == nil && messages != "" {
 					err = errors.New(messages)
 				}
 				return fmt.Errorf("building %s: %w", list, err)
@@ -88,11 +89,11 @@ func (s source) build(ctx context.Context, out io.Writer, staging string, names 
 			// Counting the packages takes at least a second, so only do it for long builds.
 			if lister == nil {
 				if lister, err = s.goCommand(ctx, staging, "list", append([]string{"-deps", "-f", "{{if .Stale}}{{.ImportPath}}{{end}}"}, packages...)...); err != nil {
-					return errors.Join(err, compiler.Kill())
+					return errors.Join(err, builder.Kill())
 				}
 				defer func() { _ = lister.Kill() }()
 			}
-			printLine(out, "%sbuilding %s: %s, %s so far", s.step, list, read(compiler).progress(lister, packages), seconds(started))
+			printLine(out, "%sbuilding %s: %s, %s so far", s.step, list, read(builder).progress(lister, packages), seconds(started))
 		}
 	}
 }
@@ -115,12 +116,11 @@ func (s source) goCommand(ctx context.Context, staging, command string, args ...
 	return process.Start(ctx, process.Spec{
 		Name: "go-" + command,
 		Path: "go",
-		Args: append([]string{command, "-trimpath", "-buildvcs=false"}, args...),
+		Args: slices.Concat([]string{command, "-buildvcs=false"}, compiler.Flags(), args),
 		Env: []string{
 			// Use fixed settings, because different ones would miss the build cache.
 			"CGO_ENABLED=0", "GOWORK=off", "GOFLAGS=" + flags,
-			// Less frequent garbage collection makes the compiler 20% faster.
-			"GOGC=400",
+			compiler.GarbageCollection,
 			"GOTMPDIR=" + staging,
 		},
 		Dir:    s.module,
