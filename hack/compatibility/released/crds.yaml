@@ -1169,7 +1169,7 @@ spec:
               conditions:
                 description: |-
                   conditions describe the current state. The types are Ready, Stalled, Applied, AgentsReady,
-                  GuardReady and Paused.
+                  GuardReady, PodsBypassed and Paused.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -2640,7 +2640,9 @@ spec:
                   labels:
                     additionalProperties:
                       type: string
-                    description: labels to put on the Machine.
+                    description: labels to put on the Machine. By default, only the
+                      domains node.cluster.x-k8s.io, node-restriction.kubernetes.io
+                      and node-role.kubernetes.io reach its Node.
                     maxProperties: 64
                     nullable: true
                     type: object
@@ -3712,9 +3714,9 @@ spec:
                 type: object
               lastFailedWindow:
                 description: |-
-                  lastFailedWindow has the time and the cause of the latest window that ended without a usable Node. It is set
-                  before the end of the window if a Machine has already failed. It is removed when a Node is usable again, or when a
-                  reclaimed host is resumed.
+                  lastFailedWindow has the time and the cause of the latest window that ended without a usable Node, or whose
+                  drain timed out. It is set before the end of the window if a Machine has already failed. It is removed when a Node is
+                  usable again, or when a reclaimed host is resumed.
                 properties:
                   message:
                     description: message describes the last cause. It includes the
@@ -3722,8 +3724,8 @@ spec:
                     maxLength: 1024
                     type: string
                   reason:
-                    description: reason names the last cause, such as NoNodeYet, NodeNotReady
-                      or Reclaimed.
+                    description: reason names the last cause, such as NoNodeYet, NodeNotReady,
+                      DrainTimedOut or Reclaimed.
                     maxLength: 1024
                     minLength: 1
                     type: string
@@ -5487,7 +5489,7 @@ spec:
                           type: string
                         reason:
                           description: reason names the last cause, such as NoNodeYet,
-                            NodeNotReady or Reclaimed.
+                            NodeNotReady, DrainTimedOut or Reclaimed.
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -5823,9 +5825,9 @@ spec:
                       type: string
                     lastFailedWindow:
                       description: |-
-                        lastFailedWindow has the time and the cause of the latest window in which the pool never had its wanted Nodes, or
-                        which ended during a rollout in which no new Machine had become available. It is removed when the pool has its Nodes
-                        in a later window.
+                        lastFailedWindow has the time and the cause of the latest window that ended without its Nodes, with a drain timeout,
+                        or during a rollout in which no new Machine had become available.
+                        It is removed when a new Node completes the pool.
                       properties:
                         message:
                           description: message describes the last cause. It includes
@@ -5834,7 +5836,7 @@ spec:
                           type: string
                         reason:
                           description: reason names the last cause, such as NoNodeYet,
-                            NodeNotReady or Reclaimed.
+                            NodeNotReady, DrainTimedOut or Reclaimed.
                           maxLength: 1024
                           minLength: 1
                           type: string
