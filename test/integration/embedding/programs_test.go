@@ -70,7 +70,8 @@ var _ = Describe("A program with the CRDs and RBAC of its release", func() {
 		Entry("v0.1.3", "v0.1.3", released.FourthCommit),
 		Entry("v0.1.4", "v0.1.4", released.FifthCommit),
 		Entry("v0.1.5", "v0.1.5", released.SixthCommit),
-		Entry("v0.1.6", "v0.1.6", released.Commit),
+		Entry("v0.1.6", "v0.1.6", released.SeventhCommit),
+		Entry("v0.1.7", "v0.1.7", released.Commit),
 	)
 
 	It("runs single reconcilers", func() {

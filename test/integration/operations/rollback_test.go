@@ -78,6 +78,7 @@ var _ = It("A rollback to any release leaves no kind that its manager ignores", 
 		Expect(providerKinds(installedCRDs())).To(ConsistOf(providerKinds(known)), "the kinds after a rollback to %.8s", commit)
 	}
 	rollBackTo(released.Commit, 0)
+	rollBackTo(released.SeventhCommit, 0)
 	rollBackTo(released.SixthCommit, 0)
 	rollBackTo(released.FifthCommit, 0)
 	rollBackTo(released.FourthCommit, 1)

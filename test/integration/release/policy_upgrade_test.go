@@ -57,7 +57,11 @@ func TestInstallFileReplacesThePoliciesThatAnotherInstallerApplied(t *testing.T)
 	g.Expect(admin.List(ctx, fresh)).To(Succeed())
 	g.Expect(fresh.Items).NotTo(BeEmpty())
 
-	for _, commit := range []string{released.FirstCommit, released.SecondCommit, released.Commit, released.SixthCommit, released.FifthCommit, released.FourthCommit, released.ThirdCommit} {
+	commits := []string{
+		released.FirstCommit, released.SecondCommit, released.Commit, released.SeventhCommit, released.SixthCommit, released.FifthCommit,
+		released.FourthCommit, released.ThirdCommit,
+	}
+	for _, commit := range commits {
 		t.Logf("Upgrading from %.8s", commit)
 		sources := filepath.Join(dir, commit)
 		g.Expect(released.Unpack(ctx, commit, sources)).To(Succeed())

@@ -41,9 +41,9 @@ import (
 
 const (
 	// Commit is the commit of the latest release.
-	Commit = "73c5b825d3882642760a13c6c7b324f53beec108"
+	Commit = "3b89ce016c0ffa6fd6fb4c18b8167a276708cda3"
 	// Version is the version that tests give to the latest release.
-	Version = "v0.1.6"
+	Version = "v0.1.7"
 	// FirstCommit is the commit of the first release. The manager migrates the Machines that it created.
 	FirstCommit = "20a59b764f26f7cb750f274993b2a4441843e4ad"
 	// SecondCommit is the commit of the last release without ScheduledPools and NodeGates.
@@ -56,6 +56,8 @@ const (
 	FifthCommit = "85369df7ce6b8022079784de2d33c9890cce522c"
 	// SixthCommit is the commit of the last release without failed windows and the manager's own drain.
 	SixthCommit = "eba5bfe39ea08caceeaf4723c44d0c8a7fcb3490"
+	// SeventhCommit is the commit of the last release in which every pause freezes the taints and cordons of Nodes.
+	SeventhCommit = "73c5b825d3882642760a13c6c7b324f53beec108"
 )
 
 // Unpack creates dir and writes the sources of a released commit into it.
