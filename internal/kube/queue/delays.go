@@ -53,27 +53,23 @@ type delay struct {
 
 // delays holds at most one delay for each request, ordered by due time.
 type delays struct {
-	clock     timerClock
 	order     *btree.BTree[delay]
 	byRequest map[request]delay
 	// firstChanged signals that the earliest due time has changed.
 	firstChanged chan struct{}
 }
 
-func newDelays(c timerClock) delays {
-	return delays{clock: c, order: btree.New(32, dueEarlier), byRequest: map[request]delay{}, firstChanged: make(chan struct{}, 1)}
+func newDelays() delays {
+	return delays{order: btree.New(32, dueEarlier), byRequest: map[request]delay{}, firstChanged: make(chan struct{}, 1)}
 }
 
 func dueEarlier(a, b delay) bool {
 	return cmp.Or(a.due.Compare(b.due), cmp.Compare(a.request.Namespace, b.request.Namespace), cmp.Compare(a.request.Name, b.request.Name)) < 0
 }
 
-// clockOffset returns how far the injected clock is ahead of the real clock.
-func (d *delays) clockOffset() time.Duration { return time.Until(d.clock.Now()) }
-
 // add delays a request, unless the request is already due at an earlier time.
-func (d *delays) add(r request, after time.Duration) {
-	added := delay{request: r, due: d.clock.Now().Add(after)}
+func (d *delays) add(r request, due time.Time) {
+	added := delay{request: r, due: due}
 	if known, ok := d.byRequest[r]; ok && !added.due.Before(known.due) {
 		return
 	}
@@ -117,6 +113,7 @@ func (d *delays) popDue(now time.Time) (requests []request, next time.Duration) 
 type delayingQueue struct {
 	priorityqueue.PriorityQueue[request]
 	rateLimiter workqueue.TypedRateLimiter[request]
+	clock       timerClock
 	stopped     chan struct{}
 
 	// mu keeps the delays consistent with the contents of the wrapped queue.
@@ -131,8 +128,9 @@ func newDelayingQueue(wrapped priorityqueue.PriorityQueue[request], rateLimiter 
 	q := &delayingQueue{
 		PriorityQueue: wrapped,
 		rateLimiter:   rateLimiter,
+		clock:         c,
 		stopped:       make(chan struct{}),
-		delays:        newDelays(c),
+		delays:        newDelays(),
 		offsetAtStart: map[request]time.Duration{},
 	}
 	go q.runTimer()
@@ -145,7 +143,7 @@ func (q *delayingQueue) GetWithPriority() (r request, priority int, shutdown boo
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	q.delays.remove(r) // The request is being processed now, so cancel any delayed requeue of it.
-	q.offsetAtStart[r] = q.delays.clockOffset()
+	q.offsetAtStart[r] = time.Until(q.clock.Now())
 	return r, priority, shutdown
 }
 
@@ -166,10 +164,10 @@ func (q *delayingQueue) ShutDown() {
 // runTimer marks requests as ready when they are due. It returns when the queue is shut down.
 func (q *delayingQueue) runTimer() {
 	for !q.ShuttingDown() {
-		now := q.delays.clock.Now()
-		timer := q.delays.clock.NewTimer(q.releaseDue(now))
+		now := q.clock.Now()
+		timer := q.clock.NewTimer(q.releaseDue(now))
 		// If the clock has jumped since it was read, the timer would fire late. Start over instead.
-		if q.delays.clock.Since(now) < time.Millisecond {
+		if q.clock.Since(now) < time.Millisecond {
 			select {
 			case <-timer.C():
 			case <-q.delays.firstChanged:
@@ -200,10 +198,13 @@ func (q *delayingQueue) AddWithOpts(o priorityqueue.AddOpts, requests ...request
 	}
 	q.mu.Lock()
 	defer q.mu.Unlock()
+	// Read the clock once. A second reading could follow a jump that the check has missed, and add the jump to the delay.
+	now := q.clock.Now()
 	for _, r := range requests {
 		after := o.After
 		// If the clock jumped during the reconcile, the delay may be based on the old time. Requeue at once.
-		if offset, ok := q.offsetAtStart[r]; ok && q.delays.clockOffset()-offset > jumpThreshold {
+		offset, inProgress := q.offsetAtStart[r]
+		if inProgress && time.Until(now)-offset > jumpThreshold {
 			after = 0
 		}
 		if o.RateLimited {
@@ -217,7 +218,7 @@ func (q *delayingQueue) AddWithOpts(o priorityqueue.AddOpts, requests ...request
 			continue
 		}
 		q.PriorityQueue.AddWithOpts(priorityqueue.AddOpts{After: never, Priority: o.Priority}, r)
-		q.delays.add(r, after)
+		q.delays.add(r, now.Add(after))
 	}
 }
 

@@ -123,6 +123,32 @@ func TestQueueRequeuesAtOnceIfClockJumpsDuringReconcile(t *testing.T) {
 	})
 }
 
+// jumpingQueue advances a clock by an hour whenever a request is parked in it.
+type jumpingQueue struct {
+	priorityqueue.PriorityQueue[request]
+	clock *clocktesting.FakeClock
+}
+
+func (q jumpingQueue) AddWithOpts(o priorityqueue.AddOpts, requests ...request) {
+	if o.After == never {
+		q.clock.Step(time.Hour)
+	}
+	q.PriorityQueue.AddWithOpts(o, requests...)
+}
+
+func TestQueueIsNotLateIfClockJumpsDuringRequeue(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		fake := clocktesting.NewFakeClock(time.Now())
+		q := newDelayingQueue(jumpingQueue{newPriorityQueue("test", newLimiter()), fake}, newLimiter(), fake)
+		defer q.ShutDown()
+		q.Add(named("a"))
+		next, _, _ := q.GetWithPriority()
+		q.AddAfter(next, time.Hour)
+		q.Done(next)
+		NewWithT(t).Expect(ready(q)).To(Equal([]string{"a 0"}))
+	})
+}
+
 func TestQueueUsesRealClockIfInjectedClockHasNoTimers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
