@@ -137,6 +137,19 @@ func TestExplainOfAClusterWithoutAScheduleCoversTheRowsOfStatus(t *testing.T) {
 	g.Expect(plugin.Execute(t, "explain", "cluster/typo")).Error().To(MatchError(ContainSubstring("Cluster typo")))
 }
 
+func TestStatusAndExplainNameTheFeatureGateOfAnIgnoredScheduleVariable(t *testing.T) {
+	const message = "The feature gate ScheduledPools is off"
+	f := plugintest.NewFailedStart()
+	f.Cluster("asleep")
+	conditions.Set(f.Deployment("asleep", "batch", 0), metav1.Condition{
+		Type: pool.ScheduleVerdictCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.DisabledReason, Message: "Warning: " + message,
+	})
+	plugintest.LogInToFleet(t, &f.Fleet)
+	for _, line := range []string{"status md/batch", "explain md/batch", "explain cluster/asleep"} {
+		NewWithT(t).Expect(plugin.Execute(t, strings.Fields(line)...)).To(And(ContainSubstring("Warning: Disabled"), ContainSubstring(message)), line)
+	}
+}
+
 func TestConditionMessagesArePrintedWithoutControlCharacters(t *testing.T) {
 	plugintest.LogInToPool(t)
 	for _, command := range []string{"explain", "stop --for 1h --dry-run"} {

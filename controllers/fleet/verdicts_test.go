@@ -196,6 +196,17 @@ func TestPoolWithOnlyTheTaintVariableHasARowAndASeriesWhileItsTaintsFail(t *test
 	}
 }
 
+func TestPoolWithAnIgnoredScheduleVariableHasARowAndASeries(t *testing.T) {
+	o := newOffice(t)
+	o.Delete(o.desk.Object)
+	o.Delete(o.workers.Schedule)
+	md := o.workers.Deployment
+	md.Annotations = nil
+	conditions.Set(md, pool.VerdictCondition(health.Warning.Because(v1alpha1.DisabledReason, "the feature gate is off")))
+	o.g.Expect(o.rows()).To(ConsistOf("md/workers Warning: Disabled 0/0"))
+	o.g.Expect(o.currentProblems()).To(ConsistOf("NeedsAttention MachineDeployment dev/workers"))
+}
+
 func TestHolidayListThatRunsOutHasOneSeriesAndOneLineForAllItsUsers(t *testing.T) {
 	o := newOffice(t)
 	o.PublishesVerdicts = true

@@ -26,6 +26,7 @@ const (
 	ScheduleAtRiskCondition = "ScheduleAtRisk"
 	// ScheduleVerdictCondition holds the verdict on a pool that has ClusterClass variables but no ScheduledPool. Its message
 	// starts with the severity, and it is False for a Problem. Without the schedule variable, it exists only while taints fail.
+	// While the feature gate ScheduledPools is off, that variable causes the Warning Disabled.
 	ScheduleVerdictCondition = "ScheduleVerdict"
 	// LastWindowFailedCondition holds the time and the cause of a failed window for a pool that has the schedule variable
 	// but no ScheduledPool. It is absent once a new Node completes the pool.

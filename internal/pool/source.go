@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/feature"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
@@ -240,6 +241,17 @@ func (e *Evaluator) WithVariable(sources []Source, cluster *clusterv1.Cluster, p
 	}
 	// The variable has no status, so it stays a disabled schedule, which the pool's condition reports.
 	return append(sources, Source{State: schedule.State{Wants: schedule.Keep, Reason: v1alpha1.DisabledReason}})
+}
+
+// DescribeIgnoredVariable returns the message for a manager that does not apply the variable. It is empty if the variable
+// would not scale the pool anyway.
+func (e *Evaluator) DescribeIgnoredVariable(cluster *clusterv1.Cluster, p Pool) string {
+	s, found := e.evaluateVariable(cluster, p)
+	if !found || s.IsDisabled() || p.IsControlPlane() {
+		return ""
+	}
+	return fmt.Sprintf("The manager ignores %[1]s, because the feature gate %[2]s is off: add %[2]s=true to its --feature-gates, or remove the variable",
+		s, feature.ScheduledPools)
 }
 
 func (e *Evaluator) evaluateVariable(cluster *clusterv1.Cluster, p Pool) (Source, bool) {

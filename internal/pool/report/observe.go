@@ -81,6 +81,8 @@ type observedPool struct {
 	pause     string
 	// taintFailure reports a Machine whose Node does not get the taints of the ClusterClass variable. It is usually empty.
 	taintFailure health.Finding
+	// ignoredVariable warns that the schedule variable is set while its feature gate is off. It is usually empty.
+	ignoredVariable health.Finding
 	// unwatched explains that the manager's watch filter excludes the pool or its Cluster. It is usually empty. With
 	// withoutConnection, only Cluster API's count of Ready Machines is known.
 	unwatched         string
@@ -247,6 +249,8 @@ func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Clu
 	}
 	if r.VariableEnabled {
 		sources = r.Evaluator.WithVariable(sources, cluster, p)
+	} else {
+		observed.ignoredVariable = warnAboutIgnoredVariable(r.Evaluator, cluster, p)
 	}
 	observed.decided = r.memory.decide(p, sources, r.Evaluator.Now)
 	obstacle := observed.decision.ObstacleOf(p, cluster)

@@ -63,6 +63,16 @@ func (p *observedPool) observeTaintVariable(ctx context.Context, c client.Reader
 	return err
 }
 
+// warnAboutIgnoredVariable returns a Warning if only the feature gate disables the schedule variable of a pool. Unlike
+// enabled: false, that is often a mistake, because an upgrade drops the gates unless the user sets them again.
+func warnAboutIgnoredVariable(e *pool.Evaluator, cluster *clusterv1.Cluster, p pool.Pool) health.Finding {
+	message := e.DescribeIgnoredVariable(cluster, p)
+	if message == "" {
+		return health.Finding{}
+	}
+	return health.Warning.Because(v1alpha1.DisabledReason, message)
+}
+
 // History is what one report about a pool without a ScheduledPool passes to the next.
 type History struct {
 	// Last holds the running deadlines and the last failed window.
@@ -93,7 +103,9 @@ func (r Reader) ReadVariables(ctx context.Context, p pool.Pool, cluster *cluster
 	case hasScheduledPool:
 		return VariableReport{}, nil
 	case !hasVariable:
-		return VariableReport{Finding: observed.taintFailure}, nil
+		found := observed.taintFailure
+		found.Raise(observed.ignoredVariable)
+		return VariableReport{Finding: found}, nil
 	case len(observed.decision.Target.Sources) == 0: // The variable is disabled or invalid.
 		fault.Raise(observed.taintFailure)
 		kept := History{Last: v1alpha1.PoolStatus{LastFailedWindow: previous.Last.LastFailedWindow}}

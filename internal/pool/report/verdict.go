@@ -102,6 +102,7 @@ func (p observedPool) judge(report v1alpha1.PoolStatus, from scheduleFacts) heal
 	}
 	f.Raise(health.JudgeFaults(p.GetConditions()))
 	f.Raise(p.taintFailure)
+	f.Raise(p.ignoredVariable)
 	f.Raise(from.coverage)
 	// A failure replaces other warnings, because those often apply to all pools of a fleet.
 	if report.LastFailedWindow != nil && f.Health <= health.Warning && !p.isPaused() {

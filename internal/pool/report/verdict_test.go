@@ -259,3 +259,22 @@ func TestReadVariablesJudgesAPoolWithoutAScheduledPool(t *testing.T) {
 		})
 	}
 }
+
+func TestVerdictWarnsAboutAScheduleVariableWhoseFeatureGateIsOff(t *testing.T) {
+	const hours = `"daysOfWeek": ["mon-sun"], "hoursOfDay": ["8-17"], "replicas": {"inside": 2, "outside": 0}`
+	for variable, want := range map[string]string{
+		`{` + hours + `}`:                   "^Warning/Disabled: .*the schedule variable, because the feature gate ScheduledPools is off",
+		`{"enabled": false, ` + hours + `}`: "^OK/",
+	} {
+		f := newFixture(t)
+		f.setVariable(variables.Schedule, variable)
+		f.update()
+		verdict := f.sp.Status.PoolStatuses[0].Verdict
+		f.g.Expect(string(verdict.Severity)+"/"+verdict.Reason+": "+verdict.Message).To(MatchRegexp(want), "with a ScheduledPool")
+
+		f.sp.Spec.MachineDeployment = "other"
+		reader := Reader{Evaluator: &pool.Evaluator{Reader: f.client(), Now: f.now}}
+		found, err := reader.ReadVariables(t.Context(), pool.Of(f.md), f.cluster, History{})
+		f.g.Expect(found.Health.String()+"/"+found.Reason+": "+found.Message, err).To(MatchRegexp(want), "without a ScheduledPool")
+	}
+}

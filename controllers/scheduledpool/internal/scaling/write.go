@@ -185,12 +185,20 @@ func (o *observed) goesToSleep(d decision) bool { return d.Replicas == 0 && o.cu
 // warnAboutRelease emits a Warning if a pool keeps a size that its last schedule gave it only for a while.
 func (r *Reconciler) warnAboutRelease(o *observed, d decision) {
 	if d.Size().Max == 0 && d.Replicas == 0 && o.current.Applied.Mode == pool.Sized {
-		r.Recorder.Event(o.pool.Object, corev1.EventTypeWarning, pool.LeftEmptyEvent,
-			"The pool has 0 replicas and no enabled schedule, so nothing will scale it up: set its replicas, or give it a schedule")
+		r.Recorder.Event(o.pool.Object, corev1.EventTypeWarning, pool.LeftEmptyEvent, r.describeEmptyPool(o))
 	}
 	if d.Replicas > d.Limit() {
 		r.Recorder.Eventf(o.pool.Object, corev1.EventTypeWarning, pool.NoSizeToRestoreReason,
 			"The pool lost its last schedule while that had raised it, so it keeps %d replicas and its own size of %d is forgotten: scale it down when the Machines are no longer needed",
 			d.Replicas, d.Own.Replicas)
 	}
+}
+
+func (r *Reconciler) describeEmptyPool(o *observed) string {
+	const problem = "The pool has 0 replicas and no enabled schedule, so nothing will scale it up"
+	ignored := (&pool.Evaluator{Now: o.now}).DescribeIgnoredVariable(o.cluster, o.pool)
+	if r.IgnoreVariable && ignored != "" {
+		return problem + ". " + ignored
+	}
+	return problem + ": set its replicas, or give it a schedule"
 }

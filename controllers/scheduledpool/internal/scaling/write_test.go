@@ -53,3 +53,19 @@ func TestEmitScalingEventsWarnsIfThePoolReachesZeroDuringARollout(t *testing.T) 
 		NewWithT(t).Expect(warns, err).To(Equal(row.warns), name)
 	}
 }
+
+func TestEmitScalingEventsNamesTheFeatureGateThatLeavesAPoolEmpty(t *testing.T) {
+	for variable, remedy := range map[string]string{
+		`{` + officeHours + `,"replicas":{"inside":5,"outside":0}}`: "add ScheduledPools=true",
+		"": "give it a schedule",
+	} {
+		f := newFixture(0)
+		f.inTopology(variable)
+		f.md.Annotations = pool.State{Applied: pool.Applied{Mode: pool.Sized, Size: pool.Exactly(0), Since: noon}}.Annotations()
+		p := pool.Of(f.md)
+		o := newObserved(f.cluster, p, nil, p.Input(nil, f.now))
+		events := record.NewFakeRecorder(10)
+		(&Reconciler{Recorder: events, IgnoreVariable: true}).emitScalingEvents(o, decide(o, f.now))
+		NewWithT(t).Expect(events.Events).To(Receive(And(HavePrefix("Warning LeftEmpty "), ContainSubstring(remedy))))
+	}
+}
