@@ -1,0 +1,54 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package providers
+
+import (
+	"os"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/yaml"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// The manager replaces a Machine without a host if its hash differs from that of the spec.
+const impactOfNewHash = "an upgrade would delete Machines: add a field to MachineHash only if the field is set"
+
+func TestMachineHashMatchesTheMachinesOfAReleaseAfterAnUpgrade(t *testing.T) {
+	read := func(g Gomega, file string, into any) {
+		data, err := os.ReadFile("../../../../hack/compatibility/released/stored/" + file)
+		g.Expect(err).NotTo(HaveOccurred())
+		g.Expect(yaml.Unmarshal(data, into)).To(Succeed())
+	}
+	for _, prefix := range []string{"85369df7/", "73c5b825/draining-"} {
+		t.Run(prefix, func(t *testing.T) {
+			g := NewWithT(t)
+			sm := &v1alpha1.ScheduledMachine{}
+			machine := &clusterv1.Machine{}
+			read(g, prefix+"scheduledmachine.yaml", sm)
+			read(g, prefix+"machine.yaml", machine)
+			g.Expect(MachineHash(sm.Spec)).To(Equal(HashOf(machine)), impactOfNewHash)
+		})
+	}
+}
+
+func TestMachineHashOfAReleasedVersionAndFailureDomainIsUnchanged(t *testing.T) {
+	spec := v1alpha1.ScheduledMachineSpec{Version: "v1.36.4", FailureDomain: "a"}
+	NewWithT(t).Expect(MachineHash(spec).String()).To(Equal("418eba13a03b760c"), impactOfNewHash)
+}
