@@ -20,13 +20,12 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"sync"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/util/cache"
+	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -93,9 +92,8 @@ var ClusterChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool 
 
 // controlPlaneCache shares the reads of control plane objects between reconciles. The zero value is ready to use.
 type controlPlaneCache struct {
-	once sync.Once
 	// results maps the UID of a Cluster to its latest controlPlaneRead.
-	results *cache.Expiring
+	results memo.Expiring[types.UID, controlPlaneRead]
 	reads   memo.Reads[string, controlPlaneRead]
 }
 
@@ -110,7 +108,6 @@ type controlPlaneRead struct {
 // get returns the recent result for a Cluster, or calls read. Errors are cached too, so that a request that hangs
 // is not repeated for each ScheduledMachine.
 func (c *controlPlaneCache) get(ctx context.Context, s Subject, read func() (controlPlaneState, error)) (controlPlaneState, error) {
-	c.once.Do(func() { c.results = cache.NewExpiring() })
 	fingerprint := clusterFingerprint(s.Cluster)
 	if last, found := c.recent(s, fingerprint); found {
 		return last.state, last.err
@@ -130,8 +127,7 @@ func (c *controlPlaneCache) get(ctx context.Context, s Subject, read func() (con
 // recent returns the last read if it is fresh enough for the subject. Only a control plane at rest is trusted for
 // longer than ControlPlaneTTL.
 func (c *controlPlaneCache) recent(s Subject, fingerprint string) (controlPlaneRead, bool) {
-	stored, _ := c.results.Get(s.Cluster.UID)
-	last, found := stored.(controlPlaneRead)
+	last, found := c.results.Get(s.Cluster.UID)
 	if !found || last.fingerprint != fingerprint {
 		return last, false
 	}
