@@ -17,69 +17,30 @@ limitations under the License.
 package scheduledmachine
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"time"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
-	"k8s.io/utils/ptr"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/predicates"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/controller"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
-	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/k0smotron"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/throttle"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/drain"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/preflight"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/act"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/observe"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/report"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
-
-const controllerName = "scheduledmachine"
-
-// Watch ScheduledMachines, and update their finalizer, annotations, owner references and status.
-// +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduledmachines,verbs=get;list;watch;patch
-// +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduledmachines/status,verbs=patch
-// Delete a ScheduledMachine after its Cluster has been deleted. The OwnerReferencesPermissionEnforcement admission plugin, which OpenShift enables, also requires this permission to change owner references.
-// +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduledmachines,verbs=delete
-// Set blockOwnerDeletion on owner references to a ScheduledMachine if OwnerReferencesPermissionEnforcement is enabled.
-// +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduledmachines/finalizers,verbs=update
-// Watch ScheduleOverrides, record their ScheduledMachine, and delete them with it or when they expire.
-// +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduleoverrides,verbs=get;list;watch;patch;delete
-// Watch the SharedSchedules that ScheduledMachines refer to.
-// +kubebuilder:rbac:groups=5spot.finos.org,resources=sharedschedules,verbs=get;list;watch
-// Check whether the Cluster exists, is paused or is being deleted.
-// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=clusters,verbs=get;list;watch
-// Create and delete Machines on schedule, and keep their metadata up to date.
-// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines,verbs=get;list;watch;create;patch;delete
-// Read the Cluster API contract labels on the CRDs of bootstrap and infrastructure kinds. Only metadata is read.
-// +kubebuilder:rbac:groups=apiextensions.k8s.io,resources=customresourcedefinitions,verbs=get;list;watch
-// Check that no unrelated Secret has the name that the bootstrap provider will use for bootstrap data.
-// +kubebuilder:rbac:groups="",resources=secrets,verbs=get
-// Emit Events on ScheduledMachines.
-// +kubebuilder:rbac:groups="",resources=events,verbs=create;patch
-// Wait for the previous Machine's Metal3DataClaim to be deleted before creating a Metal3Machine with the same name.
-// +kubebuilder:rbac:groups=infrastructure.cluster.x-k8s.io,resources=metal3dataclaims,verbs=get
 
 // Reconciler creates and deletes the Machine of a ScheduledMachine according to its schedule.
 type Reconciler struct {
@@ -109,61 +70,11 @@ type Reconciler struct {
 	// value. If it is empty, all objects are reconciled.
 	WatchFilterValue string
 
-	childWatcher  providers.Watcher
-	sharedReads   providers.SharedReads
-	confirmations memo.Requests
-	drainer       *drain.Drainer
-	expectations  expectations
-	explainer     *stuck.Explainer
-	preflight     preflight.Checker
-	deletions     throttle.Deletions
-	writes        throttle.Writes
-	progress      status.Combiner
-
-	removesFinalizers bool
-}
-
-// SetupWithManager registers the controller with the manager.
-func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
-	mgr, err := availability.For(ctx, mgr, &r.Client)
-	if err != nil {
-		return err
-	}
-	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
-	filter := predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue)
-	// spec.priority is implemented as the priority in the work queue.
-	options.UsePriorityQueue = ptr.To(true)
-	r.expectations = newExpectations()
-	r.removesFinalizers = k0smotron.HasFinalizerRemoval(ctx)
-	r.explainer = stuck.NewExplainer(r.Client, mgr.GetAPIReader())
-	r.writes.Workers = cmp.Or(options.MaxConcurrentReconciles, mgr.GetControllerOptions().MaxConcurrentReconciles)
-
-	reconciler := overrides.DeletingOrphans(r, r.Client, mgr.GetAPIReader(), &v1alpha1.ScheduledMachine{})
-	c, err := requeue.Build(ctrl.NewControllerManagedBy(mgr).
-		Named(controllerName).
-		WithOptions(options).
-		Watches(&v1alpha1.ScheduledMachine{}, enqueueByPriority, builder.WithPredicates(filter)).
-		Watches(&v1alpha1.ScheduledMachine{}, handler.EnqueueRequestsFromMapFunc(preflight.SameHostName(r.Client)),
-			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&clusterv1.Machine{}, r.enqueueOwner(), builder.WithPredicates(r.expectations.clearOnMachineEvents(), ignoreResync)).
-		Watches(&clusterv1.Machine{}, r.warnAboutDrainTimeouts()).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(index.ScheduledMachinesOf(r.Client)),
-			builder.WithPredicates(filter, predicate.Or[client.Object](index.ClusterLifecycle(), preflight.ClusterChanged))).
-		Watches(&v1alpha1.ScheduleOverride{}, handler.EnqueueRequestsFromMapFunc(overrides.MapToTarget(v1alpha1.ScheduledMachineOverrideSuffix))).
-		Watches(&v1alpha1.ScheduleOverride{}, enqueueScheduleUsers(r.Client)).
-		Watches(&v1alpha1.Booking{}, bookings.EnqueueMachine()).
-		Watches(&v1alpha1.SharedSchedule{}, enqueueScheduleUsers(r.Client), builder.WithPredicates(predicate.GenerationChangedPredicate{})), reconciler)
-	if err != nil {
-		return err
-	}
-	r.childWatcher.Start = func(kind client.Object) error {
-		return c.Watch(source.Kind(mgr.GetCache(), kind, r.enqueueOwner(), metadataChanged(), predicates.ResourceNotPaused(mgr.GetScheme(), log)))
-	}
-	if r.Nodes == nil {
-		return nil
-	}
-	r.drainer = &drain.Drainer{Nodes: r.Nodes, APIReader: mgr.GetAPIReader()}
-	return r.Nodes.Attach(c, r.writes.Workers)
+	observer observe.Observer
+	actor    act.Actor
+	progress status.Combiner
+	// failures holds the failed windows that only a deleted Machine showed, by the UID of their ScheduledMachine.
+	failures memo.Expiring[types.UID, *v1alpha1.FailedWindow]
 }
 
 // Reconcile creates, updates or deletes the Machine of one ScheduledMachine to match its schedule, and
@@ -171,61 +82,65 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	sm := &v1alpha1.ScheduledMachine{}
 	if err := r.Client.Get(ctx, req.NamespacedName, sm); err != nil || !index.Ours(sm, r.WatchFilterValue) {
-		r.preflight.Forget(req.NamespacedName)
-		r.writes.Forget(req.NamespacedName)
-		r.progress.Forget(req.NamespacedName)
+		r.forget(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues("cluster", sm.Spec.ClusterName))
 
-	o, err := r.observe(ctx, sm)
+	before, isPaused, err := r.observe(ctx, sm)
 	switch {
 	case err != nil:
-		return ctrl.Result{Priority: requeuePriority(sm), RequeueAfter: requeue.AfterReconcile(o.now, r.Clock.Now(), o.nextActivation, o.nextCleanup)}, err
-	case o.paused:
-		// This also applies during a deletion. `clusterctl move` must not lead to a new finalizer or a deleted Machine
-		// in the source cluster.
-		return r.reconcilePaused(ctx, o)
-	case o.awaitingCache:
-		return o.resultForStatus(cacheRetry), nil
+		return ctrl.Result{Priority: new(report.Priority(sm)), RequeueAfter: requeue.AfterReconcile(before.Now, r.Clock.Now(), before.NextActivation, before.NextCleanup)}, err
+	case isPaused:
+		return r.reconcilePaused(ctx, before)
+	case before.Freshness == state.Outdated:
+		return report.Later(before, cacheRetry), nil
 	}
 
-	written, err := r.ensureMetadata(ctx, o)
+	written, err := r.actor.EnsureMetadata(ctx, before)
 	switch {
 	case written:
 		return ctrl.Result{}, nil // The watch event for the write triggers the next reconcile.
-	case err != nil && o.want == schedule.On: // The failure blocks the creation of a Machine, but not its deletion.
-		return r.report(ctx, o, step{}, err)
+	case err != nil && before.Want == schedule.On: // The failure blocks the creation of a Machine, but not its deletion.
+		return r.report(ctx, before, report.Fault{}, decide.Result{Err: err})
 	}
 
-	found := r.findFault(ctx, o)
-	o = r.storeFailure(ctx, o, o.unseenLoss(found))
-	o, last, actErr := r.act(ctx, o)
-	o.fault = found
-	return r.report(ctx, o, last, errors.Join(err, actErr))
+	fault := report.FindFault(before, r.observer.Explainer.Explain(ctx, before.Machine))
+	before = r.storeFailure(ctx, before, report.UnseenLoss(before, fault))
+	after, result := r.actor.Run(ctx, before)
+	result.Err = errors.Join(err, result.Err)
+	return r.report(ctx, after, fault, result)
 }
 
-// report writes the status for the last step and the error of a reconcile, and returns when to reconcile again.
-func (r *Reconciler) report(ctx context.Context, o observed, last step, err error) (ctrl.Result, error) {
-	switch {
-	case isDeleting(o.sm) && len(o.sm.Finalizers) == 0:
-		return ctrl.Result{}, err // The last finalizer was removed, so there is no status to write.
-	case o.awaitingCache:
-		return o.resultForStatus(cacheRetry), err
-	case err == nil && last.postponed.IsBrief():
-		return ctrl.Result{Priority: requeuePriority(o.sm), RequeueAfter: last.postponed.HangingFor}, nil
+// observe takes the snapshot, and updates the Paused condition. During a pause, the snapshot has only the schedule. After
+// an error it has what was read until then, so that Reconcile can still requeue at the next schedule transition.
+func (r *Reconciler) observe(ctx context.Context, sm *v1alpha1.ScheduledMachine) (s state.Snapshot, isPaused bool, err error) {
+	if s, err = r.observer.Schedule(ctx, sm, r.Clock); err != nil {
+		return s, false, err
 	}
+	if isPaused, err = status.Paused(ctx, r.Client, s.Cluster, sm); err != nil || isPaused {
+		return s, isPaused, err
+	}
+	s, err = r.observer.All(ctx, s, state.Cached)
+	return s, false, err
+}
 
-	s := newStatusBuilder(o, last, err)
-	r.setObjectsValid(ctx, s, err)
-	r.setMachineUpToDate(ctx, s)
-	r.explain(ctx, s)
-	s.removalFailure = r.recallFailure(o)
-	s.computeStatus(func(gk schema.GroupKind) (schema.GroupVersionKind, error) { return r.objects().ServedVersion(ctx, gk) })
-	if delay := r.progress.Delay(o.sm, s.sm, o.realNow); delay > 0 {
-		return o.resultForStatus(requeue.After(o.now, o.now.Add(delay), requeue.Next(o.now, s.nextRequeueTime()))), err
+// reconcilePaused neither creates nor deletes a Machine. It requeues at the next transition, which changes the verdict.
+// A pause also applies during a deletion: `clusterctl move` must not lead to a new finalizer or a deleted Machine in
+// the source cluster.
+func (r *Reconciler) reconcilePaused(ctx context.Context, s state.Snapshot) (ctrl.Result, error) {
+	s, err := r.observer.Machine(ctx, s, state.Cached)
+	if err != nil {
+		return ctrl.Result{}, err
 	}
-	logDrainProgress(ctx, s, o.sm)
-	err = errors.Join(err, r.writeStatus(ctx, s, o.sm), r.writeUpToDateCondition(ctx, s), r.reconcileOverride(ctx, s))
-	return s.result(r.Clock.Now()), err
+	retryAt, err := r.actor.Hold(ctx, s)
+	err = errors.Join(err, r.reportPause(ctx, s))
+	return ctrl.Result{RequeueAfter: requeue.AfterReconcile(s.Now, r.Clock.Now(), s.NextActivation, s.NextCleanup, retryAt)}, err
+}
+
+// forget drops the memory about a ScheduledMachine that this controller no longer reconciles.
+func (r *Reconciler) forget(key client.ObjectKey) {
+	r.observer.Forget(key)
+	r.actor.Writes.Forget(key)
+	r.progress.Forget(key)
 }

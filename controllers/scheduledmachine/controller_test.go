@@ -24,9 +24,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
 	clocktesting "k8s.io/utils/clock/testing"
@@ -39,17 +37,19 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/observe"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
 )
 
 // Events for a Machine, Cluster or override enqueue the ScheduledMachine in every manager.
 func TestReconcileHonorsWatchFilter(t *testing.T) {
 	g := NewWithT(t)
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker", Labels: map[string]string{clusterv1.WatchLabel: "theirs"}}}
-	c := fake.NewClientBuilder().WithScheme(newScheme()).WithObjects(sm).WithStatusSubresource(sm).Build()
+	c := fake.NewClientBuilder().WithScheme(NewScheme()).WithObjects(sm).WithStatusSubresource(sm).Build()
 	key := client.ObjectKeyFromObject(sm)
 	for _, filter := range []string{"ours", "theirs"} {
-		r := &Reconciler{Client: c, Clock: clock.RealClock{}, WatchFilterValue: filter}
+		r := WithoutManager(&Reconciler{Client: c, Clock: clock.RealClock{}, WatchFilterValue: filter})
 		g.Expect(r.Reconcile(t.Context(), reconcile.Request{NamespacedName: key})).Error().NotTo(HaveOccurred())
 		now := &v1alpha1.ScheduledMachine{}
 		g.Expect(c.Get(t.Context(), key, now)).To(Succeed())
@@ -57,49 +57,24 @@ func TestReconcileHonorsWatchFilter(t *testing.T) {
 	}
 }
 
-// Cluster API sets providerID shortly before it marks the Machine as provisioned. An infrastructure object
-// that is missing from the cache at that point must not be treated as deleted.
-func TestActKeepsMachineIfInfrastructureIsNotCachedYet(t *testing.T) {
-	g := NewWithT(t)
-	o := newObserved(schedule.On, func(o *observed) { o.version = "v1.36.4" }, running)
-	o.machine.Spec.ProviderID, o.machine.Status = "host://1", clusterv1.MachineStatus{}
-	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{o.children.Infrastructure.GroupVersionKind().GroupVersion(), o.children.Bootstrap.GroupVersionKind().GroupVersion()})
-	o.sm.Spec.Schedule = v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"0-23"}}
-	o.cluster.Namespace = o.sm.Namespace
-	there := []client.Object{o.sm, o.cluster, o.machine}
-	for _, obj := range o.children.All() {
-		obj.SetNamespace(o.sm.Namespace)
-		obj.SetOwnerReferences([]metav1.OwnerReference{ownerReference(o.sm, scheduledMachineKind)})
-		mapper.Add(obj.GroupVersionKind(), meta.RESTScopeNamespace)
-		there = append(there, obj)
-	}
-	c := fake.NewClientBuilder().WithScheme(newScheme()).WithRESTMapper(mapper).WithObjects(there...).Build()
-	r := &Reconciler{Client: c, APIReader: c, Recorder: record.NewFakeRecorder(1), expectations: newExpectations()}
-	o.children.Infrastructure = nil
-	after, next, err := r.act(t.Context(), o)
-	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(next).To(Equal(step{}))
-	g.Expect(isDeleting(after.machine)).To(BeFalse())
-}
-
 // The fake client rejects the patch in the same way as OwnerReferencesPermissionEnforcement.
 func TestReconcileHonorsKillSwitchIfMetadataPatchIsRejected(t *testing.T) {
 	g := NewWithT(t)
 	meta := metav1.ObjectMeta{Namespace: "team", Name: "worker", UID: "1"}
-	sm := &v1alpha1.ScheduledMachine{ObjectMeta: meta, Spec: validSpec()}
+	sm := &v1alpha1.ScheduledMachine{ObjectMeta: meta, Spec: ValidSpec()}
 	sm.Spec.KillSwitch = true
 	sm.Spec.Schedule = v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{{From: "2000-01-01", To: "2000-01-01", Active: ptr.To(true)}}}
 	machine := &clusterv1.Machine{ObjectMeta: meta, Spec: clusterv1.MachineSpec{ClusterName: sm.Spec.ClusterName}}
-	machine.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(sm, scheduledMachineKind)}
+	machine.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(sm, state.ScheduledMachineKind)}
 	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: sm.Spec.ClusterName, UID: "2"}}
 
 	refusing := interceptor.Funcs{Patch: func(context.Context, client.WithWatch, client.Object, client.Patch, ...client.PatchOption) error {
 		return apierrors.NewForbidden(v1alpha1.GroupVersion.WithResource("scheduledmachines").GroupResource(), "worker",
 			errors.New("cannot set an ownerRef on a resource you can't delete"))
 	}}
-	live := fake.NewClientBuilder().WithScheme(newScheme()).WithStatusSubresource(sm).WithObjects(sm, machine, cluster).WithInterceptorFuncs(refusing).Build()
+	live := fake.NewClientBuilder().WithScheme(NewScheme()).WithStatusSubresource(sm).WithObjects(sm, machine, cluster).WithInterceptorFuncs(refusing).Build()
 	events := record.NewFakeRecorder(10)
-	// A cache that lags shows what was there before.
+	// The cache returns stale once that is set.
 	var stale *v1alpha1.ScheduledMachine
 	c := interceptor.NewClient(live, interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
 		if into, ok := o.(*v1alpha1.ScheduledMachine); ok && stale != nil {
@@ -108,7 +83,7 @@ func TestReconcileHonorsKillSwitchIfMetadataPatchIsRejected(t *testing.T) {
 		}
 		return c.Get(ctx, key, o, options...)
 	}})
-	r := &Reconciler{Client: c, APIReader: live, Recorder: events, Clock: clocktesting.NewFakePassiveClock(time.Now()), expectations: newExpectations()}
+	r := WithoutManager(&Reconciler{Client: c, APIReader: live, Recorder: events, Clock: clocktesting.NewFakePassiveClock(time.Now())})
 	request := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(sm)}
 	_, err := r.Reconcile(t.Context(), request) // It writes the condition Paused.
 	g.Expect(err).NotTo(HaveOccurred())
@@ -125,24 +100,25 @@ func TestReconcileHonorsKillSwitchIfMetadataPatchIsRejected(t *testing.T) {
 	g.Expect(events.Events).To(Receive(HavePrefix("Warning " + v1alpha1.CreateFailedReason)))
 	g.Expect(apierrors.IsNotFound(c.Get(t.Context(), request.NamespacedName, machine))).To(BeTrue())
 
-	stale, r.expectations = before, newExpectations()
+	stale = before
+	r.observer.Expectations = observe.Expectations{}
 	_, err = r.Reconcile(t.Context(), request)
 	g.Expect(err).To(MatchError(ContainSubstring("can't delete")))
-	g.Expect(events.Events).NotTo(Receive(), "it was told")
+	g.Expect(events.Events).NotTo(Receive(), "the Event is not repeated")
 }
 
 func TestReconcileReportsAPauseThatKeepsAMachineWhichTheStatusLacks(t *testing.T) {
 	g := NewWithT(t)
 	meta := metav1.ObjectMeta{Namespace: "team", Name: "worker", UID: "1"}
-	sm := &v1alpha1.ScheduledMachine{ObjectMeta: meta, Spec: validSpec()}
+	sm := &v1alpha1.ScheduledMachine{ObjectMeta: meta, Spec: ValidSpec()}
 	sm.Annotations = map[string]string{clusterv1.PausedAnnotation: ""}
 	sm.Spec.Schedule = v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{{From: "2000-01-01", To: "2000-01-01", Active: ptr.To(true)}}}
 	conditions.Set(sm, metav1.Condition{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.OutOfWindowReason})
 	machine := &clusterv1.Machine{ObjectMeta: meta}
-	machine.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(sm, scheduledMachineKind)}
+	machine.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(sm, state.ScheduledMachineKind)}
 	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: sm.Spec.ClusterName}}
-	c := fake.NewClientBuilder().WithScheme(newScheme()).WithStatusSubresource(sm).WithObjects(sm, machine, cluster).Build()
-	r := &Reconciler{Client: c, Clock: clock.RealClock{}}
+	c := fake.NewClientBuilder().WithScheme(NewScheme()).WithStatusSubresource(sm).WithObjects(sm, machine, cluster).Build()
+	r := WithoutManager(&Reconciler{Client: c, Clock: clock.RealClock{}})
 	request := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(sm)}
 
 	for range 2 { // The first reconcile writes the condition Paused.

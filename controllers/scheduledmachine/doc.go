@@ -16,42 +16,48 @@ limitations under the License.
 
 // Package scheduledmachine creates and deletes the Machine of a ScheduledMachine according to its schedule.
 //
-// A reconcile has four parts:
+// A reconcile has four parts. Each is a package in the directory internal:
 //
-//  1. Observe: read the current state into a snapshot (observe.go).
-//  2. Decide: choose the next step from that snapshot, in a pure function (decide.go).
-//  3. Act: perform the step and decide again, until there is nothing left to write (act.go). Before a deletion,
-//     repeat the reads without the cache (confirm.go), and drain the Node if Cluster API would not (drain.go).
-//  4. Report: check the next Machine in a dry run (preflight.go), and write the status (status.go).
+//  1. observe reads the objects into a snapshot.
+//  2. decide chooses the next step from that snapshot and the attempts so far. It has no client.
+//  3. act performs the step and calls decide again, until there is nothing left to write. Before a deletion, it has
+//     observe repeat the reads without the cache.
+//  4. report computes the status, its Events and the next requeue. It has no client.
+//
+// Package state defines the snapshot, and package desired builds the Machine from it. This package watches the objects,
+// calls the parts, and writes the status.
 //
 // # In-memory state
 //
 // The desired state depends only on API objects and the clock, so all in-memory state can safely be lost
-// in a restart.
+// in a restart. Each piece has one owner.
 //
-// Three mechanisms compensate for an informer cache that does not contain the controller's own writes yet:
+// The [Reconciler] owns what belongs to the status:
 //
-//   - expectations tracks recent Machine creations and deletions, so that they are not repeated. An entry
-//     is cleared by the Machine's watch event or after two seconds. It also tracks writes of the UpToDate condition.
-//   - preflight keeps the latest ObjectsValid condition of each ScheduledMachine, so that a stale read
-//     neither drops the condition nor repeats the dry runs. An entry lasts until it is replaced or the
-//     ScheduledMachine is deleted.
+//   - failures keeps a failed window that only a deleted Machine showed, until a Node is usable or seven days have
+//     passed. Each status write includes it, because a pause or an outage can prevent the first one.
+//   - status.Combiner holds the time at which each delayed progress report is due.
 //   - status.WriteCache keeps the objects returned by status writes for ten seconds, so that the next
 //     write does not cause a conflict. It is shared with the nodetaints controller.
 //
-// Cluster API's util/controller package also handles cache lag. It is not used because its builder comes
-// with a feature-gated limit of one reconcile per second for each object.
+// The [observe.Observer] owns what belongs to reads:
 //
-// The remaining state limits load, orders writes or tracks watches:
+//   - Expectations tracks the creations and deletions of Machines that the cache does not show yet, so that they are not
+//     repeated. Cluster API's util/controller package also handles cache lag. It is not used because its builder comes
+//     with a feature-gated limit of one reconcile per second for each object.
+//   - preflight.Checker keeps the latest ObjectsValid condition of each ScheduledMachine, so that a stale read neither
+//     drops the condition nor repeats the dry runs. It also counts the checks in progress, tracks the kinds whose dry run
+//     recently timed out, and shares the reads of a control plane and the dry runs of equal objects.
+//   - providers.SharedReads shares the reads of templates and Secrets, and memo.Requests shares the reads before a
+//     deletion. Only a preflight check reuses a read that started before it asked.
+//   - providers.Watcher tracks the API version in which each bootstrap and infrastructure kind is watched.
+//   - drain.Drainer shares its reads of MachineDrainRules, Namespaces, DaemonSets and VolumeAttachments for ten seconds.
+//   - stuck.Explainer keeps the latest error of each Machine's provider between its polls.
 //
-//   - preflight also counts the checks in progress and tracks the kinds whose dry run recently timed out.
-//     It shares the reads of a control plane, and the repeated dry runs of equal objects.
-//   - sharedReads shares the reads of templates and Secrets, and confirmations shares the reads before a deletion. Only
-//     a preflight check reuses a read that started before it asked.
-//   - drainer shares its reads of MachineDrainRules, Namespaces, DaemonSets and VolumeAttachments for ten seconds.
+// The [act.Actor] owns what belongs to writes:
+//
 //   - throttle.Deletions holds the deletion times assigned to the Machines of unreachable clusters.
 //   - throttle.Writes counts the writes in progress, so that a hanging webhook cannot occupy all workers.
-//   - status.Combiner holds the time at which each delayed progress report is due.
+//   - upToDateWrites keeps the last write of each Machine's UpToDate condition until the cache shows it.
 //   - hostLocks keeps two workers from claiming the same fixed host.
-//   - childWatcher tracks the API version in which each bootstrap and infrastructure kind is watched.
 package scheduledmachine

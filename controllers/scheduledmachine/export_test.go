@@ -24,21 +24,18 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
 // WithoutManager prepares a Reconciler for a test that calls Reconcile itself.
 func WithoutManager(r *Reconciler) *Reconciler {
-	r.expectations, r.childWatcher.Start = newExpectations(), func(client.Object) error { return nil }
-	if r.Nodes != nil {
-		r.drainer = &drain.Drainer{Nodes: r.Nodes, APIReader: r.APIReader}
-	}
+	r.connectParts(r.APIReader)
+	r.observer.Objects.Watcher.Start = func(client.Object) error { return nil }
 	return r
 }
 
 // AskProviders makes a Reconciler poll the infrastructure object of a Machine that does not start.
-func AskProviders(r *Reconciler) { r.explainer = stuck.NewExplainer(r.Client, r.APIReader) }
+func AskProviders(r *Reconciler) { r.observer.Explainer = stuck.NewExplainer(r.Client, r.APIReader) }
 
 // WatchDrain passes an update of a Machine to the handler that looks for drain timeouts.
 func WatchDrain(r *Reconciler, before, after client.Object) {

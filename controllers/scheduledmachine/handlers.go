@@ -27,7 +27,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/workqueue"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/collections"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -39,18 +38,15 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/report"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
-const (
-	defaultPriority = 50
-	// killSwitchBoost is added to the priority while killSwitch is set, so that it exceeds every spec.priority.
-	killSwitchBoost = 256
-	// minProgressDelay combines the writes of one Cluster API reconcile, which patches a Machine up to three times.
-	minProgressDelay = time.Second
-)
+// minProgressDelay combines the writes of one Cluster API reconcile, which patches a Machine up to three times.
+const minProgressDelay = time.Second
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
@@ -59,28 +55,15 @@ type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 // the lowest priority. They are still enqueued, to correct a status that was computed from a stale cache, and because
 // some decisions depend on the stored status: for example, a Machine is replaced only after ObjectsValid accepts the new spec.
 var enqueueByPriority = handler.Funcs{
-	CreateFunc: func(_ context.Context, e event.CreateEvent, q queue) {
-		enqueueWithPriority(q, client.ObjectKeyFromObject(e.Object), priorityOf(e.Object))
-	},
+	CreateFunc: func(_ context.Context, e event.CreateEvent, q queue) { enqueueScheduledMachine(q, e.Object) },
+	DeleteFunc: func(_ context.Context, e event.DeleteEvent, q queue) { enqueueScheduledMachine(q, e.Object) },
 	UpdateFunc: func(_ context.Context, e event.UpdateEvent, q queue) {
-		priority := priorityOf(e.ObjectNew)
 		if onlyStatusChanged(e.ObjectOld, e.ObjectNew) {
-			priority = handler.LowPriority
+			enqueueAfter(q, client.ObjectKeyFromObject(e.ObjectNew), handler.LowPriority, 0)
+			return
 		}
-		enqueueWithPriority(q, client.ObjectKeyFromObject(e.ObjectNew), priority)
+		enqueueScheduledMachine(q, e.ObjectNew)
 	},
-	DeleteFunc: func(_ context.Context, e event.DeleteEvent, q queue) {
-		enqueueWithPriority(q, client.ObjectKeyFromObject(e.Object), priorityOf(e.Object))
-	},
-}
-
-func priorityOf(sm client.Object) int {
-	spec := sm.(*v1alpha1.ScheduledMachine).Spec
-	priority := int(ptr.Deref(spec.Priority, defaultPriority))
-	if spec.KillSwitch {
-		priority += killSwitchBoost
-	}
-	return priority
 }
 
 func onlyStatusChanged(before, after client.Object) bool {
@@ -98,8 +81,9 @@ func onlyStatusChanged(before, after client.Object) bool {
 		paused(before) == paused(after)
 }
 
-func enqueueWithPriority(q queue, name types.NamespacedName, priority int) {
-	enqueueAfter(q, name, priority, 0)
+// enqueueScheduledMachine enqueues a ScheduledMachine with its own priority.
+func enqueueScheduledMachine(q queue, sm client.Object) {
+	enqueueAfter(q, client.ObjectKeyFromObject(sm), report.Priority(sm.(*v1alpha1.ScheduledMachine)), 0)
 }
 
 func enqueueAfter(q queue, name types.NamespacedName, priority int, delay time.Duration) {
@@ -119,7 +103,7 @@ func enqueueAfter(q queue, name types.NamespacedName, priority int, delay time.D
 // An update that is only progress waits for minProgressDelay, or for as long as the status of the owner waits for more progress.
 func (r *Reconciler) enqueueOwner() handler.EventHandler {
 	owner := func(o client.Object) (name string) {
-		if i := slices.IndexFunc(o.GetOwnerReferences(), isScheduledMachine); i >= 0 {
+		if i := slices.IndexFunc(o.GetOwnerReferences(), state.IsScheduledMachine); i >= 0 {
 			return o.GetOwnerReferences()[i].Name
 		} else if _, labelled := o.GetLabels()[v1alpha1.ScheduledMachineLabel]; labelled {
 			return o.GetName()
@@ -128,7 +112,7 @@ func (r *Reconciler) enqueueOwner() handler.EventHandler {
 	}
 	enqueue := func(name string, o client.Object, q queue) {
 		if name != "" {
-			enqueueWithPriority(q, types.NamespacedName{Namespace: o.GetNamespace(), Name: name}, handler.LowPriority)
+			enqueueAfter(q, types.NamespacedName{Namespace: o.GetNamespace(), Name: name}, handler.LowPriority, 0)
 		}
 	}
 	return handler.Funcs{
@@ -153,7 +137,7 @@ func (r *Reconciler) enqueueOwner() handler.EventHandler {
 
 // isOnlyProgress reports whether an update of a Machine or of its objects calls for no action, and is no result or failure.
 func isOnlyProgress(before, after client.Object) bool {
-	if isDeleting(before) != isDeleting(after) {
+	if state.IsDeleting(before) != state.IsDeleting(after) {
 		return false
 	}
 	machine, isMachine := after.(*clusterv1.Machine)
@@ -184,7 +168,7 @@ func resultsOf(machine *clusterv1.Machine) machineResults {
 func enqueueScheduleUsers(c client.Reader) handler.EventHandler {
 	enqueue := func(ctx context.Context, o client.Object, q queue) {
 		for _, sm := range index.ScheduleUsers(ctx, c, o, &v1alpha1.ScheduledMachineList{}) {
-			enqueueWithPriority(q, client.ObjectKeyFromObject(sm), priorityOf(sm))
+			enqueueScheduledMachine(q, sm)
 		}
 	}
 	return handler.Funcs{

@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -73,12 +74,12 @@ func (q *countingQueue) Add(r reconcile.Request) {
 func TestEnqueueOwnerIncludesPreviousOwner(t *testing.T) {
 	q := &countingQueue{queue: workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedControllerRateLimiter[reconcile.Request]())}
 	defer q.ShutDown()
-	o := newObserved(schedule.On, running)
-	lost := o.machine.DeepCopy()
+	o := NewSnapshot(schedule.On, Running)
+	lost := o.Machine.DeepCopy()
 	lost.OwnerReferences, lost.Labels = nil, nil
-	(&Reconciler{}).enqueueOwner().Update(t.Context(), event.UpdateEvent{ObjectOld: o.machine, ObjectNew: lost}, q)
+	(&Reconciler{}).enqueueOwner().Update(t.Context(), event.UpdateEvent{ObjectOld: o.Machine, ObjectNew: lost}, q)
 	NewWithT(t).Expect(q.Len()).To(Equal(1))
-	(&Reconciler{}).enqueueOwner().Update(t.Context(), event.UpdateEvent{ObjectOld: o.machine, ObjectNew: o.machine}, q)
+	(&Reconciler{}).enqueueOwner().Update(t.Context(), event.UpdateEvent{ObjectOld: o.Machine, ObjectNew: o.Machine}, q)
 	NewWithT(t).Expect(q.added).To(Equal(2), "once for each event")
 }
 
@@ -93,7 +94,7 @@ func (q *delayRecorder) AddWithOpts(o priorityqueue.AddOpts, _ ...reconcile.Requ
 }
 
 func TestEnqueueOwnerDelaysProgressButNotADeletion(t *testing.T) {
-	before := newObserved(schedule.On, running).machine
+	before := NewSnapshot(schedule.On, Running).Machine
 	progressed := before.DeepCopy()
 	progressed.Spec.ProviderID = "host://new"
 	deleted := before.DeepCopy()

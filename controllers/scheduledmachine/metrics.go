@@ -17,13 +17,9 @@ limitations under the License.
 package scheduledmachine
 
 import (
-	"time"
-
 	"github.com/prometheus/client_golang/prometheus"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/lateness"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
 
@@ -37,45 +33,4 @@ var timeZoneRules = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 func init() {
 	metrics.Registry.MustRegister(timeZoneRules)
 	timeZoneRules.WithLabelValues(timezone.Version()).Set(1)
-}
-
-// observeLateness records how late the manager has taken a step. It does nothing if due is zero.
-func observeLateness(edge string, due, now time.Time) {
-	if !due.IsZero() {
-		lateness.Observe(edge, due, now)
-	}
-}
-
-// activationDue returns the start of the window. It returns the zero time if status.nextActivation did not predict
-// it, for example after a spec edit, an override or a manual deletion.
-func (o observed) activationDue() time.Time {
-	announced := o.sm.Status.NextActivation
-	if announced == nil || announced.After(o.lastTransition) {
-		return time.Time{}
-	}
-	return o.lastTransition
-}
-
-// unhandledWindowEnd returns the end of the last window, if status.nextCleanup predicted it and the grace period has
-// yet to start. Otherwise it returns the zero time.
-func (o observed) unhandledWindowEnd() time.Time {
-	_, recorded := o.shutdownSince()
-	announced := o.sm.Status.NextCleanup
-	if o.want != schedule.Off || recorded || !o.hasArrived(announced) {
-		return time.Time{}
-	}
-	if announced.After(o.lastTransition) {
-		return announced.Time // An override has expired and was deleted.
-	}
-	return o.lastTransition
-}
-
-// deletionDue returns the end of the grace period. It returns the zero time if the deletion has another cause, such as
-// an idle Node, or an edit that may have moved that end into the past.
-func (o observed) deletionDue() time.Time {
-	isEdited := o.sm.Status.ObservedGeneration != o.sm.Generation
-	if isEdited || o.now.Before(o.gracePeriodEnd()) {
-		return time.Time{}
-	}
-	return o.gracePeriodEnd()
 }

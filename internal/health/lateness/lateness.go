@@ -45,7 +45,9 @@ func init() {
 	Seconds.WithLabelValues(Cleanup)
 }
 
-// Observe records an action that was due at the given time.
+// Observe records an action that was due at the given time. It does nothing if that time is zero.
 func Observe(edge string, due, now time.Time) {
-	Seconds.WithLabelValues(edge).Observe(max(now.Sub(due).Seconds(), 0))
+	if !due.IsZero() {
+		Seconds.WithLabelValues(edge).Observe(max(now.Sub(due).Seconds(), 0))
+	}
 }

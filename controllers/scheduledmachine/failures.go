@@ -1,0 +1,82 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine
+
+import (
+	"context"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/report"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// failureTTL is how long a failure waits for a status write, which a pause or an outage can delay.
+const failureTTL = 7 * 24 * time.Hour
+
+// recallFailure returns the failure of a ScheduledMachine until a Node is usable again, and otherwise nil.
+func (r *Reconciler) recallFailure(s state.Snapshot) *v1alpha1.FailedWindow {
+	if report.KeepsUsableNode(s) {
+		r.failures.Delete(s.ScheduledMachine.UID)
+	}
+	failed, _ := r.failures.Get(s.ScheduledMachine.UID)
+	return failed
+}
+
+// storeFailure writes a failure, which may be nil, whose evidence the deletion of the Machine would destroy. It returns
+// the snapshot with the new status. An error must not delay the schedule, so the failure is also passed to the next status.
+func (r *Reconciler) storeFailure(ctx context.Context, s state.Snapshot, failed *v1alpha1.FailedWindow) state.Snapshot {
+	if failed == nil {
+		return s
+	}
+	before := s.ScheduledMachine
+	r.failures.Set(before.UID, failed, failureTTL)
+	s.ScheduledMachine = before.DeepCopy()
+	if err := status.Write(ctx, r.statusWriter(), report.FailureFields(failed), before, s.ScheduledMachine); err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to store the failed window")
+	}
+	return s
+}
+
+// warnAboutDrainTimeouts returns a handler for Machines that emits a Warning if a drain ends by timeout. A
+// reconcile could miss that moment: Cluster API overwrites the list of remaining Pods, and may remove the
+// Machine immediately afterwards.
+func (r *Reconciler) warnAboutDrainTimeouts() handler.EventHandler {
+	return handler.Funcs{UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) {
+		message := decide.LossOfUpdate(e.ObjectOld.(*clusterv1.Machine), e.ObjectNew.(*clusterv1.Machine), time.Now())
+		if message == "" {
+			return
+		}
+		sm := &v1alpha1.ScheduledMachine{}
+		if r.Client.Get(ctx, client.ObjectKeyFromObject(e.ObjectOld), sm) == nil && metav1.IsControlledBy(e.ObjectOld, sm) && index.Ours(sm, r.WatchFilterValue) {
+			r.Recorder.Event(sm, corev1.EventTypeWarning, v1alpha1.DrainTimedOutEvent, message)
+			r.failures.Set(sm.UID, status.NewFailedWindow(time.Now(), v1alpha1.DrainTimedOutEvent, message), failureTTL)
+			enqueueScheduledMachine(q, sm)
+		}
+	}}
+}

@@ -1,0 +1,45 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package act
+
+import (
+	"context"
+	"strings"
+
+	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+)
+
+// causeFor adds the current and the previous Booking or override to the text of a cause, unless that text is unrelated
+// to the schedule.
+func causeFor(s state.Snapshot, text string) schedule.Cause {
+	cause := schedule.Cause{Text: text}
+	if !strings.Contains(text, s.Message) {
+		return cause
+	}
+	cause.Request = s.Request
+	return cause.After(conditions.GetReason(s.ScheduledMachine, v1alpha1.ScheduleActiveCondition), conditions.GetMessage(s.ScheduledMachine, v1alpha1.ScheduleActiveCondition))
+}
+
+// logCause logs a step in the life of a Machine, so that it can be explained after its Event has expired.
+func logCause(ctx context.Context, message, machine string, cause schedule.Cause, more ...any) {
+	ctrl.LoggerFrom(ctx).WithCallDepth(1).WithValues("Machine", machine).Info(message, append(cause.LogValues(), more...)...)
+}

@@ -1,0 +1,164 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package act
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/utils/keymutex"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/desired"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/preflight"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/lateness"
+)
+
+// hostLocks serializes the workers that create objects for the same host.
+var hostLocks = keymutex.NewHashed(256)
+
+// create calls createNext, unless another Machine has the fixed host or the host was reclaimed. The cleanup of one
+// Machine would otherwise reset the host under the other.
+//
+// The infrastructure object is the claim on the host, so a claim survives a restart. Claims are read and created under
+// one lock.
+func (a *Actor) create(ctx context.Context, s state.Snapshot, done *decide.Attempts) (_ state.Snapshot, err error) {
+	isFirstMachine := s.Machine == nil && s.ScheduledMachine.Status.LastScheduledTime == nil && !s.AdoptsRestoredHost()
+	if a.DeletePredecessorNodes != nil && isFirstMachine && s.Children.Bootstrap == nil {
+		if err := a.DeletePredecessorNodes(ctx, s.ScheduledMachine); err != nil {
+			return s, err
+		}
+	}
+	if host := s.Sources.Infrastructure.FixedHost(); host != "" {
+		hostLocks.LockKey(host)
+		defer func() { _ = hostLocks.UnlockKey(host) }() // Unlocking never fails.
+		done.BusyHost, err = a.Observer.DescribeBusyHost(ctx, s, host)
+	}
+	if err != nil || done.BusyHost != "" {
+		return s, err
+	}
+	return a.createNext(ctx, s)
+}
+
+// createNext creates the first missing object in this order: bootstrap object, infrastructure object,
+// Machine. All three have the ScheduledMachine's name, so after a crash the next reconcile finds the
+// existing objects and continues without creating duplicates.
+//
+// The infrastructure object is only created once the other two are known to be accepted. Some providers never
+// finish deleting an infrastructure object that had no Machine, which would block all later windows.
+func (a *Actor) createNext(ctx context.Context, s state.Snapshot) (state.Snapshot, error) {
+	switch {
+	case s.AdoptsRestoredHost():
+		return a.adoptRestoredHost(ctx, s, s.Host.Restored)
+	case s.IsMissing(s.Sources.Bootstrap):
+		return a.createChild(ctx, s, s.Sources.Bootstrap)
+	case s.IsMissing(s.Sources.Infrastructure):
+		if err := a.checkMachineAccepted(ctx, s); err != nil {
+			return s, err
+		}
+		return a.createChild(ctx, s, s.Sources.Infrastructure)
+	default:
+		return a.createMachine(ctx, s, desired.NewMachine(s), s.Message)
+	}
+}
+
+// checkMachineAccepted creates the Machine in a dry run. To save a request while many windows open, it relies on a
+// successful preflight check, unless the provider is known to depend on the Machine for deletion.
+func (a *Actor) checkMachineAccepted(ctx context.Context, s state.Snapshot) error {
+	valid := preflight.Current(s.ScheduledMachine)
+	if s.Machine != nil || valid != nil && valid.Status == metav1.ConditionTrue && !providers.NeedsMachineForDeletion(s.Sources.Infrastructure.Kind) {
+		return nil
+	}
+	err := a.Observer.Objects.Create(ctx, desired.NewMachine(s), client.DryRunAll)
+	if client.IgnoreAlreadyExists(err) == nil || strings.Contains(err.Error(), providers.DryRunUnsupported) {
+		return nil
+	}
+	return fmt.Errorf("creating Machine %s: %w", s.ScheduledMachine.Name, err)
+}
+
+func (a *Actor) createChild(ctx context.Context, s state.Snapshot, c providers.Source) (state.Snapshot, error) {
+	objects := a.Observer.Objects
+	if err := objects.CheckContract(ctx, c); err != nil {
+		return s, err
+	}
+	obj, template, err := a.Observer.NextMachine(s).Child(ctx, objects, c)
+	if err != nil {
+		return s, err
+	}
+	if template != nil {
+		providers.RecordTemplate(s.ScheduledMachine, obj, template)
+		if err := objects.EnsureTemplateOwner(ctx, s.Cluster, template); err != nil {
+			return s, err
+		}
+	}
+	switch err = objects.Create(ctx, obj); {
+	case err == nil:
+		ctrl.LoggerFrom(ctx).Info("Created bootstrap or infrastructure object", "kind", obj.GetKind(), "name", obj.GetName())
+	case apierrors.IsAlreadyExists(err): // The cache is stale. Read the existing object to find out who owns it.
+		obj, err = objects.Get(ctx, c.Kind, s.ScheduledMachine, true)
+		// The object was deleted in the meantime, or its API version is not served yet. Return a Conflict error, so
+		// that the reconcile is retried without reporting a failure.
+		if err == nil && obj == nil {
+			err = apierrors.NewConflict(schema.GroupResource{Group: c.Kind.Group, Resource: c.Kind.Kind}, s.ScheduledMachine.Name,
+				errors.New("the API server reported that the object already exists, but reading it returned NotFound"))
+		}
+	default:
+		err = c.WrapCreateError(obj, err)
+	}
+	if err != nil {
+		return s, err
+	}
+	return s.WithChild(c.Kind, obj), nil
+}
+
+// adoptRestoredHost creates a Machine for a restored host. The provider ID lets Cluster API find the Node before the
+// provider has rebuilt its status.
+func (a *Actor) adoptRestoredHost(ctx context.Context, s state.Snapshot, host *state.RestoredHost) (state.Snapshot, error) {
+	machine := desired.NewMachine(s)
+	machine.Spec.ProviderID = host.ProviderID
+	machine.Spec.InfrastructureRef.APIGroup = host.GroupVersionKind().Group
+	machine.Spec.InfrastructureRef.Kind = host.GetKind()
+	return a.createMachine(ctx, s, machine, fmt.Sprintf("it adopts %s %s, which was restored without its Machine", host.GetKind(), host.GetName()))
+}
+
+func (a *Actor) createMachine(ctx context.Context, s state.Snapshot, machine *clusterv1.Machine, why string) (state.Snapshot, error) {
+	err := a.Observer.Expectations.Create(s.ScheduledMachine, func() error { return a.Client.Create(ctx, machine, client.FieldOwner(v1alpha1.FieldManager)) })
+	switch {
+	case apierrors.IsAlreadyExists(err): // The cache is stale. Read the existing Machine to find out who owns it.
+		return a.Observer.All(ctx, s, state.Live)
+	case err != nil:
+		return s, fmt.Errorf("creating Machine %s: %w", machine.Name, err)
+	}
+	s.Machine = machine
+	lateness.Observe(lateness.Activation, s.ActivationDue(), a.Clock.Now())
+	cause := causeFor(s, why)
+	a.Recorder.Eventf(s.ScheduledMachine, corev1.EventTypeNormal, v1alpha1.MachineCreatedEvent, "Created Machine %s: %s", machine.Name, cause.Text)
+	logCause(ctx, "Created Machine", machine.Name, cause, "reason", s.Reason)
+	return s, nil
+}

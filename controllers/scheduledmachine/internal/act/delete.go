@@ -1,0 +1,89 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package act
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/lateness"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// deleteMachine requests the deletion of the Machine. Cluster API drains the Node and deletes the
+// bootstrap and infrastructure objects. attempt is the manager's own attempt to drain the Node, or nil.
+func (a *Actor) deleteMachine(ctx context.Context, s state.Snapshot, why string, attempt *drain.Report) (state.Snapshot, error) {
+	loss := decide.LossOfDeletion(s, attempt)
+	if loss != "" {
+		s = a.StoreFailure(ctx, s, status.NewFailedWindow(s.RealNow, v1alpha1.DrainTimedOutEvent, loss))
+	}
+	machine := s.Machine.DeepCopy()
+	// The UID precondition prevents the deletion of a different Machine that has taken the same name.
+	preconditions := client.Preconditions{UID: ptr.To(machine.UID)}
+	// If the Machine has no controller, make sure that no other controller has adopted it since it was read.
+	if !metav1.IsControlledBy(machine, s.ScheduledMachine) {
+		preconditions.ResourceVersion = ptr.To(machine.ResourceVersion)
+	}
+	err := a.Observer.Expectations.Delete(machine, func() error { return a.Client.Delete(ctx, machine, preconditions) })
+	if err != nil && !status.IsStaleWrite(err) {
+		return s, fmt.Errorf("deleting Machine %s: %w", machine.Name, err)
+	}
+	if err == nil {
+		if s.Want == schedule.Off && !s.WasDeletionDeferred() && !s.Node.NeedsDrain {
+			lateness.Observe(lateness.Cleanup, cmp.Or(unhandledWindowEnd(s), s.DeletionDue()), a.Clock.Now())
+		}
+		cause := causeFor(s, why)
+		a.Recorder.Eventf(s.ScheduledMachine, corev1.EventTypeNormal, v1alpha1.MachineDeletedEvent, "Deleting Machine %s: %s", machine.Name, cause.Text)
+		if loss != "" {
+			a.Recorder.Event(s.ScheduledMachine, corev1.EventTypeWarning, v1alpha1.DrainTimedOutEvent, loss)
+		}
+		logCause(ctx, "Deleting Machine", machine.Name, cause)
+	}
+	// Treat the Machine as terminating. If it has already been removed, a watch event triggers another
+	// reconcile.
+	machine.DeletionTimestamp = ptr.To(metav1.Now())
+	s.Machine = machine
+	return s, nil
+}
+
+// deleteChildren deletes infrastructure and bootstrap objects that no Machine will use. Such objects are
+// left behind if the manager crashes or the spec changes before the Machine has been created.
+func (a *Actor) deleteChildren(ctx context.Context, s state.Snapshot) (state.Snapshot, error) {
+	for _, obj := range s.ObsoleteChildren() {
+		if state.IsDeleting(obj) {
+			continue
+		}
+		err := a.Client.Delete(ctx, obj, client.Preconditions{UID: ptr.To(obj.GetUID())})
+		if err != nil && !status.IsStaleWrite(err) {
+			return s, fmt.Errorf("deleting %s %s: %w", obj.GetKind(), obj.GetName(), err)
+		}
+		ctrl.LoggerFrom(ctx).Info("Deleted unused bootstrap or infrastructure object", "kind", obj.GetKind(), "name", obj.GetName())
+	}
+	return a.Observer.All(ctx, s, state.Live)
+}

@@ -1,0 +1,51 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package act
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/client-go/tools/record"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/drain"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+)
+
+func TestDeleteMachineWarnsOnlyIfPodsRemain(t *testing.T) {
+	for obstacle, podsAreGone := range map[string]bool{"Pod jobs/build: cannot evict pod": false, "Still attached: data": true} {
+		t.Run(obstacle, func(t *testing.T) {
+			g := NewWithT(t)
+			o := NewSnapshot(schedule.Gone, Running, Joined, DrainedByManager(shutdown.Drain{Started: Noon.Add(-time.Hour)}))
+			attempt := &drain.Report{PodsAreGone: podsAreGone, Obstacle: obstacle}
+			recorder := record.NewFakeRecorder(2)
+			a := actorWith()
+			a.Recorder = recorder
+			g.Expect(a.Client.Create(t.Context(), o.Machine)).To(Succeed())
+
+			g.Expect(a.deleteMachine(t.Context(), o, "killSwitch is set", attempt)).Error().NotTo(HaveOccurred())
+			g.Expect(recorder.Events).To(Receive(HavePrefix("Normal MachineDeleted")))
+			if !podsAreGone {
+				g.Expect(recorder.Events).To(Receive(MatchRegexp(`^Warning DrainTimedOut The drain of Machine worker timed out after 5m0s.*Pod jobs/build`)))
+			}
+			g.Expect(recorder.Events).NotTo(Receive())
+		})
+	}
+}

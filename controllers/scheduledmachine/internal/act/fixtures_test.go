@@ -1,0 +1,47 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package act
+
+import (
+	"context"
+
+	"k8s.io/client-go/tools/record"
+	clocktesting "k8s.io/utils/clock/testing"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/observe"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
+)
+
+// newActor returns an Actor at noon with an empty memory. It does not store failures.
+func newActor(cached client.Client, live client.Reader) *Actor {
+	return &Actor{
+		Observer: &observe.Observer{Objects: providers.Client{Client: cached, APIReader: live}},
+		Client:   cached, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(Noon),
+		StoreFailure: func(_ context.Context, s state.Snapshot, _ *v1alpha1.FailedWindow) state.Snapshot { return s },
+	}
+}
+
+// actorWith returns an Actor whose cache and API server both have the given objects.
+func actorWith(objects ...client.Object) *Actor {
+	c := fake.NewClientBuilder().WithScheme(NewScheme()).WithObjects(objects...).Build()
+	return newActor(c, c)
+}

@@ -1,0 +1,112 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package act
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/desired"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/lateness"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// Hold treats the pause of `kubectl 5spot pause` like a disabled schedule, which cancels the grace period and the
+// drain. The nodetaints controller then reopens the Node. Hold returns when to retry a postponed write, or zero.
+func (a *Actor) Hold(ctx context.Context, s state.Snapshot) (time.Time, error) {
+	if !s.IsHeld() {
+		return time.Time{}, nil
+	}
+	s.Want = schedule.Keep
+	s.Reason = v1alpha1.DisabledReason
+	_, result := a.Run(ctx, s)
+	return result.Step.RequeueAt, result.Err
+}
+
+// recordShutdown stores the start or the cancellation of the grace period on the Machine. If a cached object was
+// stale, the result is [state.Outdated], so that the status still shows which window has ended.
+func (a *Actor) recordShutdown(ctx context.Context, before state.Snapshot, next decide.Step) (s state.Snapshot, err error) {
+	s = before
+	if desired.ChangesShutdownAnnotations(before) {
+		s, err = a.annotateMachine(ctx, before, func(m *clusterv1.Machine) { m.Annotations = desired.ShutdownAnnotations(before) })
+		if err != nil {
+			return s, fmt.Errorf("updating the annotation %s of Machine %s: %w", v1alpha1.ShutdownSinceAnnotation, s.Machine.Name, err)
+		}
+		if s.Freshness == state.Outdated {
+			return s, nil
+		}
+		lateness.Observe(lateness.Cleanup, unhandledWindowEnd(before), s.Now)
+		a.emitShutdownEvent(ctx, s, next)
+	}
+	if !shutdown.StartOf(before.ScheduledMachine, before.Machine).Legacy {
+		return s, nil
+	}
+	// Remove the annotation of an earlier release once. One that a GitOps tool restores is ignored and left in place.
+	s.ScheduledMachine = new(*s.ScheduledMachine)
+	removed, err := status.Metadata(ctx, a.Client, s.ScheduledMachine, func(sm *v1alpha1.ScheduledMachine) { shutdown.Start{}.SetOn(&sm.ObjectMeta) })
+	if !removed {
+		s.Freshness = state.Outdated
+	}
+	return s, err
+}
+
+func (a *Actor) emitShutdownEvent(ctx context.Context, s state.Snapshot, next decide.Step) {
+	switch {
+	case s.Want == schedule.Off:
+		a.Recorder.Eventf(s.ScheduledMachine, corev1.EventTypeNormal, v1alpha1.ShutdownStartedEvent, "%s; %s", strings.TrimSuffix(s.Message, "."), next.Message)
+		logCause(ctx, "Shutdown started", s.Machine.Name, causeFor(s, s.Message), "deadline", s.GracePeriodEnd())
+	case s.IsScheduledToRun():
+		a.Recorder.Eventf(s.ScheduledMachine, corev1.EventTypeNormal, v1alpha1.ShutdownCancelledEvent, "Cancelled the shutdown of Machine %s because the schedule window opened again", s.Machine.Name)
+		logCause(ctx, "Cancelled the shutdown because the schedule window opened again", s.Machine.Name, causeFor(s, s.Message))
+	}
+}
+
+// storeDrain writes the start or the progress of the manager's own drain to the Machine.
+func (a *Actor) storeDrain(ctx context.Context, s state.Snapshot, next decide.Step) (state.Snapshot, error) {
+	s, err := a.annotateMachine(ctx, s, func(m *clusterv1.Machine) { next.Progress.SetOn(&m.ObjectMeta) })
+	if err != nil {
+		return s, fmt.Errorf("storing the progress of the drain on Machine %s: %w", s.Machine.Name, err)
+	}
+	if next.Action != decide.StartDrain || s.Freshness == state.Outdated {
+		return s, nil
+	}
+	if s.Want == schedule.Off {
+		lateness.Observe(lateness.Cleanup, s.DeletionDue(), a.Clock.Now())
+	}
+	logCause(ctx, "Draining the Node, because Cluster API may skip the drain in this Cluster", s.Machine.Name, causeFor(s, next.DeletionCause))
+	return s, nil
+}
+
+func (a *Actor) uncordon(ctx context.Context, s state.Snapshot) *drain.Report {
+	attempt := new(a.Observer.Drainer.Uncordon(ctx, s.Cluster, s.Machine))
+	if decide.LeavesCordon(s, attempt) {
+		message := "The Node of the orphaned Machine " + s.Machine.Name + " may still be cordoned: uncordon it in the workload cluster. " + attempt.Obstacle
+		a.Recorder.Event(s.ScheduledMachine, corev1.EventTypeWarning, v1alpha1.NodeCordonedReason, status.Message(message))
+	}
+	return attempt
+}

@@ -1,0 +1,161 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package decide chooses the next step of a reconcile from a snapshot and the attempts so far. It makes all decisions
+// about creating, updating and deleting the Machine, and has no client.
+package decide
+
+import (
+	"maps"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/cluster-api/util/collections"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/desired"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/preflight"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+)
+
+// Next returns the next step.
+func Next(s state.Snapshot, done Attempts) Step {
+	next := forMachine(s, done)
+	// The shutdown is recorded last, and even if another action has failed. Otherwise each retry of that action
+	// would restart the grace period.
+	if (next.Action == None || done.Tried[next.Action]) && hasUnrecordedShutdown(s) {
+		next.Action = RecordShutdown
+	}
+	return next
+}
+
+// IsDeletionDue reports whether a running Machine should be deleted now, or at most has to be drained first.
+func IsDeletionDue(s state.Snapshot) bool { return forRunning(s, Attempts{}).Action == DeleteMachine }
+
+func hasUnrecordedShutdown(s state.Snapshot) bool {
+	isOnlyOnScheduledMachine := shutdown.StartOf(s.ScheduledMachine, s.Machine).Legacy
+	return !state.IsDeleting(s.ScheduledMachine) && (isOnlyOnScheduledMachine || desired.ChangesShutdownAnnotations(s))
+}
+
+func forMachine(s state.Snapshot, done Attempts) Step {
+	sm := s.ScheduledMachine
+	var next Step
+	switch {
+	case state.IsDeleting(sm) && !slices.Contains(sm.Finalizers, v1alpha1.ScheduledMachineFinalizer):
+		return Step{} // The Machine was deleted or orphaned, and only other controllers' finalizers remain.
+	case state.IsDeleting(sm) && slices.Contains(sm.Finalizers, metav1.FinalizerOrphanDependents):
+		// The user passed --cascade=orphan. The policy in config/admission/deletion.yaml keeps the garbage collector
+		// from removing that finalizer before this controller has seen it.
+		return forOrphaning(s, done.Uncordon)
+	case s.KeepsRestoredHost():
+		return keepRestoredHost(s)
+	case s.Machine == nil && s.Want == schedule.Keep:
+		return Step{}
+	case s.Machine == nil:
+		return forAbsent(s, done)
+	case state.IsDeleting(s.Machine):
+		next = forDeleting(s)
+	default:
+		next = forRunning(s, done)
+	}
+	if next.Action == DeleteMachine && needsUpdateBeforeDeletion(s, done) {
+		next.Action = UpdateMachine
+		return next
+	}
+	if next.Action == DeleteMachine && s.Node.NeedsDrain {
+		next = drainFirst(s, done, next)
+	}
+	stays := next.Action == None || done.Failed[DeleteMachine]
+	if stays && needsUpdate(s) {
+		next.Action = UpdateMachine
+	}
+	return next
+}
+
+// needsUpdate reports whether the Machine differs from the desired one. It skips the status, which is large and the same.
+func needsUpdate(s state.Snapshot) bool {
+	updated := desired.UpdatedMachine(s)
+	hasSameKeys := maps.Equal(updated.Labels, s.Machine.Labels) && maps.Equal(updated.Annotations, s.Machine.Annotations)
+	hasSameOwners := equality.Semantic.DeepEqual(updated.OwnerReferences, s.Machine.OwnerReferences)
+	return !hasSameKeys || !hasSameOwners || !equality.Semantic.DeepEqual(&updated.Spec, &s.Machine.Spec)
+}
+
+// needsUpdateBeforeDeletion reports whether the Machine still lacks hooks or timeouts that protect its Pods. If the
+// update fails, only a scheduled shutdown waits for it.
+func needsUpdateBeforeDeletion(s state.Snapshot, done Attempts) bool {
+	if done.Tried[UpdateMachine] && (s.Want != schedule.Off || !done.Failed[UpdateMachine]) {
+		return false
+	}
+	updated := desired.UpdatedMachine(s)
+	return !maps.Equal(updated.Annotations, s.Machine.Annotations) || !equality.Semantic.DeepEqual(updated.Spec.Deletion, s.Machine.Spec.Deletion)
+}
+
+// forRunning returns the next step if the Machine exists and is not being deleted.
+func forRunning(s state.Snapshot, done Attempts) Step {
+	switch s.Want {
+	case schedule.Keep:
+		return Step{}
+	case schedule.Gone:
+		if s.Cluster == nil && s.Reason == v1alpha1.KillSwitchReason {
+			// A restore can create the Cluster last. Until then, the Node cannot be drained, and Cluster API deletes no host.
+			return WaitFor(v1alpha1.ClusterNotFoundReason, "Machine %s cannot be drained, because Cluster %s does not exist: restore it", s.Machine.Name, s.ScheduledMachine.Spec.ClusterName)
+		}
+		return deleteAfterNodeLookup(s)
+	case schedule.WithCluster:
+		if state.IsForegroundDeletion(s.Cluster) {
+			return deleteBecause(s, s.Message)
+		}
+		return WaitFor(v1alpha1.MachineDeletingReason, "Waiting for Cluster API to delete Machine %s together with Cluster %s", s.Machine.Name, s.Cluster.Name)
+	case schedule.Off:
+		return forClosedWindow(s)
+	}
+	terminating := slices.IndexFunc(s.Children.All(), func(obj *unstructured.Unstructured) bool { return obj != nil && state.IsDeleting(obj) })
+	switch {
+	case collections.IsUnhealthyAndOwnerRemediated(s.Machine):
+		return deleteBecause(s, "a MachineHealthCheck found it unhealthy, so it will be replaced")
+	case s.ReadErr != nil:
+		return Step{Err: s.ReadErr}
+	case s.NameConflict != nil:
+		return Step{Problem: state.NameTaken(s.NameConflict)}
+	case s.IsMissing(s.Sources.Infrastructure) && s.Machine.Spec.ProviderID != "":
+		// This happens if clusterctl moved the Machine while it was being deleted, because a move does not
+		// preserve the deletion timestamp.
+		return deleteBecause(s, "its infrastructure object no longer exists")
+	case isOutdatedWithoutHost(s):
+		return deleteBecause(s, "the spec changed before it had a host, so it will be replaced")
+	case s.Templates.HasCorrection:
+		return deleteBecause(s, "its template changed before it had a host, so it will be replaced")
+	case terminating >= 0:
+		return waitForDeletion(s.Children.All()[terminating])
+	case slices.ContainsFunc(s.Sources.All(), s.IsMissing):
+		return createOrWaitForHost(s, done)
+	default:
+		return Step{}
+	}
+}
+
+// isOutdatedWithoutHost reports whether the Machine should be replaced now, because it never had a host and the spec
+// has changed, usually to correct that failure. The Machine is kept until the preflight check has run for the new
+// spec, and if that check fails.
+func isOutdatedWithoutHost(s state.Snapshot) bool {
+	valid := preflight.Current(s.ScheduledMachine)
+	isAccepted := valid != nil && valid.Status != metav1.ConditionFalse
+	return state.NeverHadHost(s.Machine) && isAccepted && desired.IsOutdated(s)
+}

@@ -1,0 +1,165 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package decide
+
+import (
+	"time"
+
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+)
+
+// In some Clusters, Cluster API deletes a Machine without a drain. The manager then repeats one step for as long as the
+// Machine stays: it cordons the Node, evicts its Pods and checks its volumes. Only the attempt of the same reconcile can
+// allow the deletion.
+//
+// Any Pod delays the deletion until nodeDrainTimeout expires. Afterwards, volumes, stopping Pods and a Node that cannot
+// be checked delay it until nodeVolumeDetachTimeout expires. Annotations on the Machine store the starts of both
+// timeouts, so that a restart neither resets nor skips them.
+//
+// The annotations block nothing, unlike a deletion hook. If the Machine is wanted again, [desired.UpdatedMachine] removes
+// them, and the nodetaints controller then removes the cordon.
+
+// drainFirst returns the next step of the manager's own drain, or the given deletion if the drain is over.
+func drainFirst(s state.Snapshot, done Attempts, deletion Step) Step {
+	next := waitForDrain(s, done)
+	switch {
+	case annotations.HasPaused(s.Machine):
+	case s.AwaitsShutdownRecord(): // The drain belongs to the shutdown, which Next records.
+	case s.CurrentDrain().Started.IsZero():
+		next.Action = StartDrain
+		next.Progress = shutdown.Drain{Started: s.DrainClock()}
+		next.DeletionCause = deletion.DeletionCause
+	case done.Drain == nil:
+		next.Action = Drain
+	case done.Drain.Postponed:
+	case done.Drain.Done:
+		return deletion
+	case !drainAfter(s, done.Drain).Equal(s.CurrentDrain()):
+		next.Action = StoreDrain
+		next.Progress = drainAfter(s, done.Drain)
+		next.DeletionCause = deletion.DeletionCause
+	case hasEnded(s, drainStage(s, done.Drain), done.Drain):
+		return deletion
+	}
+	return next
+}
+
+// drainAfter returns the starts of the timeouts that apply to what an attempt has found.
+func drainAfter(s state.Snapshot, found *drain.Report) shutdown.Drain {
+	progress := s.CurrentDrain()
+	hasJoinedSince := found.NodeCreated.After(progress.Started) && !found.NodeCreated.After(s.RealNow)
+	waitsForPods := !found.PodsAreGone && s.RealNow.Before(progress.Started.Add(drainTimeout(s)))
+	switch {
+	case hasJoinedSince:
+		return shutdown.Drain{Started: s.DrainClock()}
+	case waitsForPods:
+		progress.Ended = time.Time{}
+	case progress.Ended.IsZero() && found.NeedsMoreTime():
+		progress.Ended = s.DrainClock()
+	}
+	return progress
+}
+
+func drainTimeout(s state.Snapshot) time.Duration {
+	return *shutdown.ForMachine(s.ScheduledMachine.Spec).DrainTimeout
+}
+
+// drainStage describes the drain, with the timeout that is running. attempt may be nil.
+func drainStage(s state.Snapshot, attempt *drain.Report) state.DeletionStage {
+	if annotations.HasPaused(s.Machine) {
+		return state.DeletionStageOf(s.Machine)
+	}
+	progress := s.CurrentDrain()
+	stage := state.DeletionStage{Description: "the manager is draining the Node", Started: progress.Started, TimesOut: progress.Started.Add(drainTimeout(s))}
+	needsMoreTime := attempt == nil || attempt.NeedsMoreTime()
+	if needsMoreTime && !progress.Ended.IsZero() {
+		seconds := *shutdown.WithTimeouts(clusterv1.MachineDeletionSpec{}, s.ScheduledMachine.Spec).NodeVolumeDetachTimeoutSeconds
+		stage.TimesOut = progress.Ended.Add(time.Duration(seconds) * time.Second)
+	}
+	return stage
+}
+
+// hasEnded reports whether a stage is done or has timed out. A timeout counts only after an attempt, so that Pods are
+// evicted even if the manager was down until then.
+func hasEnded(s state.Snapshot, stage state.DeletionStage, attempt *drain.Report) bool {
+	if attempt == nil || attempt.Postponed {
+		return false
+	}
+	return attempt.Done || !s.RealNow.Before(stage.TimesOut)
+}
+
+// waitForDrain returns a step that reports the drain, and the result of this reconcile's attempt if there is one.
+func waitForDrain(s state.Snapshot, done Attempts) Step {
+	stage := drainStage(s, done.Drain)
+	reason := v1alpha1.MachineDeletingReason
+	if s.Want == schedule.Off {
+		reason = v1alpha1.WaitingForShutdownGraceReason // A window that opens still keeps the Machine.
+	}
+	next := WaitFor(reason, "Waiting to delete Machine %s: %s", s.Machine.Name, stage)
+	if done.Drain == nil {
+		return next.Until(s.Now.Add(drain.PollInterval))
+	}
+	isSameWait := !done.Tried[StartDrain] && conditions.GetReason(s.ScheduledMachine, v1alpha1.MachineReadyCondition) == reason
+	switch {
+	case done.Drain.Obstacle != "":
+		next.Message += ": " + done.Drain.Obstacle
+	case done.Drain.Postponed && isSameWait:
+		next.KeepsCondition = true
+	}
+	return next.Until(requeue.Earliest(s.Now.Add(done.Drain.RetryAfter), s.RequeueAt(stage.TimesOut)))
+}
+
+// uncordonTimeout limits how long --cascade=orphan waits for a Node that cannot be uncordoned.
+const uncordonTimeout = 5 * time.Minute
+
+// uncordonStage returns the stage in which the manager uncordons the Node of a Machine that is being orphaned.
+func uncordonStage(s state.Snapshot) state.DeletionStage {
+	started := s.ScheduledMachine.DeletionTimestamp.Time
+	return state.DeletionStage{Description: "the manager is removing the cordon of its drain", Started: started, TimesOut: started.Add(uncordonTimeout)}
+}
+
+// forOrphaning removes the cordon of a drain before the finalizer, because no controller visits the Node afterwards.
+// It does not depend on the stored drain, because the cordon of a cancelled one can still be there.
+func forOrphaning(s state.Snapshot, attempt *drain.Report) Step {
+	stage := uncordonStage(s)
+	switch {
+	case !s.Node.NeedsDrain, hasEnded(s, stage, attempt):
+		return Step{Action: RemoveFinalizer}
+	case attempt == nil:
+		return Step{Action: Uncordon}
+	}
+	next := WaitFor(v1alpha1.MachineDeletingReason, "Waiting to orphan Machine %s: %s", s.Machine.Name, stage)
+	if attempt.Obstacle != "" {
+		next.Message += ": " + attempt.Obstacle
+	}
+	return next.Until(s.Now.Add(attempt.RetryAfter))
+}
+
+// LeavesCordon reports whether the manager gives up after an attempt to remove the cordon of its own drain.
+func LeavesCordon(s state.Snapshot, attempt *drain.Report) bool {
+	givesUp := !attempt.Done && hasEnded(s, uncordonStage(s), attempt)
+	return givesUp && !shutdown.DrainOf(s.Machine).Started.IsZero()
+}

@@ -1,0 +1,65 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package desired
+
+import (
+	"strings"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+)
+
+// ChangedFields returns the spec fields that have changed since the Machine was created and cannot be
+// updated in place. They apply to the next Machine.
+func ChangedFields(s state.Snapshot) []string {
+	var changed []string
+	// If the hash is unchanged, a webhook or a provider caused any difference, and the next Machine would have it too.
+	if spec := s.ScheduledMachine.Spec; providers.HashOf(s.Machine) != providers.MachineHash(spec) {
+		// Cluster API adds a "v" prefix to the Machine's version if it is missing.
+		if spec.Version != "" && "v"+strings.TrimPrefix(spec.Version, "v") != s.Machine.Spec.Version {
+			changed = append(changed, "spec.version")
+		}
+		if spec.FailureDomain != "" && spec.FailureDomain != s.Machine.Spec.FailureDomain {
+			changed = append(changed, "spec.failureDomain")
+		}
+	}
+	for _, c := range s.Sources.All() {
+		if !s.MachineUses(c) { // The spec now specifies a different kind.
+			changed = append(changed, "spec."+c.SpecField())
+			continue
+		}
+		obj := s.Children.Get(c.Role)
+		if obj == nil || !providers.HashOf(obj).IsKnown() {
+			continue // The object is missing, which the Machine's own conditions report, or it was adopted.
+		}
+		hash := providers.HashOf(obj)
+		if hash.Spec != c.Hash.Spec {
+			changed = append(changed, "spec."+c.SpecField())
+		}
+		if hash.Hold != c.Hash.Hold {
+			changed = append(changed, "spec.holdUntilTainted")
+		}
+	}
+	return changed
+}
+
+// IsOutdated reports whether the Machine was created from another spec. Unlike [ChangedFields], the hash also reveals
+// a version or failure domain that was removed from the spec.
+func IsOutdated(s state.Snapshot) bool {
+	hash := providers.HashOf(s.Machine)
+	return hash.IsKnown() && hash != providers.MachineHash(s.ScheduledMachine.Spec) || len(ChangedFields(s)) > 0
+}

@@ -1,0 +1,71 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package desired_test
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+	"sigs.k8s.io/yaml"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/desired"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+)
+
+// TestObjectsCreatedByAReleaseAreStillRecognized checks that objects created by a release are still recognized. If the hash
+// changed, an upgrade would recreate objects whose Machine does not exist yet.
+func TestObjectsCreatedByAReleaseAreStillRecognized(t *testing.T) {
+	const impact = "after an upgrade or rollback, a ScheduledMachine would not recognize its own objects"
+	g, s := NewWithT(t), state.Snapshot{ScheduledMachine: &v1alpha1.ScheduledMachine{}}
+	g.Expect(yaml.Unmarshal([]byte(Stored(t, "scheduledmachine.yaml")[0]), s.ScheduledMachine)).To(Succeed())
+	g.Expect(controllerutil.ContainsFinalizer(s.ScheduledMachine, v1alpha1.ScheduledMachineFinalizer)).To(BeTrue(), impact)
+	hashes := map[string]string{}
+	for _, text := range Stored(t, "made.yaml") {
+		made := &unstructured.Unstructured{}
+		g.Expect(yaml.Unmarshal([]byte(text), &made.Object)).To(Succeed())
+		g.Expect(s.OwnsChild(made)).To(BeTrue(), impact)
+		g.Expect(made.GetLabels()).To(Equal(util.MergeMap(state.OwnerLabels(s.ScheduledMachine), made.GetLabels())), impact)
+		hashes[made.GetKind()] = made.GetAnnotations()[v1alpha1.SourceHashAnnotation]
+	}
+	children := providers.Sources(s.ScheduledMachine.Spec)
+	g.Expect(hashes).To(Equal(map[string]string{"Machine": "", "HostMachine": children.Infrastructure.Hash.String(), "HostConfig": children.Bootstrap.Hash.String()}), impact)
+}
+
+// An upgrade would replace an outdated Machine that has no host yet.
+func TestMachineCreatedByAReleaseIsNotOutdated(t *testing.T) {
+	for machineFile, ownerFile := range map[string]string{
+		"85369df7/machine.yaml":          "85369df7/scheduledmachine.yaml",
+		"73c5b825/draining-machine.yaml": "73c5b825/draining-scheduledmachine.yaml",
+	} {
+		t.Run(machineFile, func(t *testing.T) {
+			g := NewWithT(t)
+			in := inputs.Objects{ScheduledMachine: &v1alpha1.ScheduledMachine{}, Machine: &clusterv1.Machine{}}
+			g.Expect(yaml.Unmarshal([]byte(Stored(t, ownerFile)[0]), in.ScheduledMachine)).To(Succeed())
+			g.Expect(yaml.Unmarshal([]byte(Stored(t, machineFile)[0]), in.Machine)).To(Succeed())
+
+			g.Expect(desired.IsOutdated(state.Evaluate(in, Noon))).To(BeFalse())
+		})
+	}
+}

@@ -1,0 +1,186 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package observe has the reads of a reconcile, from the cache or from the API server, and returns them as a snapshot.
+// Its only other requests are the dry runs of the preflight check.
+package observe
+
+import (
+	"context"
+	"fmt"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/clock"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/preflight"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
+)
+
+// Observer reads the objects of ScheduledMachines. It is safe for concurrent use.
+type Observer struct {
+	// Objects has the cached client and the API reader, and also reads bootstrap and infrastructure objects.
+	Objects providers.Client
+	// Expectations has the writes that the cache does not show yet.
+	Expectations Expectations
+	// Drainer is nil if the manager has no access to workload clusters.
+	Drainer *drain.Drainer
+	// Explainer is optional.
+	Explainer *stuck.Explainer
+	// WatchFilterValue is the value of the watch-filter label that a ScheduledMachine must have, or empty.
+	WatchFilterValue string
+
+	preflight     preflight.Checker
+	confirmations memo.Requests
+}
+
+// Forget drops what is remembered about a ScheduledMachine that this controller no longer reconciles.
+func (o *Observer) Forget(key client.ObjectKey) { o.preflight.Forget(key) }
+
+// Schedule reads the inputs of a schedule from the cache, and evaluates it. The snapshot has no Machine yet.
+func (o *Observer) Schedule(ctx context.Context, sm *v1alpha1.ScheduledMachine, c clock.PassiveClock) (state.Snapshot, error) {
+	in, err := inputs.Read(ctx, o.Objects.Client, sm)
+	if err != nil {
+		return state.Snapshot{}, err
+	}
+	return state.Evaluate(in, c.Now()), nil
+}
+
+// Machine replaces the objects of a snapshot with only the Machine. It reads the cache unless from is [state.Live].
+func (o *Observer) Machine(ctx context.Context, s state.Snapshot, from state.Freshness) (state.Snapshot, error) {
+	reader := client.Reader(o.Objects.Client)
+	if from == state.Live {
+		reader = o.Objects.APIReader
+	}
+	machine := &clusterv1.Machine{}
+	err := reader.Get(ctx, client.ObjectKeyFromObject(s.ScheduledMachine), machine)
+	switch {
+	case apierrors.IsNotFound(err):
+		s.Objects = state.Objects{Freshness: from}
+	case err != nil:
+		return s, fmt.Errorf("reading Machine %s: %w", s.ScheduledMachine.Name, err)
+	case state.OwnsMachine(s.ScheduledMachine, machine):
+		s.Objects = state.Objects{Freshness: from, Machine: machine}
+	default:
+		s.Objects = state.Objects{Freshness: from, NameConflict: machine}
+	}
+	return s, nil
+}
+
+// All is like [Observer.Machine], and also reads the related objects that the next decision depends on.
+func (o *Observer) All(ctx context.Context, s state.Snapshot, from state.Freshness) (state.Snapshot, error) {
+	s, err := o.Machine(ctx, s, from)
+	switch {
+	case err != nil:
+		return s, err
+	case s.Machine != nil:
+		return o.readForMachine(ctx, s), nil
+	case from == state.Cached && s.NameConflict == nil && o.Expectations.isPending(s.ScheduledMachine.UID):
+		s.Freshness = state.Outdated
+		return s, nil
+	}
+	return o.readWithoutMachine(ctx, s), nil
+}
+
+// readForMachine completes a snapshot that has a Machine.
+func (o *Observer) readForMachine(ctx context.Context, s state.Snapshot) state.Snapshot {
+	machine := s.Machine
+	if !state.IsDeleting(machine) && o.Expectations.isPending(machine.UID) {
+		machine.DeletionTimestamp = ptr.To(metav1.Now())
+	}
+	// spec.clusterName can change if its immutability is not enforced at admission. In that case, validate the
+	// spec against the existing Machine, so that the status reports the mismatch. The Machine can also hold the
+	// lead time of startEarly.
+	if machine.Spec.ClusterName != s.ScheduledMachine.Spec.ClusterName || metav1.HasAnnotation(machine.ObjectMeta, inputs.EarlyStartAnnotation) {
+		s.Inputs.Machine = machine
+		s.Schedule = state.Evaluate(s.Inputs, s.Now).Schedule
+	}
+	if state.NeverHadHost(machine) || state.IsDeleting(machine) {
+		s.Host.Obstacle, s.Host.ObstacleErr = o.Objects.FindObstacle(ctx, machine)
+	}
+	if s.Want == schedule.On && !state.IsProvisioned(machine) {
+		s = o.readChildren(ctx, s)
+	}
+	if awaitsHostFromTemplate(s) {
+		s.Templates = o.findCorrection(ctx, s)
+	}
+	if s.Want == schedule.On && state.LacksRequiredVersion(machine) && s.ReadErr == nil {
+		s.Creation.Version, s.ReadErr = o.preflight.MachineVersion(ctx, o.subject(s))
+	}
+	s.Node.IsMissing = o.Drainer != nil && s.SearchesForNode() && o.Drainer.FindsNoNode(ctx, machine)
+	s.Node.NeedsDrain = o.mustDrain(ctx, s)
+	return s
+}
+
+// readWithoutMachine completes a snapshot that has no Machine. It stops at the first error.
+func (o *Observer) readWithoutMachine(ctx context.Context, s state.Snapshot) state.Snapshot {
+	isDue := s.Want == schedule.On
+	if s.Want != schedule.Keep || s.Reason == v1alpha1.DisabledReason { // A disabled schedule still reports a restored host.
+		s = o.readChildren(ctx, s)
+	}
+	if isDue && s.ReadErr == nil {
+		s.Creation.Leftover, s.ReadErr = o.findLeftover(ctx, s)
+	}
+	if s.ReadErr == nil {
+		s.Host.Restored, s.ReadErr = o.findRestoredHost(ctx, s)
+	}
+	if isDue && s.ReadErr == nil {
+		s.Creation.Version, s.ReadErr = o.preflight.MachineVersion(ctx, o.subject(s))
+	}
+	if isDue && s.ReadErr == nil && o.subject(s).WaitsForControlPlane() {
+		s.Creation.VersionBlocker, s.ReadErr = o.preflight.VersionProblem(ctx, o.subject(s))
+	}
+	return s
+}
+
+// Confirm repeats all reads on the API server. If the user now asks for something else than the cache shows, it returns
+// the cached snapshot as [state.Outdated], and the watch event for that change triggers the next reconcile.
+func (o *Observer) Confirm(ctx context.Context, cached state.Snapshot) (state.Snapshot, error) {
+	outdated := cached
+	outdated.Freshness = state.Outdated
+
+	sm := &v1alpha1.ScheduledMachine{}
+	if err := o.Objects.APIReader.Get(ctx, client.ObjectKeyFromObject(cached.ScheduledMachine), sm); client.IgnoreNotFound(err) != nil {
+		return cached, fmt.Errorf("reading ScheduledMachine %s: %w", cached.ScheduledMachine.Name, err)
+	}
+	if sm.UID != cached.ScheduledMachine.UID || sm.Generation != cached.ScheduledMachine.Generation || !index.Ours(sm, o.WatchFilterValue) {
+		return outdated, nil
+	}
+	in, err := inputs.Read(ctx, inputs.Live(o.Objects.Client, o.confirmations.Reader(o.Objects.APIReader)), sm)
+	if err != nil {
+		return cached, err
+	}
+	if annotations.HasPaused(sm) || in.Cluster != nil && annotations.IsPaused(in.Cluster, sm) {
+		return outdated, nil
+	}
+	current, err := o.All(ctx, state.Evaluate(in, cached.Now), state.Live)
+	if err == nil && current.Want != cached.Want {
+		return outdated, nil
+	}
+	return current, err
+}

@@ -1,0 +1,87 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package observe
+
+import (
+	"context"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+)
+
+// A provider sets the provider ID on its own object long before the Machine shows it.
+func TestFindCorrectionKeepsAMachineWhoseInfrastructureObjectHasAHost(t *testing.T) {
+	for providerID, isReplaced := range map[string]bool{"": true, "host://1": false} {
+		t.Run("provider ID "+providerID, func(t *testing.T) {
+			g := NewWithT(t)
+			o := NewSnapshot(schedule.On, func(o *state.Snapshot) { o.ScheduledMachine.Spec.Version = "v1.36.4" }, Provisioning)
+			source := o.Sources.Infrastructure
+			template := &unstructured.Unstructured{}
+			template.SetGroupVersionKind(schema.GroupVersionKind{Group: source.Template.APIGroup, Version: "v1", Kind: source.Template.Kind})
+			template.SetNamespace(o.ScheduledMachine.Namespace)
+			template.SetName(source.Template.Name)
+			host := o.Children.Infrastructure
+			providers.RecordTemplate(o.ScheduledMachine, host, template)
+			g.Expect(unstructured.SetNestedField(host.Object, providerID, "spec", "providerID")).To(Succeed())
+			g.Expect(unstructured.SetNestedField(template.Object, "corrected", "spec", "template", "spec", "image")).To(Succeed())
+			template.SetGeneration(2)
+			c := serveProviders(template, host)
+			observer := newObserver(c, c)
+			o.Templates = observer.findCorrection(t.Context(), o)
+			g.Expect(o.Templates.Edited.Infrastructure).NotTo(BeEmpty())
+			valid, _ := observer.checkNextMachine(t.Context(), o, decide.Result{})
+			g.Expect(valid).To(HaveField("Status", metav1.ConditionTrue), "%v", valid)
+
+			g.Expect(observer.findCorrection(t.Context(), o).HasCorrection).To(Equal(isReplaced))
+		})
+	}
+}
+
+// serveProviders returns a client with the given objects. It serves the kinds of ValidSpec, and accepts every creation.
+func serveProviders(objects ...client.Object) client.Client {
+	spec := ValidSpec()
+	template := schema.GroupVersionKind{Group: spec.InfrastructureRef.APIGroup, Version: "v1", Kind: spec.InfrastructureRef.Kind}
+	bootstrap := schema.FromAPIVersionAndKind(spec.BootstrapSpec.APIVersion, spec.BootstrapSpec.Kind)
+	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{template.GroupVersion(), bootstrap.GroupVersion()})
+	for _, gvk := range []schema.GroupVersionKind{template, template.GroupVersion().WithKind("DockerMachine"), bootstrap} {
+		mapper.Add(gvk, meta.RESTScopeNamespace)
+	}
+	return fake.NewClientBuilder().WithScheme(NewScheme()).WithRESTMapper(mapper).WithObjects(objects...).WithInterceptorFuncs(interceptor.Funcs{
+		Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error { return nil },
+		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, _ ...client.GetOption) error {
+			if o.GetObjectKind().GroupVersionKind().Kind == "CustomResourceDefinition" {
+				o.SetLabels(map[string]string{clusterv1.GroupVersion.String(): "v1"})
+				return nil
+			}
+			return c.Get(ctx, key, o)
+		},
+	}).Build()
+}

@@ -1,0 +1,174 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package report
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
+)
+
+// bootstrapHintDelay is how long bootstrap data may be missing before status suggests checking the
+// provider's logs.
+const bootstrapHintDelay = 2 * time.Minute
+
+// withProviderError puts the provider's error before a message about the Machine, because that error is the root cause.
+func (in Input) withProviderError(message string) string {
+	return strings.TrimSpace(in.Findings.Explanation.Cause + "\n" + message)
+}
+
+// withDiagnostics appends failure details and troubleshooting hints to the message of a Machine that is not
+// Ready, in Cluster API's bullet format. Some hints appear only after a delay, so it also requests a
+// reconcile for that time.
+func (b *builder) withDiagnostics(message string, measured *v1alpha1.Outcome) string {
+	message = b.withProviderError(message) + bullet(b.Findings.Explanation.Remedy) + obstacleHint(b.Snapshot)
+	if childDeleted(b.Machine) {
+		message += bullet("The bootstrap or infrastructure object was deleted and cannot be recreated for a provisioned Machine" + b.replacementAdvice())
+	}
+	bootstrapOverdue := bootstrapOverdueAt(b.Machine)
+	b.scheduleRefresh(bootstrapOverdue)
+	if b.HasArrived(timeOrNil(bootstrapOverdue)) {
+		config := b.Machine.Spec.Bootstrap.ConfigRef
+		message += bullet(fmt.Sprintf("There is no bootstrap data after %.0f minutes: check the status of %s %s, and search the bootstrap provider's logs for its name",
+			bootstrapHintDelay.Minutes(), config.Kind, config.Name))
+	}
+	missing := describeMissingNode(b.Snapshot)
+	if outcome.Overdue(measured) != nil && missing != nil {
+		message += bullet(missing.Message)
+	}
+	return message
+}
+
+// replacementAdvice returns a sentence to append to a message, or "" if the Machine is already leaving or would not be
+// replaced. It uses killSwitch, because `kubectl delete machine` skips the drain in some Clusters. The wait covers the
+// longest timeouts.
+func (in Input) replacementAdvice() string {
+	valid := in.Findings.ObjectsValid
+	if in.Want != schedule.On || in.Node.NeedsDrain || valid != nil && valid.Status == metav1.ConditionFalse {
+		return ""
+	}
+	return fmt.Sprintf(". To drain and replace the Machine now, set killSwitch until it is gone: "+
+		"`kubectl patch scheduledmachine %[1]s -n %[2]s --type merge -p 'spec: {killSwitch: true}' && "+
+		"kubectl wait machine.cluster.x-k8s.io %[1]s -n %[2]s --for=delete --timeout=49h && "+
+		"kubectl patch scheduledmachine %[1]s -n %[2]s --type merge -p 'spec: {killSwitch: false}'`", in.ScheduledMachine.Name, in.ScheduledMachine.Namespace)
+}
+
+// describeMissingNode names the step of the start that the Machine has not passed, or returns nil if its Node is Ready.
+func describeMissingNode(s state.Snapshot) *status.Problem {
+	sm := s.ScheduledMachine
+	nodeReason := conditions.GetReason(sm, v1alpha1.NodeTaintedCondition)
+	nodeName := s.Machine.Status.NodeRef.Name
+	isFound := nodeReason != v1alpha1.NoNodeYetReason && sm.Status.NodeRef != nil
+	if nodeName == "" && isFound { // Without a control plane, the manager finds the Node long before Cluster API does.
+		nodeName = sm.Status.NodeRef.Name
+	}
+	switch {
+	case state.NeverHadHost(s.Machine):
+		return status.NewProblem(v1alpha1.MachineNotReadyReason, "The infrastructure provider has not provisioned a host: check its logs")
+	case nodeReason == v1alpha1.ClusterUnreachableReason:
+		return status.NewProblem(nodeReason, "The state of the Node is unknown: check why Cluster "+sm.Spec.ClusterName+" is unreachable")
+	case nodeName == "":
+		return status.NewProblem(v1alpha1.NoNodeYetReason, "The host has not joined the cluster: check the infrastructure provider's logs and the host's bootstrap logs")
+	case nodeReason == v1alpha1.NodeNotReadyReason:
+		return status.NewProblem(nodeReason, "Node "+nodeName+" is not Ready: check its host, its kubelet and its CNI")
+	}
+	return nil
+}
+
+// bullet formats a sentence for the end of a message, in Cluster API's bullet format. It preserves an empty sentence.
+func bullet(sentence string) string {
+	if sentence == "" {
+		return ""
+	}
+	return "\n* " + sentence
+}
+
+// NamesFinalizers reports whether the status needs [state.Findings.Undeleted], because the deletion of the Machine is
+// overdue for an unknown reason.
+func NamesFinalizers(s state.Snapshot) bool {
+	return s.Machine != nil && state.IsDeleting(s.Machine) && s.Host.Obstacle == nil && outcome.IsOverdue(measureOutcome(s), v1alpha1.HostNotDeletedReason)
+}
+
+// deletionRemedy returns the remedy for a deletion that does not end. Once it is overdue, there is a hint
+// for each bootstrap or infrastructure object that has finalizers. A known obstacle is reported at once.
+func (in Input) deletionRemedy(measured *v1alpha1.Outcome) string {
+	isOverdue := outcome.IsOverdue(measured, v1alpha1.HostNotDeletedReason)
+	switch {
+	case in.Machine == nil && isOverdue:
+		return finalizerHints(in.ObsoleteChildren()...)
+	case in.Machine == nil, !state.IsDeleting(in.Machine):
+		return ""
+	case in.Host.Obstacle != nil:
+		return obstacleHint(in.Snapshot)
+	case isOverdue:
+		return finalizerHints(in.Findings.Undeleted...)
+	}
+	return bullet(in.Findings.Explanation.Remedy)
+}
+
+// obstacleHint describes the obstacle and its remedy in Cluster API's bullet format. It is empty if there is none.
+func obstacleHint(s state.Snapshot) string {
+	switch obstacle := s.Host.Obstacle; {
+	case obstacle == nil:
+		return ""
+	case obstacle.Final && state.IsDeleting(s.Machine):
+		return bullet(obstacle.Cause+", so its provider cannot delete it") + finalizerHints(obstacle.Object)
+	default:
+		return bullet(obstacle.Cause + ": " + obstacle.Remedy)
+	}
+}
+
+func finalizerHints(objects ...*unstructured.Unstructured) (hints string) {
+	for _, obj := range objects {
+		if obj != nil && state.IsDeleting(obj) && len(obj.GetFinalizers()) > 0 {
+			hints += bullet(stuck.FinalizerHint(obj.GroupVersionKind().GroupKind(), obj))
+		}
+	}
+	return hints
+}
+
+// childDeleted reports whether the infrastructure or bootstrap object of a provisioned Machine has been
+// deleted.
+func childDeleted(machine *clusterv1.Machine) bool {
+	return state.IsProvisioned(machine) &&
+		(conditions.GetReason(machine, clusterv1.MachineInfrastructureReadyCondition) == clusterv1.MachineInfrastructureDeletedReason ||
+			conditions.GetReason(machine, clusterv1.MachineBootstrapConfigReadyCondition) == clusterv1.MachineBootstrapConfigDoesNotExistReason)
+}
+
+// bootstrapOverdueAt returns the time at which missing bootstrap data is considered overdue, or the zero
+// time if the data exists. A deadline is needed because bootstrap providers report some failures only in
+// their logs.
+func bootstrapOverdueAt(machine *clusterv1.Machine) time.Time {
+	c := conditions.Get(machine, clusterv1.MachineBootstrapConfigReadyCondition)
+	if c == nil || ptr.Deref(machine.Status.Initialization.BootstrapDataSecretCreated, false) {
+		return time.Time{}
+	}
+	return c.LastTransitionTime.Add(bootstrapHintDelay)
+}

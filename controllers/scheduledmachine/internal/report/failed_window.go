@@ -1,0 +1,192 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package report
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// lastFailedWindow returns the new status.lastFailedWindow. measured is the new outcome.
+func (b *builder) lastFailedWindow(measured *v1alpha1.Outcome) *v1alpha1.FailedWindow {
+	stored := b.ScheduledMachine.Status.LastFailedWindow
+	wasReclaimed := stored != nil && stored.Reason == v1alpha1.ReclaimedReason
+	isReclaimed := b.Reason == v1alpha1.ReclaimedReason
+	removal := cmp.Or(b.RemovalFailure, unseenDrainTimeout(b.Snapshot))
+	switch {
+	case wasReclaimed && isReclaimed:
+		return stored
+	case wasReclaimed, KeepsUsableNode(b.Snapshot):
+		return nil
+	case isReclaimed:
+		return b.failureOfReclaim()
+	case b.IsScheduledToRun():
+		return cmp.Or(missedWindow(b.Snapshot, b.Fault), failureOfOpenWindow(b.Snapshot, b.Fault, measured), removal)
+	}
+	return cmp.Or(missedWindow(b.Snapshot, b.Fault), failureOfClosedWindow(b.Snapshot, b.Fault), removal) // A missing Node can be the cause of a drain timeout.
+}
+
+// KeepsUsableNode reports whether a Node ends an earlier failure. It is false during a shutdown, in which gates and
+// cordons are not reported.
+func KeepsUsableNode(s state.Snapshot) bool {
+	staysUp := s.IsScheduledToRun() || s.Want == schedule.Keep
+	return staysUp && hasUsableNode(s)
+}
+
+// unseenDrainTimeout returns the failure of a blocked drain whose timeout the watch has missed, or nil.
+func unseenDrainTimeout(s state.Snapshot) *v1alpha1.FailedWindow {
+	at, message := shutdown.UnseenTimeout(s.ScheduledMachine, machinesOf(s), *shutdown.ForMachine(s.ScheduledMachine.Spec).DrainTimeout, s.RealNow)
+	wasDeleting := storedOutcome(s).UnwantedHosts != nil // An earlier release does not remove the DrainBlocked condition.
+	if !wasDeleting || at.IsZero() {
+		return nil
+	}
+	return status.NewFailedWindow(at, v1alpha1.DrainTimedOutEvent, message)
+}
+
+func machinesOf(s state.Snapshot) []*clusterv1.Machine {
+	if s.Machine == nil {
+		return nil
+	}
+	return []*clusterv1.Machine{s.Machine}
+}
+
+// missedWindow returns the failure of a window that has opened and closed since the stored status, or nil.
+func missedWindow(s state.Snapshot, fault Fault) *v1alpha1.FailedWindow {
+	st := s.ScheduledMachine.Status
+	hasKeptRunning := fault.cause == nil || wantsNode(st) && s.RealNow.Sub(fault.since) < outcome.ProgressDeadline
+	if hasKeptRunning || st.NextSizeTime.IsZero() || st.NextActivation == nil { // A paused or disabled object has no next size.
+		return nil
+	}
+	demand := func(t time.Time) (nodes int32, until time.Time) {
+		plan, _ := s.Inputs.Plan() // ScheduleValid reports an invalid spec.
+		then := plan.At(t)
+		if then.Wants == schedule.On {
+			nodes = 1
+		}
+		return nodes, then.Until
+	}
+	start := outcome.Announcement{Time: st.NextActivation.Time, Min: 1, Max: 1, Since: s.ScheduledMachine.CreationTimestamp.Time}
+	opened := start.MissedWindow(0, demand, s.Now)
+	if opened.IsZero() {
+		return nil
+	}
+	return status.NewFailedWindow(opened, v1alpha1.NodeMissingReason, outcome.MissedWindowMessage)
+}
+
+// UnseenLoss returns the failure of a window whose Node was usable in the stored status, and overdue at its end, or nil.
+func UnseenLoss(s state.Snapshot, fault Fault) *v1alpha1.FailedWindow {
+	end := s.ScheduledMachine.Status.NextCleanup
+	wasLost := outcome.ReadyNodes(s.ScheduledMachine.Status.Outcome) > 0 && fault.cause != nil && !fault.since.IsZero()
+	if !wasLost || !s.HasArrived(end) || s.ToRealTime(end.Time).Sub(fault.since) < outcome.ProgressDeadline {
+		return nil
+	}
+	return status.NewFailedWindow(fault.since, v1alpha1.NodeMissingReason, outcome.LostNodeMessage)
+}
+
+// failureOfOpenWindow records the fault of a Machine that has failed, because its replacement may be too new to show
+// that fault when the window ends.
+func failureOfOpenWindow(s state.Snapshot, fault Fault, measured *v1alpha1.Outcome) *v1alpha1.FailedWindow {
+	if !fault.isFinal || fault.cause == nil {
+		return s.ScheduledMachine.Status.LastFailedWindow
+	}
+	return status.NewFailedWindow(measured.MissingNodes.Since.Time, fault.cause.Reason, fault.cause.Message)
+}
+
+// failureOfClosedWindow judges the window that has ended since the stored status, if there is one.
+func failureOfClosedWindow(s state.Snapshot, fault Fault) *v1alpha1.FailedWindow {
+	st := s.ScheduledMachine.Status
+	var scheduledEnd time.Time
+	if s.HasArrived(st.NextCleanup) {
+		scheduledEnd = st.NextCleanup.Time
+	}
+	isRecorded := describesMissingNode(st.LastFailedWindow, st.Outcome)
+	if isRecorded || fault.cause == nil || !outcome.HasFailed(st.Outcome, scheduledEnd, fault.providerFails) {
+		return st.LastFailedWindow
+	}
+	return status.NewFailedWindow(st.Outcome.MissingNodes.Since.Time, fault.cause.Reason, fault.cause.Message)
+}
+
+// describesMissingNode reports whether a record is about the Node that an outcome lacks. Both may be nil.
+func describesMissingNode(failed *v1alpha1.FailedWindow, o *v1alpha1.Outcome) bool {
+	return failed != nil && o != nil && o.MissingNodes != nil && failed.Time.Equal(&o.MissingNodes.Since)
+}
+
+// failureOfReclaim records a reclaim once a window has ended without the host. A window without an end fails at once.
+func (b *builder) failureOfReclaim() *v1alpha1.FailedWindow {
+	unreclaimed := b.Inputs
+	unreclaimed.Override = nil
+	plan, _ := unreclaimed.Plan() // ScheduleValid reports an invalid spec.
+	since := reclaimedAt(b.Snapshot)
+	_, end := plan.Edges(since)
+	b.scheduleRefresh(end)
+	isEndless := end.IsZero() && plan.At(b.Now).Wants == schedule.On
+	if !isEndless && !b.HasArrived(timeOrNil(end)) {
+		return b.ScheduledMachine.Status.LastFailedWindow
+	}
+	return status.NewFailedWindow(since, b.Reason, b.Message)
+}
+
+// reclaimedAt returns the time of the reclaim. Its override can be older, because a reclaim reuses that of a manual start.
+func reclaimedAt(s state.Snapshot) time.Time {
+	created := s.Inputs.Override.CreationTimestamp.Time
+	active := ptr.Deref(conditions.Get(s.ScheduledMachine, v1alpha1.ScheduleActiveCondition), metav1.Condition{})
+	switch {
+	case active.Status == metav1.ConditionTrue:
+		return s.RealNow
+	case active.LastTransitionTime.After(created):
+		return active.LastTransitionTime.Time
+	}
+	return created
+}
+
+// hasNewFailedWindow reports whether a status change is the first to show that a failed window has ended.
+func hasNewFailedWindow(before, after v1alpha1.ScheduledMachineStatus) bool {
+	if after.LastFailedWindow == nil || describesMissingNode(after.LastFailedWindow, after.Outcome) {
+		return false
+	}
+	isNew := before.LastFailedWindow == nil || !before.LastFailedWindow.Time.Equal(&after.LastFailedWindow.Time)
+	return isNew || describesMissingNode(after.LastFailedWindow, before.Outcome)
+}
+
+// judgesWindowAgain reports whether a new status judges the start of a window whose end is already stored. That happens
+// if the cache was behind, and the Machine that showed the cause is gone by then.
+func judgesWindowAgain(stored, updated v1alpha1.ScheduledMachineStatus) bool {
+	failed := updated.LastFailedWindow
+	if updated.Phase == v1alpha1.PhaseShuttingDown || updated.Phase == v1alpha1.PhaseInactive { // No Node can have ended the stored failure.
+		failed = cmp.Or(failed, stored.LastFailedWindow)
+	}
+	foundBetweenWindows := []string{v1alpha1.ReclaimedReason, v1alpha1.DrainTimedOutEvent, v1alpha1.NodeMissingReason}
+	hasFailedStart := failed != nil && !slices.Contains(foundBetweenWindows, failed.Reason)
+	return hasFailedStart && !wantsNode(stored) && !wantsNode(updated)
+}
+
+func wantsNode(st v1alpha1.ScheduledMachineStatus) bool {
+	return st.Outcome != nil && st.Outcome.WantedNodes > 0
+}

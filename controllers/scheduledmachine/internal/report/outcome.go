@@ -1,0 +1,167 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package report
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+)
+
+// measureOutcome returns the new status.outcome, from the objects and the stored status.
+//
+// The outcome uses the real clock, like Cluster API's timestamps. Hosts do not boot faster if a test or the
+// demo skips ahead to a schedule transition.
+func measureOutcome(s state.Snapshot) *v1alpha1.Outcome {
+	var seen outcome.Observation
+	if s.IsScheduledToRun() {
+		seen.WantedNodes = 1
+		seen.MissingSince = nodeMissingSince(s)
+		seen.Window = outcome.Window{Start: s.ToRealTime(s.LastTransition), Opens: s.ToRealTime(s.WindowOpens), End: s.ToRealTime(s.NextCleanup), LeadTime: earlyStart(s)}
+	}
+	if hasUsableNode(s) {
+		seen.ReadyNodes = 1
+	}
+	if replacedFailedMachine(s) {
+		seen.Replacements = 1
+	}
+	if hasUnwantedHost(s) {
+		seen.UnwantedHosts = 1
+		seen.UnwantedSince = hostUnwantedSince(s)
+		seen.DeletionTimeout = deletionTimeout(s)
+	}
+	return outcome.Measure(s.ScheduledMachine.Status.Outcome, seen, s.RealNow)
+}
+
+func storedOutcome(s state.Snapshot) v1alpha1.Outcome {
+	return ptr.Deref(s.ScheduledMachine.Status.Outcome, v1alpha1.Outcome{})
+}
+
+// hasUsableNode reports whether the Machine is Ready and its Node accepts Pods.
+func hasUsableNode(s state.Snapshot) bool {
+	if s.Machine == nil || state.IsDeleting(s.Machine) || !isMachineReady(s) {
+		return false
+	}
+	switch conditions.GetReason(s.ScheduledMachine, v1alpha1.NodeTaintedCondition) {
+	case "", v1alpha1.NoNodeYetReason, v1alpha1.NodeNotReadyReason:
+		return false
+	}
+	return faultOfReadyNode(s) == nil
+}
+
+// hasNewMachine reports whether the Machine was created after the stored status was computed.
+func hasNewMachine(s state.Snapshot) bool {
+	return s.Machine != nil && !s.Machine.CreationTimestamp.Equal(s.ScheduledMachine.Status.LastScheduledTime)
+}
+
+// replacedFailedMachine reports whether the Machine is new and its predecessor was created while the Node was
+// already missing.
+func replacedFailedMachine(s state.Snapshot) bool {
+	missing, predecessor := storedOutcome(s).MissingNodes, s.ScheduledMachine.Status.LastScheduledTime
+	return hasNewMachine(s) && missing != nil && predecessor != nil && !predecessor.Before(&missing.Since)
+}
+
+// nodeMissingSince dates a missing Node that the stored status does not report yet. The zero time means now.
+func nodeMissingSince(s state.Snapshot) (since time.Time) {
+	switch {
+	case storedOutcome(s).WantedNodes == 0 && conditions.IsFalse(s.ScheduledMachine, v1alpha1.ScheduleActiveCondition):
+		since = s.ToRealTime(s.ActivationDue()) // The window has opened since the stored status.
+	case s.Machine == nil:
+	case !s.Machine.Status.NodeRef.IsDefined():
+		since = s.Machine.CreationTimestamp.Time
+	case machineReadiness(s) != nil && !isMachineReady(s):
+		since = machineReadiness(s).LastTransitionTime.Time
+	}
+	if hasNewMachine(s) && !s.Machine.Status.NodeRef.IsDefined() {
+		return requeue.Earliest(since, s.Machine.CreationTimestamp.Time)
+	}
+	return since
+}
+
+// hasUnwantedHost reports whether a Machine, or a bootstrap or infrastructure object without a Machine, is due
+// for deletion.
+func hasUnwantedHost(s state.Snapshot) bool {
+	switch {
+	case s.KeepsRestoredHost(), s.Machine == nil && s.Want == schedule.Keep:
+		return false
+	case s.Machine == nil && s.ReadErr != nil: // A failed read must not restart the measurement.
+		return storedOutcome(s).UnwantedHosts != nil
+	case s.Machine == nil:
+		return len(s.ObsoleteChildren()) > 0
+	default:
+		return state.IsDeleting(s.Machine) || s.Want.Leaving() && decide.IsDeletionDue(s)
+	}
+}
+
+// hostUnwantedSince dates an unwanted host that the stored status does not report yet. The zero time means now.
+func hostUnwantedSince(s state.Snapshot) (since time.Time) {
+	if s.Machine == nil {
+		for _, obj := range s.ObsoleteChildren() {
+			if state.IsDeleting(obj) {
+				since = requeue.Earliest(since, obj.GetDeletionTimestamp().Time)
+			}
+		}
+		return since
+	}
+	if s.Want == schedule.Off && !s.WasDeletionDeferred() {
+		since = s.ToRealTime(s.DeletionDue())
+	}
+	if state.IsDeleting(s.Machine) {
+		since = requeue.Earliest(since, s.Machine.DeletionTimestamp.Time)
+	}
+	return since
+}
+
+// deletionTimeout returns how long the drain and the wait for volumes may take.
+func deletionTimeout(s state.Snapshot) time.Duration {
+	switch previous := storedOutcome(s).UnwantedHosts; {
+	case s.Node.NeedsDrain, s.Machine != nil && s.Machine.Status.NodeRef.IsDefined():
+		timeouts := shutdown.WithTimeouts(clusterv1.MachineDeletionSpec{}, s.ScheduledMachine.Spec)
+		var seconds int32
+		if !metav1.HasAnnotation(s.Machine.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation) {
+			seconds += *timeouts.NodeDrainTimeoutSeconds
+		}
+		if !metav1.HasAnnotation(s.Machine.ObjectMeta, clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation) {
+			seconds += *timeouts.NodeVolumeDetachTimeoutSeconds
+		}
+		timeout := time.Duration(seconds) * time.Second
+		if previous != nil { // A reclaim or a shorter timeout does not take back the time that was already allowed and spent.
+			timeout = max(timeout, min(deletionTimeoutOf(previous), s.RealNow.Sub(previous.Since.Time)))
+		}
+		return timeout
+	case s.Machine == nil && previous != nil: // Objects that outlast their Machine keep its deadline.
+		return deletionTimeoutOf(previous)
+	default:
+		return 0
+	}
+}
+
+// deletionTimeoutOf returns the deletion timeout that the deadline of unwanted hosts includes.
+func deletionTimeoutOf(unwanted *v1alpha1.Deviation) time.Duration {
+	return unwanted.Deadline.Sub(unwanted.Since.Time) - outcome.ProgressDeadline
+}

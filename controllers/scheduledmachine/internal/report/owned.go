@@ -1,0 +1,99 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package report
+
+import (
+	"cmp"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/preflight"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// OwnedFields defines the status fields and conditions that this controller writes. Cluster API's helper
+// writes Paused, and the nodetaints controller writes the rest. Events are emitted for overrides and for
+// problems that need user action.
+var OwnedFields = status.OwnedFields[*v1alpha1.ScheduledMachine]{
+	Conditions: []string{
+		v1alpha1.ReadyCondition,
+		v1alpha1.StalledCondition,
+		v1alpha1.ScheduleActiveCondition,
+		v1alpha1.ScheduleValidCondition,
+		v1alpha1.ObjectsValidCondition,
+		v1alpha1.MachineReadyCondition,
+		v1alpha1.MachineUpToDateCondition,
+		v1alpha1.NodeLeftBehindCondition,
+		v1alpha1.ExceptionsCurrentCondition,
+		shutdown.DrainBlockedCondition,
+	},
+	Copy: func(from, to *v1alpha1.ScheduledMachine) {
+		existing := to.Status
+		to.Status = *from.Status.DeepCopy()
+		to.Status.LastNodeName = existing.LastNodeName
+		to.Status.NodeRef = existing.NodeRef
+		to.Status.AppliedNodeTaints = existing.AppliedNodeTaints
+		to.Status.NodeWork = existing.NodeWork
+		to.Status.Conditions = existing.Conditions
+		if judgesWindowAgain(existing, from.Status) {
+			to.Status.LastFailedWindow = existing.LastFailedWindow
+		}
+	},
+	Events: func(before, sm *v1alpha1.ScheduledMachine, emit status.EmitFunc) {
+		if c := conditions.Get(sm, v1alpha1.ScheduleActiveCondition); c != nil && schedule.Overridden(c.Reason) {
+			emit(corev1.EventTypeNormal, v1alpha1.OverriddenEvent, c.Message)
+		}
+		for _, t := range []string{v1alpha1.ScheduleValidCondition, v1alpha1.ScheduleActiveCondition, v1alpha1.MachineReadyCondition, v1alpha1.ObjectsValidCondition} {
+			c := conditions.Get(sm, t)
+			if c != nil && (c.Status == metav1.ConditionFalse && status.NeedsUserAction(c.Reason) || preflight.IsWarning(c) || c.Reason == v1alpha1.DeletionDeferredReason) {
+				emit(corev1.EventTypeWarning, c.Reason, c.Message)
+			}
+		}
+		for _, warning := range outcome.Warnings(before.Status.Outcome, sm.Status.Outcome) {
+			message := warning.Message
+			if ready := conditions.Get(sm, v1alpha1.ReadyCondition); ready.Reason == warning.Reason {
+				message = ready.Message // Ready adds the cause and the remedy.
+			}
+			emit(corev1.EventTypeWarning, warning.Reason, message)
+		}
+		emitFailedWindow(before, sm, emit)
+	},
+}
+
+// FailureFields defines a write that only adds a failed window, unless the status already has one.
+func FailureFields(failed *v1alpha1.FailedWindow) status.OwnedFields[*v1alpha1.ScheduledMachine] {
+	return status.OwnedFields[*v1alpha1.ScheduledMachine]{
+		Copy: func(_, to *v1alpha1.ScheduledMachine) {
+			to.Status.LastFailedWindow = cmp.Or(to.Status.LastFailedWindow, failed)
+		},
+		Events: emitFailedWindow,
+	}
+}
+
+func emitFailedWindow(before, sm *v1alpha1.ScheduledMachine, emit status.EmitFunc) {
+	if hasNewFailedWindow(before.Status, sm.Status) {
+		failed := health.OfFailedWindow(*sm.Status.LastFailedWindow)
+		emit(corev1.EventTypeWarning, failed.Reason, failed.Message)
+	}
+}

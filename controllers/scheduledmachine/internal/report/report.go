@@ -1,0 +1,149 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package report computes the status of a ScheduledMachine, its Events and the next requeue. It has no client.
+//
+// A function that takes a snapshot sees only the stored status. The new status is built in a copy.
+package report
+
+import (
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// Input is everything that the status depends on.
+type Input struct {
+	// Snapshot includes the writes of this reconcile.
+	state.Snapshot
+	// Fault is why there was no usable Node before those writes.
+	Fault    Fault
+	Result   decide.Result
+	Findings state.Findings
+	// RemovalFailure is a failure that was found when a Machine was removed, such as a drain timeout. It is usually nil.
+	RemovalFailure *v1alpha1.FailedWindow
+}
+
+// Report is the result of a reconcile for the user and for the work queue.
+type Report struct {
+	// ScheduledMachine is a copy that has the new status.
+	ScheduledMachine *v1alpha1.ScheduledMachine
+	// RequeueAt is the time of the next timed reconcile, or zero if none is needed. It is in the past if a step that was
+	// due has failed.
+	RequeueAt time.Time
+}
+
+// builder holds the status while it is computed.
+type builder struct {
+	Input
+	// updated is the copy that receives the new status.
+	updated *v1alpha1.ScheduledMachine
+	// problem is the failure to report in the MachineReady condition, if any.
+	problem *status.Problem
+	// refreshAt is the next time at which the status changes without a watch event, or zero.
+	refreshAt time.Time
+}
+
+func newBuilder(in Input) *builder {
+	b := &builder{Input: in, updated: in.ScheduledMachine.DeepCopy(), problem: in.Result.Step.Problem}
+	// Conflicts are retried immediately and are not reported in status.
+	if err := in.Result.Err; b.problem == nil && err != nil && !apierrors.IsConflict(err) {
+		b.problem = status.AsProblem(in.Result.Step.FailureReason(in.Want), err)
+	}
+	return b
+}
+
+// Compute returns the new status, and the time at which to reconcile again.
+func Compute(in Input) Report {
+	b := newBuilder(in)
+	b.computeStatus()
+	return Report{ScheduledMachine: b.updated, RequeueAt: b.nextRequeueTime()}
+}
+
+func (b *builder) computeStatus() {
+	measured := measureOutcome(b.Snapshot)
+	b.scheduleRefresh(b.RequeueAt(outcome.NextDeadline(measured)))
+	b.scheduleRefresh(b.Now.Add(b.Findings.Explanation.RecheckAfter))
+
+	st := &b.updated.Status
+	st.ObservedGeneration = b.updated.Generation
+	st.Outcome = measured
+	st.LastFailedWindow = b.lastFailedWindow(measured)
+	st.NodeUsableTime = nodeUsableTime(b.Snapshot)
+	st.Phase = b.phase()
+	b.describeSchedule()
+	b.setReferences()
+
+	// The check has its own transition time, and users could mistake the condition of an older generation for a result.
+	conditions.Delete(b.updated, v1alpha1.ObjectsValidCondition)
+	b.setOrDelete(v1alpha1.ObjectsValidCondition, b.Findings.ObjectsValid)
+	b.setOrDelete(shutdown.DrainBlockedCondition, shutdown.BlockedDrain(b.ScheduledMachine, machinesOf(b.Snapshot)))
+	b.setMachineUpToDate()
+	machineReady := b.machineReadyCondition(measured)
+	b.reportRestoredHost(machineReady)
+	status.Set(b.updated, machineReady)
+
+	// Ready and Stalled summarize everything above.
+	ready := b.readyCondition()
+	status.Set(b.updated, ready)
+	st.LastStarts = lastStarts(b.Snapshot, ready, st.NodeUsableTime)
+	b.scheduleRefresh(b.Now.Add(status.Stall(b.updated, reconcile.Result{}).RequeueAfter))
+}
+
+// setOrDelete sets a condition in the new status, or deletes that type of condition if c is nil.
+func (b *builder) setOrDelete(conditionType string, c *metav1.Condition) {
+	if c == nil {
+		conditions.Delete(b.updated, conditionType)
+		return
+	}
+	status.Set(b.updated, *c)
+}
+
+func newCondition(conditionType string, conditionStatus metav1.ConditionStatus, reason, message string) metav1.Condition {
+	return metav1.Condition{Type: conditionType, Status: conditionStatus, Reason: reason, Message: message}
+}
+
+func (b *builder) phase() v1alpha1.Phase {
+	isInvalid := b.Reason == v1alpha1.InvalidSpecReason || len(b.SpecErrors) > 0 && b.Want == schedule.Off
+	hasMissingReference := b.Reason == v1alpha1.ClusterNotFoundReason || missingSchedule(b.Snapshot) != ""
+	switch {
+	case b.problem != nil, isInvalid, hasMissingReference:
+		return v1alpha1.PhaseError
+	case b.Reason == v1alpha1.KillSwitchReason, b.Reason == v1alpha1.ReclaimedReason:
+		return v1alpha1.PhaseTerminated
+	case b.Want == schedule.Keep:
+		return v1alpha1.PhaseDisabled
+	case b.Want == schedule.On && b.Machine != nil && !state.IsDeleting(b.Machine):
+		return v1alpha1.PhaseActive
+	case b.Want == schedule.On:
+		return v1alpha1.PhasePending
+	case b.Machine != nil || b.Result.Step.IsWaiting():
+		return v1alpha1.PhaseShuttingDown
+	default:
+		return v1alpha1.PhaseInactive
+	}
+}

@@ -1,0 +1,78 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package state
+
+import (
+	"slices"
+	"time"
+
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+)
+
+// HasNoNode reports whether the Machine's host is known not to have joined the cluster.
+func (s Snapshot) HasNoNode() bool {
+	return s.ScheduledMachine.Status.NodeRef == nil && capi.HasNoNode(s.Machine)
+}
+
+// SearchesForNode reports whether the idle wait needs the manager to find out if the host has joined. Without a control
+// plane, Cluster API never reports a missing Node.
+func (s Snapshot) SearchesForNode() bool {
+	waitsForIdle := s.Machine != nil && s.Want == schedule.Off && s.ScheduledMachine.Spec.ShutdownWhenIdle
+	return waitsForIdle && capi.HasNoControlPlane(s.Cluster) && capi.IsNodeUnknown(s.Machine)
+}
+
+// DrainSkips returns the steps of a drain that the Machine is excluded from by Cluster API's annotations. The annotations
+// of a reclaim can outlast it, so they count only for a terminating ScheduledMachine, whose reclaim has no override.
+func (s Snapshot) DrainSkips() drain.Skips {
+	isExcludedBy := func(annotation string) bool {
+		by, isSet := s.Machine.Annotations[annotation]
+		return isSet && (by != v1alpha1.EmergencyReclaimEvent || IsDeleting(s.ScheduledMachine))
+	}
+	return drain.Skips{Pods: isExcludedBy(clusterv1.ExcludeNodeDrainingAnnotation), Volumes: isExcludedBy(clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation)}
+}
+
+// CurrentDrain returns the stored drain if it belongs to the removal that is due, and otherwise the zero value. A drain
+// starts again after a pause or a restore, because the Node may have received new Pods.
+func (s Snapshot) CurrentDrain() shutdown.Drain {
+	if !s.Node.NeedsDrain || annotations.HasPaused(s.Machine) || s.AwaitsShutdownRecord() {
+		return shutdown.Drain{}
+	}
+	stored := shutdown.DrainOf(s.Machine)
+	if stored.Started.Before(s.ResumedAt()) || stored.Started.After(s.DrainClock()) {
+		return shutdown.Drain{}
+	}
+	return stored
+}
+
+// DrainClock returns the time to store for a step of the drain. It is never before [Snapshot.ResumedAt], which comes
+// from the clock of the API server.
+func (s Snapshot) DrainClock() time.Time {
+	return slices.MaxFunc([]time.Time{s.RealNow, s.ResumedAt()}, time.Time.Compare)
+}
+
+// ResumedAt extends [shutdown.ResumedAt] to the Machine and its Cluster, which a restore can create later.
+func (s Snapshot) ResumedAt() time.Time {
+	starts := []time.Time{shutdown.ResumedAt(s.ScheduledMachine, s.RealNow), s.Machine.CreationTimestamp.Time, s.Cluster.CreationTimestamp.Time}
+	return slices.MaxFunc(starts, time.Time.Compare)
+}
