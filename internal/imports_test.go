@@ -121,8 +121,59 @@ func TestOnlyThePluginsMainImportsItsCommands(t *testing.T) {
 	}
 }
 
+const partsOfScheduledMachine = "controllers/scheduledmachine/internal/"
+
+// parts lists the packages of the ScheduledMachine controller's reconcile, and which of the others each may import.
+var parts = map[string]struct {
+	imports   []string
+	hasClient bool
+}{
+	"state":   {},
+	"desired": {imports: []string{"state"}},
+	"decide":  {imports: []string{"state", "desired"}},
+	"report":  {imports: []string{"state", "desired", "decide"}},
+	"observe": {imports: []string{"state", "desired", "decide"}, hasClient: true},
+	"act":     {imports: []string{"state", "desired", "decide", "observe"}, hasClient: true},
+}
+
+// Every request needs a context, so a package without that import cannot use the client of another package either.
+func TestPartsOfTheScheduledMachineControllerStayApart(t *testing.T) {
+	isClient := regexp.MustCompile(`^(context|k8s.io/client-go/.*|sigs.k8s.io/controller-runtime(/pkg/(client|cache|manager).*)?)$`).MatchString
+	found := map[string]bool{}
+	forEachImportPath(t, func(file, imported string) {
+		name := strings.TrimPrefix(path.Dir(file), partsOfScheduledMachine)
+		part, isPart := parts[name]
+		if !isPart {
+			return
+		}
+		found[name] = true
+		other := strings.TrimPrefix(imported, modulePrefix+partsOfScheduledMachine)
+		_, importsPart := parts[other]
+		switch {
+		case importsPart && !slices.Contains(part.imports, other):
+			t.Errorf("%s imports %s: pass the value in, or move the shared fact to package state", file, other)
+		case isClient(imported) && !part.hasClient:
+			t.Errorf("%s imports %s, but %s sends no requests: read in package observe, and write in package act", file, imported, name)
+		}
+	})
+	if len(found) != len(parts) {
+		t.Errorf("%s has only the parts %v", partsOfScheduledMachine, found)
+	}
+}
+
 // forEachImport calls visit for each import of one of this module's packages. It ignores tests and tools.
 func forEachImport(t *testing.T, visit func(file, imported string)) {
+	t.Helper()
+	forEachImportPath(t, func(file, importPath string) {
+		imported, isOwn := strings.CutPrefix(importPath, modulePrefix)
+		if isOwn {
+			visit(file, imported)
+		}
+	})
+}
+
+// forEachImportPath is like forEachImport for the full paths of all imports.
+func forEachImportPath(t *testing.T, visit func(file, importPath string)) {
 	t.Helper()
 	err := fs.WalkDir(os.DirFS(".."), ".", func(name string, entry fs.DirEntry, err error) error {
 		switch {
@@ -138,9 +189,7 @@ func forEachImport(t *testing.T, visit func(file, imported string)) {
 			return err
 		}
 		for _, spec := range file.Imports {
-			if imported, found := strings.CutPrefix(strings.Trim(spec.Path.Value, `"`), modulePrefix); found {
-				visit(name, imported)
-			}
+			visit(name, strings.Trim(spec.Path.Value, `"`))
 		}
 		return nil
 	})
