@@ -86,6 +86,8 @@ func (e *examiner) delayOf(h *Hosts) *Problem {
 	switch {
 	case pausedBy != nil && h.Behind:
 		return &Problem{*pausedBy, pausedTooLong, ""}
+	case pausedBy != nil: // A pause freezes the status from which LateEdge can be derived.
+		return nil
 	case h.LateEdge != "" && !IsScalingRefused(h.Object):
 		return &Problem{h.Subject, edgeMissed, h.LateEdge}
 	}

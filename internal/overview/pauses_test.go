@@ -77,6 +77,22 @@ func TestReportHasOneLineForAllObjectsOfAPause(t *testing.T) {
 	}
 }
 
+func TestReportShowsOnlyThePauseOfAMachineThatIsBookedAfterItsWindow(t *testing.T) {
+	g := NewWithT(t)
+	f := &fleetfixture.Fleet{Now: time.Date(2026, 12, 21, 20, 0, 0, 0, time.UTC)}
+	f.Cluster("dev")
+	sm := f.Machine("dev", "batch", fleetfixture.Weekdays("07:00", "17:00"), true)
+	sm.Status.InSchedule = new(false)
+	pause.Set(sm, pause.Record{By: "anna"})
+	conditions.Set(sm, metav1.Condition{Type: v1alpha1.PausedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.PausedCondition})
+	f.Book("dev", "keep", 0, 3*time.Hour).Spec.ScheduledMachine = sm.Name
+
+	report, err := Read(t.Context(), f.Client(), Options{Now: f.Now.Add(5 * time.Minute)})
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(report.Items).To(ConsistOf(And(HaveField("Health", health.Warning), HaveField("Reason", v1alpha1.PausedCondition))))
+	g.Expect(report.Healthy).To(BeTrue())
+}
+
 func TestAttentionNamesAPauseThatAnotherProblemOutranks(t *testing.T) {
 	item := Item{Finding: health.Of(v1alpha1.TemplateNotFoundReason, "Create the template"), Pauses: []pause.Record{{By: "anna"}}}
 	report := Report{Items: []Item{item}}
