@@ -81,14 +81,14 @@ func NewFailedStart() *FailedStart {
 	return f
 }
 
-// LogInToPool serves a pool that the ScheduledPools a and b keep on. The first one reports missing Nodes.
+// LogInToPool serves a pool that the ScheduledPools a and b keep on. The first one reports that scaling fails.
 func LogInToPool(t *testing.T) {
 	t.Helper()
 	f := fleetfixture.Fleet{Now: time.Now()}
 	md := f.Deployment("dev", "workers", 3)
 	a := f.Schedule(md, "a", environment.AlwaysOpen(), 3)
 	f.Schedule(md, "b", environment.AlwaysOpen(), 2)
-	a.Status.Conditions = append(f.Ready(metav1.ConditionFalse, v1alpha1.NodeMissingReason, "no host\x1b[2J"), metav1.Condition{Type: v1alpha1.ScheduleActiveCondition})
+	a.Status.Conditions = append(f.Ready(metav1.ConditionFalse, v1alpha1.PoolScaleFailedReason, "no host\x1b[2J"), metav1.Condition{Type: v1alpha1.ScheduleActiveCondition})
 	f.Cluster("dev")
 	LogInToFleet(t, &f)
 }

@@ -29,6 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
@@ -98,14 +99,16 @@ func (t overrideTarget) effectsOfPlan(plan *schedule.Plan, now time.Time) (e ove
 	if on && plan.StopsOnlyByOverride() {
 		e.warnings = append(e.warnings, t.keepsRunningWarning())
 	}
-	if problem := t.knownProblem(on); problem != "" {
+	problem := t.knownProblem(on)
+	if problem != "" {
 		e.warnings = append(e.warnings, problem)
-		return e
 	}
 	switch o := t.Object.(type) {
 	case *v1alpha1.ScheduledMachine:
-		e.details = machineEffect(o, on, plan, now)
-	case *v1alpha1.ScheduledPool:
+		if problem == "" { // Only a start can have one.
+			e.details = machineEffect(o, on, plan, now)
+		}
+	case *v1alpha1.ScheduledPool: // A problem may affect only some of the pools, or end at any time.
 		e.details = t.describePools(o, on)
 	}
 	return e
@@ -124,6 +127,10 @@ func (t overrideTarget) knownProblem(on bool) string {
 		if conditions.IsFalse(sm, v1alpha1.ObjectsValidCondition) {
 			return "the Machine may not start until this is fixed: " + conditions.GetMessage(sm, v1alpha1.ObjectsValidCondition)
 		}
+	}
+	sp, isPool := o.(*v1alpha1.ScheduledPool)
+	if isPool && !diagnosis.IsNotApplied(sp) {
+		return ""
 	}
 	// An override applies even if a SharedSchedule is missing.
 	reason := conditions.GetReason(o, v1alpha1.ReadyCondition)

@@ -22,6 +22,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
@@ -37,6 +38,28 @@ func TestStopWarnsOnlyAboutSchedulesThatItDoesNotStop(t *testing.T) {
 	}
 	g.Expect(stop("sp/a")).To(MatchRegexp(`keeps 2 Machines because of sp/b.*\n.*until this is fixed`))
 	g.Expect(stop("sp/b sp/a")).To(And(MatchRegexp(`^b: .*\n.*changes from 3 to 0.*\na: `), Not(ContainSubstring("To stop that too"))))
+}
+
+func TestStopPrintsTheRemovalAndWarnsOnlyAboutAProblemThatBlocksScaling(t *testing.T) {
+	for reason, wantWarnings := range map[string]OmegaMatcher{
+		v1alpha1.TaintOwnershipConflictReason: BeEmpty(),
+		v1alpha1.NodeMissingReason:            BeEmpty(),
+		v1alpha1.HostNotDeletedReason:         BeEmpty(),
+		v1alpha1.PoolScaleFailedReason:        ContainSubstring("may have no effect until this is fixed: the cause"),
+	} {
+		t.Run(reason, func(t *testing.T) {
+			g := NewWithT(t)
+			f := &fleetfixture.Fleet{Now: time.Now()}
+			sp := f.Schedule(f.Deployment(f.Cluster("dev").Name, "workers", 1), "workers", environment.AlwaysOpen(), 1)
+			sp.Status.Conditions = f.Ready(metav1.ConditionFalse, reason, "the cause")
+			plugintest.LogInToFleet(t, f)
+			for _, flags := range []string{"--dry-run", ""} {
+				out, warnings, err := plugin.ExecuteLine(t, "stop sp/workers --for 1h "+flags)
+				g.Expect(out, err).To(ContainSubstring("MachineDeployment workers of Cluster dev changes from 1 to 0"))
+				g.Expect(warnings).To(wantWarnings)
+			}
+		})
+	}
 }
 
 func TestResumeNamesWhatKeepsAPoolUpAndSuggestsNoStop(t *testing.T) {
