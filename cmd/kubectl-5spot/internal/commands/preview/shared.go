@@ -181,9 +181,12 @@ func changeOfMachine(objects inputs.Objects, now time.Time) preview.PoolChange {
 	case !target.Paused && !exists && wants == schedule.On:
 		change.Resulting.Replicas = new(int32(1))
 		change.Message = "creates its Machine"
-	case !target.Paused && exists && wants.Leaving():
+	case !target.Paused && exists && wants == schedule.Off:
 		change.Resulting.Replicas = new(int32(0))
 		change.Message = fmt.Sprintf("deletes its Machine, with a grace period of %s", shutdown.ForMachine(sm.Spec).GracePeriod)
+	case !target.Paused && exists && wants.Leaving():
+		change.Resulting.Replicas = new(int32(0))
+		change.Message = "deletes its Machine, without a grace period"
 	default:
 		change.Resulting = change.Current
 		change.Message = fmt.Sprint("stays at ", *change.Current.Replicas)

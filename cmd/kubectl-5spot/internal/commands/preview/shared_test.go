@@ -27,6 +27,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
@@ -72,6 +73,14 @@ func TestPreviewOfAnEditedSharedScheduleListsWhatWouldChangeNow(t *testing.T) {
 			g.Expect(plugin.Execute(t, "preview", "-f", file, "-o", "html")).To(ContainSubstring("<li>MachineDeployment dev of Cluster default/dev changes from 3 to 0"))
 		})
 	}
+}
+
+func TestChangeOfMachineNamesNoGracePeriodForAKillSwitch(t *testing.T) {
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	sm := f.Machine("dev", "desk", environment.AlwaysOpen(), true)
+	sm.Spec.KillSwitch = true
+	change := changeOfMachine(inputs.Objects{ScheduledMachine: sm, Cluster: f.Cluster("dev")}, f.Now)
+	NewWithT(t).Expect(change.Message).To(Equal("deletes its Machine, without a grace period"))
 }
 
 func TestPreviewOfAHarmlessEditOfASharedScheduleHasNoWarning(t *testing.T) {
