@@ -94,6 +94,21 @@ func TestBookSaysThatADayWithoutATimeIsNotIncluded(t *testing.T) {
 	g.Expect(plugin.Execute(t, "book", "--help")).To(ContainSubstring("--until sunday excludes Sunday"))
 }
 
+func TestBookPrintsTheTimeOfAPauseInTheZoneOfTheSchedule(t *testing.T) {
+	f, desk := plugintest.SleepingCluster()
+	desk.Spec.Schedule.Timezone = "Asia/Tokyo"
+	plugintest.PauseAs("ben", desk)
+	plugintest.LogInToFleet(t, f)
+	_, warnings, err := plugin.ExecuteLine(t, "book dev --schedule sm/desk --for 1h")
+	NewWithT(t).Expect(warnings, err).To(MatchRegexp(`Paused by ben since \w{3} [\d: -]+ JST`))
+}
+
+func TestBookPrintsNoNameInADryRunIfTheServerWouldGenerateIt(t *testing.T) {
+	f, _ := plugintest.SleepingCluster()
+	plugintest.LogInToFleet(t, f)
+	NewWithT(t).Expect(plugin.Execute(t, "book", "dev", "--for", "1h", "--dry-run")).To(HavePrefix("New Booking: Cluster dev is booked for 1h"))
+}
+
 func TestBookReportsNoUnknownOutcomeIfNothingWasStored(t *testing.T) {
 	for flags, answer := range map[string]*apierrors.StatusError{
 		"":                  apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("exceeded quota")),

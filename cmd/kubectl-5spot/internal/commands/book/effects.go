@@ -23,10 +23,12 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
@@ -44,11 +46,12 @@ func describeBookingEffects(b *v1alpha1.Booking, before, after targets.Result, n
 	start := bookings.StartAfter(b, now)
 	from := start.Add(-min(inputs.MaxTimeout, start.Sub(now)))
 	to := b.Spec.Until.Add(2 * inputs.MaxTimeout)
+	zone := scheduled.PlanForTimes(after).Zone()
 
 	for i, t := range after.Targets {
 		obstacle := t.ObstacleAt(start)
 		if obstacle != nil {
-			warnings = append(warnings, fmt.Sprintf("the Booking does not start %s: %s", t, obstacle.Message))
+			warnings = append(warnings, fmt.Sprintf("the Booking does not start %s: %s", t, timezone.ConvertTimestamps(obstacle.Message, zone)))
 			continue
 		}
 		extraAt := func(load pool.Load) float64 {

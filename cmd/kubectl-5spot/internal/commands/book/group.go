@@ -25,6 +25,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/rand"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -37,6 +38,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 // groupLabel marks the Bookings that book has created with -l, --all or --running-machines. Its value is that of --name.
@@ -101,6 +104,11 @@ func (r *bookRun) bookCluster(ctx context.Context, cluster client.ObjectKey) err
 		fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: the peaks of Cluster %s are not booked: %s\n", cluster.Name, printable.Text(schedulesErr.Error()))
 		schedulesErr = nil
 	}
+	leaving := r.leavingMachines(ctx, cluster)
+	if len(leaving) > 0 {
+		fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: these Machines of Cluster %s are already being drained or deleted, so a Booking cannot keep them: %s\n",
+			cluster.Name, status.JoinTruncated(leaving))
+	}
 	requests := slices.Concat(machines, schedules)
 	needsAllPools, poolsErr := r.needsBookingOfAllPools(ctx, allPools, len(requests) > 0)
 	if needsAllPools {
@@ -120,6 +128,36 @@ func (r *bookRun) bookCluster(ctx context.Context, cluster client.ObjectKey) err
 		}
 	}
 	return errors.Join(errs...)
+}
+
+// leavingMachines names the Machines of a Cluster's ScheduledMachines and scheduled pools whose removal cannot be
+// cancelled. It omits those that it cannot read, because a Booking does not need them.
+func (r *bookRun) leavingMachines(ctx context.Context, cluster client.ObjectKey) []string {
+	var names []string
+	machines, _ := r.snapshot.List(ctx, kinds.ScheduledMachine, cluster.Namespace, labels.Everything())
+	for _, o := range machines {
+		sm := o.(*v1alpha1.ScheduledMachine)
+		if sm.Spec.ClusterName == cluster.Name && sm.Status.MachineRef != nil && !scheduled.HasRunningMachine(sm) {
+			names = append(names, sm.Name)
+		}
+	}
+	for _, kind := range []schema.GroupVersionKind{kinds.MachineDeployment, kinds.MachinePool} {
+		pools, _ := r.snapshot.List(ctx, kind, cluster.Namespace, labels.Everything())
+		for _, o := range pools {
+			p := pool.Of(o)
+			if p.ClusterName() != cluster.Name || !p.WasScheduled() {
+				continue
+			}
+			key, value := p.MemberLabel()
+			members, _ := r.snapshot.List(ctx, kinds.Machine, cluster.Namespace, labels.Set{key: value}.AsSelector())
+			for _, machine := range members {
+				if !machine.GetDeletionTimestamp().IsZero() {
+					names = append(names, machine.GetName())
+				}
+			}
+		}
+	}
+	return names
 }
 
 // needsBookingOfAllPools reports whether the group needs the Booking that names no schedule. With --only-running, that is
@@ -212,8 +250,7 @@ func (r *bookRun) newScheduleBookings(ctx context.Context, cluster client.Object
 			return requests, err
 		}
 		if found.ShrinksInWindow {
-			fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: ScheduledPool %[1]s cannot be booked, because it is smaller inside its windows. "+
-				"To keep its Machines, run `kubectl 5spot pause sp/%[1]s -n %[2]s`\n", sp.Name, sp.Namespace)
+			fmt.Fprintln(r.cmd.ErrOrStderr(), "Warning: "+describeUnbookable(sp))
 		}
 		isRunning := func(t *targets.Target) bool { return runsBy(t, sp.Name) || r.isInEffect(ctx, b) }
 		if slices.ContainsFunc(found.Targets, isRunning) {
@@ -221,6 +258,15 @@ func (r *bookRun) newScheduleBookings(ctx context.Context, cluster client.Object
 		}
 	}
 	return requests, nil
+}
+
+// describeUnbookable returns the warning about a ScheduledPool that is smaller inside its windows.
+func describeUnbookable(sp *v1alpha1.ScheduledPool) string {
+	problem := fmt.Sprintf("ScheduledPool %s cannot be booked, because it is smaller inside its windows. ", sp.Name)
+	if scheduled.PoolTarget(inputs.PoolObjects{ScheduledPool: sp}).Paused {
+		return problem + "It keeps its Machines only until its pause ends"
+	}
+	return problem + fmt.Sprintf("To keep its Machines, run `kubectl 5spot pause sp/%s -n %s`", sp.Name, sp.Namespace)
 }
 
 // isInEffect reports whether the group is known to have a running Booking of the requested name.

@@ -230,6 +230,31 @@ func TestBookOnlyRunningNamesAScheduleThatItCannotBook(t *testing.T) {
 
 	_, warnings, err := plugin.ExecuteLine(t, "book dev --only-running --for 1h")
 	NewWithT(t).Expect(warnings, err).To(ContainSubstring("run `kubectl 5spot pause sp/nights -n default`"))
+
+	plugintest.PauseAs("ben", sp)
+	plugintest.LogInToFleet(t, f)
+	_, warnings, err = plugin.ExecuteLine(t, "book dev --only-running --for 1h")
+	NewWithT(t).Expect(warnings, err).To(And(ContainSubstring("only until its pause ends"), Not(ContainSubstring("5spot pause"))))
+}
+
+func TestBookOnlyRunningNamesTheMachinesThatItCannotKeep(t *testing.T) {
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	f.Cluster("dev")
+	f.Machine("dev", "running", environment.AlwaysOpen(), true)
+	conditions.Set(f.Machine("dev", "draining", environment.NeverOpen(), true),
+		metav1.Condition{Type: v1alpha1.MachineReadyCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.MachineDeletingReason})
+	md := f.Deployment("dev", "workers", 1)
+	f.Schedule(md, "workers", environment.AlwaysOpen(), 1)
+	reconcilePool(t, f, md, f.Now, 0)
+	for name, deleted := range map[string]*metav1.Time{"workers-stays": nil, "workers-leaves": new(metav1.Now())} {
+		f.Objects = append(f.Objects, &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{
+			Namespace: md.Namespace, Name: name, DeletionTimestamp: deleted, Labels: map[string]string{clusterv1.MachineDeploymentNameLabel: md.Name},
+		}})
+	}
+	plugintest.LogInToFleet(t, f)
+
+	_, warnings, err := plugin.ExecuteLine(t, "book dev --only-running --for 1h")
+	NewWithT(t).Expect(warnings, err).To(HaveSuffix("so a Booking cannot keep them: draining, workers-leaves\n"))
 }
 
 func TestBookOnlyRunningReportsThatItBookedNothing(t *testing.T) {

@@ -17,7 +17,6 @@ limitations under the License.
 package book
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -109,8 +108,12 @@ func describeBookedPeriod(b *v1alpha1.Booking, plan *schedule.Plan, now time.Tim
 	if start.After(now) {
 		from = timezone.Format(start.In(plan.Zone()))
 	}
-	return fmt.Sprintf("booking/%s: Cluster %s is booked for %s, from %s until %s",
-		cmp.Or(b.Name, b.GenerateName), b.Spec.ClusterName, timezone.FormatDuration(b.Spec.Until.Sub(start)), from, plan.When(b.Spec.Until.Time))
+	subject := "booking/" + b.Name
+	if b.Name == "" { // The API server has not generated it.
+		subject = "New Booking"
+	}
+	return fmt.Sprintf("%s: Cluster %s is booked for %s, from %s until %s",
+		subject, b.Spec.ClusterName, timezone.FormatDuration(b.Spec.Until.Sub(start)), from, plan.When(b.Spec.Until.Time))
 }
 
 // describeKeptPeriod returns a warning for each time that the user requested, but the stored Booking does not have.

@@ -38,6 +38,9 @@ func (t *overrideTarget) readPools(ctx context.Context, management live.Reader, 
 	if sp, ok := t.Object.(*v1alpha1.ScheduledPool); ok {
 		t.pools, t.poolsErr = management.PoolChanges(ctx, sp, pending, now)
 	}
+	for i, c := range t.pools {
+		t.pools[i].Message = timezone.ConvertTimestamps(c.Message, t.PlanWith(t.Override).Zone())
+	}
 	for i := range t.members {
 		t.members[i].readPools(ctx, management, pending, now)
 	}
