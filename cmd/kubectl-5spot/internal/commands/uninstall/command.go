@@ -17,16 +17,11 @@ limitations under the License.
 package uninstall
 
 import (
-	"bufio"
 	"errors"
-	"fmt"
 	"io"
-	"os"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
-	"golang.org/x/term"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
@@ -92,18 +87,12 @@ func NewCommand(f cli.Factory) *cobra.Command {
 	return cmd
 }
 
-// confirmUninstall returns nil if the user answers yes. It does not read a pipe, whose content may be the rest of a script.
+// confirmUninstall returns nil if the user answers yes.
 func confirmUninstall(in io.Reader, prompt io.Writer, server string) error {
-	file, isFile := in.(*os.File)
-	if isFile && !term.IsTerminal(int(file.Fd())) {
+	if !cli.CanAsk(in) {
 		return errors.New("there is no terminal to ask for confirmation: review the plan, and pass --yes")
 	}
-	fmt.Fprintf(prompt, "Uninstall from the management cluster at %s? Type yes to continue: ", server)
-	answer, _ := bufio.NewReader(in).ReadString('\n') // After an error, the answer is incomplete.
-	if !strings.EqualFold(strings.TrimSpace(answer), "yes") {
-		return errors.New("the answer was not yes")
-	}
-	return nil
+	return cli.Confirm(in, prompt, "Uninstall from the management cluster at "+server+"?")
 }
 
 // printableWriter applies printable.Text to each write.
