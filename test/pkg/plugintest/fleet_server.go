@@ -17,6 +17,7 @@ limitations under the License.
 package plugintest
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"io"
@@ -123,6 +124,7 @@ var objectPath = regexp.MustCompile(`^/apis/[^/]+/[^/]+(?:/namespaces/([^/]+))?/
 
 func (s *FleetServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, _ := io.ReadAll(r.Body) // The server notices a closed connection only after this.
+	r.Body = io.NopCloser(bytes.NewReader(body))
 	s.Requests.Add(1)
 	parts := objectPath.FindStringSubmatch(r.URL.Path)
 	switch {
@@ -218,10 +220,24 @@ func (s *FleetServer) annotate(r *http.Request, body []byte, stored client.Objec
 	return o
 }
 
-// write creates, updates or annotates an object.
+func (s *FleetServer) remove(resource, namespace, name string) any {
+	found := s.Find(resource, namespace, name)
+	if len(found) == 0 {
+		return apierrors.NewNotFound(schema.GroupResource{Resource: resource}, name)
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.objects = slices.DeleteFunc(s.objects, func(o client.Object) bool { return o == found[0] })
+	return found[0]
+}
+
+// write creates, updates, annotates or deletes an object.
 func (s *FleetServer) write(r *http.Request, body []byte, resource, namespace, name string) any {
 	if r.Method == http.MethodPatch {
 		return s.annotate(r, body, s.Find(resource, namespace, name)[0])
+	}
+	if r.Method == http.MethodDelete {
+		return s.remove(resource, namespace, name)
 	}
 	o := map[string]client.Object{"bookings": &v1alpha1.Booking{}, "scheduleoverrides": &v1alpha1.ScheduleOverride{}}[resource]
 	if err := json.Unmarshal(body, o); err != nil {

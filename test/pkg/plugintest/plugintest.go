@@ -19,11 +19,17 @@ package plugintest
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
+	"io"
+	"os"
 	"strings"
 	"testing"
 
+	"github.com/onsi/gomega"
 	"github.com/spf13/cobra"
+	"k8s.io/client-go/tools/clientcmd"
+	"k8s.io/client-go/tools/clientcmd/api"
 )
 
 // Plugin builds the root command for each execution.
@@ -37,6 +43,25 @@ func LogIn(t *testing.T, server string) {
 	t.Helper()
 	content := fmt.Sprintf(`{clusters: [{name: a, cluster: {server: %q}}], contexts: [{name: a, context: {cluster: a}}], current-context: a}`, server)
 	t.Setenv("KUBECONFIG", WriteFile(t, content))
+}
+
+// AddKubeconfigEntry adds a cluster to the kubeconfig of [LogIn]. An empty server means the management cluster.
+func AddKubeconfigEntry(t *testing.T, name, server string) {
+	t.Helper()
+	g := gomega.NewWithT(t)
+	kubeconfig, err := clientcmd.LoadFromFile(os.Getenv("KUBECONFIG"))
+	g.Expect(err).NotTo(gomega.HaveOccurred())
+	kubeconfig.Clusters[name] = &api.Cluster{Server: cmp.Or(server, kubeconfig.Clusters["a"].Server)}
+	g.Expect(clientcmd.WriteToFile(*kubeconfig, os.Getenv("KUBECONFIG"))).To(gomega.Succeed())
+}
+
+// WithInput returns a Plugin that reads from in. The commands treat any input other than a file as a terminal.
+func (p Plugin) WithInput(in io.Reader) Plugin {
+	return func() *cobra.Command {
+		cmd := p()
+		cmd.SetIn(in)
+		return cmd
+	}
 }
 
 // ExecuteOffline runs a command as a user whose cluster is down.

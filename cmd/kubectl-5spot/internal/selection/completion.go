@@ -44,7 +44,7 @@ func completeObjects(f cli.Factory, kinds []schema.GroupVersionKind) cobra.Compl
 			}
 		}
 		if management, namespace, err := f.ManagementReader(); err == nil {
-			refs, _ := s.Resolve(cmd.Context(), management, namespace) // A shell cannot show errors during completion.
+			refs, _ := s.list(cmd.Context(), management, namespace) // A shell cannot show errors during completion.
 			for _, ref := range refs {
 				candidates = append(candidates, prefix+ref.Name)
 			}

@@ -65,7 +65,7 @@ func PoolRef(p pool.Pool) Ref { return RefTo(clusterv1.GroupVersion.WithKind(p.K
 
 // expand replaces each group in refs with its schedules, and applies the Cluster filter of the selection.
 func (r *groupResolver) expand(ctx context.Context, s Selection, refs []Ref) ([]Ref, error) {
-	if s.Cluster != "" {
+	if s.Cluster != "" && !s.selectsClusters() {
 		return r.keepCluster(ctx, s.Cluster, refs)
 	}
 	var expanded []Ref
@@ -118,7 +118,7 @@ func (r *groupResolver) schedulesOf(ctx context.Context, group Ref) ([]Ref, erro
 		if r.pauses && HasOwnPause(p, schedules) {
 			refs = append(refs, PoolRef(p))
 		} else if len(schedules) == 0 && p.WasScheduled() && !r.coversStatus {
-			fmt.Fprintf(r.warnings, "Warning: %s is left out, because it has no ScheduledPool. This command does not cover the ClusterClass variable schedule\n", p)
+			fmt.Fprintf(r.warnings, "Warning: %s is left out, because it has no ScheduledPool. %s\n", p, variableNotCovered)
 		}
 		r.pools.Insert(PoolRef(p))
 		for _, sp := range schedules {

@@ -26,8 +26,6 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -37,7 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
 )
 
 // Flags are the flags with which a command selects objects: -l, --all and -A.
@@ -68,10 +66,14 @@ type Selection struct {
 	AllNamespaces bool
 	// ReadOnly is true if the command changes nothing, so that it can read the selected objects from a snapshot.
 	ReadOnly bool
+	// DryRun is true if the command only shows its changes, so that it needs no confirmation.
+	DryRun bool
 	// Starts is true for the start command, whose errors suggest a Booking.
 	Starts bool
 	// Pauses is true for pause and unpause, which act on the pool itself if it has no ScheduledPool.
 	Pauses bool
+	// Books is true for the book command, which acts on Clusters instead of their schedules.
+	Books bool
 	// KeepsPools is true if the command handles a MachineDeployment or MachinePool itself, instead of its schedules.
 	KeepsPools bool
 	// CoversStatus is true if a Cluster also stands for its rows in `kubectl 5spot status` that belong to no schedule.
@@ -117,7 +119,15 @@ func (s Selection) Single() bool { return len(s.Refs) == 1 && !s.expands(s.Refs[
 
 // expands reports whether an object of the kind stands for its schedules.
 func (s Selection) expands(kind schema.GroupVersionKind) bool {
-	return kind == kinds.Cluster || kinds.IsGroup(kind) && !s.KeepsPools
+	if kind == kinds.Cluster {
+		return !s.Books
+	}
+	return kinds.IsGroup(kind) && !s.KeepsPools
+}
+
+// selectsClusters reports whether the selector applies only to Clusters.
+func (s Selection) selectsClusters() bool {
+	return slices.Equal(s.Kinds, []schema.GroupVersionKind{kinds.Cluster})
 }
 
 // NeedsKinds reports whether the output must show the kind of each object, because the arguments do not imply it.
@@ -151,9 +161,9 @@ func (s Selection) Matches(kind schema.GroupVersionKind, name string, objectLabe
 	return s.Empty() || s.Names(Ref{Kind: kind, Name: name})
 }
 
-// Resolve returns a reference, with a namespace, to each selected object in the cluster. A selector without a type
+// list returns a reference, with a namespace, to each selected object in the cluster. A selector without a type
 // selects ScheduledMachines.
-func (s Selection) Resolve(ctx context.Context, management live.Reader, namespace string) ([]Ref, error) {
+func (s Selection) list(ctx context.Context, management live.Reader, namespace string) ([]Ref, error) {
 	var refs []Ref
 	for _, ref := range s.Refs {
 		ref.Namespace = namespace
@@ -173,7 +183,8 @@ func (s Selection) Resolve(ctx context.Context, management live.Reader, namespac
 		}
 		refs = append(refs, found...)
 	}
-	return refs, nil
+	isOtherCluster := func(ref Ref) bool { return s.Cluster != "" && ref.Kind == kinds.Cluster && ref.Name != s.Cluster }
+	return slices.DeleteFunc(refs, isOtherCluster), nil
 }
 
 // listRefs lists the objects of one kind. Machines and Nodes are limited to those that `kubectl 5spot nodes` shows.
@@ -200,9 +211,12 @@ func listRefs(ctx context.Context, management live.Reader, kind schema.GroupVers
 
 // targets returns the objects on which a command acts. It fails if a change would reach pools that are not selected.
 func (s Selection) targets(ctx context.Context, management live.Reader, namespace string, warnings io.Writer) ([]Ref, error) {
-	refs, err := s.Resolve(ctx, management, namespace)
+	refs, err := s.list(ctx, management, namespace)
 	if err != nil {
 		return nil, err
+	}
+	if s.isComparedWithStatus() { // The comparison names all pools that are left out.
+		warnings = io.Discard
 	}
 	groups := newGroupResolver(management.Snapshot(s.AllNamespaces), warnings)
 	groups.pauses = s.Pauses
@@ -214,106 +228,75 @@ func (s Selection) targets(ctx context.Context, management live.Reader, namespac
 	return refs, groups.checkNoOtherPools(ctx, s, refs)
 }
 
-// describeLeftOut names the ScheduledPools that a selector omits because it has no type, or returns "".
-func (s Selection) describeLeftOut(ctx context.Context, management live.Reader, namespace string) string {
-	if s.Selector == nil || len(s.Kinds) > 0 {
-		return ""
-	}
-	const rule = "without a type, only ScheduledMachines are selected"
-	s.Kinds = []schema.GroupVersionKind{kinds.ScheduledPool}
-	s.ReadOnly = true
-	refs, err := s.targets(ctx, management, namespace, io.Discard)
-	switch {
-	case apierrors.IsForbidden(err), meta.IsNoMatchError(err): // The user could not select ScheduledPools either.
-		return ""
-	case err != nil:
-		return fmt.Sprintf("%s, and ScheduledPools may be left out: %v", rule, err)
-	case len(refs) == 0:
-		return ""
-	}
-	var names []string
-	for _, ref := range refs {
-		names = append(names, ref.Describe(namespace))
-	}
-	return fmt.Sprintf("%s, which leaves out %s. To select both kinds, add the argument sm,sp", rule, status.JoinTruncated(names))
+// Resolved holds the objects that a command has selected.
+type Resolved struct {
+	Management live.Reader
+	// Namespace is that of the kubectl flags.
+	Namespace string
+	Refs      []Ref
+	// leavesOutPools is true if a selector without a type also matches ScheduledPools.
+	leavesOutPools bool
 }
 
-// takeClusterFlag returns the Cluster that --cluster names, and clears the flag. If the kubeconfig has an entry of
-// that name, the flag keeps the meaning that it has in kubectl, and the result is "".
-func takeClusterFlag(f cli.Factory, s Selection) (string, error) {
-	name := *f.ClusterName
-	if name == "" {
-		return "", nil
-	}
-	withoutOverrides := genericclioptions.ConfigFlags{KubeConfig: f.KubeConfig} // The loader of f would remember the flag.
-	kubeconfig, err := withoutOverrides.ToRawKubeConfigLoader().RawConfig()
-	if err != nil || kubeconfig.Clusters[name] != nil {
-		return "", err
-	}
-	onlySchedules := s.Pauses || sets.New(kinds.ScheduledMachine, kinds.ScheduledPool).HasAll(s.Kinds...)
-	if s.Selector == nil || !onlySchedules {
-		return "", fmt.Errorf("--cluster %s needs -l or --all, and the type sm or sp: to select all schedules of that Cluster, specify cluster/%[1]s instead", name)
-	}
-	*f.ClusterName = ""
-	return name, nil
-}
-
-// warnAboutClusterFlag warns if --cluster selected a kubeconfig entry, but would select less as the name of a Cluster.
-// An error would break the scripts that mean the entry.
-func (s Selection) warnAboutClusterFlag(cmd *cobra.Command, management live.Reader, namespace, name string, selected []Ref) {
-	if name == "" || s.Selector == nil {
-		return
-	}
-	s.Cluster = name
-	ofCluster, err := s.targets(cmd.Context(), management, namespace, io.Discard)
-	reachesOtherClusters := err != nil || len(ofCluster) < len(selected)
-	if len(ofCluster) > 0 && reachesOtherClusters {
-		cmd.PrintErrf("Warning: --cluster %s selects the kubeconfig entry of that name, so the command covers other Clusters too. "+
-			"For Cluster %[1]s alone, specify cluster/%[1]s. For all Clusters, use --context instead of --cluster\n", name)
-	}
-}
-
-// ForEach calls visit for each selected object in the cluster, and returns all errors. It continues after an
-// error, unless the cluster is unreachable: every further request would wait for the same timeout. It
-// completes s with the meaning that its names have in the cluster.
-func ForEach(f cli.Factory, cmd *cobra.Command, s *Selection, visit func(live.Reader, Ref) error) error {
-	var err error
-	s.Cluster, err = takeClusterFlag(f, *s)
+// Resolve connects to the management cluster, and finds the objects on which a command acts. It warns if they differ from
+// those that `kubectl 5spot status` shows for the same flags. It completes s with the meaning that its names have in the cluster.
+func Resolve(f cli.Factory, cmd *cobra.Command, s *Selection) (Resolved, error) {
+	ctx := cmd.Context()
+	flag, err := ReadClusterFlag(ctx, f)
 	if err != nil {
-		return err
+		return Resolved{}, err
+	}
+	s.Cluster = flag.Limit()
+	if err := s.checkCluster(); err != nil {
+		return Resolved{}, err
 	}
 	management, namespace, err := f.ManagementReader()
 	if err != nil {
-		return err
+		return Resolved{}, err
 	}
 	management = management.WithWarnings(cmd.ErrOrStderr())
 	if s.ReadOnly && s.Selector != nil {
 		management = management.Snapshot(s.AllNamespaces)
 	}
 	if s.ReadOnly {
-		s.Refs, err = s.withClusterNames(cmd.Context(), management, namespace)
+		s.Refs, err = s.withClusterNames(ctx, management, namespace)
 		if err != nil {
-			return err
+			return Resolved{}, err
 		}
 	}
-	refs, err := s.targets(cmd.Context(), management, namespace, cmd.ErrOrStderr())
+	refs, err := s.targets(ctx, management, namespace, cmd.ErrOrStderr())
+	if err != nil {
+		return Resolved{}, err
+	}
+	snapshot := management.Snapshot(s.AllNamespaces)
+	leftOut, warnings := s.leftOutByType(ctx, snapshot, namespace)
+	found := Resolved{Management: management, Namespace: namespace, Refs: refs, leavesOutPools: len(warnings) > 0}
+	warnings = append(warnings, s.compareWithStatus(ctx, snapshot, namespace, refs, leftOut)...)
+	for _, warning := range warnings {
+		fmt.Fprintln(cmd.ErrOrStderr(), "Warning: "+printable.Text(warning))
+	}
+	return found, s.confirmOtherClusters(cmd, flag, snapshot, refs)
+}
+
+// ForEach calls visit for each object that [Resolve] finds, and returns all errors. It continues after an error, unless
+// the cluster is unreachable: every further request would wait for the same timeout.
+func ForEach(f cli.Factory, cmd *cobra.Command, s *Selection, visit func(live.Reader, Ref) error) error {
+	found, err := Resolve(f, cmd, s)
 	if err != nil {
 		return err
 	}
-	s.warnAboutClusterFlag(cmd, management, namespace, *f.ClusterName, refs)
-	_, scope := s.Scope(namespace)
-	leftOut := s.describeLeftOut(cmd.Context(), management, namespace)
+	refs := found.Refs
+	_, scope := s.Scope(found.Namespace)
 	switch {
-	case leftOut != "":
-		fmt.Fprintln(cmd.ErrOrStderr(), "Warning: "+leftOut)
-	case len(refs) == 0 && s.Cluster != "":
+	case len(refs) > 0, found.leavesOutPools:
+	case s.Cluster != "":
 		return fmt.Errorf("--cluster: no selected object%s belongs to Cluster %s: check the name with `kubectl 5spot status -A`", scope, s.Cluster)
-	case len(refs) == 0:
+	default:
 		fmt.Fprintf(cmd.ErrOrStderr(), "No resources found%s.\n", scope)
 	}
 	var errs []error
 	for i, ref := range refs {
-		err := visitOrFallBack(cmd.Context(), management, ref, visit)
+		err := visitOrFallBack(cmd.Context(), found.Management, ref, visit)
 		errs = append(errs, err)
 		if remaining := len(refs) - i - 1; remaining > 0 && cli.IsUnreachable(err) {
 			errs = append(errs, fmt.Errorf("skipped the remaining %d of %d objects", remaining, len(refs)))

@@ -99,10 +99,13 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		run.management, run.namespace, err = f.ManagementReader()
+		found, err := selection.Resolve(f, cmd, &run.clusters)
 		if err != nil {
 			return err
 		}
+		run.management = found.Management
+		run.namespace = found.Namespace
+		run.selected = found.Refs
 		run.spec.By, err = run.management.UserName(cmd.Context())
 		if err != nil {
 			return err
@@ -131,6 +134,8 @@ func (o *bookOptions) newRun(cmd *cobra.Command, args []string) (*bookRun, error
 		return nil, err
 	}
 	spec.Reason = o.reason
+	clusters.Books = true
+	clusters.DryRun = o.dryRun != cli.DryRunNone
 	now := time.Now().Truncate(time.Second) // Bookings store whole seconds.
 	return &bookRun{bookOptions: o, cmd: cmd, clusters: clusters, spec: spec, now: now}, nil
 }

@@ -54,10 +54,7 @@ var errNotAttempted = errors.New("not attempted, because the management cluster 
 // bookGroup books each selected Cluster. The error names each Cluster that it could not book.
 func (r *bookRun) bookGroup(ctx context.Context) error {
 	namespace, scope := r.clusters.Scope(r.namespace)
-	clusters, err := r.clusters.Resolve(ctx, r.snapshot, r.namespace)
-	if err != nil {
-		return err
-	}
+	clusters := r.selected
 	if len(clusters) == 0 {
 		return fmt.Errorf("no Cluster%s is selected, so nothing was booked: list them with `kubectl get clusters --all-namespaces --show-labels`", scope)
 	}

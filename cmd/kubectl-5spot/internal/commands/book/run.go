@@ -52,6 +52,8 @@ type bookRun struct {
 
 	management live.Reader
 	namespace  string
+	// selected holds the Clusters to book.
+	selected []selection.Ref
 	// snapshot reads the objects as they were before the run.
 	snapshot live.Reader
 	// group is the value of [groupLabel]. It is empty if the run creates only one Booking.
@@ -76,7 +78,7 @@ func (r *bookRun) execute(ctx context.Context) (err error) {
 	if r.isGroup(r.clusters) {
 		err = r.bookGroup(ctx)
 	} else {
-		err = r.book(ctx, r.newBooking(client.ObjectKey{Namespace: r.namespace, Name: r.clusters.Refs[0].Name}))
+		err = r.book(ctx, r.newBooking(r.selected[0].Key()))
 	}
 	err = r.printBookings(err)
 	if r.wait && r.dryRun == cli.DryRunNone {

@@ -67,6 +67,10 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		if err != nil {
 			return err
 		}
+		clusterFlag, err := selection.ReadClusterFlag(cmd.Context(), f)
+		if err != nil {
+			return err
+		}
 		management, namespace, err := f.ManagementReader()
 		if err != nil {
 			return err
@@ -77,13 +81,21 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		if err != nil {
 			return err
 		}
+		cluster := clusterFlag.Limit()
+		if cluster != "" {
+			scope = " in Cluster " + cluster + scope
+			found = slices.DeleteFunc(found, func(node explain.Situation) bool { return node.Machine.Spec.ClusterName != cluster })
+		}
 		s.Refs = fallBackToScheduledPools(s.Refs, found)
 		found = slices.DeleteFunc(found, func(node explain.Situation) bool { return !s.MatchesNode(node) })
+		var clusters []string
 		for i := range found {
+			clusters = append(clusters, found[i].Machine.Spec.ClusterName)
 			if err := clustertaints.Add(cmd.Context(), management, &found[i]); err != nil {
 				return err
 			}
 		}
+		clusterFlag.WarnAboutOthers(cmd, clusters)
 		err = nodeReadErrors(found)
 		for _, ref := range s.Refs {
 			if !slices.ContainsFunc(found, selection.Selection{Refs: []selection.Ref{ref}}.MatchesNode) {

@@ -130,6 +130,7 @@ func overrideCommand(f cli.Factory, decide decideFunc, cmd *cobra.Command) *cobr
 			return err
 		}
 		run.selection.Starts = cmd.Name() == "start"
+		run.selection.DryRun = run.dryRun != cli.DryRunNone
 		err = selection.ForEach(f, cmd, &run.selection, run.apply)
 		run.report()
 		if len(run.pending.Overrides) > 0 {

@@ -17,13 +17,11 @@ limitations under the License.
 package override
 
 import (
-	"os"
 	"strings"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
-	"k8s.io/client-go/tools/clientcmd"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -82,25 +80,11 @@ func TestOverrideCommandsChangeNothingIfAGroupCannotBeSelectedExactly(t *testing
 	}
 }
 
-func TestStopWarnsIfTheClusterFlagCoversOtherClusters(t *testing.T) {
-	g := NewWithT(t)
+func TestStopDoesNotWarnIfTheClusterFlagCoversOnlyThatCluster(t *testing.T) {
 	plugintest.LogInToFleet(t, plugintest.ThreeClusters())
-	kubeconfig, err := clientcmd.LoadFromFile(os.Getenv("KUBECONFIG"))
-	g.Expect(err).NotTo(HaveOccurred())
-	kubeconfig.Clusters["ci"] = kubeconfig.Clusters["a"]
-	g.Expect(clientcmd.WriteToFile(*kubeconfig, os.Getenv("KUBECONFIG"))).To(Succeed())
-	const flags = " --all --cluster ci --for 1h --dry-run"
-	namesRemedy := ContainSubstring("For Cluster ci alone, specify cluster/ci.")
-
-	out, warnings, err := plugin.ExecuteLine(t, "stop sp"+flags)
-	g.Expect(warnings, err).To(namesRemedy)
-	g.Expect(out).To(ContainSubstring("development"), "the flag keeps its released meaning")
-
-	_, warnings, err = plugin.ExecuteLine(t, "start sp"+flags)
-	g.Expect(warnings, err).To(namesRemedy)
-
-	_, warnings, err = plugin.ExecuteLine(t, "stop sm"+flags)
-	g.Expect(warnings, err).To(BeEmpty(), "all ScheduledMachines belong to that Cluster")
+	plugintest.AddKubeconfigEntry(t, "ci", "")
+	_, warnings, err := plugin.ExecuteLine(t, "stop sm --all --cluster ci --for 1h")
+	NewWithT(t).Expect(warnings, err).To(BeEmpty(), "all ScheduledMachines belong to that Cluster")
 }
 
 func TestStopNamesThePoolsThatItLeavesOut(t *testing.T) {
@@ -112,12 +96,21 @@ func TestStopNamesThePoolsThatItLeavesOut(t *testing.T) {
 		"--all --cluster dev-1": And(ContainSubstring("leaves out ScheduledPool development. "), Not(ContainSubstring("No resources"))),
 		"cluster/ci":            ContainSubstring("MachineDeployment by-variable is left out"),
 		"sm --all":              BeEmpty(),
+		"sm,sp --all":           ContainSubstring("without a ScheduledPool are left out: MachineDeployment by-variable. "),
 	} {
 		t.Run(args, func(t *testing.T) {
 			_, warnings, err := plugin.ExecuteLine(t, "stop --for 1h --dry-run "+args)
 			NewWithT(t).Expect(warnings, err).To(want)
 		})
 	}
+}
+
+func TestStopNamesNoPoolsToAUserWhoMayNotListScheduledPools(t *testing.T) {
+	f := plugintest.ThreeClusters()
+	f.Deployment("ci", "scheduled", 1).Annotations = map[string]string{pool.RecordAnnotation: "1"}
+	plugintest.LogInToFleet(t, f).Unreadable = "scheduledpools"
+	_, warnings, err := plugin.ExecuteLine(t, "stop --all --for 1h")
+	NewWithT(t).Expect(warnings, err).To(BeEmpty())
 }
 
 func TestResumeOfAClusterKeepsAReclaim(t *testing.T) {

@@ -25,6 +25,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
@@ -68,6 +69,13 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		}
 		if err := cli.CheckDryRunAndTimeout(cli.DryRunNone, options.Timeout); err != nil {
 			return err
+		}
+		cluster, err := selection.ReadClusterFlag(cmd.Context(), f)
+		if err != nil {
+			return err
+		}
+		if cluster.Name != "" {
+			return errors.New("uninstall always covers all Clusters: remove --cluster, and select the management cluster with --context")
 		}
 		cfg, err := f.ManagementConfig()
 		if err != nil {
