@@ -86,6 +86,12 @@ func TestReleasedObjectsRoundTripWithoutLoss(t *testing.T) {
 		"73c5b825/paused-scheduledpool":                  {&v1alpha1.ScheduledPool{}, nil},
 		"73c5b825/uninstalling-hibernated-scheduledpool": {&v1alpha1.ScheduledPool{}, nil},
 		"73c5b825/uninstalling-office-scheduledpool":     {&v1alpha1.ScheduledPool{}, nil},
+
+		"3b89ce01/timed-out-scheduledmachine": {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+		"3b89ce01/contested-scheduledmachine": {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+		"3b89ce01/hostless-scheduledmachine":  {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+		"3b89ce01/timed-out-scheduledpool":    {&v1alpha1.ScheduledPool{}, nil},
+		"3b89ce01/missed-booking":             {&v1alpha1.Booking{}, nil},
 	} {
 		t.Run(file, func(t *testing.T) {
 			const impact = "an upgrade or rollback would lose part of this object"

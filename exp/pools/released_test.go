@@ -356,3 +356,15 @@ func TestReconcilerHoldsAPoolUntilThePauseOfAReleaseEnds(t *testing.T) {
 	g.Expect(s.sizeAt(unpaused.Add(30*time.Minute - time.Second))).To(Equal("2"))
 	g.Expect(s.sizeAt(unpaused.Add(30 * time.Minute))).To(Equal("0"))
 }
+
+func TestTimedOutDrainOfAReleaseStaysAWarningWhileThePoolSleeps(t *testing.T) {
+	g := NewWithT(t)
+	s := loadPool(t, "3b89ce01/timed-out")
+	failed := s.schedule.Status.PoolStatuses[0].LastFailedWindow.DeepCopy()
+	g.Expect(failed.Reason).To(Equal("DrainTimedOut"))
+	night := failed.Time.Add(12 * time.Hour)
+	g.Expect(s.sizeAt(night)).To(Equal("0"))
+	asleep := s.statusAt(night)
+	g.Expect(asleep.PoolStatuses).To(ConsistOf(HaveField("LastFailedWindow", BeComparableTo(failed))))
+	g.Expect(asleep.Verdict).To(And(HaveField("Severity", v1alpha1.SeverityWarning), HaveField("Reason", "LastWindowFailed")))
+}

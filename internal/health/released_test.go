@@ -41,6 +41,11 @@ func TestPublishedAcceptsTheVerdictsOfARelease(t *testing.T) {
 
 		"73c5b825/failed-scheduledmachine": {&v1alpha1.ScheduledMachine{}, "Warning LastWindowFailed"},
 		"73c5b825/failed-scheduledpool":    {&v1alpha1.ScheduledPool{}, "Warning LastWindowFailed"},
+
+		"3b89ce01/timed-out-scheduledmachine": {&v1alpha1.ScheduledMachine{}, "Warning LastWindowFailed"},
+		"3b89ce01/timed-out-scheduledpool":    {&v1alpha1.ScheduledPool{}, "Warning LastWindowFailed"},
+		"3b89ce01/missed-booking":             {&v1alpha1.Booking{}, "Warning LastWindowFailed"},
+		"3b89ce01/contested-scheduledmachine": {&v1alpha1.ScheduledMachine{}, "Problem TaintOwnershipConflict"},
 	} {
 		t.Run(file, func(t *testing.T) {
 			g := NewWithT(t)

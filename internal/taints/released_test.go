@@ -32,18 +32,19 @@ import (
 func TestForReadsTheNodeOfEachRelease(t *testing.T) {
 	const impact = "after an upgrade or a rollback, applied taints would no longer be managed"
 	for release, stored := range map[string]struct {
-		dir     string
+		prefix  string
 		closing bool
 	}{
-		"20a59b7":  {".", false},
-		"38af5ea":  {"38af5ea", true},
-		"03a4bd5a": {"03a4bd5a", false},
+		"20a59b7":  {"", false},
+		"38af5ea":  {"38af5ea/", true},
+		"03a4bd5a": {"03a4bd5a/", false},
+		"3b89ce01": {"3b89ce01/contested-", false},
 	} {
 		t.Run(release, func(t *testing.T) {
 			g := NewWithT(t)
 			node, sm := &corev1.Node{}, &v1alpha1.ScheduledMachine{}
 			for file, o := range map[string]any{"node.yaml": node, "scheduledmachine.yaml": sm} {
-				data, err := os.ReadFile(filepath.Join("../../hack/compatibility/released/stored", stored.dir, file))
+				data, err := os.ReadFile(filepath.Join("../../hack/compatibility/released/stored", stored.prefix+file))
 				g.Expect(err).NotTo(HaveOccurred())
 				g.Expect(yaml.Unmarshal(data, o)).To(Succeed())
 			}

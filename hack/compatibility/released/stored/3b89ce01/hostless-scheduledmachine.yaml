@@ -1,0 +1,299 @@
+apiVersion: 5spot.finos.org/v1alpha1
+kind: ScheduledMachine
+metadata:
+  creationTimestamp: "2027-01-01T06:36:45Z"
+  finalizers:
+  - 5spot.finos.org/scheduledmachine
+  generation: 1
+  managedFields:
+  - apiVersion: 5spot.finos.org/v1alpha1
+    fieldsType: FieldsV1
+    fieldsV1:
+      f:metadata:
+        f:finalizers:
+          .: {}
+          v:"5spot.finos.org/scheduledmachine": {}
+    manager: manager
+    operation: Update
+    time: "2027-01-01T06:36:45Z"
+  - apiVersion: 5spot.finos.org/v1alpha1
+    fieldsType: FieldsV1
+    fieldsV1:
+      f:spec:
+        .: {}
+        f:bootstrapRef:
+          .: {}
+          f:apiGroup: {}
+          f:kind: {}
+          f:name: {}
+        f:clusterName: {}
+        f:failureDomain: {}
+        f:gracefulShutdownTimeout: {}
+        f:infrastructureRef:
+          .: {}
+          f:apiGroup: {}
+          f:kind: {}
+          f:name: {}
+        f:killSwitch: {}
+        f:nodeDrainTimeout: {}
+        f:nodeVolumeDetachTimeout: {}
+        f:priority: {}
+        f:schedule:
+          .: {}
+          f:enabled: {}
+          f:timezone: {}
+          f:windows: {}
+        f:version: {}
+    manager: operations.test
+    operation: Update
+    time: "2027-01-01T06:36:45Z"
+  - apiVersion: 5spot.finos.org/v1alpha1
+    fieldsType: FieldsV1
+    fieldsV1:
+      f:status:
+        f:bootstrapRef:
+          .: {}
+          f:apiVersion: {}
+          f:kind: {}
+          f:name: {}
+          f:namespace: {}
+        f:clusterRef:
+          .: {}
+          f:name: {}
+          f:scheduledMachineUID: {}
+        f:conditions:
+          .: {}
+          k:{"type":"MachineReady"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"MachineUpToDate"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"NodeTainted"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"ObjectsValid"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"Paused"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"Ready"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"ScheduleActive"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"ScheduleValid"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"TaintOwnershipConflict"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:message: {}
+            f:observedGeneration: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+        f:inSchedule: {}
+        f:infrastructureRef:
+          .: {}
+          f:apiVersion: {}
+          f:kind: {}
+          f:name: {}
+          f:namespace: {}
+        f:lastScheduledTime: {}
+        f:machineRef:
+          .: {}
+          f:apiVersion: {}
+          f:kind: {}
+          f:name: {}
+          f:namespace: {}
+        f:observedGeneration: {}
+        f:outcome:
+          .: {}
+          f:missingNodes:
+            .: {}
+            f:count: {}
+            f:deadline: {}
+            f:since: {}
+          f:wantedNodes: {}
+        f:phase: {}
+        f:verdict:
+          .: {}
+          f:basis: {}
+          f:message: {}
+          f:reason: {}
+          f:severity: {}
+    manager: manager
+    operation: Update
+    subresource: status
+    time: "2027-01-01T06:36:59Z"
+  name: lab
+  namespace: default
+  resourceVersion: "855"
+  uid: b81533c0-3412-463a-b53f-ac9d80946c1b
+spec:
+  bootstrapRef:
+    apiGroup: bootstrap.cluster.x-k8s.io
+    kind: HostConfigTemplate
+    name: unreachable
+  clusterName: shop
+  failureDomain: rack-1
+  gracefulShutdownTimeout: 0s
+  infrastructureRef:
+    apiGroup: infrastructure.cluster.x-k8s.io
+    kind: HostMachineTemplate
+    name: unreachable
+  killSwitch: false
+  nodeDrainTimeout: 30s
+  nodeVolumeDetachTimeout: 30m
+  priority: 50
+  schedule:
+    enabled: true
+    timezone: UTC
+    windows:
+    - days:
+      - mon-sun
+      end: "00:00"
+      start: "00:00"
+  version: v1.36.3
+status:
+  bootstrapRef:
+    apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+    kind: HostConfig
+    name: lab
+    namespace: default
+  clusterRef:
+    name: shop
+    scheduledMachineUID: b81533c0-3412-463a-b53f-ac9d80946c1b
+  conditions:
+  - lastTransitionTime: "2027-01-01T06:36:47Z"
+    message: |-
+      HostMachine lab reports InstanceReady: InstanceProvisionFailed: no route to host
+      * InfrastructureReady: 0 of 2 completed
+      * NodeHealthy: Waiting for HostMachine to report spec.providerID
+    observedGeneration: 1
+    reason: Starting
+    status: "True"
+    type: Ready
+  - lastTransitionTime: "2027-01-01T06:36:52Z"
+    message: |-
+      HostMachine lab reports InstanceReady: InstanceProvisionFailed: no route to host
+      * InfrastructureReady: 0 of 2 completed
+      * NodeHealthy: Waiting for HostMachine to report spec.providerID
+    observedGeneration: 1
+    reason: NotReady
+    status: "False"
+    type: MachineReady
+  - lastTransitionTime: "2027-01-01T06:36:47Z"
+    message: ""
+    observedGeneration: 1
+    reason: UpToDate
+    status: "True"
+    type: MachineUpToDate
+  - lastTransitionTime: "2027-01-01T06:36:47Z"
+    message: Cluster API has not found a Node for the Machine yet
+    observedGeneration: 1
+    reason: NoNodeYet
+    status: Unknown
+    type: NodeTainted
+  - lastTransitionTime: "2027-01-01T06:36:47Z"
+    message: ""
+    observedGeneration: 1
+    reason: Accepted
+    status: "True"
+    type: ObjectsValid
+  - lastTransitionTime: "2027-01-01T06:36:47Z"
+    message: 'Active indefinitely (UTC): in windows[0], mon-sun 00:00 to 00:00 of
+      the next day.'
+    observedGeneration: 1
+    reason: InWindow
+    status: "True"
+    type: ScheduleActive
+  - lastTransitionTime: "2027-01-01T06:36:47Z"
+    message: ""
+    observedGeneration: 1
+    reason: Valid
+    status: "True"
+    type: ScheduleValid
+  - lastTransitionTime: "2027-01-01T06:36:47Z"
+    message: ""
+    observedGeneration: 1
+    reason: NoConflict
+    status: "False"
+    type: TaintOwnershipConflict
+  - lastTransitionTime: "2027-01-01T06:36:45Z"
+    message: ""
+    observedGeneration: 1
+    reason: NotPaused
+    status: "False"
+    type: Paused
+  inSchedule: true
+  infrastructureRef:
+    apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+    kind: HostMachine
+    name: lab
+    namespace: default
+  lastScheduledTime: "2027-01-01T06:36:46Z"
+  machineRef:
+    apiVersion: cluster.x-k8s.io/v1beta2
+    kind: Machine
+    name: lab
+    namespace: default
+  observedGeneration: 1
+  outcome:
+    missingNodes:
+      count: 1
+      deadline: "2027-01-01T06:56:46Z"
+      since: "2027-01-01T06:36:46Z"
+    wantedNodes: 1
+  phase: Active
+  verdict:
+    basis: 169e16f1
+    message: |-
+      HostMachine lab reports InstanceReady: InstanceProvisionFailed: no route to host
+      * InfrastructureReady: 0 of 2 completed
+      * NodeHealthy: Waiting for HostMachine to report spec.providerID
+    reason: Starting
+    severity: Progressing
