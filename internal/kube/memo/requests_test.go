@@ -28,7 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// slowServer answers each list with the number of its request, after release is closed.
+// slowServer answers each list with the number of its request, and each get with its namespace, after release is closed.
 type slowServer struct {
 	client.Reader
 	requests atomic.Int32
@@ -39,6 +39,37 @@ func (s *slowServer) List(_ context.Context, list client.ObjectList, _ ...client
 	list.SetResourceVersion(strconv.Itoa(int(s.requests.Add(1))))
 	<-s.release
 	return nil
+}
+
+func (s *slowServer) Get(_ context.Context, key client.ObjectKey, o client.Object, _ ...client.GetOption) error {
+	o.SetNamespace(key.Namespace)
+	<-s.release
+	return nil
+}
+
+func TestRequestsKeepNamespacesApart(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		server := &slowServer{release: make(chan struct{})}
+		reader := (&Requests{}).Reader(server)
+		pods := map[string]*corev1.Pod{"a": {}, "b": {}, "c": {}}
+		for namespace, pod := range pods {
+			go func() {
+				g.Expect(reader.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: "job"}, pod)).To(Succeed())
+			}()
+			go func() {
+				g.Expect(reader.List(t.Context(), &corev1.PodList{}, client.InNamespace(namespace))).To(Succeed())
+			}()
+			synctest.Wait()
+		}
+		close(server.release)
+		synctest.Wait()
+
+		g.Expect(server.requests.Load()).To(BeEquivalentTo(len(pods)), "each namespace has its own list")
+		for namespace, pod := range pods {
+			g.Expect(pod.Namespace).To(Equal(namespace))
+		}
+	})
 }
 
 func TestRequestsShareOnlyAnEqualRequestThatStartsAfterTheCall(t *testing.T) {

@@ -1,0 +1,49 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package shutdown
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+)
+
+func TestUnseenTimeoutIgnoresADrainThatWasPaused(t *testing.T) {
+	const timeout = 10 * time.Minute
+	for name, row := range map[string]struct {
+		paused metav1.ConditionStatus
+		since  time.Duration
+		want   time.Time
+	}{
+		"a pause ended before the drain": {metav1.ConditionFalse, -time.Minute, noon.Add(timeout)},
+		"a pause ended during the drain": {metav1.ConditionFalse, time.Minute, time.Time{}},
+		"a pause continues":              {metav1.ConditionTrue, -time.Minute, time.Time{}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			owner := &clusterv1.MachineDeployment{}
+			owner.SetConditions([]metav1.Condition{
+				{Type: DrainBlockedCondition, Status: metav1.ConditionTrue, LastTransitionTime: metav1.NewTime(noon)},
+				{Type: clusterv1.PausedCondition, Status: row.paused, LastTransitionTime: metav1.NewTime(noon.Add(row.since))},
+			})
+			at, _ := UnseenTimeout(owner, nil, timeout, noon.Add(time.Hour))
+			NewWithT(t).Expect(at).To(Equal(row.want))
+		})
+	}
+}
