@@ -224,34 +224,38 @@ func (c situation) isStartedBelowMinimum(s State) bool {
 // startedReplicas returns the minimum that a start restores. It includes the pool's own replicas if a schedule only raises them.
 func (c situation) startedReplicas() int32 { return max(c.Wanted.Min, c.fewestReplicas()) }
 
-// apply starts to give the pool a new size. That overrides manual scaling, with four exceptions: waking, the start of a
-// Booking, the opening of a window without an outside size and a tool's new size do not lower the replicas.
+// apply starts to give the pool a new size. That overrides manual scaling, unless the pool wakes or its size is raised.
 func (c situation) apply(s State) State {
 	next := c.recordAsApplied(c.saveOwnSize(s))
 	scaledUpByOthers := s.Replicas > c.Limit() && s.GracePeriod == nil
-	raiseEnds := c.Target.Raise.Max < s.seen.RaisedTo
+	wakes := c.Target.Own && !c.raiseEnds(s)
+	isBookingOrPeak := c.Target.IsBooked() || c.Target.Raise.Max >= max(c.Wanted.Max, 1)
 	switch {
-	case scaledUpByOthers && c.Target.Own && !raiseEnds:
-		return c.withWantedSize(next)
-	case scaledUpByOthers && c.onlyRaiseBegins(s):
-		return c.raise(next, c.Wanted, c.Wanted.Min)
-	case scaledUpByOthers && c.keepsCeiling(s) && !raiseEnds && !s.wasResizedBelowHeldSize():
-		return c.withWantedSize(next)
-	default:
+	case !scaledUpByOthers, !wakes && !c.keepsMaximum(s):
 		return c.resize(next)
+	case !wakes && isBookingOrPeak && c.Wanted.Covers(s.Applied.Size): // These lower no bound that a user has raised.
+		return c.raise(next, c.Wanted, c.Wanted.Min)
+	default:
+		return c.withWantedSize(next)
 	}
 }
 
-// onlyRaiseBegins reports whether the only change is that a Booking, or a schedule without an outside size, raises a
-// scheduled size.
-func (c situation) onlyRaiseBegins(s State) bool {
-	if c.transition || s.seen.Settling.Transition {
+// keepsMaximum reports whether one scheduled size replaces another between two transitions, and allows at least as many
+// replicas. The cause can be an edit, a Booking, a peak, or a tool that changes the own size of a hibernating pool.
+func (c situation) keepsMaximum(s State) bool {
+	isTransition := c.transition || s.seen.Settling.Transition
+	staysScheduled := s.Applied.Mode == Sized && !s.seen.Own && !c.Target.Own
+	if isTransition || !staysScheduled || s.wasResizedBelowHeldSize() {
 		return false
 	}
-	staysScheduled := s.Applied.Mode == Sized && !s.seen.Own && !c.Target.Own
-	raiseSetsSize := c.Target.Raise.Max >= max(c.Wanted.Max, 1) || c.Target.IsBooked()
-	return staysScheduled && raiseSetsSize && c.Wanted.Covers(s.Applied.Size)
+	if c.raiseEnds(s) {
+		return c.Wanted.Covers(s.Applied.Size)
+	}
+	return c.Target.Size.Max >= s.Applied.Size.Max
 }
+
+// raiseEnds reports whether the schedules without an outside size ask for less than before.
+func (c situation) raiseEnds(s State) bool { return c.Target.Raise.Max < s.seen.RaisedTo }
 
 // recordAsApplied notes that the wanted size is no longer due.
 func (c situation) recordAsApplied(s State) State {

@@ -54,14 +54,6 @@ func (s State) wasResizedBelowHeldSize() bool {
 	return hasHeldReplicas && *s.Saved.Replicas < s.Replicas && !s.Bounds.Exist()
 }
 
-// keepsCeiling reports whether a pool that is taken over sleeps on, under schedules that still allow its applied size.
-// A new size, such as 0-1 after a tool has lowered the minimum, is then no reason to remove Machines.
-func (c situation) keepsCeiling(s State) bool {
-	wasAsleep := s.Applied.Mode == Sized && s.seen.Precedence == hibernating && !s.seen.Own
-	staysAsleep := wasAsleep && c.Target.isCeiling() && !c.transition && !s.seen.Settling.Transition
-	return s.TakenOver && staysAsleep && c.Target.Size.Max >= s.Applied.Size.Max
-}
-
 // HasScheduledSize reports whether a schedule has replaced the pool's own replicas or bounds.
 func (s State) HasScheduledSize() bool { return s.Applied.Mode != Pinned && s.held() != HoldsNothing }
 

@@ -275,6 +275,33 @@ func TestOpeningOfARaisingWindowKeepsManualScaling(t *testing.T) {
 	}
 }
 
+func TestRaisedSizeKeepsTheMachinesThatAUserAdded(t *testing.T) {
+	for name, row := range map[string]struct {
+		at            string
+		before, after spec
+		want          string
+	}{
+		"outside of a sleeping pool": {"22:00:00", hibernation, hibernationTo(exactly(2)), "8"},
+		"inside by day":              {"14:00:00", sized(byDay, exactly(3)), sized(byDay, exactly(4)), "8"},
+		"the maximum":                {"14:00:00", sized(byDay, between(2, 5)), sized(byDay, between(1, 6)), "8 in 1-6"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			for _, takeOver := range []bool{false, true} {
+				s := newSequence(6, Size{})
+				s.Actions[0].takeOver = takeOver
+				s.apply(write{0, row.before})
+				s.waitUntil(row.at)
+				s.scale(8)
+				s.wait(time.Hour)
+				s.apply(write{0, row.after})
+				s.wait(time.Hour)
+				trace := verify(t, t, s)
+				NewWithT(t).Expect(trace.last().size()).To(Equal(row.want), trace.String())
+			}
+		})
+	}
+}
+
 func TestSizeOfAToolReplacesManualScalingWhenTheRaisingWindowEnds(t *testing.T) {
 	s := newSequence(1, Size{})
 	s.Actions[0].takeOver = true

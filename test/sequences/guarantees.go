@@ -98,7 +98,7 @@ func noAccidentalRemoval(h *history) string {
 	case !h.allows(h.wish, to):
 		return "the pool shrank below its scheduled size"
 	case !h.hasCause:
-		return "the pool shrank without a transition, an override or an edit"
+		return "the pool shrank without a transition, an override or an edit that lowers its size"
 	case h.before.Scheduled == pool.GracePeriodReason && h.now.Text == "" && !h.mayHideTransition(): // The edits have not changed a running scale-down.
 		return ""
 	case !h.isSettled() && !wasIntended:

@@ -42,7 +42,7 @@ type history struct {
 	intended []Setup
 	// overridden marks the schedules whose override changed since the schedules last settled.
 	overridden [slots]bool
-	// hasCause is true from a transition, override or edit until the pool is at rest.
+	// hasCause is true from a transition, override or edit until the pool is at rest. An edit that only raises is no cause.
 	hasCause bool
 	// predicted is the result of a preview after which nothing else has happened.
 	predicted string
@@ -153,7 +153,8 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 	for slot := range slots {
 		h.overridden[slot] = h.overridden[slot] || overridden && next.overrides[slot] != h.before.overrides[slot]
 	}
-	h.hasCause = h.hasCause || edited || overridden || transition
+	onlyRaises := edited && next.event != replacePool && h.wish.allowsAsMuchAs(previous)
+	h.hasCause = h.hasCause || !onlyRaises && (edited || overridden || transition)
 	regularTransition := next.withoutBookings().wish().active != h.before.withoutBookings().wish().active
 	if next.Text != "" || transition || regularTransition {
 		h.disturbed, h.predicted = next.Now, next.predicted

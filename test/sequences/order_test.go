@@ -111,13 +111,13 @@ func TestPoolHasTheSameReplicasInAnyOrderIfAScheduleWithBoundsIsReplaced(t *test
 	NewWithT(t).Expect(withoutBounds(second, secondTrace)).To(Equal(withoutBounds(first, firstTrace)))
 }
 
-func TestManualScalingIsOverriddenInAnyOrderIfARaisingScheduleIsReplaced(t *testing.T) {
+func TestManualScalingStaysInAnyOrderIfALargerScheduleReplacesARaisingOne(t *testing.T) {
 	s := settled(1, Size{}, sized(byDay, between(0, 3)), spec{hours: byDay, inside: between(0, 3)})
 	s.scale(5)
 	create, remove := write{2, sized(byDay, exactly(3))}, write{1, gone}
 	for _, batch := range [][]write{{create, remove}, {remove, create}} {
 		result, _ := resultOf(t, t, *s, batch)
-		NewWithT(t).Expect(result).To(HavePrefix("size 3 in 3-3 "))
+		NewWithT(t).Expect(result).To(HavePrefix("size 5 in 3-3 "))
 	}
 }
 

@@ -207,6 +207,12 @@ type wish struct {
 	active   [slots]bool
 }
 
+// allowsAsMuchAs reports whether two wishes set the size in the same way, and this one lowers no maximum.
+func (w wish) allowsAsMuchAs(earlier wish) bool {
+	bothSetTheSize := !w.own && !earlier.own && !w.frozen && !earlier.frozen
+	return bothSetTheSize && w.explicit == earlier.explicit && w.size.Max >= earlier.size.Max && w.raisedTo >= earlier.raisedTo
+}
+
 func (s Setup) wish() wish {
 	w := wish{frozen: s.isPaused() || s.ManagerDown || s.lacksInputs()}
 	var explicit, asleep Size
