@@ -55,17 +55,17 @@ func TestObjectsCreatedByAReleaseAreStillRecognized(t *testing.T) {
 
 // An upgrade would replace an outdated Machine that has no host yet.
 func TestMachineCreatedByAReleaseIsNotOutdated(t *testing.T) {
-	for machineFile, ownerFile := range map[string]string{
-		"85369df7/machine.yaml":          "85369df7/scheduledmachine.yaml",
-		"73c5b825/draining-machine.yaml": "73c5b825/draining-scheduledmachine.yaml",
-	} {
-		t.Run(machineFile, func(t *testing.T) {
-			g := NewWithT(t)
-			in := inputs.Objects{ScheduledMachine: &v1alpha1.ScheduledMachine{}, Machine: &clusterv1.Machine{}}
-			g.Expect(yaml.Unmarshal([]byte(Stored(t, ownerFile)[0]), in.ScheduledMachine)).To(Succeed())
-			g.Expect(yaml.Unmarshal([]byte(Stored(t, machineFile)[0]), in.Machine)).To(Succeed())
-
-			g.Expect(desired.IsOutdated(state.Evaluate(in, Noon))).To(BeFalse())
-		})
+	g := NewWithT(t)
+	read := func(name string, into any) {
+		g.Expect(yaml.Unmarshal([]byte(Stored(t, "3b89ce01/hostless-"+name+".yaml")[0]), into)).To(Succeed())
 	}
+	in := inputs.Objects{ScheduledMachine: &v1alpha1.ScheduledMachine{}, Machine: &clusterv1.Machine{}}
+	read("scheduledmachine", in.ScheduledMachine)
+	read("machine", in.Machine)
+	s := state.Evaluate(in, Noon)
+	s.Children = providers.Pair[*unstructured.Unstructured]{Infrastructure: &unstructured.Unstructured{}, Bootstrap: &unstructured.Unstructured{}}
+	read("hostmachine", s.Children.Infrastructure)
+	read("hostconfig", s.Children.Bootstrap)
+
+	g.Expect(desired.IsOutdated(s)).To(BeFalse())
 }

@@ -28,27 +28,21 @@ import (
 )
 
 // The manager replaces a Machine without a host if its hash differs from that of the spec.
-const impactOfNewHash = "an upgrade would delete Machines: add a field to MachineHash only if the field is set"
-
 func TestMachineHashMatchesTheMachinesOfAReleaseAfterAnUpgrade(t *testing.T) {
+	const impact = "an upgrade would delete Machines: add a field to MachineHash only if the field is set"
 	read := func(g Gomega, file string, into any) {
 		data, err := os.ReadFile("../../../../hack/compatibility/released/stored/" + file)
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(yaml.Unmarshal(data, into)).To(Succeed())
 	}
-	for _, prefix := range []string{"85369df7/", "73c5b825/draining-"} {
+	for _, prefix := range []string{"85369df7/", "73c5b825/draining-", "3b89ce01/hostless-"} {
 		t.Run(prefix, func(t *testing.T) {
 			g := NewWithT(t)
 			sm := &v1alpha1.ScheduledMachine{}
 			machine := &clusterv1.Machine{}
 			read(g, prefix+"scheduledmachine.yaml", sm)
 			read(g, prefix+"machine.yaml", machine)
-			g.Expect(MachineHash(sm.Spec)).To(Equal(HashOf(machine)), impactOfNewHash)
+			g.Expect(MachineHash(sm.Spec)).To(Equal(HashOf(machine)), impact)
 		})
 	}
-}
-
-func TestMachineHashOfAReleasedVersionAndFailureDomainIsUnchanged(t *testing.T) {
-	spec := v1alpha1.ScheduledMachineSpec{Version: "v1.36.4", FailureDomain: "a"}
-	NewWithT(t).Expect(MachineHash(spec).String()).To(Equal("418eba13a03b760c"), impactOfNewHash)
 }
