@@ -19,6 +19,7 @@ package main
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -259,9 +260,18 @@ func TestUninstallRejectsTheNameOfACluster(t *testing.T) {
 	logInToLabelledFleet(t, "uninstall")
 	plugintest.AddKubeconfigEntry(t, "hub", "")
 	for _, name := range []string{"hub", "dev"} {
-		_, _, err := plugin.ExecuteLine(t, "uninstall --yes --cluster "+name)
+		_, _, err := plugin.WithInput(strings.NewReader("")).ExecuteLine(t, "uninstall --yes --cluster "+name)
 		NewWithT(t).Expect(err).To(MatchError(HavePrefix("uninstall always covers all Clusters")), name)
 	}
+}
+
+func TestUninstallInAScriptOnlyWarnsAboutAKubeconfigEntry(t *testing.T) {
+	g := NewWithT(t)
+	logInToLabelledFleet(t, "uninstall")
+	plugintest.AddKubeconfigEntry(t, "hub", "")
+	_, warnings, err := inScript(t).ExecuteLine(t, "uninstall --dry-run --cluster hub")
+	g.Expect(warnings).To(ContainSubstring("Warning: uninstall always covers all Clusters"))
+	g.Expect(fmt.Sprint(err)).NotTo(ContainSubstring("always covers all Clusters"))
 }
 
 func TestNodesSelectsTheClusterOfTheFlag(t *testing.T) {

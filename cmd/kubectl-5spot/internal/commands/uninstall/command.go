@@ -74,8 +74,8 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		if cluster.Name != "" {
-			return errors.New("uninstall always covers all Clusters: remove --cluster, and select the management cluster with --context")
+		if err := checkClusterFlag(cmd, cluster); err != nil {
+			return err
 		}
 		cfg, err := f.ManagementConfig()
 		if err != nil {
@@ -93,6 +93,19 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		return run.Run(cmd.Context())
 	}
 	return cmd
+}
+
+// checkClusterFlag rejects the name of a Cluster. A script that selects a kubeconfig entry of that name only gets a warning.
+func checkClusterFlag(cmd *cobra.Command, cluster selection.ClusterFlag) error {
+	const problem = "uninstall always covers all Clusters: remove --cluster, and select the management cluster with --context"
+	switch {
+	case cluster.Name == "":
+		return nil
+	case cluster.Limit() != "", cli.CanAsk(cmd.InOrStdin()):
+		return errors.New(problem)
+	}
+	cmd.PrintErrln("Warning: " + problem)
+	return nil
 }
 
 // confirmUninstall returns nil if the user answers yes.
