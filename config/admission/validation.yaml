@@ -77,10 +77,24 @@ spec:
       [0, 1, 2].map(i, variables.labels[i].filter(k, variables.reserved.exists(r, k.startsWith(r))).map(k, variables.fieldPaths[i] + ".labels: '" + k + "'") +
         variables.annotations[i].filter(k, variables.reserved.exists(r, k.startsWith(r))).map(k, variables.fieldPaths[i] + ".annotations: '" + k + "'"))
         .filter(bad, bad.size() > 0)
-  validations:
-  # An object that is created with a finalizer comes from clusterctl move or a backup, so its name is not
+  # The contract does not prescribe the name of a machine's kind, so only the usual names of other roles are rejected.
+  # The controller has the same pattern.
+  - name: otherRoles
+    expression: >-
+      ['bootstrapSpec', 'bootstrapRef', 'infrastructureSpec', 'infrastructureRef'].filter(field,
+        variables.spec[?field].?kind.orValue('').matches('(Cluster|ControlPlane|MachinePool)(Template)?$') &&
+        variables.spec[?field].?kind != variables.oldSpec[?field].?kind)
+  # An object that is created with a finalizer comes from clusterctl move or a backup, so its name and its kinds are not
   # checked.
-  - expression: oldObject != null || object.metadata.name.size() <= 63 || object.metadata.?finalizers.orValue([]).size() > 0
+  - name: restored
+    expression: oldObject == null && object.metadata.?finalizers.orValue([]).size() > 0
+  validations:
+  - expression: variables.restored || variables.otherRoles.size() == 0
+    messageExpression: >-
+      'spec.' + variables.otherRoles[0] + '.kind: this kind describes a cluster, a control plane or a MachinePool: ' +
+      "use the provider's kind for one Machine"
+    reason: Forbidden
+  - expression: variables.restored || oldObject != null || object.metadata.name.size() <= 63
     message: "metadata.name: must be at most 63 characters, because the Machine gets the same name, which is used as a hostname and a label value"
     reason: Forbidden
   # An unknown time zone causes an evaluation error, not false. The API server then shows the expression

@@ -80,7 +80,7 @@ func (r Reader) missingPrerequisites(ctx context.Context, sm *v1alpha1.Scheduled
 		}
 		mapping, err := r.management.RESTMapper().RESTMapping(kind)
 		if meta.IsNoMatchError(err) {
-			addMissing("There is no provider CRD for kind %s", kind)
+			missing = append(missing, fmt.Sprintf("There is no provider CRD for kind %s: install its provider, or correct the kind.", kind))
 		}
 		if isConnectionError(err) {
 			return missing, err

@@ -42,6 +42,8 @@ var (
 	durationPattern    = regexp.MustCompile(`^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$`)
 	versionPattern     = regexp.MustCompile(`^v?(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)(-[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?(\+[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?$`)
 	kindPattern        = regexp.MustCompile(`^[A-Z][A-Za-z0-9]*$`)
+	// otherRolePattern matches the kinds that providers have for other roles. The admission policy has the same pattern.
+	otherRolePattern = regexp.MustCompile(`(Cluster|ControlPlane|MachinePool)(Template)?$`)
 )
 
 // reservedKeyPrefixes lists the label and annotation key prefixes that a spec may not set on the objects that the
@@ -128,6 +130,7 @@ func validateChild(root *field.Path, role, otherRole string, embedded *v1alpha1.
 		if !kindPattern.MatchString(template.Kind) || !strings.HasSuffix(template.Kind, clusterv1.TemplateSuffix) {
 			errs = append(errs, field.Invalid(refPath.Child("kind"), template.Kind, "the kind must be in CamelCase and end in Template, such as KubeadmConfigTemplate"))
 		}
+		errs = append(errs, validateRole(refPath.Child("kind"), template.Kind)...)
 		if template.Name == "" {
 			errs = append(errs, field.Required(refPath.Child("name"), "the name of the template is required"))
 		} else if problems := apivalidation.NameIsDNSSubdomain(template.Name, false); len(problems) > 0 {
@@ -146,6 +149,7 @@ func validateChild(root *field.Path, role, otherRole string, embedded *v1alpha1.
 	if !kindPattern.MatchString(embedded.Kind) {
 		errs = append(errs, field.Invalid(specPath.Child("kind"), embedded.Kind, "must be a kind in CamelCase, such as KubeadmConfig"))
 	}
+	errs = append(errs, validateRole(specPath.Child("kind"), embedded.Kind)...)
 	if raw := embedded.Spec.Raw; len(raw) > 0 {
 		var object map[string]any
 		if json.Unmarshal(raw, &object) != nil {
@@ -158,6 +162,16 @@ func validateChild(root *field.Path, role, otherRole string, embedded *v1alpha1.
 	}
 	return errs
 }
+
+func validateRole(path *field.Path, kind string) field.ErrorList {
+	if HasOtherRole(kind) {
+		return field.ErrorList{field.Invalid(path, kind, "this kind describes a cluster, a control plane or a MachinePool: use the provider's kind for one Machine")}
+	}
+	return nil
+}
+
+// HasOtherRole reports whether a kind describes a cluster, a control plane or a MachinePool, or is the template of one.
+func HasOtherRole(kind string) bool { return otherRolePattern.MatchString(kind) }
 
 func validateGroup(path *field.Path, group, otherRole string) field.ErrorList {
 	if advice := ValidateProviderGroup(group, otherRole); advice != "" {

@@ -82,6 +82,10 @@ func TestValidateNamesInvalidFieldAndRemedy(t *testing.T) {
 		{"apiVersion of three parts", func(s *spec) { s.BootstrapSpec.APIVersion = "a.b/c/d" }, []string{"spec.bootstrapSpec.apiVersion", "group/version"}},
 		{"kind", func(s *spec) { s.BootstrapSpec.Kind = "kubeadm config" }, []string{"spec.bootstrapSpec.kind", "CamelCase"}},
 		{"not a template", func(s *spec) { s.InfrastructureRef.Kind = "DockerMachine" }, []string{"spec.infrastructureRef.kind", "Template"}},
+		{"the template of a cluster", func(s *spec) { s.InfrastructureRef.Kind = "AWSClusterTemplate" }, []string{"spec.infrastructureRef.kind", "for one Machine"}},
+		{"the template of a MachinePool", func(s *spec) { s.InfrastructureRef.Kind = "AWSMachinePoolTemplate" }, []string{"spec.infrastructureRef.kind", "for one Machine"}},
+		{"an embedded control plane", func(s *spec) { s.BootstrapSpec.Kind = "KubeadmControlPlane" }, []string{"spec.bootstrapSpec.kind", "for one Machine"}},
+		{"a template without Machine in its kind", func(s *spec) { s.InfrastructureRef.Kind = "ClusterHostTemplate" }, nil},
 		{"no template name", func(s *spec) { s.InfrastructureRef.Name = "" }, []string{"spec.infrastructureRef.name"}},
 		{"embedded spec is no object", func(s *spec) { s.BootstrapSpec.Spec.Raw = []byte(`[]`) }, []string{"spec.bootstrapSpec.spec", "object"}},
 		{"reserved label", func(s *spec) {

@@ -60,6 +60,7 @@ const (
 	earlyRemedy       = "must be auto, or a duration of at most 24h in hours, minutes and seconds, such as 10m"
 	groupRemedy       = "must be the API group of a Cluster API provider and a version, such as bootstrap.cluster.x-k8s.io/v1beta2"
 	refGroupRemedy    = "must be the API group of a Cluster API provider without a version, such as infrastructure.cluster.x-k8s.io"
+	roleRemedy        = "this kind describes a cluster, a control plane or a MachinePool: use the provider's kind for one Machine"
 	reservedRemedy    = "reserved: use a key without a prefix, or with a domain of your own, such as example.com/team"
 	taintKeyRemedy    = "must be a qualified name, such as workload or example.com/workload"
 	taintRemedy       = "this prefix is reserved (5spot.finos.org, kubernetes.io and k8s.io with their subdomains, aether.io, node.cluster.x-k8s.io): use a key without a prefix"
@@ -308,6 +309,16 @@ var rules = []rule{
 			{embedded("bootstrap", "infrastructure.cluster.x-k8s.io/v1beta2", "HostMachine"), []string{"spec.bootstrapSpec.apiVersion", "must not be an infrastructure provider's API group: use a bootstrap provider's group, such as bootstrap.cluster.x-k8s.io/v1beta2"}},
 			{embedded("infrastructure", "bootstrap.cluster.x-k8s.io/v1beta2", "KubeadmConfig"), []string{"spec.infrastructureSpec.apiVersion", "must not be a bootstrap provider's API group: use an infrastructure provider's group, such as infrastructure.cluster.x-k8s.io/v1beta2"}},
 		}...),
+	},
+	{
+		name:    "a kind does not describe a cluster, a control plane or a MachinePool",
+		accepts: []string{template("infrastructure", "infrastructure.cluster.x-k8s.io", "ClusterHostTemplate", "workers")},
+		refuses: []refusal{
+			{template("infrastructure", "infrastructure.cluster.x-k8s.io", "AWSClusterTemplate", "workers"), []string{"spec.infrastructureRef.kind", roleRemedy}},
+			{template("infrastructure", "infrastructure.cluster.x-k8s.io", "AWSMachinePoolTemplate", "workers"), []string{"spec.infrastructureRef.kind", roleRemedy}},
+			{template("bootstrap", "controlplane.cluster.x-k8s.io", "KubeadmControlPlaneTemplate", "workers"), []string{"spec.bootstrapRef.kind", roleRemedy}},
+			{embedded("infrastructure", "infrastructure.cluster.x-k8s.io/v1beta2", "AWSCluster"), []string{"spec.infrastructureSpec.kind", roleRemedy}},
+		},
 	},
 	{
 		name: "an embedded object's kind is in CamelCase",

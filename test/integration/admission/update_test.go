@@ -44,6 +44,18 @@ var _ = Describe("A stored ScheduledMachine", func() {
 	})
 })
 
+var _ = It("A ScheduledMachine with the template of a cluster can be restored, edited and corrected", func(ctx context.Context) {
+	object := with(template("infrastructure", "infrastructure.cluster.x-k8s.io", "HostClusterTemplate", "workers"))
+	object.SetName("wrong-kind")
+	object.SetFinalizers([]string{v1alpha1.ScheduledMachineFinalizer})
+	expectations.Create(ctx, admin, object)
+	Expect(admin.Patch(ctx, object, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`)))).To(Succeed())
+
+	Expect(dryRunPatch(ctx, admin, object, `{"spec":{"killSwitch":true}}`)).To(Succeed())
+	Expect(dryRunPatch(ctx, admin, object, `{"spec":{"infrastructureRef":{"kind":"HostMachineTemplate"}}}`)).To(Succeed())
+	Expect(dryRunPatch(ctx, admin, object, `{"spec":{"infrastructureRef":{"kind":"AWSClusterTemplate"}}}`)).To(MatchError(ContainSubstring(roleRemedy)))
+})
+
 var _ = Describe("A ScheduledMachine name longer than 63 characters", func() {
 	It("is rejected, unless the object is moved or restored from a backup", func(ctx context.Context) {
 		object := with("{}")

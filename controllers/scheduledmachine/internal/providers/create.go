@@ -43,7 +43,7 @@ func (r Client) CheckContract(ctx context.Context, c Source) error {
 	crd, err := r.CRDMetadata(ctx, c.Kind)
 	switch {
 	case apierrors.IsNotFound(err):
-		return fmt.Errorf("spec.%s refers to kind %s, but there is no CustomResourceDefinition %s: install its provider", c.SpecField(), c.Kind, crd.Name)
+		return fmt.Errorf("spec.%s refers to kind %s, but there is no CustomResourceDefinition %s: install its provider, or correct the kind", c.SpecField(), c.Kind, crd.Name)
 	case err != nil:
 		return err
 	}
