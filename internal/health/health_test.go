@@ -72,6 +72,7 @@ func TestJudgeReturnsTheWorstFinding(t *testing.T) {
 		{"Ready/True/OutOfWindow ObjectsValid/True/VersionSkew", 0, "Warning VersionSkew"},
 		{"Ready/True/OutOfWindow ObjectsValid/False/VersionSkew", 0, "Problem VersionSkew"},
 		{"Ready/True/Ready NodeGated/True/StartupTaint", 0, "Progressing StartupTaint"},
+		{"Ready/True/Ready NodeHeld/False/PendingTaintMissing", 0, "Warning PendingTaintMissing"},
 		{"Ready/False/NodeMissing NodeGated/True/StartupTaint", 0, "Problem NodeMissing"},
 		{"Ready/True/FromALaterRelease", 0, "OK FromALaterRelease"},
 		{"Ready/False/FromALaterRelease", 0, "Problem FromALaterRelease"},

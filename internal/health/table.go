@@ -135,6 +135,7 @@ var Conditions = []struct {
 	{"Paused", metav1.ConditionTrue},
 	{"NodeCordoned", metav1.ConditionTrue},
 	{"NodeGated", metav1.ConditionTrue},
+	{"NodeHeld", metav1.ConditionFalse},
 	{"NodeLeftBehind", metav1.ConditionTrue},
 	{"IdleCheckFailed", metav1.ConditionTrue},
 	{"ReclaimArmed", metav1.ConditionFalse},

@@ -193,10 +193,10 @@ func (a *Answer) addFact(message string) {
 }
 
 // addFaults adds each condition for which `kubectl 5spot status` would show a warning or a problem. It omits the
-// given types, and a conflict, which the sections about taints describe.
+// given types, and a conflict or a hold, which the sections about taints describe.
 func (a *Answer) addFaults(o conditions.Getter, omitted ...string) {
 	for _, c := range o.GetConditions() {
-		isOmitted := c.Type == v1alpha1.TaintOwnershipConflictCondition || slices.Contains(omitted, c.Type)
+		isOmitted := c.Type == v1alpha1.TaintOwnershipConflictCondition || c.Type == v1alpha1.NodeHeldCondition || slices.Contains(omitted, c.Type)
 		if !isOmitted && health.JudgeFaults([]metav1.Condition{c}).NeedsAttention() {
 			a.addFact(c.Message)
 		}
