@@ -192,7 +192,7 @@ const (
 	// DeleteFailedReason: the management cluster rejected the deletion of an object. The message contains the
 	// error.
 	DeleteFailedReason = "DeleteFailed"
-	// TemplateNotFoundReason: the template named in bootstrapRef or infrastructureRef does not exist.
+	// TemplateNotFoundReason: a template does not exist, or the pool in templatesFrom has no usable template.
 	TemplateNotFoundReason = "TemplateNotFound"
 	// VersionMissingReason: the bootstrap provider needs a Kubernetes version, but spec.version is not set and
 	// the Cluster reports no control plane version to use as the default.
@@ -224,8 +224,9 @@ const (
 	// ObjectsNotCheckedReason: the dry run gave no result, usually because a provider's webhook is
 	// unreachable. The dry run will be retried.
 	ObjectsNotCheckedReason = "NotChecked"
-	// VersionSkewReason: the control plane does not support a new Machine with spec.version. This is a warning,
-	// unless versionSkewPolicy is Wait. In that case the condition is False, and no Machine is created.
+	// VersionSkewReason: the control plane does not support the version of a new Machine. This is a warning,
+	// unless versionSkewPolicy is Wait. In that case the condition is False, and no Machine is created. It is also a
+	// warning if the machine image has given the running Machine an unsupported kubelet.
 	VersionSkewReason = "VersionSkew"
 	// ControlPlaneNotStableReason: the control plane is being upgraded or provisioned. If versionSkewPolicy is
 	// Wait, no Machine is created until that has finished.
@@ -246,8 +247,8 @@ const (
 const (
 	// MachineUpToDateReason: the Machine matches the current spec.
 	MachineUpToDateReason = "UpToDate"
-	// NextMachineReason: a change to the spec or to the control plane's version only applies to the next Machine.
-	// The message lists the changes and explains how to replace the Machine now.
+	// NextMachineReason: a change to the spec, its pool or the control plane's version only applies to the next Machine. The message
+	// lists the changes and explains how to replace the Machine now. Or the machine image has an older kubelet than the Machine's version.
 	NextMachineReason = "NextMachine"
 	// MachineAdoptedReason: the Machine was adopted, for example from 5-Spot, so the spec that it was created from
 	// is unknown. The condition is Unknown until the next Machine is created.

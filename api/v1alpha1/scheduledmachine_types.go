@@ -22,8 +22,8 @@ import (
 )
 
 // ScheduledMachineSpec defines when a Machine exists and which taints its Node has.
-// +kubebuilder:validation:XValidation:rule=`has(self.bootstrapSpec) != has(self.bootstrapRef)`,message=`set exactly one of bootstrapSpec and bootstrapRef`,fieldPath=.bootstrapSpec
-// +kubebuilder:validation:XValidation:rule=`has(self.infrastructureSpec) != has(self.infrastructureRef)`,message=`set exactly one of infrastructureSpec and infrastructureRef`,fieldPath=.infrastructureSpec
+// +kubebuilder:validation:XValidation:rule=`has(self.bootstrapSpec) != has(self.bootstrapRef) || has(self.templatesFrom) && !has(self.bootstrapRef)`,message=`set exactly one of bootstrapSpec and bootstrapRef, or set templatesFrom instead`,fieldPath=.bootstrapSpec
+// +kubebuilder:validation:XValidation:rule=`has(self.infrastructureSpec) != has(self.infrastructureRef) || has(self.templatesFrom) && !has(self.infrastructureRef)`,message=`set exactly one of infrastructureSpec and infrastructureRef, or set templatesFrom instead`,fieldPath=.infrastructureSpec
 type ScheduledMachineSpec struct {
 	// clusterName is the name of the Cluster, in the same namespace, that the
 	// Machine belongs to. It cannot be changed.
@@ -38,8 +38,14 @@ type ScheduledMachineSpec struct {
 	// +required
 	Schedule Schedule `json:"schedule,omitzero"`
 
+	// templatesFrom names a pool of the same Cluster. The pool supplies the bootstrap template, the infrastructure
+	// template, the version and the failure domain, except those that this spec sets. A change of the pool applies to
+	// the next Machine. The pool's taints, labels and timeouts are not copied, and the Machine does not belong to the pool.
+	// +optional
+	TemplatesFrom *PoolReference `json:"templatesFrom,omitempty"`
+
 	// bootstrapSpec is the bootstrap object to create with each Machine.
-	// Exactly one of bootstrapSpec and bootstrapRef must be set.
+	// It cannot be combined with bootstrapRef. Without templatesFrom, one of the two is required.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`!has(self.apiVersion) || !self.apiVersion.startsWith('infrastructure.')`,message=`must not be an infrastructure provider's API group: use a bootstrap provider's group, such as bootstrap.cluster.x-k8s.io/v1beta2`,fieldPath=.apiVersion
 	BootstrapSpec *EmbeddedObject `json:"bootstrapSpec,omitempty"`
@@ -50,7 +56,7 @@ type ScheduledMachineSpec struct {
 	BootstrapRef *TemplateReference `json:"bootstrapRef,omitempty"`
 
 	// infrastructureSpec is the infrastructure object to create with each Machine.
-	// Exactly one of infrastructureSpec and infrastructureRef must be set.
+	// It cannot be combined with infrastructureRef. Without templatesFrom, one of the two is required.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`!has(self.apiVersion) || !self.apiVersion.startsWith('bootstrap.')`,message=`must not be a bootstrap provider's API group: use an infrastructure provider's group, such as infrastructure.cluster.x-k8s.io/v1beta2`,fieldPath=.apiVersion
 	InfrastructureSpec *EmbeddedObject `json:"infrastructureSpec,omitempty"`
@@ -61,7 +67,9 @@ type ScheduledMachineSpec struct {
 	InfrastructureRef *TemplateReference `json:"infrastructureRef,omitempty"`
 
 	// version is the Kubernetes version of the Machine, such as v1.36.4. A change applies to the next Machine.
-	// It defaults to the control plane's version, unless bootstrapSpec.spec has its own version field.
+	// It defaults to the version of the pool in templatesFrom. Without one, it defaults to the control plane's version,
+	// unless bootstrapSpec.spec has its own version field. If the machine image contains the kubelet, the version must
+	// match that image.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=256
@@ -185,7 +193,7 @@ type ScheduledMachineSpec struct {
 
 	// failureDomain is the failure domain, such as an availability zone, in which the Machine is created. It
 	// should be one of the names in the Cluster's status.failureDomains. A change applies to the next Machine.
-	// By default, the infrastructure provider chooses the failure domain.
+	// It defaults to the failure domain of the pool in templatesFrom. Without one, the infrastructure provider chooses.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=256
@@ -276,6 +284,16 @@ type EmbeddedMetadata struct {
 	// +optional
 	// +kubebuilder:validation:MaxProperties=64
 	Annotations map[string]string `json:"annotations,omitempty"`
+}
+
+// PoolReference refers to a pool of the ScheduledMachine's Cluster.
+type PoolReference struct {
+	// machineDeployment is either the name of a MachineDeployment or its name in the Cluster's topology. It can have 0
+	// replicas.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	MachineDeployment string `json:"machineDeployment,omitempty"`
 }
 
 // TemplateReference refers to a template in the ScheduledMachine's namespace.

@@ -56,7 +56,8 @@ const (
 	// PoolSchedulePausedReason: a pool has missed a transition because the pool, its Cluster or another
 	// ScheduledPool that matches it is paused. A paused ScheduledPool also blocks a new value of a taint.
 	PoolSchedulePausedReason = "SchedulePaused"
-	// PoolNotFoundReason: no MachineDeployment or MachinePool of workers matches the ScheduledPool.
+	// PoolNotFoundReason: no MachineDeployment or MachinePool of workers matches the ScheduledPool, or the
+	// templatesFrom of a ScheduledMachine.
 	PoolNotFoundReason = "PoolNotFound"
 )
 

@@ -30,9 +30,16 @@ spec:
   - name: changed
     expression: >-
       ['bootstrapSpec', 'bootstrapRef', 'infrastructureSpec', 'infrastructureRef', 'machineTemplate', 'killIfCommands', 'version',
-      'failureDomain', 'readinessGates', 'minReadySeconds']
+      'failureDomain', 'readinessGates', 'minReadySeconds', 'templatesFrom']
       .filter(field, field in variables.spec &&
         (!(field in variables.oldSpec) || variables.spec[field] != variables.oldSpec[field]))
+  # True if this request makes a pool supply a template: it names the pool, or it removes the spec's own source.
+  - name: takesFromPool
+    expression: >-
+      'templatesFrom' in variables.changed || 'templatesFrom' in variables.spec &&
+      ['bootstrap', 'infrastructure'].exists(role,
+        (role + 'Spec' in variables.oldSpec || role + 'Ref' in variables.oldSpec) &&
+        !(role + 'Spec' in variables.spec || role + 'Ref' in variables.spec))
   # The API groups and kinds to authorize, in the order bootstrapSpec, bootstrapRef, infrastructureSpec,
   # infrastructureRef. An entry is '' if the field needs no check. A clone has its template's group, and the
   # template's kind without the Template suffix.
@@ -109,9 +116,18 @@ spec:
       'spec.infrastructureRef: ' + variables.user + ' may not get ' + variables.spec.infrastructureRef.kind.lowerAscii() + 's.' +
       variables.groups[3] + ' ' + variables.spec.infrastructureRef.name + variables.where +
       ': use a template that you may read, or ask an administrator for this permission'
+  # A policy cannot see the pool's templates, or resolve a name in the topology. A user who may patch all
+  # MachineDeployments can already create Machines from these templates, by scaling the pool.
+  - expression: >-
+      !variables.takesFromPool ||
+      authorizer.group('cluster.x-k8s.io').resource('machinedeployments').namespace(request.namespace).check('patch').allowed()
+    reason: Forbidden
+    messageExpression: >-
+      'spec.templatesFrom: ' + variables.user + ' may not patch all machinedeployments.cluster.x-k8s.io' + variables.where +
+      ': use bootstrapRef and infrastructureRef, or ask an administrator for this permission'
   # Every checked field affects the Machine, so any change requires permission to create Machines.
   - expression: >-
-      variables.changed.size() == 0 ||
+      variables.changed.size() == 0 && !variables.takesFromPool ||
       authorizer.group('cluster.x-k8s.io').resource('machines').namespace(request.namespace).check('create').allowed()
     reason: Forbidden
     messageExpression: >-

@@ -165,6 +165,7 @@ func (w *world) require(holds bool, guarantee, format string, args ...any) {
 
 // checkWrite runs before each write of the manager takes effect.
 func (w *world) checkWrite(verb, kind string) {
+	w.require(!slices.Contains(poolKinds, kind), "The pool does not notice", "the manager writes the %s", kind)
 	if verb == "delete" {
 		w.checkNoAccidentalRemoval(kind)
 	}
@@ -191,6 +192,7 @@ func (w *world) checkQuietState() {
 		return
 	}
 	w.checkTaintsHaveOneOwner()
+	w.checkMachineFollowsPool()
 	if w.canAct() && !w.isMachinePaused() {
 		w.checkItConverges()
 		w.checkStatusIsTrue()
@@ -205,7 +207,7 @@ func (w *world) checkNoAccidentalRemoval(kind string) {
 	const guarantee = "No accidental removal"
 	switch wanted := w.wish(); kind {
 	case "Machine":
-		w.require(wanted == shouldStop || wanted == shouldStopNow, guarantee, "the Machine should %s", wanted)
+		w.require(wanted == shouldStop || wanted == shouldStopNow || w.isOutdatedWithoutHost(), guarantee, "the Machine should %s", wanted)
 		w.require(!w.isPaused(), guarantee, "the ScheduledMachine is paused")
 	case "ScheduleOverride":
 		w.require(w.overrideAt(time.Now()) == "", guarantee, "the manager deleted an override that has not expired")
@@ -315,7 +317,7 @@ func (w *world) checkItConverges() {
 	}
 	deleted := w.machine() == nil || w.isTerminating()
 	w.require(deleted || !overdue || w.rejectsDeletions, guarantee, "the Machine still exists")
-	w.require(w.machine() != nil || w.wish() != shouldRun, guarantee, "there is no Machine")
+	w.require(w.machine() != nil || w.wish() != shouldRun || !w.hasTemplates() || w.awaitsRestoredMachine(), guarantee, "there is no Machine")
 }
 
 func (w *world) checkStatusIsTrue() {
@@ -326,6 +328,12 @@ func (w *world) checkStatusIsTrue() {
 	isLeftBehind := conditions.GetReason(sm, v1alpha1.NodeLeftBehindCondition) == v1alpha1.NodeWithoutMachineReason
 	w.require(!isLeftBehind || w.hasHostWithoutMachine(), guarantee, "no host is left behind")
 	switch wanted := w.wish(); {
+	case w.lacksPool():
+		isExcused := wanted == shouldStay || wanted == shouldStopNow
+		w.require(ready.Status == metav1.ConditionFalse || isExcused, guarantee, "the missing pool is not reported: %v", ready)
+	case wanted == shouldRun && w.machine() == nil && w.awaitsRestoredMachine():
+		w.require(ready.Status == metav1.ConditionFalse, guarantee, "the wait for the restore is not reported: %v", ready)
+	case !w.hasTemplates(): // Templates are polled, so their deletion is reported within an hour.
 	case w.hasHostWithoutMachine():
 		isKept := wanted != shouldStay && w.overrideAt(time.Now()) != "Reclaimed" && w.hours() != nil
 		w.require(!isKept || isLeftBehind && ready.Status == metav1.ConditionFalse, guarantee, "the host without a Machine is not reported: %v", ready)

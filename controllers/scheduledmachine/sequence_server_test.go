@@ -162,6 +162,10 @@ func (s *server) List(_ context.Context, list client.ObjectList, _ ...client.Lis
 		if machine := get[clusterv1.Machine](s); machine != nil {
 			list.Items = []clusterv1.Machine{*machine}
 		}
+	case *clusterv1.MachineDeploymentList:
+		if pool := get[clusterv1.MachineDeployment](s); pool != nil {
+			list.Items = []clusterv1.MachineDeployment{*pool}
+		}
 	case *corev1.NamespaceList:
 		list.Items = []corev1.Namespace{{ObjectMeta: metav1.ObjectMeta{Name: "jobs"}}}
 	case *corev1.PodList:

@@ -49,12 +49,14 @@ var sequenceCount = 25
 
 // TestSequences searches for a sequence of steps that breaks a guarantee. Pass -rapid.checks for more sequences,
 // and -rapid.seed=0 for new ones.
-func TestSequences(t *testing.T) { checkSequences(t, withControlPlane) }
+func TestSequences(t *testing.T) { checkSequences(t, withControlPlane, nil) }
 
 // In a Cluster without a control plane, the manager drains the Node.
-func TestSequencesWithoutAControlPlane(t *testing.T) { checkSequences(t, withoutControlPlane) }
+func TestSequencesWithoutAControlPlane(t *testing.T) { checkSequences(t, withoutControlPlane, nil) }
 
-func checkSequences(t *testing.T, kind clusterKind) {
+func TestSequencesWithTemplatesFromAPool(t *testing.T) { checkSequences(t, withControlPlane, gpuPool) }
+
+func checkSequences(t *testing.T, kind clusterKind, templatesFrom *v1alpha1.PoolReference) {
 	property.CheckSequences(t, sequenceCount, func(rt *rapid.T) {
 		var stopped any // rapid ends a sequence with a panic, which must reach it outside the bubble.
 		var stack []byte
@@ -64,7 +66,7 @@ func checkSequences(t *testing.T, kind clusterKind) {
 					stack = debug.Stack()
 				}
 			}()
-			runSequence(rt, kind)
+			runSequence(rt, kind, templatesFrom)
 		})
 		switch stopped := stopped.(type) {
 		case nil:
@@ -80,11 +82,11 @@ func checkSequences(t *testing.T, kind clusterKind) {
 	})
 }
 
-func runSequence(t *rapid.T, kind clusterKind) {
+func runSequence(t *rapid.T, kind clusterKind, templatesFrom *v1alpha1.PoolReference) {
 	spec := v1alpha1.ScheduledMachineSpec{
 		Schedule: everyOtherHour("even"), GracefulShutdownTimeout: pick(t, "20m", "0s", "5m"), NodeDrainTimeout: pick(t, "5m", "1h"),
 		ShutdownWhenIdle: pick(t, false, true), ShutdownNotice: pick(t, nil, []string{notice}), KillIfCommands: []string{"game"},
-		NodeTaints: []v1alpha1.NodeTaint{{Key: declaredTaint, Effect: "NoSchedule"}},
+		NodeTaints: []v1alpha1.NodeTaint{{Key: declaredTaint, Effect: "NoSchedule"}}, TemplatesFrom: templatesFrom,
 	}
 	time.Sleep(30 * time.Minute)
 	w := newWorldIn(kind, spec)
@@ -113,6 +115,9 @@ func runSequence(t *rapid.T, kind clusterKind) {
 		w.run(d)
 	}
 	actions["wait again"] = actions["wait"]
+	if w.followsPool {
+		maps.Copy(actions, w.poolSteps())
+	}
 	t.Repeat(actions)
 }
 
@@ -242,7 +247,11 @@ func (w *world) operatorSteps() map[string]func(*rapid.T) {
 			w.log("a Pod runs on the Node: %t", get[corev1.Pod](w.workload) != nil)
 		},
 		"restore": func(t *rapid.T) {
-			order := rapid.Permutation(managementKinds[:len(managementKinds)-1]).Draw(t, "order")
+			kinds := managementKinds[:len(managementKinds)-1]
+			if w.followsPool {
+				kinds = slices.Concat(kinds, poolKinds)
+			}
+			order := rapid.Permutation(kinds).Draw(t, "order")
 			age := pick(t, 0, time.Hour, 26*time.Hour)
 			w.disconnected = pick(t, false, true)
 			w.log("export everything, and after %s restore %v and then the Cluster; Cluster API is disconnected: %t", age, order, w.disconnected)

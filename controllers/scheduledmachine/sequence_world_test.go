@@ -69,6 +69,9 @@ type world struct {
 	// requests lists what the manager has sent to the management cluster, including Events.
 	requests []string
 	kind     clusterKind
+	// followsPool is true if the spec has templatesFrom. rotations counts the versions of that pool.
+	followsPool bool
+	rotations   int
 	// drainable is since when the manager has been able to remove the Machine, for the same wish and spec.
 	drainable observation
 	// leavingSeen is like stopSeen, but includes killSwitch.
@@ -126,8 +129,15 @@ func newWorldIn(kind clusterKind, spec v1alpha1.ScheduledMachineSpec) *world {
 	embed := func(kind schema.GroupVersionKind) *v1alpha1.EmbeddedObject {
 		return &v1alpha1.EmbeddedObject{APIVersion: kind.GroupVersion().String(), Kind: kind.Kind}
 	}
-	spec.ClusterName, spec.BootstrapSpec, spec.InfrastructureSpec = clusterKey.Name, embed(providerKinds[0]), embed(providerKinds[1])
-	spec.Version = "v1.36.0" // Without it, a Warning would hide every verdict of OK.
+	spec.ClusterName = clusterKey.Name
+	w.followsPool = spec.TemplatesFrom != nil
+	if w.followsPool {
+		w.rotatePool()
+	} else {
+		spec.BootstrapSpec = embed(providerKinds[0])
+		spec.InfrastructureSpec = embed(providerKinds[1])
+		spec.Version = "v1.36.0" // Without it, a Warning would hide every verdict of OK.
+	}
 	w.management.put(&clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: clusterKey.Namespace, Name: clusterKey.Name}})
 	w.management.put(&v1alpha1.ScheduledMachine{ObjectMeta: worker, Spec: spec})
 	w.startManager()
@@ -157,7 +167,7 @@ func (w *world) startManager() {
 		{Reconciler: scheduledmachine.WithoutManager(&scheduledmachine.Reconciler{
 			Client: cached, Cache: syncedCache{}, APIReader: live, StatusCache: statusCache, Recorder: recorder, Clock: clock.RealClock{},
 			Nodes: w.nodesToDrain(),
-		}), watches: managementKinds},
+		}), watches: append([]string{"MachineDeployment"}, managementKinds...)},
 		{Reconciler: &nodetaints.Reconciler{Client: cached, Nodes: keeper, Clock: clock.RealClock{}}, minDelay: time.Minute,
 			watches: append([]string{"ScheduledMachine", "Machine", "Cluster", "Node"}, bookingNames...)},
 		{Reconciler: &reclaim.Reconciler{Client: cached, Nodes: &keeper.Nodes, Status: writer, Clock: clock.RealClock{}}, minDelay: time.Hour,

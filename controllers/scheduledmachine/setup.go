@@ -42,6 +42,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
@@ -61,6 +62,8 @@ const controllerName = "scheduledmachine"
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=sharedschedules,verbs=get;list;watch
 // Check whether the Cluster exists, is paused or is being deleted.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=clusters,verbs=get;list;watch
+// Read the templates, the version and the failure domain of the pool in spec.templatesFrom.
+// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machinedeployments,verbs=list;watch
 // Create and delete Machines on schedule, and keep their metadata up to date.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines,verbs=get;list;watch;create;patch;delete
 // Read the Cluster API contract labels on the CRDs of bootstrap and infrastructure kinds. Only metadata is read.
@@ -102,6 +105,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Watches(&clusterv1.Machine{}, r.warnAboutDrainTimeouts()).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(index.ScheduledMachinesOf(r.Client)),
 			builder.WithPredicates(filter, predicate.Or[client.Object](index.ClusterLifecycle(), preflight.ClusterChanged))).
+		Watches(&clusterv1.MachineDeployment{}, handler.EnqueueRequestsFromMapFunc(index.PoolFollowers(r.Client)), builder.WithPredicates(templates.PoolChanged)).
 		Watches(&v1alpha1.ScheduleOverride{}, handler.EnqueueRequestsFromMapFunc(overrides.MapToTarget(v1alpha1.ScheduledMachineOverrideSuffix))).
 		Watches(&v1alpha1.ScheduleOverride{}, enqueueScheduleUsers(r.Client)).
 		Watches(&v1alpha1.Booking{}, bookings.EnqueueMachine()).

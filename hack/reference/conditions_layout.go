@@ -62,13 +62,13 @@ var conditionSections = []section{{
 	text:  "### ObjectsValid",
 	id:    "Reasons of ObjectsValid",
 	block: "ObjectsAcceptedReason",
-	add:   []string{"NameTakenReason", "CreateFailedReason", "TemplateNotFoundReason", "SSHKeyNotFoundReason", "VersionMissingReason"},
+	add:   []string{"NameTakenReason", "CreateFailedReason", "TemplateNotFoundReason", "PoolNotFoundReason", "SSHKeyNotFoundReason", "VersionMissingReason"},
 }, {
 	text: "### MachineReady\n\n" +
 		"If none of these reasons applies, the condition mirrors the Machine's `Ready` condition, including its reason.",
 	id:    "Reasons of MachineReady",
 	block: "NoMachineReason",
-	add:   []string{"VersionSkewReason", "ControlPlaneNotStableReason", "RequestsBlockedReason", "NodeWithoutMachineReason"},
+	add:   []string{"VersionSkewReason", "ControlPlaneNotStableReason", "PoolNotFoundReason", "RequestsBlockedReason", "NodeWithoutMachineReason"},
 }, {
 	text:  "### MachineUpToDate",
 	id:    "Reasons of MachineUpToDate",

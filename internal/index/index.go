@@ -124,17 +124,31 @@ func Ours(o metav1.Object, filter string) bool {
 // ScheduledMachinesOf maps a Cluster to its ScheduledMachines.
 func ScheduledMachinesOf(c client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		list := &v1alpha1.ScheduledMachineList{} // The items are shared with the cache and must not be modified.
-		if err := c.List(ctx, list, client.InNamespace(o.GetNamespace()), client.MatchingFields{clusterNameIndex: o.GetName()}, client.UnsafeDisableDeepCopy); err != nil {
-			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the ScheduledMachines of a Cluster", "Cluster", client.ObjectKeyFromObject(o))
-			return nil
-		}
-		requests := make([]reconcile.Request, 0, len(list.Items))
-		for i := range list.Items {
+		return requestsInCluster(ctx, c, client.ObjectKeyFromObject(o), func(*v1alpha1.ScheduledMachine) bool { return true })
+	}
+}
+
+// PoolFollowers maps a MachineDeployment to the ScheduledMachines of its Cluster that have spec.templatesFrom.
+func PoolFollowers(c client.Reader) handler.MapFunc {
+	return func(ctx context.Context, o client.Object) []reconcile.Request {
+		cluster := client.ObjectKey{Namespace: o.GetNamespace(), Name: o.(*clusterv1.MachineDeployment).Spec.ClusterName}
+		return requestsInCluster(ctx, c, cluster, func(sm *v1alpha1.ScheduledMachine) bool { return sm.Spec.TemplatesFrom != nil })
+	}
+}
+
+func requestsInCluster(ctx context.Context, c client.Reader, cluster client.ObjectKey, matches func(*v1alpha1.ScheduledMachine) bool) []reconcile.Request {
+	list := &v1alpha1.ScheduledMachineList{} // The items are shared with the cache and must not be modified.
+	if err := c.List(ctx, list, client.InNamespace(cluster.Namespace), client.MatchingFields{clusterNameIndex: cluster.Name}, client.UnsafeDisableDeepCopy); err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the ScheduledMachines of a Cluster", "Cluster", cluster)
+		return nil
+	}
+	requests := make([]reconcile.Request, 0, len(list.Items))
+	for i := range list.Items {
+		if matches(&list.Items[i]) {
 			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])})
 		}
-		return requests
 	}
+	return requests
 }
 
 // TakingFrom lists the objects whose schedule refers to the given SharedSchedule. The items are shared with

@@ -84,6 +84,9 @@ func Machine(s Situation) Answer {
 	if !isPaused {
 		a.Because = append(a.Because, describeOutcome(sm.Status.Outcome)...)
 	}
+	if sm.Spec.TemplatesFrom != nil && conditions.IsTrue(sm, v1alpha1.ObjectsValidCondition) {
+		a.addReason(fmt.Sprintf("Each new Machine follows MachineDeployment %s (spec.templatesFrom).", sm.Spec.TemplatesFrom.MachineDeployment))
+	}
 	a.addFailedWindow(sm.Status.LastFailedWindow)
 	a.addFaults(sm, v1alpha1.PausedCondition)
 	a.addFact(conditions.GetMessage(sm, v1alpha1.NodeGatedCondition))

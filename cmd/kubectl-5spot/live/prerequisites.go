@@ -76,7 +76,7 @@ func (r Reader) missingPrerequisites(ctx context.Context, sm *v1alpha1.Scheduled
 			gvk := schema.FromAPIVersionAndKind(source.embedded.APIVersion, source.embedded.Kind)
 			kind, version = gvk.GroupKind(), gvk.Version
 		default:
-			continue // Validation rejects a spec that sets neither field.
+			continue // The template of a pool is unknown.
 		}
 		mapping, err := r.management.RESTMapper().RESTMapping(kind)
 		if meta.IsNoMatchError(err) {

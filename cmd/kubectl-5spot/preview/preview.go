@@ -172,10 +172,19 @@ func With(objects inputs.Objects, readErr error, now time.Time, at string, weeks
 	p.declared = explain.Situation{ScheduledMachine: sm, Pool: &explain.Pool{Taints: inherited}}.Declared()
 	p.Taints = explain.Taints(&corev1.Node{}, p.declared)
 	if sm.Spec.HoldUntilTainted {
-		p.Taints = append(p.Taints, explain.Taint{Text: v1alpha1.PendingTaint + ":NoSchedule keeps Pods off the Node until it has all declared taints (holdUntilTainted)."})
+		p.Taints = append(p.Taints, explain.Taint{Text: describeHold(p.Creates)})
 	}
 	p.addNotice(sm.Spec.ShutdownNotice, shutdown.ForMachine(sm.Spec))
 	return p, nil
+}
+
+// describeHold returns the sentence about holdUntilTainted. The manager adds the taint only to a KubeadmConfig.
+func describeHold(created []Object) string {
+	text := v1alpha1.PendingTaint + ":NoSchedule keeps Pods off the Node until it has all declared taints (holdUntilTainted)"
+	if slices.ContainsFunc(created, func(o Object) bool { return o.Kind == "KubeadmConfig" }) {
+		return text + "."
+	}
+	return text + ", but only if the bootstrap configuration registers the Node with it. Only a KubeadmConfig gets it automatically."
 }
 
 func (p *Preview) addNotice(entries []string, policy shutdown.Policy) {
@@ -261,6 +270,9 @@ func createdObjects(sm *v1alpha1.ScheduledMachine) []Object {
 	child := func(field string, embedded *v1alpha1.EmbeddedObject, template *v1alpha1.TemplateReference) Object {
 		if embedded != nil {
 			return Object{Kind: embedded.Kind, Name: sm.Name, Detail: "from spec." + field + "Spec"}
+		}
+		if template == nil { // The pool was not read, so the kind is unknown.
+			return Object{Kind: "The " + field + " object", Name: sm.Name, Detail: "from MachineDeployment " + sm.Spec.TemplatesFrom.MachineDeployment}
 		}
 		return Object{Kind: strings.TrimSuffix(template.Kind, clusterv1.TemplateSuffix), Name: sm.Name, Detail: "from " + template.Kind + " " + template.Name}
 	}

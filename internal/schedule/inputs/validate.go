@@ -85,8 +85,10 @@ func (o Objects) validateLifecycleFields() field.ErrorList {
 // the creation of a Machine, but not its scheduled deletion.
 func (o Objects) validateMachineFields() field.ErrorList {
 	spec, root := o.ScheduledMachine.Spec, field.NewPath("spec")
-	errs := validateChild(root, "bootstrap", "infrastructure", spec.BootstrapSpec, spec.BootstrapRef)
-	errs = append(errs, validateChild(root, "infrastructure", "bootstrap", spec.InfrastructureSpec, spec.InfrastructureRef)...)
+	errs := ValidateSources(spec)
+	if spec.TemplatesFrom != nil && spec.TemplatesFrom.MachineDeployment == "" {
+		errs = append(errs, field.Required(root.Child("templatesFrom", "machineDeployment"), "the name of a MachineDeployment is required"))
+	}
 	if t := spec.MachineTemplate; t != nil {
 		errs = append(errs, validateMetadata(root.Child("machineTemplate"), t.Labels, t.Annotations)...)
 	}
@@ -116,13 +118,24 @@ func parseDuration(value string) (time.Duration, bool) {
 	return d, true
 }
 
+// ValidateSources checks the fields from which the bootstrap and infrastructure objects are created.
+func ValidateSources(spec v1alpha1.ScheduledMachineSpec) field.ErrorList {
+	hasPool := spec.TemplatesFrom != nil
+	return slices.Concat(
+		validateChild("bootstrap", "infrastructure", spec.BootstrapSpec, spec.BootstrapRef, hasPool),
+		validateChild("infrastructure", "bootstrap", spec.InfrastructureSpec, spec.InfrastructureRef, hasPool))
+}
+
 // validateChild checks the embedded object or template reference for one provider role, "bootstrap" or
 // "infrastructure".
-func validateChild(root *field.Path, role, otherRole string, embedded *v1alpha1.EmbeddedObject, template *v1alpha1.TemplateReference) field.ErrorList {
-	specPath, refPath := root.Child(role+"Spec"), root.Child(role+"Ref")
+func validateChild(role, otherRole string, embedded *v1alpha1.EmbeddedObject, template *v1alpha1.TemplateReference, hasPool bool) field.ErrorList {
+	specPath := field.NewPath("spec", role+"Spec")
+	refPath := field.NewPath("spec", role+"Ref")
 	switch {
+	case embedded == nil && template == nil && hasPool:
+		return nil
 	case embedded == nil && template == nil:
-		return field.ErrorList{field.Required(specPath, "set exactly one of "+role+"Spec and "+role+"Ref")}
+		return field.ErrorList{field.Required(specPath, "set exactly one of "+role+"Spec and "+role+"Ref, or set templatesFrom instead")}
 	case embedded != nil && template != nil:
 		return field.ErrorList{field.Forbidden(refPath, "set exactly one of "+role+"Spec and "+role+"Ref")}
 	case template != nil:

@@ -57,6 +57,11 @@ func TestValidateNamesInvalidFieldAndRemedy(t *testing.T) {
 		{"clusterName not ASCII", func(s *spec) { s.ClusterName = "clüster" }, []string{"spec.clusterName"}},
 		{"day", func(s *spec) { s.Schedule.DaysOfWeek = []string{"monday"} }, []string{"spec.schedule.daysOfWeek[0]"}},
 		{"no bootstrap", func(s *spec) { s.BootstrapSpec = nil }, []string{"spec.bootstrapSpec", "exactly one"}},
+		{"the bootstrap template of a pool", func(s *spec) {
+			s.BootstrapSpec = nil
+			s.TemplatesFrom = &v1alpha1.PoolReference{MachineDeployment: "gpu"}
+		}, nil},
+		{"a pool without a name", func(s *spec) { s.TemplatesFrom = &v1alpha1.PoolReference{} }, []string{"spec.templatesFrom.machineDeployment"}},
 		{"two infrastructures", func(s *spec) {
 			s.InfrastructureSpec = &v1alpha1.EmbeddedObject{}
 		}, []string{"spec.infrastructureRef", "exactly one"}},

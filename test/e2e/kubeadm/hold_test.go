@@ -36,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
 // fromDocs uses the spec of the documented batch-worker, with this suite's Cluster, infrastructure
@@ -62,19 +63,41 @@ func fromDocs(kubeletArgs ...bootstrapv1.Arg) change {
 	}
 }
 
+// followingPool replaces the embedded specs with a pool of 0 replicas, whose templates have the same content.
+func followingPool(name string) change {
+	return func(sm *v1alpha1.ScheduledMachine) {
+		GinkgoHelper()
+		meta := metav1.ObjectMeta{Namespace: sm.Namespace, Name: name + "-pool"}
+		config := &bootstrapv1.KubeadmConfigTemplate{ObjectMeta: meta}
+		Expect(json.Unmarshal(sm.Spec.BootstrapSpec.Spec.Raw, &config.Spec.Template.Spec)).To(Succeed())
+		expectations.Create(ctx, env.Client, config)
+		host := &infrav1.HostMachineTemplate{ObjectMeta: meta}
+		host.Spec.Template.Spec.Backend = infrav1.KubeletBackend
+		expectations.Create(ctx, env.Client, host)
+		md := environment.MachineDeployment(cluster, meta.Name, meta.Name, 0)
+		md.Spec.Template.Spec.Bootstrap.ConfigRef.Kind = "KubeadmConfigTemplate"
+		expectations.Create(ctx, env.Client, md)
+
+		sm.Spec.TemplatesFrom = &v1alpha1.PoolReference{MachineDeployment: md.Name}
+		sm.Spec.BootstrapSpec = nil
+		sm.Spec.InfrastructureSpec = nil
+		sm.Spec.Version = ""
+	}
+}
+
 func expectRunning(pod *corev1.Pod) {
 	GinkgoHelper()
 	Eventually(expectations.Get(ctx, workload.Client, pod)).Should(HaveField("Status.Phase", corev1.PodRunning))
 }
 
 var _ = DescribeTable("holdUntilTainted keeps pending Pods off the Node of the documented ScheduledMachine",
-	func(name string, stopManager bool, kubeletArgs []bootstrapv1.Arg, wantTaints []string) {
+	func(name string, stopManager bool, kubeletArgs []bootstrapv1.Arg, wantTaints []string, changes ...change) {
 		var intolerant []*corev1.Pod
 		for i := range 10 {
 			intolerant = append(intolerant, createPod(fmt.Sprint(name, "-", i), name, func(p *corev1.Pod) { p.Spec.Tolerations = nil }))
 		}
 		tolerant := createPod(name+"-tolerant", name)
-		sm := create(name, fromDocs(kubeletArgs...))
+		sm := create(name, append([]change{fromDocs(kubeletArgs...)}, changes...)...)
 
 		By("waiting until Cluster API has initialized the Node, which has no CNI yet")
 		node := expectations.Get(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}})
@@ -102,6 +125,7 @@ var _ = DescribeTable("holdUntilTainted keeps pending Pods off the Node of the d
 	},
 	Entry("while the manager runs", "held-running", false, nil, []string{batch}),
 	Entry("if the manager is stopped when the Node becomes Ready", "held-stopped", true, nil, []string{batch}),
+	Entry("if the templates come from a pool", "held-follower", true, nil, []string{batch}, followingPool("held-follower")),
 	Entry("if a kubelet argument registers another taint", "held-argument", true,
 		[]bootstrapv1.Arg{{Name: "register-with-taints", Value: new("dedicated=ml:PreferNoSchedule")}},
 		[]string{batch, "dedicated=ml:PreferNoSchedule"}),

@@ -67,8 +67,10 @@ func fromTemplate(name, spec string) change {
 // failed.
 func create(name string, changes ...change) *v1alpha1.ScheduledMachine {
 	GinkgoHelper()
-	sm := environment.ScheduledMachine(cluster, name, append([]change{environment.Taints(batch)}, changes...)...)
-	sm.Spec.InfrastructureSpec.Spec.Raw = []byte(`{"backend":"kubelet"}`)
+	onRealNode := func(sm *v1alpha1.ScheduledMachine) {
+		sm.Spec.InfrastructureSpec.Spec.Raw = []byte(`{"backend":"kubelet"}`)
+	}
+	sm := environment.ScheduledMachine(cluster, name, append([]change{environment.Taints(batch), onRealNode}, changes...)...)
 	expectations.Create(ctx, env.Client, sm)
 	DeferCleanup(func() {
 		if node, err := env.Kubelets.Node(client.ObjectKeyFromObject(sm)); err == nil && CurrentSpecReport().Failed() {

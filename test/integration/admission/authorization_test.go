@@ -226,3 +226,33 @@ var _ = Describe("The authorization policy, when a ScheduledMachine is changed,"
 		Expect(admin.Get(ctx, client.ObjectKeyFromObject(object), object.DeepCopy())).To(WithTransform(apierrors.IsNotFound, BeTrue()))
 	})
 })
+
+var _ = Describe("The authorization policy, for templatesFrom,", Ordered, func() {
+	const onlyPool = "{templatesFrom: {machineDeployment: gpu}, bootstrapSpec: null, infrastructureSpec: null}"
+	patchPools := may("patch", "cluster.x-k8s.io", "machinedeployments")
+	rejected := refusedBecause("spec.templatesFrom: user one-pool may not patch all machinedeployments.cluster.x-k8s.io in namespace default")
+	var allPools, onePool client.Client
+
+	BeforeAll(func(ctx context.Context) {
+		allPools = user(ctx, "all-pools", createMachines, patchPools)
+		onePool = user(ctx, "one-pool", createMachines, createKubeadmConfigs, createHostMachines, may("patch", "cluster.x-k8s.io", "machinedeployments", "gpu"))
+	})
+
+	It("requires permission to patch all MachineDeployments, besides the other permissions", func(ctx context.Context) {
+		Expect(try(ctx, allPools, with(onlyPool))).To(Succeed())
+		Expect(try(ctx, onePool, with(onlyPool))).To(rejected)
+		Expect(try(ctx, user(ctx, "only-pools", patchPools), with(onlyPool))).To(refusedBecause("may not create machines.cluster.x-k8s.io"))
+		Expect(try(ctx, allPools, with("{templatesFrom: {machineDeployment: gpu}, bootstrapSpec: null}"))).To(refusedBecause("may not create hostmachines"))
+	})
+
+	It("requires that permission to change the pool or to take another template from it, but not for other edits", func(ctx context.Context) {
+		object := with("{templatesFrom: {machineDeployment: gpu}, bootstrapSpec: null}")
+		object.SetName("follower")
+		expectations.Create(ctx, admin, object)
+		for _, body := range []string{`{"spec":{"templatesFrom":{"machineDeployment":"other"}}}`, `{"spec":{"infrastructureSpec":null}}`} {
+			Expect(dryRunPatch(ctx, onePool, object, body)).To(rejected)
+			Expect(dryRunPatch(ctx, allPools, object, body)).To(Succeed())
+		}
+		Expect(dryRunPatch(ctx, onePool, object, `{"spec":{"killSwitch":true,"version":"v1.36.3"}}`)).To(Succeed())
+	})
+})

@@ -486,11 +486,14 @@ func durations(field string) rule {
 }
 
 func oneOf(child, templateKind string) rule {
+	const pool = "templatesFrom: {machineDeployment: workers}"
 	group := child + ".cluster.x-k8s.io"
 	return rule{
-		name:    "exactly one of " + child + "Spec and " + child + "Ref",
-		accepts: []string{template(child, group, templateKind, "workers")},
+		name:    "exactly one of " + child + "Spec and " + child + "Ref is set, or neither with templatesFrom",
+		accepts: []string{template(child, group, templateKind, "workers"), "{" + pool + "}", fmt.Sprintf("{%s, %sSpec: null}", pool, child)},
 		refuses: []refusal{
+			{fmt.Sprintf("{templatesFrom: {}, %sSpec: null}", child), []string{"spec.templatesFrom.machineDeployment: Required value"}},
+			{fmt.Sprintf("{%s, %sRef: {apiGroup: %s, kind: %s, name: workers}}", pool, child, group, templateKind), []string{fmt.Sprintf("set exactly one of %[1]sSpec and %[1]sRef", child)}},
 			{fmt.Sprintf("{%sSpec: null}", child), []string{fmt.Sprintf("spec.%sSpec", child), fmt.Sprintf("set exactly one of %[1]sSpec and %[1]sRef", child)}},
 			{fmt.Sprintf("{%sRef: {apiGroup: %s, kind: %s, name: workers}}", child, group, templateKind), []string{fmt.Sprintf("spec.%sSpec", child), fmt.Sprintf("set exactly one of %[1]sSpec and %[1]sRef", child)}},
 		},

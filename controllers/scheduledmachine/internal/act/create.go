@@ -113,6 +113,8 @@ func (a *Actor) createChild(ctx context.Context, s state.Snapshot, c providers.S
 	}
 	if template != nil {
 		providers.RecordTemplate(s.ScheduledMachine, obj, template)
+	}
+	if template != nil && !c.IsFromPool {
 		if err := objects.EnsureTemplateOwner(ctx, s.Cluster, template); err != nil {
 			return s, err
 		}

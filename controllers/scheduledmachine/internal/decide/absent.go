@@ -38,6 +38,8 @@ func forAbsent(s state.Snapshot, done Attempts) Step {
 	obsolete := s.ObsoleteChildren()
 	keptUntil := restoreDeadline(s, obsolete)
 	switch {
+	case s.Want == schedule.On && s.FromPool.Problem != nil:
+		return Step{Problem: s.FromPool.Problem}
 	case s.ReadErr != nil:
 		return Step{Err: s.ReadErr}
 	case s.Want == schedule.On && s.NameConflict != nil:

@@ -139,7 +139,7 @@ func forRunning(s state.Snapshot, done Attempts) Step {
 		// preserve the deletion timestamp.
 		return deleteBecause(s, "its infrastructure object no longer exists")
 	case isOutdatedWithoutHost(s):
-		return deleteBecause(s, "the spec changed before it had a host, so it will be replaced")
+		return deleteBecause(s, describeChange(s)+" changed before it had a host, so it will be replaced")
 	case s.Templates.HasCorrection:
 		return deleteBecause(s, "its template changed before it had a host, so it will be replaced")
 	case terminating >= 0:
@@ -151,11 +151,29 @@ func forRunning(s state.Snapshot, done Attempts) Step {
 	}
 }
 
-// isOutdatedWithoutHost reports whether the Machine should be replaced now, because it never had a host and the spec
-// has changed, usually to correct that failure. The Machine is kept until the preflight check has run for the new
-// spec, and if that check fails.
+// isOutdatedWithoutHost reports whether the Machine should be replaced now, because it never had a host and the next
+// one would differ, usually to correct that failure. The Machine is kept until the preflight check has run for the new
+// spec and the new values of the pool, and if that check fails.
 func isOutdatedWithoutHost(s state.Snapshot) bool {
 	valid := preflight.Current(s.ScheduledMachine)
 	isAccepted := valid != nil && valid.Status != metav1.ConditionFalse
-	return state.NeverHadHost(s.Machine) && isAccepted && desired.IsOutdated(s)
+	isPoolAccepted := s.ScheduledMachine.Spec.TemplatesFrom == nil || s.Templates.IsPoolAccepted
+	return state.NeverHadHost(s.Machine) && isAccepted && isPoolAccepted && (desired.IsOutdated(s) || missedUpgrade(s))
+}
+
+// missedUpgrade reports whether the control plane has moved to a later minor version than the Machine has. A patch
+// version does not count, because a webhook that pins it would cause endless replacements.
+func missedUpgrade(s state.Snapshot) bool {
+	return desired.IsBehindControlPlane(s, s.Creation.Version) && !preflight.IsSameMinor(s.Machine.Spec.Version, s.Creation.Version)
+}
+
+func describeChange(s state.Snapshot) string {
+	switch {
+	case missedUpgrade(s):
+		return "the control plane's version"
+	case s.ScheduledMachine.Spec.TemplatesFrom != nil:
+		return "the spec or its pool"
+	default:
+		return "the spec"
+	}
 }

@@ -99,6 +99,9 @@ func TestNextChoosesTheActionForEachState(t *testing.T) {
 		{"open: no host, and a webhook changed the failure domain", NewSnapshot(schedule.On, inZone("a"), Provisioning, Checked(), func(o *state.Snapshot) {
 			o.Machine.Spec.FailureDomain = "b"
 		}), None, ""},
+		{"open: no host, and the control plane has the next minor version", NewSnapshot(schedule.On, atVersion("v1.35.2"), Provisioning, atVersion("v1.36.0"), Checked()), DeleteMachine, deleting},
+		{"open: no host, and the control plane has a later patch", NewSnapshot(schedule.On, atVersion("v1.36.0"), Provisioning, atVersion("v1.36.3"), Checked()), None, ""},
+		{"open: a host, and the control plane has the next minor version", NewSnapshot(schedule.On, atVersion("v1.35.2"), Running, atVersion("v1.36.0"), Checked()), None, ""},
 		{"open: a terminating Machine", NewSnapshot(schedule.On, Terminating), None, deleting},
 		{"open: a terminating Machine with an outdated timeout", NewSnapshot(schedule.On, Terminating, ShortDrainTimeout), UpdateMachine, deleting},
 
@@ -211,4 +214,9 @@ func TestPostponedDeletionContinuesWhileExceptionsAreMissing(t *testing.T) {
 	conditions.Set(o.ScheduledMachine, NewCondition(v1alpha1.MachineReadyCondition, metav1.ConditionFalse, v1alpha1.RequestsBlockedReason, ""))
 	o = state.Evaluate(inputs.Objects{ScheduledMachine: o.ScheduledMachine, Cluster: o.Cluster, Machine: o.Machine}, Noon)
 	NewWithT(t).Expect(Next(o, Attempts{}).Action).To(Equal(DeleteMachine))
+}
+
+// atVersion sets the version of the control plane.
+func atVersion(version string) Change {
+	return func(o *state.Snapshot) { o.Creation.Version = version }
 }

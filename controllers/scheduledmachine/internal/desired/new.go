@@ -43,7 +43,7 @@ func NewMachine(s state.Snapshot) *clusterv1.Machine {
 			Namespace:   sm.Namespace,
 			Name:        sm.Name,
 			Labels:      Labels(sm, nil),
-			Annotations: util.MergeMap(map[string]string{v1alpha1.SourceHashAnnotation: providers.MachineHash(sm.Spec).String()}, template.Annotations),
+			Annotations: util.MergeMap(map[string]string{v1alpha1.SourceHashAnnotation: providers.MachineHash(s.FilledSpec()).String()}, template.Annotations),
 			// The Cluster is an additional owner. When the Cluster is deleted, Cluster API then deletes the Machine as
 			// soon as the Cluster's lifecycle hooks allow it, even if this controller is not running.
 			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(sm, state.ScheduledMachineKind), providers.ClusterOwner(s.Cluster)},
@@ -54,7 +54,7 @@ func NewMachine(s state.Snapshot) *clusterv1.Machine {
 		Spec: clusterv1.MachineSpec{
 			ClusterName:       sm.Spec.ClusterName,
 			Version:           s.Creation.Version,
-			FailureDomain:     sm.Spec.FailureDomain,
+			FailureDomain:     s.FilledSpec().FailureDomain,
 			ReadinessGates:    readinessGates(sm.Spec),
 			MinReadySeconds:   sm.Spec.MinReadySeconds,
 			InfrastructureRef: reference(s.Sources.Infrastructure),

@@ -17,8 +17,10 @@ limitations under the License.
 package desired
 
 import (
+	"fmt"
 	"strings"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/preflight"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 )
@@ -27,19 +29,20 @@ import (
 // updated in place. They apply to the next Machine.
 func ChangedFields(s state.Snapshot) []string {
 	var changed []string
+	spec := s.FilledSpec()
 	// If the hash is unchanged, a webhook or a provider caused any difference, and the next Machine would have it too.
-	if spec := s.ScheduledMachine.Spec; providers.HashOf(s.Machine) != providers.MachineHash(spec) {
+	if providers.HashOf(s.Machine) != providers.MachineHash(spec) {
 		// Cluster API adds a "v" prefix to the Machine's version if it is missing.
 		if spec.Version != "" && "v"+strings.TrimPrefix(spec.Version, "v") != s.Machine.Spec.Version {
-			changed = append(changed, "spec.version")
+			changed = append(changed, s.FromPool.VersionField())
 		}
 		if spec.FailureDomain != "" && spec.FailureDomain != s.Machine.Spec.FailureDomain {
-			changed = append(changed, "spec.failureDomain")
+			changed = append(changed, s.FromPool.FailureDomainField())
 		}
 	}
 	for _, c := range s.Sources.All() {
 		if !s.MachineUses(c) { // The spec now specifies a different kind.
-			changed = append(changed, "spec."+c.SpecField())
+			changed = append(changed, sourceField(s, c))
 			continue
 		}
 		obj := s.Children.Get(c.Role)
@@ -48,7 +51,7 @@ func ChangedFields(s state.Snapshot) []string {
 		}
 		hash := providers.HashOf(obj)
 		if hash.Spec != c.Hash.Spec {
-			changed = append(changed, "spec."+c.SpecField())
+			changed = append(changed, sourceField(s, c))
 		}
 		if hash.Hold != c.Hash.Hold {
 			changed = append(changed, "spec.holdUntilTainted")
@@ -57,9 +60,23 @@ func ChangedFields(s state.Snapshot) []string {
 	return changed
 }
 
+func sourceField(s state.Snapshot, c providers.Source) string {
+	if c.IsFromPool {
+		return fmt.Sprintf("the %s template of MachineDeployment %s", c.Role, s.FromPool.Pool)
+	}
+	return "spec." + c.SpecField()
+}
+
+// IsBehindControlPlane reports whether the next Machine gets the control plane's version, and that version is later than
+// the current Machine's.
+func IsBehindControlPlane(s state.Snapshot, nextVersion string) bool {
+	next := preflight.Subject{ScheduledMachine: s.ScheduledMachine, Sources: s.Sources, FromPool: s.FromPool}
+	return next.FollowsControlPlane() && preflight.IsOlder(s.Machine.Spec.Version, nextVersion)
+}
+
 // IsOutdated reports whether the Machine was created from another spec. Unlike [ChangedFields], the hash also reveals
 // a version or failure domain that was removed from the spec.
 func IsOutdated(s state.Snapshot) bool {
 	hash := providers.HashOf(s.Machine)
-	return hash.IsKnown() && hash != providers.MachineHash(s.ScheduledMachine.Spec) || len(ChangedFields(s)) > 0
+	return hash.IsKnown() && hash != providers.MachineHash(s.FilledSpec()) || len(ChangedFields(s)) > 0
 }

@@ -54,7 +54,7 @@ func (o *Observer) readChildren(ctx context.Context, s state.Snapshot) state.Sna
 }
 
 // childKinds returns the kinds that the ScheduledMachine's bootstrap and infrastructure objects can have.
-// It skips API groups that validation rejects: such objects are never created, and the manager may lack
+// It skips the kinds that validation rejects: such objects are never created, and the manager may lack
 // permission to read them.
 //
 // The result is sorted so that a failing read produces the same error each time. Otherwise every retry
@@ -62,7 +62,8 @@ func (o *Observer) readChildren(ctx context.Context, s state.Snapshot) state.Sna
 func childKinds(s state.Snapshot) []schema.GroupKind {
 	kinds := sets.Set[schema.GroupKind]{}
 	for _, c := range s.Sources.All() {
-		if inputs.ValidateProviderGroup(c.Kind.Group, string(c.Role.Other())) == "" && s.MachineUses(c) {
+		isValid := inputs.ValidateProviderGroup(c.Kind.Group, string(c.Role.Other())) == "" && !inputs.HasOtherRole(c.Kind.Kind)
+		if isValid && s.MachineUses(c) {
 			kinds.Insert(c.Kind)
 		}
 	}

@@ -95,3 +95,9 @@ func TestFindLeftoverNamesObjectsOfThePreviousMachine(t *testing.T) {
 		NewWithT(t).Expect(newObserver(c, c).findLeftover(t.Context(), NewSnapshot(schedule.On, metal3))).To(BeEmpty())
 	})
 }
+
+// The manager may not read such a kind, and the error would block the deletion of the ScheduledMachine.
+func TestChildKindsOmitsTheKindOfACluster(t *testing.T) {
+	s := NewSnapshot(schedule.Gone, func(o *state.Snapshot) { o.ScheduledMachine.Spec.InfrastructureRef.Kind = "AWSClusterTemplate" })
+	NewWithT(t).Expect(childKinds(s)).To(ConsistOf(HaveField("Kind", "KubeadmConfig")))
+}

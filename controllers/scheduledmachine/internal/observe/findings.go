@@ -33,7 +33,7 @@ func (o *Observer) Findings(ctx context.Context, s state.Snapshot, result decide
 	if s.Machine == nil {
 		return found
 	}
-	if !state.IsDeleting(s.Machine) && len(s.SpecErrors) == 0 && s.Cluster != nil {
+	if !state.IsDeleting(s.Machine) && len(s.SpecErrors) == 0 && s.Cluster != nil && s.FromPool.Problem == nil {
 		found.Comparison = o.compare(ctx, s)
 		if awaitsHostFromTemplate(s) {
 			found.RecheckAt = requeue.Earliest(found.RecheckAt, s.Now.Add(templatePollInterval))

@@ -37,6 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
@@ -62,13 +63,17 @@ type Observer struct {
 // Forget drops what is remembered about a ScheduledMachine that this controller no longer reconciles.
 func (o *Observer) Forget(key client.ObjectKey) { o.preflight.Forget(key) }
 
-// Schedule reads the inputs of a schedule from the cache, and evaluates it. The snapshot has no Machine yet.
+// Schedule reads the inputs of a schedule and the pool from the cache, and evaluates them. The snapshot has no Machine yet.
 func (o *Observer) Schedule(ctx context.Context, sm *v1alpha1.ScheduledMachine, c clock.PassiveClock) (state.Snapshot, error) {
 	in, err := inputs.Read(ctx, o.Objects.Client, sm)
 	if err != nil {
 		return state.Snapshot{}, err
 	}
-	return state.Evaluate(in, c.Now()), nil
+	s := state.Evaluate(in, c.Now())
+	if sm.Spec.TemplatesFrom != nil {
+		s = s.WithPool(templates.Read(ctx, o.Objects.Client, sm))
+	}
+	return s, nil
 }
 
 // Machine replaces the objects of a snapshot with only the Machine. It reads the cache unless from is [state.Live].
@@ -129,8 +134,12 @@ func (o *Observer) readForMachine(ctx context.Context, s state.Snapshot) state.S
 	if awaitsHostFromTemplate(s) {
 		s.Templates = o.findCorrection(ctx, s)
 	}
-	if s.Want == schedule.On && state.LacksRequiredVersion(machine) && s.ReadErr == nil {
+	switch {
+	case s.Want != schedule.On, s.ReadErr != nil, s.FromPool.Problem != nil:
+	case state.LacksRequiredVersion(machine):
 		s.Creation.Version, s.ReadErr = o.preflight.MachineVersion(ctx, o.subject(s))
+	case state.NeverHadHost(machine):
+		s.Creation.Version, _ = o.preflight.MachineVersion(ctx, o.subject(s).ForStatus()) // After an error, the Machine is kept.
 	}
 	s.Node.IsMissing = o.Drainer != nil && s.SearchesForNode() && o.Drainer.FindsNoNode(ctx, machine)
 	s.Node.NeedsDrain = o.mustDrain(ctx, s)
@@ -139,7 +148,7 @@ func (o *Observer) readForMachine(ctx context.Context, s state.Snapshot) state.S
 
 // readWithoutMachine completes a snapshot that has no Machine. It stops at the first error.
 func (o *Observer) readWithoutMachine(ctx context.Context, s state.Snapshot) state.Snapshot {
-	isDue := s.Want == schedule.On
+	isDue := s.Want == schedule.On && s.FromPool.Problem == nil
 	if s.Want != schedule.Keep || s.Reason == v1alpha1.DisabledReason { // A disabled schedule still reports a restored host.
 		s = o.readChildren(ctx, s)
 	}
@@ -160,6 +169,7 @@ func (o *Observer) readWithoutMachine(ctx context.Context, s state.Snapshot) sta
 
 // Confirm repeats all reads on the API server. If the user now asks for something else than the cache shows, it returns
 // the cached snapshot as [state.Outdated], and the watch event for that change triggers the next reconcile.
+// It does not read the pool again, which decides about no Machine that has a host.
 func (o *Observer) Confirm(ctx context.Context, cached state.Snapshot) (state.Snapshot, error) {
 	outdated := cached
 	outdated.Freshness = state.Outdated
@@ -178,7 +188,7 @@ func (o *Observer) Confirm(ctx context.Context, cached state.Snapshot) (state.Sn
 	if annotations.HasPaused(sm) || in.Cluster != nil && annotations.IsPaused(in.Cluster, sm) {
 		return outdated, nil
 	}
-	current, err := o.All(ctx, state.Evaluate(in, cached.Now), state.Live)
+	current, err := o.All(ctx, state.Evaluate(in, cached.Now).WithPool(cached.FromPool), state.Live)
 	if err == nil && current.Want != cached.Want {
 		return outdated, nil
 	}

@@ -35,6 +35,7 @@ import (
 func (o *Observer) subject(s state.Snapshot) preflight.Subject {
 	return preflight.Subject{
 		ScheduledMachine: s.ScheduledMachine, Cluster: s.Cluster, Sources: s.Sources, Objects: o.Objects, Now: s.Now, NextWindow: s.NextActivation, EditedTemplates: s.Templates.Edited,
+		FromPool: s.FromPool, Machine: s.Machine,
 	}
 }
 
@@ -46,11 +47,12 @@ func (o *Observer) checkNextMachine(ctx context.Context, s state.Snapshot, resul
 	if stored := preflight.Current(s.ScheduledMachine); stored != nil {
 		subject.ScheduledMachine.Status.Conditions = []metav1.Condition{*stored}
 	}
-	hasProblem := result.Step.Problem != nil && result.Step.Problem != s.Creation.VersionBlocker
+	problem := result.Step.Problem
+	hasOtherProblem := problem != nil && problem != s.Creation.VersionBlocker && problem != s.FromPool.Problem
 	switch {
 	case result.Err != nil && result.Step.Action == decide.Create:
 		o.preflight.ReportFailedCreation(subject, result.Err)
-	case result.Err != nil, hasProblem, len(s.SpecErrors) > 0, // Another problem must be fixed first.
+	case result.Err != nil, hasOtherProblem, len(s.SpecErrors) > 0, // Another problem must be fixed first.
 		!s.ClusterStays(), state.IsDeleting(s.ScheduledMachine): // There will be no next Machine.
 		o.preflight.Restore(subject)
 	default:

@@ -29,9 +29,10 @@ import (
 // templatePollInterval is how often the templates of a Machine without a host are read, because they are not watched.
 const templatePollInterval = 30 * time.Second
 
-// awaitsHostFromTemplate reports whether an edit of a template would replace the Machine.
+// awaitsHostFromTemplate reports whether an edit of a template or of the pool would replace the Machine.
 func awaitsHostFromTemplate(s state.Snapshot) bool {
-	hasTemplate := s.ScheduledMachine.Spec.InfrastructureRef != nil || s.ScheduledMachine.Spec.BootstrapRef != nil
+	spec := s.ScheduledMachine.Spec
+	hasTemplate := spec.InfrastructureRef != nil || spec.BootstrapRef != nil || spec.TemplatesFrom != nil
 	return hasTemplate && s.Want == schedule.On && state.NeverHadHost(s.Machine)
 }
 
@@ -45,7 +46,9 @@ func (o *Observer) findCorrection(ctx context.Context, s state.Snapshot) state.T
 	var err error
 	s.Templates.Edited, err = readEditedTemplates(ctx, objects, s)
 	hasEdits := err == nil && s.Templates.Edited != providers.Pair[string]{}
-	if hasEdits && s.Children.Infrastructure != nil && o.preflight.AcceptsEdits(o.subject(s)) {
+	isAccepted := o.preflight.AcceptsEdits(o.subject(s))
+	s.Templates.IsPoolAccepted = isAccepted
+	if hasEdits && s.Children.Infrastructure != nil && isAccepted {
 		host, err := objects.ProviderID(ctx, s.Children.Infrastructure) // The Machine shows a host only once it is provisioned.
 		s.Templates.HasCorrection = err == nil && host == ""
 	}

@@ -36,6 +36,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -64,6 +65,10 @@ type Subject struct {
 	Cluster          *clusterv1.Cluster
 	Sources          providers.Pair[providers.Source]
 	Objects          providers.Client
+	// FromPool has the values that the pool in spec.templatesFrom supplies.
+	FromPool templates.Supplied
+	// Machine is the current Machine, or nil.
+	Machine *clusterv1.Machine
 	// Now comes from the clock that evaluates schedules.
 	Now time.Time
 	// NextWindow is the time at which the next Machine will be created, or zero if there is none.
@@ -72,6 +77,11 @@ type Subject struct {
 	NoticeWarning string
 	// EditedTemplates has the versions of the templates that are known to have changed. They are checked without waiting for a poll.
 	EditedTemplates providers.Pair[string]
+}
+
+// spec returns the spec with the values of the pool.
+func (s Subject) spec() v1alpha1.ScheduledMachineSpec {
+	return s.FromPool.Fill(s.ScheduledMachine.Spec)
 }
 
 // ForStatus returns the subject for a result that is only reported, and may therefore come from a recent read.
@@ -95,8 +105,14 @@ type Builder interface {
 
 // Run creates the next Machine and its objects in a dry run, compares the spec with the Cluster, and reports
 // the result in the ObjectsValid condition. The dry run happens after a spec change, when the result of the
-// comparison or a template changes, and before each window. Run returns the time at which to call it again.
+// comparison, the pool or a template changes, and before each window. Run returns the time at which to call it again.
 func (r *Checker) Run(ctx context.Context, s Subject, next Builder) (retryAt time.Time) {
+	if s.FromPool.Problem != nil {
+		findings := []error{s.FromPool.Problem}
+		status.Set(s.ScheduledMachine, objectsValidCondition(findings))
+		r.record(s, findings)
+		return time.Time{} // Pools are watched.
+	}
 	last := r.restore(s)
 	compared := s
 	if last.isSuccess() && !last.hasFindings() { // Otherwise, the user may be waiting for the result of an edit or a repair.
@@ -148,13 +164,15 @@ func (r *Checker) Restore(s Subject) { r.restore(s) }
 
 // restore is like Restore, and returns the result or nil.
 // After a restart, a success in the status counts as the latest result, so that not all checks are repeated at once.
+// The pool may have changed since, so that success does not count if it could cause the replacement of a Machine.
 func (r *Checker) restore(s Subject) *checkResult {
 	if last := r.lastResult(s.ScheduledMachine); last != nil {
 		status.Set(s.ScheduledMachine, last.condition)
 		last.pollAt = requeue.Earliest(last.pollAt, s.nextPoll(last.checked)) // The next window may have moved.
 		return last
 	}
-	if c := Current(s.ScheduledMachine); c != nil && c.Reason == v1alpha1.ObjectsAcceptedReason {
+	mayBeReplaced := s.FromPool.Pool != "" && s.Machine != nil && s.Machine.Spec.ProviderID == ""
+	if c := Current(s.ScheduledMachine); c != nil && c.Reason == v1alpha1.ObjectsAcceptedReason && !mayBeReplaced {
 		restored := r.record(s, nil)
 		restored.checked = time.Time{} // The time of that check is unknown, so the first poll repeats it.
 		restored.pollAt = requeue.Earliest(restored.pollAt, s.Now.Add(restartDelay+s.spreadOver(restartSpread)))
@@ -176,22 +194,28 @@ func (r *Checker) ReportFailedCreation(s Subject, err error) {
 // compareWithCluster returns the errors and warnings about the version and the failure domain of the next Machine.
 func (r *Checker) compareWithCluster(ctx context.Context, s Subject) []error {
 	var findings []error
-	p, err := r.VersionProblem(ctx, s)
+	controlPlane, err := r.readControlPlane(ctx, s)
+	if err != nil {
+		ctrl.LoggerFrom(ctx).V(2).Info("Checked the version against the Cluster only", "error", err.Error())
+	}
+	kubelet := s.kubeletProblem(controlPlane)
+	if kubelet != nil {
+		findings = append(findings, warning{kubelet})
+	}
+	p := s.versionProblem(controlPlane)
 	switch {
 	case p != nil && p.Reason == v1alpha1.VersionSkewReason && s.WaitsForControlPlane():
 		findings = append(findings, p)
 	case p != nil:
 		findings = append(findings, warning{p})
-	case err != nil:
-		ctrl.LoggerFrom(ctx).V(2).Info("Checked the version against the Cluster only", "error", err.Error())
 	}
 	domains := make([]string, len(s.Cluster.Status.FailureDomains))
 	for i, domain := range s.Cluster.Status.FailureDomains {
 		domains[i] = domain.Name
 	}
-	if name := s.ScheduledMachine.Spec.FailureDomain; name != "" && len(domains) > 0 && !slices.Contains(domains, name) {
+	if name := s.spec().FailureDomain; name != "" && len(domains) > 0 && !slices.Contains(domains, name) {
 		findings = append(findings, warning{status.NewProblem(v1alpha1.UnknownFailureDomainReason, fmt.Sprintf(
-			"spec.failureDomain: Cluster %s has no failure domain %s; use one of %s", s.Cluster.Name, name, strings.Join(domains, ", ")))})
+			"%s: Cluster %s has no failure domain %s; use one of %s", s.FromPool.FailureDomainField(), s.Cluster.Name, name, strings.Join(domains, ", ")))})
 	}
 	return findings
 }

@@ -39,6 +39,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -249,4 +250,31 @@ func TestPreflightRetryDelayIsShortAfterAnInconclusiveCheck(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(preflightRetryDelay(v1alpha1.ObjectsNotCheckedReason, time.Hour)).To(Equal(30 * time.Second))
 	g.Expect(preflightRetryDelay(v1alpha1.UnknownFieldReason, time.Hour)).To(Equal(10 * time.Minute))
+}
+
+func TestRunReportsAMissingPoolWithoutRequestsOrPolling(t *testing.T) {
+	g := NewWithT(t)
+	s := newSubject(checked())
+	s.FromPool.Problem = status.NewProblem(v1alpha1.PoolNotFoundReason, "no pool")
+	g.Expect((&Checker{}).Run(t.Context(), s, nil)).To(BeZero())
+	g.Expect(Current(s.ScheduledMachine)).To(And(HaveField("Status", metav1.ConditionFalse), HaveField("Reason", v1alpha1.PoolNotFoundReason)))
+}
+
+func TestResultDoesNotCoverAPoolThatHasChanged(t *testing.T) {
+	g := NewWithT(t)
+	s := newSubject(checked())
+	s.FromPool = templates.Supplied{Pool: "gpu", Version: "v1.36.3"}
+	r := &Checker{}
+	last := r.record(s, nil)
+	g.Expect(last.isDue(t.Context(), s, nil)).To(BeFalse())
+	g.Expect(r.AcceptsEdits(s)).To(BeTrue())
+
+	s.FromPool.Version = "v1.37.0"
+	g.Expect(last.isDue(t.Context(), s, nil)).To(BeTrue())
+	g.Expect(r.AcceptsEdits(s)).To(BeFalse())
+
+	restarted := &Checker{}
+	s.Machine = &clusterv1.Machine{}
+	restarted.Restore(s)
+	g.Expect(restarted.AcceptsEdits(s)).To(BeFalse(), "the status may be older than the change")
 }

@@ -56,6 +56,8 @@ type controlPlaneState struct {
 	external bool
 }
 
+func (s controlPlaneState) isUpgrading() bool { return IsOlder(s.version, s.target) }
+
 // newControlPlaneState combines what a Cluster and its control plane object report. The object is empty if it could
 // not be read. The Cluster's status lists the versions in ascending order, but only in recent Cluster API releases.
 func newControlPlaneState(cluster *clusterv1.Cluster, controlPlane *unstructured.Unstructured) controlPlaneState {
@@ -131,7 +133,7 @@ func (c *controlPlaneCache) recent(s Subject, fingerprint string) (controlPlaneR
 	if !found || last.fingerprint != fingerprint {
 		return last, false
 	}
-	isAtRest := last.err == nil && !last.state.provisioning && !IsOlder(last.state.version, last.state.target)
+	isAtRest := last.err == nil && !last.state.provisioning && !last.state.isUpgrading()
 	return last, time.Since(last.realTime) < ControlPlaneTTL || isAtRest && s.Objects.Freshness.Accepts(last.readAt)
 }
 

@@ -101,11 +101,11 @@ func (d *dryRuns) child(ctx context.Context, c providers.Source) (bool, []error)
 	}
 	d.templates.Set(c.Role, providers.TemplateVersion(template))
 	errs := templateWarnings(c, template)
-	for _, p := range providers.HostWarnings(s.ScheduledMachine.Spec, obj) {
+	for _, p := range providers.HostWarnings(s.spec(), obj) {
 		errs = append(errs, warning{p})
 	}
 	// Add the owner now, because the Cluster may be moved before the first window opens.
-	if template != nil {
+	if template != nil && !c.IsFromPool {
 		errs = append(errs, s.Objects.EnsureTemplateOwner(ctx, s.Cluster, template))
 	}
 	if d.isAcceptedForAll(ctx, obj, metav1.FieldValidationStrict) {
@@ -187,13 +187,14 @@ func templateWarnings(c providers.Source, template *unstructured.Unstructured) [
 	warn := func(detail string) {
 		warnings = append(warnings, warning{status.NewProblem(v1alpha1.TemplateWillGoReason, fmt.Sprintf("spec.%s: %s %s %s", c.SpecField(), template.GetKind(), template.GetName(), detail))})
 	}
-	if _, owned := template.GetLabels()[clusterv1.ClusterTopologyOwnedLabel]; owned {
+	_, isGenerated := template.GetLabels()[clusterv1.ClusterTopologyOwnedLabel]
+	if isGenerated && !c.IsFromPool {
 		warn("is labeled as the generated template of a pool, which Cluster API deletes when that pool changes; " +
-			"refer to a copy without labels. If it already is a copy, remove its label " + clusterv1.ClusterTopologyOwnedLabel)
+			"name that pool in spec.templatesFrom instead. If the template is a copy, remove its label " + clusterv1.ClusterTopologyOwnedLabel)
 	}
-	if util.HasOwner(template.GetOwnerReferences(), clusterv1.GroupVersion.String(), []string{clusterv1.ClusterClassKind}) {
-		warn("is owned by a ClusterClass, whose patches do not apply to a ScheduledMachine; " +
-			"copy the template of a pool of this Cluster without its labels and owners, and refer to the copy")
+	isOfClass := util.HasOwner(template.GetOwnerReferences(), clusterv1.GroupVersion.String(), []string{clusterv1.ClusterClassKind})
+	if isOfClass && !c.IsFromPool {
+		warn("is owned by a ClusterClass, whose patches do not apply to a ScheduledMachine; name a pool of this Cluster in spec.templatesFrom instead")
 	}
 	if detail := providers.TemplateWarning(template); detail != "" {
 		warn(detail)

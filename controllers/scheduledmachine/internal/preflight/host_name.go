@@ -20,6 +20,7 @@ import (
 	"context"
 	"fmt"
 
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
@@ -28,6 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -35,7 +37,7 @@ import (
 // of the same name.
 func SameHostName(c client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		kind := providers.InfrastructureKind(o.(*v1alpha1.ScheduledMachine).Spec)
+		kind := infrastructureKind(ctx, c, o.(*v1alpha1.ScheduledMachine))
 		if !providers.FindsHostByName(kind) {
 			return nil
 		}
@@ -47,12 +49,16 @@ func SameHostName(c client.Reader) handler.MapFunc {
 		var requests []reconcile.Request
 		for i := range list.Items {
 			other := &list.Items[i]
-			if other.Namespace != o.GetNamespace() && providers.InfrastructureKind(other.Spec) == kind {
+			if other.Namespace != o.GetNamespace() && infrastructureKind(ctx, c, other) == kind {
 				requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(other)})
 			}
 		}
 		return requests
 	}
+}
+
+func infrastructureKind(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine) schema.GroupKind {
+	return providers.InfrastructureKind(templates.Read(ctx, c, sm).Fill(sm.Spec))
 }
 
 // hostNameWarnings warns if two ScheduledMachines may claim one virtual machine. This is not an error, because their

@@ -59,6 +59,8 @@ type checkResult struct {
 	condition metav1.Condition
 	uid       types.UID
 	specHash  string
+	// poolHash identifies the values that the pool supplied.
+	poolHash string
 	// findings describes the errors and warnings in the condition that did not come from the dry run.
 	findings string
 	// templates are those that the dry run has used.
@@ -72,7 +74,7 @@ type checkResult struct {
 // isDue reports whether the check must run again. The receiver is nil if there is no result for the current spec.
 func (r *checkResult) isDue(ctx context.Context, s Subject, findings []error) bool {
 	switch {
-	case r == nil, r.findings != fmt.Sprint(findings):
+	case r == nil, r.findings != fmt.Sprint(findings), r.poolHash != s.poolHash():
 		return true
 	case r.isSuccess():
 		return !r.coversEdits(s) || !s.Now.Before(r.pollAt) && !r.renew(ctx, s)
@@ -92,11 +94,14 @@ func (r *checkResult) coversEdits(s Subject) bool {
 	})
 }
 
-// AcceptsEdits reports whether the latest check has used the edited templates, and has not failed.
+// AcceptsEdits reports whether the latest check has used the current values of the pool and the edited templates, and
+// has not failed. ObjectsValid does not show that, because neither changes the ScheduledMachine's generation.
 func (r *Checker) AcceptsEdits(s Subject) bool {
 	last := r.lastResult(s.ScheduledMachine)
-	return last != nil && last.condition.Status != metav1.ConditionFalse && last.coversEdits(s)
+	return last != nil && last.condition.Status != metav1.ConditionFalse && last.poolHash == s.poolHash() && last.coversEdits(s)
 }
+
+func (s Subject) poolHash() string { return providers.HashJSON(s.FromPool) }
 
 func (r *checkResult) hasFindings() bool { return r.findings != fmt.Sprint([]error{}) }
 
@@ -115,7 +120,7 @@ func (r *checkResult) renew(ctx context.Context, s Subject) bool {
 func (r *Checker) record(s Subject, findings []error) *checkResult {
 	result := &checkResult{
 		condition: *Current(s.ScheduledMachine), uid: s.ScheduledMachine.UID, specHash: hashWithoutTaints(s.ScheduledMachine.Spec), findings: fmt.Sprint(findings),
-		realTime: time.Now(), checked: s.Now, pollAt: s.nextPoll(s.Now),
+		realTime: time.Now(), checked: s.Now, pollAt: s.nextPoll(s.Now), poolHash: s.poolHash(),
 	}
 	r.results.Store(client.ObjectKeyFromObject(s.ScheduledMachine), result)
 	return result

@@ -23,11 +23,13 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 )
 
 // cluster returns a Cluster with the given topology version and running control plane versions.
@@ -135,9 +137,9 @@ func TestVersionProblem(t *testing.T) {
 		"only the suffixes differ":      {talos, "v1.36.3", controlPlaneState{"v1.36.3-k0s.0", "v1.36.3+k0s.0", false, false}, ""},
 		"three minor versions older":    {talos, "v1.33.0", stable, ""},
 		"four minor versions older":     {talos, "v1.32.0", stable, "at most 3 minor versions older"},
-		"newer":                         {talos, "v1.37.0", stable, "must not be newer than the API server; remove spec.version"},
+		"newer":                         {talos, "v1.37.0", stable, "must not be newer than the API server; change spec.version and the machine image together"},
 		"another major version":         {talos, "v2.36.0", stable, "major versions"},
-		"older with kubeadm":            {kubeadm, "v1.35.0", stable, "same minor version; remove spec.version"},
+		"older with kubeadm":            {kubeadm, "v1.35.0", stable, "same minor version; change spec.version and the machine image together"},
 		"an upgrade from this version":  {kubeadm, "v1.36.3", upgrading, "being upgraded from v1.36.3 to v1.37.0"},
 		"an upgrade to this version":    {kubeadm, "v1.37.0", upgrading, "being upgraded"},
 		"an upgrade that will not help": {kubeadm, "v1.38.0", upgrading, "must not be newer"},
@@ -180,6 +182,47 @@ func TestControlPlaneCacheKeepsOnlyAStateAtRestForTheStatus(t *testing.T) {
 				}
 				NewWithT(t).Expect(reads).To(Equal(row.reads))
 			})
+		})
+	}
+}
+
+func TestVersionOfThePoolIsUsedAndChecked(t *testing.T) {
+	g := NewWithT(t)
+	s := newSubject(func(s *Subject) {
+		s.Cluster = cluster("v1.37.0", nil)
+		s.FromPool = templates.Supplied{Pool: "gpu", Version: "v1.36.3"}
+	})
+	r := &Checker{}
+	g.Expect(r.MachineVersion(t.Context(), s)).To(Equal("v1.36.3"))
+	g.Expect(r.VersionProblem(t.Context(), s)).To(MatchError(MatchRegexp("the version of MachineDeployment gpu is v1.36.3, but .*; give that pool")))
+}
+
+func TestCompareWithClusterWarnsAboutAnUnsupportedKubeletFromTheImage(t *testing.T) {
+	for name, row := range map[string]struct {
+		machine, kubelet string
+		warns            bool
+	}{
+		"an old image":                      {"v1.36.3", "v1.32.4", true},
+		"a new image":                       {"v1.36.3", "v1.37.0", true},
+		"a Machine without a version":       {"", "v1.32.4+k0s", true},
+		"another patch version and suffix":  {"v1.36.3", "v1.36.1-eks-1", false},
+		"a Machine from before the upgrade": {"v1.35.2", "v1.35.2", false},
+		"a host that was upgraded in place": {"v1.35.2", "v1.36.3", false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			s := newSubject(func(s *Subject) {
+				s.Cluster = cluster("v1.36.3", nil)
+				s.ScheduledMachine.Spec.VersionSkewPolicy = v1alpha1.VersionSkewPolicyWait
+				s.Machine = &clusterv1.Machine{Spec: clusterv1.MachineSpec{Version: row.machine}}
+				s.Machine.Status.NodeInfo = &corev1.NodeSystemInfo{KubeletVersion: row.kubelet}
+			})
+			c := objectsValidCondition((&Checker{}).compareWithCluster(t.Context(), s))
+			g.Expect(IsWarning(&c)).To(Equal(row.warns))
+			if row.warns {
+				g.Expect(c.Reason).To(Equal(v1alpha1.VersionSkewReason))
+				g.Expect(c.Message).To(And(ContainSubstring(row.kubelet), ContainSubstring("change the version and the machine image together")))
+			}
 		})
 	}
 }

@@ -124,7 +124,7 @@ func (r Client) fromTemplate(ctx context.Context, sm *v1alpha1.ScheduledMachine,
 }
 
 // EnsureTemplateOwner adds the Cluster as an owner of the template, as Cluster API does for the templates
-// of MachineDeployments. `clusterctl move` does not move a template that has no owner.
+// of MachineDeployments. `clusterctl move` does not move a template that has no owner. Do not call it for the template of a pool.
 func (r Client) EnsureTemplateOwner(ctx context.Context, cluster *clusterv1.Cluster, template *unstructured.Unstructured) error {
 	owner := ClusterOwner(cluster)
 	if util.HasExactOwnerRef(template.GetOwnerReferences(), owner) {

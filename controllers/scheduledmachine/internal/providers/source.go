@@ -25,6 +25,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 )
 
 // Role distinguishes the two children of a ScheduledMachine: its infrastructure object and its
@@ -76,7 +77,9 @@ type Source struct {
 	Role     Role
 	Embedded *v1alpha1.EmbeddedObject
 	Template *v1alpha1.TemplateReference
-	// Kind is the kind of the object to create, not the kind of its template.
+	// IsFromPool is true if the pool in spec.templatesFrom supplies the template.
+	IsFromPool bool
+	// Kind is the kind of the object to create, not the kind of its template. It is empty if the pool has a problem.
 	Kind schema.GroupKind
 	// Hash is stored on the created object, to detect later spec changes.
 	Hash SourceHash
@@ -93,6 +96,14 @@ func Sources(spec v1alpha1.ScheduledMachineSpec) Pair[Source] {
 	return sources
 }
 
+// SourcesWithPool is like [Sources], but includes the templates that a pool supplies.
+func SourcesWithPool(spec v1alpha1.ScheduledMachineSpec, fromPool templates.Supplied) Pair[Source] {
+	sources := Sources(fromPool.Fill(spec))
+	sources.Infrastructure.IsFromPool = fromPool.Infrastructure != nil
+	sources.Bootstrap.IsFromPool = fromPool.Bootstrap != nil
+	return sources
+}
+
 // InfrastructureKind returns the kind of the infrastructure object. Unlike [Sources], it computes no hashes.
 func InfrastructureKind(spec v1alpha1.ScheduledMachineSpec) schema.GroupKind {
 	return Source{Embedded: spec.InfrastructureSpec, Template: spec.InfrastructureRef}.groupKind()
@@ -106,10 +117,14 @@ func newSource(role Role, embedded *v1alpha1.EmbeddedObject, template *v1alpha1.
 
 // SpecField returns the name of the spec field that defines the object, such as bootstrapRef.
 func (c Source) SpecField() string {
-	if c.Template != nil {
+	switch {
+	case c.IsFromPool:
+		return "templatesFrom"
+	case c.Template != nil:
 		return string(c.Role) + "Ref"
+	default:
+		return string(c.Role) + "Spec"
 	}
-	return string(c.Role) + "Spec"
 }
 
 func (c Source) groupKind() schema.GroupKind {

@@ -52,13 +52,18 @@ func (in Input) machineUpToDateCondition(next state.Comparison) metav1.Condition
 			changed = append(changed, "the template in spec."+c.SpecField())
 		}
 	}
-	if (preflight.Subject{ScheduledMachine: in.ScheduledMachine, Sources: in.Sources}).FollowsControlPlane() && preflight.IsOlder(in.Machine.Spec.Version, next.NextVersion) {
+	if desired.IsBehindControlPlane(in.Snapshot, next.NextVersion) {
 		changed = append(changed, fmt.Sprintf("the control plane's version (from %s to %s)", in.Machine.Spec.Version, next.NextVersion))
 	}
 	if len(changed) > 0 {
 		return newCondition(t, metav1.ConditionFalse, v1alpha1.NextMachineReason, fmt.Sprintf(
 			"These fields changed after Machine %s was created: %s. The changes apply to the next Machine%s",
 			in.Machine.Name, strings.Join(changed, ", "), in.replacementAdvice()))
+	}
+	kubelet := preflight.KubeletVersion(in.Machine)
+	if preflight.IsOlder(kubelet, in.Machine.Spec.Version) {
+		return newCondition(t, metav1.ConditionFalse, v1alpha1.NextMachineReason, fmt.Sprintf(
+			"Machine %s has version %s, but its kubelet has %s. Change the version and the machine image together", in.Machine.Name, in.Machine.Spec.Version, kubelet))
 	}
 	for _, obj := range in.Children.All() {
 		if obj != nil && !providers.HashOf(obj).IsKnown() {

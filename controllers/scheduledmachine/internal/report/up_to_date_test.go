@@ -20,6 +20,7 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -76,5 +77,21 @@ func TestMachineWithoutVersionIsKeptIfTheNextOneGetsADefault(t *testing.T) {
 		o.Creation.Version = "v1.31.0"
 		g.Expect(decide.Next(o, decide.Attempts{})).To(Equal(decide.Step{}), kind)
 		g.Expect(Input{Snapshot: o}.machineUpToDateCondition(state.Comparison{Children: o.Children, NextVersion: o.Creation.Version}).Status).To(BeEquivalentTo("True"), kind)
+	}
+}
+
+func TestMachineUpToDateIsFalseIfTheImageHasAnOlderKubelet(t *testing.T) {
+	for kubelet, want := range map[string]string{
+		"v1.32.4":       "Machine worker has version v1.36.3, but its kubelet has v1.32.4. Change the version and the machine image together",
+		"v1.36.3+k0s":   "",
+		"v1.36.7-eks-1": "",
+	} {
+		o := NewSnapshot(schedule.On, Running)
+		o.Machine.Spec.Version = "v1.36.3"
+		o.Machine.Status.NodeInfo = &corev1.NodeSystemInfo{KubeletVersion: kubelet}
+		c := Input{Snapshot: o}.machineUpToDateCondition(state.Comparison{Children: o.Children, NextVersion: "v1.36.3"})
+		g := NewWithT(t)
+		g.Expect(c.Message).To(Equal(want))
+		g.Expect(c.Reason == v1alpha1.MachineUpToDateReason).To(Equal(want == ""))
 	}
 }

@@ -29,6 +29,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
@@ -39,11 +40,25 @@ type Snapshot struct {
 	ScheduledMachine *v1alpha1.ScheduledMachine
 	// Cluster is nil if the Cluster does not exist.
 	Cluster *clusterv1.Cluster
+	// FromPool has the values that the pool in spec.templatesFrom supplies.
+	FromPool templates.Supplied
 	// Sources holds the embedded specs or template references for the infrastructure and bootstrap objects.
 	Sources providers.Pair[providers.Source]
 	Clock
 	Schedule
 	Objects
+}
+
+// WithPool returns a copy of the snapshot that includes the values of the pool.
+func (s Snapshot) WithPool(supplied templates.Supplied) Snapshot {
+	s.FromPool = supplied
+	s.Sources = providers.SourcesWithPool(s.ScheduledMachine.Spec, supplied)
+	return s
+}
+
+// FilledSpec returns the spec with the values of the pool.
+func (s Snapshot) FilledSpec() v1alpha1.ScheduledMachineSpec {
+	return s.FromPool.Fill(s.ScheduledMachine.Spec)
 }
 
 // Objects holds the Machine and everything that is read together with it. A zero value means that nothing was found.
@@ -75,7 +90,7 @@ type Object interface {
 
 // Creation holds what a Machine that is due depends on.
 type Creation struct {
-	// Version is the Kubernetes version to set on a Machine that does not have one yet.
+	// Version is the Kubernetes version of a new Machine. It is also read for a Machine that has no version or no host.
 	Version string
 	// VersionBlocker is the reason why versionSkewPolicy Wait holds the Machine back.
 	VersionBlocker *status.Problem
@@ -89,6 +104,8 @@ type Templates struct {
 	Edited providers.Pair[string]
 	// HasCorrection is true if the preflight check accepts the edited templates.
 	HasCorrection bool
+	// IsPoolAccepted is true if the preflight check accepts the current values of the pool.
+	IsPoolAccepted bool
 }
 
 // Host describes the host in the provider's objects.

@@ -279,14 +279,17 @@ func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledM
 		objects.Cluster, err = clustertaints.ReadCluster(ctx, r.management, sm)
 		return err
 	})
+	filled, poolNotes, poolErr := r.fillFromPool(ctx, sm, objects.Cluster)
+	objects.ScheduledMachine = filled
 	result, err := preview.With(objects, sharedErr, r.started, r.at, r.weeks)
 	if err != nil {
 		return nil, err
 	}
+	result.Notes = append(result.Notes, poolNotes...)
 	booked := r.fileBookingsOfMachine(sm, result.From)
 	// A user who may not read Machines can often read the overrides.
 	if r.clusterErr == nil && (currentErr == nil || apierrors.IsForbidden(currentErr)) {
-		notes := r.management.Missing(ctx, sm)
+		notes := r.management.Missing(ctx, filled)
 		if current.Override, current.SharedOverride, err = r.management.Overridden(ctx, sm, r.shared); err != nil {
 			notes = append(notes, fmt.Sprintf("ScheduleOverrides could not be read, so the calendar may be inaccurate: %v.", err))
 		}
@@ -294,7 +297,7 @@ func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledM
 		booked = r.readBookings(ctx, result, sm, booked)
 	}
 	r.showBookings(result, booked)
-	if err := cmp.Or(currentErr, inheritErr); err != nil {
+	if err := cmp.Or(currentErr, inheritErr, poolErr); err != nil {
 		result.Unseen = fmt.Sprintf("current cluster state: %v", err)
 	}
 	return result, nil

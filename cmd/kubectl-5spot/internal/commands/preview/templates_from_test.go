@@ -1,0 +1,69 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package preview
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
+)
+
+const followerManifest = `
+apiVersion: 5spot.finos.org/v1alpha1
+kind: ScheduledMachine
+metadata: {name: night, namespace: default}
+spec:
+  clusterName: ci
+  templatesFrom: {machineDeployment: gpu}
+  schedule: {daysOfWeek: [mon-fri], hoursOfDay: ["9-17"]}
+  nodeTaints: [{key: workload, effect: NoSchedule}]
+  holdUntilTainted: true
+`
+
+func TestPreviewWithoutAClusterNamesThePoolAndDoesNotPromiseTheHold(t *testing.T) {
+	NewWithT(t).Expect(plugin.ExecuteOffline(t, "preview", "-f", plugintest.WriteFile(t, followerManifest))).To(And(
+		ContainSubstring("The bootstrap object night, from MachineDeployment gpu\n"),
+		ContainSubstring("only if the bootstrap configuration registers the Node with it")))
+}
+
+func TestPreviewShowsWhatThePoolSuppliesAndWhichOfItsTaintsAreMissing(t *testing.T) {
+	g := NewWithT(t)
+	file := plugintest.WriteFile(t, followerManifest)
+	f := &fleetfixture.Fleet{}
+	f.Cluster("ci")
+	server := plugintest.LogInToFleet(t, f)
+	g.Expect(plugin.Execute(t, "preview", "-f", file)).To(ContainSubstring("Cluster ci has no MachineDeployment of workers named gpu"))
+
+	md := f.Deployment("ci", "gpu", 0)
+	md.Spec.Template.Spec = clusterv1.MachineSpec{
+		Version:           "v1.36.3",
+		Bootstrap:         clusterv1.Bootstrap{ConfigRef: clusterv1.ContractVersionedObjectReference{APIGroup: "bootstrap.cluster.x-k8s.io", Kind: "KubeadmConfigTemplate", Name: "join"}},
+		InfrastructureRef: clusterv1.ContractVersionedObjectReference{APIGroup: "infrastructure.cluster.x-k8s.io", Kind: "AWSMachineTemplate", Name: "large"},
+		Taints:            []clusterv1.MachineTaint{{Key: "workload", Effect: "NoSchedule"}, {Key: "gpu", Effect: "NoExecute"}},
+	}
+	server.Put(md)
+	g.Expect(plugin.Execute(t, "preview", "-f", file)).To(And(
+		ContainSubstring("AWSMachine night, from AWSMachineTemplate large\n"),
+		ContainSubstring("Machine night, Kubernetes v1.36.3\n"),
+		ContainSubstring("unless you add them to spec.nodeTaints: gpu:NoExecute."),
+		ContainSubstring("There is no provider CRD for kind AWSMachineTemplate.infrastructure.cluster.x-k8s.io: install its provider, or correct the kind."),
+		ContainSubstring("(holdUntilTainted).\n")))
+}
