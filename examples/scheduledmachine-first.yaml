@@ -5,21 +5,12 @@ metadata:
   name: first
 spec:
   clusterName: workload-1
+  templatesFrom: {machineDeployment: gpu}
   schedule:
     daysOfWeek: [mon-sun]
     hoursOfDay: ["0-23"]
-  bootstrapSpec:                         # HostConfig and HostMachine exist only in the demo and in tests.
-    apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
-    kind: HostConfig
-    spec:
-      # holdUntilTainted needs the Node to register with this taint. A KubeadmConfig gets it automatically.
-      nodeTaints:
-      - {key: startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending, effect: NoSchedule}
-  infrastructureSpec:
-    apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
-    kind: HostMachine
-    spec: {}
-  # Keep Pods off the new Node until its taints are applied.
+  # Keep Pods off the new Node until its taints are applied. This needs kubeadm, or a bootstrap template that has the
+  # pending taint, as that of the demo's pool does. See docs/api/node-taints.md.
   holdUntilTainted: true
   nodeTaints:
   - {key: workload, value: batch, effect: NoSchedule}

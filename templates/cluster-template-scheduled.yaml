@@ -119,15 +119,9 @@ spec:
     timezone: "${SCHEDULE_TIMEZONE:=UTC}"
     daysOfWeek: ["${SCHEDULE_DAYS:=mon-fri}"]
     hoursOfDay: ["${SCHEDULE_HOURS:=9-17}"]
-  # Use the same templates as the MachineDeployment.
-  bootstrapRef:
-    apiGroup: bootstrap.cluster.x-k8s.io
-    kind: KubeadmConfigTemplate
-    name: "${CLUSTER_NAME}-worker"
-  infrastructureRef:
-    apiGroup: infrastructure.cluster.x-k8s.io
-    kind: DevMachineTemplate
-    name: "${CLUSTER_NAME}-worker"
+  # Use the current templates and version of the MachineDeployment.
+  templatesFrom:
+    machineDeployment: "${CLUSTER_NAME}-md-0"
   # Keep Pods off the new Node until its taints are applied.
   holdUntilTainted: true
   nodeTaints:

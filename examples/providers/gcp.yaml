@@ -7,6 +7,7 @@ metadata:
   name: my-cluster-office
 spec:
   clusterName: my-cluster
+  version: v1.36.4   # The version of the kubelet in the image. Change both together.
   schedule:
     timezone: Europe/Berlin
     windows:

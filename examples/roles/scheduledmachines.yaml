@@ -9,6 +9,8 @@ rules:
 - {apiGroups: [cluster.x-k8s.io], resources: [machines], verbs: [get, list, watch, create]}
 # To remove a Machine that never got a host. List the team's ScheduledMachines: without names, this also covers control plane Machines.
 - {apiGroups: [cluster.x-k8s.io], resources: [machines], resourceNames: [batch-worker], verbs: [delete]}
+# To use templatesFrom, uncomment this rule. It also lets the team edit and scale all MachineDeployments of the namespace.
+# - {apiGroups: [cluster.x-k8s.io], resources: [machinedeployments], verbs: [patch]}
 # For kubectl describe, and for kubectl 5spot preview, explain and nodes.
 - {apiGroups: [""], resources: [events], verbs: [list, watch]}
 - {apiGroups: [cluster.x-k8s.io], resources: [clusters, machinedeployments, machinepools, machinesets], verbs: [get, list]}

@@ -108,11 +108,10 @@ func bootstrapLacksPendingTaint(spec map[string]any, documents []string) bool {
 		return embedded["kind"] != "KubeadmConfig" && !hasPendingTaint(embedded)
 	}
 	ref, ok := spec["bootstrapRef"].(map[string]any)
-	if !ok || ref["kind"] == "KubeadmConfigTemplate" {
-		return false
-	}
-	if ref["name"] == "night" { // The reader copies this template from a pool, so it has the patches of the example class.
+	if spec["clusterName"] == "workload-2" { // The pools of this Cluster have the patches of the example class.
 		ref = map[string]any{"kind": "ClusterClass", "name": "example"}
+	} else if !ok || ref["kind"] == "KubeadmConfigTemplate" {
+		return false
 	}
 	return !slices.ContainsFunc(documents, func(document string) bool {
 		template := &unstructured.Unstructured{}

@@ -186,6 +186,10 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	if exit {
 		return nil
 	}
+	t.printf("creating the empty pool gpu, for the manifests of the README and the quick start")
+	if _, err := e.AddEmptyPool(ctx, "workload-1", "gpu", infrav1.HostMachineSpec{Backend: backend}); err != nil {
+		return fmt.Errorf("creating the pool gpu: %w", err)
+	}
 	for _, name := range []string{"workload-2", "workload-3", "workload-4"} {
 		t.printf("starting an empty workload cluster, %s, for a Cluster that you apply", name)
 		if err := e.AddVacantWorkload(ctx, name); err != nil {

@@ -22,7 +22,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -65,12 +64,8 @@ var _ = Describe("The example ClusterClass", Ordered, func() {
 	It("gives a ScheduledMachine the patches of the class, the taints of the Cluster and its own label", func() {
 		folder := GinkgoT().TempDir()
 		Expect(os.CopyFS(filepath.Join(folder, "examples"), os.DirFS(filepath.Join(root, "examples")))).To(Succeed())
-		expectations.Shell(ctx, env.Management, folder)("jq --version; mkdir bin")
+		Expect(os.Mkdir(filepath.Join(folder, "bin"), 0o700)).To(Succeed())
 		for _, command := range commandsOf("Add a ScheduledMachine") {
-			for strings.HasSuffix(command.Line, "|") { // The command continues on the next line.
-				next, output, _ := strings.Cut(command.Output, "\n")
-				command = doctest.Command{Line: command.Line + next, Output: output}
-			}
 			enter(command.Line, folder, management, command.Pattern())
 		}
 		sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: example.Namespace, Name: "night"}}
@@ -86,7 +81,9 @@ var _ = Describe("The example ClusterClass", Ordered, func() {
 			ContainSubstring("In the Cluster's nodeTaints variable, set the taint"), Not(ContainSubstring("no longer declared"))))
 
 		By("referring to a template of the class")
-		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.InfrastructureRef.Name = example.Name })
+		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) {
+			sm.Spec.InfrastructureRef = &v1alpha1.TemplateReference{APIGroup: "infrastructure.cluster.x-k8s.io", Kind: "HostMachineTemplate", Name: example.Name}
+		})
 		eventually(sm, v1alpha1.ObjectsValidCondition, "True/"+v1alpha1.TemplateWillGoReason)
 	})
 

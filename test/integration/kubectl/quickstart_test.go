@@ -28,17 +28,37 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
-var _ = It("The commands of the quick start produce the documented output", expectations.Periodic, func() {
-	_, err := env.Register(ctx, "workload-1", workload.Config())
-	Expect(err).NotTo(HaveOccurred())
-	// The demo leaves this pool behind.
-	Expect(env.AddMachineTemplates(ctx, "workers", infrav1.HostMachineSpec{})).To(Succeed())
-	workers := expectations.Create(ctx, env.Client, environment.MachineDeployment("workload-1", "workers", "workers", 1))
-	DeferCleanup(func() { expectations.Delete(ctx, env.Client, workers) })
-	page, err := doctest.Read("docs/quick-start.md")
-	Expect(err).NotTo(HaveOccurred())
-	Expect(page.Commands[0].Line).To(Equal("make demo"), "which is a test of its own")
-	for _, command := range page.Commands[1:] {
-		enter(command.Line, "../../..", management, command.Pattern())
-	}
+var _ = Describe("In the Cluster of the demo,", Ordered, expectations.Periodic, func() {
+	BeforeAll(func() {
+		_, err := env.Register(ctx, "workload-1", workload.Config())
+		Expect(err).NotTo(HaveOccurred())
+		// The demo leaves these pools behind.
+		Expect(env.AddMachineTemplates(ctx, "workers", infrav1.HostMachineSpec{})).To(Succeed())
+		workers := expectations.Create(ctx, env.Client, environment.MachineDeployment("workload-1", "workers", "workers", 1))
+		DeferCleanup(func() { expectations.Delete(ctx, env.Client, workers) })
+		gpu, err := env.AddEmptyPool(ctx, "workload-1", "gpu", infrav1.HostMachineSpec{})
+		Expect(err).NotTo(HaveOccurred())
+		DeferCleanup(func() { expectations.Delete(ctx, env.Client, gpu) })
+	})
+
+	It("the first manifest of the README runs a held and tainted Machine", func() {
+		readme, err := doctest.Read("README.md")
+		Expect(err).NotTo(HaveOccurred())
+		folder := GinkgoT().TempDir()
+		Expect(readme.Save(folder)).To(Succeed())
+		enter("kubectl apply -f gpu-nights.yaml", folder, management, "created")
+		DeferCleanup(func() { says("delete", "scheduledmachine", "gpu-nights") })
+		says("5spot", "start", "gpu-nights", "--for", "1h", "--wait")
+		Eventually(func() string { return says("5spot", "explain", "gpu-nights") }).Should(And(
+			HavePrefix("OK."), ContainSubstring("follows MachineDeployment gpu"), ContainSubstring("has 1 of 1 declared taint"), Not(ContainSubstring("NodeHeld"))))
+	})
+
+	It("the commands of the quick start produce the documented output", func() {
+		page, err := doctest.Read("docs/quick-start.md")
+		Expect(err).NotTo(HaveOccurred())
+		Expect(page.Commands[0].Line).To(Equal("make demo"), "which is a test of its own")
+		for _, command := range page.Commands[1:] {
+			enter(command.Line, "../../..", management, command.Pattern())
+		}
+	})
 })

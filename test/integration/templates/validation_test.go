@@ -89,7 +89,7 @@ var _ = It("The scheduled flavour adds a ScheduledMachine, and changes nothing e
 	Expect(scheduled[len(scheduled)-1].GetKind()).To(Equal("ScheduledMachine"))
 })
 
-var _ = It("The documented ScheduledMachines reference templates that the cluster template creates", func() {
+var _ = It("The documented ScheduledMachines reference templates and pools that the cluster template creates", func() {
 	made := map[string]bool{}
 	for _, object := range generate(filepath.Join(ours, "cluster-template.yaml"), "default") {
 		made[object.GetKind()+" "+strings.Replace(object.GetName(), "mine", "my-cluster", 1)] = true
@@ -104,6 +104,8 @@ var _ = It("The documented ScheduledMachines reference templates that the cluste
 				continue
 			}
 			tried++
+			pool := sm.Spec.TemplatesFrom
+			Expect(pool == nil || made["MachineDeployment "+pool.MachineDeployment]).To(BeTrue(), "%s: %s: %v", page.Name, name, pool)
 			for _, ref := range []*v1alpha1.TemplateReference{sm.Spec.BootstrapRef, sm.Spec.InfrastructureRef} {
 				Expect(ref == nil || made[ref.Kind+" "+ref.Name]).To(BeTrue(), "%s: %s: %v", page.Name, name, ref)
 			}

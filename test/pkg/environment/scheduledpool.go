@@ -21,6 +21,7 @@ import (
 	"errors"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -56,6 +57,22 @@ func (e *Environment) AddMachineTemplates(ctx context.Context, name string, host
 	machines := &infrav1.HostMachineTemplate{ObjectMeta: meta}
 	machines.Spec.Template.Spec = host
 	return errors.Join(e.Client.Create(ctx, machines), e.Client.Create(ctx, &bootstrapv1.HostConfigTemplate{ObjectMeta: meta}))
+}
+
+// AddEmptyPool creates a MachineDeployment without replicas, for ScheduledMachines to follow. Its bootstrap template has
+// the pending taint of holdUntilTainted.
+func (e *Environment) AddEmptyPool(ctx context.Context, cluster, name string, host infrav1.HostMachineSpec) (*clusterv1.MachineDeployment, error) {
+	if err := e.AddMachineTemplates(ctx, name, host); err != nil {
+		return nil, err
+	}
+	config := &bootstrapv1.HostConfigTemplate{ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: name}}
+	if err := Edit(ctx, e.Client, config, func(t *bootstrapv1.HostConfigTemplate) {
+		t.Spec.Template.Spec.NodeTaints = []bootstrapv1.NodeTaint{{Key: v1alpha1.PendingTaint, Effect: corev1.TaintEffectNoSchedule}}
+	}); err != nil {
+		return nil, err
+	}
+	md := MachineDeployment(cluster, name, name, 0)
+	return md, e.Client.Create(ctx, md)
 }
 
 // MachineDeployment returns a MachineDeployment that uses the named templates of AddMachineTemplates or AddClass.
