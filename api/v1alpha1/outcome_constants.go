@@ -39,9 +39,13 @@ const (
 	// HostNotDeletedReason: a host that should be deleted still exists 20 minutes after its drain and volume
 	// detach timeouts. The message describes what blocks the deletion.
 	HostNotDeletedReason = "HostNotDeleted"
-	// LastWindowFailedReason: the last window ended without the Nodes that it needed, or its drain timed out. The message
-	// gives the time and the cause. This is a warning, and lasts until a Node is usable again.
+	// LastWindowFailedReason: the last window ended without the Nodes that it needed. The message gives the time and the
+	// cause. This is a warning, and lasts until a Node is usable again.
 	LastWindowFailedReason = "LastWindowFailed"
+	// DrainTimedOutReason: the last window has failed, because a host was deleted while Pods were still running.
+	DrainTimedOutReason = "DrainTimedOut"
+	// VolumeDetachTimedOutReason: the last window has failed, because a host was deleted while a volume was still attached.
+	VolumeDetachTimedOutReason = "VolumeDetachTimedOut"
 	// NodeCordonedReason: the Node is cordoned, so it accepts no new Pods.
 	NodeCordonedReason = "NodeCordoned"
 	// NodeHasStartupTaintReason: a taint whose key ends in not-ready keeps new Pods off the Node.

@@ -101,9 +101,9 @@ var conditionSections = []section{{
 	add:   []string{"ClusterUnreachableReason"},
 }, {
 	text: "### Verdict\n\n" +
-		"`status.verdict` has the reason of the most important condition, or this reason, for which the manager also emits a Warning Event.",
+		"`status.verdict` has the reason of the most important condition, or one of these reasons, for which the manager also emits a Warning Event.",
 	id:  "Reasons of the verdict of a ScheduledMachine",
-	add: []string{"LastWindowFailedReason"},
+	add: []string{"LastWindowFailedReason", "DrainTimedOutReason", "VolumeDetachTimedOutReason"},
 }, {
 	text: "### ScheduledMachine Events\n\n" +
 		"A problem that needs user action also produces a Warning Event with the same reason as its condition.",

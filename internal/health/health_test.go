@@ -83,14 +83,15 @@ func TestJudgeReturnsTheWorstFinding(t *testing.T) {
 	}
 }
 
-func TestJudgeObjectWarnsAboutAFailedWindowUnlessSomethingIsWorseOrSuspended(t *testing.T) {
+func TestJudgeObjectWarnsAboutAFailedWindowUnlessSomethingIsMoreUrgentOrSuspended(t *testing.T) {
 	for conditions, want := range map[string]string{
 		"Ready/True/OutOfWindow":                                 "Warning LastWindowFailed",
 		"Ready/True/Starting":                                    "Warning LastWindowFailed",
 		"Ready/True/OutOfWindow ObjectsValid/True/NoHostCleanup": "Warning LastWindowFailed",
 		"Ready/False/NodeMissing":                                "Problem NodeMissing",
 		"Ready/True/KillSwitch ScheduleActive/False/KillSwitch":  "OK KillSwitch",
-		"Ready/True/OutOfWindow Paused/True/Paused":              "Warning Paused",
+		"Ready/True/OutOfWindow Paused/True/Paused":              "Warning LastWindowFailed",
+		"Ready/True/OutOfWindow ObjectsValid/True/VersionSkew":   "Warning VersionSkew",
 	} {
 		sm := &v1alpha1.ScheduledMachine{}
 		sm.Status.Conditions = parseConditions(conditions)
@@ -98,6 +99,22 @@ func TestJudgeObjectWarnsAboutAFailedWindowUnlessSomethingIsWorseOrSuspended(t *
 		f := JudgeObject(sm, began)
 		NewWithT(t).Expect(f.Health.String()+" "+f.Reason).To(Equal(want), conditions)
 	}
+}
+
+func TestOfFailedWindowGivesALossInAShutdownItsOwnReason(t *testing.T) {
+	for stored, want := range map[string]string{
+		"DrainTimedOut": "DrainTimedOut", "VolumeDetachTimedOut": "VolumeDetachTimedOut", "NodeMissing": "LastWindowFailed", "NodeCordoned": "LastWindowFailed",
+	} {
+		f := OfFailedWindow(v1alpha1.FailedWindow{Reason: stored})
+		NewWithT(t).Expect(f.Health.String()+" "+f.Reason).To(Equal("Warning "+want), stored)
+		NewWithT(t).Expect(f.IsFailedWindow()).To(BeTrue(), stored)
+	}
+}
+
+func TestWithFailedWindowAddsTheFailureToAWarningAboutTheNextStart(t *testing.T) {
+	failed := &v1alpha1.FailedWindow{Time: metav1.NewTime(began), Message: "No route to host"}
+	f := Warning.Because(v1alpha1.VersionSkewReason, "The version is too old").WithFailedWindow(failed, metav1.Condition{}, nil)
+	NewWithT(t).Expect(f.Message).To(Equal("The version is too old. The last window failed at 2026-12-21T08:00:00Z: No route to host"))
 }
 
 func TestJudgeObjectAddsTheStateOfANewStartToAFailedWindow(t *testing.T) {

@@ -17,8 +17,6 @@ limitations under the License.
 package health
 
 import (
-	"cmp"
-	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -69,10 +67,7 @@ func readyOf(o conditions.Getter) metav1.Condition {
 
 func judgeScheduledMachine(sm *v1alpha1.ScheduledMachine, now time.Time) Finding {
 	f := Judge(sm.Status.Conditions, sm.Status.Outcome, now)
-	// A failure replaces other warnings, because those often apply to all hosts of a fleet.
-	if f.Health <= Warning && reportsFailedWindow(sm) {
-		f = OfFailedWindow(*sm.Status.LastFailedWindow).WithNextStart(readyOf(sm), sm.Status.Outcome)
-	}
+	f = f.WithFailedWindow(FailedWindowOf(sm), readyOf(sm), sm.Status.Outcome)
 	tainted := ptr.Deref(conditions.Get(sm, v1alpha1.NodeTaintedCondition), metav1.Condition{})
 	hasOutlivedCluster := f.Reason == v1alpha1.ClusterNotFoundReason && sm.Status.LastScheduledTime != nil
 	isLeaving := sm.Status.Phase == v1alpha1.PhaseShuttingDown || !sm.DeletionTimestamp.IsZero()
@@ -82,28 +77,6 @@ func judgeScheduledMachine(sm *v1alpha1.ScheduledMachine, now time.Time) Finding
 	case isLeaving, conditions.IsTrue(sm, v1alpha1.PausedCondition): // NodeTainted is not updated then.
 	case tainted.Reason == v1alpha1.ClusterUnreachableReason && !f.SurvivesOutage():
 		return Of(tainted.Reason, tainted.Message)
-	}
-	return f
-}
-
-// reportsFailedWindow reports whether the last window has failed, and no user has suspended the schedule since.
-func reportsFailedWindow(sm *v1alpha1.ScheduledMachine) bool {
-	isSuspended := rules[conditions.GetReason(sm, v1alpha1.ScheduleActiveCondition)].Suspended || conditions.IsTrue(sm, v1alpha1.PausedCondition)
-	return sm.Status.LastFailedWindow != nil && !isSuspended
-}
-
-// OfFailedWindow returns the warning about a failed window.
-func OfFailedWindow(failed v1alpha1.FailedWindow) Finding {
-	return Of(v1alpha1.LastWindowFailedReason, "The last window failed at "+failed.Time.UTC().Format(time.RFC3339)+": "+cmp.Or(failed.Message, failed.Reason))
-}
-
-// WithNextStart adds the state of a start in progress to the warning about a failed window. That start may fail for
-// another reason, which the warning would hide until the deadline. measured may be nil.
-func (f Finding) WithNextStart(ready metav1.Condition, measured *v1alpha1.Outcome) Finding {
-	lacksNodes := measured != nil && measured.MissingNodes != nil
-	isStarting := lacksNodes && rules[ready.Reason].Health == Progressing
-	if isStarting && ready.Message != "" {
-		f.Message = strings.TrimSuffix(f.Message, ".") + ". Starting again: " + ready.Message
 	}
 	return f
 }

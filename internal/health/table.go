@@ -84,7 +84,7 @@ var Reasons = []struct {
 	{Rule{Health: Warning, WhileDelaying: Problem}, []string{"SchedulePaused"}},
 	{Rule{Health: Warning}, []string{"BlocksDaemonSets", "GatesPending"}},
 	{Rule{Health: Warning}, []string{"TooManyPools"}},
-	{Rule{Health: Warning}, []string{"LastWindowFailed"}},
+	{Rule{Health: Warning}, []string{"DrainTimedOut", "LastWindowFailed", "VolumeDetachTimedOut"}},
 	{Rule{Health: Warning}, []string{"PodsBypassed"}},
 	{Rule{Health: Unknown, Remote: true, Elsewhere: true}, []string{"ClusterUnreachable"}},
 

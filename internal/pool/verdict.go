@@ -76,7 +76,7 @@ func VerdictsOf(sp *v1alpha1.ScheduledPool) map[string]health.Finding {
 			continue
 		}
 		f := health.FindingOf(group.Verdict)
-		if f.Reason == v1alpha1.LastWindowFailedReason && group.LastFailedWindow != nil { // The verdict on a group has no details.
+		if f.IsFailedWindow() && group.LastFailedWindow != nil { // The verdict on a group has no details.
 			f.Message = health.OfFailedWindow(*group.LastFailedWindow).Message
 		}
 		for _, name := range group.Names {

@@ -58,7 +58,10 @@ func Publish(o Object, now time.Time) {
 		f.Raise(publishClusters(o, now))
 	case *v1alpha1.ScheduledMachine:
 		// Only the controller knows what a pause delays, because the conditions are not updated.
-		if paused := health.FindingOf(*stored); paused.IsPause() && conditions.IsTrue(o, v1alpha1.PausedCondition) {
+		paused := health.FindingOf(*stored)
+		isPaused := paused.IsPause() && conditions.IsTrue(o, v1alpha1.PausedCondition)
+		failureComesFirst := paused.Health == health.Warning && f.IsFailedWindow()
+		if isPaused && !failureComesFirst {
 			paused.Raise(f)
 			f = paused
 		}

@@ -30,6 +30,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
 var wholeStatus = OwnedFields[*v1alpha1.ScheduledMachine]{Copy: func(from, to *v1alpha1.ScheduledMachine) { to.Status = *from.Status.DeepCopy() }}
@@ -120,6 +121,17 @@ func TestWritersAgreeOnTheVerdictIfTheCRDDropsTheFailedWindow(t *testing.T) {
 	reconcileBoth(v1alpha1.MachineStartingReason)
 	reconcileBoth(v1alpha1.MachineStartingReason)
 	g.Expect(read.Status.Verdict.Reason).To(Equal(v1alpha1.LastWindowFailedReason))
+}
+
+func TestPublishShowsAFailedWindowDuringAPauseThatDelaysNothing(t *testing.T) {
+	for effect, want := range map[pause.Effect]string{pause.DelaysNothing: v1alpha1.LastWindowFailedReason, pause.DelaysStart: v1alpha1.PoolSchedulePausedReason} {
+		sm := withCondition(&v1alpha1.ScheduledMachine{}, v1alpha1.ReadyCondition, metav1.ConditionTrue, v1alpha1.OutOfWindowReason)
+		sm = withCondition(sm, v1alpha1.PausedCondition, metav1.ConditionTrue, v1alpha1.PausedCondition)
+		sm.Status.LastFailedWindow = NewFailedWindow(time.Unix(0, 0), v1alpha1.NoNodeYetReason, "")
+		sm.Status.Verdict = VerdictOf(health.OfPause("Paused by anna", effect))
+		Publish(sm, time.Now())
+		NewWithT(t).Expect(sm.Status.Verdict.Reason).To(Equal(want))
+	}
 }
 
 func TestWriteDoesNotRepeatFieldsOfAScheduledPoolThatTheCRDDrops(t *testing.T) {

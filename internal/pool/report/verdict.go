@@ -104,10 +104,7 @@ func (p observedPool) judge(report v1alpha1.PoolStatus, from scheduleFacts) heal
 	f.Raise(p.taintFailure)
 	f.Raise(p.ignoredVariable)
 	f.Raise(from.coverage)
-	// A failure replaces other warnings, because those often apply to all pools of a fleet.
-	if report.LastFailedWindow != nil && f.Health <= health.Warning && !p.isPaused() {
-		f = health.OfFailedWindow(*report.LastFailedWindow).WithNextStart(ready, report.Outcome)
-	}
+	f = f.WithFailedWindow(report.LastFailedWindow, ready, report.Outcome)
 	hasOutage := p.unreachable || p.connectionFailure != ""
 	if hasOutage && !f.SurvivesOutage() {
 		return health.Of(v1alpha1.ClusterUnreachableReason, cmp.Or(p.connectionFailure, capi.DescribeOutage(p.ClusterKey().String())))
