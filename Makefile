@@ -55,10 +55,14 @@ cluster: ## Run a local cluster with real nodes until Ctrl-C (needs root). NODES
 		$(if $(findstring management,$(ARGS)),capi-core capi-kubeadm-bootstrap kubeadm)
 	@exec $(BIN)/cluster $(if $(NODES),--nodes=$(NODES)) $(ARGS)
 
+# The module of the command requires old versions on purpose. That of the example has current ones, which Dependabot updates.
+CONFORMANCE_GO := GOWORK=off $(GO) -C test/conformance/example
+CONFORMANCE_COMMAND := github.com/5spot/cluster-api-addon-provider-5spot/test/conformance/cmd/conformance
+
 .PHONY: conformance
 conformance: ## Test schedules with your providers. It creates hosts. ARGS='--kubeconfig FILE --machine-deployment NAME'
 	@echo "compiling the test (the first time takes a few minutes)"
-	@env $(BUILD_ENV) $(GO) -C test/conformance build -ldflags "-s -w" -o $(CURDIR)/$(BIN)/conformance ./cmd/conformance
+	@env $(BUILD_ENV) $(CONFORMANCE_GO) build -ldflags "-s -w" -o $(CURDIR)/$(BIN)/conformance $(CONFORMANCE_COMMAND)
 	@exec $(BIN)/conformance $(ARGS)
 
 .PHONY: build
@@ -357,6 +361,7 @@ lint-workflows: ## Check the GitHub workflows with actionlint
 .PHONY: vulncheck
 vulncheck: ## Check for known vulnerabilities with govulncheck (needs internet access)
 	$(GO) run golang.org/x/vuln/cmd/govulncheck@v1.10.0 ./...
+	$(CONFORMANCE_GO) run golang.org/x/vuln/cmd/govulncheck@v1.10.0 $(CONFORMANCE_COMMAND)
 
 .PHONY: ci
 ci: ## Run all checks that a change must pass (needs root)
