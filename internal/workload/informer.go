@@ -24,7 +24,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	toolscache "k8s.io/client-go/tools/cache"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
@@ -69,7 +68,7 @@ func StartInformer[Object, Cached any, List runtime.Object](
 	i.Store = store.objects
 	source := typedSource[Object, Cached, List]{objects: objects, selector: selector, trim: trim, store: store}
 	go watchloop.Run(i.lifetime, source, func(err error) {
-		ctrl.LoggerFrom(i.lifetime).Error(err, "Failed to watch objects, retrying", "kind", reflect.TypeFor[Object]().Name())
+		watchloop.LogFailure(i.lifetime, err, reflect.TypeFor[Object]().Name())
 		i.setErr(err)
 	})
 	return i.Informer

@@ -25,6 +25,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/go-logr/logr"
+	"github.com/go-logr/logr/funcr"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -104,6 +106,24 @@ func testEachCache(t *testing.T, run func(f *fixture, cache runningCache)) {
 				})
 			})
 		}
+	}
+}
+
+func TestCachesLogNothingWhenANewKubeconfigReplacesTheirConnection(t *testing.T) {
+	for name, kind := range cacheKinds {
+		t.Run(name, func(t *testing.T) {
+			test(t, func(f *fixture) {
+				f.ctx = logr.NewContext(f.ctx, funcr.New(func(_, line string) { t.Error("logged:", line) }, funcr.Options{}))
+				f.isNeeded.Store(true)
+				f.connect()
+				kind.start(f)
+				synctest.Wait()
+				f.setKubeconfig(firstHost, "second")
+				f.server.token.Store("second")
+				pass(5 * time.Minute)
+				f.Expect(f.events.Load()).To(BeEquivalentTo(1), "the connection was replaced")
+			})
+		})
 	}
 }
 

@@ -43,7 +43,6 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
@@ -98,7 +97,7 @@ func Start(ctx context.Context, config *rest.Config, options Options) (*Cache, e
 	for i := range options.Resources {
 		resource := &options.Resources[i]
 		go watchloop.Run(ctx, source{Cache: c, resource: resource}, func(err error) {
-			ctrl.LoggerFrom(ctx).Error(err, "Failed to watch objects, retrying", "kind", resource.Kind.Kind)
+			watchloop.LogFailure(ctx, err, resource.Kind.Kind)
 		})
 	}
 	return c, nil

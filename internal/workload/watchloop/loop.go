@@ -19,10 +19,12 @@ package watchloop
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	ctrl "sigs.k8s.io/controller-runtime"
 )
 
@@ -112,6 +114,14 @@ type Source interface {
 // objects again only if that watch fails too, or if the API server rejects the version.
 func Run(ctx context.Context, source Source, onFailure func(error)) {
 	_ = Loop(ctx, &longWatches{Source: source, onFailure: onFailure}) // The only error is that of ctx.
+}
+
+// LogFailure logs an error that [Run] has passed to onFailure, unless the manager has closed the connection. It does so for
+// each new kubeconfig, and reports a real outage itself.
+func LogFailure(ctx context.Context, err error, kind string) {
+	if !errors.Is(err, clustercache.ErrClusterNotConnected) {
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to watch objects, retrying", "kind", kind)
+	}
 }
 
 // longWatches is the [Strategy] of [Run].
