@@ -54,6 +54,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/memlimit"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 const (
@@ -176,6 +177,9 @@ func (c *config) run(ctx context.Context) error {
 	}
 	cfg.QPS, cfg.Burst = c.qps, c.burst
 	cfg.UserAgent = version.UserAgent(managerName)
+	if err := workload.CountRequestsTogether(cfg); err != nil {
+		return err
+	}
 
 	if err := checkPrerequisites(cfg); err != nil {
 		return err

@@ -17,7 +17,12 @@ limitations under the License.
 package workload
 
 import (
+	"context"
+	"fmt"
+
 	"github.com/prometheus/client_golang/prometheus"
+	"k8s.io/client-go/rest"
+	clientmetrics "k8s.io/client-go/tools/metrics"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 )
 
@@ -33,4 +38,27 @@ func init() {
 	for _, reason := range []string{"added", "updated", "removed", "several", "record"} {
 		NodeWrites.WithLabelValues(reason) // Export each series at zero, so that rate() sees the first write.
 	}
+}
+
+// CountRequestsTogether gives the requests to all workload clusters one host label in rest_client_requests_total.
+// Otherwise each deleted Cluster would leave series until the manager restarts. Call it before the first request.
+func CountRequestsTogether(management *rest.Config) error {
+	server, _, err := rest.DefaultServerUrlFor(management)
+	if err != nil {
+		return fmt.Errorf("reading the address of the management cluster: %w", err)
+	}
+	clientmetrics.RequestResult = requestCounter{ResultMetric: clientmetrics.RequestResult, managementHost: server.Host}
+	return nil
+}
+
+type requestCounter struct {
+	clientmetrics.ResultMetric
+	managementHost string
+}
+
+func (r requestCounter) Increment(ctx context.Context, code, method, host string) {
+	if host != r.managementHost {
+		host = "workload-clusters"
+	}
+	r.ResultMetric.Increment(ctx, code, method, host)
 }
