@@ -43,6 +43,25 @@ func TestAlertRulesPassPromtoolTests(t *testing.T) {
 	promtool(g, t, append([]string{"test", "rules"}, tests...)...)
 }
 
+// The documented configuration is complete, so a merge with the defaults of a chart cannot remove a receiver that it needs.
+func TestDocumentedRoutingIsValidAndDeliversOnlyTheProvidersAlerts(t *testing.T) {
+	g := NewWithT(t)
+	configuration, err := prometheus.DocumentedRouting()
+	g.Expect(err).NotTo(HaveOccurred())
+	file := filepath.Join(t.TempDir(), "alertmanager.yaml")
+	g.Expect(os.WriteFile(file, configuration, 0o600)).To(Succeed())
+	for _, args := range [][]string{
+		{"check-config", file},
+		{"config", "routes", "test", "--config.file=" + file, "--verify.receivers=5spot", "alertname=FiveSpotNodeMissing"},
+		{"config", "routes", "test", "--config.file=" + file, "--verify.receivers=null", "alertname=Watchdog"},
+	} {
+		command, err := prometheus.Amtool(t.Context(), t.Output(), args...)
+		g.Expect(err).NotTo(HaveOccurred())
+		out, err := command.CombinedOutput()
+		g.Expect(err).NotTo(HaveOccurred(), string(out))
+	}
+}
+
 func promtool(g Gomega, t *testing.T, args ...string) (stdout []byte) {
 	t.Helper()
 	programs, err := prometheus.Ensure(t.Context(), t.Output())

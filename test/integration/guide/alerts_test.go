@@ -56,20 +56,16 @@ func startChat() (string, <-chan chatMessage) {
 	return server.URL, messages
 }
 
-// startAlertmanager adds the documented route and receiver to a configuration that has short delays and discards all
-// other alerts.
+// startAlertmanager starts Alertmanager with the documented configuration and short delays.
 func startAlertmanager(address string) <-chan chatMessage {
 	GinkgoHelper()
-	page, err := os.ReadFile(filepath.Join(root, "docs", "monitoring.md"))
+	documented, err := prometheus.DocumentedRouting()
 	Expect(err).NotTo(HaveOccurred())
-	documented := regexp.MustCompile("(?s)### Route alerts\n.*?```yaml\n(.*?)```").FindStringSubmatch(string(page))
-	Expect(documented).NotTo(BeNil())
 	url, messages := startChat()
 	configuration := strings.NewReplacer(
-		"route:\n", "route:\n  receiver: nobody\n  group_wait: 1s\n  group_interval: 1s\n",
-		"receivers:\n", "receivers:\n- name: nobody\n",
+		"route:\n", "route:\n  group_wait: 1s\n  group_interval: 1s\n",
 		"/etc/alertmanager/secrets/slack/url", writeTemporaryFile([]byte(url)),
-	).Replace(documented[1])
+	).Replace(string(documented))
 	server, err := prometheus.StartAlertmanager(ctx, GinkgoWriter, GinkgoT().TempDir(), address, []byte(configuration))
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(server.Stop)

@@ -18,19 +18,24 @@ package prometheus
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 
+	"sigs.k8s.io/yaml"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
 )
 
 // StartAlertmanager starts a single Alertmanager that listens on address and keeps its files in dir. It does not wait
 // until the server is ready.
 func StartAlertmanager(ctx context.Context, out io.Writer, dir, address string, configuration []byte) (*process.Process, error) {
-	command, err := alertmanagerCommand(ctx, out)
+	command, err := alertmanagerCommand(ctx, out, "alertmanager", "prometheus-alertmanager")
 	if err != nil {
 		return nil, err
 	}
@@ -42,16 +47,49 @@ func StartAlertmanager(ctx context.Context, out io.Writer, dir, address string, 
 	return process.Start(ctx, process.Spec{Name: "alertmanager", Path: command[0], Args: command[1:], LogDir: dir})
 }
 
-func alertmanagerCommand(ctx context.Context, out io.Writer) ([]string, error) {
-	installed, err := exec.LookPath("alertmanager")
+// Amtool returns a command that runs amtool.
+func Amtool(ctx context.Context, out io.Writer, args ...string) (*exec.Cmd, error) {
+	command, err := alertmanagerCommand(ctx, out, "amtool", "amtool")
+	if err != nil {
+		return nil, err
+	}
+	return exec.CommandContext(ctx, command[0], append(command[1:], args...)...), nil
+}
+
+// DocumentedRouting returns Alertmanager's configuration from the Helm values in docs/monitoring.md.
+func DocumentedRouting() ([]byte, error) {
+	root, err := binaries.Repository()
+	if err != nil {
+		return nil, err
+	}
+	page, err := os.ReadFile(filepath.Join(root, "docs", "monitoring.md"))
+	if err != nil {
+		return nil, err
+	}
+	block := regexp.MustCompile("(?s)### Route alerts\n.*?```yaml\n(.*?)```").FindSubmatch(page)
+	if block == nil {
+		return nil, errors.New("docs/monitoring.md has no values under the heading Route alerts")
+	}
+	var values struct {
+		Alertmanager struct{ Config map[string]any }
+	}
+	if err := yaml.Unmarshal(block[1], &values); err != nil {
+		return nil, err
+	}
+	return yaml.Marshal(values.Alertmanager.Config)
+}
+
+// alertmanagerCommand finds a program of Alertmanager, which Debian may have renamed.
+func alertmanagerCommand(ctx context.Context, out io.Writer, name, debianName string) ([]string, error) {
+	installed, err := exec.LookPath(name)
 	if err == nil {
 		return []string{installed}, nil
 	}
 	target, err := unpack(ctx, out, "prometheus-alertmanager")
 	if err != nil {
-		return nil, fmt.Errorf("%w (on other systems, add alertmanager to PATH)", err)
+		return nil, fmt.Errorf("%w (on other systems, add %s to PATH)", err, name)
 	}
 	// Debian's build reads its templates from /usr/share, so it gets a mount namespace that has them there.
-	const script = `mount --bind "$0/usr/share" /usr/share && exec "$0/usr/bin/prometheus-alertmanager" "$@"`
+	script := `mount --bind "$0/usr/share" /usr/share && exec "$0/usr/bin/` + debianName + `" "$@"`
 	return []string{"unshare", "--mount", "sh", "-c", script, target}, nil
 }
