@@ -72,8 +72,11 @@ func clusterMetrics(all map[client.ObjectKey]cluster) []prometheus.Metric {
 func (c *Collector) connectionState(ctx context.Context, object *clusterv1.Cluster) string {
 	key := client.ObjectKeyFromObject(object)
 	wasTried := !c.Clusters.GetHealthCheckingState(ctx, key).LastProbeTime.IsZero()
+	isSilent := wasTried && c.Clusters.Silent(ctx, key, time.Now())
 	switch {
-	case wasTried && c.Clusters.Silent(ctx, key, time.Now()):
+	case isSilent && !capi.ShouldAnswer(object):
+		return connectionPending
+	case isSilent:
 		return connectionDown
 	case wasTried, conditions.IsTrue(object, clusterv1.ClusterRemoteConnectionProbeCondition):
 		return connectionUp
