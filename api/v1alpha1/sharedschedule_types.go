@@ -36,7 +36,7 @@ const (
 	// ExceptionsExpiredReason: the last day that the exceptions cover has passed, so later holidays are treated as
 	// working days. Add later dates, or set spec.coversUntil.
 	ExceptionsExpiredReason = "ExceptionsExpired"
-	// ExceptionsUnusedReason: the exceptions have run out, but no schedule uses them. Only status.verdict has this reason.
+	// ExceptionsUnusedReason: the exceptions run out or have run out, but no schedule uses them. Only status.verdict has this reason.
 	ExceptionsUnusedReason = "ExceptionsUnused"
 )
 

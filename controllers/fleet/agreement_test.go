@@ -281,7 +281,7 @@ func TestDisabledScheduleIsNoProblem(t *testing.T) {
 	o.g.Expect(o.currentProblems()).To(BeEmpty())
 }
 
-func TestSelectorWhoseLastClusterWasDeletedIsOnlyAWarning(t *testing.T) {
+func TestSelectorWhoseLastClusterWasDeletedIsOK(t *testing.T) {
 	o := newOffice(t)
 	o.useSelector()
 	o.runUntil("09:00")
@@ -289,9 +289,9 @@ func TestSelectorWhoseLastClusterWasDeletedIsOnlyAWarning(t *testing.T) {
 	o.runUntil("09:30")
 	o.Delete(o.cluster)
 	o.runUntil("10:00")
-	o.g.Expect(o.rows()).To(ContainElement("sp/workers Warning: PoolNotFound 0/0"))
+	o.g.Expect(o.rows()).To(ContainElement("sp/workers OK 0/0"))
 	o.g.Expect(o.status().Healthy).To(BeTrue())
-	o.g.Expect(o.currentProblems()).To(ConsistOf("NeedsAttention ScheduledPool /workers", "NeedsAttention ScheduledMachine dev/desk"))
+	o.g.Expect(o.currentProblems()).To(BeEmpty())
 }
 
 func TestStatusShowsTheSchedulableNodesOfEachSelectedPool(t *testing.T) {
@@ -395,6 +395,16 @@ func TestStatusHasOneLineForAnUnreachableCluster(t *testing.T) {
 		o.g.Expect(o.status().Attention()).To(ConsistOf(MatchRegexp("^Cluster team/dev is unreachable.* objects: 3$")))
 		o.g.Expect(o.status().Healthy).To(BeFalse())
 	}
+}
+
+func TestClusterWithoutAControlPlaneYetIsPendingAndNoProblem(t *testing.T) {
+	o := newOffice(t)
+	o.cluster.Status.Initialization.ControlPlaneInitialized = nil
+	o.Unreachable.Insert("dev")
+	o.runUntil("07:30")
+	o.g.Expect(o.currentProblems()).To(BeEmpty())
+	o.g.Expect(sum(o.scrape(), `clusters{connection="pending"}`)).To(Equal(1.0))
+	o.g.Expect(o.status().Healthy).To(BeTrue())
 }
 
 func TestStatusHasOneLineForAMissingSharedSchedule(t *testing.T) {

@@ -89,7 +89,7 @@ func TestCollectorReportsAGateAsPausedTooLongOnlyIfANodeWaits(t *testing.T) {
 	o, gate := newOffice(t), &v1alpha1.NodeGate{ObjectMeta: fleetmodel.Named("cni")}
 	gate.Status.Problems = []v1alpha1.NodeGateProblem{{Cluster: "dev", Reason: v1alpha1.GatePausedReason}}
 	o.pause(gate)
-	o.g.Expect(problemsIn(o.scrape())).To(HaveEach(HavePrefix("NeedsAttention NodeGate")))
+	o.g.Expect(problemsIn(o.scrape())).To(ConsistOf("NeedsAttention NodeGate /cni"))
 	gate.Status.Problems = append(gate.Status.Problems, v1alpha1.NodeGateProblem{Cluster: "dev", Node: "a", Reason: v1alpha1.GateNodeGatedReason})
 	o.g.Expect(problemsIn(o.scrape())).To(ConsistOf("PausedTooLong NodeGate dev/cni"))
 }
@@ -137,7 +137,7 @@ func TestCollectorGivesEachClusterOfASelectorItsOwnDeadlineForHosts(t *testing.T
 	o.g.Expect(o.currentProblems()).To(ConsistOf(dev, prod))
 }
 
-func TestCollectorHidesProblemsOnlyBehindAPauseThatIsReported(t *testing.T) {
+func TestCollectorKeepsLastingProblemsDuringAPause(t *testing.T) {
 	o := newOffice(t)
 	held := o.AddMachine(o.cluster, "held")
 	o.runUntil("09:00")
@@ -146,9 +146,10 @@ func TestCollectorHidesProblemsOnlyBehindAPauseThatIsReported(t *testing.T) {
 	fleetmodel.SetCondition(o.workers.Schedule, v1alpha1.TaintOwnershipConflictCondition, true, "")
 	o.cluster.Spec.Paused, o.workers.Frozen = new(true), true
 	o.runUntil("10:00")
-	o.g.Expect(o.currentProblems()).To(ConsistOf("Stalled ScheduledMachine dev/desk", "NodeHeld ScheduledMachine dev/held", "TaintConflict ScheduledPool dev/workers"))
+	lasting := []string{"Stalled ScheduledMachine dev/desk", "NodeHeld ScheduledMachine dev/held", "TaintConflict ScheduledPool dev/workers"}
+	o.g.Expect(o.currentProblems()).To(ConsistOf(append(lasting, "NeedsAttention Cluster dev/dev")))
 	o.runUntil("19:00")
-	o.g.Expect(o.currentProblems()).To(ConsistOf("PausedTooLong Cluster dev/dev"))
+	o.g.Expect(o.currentProblems()).To(ConsistOf(append(lasting, "PausedTooLong Cluster dev/dev")))
 }
 
 func TestCollectorReportsAWarningBesideTheProblemOfAnotherPoolOfTheSchedule(t *testing.T) {

@@ -79,8 +79,9 @@ func (o *office) expectVerdict(object status.Object, want health.Health, reason 
 	// The series of a list that runs out is on its SharedSchedule, and not on each user. A risk names no list.
 	runsOut := reason == v1alpha1.ExceptionsExpiredReason || reason == v1alpha1.ExceptionsRunningOutReason
 	blamesList := runsOut && !conditions.Has(object, pool.ScheduleAtRiskCondition)
+	isPause := health.Of(reason, "").IsPause() // Its series is on the paused object, and this fleet has none.
 	problems := o.currentProblems()
-	o.g.Expect(len(problems) > 0).To(Equal(want >= health.Warning && !blamesList), "the metrics for "+reason)
+	o.g.Expect(len(problems) > 0).To(Equal(want >= health.Warning && !blamesList && !isPause), "the metrics for "+reason)
 	for _, problem := range problems {
 		alert, _, _ := strings.Cut(problem, " ")
 		o.g.Expect(alert == "NeedsAttention").To(Equal(want == health.Warning), "%s raises %s", reason, alert)

@@ -44,7 +44,7 @@ func withOverviewPanels(fleet *dashboard.DashboardBuilder) *dashboard.DashboardB
 	wastedNow := deduplicated(`rate(caap5spot_object_machine_seconds_total{`+selected+`, account="wasted"}[5m])`, "pod", objectLabels)
 	problems := `caap5spot_object_problem{` + selected + `}`
 	// These get a higher value, which sorts them below the failures. They often apply to all hosts of a fleet.
-	otherWarnings := `2 * caap5spot_object_problem{` + selected + `, problem="NeedsAttention", reason!="LastWindowFailed"}`
+	otherWarnings := `2 * caap5spot_object_problem{` + selected + `, problem="NeedsAttention", reason!~"LastWindowFailed|VolumeDetachTimedOut"}`
 	zeroIfMeasured := `0 * count(caap5spot_observed_seconds_total{cluster=~"$cluster"})`
 	return fleet.WithRow(dashboard.NewRowBuilder("Overview")).
 		WithPanel(statPanel("Needs attention", "Number of objects in the table Problems, including the hosts and pools whose last window failed.",
@@ -58,7 +58,7 @@ func withOverviewPanels(fleet *dashboard.DashboardBuilder) *dashboard.DashboardB
 			machineHours("saved", ""), "").Decimals(0)).
 		WithPanel(statPanel("Money saved", "The saved machine-hours times the price at the top of the dashboard, in the currency of that price.",
 			machineHours("saved", "")+" * "+enteredPrice, "").NoValue("Enter a price").Decimals(2).Span(sixth)).
-		WithPanel(tablePanel("Problems", "Current problems and failed windows, followed by other Warnings. Each raises the alert of the same name if it lasts.",
+		WithPanel(tablePanel("Problems", "Current problems and failed windows, followed by other Warnings. Each raises an alert if it lasts, except for the reason Paused.",
 			`sort(`+deduplicated(otherWarnings+` or `+problems, objectLabels, "problem", "reason")+`)`, "", "problem", "kind", "object_namespace", "name", "cluster_name", "reason").
 			NoValue("None reported").Height(tall).Span(full)).
 		WithRow(dashboard.NewRowBuilder("Machine time")).

@@ -58,7 +58,9 @@ const (
 )
 
 // lastingProblems do not pass with time, so they remain valid while a pause keeps the status from being updated.
-var lastingProblems = sets.New(holidaysRunningOut, machineMissing, nodeHeld, poolScheduleNotApplied, scheduleMissing, stalled, taintConflict)
+var lastingProblems = sets.New(
+	holidaysRunningOut, machineMissing, nodeHeld, nodeMissing, pausedTooLong, poolScheduleNotApplied, scheduleMissing, stalled, taintConflict,
+)
 
 // Problem names the object that a user must fix, so that objects with a common cause share one.
 type Problem struct {
@@ -114,13 +116,19 @@ func (r Result) Verdict(who Subject) Verdict {
 type examiner struct {
 	*Fleet
 	Result
-	// paused holds the problems of paused objects, by the object that causes the pause.
-	paused map[Subject][]Problem
+	// pauses holds the objects on which a pause is set.
+	pauses sets.Set[Subject]
+	// lasting holds the warnings that no other problem explains or hides.
+	lasting []Problem
 }
 
 // Diagnose judges the objects of a fleet, and the hosts of its ScheduledMachines and pools.
 func Diagnose(f *Fleet, hosts []*Hosts) Result {
-	e := &examiner{f, Result{sets.New[Problem](), map[Subject]string{}, map[Subject]*Verdict{}, f.Unreachable}, map[Subject][]Problem{}}
+	e := &examiner{
+		Fleet:  f,
+		Result: Result{sets.New[Problem](), map[Subject]string{}, map[Subject]*Verdict{}, f.Unreachable},
+		pauses: sets.New[Subject](),
+	}
 	for key := range f.Unreachable {
 		e.Problems.Insert(Problem{clusterSubject(key), clusterUnreachable, ""})
 	}
@@ -134,17 +142,14 @@ func Diagnose(f *Fleet, hosts []*Hosts) Result {
 	e.checkUnscheduledPools()
 	e.blameExceptions()
 	e.checkMachines(hosts)
-	for cause, found := range e.paused {
-		if !e.Problems.Has(Problem{cause, pausedTooLong, ""}) {
-			e.Problems.Insert(found...)
-		}
-	}
 	e.reportRemaining(hosts)
+	e.reportPauses()
+	e.Problems.Insert(e.lasting...)
 	return e.Result
 }
 
-// reportRemaining adds a problem for each verdict that needs attention and has none, such as a failed window, or a
-// lost Node before its deadline.
+// reportRemaining adds a problem for each verdict that needs attention and has none, such as a lost Node before its
+// deadline.
 func (e *examiner) reportRemaining(hosts []*Hosts) {
 	reported := sets.New[Subject]()
 	inSomeCluster := sets.New[Subject]()
@@ -164,7 +169,8 @@ func (e *examiner) reportRemaining(hosts []*Hosts) {
 	}
 	for who, v := range e.verdicts {
 		hasProblem := inSomeCluster.Has(who) || reported.HasAny(who, who.inAnyCluster(), clusterSubject(who.ClusterKey()))
-		explained := hasProblem || v.Covered || v.Cause != ""
+		onlyPaused := v.Health == health.Warning && (v.IsPause() || v.Reason == StaleReason)
+		explained := hasProblem || onlyPaused || v.Covered || v.Cause != ""
 		switch {
 		case explained, !v.NeedsAttention():
 		case v.Health == health.Warning:
@@ -173,14 +179,6 @@ func (e *examiner) reportRemaining(hosts []*Hosts) {
 			e.Problems.Insert(Problem{who, notReady, v.Reason})
 		}
 	}
-}
-
-// blamePause reports that a pause delays a start or a stop of an object.
-func (e *examiner) blamePause(who, pause Subject, f health.Finding) {
-	e.Problems.Insert(Problem{pause, pausedTooLong, ""})
-	v := e.verdict(who)
-	v.Cause = ""
-	v.Finding = f
 }
 
 func each[T any](all []T, check func(*T)) {
@@ -209,17 +207,19 @@ func (e *examiner) judge(who Subject, o status.Object, observedGeneration int64,
 	default:
 		nextChange = requeue.Earliest(nextChange, e.endOfProgress(o, v.Finding))
 	}
+	pausedBy := e.PausedBy(who, o)
+	e.notePause(pausedBy)
 	owed := e.findLag(o, observedGeneration, nextChange, measured)
 	switch {
 	case owed.message == "":
-	case e.PausedBy(who, o) == nil:
+	case pausedBy == nil:
 		v.lagging = e.findingOf(owed)
 	case !v.Stalls(): // The hosts show whether the pause delays anything.
 		v.lagging = health.Warning.Because(StaleReason, owed.message+". Unpause the object or its Cluster")
 	}
 	v.allowFor(v.lagging)
 	if e.hasOutlivedCluster(who, o) && v.Reason != v1alpha1.HostNotDeletedReason {
-		v.Health = min(v.Health, health.Warning)
+		v.Health = min(v.Health, health.Progressing)
 	}
 	return v
 }
@@ -240,10 +240,7 @@ func (e *examiner) report(who Subject, o status.Object, observedGeneration int64
 	switch {
 	case e.hasOutlivedCluster(who, o):
 		found = slices.DeleteFunc(found, func(p Problem) bool { return p.Alert != hostNotDeleted })
-	case pause != nil:
-		e.paused[*pause] = append(e.paused[*pause], found...)
-		return
-	case observedGeneration == o.GetGeneration(), !o.GetDeletionTimestamp().IsZero():
+	case pause != nil, observedGeneration == o.GetGeneration(), !o.GetDeletionTimestamp().IsZero():
 	case observedGeneration == 0:
 		found = []Problem{{who, notReconciled, ""}}
 	default:

@@ -119,7 +119,15 @@ func (f *fleet) diagnose() diagnosis.Result {
 	return diagnosis.Diagnose(objects, []*diagnosis.Hosts{f.host, f.workers})
 }
 
+func (f *fleet) problems() (all []string) {
+	for p := range f.diagnose().Problems {
+		all = append(all, strings.TrimSpace(p.Kind+" "+p.Name+": "+p.Alert+" "+p.Reason))
+	}
+	return all
+}
+
 func TestDiagnoseReportsOneProblemForEachCause(t *testing.T) {
+	const clusterIsPaused = "Cluster dev: NeedsAttention Paused"
 	for name, row := range map[string]struct {
 		change   func(*fleet)
 		problems []string
@@ -172,7 +180,7 @@ func TestDiagnoseReportsOneProblemForEachCause(t *testing.T) {
 			f.workers.DeletionOverdue = true
 		}, []string{"MachineDeployment workers: HostNotDeleted"}},
 
-		"a pause that delays nothing": {func(f *fleet) { f.cluster.Spec.Paused = new(true) }, nil},
+		"a pause that delays nothing": {func(f *fleet) { f.cluster.Spec.Paused = new(true) }, []string{clusterIsPaused}},
 		"a pause that delays a Machine and a pool": {func(f *fleet) {
 			f.cluster.Spec.Paused = new(true)
 			f.host.Behind = true
@@ -181,7 +189,19 @@ func TestDiagnoseReportsOneProblemForEachCause(t *testing.T) {
 		"a rejected Machine during a pause": {func(f *fleet) {
 			f.cluster.Spec.Paused = new(true)
 			f.failMachine("CreateFailed")
-		}, []string{"ScheduledMachine gpu: MachineMissing CreateFailed"}},
+		}, []string{clusterIsPaused, "ScheduledMachine gpu: MachineMissing CreateFailed"}},
+		"Nodes that were overdue before a pause": {func(f *fleet) {
+			f.cluster.Spec.Paused = new(true)
+			f.missNode()
+			set(f.sp, v1alpha1.PausedCondition, metav1.ConditionTrue, v1alpha1.PausedCondition)
+			f.sp.Status.Outcome = &v1alpha1.Outcome{WantedNodes: 1, MissingNodes: overdue()}
+			f.workers.LacksNodes = true
+			f.workers.Behind = true
+		}, []string{"Cluster dev: PausedTooLong", "ScheduledMachine gpu: NodeMissing", "ScheduledPool days: NodeMissing"}},
+		"a Node that has been cordoned for an hour": {func(f *fleet) {
+			notReady(f.sm, v1alpha1.NodeCordonedReason)
+			f.sm.Status.Outcome = &v1alpha1.Outcome{WantedNodes: 1, MissingNodes: overdue(), NodeLost: true}
+		}, nil},
 		"an outage that hides a Node": {func(f *fleet) {
 			f.unreachable = true
 			notReady(f.sm, "NodeNotReady")
@@ -189,7 +209,7 @@ func TestDiagnoseReportsOneProblemForEachCause(t *testing.T) {
 		"a missing Node in a Cluster that is being deleted": {func(f *fleet) {
 			f.cluster.DeletionTimestamp = &anHourAgo
 			f.missNode()
-		}, []string{"ScheduledMachine gpu: NeedsAttention NodeMissing"}},
+		}, nil},
 		"a reclaimed host": {func(f *fleet) {
 			set(f.sm, v1alpha1.ScheduleActiveCondition, metav1.ConditionFalse, v1alpha1.ReclaimedReason)
 			f.sm.Status.LastFailedWindow = &v1alpha1.FailedWindow{Time: anHourAgo, Reason: v1alpha1.ReclaimedReason}
@@ -211,11 +231,43 @@ func TestDiagnoseReportsOneProblemForEachCause(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := newFleet()
 			row.change(f)
-			var problems []string
-			for p := range f.diagnose().Problems {
-				problems = append(problems, strings.TrimSpace(p.Kind+" "+p.Name+": "+p.Alert+" "+p.Reason))
-			}
-			NewWithT(t).Expect(problems).To(ConsistOf(row.problems))
+			NewWithT(t).Expect(f.problems()).To(ConsistOf(row.problems))
+		})
+	}
+}
+
+func TestDiagnoseReportsAFailedWindowBesideAnyOtherProblem(t *testing.T) {
+	for name, row := range map[string]struct {
+		change func(*fleet)
+		other  string
+	}{
+		"an outage": {func(f *fleet) { f.unreachable = true }, "Cluster dev: ClusterUnreachable"},
+		"a pause that delays a start": {func(f *fleet) {
+			f.cluster.Spec.Paused = new(true)
+			f.host.Behind = true
+			f.workers.Behind = true
+		}, "Cluster dev: PausedTooLong"},
+		"a rejected Machine": {func(f *fleet) { f.failMachine("CreateFailed") }, "ScheduledMachine gpu: MachineMissing CreateFailed"},
+		"a lost Node":        {func(f *fleet) { notReady(f.sm, "NodeNotReady") }, "ScheduledMachine gpu: NotReady NodeNotReady"},
+		"a warning that outranks it": {
+			func(f *fleet) {
+				set(f.sm, v1alpha1.ObjectsValidCondition, metav1.ConditionTrue, v1alpha1.VersionSkewReason)
+			},
+			"ScheduledMachine gpu: NeedsAttention VersionSkew",
+		},
+		"a warning that it outranks": {
+			func(f *fleet) { set(f.sm, v1alpha1.ObjectsValidCondition, metav1.ConditionTrue, "NoHostCleanup") },
+			"ScheduledMachine gpu: NeedsAttention NoHostCleanup",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFleet()
+			f.sm.Status.LastFailedWindow = &v1alpha1.FailedWindow{Time: anHourAgo, Reason: v1alpha1.NodeMissingReason}
+			f.workers.Schedules = nil
+			conditions.Set(f.workers.Object, pool.FailureCondition(v1alpha1.FailedWindow{Time: anHourAgo, Reason: v1alpha1.DrainTimedOutReason}))
+			row.change(f)
+			NewWithT(t).Expect(f.problems()).To(ConsistOf(
+				"ScheduledMachine gpu: NeedsAttention LastWindowFailed", "MachineDeployment workers: NeedsAttention DrainTimedOut", row.other))
 		})
 	}
 }

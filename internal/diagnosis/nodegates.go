@@ -65,6 +65,9 @@ func (e *examiner) checkGate(g *v1alpha1.NodeGate) {
 
 func (e *examiner) problemsOfGate(g *v1alpha1.NodeGate, who Subject, entry v1alpha1.NodeGateClusterStatus) (found []Problem) {
 	pausedBy := e.PausedBy(who, g)
+	if pausedBy != nil && *pausedBy != who { // The gate's own pause is noted once for all Clusters.
+		e.notePause(pausedBy)
+	}
 	for _, p := range health.GateProblems(g, entry) {
 		// Nodes that stay gated have their own metric and alert.
 		isGated := p.Reason == v1alpha1.GateNodeGatedReason || p.Reason == v1alpha1.GateAllNodesGatedReason

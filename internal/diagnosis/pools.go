@@ -45,6 +45,7 @@ func (e *examiner) checkHosts(all []*Hosts) {
 	each(e.ScheduledPools, func(sp *v1alpha1.ScheduledPool) { e.checkScheduledPool(sp, poolsOf[client.ObjectKeyFromObject(sp)]) })
 	for _, h := range all {
 		v := e.verdict(h.Subject)
+		e.notePause(e.PausedBy(h.Subject, h.Object, h.Schedules...))
 		delay := e.delayOf(h)
 		switch {
 		case delay == nil:
@@ -101,7 +102,9 @@ func (e *examiner) checkPool(p pool.Pool, h *Hosts, v *Verdict) {
 	}
 	if len(h.Schedules) == 0 {
 		e.readPoolVerdict(p, v)
+		e.noteFailedWindow(h.Subject, p.FailureIn(pool.LastWindowFailedCondition), nil)
 	}
+	e.noteWarnings(h.Subject, p)
 	e.reportInvalidTaints(h.Subject, h.Schedules)
 	if h.Excess != "" {
 		e.Problems.Insert(Problem{h.Subject, poolLeftOn, ""})
@@ -205,6 +208,7 @@ func (e *examiner) checkScheduledPool(sp *v1alpha1.ScheduledPool, pools []*Hosts
 				v.ReadyNodes = new(report.ReadyNodes)
 			}
 		}
+		e.noteFailedWindow(h.Subject, report.LastFailedWindow, report.Outcome)
 		found = append(found, e.problemsOfPool(sp, h, report)...)
 	}
 	e.report(who, sp, sp.Status.ObservedGeneration, found)
@@ -273,10 +277,16 @@ func (e *examiner) problemsOfPool(sp *v1alpha1.ScheduledPool, h *Hosts, report v
 	}
 	rule := health.RuleOf(report.Reason)
 	notApplied := rule.Stalls && !rule.Remote || IsScalingRefused(h.Object)
+	isCordoned := report.Reason == v1alpha1.NodeCordonedReason
 	for _, f := range outcome.Findings(report.Outcome) {
-		explained := notApplied && f.Reason == v1alpha1.NodeMissingReason
-		if f.Overdue && !explained {
-			found = append(found, ptr.Deref(e.delayOf(h), Problem{SubjectOf(sp, h.ClusterName), f.Reason, ""}))
+		isMissing := f.Reason == v1alpha1.NodeMissingReason
+		missed := Problem{SubjectOf(sp, h.ClusterName), f.Reason, ""}
+		switch {
+		case !f.Overdue, isMissing && (notApplied || isCordoned):
+		case !conditions.IsTrue(sp, v1alpha1.PausedCondition):
+			found = append(found, ptr.Deref(e.delayOf(h), missed))
+		case isMissing && h.LacksNodes: // A paused status is not updated, so the deadline passed before the pause.
+			found = append(found, missed)
 		}
 	}
 	return found

@@ -38,7 +38,12 @@ func (e *examiner) checkScheduledMachine(sm *v1alpha1.ScheduledMachine) {
 	st := &sm.Status
 	v := e.judge(who, sm, st.ObservedGeneration, ptr.Deref(st.NextChange, metav1.Time{}).Time, st.Outcome)
 	found := taintProblems(who, sm)
-	lacksNode := outcome.IsOverdue(st.Outcome, v1alpha1.NodeMissingReason)
+	if !e.hasOutlivedCluster(who, sm) {
+		e.noteWarnings(who, sm)
+		e.noteFailedWindow(who, health.FailedWindowOf(sm), st.Outcome)
+	}
+	isCordoned := conditions.GetReason(sm, v1alpha1.ReadyCondition) == v1alpha1.NodeCordonedReason
+	lacksNode := outcome.IsOverdue(st.Outcome, v1alpha1.NodeMissingReason) && !isCordoned
 	switch {
 	case outcome.IsOverdue(st.Outcome, v1alpha1.HostNotDeletedReason):
 		found = append(found, Problem{who, hostNotDeleted, ""})

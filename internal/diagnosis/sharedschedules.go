@@ -25,6 +25,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -37,20 +38,16 @@ func (e *examiner) checkSharedSchedule(s *v1alpha1.SharedSchedule) {
 	switch {
 	case conditions.IsTrue(s, v1alpha1.StalledCondition):
 		found = []Problem{e.blameSharedSchedule(s, e.stallOf(s, who))}
-	case ptr.Deref(s.Status.Users, 0) > 0 && runsOut(exceptions):
+	case ptr.Deref(s.Status.Users, 0) > 0 && health.Of(exceptions, "").RunsOut():
 		found = []Problem{{who, holidaysRunningOut, exceptions}}
 	}
 	e.report(who, s, s.Status.ObservedGeneration, found)
 }
 
-func runsOut(reason string) bool {
-	return reason == v1alpha1.ExceptionsRunningOutReason || reason == v1alpha1.ExceptionsExpiredReason
-}
-
 // blameExceptions notes a list of exceptions that runs out as the cause for its users. Their messages name the list.
 func (e *examiner) blameExceptions() {
 	for who, v := range e.verdicts {
-		if who.Kind != "SharedSchedule" && runsOut(v.Reason) {
+		if who.Kind != "SharedSchedule" && v.RunsOut() {
 			v.Cause = v.Message
 		}
 	}

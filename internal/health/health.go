@@ -116,8 +116,9 @@ func JudgeFaults(all []metav1.Condition) (f Finding) {
 			continue
 		}
 		rule, known := rules[c.Reason]
+		waitsForCluster := rule.Health == Progressing && rule.Elsewhere
 		switch {
-		case c.Status == judged.Fault && known:
+		case c.Status == judged.Fault && known, waitsForCluster:
 			f.Raise(Finding{rule.Health, c.Reason, c.Message})
 		case c.Status == judged.Fault, rule.Health >= Warning:
 			f.Raise(Finding{Warning, c.Reason, c.Message})
@@ -130,7 +131,7 @@ func JudgeFaults(all []metav1.Condition) (f Finding) {
 func JudgeReady(ready metav1.Condition, measured *v1alpha1.Outcome, now time.Time) Finding {
 	rule := rules[ready.Reason]
 	f := Finding{rule.Health, ready.Reason, ready.Message}
-	lostNode := measured != nil && measured.NodeLost
+	lostNode := measured != nil && measured.NodeLost && ready.Reason != v1alpha1.NodeCordonedReason
 	// An early start extends the deadline for Nodes, but not the time in which the manager must act.
 	starting := outcome.IsStarting(measured) && ready.Reason != v1alpha1.PoolScalingPendingReason
 	inTime := starting || rule.Delay == 0 || now.Sub(ready.LastTransitionTime.Time) < rule.Delay

@@ -71,6 +71,7 @@ func TestJudgeReturnsTheWorstFinding(t *testing.T) {
 		{"Ready/True/ScalingDown ScheduleAtRisk/True/PoolTemplateMissing", 0, "Problem PoolTemplateMissing"},
 		{"Ready/True/OutOfWindow ObjectsValid/True/VersionSkew", 0, "Warning VersionSkew"},
 		{"Ready/True/OutOfWindow ObjectsValid/False/VersionSkew", 0, "Problem VersionSkew"},
+		{"Ready/True/OutOfWindow ObjectsValid/True/ControlPlaneNotStable", 0, "Progressing ControlPlaneNotStable"},
 		{"Ready/True/Ready NodeGated/True/StartupTaint", 0, "Progressing StartupTaint"},
 		{"Ready/True/Ready NodeHeld/False/PendingTaintMissing", 0, "Warning PendingTaintMissing"},
 		{"Ready/False/NodeMissing NodeGated/True/StartupTaint", 0, "Problem NodeMissing"},

@@ -73,7 +73,7 @@ func judgeScheduledMachine(sm *v1alpha1.ScheduledMachine, now time.Time) Finding
 	isLeaving := sm.Status.Phase == v1alpha1.PhaseShuttingDown || !sm.DeletionTimestamp.IsZero()
 	switch {
 	case hasOutlivedCluster:
-		f.Health = min(f.Health, Warning)
+		f.Health = OK
 	case isLeaving, conditions.IsTrue(sm, v1alpha1.PausedCondition): // NodeTainted is not updated then.
 	case tainted.Reason == v1alpha1.ClusterUnreachableReason && !f.SurvivesOutage():
 		return Of(tainted.Reason, tainted.Message)
@@ -90,7 +90,7 @@ func judgeScheduledPool(sp *v1alpha1.ScheduledPool, now time.Time) Finding {
 		f.Message = OfPause(PauseCause(sp), pause.DelaysNothing).Message
 	}
 	if HasOutlivedPools(sp) {
-		f.Health = min(f.Health, Warning)
+		f.Health = OK
 	}
 	return f
 }
@@ -103,10 +103,15 @@ func HasOutlivedPools(sp *v1alpha1.ScheduledPool) bool {
 
 func judgeSharedSchedule(s *v1alpha1.SharedSchedule, now time.Time) Finding {
 	f := Judge(s.Status.Conditions, nil, now)
-	if f.Reason == v1alpha1.ExceptionsExpiredReason && ptr.Deref(s.Status.Users, 0) == 0 {
+	if f.RunsOut() && ptr.Deref(s.Status.Users, 0) == 0 {
 		return Of(v1alpha1.ExceptionsUnusedReason, f.Message)
 	}
 	return f
+}
+
+// RunsOut reports whether the finding is about a list of exceptions that runs out soon, or has run out.
+func (f Finding) RunsOut() bool {
+	return f.Reason == v1alpha1.ExceptionsRunningOutReason || f.Reason == v1alpha1.ExceptionsExpiredReason
 }
 
 func judgeBooking(b *v1alpha1.Booking, now time.Time) Finding {

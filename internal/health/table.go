@@ -61,7 +61,7 @@ var Reasons = []struct {
 		"UpToDate", "Valid",
 	}},
 	{Rule{Health: OK}, []string{"Booked", "Ended", "NodesReady", "Upcoming"}},
-	{Rule{Health: OK}, []string{"NotGated"}},
+	{Rule{Health: OK}, []string{"ExceptionsUnused", "NotGated"}},
 	{Rule{Health: OK, Suspended: true}, []string{"ControlPlanePool", "Disabled", "DryRun", "KillSwitch", "StoppedWhileDisabled"}},
 
 	{Rule{Health: Progressing, Delay: outcome.ProgressDeadline}, []string{
@@ -71,21 +71,27 @@ var Reasons = []struct {
 		"ClustersNotReady", "ScalingDown", "ScalingPending", "ScalingUp", "ShuttingDown", "Starting", "TaintsNotObserved",
 	}},
 	{Rule{Health: Progressing, Delay: GatedLimit}, []string{"Gated"}},
-	{Rule{Health: Progressing, Elsewhere: true}, []string{"AllNodesGated", "ClusterDeleting", "WaitingForRollout"}},
+	{Rule{Health: Progressing, Elsewhere: true}, []string{
+		"AllNodesGated", "ClusterDeleting", "ControlPlaneNotStable", "WaitingForClusters", "WaitingForRollout",
+	}},
+	// A cordon is maintenance. Ready has another reason if the Node misses its deadline.
+	{Rule{Health: Progressing}, []string{"NodeCordoned"}},
 	{Rule{Health: Progressing, Frequent: true}, []string{"RollingOut"}},
 
+	// Each of these raises an alert, so a user must be able to end it. Planned work belongs above.
 	{Rule{Health: Warning}, []string{
-		"AutoscalerConflict", "CapacityUnknown", "ClientSideApply", "ControlPlaneNotStable", "ExceptionsRunningOut",
-		"ExceptionsUnused", "HibernationSuperseded", "IdleCheckFailed", "ManagerOnPool", "NeverReady", "NoDrainTimeout", "NoHostCleanup", "NodeCordoned",
-		"NodeWithoutProviderID", "NoticeIncomplete", "NoticeTooLong", "Paused", "PendingTaintMissing", "ProviderLimit", "ProviderSkipsDrain",
-		"ReclaimedHostReused", "TaintKept", "TemplateWillGo",
-		"UnknownFailureDomain", "WaitingForClusters",
+		"AutoscalerConflict", "CapacityUnknown", "ClientSideApply", "ExceptionsRunningOut",
+		"HibernationSuperseded", "IdleCheckFailed", "ManagerOnPool", "NeverReady", "NoDrainTimeout", "NoHostCleanup",
+		"NodeWithoutProviderID", "NoticeIncomplete", "NoticeTooLong", "PendingTaintMissing", "ProviderLimit", "ProviderSkipsDrain",
+		"ReclaimedHostReused", "TaintKept", "TemplateWillGo", "UnknownFailureDomain",
 	}},
-	{Rule{Health: Warning, WhileDelaying: Problem}, []string{"SchedulePaused"}},
 	{Rule{Health: Warning}, []string{"BlocksDaemonSets", "GatesPending"}},
 	{Rule{Health: Warning}, []string{"TooManyPools"}},
 	{Rule{Health: Warning}, []string{"DrainTimedOut", "LastWindowFailed", "VolumeDetachTimedOut"}},
 	{Rule{Health: Warning}, []string{"PodsBypassed"}},
+	// A pause raises an alert only while it delays something.
+	{Rule{Health: Warning}, []string{"Paused"}},
+	{Rule{Health: Warning, WhileDelaying: Problem}, []string{"SchedulePaused"}},
 	{Rule{Health: Unknown, Remote: true, Elsewhere: true}, []string{"ClusterUnreachable"}},
 
 	{Rule{Health: Problem}, []string{

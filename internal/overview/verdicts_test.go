@@ -171,7 +171,8 @@ func TestHolidayListIsAProblemOnlyIfItHasRunOutAndHasUsers(t *testing.T) {
 	}{
 		{v1alpha1.ExceptionsRunningOutReason, 1, "Warning: ExceptionsRunningOut", true},
 		{v1alpha1.ExceptionsExpiredReason, 1, "Problem: ExceptionsExpired", false},
-		{v1alpha1.ExceptionsExpiredReason, 0, "Warning: ExceptionsUnused", true},
+		{v1alpha1.ExceptionsExpiredReason, 0, "OK", true},
+		{v1alpha1.ExceptionsRunningOutReason, 0, "OK", true},
 	} {
 		g := NewWithT(t)
 		f := newReportedOffice(t)

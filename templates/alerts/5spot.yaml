@@ -37,6 +37,7 @@ groups:
 
   # While no leader is scraped, the last known problems stay, so that a restart neither resolves nor delays an alert.
   # The rule reads its own previous result, so that a problem that was already resolved does not return.
+  # EdgeMissed does not stay, because a scrape during any normal transition can have it.
   # `namespace` becomes that of the object, because Prometheus Operator routes alerts to teams by this label.
   - record: caap5spot:object_problem:max
     expr: |
@@ -44,7 +45,7 @@ groups:
         max by (cluster, kind, object_namespace, name, cluster_name, problem, reason) (
           caap5spot_object_problem
           or (
-            last_over_time(caap5spot_object_problem[5m])
+            last_over_time(caap5spot_object_problem{problem!="EdgeMissed"}[5m])
             and on (cluster, kind, object_namespace, name, cluster_name, problem, reason) caap5spot:object_problem:max
             unless on (cluster) caap5spot_observed_seconds_total
           )
@@ -163,11 +164,16 @@ groups:
         Scale the pool down if they are no longer needed.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-pool-was-left-on
 
+  # The pause must be 20 minutes old, including the time in which it delayed nothing. `for` lets a Node reboot meanwhile.
   - alert: FiveSpotPausedTooLong
     expr: |
       max without (problem, reason) (caap5spot:object_problem:max{problem="PausedTooLong"})
+      and on (cluster, kind, object_namespace, name) (
+        caap5spot:object_problem:max{problem="PausedTooLong"} offset 15m
+        or caap5spot:object_problem:max{problem="NeedsAttention", reason="Paused"} offset 15m
+      )
       unless on (cluster, object_namespace, cluster_name) caap5spot:unreachable_clusters:alerting
-    for: 20m
+    for: 5m
     labels:
       severity: warning
     annotations:
@@ -257,11 +263,23 @@ groups:
         Run `kubectl 5spot status -n {{ $labels.object_namespace }}{{ with $labels.cluster_name }} --cluster {{ . }}{{ end }}` to see the cause.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/how-to/emergency-reclaim.md
 
+  # This stays during a restart, like caap5spot:object_problem:max.
+  - record: caap5spot:nodegate_longest_gated_seconds:max
+    expr: |
+      max by (cluster, nodegate, cluster_name) (
+        caap5spot_nodegate_longest_gated_seconds
+        or (
+          last_over_time(caap5spot_nodegate_longest_gated_seconds[5m])
+          and on (cluster, nodegate, cluster_name) caap5spot:nodegate_longest_gated_seconds:max
+          unless on (cluster) caap5spot_observed_seconds_total
+        )
+      )
+
   - alert: FiveSpotNodeGated
     expr: |
       label_join(
         label_replace(
-          max by (cluster, nodegate, cluster_name) (caap5spot_nodegate_longest_gated_seconds) > 600,
+          caap5spot:nodegate_longest_gated_seconds:max > 600,
           "object_namespace", "$1", "nodegate", "(.*)/.*"
         ),
         "namespace", "", "object_namespace"
@@ -322,6 +340,36 @@ groups:
         Run `kubectl 5spot status -n {{ $labels.object_namespace }}{{ with $labels.cluster_name }} --cluster {{ . }}{{ end }}` to see the cause.
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/reference/conditions.md
 
+  # A failed window needs no `for`, and no outage suppresses it, because it has already happened. If the next start
+  # fails before its deadline, that failure replaces the stored one. The alert then stays until FiveSpotNodeMissing fires.
+  - alert: FiveSpotNeedsAttention
+    expr: |
+      max without (problem) (caap5spot:object_problem:max{problem="NeedsAttention", reason=~"LastWindowFailed|VolumeDetachTimedOut"})
+      or (
+        max without (alertname, alertstate, severity) (ALERTS{alertname="FiveSpotNeedsAttention", reason="LastWindowFailed"})
+        and on (cluster, kind, object_namespace, name) caap5spot:object_problem:max{problem="NotReady"}
+      )
+    labels:
+      severity: warning
+    annotations:
+      summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} needs attention ({{ $labels.reason }})."
+      description: >-
+        Run `kubectl 5spot status -n {{ $labels.object_namespace }}{{ with $labels.cluster_name }} --cluster {{ . }}{{ end }}` to see the cause.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md
+
+  # One disruption budget can cause this every night, so it should page nobody. The severity is not `info`, because
+  # kube-prometheus-stack inhibits such alerts.
+  - alert: FiveSpotDrainTimedOut
+    expr: max without (problem, reason) (caap5spot:object_problem:max{problem="NeedsAttention", reason="DrainTimedOut"})
+    labels:
+      severity: none
+    annotations:
+      summary: "{{ with $labels.cluster_name }}Cluster {{ . }}: {{ end }}{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.name }} has deleted a host whose Pods were still running."
+      description: >-
+        Its drain timed out. If these Pods may stop with their host, let a MachineDrainRule skip them.
+        Run `kubectl 5spot status -n {{ $labels.object_namespace }}{{ with $labels.cluster_name }} --cluster {{ . }}{{ end }}` to see the cause.
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md#a-drain-timed-out
+
   # The next two rules cover each verdict that has no specific alert. The first waits longer than the deadline of a
   # lost Node, which then gets FiveSpotNodeMissing instead.
   - alert: FiveSpotNotReady
@@ -339,7 +387,10 @@ groups:
       runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/troubleshooting.md
 
   - alert: FiveSpotNeedsAttention
-    expr: max without (problem) (caap5spot:object_problem:max{problem="NeedsAttention"})
+    expr: |
+      max without (problem) (
+        caap5spot:object_problem:max{problem="NeedsAttention", reason!~"LastWindowFailed|VolumeDetachTimedOut|DrainTimedOut|Paused"}
+      )
     for: 15m
     labels:
       severity: warning

@@ -53,6 +53,8 @@ var alertCases = map[string]alertCase{
 	"FiveSpotNeedsAttention":         problemCase("NeedsAttention", 15, `severity="warning", reason="r"`),
 	"FiveSpotStalled":                problemCase("Stalled", 5, `severity="warning", reason="r"`),
 
+	"FiveSpotDrainTimedOut": {`caap5spot_object_problem{object_namespace="team",problem="NeedsAttention",reason="DrainTimedOut"}`,
+		"_x66 1x70", "_x65 1x70", `severity="none", namespace="team", object_namespace="team"`},
 	"FiveSpotAllObjectsFiltered":  {`caap5spot_watch_filter_objects{state="excluded"}`, "0x70", "3x70", `severity="warning"`},
 	"FiveSpotEdgeLate":            {`caap5spot_edge_lateness_seconds_count{edge="cleanup"}`, "0x70", "0x60 1x10", `severity="warning", edge="cleanup"`},
 	"FiveSpotNodeGated":           {`caap5spot_nodegate_longest_gated_seconds{nodegate="team/g",cluster_name="w"}`, "60x70", "700x70", `severity="warning", nodegate="team/g", namespace="team", object_namespace="team", cluster_name="w"`},

@@ -72,3 +72,37 @@ tests:
           Neither the schedule nor killSwitch takes effect during a pause.
           Run `kubectl 5spot status -n team` to see the cause.
         runbook_url: *runbook
+
+- name: a failed window and an attached volume alert at once, also in an unreachable Cluster
+  interval: 1m
+  input_series:
+  - &leader {series: 'leader_election_master_status{name="controller-leader-election-caap5spot"}', values: '1x30'}
+  - {series: 'caap5spot_object_problem{cluster_name="dev", name="a", problem="NeedsAttention", reason="LastWindowFailed"}', values: '1x30'}
+  - {series: 'caap5spot_object_problem{cluster_name="dev", name="b", problem="NeedsAttention", reason="VolumeDetachTimedOut"}', values: '1x30'}
+  - {series: 'caap5spot_object_problem{cluster_name="dev", name="dev", problem="ClusterUnreachable"}', values: '1x30'}
+  promql_expr_test:
+  - expr: &failures 'count by (name) (ALERTS{alertname="FiveSpotNeedsAttention", alertstate="firing", severity="warning"})'
+    eval_time: 0m
+    exp_samples: &both [{labels: '{name="a"}', value: 1}, {labels: '{name="b"}', value: 1}]
+  - {expr: *failures, eval_time: 20m, exp_samples: *both}
+
+- name: a failed window alerts until the deadline of the next start, which fails early
+  interval: 1m
+  input_series:
+  - *leader
+  - {series: caap5spot_observed_seconds_total, values: '0+60x30'}
+  - {series: 'caap5spot_object_problem{name="a", problem="NeedsAttention", reason="LastWindowFailed"}', values: '1x9 stale'}
+  - {series: 'caap5spot_object_problem{name="a", problem="NotReady", reason="NoNodeYet"}', values: '_x10 1x9 stale'}
+  - {series: 'caap5spot_object_problem{name="a", problem="NodeMissing"}', values: '_x20 1x10'}
+  promql_expr_test:
+  - {expr: 'count_over_time((count(ALERTS{alertstate="firing"}) == 1)[1490s:1m])', eval_time: 25m, exp_samples: [{labels: '{}', value: 25}]}
+
+- name: a crash during a transition raises no alert about that transition, and keeps the one about a gated Node
+  interval: 1m
+  input_series:
+  - *leader
+  - {series: caap5spot_observed_seconds_total, values: '0+60x10 stale'}
+  - {series: 'caap5spot_object_problem{name="a", problem="EdgeMissed", reason="activation"}', values: '_x8 1x2 stale'}
+  - {series: 'caap5spot_nodegate_longest_gated_seconds{nodegate="team/cni", cluster_name="dev"}', values: '700x10 stale'}
+  promql_expr_test:
+  - {expr: 'count by (alertname) (ALERTS)', eval_time: 14m, exp_samples: [{labels: '{alertname="FiveSpotNodeGated"}', value: 1}]}

@@ -46,6 +46,8 @@ type recording struct {
 	scrapes  []map[string]float64
 	// rules is the file in templates/alerts that Prometheus loads.
 	rules string
+	// skipsSamples saves time in a long recording. The counters of machine time then stand still.
+	skipsSamples bool
 }
 
 // record starts a recording at a time after Monday 00:00.
@@ -65,7 +67,7 @@ func (r *recording) runUntil(end time.Duration) {
 		r.g.Expect(err).NotTo(HaveOccurred())
 		r.scrapes = append(r.scrapes, scraped)
 		next := r.Clock.Now().Add(r.interval)
-		for next.Sub(r.Clock.Now()) > 30*time.Second {
+		for !r.skipsSamples && next.Sub(r.Clock.Now()) > 30*time.Second {
 			r.Sample()
 		}
 		r.Clock.SetTime(next)

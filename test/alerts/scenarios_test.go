@@ -71,7 +71,7 @@ func TestDocumentedQueryGivesTheMachineHoursOfATroubledWeek(t *testing.T) {
 		used               = hosts*5*hoursPerDay - hoursPerDay + leftOn + itsDrain
 	)
 	queries := []query{
-		firedUntil("7d", "FiveSpotMachineMissing gpu", "FiveSpotWithoutLeader", "FiveSpotPoolLeftOn workers"),
+		firedUntil("7d", "FiveSpotMachineMissing gpu", "FiveSpotNeedsAttention gpu", "FiveSpotWithoutLeader", "FiveSpotPoolLeftOn workers"),
 		{"round(increase(caap5spot_observed_seconds_total[7d]) / 3600)", "7d", []sample{{"{}", 168 - outage}}},
 	}
 	for account, hours := range map[string]float64{"used": used, "saved": hosts*(168-outage) - used - failedStart, "missed": 10, "wasted": leftOn} {
@@ -80,37 +80,6 @@ func TestDocumentedQueryGivesTheMachineHoursOfATroubledWeek(t *testing.T) {
 		queries = append(queries, query{fmt.Sprintf("round(%s / %f, 0.01)", measured, hours), "7d", []sample{{fmt.Sprintf("{account=%q}", account), 1}}})
 	}
 	r.expect(queries...)
-}
-
-func TestRulesRaiseOnlyWarningsForADeletedClusterAndAPauseInAHealthyWeek(t *testing.T) {
-	r := record(t, 0, 5*time.Minute)
-	dev, preview := r.AddCluster("dev"), r.AddCluster("preview")
-	r.AddMachine(dev, "desk")
-	r.AddMachine(preview, "runner")
-	r.AddPool(preview, "builders", 2)
-	workers := r.AddPool(dev, "workers", 3)
-	r.runUntil(day + 10*time.Hour)
-	workers.Surge = 1
-	r.runUntil(day + 13*time.Hour)
-	workers.Surge = 0
-	r.StartManager()
-
-	r.runUntil(2*day + 10*time.Hour)
-	preview.DeletionTimestamp = new(metav1.NewTime(r.Clock.Now()))
-	r.Apply(preview)
-	r.Unreachable.Insert(preview.Name)
-	r.runUntil(2*day + 11*time.Hour)
-	r.Delete(preview)
-
-	r.runUntil(5 * day)
-	dev.Spec.Paused = new(true)
-	r.runUntil(7 * day)
-	r.expect(
-		firedUntil("58h"),
-		query{`group by (alertname) (count_over_time(ALERTS{alertstate="firing"}[7d]))`, "7d", []sample{{`{alertname="FiveSpotNeedsAttention"}`, 1}}},
-		query{`group by (name) (count_over_time(ALERTS{alertstate="firing"}[5d]))`, "5d", []sample{{`{name="runner"}`, 1}, {`{name="builders"}`, 1}}},
-		query{`sum(increase(caap5spot_object_machine_seconds_total{account=~"missed|wasted"}[7d]))`, "7d", []sample{{"{}", 0}}},
-	)
 }
 
 func TestRulesRaiseOneAlertForAnUnreachableCluster(t *testing.T) {
@@ -145,6 +114,19 @@ func TestRulesRaiseOneAlertForAnUnreachableCluster(t *testing.T) {
 		firedUntil("66m", "FiveSpotClusterUnreachable edge", "FiveSpotNodeMissing elsewhere"),
 		firedUntil("90m", "FiveSpotClusterUnreachable edge", "FiveSpotNodeMissing elsewhere"),
 	)
+}
+
+func TestRulesRaiseOneAlertForAPauseOnceItDelaysAStart(t *testing.T) {
+	r := record(t, 6*time.Hour, time.Minute)
+	r.PublishesVerdicts = true
+	dev := r.AddCluster("dev")
+	r.AddMachine(dev, "desk")
+	r.AddPool(dev, "workers", 3)
+	r.runUntil(5 * time.Minute)
+	dev.Spec.Paused = new(true)
+	r.runUntil(3 * time.Hour)
+	// The early start is due after 105 minutes.
+	r.expect(firedUntil("109m"), firedUntil("110m", "FiveSpotPausedTooLong dev"), firedUntil("179m", "FiveSpotPausedTooLong dev"))
 }
 
 func TestRulesRaiseStalledInTheEveningOnlyForRisksThatPreventTheNextStart(t *testing.T) {
@@ -192,12 +174,8 @@ func TestAlertsAndDashboardNameTheFailuresAfterTheirWindowHasClosed(t *testing.T
 	r.PublishesVerdicts = true
 	dev := r.AddCluster("dev")
 	r.AddMachine(dev, "healthy")
-	desk := r.AddMachine(dev, "desk")
-	desk.JoinFails = true
+	r.AddMachine(dev, "desk").JoinFails = true
 	r.AddPool(dev, "workers", 3).JoinFails = true
-	r.runUntil(11 * time.Hour)
-	// The model records a failed window only for pools.
-	desk.Object.Status.LastFailedWindow = &v1alpha1.FailedWindow{Time: metav1.NewTime(r.Clock.Now()), Reason: v1alpha1.NodeMissingReason}
 	r.runUntil(15 * time.Hour)
 
 	failed := []sample{{`{name="desk", reason="LastWindowFailed"}`, 1}, {`{name="workers", reason="LastWindowFailed"}`, 1}}

@@ -192,12 +192,13 @@ func (a *Answer) addFact(message string) {
 	}
 }
 
-// addFaults adds each condition for which `kubectl 5spot status` would show a warning or a problem. It omits the
-// given types, and a conflict or a hold, which the sections about taints describe.
+// addFaults adds a cordon, and each condition for which `kubectl 5spot status` would show a warning or a problem. It omits
+// the given types, and a conflict or a hold, which the sections about taints describe.
 func (a *Answer) addFaults(o conditions.Getter, omitted ...string) {
 	for _, c := range o.GetConditions() {
 		isOmitted := c.Type == v1alpha1.TaintOwnershipConflictCondition || c.Type == v1alpha1.NodeHeldCondition || slices.Contains(omitted, c.Type)
-		if !isOmitted && health.JudgeFaults([]metav1.Condition{c}).NeedsAttention() {
+		isFault := c.Type == v1alpha1.NodeCordonedCondition || health.JudgeFaults([]metav1.Condition{c}).NeedsAttention()
+		if !isOmitted && isFault {
 			a.addFact(c.Message)
 		}
 	}

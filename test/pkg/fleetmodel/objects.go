@@ -96,6 +96,10 @@ func (m *Model) reconcileMachine(sm *v1alpha1.ScheduledMachine, h *Hosts) error 
 		replicas = 0
 	}
 	seen.ReadyNodes = m.scale(h, replicas)
+	isCordoned := seen.WantedNodes > 0 && seen.ReadyNodes > 0 && m.Cordoned.Has(h.Running[0].Name)
+	if isCordoned {
+		seen.ReadyNodes = 0
+	}
 	seen.UnwantedHosts = int32(len(h.Draining))
 	st.Outcome, st.ObservedGeneration, st.Phase = outcome.Measure(st.Outcome, seen, now), sm.Generation, ""
 	if failure != "" {
@@ -111,6 +115,15 @@ func (m *Model) reconcileMachine(sm *v1alpha1.ScheduledMachine, h *Hosts) error 
 	st.NextActivation, st.NextCleanup = new(metav1.NewTime(activation)), new(metav1.NewTime(cleanup))
 	SetCondition(sm, v1alpha1.ScheduleActiveCondition, state.Wants == schedule.On, state.Reason)
 	setReady(sm, failure, st.Outcome)
+	switch {
+	case isCordoned:
+		SetCondition(sm, v1alpha1.ReadyCondition, false, v1alpha1.NodeCordonedReason)
+		conditions.Delete(sm, v1alpha1.StalledCondition)
+	case outcome.IsOverdue(st.Outcome, v1alpha1.NodeMissingReason):
+		st.LastFailedWindow = status.NewFailedWindow(st.Outcome.MissingNodes.Since.Time, v1alpha1.NodeMissingReason, "")
+	case outcome.ReadyNodes(st.Outcome) > 0:
+		st.LastFailedWindow = nil
+	}
 	m.publish(sm)
 	return nil
 }

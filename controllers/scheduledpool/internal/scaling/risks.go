@@ -54,7 +54,6 @@ func (o *observed) riskCondition(ctx context.Context, l *lookups, rolloutWarning
 		{pool.PoolVersionSkewReason, lastingSkew},
 		{pool.RolloutGatedReason, rolloutWarning},
 
-		{pool.ControlPlaneNotStableReason, passingSkew},
 		{pool.ManagerOnPoolReason, o.managerRisk(ctx, l)},
 		{pool.HibernationSupersededReason, o.supersededRisk()},
 		{pool.ProviderLimitReason, o.providerLimitRisk(infrastructure)},
@@ -66,6 +65,8 @@ func (o *observed) riskCondition(ctx context.Context, l *lookups, rolloutWarning
 		{pool.NoticeIncompleteReason, o.noticeRisk()},
 		{pool.NoticeTooLongReason, o.scheduled.WholeWindowWarning()},
 		{pool.CapacityUnknownReason, unknownCapacity},
+
+		{pool.ControlPlaneNotStableReason, passingSkew},
 	})
 }
 

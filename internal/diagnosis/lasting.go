@@ -1,0 +1,59 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package diagnosis
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// A verdict shows one fact. The warnings in this file are read from where they are stored, so that their alerts do not
+// resolve while an outage, a pause or another problem has the verdict.
+
+// lastingConditions report what only a user can change.
+var lastingConditions = []string{v1alpha1.ObjectsValidCondition, pool.ScheduleAtRiskCondition, v1alpha1.NodeLeftBehindCondition}
+
+// noteWarnings adds the warnings in the [lastingConditions] of a ScheduledMachine or a pool.
+func (e *examiner) noteWarnings(who Subject, o status.Object) {
+	for _, conditionType := range lastingConditions {
+		c := conditions.Get(o, conditionType)
+		if c == nil {
+			continue
+		}
+		f := health.JudgeFaults([]metav1.Condition{*c})
+		if f.Health == health.Warning && !f.IsPause() {
+			e.lasting = append(e.lasting, Problem{who, needsAttention, f.Reason})
+		}
+	}
+}
+
+// noteFailedWindow adds a failed window, unless it is still open and its missing Node has an alert of its own. failed and
+// measured may be nil.
+func (e *examiner) noteFailedWindow(who Subject, failed *v1alpha1.FailedWindow, measured *v1alpha1.Outcome) {
+	if failed == nil {
+		return
+	}
+	isOpen := measured != nil && measured.MissingNodes != nil && failed.Time.Equal(&measured.MissingNodes.Since)
+	if !isOpen {
+		e.lasting = append(e.lasting, Problem{who, needsAttention, health.OfFailedWindow(*failed).Reason})
+	}
+}
