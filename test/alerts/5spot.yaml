@@ -106,3 +106,21 @@ tests:
   - {series: 'caap5spot_scheduledmachines{phase="Active", cluster="b"}', values: '_x10 3x20'}
   promql_expr_test:
   - {expr: *firing, eval_time: 25m}
+
+- name: of two shards with their own cluster label, one loses its manager while a host cannot be deleted
+  interval: 1m
+  input_series:
+  - {series: 'leader_election_master_status{name="controller-leader-election-caap5spot", cluster="first"}', values: '1x120'}
+  - {series: 'caap5spot_observed_seconds_total{cluster="first"}', values: '0+60x120'}
+  - {series: 'leader_election_master_status{name="controller-leader-election-caap5spot", cluster="east"}', values: '1x20 stale'}
+  - {series: 'caap5spot_observed_seconds_total{cluster="east"}', values: '0+60x20 stale'}
+  - {series: 'caap5spot_object_problem{problem="HostNotDeleted", cluster="east"}', values: '1x20 stale'}
+  promql_expr_test:
+  - expr: *firing
+    eval_time: 22m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="FiveSpotHostNotDeleted", alertstate="firing", severity="warning", cluster="east"}', value: 1}
+  - expr: *firing
+    eval_time: 2h
+    exp_samples:
+    - {labels: 'ALERTS{alertname="FiveSpotWithoutLeader", alertstate="firing", severity="critical", cluster="east"}', value: 1}
