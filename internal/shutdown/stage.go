@@ -102,13 +102,18 @@ func (p Policy) deletionAt(machine *clusterv1.Machine, now time.Time) (Stage, ti
 	deletion := ptr.Deref(machine.Status.Deletion, clusterv1.MachineDeletionStatus{})
 	switch conditions.GetReason(machine, clusterv1.MachineDeletingCondition) {
 	case clusterv1.MachineDeletingDrainingNodeReason:
-		own := time.Duration(ptr.Deref(machine.Spec.Deletion.NodeDrainTimeoutSeconds, 0)) * time.Second
-		return limit(deletion.NodeDrainStartTime, ShorterTimeout(ptr.Deref(p.DrainTimeout, 0), own), Draining, DrainOverdue)
+		return limit(deletion.NodeDrainStartTime, p.drainTimeout(machine), Draining, DrainOverdue)
 	case clusterv1.MachineDeletingWaitingForVolumeDetachReason:
 		return limit(deletion.WaitForNodeVolumeDetachStartTime, p.VolumeTimeout(machine), DetachingVolumes, VolumesOverdue)
 	default:
 		return Terminating, time.Time{}
 	}
+}
+
+// drainTimeout returns the timeout of the policy or that of the Machine, whichever ends a drain first. Zero means no limit.
+func (p Policy) drainTimeout(machine *clusterv1.Machine) time.Duration {
+	own := time.Duration(ptr.Deref(machine.Spec.Deletion.NodeDrainTimeoutSeconds, 0)) * time.Second
+	return ShorterTimeout(ptr.Deref(p.DrainTimeout, 0), own)
 }
 
 // ShorterTimeout returns the shorter of two timeouts, for which zero means no limit.

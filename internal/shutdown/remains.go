@@ -1,0 +1,110 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package shutdown
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+)
+
+// A shutdown is judged once, when its host is deleted. A drain that has timed out is no loss yet, because its Pods can
+// still finish during the wait for volumes.
+
+// Remains describes what the timeouts of a shutdown have left on a host.
+type Remains struct {
+	// Pods is true if the drain has timed out, and no later check has found that its Pods have stopped.
+	Pods bool
+	// Volumes is true if the wait for volumes has timed out.
+	Volumes bool
+	// Report is the last message of the drain or of the wait, which names the Pods or the volumes. It may be empty.
+	Report string
+	// ReleasedAt is the time at which the waits for the host ended, or zero while one continues.
+	ReleasedAt time.Time
+}
+
+// Judge returns the failure of a shutdown. It returns nil if the host still waits, or if nothing remains on it.
+func (p Policy) Judge(m *clusterv1.Machine, r Remains) *v1alpha1.FailedWindow {
+	if r.ReleasedAt.IsZero() {
+		return nil
+	}
+	var reason string
+	var sentences []string
+	if r.Volumes && !skipsWait(p.VolumeTimeout(m)) {
+		reason = v1alpha1.VolumeDetachTimedOutReason
+		sentences = append(sentences, fmt.Sprintf("The volumes of Machine %s did not detach within %s, so its host is deleted while they are attached. "+
+			"Check that they still exist, and find out why they did not detach.", m.Name, p.VolumeTimeout(m)))
+	}
+	if r.Pods && !skipsWait(p.drainTimeout(m)) {
+		reason = cmp.Or(reason, v1alpha1.DrainTimedOutReason)
+		sentences = append(sentences, "The drain of Machine "+m.Name+" timed out, so its host is deleted with the remaining Pods. "+
+			"To wait longer, increase nodeDrainTimeout. If a Pod may stop with its host, select it in a MachineDrainRule with the behavior Skip.")
+	}
+	if reason == "" {
+		return nil
+	}
+	if r.Report != "" {
+		sentences = append(sentences, "Last report: "+r.Report)
+	}
+	return status.NewFailedWindow(r.ReleasedAt, reason, strings.Join(sentences, " "))
+}
+
+// skipsWait reports whether a user has chosen not to wait. One second is the shortest timeout that Cluster API accepts.
+func skipsWait(timeout time.Duration) bool { return timeout > 0 && timeout <= time.Second }
+
+// RemainsOf returns what a terminating Machine shows about Cluster API's drain and wait for volumes. Cluster API does not
+// check the Pods after the drain, so a caller that finds none with [Node.Count] must clear Pods. now must be the real time.
+func (p Policy) RemainsOf(m *clusterv1.Machine, now time.Time) Remains {
+	steps := ptr.Deref(m.Status.Deletion, clusterv1.MachineDeletionStatus{})
+	drainEnd := steps.WaitForNodeVolumeDetachStartTime.Time
+	volumeDeadline := drainEnd.Add(p.VolumeTimeout(m))
+	stage, _ := p.deletionAt(m, now)
+
+	// Cluster API can be the first to notice the Machine's own timeouts. Its times have whole seconds.
+	own := Policy{}.drainTimeout(m)
+	drainWasEnded := own > 0 && !steps.NodeDrainStartTime.IsZero() && !drainEnd.Before(steps.NodeDrainStartTime.Add(own))
+	waitWasEnded := stage == Terminating && p.VolumeTimeout(m) > 0 && !now.Before(volumeDeadline) && hasAttachedVolumes(m)
+
+	r := Remains{Pods: stage == DrainOverdue || drainWasEnded, Volumes: stage == VolumesOverdue || waitWasEnded}
+	if stage != Terminating {
+		r.Report = conditions.GetMessage(m, clusterv1.MachineDeletingCondition)
+	}
+	switch {
+	case r.Volumes:
+		r.ReleasedAt = volumeDeadline
+	case stage == Terminating && !steps.NodeDrainStartTime.IsZero(): // The Machine does not record when its volumes detached.
+		r.ReleasedAt = cmp.Or(drainEnd, steps.NodeDrainStartTime.Time)
+	}
+	return r
+}
+
+// hasAttachedVolumes reports whether Cluster API's last check found a volume. Only a v1beta1 condition keeps that result.
+func hasAttachedVolumes(m *clusterv1.Machine) bool {
+	return slices.ContainsFunc(m.GetV1Beta1Conditions(), func(c clusterv1.Condition) bool {
+		return c.Type == clusterv1.VolumeDetachSucceededV1Beta1Condition && c.Status == corev1.ConditionFalse
+	})
+}
