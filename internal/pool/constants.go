@@ -34,8 +34,9 @@ const (
 	// RolloutInterruptedCondition exists from the start of a MachineDeployment's rollout until a new Machine is available.
 	// It turns True if the pool is scaled to zero before then, which counts as a failed window.
 	RolloutInterruptedCondition = "RolloutInterrupted"
-	// WindowFailedCondition holds a failed window that only the removed Machines or the previous size showed: a drain
-	// timed out, or Nodes were missing while the manager was down. It exists until a new Machine is Ready.
+	// WindowFailedCondition holds a failed window that only the removed Machines or the previous size showed: a host was
+	// deleted with Pods or volumes, or Nodes were missing while the manager was down. It is Unknown between the timeout
+	// of a drain and the deletion of the host. It exists until a new Machine is Ready.
 	WindowFailedCondition = "WindowFailed"
 )
 

@@ -41,21 +41,18 @@ func (l DrainLimit) Policy() shutdown.Policy {
 	return shutdown.Policy{DrainTimeout: &l.Timeout.Duration}
 }
 
-// TimedOutAt returns the time at which a timeout ends the drain of a terminating Machine, or the zero time if none has
-// expired. now must be the real time.
-func (l DrainLimit) TimedOutAt(m *clusterv1.Machine, now time.Time) time.Time {
-	stage, _ := l.Policy().At(shutdown.Progress{Machine: m}, now)
-	if stage == shutdown.DrainOverdue {
-		return now
+// RemainsOf returns what the timeouts have left on the host of a terminating Machine. now must be the real time.
+func (l DrainLimit) RemainsOf(m *clusterv1.Machine, now time.Time) shutdown.Remains {
+	remains := l.Policy().RemainsOf(m, now)
+	recorded := ShutdownOf(m)
+	if recorded.TimedOut == "" {
+		return remains
 	}
-	// Cluster API can be the first to notice the Machine's own timeout. Its times have whole seconds.
-	own := ownDrainTimeout(&m.Spec)
-	steps := ptr.Deref(m.Status.Deletion, clusterv1.MachineDeletionStatus{})
-	ended := steps.WaitForNodeVolumeDetachStartTime.Time
-	if own <= time.Second || steps.NodeDrainStartTime.IsZero() || ended.Before(steps.NodeDrainStartTime.Add(own)) {
-		return time.Time{}
+	remains.Pods = !recorded.OutlivedItsPods()
+	if !remains.Volumes {
+		remains.Report = recorded.TimedOut
 	}
-	return ended
+	return remains
 }
 
 // deletionTimeout returns how long the drain of a Machine and the wait for its volumes may take.

@@ -41,7 +41,8 @@ func MachineChanged() predicate.Predicate {
 			after := e.ObjectNew.(*clusterv1.Machine)
 			stage, _ := shutdown.Policy{}.At(shutdown.Progress{Machine: after}, time.Time{})
 			nodeLookupEnded := capi.IsNodeUnknown(before) && !capi.IsNodeUnknown(after)
-			return nodeLookupEnded || capi.IsDrainBlocked(before) || isShuttingDown(after) && stage != shutdown.Terminating
+			awaitsJudgment := capi.IsDrainBlocked(before) || ShutdownOf(after).TimedOut != ""
+			return nodeLookupEnded || awaitsJudgment || isShuttingDown(after) && stage != shutdown.Terminating
 		},
 	}
 }

@@ -46,8 +46,8 @@ const (
 	Reopening Stage = "Reopening"
 )
 
-// Shutdown is the progress of one Machine toward its removal. The controller that scales pools sets Stage, Since, Drain, Notices
-// and DrainLimit. The controller that accesses Nodes sets the other fields, so that an unreachable workload cluster
+// Shutdown is the progress of one Machine toward its removal. The controller that scales pools sets Stage, Since, Drain, Notices,
+// DrainLimit and TimedOut. The controller that accesses Nodes sets the other fields, so that an unreachable workload cluster
 // cannot delay the scaling of other pools. The zero value means that the Machine is not being shut down.
 type Shutdown struct {
 	Stage Stage `json:"stage"`
@@ -58,6 +58,9 @@ type Shutdown struct {
 	Drain   time.Time `json:"drain,omitzero"`
 	// DrainLimit is set on a terminating Machine that a schedule removed.
 	DrainLimit *DrainLimit `json:"drainLimit,omitempty"`
+	// TimedOut is set once the drain has timed out, and holds Cluster API's last report. Pods is then counted during the
+	// wait for volumes.
+	TimedOut string `json:"timedOut,omitempty"`
 	// Protected is true if the Node is annotated against a scale-down by the cluster-autoscaler.
 	Protected bool `json:"protected,omitempty"`
 	// Pods is the number of Pods that keep the Node from being idle. It is nil if the number is unknown.
@@ -79,6 +82,9 @@ func ShutdownOf(machine metav1.Object) Shutdown {
 	}
 	return s
 }
+
+// OutlivedItsPods reports whether all Pods have stopped after the drain timed out.
+func (s Shutdown) OutlivedItsPods() bool { return s.TimedOut != "" && s.Pods != nil && *s.Pods == 0 }
 
 // SetOn writes the annotation to a Machine's metadata, or removes it if s has no stage.
 func (s Shutdown) SetOn(machine *metav1.ObjectMeta) {

@@ -71,10 +71,14 @@ func (p observedPool) lastFailedWindow(now time.Time) *v1alpha1.FailedWindow {
 		return interrupted
 	}
 	recorded := p.FailureIn(pool.WindowFailedCondition)
-	if failed == nil && recorded != nil && recorded.Time.After(p.NewestReady) { // A missing Node can be the cause of a drain timeout.
+	switch {
+	case recorded == nil, !recorded.Time.After(p.NewestReady):
+		return failed
+	case failed == nil, failed.Reason == v1alpha1.DrainTimedOutReason && recorded.Reason != failed.Reason:
 		return recorded
+	default: // A missing Node can be the cause of a drain timeout.
+		return failed
 	}
-	return failed
 }
 
 // isCompletedAfter reports whether a new Node has completed the pool since the previous report. The few Nodes that remain

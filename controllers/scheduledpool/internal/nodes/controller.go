@@ -30,6 +30,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -85,8 +86,13 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 }
 
 func hasPendingStep(machine client.Object) bool {
-	stage := pool.ShutdownOf(machine).Stage
-	return stage != "" && stage != pool.Removing && machine.GetDeletionTimestamp().IsZero()
+	state := pool.ShutdownOf(machine)
+	if machine.GetDeletionTimestamp().IsZero() {
+		return state.Stage != "" && state.Stage != pool.Removing
+	}
+	// The Pods that have outlasted a drain can finish while a volume keeps their host.
+	step := conditions.GetReason(machine.(*clusterv1.Machine), clusterv1.MachineDeletingCondition)
+	return state.TimedOut != "" && !state.OutlivedItsPods() && step == clusterv1.MachineDeletingWaitingForVolumeDetachReason
 }
 
 // Reconcile performs the requested step on the Node of one Machine, and stores the result on the Machine.
@@ -120,7 +126,7 @@ func (r *Reconciler) advance(ctx context.Context, cluster *clusterv1.Cluster, ma
 	case state.Stage == pool.Reopening && capi.HasNoNode(machine):
 		state.Stage = ""
 	case !machine.Status.NodeRef.IsDefined():
-	case state.Stage == pool.Counting:
+	case state.Stage == pool.Counting, state.Stage == pool.Removing:
 		work, result = node.Count(ctx, r.Clock.Now())
 	case state.Stage == pool.Notified:
 		result = node.Reopen(ctx)

@@ -48,3 +48,23 @@ func TestAdvanceKeepsTheProblemUntilTheNextAttempt(t *testing.T) {
 	state, _ = r.advance(t.Context(), cluster, machine)
 	g.Expect(state.Problem).To(Equal("rejected"), "the manager is still connecting")
 }
+
+func TestHasPendingStepOnlyWhileAVolumeKeepsPodsThatOutlastedTheDrain(t *testing.T) {
+	const waiting = clusterv1.MachineDeletingWaitingForVolumeDetachReason
+	for name, row := range map[string]struct {
+		state pool.Shutdown
+		step  string
+		want  bool
+	}{
+		"Pods may remain":           {pool.Shutdown{TimedOut: "Pod jobs/build"}, waiting, true},
+		"the Pods have stopped":     {pool.Shutdown{TimedOut: "Pod jobs/build", Pods: new(int32(0))}, waiting, false},
+		"the drain ended in time":   {pool.Shutdown{}, waiting, false},
+		"the host is being deleted": {pool.Shutdown{TimedOut: "Pod jobs/build"}, clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason, false},
+	} {
+		machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: new(metav1.Unix(1, 0))}}
+		machine.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineDeletingCondition, Reason: row.step}}
+		row.state.Stage = pool.Removing
+		row.state.SetOn(&machine.ObjectMeta)
+		NewWithT(t).Expect(hasPendingStep(machine)).To(Equal(row.want), name)
+	}
+}

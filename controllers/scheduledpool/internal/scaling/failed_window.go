@@ -17,6 +17,7 @@ limitations under the License.
 package scaling
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -29,6 +30,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 // A Machine can be gone a moment after its drain has ended or its pool has shrunk, so the pool's WindowFailed condition
@@ -39,7 +41,8 @@ import (
 func (r *Reconciler) recordFailure(ctx context.Context, o *observed, d decision) (proceed bool) {
 	c := o.failure(d, time.Now())
 	hasFailed := c != nil
-	if hasFailed == conditions.Has(o.pool, pool.WindowFailedCondition) {
+	stored := conditions.Get(o.pool, pool.WindowFailedCondition)
+	if c == stored || hasFailed && stored != nil && c.Status == stored.Status {
 		return true
 	}
 	version := o.pool.GetResourceVersion()
@@ -51,30 +54,98 @@ func (r *Reconciler) recordFailure(ctx context.Context, o *observed, d decision)
 	return hasFailed && o.pool.GetResourceVersion() != version
 }
 
-// failure returns the WindowFailed condition, or nil. It describes the first failure since a Machine was started.
+// failure returns the WindowFailed condition, or nil. It describes the first failure since a Machine was started, unless
+// that is a timed-out drain, which must not hide a failure that needs a person.
 func (o *observed) failure(d decision, realNow time.Time) *metav1.Condition {
-	c := conditions.Get(o.pool, pool.WindowFailedCondition)
-	if c == nil && !d.IsFrozen() {
-		at, reason, message := o.findFailure(d, realNow)
-		c = &metav1.Condition{
-			Type: pool.WindowFailedCondition, Status: metav1.ConditionTrue, LastTransitionTime: metav1.NewTime(at).Rfc3339Copy(),
-			Reason: reason, Message: message,
-		}
-	}
-	if c == nil || !o.isScheduled() || !c.LastTransitionTime.After(pool.NewestReady(o.machines)) {
+	stored := conditions.Get(o.pool, pool.WindowFailedCondition)
+	isPending := stored != nil && stored.Status == metav1.ConditionUnknown
+	switch {
+	case stored != nil && o.hasEnded(stored):
 		return nil
+	case d.IsFrozen(), stored != nil && stored.Reason != v1alpha1.DrainTimedOutReason:
+		return stored
 	}
-	return c
+	found := o.findFailure(d, stored, realNow)
+	if found != nil && o.hasEnded(found) {
+		found = nil
+	}
+	switch {
+	case found != nil && isPending && found.Status == stored.Status: // The order of the Machines varies, and the message must not.
+		return stored
+	case stored == nil, isPending:
+		return found
+	case found != nil && found.Reason != stored.Reason: // An update would keep the time of the stored condition.
+		return nil
+	default:
+		return stored
+	}
 }
 
-// findFailure returns the zero time if there is no new failure.
-func (o *observed) findFailure(d decision, realNow time.Time) (at time.Time, reason, message string) {
-	message = o.pool.UnseenFailure(o.scheduled, o.machines, o.now.Add(-o.scheduledFor(realNow)))
-	if message != "" {
-		return realNow, v1alpha1.NodeMissingReason, message
+// hasEnded reports whether the pool no longer needs a WindowFailed condition.
+func (o *observed) hasEnded(c *metav1.Condition) bool {
+	return !o.isScheduled() || !c.LastTransitionTime.After(pool.NewestReady(o.machines))
+}
+
+// findFailure returns the condition for what the pool and its Machines show now, or nil. stored may be nil.
+func (o *observed) findFailure(d decision, stored *metav1.Condition, realNow time.Time) *metav1.Condition {
+	unseen := o.pool.UnseenFailure(o.scheduled, o.machines, o.now.Add(-o.scheduledFor(realNow)))
+	if unseen != "" {
+		return windowFailed(status.NewFailedWindow(realNow, v1alpha1.NodeMissingReason, unseen))
 	}
-	at, message = o.findDrainTimeout(d, realNow)
-	return at, v1alpha1.DrainTimedOutEvent, message
+	skipped := o.describeSkippedDrain(d)
+	if skipped != "" {
+		return windowFailed(status.NewFailedWindow(realNow, v1alpha1.DrainTimedOutReason, skipped))
+	}
+	removed := o.current.ScaledAway(o.machines)
+	c, hasEvidence := o.judgeShutdowns(d, removed, realNow)
+	if hasEvidence {
+		return c
+	}
+	if stored != nil { // The Machines are gone, and nothing has shown that their Pods stopped first.
+		return windowFailed(status.NewFailedWindow(stored.LastTransitionTime.Time, stored.Reason, stored.Message))
+	}
+	ownTimeout := time.Duration(ptr.Deref(o.pool.MachineSpec().Deletion.NodeDrainTimeoutSeconds, 0)) * time.Second
+	at, message := shutdown.UnseenTimeout(o.pool, removed, ownTimeout, realNow)
+	if at.IsZero() {
+		return nil
+	}
+	return windowFailed(status.NewFailedWindow(at, v1alpha1.DrainTimedOutReason, message))
+}
+
+// judgeShutdowns returns the condition for the worst shutdown, or nil. hasEvidence is false if no Machine shows a timeout.
+// While a host still waits, an Unknown condition holds the failure that its deletion would be.
+func (o *observed) judgeShutdowns(d decision, removed []*clusterv1.Machine, realNow time.Time) (c *metav1.Condition, hasEvidence bool) {
+	var lostPods, pending *metav1.Condition
+	for _, m := range removed {
+		limit := o.drainLimit(d, m)
+		remains := limit.RemainsOf(m, realNow)
+		waits := remains.ReleasedAt.IsZero()
+		remains.ReleasedAt = cmp.Or(remains.ReleasedAt, realNow)
+		failed := windowFailed(limit.Policy().Judge(m, remains))
+		switch {
+		case failed == nil, o.hasEnded(failed):
+			hasEvidence = hasEvidence || pool.ShutdownOf(m).OutlivedItsPods()
+		case waits:
+			failed.Status = metav1.ConditionUnknown
+			pending = failed
+		case failed.Reason == v1alpha1.VolumeDetachTimedOutReason:
+			return failed, true
+		default:
+			lostPods = failed
+		}
+	}
+	c = cmp.Or(lostPods, pending)
+	return c, hasEvidence || c != nil
+}
+
+// windowFailed returns nil if failed is nil.
+func windowFailed(failed *v1alpha1.FailedWindow) *metav1.Condition {
+	if failed == nil {
+		return nil
+	}
+	c := pool.FailureCondition(*failed)
+	c.Type = pool.WindowFailedCondition
+	return &c
 }
 
 // scheduledFor returns how long the pool has followed its schedules without a pause, a restore or another obstacle.
@@ -84,29 +155,6 @@ func (o *observed) scheduledFor(realNow time.Time) time.Duration {
 		return 0
 	}
 	return min(realNow.Sub(c.LastTransitionTime.Time), realNow.Sub(shutdown.ResumedAt(o.pool, realNow)))
-}
-
-// findDrainTimeout returns the zero time if no drain is being cut short, or may have been.
-func (o *observed) findDrainTimeout(d decision, realNow time.Time) (at time.Time, message string) {
-	skipped := o.describeSkippedDrain(d)
-	if skipped != "" {
-		return realNow, skipped
-	}
-	removed := o.current.ScaledAway(o.machines)
-	ownTimeout := time.Duration(ptr.Deref(o.pool.MachineSpec().Deletion.NodeDrainTimeoutSeconds, 0)) * time.Second
-	at, message = shutdown.UnseenTimeout(o.pool, removed, ownTimeout, realNow)
-	for _, m := range removed {
-		timedOut := o.drainLimit(d, m).TimedOutAt(m, realNow)
-		if timedOut.After(at) {
-			at = timedOut
-			message = describeDrainTimeout(m) + ". " + conditions.GetMessage(m, clusterv1.MachineDeletingCondition)
-		}
-	}
-	return at, message
-}
-
-func describeDrainTimeout(m *clusterv1.Machine) string {
-	return "nodeDrainTimeout expired, so Machine " + m.Name + " is deleted with its remaining Pods"
 }
 
 // describeSkippedDrain returns a message if a scale-down has waited for a Node in vain, and "" otherwise.

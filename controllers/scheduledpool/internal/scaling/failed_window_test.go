@@ -26,6 +26,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
@@ -92,4 +93,72 @@ func TestFailureIncludesABlockedDrainWhoseMachineIsGoneAfterItsDeadline(t *testi
 	f.machines = nil
 	g.Expect(failureAfter(9 * time.Minute)).To(BeNil())
 	g.Expect(failureAfter(time.Hour)).To(HaveField("Message", MatchRegexp("may have stopped.*Machine a: Pod jobs/build")))
+}
+
+// storeFailure updates the WindowFailed condition as two reconciles do, and returns its status and reason.
+func (f *fixture) storeFailure() string {
+	for range 2 {
+		o := f.observe()
+		c := o.failure(decide(o, f.now), time.Now())
+		if c == nil {
+			conditions.Delete(f.md, pool.WindowFailedCondition)
+		} else {
+			conditions.Set(f.md, *c)
+		}
+	}
+	c := ptr.Deref(conditions.Get(f.md, pool.WindowFailedCondition), metav1.Condition{})
+	return string(c.Status) + c.Reason
+}
+
+func TestFailureJudgesATimedOutDrainWhenTheHostIsDeleted(t *testing.T) {
+	const (
+		waiting  = clusterv1.MachineDeletingWaitingForVolumeDetachReason
+		deleting = clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason
+
+		pending     = "Unknown" + v1alpha1.DrainTimedOutReason
+		lostPods    = "True" + v1alpha1.DrainTimedOutReason
+		lostVolumes = "True" + v1alpha1.VolumeDetachTimedOutReason
+	)
+	type state struct {
+		step string
+		ago  time.Duration
+		pods *int32
+		// want is the condition in this state.
+		want string
+	}
+	for name, row := range map[string]struct {
+		states []state
+		// want is the condition after the Machine is gone.
+		want string
+	}{
+		"the Machine is gone at once": {nil, lostPods},
+		"the host has no volume":      {[]state{{deleting, 0, nil, lostPods}}, lostPods},
+		"the job finishes":            {[]state{{waiting, 0, new(int32(1)), pending}, {waiting, 0, new(int32(0)), ""}, {deleting, 0, new(int32(0)), ""}}, ""},
+		"a Pod outlasts the volumes":  {[]state{{waiting, 0, new(int32(1)), pending}, {deleting, 0, new(int32(1)), lostPods}}, lostPods},
+		"a volume outlasts the Pods":  {[]state{{waiting, 0, new(int32(0)), ""}, {waiting, time.Hour, new(int32(0)), lostVolumes}}, lostVolumes},
+		"a volume is lost after Pods": {[]state{{deleting, 0, nil, lostPods}, {waiting, time.Hour, nil, lostVolumes}}, lostVolumes},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			f := drainingPool(new(10*time.Minute), clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
+			m := &f.machines[0]
+			m.Status.Conditions[0].Message = "Pod jobs/build: cannot evict pod"
+			g.Expect(f.storeFailure()).To(Equal(pending))
+			annotationsAfterUpdate(t, f.observe())
+			for _, s := range row.states {
+				setDeleting(m, s.step, s.ago)
+				counted := pool.ShutdownOf(m)
+				counted.Pods = s.pods
+				counted.SetOn(&m.ObjectMeta)
+				m.ResourceVersion = ""
+				annotationsAfterUpdate(t, f.observe())
+				g.Expect(f.storeFailure()).To(Equal(s.want), "in the step %s", s.step)
+			}
+			f.machines = nil
+			g.Expect(f.storeFailure()).To(Equal(row.want))
+			if row.want == lostPods {
+				g.Expect(conditions.GetMessage(f.md, pool.WindowFailedCondition)).To(ContainSubstring("Pod jobs/build"))
+			}
+		})
+	}
 }

@@ -17,6 +17,7 @@ limitations under the License.
 package scaling
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -88,14 +89,14 @@ func (r *Reconciler) limitDeletion(ctx context.Context, o *observed, d decision,
 		return slowFrom, nil
 	}
 	desired := metav1.ObjectMeta{Annotations: maps.Clone(m.Annotations)}
-	pool.Shutdown{Stage: pool.Removing, DrainLimit: &limit}.SetOn(&desired)
+	removalOf(m, limit, now).SetOn(&desired)
 
 	var reason, message string
 	switch stage {
 	case shutdown.DrainOverdue:
 		shutdown.SkipDrain(&desired, ownership.FieldManager)
 		reason = v1alpha1.DrainTimedOutEvent
-		message = describeDrainTimeout(m)
+		message = "nodeDrainTimeout expired for Machine " + m.Name + ", so its remaining Pods stop with the host, unless they finish during the wait for volumes"
 	case shutdown.VolumesOverdue:
 		shutdown.SkipVolumeWait(&desired, ownership.FieldManager)
 		reason = pool.VolumeDetachTimedOutEvent
@@ -115,6 +116,21 @@ func (r *Reconciler) limitDeletion(ctx context.Context, o *observed, d decision,
 	}
 	r.Recorder.Event(o.pool.Object, corev1.EventTypeWarning, reason, message+". "+conditions.GetMessage(m, clusterv1.MachineDeletingCondition))
 	return time.Time{}, nil
+}
+
+// removalOf returns the annotation for a Machine that the schedule removed. It keeps the report about a drain that has
+// timed out, because Cluster API overwrites that.
+func removalOf(m *clusterv1.Machine, limit pool.DrainLimit, now time.Time) pool.Shutdown {
+	removal := pool.ShutdownOf(m)
+	if removal.TimedOut == "" {
+		removal = pool.Shutdown{Stage: pool.Removing}
+		remains := limit.RemainsOf(m, now)
+		if remains.Pods {
+			removal.TimedOut = cmp.Or(status.Message(remains.Report), "none")
+		}
+	}
+	removal.DrainLimit = &limit
+	return removal
 }
 
 // annotate replaces the annotations of a Machine if they differ. It returns errStale if the Machine has changed.

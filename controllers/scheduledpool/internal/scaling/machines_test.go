@@ -191,8 +191,7 @@ func TestDrainTimeoutIncludesTheTimeoutOfTheMachineTemplate(t *testing.T) {
 			f := drainingPool(nil, step, time.Hour)
 			f.machines[0].Spec.Deletion.NodeDrainTimeoutSeconds = &seconds
 			o := f.observe()
-			at, _ := o.findDrainTimeout(decide(o, noon), time.Now())
-			NewWithT(t).Expect(!at.IsZero()).To(Equal(timedOut), "%s with a timeout of %d seconds", step, seconds)
+			NewWithT(t).Expect(o.failure(decide(o, noon), time.Now()) != nil).To(Equal(timedOut), "%s with a timeout of %d seconds", step, seconds)
 		}
 	}
 }
