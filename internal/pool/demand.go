@@ -22,6 +22,7 @@ import (
 
 	"k8s.io/utils/ptr"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -91,6 +92,12 @@ func (d Decision) DescribeExcess() string {
 func (d Decision) AllowsSurplus() bool {
 	stored := ptr.Deref(d.in.State.GracePeriod, GracePeriod{})
 	return d.Waiting || d.in.Now.Before(stored.Start.Add(d.Policy().GracePeriod))
+}
+
+// IsSwitchedOff reports whether the pool has schedules, and all of them are disabled, with any value of whenDisabled.
+func (d Decision) IsSwitchedOff() bool {
+	isEnabled := func(s Source) bool { return !s.IsDisabled() && s.State.Reason != v1alpha1.StoppedWhileDisabledReason }
+	return len(d.in.Sources) > 0 && !slices.ContainsFunc(d.in.Sources, isEnabled)
 }
 
 // Schedules returns all schedules of the pool, including disabled and invalid ones.

@@ -130,6 +130,24 @@ func TestLossDuringAnOutageOfTheManagerIsAWarning(t *testing.T) {
 	}
 }
 
+func TestDisablingTheScheduleEndsTheWarningForGood(t *testing.T) {
+	for name, lose := range map[string]func(*Sequence){
+		"a failed start":    func(s *Sequence) { s.do("hosts fail").noBoots = true },
+		"a timed-out drain": func(s *Sequence) { s.do("block drains").drainsBlocked = true },
+	} {
+		t.Run(name, func(t *testing.T) {
+			nightly := sized(atNight, exactly(2))
+			disabled := nightly
+			disabled.disabled = true
+			s := settled(2, Size{}, nightly)
+			lose(s)
+			s.waitUntil("09:00:00")
+			s.apply(write{0, disabled}, write{0, nightly})
+			expectVerdictAt(t, s, "10:00:00", isOK)
+		})
+	}
+}
+
 func TestWindowThatAUserSkippedIsNoLoss(t *testing.T) {
 	nightly := sized(atNight, exactly(2))
 	passNight := func(s *Sequence) { s.waitUntil("07:10:00") }

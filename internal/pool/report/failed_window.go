@@ -56,8 +56,12 @@ func (p observedPool) nextCause(report v1alpha1.PoolStatus) cause {
 	return cause{message: report.Message}
 }
 
-// lastFailedWindow returns the latest failure that no new Node has made up for, or nil. The pool must have been measured.
+// lastFailedWindow returns the latest failure that no new Node has made up for, or nil. A user deletes it by disabling
+// the schedules. The pool must have been measured.
 func (p observedPool) lastFailedWindow(now time.Time) *v1alpha1.FailedWindow {
+	if p.decision.IsSwitchedOff() {
+		return nil
+	}
 	failed := cmp.Or(p.missedWindow(now), p.previous.LastFailedWindow)
 	switch {
 	case p.wantsFewerNodes() && p.hasFailed(now):

@@ -108,7 +108,10 @@ func (r Reader) ReadVariables(ctx context.Context, p pool.Pool, cluster *cluster
 		return VariableReport{Finding: found}, nil
 	case len(observed.decision.Target.Sources) == 0: // The variable is disabled or invalid.
 		fault.Raise(observed.taintFailure)
-		kept := History{Last: v1alpha1.PoolStatus{LastFailedWindow: previous.Last.LastFailedWindow}}
+		var kept History
+		if !observed.decision.IsSwitchedOff() {
+			kept.Last.LastFailedWindow = previous.Last.LastFailedWindow
+		}
 		return VariableReport{Finding: fault, History: kept}, nil
 	}
 	observed.previous = previous.Last

@@ -162,3 +162,14 @@ func TestFailureJudgesATimedOutDrainWhenTheHostIsDeleted(t *testing.T) {
 		})
 	}
 }
+
+func TestFailureOfAMachinePoolWithoutMachinesEndsWithTheNextStart(t *testing.T) {
+	for replicas, stays := range map[int32]bool{0: true, 3: false} {
+		f := newFixture(0, closed(nil, pool.Exactly(0)))
+		mp := &clusterv1.MachinePool{ObjectMeta: f.md.ObjectMeta, Spec: clusterv1.MachinePoolSpec{Replicas: &replicas}}
+		conditions.Set(mp, trueSince(pool.WindowFailedCondition, noon))
+		p := pool.Of(mp)
+		o := newObserved(f.cluster, p, nil, p.Input(f.sources, f.now))
+		NewWithT(t).Expect(o.failure(decide(o, noon), noon) != nil).To(Equal(stays), "with %d replicas", replicas)
+	}
+}

@@ -78,7 +78,10 @@ func (r *Reconciler) withOutcome(ctx context.Context, o *observed, c *metav1.Con
 }
 
 // isScheduled stays true while a schedule is invalid or being renamed, so that the conditions about a failure outlast that.
-func (o *observed) isScheduled() bool { return len(o.target.Sources) > 0 || o.pool.WasScheduled() }
+// A user deletes them by disabling the schedules.
+func (o *observed) isScheduled() bool {
+	return !o.scheduled.IsSwitchedOff() && (len(o.target.Sources) > 0 || o.pool.WasScheduled())
+}
 
 // recordCondition writes one condition. It updates the observed pool, so that the next write does not conflict with this one.
 func (r *Reconciler) recordCondition(ctx context.Context, o *observed, conditionType string, c *metav1.Condition) error {
