@@ -27,6 +27,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // OfMember reads the pool of a Machine or MachineSet. It returns false if there is none.
@@ -82,6 +84,8 @@ type Progress struct {
 	NewestReady time.Time
 	// Unschedulable describes the first Node that [Progress.ExcludeUnschedulable] excluded.
 	Unschedulable string
+	// Cordoned is the number of excluded Nodes that are Ready, but cordoned.
+	Cordoned int32
 	// UnreadNodes is true if [Progress.ExcludeUnschedulable] could not read all Nodes.
 	UnreadNodes bool
 	// WithoutMachines is true for a MachinePool that has no Machines. Only its Nodes show whether they are still Ready.
@@ -105,11 +109,17 @@ type Progress struct {
 func (progress *Progress) ExcludeUnschedulable(why func(node string) (reason string, known bool)) {
 	schedulable := int32(len(progress.nodeNames))
 	for _, name := range progress.nodeNames {
-		if reason, known := why(name); !known {
+		reason, known := why(name)
+		if !known {
 			progress.UnreadNodes = true
-		} else if reason != "" {
+			continue
+		}
+		if reason != "" {
 			schedulable--
 			progress.Unschedulable = cmp.Or(progress.Unschedulable, reason)
+		}
+		if reason == taints.DescribeCordon(name) {
+			progress.Cordoned++
 		}
 	}
 	progress.ReadyNodes = min(progress.ReadyNodes, schedulable)

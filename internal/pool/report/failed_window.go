@@ -37,6 +37,8 @@ type cause struct {
 	message        string
 	quotesProvider bool
 	providerFails  bool
+	// onlyCordons is true if all missing Nodes are cordoned.
+	onlyCordons bool
 }
 
 // nextCause returns the cause to keep after a report.
@@ -45,15 +47,22 @@ func (p observedPool) nextCause(report v1alpha1.PoolStatus) cause {
 	if hasMissingNodes(p.previous.Outcome) { // The new status may not be stored, and the next one then needs the cause again.
 		last = p.cause
 	}
+	next := cause{message: report.Message}
 	switch {
 	case !hasMissingNodes(p.measured), p.wantsFewerNodes():
 		return last
 	case last.quotesProvider && !p.QuotesProvider: // The provider has not reported on a replacement yet.
-		return last
+		next = last
 	case report.Reason == v1alpha1.NodeMissingReason, report.Reason == v1alpha1.PoolScalingUpReason:
-		return cause{p.WithProviderHint(describeMissingNodes(p)), p.QuotesProvider, p.ProviderFails}
+		next = cause{message: p.WithProviderHint(describeMissingNodes(p)), quotesProvider: p.QuotesProvider, providerFails: p.ProviderFails}
 	}
-	return cause{message: report.Message}
+	next.onlyCordons = p.lacksOnlyCordonedNodes(p.measured)
+	return next
+}
+
+// lacksOnlyCordonedNodes reports whether the pool would have the Nodes of an outcome without its cordons.
+func (p observedPool) lacksOnlyCordonedNodes(o *v1alpha1.Outcome) bool {
+	return p.Cordoned > 0 && p.ReadyNodes+p.Cordoned >= o.WantedNodes
 }
 
 // lastFailedWindow returns the latest failure that no new Node has made up for, or nil. A user deletes it by disabling
@@ -110,6 +119,9 @@ func (p observedPool) wantsFewerNodes() bool {
 func (p observedPool) hasFailed(now time.Time) bool {
 	last := p.previous.Outcome
 	if p.isPaused() && p.Replicas() < last.WantedNodes { // The pause has skipped the window.
+		return false
+	}
+	if last.NodeLost && (p.cause.onlyCordons || p.lacksOnlyCordonedNodes(last)) { // A user has cordoned Nodes that were usable.
 		return false
 	}
 	// If the manager was down at the deadline, only the pool itself shows that the Nodes did not arrive meanwhile.

@@ -32,6 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 const day = 24 * time.Hour
@@ -150,6 +151,26 @@ func TestStatusRemembersAWindowOnlyIfItEndsWithOverdueNodes(t *testing.T) {
 			f.observeAt(0, 2, 2)
 			f.observeAt(time.Hour, 2, 1)
 			f.observeAt(2*time.Hour, 2, 1)
+		}, true},
+		"a user cordons the usable Nodes": {func(f *fixture) {
+			f.keptObserver = &Observer{}
+			f.observeAt(0, 2, 2)
+			f.unschedulable = taints.DescribeCordon("")
+			f.observeAt(time.Hour, 2, 2)
+			f.observeAt(2*time.Hour, 2, 2)
+		}, false},
+		"one Node is cordoned, and the other is lost": {func(f *fixture) {
+			f.keptObserver = &Observer{}
+			f.observeAt(0, 2, 2)
+			f.unschedulable = taints.DescribeCordon("")
+			f.observeAt(time.Hour, 2, 1)
+			f.observeAt(2*time.Hour, 2, 1)
+		}, true},
+		"the Nodes join with a cordon": {func(f *fixture) {
+			f.keptObserver = &Observer{}
+			f.unschedulable = taints.DescribeCordon("")
+			f.observeAt(0, 2, 2)
+			f.observeAt(time.Hour, 2, 2)
 		}, true},
 		"the only Node that arrived is lost": {func(f *fixture) {
 			f.missFirstWindow()
