@@ -32,7 +32,8 @@ const (
 	// but no ScheduledPool. It is absent once a new Node completes the pool.
 	LastWindowFailedCondition = "LastWindowFailed"
 	// RolloutInterruptedCondition exists from the start of a MachineDeployment's rollout until a new Machine is available.
-	// It turns True if the pool is scaled to zero before then, which counts as a failed window.
+	// It turns True if the pool is scaled to zero before then, which counts as a failed window. A rollout that is less than
+	// 20 minutes old, and has neither an error nor an overdue gate, does not count.
 	RolloutInterruptedCondition = "RolloutInterrupted"
 	// WindowFailedCondition holds a failed window that only the removed Machines or the previous size showed: a host was
 	// deleted with Pods or volumes, or Nodes were missing while the manager was down. It is Unknown between the timeout

@@ -119,8 +119,9 @@ func unreadySince(m *clusterv1.Machine) time.Time {
 }
 
 // ExplainStart returns why Machines of the pool have not started, in the words of their provider if it has any.
-// The result is "" if they report no cause.
-func (p Pool) ExplainStart(ctx context.Context, explainer *stuck.Explainer, machines []clusterv1.Machine) string {
-	quote := explainer.Explain(ctx, oldestWithoutHost(p, machines)).Cause
-	return cmp.Or(quote, unreadyMachine(machines))
+// The cause is "" if they report none.
+func (p Pool) ExplainStart(ctx context.Context, explainer *stuck.Explainer, machines []clusterv1.Machine) stuck.Explanation {
+	explanation := explainer.Explain(ctx, oldestWithoutHost(p, machines))
+	explanation.Cause = cmp.Or(explanation.Cause, unreadyMachine(machines))
+	return explanation
 }

@@ -158,7 +158,7 @@ func (r Reader) readProgress(ctx context.Context, p pool.Pool, schedules ...*v1a
 		return sp.Status.OmittedPools > 0 && report.Message == ""
 	})
 	if progress.Shortfall != "" && lacksMessage && !progress.Blocked {
-		progress.Shortfall = cmp.Or(p.ExplainStart(ctx, stuck.NewExplainer(r.management, r.management), machines), progress.Shortfall)
+		progress.Shortfall = cmp.Or(p.ExplainStart(ctx, stuck.NewExplainer(r.management, r.management), machines).Cause, progress.Shortfall)
 	}
 	return progress, err
 }

@@ -30,8 +30,10 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
 // A rollout to a broken template keeps the working Machines, but a scale-down to zero deletes them anyway. It also deletes
@@ -135,25 +137,41 @@ func interrupt(stored *metav1.Condition, now time.Time) *metav1.Condition {
 // recordRollout stores the state of a rollout and its cause just before the pool is scaled to zero. A later reconcile may
 // find no Machines.
 func (r *Reconciler) recordRollout(ctx context.Context, o *observed) error {
-	found, err := r.checkRollout(ctx, o, time.Now())
+	realNow := time.Now()
+	found, err := r.checkRollout(ctx, o, realNow)
 	if err != nil {
 		return err
 	}
 	c := found.condition
 	if c != nil && c.Status != metav1.ConditionTrue {
-		c = runningRollout("No Machine of " + describeTemplate(o.pool.MachineSpec()) + " has become available")
-		cause := cmp.Or(found.gate, o.pool.ExplainStart(ctx, r.explainer, found.newMachines))
-		if cause != "" {
-			c.Message += ": " + cause
-		}
-		if found.gate != "" {
-			c.Reason = pool.RolloutGatedReason
-		}
+		c = found.describeFailure(o.pool, o.pool.ExplainStart(ctx, r.explainer, found.newMachines), realNow)
 	}
 	if c == nil && !conditions.Has(o.pool, pool.RolloutInterruptedCondition) {
 		return nil
 	}
 	return r.recordCondition(ctx, o, pool.RolloutInterruptedCondition, c)
+}
+
+// describeFailure returns the condition for a rollout that is being interrupted. It returns nil for a healthy one, whose
+// Machines have no error and are not overdue.
+func (found rollout) describeFailure(p pool.Pool, start stuck.Explanation, realNow time.Time) *metav1.Condition {
+	began := requeue.Earliest(found.condition.LastTransitionTime.Time, realNow)
+	for i := range found.newMachines {
+		began = requeue.Earliest(began, found.newMachines[i].CreationTimestamp.Time)
+	}
+	isOverdue := realNow.Sub(began) >= outcome.ProgressDeadline
+	if found.gate == "" && !start.IsError && !isOverdue {
+		return nil
+	}
+	c := runningRollout("No Machine of " + describeTemplate(p.MachineSpec()) + " has become available")
+	cause := cmp.Or(found.gate, start.Cause)
+	if cause != "" {
+		c.Message += ": " + cause
+	}
+	if found.gate != "" {
+		c.Reason = pool.RolloutGatedReason
+	}
+	return c
 }
 
 // gateRisk returns the message for RolloutGated, or "".

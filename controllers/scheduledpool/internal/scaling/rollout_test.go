@@ -201,13 +201,26 @@ func TestReconcileRecordsAFailureIfThePoolSleepsBeforeANewMachineIsAvailable(t *
 		want   string
 	}{
 		"the host cannot start": {func(f *rolloutFixture) {
+			f.machines[1].CreationTimestamp.Time = time.Now().Add(-time.Hour)
 			f.machines[1].Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionFalse, Message: "no such image"}}
 		}, interrupted + ": Machine m1: no such image"},
 		"the template has only just changed": {func(f *rolloutFixture) {
 			f.md.Status.Conditions = nil
 			f.machines = f.machines[:1]
+		}, ""},
+		"the new Machine has only just been created": {func(f *rolloutFixture) {
+			f.machines[1].CreationTimestamp = metav1.Now()
+			f.machines[1].Status.Conditions = nil
+			f.check(0)
+		}, ""},
+		"no new Machine was created in time": {func(f *rolloutFixture) {
+			running := runningRollout("")
+			running.LastTransitionTime.Time = time.Now().Add(-time.Hour)
+			conditions.Set(f.md, *running)
+			f.machines = f.machines[:1]
 		}, interrupted},
 		"the old Machine was deleted first": {func(f *rolloutFixture) {
+			f.machines[1].CreationTimestamp.Time = time.Now().Add(-time.Hour)
 			f.machines[1].Status.Conditions = nil
 			f.check(0)
 			f.machines = f.machines[1:]
@@ -269,6 +282,7 @@ func TestCheckRolloutKeepsAFailureUntilANewMachineIsAvailable(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, f := NewWithT(t), newRolloutFixture(t)
+			f.machines[1].CreationTimestamp.Time = time.Now().Add(-time.Hour)
 			f.sleep()
 			want := f.failure()
 			g.Expect(want).NotTo(BeNil())
