@@ -91,6 +91,14 @@ func (s State) withoutHold() State {
 	return s
 }
 
+// withBoundsReleased ends a hold, so that the autoscaler can work during a pause. A lifted hold stays, or it would start again.
+func (s State) withBoundsReleased() State {
+	if s.hold.Lifted {
+		return s
+	}
+	return s.withoutHold()
+}
+
 func (s State) savedBoundsOrCurrent() Bounds {
 	if s.Saved.Bounds == nil || s.Saved.Bounds == invalidBounds {
 		return s.Bounds

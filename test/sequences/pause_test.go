@@ -38,13 +38,13 @@ func TestPauseByCommandReopensTheNodesAndTheGracePeriodStartsAgain(t *testing.T)
 	expectSizes(t, s, "19:35:00 0")
 }
 
-func TestPauseByCommandEndsTheNoticeAndKeepsTheBounds(t *testing.T) {
+func TestPauseByCommandEndsTheNoticeAndItsHoldOnTheAutoscaler(t *testing.T) {
 	s := settled(3, between(1, 5), spec{hours: byDay, outside: exactly(0), notice: time.Hour})
 	s.waitUntil("17:30:00")
 	s.pauseByCommand(0)
 	s.waitUntil("09:00:00")
 	s.togglePause(0)
-	expectSizes(t, s, "17:00:00 3 in 3-3", "09:00:00 3 in 1-5")
+	expectSizes(t, s, "17:00:00 3 in 3-3", "17:30:00 3 in 1-5")
 }
 
 func TestPauseByCommandAddsDeclaredTaintsAndRemovesNone(t *testing.T) {
