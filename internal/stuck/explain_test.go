@@ -104,6 +104,7 @@ func TestExplainTellsAnErrorFromProgress(t *testing.T) {
 		`{failureMessage: terminated}`: true,
 		`{conditions: [{type: Ready, status: "False", reason: ProvisioningFailed}]}`:               true,
 		`{conditions: [{type: VM, status: "False", reason: NoImage, severity: Error}]}`:            true,
+		`{conditions: [{type: VM, status: "False", reason: CloneFailure, severity: Warning}]}`:     true,
 		`{conditions: [{type: VM, status: "False", reason: InstanceNotReady, severity: Warning}]}`: false,
 		`{conditions: [{type: VM, status: "False", reason: WaitingForFailureDomain}]}`:             false,
 	} {

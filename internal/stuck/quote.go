@@ -57,7 +57,7 @@ func quote(obj *unstructured.Unstructured) (quoted string, isError bool) {
 				continue
 			}
 			seen[conditionType] = true
-			isError = isError || errorWords.MatchString(text(c, "reason")+text(c, "severity"))
+			isError = isError || errorWords.MatchString(text(c, "reason")) || text(c, "severity") == string(clusterv1.ConditionSeverityError)
 			description := join(": ", conditionType, text(c, "reason"), text(c, "message"))
 			switch {
 			case conditionType == clusterv1.ReadyCondition:
