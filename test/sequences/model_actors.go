@@ -41,7 +41,7 @@ func (m *model) inject(a Action) Size {
 	case failWrite:
 		m.failNext = true
 	case rollOut:
-		m.editAll(m.machines(), annotate(outdatedAnnotation))
+		m.editAll(m.machines(), outdate)
 	case finishPod:
 		m.editAll(m.pick(0, idleAnnotation), annotate(idleAnnotation))
 	case protectNode:
@@ -90,6 +90,11 @@ func (m *model) editAll(machines []*clusterv1.Machine, change func(*clusterv1.Ma
 
 func annotate(key string) func(*clusterv1.Machine) {
 	return func(o *clusterv1.Machine) { o.Annotations[key] = "true" }
+}
+
+func outdate(o *clusterv1.Machine) {
+	o.Annotations[outdatedAnnotation] = "true"
+	conditions.Set(o, metav1.Condition{Type: clusterv1.MachineUpToDateCondition, Status: metav1.ConditionFalse, Reason: clusterv1.MachineNotUpToDateReason})
 }
 
 // fail makes a Node not Ready. Cluster API does not prefer to delete it if its kubelet is unreachable.

@@ -70,6 +70,7 @@ func (m *model) runClusterAPI() {
 	for ; current < *md.Spec.Replicas; current++ {
 		o := &clusterv1.Machine{ObjectMeta: m.user.named(fmt.Sprintf("machine-%04d", m.version))}
 		o.Annotations = map[string]string{}
+		o.OwnerReferences = []metav1.OwnerReference{{UID: modelName, Controller: new(true)}}
 		m.put(o)
 	}
 	slices.Reverse(running)
@@ -134,6 +135,7 @@ func (m *model) advance(o *clusterv1.Machine) {
 			o.Spec.ProviderID = "model://" + o.Name
 			o.Status.NodeRef.Name = o.Name
 			conditions.Set(o, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionTrue})
+			conditions.Set(o, metav1.Condition{Type: clusterv1.MachineAvailableCondition, Status: metav1.ConditionTrue})
 		})
 	case !m.setup.ManagerDown:
 		m.advanceShutdown(o)

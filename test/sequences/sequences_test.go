@@ -17,6 +17,7 @@ limitations under the License.
 package sequences
 
 import (
+	"cmp"
 	"flag"
 	"runtime/debug"
 	"testing"
@@ -50,7 +51,7 @@ func verify(t *testing.T, report rapid.TB, s *Sequence) Trace {
 	if err := check(); err != nil {
 		report.Fatal(err)
 	}
-	if err := noSilentLoss(trace); err != nil {
+	if err := cmp.Or(noSilentLoss(trace), noNeedlessFailure(trace)); err != nil {
 		report.Fatal(err)
 	}
 	regular, hasBookings := s.withoutBookings()

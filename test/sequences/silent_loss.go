@@ -17,6 +17,7 @@ limitations under the License.
 package sequences
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -27,8 +28,8 @@ import (
 // overdueAfter is the documented deadline of a Node, plus the time for which the model lets the status lag.
 const overdueAfter = 25 * time.Minute
 
-// noSilentLoss checks that no verdict is OK between a loss and the next usable Node. A loss is a window that ended with
-// overdue Nodes, or a Pod that a scheduled removal stopped without an eviction. The exceptions are those under
+// noSilentLoss checks that status reports a loss with its reason until the next usable Node. A loss is a window that ended
+// with overdue Nodes, or a Pod that a scheduled removal stopped without an eviction. The exceptions are those under
 // "Losses that status does not show" in docs/guarantees.md.
 func noSilentLoss(trace Trace) error {
 	var witnesses [variableSlot]witness
@@ -45,19 +46,50 @@ func noSilentLoss(trace Trace) error {
 		for slot := range witnesses {
 			w := &witnesses[slot]
 			w.watch(before, now, slot, isUndated)
-			isCurrent := !now.ManagerDown && !now.statusLags
-			if isCurrent && w.loss != "" && now.verdicts[slot].Severity == v1alpha1.SeverityOK {
-				return fmt.Errorf("no silent loss: %s, but %s is OK, after these steps:\n%s", w.loss, slotNames[slot], trace[:i+1])
+			if now.ManagerDown || now.statusLags || w.loss == (loss{}) {
+				continue
+			}
+			w.wasReported = w.wasReported || !now.isSuspended()
+			violation := w.compare(now.verdicts[slot], now.failures[slot])
+			if violation != "" {
+				return fmt.Errorf("no silent loss: %s, but %s %s, after these steps:\n%s", w.loss.text, slotNames[slot], violation, trace[:i+1])
 			}
 		}
 	}
 	return nil
 }
 
+// compare returns how a verdict and a stored failure miss the loss, or "". Missing Nodes outrank a timed-out drain, and a
+// present problem outranks both in the verdict. [noNeedlessFailure] checks that the Nodes were missing.
+func (w *witness) compare(verdict v1alpha1.Verdict, stored string) string {
+	switch {
+	case verdict.Severity == v1alpha1.SeverityOK:
+		return "is OK"
+	case !w.wasReported: // A pause has frozen the status first.
+		return ""
+	case w.loss.mayContinue && verdict.Severity == v1alpha1.SeverityProblem:
+		return ""
+	case stored != w.loss.reason && stored != v1alpha1.LastWindowFailedReason:
+		return fmt.Sprintf("has stored the failure %q", stored)
+	case verdict.Reason != stored && verdict.Severity != v1alpha1.SeverityProblem && verdict.Severity != v1alpha1.SeverityUnknown:
+		return "has the reason " + verdict.Reason
+	}
+	return ""
+}
+
+type loss struct {
+	// reason is the one that status must give.
+	reason, text string
+	// mayContinue is true if the pool can still need the missing Nodes, or need them again before its next status.
+	mayContinue bool
+}
+
 // witness remembers what has happened to the hosts and Pods of the pool during the life of one ScheduledPool.
 type witness struct {
 	// loss describes a loss after which no Node has become usable. unseenLoss is one during the manager's current outage.
-	loss, unseenLoss string
+	loss, unseenLoss loss
+	// wasReported is true if the manager has had the chance to store the loss.
+	wasReported bool
 	// shortSince is the time since which Nodes have been missing, or zero.
 	shortSince time.Time
 	// isBlind is true during an outage of the manager that began during a change, or in which something has changed.
@@ -74,16 +106,18 @@ func (w *witness) watch(before, now Moment, slot int, isUndated bool) {
 	isOverdue := !w.shortSince.IsZero() && now.Now.Sub(w.shortSince) >= overdueAfter
 	w.watchOutage(before, now, isOverdue, isUndated)
 	at := now.Now.Format("Mon 15:04:05")
+	mayContinue := now.mayStillNeed(before.neededNodes()) || now.statusLags && !now.ManagerDown
 	switch {
 	case now.hasGainedNodeSince(before):
 		*w = witness{isBlind: w.isBlind}
 	case now.killedPod:
-		w.loss = "a Pod was stopped without an eviction at " + at
+		w.loss = cmp.Or(w.loss, loss{reason: v1alpha1.DrainTimedOutReason, text: "a Pod was stopped without an eviction at " + at})
 	case !isOverdue, now.neededNodes() >= before.neededNodes(), now.isSuspended():
 	case now.ManagerDown:
-		w.unseenLoss = "the manager missed the end of a window with overdue Nodes at " + at
+		w.unseenLoss = loss{v1alpha1.LastWindowFailedReason, "the manager missed the end of a window with overdue Nodes at " + at, mayContinue}
 	default:
-		w.loss = "a window ended with overdue Nodes at " + at
+		w.loss = loss{v1alpha1.LastWindowFailedReason, "a window ended with overdue Nodes at " + at, mayContinue}
+		w.wasReported = false
 	}
 	switch {
 	case now.ReadyNodes >= now.neededNodes(), now.isSuspended():
@@ -101,10 +135,11 @@ func (w *witness) watchOutage(before, now Moment, isOverdue, isUndated bool) {
 	case now.ManagerDown:
 		w.isBlind = w.isBlind || now.isChange() || now.event == failNode && isUndated
 	case before.ManagerDown:
-		if !w.isBlind && w.unseenLoss != "" {
+		if !w.isBlind && w.unseenLoss != (loss{}) {
 			w.loss = w.unseenLoss
+			w.wasReported = false
 		}
-		*w = witness{loss: w.loss}
+		*w = witness{loss: w.loss, wasReported: w.wasReported}
 	}
 }
 
@@ -122,6 +157,12 @@ func (m Moment) neededNodes() int32 {
 		return max(w.size.Min, min(m.Replicas, 1))
 	}
 	return w.size.Min
+}
+
+// mayStillNeed reports whether the pool can need Nodes above its written minimum: those of its own size, or its first one.
+func (m Moment) mayStillNeed(nodes int32) bool {
+	w := m.wish()
+	return w.own || nodes <= min(m.Replicas, w.size.Max, 1)
 }
 
 // isSuspended reports whether a schedule is paused or cannot be evaluated.

@@ -72,12 +72,24 @@ func TestLossOfAPodToTheDrainTimeoutIsAWarningUntilTheNextStart(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := settled(3, Size{}, spec{hours: byDay, inside: exactly(3), outside: exactly(outside), drain: drainTimeout})
 			s.do("block drains").drainsBlocked = true
-			expectVerdictAt(t, s, "07:00:00", hasFailedWindow)
+			expectVerdictAt(t, s, "07:00:00", "Warning/DrainTimedOut")
 			expectVerdictAt(t, s, "18:05:00", "Progressing/ScalingDown")
 			s.do("allow drains").drainsBlocked = false
 			expectVerdictAt(t, s, "19:00:00", isOK)
 		})
 	}
+}
+
+func TestLossOfAWindowReplacesATimedOutDrainAndOutlastsAPause(t *testing.T) {
+	s := settled(3, Size{}, hibernation)
+	s.do("block drains").drainsBlocked = true
+	s.waitUntil("23:00:00")
+	s.toggleManager()
+	s.waitUntil("19:00:00")
+	s.toggleManager()
+	expectVerdictAt(t, s, "20:00:00", hasFailedWindow)
+	s.pauseByCommand(0)
+	expectVerdictAt(t, s, "21:00:00", hasFailedWindow)
 }
 
 func TestLossOfAWindowThatTheManagerMissedIsAWarningUntilTheNextStart(t *testing.T) {

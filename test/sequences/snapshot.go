@@ -41,6 +41,8 @@ type Snapshot struct {
 	risk string
 	// verdicts holds the verdict of each ScheduledPool.
 	verdicts [variableSlot]v1alpha1.Verdict
+	// failures holds the reason of the Warning for the failed window that each ScheduledPool has stored, or "".
+	failures [variableSlot]string
 	// Warnings holds the reasons of recent Warning Events. The caller of [User.Observe] sets it.
 	Warnings []string
 }
@@ -134,6 +136,7 @@ func (u User) Observe(ctx context.Context) (s Snapshot, err error) {
 			return s, err
 		}
 		s.verdicts[slot] = sp.Status.Verdict
+		s.failures[slot] = storedFailure(sp)
 		if conditions.IsTrue(sp, v1alpha1.PausedCondition) {
 			s.Ready[slot] = v1alpha1.PausedCondition
 		} else if c := conditions.Get(sp, v1alpha1.ReadyCondition); c != nil && c.ObservedGeneration == sp.Generation {
@@ -141,6 +144,16 @@ func (u User) Observe(ctx context.Context) (s Snapshot, err error) {
 		}
 	}
 	return s, nil
+}
+
+func storedFailure(sp *v1alpha1.ScheduledPool) string {
+	if len(sp.Status.PoolStatuses) == 0 || sp.Status.PoolStatuses[0].LastFailedWindow == nil {
+		return ""
+	}
+	if sp.Status.PoolStatuses[0].LastFailedWindow.Reason == v1alpha1.DrainTimedOutReason {
+		return v1alpha1.DrainTimedOutReason
+	}
+	return v1alpha1.LastWindowFailedReason
 }
 
 // Moment is an action and its result.

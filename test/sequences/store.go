@@ -125,6 +125,8 @@ func (s *store) List(_ context.Context, list client.ObjectList, options ...clien
 	switch list := list.(type) {
 	case *clusterv1.MachineList:
 		list.Items = items(all[*clusterv1.Machine](s))
+	case *clusterv1.MachineSetList: // One MachineSet owns all Machines. Their conditions show which are outdated.
+		list.Items = []clusterv1.MachineSet{{ObjectMeta: metav1.ObjectMeta{UID: modelName}}}
 	case *clusterv1.MachineDeploymentList:
 		list.Items = items(all[*clusterv1.MachineDeployment](s))
 	case *v1alpha1.BookingList:

@@ -1,0 +1,99 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// nodeDeadline is the documented time for which a Node may be missing.
+const nodeDeadline = 20 * time.Minute
+
+// noNeedlessFailure is the reverse of [noSilentLoss]. It checks that a failed window has a loss of its kind as its cause,
+// and that it ends with the next good start.
+func noNeedlessFailure(trace Trace) error {
+	// causes holds the reasons for which the model has had a loss since the last good start.
+	causes := map[string]bool{}
+	var shortSince time.Time
+	for i := 1; i < len(trace); i++ {
+		c := change{trace[i-1], trace[i]}
+		if c.isGoodStart() {
+			clear(causes)
+		}
+		if c.now.killedPod || c.skippedDrain() {
+			causes[v1alpha1.DrainTimedOutReason] = true
+		}
+		isOverdue := !shortSince.IsZero() && c.now.Now.Sub(shortSince) >= nodeDeadline
+		if isOverdue && c.mayEndWindow() || c.missedWindow() {
+			causes[v1alpha1.LastWindowFailedReason] = true
+		}
+		switch {
+		case c.now.lacksNodes():
+			shortSince = cmp.Or(shortSince, c.now.Now)
+		case c.now.isSeen():
+			shortSince = time.Time{}
+		}
+		for slot, reason := range c.now.failures {
+			isCurrent := !c.now.ManagerDown && !c.now.statusLags
+			if isCurrent && reason != "" && !causes[reason] {
+				return fmt.Errorf("no needless failure: %s has stored %s without such a loss since the last good start, after these steps:\n%s",
+					slotNames[slot], reason, trace[:i+1])
+			}
+		}
+	}
+	return nil
+}
+
+// isGoodStart reports whether the manager has seen new Machines give a pool all the Nodes that it needs.
+func (c change) isGoodStart() bool {
+	needed := c.now.neededNodes()
+	completes := c.before.ReadyNodes < needed && c.now.ReadyNodes >= max(needed, c.now.Replicas)
+	hasNewMachine := slices.ContainsFunc(c.now.running(), func(uid types.UID) bool { return !slices.Contains(c.before.running(), uid) })
+	return c.before.isSeen() && c.now.isSeen() && completes && hasNewMachine
+}
+
+// isSeen reports whether the status has measured the pool at this moment.
+func (m Moment) isSeen() bool { return !m.wish().frozen && !m.statusLags }
+
+// skippedDrain reports whether the pool shrank while Cluster API did not know a Node.
+func (c change) skippedDrain() bool {
+	return c.shrank() && slices.ContainsFunc(c.before.machines, func(m machine) bool { return m.unknownNode })
+}
+
+// mayEndWindow reports whether the schedules may ask for fewer Nodes than the manager last saw.
+func (c change) mayEndWindow() bool {
+	return c.now.wish() != c.before.wish() || c.now.Replicas < c.before.Replicas
+}
+
+// missedWindow reports whether a window ends that the manager has not started, however short it was.
+func (c change) missedWindow() bool {
+	return c.before.ManagerDown && c.before.lacksNodes() && c.mayEndWindow()
+}
+
+// lacksNodes reports whether the pool has fewer usable Nodes than its replicas or its schedules ask for. Only the
+// manager knows the own size of a pool that it has not woken.
+func (m Moment) lacksNodes() bool {
+	w := m.wish()
+	return m.ReadyNodes < max(m.Replicas, w.size.Min, w.ceiling.Min) || w.own && w.frozen
+}
