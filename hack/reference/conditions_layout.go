@@ -120,7 +120,7 @@ var conditionSections = []section{{
 		"has the reason `InvalidSpec`, `ScheduleNotFound`, `Disabled`, `ClusterNotFound` or `ClusterDeleting`, or one of these.",
 	id:    "Reasons of Ready on a ScheduledPool",
 	block: "PoolAtSizeReason",
-	add:   []string{"NodeMissingReason", "HostNotDeletedReason", "ClusterUnreachableReason", "pool.NotWatchedReason"},
+	add:   []string{"NodeMissingReason", "HostNotDeletedReason", "NodeCordonedReason", "ClusterUnreachableReason", "pool.NotWatchedReason"},
 }, {
 	text:  "A ScheduledPool has the condition `NodeLeftBehind` only while one of these reasons applies.",
 	id:    "Reasons of NodeLeftBehind on a ScheduledPool",

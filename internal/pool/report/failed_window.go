@@ -37,7 +37,7 @@ type cause struct {
 	message        string
 	quotesProvider bool
 	providerFails  bool
-	// onlyCordons is true if all missing Nodes are cordoned.
+	// onlyCordons is true if all missing Nodes were usable until a user cordoned them.
 	onlyCordons bool
 }
 
@@ -60,9 +60,9 @@ func (p observedPool) nextCause(report v1alpha1.PoolStatus) cause {
 	return next
 }
 
-// lacksOnlyCordonedNodes reports whether the pool would have the Nodes of an outcome without its cordons.
+// lacksOnlyCordonedNodes reports whether an outcome misses Nodes only because a user has cordoned usable ones. o may be nil.
 func (p observedPool) lacksOnlyCordonedNodes(o *v1alpha1.Outcome) bool {
-	return p.Cordoned > 0 && p.ReadyNodes+p.Cordoned >= o.WantedNodes
+	return o != nil && o.NodeLost && p.Cordoned > 0 && p.ReadyNodes+p.Cordoned >= o.WantedNodes
 }
 
 // lastFailedWindow returns the latest failure that no new Node has made up for, or nil. A user deletes it by disabling
@@ -121,7 +121,7 @@ func (p observedPool) hasFailed(now time.Time) bool {
 	if p.isPaused() && p.Replicas() < last.WantedNodes { // The pause has skipped the window.
 		return false
 	}
-	if last.NodeLost && (p.cause.onlyCordons || p.lacksOnlyCordonedNodes(last)) { // A user has cordoned Nodes that were usable.
+	if p.cause.onlyCordons || p.lacksOnlyCordonedNodes(last) {
 		return false
 	}
 	// If the manager was down at the deadline, only the pool itself shows that the Nodes did not arrive meanwhile.

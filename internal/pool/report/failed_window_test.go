@@ -157,7 +157,8 @@ func TestStatusRemembersAWindowOnlyIfItEndsWithOverdueNodes(t *testing.T) {
 			f.observeAt(0, 2, 2)
 			f.unschedulable = taints.DescribeCordon("")
 			f.observeAt(time.Hour, 2, 2)
-			f.observeAt(2*time.Hour, 2, 2)
+			f.g.Expect(f.observeAt(2*time.Hour, 2, 2)).To(Equal("Progressing/NodeCordoned"))
+			f.g.Expect(conditions.Has(f.sp, v1alpha1.StalledCondition)).To(BeFalse())
 		}, false},
 		"one Node is cordoned, and the other is lost": {func(f *fixture) {
 			f.keptObserver = &Observer{}

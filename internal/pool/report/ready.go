@@ -61,6 +61,7 @@ var readyChecks = []poolCheck{
 	{metav1.ConditionFalse, v1alpha1.PoolSchedulePausedReason, describePause},
 	{metav1.ConditionFalse, v1alpha1.PoolScaledByOthersReason, describeManualScaleDown},
 	{metav1.ConditionUnknown, v1alpha1.ClusterUnreachableReason, describeOutage},
+	{metav1.ConditionFalse, v1alpha1.NodeCordonedReason, describeCordons},
 	{metav1.ConditionFalse, v1alpha1.PoolScalingUpReason, describeMissingNodes},
 	{metav1.ConditionTrue, v1alpha1.PoolSettlingReason, func(p observedPool) string { return p.decision.Announcement() }},
 	{metav1.ConditionTrue, v1alpha1.PoolScalingDownReason, describeScaleDown},
@@ -131,7 +132,8 @@ func describeBookedClusters(all []observedPool) string {
 // overdueCheck finds the pools that are past their own deadline.
 func overdueCheck(reason string, cause func(observedPool) string) poolCheck {
 	return poolCheck{metav1.ConditionFalse, reason, func(p observedPool) string {
-		if !outcome.IsOverdue(p.measured, reason) {
+		isDeliberate := reason == v1alpha1.NodeMissingReason && p.lacksOnlyCordonedNodes(p.measured)
+		if !outcome.IsOverdue(p.measured, reason) || isDeliberate {
 			return ""
 		}
 		return p.WithProviderHint(cmp.Or(cause(p), "Cluster API reports no cause"))
@@ -232,6 +234,13 @@ func describeMissingNodes(p observedPool) string {
 		cause += ". " + hold
 	}
 	return cause
+}
+
+func describeCordons(p observedPool) string {
+	if !p.lacksOnlyCordonedNodes(p.measured) {
+		return ""
+	}
+	return p.Unschedulable
 }
 
 // describeOutage ignores an empty pool, which has its size with or without a connection.
