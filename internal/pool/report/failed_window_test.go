@@ -90,6 +90,19 @@ func TestVerdictWarnsFromTheEndOfAFailedWindowUntilTheNextOneHasItsNodes(t *test
 	f.g.Expect(f.sp.Status.PoolStatuses[0].LastFailedWindow).To(BeNil())
 }
 
+func TestVerdictKeepsAFailedWindowThroughAPauseAndAnOutage(t *testing.T) {
+	f := newFixture(t)
+	f.missFirstWindow()
+	f.observeAt(10*time.Hour, 0, 0)
+	f.pauseAnotherSchedule()
+	f.g.Expect(f.observeAt(11*time.Hour, 0, 0)).To(Equal("Warning/LastWindowFailed"))
+
+	f.cluster.Status.Initialization = clusterv1.ClusterInitializationStatus{InfrastructureProvisioned: new(true), ControlPlaneInitialized: new(true)}
+	f.outage = "connection refused"
+	f.g.Expect(f.observeAt(12*time.Hour, 0, 0)).To(Equal("Unknown/ClusterUnreachable"))
+	f.g.Expect(f.sp.Status.Verdict.Message).To(ContainSubstring("connection refused. The last window failed"))
+}
+
 func TestEachFailedWindowEmitsOneWarning(t *testing.T) {
 	f := newFixture(t)
 	for _, opening := range []time.Duration{0, day} {

@@ -19,6 +19,7 @@ package report
 import (
 	"cmp"
 	"fmt"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -107,7 +108,11 @@ func (p observedPool) judge(report v1alpha1.PoolStatus, from scheduleFacts) heal
 	f = f.WithFailedWindow(report.LastFailedWindow, ready, report.Outcome)
 	hasOutage := p.unreachable || p.connectionFailure != ""
 	if hasOutage && !f.SurvivesOutage() {
-		return health.Of(v1alpha1.ClusterUnreachableReason, cmp.Or(p.connectionFailure, capi.DescribeOutage(p.ClusterKey().String())))
+		f = health.Of(v1alpha1.ClusterUnreachableReason, cmp.Or(p.connectionFailure, capi.DescribeOutage(p.ClusterKey().String())))
+	}
+	hidesFailure := f.Health > health.Warning && (hasOutage || p.isPaused())
+	if hidesFailure && report.LastFailedWindow != nil {
+		f.Message = strings.TrimSuffix(f.Message, ".") + ". " + health.OfFailedWindow(*report.LastFailedWindow).Message
 	}
 	return f
 }
