@@ -23,7 +23,7 @@ import (
 )
 
 // The window of a ScheduledMachine or a pool fails in three ways: it ends without its Nodes ([HasFailed]), it passes
-// without the manager ([Announcement.MissedWindow]), or its drain causes the Event DrainTimedOut.
+// without the manager ([Announcement.MissedWindow]), or its host is deleted with Pods or volumes, which package shutdown judges.
 
 // HasFailed reports whether a window that ends with this outcome has failed: Nodes are missing, and their deadline has
 // passed, a Machine was replaced, or the provider reports an error. A start that was only interrupted has not failed.
