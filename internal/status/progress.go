@@ -18,6 +18,7 @@ package status
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -118,7 +119,7 @@ func longestDelay(before, updated Object) time.Duration {
 	switch {
 	case changesOnlyPoolMessages(before, updated), isMachine && changesOnlyWhyNodeIsMissing(before.(*v1alpha1.ScheduledMachine), sm):
 		return progressDelay
-	case !health.RuleOf(reason).Frequent:
+	case !health.RuleOf(reason).Frequent, !maps.Equal(failuresOfPools(before), failuresOfPools(withoutPrunedFields(updated))):
 		return 0
 	case slices.EqualFunc(before.GetConditions(), updated.GetConditions(), haveSameResult) &&
 		(!isMachine || sm.Status.Phase == before.(*v1alpha1.ScheduledMachine).Status.Phase):
@@ -127,6 +128,21 @@ func longestDelay(before, updated Object) time.Duration {
 		return startDelay
 	}
 	return 0
+}
+
+// failuresOfPools returns the reason of each failed window that a ScheduledPool lists, by the name of its pool.
+func failuresOfPools(o Object) map[string]string {
+	sp, isPool := o.(*v1alpha1.ScheduledPool)
+	if !isPool {
+		return nil
+	}
+	reasons := map[string]string{}
+	for _, p := range sp.Status.PoolStatuses {
+		if p.LastFailedWindow != nil {
+			reasons[p.Name] = p.LastFailedWindow.Reason
+		}
+	}
+	return reasons
 }
 
 // changesOnlyPoolMessages reports whether two versions of a ScheduledPool differ only in the messages and the known hosts of its pools.
