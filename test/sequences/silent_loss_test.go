@@ -168,6 +168,15 @@ func TestDisablingTheScheduleEndsTheWarningForGood(t *testing.T) {
 	}
 }
 
+func TestScheduleThatIsMissingWhileThePoolSleepsIsNoLoss(t *testing.T) {
+	s := settled(2, Size{}, spec{shared: true, outside: exactly(0), drain: drainTimeout})
+	s.waitUntil("20:00:00")
+	s.do("delete the SharedSchedule").sharedHours = hours{}
+	s.wait(time.Hour)
+	s.do("apply the SharedSchedule").sharedHours = byDay
+	expectVerdictAt(t, s, "22:00:00", isOK)
+}
+
 func TestWindowThatAUserSkippedIsNoLoss(t *testing.T) {
 	nightly := sized(atNight, exactly(2))
 	passNight := func(s *Sequence) { s.waitUntil("07:10:00") }

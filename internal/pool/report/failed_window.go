@@ -115,10 +115,14 @@ func (p observedPool) wantsFewerNodes() bool {
 	return p.previous.Outcome != nil && p.decision.WantedNodes() < p.previous.Outcome.WantedNodes
 }
 
+// invalidReasons are the reasons of Ready with which a schedule cannot be evaluated. The pool's own size then counts as wanted.
+var invalidReasons = []string{v1alpha1.InvalidSpecReason, v1alpha1.ScheduleNotFoundReason, v1alpha1.PoolInvalidScheduleReason}
+
 // hasFailed judges the window that has ended since the previous report.
 func (p observedPool) hasFailed(now time.Time) bool {
 	last := p.previous.Outcome
-	if p.isPaused() && p.Replicas() < last.WantedNodes { // The pause has skipped the window.
+	wasInvalid := slices.Contains(invalidReasons, p.previous.Reason)
+	if (p.isPaused() || wasInvalid) && p.Replicas() < last.WantedNodes { // No schedule has started these Nodes.
 		return false
 	}
 	if p.cause.onlyCordons || p.lacksOnlyCordonedNodes(last) {
