@@ -23,6 +23,7 @@ import (
 	"time"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
 // overdueAfter is the documented deadline of a Node, plus the time for which the model lets the status lag.
@@ -150,10 +151,11 @@ func (m Moment) hasUndatedShortfall() bool {
 	return m.Replicas < m.neededNodes() || slices.ContainsFunc(m.machines, func(one machine) bool { return one.gated })
 }
 
-// neededNodes returns the written minimum of the pool. A pool that runs with its own size needs at least one Node.
+// neededNodes returns the written minimum of the pool. A pool that runs with its own size needs at least one Node,
+// unless its replicas are surplus.
 func (m Moment) neededNodes() int32 {
 	w := m.wish()
-	if w.own && w.scheduled {
+	if w.own && w.scheduled && m.Scheduled != pool.GracePeriodReason {
 		return max(w.size.Min, min(m.Replicas, 1))
 	}
 	return w.size.Min
