@@ -70,6 +70,7 @@ func Measure(previous *v1alpha1.Outcome, seen Observation, now time.Time) *v1alp
 	}
 	nodeLost := before.NodeLost || seen.ReadyNodes < ReadyNodes(previous)
 	if nodeLost {
+		seen.Window.hasLostNode = true
 		seen.Window.LeadTime = 0 // It is the time for a start, and must not delay the report of a failure.
 	}
 	deletionDeadline := func(since time.Time) time.Time { return since.Add(seen.DeletionTimeout + ProgressDeadline) }

@@ -30,10 +30,16 @@ type Window struct {
 	// LeadTime is the value of startEarly. Hosts need that long even if they could not start early, as for a Booking
 	// that applies at once.
 	LeadTime time.Duration
+
+	// hasLostNode is true if a Node was usable in this window.
+	hasLostNode bool
 }
 
 // deadline returns the time at which a Node that has been missing since the given time is overdue.
 func (w Window) deadline(since time.Time) time.Time {
+	if w.Start.IsZero() && !w.hasLostNode { // A manual start, or a Booking that applies at once, begins when its Node is first missing.
+		w.Start = since
+	}
 	allowed := ProgressDeadline
 	if !w.Start.IsZero() && !w.End.IsZero() && w.End.Sub(w.Start) < ProgressDeadline+reportTime {
 		// The usual deadline would never be reached.
