@@ -107,6 +107,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 	fault := report.FindFault(before, r.observer.Explainer.Explain(ctx, before.Machine))
 	before = r.storeFailure(ctx, before, report.UnseenLoss(before, fault))
+	before = r.reportShutdown(ctx, before)
 	after, result := r.actor.Run(ctx, before)
 	result.Err = errors.Join(err, result.Err)
 	return r.report(ctx, after, fault, result)
@@ -133,6 +134,7 @@ func (r *Reconciler) reconcilePaused(ctx context.Context, s state.Snapshot) (ctr
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+	s = r.reportShutdown(ctx, s)
 	retryAt, err := r.actor.Hold(ctx, s)
 	err = errors.Join(err, r.reportPause(ctx, s))
 	return ctrl.Result{RequeueAfter: requeue.AfterReconcile(s.Now, r.Clock.Now(), s.NextActivation, s.NextCleanup, retryAt)}, err

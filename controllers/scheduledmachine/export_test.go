@@ -37,9 +37,9 @@ func WithoutManager(r *Reconciler) *Reconciler {
 // AskProviders makes a Reconciler poll the infrastructure object of a Machine that does not start.
 func AskProviders(r *Reconciler) { r.observer.Explainer = stuck.NewExplainer(r.Client, r.APIReader) }
 
-// WatchDrain passes an update of a Machine to the handler that looks for drain timeouts.
+// WatchDrain passes an update of a Machine to the handler that looks for released hosts.
 func WatchDrain(r *Reconciler, before, after client.Object) {
 	q := workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedItemBasedRateLimiter[reconcile.Request]())
 	defer q.ShutDown()
-	r.warnAboutDrainTimeouts().Update(context.Background(), event.UpdateEvent{ObjectOld: before, ObjectNew: after}, q)
+	r.watchReleases().Update(context.Background(), event.UpdateEvent{ObjectOld: before, ObjectNew: after}, q)
 }

@@ -29,19 +29,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/observe"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// failureTTL is how long a failure waits for a status write, which a pause or an outage can delay.
-const failureTTL = 7 * 24 * time.Hour
-
-// recallFailure returns the failure of a ScheduledMachine until a Node is usable again, and otherwise nil.
+// recallFailure returns the failure of a ScheduledMachine until it has ended, and otherwise nil.
 func (r *Reconciler) recallFailure(s state.Snapshot) *v1alpha1.FailedWindow {
-	if report.KeepsUsableNode(s) {
+	if report.EndsFailure(s) {
 		r.failures.Delete(s.ScheduledMachine.UID)
 	}
 	failed, _ := r.failures.Get(s.ScheduledMachine.UID)
@@ -55,7 +52,7 @@ func (r *Reconciler) storeFailure(ctx context.Context, s state.Snapshot, failed 
 		return s
 	}
 	before := s.ScheduledMachine
-	r.failures.Set(before.UID, failed, failureTTL)
+	r.failures.Set(before.UID, failed, observe.LossTTL)
 	s.ScheduledMachine = before.DeepCopy()
 	if err := status.Write(ctx, r.statusWriter(), report.FailureFields(failed), before, s.ScheduledMachine); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to store the failed window")
@@ -63,19 +60,26 @@ func (r *Reconciler) storeFailure(ctx context.Context, s state.Snapshot, failed 
 	return s
 }
 
-// warnAboutDrainTimeouts returns a handler for Machines that emits a Warning if a drain ends by timeout. A
-// reconcile could miss that moment: Cluster API overwrites the list of remaining Pods, and may remove the
-// Machine immediately afterwards.
-func (r *Reconciler) warnAboutDrainTimeouts() handler.EventHandler {
+// reportShutdown emits and stores the failure of a shutdown whose host Cluster API has released, if there is one.
+func (r *Reconciler) reportShutdown(ctx context.Context, s state.Snapshot) state.Snapshot {
+	failed := r.observer.Shutdown(ctx, s)
+	if failed != nil {
+		r.Recorder.Event(s.ScheduledMachine, corev1.EventTypeWarning, failed.Reason, failed.Message)
+	}
+	return r.storeFailure(ctx, s, failed)
+}
+
+// watchReleases returns a handler for Machines that notices a host that is deleted with Pods or volumes. A reconcile
+// could miss that moment: Cluster API overwrites their list, and may remove the Machine immediately afterwards.
+func (r *Reconciler) watchReleases() handler.EventHandler {
 	return handler.Funcs{UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) {
-		message := decide.LossOfUpdate(e.ObjectOld.(*clusterv1.Machine), e.ObjectNew.(*clusterv1.Machine), time.Now())
-		if message == "" {
+		release := state.ReleaseOf(e.ObjectOld.(*clusterv1.Machine), e.ObjectNew.(*clusterv1.Machine), time.Now())
+		if release == nil {
 			return
 		}
 		sm := &v1alpha1.ScheduledMachine{}
 		if r.Client.Get(ctx, client.ObjectKeyFromObject(e.ObjectOld), sm) == nil && metav1.IsControlledBy(e.ObjectOld, sm) && index.Ours(sm, r.WatchFilterValue) {
-			r.Recorder.Event(sm, corev1.EventTypeWarning, v1alpha1.DrainTimedOutEvent, message)
-			r.failures.Set(sm.UID, status.NewFailedWindow(time.Now(), v1alpha1.DrainTimedOutEvent, message), failureTTL)
+			r.observer.NoteRelease(sm.UID, release)
 			enqueueScheduledMachine(q, sm)
 		}
 	}}

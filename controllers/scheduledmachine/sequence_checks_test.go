@@ -188,6 +188,7 @@ func (w *world) checkWrite(verb, kind string) {
 // checkQuietState runs after each step, when the manager has had time to react.
 func (w *world) checkQuietState() {
 	w.checkNoSilentLoss()
+	w.checkNoFalseAlarm()
 	if *property.BasicChecks {
 		return
 	}

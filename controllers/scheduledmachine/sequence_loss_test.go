@@ -39,10 +39,13 @@ import (
 // overdueAfter is the documented deadline of a Node, plus the time by which the world slows polling down.
 const overdueAfter = 22 * time.Minute
 
+// loss is something that the verdict must report. The zero value means that nothing was lost.
+type loss struct{ reason, description string }
+
 // witness remembers what has happened to the host and its Pod.
 type witness struct {
 	// loss describes a loss after which no Node was usable. unseenLoss is one during the manager's current outage.
-	loss, unseenLoss string
+	loss, unseenLoss loss
 	// shortSince is the time since which the Node has been missing, or zero.
 	shortSince time.Time
 	// outageInputs holds the objects of users when the manager went down, or nil while it runs.
@@ -57,16 +60,37 @@ type witness struct {
 	isScheduledRemoval bool
 }
 
-// checkNoSilentLoss checks that the verdict is not OK between a loss and the next usable Node. A loss is a window that
-// ended with an overdue Node, or a Pod that a scheduled removal stopped without an eviction. The exceptions are those
-// under "Losses that status does not show" in docs/guarantees.md.
+// checkNoSilentLoss checks that the verdict reports a loss with its reason until the next usable Node, unless it reports
+// something worse. A loss is a window that ended with an overdue Node, or a Pod that a scheduled removal stopped without
+// an eviction. The exceptions are those under "Losses that status does not show" in docs/guarantees.md.
 func (w *world) checkNoSilentLoss() {
-	if w.witness.loss == "" || w.managerDown {
+	const guarantee = "No silent loss"
+	lost := w.witness.loss
+	if lost == (loss{}) || w.managerDown || w.isOutOfService() {
 		return
 	}
-	sm := w.sm()
-	isOutOfService := sm.Spec.KillSwitch || !ptr.Deref(sm.Spec.Schedule.Enabled, true)
-	w.require(isOutOfService || sm.Status.Verdict.Severity != v1alpha1.SeverityOK, "No silent loss", "%s, but the verdict is OK", w.witness.loss)
+	stored := w.reasonOfFailedWindow()
+	hasWorseLoss := stored == v1alpha1.LastWindowFailedReason && w.doubts.reasons.Has(stored)
+	w.require(stored == lost.reason || hasWorseLoss, guarantee, "%s, but the failed window has the reason %q", lost.description, stored)
+	verdict := w.sm().Status.Verdict
+	isWorse := verdict.Severity == v1alpha1.SeverityProblem || verdict.Severity == v1alpha1.SeverityUnknown
+	w.require(verdict.Reason == stored || isWorse, guarantee, "%s, but the verdict is %s: %s", lost.description, verdict.Severity, verdict.Reason)
+}
+
+func (w *world) isOutOfService() bool {
+	return w.sm().Spec.KillSwitch || !ptr.Deref(w.sm().Spec.Schedule.Enabled, true)
+}
+
+// reasonOfFailedWindow returns the documented reason of the verdict for status.lastFailedWindow, or "" if that is unset.
+func (w *world) reasonOfFailedWindow() string {
+	failed := w.sm().Status.LastFailedWindow
+	switch {
+	case failed == nil:
+		return ""
+	case failed.Reason == v1alpha1.DrainTimedOutReason, failed.Reason == v1alpha1.VolumeDetachTimedOutReason:
+		return failed.Reason
+	}
+	return v1alpha1.LastWindowFailedReason
 }
 
 // watchHostUntil covers a time in which no object changes. Windows, Bookings and overrides end at whole minutes.
@@ -80,12 +104,13 @@ func (w *world) watchHostUntil(end time.Time) {
 func (w *world) watchHostAt(t time.Time) {
 	seen := &w.witness
 	w.watchOutage(t)
+	w.watchDoubtsAt(t)
 	wanted := w.wishAt(t)
 	isUsable := w.isNodeReady() && !w.isTerminating()
 	switch {
-	case isUsable, w.overrideAt(t) == "Reclaimed":
-		seen.loss = ""
-		seen.unseenLoss = ""
+	case isUsable, w.overrideAt(t) == "Reclaimed", w.isOutOfService() && w.canAct():
+		seen.loss = loss{}
+		seen.unseenLoss = loss{}
 	case w.isPaused(), w.isMachinePaused():
 		seen.sawBlockedDrain = false
 	case wanted == shouldRun:
@@ -93,9 +118,9 @@ func (w *world) watchHostAt(t time.Time) {
 		return
 	case wanted != shouldStop, !seen.isOverdueAt(t):
 	case w.managerDown:
-		seen.unseenLoss = "the manager missed the end of a window with an overdue Node at " + t.UTC().Format(time.TimeOnly)
+		seen.unseenLoss = loss{v1alpha1.LastWindowFailedReason, "the manager missed the end of a window with an overdue Node at " + t.UTC().Format(time.TimeOnly)}
 	default:
-		seen.loss = "a window ended with an overdue Node at " + t.UTC().Format(time.TimeOnly)
+		seen.loss = loss{v1alpha1.LastWindowFailedReason, "a window ended with an overdue Node at " + t.UTC().Format(time.TimeOnly)}
 	}
 	seen.shortSince = time.Time{}
 }
@@ -170,20 +195,21 @@ func (w *world) finishDrain() {
 
 	pod := get[corev1.Pod](w.workload)
 	isRunning := pod != nil && pod.DeletionTimestamp == nil
+	w.doubtDrain(pod != nil && w.budgetBlocks || w.machine().Status.Deletion != nil && !w.canAct())
 	isEvictedNow := w.kind == withControlPlane && !w.budgetBlocks && !w.isNodeUnknown()
 	isReclaimed := metav1.HasAnnotation(drained.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation)
-	loss := "a Pod was stopped without an eviction at " + time.Now().UTC().Format(time.TimeOnly)
+	lost := loss{v1alpha1.DrainTimedOutReason, "a Pod was stopped without an eviction at " + time.Now().UTC().Format(time.TimeOnly)}
 	switch {
 	case !isRunning, isEvictedNow, !w.witness.isScheduledRemoval, isReclaimed, w.isPaused():
 	case !w.managerDown:
-		w.witness.loss = loss
+		w.witness.loss = lost
 	case w.witness.sawBlockedDrain:
-		w.witness.unseenLoss = loss
+		w.witness.unseenLoss = lost
 	}
 	w.witness.sawBlockedDrain = false
 }
 
-const isOK, hasFailedWindow = "^OK", "^Warning/LastWindowFailed: .*"
+const isOK, hasFailedWindow, hasLostPods = "^OK", "^Warning/LastWindowFailed: .*", "^Warning/DrainTimedOut: .*"
 
 // runLossExample runs steps at 01:30, between two windows of an hour.
 func runLossExample(t *testing.T, name string, kind clusterKind, steps func(Gomega, *world)) {
@@ -200,6 +226,7 @@ func runLossExample(t *testing.T, name string, kind clusterKind, steps func(Gome
 func (w *world) verdictAfter(d time.Duration) string {
 	w.run(d)
 	w.checkNoSilentLoss()
+	w.checkNoFalseAlarm()
 	v := w.sm().Status.Verdict
 	return string(v.Severity) + "/" + v.Reason + ": " + v.Message
 }
@@ -208,7 +235,7 @@ func TestLossOfAPodToTheDrainTimeoutIsAWarningUntilTheNextNode(t *testing.T) {
 	for name, kind := range map[string]clusterKind{"Cluster API drains": withControlPlane, "the manager drains": withoutControlPlane} {
 		runLossExample(t, name, kind, func(g Gomega, w *world) {
 			w.budgetBlocks = true
-			g.Expect(w.verdictAfter(2 * time.Hour)).To(MatchRegexp("(?s)" + hasFailedWindow + "Pod jobs/build"))
+			g.Expect(w.verdictAfter(2 * time.Hour)).To(MatchRegexp("(?s)" + hasLostPods + "Pod jobs/build"))
 			g.Expect(w.sm().Status.LastFailedWindow.Reason).To(Equal(v1alpha1.DrainTimedOutEvent))
 			g.Expect(w.verdictAfter(time.Hour)).To(MatchRegexp(isOK))
 
@@ -220,41 +247,41 @@ func TestLossOfAPodToTheDrainTimeoutIsAWarningUntilTheNextNode(t *testing.T) {
 }
 
 func TestLossOfAWindowIsAWarningUntilTheNextNode(t *testing.T) {
-	for cause, lose := range map[string]func(*world){
-		"The manager did not run": func(w *world) {
+	for want, lose := range map[string]func(*world){
+		hasFailedWindow + "The manager did not run": func(w *world) {
 			w.managerDown = true
 			w.run(2 * time.Hour)
 		},
-		"The manager did not run during": func(w *world) { // A Booking passes.
+		hasFailedWindow + "The manager did not run during": func(w *world) { // A Booking passes.
 			w.run(91 * time.Minute)
 			w.book(bookingNames[0], worker.Name, 5*time.Minute, 10*time.Minute)
 			w.run(time.Minute)
 			w.managerDown = true
 			w.run(28 * time.Minute)
 		},
-		"A Node was overdue": func(w *world) {
+		hasFailedWindow + "A Node was overdue": func(w *world) {
 			w.run(35 * time.Minute)
 			w.managerDown = true
 			edit(w.workload, func(n *corev1.Node) { n.Status.Conditions[0].Status = corev1.ConditionFalse })
 			w.run(85 * time.Minute)
 		},
-		"Pods may have stopped.*Pod jobs/build": func(w *world) {
+		hasLostPods + "Pods may have stopped.*Pod jobs/build": func(w *world) {
 			w.budgetBlocks = true
 			w.run(91 * time.Minute)
 			w.managerDown = true
 			w.run(29 * time.Minute)
 			w.budgetBlocks = false
 		},
-		"Node node is not Ready": func(w *world) {
+		hasFailedWindow + "Node node is not Ready": func(w *world) {
 			w.run(35 * time.Minute)
 			edit(w.workload, func(n *corev1.Node) { n.Status.Conditions[0].Status = corev1.ConditionFalse })
 			w.run(85 * time.Minute)
 		},
 	} {
-		runLossExample(t, cause, withControlPlane, func(g Gomega, w *world) {
+		runLossExample(t, want, withControlPlane, func(g Gomega, w *world) {
 			lose(w)
 			w.startManager()
-			g.Expect(w.verdictAfter(time.Minute)).To(MatchRegexp(hasFailedWindow + cause))
+			g.Expect(w.verdictAfter(time.Minute)).To(MatchRegexp(want))
 			g.Expect(w.verdictAfter(2 * time.Hour)).To(MatchRegexp(isOK))
 		})
 	}
@@ -297,6 +324,7 @@ func TestInterruptedStartIsALossOnlyIfTheProviderReportsAnError(t *testing.T) {
 			host := clone(w.management.objects["HostMachine"]).(*unstructured.Unstructured)
 			host.Object["status"] = map[string]any{"conditions": []any{map[string]any{"type": "InstanceReady", "status": "False", "reason": reason}}}
 			w.management.put(host)
+			w.doubts.add(v1alpha1.LastWindowFailedReason) // The model has no provider errors.
 			w.run(5 * time.Minute)
 
 			w.stale["ScheduledMachine"] = w.sm()

@@ -26,7 +26,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
 // commandPause is the annotation that every release of `kubectl 5spot pause` writes.
@@ -163,7 +163,7 @@ func TestHostThatJoinsDuringAPauseGetsItsTaintsAndFailsNoWindow(t *testing.T) {
 func TestHostThatJoinsDuringAPauseEndsAnEarlierFailure(t *testing.T) {
 	runLossExample(t, "a drain timeout", withControlPlane, func(g Gomega, w *world) {
 		w.budgetBlocks = true
-		g.Expect(w.verdictAfter(2 * time.Hour)).To(MatchRegexp(hasFailedWindow))
+		g.Expect(w.verdictAfter(2 * time.Hour)).To(MatchRegexp(hasLostPods))
 		w.budgetBlocks = false
 		w.hostsFail = true
 		w.run(31 * time.Minute)

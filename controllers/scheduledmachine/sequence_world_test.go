@@ -108,6 +108,7 @@ type world struct {
 	// pausedNode is the Node after the previous step, if the manager was not allowed to change it.
 	pausedNode *corev1.Node
 	witness    witness
+	doubts     doubts
 }
 
 // loop is a controller with the state of its work queue.
@@ -177,6 +178,10 @@ func (w *world) startManager() {
 
 // admit injects faults into the manager's requests, and checks the writes that succeed.
 func (w *world) admit(verb, kind string) error {
+	if kind == "Machine" && verb == "delete" {
+		hasPod := get[corev1.Pod](w.workload) != nil
+		w.doubtDrain(w.mayHaveUnknownNode() || w.kind == withoutControlPlane && (hasPod || w.refusesPodList))
+	}
 	switch {
 	case verb == "list" && w.refusesPodList, verb == "delete" && kind == "Machine" && w.rejectsDeletions:
 		return apierrors.NewForbidden(schema.GroupResource{Resource: kind}, "", errors.New(refusal))

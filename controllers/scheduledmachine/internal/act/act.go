@@ -46,7 +46,7 @@ type Actor struct {
 	Client   client.Client
 	Recorder record.EventRecorder
 	Clock    clock.PassiveClock
-	// StoreFailure writes a failed window to the status, and returns the snapshot with that status.
+	// StoreFailure writes a failed window, which may be nil, to the status, and returns the snapshot with that status.
 	StoreFailure func(context.Context, state.Snapshot, *v1alpha1.FailedWindow) state.Snapshot
 	// Answers, DeletePredecessorNodes and Nodes are the optional fields of the same names in the Reconciler.
 	Answers                func(ctx context.Context, cluster client.ObjectKey) (now bool, last time.Time)

@@ -29,21 +29,27 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
-func TestDeleteMachineWarnsOnlyIfPodsRemain(t *testing.T) {
-	for obstacle, podsAreGone := range map[string]bool{"Pod jobs/build: cannot evict pod": false, "Still attached: data": true} {
-		t.Run(obstacle, func(t *testing.T) {
+func TestDeleteMachineWarnsOnlyIfPodsOrVolumesRemain(t *testing.T) {
+	for name, row := range map[string]struct {
+		attempt drain.Report
+		want    string
+	}{
+		"a Pod remains":              {drain.Report{VolumesAreDetached: true, Obstacle: "Pod jobs/build: cannot evict pod"}, `^Warning DrainTimedOut The drain of Machine worker timed out.*Pod jobs/build`},
+		"the cluster is unreachable": {drain.Report{Obstacle: "no answer"}, `^Warning DrainTimedOut .*no answer`},
+		"a volume remains":           {drain.Report{PodsAreGone: true, HasVolumes: true, Obstacle: "Still attached: data"}, `^Warning VolumeDetachTimedOut .*Still attached: data`},
+		"nothing remains":            {drain.Report{Done: true, PodsAreGone: true, VolumesAreDetached: true}, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			o := NewSnapshot(schedule.Gone, Running, Joined, DrainedByManager(shutdown.Drain{Started: Noon.Add(-time.Hour)}))
-			attempt := &drain.Report{PodsAreGone: podsAreGone, Obstacle: obstacle}
 			recorder := record.NewFakeRecorder(2)
-			a := actorWith()
+			a := actorWith(o.Machine)
 			a.Recorder = recorder
-			g.Expect(a.Client.Create(t.Context(), o.Machine)).To(Succeed())
 
-			g.Expect(a.deleteMachine(t.Context(), o, "killSwitch is set", attempt)).Error().NotTo(HaveOccurred())
+			g.Expect(a.deleteMachine(t.Context(), o, "killSwitch is set", &row.attempt)).Error().NotTo(HaveOccurred())
 			g.Expect(recorder.Events).To(Receive(HavePrefix("Normal MachineDeleted")))
-			if !podsAreGone {
-				g.Expect(recorder.Events).To(Receive(MatchRegexp(`^Warning DrainTimedOut The drain of Machine worker timed out after 5m0s.*Pod jobs/build`)))
+			if row.want != "" {
+				g.Expect(recorder.Events).To(Receive(MatchRegexp(row.want)))
 			}
 			g.Expect(recorder.Events).NotTo(Receive())
 		})

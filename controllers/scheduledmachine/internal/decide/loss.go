@@ -17,48 +17,47 @@ limitations under the License.
 package decide
 
 import (
-	"fmt"
-	"time"
+	"cmp"
 
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// LossOfDeletion returns a message if Pods remain, or may remain, when the manager deletes the Machine. Otherwise it
-// returns "". attempt is the manager's own attempt to drain the Node, or nil.
-func LossOfDeletion(s state.Snapshot, attempt *drain.Report) string {
+// LossOfDeletion returns the failure of a shutdown if the manager deletes the Machine although Pods or volumes remain, or
+// may remain. Otherwise it returns nil. attempt is the manager's own attempt to drain the Node, or nil.
+func LossOfDeletion(s state.Snapshot, attempt *drain.Report) *v1alpha1.FailedWindow {
 	switch {
-	case attempt != nil && !attempt.PodsAreGone && waitsForDrain(drainTimeout(s)):
-		return status.Message(describeDrainTimeout("Machine "+s.Machine.Name, drainTimeout(s)) + " The last attempt reported: " + attempt.Obstacle)
+	case attempt != nil:
+		remains := shutdown.Remains{Pods: !attempt.PodsAreGone, Volumes: attempt.HasVolumes, Report: attempt.Obstacle, ReleasedAt: s.RealNow}
+		return shutdown.ForMachine(s.ScheduledMachine.Spec).Judge(s.Machine, remains)
 	case needsNodeLookup(s) && !s.Node.NeedsDrain:
-		return "Cluster API did not find the Node of Machine " + s.Machine.Name +
-			" in time, so its host may be deleted without a drain. To wait longer, increase spec.nodeDrainTimeout"
+		return status.NewFailedWindow(s.RealNow, v1alpha1.DrainTimedOutReason, "Cluster API did not find the Node of Machine "+s.Machine.Name+
+			" in time, so its host may be deleted without a drain. To wait longer, increase spec.nodeDrainTimeout")
 	}
-	return ""
+	return nil
 }
 
-// LossOfUpdate returns a message if an update of a Machine shows that Cluster API gave up on the drain,
-// and "" otherwise.
-func LossOfUpdate(before, after *clusterv1.Machine, now time.Time) string {
-	const draining = clusterv1.MachineDeletingDrainingNodeReason
-	stage := state.DeletionStageOf(before)
-	hasEnded := stage.Reason == draining && conditions.GetReason(after, clusterv1.MachineDeletingCondition) != draining
-	timeout := stage.TimesOut.Sub(stage.Started)
-	if !hasEnded || now.Before(stage.TimesOut) || !waitsForDrain(timeout) {
-		return ""
+// LossOfShutdown returns the failure of a shutdown that Cluster API has performed, or nil. If release is nil, only the
+// DrainBlocked condition can show a loss, for a Machine that disappeared while the manager was down.
+func LossOfShutdown(s state.Snapshot, release *state.Release) *v1alpha1.FailedWindow {
+	sm := s.ScheduledMachine
+	if release != nil {
+		remains := release.Remains
+		if !remains.Volumes { // The last report can be about volumes that have detached since.
+			remains.Report = cmp.Or(conditions.GetMessage(sm, shutdown.DrainBlockedCondition), remains.Report)
+		}
+		return shutdown.Policy{}.Judge(release.Machine, remains)
 	}
-	progress := conditions.GetMessage(before, clusterv1.MachineDeletingCondition)
-	return status.Message(describeDrainTimeout("Node "+before.Status.NodeRef.Name, timeout) + " Cluster API last reported: " + progress)
-}
-
-// waitsForDrain reports false if there is no timeout, or if the user chose not to wait with a timeout of 0s.
-func waitsForDrain(timeout time.Duration) bool { return timeout > time.Second }
-
-func describeDrainTimeout(subject string, timeout time.Duration) string {
-	return fmt.Sprintf("The drain of %s timed out after %s, so its host is deleted with the remaining Pods, regardless of PodDisruptionBudgets. "+
-		"To wait longer, increase spec.nodeDrainTimeout.", subject, timeout)
+	wasDeleting := sm.Status.Outcome != nil && sm.Status.Outcome.UnwantedHosts != nil // An earlier release does not remove the condition.
+	isGone := s.Machine == nil || !state.IsDeleting(s.Machine)
+	at, message := shutdown.UnseenTimeout(sm, nil, drainTimeout(s), s.RealNow)
+	if !wasDeleting || !isGone || at.IsZero() {
+		return nil
+	}
+	return status.NewFailedWindow(at, v1alpha1.DrainTimedOutReason, message)
 }

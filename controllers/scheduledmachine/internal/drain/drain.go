@@ -62,6 +62,8 @@ type Report struct {
 	Done bool
 	// PodsAreGone and VolumesAreDetached are false if the attempt could not find that out.
 	PodsAreGone, VolumesAreDetached bool
+	// HasVolumes is true if the attempt has found an attached volume.
+	HasVolumes bool
 	// IsEvicting is true if an evicted Pod is within its termination grace period, or if an eviction has failed for
 	// another reason than a disruption budget, and must be repeated.
 	IsEvicting bool
@@ -108,6 +110,7 @@ func (d *Drainer) Drain(ctx context.Context, cluster *clusterv1.Cluster, machine
 		}
 		attached, err := v.describeAttachedVolumes(ctx)
 		report.VolumesAreDetached = attached == "" && err == nil
+		report.HasVolumes = attached != ""
 		report.addObstacle(attached)
 		return err
 	})
@@ -139,6 +142,20 @@ func (v visit) evictPods(ctx context.Context, report *Report) error {
 // and is missing if this attempt has evicted it. The kubelet gets one more interval to remove the Pod.
 func isInGracePeriod(pod *corev1.Pod) bool {
 	return pod.DeletionTimestamp == nil || time.Since(pod.DeletionTimestamp.Time) < PollInterval
+}
+
+// FindsNoPods reports whether all Pods that a drain would evict have stopped by themselves. It reports false unless the
+// Node is Ready, because a host that shuts down also stops its Pods.
+func (d *Drainer) FindsNoPods(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) (isEmpty bool) {
+	isRunning := func(pod *corev1.Pod) bool {
+		return pod.Status.Phase != corev1.PodSucceeded && pod.Status.Phase != corev1.PodFailed
+	}
+	result := d.attempt(ctx, cluster, machine, func(ctx context.Context, v visit) error {
+		pods, err := v.listPods(ctx)
+		isEmpty = err == nil && noderefutil.IsNodeReady(v.node) && !slices.ContainsFunc(pods.Pods(), isRunning)
+		return err
+	})
+	return result.Outcome == workload.Done && isEmpty
 }
 
 // Uncordon removes the cordon that Drain has set. It leaves any other cordon in place.

@@ -21,9 +21,11 @@ package observe
 import (
 	"context"
 	"fmt"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -58,6 +60,10 @@ type Observer struct {
 
 	preflight     preflight.Checker
 	confirmations memo.Requests
+	// releases holds the releases that have yet to be judged, and judgedUntil the time of the last judgment. The key is
+	// the UID of the ScheduledMachine.
+	releases    memo.Expiring[types.UID, *state.Release]
+	judgedUntil memo.Expiring[types.UID, time.Time]
 }
 
 // Forget drops what is remembered about a ScheduledMachine that this controller no longer reconciles.

@@ -39,42 +39,43 @@ func (b *builder) lastFailedWindow(measured *v1alpha1.Outcome) *v1alpha1.FailedW
 	stored := b.ScheduledMachine.Status.LastFailedWindow
 	wasReclaimed := stored != nil && stored.Reason == v1alpha1.ReclaimedReason
 	isReclaimed := b.Reason == v1alpha1.ReclaimedReason
-	removal := cmp.Or(b.RemovalFailure, unseenDrainTimeout(b.Snapshot))
 	switch {
 	case wasReclaimed && isReclaimed:
 		return stored
-	case wasReclaimed, KeepsUsableNode(b.Snapshot):
+	case wasReclaimed, EndsFailure(b.Snapshot):
 		return nil
 	case isReclaimed:
 		return b.failureOfReclaim()
 	case b.IsScheduledToRun():
-		return cmp.Or(missedWindow(b.Snapshot, b.Fault), failureOfOpenWindow(b.Snapshot, b.Fault, measured), removal)
+		return cmp.Or(missedWindow(b.Snapshot, b.Fault), failureOfOpenWindow(b.Snapshot, b.Fault, measured), b.RemovalFailure)
 	}
-	return cmp.Or(missedWindow(b.Snapshot, b.Fault), failureOfClosedWindow(b.Snapshot, b.Fault), removal) // A missing Node can be the cause of a drain timeout.
+	return cmp.Or(missedWindow(b.Snapshot, b.Fault), failureOfClosedWindow(b.Snapshot, b.Fault), b.RemovalFailure) // A missing Node can be the cause of a drain timeout.
 }
 
-// KeepsUsableNode reports whether a Node ends an earlier failure. It is false during a shutdown, in which gates and
-// cordons are not reported.
-func KeepsUsableNode(s state.Snapshot) bool {
+// EndsFailure reports whether an earlier failure ends, because a Node is usable or a user has just acknowledged it with
+// killSwitch or by disabling the schedule. A Node does not count during a shutdown, in which gates and cordons are not reported.
+func EndsFailure(s state.Snapshot) bool {
+	isSuspended := s.Reason == v1alpha1.KillSwitchReason || s.Reason == v1alpha1.DisabledReason
+	isAcknowledged := isSuspended && conditions.GetReason(s.ScheduledMachine, v1alpha1.ScheduleActiveCondition) != s.Reason
 	staysUp := s.IsScheduledToRun() || s.Want == schedule.Keep
-	return staysUp && hasUsableNode(s)
+	return isAcknowledged || staysUp && hasUsableNode(s)
 }
 
-// unseenDrainTimeout returns the failure of a blocked drain whose timeout the watch has missed, or nil.
-func unseenDrainTimeout(s state.Snapshot) *v1alpha1.FailedWindow {
-	at, message := shutdown.UnseenTimeout(s.ScheduledMachine, machinesOf(s), *shutdown.ForMachine(s.ScheduledMachine.Spec).DrainTimeout, s.RealNow)
-	wasDeleting := storedOutcome(s).UnwantedHosts != nil // An earlier release does not remove the DrainBlocked condition.
-	if !wasDeleting || at.IsZero() {
+// blockedDrain returns the new DrainBlocked condition, or nil. After the timeout of a drain, the condition exists until
+// the host is released, so that an outage during the wait for volumes does not hide the loss.
+func blockedDrain(s state.Snapshot) *metav1.Condition {
+	if s.Machine == nil || !state.IsDeleting(s.Machine) {
 		return nil
 	}
-	return status.NewFailedWindow(at, v1alpha1.DrainTimedOutEvent, message)
-}
-
-func machinesOf(s state.Snapshot) []*clusterv1.Machine {
-	if s.Machine == nil {
-		return nil
+	blocked := shutdown.BlockedDrain(s.ScheduledMachine, []*clusterv1.Machine{s.Machine})
+	remains := shutdown.Policy{}.RemainsOf(s.Machine, s.RealNow)
+	if blocked != nil || !remains.Pods || !remains.ReleasedAt.IsZero() {
+		return blocked
 	}
-	return []*clusterv1.Machine{s.Machine}
+	return cmp.Or(conditions.Get(s.ScheduledMachine, shutdown.DrainBlockedCondition), &metav1.Condition{
+		Type: shutdown.DrainBlockedCondition, Status: metav1.ConditionTrue, LastTransitionTime: s.Machine.Status.Deletion.NodeDrainStartTime,
+		Reason: v1alpha1.MachineDeletingReason, Message: "Machine " + s.Machine.Name + ": Pods remained when the drain timed out",
+	})
 }
 
 // missedWindow returns the failure of a window that has opened and closed since the stored status, or nil.
@@ -182,7 +183,7 @@ func judgesWindowAgain(stored, updated v1alpha1.ScheduledMachineStatus) bool {
 	if updated.Phase == v1alpha1.PhaseShuttingDown || updated.Phase == v1alpha1.PhaseInactive { // No Node can have ended the stored failure.
 		failed = cmp.Or(failed, stored.LastFailedWindow)
 	}
-	foundBetweenWindows := []string{v1alpha1.ReclaimedReason, v1alpha1.DrainTimedOutEvent, v1alpha1.NodeMissingReason}
+	foundBetweenWindows := []string{v1alpha1.ReclaimedReason, v1alpha1.DrainTimedOutReason, v1alpha1.VolumeDetachTimedOutReason, v1alpha1.NodeMissingReason}
 	hasFailedStart := failed != nil && !slices.Contains(foundBetweenWindows, failed.Reason)
 	return hasFailedStart && !wantsNode(stored) && !wantsNode(updated)
 }

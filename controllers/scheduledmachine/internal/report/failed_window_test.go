@@ -25,6 +25,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
 )
 
@@ -76,6 +77,23 @@ func TestFailedWindowIsAbsentAfterAUserStopsANormalStart(t *testing.T) {
 	g, w := NewWithT(t), newSimulation()
 	w.neverJoins = true
 	w.runUntil(g, 10*time.Minute)
+	w.override = OverrideUntil(Noon.Add(3 * time.Hour))
+	w.override.Spec.State = v1alpha1.OverrideStopped
+	g.Expect(w.runUntil(g, 3*time.Hour)).To(BeEmpty())
+	g.Expect(w.verdict()).To(Equal("OK OverriddenOff"))
+}
+
+func TestFailedWindowIsAbsentAfterAnEditReplacesAHealthyStart(t *testing.T) {
+	g, w := NewWithT(t), newSimulation()
+	w.neverJoins = true
+	w.runUntil(g, 5*time.Minute)
+	w.sm.Spec.Version = "v1.36.4"
+	Checked()(&state.Snapshot{ScheduledMachine: w.sm})
+	w.machine.Status.Initialization.InfrastructureProvisioned = nil
+	w.runUntil(g, 15*time.Minute)
+	g.Expect(w.machine.CreationTimestamp.Time).To(BeTemporally(">", Noon), "the Machine was replaced")
+	g.Expect(w.sm.Status.Outcome.Replacements).To(BeZero())
+
 	w.override = OverrideUntil(Noon.Add(3 * time.Hour))
 	w.override.Spec.State = v1alpha1.OverrideStopped
 	g.Expect(w.runUntil(g, 3*time.Hour)).To(BeEmpty())

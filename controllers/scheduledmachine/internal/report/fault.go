@@ -84,14 +84,25 @@ func faultOfMachine(s state.Snapshot, providerError string) *status.Problem {
 	return status.NewProblem(notReady, "The Machine is not Ready"+detailOf(s.Machine, clusterv1.MachineReadyCondition))
 }
 
-// faultOfReadyNode returns the reason why a Ready Node accepts no Pods, or nil.
+// faultOfReadyNode returns the reason why a Ready Node accepts no Pods, or nil. A cordon on a Node that was usable in this
+// window is maintenance, and no fault.
 func faultOfReadyNode(s state.Snapshot) *status.Problem {
 	for _, conditionType := range []string{v1alpha1.NodeCordonedCondition, v1alpha1.NodeHeldCondition, v1alpha1.NodeGatedCondition} {
-		if conditions.IsTrue(s.ScheduledMachine, conditionType) {
+		isMaintenance := conditionType == v1alpha1.NodeCordonedCondition && wasUsable(s) && !s.Node.NeedsDrain
+		if conditions.IsTrue(s.ScheduledMachine, conditionType) && !isMaintenance {
 			return problemOf(s, conditionType)
 		}
 	}
 	return nil
+}
+
+// wasUsable reports whether the stored status shows that the Machine's Node has been usable in this window.
+func wasUsable(s state.Snapshot) bool {
+	stored := storedOutcome(s)
+	if stored.MissingNodes == nil {
+		return stored.WantedNodes > 0 && !hasNewMachine(s)
+	}
+	return stored.NodeLost && !s.Machine.CreationTimestamp.After(stored.MissingNodes.Since.Time)
 }
 
 // problemOf returns the reason and the message of a condition of the ScheduledMachine, or nil if it is absent.

@@ -62,7 +62,7 @@ func storedOutcome(s state.Snapshot) v1alpha1.Outcome {
 	return ptr.Deref(s.ScheduledMachine.Status.Outcome, v1alpha1.Outcome{})
 }
 
-// hasUsableNode reports whether the Machine is Ready and its Node accepts Pods.
+// hasUsableNode reports whether the Machine is Ready, and its Node accepts Pods or is only cordoned for maintenance.
 func hasUsableNode(s state.Snapshot) bool {
 	if s.Machine == nil || state.IsDeleting(s.Machine) || !isMachineReady(s) {
 		return false
@@ -79,11 +79,13 @@ func hasNewMachine(s state.Snapshot) bool {
 	return s.Machine != nil && !s.Machine.CreationTimestamp.Equal(s.ScheduledMachine.Status.LastScheduledTime)
 }
 
-// replacedFailedMachine reports whether the Machine is new and its predecessor was created while the Node was
-// already missing.
+// replacedFailedMachine reports whether the Machine is new, and its predecessor has failed to start. A predecessor that
+// was only edited or deleted during a healthy start does not count.
 func replacedFailedMachine(s state.Snapshot) bool {
-	missing, predecessor := storedOutcome(s).MissingNodes, s.ScheduledMachine.Status.LastScheduledTime
-	return hasNewMachine(s) && missing != nil && predecessor != nil && !predecessor.Before(&missing.Since)
+	st := s.ScheduledMachine.Status
+	missing := storedOutcome(s).MissingNodes
+	neverStarted := missing != nil && st.LastScheduledTime != nil && !st.LastScheduledTime.Before(&missing.Since)
+	return hasNewMachine(s) && neverStarted && (missing.Overdue || describesMissingNode(st.LastFailedWindow, st.Outcome))
 }
 
 // nodeMissingSince dates a missing Node that the stored status does not report yet. The zero time means now.

@@ -93,7 +93,6 @@ func FailureFields(failed *v1alpha1.FailedWindow) status.OwnedFields[*v1alpha1.S
 
 func emitFailedWindow(before, sm *v1alpha1.ScheduledMachine, emit status.EmitFunc) {
 	if hasNewFailedWindow(before.Status, sm.Status) {
-		failed := health.OfFailedWindow(*sm.Status.LastFailedWindow)
-		emit(corev1.EventTypeWarning, failed.Reason, failed.Message)
+		emit(corev1.EventTypeWarning, v1alpha1.LastWindowFailedReason, health.OfFailedWindow(*sm.Status.LastFailedWindow).Message)
 	}
 }

@@ -101,7 +101,7 @@ func (b *builder) computeStatus() {
 	// The check has its own transition time, and users could mistake the condition of an older generation for a result.
 	conditions.Delete(b.updated, v1alpha1.ObjectsValidCondition)
 	b.setOrDelete(v1alpha1.ObjectsValidCondition, b.Findings.ObjectsValid)
-	b.setOrDelete(shutdown.DrainBlockedCondition, shutdown.BlockedDrain(b.ScheduledMachine, machinesOf(b.Snapshot)))
+	b.setOrDelete(shutdown.DrainBlockedCondition, blockedDrain(b.Snapshot))
 	b.setMachineUpToDate()
 	machineReady := b.machineReadyCondition(measured)
 	b.reportRestoredHost(machineReady)

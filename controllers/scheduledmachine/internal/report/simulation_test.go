@@ -62,6 +62,8 @@ type simulation struct {
 	// closedSince is when a manager first saw that the window has closed. The other times are since when the Node has
 	// really been missing and the host unwanted.
 	closedSince, missingSince, unwantedSince time.Time
+	// worked is the creation time of the Machine whose Node a manager has seen usable in this window. A cordon on that Node is maintenance.
+	worked metav1.Time
 }
 
 func newSimulation() *simulation {
@@ -189,8 +191,17 @@ func (w *simulation) trueDeadline() (deadline time.Time) {
 	closed := w.now.Hour()%4 >= 2
 	seen := !w.closedSince.IsZero() || !w.managerDown && !w.sm.Spec.KillSwitch
 	inGracePeriod := track(&w.closedSince, closed && seen)
-	usable := w.hasNode() && !state.IsDeleting(w.machine) && !w.cordoned && !w.gated && conditions.IsTrue(w.machine, clusterv1.MachineReadyCondition)
-	if track(&w.missingSince, !closed && !w.sm.Spec.KillSwitch && !usable) {
+	isWanted := !closed && !w.sm.Spec.KillSwitch
+	isReady := w.hasNode() && !state.IsDeleting(w.machine) && !w.gated && conditions.IsTrue(w.machine, clusterv1.MachineReadyCondition)
+	usable := isReady && (!w.cordoned || w.worked.Equal(&w.machine.CreationTimestamp))
+	switch {
+	case w.managerDown:
+	case !isWanted:
+		w.worked = metav1.Time{}
+	case usable:
+		w.worked = w.machine.CreationTimestamp
+	}
+	if track(&w.missingSince, isWanted && !usable) {
 		deadline = w.missingSince.Add(documentedDeadline)
 	}
 	graceOver := inGracePeriod && w.now.Sub(w.closedSince) >= documentedGracePeriod

@@ -1,0 +1,51 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package state
+
+import (
+	"cmp"
+	"time"
+
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+)
+
+// Release is the moment at which Cluster API stops waiting for the Pods and the volumes of a terminating Machine, and
+// lets its provider delete the host.
+type Release struct {
+	Machine *clusterv1.Machine
+	shutdown.Remains
+}
+
+// ReleaseOf returns the release of a Machine if a timeout has left Pods or volumes on its host, and otherwise nil. previous
+// is the same Machine or an earlier version, which still shows what Cluster API waited for.
+func ReleaseOf(previous, machine *clusterv1.Machine, realNow time.Time) *Release {
+	if machine == nil || !IsDeleting(machine) {
+		return nil
+	}
+	var ownTimeouts shutdown.Policy
+	earlier := ownTimeouts.RemainsOf(previous, realNow)
+	remains := ownTimeouts.RemainsOf(machine, realNow)
+	remains.Pods = remains.Pods || earlier.Pods
+	remains.Volumes = remains.Volumes || earlier.Volumes
+	remains.Report = cmp.Or(remains.Report, earlier.Report)
+	if ownTimeouts.Judge(machine, remains) == nil {
+		return nil
+	}
+	return &Release{Machine: machine, Remains: remains}
+}

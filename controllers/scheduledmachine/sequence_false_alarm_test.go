@@ -1,0 +1,126 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduledmachine_test
+
+import (
+	"cmp"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// doubts remembers what can have failed a window since the last usable Node.
+type doubts struct {
+	// reasons holds the reasons of the verdict that a failed window may have.
+	reasons sets.Set[string]
+	// wantedSince is the start of the window, and unusableSince the time since which it has lacked its Node.
+	wantedSince, unusableSince time.Time
+}
+
+func (d *doubts) add(reason string) { d.reasons = d.reasons.Union(sets.New(reason)) }
+
+// checkNoFalseAlarm is the reverse of checkNoSilentLoss: a failed window needs a loss, and ends with the next usable Node.
+func (w *world) checkNoFalseAlarm() {
+	stored := w.reasonOfFailedWindow()
+	w.require(stored == "" || w.doubts.reasons.Has(stored), "No false alarm", "nothing was lost, but the window has failed: %v", w.sm().Status.LastFailedWindow)
+}
+
+// doubtDrain allows the reason DrainTimedOut if Pods stop with their host, or if the manager cannot know that none do.
+func (w *world) doubtDrain(mayLosePods bool) {
+	if mayLosePods {
+		w.doubts.add(v1alpha1.DrainTimedOutReason)
+	}
+}
+
+// watchDoubtsAt allows the reason LastWindowFailed after a reclaim, and if a window lacks its Node past the deadline or
+// while the manager is down. The deadline of a short window is a minute before its end.
+func (w *world) watchDoubtsAt(t time.Time) {
+	const deadline = 20 * time.Minute
+	d := &w.doubts
+	wanted := w.wishAt(t)
+	isUsable := w.isNodeReady() && w.isNodeManaged()
+	isClosed := wanted == shouldStop || wanted == shouldStopNow
+	switch {
+	case isClosed && w.canAct():
+		*d = doubts{reasons: d.reasons}
+	case isUsable && wanted == shouldRun && w.canAct():
+		*d = doubts{wantedSince: cmp.Or(d.wantedSince, t)}
+	case !isUsable:
+		d.wantedSince = cmp.Or(d.wantedSince, t)
+		d.unusableSince = cmp.Or(d.unusableSince, t)
+	}
+	lacksNode := !d.unusableSince.IsZero()
+	isShort := t.Sub(d.wantedSince) <= deadline+time.Minute || w.overrideAt(t) != "" || w.isBookedAt(t)
+	endsSoon := isShort && w.wishAt(t.Add(2*time.Minute)) != shouldRun
+	isOverdue := lacksNode && (t.Sub(d.unusableSince) >= deadline-time.Minute || endsSoon && wanted == shouldRun)
+	isMissed := w.managerDown && wanted == shouldRun && !isUsable
+	if isOverdue || isMissed || w.overrideAt(t) == "Reclaimed" {
+		d.add(v1alpha1.LastWindowFailedReason)
+	}
+}
+
+func TestCordonOfAUsableNodeFailsNoWindow(t *testing.T) {
+	runLossExample(t, "the cordon lasts until the window closes", withControlPlane, func(g Gomega, w *world) {
+		w.run(time.Hour)
+		w.eventReasons = nil
+		edit(w.workload, func(n *corev1.Node) { n.Spec.Unschedulable = true })
+		w.run(24 * time.Minute)
+		g.Expect(conditions.GetReason(w.sm(), v1alpha1.ReadyCondition)).To(Equal(v1alpha1.NodeCordonedReason))
+		g.Expect(conditions.Has(w.sm(), v1alpha1.StalledCondition)).To(BeFalse())
+
+		g.Expect(w.verdictAfter(30 * time.Minute)).To(MatchRegexp(isOK))
+		g.Expect(w.eventReasons).NotTo(ContainElement(v1alpha1.NodeMissingReason))
+	})
+}
+
+func TestKillSwitchOrDisablingAcknowledgesAFailedWindow(t *testing.T) {
+	for name, change := range map[string]func(*v1alpha1.ScheduledMachine){
+		"killSwitch": func(sm *v1alpha1.ScheduledMachine) { toggle(&sm.Spec.KillSwitch, true) },
+		"disabling":  func(sm *v1alpha1.ScheduledMachine) { toggle(&sm.Spec.Schedule.Enabled, new(false)) },
+	} {
+		runLossExample(t, name, withControlPlane, func(g Gomega, w *world) {
+			w.budgetBlocks = true
+			g.Expect(w.verdictAfter(2 * time.Hour)).To(MatchRegexp(hasLostPods))
+			for range 2 {
+				edit(w.management, change)
+				g.Expect(w.verdictAfter(time.Minute)).To(MatchRegexp(isOK))
+			}
+		})
+	}
+}
+
+func TestHostThatNeverJoinsFailsAShortStartOrBooking(t *testing.T) {
+	for name, open := range map[string]func(*world){
+		"a start": func(w *world) {
+			w.overrideForAnHour("worker.scheduledmachine", v1alpha1.OverrideStarted)
+			edit(w.management, func(o *v1alpha1.ScheduleOverride) { o.Spec.Until.Time = time.Now().Add(3 * time.Minute) })
+		},
+		"a Booking": func(w *world) { w.book(bookingNames[0], worker.Name, 0, 4*time.Minute) },
+	} {
+		runLossExample(t, name, withControlPlane, func(g Gomega, w *world) {
+			w.hostsFail = true
+			open(w)
+			g.Expect(w.verdictAfter(10 * time.Minute)).To(MatchRegexp(hasFailedWindow))
+		})
+	}
+}
