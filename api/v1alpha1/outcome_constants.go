@@ -63,9 +63,9 @@ const (
 
 // Reasons of Warning Events about a failed startup or drain.
 const (
-	// MachineReplacedEvent: a Machine was replaced before its Node became Ready and schedulable.
+	// MachineReplacedEvent: a Machine that had failed to start was replaced.
 	MachineReplacedEvent = "MachineReplaced"
-	// DrainTimedOutEvent: nodeDrainTimeout expired before the drain finished, so the host is deleted with its
-	// remaining Pods. The message contains the last progress that Cluster API reported.
+	// DrainTimedOutEvent: a host is deleted with the Pods that outlasted nodeDrainTimeout. The message contains the last
+	// report of the drain. If a volume is still attached, the Event has the reason VolumeDetachTimedOut instead.
 	DrainTimedOutEvent = "DrainTimedOut"
 )

@@ -29,7 +29,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 )
 
-// DrainBlockedCondition exists while Cluster API cannot evict a Pod in a drain that it will end by timeout. Its time is
+// DrainBlockedCondition exists while Cluster API cannot evict a Pod in a drain that it will end by timeout. On a
+// ScheduledMachine, it also exists from the timeout of any drain until the host is deleted. Its time is
 // the start of that drain. If the Machine disappears while the manager is down, this condition shows that Pods may have stopped.
 const DrainBlockedCondition = "DrainBlocked"
 
