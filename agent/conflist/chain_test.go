@@ -72,7 +72,7 @@ func TestEntryReturnsPluginEntryAndWhetherItIsLast(t *testing.T) {
 			if entry != nil {
 				chained, err := Chain([]byte(data), []byte(ours))
 				g.Expect(err).NotTo(HaveOccurred())
-				g.Expect(string(chained)).To(Equal(data), "what has our entry stays as it is")
+				g.Expect(string(chained)).To(Equal(data), "a configuration that already has the entry is unchanged")
 			}
 		})
 	}

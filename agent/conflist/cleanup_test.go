@@ -38,7 +38,7 @@ func TestNamingListsFilesThatMentionThePlugin(t *testing.T) {
 		"20-m.conflist.cilium_bak":         chained,
 		agent.EntryFile:                    ours,
 		"large":                            strings.Repeat(" ", 64<<10-5) + ours,
-		".10-n.conflist4711":               chained, // An edit that was killed.
+		".10-n.conflist4711":               chained, // Left by an interrupted edit.
 		"00-half.conflist":                 chained[:len(chained)-2],
 		"is-not-what-its-name-says.cilium": "",
 	} {

@@ -40,7 +40,7 @@ func TestCRIOCandidatesListsConfigsThatCRIOMayLoad(t *testing.T) {
 		name    string
 		files   map[string]string
 		network string
-		// more is whether CRI-O has another folder of programs.
+		// more is true if CRI-O has a second plugin directory.
 		more             bool
 		want             []string
 		unverifiedBinary string
@@ -113,7 +113,7 @@ func TestKeeperEditsTheConfigThatCRIOLoads(t *testing.T) {
 	g.Expect(content(t, path)).To(Equal(chained))
 
 	write(t, filepath.Join(bin, "first"), "")
-	g.Eventually(func() string { return content(t, first) }, timeouts.Unit, "5ms").Should(ContainSubstring(agent.PluginType), "now that one counts")
+	g.Eventually(func() string { return content(t, first) }, timeouts.Unit, "5ms").Should(ContainSubstring(agent.PluginType), "the first file is chained once its binary exists")
 	g.Expect(k.logged()).To(ContainElement(And(ContainSubstring("cannot verify"), ContainSubstring(first), ContainSubstring(path))))
 }
 
@@ -125,12 +125,12 @@ func TestKeeperReportsUnverifiableCRIOConfig(t *testing.T) {
 	write(t, filepath.Join(bin, agent.PluginType), "")
 	k := &Keeper{Dir: dir, Bin: bin, NodeDir: Folder{Name: dir}, NodeBin: Folder{Name: bin}}
 	k.runtimeConfig.reported = &cri.Config{ConfDir: dir, PluginDirs: []string{bin, "/usr/lib/cni"}}
-	g.Expect(k.Steady()).To(MatchError(ContainSubstring("missing from "+path)), "there is no other")
+	g.Expect(k.Steady()).To(MatchError(ContainSubstring("missing from "+path)), "the only configuration is expected to have the entry")
 
 	write(t, filepath.Join(dir, "20-other.conflist"), chained)
 	g.Expect(k.Steady()).To(And(MatchError(ErrUnseen), MatchError(ContainSubstring(path+" uses plugin bridge, which is not in "+bin))))
 	write(t, path, chained)
-	g.Expect(k.Steady()).To(Succeed(), "it worked before")
+	g.Expect(k.Steady()).To(Succeed(), "a file that already has the entry is accepted")
 	write(t, path, plain)
 	write(t, filepath.Join(bin, "bridge"), "")
 	g.Expect(k.Steady()).To(MatchError(ContainSubstring("missing from " + path)))

@@ -66,7 +66,7 @@ func TestChainBesideWritesDropInAndTriggersReload(t *testing.T) {
 	write(t, filepath.Join(folder, "10-bridge.conf"), `{"type":"bridge"}`)
 	events := watch(t, dir)
 	heard := func() {
-		g.Eventually(events, timeouts.Unit).Should(Receive(HaveField("Op", fsnotify.Remove)), "containerd watches no other folder")
+		g.Eventually(events, timeouts.Unit).Should(Receive(HaveField("Op", fsnotify.Remove)), "containerd watches only the top-level directory")
 	}
 
 	g.Expect(ChainBeside(path, []byte(ours))).To(BeTrue())

@@ -41,7 +41,7 @@ import (
 const (
 	plain   = `{"name":"n","plugins":[{"type":"bridge"}]}`
 	chained = `{"name":"n","plugins":[{"type":"bridge"},` + ours + `]}`
-	// newer is what another writer makes of plain.
+	// newer is plain after another writer has changed it.
 	newer = `{"name":"newer","plugins":[{"type":"bridge"}]}`
 )
 
@@ -57,7 +57,7 @@ func newConfDir(t *testing.T) (dir, path string) {
 	return dir, path
 }
 
-// names lists a folder, to find what was left there.
+// names lists the files in a directory.
 func names(t *testing.T, dir string) []string {
 	t.Helper()
 	entries, err := os.ReadDir(dir)
@@ -69,7 +69,7 @@ func names(t *testing.T, dir string) []string {
 	return list
 }
 
-// stat is all that changes with a write, and nothing that changes with a read.
+// stat returns the file metadata that a write changes and a read does not.
 func stat(t *testing.T, path string) *syscall.Stat_t {
 	t.Helper()
 	info, err := os.Lstat(path)
@@ -95,7 +95,7 @@ func TestEditKeepsModeAndOwner(t *testing.T) {
 	g.Expect(names(t, dir)).To(ConsistOf("10-n.conflist"))
 
 	g.Expect(Edit(path, chain)).To(BeFalse())
-	g.Expect(stat(t, path)).To(Equal(after), "not touched the second time")
+	g.Expect(stat(t, path)).To(Equal(after), "the second edit must not write")
 }
 
 // containerd reloads when a file in the directory is written, renamed or removed, but not when one is created.
@@ -107,7 +107,7 @@ func TestEditFollowsSymlinksAndTriggersRuntimeReload(t *testing.T) {
 	g.Expect(os.Symlink(target, path)).To(Succeed())
 	events := watch(t, dir)
 	g.Expect(Edit(path, chain)).To(BeTrue())
-	g.Eventually(events, timeouts.Unit).Should(Receive(HaveField("Op", fsnotify.Rename)), "the moment that the new text is in place")
+	g.Eventually(events, timeouts.Unit).Should(Receive(HaveField("Op", fsnotify.Rename)), "the runtime needs an event after the target has changed")
 	g.Expect(os.Readlink(path)).To(Equal(target))
 	g.Expect(content(t, target)).To(Equal(chained))
 	g.Expect(names(t, dir)).To(ConsistOf("10-n.conflist"))
@@ -115,11 +115,11 @@ func TestEditFollowsSymlinksAndTriggersRuntimeReload(t *testing.T) {
 
 	g.Expect(os.Remove(target)).To(Succeed())
 	_, err := Edit(path, chain)
-	g.Expect(err).To(MatchError(fs.ErrNotExist), "a link that leads nowhere")
+	g.Expect(err).To(MatchError(fs.ErrNotExist), "a dangling symlink")
 	g.Expect(target).NotTo(BeAnExistingFile())
 }
 
-// watch hears what happens in a folder, as the runtime does.
+// watch returns the file events of a directory, as the container runtime receives them.
 func watch(t *testing.T, dir string) <-chan fsnotify.Event {
 	t.Helper()
 	g := NewWithT(t)
@@ -133,13 +133,13 @@ func watch(t *testing.T, dir string) <-chan fsnotify.Event {
 func TestEditLeavesSinglePluginConfigUnchanged(t *testing.T) {
 	g := NewWithT(t)
 	path := filepath.Join(t.TempDir(), "10-n.conf")
-	write(t, path, plain) // A list by its content; the runtime goes by the name.
+	write(t, path, plain) // The content is a conflist, but the runtime looks at the extension.
 	_, err := Edit(path, chain)
 	g.Expect(err).To(MatchError(ErrNotList))
 	g.Expect(content(t, path)).To(Equal(plain))
 }
 
-// asReadOnlyUser runs f as a user who may only read, also where the tests run as root.
+// asReadOnlyUser runs f without write permission, even if the tests run as root.
 func asReadOnlyUser(f func()) {
 	done := make(chan struct{})
 	go func() {
@@ -156,15 +156,15 @@ func TestEditFailsInReadOnlyDirectory(t *testing.T) {
 	dir, path := newConfDir(t)
 	g.Expect(os.Chmod(dir, 0o555)).To(Succeed())
 	defer func() { g.Expect(os.Chmod(dir, 0o755)).To(Succeed()) }()
-	g.Expect(os.Chmod(filepath.Join(dir, "..", ".."), 0o755)).To(Succeed(), "others may not read in it")
+	g.Expect(os.Chmod(filepath.Join(dir, "..", ".."), 0o755)).To(Succeed(), "the read-only user needs access to the parent directory")
 	var err error
 	asReadOnlyUser(func() { _, err = Edit(path, chain) })
 	g.Expect(err).To(MatchError(fs.ErrPermission))
-	g.Expect(err).To(MatchError("writing "+path+": open "+path+": permission denied"), "it is the same each time, as people are told what is new")
+	g.Expect(err).To(MatchError("writing "+path+": open "+path+": permission denied"), "the message must be stable, because each new message is logged")
 	g.Expect(content(t, path)).To(Equal(plain))
 }
 
-// beforeExchange runs a function before each exchange, with the number of the exchange.
+// beforeExchange calls f before each exchange of files, with the number of the exchange.
 func beforeExchange(t *testing.T, f func(n int) error) {
 	t.Helper()
 	actual, n := exchange, 0
@@ -179,7 +179,7 @@ func beforeExchange(t *testing.T, f func(n int) error) {
 }
 
 func TestEditKeepsConcurrentChanges(t *testing.T) {
-	// Each happens after Edit has looked for the last time.
+	// Each write happens after Edit's last check of the file.
 	for _, row := range []struct {
 		name   string
 		others func(path string, n int) error
@@ -251,7 +251,7 @@ func TestEditNeverRevertsARacingWrite(t *testing.T) {
 	}()
 	version := int64(0)
 	next := func() {
-		if written.Load() == version { // The last one is there.
+		if written.Load() == version { // The latest version has been written.
 			version++
 			now <- version
 		}
@@ -263,7 +263,7 @@ func TestEditNeverRevertsARacingWrite(t *testing.T) {
 		if err != nil {
 			g.Expect(err).To(MatchError(ErrChanged))
 		}
-		if !changed { // What the writer had put there was chained before it said so.
+		if !changed { // Edit chained the new version before the writer counted it.
 			next()
 		}
 		newest := written.Load()

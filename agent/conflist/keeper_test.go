@@ -40,7 +40,7 @@ func TestRecheckTakesLongerThanTestsWait(t *testing.T) {
 	NewWithT(t).Expect(Recheck).To(BeNumerically(">", timeouts.Unit))
 }
 
-// rests is the real clock, and counts how often it was asked to wait.
+// rests is a real clock that counts how often the Keeper waits.
 type rests struct {
 	clock.RealClock
 	n atomic.Int64
@@ -51,7 +51,7 @@ func (r *rests) NewTimer(d time.Duration) clock.Timer {
 	return r.RealClock.NewTimer(d)
 }
 
-// kept is a Keeper that runs, with what it told.
+// kept is a running Keeper with its recorded output.
 type kept struct {
 	*Keeper
 	rests     rests
@@ -94,7 +94,7 @@ func (k *kept) logged() []string {
 	return append([]string(nil), k.logs...)
 }
 
-// looked says whether the first look is over.
+// looked reports whether the Keeper has finished its first check.
 func (k *kept) looked() bool { return k.rests.n.Load() > 0 }
 
 func TestKeeperRestoresTheEntryAfterAnOverwrite(t *testing.T) {
@@ -103,7 +103,7 @@ func TestKeeperRestoresTheEntryAfterAnOverwrite(t *testing.T) {
 		return func(path string) {
 			for _, write := range writes {
 				write(path)
-				time.Sleep(debounceDelay * 3 / 2) // Longer than the Keeper takes for the end.
+				time.Sleep(debounceDelay * 3 / 2) // Long enough for the Keeper to check the partial file.
 			}
 		}
 	}
@@ -160,7 +160,7 @@ func TestKeeperIgnoresInvalidEntryFileAndLogsOnce(t *testing.T) {
 	before := stat(t, path)
 	k := startKeeper(t, dir, nil)
 	g.Eventually(k.logged, timeouts.Unit).Should(ConsistOf(And(ContainSubstring(ErrEntry.Error()), ContainSubstring(durable))))
-	// It is looked at again with each change in the folder.
+	// Each change in the directory causes another check, but no further log line.
 	for range 10 {
 		write(t, filepath.Join(dir, "other"), "x")
 		time.Sleep(debounceDelay * 3 / 2)
@@ -206,7 +206,7 @@ func TestKeeperLeavesUnusableConfigsUnchanged(t *testing.T) {
 				g.Expect(content(t, path)).To(Equal(row.text))
 			}
 
-			// It is alive, and goes on once there is something to chain.
+			// The Keeper is still running, and chains the plugin once the configuration is valid.
 			write(t, filepath.Join(dir, agent.EntryFile), ours)
 			if row.file == "10-n.conf" {
 				g.Expect(os.Remove(path)).To(Succeed())
@@ -249,7 +249,7 @@ func TestKeeperWatchesRecreatedDirectory(t *testing.T) {
 
 	g.Expect(os.Remove(dir)).To(Succeed())
 	g.Expect(os.Mkdir(dir, 0o755)).To(Succeed())
-	time.Sleep(3 * debounceDelay) // Nothing else happens that could give it away.
+	time.Sleep(3 * debounceDelay) // No other event may reveal the change to the Keeper.
 	write(t, filepath.Join(dir, agent.EntryFile), ours)
 	write(t, filepath.Join(dir, "10-n.conflist"), plain)
 	g.Eventually(k.Chained, timeouts.Unit, "5ms").Should(BeTrue())
@@ -267,7 +267,7 @@ func TestKeeperRateLimitsRepairs(t *testing.T) {
 		g.Eventually(k.Chained, timeouts.Unit, "1ms").Should(BeTrue())
 		write(t, path, plain)
 	}
-	g.Expect(time.Since(began)).To(BeNumerically(">=", (rounds-1)*minRepairInterval), "no faster than that")
+	g.Expect(time.Since(began)).To(BeNumerically(">=", (rounds-1)*minRepairInterval), "repairs are rate-limited")
 	g.Eventually(k.Chained, timeouts.Unit, "1ms").Should(BeTrue())
 	g.Eventually(k.reasserts.Load, timeouts.Unit).Should(BeEquivalentTo(rounds + 1))
 	g.Expect(k.logged()).To(HaveLen(repairLogLimit))

@@ -29,11 +29,11 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
-// Configuration lists as nobody would write them, but the runtime would load them.
+// These generators produce oddly formatted conflists that the runtime still loads.
 
 var (
 	genBlank = rapid.OneOf(rapid.Just(""), rapid.StringOfN(rapid.RuneFrom([]rune(jsonWhitespace)), 0, 4, -1))
-	// None of them is a field that libcni knows, in any case.
+	// libcni knows none of these keys, even though it ignores case.
 	genKey    = rapid.SampledFrom([]string{`"a"`, `"mtu"`, `"a\"]b"`, `"\u0061"`, `"π"`, `""`, `"list"`})
 	genScalar = rapid.SampledFrom([]string{`null`, `true`, `0`, `-0`, `1.50E+2`, `12345678901234567890`, `""`, `"}]\\"`, `"aether-cni"`, `"\ud83d\ude00"`, `"<&>"`})
 )
@@ -64,7 +64,7 @@ func member(t *rapid.T, key, value string) string {
 	return key + genBlank.Draw(t, "blank") + ":" + genBlank.Draw(t, "blank") + value
 }
 
-// joinWithWhitespace joins values, with blanks around each.
+// joinWithWhitespace joins values, with random whitespace around each.
 func joinWithWhitespace(t *rapid.T, first string, values []string, last string) string {
 	var text strings.Builder
 	text.WriteString(first + genBlank.Draw(t, "blank"))
@@ -92,7 +92,7 @@ var genList = rapid.Custom(func(t *rapid.T) string {
 	key := rapid.SampledFrom([]string{`"plugins"`, `"\u0070lugins"`}).Draw(t, "key")
 	list := genObject(t, member(t, `"name"`, `"n"`), member(t, key, joinWithWhitespace(t, "[", plugins, "]")))
 	if rapid.Bool().Draw(t, "twice") {
-		// The first of two lists does not count, whatever it is.
+		// If the key is duplicated, the first value is ignored.
 		list = "{" + member(t, `"plugins"`, genValue(2).Draw(t, "other")) + "," + list[1:]
 	}
 	return genBlank.Draw(t, "before") + list + genBlank.Draw(t, "after")
@@ -106,7 +106,7 @@ func TestChainAddsOneEntryAndChangesNothingElse(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		// One piece was put in: what is before it and behind it makes up the original.
+		// The result is the original with a single insertion.
 		added := len(after) - len(before)
 		same := 0
 		for same < len(before) && before[same] == after[same] {
@@ -115,7 +115,7 @@ func TestChainAddsOneEntryAndChangesNothingElse(t *testing.T) {
 		if added <= 0 || before[same:] != string(after[same+added:]) {
 			t.Fatalf("more than one addition:\n%s", after)
 		}
-		// For the runtime there is one more plugin, and the rest is as it was.
+		// The runtime sees one more plugin, and no other change.
 		was, is := load(t, before), load(t, string(after))
 		n := len(was.Plugins)
 		if len(is.Plugins) != n+1 || is.Plugins[n].Network.Type != "aether-cni" {

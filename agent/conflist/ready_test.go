@@ -81,7 +81,7 @@ func TestReadyFailsIfPodsWouldBypassThePlugin(t *testing.T) {
 			for _, text := range row.says {
 				g.Expect(err).To(MatchError(ContainSubstring(text)))
 			}
-			g.Expect(k.Steady()).To(MatchError(row.want), "the startup taint stays as well")
+			g.Expect(k.Steady()).To(MatchError(row.want), "the startup taint must stay too")
 		})
 	}
 }
@@ -99,7 +99,7 @@ func TestReadyWaitsForTheFirstConfiguration(t *testing.T) {
 	clock.Step(time.Second)
 	g.Expect(k.Ready()).To(MatchError(ErrNone))
 	write(t, path, chained)
-	g.Expect(k.Ready()).To(Succeed(), "the moment that it is there")
+	g.Expect(k.Ready()).To(Succeed(), "the Keeper is ready as soon as the entry exists")
 }
 
 // No Pod can start if the configuration names a binary that the runtime cannot find.

@@ -26,9 +26,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
-// TestKeeperIsNotReadyIfTheEntryKeepsBeingRemoved: Cilium, unless told otherwise (cni.exclusive=false), writes
-// its file anew within milliseconds of any change in the folder. Pods then start without our
-// plugin, however often it is put back.
+// Unless cni.exclusive is false, Cilium rewrites its file within milliseconds of any change in the directory. Pods then start
+// without the plugin, however often the Keeper restores it.
 func TestKeeperIsNotReadyIfTheEntryKeepsBeingRemoved(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := newConfDir(t)
@@ -38,21 +37,21 @@ func TestKeeperIsNotReadyIfTheEntryKeepsBeingRemoved(t *testing.T) {
 
 	look()
 	look()
-	g.Expect(k.Steady()).To(Succeed(), "nobody has taken it out")
+	g.Expect(k.Steady()).To(Succeed(), "the entry was never removed")
 	for range maxConsecutiveRepairs - 1 {
 		write(t, path, plain)
 		look()
-		g.Expect(k.Ready()).To(MatchError(errRecentlyRestored), "nobody knows yet whether it stays")
+		g.Expect(k.Ready()).To(MatchError(errRecentlyRestored), "the restored entry may be removed again")
 	}
 	write(t, path, plain)
 	look()
-	g.Expect(k.Chained()).To(BeTrue(), "it is there for an instant")
+	g.Expect(k.Chained()).To(BeTrue(), "the entry is restored, although only briefly")
 	g.Expect(k.Ready()).To(MatchError(And(ContainSubstring(path), ContainSubstring("set cni.exclusive=false"))))
 	write(t, path, plain)
 	g.Expect(k.Ready()).To(MatchError(errRepeatedlyRemoved))
 	look()
 	look()
-	g.Expect(k.Ready()).To(Succeed(), "it stays")
+	g.Expect(k.Ready()).To(Succeed(), "the entry is no longer being removed")
 	g.Expect(k.Stays()).To(BeTrue())
 	write(t, path, plain)
 	g.Expect(k.Ready()).To(MatchError(ContainSubstring("is missing from " + path)))

@@ -69,7 +69,7 @@ func TestCheckDirsReportsMismatchWithRuntime(t *testing.T) {
 		})
 	}
 	g := NewWithT(t)
-	g.Expect(runtimeConfig{}.checkDirs(usual, bin, true)).To(Succeed(), "files decide where none answers")
+	g.Expect(runtimeConfig{}.checkDirs(usual, bin, true)).To(Succeed(), "the files decide if the runtime is unreachable")
 
 	g.Expect(checkBinDir(cri.Config{PluginDirs: []string{"/usr/lib/cni/", "/opt/cni/bin/"}}, bin)).To(Succeed())
 	g.Expect(checkBinDir(cri.Config{}, bin)).To(Succeed())
@@ -85,7 +85,7 @@ func TestFolderMatchesNameOrMountSource(t *testing.T) {
 		{"/var/snap/microk8s/current/args/cni-network", "/var/snap/microk8s/7589/args/cni-network", "/var/snap/microk8s/7589/args/cni-network", true},
 		{"/opt/cni/bin", "/usr/lib/cni", "/usr/lib/cni", true},
 		{"/opt/cni/bin", "/lib/rancher/k3s/data/cni", "/var/lib/rancher/k3s/data/cni", true},       // /var is a filesystem of its own.
-		{"/opt/cni/bin", "/@/var/lib/rancher/k3s/data/cni", "/var/lib/rancher/k3s/data/cni", true}, // A subvolume of btrfs.
+		{"/opt/cni/bin", "/@/var/lib/rancher/k3s/data/cni", "/var/lib/rancher/k3s/data/cni", true}, // A btrfs subvolume.
 		{"/opt/cni/bin", "/opt/cni/bin", "/usr/lib/cni", false},
 		{"/opt/cni/bin", "/", "/usr/lib/cni", false},
 		{"/opt/cni/bin", "/cni", "/usr/mycni", false},
@@ -94,7 +94,7 @@ func TestFolderMatchesNameOrMountSource(t *testing.T) {
 	}
 }
 
-// talker is a runtime that a Keeper asks.
+// fakeRuntime answers the Keeper's queries for the CNI configuration.
 type fakeRuntime struct {
 	mu    sync.Mutex
 	says  cri.Config
@@ -121,7 +121,7 @@ func (r *fakeRuntime) times() int {
 	return r.asked
 }
 
-// TestKeeperTrustsTheRuntimeOverFiles: k3s with the defaults, on a node that has the usual folders too.
+// k3s uses its own CNI directories, but the standard directories also exist on this node.
 func TestKeeperTrustsTheRuntimeOverFiles(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := newConfDir(t)
@@ -141,12 +141,12 @@ func TestKeeperTrustsTheRuntimeOverFiles(t *testing.T) {
 	g.Eventually(clock.HasWaiters, timeouts.Unit).Should(BeTrue())
 	g.Expect(r.times()).To(Equal(2))
 	clock.Step(Recheck - time.Second)
-	g.Consistently(r.times, "200ms").Should(Equal(2), "all is well: it is asked once a minute")
+	g.Consistently(r.times, "200ms").Should(Equal(2), "a healthy Keeper queries the runtime once a minute")
 
 	r.set(cri.Config{}, errors.New("it is being restarted"))
 	clock.Step(time.Second)
 	g.Eventually(r.times, timeouts.Unit).Should(Equal(3))
-	g.Consistently(k.Ready, "200ms").Should(Succeed(), "files decide")
+	g.Consistently(k.Ready, "200ms").Should(Succeed(), "the files decide while the runtime is unreachable")
 	g.Expect(k.logged()).To(HaveLen(2))
 }
 
@@ -193,8 +193,7 @@ func TestKeeperDoesNotWaitForUnresponsiveRuntime(t *testing.T) {
 	g.Eventually(k.Chained, timeouts.Unit, "5ms").Should(BeTrue())
 }
 
-// TestKeeperUnchainsIfBinDirIsWrong: the same programs are in two folders, so that the
-// installer could not know better.
+// Two directories contain the same binaries, so the installer cannot detect the wrong setting.
 func TestKeeperUnchainsIfBinDirIsWrong(t *testing.T) {
 	for name, attached := range map[string]bool{"no Pod would start": false, "Pods came through it": true} {
 		t.Run(name, func(t *testing.T) {

@@ -60,8 +60,7 @@ func TestUnchainRejectsInvalidConfig(t *testing.T) {
 	}
 }
 
-// FuzzUnchain: what is left is what encoding/json, and so the runtime, makes of the text without our
-// plugin.
+// FuzzUnchain checks that the result decodes to the same JSON as the input, minus the plugin.
 func FuzzUnchain(f *testing.F) {
 	for _, seed := range []string{chained, plain, `[{"type":"aether-cni"}, 1, {"TYPE":"aether-cni"}]`, `{"type":"a","type":"aether-cni"}`, `{"x":[{"type":"aether-cni","y":[{"type":"aether-cni"}]},[],{}]}`} {
 		f.Add([]byte(seed))
@@ -79,7 +78,7 @@ func FuzzUnchain(f *testing.F) {
 	})
 }
 
-// values reads a text, without our plugin in any list if that is to be left out.
+// values decodes JSON. If leaveOut is true, it drops the plugin from every list.
 func values(text json.RawMessage, leaveOut bool) any {
 	var list []json.RawMessage
 	var object map[string]json.RawMessage

@@ -35,7 +35,7 @@ func TestWatcherDoesNotHangIfDirectoryKeepsBeingReplaced(t *testing.T) {
 		defer close(ended)
 		defer watched.close()
 		for range 3000 {
-			_ = watched.watch() // It is missing half of the time.
+			_ = watched.watch() // The directory is missing half of the time.
 			watched.wait(t.Context(), clock.RealClock{}, 100*time.Microsecond, 100*time.Microsecond)
 		}
 	}()

@@ -30,7 +30,7 @@ import (
 	runtimeapi "k8s.io/cri-api/pkg/apis/runtime/v1"
 )
 
-// fake is a runtime that runs the Pod of one name.
+// fake is a container runtime that runs one named Pod.
 type fake struct {
 	runtimeapi.UnimplementedRuntimeServiceServer
 	pod, cniconfig string
@@ -68,7 +68,7 @@ func (f fake) Status(_ context.Context, r *runtimeapi.StatusRequest) (*runtimeap
 	return response, nil
 }
 
-// serve has a runtime listen in folder. CRI-O does so for gRPC and for HTTP.
+// serve starts the fake runtime on a socket in runDir.
 func (f fake) serve(t *testing.T, runDir, socket string) {
 	t.Helper()
 	server := grpc.NewServer()

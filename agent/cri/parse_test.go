@@ -22,7 +22,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// What containerd 1.6 and 2 tell as "cniconfig", and CRI-O as /config, whose other tables are left out.
+// Sample responses: "cniconfig" from containerd 1.6 and 2, and a shortened /config from CRI-O.
 const (
 	containerd1 = `{"PluginDirs":["/opt/cni/bin"],"PluginConfDir":"/etc/cni/net.d","PluginMaxConfNum":1,"Prefix":"eth","Networks":[` +
 		`{"Config":{"Name":"cni-loopback","CNIVersion":"0.3.1","Plugins":[{"Network":{"type":"loopback","ipam":{},"dns":{}},"Source":"{\"type\":\"loopback\"}"}],` +
@@ -32,7 +32,7 @@ const (
 		`{"Network":{"type":"aether-cni","ipam":{},"dns":{}},"Source":"{\"type\":\"aether-cni\"}"}],"Source":"{}"},"IFName":"eth0"}]}`
 	containerd1Empty = `{"PluginDirs":["/var/lib/rancher/k3s/data/6ab6/bin"],"PluginConfDir":"/var/lib/rancher/k3s/agent/etc/cni/net.d","PluginMaxConfNum":1,"Prefix":"eth","Networks":[` +
 		`{"Config":{"Name":"cni-loopback","CNIVersion":"0.3.1","Plugins":[{"Network":{"type":"loopback","ipam":{},"dns":{}},"Source":"{\"type\":\"loopback\"}"}],"Source":"{}"},"IFName":"lo"}]}`
-	// With use_internal_loopback the first network is the Pod's.
+	// With use_internal_loopback, the first network is the Pod network.
 	containerd2 = `{"PluginDirs":["/opt/cni/bin","/opt/local/cni/bin"],"PluginConfDir":"/etc/cni/net.d","PluginMaxConfNum":2,"Prefix":"eth","Networks":[` +
 		`{"Config":{"Name":"cbr0","CNIVersion":"1.1.0","Plugins":[{"Network":{"ipam":{},"type":"flannel"},"Source":"{\"type\":\"flannel\"}"},` +
 		`{"Network":{"capabilities":{"portMappings":true},"ipam":{},"type":"portmap"},"Source":"{}"}],"Source":"{}"},"IFName":"eth0"},` +

@@ -80,5 +80,5 @@ func TestGuardIgnoresANotReadyTaintOnlyIfAGateManagesIt(t *testing.T) {
 	g.Expect(addReason(foreign)).To(BeEmpty())
 	g.Expect(addReason(cached(key.AddTaint(Now)))).To(Equal(gate.ReasonNewNode))
 	g.Expect(addReason(recorded)).To(Equal(gate.ReasonNewNode))
-	g.Expect(nodeChanged(foreign, recorded)).To(BeTrue(), "the record of a Node that registered with the taint arrives later")
+	g.Expect(nodeChanged(foreign, recorded)).To(BeTrue(), "the ownership annotation can arrive after the Node has registered with the taint")
 }

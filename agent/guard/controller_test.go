@@ -36,14 +36,14 @@ import (
 	. "github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
 )
 
-// holding stands in for an API server, or for a cache, that has these objects.
+// holding returns a fake API server or cache that contains the objects.
 func holding(objects ...client.Object) client.WithWatch {
 	return fake.NewClientBuilder().WithObjects(objects...).WithIndex(&corev1.Pod{}, nodeNameField, func(o client.Object) []string {
 		return []string{o.(*corev1.Pod).Spec.NodeName}
 	}).Build()
 }
 
-// leading is a guard that leads, between a cache and an API server.
+// leading returns a guard that is the leader, with the given cache and API server.
 func leading(cached, live client.Client) (*Reconciler, *record.FakeRecorder) {
 	elected := make(chan struct{})
 	close(elected)

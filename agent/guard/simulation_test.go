@@ -60,7 +60,7 @@ type server struct {
 	client.WithWatch
 	agents  *appsv1.DaemonSet
 	nodes   map[string]*corev1.Node
-	pods    map[string]*corev1.Pod // by their Nodes
+	pods    map[string]*corev1.Pod // by Node name
 	version int
 }
 
@@ -99,7 +99,7 @@ func (s *server) write(node *corev1.Node) {
 	s.nodes[node.Name] = node.DeepCopy()
 }
 
-// world is a cluster in which things happen.
+// world is a simulated cluster with a guard.
 type world struct {
 	Gomega
 	*rand.Rand
@@ -107,8 +107,8 @@ type world struct {
 	guard  *Reconciler
 	clock  *clocktesting.FakeClock
 	events *record.FakeRecorder
-	// late are versions of Nodes that the memory is yet to be shown, shown those that it was shown
-	// last, closed the Nodes that the guard has closed for want of an agent.
+	// late holds the Node versions that the watch has not delivered yet, and shown the last delivered version of each Node. closed
+	// holds the Nodes that the guard has gated because their agent is missing.
 	late   []*corev1.Node
 	shown  map[string]*corev1.Node
 	closed map[string]bool
@@ -134,7 +134,7 @@ func (w *world) names() []string { return slices.Sorted(maps.Keys(w.nodes)) }
 
 func (w *world) any() string { return w.names()[w.IntN(len(w.nodes))] }
 
-// happen is one thing that happens, and some time that passes.
+// happen performs one random event, and advances the clock.
 func (w *world) happen() {
 	switch w.IntN(11) {
 	case 0:
@@ -200,14 +200,14 @@ func (w *world) report(name string, ready corev1.ConditionStatus) {
 	WithReadiness(ready, w.clock.Now())(w.pods[name])
 }
 
-// open is what an agent does that serves again.
+// open simulates an agent that recovers and removes the startup taint.
 func (w *world) open(name string) {
 	w.report(name, corev1.ConditionTrue)
 	w.edit(name, func(n *corev1.Node) { n.Spec.Taints = nil })
 	delete(w.closed, name)
 }
 
-// show has the watch bring that many versions of Nodes.
+// show delivers the given number of delayed Node versions to the guard.
 func (w *world) show(versions int) {
 	for _, node := range w.late[:versions] {
 		w.shown[node.Name] = node
@@ -216,7 +216,7 @@ func (w *world) show(versions int) {
 	w.late = w.late[versions:]
 }
 
-// decide has the guard look at a Node, and looks at what it does.
+// decide reconciles a Node, and checks any write by the guard.
 func (w *world) decide(name string) {
 	before := w.nodes[name]
 	_, err := w.guard.Reconcile(context.Background(), requestFor(name))
@@ -242,10 +242,10 @@ func (w *world) expectFew() {
 			}
 		}
 	}
-	w.Expect(closed).To(BeNumerically("<=", fifth(nodes)), "of %d Nodes", nodes)
+	w.Expect(closed).To(BeNumerically("<=", fifth(nodes)), "too many of %d Nodes are gated", nodes)
 }
 
-// settle ends it with all agents gone: as many Nodes are closed as may be.
+// settle makes all agents fail, and checks that the guard gates as many Nodes as maxClosed allows.
 func (w *world) settle() {
 	for _, name := range w.names() {
 		w.open(name)
@@ -267,5 +267,5 @@ func (w *world) settle() {
 	w.Expect(all).To(Equal(gate.Counts{Nodes: len(w.nodes), GatedNodes: closed}))
 }
 
-// fifth is rounded up.
+// fifth returns 20% of nodes, rounded up.
 func fifth(nodes int) int { return (nodes + 4) / 5 }

@@ -31,22 +31,21 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/conflist"
 )
 
-// What stands in for programs.
+// The contents of fake plugin binaries. The fake containerd interprets them.
 const (
-	// asking is our plugin's, and what follows is its version.
+	// asking is Aether's plugin, which calls the agent. A version number follows it.
 	asking = "asks the agent, version "
-	// handing is what takes its place.
+	// handing is the pass-through plugin that replaces Aether's during an uninstall.
 	handing = "hands on"
-	// delegating is that of Multus, and passing that of all others.
+	// delegating is Multus, and passing is any other plugin.
 	delegating = "calls others"
 	passing    = "passes"
 )
 
-// containerd starts Pods as that does, by the runtimes' own library: with the first configuration
-// in one folder, and programs of another.
+// containerd is a fake runtime that starts Pods with libcni. It uses the first configuration in one directory, and the binaries in another.
 type containerd struct {
 	conf, bin, cache string
-	// agent says whether one answers our plugin.
+	// agent is true if an agent answers the plugin's calls.
 	agent bool
 }
 
@@ -62,7 +61,7 @@ func (r *containerd) startPod(ctx context.Context) error {
 	return r.network(ctx, data)
 }
 
-// network makes a Pod's network by a list of plugins, or by one alone.
+// network sets up a Pod's network from a conflist or a single-plugin configuration.
 func (r *containerd) network(ctx context.Context, conf []byte) error {
 	var single struct{ Type string }
 	if err := json.Unmarshal(conf, &single); err != nil {
@@ -80,15 +79,14 @@ func (r *containerd) network(ctx context.Context, conf []byte) error {
 	return err
 }
 
-// FindInPath looks for a program as runtimes do.
 func (r *containerd) FindInPath(plugin string, paths []string) (string, error) {
 	return invoke.FindInPath(plugin, paths)
 }
 
-// Decode is not called where a Pod starts.
+// Decode is not needed to start a Pod.
 func (r *containerd) Decode([]byte) (version.PluginInfo, error) { return nil, errors.ErrUnsupported }
 
-// ExecPlugin does what the program says.
+// ExecPlugin simulates the plugin that the file's content describes.
 func (r *containerd) ExecPlugin(ctx context.Context, path string, stdin []byte, _ []string) ([]byte, error) {
 	program, err := os.ReadFile(path)
 	if err != nil {

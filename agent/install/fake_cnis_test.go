@@ -25,14 +25,14 @@ import (
 	"strings"
 )
 
-// Outsiders do to a folder of CNI configurations what is known of them.
+// These functions simulate how other CNI components change the configuration directory.
 
 // writeBaseCNI writes the configuration of the primary CNI.
 func writeBaseCNI(dir string) error {
 	return replaceFile(dir, "10-base.conflist", "{\n  \"cniVersion\": \"1.0.0\",\n  \"name\": \"base\",\n  \"plugins\": [\n    {\"type\": \"bridge\", \"mtu\": 1450},\n    {\"type\": \"portmap\"}\n  ]\n}\n")
 }
 
-// cilium takes another CNI's place: it puts every other file aside.
+// cilium simulates Cilium, which replaces the primary CNI and renames all other configurations.
 func cilium(dir string) error {
 	const own = "05-cilium.conflist"
 	err := replaceFile(dir, own, `{"cniVersion":"1.0.0","name":"cilium","plugins":[{"type":"cilium-cni"}]}`)
@@ -44,7 +44,7 @@ func cilium(dir string) error {
 	return err
 }
 
-// restore is what a person does when Cilium is gone.
+// restore undoes Cilium's changes, as an administrator does after uninstalling it.
 func restore(dir string) error {
 	err := os.Remove(filepath.Join(dir, "05-cilium.conflist"))
 	if errors.Is(err, os.ErrNotExist) {
@@ -57,7 +57,7 @@ func restore(dir string) error {
 	return err
 }
 
-// multus makes a file of its own, whose one plugin calls those of the first file.
+// multus writes its own configuration, whose only plugin delegates to the plugins of the first file.
 func multus(dir string) error {
 	const own = "00-multus.conf"
 	first, err := primaryConfig(dir, own)
@@ -69,7 +69,7 @@ func multus(dir string) error {
 		"        \"type\": \"multus\",\n        \"delegates\": [\n                "+string(delegate)+"\n        ]\n}\n"))
 }
 
-// istio makes a file of its own, which has the plugins of the first file, and one more.
+// istio writes a copy of the first configuration, with its own plugin appended.
 func istio(dir string) error {
 	const own = "02-istio-cni.conflist"
 	first, err := primaryConfig(dir, own)
@@ -97,7 +97,7 @@ func primaryConfig(dir, own string) (map[string]any, error) {
 	return conf, json.Unmarshal(data, &conf)
 }
 
-// loaded are the files that a runtime would load, in their order.
+// loaded returns the files that a runtime would load, in order.
 func loaded(dir string) []string {
 	var files []string
 	for _, extension := range []string{"conf", "conflist", "json"} {

@@ -41,10 +41,10 @@ const (
 	chained = "{\n  \"name\": \"n\",\n  \"plugins\": [\n    {\"type\": \"bridge\"},\n    {\"type\":\"aether-cni\"}\n  ]\n}\n"
 )
 
-// bridge is the program of another plugin.
+// bridge is the content of an unrelated plugin binary.
 const bridge = "a plugin of others"
 
-// node has the folders of a node, and a plugin to install.
+// node has the CNI directories of a node, and a plugin to install.
 type node struct {
 	*WithT
 	t *testing.T
@@ -78,13 +78,13 @@ func (n node) write(path, text string) {
 	n.Expect(os.WriteFile(path, []byte(text), 0o644)).To(Succeed())
 }
 
-// uninstall takes no time.
+// uninstall runs Uninstall with a fake clock, so that it does not wait.
 func (n node) uninstall() (err error) {
 	synctest.Test(n.t, func(*testing.T) { err = Uninstall(n.Options) })
 	return err
 }
 
-// files is everything in both folders, by name, but for the plugin of others, which is as it was.
+// files returns the content of both directories by file name. It omits the bridge plugin, and checks that it is unchanged.
 func (n node) files() map[string]string {
 	n.t.Helper()
 	files := map[string]string{}
@@ -102,7 +102,7 @@ func (n node) files() map[string]string {
 	return files
 }
 
-// stats is what a write would change of the files.
+// stats returns the file metadata that a write would change.
 func (n node) stats(paths ...string) []syscall.Stat_t {
 	n.t.Helper()
 	var stats []syscall.Stat_t
@@ -133,7 +133,7 @@ func TestInstallCopiesAndChainsThePlugin(t *testing.T) {
 
 		n.Expect(Install(n.Options)).To(Succeed())
 		n.Expect(n.files()).To(Equal(want))
-		n.Expect(n.stats(all...)).To(Equal(before), "neither a file nor a folder is touched")
+		n.Expect(n.stats(all...)).To(Equal(before), "the second install must not write to any file or directory")
 	})
 }
 
@@ -150,7 +150,7 @@ func TestInstallReplacesRunningPluginBinary(t *testing.T) {
 		_ = running.Process.Kill()
 		_ = running.Wait()
 	}()
-	n.Expect(os.WriteFile(n.binary(), nil, 0o755)).To(MatchError(syscall.ETXTBSY), "it does run")
+	n.Expect(os.WriteFile(n.binary(), nil, 0o755)).To(MatchError(syscall.ETXTBSY), "the binary must be running")
 
 	n.Expect(Install(n.Options)).To(Succeed())
 	n.Expect(n.files()).To(HaveKeyWithValue("aether-cni", "version 1"))
@@ -238,8 +238,8 @@ func TestInstallFailsIfPathsAreUnusable(t *testing.T) {
 	n.Expect(os.Remove(n.binary())).To(Succeed())
 	n.Expect(os.Mkdir(n.binary(), 0o755)).To(Succeed())
 	failed := Install(n.Options)
-	n.Expect(failed).To(HaveOccurred(), "a folder is in the way")
-	n.Expect(Install(n.Options)).To(MatchError(failed.Error()), "people are told what is new")
+	n.Expect(failed).To(HaveOccurred(), "a directory has the name of the binary")
+	n.Expect(Install(n.Options)).To(MatchError(failed.Error()), "the message must be stable, because each new message is logged")
 	n.Expect(withReadOnlyHint(&fs.PathError{Op: "open", Path: n.binary(), Err: syscall.EROFS})).To(MatchError(HaveSuffix("read-only file system; set cniBinDir and cniConfDir to the directories that the container runtime uses")))
 }
 
@@ -251,7 +251,7 @@ func TestUninstallRemovesPluginAndEntry(t *testing.T) {
 			"20-m.conflist": strings.Replace(plain, `"n"`, `"m"`, 1),
 			"30-l.conf":     `{"name":"l","type":"bridge"}`,
 		}
-		// One after the other was in force, and got the entry.
+		// Each file in turn sorts first, and gets the entry.
 		for _, name := range []string{"30-l.conf", "20-m.conflist", "10-n.conflist"} {
 			n.write(n.conf(name), others[name])
 			n.Expect(Install(n.Options)).To(Succeed())
@@ -262,12 +262,12 @@ func TestUninstallRemovesPluginAndEntry(t *testing.T) {
 		n.Expect(n.uninstall()).To(Succeed())
 		n.Expect(n.files()).To(Equal(others))
 		before := n.stats(n.conf("10-n.conflist"), n.ConfDir, n.BinDir)
-		n.Expect(n.uninstall()).To(Succeed(), "the second time")
+		n.Expect(n.uninstall()).To(Succeed(), "a second uninstall succeeds")
 		n.Expect(n.stats(n.conf("10-n.conflist"), n.ConfDir, n.BinDir)).To(Equal(before))
 
 		n.Expect(os.RemoveAll(n.ConfDir)).To(Succeed())
 		n.Expect(os.RemoveAll(n.BinDir)).To(Succeed())
-		n.Expect(n.uninstall()).To(Succeed(), "where there is nothing at all")
+		n.Expect(n.uninstall()).To(Succeed(), "an uninstall succeeds if the directories are missing")
 	})
 }
 
@@ -281,14 +281,13 @@ func TestUninstallIgnoresUnrelatedBrokenFiles(t *testing.T) {
 		n.write(n.conf(name), text)
 	}
 	n.Expect(os.Symlink("nowhere", n.conf("05-link.conflist"))).To(Succeed())
-	n.Expect(n.uninstall()).To(Succeed(), "what is broken never was ours")
+	n.Expect(n.uninstall()).To(Succeed(), "invalid files without the entry are ignored")
 	n.Expect(os.Remove(n.conf("05-link.conflist"))).To(Succeed())
 	others["10-n.conflist"] = plain
 	n.Expect(n.files()).To(Equal(others))
 }
 
-// TestUninstallReportsFilesItCannotClean and leaves a plugin that is called: the runtime would fail to
-// delete Pods without it.
+// A plugin binary must stay while a configuration names it. Otherwise, the runtime cannot delete Pods.
 func TestUninstallReportsFilesItCannotClean(t *testing.T) {
 	n := newNode(t)
 	const alone = `{"name":"n","plugins":[{"type":"aether-cni"}]}`
@@ -305,7 +304,7 @@ func TestUninstallReportsFilesItCannotClean(t *testing.T) {
 	n.Expect(n.files()).To(Equal(map[string]string{"aether-cni": handing, "00-broken.conflist": half, "10-n.conflist": plain}))
 
 	n.write(n.conf("00-broken.conflist"), half+"]}")
-	n.Expect(n.uninstall()).To(Succeed(), "once it is mended")
+	n.Expect(n.uninstall()).To(Succeed(), "the uninstall succeeds once the file is fixed")
 	n.Expect(n.files()).To(Equal(map[string]string{"00-broken.conflist": `{"name":"m","plugins":[{"type":"bridge"}]}`, "10-n.conflist": plain}))
 }
 
@@ -317,7 +316,7 @@ func TestUninstallToleratesReadOnlyPreviousDirectory(t *testing.T) {
 	n, dir := newNode(t), t.TempDir()
 	done := make(chan error)
 	go func() {
-		runtime.LockOSThread() // It ends with the goroutine, and what it has mounted for itself alone with it.
+		runtime.LockOSThread() // The thread and its mount namespace end with the goroutine.
 		err := syscall.Unshare(syscall.CLONE_NEWNS)
 		if err == nil {
 			err = syscall.Mount("", "/", "", syscall.MS_REC|syscall.MS_PRIVATE, "")

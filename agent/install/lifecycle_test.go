@@ -39,8 +39,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
-// machine has two folders for CNI configurations and two for plugins. Its runtime uses the first of
-// each, whatever Aether is told.
+// machine has two directories for CNI configurations and two for plugins. Its runtime always uses the first of each.
 type machine struct {
 	dir string
 	containerd
@@ -63,7 +62,7 @@ func newMachine(g Gomega, dir string, programsInBoth bool) *machine {
 
 func (m *machine) path(folder string) string { return filepath.Join(m.dir, "node", folder) }
 
-// files is everything on a machine, with owner and mode.
+// files returns all files on the machine, with their owner and mode.
 func (m *machine) files(g Gomega) map[string]string {
 	all := map[string]string{}
 	g.Expect(filepath.WalkDir(m.path(""), func(path string, entry fs.DirEntry, err error) error {
@@ -85,15 +84,15 @@ func (m *machine) files(g Gomega) map[string]string {
 	return all
 }
 
-// aether is on a machine, as its DaemonSet has it.
+// aether is an installation of Aether on a machine, with the settings of its DaemonSet.
 type aether struct {
 	*machine
 	t       *rapid.T
 	version int
-	// conf and bin are the folders that it is told, and former those that it was told before.
+	// conf and bin select the configured directories. former holds the previously configured ones.
 	conf, bin int
 	former    []agent.Folders
-	// careless agents do not look after the CNI configuration.
+	// careless is true if conflistReassert is off.
 	careless bool
 }
 
@@ -110,15 +109,14 @@ func (a *aether) folders() agent.Folders {
 	return agent.Folders{Conf: a.path(fmt.Sprintf("conf-%d", a.conf)), Bin: a.path(fmt.Sprintf("bin-%d", a.bin))}
 }
 
-// list is what an agent is told of former folders.
+// list encodes the previous directories as the agent receives them.
 func (a *aether) list() string {
 	list, err := json.Marshal(a.former)
 	NewWithT(a.t).Expect(err).NotTo(HaveOccurred())
 	return string(list)
 }
 
-// roll replaces the agent by one that is told something else. The former folders are cleaned once
-// no agent uses them any more.
+// roll replaces the agent with one that has new settings. The previous directories are cleaned once no agent uses them.
 func (a *aether) roll(change func()) {
 	g, before := NewWithT(a.t), a.folders()
 	change()
@@ -132,7 +130,7 @@ func (a *aether) roll(change func()) {
 	g.Expect(Install(o)).To(Succeed())
 }
 
-// tend does what an agent does when something in its folders has changed.
+// tend simulates the agent's reaction to a change in its directories.
 func (a *aether) tend() {
 	if !a.careless {
 		NewWithT(a.t).Expect(Install(a.options())).To(Succeed())
@@ -150,13 +148,13 @@ func (a *aether) starts(when string) {
 	NewWithT(a.t).Expect(a.startPod(a.t.Context())).To(Succeed(), "a new Pod "+when)
 }
 
-// inBubble hides what may not be called where time stands still.
+// inBubble hides the methods of testing.T that must not be called in a synctest bubble.
 type inBubble struct{ rapid.TB }
 
 // The agent's settings and other CNI components change in random order. New Pods must start at every step, and the node
 // must end up like one that never had Aether.
 func TestUninstallRestoresNodeAfterAnySequenceOfChanges(t *testing.T) {
-	dir, err := os.MkdirTemp("/dev/shm", "aether") // To write there takes no time.
+	dir, err := os.MkdirTemp("/dev/shm", "aether") // A tmpfs keeps the test fast.
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	defer func() { NewWithT(t).Expect(os.RemoveAll(dir)).To(Succeed()) }()
 	synctest.Test(t, func(t *testing.T) {
@@ -185,7 +183,7 @@ func TestUninstallRestoresNodeAfterAnySequenceOfChanges(t *testing.T) {
 				"cniBinDir":        change(func() { a.bin = 1 }),
 				"image":            change(func() { a.version++ }),
 				"conflistReassert": change(func() { a.careless = true }),
-				"tolerations":      change(func() {}), // Neither this nor the next is anything on the node.
+				"tolerations":      change(func() {}), // Tolerations and resources change no file on the node.
 				"resources":        change(func() {}),
 				"base CNI":         outsider(writeBaseCNI),
 				"Cilium":           outsider(cilium),
@@ -244,7 +242,7 @@ func TestUninstallCleansConfigThatIstioCopiesConcurrently(t *testing.T) {
 	})
 }
 
-// copyLate has Istio's file written some time after the original was read.
+// copyLate writes Istio's copy some time after it has read the original.
 func copyLate(dir, aside string) error {
 	const original, own = "10-base.conflist", "02-istio-cni.conflist"
 	read, err := os.ReadFile(filepath.Join(dir, original))

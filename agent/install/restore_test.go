@@ -45,7 +45,7 @@ func TestKeepRestoresRemovedFiles(t *testing.T) {
 	n.write(n.Plugin, "version 2")
 	n.Expect(os.Remove(n.conf(".aether-cni-entry"))).To(Succeed())
 	n.Eventually(n.conf(".aether-cni-entry"), timeouts.Unit).Should(BeARegularFile())
-	n.Expect(n.files()).To(HaveKeyWithValue("aether-cni", "version 1"), "what is there stays")
+	n.Expect(n.files()).To(HaveKeyWithValue("aether-cni", "version 1"), "an existing binary is not replaced")
 	before := n.stats(n.conf(".aether-cni-entry"))
 
 	n.Expect(os.Remove(n.binary())).To(Succeed())

@@ -46,8 +46,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
-// files copies what is embedded to where kustomize can read it, as every user of the
-// package does.
+// files copies the embedded manifests to an in-memory file system for kustomize.
 func files(g Gomega) filesys.FileSystem {
 	copied := filesys.MakeFsInMemory()
 	g.Expect(fs.WalkDir(manifests.Files, ".", func(name string, entry fs.DirEntry, err error) error {
@@ -63,8 +62,7 @@ func files(g Gomega) filesys.FileSystem {
 	return copied
 }
 
-// render is what `kustomize build` gives, each object by its kind and name, with no field
-// that its type does not have.
+// render returns the output of `kustomize build` by kind and name. It rejects unknown fields.
 func render(g Gomega, from filesys.FileSystem, folder string) map[string]client.Object {
 	rendered, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(from, folder)
 	g.Expect(err).NotTo(HaveOccurred())
@@ -206,7 +204,7 @@ func TestContainersHaveMinimalPrivileges(t *testing.T) {
 		g.Expect(security.Privileged).To(BeNil(), container.Name)
 		g.Expect(security.Capabilities.Drop).To(ConsistOf(BeEquivalentTo("ALL")), container.Name)
 		g.Expect(container.Resources.Requests).To(And(HaveKey(corev1.ResourceCPU), HaveKey(corev1.ResourceMemory)), container.Name)
-		g.Expect(container.Resources.Limits).To(HaveKey(corev1.ResourceMemory), "%s: a quota may ask for it", container.Name)
+		g.Expect(container.Resources.Limits).To(HaveKey(corev1.ResourceMemory), "%s: a ResourceQuota can require a memory limit", container.Name)
 	}
 	g.Expect(*guards.SecurityContext.RunAsNonRoot).To(BeTrue())
 	g.Expect(guards.Containers[0].SecurityContext.Capabilities.Add).To(BeEmpty())
@@ -268,8 +266,7 @@ func TestUninstallReplacesAgentsAndRemovesGuard(t *testing.T) {
 	maps.DeleteFunc(gone, func(id string, _ client.Object) bool { return uninstall[id] != nil })
 	g.Expect(slices.Sorted(maps.Keys(gone))).To(Equal([]string{deployment, "PodDisruptionBudget/aether-system/aether-guard"}))
 
-	// What is not said of it here is as in the base: above all its selector, which cannot
-	// be changed, and what it tolerates.
+	// Apart from these fields, the DaemonSet must equal the base, especially in its immutable selector and its tolerations.
 	was, is := get[*appsv1.DaemonSet](g, base, daemonSet), get[*appsv1.DaemonSet](g, uninstall, daemonSet)
 	g.Expect(is.Spec.UpdateStrategy.RollingUpdate.MaxSurge.String()).To(Equal("0"))
 	g.Expect(is.Spec.Template.Spec.InitContainers[0].Args).To(Equal([]string{"uninstall"}))

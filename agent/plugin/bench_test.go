@@ -22,8 +22,8 @@ import (
 	"testing"
 )
 
-// BenchmarkAdd is what the chain costs a Pod's start: the plugin's process, its call, and
-// the agent's record. BenchmarkProcess is the part of it that any plugin has.
+// BenchmarkAdd measures what the plugin adds to a Pod's start: its process, its call, and the agent's write. BenchmarkProcess
+// measures only the process, which any plugin needs.
 func BenchmarkAdd(b *testing.B) {
 	startAgent(b)
 	pod := newRuntime(b, "1.1.0").pod(b, "default", "web")

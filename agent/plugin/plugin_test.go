@@ -132,11 +132,11 @@ func TestPluginForwardsCommandsToAgent(t *testing.T) {
 		// A runtime that has lost its own record sends no DEL before GC.
 		g.Expect(os.RemoveAll(filepath.Join(r.dir, "cache"))).To(Succeed())
 		g.Expect(r.GCNetworkList(t.Context(), r.list, nil)).To(Succeed())
-		g.Expect(os.ReadDir(s.Dir)).To(HaveLen(2), "without a list nothing is known")
+		g.Expect(os.ReadDir(s.Dir)).To(HaveLen(2), "GC without a list of valid attachments removes nothing")
 		g.Expect(r.GCNetworkList(t.Context(), r.list, valid(kept))).To(Succeed())
 		g.Expect(os.ReadDir(s.Dir)).To(HaveLen(1))
 		g.Expect(r.GCNetworkList(t.Context(), r.list, valid())).To(Succeed())
-		g.Expect(os.ReadDir(s.Dir)).To(BeEmpty(), "an empty list is written as null")
+		g.Expect(os.ReadDir(s.Dir)).To(BeEmpty(), "an empty list is encoded as null, and removes all attachments")
 	})
 }
 

@@ -37,10 +37,10 @@ import (
 )
 
 var (
-	// binDir holds the plugin.
+	// binDir contains the plugin binary.
 	binDir string
-	// runDir stands for /run/aether, and is in memory as well: agents write to it for each
-	// Pod. The plugin is built with the path of the socket there.
+	// runDir replaces /run/aether, and is also a tmpfs, because the agent writes to it for each Pod. The plugin is built with a
+	// socket path in this directory.
 	runDir string
 )
 
@@ -76,7 +76,7 @@ func dependOnSources(t testing.TB) {
 	NewWithT(t).Expect(testcache.DependOn("..", "../../internal", "../../go.mod")).To(Succeed())
 }
 
-// startAgent serves until the test ends, or stop is called.
+// startAgent runs an agent until the test ends or stop is called.
 func startAgent(t testing.TB) (s *server.Server, stop func()) {
 	t.Helper()
 	s = &server.Server{Socket: socketPath(), Dir: filepath.Join(runDir, "attachments")}
@@ -98,7 +98,7 @@ func startAgent(t testing.TB) (s *server.Server, stop func()) {
 	return s, stop
 }
 
-// base stands for the plugin that makes the network.
+// base is a fake primary CNI plugin.
 const base = `#!/bin/sh
 cat > /dev/null
 [ "$CNI_COMMAND" = ADD ] || exit 0
@@ -107,7 +107,7 @@ cat <<END
 END
 `
 
-// runtime is a container runtime with one network: base, then ours.
+// runtime is a container runtime with one network, which chains base and Aether's plugin.
 type runtime struct {
 	*libcni.CNIConfig
 	list *libcni.NetworkConfigList
@@ -136,7 +136,7 @@ func newRuntime(t testing.TB, version string) *runtime {
 	}
 }
 
-// pod is the sandbox of a Pod, with what containerd says of it.
+// pod creates a fake sandbox, and returns the arguments that containerd would pass for it.
 func (r *runtime) pod(t testing.TB, namespace, name string) *libcni.RuntimeConf {
 	t.Helper()
 	netns := filepath.Join(r.dir, name)

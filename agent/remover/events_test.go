@@ -57,7 +57,7 @@ func TestTellerReportsAPersistentProblemOnce(t *testing.T) {
 	pass(1799)
 	g.Expect(events.Events).To(BeEmpty())
 	pass(1)
-	g.Expect(events.Events).To(Receive(Equal(want)), "an Event lives for an hour")
+	g.Expect(events.Events).To(Receive(Equal(want)), "an Event expires after an hour")
 
 	wrong = "something else"
 	pass(4)

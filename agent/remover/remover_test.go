@@ -38,8 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
-// TestReconcileResetsTaintAgeForARecreatedNode: as by `kubectl delete node` and a restart of the
-// kubelet, which the agent outlives.
+// The agent keeps running during `kubectl delete node` and a restart of the kubelet.
 func TestReconcileResetsTaintAgeForARecreatedNode(t *testing.T) {
 	g := NewWithT(t)
 	made := func(uid types.UID, at time.Time) *corev1.Node {
@@ -58,7 +57,7 @@ func TestReconcileResetsTaintAgeForARecreatedNode(t *testing.T) {
 	}
 }
 
-// TestReconcileReadsTheLiveNodeOnlyAfterAConflict: Pods wait for it.
+// An extra read would delay the Pods that wait for the taint's removal.
 func TestReconcileReadsTheLiveNodeOnlyAfterAConflict(t *testing.T) {
 	for _, stale := range []bool{false, true} {
 		t.Run(fmt.Sprint("stale: ", stale), func(t *testing.T) {
@@ -116,7 +115,7 @@ func TestReconcileReportsNoRemovalIfTheWriteTimesOut(t *testing.T) {
 	g.Expect(events.Events).To(BeEmpty())
 }
 
-// servingPod is an agent's.
+// servingPod returns a Ready agent Pod.
 func servingPod() *corev1.Pod {
 	return &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{
@@ -126,8 +125,7 @@ func servingPod() *corev1.Pod {
 	}
 }
 
-// TestStartupTaintPredicateIgnoresOtherChanges: there is an agent on every node, and kubelets and others write to
-// Nodes all the time.
+// Every node runs an agent, and Nodes are updated constantly.
 func TestStartupTaintPredicateIgnoresOtherChanges(t *testing.T) {
 	g := NewWithT(t)
 	free, tainted := &corev1.Node{}, &corev1.Node{Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: gate.TaintKey, Effect: gate.TaintEffect}}}}
@@ -138,17 +136,17 @@ func TestStartupTaintPredicateIgnoresOtherChanges(t *testing.T) {
 	g.Expect(wakes.Update(event.UpdateEvent{ObjectOld: tainted, ObjectNew: tainted})).To(BeTrue())
 }
 
-// TestIsReadyAgentAgreesWithTheGuard: else one would add the taint and the other remove it, in turn.
+// If they disagreed, the guard and the agent would add and remove the taint in a loop.
 func TestIsReadyAgentAgreesWithTheGuard(t *testing.T) {
 	for name, row := range map[string]struct {
 		change func(*corev1.Pod)
 		want   bool
 	}{
-		"Ready":                {func(*corev1.Pod) {}, true},
-		"not Ready":            {func(p *corev1.Pod) { p.Status.Conditions[0].Status = corev1.ConditionFalse }, false},
-		"being deleted":        {func(p *corev1.Pod) { p.DeletionTimestamp = &metav1.Time{Time: time.Now()} }, false},
-		"not the DaemonSet's":  {func(p *corev1.Pod) { p.OwnerReferences = nil }, false},
-		"of another DaemonSet": {func(p *corev1.Pod) { p.OwnerReferences[0].Name = "other" }, false},
+		"Ready":                      {func(*corev1.Pod) {}, true},
+		"not Ready":                  {func(p *corev1.Pod) { p.Status.Conditions[0].Status = corev1.ConditionFalse }, false},
+		"being deleted":              {func(p *corev1.Pod) { p.DeletionTimestamp = &metav1.Time{Time: time.Now()} }, false},
+		"not owned by a DaemonSet":   {func(p *corev1.Pod) { p.OwnerReferences = nil }, false},
+		"owned by another DaemonSet": {func(p *corev1.Pod) { p.OwnerReferences[0].Name = "other" }, false},
 	} {
 		pod := servingPod()
 		row.change(pod)

@@ -39,8 +39,8 @@ func TestPodsThatStartedBeforeThePluginAreCounted(t *testing.T) {
 		return path
 	}
 	g.Expect(s.Bypassed(netns)).To(BeZero())
-	begun("cni-0d8a4a3c-6f0e-4c3b-9a53-0f3a1f6f2b11", time.Hour) // containerd's
-	begun("5b1f2a52-3c55-4a0e-8d1a-2f6f3f1f9c01", time.Hour)     // CRI-O's
+	begun("cni-0d8a4a3c-6f0e-4c3b-9a53-0f3a1f6f2b11", time.Hour) // named by containerd
+	begun("5b1f2a52-3c55-4a0e-8d1a-2f6f3f1f9c01", time.Hour)     // named by CRI-O
 	begun("cni-7c0ed7f4-92f5-4a4b-8a9e-cf1c3c4f8a77", time.Second)
 	begun("vpn", time.Hour)
 	r, err := openStore(s.Dir, s.Log)

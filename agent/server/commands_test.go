@@ -83,7 +83,7 @@ func TestServerTracksAttachments(t *testing.T) {
 	})
 }
 
-// failingNetwork fails to attach, and remembers what it was to detach.
+// failingNetwork fails every attach, and records each detach.
 type failingNetwork struct {
 	Verify
 	detached []string

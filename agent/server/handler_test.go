@@ -33,7 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
-// slow tells when an ADD has begun, and goes on when it may.
+// slow signals on begun when an ADD starts, and then waits for goOn.
 type slow struct {
 	Verify
 	begun, goOn chan struct{}
@@ -74,7 +74,7 @@ func TestServerIsNotBlockedByStalledClients(t *testing.T) {
 	g := NewWithT(t)
 	a := startServer(t, t.TempDir())
 	pod := attachment(t, "a")
-	// More than are served at once never send anything, and as many never read.
+	// Open more connections than the server handles at once. Half never send a request, and half never read the response.
 	for range maxConcurrentCalls + 10 {
 		dial(t, a.Socket)
 		_, _ = io.WriteString(dial(t, a.Socket), `{"command":"STATUS"}`)
@@ -120,7 +120,7 @@ func TestServerAcceptsOnlyRootClients(t *testing.T) {
 	}
 	g.Expect(callAs(0)).To(Equal("<nil>\n"))
 	g.Expect(callAs(65534)).To(ContainSubstring("permission denied"))
-	// Where somebody has opened the file to all, the agent still looks who calls.
+	// The agent checks the caller's user even if the socket is world-writable.
 	g.Expect(os.Chmod(a.Socket, 0o666)).To(Succeed())
 	g.Expect(callAs(65534)).To(ContainSubstring("user 65534 may not call"))
 }

@@ -32,7 +32,7 @@ import (
 func TestListenCreatesSocketWithMode0600(t *testing.T) {
 	g := NewWithT(t)
 	path := filepath.Join(t.TempDir(), "cni.sock")
-	// Nothing has touched the file since it was bound.
+	// Check the permissions directly after the socket is bound.
 	listener, err := listen(t.Context(), path)
 	g.Expect(err).NotTo(HaveOccurred())
 	defer func() { _ = listener.Close() }()
@@ -43,22 +43,22 @@ func TestListenCreatesSocketWithMode0600(t *testing.T) {
 
 // No request may fail during the handover, because Pods keep starting during a rolling update.
 func TestServerWaitsForThePreviousAgent(t *testing.T) {
-	g, dir := NewWithT(t), filepath.Join(t.TempDir(), "run", "aether") // The first makes these folders.
+	g, dir := NewWithT(t), filepath.Join(t.TempDir(), "run", "aether") // The first agent creates these directories.
 	serves, pod := startServer(t, dir), attachment(t, "a")
 	g.Expect(serves.call(socket.Add, pod)).To(Succeed())
 	waiting := func() *agent {
 		next := newAgent(t, dir).run()
 		g.Eventually(next.log.String, timeouts.Unit).Should(ContainSubstring("Another agent is serving"))
-		g.Expect(next.Ready(t.Context())).To(Succeed(), "the first one answers")
+		g.Expect(next.Ready(t.Context())).To(Succeed(), "a waiting agent is ready while the first one serves")
 		g.Expect(next.log.String()).NotTo(ContainSubstring("Serving CNI requests"))
 		return next
 	}
-	g.Expect(waiting().stop()).To(Succeed(), "one that waits can be stopped")
+	g.Expect(waiting().stop()).To(Succeed(), "a waiting agent can be stopped")
 
 	for range 5 {
 		next := waiting()
 		g.Expect(serves.stop()).To(Succeed())
-		// Mostly nobody serves at this moment.
+		// Usually, no agent is listening at this moment.
 		g.Expect(next.call(socket.Add, attachment(t, "b"))).To(Succeed())
 		g.Expect(next.call(socket.Check, pod)).To(Succeed())
 		g.Expect(next.Ready(t.Context())).To(Succeed())
@@ -83,7 +83,7 @@ func TestServerRecoversFromBeingKilledDuringARequest(t *testing.T) {
 	g.Expect(child.Kill()).To(Succeed())
 	g.Eventually(answer, timeouts.Unit).Should(Receive(MatchError(socket.ErrNoAnswer)))
 
-	// The next one finds the socket file, and no record of what was not finished.
+	// The next agent finds a stale socket file, and no record of the unfinished ADD.
 	g.Expect(killed.Socket).To(BeAnExistingFile())
 	g.Expect(killed.Ready(t.Context())).To(MatchError(ContainSubstring("the agent has exited")))
 	next := startServer(t, dir)

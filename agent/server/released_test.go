@@ -44,7 +44,7 @@ func TestStoreReadsAndWritesReleasedRecordFormat(t *testing.T) {
 		}
 		return found
 	}
-	before, after := t.TempDir(), t.TempDir() // What is broken is removed.
+	before, after := t.TempDir(), t.TempDir() // Use copies, because the server deletes corrupt records.
 	g.Expect(os.CopyFS(before, os.DirFS(stored))).To(Succeed())
 	attachments := open(before).all()
 	g.Expect(attachments).To(HaveLen(1), impact)

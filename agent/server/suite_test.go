@@ -35,8 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
-// inRole is the environment in which the test binary, started again, is another process that
-// a test needs.
+// inRole returns the environment that makes the test binary run as a helper process.
 func inRole(role, socket string) []string {
 	return []string{"AETHER_TEST_ROLE=" + role, "AETHER_TEST_SOCKET=" + socket}
 }
@@ -54,7 +53,7 @@ func TestMain(m *testing.M) {
 	}
 }
 
-// hanging says that it was called, and never comes back.
+// hanging prints a line when Attach is called, and never returns.
 type hanging struct{ Verify }
 
 func (hanging) Attach(context.Context, socket.Attachment) error {
@@ -98,7 +97,7 @@ func (a *agent) logger() logr.Logger {
 	}, funcr.Options{})
 }
 
-// run starts the Server, which stop ends once.
+// run starts the Server. stop may be called more than once.
 func (a *agent) run() *agent {
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
@@ -127,7 +126,7 @@ func (a *agent) call(command string, about socket.Attachment) error {
 	return socket.Call(a.t.Context(), a.Socket, socket.Request{Command: command, Attachment: about})
 }
 
-// attachment is of a Pod whose sandbox exists until the test removes it.
+// attachment returns the attachment of a Pod whose sandbox exists until the test removes it.
 func attachment(t *testing.T, id string) socket.Attachment {
 	t.Helper()
 	netns := filepath.Join(t.TempDir(), id)
@@ -142,7 +141,7 @@ func attachment(t *testing.T, id string) socket.Attachment {
 	}
 }
 
-// observed is an Observe that remembers.
+// observed records the calls of Observe.
 type observed struct {
 	sync.Mutex
 	calls []string

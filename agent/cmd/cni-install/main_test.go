@@ -29,7 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/install"
 )
 
-// TestMain lets this program be called as the installed one may be.
+// TestMain lets the test binary run as the CNI plugin, as the installed binary can.
 func TestMain(m *testing.M) {
 	if os.Getenv("CNI_COMMAND") != "" {
 		main()
@@ -38,7 +38,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// bridge stands for the plugin that makes the network.
+// bridge is a fake primary CNI plugin.
 const bridge = `#!/bin/sh
 cat > /dev/null
 [ "$CNI_COMMAND" != ADD ] || echo '{"cniVersion":"1.0.0","ips":[{"address":"10.0.0.2/24"}]}'

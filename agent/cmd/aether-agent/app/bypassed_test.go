@@ -51,7 +51,7 @@ func TestBypassReporterKeepsOneEventUpToDate(t *testing.T) {
 	named := bypassedPods{count: 2, names: "shop/db,shop/web"}
 	unnamed := bypassedPods{count: 3}
 
-	g.Expect(poll(none, none, named, none)).To(BeEmpty(), "a result that does not last is not reported")
+	g.Expect(poll(none, none, named, none)).To(BeEmpty(), "a single poll with bypassed Pods is not reported")
 	first := poll(named, named)
 	g.Expect(first).To(report("2", named.names))
 	g.Expect(first[0].Message).To(HaveSuffix("until they are recreated: shop/db, shop/web"))
@@ -60,7 +60,7 @@ func TestBypassReporterKeepsOneEventUpToDate(t *testing.T) {
 	now = now.Add(agent.EventRepeatInterval)
 	repeated := poll(named)
 	g.Expect(repeated[0].LastTimestamp.Time).To(BeTemporally("==", now))
-	g.Expect(poll(unnamed, unnamed)).To(report("3", named.names), "the names outlast an outage of the container runtime")
+	g.Expect(poll(unnamed, unnamed)).To(report("3", named.names), "the names are kept during an outage of the container runtime")
 
 	r = &bypassReporter{client: c, node: "a"}
 	g.Expect(poll(none, none)).To(report("0", ""), "the agent of the next boot withdraws the report")
