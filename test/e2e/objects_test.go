@@ -39,8 +39,8 @@ func schedule(s v1alpha1.Schedule) change {
 	return func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = s }
 }
 
-// create makes a ScheduledMachine on a real node, and after the test waits until all
-// of it is gone. What is wrong with a node is told where the test failed.
+// create creates a ScheduledMachine on a real node. After the test, it reports the node's logs if the test failed, and waits until
+// everything is deleted.
 func create(name string, changes ...change) *v1alpha1.ScheduledMachine {
 	GinkgoHelper()
 	sm := environment.ScheduledMachine(cluster, name, changes...)
@@ -48,7 +48,7 @@ func create(name string, changes ...change) *v1alpha1.ScheduledMachine {
 	expectations.Create(ctx, env.Client, sm)
 	DeferCleanup(func() {
 		if n, err := env.Kubelets.Node(client.ObjectKeyFromObject(sm)); err == nil && CurrentSpecReport().Failed() {
-			AddReportEntry("programs of node "+name, n.Log())
+			AddReportEntry("logs of node "+name, n.Log())
 		}
 		Expect(client.IgnoreNotFound(env.Client.Delete(ctx, sm))).To(Succeed())
 		Eventually(expectations.Gone(ctx, env.Client, sm)).Should(BeTrue())
@@ -57,7 +57,7 @@ func create(name string, changes ...change) *v1alpha1.ScheduledMachine {
 	return sm
 }
 
-// createTainted is create, waiting until the taints are applied.
+// createTainted is like create, but waits until the taints are applied.
 func createTainted(name string, changes ...change) *v1alpha1.ScheduledMachine {
 	GinkgoHelper()
 	sm := create(name, changes...)
@@ -65,12 +65,12 @@ func createTainted(name string, changes ...change) *v1alpha1.ScheduledMachine {
 	return sm
 }
 
-// expectNothingOf holds where nothing that a ScheduledMachine had made is there.
+// expectNothingOf checks that no object of a ScheduledMachine remains.
 func expectNothingOf(sm *v1alpha1.ScheduledMachine) {
 	GinkgoHelper()
 	Expect(expectations.ChildKinds(ctx, env.Client, sm)(Default)).To(BeEmpty())
 	_, err := env.Kubelets.Node(client.ObjectKeyFromObject(sm))
-	Expect(err).To(HaveOccurred(), "the node should have gone")
+	Expect(err).To(HaveOccurred(), "the node should have been deleted")
 	Expect(workload.Client.Get(ctx, client.ObjectKey{Name: sm.Name}, &corev1.Node{})).To(expectations.BeNotFound)
 }
 
@@ -88,7 +88,7 @@ func machineUID(name string) func() types.UID {
 	}
 }
 
-// nodeOf is the Node of a ScheduledMachine.
+// nodeOf returns the Node of a ScheduledMachine.
 func nodeOf(sm *v1alpha1.ScheduledMachine) *corev1.Node {
 	GinkgoHelper()
 	n := &corev1.Node{}
@@ -96,7 +96,7 @@ func nodeOf(sm *v1alpha1.ScheduledMachine) *corev1.Node {
 	return n
 }
 
-// host is the node itself.
+// host returns the real node behind a Node object.
 func host(sm *v1alpha1.ScheduledMachine) *nodes.Node {
 	GinkgoHelper()
 	n, err := env.Kubelets.Node(client.ObjectKeyFromObject(sm))
@@ -104,7 +104,7 @@ func host(sm *v1alpha1.ScheduledMachine) *nodes.Node {
 	return n
 }
 
-// ourWrites are those of this provider's manager to a Node.
+// ourWrites returns the manager's writes to a Node.
 func ourWrites(node string) []controlplane.AuditEvent {
 	GinkgoHelper()
 	return expectations.Writes(workload.ControlPlane, expectations.ByManager, "nodes", client.ObjectKey{Name: node})

@@ -46,7 +46,7 @@ var _ = Describe("ScheduledMachines of one Cluster", expectations.Periodic, func
 		expectations.Edit(ctx, env.Client, early, environment.Taints("two=2:NoExecute", "three=3:PreferNoSchedule"))
 		Eventually(condition(early, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 		Expect(expectations.TaintsOf(nodeOf(early))).To(ConsistOf("two=2:NoExecute", "three=3:PreferNoSchedule"))
-		Expect(ourWrites("early")).To(HaveLen(1), "of the lists that were, none is worth a write")
+		Expect(ourWrites("early")).To(HaveLen(1), "only the last list of taints is written")
 		Expect(machineUID("late-node")()).To(BeEmpty())
 
 		By("opening the second window")

@@ -41,8 +41,7 @@ import (
 
 type podChange = func(*corev1.PodSpec)
 
-// tolerates lets a pod onto a Node with a taint, written as key=value:Effect, for ever
-// or for some seconds.
+// tolerates adds a toleration for a key=value:Effect taint, optionally with tolerationSeconds.
 func tolerates(text string, seconds ...int64) podChange {
 	return func(spec *corev1.PodSpec) {
 		taint := environment.ParseTaint(text)
@@ -54,12 +53,12 @@ func tolerates(text string, seconds ...int64) podChange {
 	}
 }
 
-// onNode lets a pod run on that Node alone.
+// onNode restricts a Pod to one Node.
 func onNode(name string) podChange {
 	return func(spec *corev1.PodSpec) { spec.NodeSelector = map[string]string{corev1.LabelHostname: name} }
 }
 
-// args are those of the program workload.
+// args sets the arguments of the workload container.
 func args(args ...string) podChange {
 	return func(spec *corev1.PodSpec) { spec.Containers[0].Args = args }
 }
@@ -72,7 +71,7 @@ func podSpec(changes ...podChange) corev1.PodSpec {
 	return spec
 }
 
-// createPod makes a pod and removes it after the test, without waiting for it.
+// createPod creates a Pod without waiting for it, and deletes it after the test.
 func createPod(name string, changes ...podChange) *corev1.Pod {
 	GinkgoHelper()
 	pod := &corev1.Pod{
@@ -83,7 +82,7 @@ func createPod(name string, changes ...podChange) *corev1.Pod {
 	return pod
 }
 
-// createIn makes an object in the workload cluster and removes it after the test.
+// createIn creates an object in the workload cluster, and deletes it after the test.
 func createIn(o client.Object) {
 	GinkgoHelper()
 	Expect(workload.Client.Create(ctx, o)).To(Succeed())
@@ -92,7 +91,7 @@ func createIn(o client.Object) {
 	})
 }
 
-// state says where a pod is and how it fares.
+// state summarizes a Pod's Node and status.
 func state(pod *corev1.Pod) func() string {
 	return func() string {
 		err := workload.Client.Get(ctx, client.ObjectKeyFromObject(pod), pod)
@@ -116,14 +115,14 @@ func isReady(pod *corev1.Pod) bool {
 	return gate.Readiness(pod).Status == corev1.ConditionTrue
 }
 
-// output is what a container printed, followed to its end.
+// output collects the log of a container until it exits.
 type output struct {
 	mu    sync.Mutex
 	lines []string
 	done  chan struct{}
 }
 
-// follow reads the log of a pod until the pod ends.
+// follow reads the log of a Pod until the Pod exits.
 func follow(pod *corev1.Pod) *output {
 	GinkgoHelper()
 	c, err := kubernetes.NewForConfig(workload.Config())
@@ -149,7 +148,7 @@ func (o *output) text() string {
 	return strings.Join(o.lines, "\n")
 }
 
-// between is the time from the first line with one text to the first with another.
+// between returns the time between the first log lines that contain each text.
 func (o *output) between(first, second string) time.Duration {
 	GinkgoHelper()
 	at := func(text string) time.Time {

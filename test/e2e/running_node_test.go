@@ -35,7 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
 
-// One Machine has all that can come over it: each Node takes long to start, and longer to go.
+// These specs share one Machine, because a real node is slow to start and to delete.
 var _ = Describe("A Node in its window", expectations.Periodic, Ordered, func() {
 	const evicts = "dedicated=ml:NoExecute"
 	labels := map[string]string{"pool": "lives"}
@@ -62,7 +62,7 @@ var _ = Describe("A Node in its window", expectations.Periodic, Ordered, func() 
 		expectations.Edit(ctx, env.Client, sm, environment.Taints(batch, evicts))
 		Eventually(state(intolerant)).Should(Or(Equal("terminating"), Equal("gone")))
 		Eventually(state(patient)).Should(Or(Equal("terminating"), Equal("gone")))
-		// The API server tells times to the second.
+		// API timestamps have a resolution of one second.
 		Expect(time.Since(edited)).To(BeNumerically(">=", patience-time.Second))
 		Eventually(state(intolerant)).Should(Equal("gone"))
 		Expect(log.text()).To(ContainSubstring("received SIGTERM"))
@@ -108,8 +108,8 @@ var _ = Describe("A Node in its window", expectations.Periodic, Ordered, func() 
 		AddReportEntry("from the crash to Node not Ready, by kube-controller-manager", noticed.Sub(crashed))
 		Eventually(condition(sm, v1alpha1.MachineReadyCondition)).ShouldNot(HavePrefix("True"))
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).ShouldNot(Equal("True/Ready"))
-		AddReportEntry("from there to the ScheduledMachine's conditions", time.Since(noticed))
-		Consistently(machineUID("lives")).Should(Equal(machine), "nobody asked for another one")
+		AddReportEntry("from Node not Ready to the ScheduledMachine's conditions", time.Since(noticed))
+		Consistently(machineUID("lives")).Should(Equal(machine), "the Machine is not replaced without a MachineHealthCheck")
 
 		By("creating a MachineHealthCheck")
 		expectations.Create(ctx, env.Client, &clusterv1.MachineHealthCheck{
@@ -138,7 +138,7 @@ var _ = Describe("A Node in its window", expectations.Periodic, Ordered, func() 
 		began := time.Now()
 		expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseTerminated)
 		Eventually(machineUID("lives")).Should(BeEmpty())
-		AddReportEntry("from killSwitch to the Machine's end", time.Since(began))
+		AddReportEntry("from killSwitch to the Machine's deletion", time.Since(began))
 		Eventually(expectations.ChildKinds(ctx, env.Client, sm)).Should(BeEmpty())
 		expectNothingOf(sm)
 	})

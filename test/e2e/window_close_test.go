@@ -74,7 +74,7 @@ func readyOn(app, node string) func() int {
 	}
 }
 
-// watched is what became of pods.
+// watched records the readiness and the deletion of Pods.
 type watched struct {
 	mu    sync.Mutex
 	ready map[string]bool // pods of the guarded app
@@ -175,8 +175,8 @@ var _ = Describe("A window that closes", func() {
 
 		seen.mu.Lock()
 		defer seen.mu.Unlock()
-		Expect(seen.least).To(Equal(1), "one disruption at a time, and one there was")
-		Expect(seen.gone["slow"].Sub(seen.asked["slow"])).To(BeNumerically(">=", full-time.Second), "its whole grace period")
+		Expect(seen.least).To(Equal(1), "the budget allows exactly one disruption at a time")
+		Expect(seen.gone["slow"].Sub(seen.asked["slow"])).To(BeNumerically(">=", full-time.Second), "the Pod gets its whole grace period")
 		Expect(logs["unhurried"].between("received SIGTERM", "exiting")).To(BeNumerically(">=", 3*time.Second))
 		for _, name := range moved {
 			Expect(logs[name].text()).To(ContainSubstring("received SIGTERM"), name)

@@ -67,8 +67,7 @@ var _ = Describe("A window that opens", expectations.Periodic, func() {
 	})
 })
 
-// watchUntainted looks at every version of a Node that is to come, and tells whether one was
-// Ready without declared taints.
+// watchUntainted watches every future version of a Node, and reports whether one was Ready without the declared taints.
 func watchUntainted(name string) func() bool {
 	GinkgoHelper()
 	var was atomic.Bool

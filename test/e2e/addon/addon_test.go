@@ -35,10 +35,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
 
-// multus is what Multus writes by default: a single plugin, which the runtime prefers to the base CNI's.
+// multus is Multus' default single-plugin configuration, which sorts before that of the primary CNI.
 const multus = "/etc/cni/net.d/00-multus.conf"
 
-// elsewhere is another folder than the runtime's.
+// elsewhere is a directory that the runtime does not use.
 const elsewhere = "/etc/cni/elsewhere"
 
 // readOnlyRecords breaks the agent: it becomes Ready, but rejects every Pod because it cannot record it.
@@ -71,7 +71,7 @@ var _ = Describe("An AetherAddon", Ordered, func() {
 		By("simulating that ten minutes have passed")
 		agents := &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name}}
 		expectations.Edit(ctx, north.Client, agents, func(ds *appsv1.DaemonSet) {
-			metav1.SetMetaDataAnnotation(&ds.ObjectMeta, "aged", "") // The API server takes times with another change alone.
+			metav1.SetMetaDataAnnotation(&ds.ObjectMeta, "aged", "") // The API server ignores an update that only changes managedFields timestamps.
 			for n := range ds.ManagedFields {
 				ds.ManagedFields[n].Time = &metav1.Time{Time: time.Now().Add(-10 * time.Minute)}
 			}
@@ -93,7 +93,7 @@ var _ = Describe("An AetherAddon", Ordered, func() {
 			Expect(s.closed()).To(BeFalse())
 		}
 		Eventually(rolledOut).Should(Equal("True/" + v1alpha1.RolledOutReason))
-		AddReportEntry("from then on to running pods in all clusters", time.Since(began))
+		AddReportEntry("from the fix to running Pods in all Clusters", time.Since(began))
 	})
 
 	It("stops a rollout at the first Cluster if the agent rejects every Pod, and quotes the error", func() {

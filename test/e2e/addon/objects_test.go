@@ -34,12 +34,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images"
 )
 
-// addon is the only AetherAddon here.
+// addon is the suite's only AetherAddon.
 func addon() *v1alpha1.AetherAddon {
 	return &v1alpha1.AetherAddon{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "aether"}}
 }
 
-// label has the Cluster selected, or no more.
+// label selects or deselects the Cluster.
 func (s *site) label(selected bool) {
 	GinkgoHelper()
 	expectations.Edit(ctx, env.Client, s.Cluster, func(c *clusterv1.Cluster) {
@@ -50,7 +50,7 @@ func (s *site) label(selected bool) {
 	})
 }
 
-// pause has the AetherAddon leave everything as it is, or no more.
+// pause pauses or unpauses the AetherAddon.
 func pause(paused bool) {
 	GinkgoHelper()
 	expectations.Edit(ctx, env.Client, addon(), func(a *v1alpha1.AetherAddon) {
@@ -61,7 +61,7 @@ func pause(paused bool) {
 	})
 }
 
-// state is what a condition of the cluster's AetherInstallation says, as Status/Reason.
+// state returns the Ready condition of the Cluster's AetherInstallation as Status/Reason.
 func (s *site) state() string {
 	installation := &v1alpha1.AetherInstallation{}
 	if err := env.Client.Get(ctx, client.ObjectKeyFromObject(s.Cluster), installation); err != nil {
@@ -70,7 +70,7 @@ func (s *site) state() string {
 	return environment.Condition(installation, v1alpha1.ReadyCondition)
 }
 
-// rolledOut is what the AetherAddon says of its rollout.
+// rolledOut returns the RolledOut condition of the AetherAddon.
 func rolledOut() string {
 	GinkgoHelper()
 	a := addon()
@@ -85,10 +85,10 @@ func (s *site) getNode() *corev1.Node {
 	return node
 }
 
-// closed says whether the Node has the startup taint.
+// closed reports whether the Node has the startup taint.
 func (s *site) closed() bool { return gate.Tainted(s.getNode()) }
 
-// createPod makes a pod that tolerates nothing.
+// createPod creates a Pod without tolerations.
 func (s *site) createPod() *corev1.Pod {
 	GinkgoHelper()
 	pod := &corev1.Pod{
@@ -99,7 +99,6 @@ func (s *site) createPod() *corev1.Pod {
 	return pod
 }
 
-// phase is where a pod stands.
 func (s *site) phase(pod *corev1.Pod) func() corev1.PodPhase {
 	return func() corev1.PodPhase {
 		GinkgoHelper()

@@ -38,7 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/nodes"
 )
 
-// site is a workload cluster with a node that bears its name.
+// site is a workload cluster with one node of the same name.
 type site struct {
 	*environment.Workload
 	node *nodes.Node

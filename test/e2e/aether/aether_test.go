@@ -39,10 +39,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/nodes"
 )
 
-// grace is how long a Node may be without an agent, as the contract says.
+// grace is the documented time that a Node may be without an agent.
 const grace = 30 * time.Second
 
-// The files that Aether has on a node, and the configuration that it edits.
+// Aether's files on a node, and the CNI configuration that it edits.
 const (
 	confDir  = "/etc/cni/net.d/"
 	conflist = confDir + "10-flannel.conflist"
@@ -67,7 +67,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Expect(aether.Apply(ctx, manifests.Base)).To(Succeed())
 		for i, n := range []*nodes.Node{one, two} {
 			Eventually(state(pods[i])).Should(Equal(running))
-			Expect(attached(pods[i], n)).To(BeTrue(), "it should have come through the chain")
+			Expect(attached(pods[i], n)).To(BeTrue(), "the Pod must have been attached by Aether's plugin")
 			Expect(isGated(n)()).To(BeFalse())
 			Expect(since(time.Time{}, n)[0].Spec.Taints).To(ContainElement(Satisfy(gate.Aether.Matches)))
 		}
@@ -108,7 +108,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Expect(aether.Client.Patch(ctx, ds, client.RawPatch(types.MergePatchType,
 			[]byte(`{"spec":{"template":{"metadata":{"annotations":{"rolled":"once"}}}}}`)))).To(Succeed())
 		Eventually(rolledOut).Should(Succeed())
-		AddReportEntry("the roll", time.Since(began))
+		AddReportEntry("the DaemonSet rollout", time.Since(began))
 		for _, n := range []*nodes.Node{one, two} {
 			Expect(agentOn(n).Annotations).To(HaveKeyWithValue("rolled", "once"))
 			Expect(since(began, n)).NotTo(ContainElement(HaveField("Spec.Taints", ContainElement(Satisfy(gate.Aether.Matches)))))
@@ -116,7 +116,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 	})
 
 	It("gates a Node whose Pods bypass the plugin, and names the conflicting file until it is removed", expectations.Periodic, func() {
-		// As Multus writes it where it is told nothing.
+		// This is Multus' default configuration.
 		const single = confDir + "00-multus.conf"
 		began := time.Now()
 		Expect(os.WriteFile(two.Path(single), []byte(
@@ -159,7 +159,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 			ContainSubstring(`plugin type="aether-cni"`),
 			ContainSubstring("the Aether agent on this node does not answer on /run/aether/cni.sock: the agent has exited"),
 		)))
-		Expect(networkReady(two)).To(BeTrue(), "the kubelet would start no pod at all")
+		Expect(networkReady(two)).To(BeTrue(), "without a ready network, the kubelet would not start Aether's own Pods either")
 		Eventually(state(ours)).Should(Equal(running))
 		Expect(state(pod)()).To(Equal("pending"))
 		relent()
@@ -174,7 +174,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		began := time.Now()
 		relent := blockAgent(one)
 		Eventually(isGated(one)).Should(BeTrue())
-		AddReportEntry("from the agent's end to the taint", time.Since(began))
+		AddReportEntry("from the agent's exit to the taint", time.Since(began))
 		Expect(time.Since(began)).To(BeNumerically(">=", grace))
 
 		young := createPod(metav1.NamespaceDefault, one)
@@ -189,8 +189,8 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		letGuardLeadFrom(two)
 		boot, err := cluster.Reboot(ctx, aether.Client, one)
 		Expect(err).NotTo(HaveOccurred())
-		AddReportEntry("from the first word of the kubelet to the taint", boot.Tainted-boot.Reported)
-		AddReportEntry("from there to the last pod that was bound before the agent served", boot.Bound-boot.Reported)
+		AddReportEntry("from the kubelet's first report to the taint", boot.Tainted-boot.Reported)
+		AddReportEntry("from that report to the last Pod that was bound before the agent was serving", boot.Bound-boot.Reported)
 		Expect(boot.Tainted).To(BeNumerically("<", boot.Reported+grace), "a reboot has no grace period")
 		pod := createPod(metav1.NamespaceDefault, one)
 		Eventually(state(pod)).Should(Equal(running))

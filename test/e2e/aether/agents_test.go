@@ -39,7 +39,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/nodes"
 )
 
-// agentOn is the Pod of the agent of a node, the oldest where there are two; nil: none.
+// agentOn returns the oldest agent Pod on a node, or nil.
 func agentOn(n *nodes.Node) *corev1.Pod {
 	GinkgoHelper()
 	pods := &corev1.PodList{}
@@ -54,8 +54,7 @@ func agentOn(n *nodes.Node) *corev1.Pod {
 	return oldest
 }
 
-// blockAgent kills the agent of a node, and keeps the next one, which the kubelet starts, from serving
-// until relent is called: it waits for a lock, as it would for an agent that does not end.
+// blockAgent kills a node's agent, and holds the lock that its replacement needs to serve, until relent is called.
 func blockAgent(n *nodes.Node) (relent func()) {
 	GinkgoHelper()
 	folder, err := os.Open(n.Path(agent.RunDir))
@@ -72,7 +71,7 @@ func blockAgent(n *nodes.Node) (relent func()) {
 	return relent
 }
 
-// attached says whether the agent of a node has a pod on its record.
+// attached reports whether a node's agent has recorded an attachment for the Pod.
 func attached(pod *corev1.Pod, n *nodes.Node) bool {
 	GinkgoHelper()
 	files, err := filepath.Glob(n.Path(agent.RunDir + "/attachments/*.json"))
@@ -89,7 +88,7 @@ func attached(pod *corev1.Pod, n *nodes.Node) bool {
 	return false
 }
 
-// rolledOut holds once the DaemonSet's Pods are those that it asks for now, and Ready.
+// rolledOut succeeds once all Pods of the DaemonSet are up to date and Ready.
 func rolledOut(g Gomega) {
 	ds := &appsv1.DaemonSet{}
 	g.Expect(aether.Client.Get(ctx, client.ObjectKey{Namespace: agent.Namespace, Name: agent.Name}, ds)).To(Succeed())
@@ -101,7 +100,7 @@ func rolledOut(g Gomega) {
 	g.Expect(pods.Items).To(HaveLen(2))
 }
 
-// letGuardLeadFrom has the guard lead whose Pod is on a node.
+// letGuardLeadFrom makes the guard on the given node the leader.
 func letGuardLeadFrom(n *nodes.Node) {
 	GinkgoHelper()
 	Eventually(func(g Gomega) {

@@ -31,7 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/nodes"
 )
 
-// flannelOn is the Pod of flannel on a node; nil: there is none that stays.
+// flannelOn returns the flannel Pod on a node, or nil if it is missing or terminating.
 func flannelOn(n *nodes.Node) *corev1.Pod {
 	GinkgoHelper()
 	pods := &corev1.PodList{}
@@ -44,7 +44,7 @@ func flannelOn(n *nodes.Node) *corev1.Pod {
 	return nil
 }
 
-// connect has a pod connect to another one, and returns what it says of that.
+// connect makes one Pod connect to another, and returns the result that it reports.
 func connect(from *corev1.Pod, on *nodes.Node, to *corev1.Pod) func() (string, error) {
 	return func() (string, error) {
 		request, err := http.NewRequestWithContext(ctx, http.MethodGet,

@@ -36,14 +36,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/versions"
 )
 
-// version is one that a Node has had.
+// version is one observed version of a Node.
 type version struct {
 	*corev1.Node
 	// seen is when this suite saw it.
 	seen time.Time
 }
 
-// history holds all versions of all Nodes, the oldest first.
+// history holds all versions of all Nodes, oldest first.
 var history struct {
 	sync.Mutex
 	versions []version
@@ -62,7 +62,7 @@ func watchNodes() {
 	DeferCleanup(stop)
 }
 
-// since are the versions that a Node has had from then until now.
+// since returns the versions that a Node has had since the given time.
 func since(then time.Time, of *nodes.Node) []version {
 	GinkgoHelper()
 	var found []version
@@ -83,7 +83,7 @@ func getNode(n *nodes.Node) *corev1.Node {
 	return node
 }
 
-// ready says whether a Node is there and Ready.
+// ready reports whether a Node exists and is Ready.
 func ready(n *nodes.Node) func() bool {
 	return func() bool {
 		node := &corev1.Node{}
@@ -92,12 +92,12 @@ func ready(n *nodes.Node) func() bool {
 	}
 }
 
-// isGated says whether a Node has the startup taint.
+// isGated reports whether a Node has the startup taint.
 func isGated(n *nodes.Node) func() bool {
 	return func() bool { return gate.Tainted(getNode(n)) }
 }
 
-// addStartupTaint puts the startup taint on a Node, as a person may.
+// addStartupTaint adds the startup taint to a Node, as a user would.
 func addStartupTaint(n *nodes.Node) {
 	GinkgoHelper()
 	Eventually(func() (*corev1.Node, error) {

@@ -32,7 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/nodes"
 )
 
-// createPod makes a pod that may run on one node alone and tolerates nothing.
+// createPod creates a Pod without tolerations that can run on only one node.
 func createPod(namespace string, on *nodes.Node) *corev1.Pod {
 	GinkgoHelper()
 	pod := cluster.PodFor(on.Name())
@@ -41,7 +41,7 @@ func createPod(namespace string, on *nodes.Node) *corev1.Pod {
 	return pod
 }
 
-// state says how a pod fares.
+// state returns a function that summarizes the status of a Pod.
 func state(pod *corev1.Pod) func() string {
 	return func() string {
 		if err := aether.Client.Get(ctx, client.ObjectKeyFromObject(pod), pod); err != nil {
@@ -57,7 +57,7 @@ func state(pod *corev1.Pod) func() string {
 	}
 }
 
-// running is the state of a pod that has never stopped.
+// running is the state of a Pod that has never restarted.
 const running = "ready after 0 restarts"
 
 func isReady(pod *corev1.Pod) bool {

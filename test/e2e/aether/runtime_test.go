@@ -31,12 +31,11 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/nodes"
 )
 
-// besideRange begins the addresses of networkBeside.
+// besideRange is the address prefix of the network that useDropInNetwork configures.
 const besideRange = "10.245.0."
 
-// useDropInNetwork has the Pods of a node networked as CNI 1.1 allows it, until the spec ends: the list has no
-// plugins, for they are in the folder beside it. It returns once ours is the last there. Only containerd 2
-// takes such a list, and asks plugins for their status.
+// useDropInNetwork switches a node to a CNI 1.1 configuration whose plugins are in a drop-in directory, until the spec ends. It
+// returns once Aether's plugin is last in the chain. Only containerd 2 supports this format and the STATUS command.
 func useDropInNetwork(n *nodes.Node) {
 	GinkgoHelper()
 	const list, folder = confDir + "00-beside.conflist", confDir + "beside/"
@@ -52,7 +51,7 @@ func useDropInNetwork(n *nodes.Node) {
 	Eventually(n.Path(folder + "zz-" + agent.PluginType + ".conf")).Should(BeARegularFile())
 }
 
-// networkReady is what the kubelet is told when it asks the runtime of a node whether Pods can have a network.
+// networkReady returns the runtime's NetworkReady condition, as the kubelet sees it.
 func networkReady(n *nodes.Node) bool {
 	GinkgoHelper()
 	conn, err := grpc.NewClient("unix://"+n.Path("/run/containerd/containerd.sock"), grpc.WithTransportCredentials(insecure.NewCredentials()))

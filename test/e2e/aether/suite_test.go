@@ -61,7 +61,7 @@ var _ = BeforeSuite(func(setup SpecContext) {
 	Expect(err).NotTo(HaveOccurred())
 	two, err = aether.AddNode(ctx, "two", func(o *nodes.Options) {
 		o.Runtime = runtimes
-		// The plugins that are beside it know CNI 1.1, unlike Debian's.
+		// The plugins that come with containerd 2 support CNI 1.1, unlike Debian's.
 		o.Containerd = "[plugins.\"io.containerd.grpc.v1.cri\".cni]\nbin_dirs = [\"/run/runtime\", \"/opt/cni/bin\"]\n"
 	})
 	Expect(err).NotTo(HaveOccurred())

@@ -46,7 +46,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 )
 
-// old is a plugin of before CNI 1.0 that one has to run to know that.
+// old is a plugin that supports only CNI versions before 1.0. Only running it reveals that.
 const old = `#!/bin/sh
 if [ "$CNI_COMMAND" = VERSION ]; then echo '{"cniVersion":"0.4.0","supportedVersions":["0.3.1","0.4.0"]}'; else exec %s; fi
 `
@@ -82,22 +82,22 @@ func TestAgentReadinessMatchesCRIONetworkSelection(t *testing.T) {
 				outcome = "may be another than the first"
 				g.Expect(n.logged()).To(MatchRegexp(`"files"=\S+ .*-%s[.]`, network))
 			}
-		}, "30s", "100ms").Should(Succeed(), "seed %d, CRI-O is told to use %q of\n%s", seed, n.told, n.text)
+		}, "30s", "100ms").Should(Succeed(), "seed %d, CRI-O is configured to use %q from\n%s", seed, n.told, n.text)
 		outcomes[outcome]++
 	}
 	t.Log(outcomes)
-	p.Expect(outcomes).To(HaveLen(5), "the seeds have each of them")
+	p.Expect(outcomes).To(HaveLen(5), "the seeds must cover every outcome")
 }
 
-// plugin is ours, with what of the agent answers it, for all nodes.
+// plugin is Aether's CNI plugin and the server that answers it. All nodes share it.
 type plugin struct {
 	*testing.T
 	*WithT
 	server.Verify
 	dir, path string
-	// runtimes is the folder of CRI-O's part, flannel that of a plugin of before CNI 1.0.
+	// runtimes is the directory of the crio binary. flannel is the directory of a plugin that predates CNI 1.0.
 	runtimes, flannel string
-	// asked has the names of the Pods that it was called for.
+	// asked holds the names of the Pods that the plugin was called for.
 	asked sync.Map
 }
 
@@ -113,34 +113,35 @@ func startAgent(t *testing.T) *plugin {
 	p.Expect(err).NotTo(HaveOccurred())
 	p.flannel, err = binaries.EnsureFlannel(t.Context(), os.Stderr)
 	p.Expect(err).NotTo(HaveOccurred())
-	p.dir, err = os.MkdirTemp("", "crio") // Not t.TempDir: the path of a socket has to be short.
+	p.dir, err = os.MkdirTemp("", "crio") // Avoid t.TempDir, because a socket path must be short.
 	p.Expect(err).NotTo(HaveOccurred())
 	t.Cleanup(func() { p.Expect(os.RemoveAll(p.dir)).To(Succeed()) })
 
 	cni := &server.Server{Socket: filepath.Join(p.dir, "cni.sock"), Dir: filepath.Join(p.dir, "attachments"), Network: p}
 	p.run(cni.Run)
 	p.path = filepath.Join(p.dir, agent.PluginType)
-	// No linkonce is to keep it: with another socket it is another program each time.
+	// Bypass linkonce, because the socket path makes each binary different.
 	output, err := exec.CommandContext(t.Context(), "go", "build", "-toolexec=", "-ldflags", "-X main.socket="+cni.Socket, "-o", p.path, "../../../agent/cmd/aether-cni").CombinedOutput()
 	p.Expect(err).NotTo(HaveOccurred(), string(output))
 	return p
 }
 
-// run runs a part of the agent until the test ends.
+// run runs a component of the agent until the test ends.
 func (p *plugin) run(part func(context.Context) error) {
 	ended := make(chan error, 1)
 	go func() { ended <- part(p.Context()) }()
 	p.Cleanup(func() { p.Expect(<-ended).To(Succeed()) })
 }
 
-// node has folders of its own, whose programs are loopback, old, flannel and, in a second folder that the agent does not have, far.
+// node has its own CNI directories, with the plugins loopback, old and flannel. The plugin far is in a second directory, which the
+// agent cannot see.
 type node struct {
 	*plugin
 	dir, conf string
 	bins      []string
-	// told is the network that CRI-O is told to use, if any, and text what was written.
+	// told is the network that CRI-O is configured to use, if any. text holds the configurations that were written.
 	told, text string
-	// before is the network of a Pod from before the installation.
+	// before is the network that a Pod got before the installation.
 	before string
 	keeper *conflist.Keeper
 	names  io.Writer
@@ -186,7 +187,7 @@ func (p *plugin) startNode(r *rand.Rand) *node {
 	return n
 }
 
-// configure writes up to four configurations. Each has a network of its own, whose name ends that of the file.
+// configure writes up to four configurations. Each has its own network, whose name is the end of the file name.
 func (n *node) configure(r *rand.Rand) {
 	pick := func(of ...string) string { return of[r.IntN(len(of))] }
 	program := func() string {
@@ -223,32 +224,32 @@ func (n *node) write(name, text string) {
 	}
 }
 
-// visible says whether files alone tell which configuration CRI-O uses, and we have them all.
+// visible reports whether the agent can tell from the files alone which configuration CRI-O uses.
 func (n *node) visible() bool {
 	return len(n.bins) == 1 && !strings.Contains(n.text, `"old"`) && !strings.Contains(n.text, "9.0.0")
 }
 
-// startCRIO has Pods networked by a process with a network of its own, until the test ends.
+// startCRIO runs CRI-O's CNI library in its own network namespace until the test ends.
 func (n *node) startCRIO() {
 	crio := exec.CommandContext(n.Context(), "unshare", append([]string{"--net", filepath.Join(n.runtimes, "crio"), n.told, n.conf, filepath.Join(n.dir, "cache")}, n.bins...)...)
-	crio.Env = append(os.Environ(), "CNI_NETNS_OVERRIDE=1") // Plugins refuse to network themselves without it.
+	crio.Env = append(os.Environ(), "CNI_NETNS_OVERRIDE=1") // Otherwise, plugins refuse to configure their own namespace.
 	crio.Stderr = n.Output()
 	names, err := crio.StdinPipe()
 	n.Expect(err).NotTo(HaveOccurred())
 	made, err := crio.StdoutPipe()
 	n.Expect(err).NotTo(HaveOccurred())
 	n.Expect(crio.Start()).To(Succeed())
-	n.Cleanup(func() { _ = crio.Wait() }) // It is killed.
+	n.Cleanup(func() { _ = crio.Wait() }) // The test's context kills it.
 	n.names, n.made = names, bufio.NewScanner(made)
 }
 
-// createPod returns the name of the Pod's network, and whether the Pod came through our plugin.
+// createPod returns the name of the Pod's network, and whether Aether's plugin was called.
 func (n *node) createPod() (network string, through bool) {
 	n.pods++
 	name := fmt.Sprintf("%s-%d", filepath.Base(n.dir), n.pods)
 	_, err := fmt.Fprintln(n.names, name)
 	n.Expect(err).NotTo(HaveOccurred())
-	n.Expect(n.made.Scan()).To(BeTrue(), "CRI-O has ended")
+	n.Expect(n.made.Scan()).To(BeTrue(), "CRI-O has exited")
 	_, through = n.asked.Load(name)
 	return n.made.Text(), through
 }

@@ -56,7 +56,7 @@ func selecting(expression string) string {
 	return fmt.Sprintf("{clusterSelector: {matchExpressions: [%s]}}", expression)
 }
 
-// addonRules are for AetherAddons alone.
+// addonRules apply only to AetherAddons.
 var addonRules = []rule{
 	{
 		name: "clusterSelector is a label selector",
@@ -85,7 +85,7 @@ var addonRules = []rule{
 	},
 }
 
-// installationRules are for AetherInstallations alone.
+// installationRules apply only to AetherInstallations.
 var installationRules = []rule{
 	{
 		name:    "the name equals clusterName",
@@ -112,7 +112,7 @@ var installationRules = []rule{
 	},
 }
 
-// aetherRules are for both: what one accepts the other does.
+// aetherRules apply to both AetherAddons and AetherInstallations.
 var aetherRules = []rule{
 	images("agent"),
 	images("guard"),

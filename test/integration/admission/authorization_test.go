@@ -35,7 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
 
-// may is a rule of RBAC.
+// may returns an RBAC rule.
 func may(verb, group, resource string, names ...string) rbacv1.PolicyRule {
 	return rbacv1.PolicyRule{Verbs: []string{verb}, APIGroups: []string{group}, Resources: []string{resource}, ResourceNames: names}
 }
@@ -46,8 +46,7 @@ var (
 	createHostMachines   = may("create", "infrastructure.cluster.x-k8s.io", "hostmachines")
 )
 
-// user is the client of somebody who may do anything with ScheduledMachines in the
-// namespace default, and what the rules say there.
+// user returns the client of a user with full access to ScheduledMachines in the default namespace, plus the given rules.
 func user(ctx context.Context, name string, rules ...rbacv1.PolicyRule) client.Client {
 	GinkgoHelper()
 	rules = append(rules, may("*", "5spot.finos.org", "scheduledmachines"), may("*", "5spot.finos.org", "scheduledmachines/status"))
@@ -62,7 +61,7 @@ func user(ctx context.Context, name string, rules ...rbacv1.PolicyRule) client.C
 	return c
 }
 
-// grant allows a user what the rules say, in a namespace.
+// grant gives a user the RBAC rules in a namespace.
 func grant(ctx context.Context, namespace, user string, rules ...rbacv1.PolicyRule) {
 	GinkgoHelper()
 	meta := metav1.ObjectMeta{Namespace: namespace, Name: user}
@@ -74,7 +73,7 @@ func grant(ctx context.Context, namespace, user string, rules ...rbacv1.PolicyRu
 	})).To(Succeed())
 }
 
-// refusedBecause matches an error by which the authorization policy refused.
+// refusedBecause matches a rejection by the authorization policy.
 func refusedBecause(message string) OmegaMatcher {
 	return And(
 		WithTransform(apierrors.IsForbidden, BeTrue()),

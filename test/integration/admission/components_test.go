@@ -36,10 +36,10 @@ import (
 
 const manager = "system:serviceaccount:caap5spot-system:caap5spot-manager"
 
-// components are what users install.
+// components holds the objects of the components manifest.
 var components []*unstructured.Unstructured
 
-// apply applies an object as a tool does, and returns it as it was answered.
+// apply applies an object server-side, and returns the response.
 func apply(ctx context.Context, object *unstructured.Unstructured) *unstructured.Unstructured {
 	GinkgoHelper()
 	applied := object.DeepCopy()
@@ -47,7 +47,7 @@ func apply(ctx context.Context, object *unstructured.Unstructured) *unstructured
 	return applied
 }
 
-// mayManager asks whether the manager may do something.
+// mayManager reports whether RBAC allows the manager an action.
 func mayManager(ctx context.Context, verb, group, resource string) bool {
 	GinkgoHelper()
 	review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
@@ -62,7 +62,7 @@ var _ = Describe("The components", func() {
 	It("do not change when applied again", func(ctx context.Context) {
 		for _, object := range components {
 			first := apply(ctx, object)
-			// Those that a controller writes to change by themselves.
+			// Compare generations, because controllers change the resourceVersion of some objects.
 			Expect(apply(ctx, object).GetGeneration()).To(Equal(first.GetGeneration()), object.GetName())
 		}
 	})
@@ -84,7 +84,7 @@ var _ = Describe("The components", func() {
 			Eventually(mayManager).WithContext(ctx).WithArguments(verb, "bootstrap.cluster.x-k8s.io", "kubeadmconfigs").Should(BeTrue(), verb)
 			Eventually(mayManager).WithContext(ctx).WithArguments(verb, "cluster.x-k8s.io", "machines").Should(BeTrue(), verb)
 		}
-		// To delete is what OwnerReferencesPermissionEnforcement asks of whoever adds an owner.
+		// OwnerReferencesPermissionEnforcement requires the delete permission to add an owner reference.
 		for _, verb := range []string{"get", "patch", "delete"} {
 			Eventually(mayManager).WithContext(ctx).WithArguments(verb, "5spot.finos.org", "scheduledmachines").Should(BeTrue(), verb)
 			Eventually(mayManager).WithContext(ctx).WithArguments(verb, "infrastructure.cluster.x-k8s.io", "dockermachinetemplates").Should(BeTrue(), verb)

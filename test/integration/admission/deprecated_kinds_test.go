@@ -49,7 +49,7 @@ var _ = Describe("A ScheduledMachine with deprecated provider kinds", func() {
 		}
 		for _, spec := range []string{
 			"{}",
-			// Of k0smotron these are the latest.
+			// v1beta1 is the latest version of k0smotron's kinds.
 			"{bootstrapSpec: {apiVersion: bootstrap.cluster.x-k8s.io/v1beta1, kind: K0sWorkerConfig}}",
 			"{infrastructureSpec: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: RemoteMachine}}",
 		} {

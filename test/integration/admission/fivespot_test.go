@@ -30,8 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
 
-// A manifest for the 5-Spot controller's v1alpha1 that uses every field of it that is
-// part of this API.
+// A 5-Spot v1alpha1 manifest that sets every field that this API supports.
 const fiveSpot = `
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledMachine
@@ -83,8 +82,7 @@ spec:
   killSwitch: false
 `
 
-// The same with an explicit null wherever 5-Spot's schema takes one: where it says
-// nullable, and where it has a default.
+// The same manifest with an explicit null in each field that is nullable or has a default in 5-Spot's schema.
 const fiveSpotNulls = `
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledMachine
@@ -158,7 +156,7 @@ var _ = Describe("A manifest for 5-Spot's v1alpha1", func() {
 			DeferCleanup(func(ctx context.Context) { expectations.Delete(ctx, admin, object) })
 			Expect(apply().GetGeneration()).To(Equal(first.GetGeneration()), "a second apply changes nothing")
 
-			Expect(admin.Get(ctx, client.ObjectKeyFromObject(object), &v1alpha1.ScheduledMachine{})).To(Succeed(), "and the controller can read it")
+			Expect(admin.Get(ctx, client.ObjectKeyFromObject(object), &v1alpha1.ScheduledMachine{})).To(Succeed(), "the controller must be able to decode the object")
 		})
 	}
 

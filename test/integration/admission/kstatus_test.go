@@ -31,12 +31,12 @@ import (
 var _ = Describe("Tools that use kstatus", func() {
 	for kind, table := range tables {
 		if kind == "ScheduleOverride" {
-			continue // Its ScheduledMachine tells of it.
+			continue // Its ScheduledMachine reports its status.
 		}
 		It("wait for a new "+kind+" until its controller has told of it", func(ctx context.Context) {
 			const tool = client.FieldOwner("kustomize-controller")
 			manifest := parse(table.valid)
-			manifest.SetName("production") // The Cluster's, which an AetherInstallation bears.
+			manifest.SetName("production") // An AetherInstallation must have the name of its Cluster.
 			apply := func() string {
 				GinkgoHelper()
 				object := manifest.DeepCopy()
@@ -54,8 +54,8 @@ var _ = Describe("Tools that use kstatus", func() {
 			apply()
 			DeferCleanup(func(ctx context.Context) { Expect(admin.Delete(ctx, manifest.DeepCopy())).To(Succeed()) })
 			expectSeen(status.InProgressStatus)
-			again := apply() // Its write stores what was a default before.
-			Expect(apply()).To(Equal(again), "what is applied again is no change")
+			again := apply() // This write stores the defaults.
+			Expect(apply()).To(Equal(again), "a repeated apply changes nothing")
 			expectSeen(status.InProgressStatus)
 			Expect(admin.Status().Patch(ctx, object, client.RawPatch(types.MergePatchType, []byte(`{"status":{"observedGeneration":1}}`)))).To(Succeed())
 			expectSeen(status.CurrentStatus)

@@ -29,8 +29,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// valid breaks no rule and uses nothing but what is required. What follows from a change
-// to it follows from that change.
+// valid is a minimal valid ScheduledMachine, so any rejection is caused by the test's change.
 const valid = `
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledMachine
@@ -52,11 +51,10 @@ spec:
     spec: {}
 `
 
-// with is the valid ScheduledMachine with another spec, as changed says.
+// with returns the valid ScheduledMachine with a patched spec. See changed for the patch format.
 func with(specPatch string) *unstructured.Unstructured { return changed(valid, specPatch) }
 
-// changed is a manifest after a JSON merge patch (RFC 7396) of its spec, written in YAML:
-// lists are replaced, null takes a field away.
+// changed applies a JSON merge patch (RFC 7396), written in YAML, to the spec of a manifest. Lists are replaced, and null removes a field.
 func changed(manifest, specPatch string) *unstructured.Unstructured {
 	GinkgoHelper()
 	base, err := yaml.YAMLToJSON([]byte(manifest))
@@ -68,7 +66,7 @@ func changed(manifest, specPatch string) *unstructured.Unstructured {
 	return parse(string(merged))
 }
 
-// parse reads a manifest as it is, explicit nulls included.
+// parse decodes a manifest, and keeps explicit nulls.
 func parse(manifest string) *unstructured.Unstructured {
 	GinkgoHelper()
 	object := &unstructured.Unstructured{}
@@ -76,12 +74,12 @@ func parse(manifest string) *unstructured.Unstructured {
 	return object
 }
 
-// try asks the API server whether it would take the object, and stores nothing.
+// try creates the object in a dry run.
 func try(ctx context.Context, c client.Client, object client.Object) error {
 	return c.Create(ctx, object.DeepCopyObject().(client.Object), client.DryRunAll, client.FieldValidation("Strict"))
 }
 
-// answers are what the API server has said to specs of the tables, by manifest.
+// answers caches the results of dryRunSpec.
 var answers = map[string]error{}
 
 // dryRunSpec creates a manifest with a patched spec in a dry run, and caches the result.

@@ -33,14 +33,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 )
 
-// celRule is a rule in the CRD, at the field that its refusals name.
+// celRule is a CEL rule of a CRD, with the field that its error names.
 type celRule struct{ field, message string }
 
 // celRules lists the rules below a field of the schema. List indices are [].
 func celRules(field string, s apiextensionsv1.JSONSchemaProps) []celRule {
 	var all []celRule
 	for _, rule := range s.XValidations {
-		// A transition cannot be refused on creation; update_test.go tries the one there is.
+		// Transition rules do not apply on creation. update_test.go covers them.
 		if !strings.Contains(rule.Rule, "oldSelf") {
 			all = append(all, celRule{field: strings.TrimPrefix(field+rule.FieldPath, "."), message: rule.Message})
 		}
@@ -54,7 +54,7 @@ func celRules(field string, s apiextensionsv1.JSONSchemaProps) []celRule {
 	return all
 }
 
-// An API server ends the evaluation of rules that cost too much, and then refuses.
+// The API server rejects an object if its rules exceed the CEL cost budget.
 var _ = Describe("The largest ScheduledMachine that the rules allow", func() {
 	It("is accepted", func(ctx context.Context) {
 		prefix := strings.Repeat("a.", 126) + "a/"

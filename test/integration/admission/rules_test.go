@@ -28,14 +28,14 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 )
 
-// rule is a rule of the API with manifests on both sides of it, as patches of the spec.
+// rule is a validation rule, with spec patches that it accepts and rejects.
 type rule struct {
 	name    string
 	accepts []string
 	refuses []refusal
 }
 
-// refusal is a manifest with what its refusal must say: the field, and what to write.
+// refusal is a spec patch that must be rejected, with the texts that the error must contain.
 type refusal struct {
 	spec    string
 	message []string
@@ -68,7 +68,7 @@ const (
 	labelValueRemedy  = `use at most 63 letters, digits, "-", "_" or ".", beginning and ending with a letter or digit`
 )
 
-// template replaces one of the embedded specs by a reference.
+// template returns a patch that replaces an embedded spec with a template reference.
 func template(of, apiGroup, kind, name string) string {
 	return fmt.Sprintf("{%[1]sSpec: null, %[1]sRef: {apiGroup: %[2]q, kind: %[3]q, name: %[4]q}}", of, apiGroup, kind, name)
 }
@@ -500,7 +500,7 @@ func oneOf(child, templateKind string) rule {
 	}
 }
 
-// groups are refused in the bootstrap place and in the infrastructure place.
+// groups returns a rejected case for each API group, as both the bootstrap and the infrastructure object.
 func groups(manifest func(of, group, kind string) string, field, suffix string, remedies map[string]string) []refusal {
 	var all []refusal
 	for group, remedy := range remedies {
@@ -521,7 +521,7 @@ func metadata(field string, in func(string) string) rule {
 		name: field + " holds labels and annotations of one's own",
 		accepts: []string{
 			in("{labels: {team: '', example.com/team: A_1.b}, annotations: {team: any thing, Example.com/Team: ''}}"),
-			// 5-Spot's own example: the reserved prefixes are no domains whose subdomains are reserved too.
+			// This is 5-Spot's own example. Subdomains of a reserved prefix are not reserved.
 			in("{labels: {node-role.kubernetes.io/worker: '', topology.kubernetes.io/zone: zone-a}}"),
 			in("{annotations: {5spot.finos.org/scheduled-by: office}, labels: {5spot.finos.org/scheduled-by: office}}"),
 			in("{labels: {" + x(63) + ": " + x(63) + "}}"),
@@ -546,7 +546,7 @@ func metadata(field string, in func(string) string) rule {
 	return r
 }
 
-// table is what there is to show of a kind.
+// table holds a valid manifest of one kind, and the rules to test on it.
 type table struct {
 	valid string
 	rules []rule

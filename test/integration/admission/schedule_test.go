@@ -31,7 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// What the API server takes the controller understands, and the other way round.
+// The API server and the controller must accept exactly the same schedules.
 var _ = Describe("The API server and the controller's schedule validation agree on", func() {
 	for name, values := range map[string][]string{
 		"{daysOfWeek: [%q], hoursOfDay: ['9']}": {
@@ -93,13 +93,13 @@ var _ = Describe("The API server and the controller's schedule validation agree 
 				err := try(ctx, admin, object)
 				if verdict == nil {
 					accepted++
-					Expect(err).NotTo(HaveOccurred(), "the API server refuses %s, which schedule.NewPlan accepts", manifest)
+					Expect(err).NotTo(HaveOccurred(), "the API server rejects %s, which schedule.NewPlan accepts", manifest)
 				} else {
 					refused++
-					Expect(err).To(HaveOccurred(), "the API server accepts %s, which schedule.NewPlan refuses: %v", manifest, verdict)
+					Expect(err).To(HaveOccurred(), "the API server accepts %s, which schedule.NewPlan rejects: %v", manifest, verdict)
 				}
 			}
-			// A table with one verdict alone shows nothing.
+			// The table must contain both accepted and rejected values.
 			Expect(accepted).To(BeNumerically(">", 0))
 			Expect(refused).To(BeNumerically(">", 0))
 		})

@@ -40,7 +40,7 @@ spec:
   hoursOfDay: ["9-17"]
 `
 
-// sharedScheduleRules are those of a ScheduledMachine's schedule, of which a SharedSchedule may have all but ref.
+// sharedScheduleRules are the rules of a ScheduledMachine's schedule, except that ref is not allowed.
 func sharedScheduleRules() []rule {
 	inSpec := func(text string) string {
 		return strings.TrimSuffix(strings.TrimPrefix(text, "{schedule: "), "}")
@@ -86,7 +86,7 @@ var _ = It("A reference to a SharedSchedule in another namespace requires permis
 	stored := with(refers)
 	stored.SetName("takes")
 	expectations.Create(ctx, admin, stored)
-	Expect(dryRunPatch(ctx, c, stored, `{"spec":{"killSwitch":true}}`)).To(Succeed(), "what was there before is not asked for")
+	Expect(dryRunPatch(ctx, c, stored, `{"spec":{"killSwitch":true}}`)).To(Succeed(), "an unchanged reference needs no permission")
 	Expect(dryRunPatch(ctx, c, stored, `{"spec":{"schedule":{"ref":{"name":"other"}}}}`)).To(MatchError(ContainSubstring("SharedSchedules: kube-public/other")))
 
 	grant(ctx, "kube-public", "takes", may("get", "5spot.finos.org", "sharedschedules", "office-hours"))

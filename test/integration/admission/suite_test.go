@@ -36,7 +36,7 @@ import (
 )
 
 var (
-	// cluster has the components, and had the CRDs without rules before.
+	// cluster has the components installed. It starts with CRDs that have no validation rules.
 	cluster *controlplane.ControlPlane
 	admin   client.Client
 )
@@ -44,7 +44,7 @@ var (
 func TestAdmission(t *testing.T) { expectations.Run(t, "Admission", expectations.MainPath) }
 
 var _ = BeforeSuite(func(ctx context.Context) {
-	// The controller manager fills the role of ours that is aggregated.
+	// The controller manager aggregates the manager's ClusterRole.
 	cluster, admin = expectations.StartServer(controlplane.Options{Name: "admission", ControllerManager: true})
 	ours := config.CRDs()
 	for i := range ours {
@@ -53,7 +53,7 @@ var _ = BeforeSuite(func(ctx context.Context) {
 	Expect(crds.Install(ctx, cluster.Config(), ours...)).To(Succeed())
 	broken, unknown = storeBroken(ctx), storeUnknown(ctx)
 
-	// It is there wherever Cluster API is.
+	// This stands in for cert-manager, which Cluster API always requires.
 	stop, err := issuer.Start(context.Background(), cluster)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(stop)
@@ -61,7 +61,7 @@ var _ = BeforeSuite(func(ctx context.Context) {
 	for _, object := range components {
 		apply(ctx, object)
 	}
-	// CRDs and policies are in force once they refuse what they alone refuse.
+	// Wait until the CRDs and each policy reject an invalid object.
 	for _, table := range tables {
 		Eventually(try).WithContext(ctx).WithArguments(admin, changed(table.valid, "null")).Should(MatchError(ContainSubstring("spec: Required value")))
 	}

@@ -31,7 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// What the API server takes the controller applies, and the other way round.
+// The API server and the controller must accept exactly the same taints.
 var _ = Describe("The API server and the controller's taint validation", func() {
 	agree := func(spec string) {
 		GinkgoHelper()
@@ -42,7 +42,7 @@ var _ = Describe("The API server and the controller's taint validation", func() 
 		}
 		verdict := taints.Validate(machine.Spec.NodeTaints, field.NewPath("spec", "nodeTaints")).ToAggregate()
 		err := dryRunSpec(context.Background(), valid, spec)
-		Expect(err != nil).To(Equal(verdict != nil), "%s: the API server says %v, taints.Validate says %v", spec, err, verdict)
+		Expect(err != nil).To(Equal(verdict != nil), "%s: the API server returns %v, taints.Validate returns %v", spec, err, verdict)
 	}
 
 	It("agree on every taint in the table of rules", func() {

@@ -68,13 +68,12 @@ var _ = Describe("A ScheduledMachine name longer than 63 characters", func() {
 	})
 })
 
-// dryRunPatch asks the API server whether it would take a merge patch, and stores nothing.
+// dryRunPatch sends a merge patch as a dry run.
 func dryRunPatch(ctx context.Context, c client.Client, object *unstructured.Unstructured, patch string) error {
 	return c.Patch(ctx, object.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(patch)), client.DryRunAll)
 }
 
-// broken breaks many rules, and unknown that about time zones. Both were stored before there were
-// rules.
+// broken violates many rules, and unknown has an unknown time zone. Both were stored before the rules were installed.
 var broken, unknown *unstructured.Unstructured
 
 func storeBroken(ctx context.Context) *unstructured.Unstructured {
@@ -99,8 +98,7 @@ func storeUnknown(ctx context.Context) *unstructured.Unstructured {
 	return object
 }
 
-// Whoever installs the rules over objects that break them must not be left with objects
-// that can be neither mended nor deleted.
+// After an upgrade adds rules, users must still be able to fix or delete objects that violate them.
 var _ = Describe("An invalid ScheduledMachine that was stored before validation existed", Ordered, func() {
 	It("would be rejected if it were created now", func(ctx context.Context) {
 		Expect(try(ctx, admin, broken)).To(MatchError(And(

@@ -55,7 +55,7 @@ var _ = Describe("Windows with a one-minute gap", func() {
 			object := with("{schedule: {daysOfWeek: null, hoursOfDay: null, windows: [" + row.windows + "]}}")
 			machine := &v1alpha1.ScheduledMachine{}
 			Expect(runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, machine)).To(Succeed())
-			machine.Spec.Schedule.Timezone = "UTC" // Where no clock changes.
+			machine.Spec.Schedule.Timezone = "UTC" // UTC has no DST.
 			plan, errs := schedule.NewPlan(schedule.Inputs{Own: machine.Spec.Schedule}, nil)
 			Expect(errs).To(BeEmpty())
 			previewed, told := BeEmpty(), BeEmpty()

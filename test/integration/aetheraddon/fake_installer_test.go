@@ -36,12 +36,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/versions"
 )
 
-// outcome is what becomes of Aether in a Cluster, as its AetherInstallation tells.
+// outcome is the status that the fake installer reports for a Cluster.
 type outcome struct {
 	reason, message string
-	// stays: to remove Aether does not come to an end.
+	// stays is true if an uninstall never finishes.
 	stays bool
-	// empty: there are no nodes.
+	// empty is true if the Cluster has no Nodes.
 	empty bool
 }
 
@@ -50,22 +50,21 @@ var (
 	unreachable = outcome{reason: v1alpha1.ClusterUnreachableReason, message: "no answer"}
 	// broken never becomes Ready.
 	broken = outcome{reason: "AgentsNotReady", message: "0 of 3 agents are Ready: ImagePullBackOff"}
-	// stuck is like unreachable, and is not done with removing Aether either.
+	// stuck is like unreachable, and does not finish an uninstall either.
 	stuck   = outcome{reason: v1alpha1.ClusterUnreachableReason, message: "no answer: delete the Cluster, or set deletionPolicy: Orphan", stays: true}
 	noNodes = outcome{reason: v1alpha1.StartingReason, message: "0 of 2 guards are Ready", empty: true}
 	// slowUninstall is Ready, but does not finish an uninstall.
 	slowUninstall = outcome{reason: "Running", stays: true}
 )
 
-// installer answers for what would bring AetherInstallations to workload clusters.
+// installer is a fake AetherInstallation controller.
 type installer struct {
 	decide func(*v1alpha1.AetherInstallation) outcome
 
 	mu sync.Mutex
-	// latest is what was seen last of each AetherInstallation.
+	// latest holds the last seen version of each AetherInstallation.
 	latest map[string]*v1alpha1.AetherInstallation
-	// order is in which Clusters were given something, and most how many were in the middle
-	// of it at once.
+	// order lists the Clusters in the order of their updates. most is the highest number of concurrent updates.
 	order []string
 	most  int
 }
@@ -80,7 +79,7 @@ func startFakeInstaller(namespace string, decide func(*v1alpha1.AetherInstallati
 	return p
 }
 
-// everywhere is the same outcome for all.
+// everywhere gives all Clusters the same outcome.
 func everywhere(o outcome) func(*v1alpha1.AetherInstallation) outcome {
 	return func(*v1alpha1.AetherInstallation) outcome { return o }
 }
@@ -162,7 +161,7 @@ func (p *installer) writeStatus(i *v1alpha1.AetherInstallation) {
 	holds := o.stays && i.Spec.DeletionPolicy != v1alpha1.DeletionPolicyOrphan
 	if holds && controllerutil.AddFinalizer(i, v1alpha1.AetherInstallationFinalizer) ||
 		!holds && controllerutil.RemoveFinalizer(i, v1alpha1.AetherInstallationFinalizer) {
-		write(admin.Patch(ctx, i, lock)) // An event that brings the next answer.
+		write(admin.Patch(ctx, i, lock)) // The resulting watch event triggers the status write.
 		return
 	}
 	is := metav1.ConditionFalse

@@ -46,7 +46,7 @@ func parseLabels(labels string) map[string]string {
 	return all
 }
 
-// newCluster makes a Cluster that Cluster API has a connection to.
+// newCluster creates a Cluster that Cluster API reports as connected.
 func newCluster(namespace, name, labels string) *clusterv1.Cluster {
 	GinkgoHelper()
 	cluster := &clusterv1.Cluster{
@@ -76,7 +76,7 @@ func relabel(cluster *clusterv1.Cluster, labels string) {
 	expectations.Edit(ctx, admin, cluster, func(c *clusterv1.Cluster) { c.Labels = parseLabels(labels) })
 }
 
-// newAddon makes an AetherAddon that selects the Clusters labelled aether=yes.
+// newAddon creates an AetherAddon that selects the Clusters labelled aether=yes.
 func newAddon(namespace, name string, changes ...func(*v1alpha1.AetherAddon)) *v1alpha1.AetherAddon {
 	GinkgoHelper()
 	addon := &v1alpha1.AetherAddon{
@@ -98,7 +98,7 @@ func image(reference string) func(*v1alpha1.AetherAddon) {
 	return func(a *v1alpha1.AetherAddon) { a.Spec.Images.Agent = reference }
 }
 
-// conditionText reads a condition of the present generation as "Status/Reason: message".
+// conditionText returns a condition of the current generation as "Status/Reason: message".
 func conditionText(addon *v1alpha1.AetherAddon, conditionType string) func(Gomega) string {
 	return func(g Gomega) string {
 		return expectations.Condition(ctx, admin, addon, conditionType)(g) + ": " + conditions.GetMessage(addon, conditionType)
@@ -114,7 +114,7 @@ func isRolledOut(addon *v1alpha1.AetherAddon) func(Gomega) bool {
 	}
 }
 
-// counts are the columns of kubectl get: Clusters, Updated, Running.
+// counts returns the columns Clusters, Updated and Running of kubectl get.
 func counts(addon *v1alpha1.AetherAddon) func(Gomega) string {
 	return func(g Gomega) string {
 		s := expectations.Get(ctx, admin, addon)(g).Status
@@ -122,7 +122,7 @@ func counts(addon *v1alpha1.AetherAddon) func(Gomega) string {
 	}
 }
 
-// installed are the Clusters with an AetherInstallation, each with what spell says of it.
+// installed lists the Clusters that have an AetherInstallation. It appends the result of spell to each name.
 func installed(namespace string, spell func(v1alpha1.AetherInstallation) string) func(Gomega) []string {
 	return func(g Gomega) []string {
 		list := &v1alpha1.AetherInstallationList{}
@@ -154,8 +154,7 @@ func deletionState(i v1alpha1.AetherInstallation) string {
 
 func addonName(i v1alpha1.AetherInstallation) string { return " " + i.Spec.AddonName }
 
-// writes are the managers' in a namespace, Events aside, each as "verb resource/subresource",
-// with the status code of those that failed.
+// writes returns the managers' writes in a namespace, except Events, as "verb resource/subresource". A failed write also has its status code.
 func writes(namespace string) []string {
 	GinkgoHelper()
 	found, err := management.Audit(func(e controlplane.AuditEvent) bool {

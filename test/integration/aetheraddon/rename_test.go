@@ -35,7 +35,7 @@ import (
 // longHandover makes a deleted AetherAddon wait longer than any spec runs.
 func longHandover(r *aetheraddon.Reconciler) { r.HandoverTime = time.Hour }
 
-// uid is what an AetherInstallation keeps for as long as nobody deletes it.
+// uid returns the UID, which shows whether an AetherInstallation was recreated.
 func uid(i v1alpha1.AetherInstallation) string { return " " + string(i.UID) }
 
 var _ = Describe("An AetherAddon that is renamed in Git", func() {
@@ -49,7 +49,7 @@ var _ = Describe("An AetherAddon that is renamed in Git", func() {
 		old := newAddon(ns, "old", image("agent:v1"))
 		Eventually(counts(old)).Should(Equal("3 3 3"))
 		before := installed(ns, uid)(Default)
-		p.setOutcome(onlyIn(broken, "a", "b")) // What broke since does not stop the new one.
+		p.setOutcome(onlyIn(broken, "a", "b")) // Clusters that failed later do not block the new AetherAddon.
 		Eventually(counts(old)).Should(Equal("3 3 1"))
 
 		var renamed *v1alpha1.AetherAddon
@@ -84,7 +84,7 @@ var _ = Describe("An AetherAddon that is renamed in Git", func() {
 		relabel(only, "aether=old")
 		renamed := newAddon(ns, "new", image("agent:v2"))
 		Eventually(isRolledOut(renamed)).Should(BeTrue())
-		Eventually(installed(ns, deletionState)).Should(Equal([]string{"a", "b", "c", "d leaves"}), "nobody else selects it")
+		Eventually(installed(ns, deletionState)).Should(Equal([]string{"a", "b", "c", "d leaves"}), "no other AetherAddon selects Cluster d")
 		Expect(installed(ns, agentImage)(Default)).To(Equal([]string{"a agent:v2", "b agent:v2", "c agent:v2", "d agent:v1"}))
 		p.setOutcome(everywhere(runs))
 		Eventually(expectations.Gone(ctx, admin, old)).Should(BeTrue())

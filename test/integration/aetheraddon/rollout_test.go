@@ -65,7 +65,7 @@ var _ = Describe("A rollout", func() {
 
 	It("skips Clusters that are unreachable or have no Nodes, and updates them later", func() {
 		ns, p, m := start(func(i *v1alpha1.AetherInstallation) outcome {
-			if i.Name == "a" { // Nothing is proved there.
+			if i.Name == "a" { // A Cluster without Nodes cannot verify the update.
 				return noNodes
 			}
 			return onlyIn(unreachable, "b")(i)
@@ -77,7 +77,7 @@ var _ = Describe("A rollout", func() {
 		const away = "0-young (Cluster API has no connection to the workload cluster), a (the Cluster has no Node that can run an agent), b (the workload cluster is unreachable)"
 		Eventually(conditionText(addon, v1alpha1.RolledOutCondition)).Should(Equal("False/WaitingForClusters: 2 of 5 Clusters are up to date; skipped until they become available: " + away))
 		Expect(counts(addon)(Default)).To(Equal("5 4 2"))
-		// Who waits for Ready has all that there is to wait for.
+		// Ready is true, because no further progress is possible.
 		Expect(conditionText(addon, v1alpha1.ClustersReadyCondition)(Default)).To(Equal("False/WaitingForClusters: Aether cannot currently be updated in " + away))
 		Expect(conditionText(addon, v1alpha1.ReadyCondition)(Default)).To(Equal("True/RolledOut: Aether cannot currently be updated in " + away))
 
@@ -126,7 +126,7 @@ var _ = Describe("A rollout", func() {
 		Eventually(conditionText(addon, v1alpha1.ReadyCondition)).Should(HavePrefix(
 			"False/InvalidPatches: RolledOut: The rollout is blocked by an invalid patch: spec.patches[0]"))
 		relabel(gone, "")
-		Eventually(installed(ns, agentImage)).Should(ConsistOf("a agent:v1"), "to remove Aether takes no patches")
+		Eventually(installed(ns, agentImage)).Should(ConsistOf("a agent:v1"), "an uninstall does not need valid patches")
 		m.expectNoWrites(addon)
 		expectations.Edit(ctx, admin, addon, func(a *v1alpha1.AetherAddon) { a.Spec.Patches = nil })
 		Eventually(installed(ns, agentImage)).Should(ConsistOf("a agent:v2"))
@@ -176,7 +176,7 @@ var _ = Describe("A restarted manager", func() {
 		}
 		startManager(ns, "r1")
 		Eventually(isRolledOut(addon)).Should(BeTrue())
-		Expect(p.takeUpdateOrder()).To(Equal(names), "each is made once")
+		Expect(p.takeUpdateOrder()).To(Equal(names), "each Cluster is updated once")
 		Expect(p.mostAtOnce()).To(BeNumerically("<=", 3))
 	})
 })
@@ -201,7 +201,7 @@ var _ = Describe("Selecting many Clusters at once", func() {
 		}
 		GinkgoWriter.Println("writes:", made, "most at once:", p.mostAtOnce())
 		Expect(made).To(HaveKeyWithValue("create aetherinstallations", clusters))
-		// A status that the next change overtook is refused, and told with that change.
+		// A status write can conflict with the next change, and is then repeated.
 		Expect(made).To(HaveEach(BeNumerically("<=", clusters)))
 		Expect(slices.Collect(maps.Keys(made))).To(HaveEach(BeElementOf(
 			"create aetherinstallations", "patch aetheraddons/status", "patch aetheraddons/status 409")))

@@ -82,7 +82,7 @@ var _ = Describe("The clusterSelector", func() {
 		const ours = clusterv1.WatchLabel + "=ours"
 		newCluster(ns, "a", "aether=yes")
 		newCluster(ns, "b", "aether=yes,"+ours)
-		newAddon(ns, "older") // Nobody's that runs.
+		newAddon(ns, "older") // No running manager handles this AetherAddon.
 		addon := newAddon(ns, "addon", func(a *v1alpha1.AetherAddon) { a.Labels = parseLabels(ours) })
 		Eventually(isRolledOut(addon)).Should(BeTrue())
 		Expect(installed(ns, func(i v1alpha1.AetherInstallation) string { return " " + i.Labels[clusterv1.WatchLabel] })(Default)).To(ConsistOf("b ours"))
@@ -94,7 +94,7 @@ var _ = Describe("Two AetherAddons that select one Cluster", func() {
 		ns := newNamespace()
 		startFakeInstaller(ns, everywhere(runs))
 		newCluster(ns, "a", "aether=yes")
-		// Of two of one second the name decides.
+		// If two AetherAddons are created in the same second, the name decides which is older.
 		older := newAddon(ns, "a-first")
 		younger := newAddon(ns, "b-second", image("agent:v2"))
 		m := startManager(ns, "r1")

@@ -59,12 +59,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/crds"
 )
 
-// managerUser has the rights of config/rbac/role.yaml and no other.
+// managerUser has only the permissions in config/rbac/role.yaml.
 const managerUser = "manager"
 
 var (
 	management *controlplane.ControlPlane
-	// admin may do anything, and reads uncached.
+	// admin is an uncached client with all permissions.
 	admin client.WithWatch
 	// ctx ends with the suite.
 	ctx context.Context
@@ -84,7 +84,7 @@ var _ = BeforeSuite(func() {
 
 var count atomic.Int64
 
-// newNamespace gives a spec a place of its own.
+// newNamespace creates a namespace for one spec.
 func newNamespace() string {
 	GinkgoHelper()
 	name := fmt.Sprintf("spec-%d", count.Add(1))
@@ -92,8 +92,7 @@ func newNamespace() string {
 	return name
 }
 
-// start gives a spec a namespace with Clusters that are to have Aether, what answers for it there, and a
-// manager.
+// start creates a namespace with selected Clusters, and starts a fake installer and a manager for it.
 func start(decide func(*v1alpha1.AetherInstallation) outcome, clusters ...string) (ns string, p *installer, m *manager) {
 	GinkgoHelper()
 	ns = newNamespace()
@@ -104,12 +103,12 @@ func start(decide func(*v1alpha1.AetherInstallation) outcome, clusters ...string
 	return ns, p, m
 }
 
-// manager runs the controller for one namespace, as a build of the provider that brings a release.
+// manager runs the controller for one namespace, with a given release of Aether.
 type manager struct {
 	*aetheraddon.Reconciler
 	cache     client.Reader
 	namespace string
-	// stop returns once it has ended; it may be called twice.
+	// stop waits until the manager has exited. It may be called twice.
 	stop func()
 }
 
@@ -156,7 +155,7 @@ func (m *manager) expectNoWrites(addon *v1alpha1.AetherAddon) {
 	}).Should(Succeed())
 }
 
-// revisions are the resourceVersions of all that the controller reads.
+// revisions returns the resourceVersions of all objects that the controller reads.
 func revisions(g Gomega, from client.Reader, namespace string) map[string]string {
 	found := map[string]string{}
 	for _, list := range []client.ObjectList{&v1alpha1.AetherAddonList{}, &v1alpha1.AetherInstallationList{}, &clusterv1.ClusterList{}} {

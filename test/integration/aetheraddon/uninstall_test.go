@@ -148,7 +148,7 @@ var _ = Describe("A deleted AetherAddon", func() {
 		p.setOutcome(everywhere(broken))
 		expectations.Edit(ctx, admin, addon, image("agent:bad"))
 		Eventually(installed(ns, agentImage)).Should(ConsistOf("a agent:bad", "b "))
-		p.setOutcome(everywhere(stuck)) // What is deleted by another policy stays.
+		p.setOutcome(everywhere(stuck)) // An uninstall would now hang, so only orphaning can finish.
 		Eventually(counts(addon)).Should(Equal("2 1 0"))
 		expectations.Edit(ctx, admin, addon, policy(v1alpha1.DeletionPolicyOrphan))
 		Expect(admin.Delete(ctx, addon)).To(Succeed())

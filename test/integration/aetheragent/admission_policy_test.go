@@ -45,7 +45,7 @@ const (
 	guardMay = "aether-guard may only add or remove the taint aether.io/agent-not-ready:NoSchedule with timeAdded set; no other change is allowed"
 )
 
-// waitForPolicy returns when the admission policies are in force.
+// waitForPolicy waits until the admission policies are enforced.
 func waitForPolicy(ctx context.Context) {
 	GinkgoHelper()
 	node := expectations.Node(ctx, admin)
@@ -54,7 +54,7 @@ func waitForPolicy(ctx context.Context) {
 	Eventually(dryRunEvent).WithContext(ctx).WithArguments(c, expectations.NewNode("another")).Should(beDeniedWith("aether-agent may only write Events about its own Node"))
 }
 
-// asAgent and asGuard are clients with the tokens of such Pods on a Node.
+// asAgent returns a client with the token of an agent Pod on the Node.
 func asAgent(ctx context.Context, node *corev1.Node) client.Client {
 	GinkgoHelper()
 	return expectations.Client(expectations.Credentials(ctx, cluster, expectations.AgentPod(ctx, admin, node.Name)))
@@ -90,12 +90,12 @@ func dryRunEvent(ctx context.Context, c client.Client, node *corev1.Node) error 
 	}, client.DryRunAll)
 }
 
-// beDeniedWith matches an error by which the admission policies refused.
+// beDeniedWith matches a rejection by the admission policies.
 func beDeniedWith(message string) OmegaMatcher {
 	return And(WithTransform(apierrors.IsForbidden, BeTrue()), MatchError(ContainSubstring("denied request: "+message)))
 }
 
-// add is what a guard may do.
+// add adds the startup taint as the guard does.
 var add = gate.Aether.AddTaint(time.Now())
 
 // addOwner adds an owner reference that would get the Node garbage collected.
@@ -103,8 +103,7 @@ func addOwner(n *corev1.Node) {
 	n.OwnerReferences = []metav1.OwnerReference{{APIVersion: "v1", Kind: "ConfigMap", Name: "gone", UID: "gone"}}
 }
 
-// forbiddenChanges are changes that neither the agent nor the guard may make, alone or beside the one
-// that it may make.
+// forbiddenChanges are denied to the agent and the guard, alone or together with an allowed change.
 var forbiddenChanges = []struct {
 	what   string
 	change func(*corev1.Node)
@@ -128,7 +127,7 @@ var forbiddenChanges = []struct {
 }
 
 var _ = Describe("Aether's admission policy", Ordered, func() {
-	var open, closed *corev1.Node // The two Nodes, without and with the startup taint.
+	var open, closed *corev1.Node // Nodes without and with the startup taint.
 
 	BeforeAll(func(ctx SpecContext) {
 		others := []string{"first=1:NoSchedule", "second:NoExecute", "aether.io/agent-not-ready:PreferNoSchedule"}
@@ -239,7 +238,7 @@ var _ = Describe("Aether's admission policy", Ordered, func() {
 		Eventually(func() error { return here.Delete(ctx, node.DeepCopy(), client.DryRunAll) }).Should(beDeniedWith(agentMay))
 		Expect(here.Create(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "ghost"}}, client.DryRunAll)).
 			To(beDeniedWith(fmt.Sprintf("the agent of Node %s may only modify that Node", closed.Name)))
-		// Who may not delete a Node is kept from it by the API server itself.
+		// The API server itself rejects this change from a user who may not delete the Node.
 		Expect(dryRunPatch(ctx, here, closed, addOwner)).To(beDeniedWith(agentMay))
 		status := node.DeepCopy()
 		status.Status.Phase = corev1.NodeTerminated

@@ -42,18 +42,18 @@ import (
 )
 
 const (
-	// startupTaint is the startup taint as a kubelet registers with it.
+	// startupTaint is the taint that a kubelet registers with.
 	startupTaint = "aether.io/agent-not-ready:NoSchedule"
-	// noExecute is as people give it who copy what others' agents ask for.
+	// noExecute is the startup taint with the effect that some other CNI agents use.
 	noExecute = "aether.io/agent-not-ready=true:NoExecute"
 )
 
-// gated tells whether a Node has the startup taint.
+// gated reports whether a Node has the startup taint.
 func gated(ctx context.Context, node *corev1.Node) func(Gomega) bool {
 	return func(g Gomega) bool { return gate.Tainted(expectations.Get(ctx, admin, node)(g)) }
 }
 
-// writes are the agents'.
+// writes returns the agents' writes to a Node.
 func writes(node *corev1.Node) []controlplane.AuditEvent {
 	GinkgoHelper()
 	return expectations.Writes(cluster, expectations.User(expectations.AgentUser), "nodes", client.ObjectKeyFromObject(node))
@@ -114,7 +114,7 @@ var _ = Describe("The agent", func() {
 			condition.mend()
 		}
 		Eventually(gated(ctx, node)).Should(BeFalse())
-		Expect(said).To(HaveLen(3), "one reason, one line")
+		Expect(said).To(HaveLen(3), "each reason is logged once")
 	})
 
 	It("does not require the plugin to be chained if conflistReassert is false", func(ctx SpecContext) {
@@ -165,7 +165,7 @@ var _ = Describe("The agent", func() {
 			return slices.Clone(tries)
 		}
 		h.start()
-		// Five tries at a time, and a pause that doubles.
+		// The agent makes five attempts in a row, and then backs off exponentially.
 		Eventually(seen).Should(HaveLen(25))
 		for n, pause := 5, 100*time.Millisecond; n < 25; n, pause = n+5, 2*pause {
 			Expect(seen()[n].Sub(seen()[n-1])).To(BeNumerically(">=", pause), "before try %d", n)

@@ -48,16 +48,15 @@ const (
 	unchained = `{"cniVersion":"1.0.0","name":"base","plugins":[{"type":"bridge"}]}`
 )
 
-// host is a node's folders, with an agent that does not run yet.
+// host has the directories of a node, and an agent that has not started yet.
 type host struct {
 	app.Agent
 	pod *corev1.Pod
-	// lines are what it has logged.
+	// lines receives the agent's log lines.
 	lines chan string
 }
 
-// newHost prepares an agent on a Node: its Pod, which is Ready, the token of that, and a
-// CNI configuration with our plugin.
+// newHost prepares an agent on a Node. It creates a Ready Pod, its token, and a CNI configuration with the plugin.
 func newHost(ctx context.Context, node *corev1.Node) *host {
 	GinkgoHelper()
 	dir := GinkgoT().TempDir()
@@ -86,14 +85,12 @@ func (h *host) log() logr.Logger {
 	}, funcr.Options{})
 }
 
-// configure writes the CNI configuration.
 func (h *host) configure(text string) {
 	GinkgoHelper()
 	Expect(os.WriteFile(filepath.Join(h.Conflists, conflist), []byte(text), 0o600)).To(Succeed())
 }
 
-// start runs the agent until the spec ends or stop is called. It fails the spec if the
-// agent ends by itself.
+// start runs the agent until the spec ends or stop is called. The spec fails if the agent exits earlier.
 func (h *host) start() (stop func()) {
 	GinkgoHelper()
 	ctx, cancel := context.WithCancel(context.Background())
@@ -102,7 +99,7 @@ func (h *host) start() (stop func()) {
 		defer GinkgoRecover()
 		defer close(ended)
 		Expect(h.Run(ctx)).To(Succeed())
-		Expect(ctx.Err()).To(HaveOccurred(), "the agent has ended by itself")
+		Expect(ctx.Err()).To(HaveOccurred(), "the agent exited unexpectedly")
 	}()
 	stop = func() {
 		cancel()
@@ -112,8 +109,7 @@ func (h *host) start() (stop func()) {
 	return stop
 }
 
-// occupy keeps the agent from serving the plugin, as another agent would that holds the
-// socket's folder and does not answer. It returns how to let go.
+// occupy locks the socket's directory as a hung agent would, so that this agent cannot serve. It returns a function that releases the lock.
 func (h *host) occupy() (leave func()) {
 	GinkgoHelper()
 	folder := filepath.Dir(h.Socket)
@@ -124,14 +120,14 @@ func (h *host) occupy() (leave func()) {
 	return func() { _ = dir.Close() }
 }
 
-// answers asks the agent for its status, as the plugin does.
+// answers sends the agent a STATUS request, as the plugin does.
 func (h *host) answers(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
 	return socket.Call(ctx, h.Socket, socket.Request{Command: socket.Status})
 }
 
-// ready asks as the kubelet does; an error has the answer.
+// ready calls the readiness probe. An error contains the response.
 func (h *host) ready() error {
 	response, err := http.Get("http://" + h.HealthAddress + "/readyz")
 	if err != nil {
@@ -145,7 +141,7 @@ func (h *host) ready() error {
 	return err
 }
 
-// logged takes the lines with a text that the agent has logged since it was last called.
+// logged returns the new log lines that contain text.
 func (h *host) logged(text string) []string {
 	var lines []string
 	for {

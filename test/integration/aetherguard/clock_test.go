@@ -28,26 +28,25 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 )
 
-// stopped is a clock that a spec moves by hand. It tells for how long the guard's queue
-// waits, so that a spec moves it only once the guard does wait.
+// stopped is a fake clock that records the delay of the guard's queue, so that a spec advances it only once the guard is waiting.
 type stopped struct {
 	*clocktesting.FakeClock
 	next atomic.Int64
 }
 
 func newClock() *stopped {
-	// Timestamps of the API are cut to the second.
+	// API timestamps have a resolution of one second.
 	return &stopped{FakeClock: clocktesting.NewFakeClock(time.Now().Truncate(time.Second))}
 }
 
-// NewTimer is what the queue calls for that of its delays which ends first.
+// NewTimer records d. The queue calls it with its shortest pending delay.
 func (c *stopped) NewTimer(d time.Duration) clock.Timer {
 	timer := c.FakeClock.NewTimer(d)
 	c.next.Store(int64(d))
 	return timer
 }
 
-// waits does something and returns once the guard waits for exactly that long after it.
+// waits calls after, and then waits until the guard starts a timer of exactly d.
 func (c *stopped) waits(d time.Duration, after func()) {
 	GinkgoHelper()
 	c.next.Store(0)

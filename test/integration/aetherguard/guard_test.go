@@ -72,7 +72,7 @@ var _ = Describe("A Node whose agent is missing", func() {
 			Expect(admin.Create(ctx, like(agents.Spec.Template.Spec.NodeSelector))).To(Succeed())
 		})
 		expectations.Delete(ctx, admin, agents)
-		// A guard that heard of the Node first would close it.
+		// The guard would gate the Node if its cache still had the DaemonSet.
 		Eventually(func() error { return r.cache.Get(ctx, client.ObjectKeyFromObject(agents), &appsv1.DaemonSet{}) }).Should(MatchError(apierrors.IsNotFound, "IsNotFound"))
 		node := expectations.Node(ctx, admin)
 		expectNothing := func() {
@@ -149,7 +149,7 @@ var _ = Describe("A Node whose agent is missing", func() {
 		standby.clock.Step(10 * time.Second)
 		standby.reconcile(ctx, node.Name)
 		Expect(standby.elected).NotTo(BeClosed())
-		Expect(writes(node)).To(BeEmpty(), "a standby leaves it to a leader at first")
+		Expect(writes(node)).To(BeEmpty(), "a standby first leaves the write to the leader")
 
 		By("ending the lease during the second grace period")
 		expectations.Delete(ctx, admin, &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.GuardName}})
@@ -230,7 +230,7 @@ var _ = It("The guard taints two of ten Nodes whose agents fail together, report
 	}
 	Expect(closed(Default)).To(HaveLen(2))
 
-	By("the agents are back")
+	By("the agents recover")
 	report(corev1.ConditionTrue)
 	Eventually(closed).Should(BeEmpty())
 	reconcileAll()
@@ -240,7 +240,7 @@ var _ = It("The guard taints two of ten Nodes whose agents fail together, report
 	Expect(scrape(r)).To(HaveKeyWithValue("aether_guard_held_open_nodes", 0.0))
 })
 
-// The agent's Pod is shown Ready from before the reboot in all of them.
+// In all these specs, the agent's Pod still has its Ready status from before the reboot.
 var _ = Describe("A Node that reboots", func() {
 	It("is tainted immediately and once per boot, also if the leader changes", func(ctx SpecContext) {
 		leader := lead(ctx)

@@ -48,17 +48,16 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/fault"
 )
 
-// replica is one of the guards, in this process.
+// replica is a guard that runs in the test process.
 type replica struct {
 	*guard.Reconciler
 	clock   *stopped
 	cache   client.Reader
 	elected <-chan struct{}
-	// stop ends it.
-	stop func()
+	stop    func()
 }
 
-// lead starts a guard and waits until it leads.
+// lead starts a guard and waits until it is the leader.
 func lead(ctx context.Context) *replica {
 	GinkgoHelper()
 	r := startReplica(credentials(ctx), newClock())
@@ -66,11 +65,10 @@ func lead(ctx context.Context) *replica {
 	return r
 }
 
-// dies makes a guard end without a word: its lease stays.
+// dies makes a guard exit without releasing its lease.
 func dies(o *ctrl.Options) { o.LeaderElectionReleaseOnCancel = false }
 
-// leadBehind starts a guard that leads, behind a proxy that asks what becomes of each request to
-// write a Node.
+// leadBehind starts a leader behind a proxy. write decides how the proxy handles each Node patch.
 func leadBehind(ctx context.Context, write func() fault.Action) *replica {
 	GinkgoHelper()
 	proxy := expectations.Proxy(credentials(ctx))
@@ -111,7 +109,7 @@ func startReplica(config *rest.Config, clock *stopped, change ...func(*ctrl.Opti
 	return r
 }
 
-// startRemover runs what an agent does to its Node, in the name of its Pod.
+// startRemover runs the agent's taint remover with the credentials of its Pod.
 func startRemover(ctx context.Context, pod *corev1.Pod) {
 	GinkgoHelper()
 	options := remover.ManagerOptions(pod.Spec.NodeName, pod.Name)
@@ -125,7 +123,7 @@ func startRemover(ctx context.Context, pod *corev1.Pod) {
 	run(mgr)
 }
 
-// run runs a manager until the spec ends, or until it is stopped.
+// run runs a manager until it is stopped or the spec ends.
 func run(mgr ctrl.Manager) (stop func()) {
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
@@ -139,11 +137,11 @@ func run(mgr ctrl.Manager) (stop func()) {
 	return stop
 }
 
-// serial is in the names that are made here.
+// serial makes generated names unique.
 var serial atomic.Int64
 
-// newNodeFor makes a Node that registers with the startup taint, and whose agent serves and has
-// taken it off, in the eyes of these guards as well.
+// newNodeFor creates a Node that registers with the startup taint, and a Ready agent that removes it. It waits until the guards have
+// seen the removal.
 func newNodeFor(ctx context.Context, guards []*replica, taints ...string) (*corev1.Node, *corev1.Pod) {
 	GinkgoHelper()
 	shown := func(closed int, after func()) {
@@ -169,7 +167,7 @@ func newNodeFor(ctx context.Context, guards []*replica, taints ...string) (*core
 	return node, pod
 }
 
-// reconcile has a guard decide about a Node once its cache holds what the API server does.
+// reconcile waits until the guard's cache is current, and then reconciles a Node.
 func (r *replica) reconcile(ctx context.Context, node string) {
 	GinkgoHelper()
 	Eventually(func(g Gomega) {
@@ -179,7 +177,7 @@ func (r *replica) reconcile(ctx context.Context, node string) {
 	Expect(err).NotTo(HaveOccurred())
 }
 
-// versions are the resourceVersions of a Node, the Pods on it and the agents' DaemonSet.
+// versions returns the resourceVersions of a Node, its Pods and the agent DaemonSet.
 func versions(ctx context.Context, g Gomega, from client.Reader, name string) map[string]string {
 	node, pods, agents := &corev1.Node{}, &corev1.PodList{}, &appsv1.DaemonSetList{}
 	g.Expect(from.Get(ctx, client.ObjectKey{Name: name}, node)).To(Succeed())
@@ -195,7 +193,7 @@ func versions(ctx context.Context, g Gomega, from client.Reader, name string) ma
 	return found
 }
 
-// reboot is what the API server learns first of a reboot.
+// reboot changes the Node's boot ID, which is the first sign of a reboot.
 func reboot(ctx context.Context, node *corev1.Node, boot string) {
 	GinkgoHelper()
 	before := client.MergeFrom(node.DeepCopy())
@@ -207,13 +205,13 @@ func taints(ctx context.Context, node *corev1.Node) func(Gomega) []string {
 	return expectations.NodeTaints(ctx, admin, node.Name)
 }
 
-// writes are the guards'.
+// writes returns the guards' writes to a Node.
 func writes(node *corev1.Node) []controlplane.AuditEvent {
 	GinkgoHelper()
 	return expectations.Writes(cluster, expectations.User(expectations.GuardUser), "nodes", client.ObjectKeyFromObject(node))
 }
 
-// credentials are those of another guard.
+// credentials creates a guard Pod, and returns a config with its token.
 func credentials(ctx context.Context) *rest.Config {
 	GinkgoHelper()
 	return expectations.Credentials(ctx, cluster, expectations.GuardPod(ctx, admin, home))

@@ -40,19 +40,18 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
-// Kubernetes' own controllers make the Pods of Aether here, replace them, and count which may be evicted.
+// In these specs, the real Kubernetes controllers create and replace Aether's Pods, and compute the disruption budget.
 var _ = Describe("Ten Nodes that run the previous release of Aether", Ordered, expectations.Periodic, func() {
 	const broken = "broken"
 	var (
 		nodes []*corev1.Node
-		// full: no Pod starts any more.
+		// While full is true, no new Pod starts.
 		full   atomic.Bool
 		agents = &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name}}
 		guards = &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.GuardName}}
 	)
 
-	// install does what the manager does to a cluster, but an agent need not be Ready for long. What is
-	// applied again does not change.
+	// install applies the manifests as the manager does, but without minReadySeconds. It checks that a second apply changes nothing.
 	install := func(ctx context.Context, folder string) {
 		GinkgoHelper()
 		for _, o := range expectations.Kustomize(folder) {
@@ -95,7 +94,7 @@ var _ = Describe("Ten Nodes that run the previous release of Aether", Ordered, e
 		DeferCleanup(func() { cluster, admin = others, theirs })
 		there, c := expectations.StartServer(controlplane.Options{
 			Name: "rollout", Audit: true, SharedEtcd: cluster,
-			// Nobody sends heartbeats for the Nodes.
+			// The Nodes send no heartbeats.
 			ControllerManager: true, ControllerManagerArgs: []string{"--controllers=*,-node-lifecycle-controller"},
 		})
 		cluster, admin = there, c

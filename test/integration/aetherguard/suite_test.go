@@ -37,11 +37,11 @@ import (
 const (
 	// k is the startup taint as the guard adds it.
 	k = "aether.io/agent-not-ready=true:NoSchedule"
-	// grace is how long a Node may be without an agent, as the contract says.
+	// grace is the documented time that a Node may be without an agent.
 	grace = 30 * time.Second
-	// firstRetry is after how long a write that failed is tried again.
+	// firstRetry is the delay before a failed write is retried.
 	firstRetry = 50 * time.Millisecond
-	// gated is the metric that counts closed Nodes, also those that nobody wrote to.
+	// gated is the metric that counts gated Nodes, including those that the guard did not taint itself.
 	gated = "aether_guard_gated_nodes"
 	// home is the Node that the guards run on.
 	home = "home"
@@ -57,6 +57,6 @@ func TestGuard(t *testing.T) { expectations.Run(t, "Aether guard", expectations.
 var _ = BeforeSuite(func(ctx SpecContext) {
 	cluster, admin = expectations.StartServer(controlplane.Options{Name: "guard", Audit: true})
 	expectations.InstallAether(ctx, admin)
-	// A guard has seen the cluster once it has seen a Node. No agent is meant for this one.
+	// A guard needs at least one Node to complete its first reconcile. The agent DaemonSet does not target this Node.
 	expectations.Create(ctx, admin, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: home}})
 })

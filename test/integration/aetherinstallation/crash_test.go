@@ -41,21 +41,19 @@ type crashInjector struct {
 	name string
 
 	mu sync.Mutex
-	// made are the writes of all managers, each once.
+	// made holds the distinct writes of all managers.
 	made []string
-	// crashed: the present manager has made its last.
+	// crashed is true once the current manager has made its last write.
 	crashed bool
 }
 
-// needed are the kinds of what Aether's Pods need, whose objects are written in one loop: it makes no
-// difference after which of them a manager ends.
+// needed lists the resources that Aether's Pods depend on. One loop writes them all, so one crash covers them.
 var needed = []string{
 	"clusterrolebindings", "clusterroles", "resourcequotas", "rolebindings", "roles", "serviceaccounts",
 	"validatingadmissionpolicies", "validatingadmissionpolicybindings",
 }
 
-// concerns tells whether a request is a write for the AetherInstallation: to that itself,
-// or anything in its workload cluster. Events tell of what was done and are not part of it.
+// concerns reports whether a request writes to the AetherInstallation or to its workload cluster. Events do not count.
 func (g *crashInjector) concerns(r *http.Request) (write string, ok bool) {
 	d := fault.Describe(r)
 	if !d.Write() || d.Resource == "events" || !strings.Contains(r.UserAgent(), managerAgent) ||
@@ -67,7 +65,7 @@ func (g *crashInjector) concerns(r *http.Request) (write string, ok bool) {
 	}
 	write = strings.TrimSpace(d.Verb + " " + d.Resource + " " + d.Subresource)
 	if d.Subresource == "status" || d.Resource != "aetherinstallations" && d.Resource != "configmaps" {
-		return write, true // A status says something else in each life, and objects of a kind are written in one loop.
+		return write, true // The status differs after each restart, and one loop writes all objects of a kind.
 	}
 	body, err := io.ReadAll(r.Body)
 	return fmt.Sprintf("%s (%x)", write, crc32.ChecksumIEEE(body)), err == nil

@@ -66,7 +66,7 @@ func changeImage() {
 	edit(agents(), func(ds *appsv1.DaemonSet) { ds.Spec.Template.Spec.Containers[0].Image = "other" })
 }
 
-// content is what an object of the workload cluster says, but for what Kubernetes says of it.
+// content returns the labels, spec and subjects of an object in the workload cluster.
 func content(o client.Object) func(Gomega) []any {
 	return func(g Gomega) []any {
 		there, err := runtime.DefaultUnstructuredConverter.ToUnstructured(expectations.Get(ctx, one.Client, o)(g))
@@ -112,7 +112,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		c.reconcileTwice(i)
 		Expect(c.reconcileTwice(i)).To(BeEmpty())
 		restart()
-		Expect(writes(c.reconcileTwice(i))).To(BeEmpty(), "another manager applies nothing again")
+		Expect(writes(c.reconcileTwice(i))).To(BeEmpty(), "a restarted manager applies nothing")
 
 		By("checking that its admission policies have no type warnings")
 		policies := &admissionregistrationv1.ValidatingAdmissionPolicyList{}
@@ -182,7 +182,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 			}, func(a *v1alpha1.AetherAddon) { a.Spec.DeletionPolicy = v1alpha1.DeletionPolicyOrphan })
 		}
 		before := i.UID
-		for _, name := range []string{"old", "new"} { // The first takes over what a deleted one has left.
+		for _, name := range []string{"old", "new"} { // The first AetherAddon adopts the installation of a deleted one.
 			renamed := addon(name)
 			if name == "new" {
 				Expect(env.Client.Delete(ctx, &v1alpha1.AetherAddon{ObjectMeta: metav1.ObjectMeta{Namespace: i.Namespace, Name: "old"}})).To(Succeed())
@@ -212,7 +212,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		const kinds, id = "applyset.kubernetes.io/contains-group-kinds", "applyset.kubernetes.io/id"
 		parent := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: "aether"}}
 		labels := map[string]string{memberLabel: expectations.Get(ctx, c.Client, parent)(Default).Labels[id]}
-		// Of a kind that this release does not have.
+		// This release has no Lease among its manifests.
 		lease := expectations.Create(ctx, c.Client, &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "earlier", Labels: labels}})
 		edit(parent, func(parent *corev1.ConfigMap) {
 			all := append(strings.Split(parent.Annotations[kinds], ","), "Lease.coordination.k8s.io")
@@ -238,14 +238,14 @@ var _ = Describe("Aether in a workload cluster", func() {
 		}
 		pause(v1alpha1.DeletionPolicyOrphan)
 		changeImage()
-		pause(v1alpha1.DeletionPolicyDelete) // It looks once more.
+		pause(v1alpha1.DeletionPolicyDelete) // Trigger another reconcile.
 		Expect(c.takeRequests()).To(BeEmpty())
 		By("upgrading the provider while its watches are delayed")
 		watched := make(chan struct{})
 		var remove func()
 		restart(func() {
 			remove = c.proxy.OnRequest(func(r *http.Request) fault.Action {
-				if d := fault.Describe(r); d.Verb == "list" && d.Resource == "configmaps" { // Which nothing else asks for.
+				if d := fault.Describe(r); d.Verb == "list" && d.Resource == "configmaps" { // Only the watch lists ConfigMaps.
 					return fault.Hold(watched)
 				}
 				return fault.Pass
@@ -371,7 +371,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 			GinkgoHelper()
 			change(i, func(i *v1alpha1.AetherInstallation) {
 				i.Spec.Agent.Tolerations = nil
-				for _, key := range append(keys, corev1.TaintNodeNotReady) { // Which no kubelet ends.
+				for _, key := range append(keys, corev1.TaintNodeNotReady) { // No kubelet runs here, so the not-ready taint stays.
 					i.Spec.Agent.Tolerations = append(i.Spec.Agent.Tolerations, corev1.Toleration{Key: key, Operator: corev1.TolerationOpExists})
 				}
 			})

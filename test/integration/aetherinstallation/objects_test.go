@@ -38,19 +38,18 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
 
-// quick has agents count as available as soon as they are Ready, and lets Kubernetes not
-// wait for the end of Pods that never ran.
+// quick makes agents available as soon as they are Ready, and makes their Pods terminate at once.
 const quick = `
 patches:
 - {target: {kind: DaemonSet}, patch: '[{"op": "remove", "path": "/spec/minReadySeconds"}]'}
 - {target: {group: apps}, patch: '[{"op": "replace", "path": "/spec/template/spec/terminationGracePeriodSeconds", "value": 0}]'}
 `
 
-// running is Ready where all is well.
+// running is the Ready condition of a healthy AetherInstallation.
 const running = "True/Running"
 
-// install makes an AetherInstallation for a Cluster, with a spec in YAML. After the spec Aether
-// stays in the workload cluster: the next one adopts it, which is quicker.
+// install creates an AetherInstallation with a spec in YAML. Aether stays in the workload cluster after the test, because adopting
+// it is faster than installing it again.
 func install(c *clusterv1.Cluster, spec string) *v1alpha1.AetherInstallation {
 	GinkgoHelper()
 	i := &v1alpha1.AetherInstallation{
@@ -69,7 +68,7 @@ func install(c *clusterv1.Cluster, spec string) *v1alpha1.AetherInstallation {
 	return i
 }
 
-// remove deletes an AetherInstallation, and Aether with it.
+// remove deletes an AetherInstallation, and uninstalls Aether.
 func remove(i *v1alpha1.AetherInstallation) {
 	GinkgoHelper()
 	Expect(env.Client.Delete(ctx, i)).To(Succeed())

@@ -44,14 +44,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/fault"
 )
 
-// managerAgent is in the user agents of this provider's managers, and of no other client.
+// managerAgent is a part of the user agent that only this provider's managers send.
 const managerAgent = "5spot"
 
 var (
 	env *environment.Environment
-	// one is the workload cluster that specs share. They take it as they find it.
+	// one is the workload cluster that the specs share. It is not reset between specs.
 	one *environment.Workload
-	// c is the Cluster that stands for it in most specs.
+	// c is the Cluster through which most specs use it.
 	c       *cluster
 	restart func(meanwhile ...func())
 	ctx     context.Context
@@ -60,18 +60,18 @@ var (
 func TestAetherInstallation(t *testing.T) { expectations.Run(t, "AetherInstallation") }
 
 var _ = BeforeSuite(func() {
-	// Its controllers delete what belongs to a Cluster that is gone.
+	// The garbage collector deletes the objects of a deleted Cluster.
 	ctx, env = expectations.Start(environment.Options{Shared: true, ControllerManager: true, CoreUnlimited: true})
 	one = startServer("one")
 	c = register(one, "life")
 	restart = expectations.StartRestartableManager(env, environment.ManagerOptions{})
 })
 
-// startServer starts a Server in dir and waits until it responds.
+// startServer starts a workload cluster with one Node and simulated Pods.
 func startServer(name string) *environment.Workload {
 	GinkgoHelper()
 	w, err := env.AddWorkload(ctx, name, controlplane.Options{
-		// Nobody sends heartbeats for the Nodes.
+		// The Nodes send no heartbeats.
 		ControllerManager: true, ControllerManagerArgs: []string{"--controllers=*,-node-lifecycle-controller"},
 	})
 	Expect(err).NotTo(HaveOccurred())
@@ -82,11 +82,11 @@ func startServer(name string) *environment.Workload {
 	return w
 }
 
-// addNode makes a Node that registers with the startup taint. Nothing runs on it.
+// addNode creates a Node that registers with the startup taint. Nothing runs on it.
 func addNode(w *environment.Workload, name, os string, taints ...corev1.Taint) *corev1.Node {
 	GinkgoHelper()
 	DeferCleanup(func(ctx context.Context) {
-		// Kubernetes finds out within a minute that their Node is gone, and updates no DaemonSet until then.
+		// Kubernetes takes up to a minute to delete the Pods of a deleted Node, and updates no DaemonSet until then.
 		Expect(w.Client.DeleteAllOf(ctx, &corev1.Pod{}, client.InNamespace(agent.Namespace), client.MatchingFields{"spec.nodeName": name})).To(Succeed())
 	})
 	return expectations.Create(ctx, w.Client, &corev1.Node{
@@ -96,7 +96,7 @@ func addNode(w *environment.Workload, name, os string, taints ...corev1.Taint) *
 }
 
 const (
-	// broken is an image that nobody has.
+	// broken is an image that cannot be pulled.
 	broken = "broken"
 	// down is a node on which no Pod starts.
 	down = "down"
@@ -105,7 +105,7 @@ const (
 // withoutNetwork holds the name of a workload whose Pods get no network, and so do not start.
 var withoutNetwork atomic.Value
 
-// cluster is a Cluster that stands for a workload cluster, which is reached through a proxy.
+// cluster is a Cluster whose kubeconfig reaches a workload cluster through a proxy.
 type cluster struct {
 	*environment.Workload
 	object *clusterv1.Cluster
@@ -115,7 +115,7 @@ type cluster struct {
 	requests []string
 }
 
-// register makes a Cluster, for as long as the spec, or the suite, that it is made in.
+// register creates a Cluster, and deletes it when the current spec or suite ends.
 func register(w *environment.Workload, name string) *cluster {
 	GinkgoHelper()
 	c := &cluster{Workload: w, proxy: expectations.Proxy(w.Config())}

@@ -61,7 +61,7 @@ var _ = Describe("An AetherInstallation with connection failures", expectations.
 			}
 			return fault.Pass
 		})
-		// Others than those that the specs before may have left.
+		// Use new images, so that the install must write even if earlier specs left objects.
 		i := install(far.object, quick+"images: {agent: another, guard: another}")
 		Eventually(down.Load).Should(BeTrue(), dumpStatus(i))
 		waitForCondition(i, unreachable)

@@ -59,8 +59,8 @@ var _ = It("An upgrade from the first release recovers from any crash without re
 	killAnywhere("migrate", releasedManager(released.FirstCommit), ofThisTree, expectRenewed)
 })
 
-// killAnywhere kills a manager after each write in each stage of a ScheduledMachine's life, and has
-// the next one go on. check is for the Machines that there are then.
+// killAnywhere kills a manager after each write in each stage of a ScheduledMachine's life, and lets the next manager recover. It
+// calls check for each remaining Machine.
 func killAnywhere(prefix string, first, next program, check func(*clusterv1.Machine)) {
 	all := everywhere()
 	for round := range rounds {
@@ -75,14 +75,14 @@ func killAnywhere(prefix string, first, next program, check func(*clusterv1.Mach
 		}
 		slices.Sort(tried)
 		AddReportEntry(p.name, fmt.Sprintf("crashes after write %s; one without a crash makes %s", strings.Join(tried, ", "), strings.Join(p.whole[true], ", ")))
-		Expect(p.exhausted()).To(BeTrue(), "%s: there is no end of writes to try: %s", p.name, tried)
+		Expect(p.exhausted()).To(BeTrue(), "%s: some writes were still untried after the last round: %s", p.name, tried)
 		for _, write := range p.writes {
 			Expect(tried).To(ContainElement(MatchRegexp(": "+write+"$")), p.name)
 		}
 	}
 }
 
-// killOnce has one crash serve all these ScheduledMachines. It leaves none of them, and no manager.
+// killOnce tests all given ScheduledMachines with a single crash. It then deletes them and stops the manager.
 func killOnce(places map[*v1alpha1.ScheduledMachine]*place, first, next program, check func(*clusterv1.Machine)) {
 	GinkgoHelper()
 	for sm := range places {
@@ -95,7 +95,7 @@ func killOnce(places map[*v1alpha1.ScheduledMachine]*place, first, next program,
 	manager = next()
 	expectWhole(places)
 	for sm := range places {
-		if get(sm) { // Some were as they should be before it came: it looks at all once more.
+		if get(sm) { // Force a reconcile, even if nothing was left to do after the crash.
 			edit(sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Priority = ptr.To[int32](1) })
 		}
 	}
@@ -109,7 +109,7 @@ func killOnce(places map[*v1alpha1.ScheduledMachine]*place, first, next program,
 	Expect(manager.Stop()).To(Succeed())
 }
 
-// prepare takes all through what comes before the stages in which they see the crash.
+// prepare takes each ScheduledMachine through the stages before its crash.
 func prepare(places map[*v1alpha1.ScheduledMachine]*place) {
 	GinkgoHelper()
 	for i, s := range life {
@@ -127,7 +127,7 @@ func prepare(places map[*v1alpha1.ScheduledMachine]*place) {
 	}
 }
 
-// crash begins the stage of each ScheduledMachine, and kills the manager where each is to see it.
+// crash starts the stage of each ScheduledMachine, and kills the manager once all have reached their crash point.
 func crash(manager *process.Process, places map[*v1alpha1.ScheduledMachine]*place) {
 	GinkgoHelper()
 	last := map[string]func([]string) bool{}
@@ -153,14 +153,13 @@ func crash(manager *process.Process, places map[*v1alpha1.ScheduledMachine]*plac
 		case made[len(made)-1] == tainting:
 			Expect(node(sm).Annotations).To(HaveKey(v1alpha1.AppliedTaintsAnnotation), "Node %s", sm.Name)
 			Expect(get(sm)).To(BeTrue())
-			Expect(sm.Status.AppliedNodeTaints).To(BeEmpty(), "the crash came after the mirror of Node %s was written", sm.Name)
+			Expect(sm.Status.AppliedNodeTaints).To(BeEmpty(), "the taints of Node %s were in the status before the crash", sm.Name)
 		}
 	}
 	g.lift()
 }
 
-// expectWhole waits until each ScheduledMachine has come to the end of its stage, and checks that all
-// was made once.
+// expectWhole waits until each ScheduledMachine has finished its stage, and checks that no object was created twice.
 func expectWhole(places map[*v1alpha1.ScheduledMachine]*place) {
 	GinkgoHelper()
 	for sm, p := range places {
@@ -179,7 +178,7 @@ func expectWhole(places map[*v1alpha1.ScheduledMachine]*place) {
 	expectNoOrphans()
 }
 
-// removeAll expects that all goes with its ScheduledMachine.
+// removeAll deletes the ScheduledMachines, and checks that all their objects are deleted too.
 func removeAll(places map[*v1alpha1.ScheduledMachine]*place) {
 	GinkgoHelper()
 	By("deleting all ScheduledMachines")
@@ -196,13 +195,13 @@ func removeAll(places map[*v1alpha1.ScheduledMachine]*place) {
 	expectNoOrphans()
 }
 
-// machineOf is the Machine of a ScheduledMachine, which bears its name, to be read.
+// machineOf returns an empty Machine with the name of the ScheduledMachine, for use with Get.
 func machineOf(sm *v1alpha1.ScheduledMachine) *clusterv1.Machine {
 	return &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name}}
 }
 
-// taintedOnce checks that Nodes of that name were written so many times. A write for which the manager has waited in
-// vain, as it may among dozens, is logged as a timeout whether it was carried out or not.
+// taintedOnce checks how often Nodes with the ScheduledMachine's name were written. Under load, a write can time out, and the audit
+// log then does not show whether it succeeded.
 func taintedOnce(sm *v1alpha1.ScheduledMachine, times int) {
 	GinkgoHelper()
 	answered := expectations.Writes(workload.ControlPlane, expectations.ByManager, "nodes", client.ObjectKey{Name: sm.Name})
@@ -214,8 +213,8 @@ func taintedOnce(sm *v1alpha1.ScheduledMachine, times int) {
 		"writes to Nodes %s: %+v, and those that timed out: %+v", sm.Name, answered, late)
 }
 
-// expectRenewed checks that a Machine has what this tree gives to each: bounds for its end, and its
-// Cluster as an owner, unless it was going already.
+// expectRenewed checks that a Machine has the fields that the current version adds: deletion timeouts and, unless the Machine is
+// terminating, its Cluster as an owner.
 func expectRenewed(machine *clusterv1.Machine) {
 	GinkgoHelper()
 	Expect(machine.Spec.Deletion.NodeDrainTimeoutSeconds).To(HaveValue(BeEquivalentTo(30)), "Machine %s", machine.Name)

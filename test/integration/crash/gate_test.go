@@ -35,24 +35,18 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
 )
 
-// gate kills a manager between two writes of each of many ScheduledMachines, and
-// exactly there for each of them.
+// gate stops many ScheduledMachines at a chosen write each, so that one kill of the manager tests many crash points.
 //
-// It stands in both proxies and lets the writes that concern one ScheduledMachine
-// (those to the objects of its name, its Node included) through one at a time. The
-// answer to the last that the ScheduledMachine may have is kept in hand, and no write
-// goes upstream after it; once every ScheduledMachine has come to that point the
-// process is killed, and what was kept is dropped. To each ScheduledMachine that is
-// a crash right after that write, and one restart serves them all.
+// It runs in both proxies, and passes the writes for one ScheduledMachine (to objects with its name, including the Node) one at a
+// time. It holds back the response to the chosen write, and forwards no later write. Once all ScheduledMachines have stopped, it
+// kills the manager and drops the held responses.
 //
-// Connections to the workload cluster break at that point instead of waiting: the
-// manager would take a cluster that leaves requests unanswered for one that hangs, and
-// turn away from it for all the others.
+// It breaks connections to the workload cluster instead of holding them. Otherwise, the manager would consider that cluster
+// unreachable for all other ScheduledMachines too.
 type gate struct {
-	// last says of each ScheduledMachine, by name, whether the write that was just made is the last that
-	// it may have.
+	// last reports, by ScheduledMachine name, whether the latest write is the crash point.
 	last map[string]func(made []string) bool
-	// killed is closed when the process is dead.
+	// killed is closed once the manager has exited.
 	killed chan struct{}
 	hooks  []func()
 
@@ -60,20 +54,20 @@ type gate struct {
 	tracks map[string]*track
 }
 
-// track is the life of one ScheduledMachine at the gate.
+// track is the gate's state for one ScheduledMachine.
 type track struct {
-	// turn is held by the one write that is on its way.
+	// turn is held by the write that is in flight.
 	turn chan struct{}
-	// made are the writes that the API server has carried out, as "verb resource".
+	// made holds the successful writes, as "verb resource".
 	made []string
-	// stopped is closed when the last write was made, whose answer is not given out.
+	// stopped is closed at the crash point.
 	stopped chan struct{}
-	// at is when the last write was made.
+	// at is the time of the latest write.
 	at time.Time
 }
 
-// setGate puts a gate into both proxies until the test ends or it is lifted, for those of whom it is
-// told which write is the last. It asks about one write at a time.
+// setGate installs a gate in both proxies until it is lifted or the test ends. The gate affects only the ScheduledMachines in last,
+// and never calls those functions concurrently.
 func setGate(last map[string]func(made []string) bool) *gate {
 	g := &gate{last: last, killed: make(chan struct{}), tracks: map[string]*track{}}
 	for name := range last {
@@ -88,8 +82,7 @@ func setGate(last map[string]func(made []string) bool) *gate {
 	return g
 }
 
-// request lets a write go upstream when it is its turn. After the last write it keeps
-// each until it is released, and drops it.
+// request forwards writes one at a time. After the crash point, it holds each write until the kill, and then drops it.
 func (g *gate) request(released <-chan struct{}) func(*http.Request) fault.Action {
 	return func(r *http.Request) fault.Action {
 		t, _, _ := g.trackOf(r)
@@ -98,7 +91,7 @@ func (g *gate) request(released <-chan struct{}) func(*http.Request) fault.Actio
 		}
 		select {
 		case t.turn <- struct{}{}:
-			// The request's context ends with the request, however that ends.
+			// Release the turn when the request ends, whether or not it succeeds.
 			context.AfterFunc(r.Context(), func() { <-t.turn })
 		case <-t.stopped:
 		case <-g.killed:
@@ -120,7 +113,7 @@ func (g *gate) request(released <-chan struct{}) func(*http.Request) fault.Actio
 	}
 }
 
-// response counts a write that was carried out, and keeps the answer to the last.
+// response records a successful write, and holds back the response at the crash point.
 func (g *gate) response(released <-chan struct{}) func(*http.Request, int) fault.Action {
 	return func(r *http.Request, code int) fault.Action {
 		t, name, write := g.trackOf(r)
@@ -142,9 +135,8 @@ func (g *gate) response(released <-chan struct{}) func(*http.Request, int) fault
 	}
 }
 
-// trackOf returns the track that a request is on, the ScheduledMachine's name and
-// what the request does, or nothing for one that is no write of the manager or
-// concerns nobody here. Events tell of what was done and are not part of it.
+// trackOf returns a request's track, the ScheduledMachine's name and a description of the write. The track is nil for reads, Events,
+// other clients and other objects.
 func (g *gate) trackOf(r *http.Request) (t *track, name, write string) {
 	d := fault.Describe(r)
 	if !d.Write() || d.Resource == "events" || d.Resource == "leases" || !strings.Contains(r.UserAgent(), managerAgent) {
@@ -158,7 +150,7 @@ func (g *gate) trackOf(r *http.Request) (t *track, name, write string) {
 	return g.tracks[name], name, write
 }
 
-// nameOf is the name of the object that a request writes. It reads the body.
+// nameOf returns the name of the object that a request writes. It reads the body.
 func nameOf(r *http.Request) string {
 	if name := fault.Describe(r).Name; name != "" {
 		return name
@@ -169,19 +161,19 @@ func nameOf(r *http.Request) string {
 		} `json:"metadata"`
 	}
 	if json.NewDecoder(r.Body).Decode(&created) != nil {
-		return "" // Not JSON: none of the kinds that are created here.
+		return "" // The kinds that matter here are all sent as JSON.
 	}
 	return created.Metadata.Name
 }
 
-// made are the writes of a ScheduledMachine so far.
+// made returns the writes for a ScheduledMachine so far.
 func (g *gate) made(o client.Object) []string {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	return slices.Clone(g.tracks[o.GetName()].made)
 }
 
-// stopped tells whether a ScheduledMachine has come to its last write.
+// stopped reports whether a ScheduledMachine has reached its crash point.
 func (g *gate) stopped(o client.Object) bool {
 	select {
 	case <-g.tracks[o.GetName()].stopped:
@@ -191,7 +183,7 @@ func (g *gate) stopped(o client.Object) bool {
 	}
 }
 
-// quiet tells whether nothing was written for that time.
+// quiet reports whether nothing was written for the given time.
 func (g *gate) quiet(d time.Duration) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -203,15 +195,14 @@ func (g *gate) quiet(d time.Duration) bool {
 	return true
 }
 
-// kill kills the process and drops what was kept, as well as whatever the process
-// may still have sent.
+// kill kills the manager, and drops all held requests and responses.
 func (g *gate) kill(p *process.Process) {
 	GinkgoHelper()
 	Expect(p.Kill()).To(Succeed())
 	close(g.killed)
 }
 
-// lift opens the gate to the next process.
+// lift removes the gate, so that the next manager can write.
 func (g *gate) lift() {
 	for _, remove := range g.hooks {
 		remove()

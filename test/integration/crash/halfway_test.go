@@ -30,17 +30,16 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
-// halfway is a crash in the middle of creation, after which the world changes before
-// the next manager comes.
+// halfway is a crash during creation, followed by a change before the next manager starts.
 type halfway struct {
 	name string
 	// after is the last write before the crash.
 	after string
-	// meanwhile is what a person does while no manager runs.
+	// meanwhile is the user's change while no manager runs.
 	meanwhile func(*v1alpha1.ScheduledMachine)
-	// done is the state that the next manager must come to.
+	// done is the state that the next manager must reach.
 	done func(*v1alpha1.ScheduledMachine) func() bool
-	// machines is how many Machines there may ever have been.
+	// machines is how many Machines may be created in total.
 	machines int
 }
 
@@ -52,7 +51,7 @@ var halfways = []halfway{
 	{"deleted-at-bootstrap", "create hostconfigs", deleted, isGone, 0},
 	{"deleted-at-machine", "create machines", deleted, isGone, 1},
 	{"killed-at-bootstrap", "create hostconfigs", killed, isTerminated, 0},
-	// What a crash leaves is adopted, also where status was lost as well.
+	// Partly created objects are adopted even if the status is lost too.
 	{"lost-at-infrastructure", "create hostmachines", statusLost, isActive, 1},
 	{"lost-at-bootstrap", "create hostconfigs", statusLost, isActive, 1},
 	{"lost-at-machine", "create machines", statusLost, isActive, 1},
@@ -65,7 +64,7 @@ func killed(sm *v1alpha1.ScheduledMachine) {
 	edit(sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.KillSwitch = true })
 }
 
-// statusLost does to status what clusterctl move does.
+// statusLost clears the status, as clusterctl move does.
 func statusLost(sm *v1alpha1.ScheduledMachine) {
 	Expect(get(sm)).To(BeTrue())
 	sm.Status = v1alpha1.ScheduledMachineStatus{}
@@ -90,12 +89,12 @@ var _ = Describe("A manager killed halfway through creation", func() {
 		g := setGate(last)
 		create(sms...)
 		for _, sm := range sms {
-			Eventually(g.stopped).WithArguments(sm).Should(BeTrue(), "%s did not come to its crash", sm.Name)
+			Eventually(g.stopped).WithArguments(sm).Should(BeTrue(), "%s did not reach its crash point", sm.Name)
 		}
 		g.kill(manager)
 		for _, sm := range sms {
 			if row[sm.Name].after == "create hostconfigs" {
-				Expect(leftOf(sm)).To(Equal([]string{hostConfigs}), "left of %s by the crash", sm.Name)
+				Expect(leftOf(sm)).To(Equal([]string{hostConfigs}), "objects of %s after the crash", sm.Name)
 			}
 			row[sm.Name].meanwhile(sm)
 		}

@@ -37,15 +37,14 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
-// history is everything that ever was, not only what is there when a test looks: an
-// Error phase that lasted a moment, a Machine that was made twice.
+// history records all changes, so that tests notice a brief Error phase or a Machine that was created twice.
 type history struct {
 	mu sync.Mutex
-	// uids are those of all objects by kind and name, in the order they came.
+	// uids holds the UIDs of all objects by kind and name, in order of creation.
 	uids map[string][]types.UID
-	// phases are those of a ScheduledMachine by its UID, in the order they came.
+	// phases holds the sequence of phases of each ScheduledMachine, by UID.
 	phases map[types.UID][]v1alpha1.Phase
-	// versions are the resourceVersions seen last, by UID.
+	// versions holds the last seen resourceVersions, by UID.
 	versions map[types.UID]string
 }
 
@@ -56,7 +55,7 @@ const (
 	scheduledMachine = "ScheduledMachine"
 )
 
-// recordHistory watches until the suite ends.
+// recordHistory records changes until the suite ends.
 func recordHistory() *history {
 	GinkgoHelper()
 	h := &history{uids: map[string][]types.UID{}, phases: map[types.UID][]v1alpha1.Phase{}, versions: map[types.UID]string{}}
@@ -93,25 +92,24 @@ func (h *history) record(kind string, event watch.Event) {
 	h.versions[o.GetUID()] = o.GetResourceVersion()
 }
 
-// upTo waits until the history reaches to the state of an object that was just read, or
-// beyond: somebody may have written the object since.
+// upTo waits until the history includes the given version of an object, or a later one.
 func (h *history) upTo(o client.Object) {
 	GinkgoHelper()
 	Eventually(func() (int, error) {
 		h.mu.Lock()
 		defer h.mu.Unlock()
 		return resourceversion.CompareResourceVersion(h.versions[o.GetUID()], o.GetResourceVersion())
-	}).Should(BeNumerically(">=", 0), "the history of %s is late", o.GetName())
+	}).Should(BeNumerically(">=", 0), "the history has not caught up with %s", o.GetName())
 }
 
-// uidsOf are the UIDs of all objects of a kind that ever bore the name.
+// uidsOf returns the UIDs of all objects of a kind that ever had the name.
 func (h *history) uidsOf(kind string, sm *v1alpha1.ScheduledMachine) []types.UID {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return slices.Clone(h.uids[kind+"/"+sm.Name])
 }
 
-// phasesOf are the phases of a ScheduledMachine from the first to the present one.
+// phasesOf returns all phases that a ScheduledMachine has had, in order.
 func (h *history) phasesOf(sm *v1alpha1.ScheduledMachine) []v1alpha1.Phase {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -47,18 +47,17 @@ const (
 	retry = time.Second
 )
 
-// candidate is a manager that wants to lead, behind a proxy of its own, so that what
-// it does is known from what others do.
+// candidate is a manager with leader election. It has its own proxy, which identifies its requests.
 type candidate struct {
 	*process.Process
 	proxy *fault.Proxy
-	// health is where it answers the kubelet.
+	// health is the address of its probes.
 	health string
 
 	mu sync.Mutex
-	// writes are those that were carried out, Events and the lease left out.
+	// writes holds its successful writes, except to Events and the lease.
 	writes []string
-	// tries counts the looks at the lease.
+	// tries counts its reads of the lease.
 	tries int
 }
 
@@ -85,7 +84,7 @@ func newCandidate() *candidate {
 	return c
 }
 
-// answers is the status of what the kubelet asks it for.
+// answers returns the HTTP status of a probe.
 func (c *candidate) answers(path string) int {
 	GinkgoHelper()
 	response, err := http.Get("http://" + c.health + path)
@@ -110,7 +109,7 @@ func leaderLease() *coordinationv1.Lease {
 	return &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: config.Namespace, Name: "controller-leader-election-caap5spot"}}
 }
 
-// leader is who holds the lease.
+// leader returns the holder of the lease.
 func leader() string {
 	l := leaderLease()
 	err := env.Client.Get(ctx, client.ObjectKeyFromObject(l), l)
@@ -120,15 +119,14 @@ func leader() string {
 	return ptr.Deref(l.Spec.HolderIdentity, "")
 }
 
-// handOver waits until somebody other than the one named leads, and returns who, and
-// the time since.
+// handOver waits for a leader other than from. It returns that leader and the elapsed time.
 func handOver(from string, since time.Time) (to string, took time.Duration) {
 	GinkgoHelper()
 	Eventually(leader).WithPolling(20 * time.Millisecond).ShouldNot(Or(BeEmpty(), Equal(from)))
 	return leader(), time.Since(since)
 }
 
-// lead starts two managers, the first of which leads, and says by what name.
+// lead starts two managers. The first becomes the leader, and leading is its identity.
 func lead() (leading string, first, second *candidate) {
 	GinkgoHelper()
 	first = newCandidate()
@@ -147,7 +145,7 @@ var _ = Describe("Two managers with leader election", expectations.Periodic, fun
 		leading, first, second := lead()
 		for _, c := range []*candidate{first, second} {
 			Expect(c.answers("/healthz")).To(Equal(http.StatusOK))
-			Expect(c.answers("/readyz")).To(Equal(http.StatusOK), "an upgrade waits for this one as well")
+			Expect(c.answers("/readyz")).To(Equal(http.StatusOK), "a standby must be ready too, or a rolling update hangs")
 		}
 		sm := led("led-by-one")
 		create(sm)
@@ -215,7 +213,7 @@ var _ = Describe("Two managers with leader election", expectations.Periodic, fun
 		AddReportEntry("hand-over after SIGSTOP", took)
 		Eventually(isActive(three)).Should(BeTrue(), func() string { return describe(three) })
 		Expect(second.Signal(syscall.SIGCONT)).To(Succeed())
-		Eventually(second.Done()).Should(BeClosed(), "a manager that lost its lease should have ended")
+		Eventually(second.Done()).Should(BeClosed(), "a manager that lost its lease should have exited")
 		Expect(second.written()).NotTo(ContainElement(And(HaveSuffix("led-by-three"), Not(MatchRegexp("^patch (scheduled)?machines/status ")))))
 		Eventually(isActive(three)).Should(BeTrue(), func() string { return describe(three) })
 		for _, sm := range []*v1alpha1.ScheduledMachine{one, two, three} {

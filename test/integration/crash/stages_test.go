@@ -36,18 +36,18 @@ import (
 // stage is a part of a ScheduledMachine's life.
 type stage struct {
 	name string
-	// begin is what a person does.
+	// begin is the user's action that starts the stage.
 	begin func(*v1alpha1.ScheduledMachine)
-	// done tells whether the stage has come to its end.
+	// done reports whether the stage has finished.
 	done func(*v1alpha1.ScheduledMachine) func() bool
 	// writes are regular expressions for the writes after which a crash must be tried.
 	writes []string
-	// trials is how many ScheduledMachines see the first crash in it: about as many as there are writes to try. The busier
-	// a machine is, the more often status is written, as more of what happens in between is seen: then more crashes follow.
+	// trials is the number of ScheduledMachines in the first round, about one for each write. On a busy machine, the manager writes
+	// status more often, so more rounds follow.
 	trials int
-	// makes is how many Machines it makes. The Node of each is tainted once.
+	// makes is the number of Machines that the stage creates. Each Node is tainted once.
 	makes int
-	// check is what else must be true in the end, when so many Machines have been made; nil: nothing.
+	// check is an optional assertion for the end of the stage. made is the number of Machines created so far.
 	check func(sm *v1alpha1.ScheduledMachine, made int)
 }
 
@@ -96,12 +96,12 @@ var life = []stage{
 // recordingShutdown stores the start of the grace period. Earlier releases store it on the ScheduledMachine.
 const recordingShutdown = "patch (scheduled)?machines"
 
-// tainting is the write of a Node. Status tells of it after that.
+// tainting is the write to a Node. The status reports the taints afterwards.
 const tainting = "patch nodes"
 
-// drain is a stage that ends while the Machine goes.
+// drain is a stage that ends while the Machine is still terminating.
 var drain = stage{
-	name:   "the window closes, and the Machine is slow to go",
+	name:   "the window closes, and the Machine's deletion is slow",
 	begin:  func(sm *v1alpha1.ScheduledMachine) { edit(sm, closeWindow) },
 	done:   isGoing,
 	writes: []string{"delete machines", "patch scheduledmachines/status"},
@@ -109,10 +109,10 @@ var drain = stage{
 	check:  expectMade,
 }
 
-// hook is an annotation of Machines. Cluster API waits until it is gone before it drains.
+// hook is a Machine annotation that blocks Cluster API's drain until it is removed.
 const hook = clusterv1.PreDrainDeleteHookAnnotationPrefix + "/test"
 
-// isGoing tells whether the Machine is held on its way out, and status tells of it.
+// isGoing reports whether the status shows that the Machine is terminating.
 func isGoing(sm *v1alpha1.ScheduledMachine) func() bool {
 	return func() bool {
 		return get(sm) && sm.Status.Phase == v1alpha1.PhaseShuttingDown &&
@@ -126,23 +126,23 @@ func expectRunning(sm *v1alpha1.ScheduledMachine, made int) {
 	expectTainted(sm)
 }
 
-// place is a stage in which ScheduledMachines see the crash, each after another write.
+// place is a stage in which several ScheduledMachines see a crash, each after a different write.
 type place struct {
 	*stage
-	// before are the stages that they have gone through by then.
+	// before lists the stages that they complete first.
 	before []stage
-	// change makes them fit for the stage, before they are created.
+	// change adapts each ScheduledMachine to the stage before it is created.
 	change func(*v1alpha1.ScheduledMachine)
-	// crashes are the writes that each had made by then, by its name, but for those that were through.
+	// crashes holds the writes before the crash, by ScheduledMachine name. It omits those that finished the stage.
 	crashes map[string][]string
-	// whole are the writes of one that was through, by whether it is made from templates.
+	// whole holds the writes of a ScheduledMachine that finished the stage. The key is true if it uses templates.
 	whole map[bool][]string
 }
 
-// exhausted tells whether there is no write left to try, with templates or without.
+// exhausted reports whether every write has been tried, both with and without templates.
 func (p *place) exhausted() bool { return len(p.whole) == 2 }
 
-// made is how many Machines have been made by the end of the stage.
+// made returns the number of Machines created by the end of the stage.
 func (p *place) made() int {
 	n := p.makes
 	for _, s := range p.before {
@@ -151,9 +151,8 @@ func (p *place) made() int {
 	return n
 }
 
-// last has a ScheduledMachine see the crash after its first write of a number, or of a kind, after which
-// no other sees it. So one that comes through proves that there are no more to try, though the order of
-// writes is another each time.
+// last chooses a ScheduledMachine's crash point: the first write whose position or kind no other crash has covered. The order of
+// writes varies, but a ScheduledMachine that finishes the stage proves that none is left to try.
 func (p *place) last(name string) func(made []string) bool {
 	return func(made []string) bool {
 		number, kind := false, false
@@ -169,7 +168,7 @@ func (p *place) last(name string) func(made []string) bool {
 	}
 }
 
-// everywhere are the places of a whole life.
+// everywhere returns the places for a ScheduledMachine's whole life.
 func everywhere() (all []*place) {
 	add := func(s *stage, before []stage, change func(*v1alpha1.ScheduledMachine)) {
 		all = append(all, &place{s, before, change, map[string][]string{}, map[bool][]string{}})
@@ -177,7 +176,7 @@ func everywhere() (all []*place) {
 	for i := range life {
 		before := life[:i]
 		if i == len(life)-1 {
-			before = life[:1] // One may be deleted at any time.
+			before = life[:1] // A deletion does not need the other stages first.
 		}
 		add(&life[i], before, gracefully("1s"))
 	}
@@ -188,13 +187,13 @@ func everywhere() (all []*place) {
 }
 
 const (
-	// rounds bounds how often places are occupied: twice as often as an idle machine needs.
+	// rounds limits the number of crashes to twice what an idle machine needs.
 	rounds = 8
-	// furtherTrials go where others have been before: few, since each costs a second of processor time.
+	// furtherTrials is the number of ScheduledMachines for each place in later rounds. Each costs a second of CPU time.
 	furtherTrials = 4
 )
 
-// occupy returns ScheduledMachines for the places that have writes left to try, half of them made from templates.
+// occupy returns ScheduledMachines for the places that have untried writes. Half of them use templates.
 func occupy(prefix string, all []*place) map[*v1alpha1.ScheduledMachine]*place {
 	places := map[*v1alpha1.ScheduledMachine]*place{}
 	for _, p := range all {
@@ -216,7 +215,7 @@ func occupy(prefix string, all []*place) map[*v1alpha1.ScheduledMachine]*place {
 	return places
 }
 
-// fromTemplates makes a ScheduledMachine refer to templates of its own name.
+// fromTemplates makes a ScheduledMachine refer to templates with its own name.
 func fromTemplates(sm *v1alpha1.ScheduledMachine) {
 	const infrastructure, bootstrap = "infrastructure.cluster.x-k8s.io", "bootstrap.cluster.x-k8s.io"
 	sm.Spec.InfrastructureSpec, sm.Spec.BootstrapSpec = nil, nil
@@ -224,7 +223,7 @@ func fromTemplates(sm *v1alpha1.ScheduledMachine) {
 	sm.Spec.BootstrapRef = &v1alpha1.TemplateReference{APIGroup: bootstrap, Kind: "HostConfigTemplate", Name: sm.Name}
 }
 
-// createTemplates makes the templates that a ScheduledMachine refers to.
+// createTemplates creates the templates that a ScheduledMachine refers to.
 func createTemplates(sm *v1alpha1.ScheduledMachine) {
 	GinkgoHelper()
 	if sm.Spec.InfrastructureRef == nil {

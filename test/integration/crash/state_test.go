@@ -39,7 +39,7 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
-// get reads a ScheduledMachine anew. It tells whether it is there.
+// get reads a ScheduledMachine again, and reports whether it exists.
 func get(sm *v1alpha1.ScheduledMachine) bool {
 	GinkgoHelper()
 	err := env.Client.Get(ctx, client.ObjectKeyFromObject(sm), sm)
@@ -47,15 +47,14 @@ func get(sm *v1alpha1.ScheduledMachine) bool {
 	return err == nil
 }
 
-// children are what may be made for a ScheduledMachine.
+// children returns an empty object of each kind that a ScheduledMachine creates.
 func children() map[string]client.Object {
 	return map[string]client.Object{
 		machines: &clusterv1.Machine{}, hostMachines: &infrav1.HostMachine{}, hostConfigs: &hostbootstrapv1.HostConfig{},
 	}
 }
 
-// leftOf lists what exists of a ScheduledMachine: children in the management
-// cluster and the Node in the workload cluster.
+// leftOf lists a ScheduledMachine's existing children and its Node.
 func leftOf(sm *v1alpha1.ScheduledMachine) []string {
 	GinkgoHelper()
 	left := expectations.ChildKinds(ctx, env.Client, sm)(Default)
@@ -65,7 +64,7 @@ func leftOf(sm *v1alpha1.ScheduledMachine) []string {
 	return left
 }
 
-// isActive tells whether all is as it should be in the window.
+// isActive reports whether the ScheduledMachine has reached its state for an open window.
 func isActive(sm *v1alpha1.ScheduledMachine) func() bool {
 	return func() bool {
 		return get(sm) && sm.Status.Phase == v1alpha1.PhaseActive &&
@@ -74,7 +73,7 @@ func isActive(sm *v1alpha1.ScheduledMachine) func() bool {
 	}
 }
 
-// isInactive tells whether all is as it should be outside the window.
+// isInactive reports whether the ScheduledMachine has reached its state for a closed window.
 func isInactive(sm *v1alpha1.ScheduledMachine) func() bool {
 	return func() bool {
 		return get(sm) && sm.Status.Phase == v1alpha1.PhaseInactive &&
@@ -83,22 +82,21 @@ func isInactive(sm *v1alpha1.ScheduledMachine) func() bool {
 	}
 }
 
-// isGone tells whether a ScheduledMachine and all that was made for it is gone.
+// isGone reports whether a ScheduledMachine and all its objects are deleted.
 func isGone(sm *v1alpha1.ScheduledMachine) func() bool {
 	return func() bool {
 		return expectations.Gone(ctx, env.Client, sm)(Default) && len(leftOf(sm)) == 0
 	}
 }
 
-// expectMade checks that everything exists exactly once, hangs together, and was
-// made the given number of times since the ScheduledMachine was first created.
+// expectMade checks that each child exists, has the right references, and was created the given number of times.
 func expectMade(sm *v1alpha1.ScheduledMachine, times int) {
 	GinkgoHelper()
 	for kind, o := range children() {
 		Expect(env.Client.Get(ctx, client.ObjectKeyFromObject(sm), o)).To(Succeed(), "%s %s", kind, sm.Name)
 		past.upTo(o)
 		uids := past.uidsOf(kind, sm)
-		Expect(uids).To(HaveLen(times), "%s %s was made too often", kind, sm.Name)
+		Expect(uids).To(HaveLen(times), "%s %s was created too often", kind, sm.Name)
 		Expect(uids[times-1]).To(Equal(o.GetUID()))
 		Expect(o.GetLabels()).To(HaveKeyWithValue(v1alpha1.ScheduledMachineLabel, sm.Name), "%s %s", kind, sm.Name)
 		Expect(ownerUIDs(o)).To(ContainElement(sm.UID), "%s %s", kind, sm.Name)
@@ -116,19 +114,19 @@ func ownerUIDs(o client.Object) []types.UID {
 	return uids
 }
 
-// expectTainted checks that Node and mirror are as declared.
+// expectTainted checks that the Node and the status have the declared taints.
 func expectTainted(sm *v1alpha1.ScheduledMachine) {
 	GinkgoHelper()
 	n := node(sm)
 	for _, t := range sm.Spec.NodeTaints {
 		Expect(environment.TaintTexts(n)).To(ContainElement(fmt.Sprintf("%s=%s:%s", t.Key, t.Value, t.Effect)), "Node %s", sm.Name)
 	}
-	Expect(sm.Status.AppliedNodeTaints).To(ConsistOf(sm.Spec.NodeTaints), "the mirror of Node %s", sm.Name)
+	Expect(sm.Status.AppliedNodeTaints).To(ConsistOf(sm.Spec.NodeTaints), "the status for Node %s", sm.Name)
 	Expect(sm.Status.NodeRef).NotTo(BeNil())
 	Expect(sm.Status.NodeRef.UID).To(Equal(string(n.UID)))
 }
 
-// expectNoOrphans checks that nothing exists whose ScheduledMachine does not.
+// expectNoOrphans checks that every child has a ScheduledMachine.
 func expectNoOrphans() {
 	GinkgoHelper()
 	names := func(list client.ObjectList) (names []string) {
@@ -139,18 +137,18 @@ func expectNoOrphans() {
 		})).To(Succeed())
 		return names
 	}
-	// These first: one that goes meanwhile takes all along.
+	// List the owners first, because their children are deleted before them.
 	known := names(&v1alpha1.ScheduledMachineList{})
 	for kind, list := range map[string]client.ObjectList{
 		machines: &clusterv1.MachineList{}, hostMachines: &infrav1.HostMachineList{}, hostConfigs: &hostbootstrapv1.HostConfigList{},
 	} {
 		for _, name := range names(list) {
-			Expect(known).To(ContainElement(name), "%s %s belongs to nobody", kind, name)
+			Expect(known).To(ContainElement(name), "%s %s has no ScheduledMachine", kind, name)
 		}
 	}
 }
 
-// expectNoError checks that the phase never was Error.
+// expectNoError checks that the phase was never Error.
 func expectNoError(sm *v1alpha1.ScheduledMachine) {
 	GinkgoHelper()
 	if get(sm) {
@@ -159,7 +157,7 @@ func expectNoError(sm *v1alpha1.ScheduledMachine) {
 	Expect(past.phasesOf(sm)).NotTo(ContainElement(v1alpha1.PhaseError), "phases of %s", sm.Name)
 }
 
-// describe says what a ScheduledMachine looks like, for a test that fails.
+// describe summarizes a ScheduledMachine for a failure message.
 func describe(sm *v1alpha1.ScheduledMachine) string {
 	if !get(sm) {
 		return fmt.Sprintf("ScheduledMachine %s is gone, left: %s", sm.Name, leftOf(sm))

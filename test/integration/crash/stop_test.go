@@ -31,7 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/fault"
 )
 
-// One that does not end keeps its lease as well, and its successor waiting.
+// A manager that does not exit keeps its lease, and blocks its successor.
 var _ = Describe("A manager that is stopped", func() {
 	It("exits even while it connects to a workload cluster", expectations.Periodic, func() {
 		connecting := make(chan struct{})

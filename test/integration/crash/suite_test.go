@@ -39,18 +39,17 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
 )
 
-// clusterName is the workload cluster that every ScheduledMachine here is for.
+// clusterName is the workload cluster of all ScheduledMachines in this suite.
 const clusterName = "crash"
 
-// managerAgent is in the user agent of every request of a manager's process.
+// managerAgent is part of the user agent of every request from a manager.
 const managerAgent = "cluster-api-addon-provider-5spot-manager"
 
 var (
 	env      *environment.Environment
 	workload *environment.Workload
-	// toManagement and toWorkload stand between a manager and its two API servers.
-	// The workload cluster's is in the kubeconfig Secret, so Cluster API's core
-	// manager and the machines go through it as well.
+	// toManagement and toWorkload are the proxies between a manager and its two API servers. toWorkload is in the kubeconfig Secret,
+	// so Cluster API and the simulated machines use it too.
 	toManagement, toWorkload *fault.Proxy
 	past                     *history
 	ctx                      context.Context
@@ -59,8 +58,8 @@ var (
 func TestCrash(t *testing.T) { expectations.Run(t, "Crash recovery and leader failover") }
 
 var _ = BeforeSuite(func() {
-	SetDefaultEventuallyPollingInterval(250 * time.Millisecond) // Dozens are looked at for minutes.
-	// Its garbage collector removes the bootstrap Secret of a HostConfig that is gone.
+	SetDefaultEventuallyPollingInterval(250 * time.Millisecond) // Specs poll dozens of objects for minutes.
+	// The garbage collector removes the bootstrap Secret of a deleted HostConfig.
 	ctx, env = expectations.Start(environment.Options{Shared: true, ControllerManager: true, CoreUnlimited: true})
 	workload, toWorkload = expectations.AddProxiedWorkload(ctx, env, clusterName, controlplane.Options{Audit: true})
 	toManagement = expectations.ManagerProxy(env)
@@ -70,7 +69,7 @@ var _ = BeforeSuite(func() {
 // program starts a manager that runs until the test ends.
 type program func() *process.Process
 
-// ofThisTree is the real binary, behind the proxy.
+// ofThisTree starts the manager that is built from the working tree, behind the proxy.
 func ofThisTree() *process.Process { return startManager(toManagement) }
 
 // startManager runs the real binary behind a proxy until the test ends.
@@ -79,13 +78,13 @@ func startManager(proxy *fault.Proxy, args ...string) *process.Process {
 	return lasting(env.StartManagerProcess(ctx, proxy.Config(), slices.Concat(manyAtOnce(), []string{environment.ShortSettlingFlag()}, args)...))
 }
 
-// manyAtOnce are a manager's flags. Some tests hold a worker for each ScheduledMachine; the others
-// go on. Of the second kind a fifth may be busy with one cluster.
+// manyAtOnce returns flags that give the manager enough workers, because the gate blocks one for each ScheduledMachine. One cluster
+// can use only 20% of the nodetaints workers.
 func manyAtOnce() []string {
 	return []string{"--scheduledmachine-concurrency=100", "--nodetaints-concurrency=500"}
 }
 
-// lasting stops what was started when the test ends.
+// lasting stops the process when the test ends.
 func lasting(p *process.Process, err error) *process.Process {
 	GinkgoHelper()
 	Expect(err).NotTo(HaveOccurred())
@@ -93,7 +92,7 @@ func lasting(p *process.Process, err error) *process.Process {
 	return p
 }
 
-// create makes ScheduledMachines. Those that are left after the test go with the next manager.
+// create creates ScheduledMachines. The next manager finishes deleting any that the test leaves.
 func create(sms ...*v1alpha1.ScheduledMachine) {
 	GinkgoHelper()
 	for _, sm := range sms {
@@ -113,12 +112,12 @@ func gracefully(d string) func(*v1alpha1.ScheduledMachine) {
 	return func(sm *v1alpha1.ScheduledMachine) { sm.Spec.GracefulShutdownTimeout = d }
 }
 
-// nodeOf is the Node of a ScheduledMachine, which bears its name, to be read.
+// nodeOf returns an empty Node with the name of the ScheduledMachine, for use with Get.
 func nodeOf(sm *v1alpha1.ScheduledMachine) *corev1.Node {
 	return &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: sm.Name}}
 }
 
-// node reads it.
+// node reads the Node of a ScheduledMachine.
 func node(sm *v1alpha1.ScheduledMachine) *corev1.Node {
 	GinkgoHelper()
 	return expectations.Get(ctx, workload.Client, nodeOf(sm))(Default)

@@ -59,7 +59,7 @@ var (
 func TestGitOps(t *testing.T) { expectations.Run(t, "GitOps") }
 
 var _ = BeforeSuite(func() {
-	// Argo CD leaves it to the garbage collector to delete what hangs on an object.
+	// Argo CD relies on the garbage collector to delete an object's dependents.
 	ctx, env = expectations.Start(environment.Options{Shared: true, ControllerManager: true})
 	workload, err := env.AddWorkload(ctx, cluster, controlplane.Options{})
 	Expect(err).NotTo(HaveOccurred())
@@ -74,10 +74,10 @@ var _ = BeforeSuite(func() {
 	Eventually(expectations.Condition(ctx, env.Client, workload.Cluster, clusterv1.ClusterRemoteConnectionProbeCondition)).Should(HavePrefix("True/"))
 })
 
-// commit is all that is in Git at a time.
+// commit is the content of the Git repository at one time.
 type commit []client.Object
 
-// file has its manifests.
+// file returns the path of a file with the commit's manifests.
 func (c commit) file() string {
 	GinkgoHelper()
 	var manifests bytes.Buffer
@@ -95,7 +95,7 @@ func (c commit) file() string {
 	return path
 }
 
-// A tool brings the cluster from one commit to the next, and says what it did.
+// A tool syncs the cluster from one commit to the next, and returns its output.
 type tool func(before, after commit) (string, error)
 
 func flux(flags ...string) tool {
@@ -124,7 +124,7 @@ func run(name binaries.Name, args ...string) (string, error) {
 	return string(out), err
 }
 
-// machine is the UID of a ScheduledMachine's Machine.
+// machine returns the UID of a ScheduledMachine's Machine.
 func machine(sm *v1alpha1.ScheduledMachine) types.UID {
 	GinkgoHelper()
 	m := &clusterv1.Machine{}
@@ -154,12 +154,12 @@ var _ = Describe("A ScheduledMachine in Git", func() {
 			Eventually(expectations.Gone(ctx, env.Client, sm)).Should(BeTrue(), sm.Name)
 			Expect(expectations.ChildKinds(ctx, env.Client, sm)(Default)).To(BeEmpty(), sm.Name)
 			Expect(expectations.Writes(env.Management, collector, "hostmachines", client.ObjectKeyFromObject(sm))).NotTo(
-				ContainElement(HaveField("Verb", "delete")), "before the Node was drained")
+				ContainElement(HaveField("Verb", "delete")), "the garbage collector must not delete the host before the drain")
 		}
 		Eventually(expectations.Condition(ctx, env.Client, successor, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 		Eventually(expectations.Get(ctx, env.Client, changed)).Should(HaveField("Status.AppliedNodeTaints", HaveLen(1)))
 		Expect(machine(changed)).To(Equal(uid))
-		Expect(expectations.Condition(ctx, env.Client, changed, v1alpha1.ScheduleActiveCondition)(Default)).To(Equal("True/OverriddenOn"), "nobody undid it")
+		Expect(expectations.Condition(ctx, env.Client, changed, v1alpha1.ScheduleActiveCondition)(Default)).To(Equal("True/OverriddenOn"), "the sync must not undo the override")
 		Expect(expectations.Get(ctx, env.Client, override.DeepCopy())(Default)).To(HaveField("UID", override.UID))
 
 		Expect(sync(second, nil)).Error().NotTo(HaveOccurred())
@@ -195,7 +195,7 @@ var _ = Describe("An AetherAddon in Git", func() {
 				Spec:       v1alpha1.AetherAddonSpec{AetherSpec: v1alpha1.AetherSpec{DeletionPolicy: policy}},
 			}
 		}
-		// What leaves Git together is pruned in the reverse order of its waves.
+		// Argo CD prunes removed objects in the reverse order of their sync waves.
 		earlier := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "earlier"}}
 		renamed, successor := declared("old-name", v1alpha1.DeletionPolicyDelete), declared("new-name", v1alpha1.DeletionPolicyOrphan)
 		first, second := commit{earlier, renamed}, commit{successor}
@@ -215,14 +215,14 @@ var _ = Describe("An AetherAddon in Git", func() {
 	},
 		Entry("with Flux", expectations.Periodic, flux(), nil),
 		Entry("with Argo CD", expectations.Periodic, tool(argoCD), nil),
-		// Else the old one would go, and Aether with it, before the wave that brings the new one.
+		// Without PruneLast, the old AetherAddon would uninstall Aether before the wave that creates the new one.
 		Entry("with Argo CD in a later sync wave, which prunes last", expectations.Periodic, tool(argoCD), map[string]string{
 			"argocd.argoproj.io/sync-wave": "1", "argocd.argoproj.io/sync-options": "PruneLast=true",
 		}),
 	)
 })
 
-// collector is Kubernetes' garbage collector.
+// collector selects the requests of the garbage collector.
 func collector(e controlplane.AuditEvent) bool {
 	return strings.Contains(e.User, "garbage-collector") || strings.Contains(e.User, "kube-controller-manager")
 }

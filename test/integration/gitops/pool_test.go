@@ -96,7 +96,7 @@ var _ = Describe("A scheduled MachineDeployment in Git", expectations.Periodic, 
 		expectOriginalAmong(live, 3)
 	})
 
-	It("warns about the client-side apply of Argo CD, and does not fight it", func() {
+	It("warns about the client-side apply of Argo CD, and does not keep reverting it", func() {
 		live, _ := start("client-side-pool", argoCD)
 		size, risk := expectations.PoolSize(ctx, env.Client, live), expectations.Message(ctx, env.Client, live, pool.ScheduleAtRiskCondition)
 		expectOriginalAmong(live, 3)

@@ -79,7 +79,7 @@ var _ = Describe("go install", func() {
 	})
 })
 
-// installed installs programs of a release that has this tree's files, and returns their folder.
+// installed runs go install on a tagged copy of the working tree, and returns the directory of the binaries.
 func installed(ctx context.Context, programs ...string) string {
 	GinkgoHelper()
 	root, err := binaries.Repository()
@@ -100,24 +100,23 @@ func installed(ctx context.Context, programs ...string) string {
 		args = append(args, program+"@"+release)
 	}
 	run(ctx, []string{
-		// Our module comes from that repository, for which git may use no protocol but this one …
+		// Fetch this module from the local repository, and allow Git no other protocol.
 		"GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=url.file://" + repository + ".insteadOf", "GIT_CONFIG_VALUE_0=https://" + module,
 		"GIT_ALLOW_PROTOCOL=file", "GONOPROXY=" + module,
-		// … and all others from those that this tree was compiled with. What is compiled of them
-		// serves here, too.
+		// Fetch all other modules from the local module cache. The same compiler flags reuse the build cache.
 		"GOPROXY=file://" + modules(ctx) + "/cache/download", "GOSUMDB=off", "GOTOOLCHAIN=local", "GOWORK=off",
 		"GOMODCACHE=" + work.Path("modules"), "GOFLAGS=-modcacherw " + strings.Join(compiler.Flags(), " "), "GOBIN=" + work.Path("bin"), "CGO_ENABLED=0",
 	}, "go", args...)
 	return work.Path("bin")
 }
 
-// modules is the folder of Go's module cache.
+// modules returns the directory of Go's module cache.
 func modules(ctx context.Context) string {
 	GinkgoHelper()
 	return strings.TrimSpace(run(ctx, nil, "go", "env", "GOMODCACHE"))
 }
 
-// run runs a program outside of any checkout and returns what it prints.
+// run runs a program outside of any checkout, and returns its output.
 func run(ctx context.Context, env []string, program string, args ...string) string {
 	GinkgoHelper()
 	cmd := exec.CommandContext(ctx, program, args...)

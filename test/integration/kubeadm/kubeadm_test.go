@@ -52,7 +52,7 @@ var (
 func TestKubeadm(t *testing.T) { expectations.Run(t, "kubeadm bootstrap provider") }
 
 var _ = BeforeSuite(func() {
-	// What the provider makes goes by garbage collection.
+	// The garbage collector deletes the objects that the kubeadm provider creates.
 	ctx, env = expectations.Start(environment.Options{Kubeadm: true, ControllerManager: true, CoreUnlimited: true})
 	var err error
 	workload, err = env.AddWorkload(ctx, cluster, controlplane.Options{})
@@ -60,13 +60,13 @@ var _ = BeforeSuite(func() {
 	expectations.StartManager(env, environment.ManagerOptions{Clock: now})
 })
 
-// registration has a Node register with a taint and a label.
+// registration makes a Node register with a taint and a label.
 const registration = `{"joinConfiguration": {"nodeRegistration": {
 	"taints": [{"key": "dedicated", "value": "ml", "effect": "NoSchedule"}],
 	"kubeletExtraArgs": [{"name": "node-labels", "value": "pool=night"}]
 }}}`
 
-// embedded has a KubeadmConfig of that spec bootstrap the Node.
+// embedded bootstraps the Node with an embedded KubeadmConfig of the given spec.
 func embedded(spec string) func(*v1alpha1.ScheduledMachine) {
 	return func(sm *v1alpha1.ScheduledMachine) {
 		sm.Spec.BootstrapSpec = environment.Embedded(bootstrapv1.GroupVersion.String(), "KubeadmConfig", spec)

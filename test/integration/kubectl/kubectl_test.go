@@ -56,7 +56,7 @@ var _ = Describe("kubectl 5spot nodes", expectations.Periodic, func() {
 
 		Eventually(func() []string { return cells(says("5spot", "nodes"), "build-agent") }).Should(Equal([]string{
 			"default", "build-agent", cluster, "-", "build-agent", "true", "workload, dedicated", "team", "pool", "agent-not-ready", "unschedulable"}))
-		all, _ := kubectl(management, "5spot", "nodes", "-A", "-o", "wide") // Not all that others have there may answer.
+		all, _ := kubectl(management, "5spot", "nodes", "-A", "-o", "wide") // The clusters of other suites may be unreachable.
 		Expect(cells(all, "build-agent")).To(Equal([]string{
 			"default", "build-agent", cluster, "-", "build-agent", "true", "workload=batch:NoSchedule, dedicated=ml:NoExecute", "team=x:NoSchedule",
 			"pool=a:NoSchedule", "aether.io/agent-not-ready=true:NoSchedule", "node.kubernetes.io/unschedulable:NoSchedule"}))
@@ -81,7 +81,7 @@ var _ = Describe("A pool of a Cluster's topology", expectations.Periodic, func()
 		DeferCleanup(func() {
 			expectations.EditTopology(ctx, env.Client, workload.Cluster, func(t *clusterv1.Topology) { t.Workers.MachineDeployments = nil })
 		})
-		// tainted is what is said of the taints of its one Machine.
+		// tainted describes the taints of the pool's only Machine.
 		var machine clusterv1.Machine
 		tainted := func(g Gomega) string {
 			machines := expectations.Machines(ctx, env.Client, workload.Cluster, "gpu")(g)
@@ -94,7 +94,7 @@ var _ = Describe("A pool of a Cluster's topology", expectations.Periodic, func()
 		taint(machine.Status.NodeRef.Name, "workload=web:NoSchedule")
 		Eventually(tainted).Should(Equal("False/TaintOwnershipConflict"))
 
-		// Machines of pools have names that end at random.
+		// The Machines of a pool have random name suffixes.
 		const name = "my-cluster-gpu-x7k2p-9w8dm-5mzkh"
 		shown := func(args ...string) string {
 			GinkgoHelper()
@@ -127,7 +127,7 @@ var _ = Describe("A conflicting taint set by an administrator", func() {
 			ContainSubstring("Taints of the existing Node batch-worker\n  Conflict: "+conflict),
 			ContainSubstring("dedicated=ml:NoExecute is present, applied by 5-Spot."),
 			Not(ContainSubstring("Not checked"))))
-		Expect(says("5spot", "preview", sm.Name)).NotTo(ContainSubstring("Conflict"), "as it is declared now")
+		Expect(says("5spot", "preview", sm.Name)).NotTo(ContainSubstring("Conflict"), "the stored spec has no conflict")
 
 		By("applying the manifest")
 		says("apply", "-f", file)
@@ -166,7 +166,7 @@ var _ = It("kubectl 5spot preview reports missing prerequisites", expectations.P
 })
 
 var _ = Describe("kubectl 5spot explain", expectations.Periodic, func() {
-	It("says why there is no Machine", func() {
+	It("explains why there is no Machine", func() {
 		create(cluster, "closed", v1alpha1.ReadyCondition, "True/OutOfWindow", func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() })
 		Expect(says("5spot", "explain", "closed")).To(Equal("OK. Machine closed does not exist.\n" +
 			"  The schedule is inactive indefinitely (UTC): outside all exceptions, and the schedule has no weekly windows.\n\n" +
@@ -243,7 +243,7 @@ var _ = Describe("An outdated Machine in a Cluster without a control plane", fun
 
 		advice := regexp.MustCompile("`(kubectl patch .*)`").FindStringSubmatch(says("5spot", "explain", sm.Name))
 		Expect(advice).To(HaveLen(2))
-		command := strings.ReplaceAll(advice[1], "default", sm.Namespace) // says has replaced the namespace.
+		command := strings.ReplaceAll(advice[1], "default", sm.Namespace) // The output shows the namespace as "default".
 		out, err := run(exec.CommandContext(ctx, "timeout", "3m", "bash", "-c", command), management)
 		Expect(err).NotTo(HaveOccurred(), out)
 

@@ -37,7 +37,7 @@ import (
 
 var (
 	overrides = regexp.MustCompile(`^kubectl 5spot (start|stop|resume) `)
-	// template is that of a provider which is not here.
+	// template matches a reference to a template of a provider that is not installed here.
 	template = regexp.MustCompile(`(bootstrap|infrastructure)Ref: {apiGroup: (\S+), kind: (?:Kubeadm|Dev)(\w+)Template, name: \S+}`)
 )
 
@@ -98,7 +98,7 @@ var _ = It("The calendar recipes work as documented, with the documented Role fo
 		case overrides.MatchString(command.Line):
 			who = anna
 		case strings.HasPrefix(command.Line, "kubectl 5spot holidays "):
-			output = "" // It tells of days to come alone.
+			output = "" // The output depends on today's date.
 		}
 		enter(command.Line, folder, who, output)
 	}

@@ -52,8 +52,7 @@ var (
 	env      *environment.Environment
 	workload *environment.Workload
 	ctx      context.Context
-	// programs has kubectl and the plugin; management and there are kubeconfigs of the two
-	// clusters.
+	// programs is the directory with kubectl and the plugin. management and there are the kubeconfigs of the two clusters.
 	programs, management, there string
 )
 
@@ -75,7 +74,7 @@ var _ = BeforeSuite(func() {
 	Expect(err).NotTo(HaveOccurred())
 	workload, err = env.AddTopologyWorkload(ctx, cluster, class.Name, controlplane.Options{
 		Audit: true,
-		// Nobody would take that plugin's taint off Nodes that are Ready.
+		// Without kube-controller-manager, nothing would remove this plugin's taint from Ready Nodes.
 		ExtraArgs: []string{"--disable-admission-plugins=TaintNodesByCondition"},
 	})
 	Expect(err).NotTo(HaveOccurred())
@@ -85,7 +84,7 @@ var _ = BeforeSuite(func() {
 	Expect(err).NotTo(HaveOccurred())
 })
 
-// logIn writes the kubeconfig of somebody who works in this suite's namespace.
+// logIn writes a kubeconfig whose default namespace is the suite's.
 func logIn(user string, cfg *rest.Config) (kubeconfig string) {
 	GinkgoHelper()
 	kubeconfig, err := env.Management.WriteKubeconfig(user, cfg)
@@ -95,12 +94,12 @@ func logIn(user string, cfg *rest.Config) (kubeconfig string) {
 	return kubeconfig
 }
 
-// kubectl runs it as somebody who has a kubeconfig, and returns all that it prints.
+// kubectl runs kubectl with a kubeconfig, and returns its combined output.
 func kubectl(kubeconfig string, args ...string) (string, error) {
 	return run(exec.CommandContext(ctx, filepath.Join(programs, "kubectl"), args...), kubeconfig)
 }
 
-// run runs a command that may find kubectl, as if the namespace was the default one.
+// run runs a command with kubectl on the PATH. In the output, it replaces the suite's namespace with "default".
 func run(cmd *exec.Cmd, kubeconfig string) (string, error) {
 	cmd.Env = append(os.Environ(), "PATH="+programs+":"+os.Getenv("PATH"), "KUBECONFIG="+kubeconfig, "WORKLOAD="+there)
 	out, err := cmd.CombinedOutput()
@@ -108,7 +107,7 @@ func run(cmd *exec.Cmd, kubeconfig string) (string, error) {
 	return strings.ReplaceAll(string(out), environment.Namespace, "default"), err
 }
 
-// enter has a shell in a folder run a command of a page, which shows what the pattern matches.
+// enter runs a documented command in a directory, and expects its output to match the pattern.
 func enter(command, folder, kubeconfig, pattern string) {
 	GinkgoHelper()
 	expectations.ExpectCommandOutput(command, pattern, func() (string, error) {
@@ -118,7 +117,7 @@ func enter(command, folder, kubeconfig, pattern string) {
 	})
 }
 
-// says is kubectl, run by an administrator, who has no errors.
+// says runs kubectl as an administrator, expects it to succeed, and returns its output.
 func says(args ...string) string {
 	GinkgoHelper()
 	out, err := kubectl(management, args...)
@@ -126,7 +125,7 @@ func says(args ...string) string {
 	return out
 }
 
-// cells are those of the row of a table that begins with the name.
+// cells returns the cells of the table row that begins with the name.
 func cells(table, name string) []string {
 	for line := range strings.Lines(table) {
 		if row := regexp.MustCompile(` {2,}`).Split(strings.TrimSpace(line), -1); len(row) > 1 && row[1] == name {
@@ -136,8 +135,7 @@ func cells(table, name string) []string {
 	return nil
 }
 
-// create makes a ScheduledMachine and waits for a condition, written as Status/Reason. The
-// next spec has neither it nor its Machine in what is listed.
+// create creates a ScheduledMachine, and waits for a condition in the form Status/Reason. Both it and its Machine are deleted before the next spec.
 func create(in, name, conditionType, is string, changes ...func(*v1alpha1.ScheduledMachine)) *v1alpha1.ScheduledMachine {
 	GinkgoHelper()
 	sm := expectations.Create(ctx, env.Client, environment.ScheduledMachine(in, name, changes...))
@@ -164,7 +162,7 @@ func save(o client.Object) string {
 	return file
 }
 
-// taint sets taints of a Node as an admin does with `kubectl taint --overwrite`.
+// taint sets taints on a Node, as `kubectl taint --overwrite` does.
 func taint(node string, texts ...string) {
 	GinkgoHelper()
 	expectations.Edit(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: node}}, func(n *corev1.Node) {

@@ -32,7 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 )
 
-// newToken is that of a new ServiceAccount, which may read metrics or nothing.
+// newToken returns the token of a new ServiceAccount, with or without permission to read metrics.
 func newToken(name string, mayRead bool) string {
 	GinkgoHelper()
 	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: name}}
@@ -46,7 +46,7 @@ func newToken(name string, mayRead bool) string {
 	return request.Status.Token
 }
 
-// get asks the manager for its metrics; the caller closes the answer's body.
+// get requests the manager's metrics. The caller must close the response body.
 func get(token string) (*http.Response, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+metrics.manager.Address()+"/metrics", http.NoBody)
 	if err != nil {
@@ -56,12 +56,12 @@ func get(token string) (*http.Response, error) {
 		request.Header.Set("Authorization", "Bearer "+token)
 	}
 	return (&http.Client{Transport: &http.Transport{
-		TLSClientConfig:   &tls.Config{InsecureSkipVerify: true}, // Its certificate is its own.
+		TLSClientConfig:   &tls.Config{InsecureSkipVerify: true}, // The manager's certificate is self-signed.
 		DisableKeepAlives: true,
 	}}).Do(request)
 }
 
-// access shows who is told what.
+// access checks which clients may read the metrics.
 func access() {
 	answer := func(token string) func(Gomega) int {
 		return func(g Gomega) int {

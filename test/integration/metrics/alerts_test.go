@@ -65,7 +65,7 @@ func rules() []string {
 	return paths
 }
 
-// alerts shows those that can end within a test from their cause to their end.
+// alerts checks that alerts fire and resolve. It covers only those that can resolve during a test.
 func alerts() {
 	for _, row := range []struct {
 		alert       string
@@ -80,12 +80,12 @@ func alerts() {
 		{"FiveSpotNodeGateNotReady", func() {}, func() { // Its DaemonSet has never existed.
 			Expect(env.Client.Delete(ctx, environment.NodeGate(environment.DaemonSet("missing")))).To(Succeed())
 		}},
-		{"FiveSpotClusterUnreachable", func() {}, func() { // It has been so all the time.
+		{"FiveSpotClusterUnreachable", func() {}, func() { // This alert has been firing from the start.
 			Expect(env.Client.Delete(ctx, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: gone}})).To(Succeed())
 		}},
 		{"FiveSpotInstallationStuck", func() { setAvailable(0) }, func() { setAvailable(1) }},
 		{"FiveSpotWithoutLeader", func() { Expect(manager.Stop()).To(Succeed()) }, startManager},
-		{"AetherNodeGated", func() {}, func() { // So has this.
+		{"AetherNodeGated", func() {}, func() { // This alert has been firing from the start.
 			Expect(workload.Client.Delete(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: gated}})).To(Succeed())
 		}},
 		{"AetherAgentUnchained", func() { configure("no JSON") }, func() { configure(chained) }},
@@ -99,7 +99,7 @@ func alerts() {
 	}
 }
 
-// firing are the names of the alerts that fire.
+// firing returns the names of the firing alerts.
 func firing(g Gomega) []string {
 	var names []string
 	for _, sample := range queryPrometheus(g, `ALERTS{alertstate="firing"}`) {
@@ -108,7 +108,7 @@ func firing(g Gomega) []string {
 	return names
 }
 
-// setAvailable says on how many nodes Aether's agent is available, of one.
+// setAvailable sets the number of available agents in a DaemonSet that wants one.
 func setAvailable(nodes int32) {
 	GinkgoHelper()
 	ds := &appsv1.DaemonSet{}

@@ -55,8 +55,7 @@ var (
 	stopGuard func()
 )
 
-// startManager runs the manager as it is installed: with its own rights, elected, and with
-// its metrics for those alone who may read them.
+// startManager runs the manager as it is installed, with its own RBAC permissions, leader election and authorization for metrics.
 func startManager() {
 	GinkgoHelper()
 	var err error
@@ -65,7 +64,7 @@ func startManager() {
 	Expect(err).NotTo(HaveOccurred())
 }
 
-// startKubeStateMetrics runs it with the rights that docs/monitoring.md gives it.
+// startKubeStateMetrics runs kube-state-metrics with the RBAC permissions from docs/monitoring.md.
 func startKubeStateMetrics() {
 	GinkgoHelper()
 	const user = "kube-state-metrics"
@@ -90,7 +89,7 @@ func startKubeStateMetrics() {
 	DeferCleanup(p.Stop)
 }
 
-// installAether has the manager install it, and waits until its Pods could start.
+// installAether makes the manager install Aether, and waits until its Pods could start.
 func installAether() {
 	GinkgoHelper()
 	stop, err := environment.SimulateRollouts(ctx, workload.Client, 1)
@@ -104,7 +103,7 @@ func installAether() {
 	}).Should(Succeed())
 }
 
-// startGuard runs a guard as its own program does, but for the lease.
+// startGuard runs a guard as its binary does, but without leader election.
 func startGuard() {
 	GinkgoHelper()
 	mgr, err := ctrl.NewManager(workload.Config(), ctrl.Options{
@@ -121,7 +120,7 @@ func startGuard() {
 	}
 }
 
-// The agent's node, with folders of its own.
+// The node that runs the agent, with its own temporary directories.
 const served = "served"
 
 var node struct {
@@ -154,7 +153,7 @@ func startAgent() {
 	}).Run)
 }
 
-// addNode makes a Node with a taint, as a kubelet does.
+// addNode creates a Node that registers with a taint.
 func addNode(name string, taint corev1.Taint) {
 	GinkgoHelper()
 	node := expectations.NewNode(name)
@@ -162,7 +161,7 @@ func addNode(name string, taint corev1.Taint) {
 	Expect(workload.Client.Create(ctx, node)).To(Succeed())
 }
 
-// runInBackground runs a part of this process until it is stopped or the suite ends.
+// runInBackground runs a component in this process until it is stopped or the suite ends.
 func runInBackground(run func(context.Context) error) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	ended := make(chan error, 1)
@@ -175,7 +174,7 @@ func runInBackground(run func(context.Context) error) (stop func()) {
 	return stop
 }
 
-// grant gives a subject rights in the management cluster.
+// grant gives a subject RBAC permissions in the management cluster.
 func grant(name string, to rbacv1.Subject, rules ...rbacv1.PolicyRule) {
 	GinkgoHelper()
 	meta := metav1.ObjectMeta{Name: name}
@@ -193,7 +192,7 @@ func folder(name string) *workdir.Dir {
 	return dir
 }
 
-// template is the path of a file that users take.
+// template returns the path of a file that users copy.
 func template(elements ...string) string {
 	GinkgoHelper()
 	root, err := binaries.Repository()

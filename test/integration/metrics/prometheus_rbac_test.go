@@ -39,7 +39,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/crds"
 )
 
-// kubectl types a command for a cluster.
+// kubectl runs a kubectl command against a cluster.
 func kubectl(cp *controlplane.ControlPlane, line string) {
 	GinkgoHelper()
 	programs, err := binaries.Ensure(ctx, GinkgoWriter, binaries.Kubectl)
@@ -53,8 +53,7 @@ func kubectl(cp *controlplane.ControlPlane, line string) {
 	Expect(err).NotTo(HaveOccurred(), "%s\n%s", line, out)
 }
 
-// expectDocumentedRBACWorks shows that with the rights that docs/monitoring.md gives it Prometheus finds the manager
-// and reads its metrics.
+// expectDocumentedRBACWorks checks that the RBAC permissions from docs/monitoring.md let Prometheus discover the manager and read its metrics.
 func expectDocumentedRBACWorks() {
 	page, err := doctest.Read("docs/monitoring.md")
 	Expect(err).NotTo(HaveOccurred())
@@ -81,8 +80,7 @@ func expectDocumentedRBACWorks() {
 	}
 }
 
-// monitors shows that Prometheus Operator's kinds take what we have for them, and that the token
-// which is made for it reads metrics.
+// monitors checks that the CRDs of Prometheus Operator accept the shipped manifests, and that their token can read metrics.
 func monitors() {
 	_, operator, err := release.FindModule(ctx, filepath.Join(filepath.Dir(template()), "hack", "providers"), "github.com/prometheus-operator/prometheus-operator")
 	Expect(err).NotTo(HaveOccurred())

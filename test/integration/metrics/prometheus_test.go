@@ -39,16 +39,16 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/prometheus"
 )
 
-// target is an address to scrape, with what is known of it.
+// target is a scrape target with its discovery labels.
 type target map[string]string
 
-// startPrometheus scrapes as templates/metrics/prometheus.yaml says. Debian's Prometheus cannot
-// ask Kubernetes for Pods, and there are none: it is told what it would have been.
+// startPrometheus starts Prometheus with templates/metrics/prometheus.yaml. Debian's build has no Kubernetes discovery and no Pods
+// run here, so static targets simulate the discovery.
 func startPrometheus() {
 	GinkgoHelper()
 	data, err := os.ReadFile(template("metrics", "prometheus.yaml"))
 	Expect(err).NotTo(HaveOccurred())
-	// The agent's port is its node's own, and this machine is none.
+	// The agent normally uses a fixed host port, but here it listens on a reserved one.
 	text := strings.ReplaceAll(string(data), ":9442", fmt.Sprintf(":%d", metrics.agent.Number()))
 	var given struct {
 		Jobs []map[string]any `json:"scrape_configs"`
@@ -59,7 +59,7 @@ func startPrometheus() {
 		all := append(targets(templateOf[appsv1.Deployment](agent.GuardName), metrics.guard.Number()),
 			targets(templateOf[appsv1.DaemonSet](agent.Name), metrics.agent.Number())...)
 		for _, t := range all {
-			t["cluster"] = "one" // As where one Prometheus has several.
+			t["cluster"] = "one" // Simulate a Prometheus that scrapes several clusters.
 		}
 		return all
 	}
@@ -73,7 +73,7 @@ func startPrometheus() {
 			continue
 		}
 		job["static_configs"] = static(workloads())
-		// Guard and agent are one process here, and have each other's metrics.
+		// The guard and the agent share a process here, so each job must drop the other's metrics.
 		job["metric_relabel_configs"] = []any{map[string]any{
 			"source_labels": []string{"__name__"}, "action": "keep", "regex": strings.ReplaceAll(job["job_name"].(string), "-", "_") + "_.*",
 		}}
@@ -90,9 +90,8 @@ func startPrometheus() {
 	DeferCleanup(server.Stop)
 }
 
-// targets are what Prometheus' discovery makes of a Pod: one for each port of a container, or
-// for the container where it has none. Where the metrics are none of these tells, the
-// address is one that nobody serves.
+// targets simulates the discovery of a Pod, with one target for each container port, and for each container without ports. Only the
+// port named metrics has an address that answers.
 func targets(pod corev1.PodTemplateSpec, port int) []target {
 	var all []target
 	for _, container := range append(pod.Spec.InitContainers, pod.Spec.Containers...) {
@@ -134,7 +133,7 @@ func static(targets []target) []any {
 	return groups
 }
 
-// templateOf is that of the Pods of something in the workload cluster.
+// templateOf returns the Pod template of a Deployment or DaemonSet in the workload cluster.
 func templateOf[T appsv1.Deployment | appsv1.DaemonSet](name string) corev1.PodTemplateSpec {
 	GinkgoHelper()
 	object := any(new(T)).(client.Object)
@@ -145,7 +144,7 @@ func templateOf[T appsv1.Deployment | appsv1.DaemonSet](name string) corev1.PodT
 	return object.(*appsv1.Deployment).Spec.Template
 }
 
-// managerTemplate is that of the manager's Pods, as users install them.
+// managerTemplate returns the manager's Pod template from the components manifest.
 func managerTemplate() corev1.PodTemplateSpec {
 	GinkgoHelper()
 	components, err := release.Components(release.Options{Root: filepath.Dir(template()), Registry: "registry", Tag: "tag"})

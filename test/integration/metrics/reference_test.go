@@ -35,10 +35,10 @@ import (
 	"github.com/prometheus/common/model"
 )
 
-// row is one of the catalogue's tables: name, type, labels, meaning, series.
+// row is a table row of the metrics reference: name, type, labels, meaning and series.
 var row = regexp.MustCompile("(?m)^\\| `([a-z0-9_]+)` \\| (\\w+) \\| (.*?) \\| (.*) \\| (.*) \\|$")
 
-// catalogue compares docs/reference/metrics.md with what the programs export, both ways.
+// catalogue checks that docs/reference/metrics.md lists exactly the exported metrics.
 func catalogue() {
 	data, err := os.ReadFile(filepath.Join(template(), "..", "docs", "reference", "metrics.md"))
 	Expect(err).NotTo(HaveOccurred())
@@ -72,7 +72,7 @@ func describe(name, kind string, labels []string, meaning string) string {
 	return fmt.Sprintf("%s %s{%s}: %s", kind, name, strings.Join(labels, ","), meaning)
 }
 
-// export returns what a program exports with a prefix and a value.
+// export returns a program's metric families whose names have the prefix.
 func export(g Gomega, prefix string, ask func() (*http.Response, error)) []*dto.MetricFamily {
 	response, err := ask()
 	g.Expect(err).NotTo(HaveOccurred())
@@ -91,8 +91,7 @@ func export(g Gomega, prefix string, ask func() (*http.Response, error)) []*dto.
 	return found
 }
 
-// labelsOf are the labels that any series of a family has, but for those that
-// kube-state-metrics gives all.
+// labelsOf returns the labels of all series in a family, except those that kube-state-metrics adds to every series.
 func labelsOf(family *dto.MetricFamily) []string {
 	var labels []string
 	for _, metric := range family.GetMetric() {

@@ -38,11 +38,11 @@ import (
 )
 
 const (
-	// held is a ScheduledMachine with a taint whose value somebody changes, and its Node.
+	// held names a ScheduledMachine and its Node, on which a user changes a taint's value.
 	held = "held"
-	// gated is a Node that nobody opens to Pods.
+	// gated is a Node that keeps its startup taint.
 	gated = "gated"
-	// gone is a Cluster whose API server is not there.
+	// gone is a Cluster whose API server is unreachable.
 	gone = "gone"
 )
 
@@ -118,7 +118,7 @@ func taintsOf(g Gomega, name string) []string {
 	return environment.TaintTexts(found)
 }
 
-// setValue changes the value of the taint a, as a person does.
+// setValue changes the value of the taint "a", as a user would.
 func setValue(name, value string) {
 	GinkgoHelper()
 	expectations.Edit(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}}, func(n *corev1.Node) {

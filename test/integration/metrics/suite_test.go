@@ -42,10 +42,9 @@ var (
 	env *environment.Environment
 	// workload is the cluster that has Aether.
 	workload *environment.Workload
-	// metrics are where the programs serve them.
+	// metrics holds the metrics port of each program.
 	metrics struct{ manager, guard, agent, objects *ports.Port }
-	// server is the Prometheus.
-	server *prometheus.Server
+	server  *prometheus.Server
 )
 
 func TestMetrics(t *testing.T) { expectations.Run(t, "Metrics") }
@@ -58,7 +57,7 @@ var _ = BeforeSuite(func() {
 	DeferCleanup(func() { Expect(ports.Release(reserved...)).To(Succeed()) })
 	metrics.manager, metrics.guard, metrics.agent, metrics.objects = reserved[0], reserved[1], reserved[2], reserved[3]
 
-	// Its controllers aggregate the manager's roles.
+	// kube-controller-manager aggregates the manager's roles.
 	ctx, env = expectations.Start(environment.Options{ControllerManager: true, CoreUnlimited: true})
 	workload, err = env.AddWorkload(ctx, "one", controlplane.Options{})
 	Expect(err).NotTo(HaveOccurred())

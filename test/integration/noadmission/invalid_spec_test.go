@@ -68,8 +68,7 @@ func expectInvalidSpec(sm *v1alpha1.ScheduledMachine, field, remedy string) {
 	Eventually(expectations.Events(ctx, env.Client, sm, v1alpha1.InvalidSpecReason)).Should(ContainElement(ContainSubstring(field)))
 }
 
-// Without the rules, nothing but the controller holds a ScheduledMachine to them. What each of
-// them says is in TestValidateNamesInvalidFieldAndRemedy.
+// Without validation rules, only the controller checks a ScheduledMachine. TestValidateNamesInvalidFieldAndRemedy covers each message.
 var _ = Describe("An invalid spec that bypassed admission", func() {
 	secret := func(sm *v1alpha1.ScheduledMachine) {
 		sm.Spec.BootstrapSpec = environment.Embedded("v1", "Secret", `{}`)

@@ -31,7 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
 
-// cluster is the management cluster itself: its API server takes Nodes as well as another.
+// cluster names a Cluster that points to the management cluster itself, which saves a second API server.
 const cluster = "noadmission"
 
 var (

@@ -65,7 +65,7 @@ var _ = It("Concurrent taint edits neither lose nor restore the taints of anothe
 			before := sm.DeepCopy()
 			sm.Spec.NodeTaints = declaredIn(round)
 			Expect(env.Client.Patch(ctx, sm, client.MergeFrom(before))).To(Succeed())
-			// Up to three edits at once, then the controller gets to where they are.
+			// Make up to three edits at once, and then let the controller catch up.
 			if burst--; burst < 0 || round == rounds-1 {
 				Eventually(func() string { return latest.Load().Annotations[v1alpha1.AppliedTaintsAnnotation] }).
 					WithPolling(time.Millisecond).Should(Equal(taints.EncodeRecord(sm.Spec.NodeTaints)), "round %d", round)
@@ -83,9 +83,9 @@ var _ = It("Concurrent taint edits neither lose nor restore the taints of anothe
 		declared = append(declared, v1alpha1.NodeTaint{Key: t.Key, Value: t.Value, Effect: v1alpha1.TaintEffect(t.Effect)})
 	}
 	Expect(declared).To(ConsistOf(declaredIn(rounds - 1)))
-	Expect(rival.Taints(final)).To(Equal(left), "what the other writer has left there is not what it wrote last")
+	Expect(rival.Taints(final)).To(Equal(left), "the Node must have the other writer's latest taints")
 
-	By("looking at every version that the Node has had")
+	By("checking every version of the Node")
 	previous, ourVersions, theirVersions := start, 0, 0
 	for previous.ResourceVersion != final.ResourceVersion {
 		var version *corev1.Node
@@ -100,14 +100,14 @@ var _ = It("Concurrent taint edits neither lose nor restore the taints of anothe
 		}
 		previous = version
 	}
-	AddReportEntry("hammer", fmt.Sprintf("%d writes of ours, %d refused as stale, %d writes of theirs", ourVersions, len(rejectedWrites(sm)), theirVersions))
-	Expect(writes(sm)).To(HaveLen(ourVersions+1), "a write of ours changed nothing")
-	Expect(ourVersions).To(BeNumerically(">", rounds/4), "the controller hardly wrote: nothing is shown")
-	Expect(theirVersions).To(BeNumerically(">", rounds/4), "the other writer hardly wrote: nothing is shown")
-	Expect(rejectedWrites(sm)).NotTo(BeEmpty(), "no write of ours was ever stale: nothing is shown")
+	AddReportEntry("concurrent writes", fmt.Sprintf("%d writes by the controller, %d rejected as stale, %d writes by the other writer", ourVersions, len(rejectedWrites(sm)), theirVersions))
+	Expect(writes(sm)).To(HaveLen(ourVersions+1), "the controller made a write that changed nothing")
+	Expect(ourVersions).To(BeNumerically(">", rounds/4), "the controller wrote too rarely for a meaningful test")
+	Expect(theirVersions).To(BeNumerically(">", rounds/4), "the other writer wrote too rarely for a meaningful test")
+	Expect(rejectedWrites(sm)).NotTo(BeEmpty(), "no write of the controller conflicted, so the test missed the race")
 })
 
-// declaredIn differs from round to round by an addition, a removal or a new value.
+// declaredIn returns the taints for a round. Each round adds, removes or changes one.
 func declaredIn(round int) []v1alpha1.NodeTaint {
 	list := environment.ParseTaints(fmt.Sprintf("always=%d:NoSchedule", round))
 	if round%2 == 0 {

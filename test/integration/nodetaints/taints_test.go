@@ -61,7 +61,7 @@ var _ = Describe("Declared taints", func() {
 			before, until := written(), beats.Load()+6
 			Eventually(beats.Load).Should(BeNumerically(">=", until))
 			return written() - before
-		}).Should(BeZero(), "once the Machine's own conditions have settled")
+		}).Should(BeZero(), "heartbeats cause no writes once the Machine's conditions have settled")
 		Expect(writes(sm)).To(HaveExactElements(And(HaveField("Verb", "patch"), HaveField("FieldManager", "5spot-controller"))))
 		Expect(events(sm, v1alpha1.NodeTaintsAppliedEvent)(Default)).To(HaveLen(1))
 	})

@@ -47,8 +47,7 @@ const (
 	unreachable = "Unknown/ClusterUnreachable"
 )
 
-// All that can be wrong with a workload cluster, at once, so that each kind of
-// trouble also shows that it does not spread.
+// All kinds of failure happen at once, which also shows that none of them affects other clusters.
 var _ = Describe("With failing workload clusters, the manager", Ordered, ContinueOnFailure, func() {
 	var (
 		healthy                                []*v1alpha1.ScheduledMachine
@@ -80,14 +79,14 @@ var _ = Describe("With failing workload clusters, the manager", Ordered, Continu
 			Eventually(tainted(sms...)).Should(ConsistOf(applies), "%s", sms[0].Name)
 		}
 
-		// Trouble begins. Credentials first: the API server knows a good token for 10 s.
+		// Start the failures with the credentials, because the API server caches a valid token for 10 seconds.
 		for _, name := range []string{"rotated", "blind", "powerless"} {
 			Expect(well.DeleteServiceAccount(ctx, name+"-1")).To(Succeed())
 		}
 		write("rotated", serviceAccount("rotated-2"))
-		// May find out that the server lives, but not what Nodes there are.
+		// This user may check the server's health, but not list Nodes.
 		write("blind", limited("blind"))
-		// May see Nodes, but not change them.
+		// This user may read Nodes, but not change them.
 		write("powerless", limited("powerless", rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"nodes"}, Verbs: []string{"get", "list", "watch"}}))
 		Eventually(refused("blind-1", "powerless-1", "rotated-1")).Should(BeTrue())
 		change("after", rotated[0])
@@ -110,14 +109,14 @@ var _ = Describe("With failing workload clusters, the manager", Ordered, Continu
 			value := fmt.Sprint("v", i)
 			change(value, healthy[0])
 			Eventually(applied(well, value, healthy[0])).WithPolling(20*time.Millisecond).Should(BeTrue(), "change %d", i)
-			// Changes come about once a second: they meet every stage of the trouble.
+			// Make one change per second, so that they cover every stage of the outage.
 			Eventually(time.Since).WithArguments(began).Should(BeNumerically(">", time.Duration(i)*time.Second))
 		}
 		expectOnePatchPerEdit(healthy[0].Name, changes)
 	})
 
 	It("uses a rotated kubeconfig for the next request", func() {
-		// rotated[0] was changed when the old token had just been refused for the first time.
+		// rotated[0] was changed just after the first rejection of the old token.
 		Expect(applied(well, "after", rotated[0])()).To(BeTrue())
 		expectOnePatchPerEdit(rotated[0].Name, 1)
 		Eventually(tainted(rotated...)).Should(ConsistOf(applies))
@@ -136,24 +135,24 @@ var _ = Describe("With failing workload clusters, the manager", Ordered, Continu
 		Eventually(message(blind[0])).Should(And(ContainSubstring("blind-kubeconfig"), ContainSubstring("are not allowed to list Nodes")))
 		Eventually(tainted(powerless...)).Should(ConsistOf("False/PatchFailed"))
 		Eventually(message(powerless[0])).Should(And(ContainSubstring("forbidden"), ContainSubstring("cannot patch")))
-		// Never reached, neither by us nor by Cluster API, which would find the Node.
+		// Cluster API cannot connect either, so it never finds the Node.
 		Eventually(tainted(broken...)).Should(ConsistOf("Unknown/NoNodeYet"))
 		Eventually(message(broken[0])).Should(And(ContainSubstring("broken-kubeconfig"), ContainSubstring("not a kubeconfig")))
-		By("that Secret being broken in another way")
+		By("replacing the Secret with a kubeconfig that runs a program")
 		write("broken", []byte(execKubeconfig))
 		Eventually(message(broken[0])).Should(ContainSubstring("names an exec or auth provider plugin"))
 	})
 
 	It("deletes a Machine after its timeouts", func() {
 		machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: ending.Namespace, Name: ending.Name}}
-		// Two bounds of a second, each with up to 35 s until Cluster API looks, and its try to delete the Node.
+		// Cluster API can take 35 seconds to notice each of the two 1-second timeouts, and then tries to delete the Node.
 		Eventually(expectations.Gone(ctx, env.Client, machine)).Should(BeTrue())
 		Eventually(message(ending)).Should(ContainSubstring("Workload cluster dead"))
 	})
 
 	It("writes no status while nothing changes", func() {
 		for _, sms := range [][]*v1alpha1.ScheduledMachine{healthy, down, downQuiet, hanging, hangingQuiet, rotated, blind, powerless, broken, {ending}} {
-			for _, sm := range sms { // What a busy API server had no time for is asked again, and the answer written.
+			for _, sm := range sms { // A check that timed out on a busy API server is retried, and then writes its result.
 				Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.ObjectsValidCondition)).
 					Should(HavePrefix("True/"), "%s", sm.Name)
 			}
@@ -167,12 +166,12 @@ var _ = Describe("With failing workload clusters, the manager", Ordered, Continu
 		Eventually(time.Since).WithArguments(began).Should(BeNumerically(">=", time.Minute))
 		Expect(dead.StartAPIServer(ctx)).To(Succeed())
 		resume(hung)
-		// The rights that were missing; and a kubeconfig where there was none.
+		// Grant the missing permissions, and replace the invalid kubeconfig.
 		grant("blind", rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"nodes"}, Verbs: []string{"get", "list", "watch", "patch", "delete"}})
 		grant("powerless", rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"nodes"}, Verbs: []string{"patch", "delete"}})
 		write("broken", serviceAccount("broken-1"))
 
-		// The manager connects again at least every 30 s; errors are retried as often.
+		// The manager reconnects, and retries errors, at least every 30 seconds.
 		for _, r := range []struct {
 			server *environment.Workload
 			sms    []*v1alpha1.ScheduledMachine
@@ -182,7 +181,7 @@ var _ = Describe("With failing workload clusters, the manager", Ordered, Continu
 		for _, sms := range [][]*v1alpha1.ScheduledMachine{down, downQuiet, hanging, hangingQuiet, blind, powerless, broken} {
 			Eventually(tainted(sms...)).Should(ConsistOf(applies), "%s", sms[0].Name)
 		}
-		Expect(manager.Done()).NotTo(BeClosed(), "the manager should run on")
+		Expect(manager.Done()).NotTo(BeClosed(), "the manager should still be running")
 	})
 
 	It("replaces the Node that a deleted Machine left behind", func() {
@@ -196,7 +195,7 @@ var _ = Describe("With failing workload clusters, the manager", Ordered, Continu
 
 	It("logs no credentials", func() {
 		text := managerLog()
-		Expect(strings.Count(text, "\n")).To(BeNumerically(">", 100), "the log of a talkative manager")
+		Expect(strings.Count(text, "\n")).To(BeNumerically(">", 100), "the manager must log verbosely for this test")
 		Expect(len(secrets)).To(BeNumerically(">", 12))
 		for i, value := range secrets {
 			Expect(strings.Contains(text, value)).To(BeFalse(), "secret %d of %d", i, len(secrets))
@@ -204,10 +203,10 @@ var _ = Describe("With failing workload clusters, the manager", Ordered, Continu
 	})
 })
 
-// brokenToken stands in a Secret that is no kubeconfig.
+// brokenToken is a credential in a Secret that is not a valid kubeconfig.
 const brokenToken = "c2VjcmV0LW9mLWEtYnJva2VuLWt1YmVjb25maWc"
 
-// execKubeconfig would have whoever connects with it run a program.
+// execKubeconfig would make its client run a program.
 const execKubeconfig = `apiVersion: v1
 kind: Config
 current-context: c
@@ -216,7 +215,7 @@ clusters: [{name: c, cluster: {server: "https://127.0.0.1:6443"}}]
 users: [{name: u, user: {exec: {apiVersion: client.authentication.k8s.io/v1, command: "false", interactiveMode: Never}}}]
 `
 
-// serviceAccount makes a kubeconfig that can be taken back, for the healthy server.
+// serviceAccount returns a revocable kubeconfig for the healthy server.
 func serviceAccount(name string) []byte {
 	GinkgoHelper()
 	data, err := well.ServiceAccountKubeconfig(ctx, name)
@@ -226,8 +225,7 @@ func serviceAccount(name string) []byte {
 	return data
 }
 
-// limited makes a kubeconfig for a user who may see that the healthy server lives,
-// and what the rules allow.
+// limited returns a kubeconfig for the healthy server. Its user may only check the server's health and do what the rules allow.
 func limited(user string, rules ...rbacv1.PolicyRule) []byte {
 	GinkgoHelper()
 	grant(user, append(rules, rbacv1.PolicyRule{NonResourceURLs: []string{"/"}, Verbs: []string{"get"}})...)
@@ -239,7 +237,7 @@ func limited(user string, rules ...rbacv1.PolicyRule) []byte {
 	return data
 }
 
-// grant gives a user of the healthy server rights beside those he has.
+// grant gives a user of the healthy server additional RBAC permissions.
 func grant(user string, rules ...rbacv1.PolicyRule) {
 	GinkgoHelper()
 	meta := metav1.ObjectMeta{GenerateName: user + "-"}
@@ -252,7 +250,7 @@ func grant(user string, rules ...rbacv1.PolicyRule) {
 	})).To(Succeed())
 }
 
-// register makes a Cluster that is reached with a kubeconfig of the healthy server.
+// register creates a Cluster with a kubeconfig for the healthy server.
 func register(name string, kubeconfig []byte) {
 	GinkgoHelper()
 	_, err := infrastructure.NewCluster(ctx, env.Client, infrastructure.ClusterOptions{
@@ -262,18 +260,17 @@ func register(name string, kubeconfig []byte) {
 	Expect(err).NotTo(HaveOccurred())
 }
 
-// write puts another kubeconfig into a Cluster's Secret.
+// write replaces the kubeconfig in a Cluster's Secret.
 func write(cluster string, kubeconfig []byte) {
 	GinkgoHelper()
 	s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: secret.Name(cluster, secret.Kubeconfig)}}
 	expectations.Edit(ctx, env.Client, s, func(s *corev1.Secret) { s.Data[secret.KubeconfigDataName] = kubeconfig })
 }
 
-// tokens are the kubeconfigs of ServiceAccounts, by name.
+// tokens holds the kubeconfigs of ServiceAccounts, by name.
 var tokens = map[string][]byte{}
 
-// refused tells whether the healthy server answers the tokens of ServiceAccounts
-// that were deleted with 401.
+// refused reports whether the healthy server rejects the tokens of the deleted ServiceAccounts with 401.
 func refused(accounts ...string) func() (bool, error) {
 	return func() (bool, error) {
 		for _, account := range accounts {
@@ -286,14 +283,14 @@ func refused(accounts ...string) func() (bool, error) {
 				return false, client.IgnoreNotFound(err)
 			}
 			if err := c.List(ctx, &corev1.NamespaceList{}); !apierrors.IsUnauthorized(err) {
-				return false, nil //nolint:nilerr // Any other answer is not the one waited for.
+				return false, nil //nolint:nilerr // Any other result means that the token is not rejected yet.
 			}
 		}
 		return true, nil
 	}
 }
 
-// suspend stops a server's process, not its socket: requests get no answer.
+// suspend freezes a server's process. Its socket stays open, so requests hang.
 func suspend(w *environment.Workload) {
 	GinkgoHelper()
 	Expect(syscall.Kill(w.Pids()[0], syscall.SIGSTOP)).To(Succeed())
@@ -319,5 +316,5 @@ func expectOnePatchPerEdit(name string, edits int) {
 	patched := expectations.Writes(well.ControlPlane, func(e controlplane.AuditEvent) bool { return e.FieldManager == v1alpha1.NodeFieldManager },
 		"nodes", client.ObjectKey{Name: name})
 	Expect(edited).To(HaveLen(edits))
-	Expect(patched).To(HaveLen(edits+1), "one for each edit, and the first")
+	Expect(patched).To(HaveLen(edits+1), "one write for the initial taints, and one for each edit")
 }

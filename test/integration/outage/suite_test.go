@@ -43,8 +43,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
 )
 
-// workers is how many Nodes the manager taints at once. A cluster in trouble has
-// more ScheduledMachines with pending changes than that.
+// workers is the number of Nodes that the manager taints concurrently. A failing cluster has more pending changes than that.
 const (
 	workers = 10
 	many    = workers + 4
@@ -52,8 +51,7 @@ const (
 
 var (
 	env *environment.Environment
-	// well has nothing wrong with it; several Clusters stand for its API server, each
-	// with credentials of its own.
+	// well is the healthy workload cluster. Several Clusters point to its API server, each with its own credentials.
 	well, dead, hung *environment.Workload
 	manager          *process.Process
 	ctx              context.Context
@@ -62,7 +60,7 @@ var (
 func TestOutage(t *testing.T) { expectations.Run(t, "Workload cluster outages") }
 
 var _ = BeforeSuite(func() {
-	// Dozens of objects are read for each look, for minutes.
+	// Specs poll dozens of objects for minutes.
 	SetDefaultEventuallyPollingInterval(250 * time.Millisecond)
 	ctx, env = expectations.Start(environment.Options{ControllerManager: true, CoreUnlimited: true})
 	var err error
@@ -70,12 +68,12 @@ var _ = BeforeSuite(func() {
 		*w, err = env.AddWorkload(ctx, name, controlplane.Options{Audit: true})
 		Expect(err).NotTo(HaveOccurred())
 	}
-	// The binary that users run, as talkative as they may make it.
+	// Run the real binary with verbose logging.
 	manager, err = env.StartManagerProcess(ctx, nil, "--v=5", fmt.Sprintf("--nodetaints-concurrency=%d", workers))
 	Expect(err).NotTo(HaveOccurred())
 })
 
-// create makes ScheduledMachines NAME-0, NAME-1, … of a cluster, with a taint each.
+// create creates the ScheduledMachines NAME-0, NAME-1 and so on in a Cluster, with one taint each.
 func create(cluster, name string, n int) []*v1alpha1.ScheduledMachine {
 	GinkgoHelper()
 	var sms []*v1alpha1.ScheduledMachine
@@ -87,7 +85,7 @@ func create(cluster, name string, n int) []*v1alpha1.ScheduledMachine {
 	return sms
 }
 
-// change declares another value for the taint of each, which makes a change pending.
+// change sets a new value for the taint of each ScheduledMachine.
 func change(value string, sms ...*v1alpha1.ScheduledMachine) {
 	GinkgoHelper()
 	for _, sm := range sms {
@@ -95,7 +93,7 @@ func change(value string, sms ...*v1alpha1.ScheduledMachine) {
 	}
 }
 
-// tainted reads NodeTainted of each, once for each different answer.
+// tainted returns the distinct NodeTainted conditions of the ScheduledMachines.
 func tainted(sms ...*v1alpha1.ScheduledMachine) func(Gomega) []string {
 	return func(g Gomega) []string {
 		var all []string
@@ -108,12 +106,12 @@ func tainted(sms ...*v1alpha1.ScheduledMachine) func(Gomega) []string {
 	}
 }
 
-// message reads what NodeTainted says.
+// message returns the message of the NodeTainted condition.
 func message(sm *v1alpha1.ScheduledMachine) func(Gomega) string {
 	return expectations.Message(ctx, env.Client, sm, v1alpha1.NodeTaintedCondition)
 }
 
-// applied tells whether the taint of each is on its Node with that value.
+// applied reports whether each ScheduledMachine's Node has the taint with the given value.
 func applied(w *environment.Workload, value string, sms ...*v1alpha1.ScheduledMachine) func() (bool, error) {
 	return func() (bool, error) {
 		for _, sm := range sms {
@@ -126,10 +124,10 @@ func applied(w *environment.Workload, value string, sms ...*v1alpha1.ScheduledMa
 	}
 }
 
-// secrets collects what must never be logged.
+// secrets collects the credentials that must never be logged.
 var secrets []string
 
-// remember takes the credentials out of a kubeconfig and remembers them.
+// remember adds the credentials of a kubeconfig to secrets.
 func remember(kubeconfig []byte) {
 	GinkgoHelper()
 	cfg, err := clientcmd.RESTConfigFromKubeConfig(kubeconfig)
@@ -138,7 +136,7 @@ func remember(kubeconfig []byte) {
 		secrets = append(secrets, cfg.BearerToken)
 	}
 	if len(cfg.KeyData) > 0 {
-		// As it stands in the kubeconfig, and a line of it as it is.
+		// Look for the key in base64, as the kubeconfig has it, and for one line of its PEM form.
 		secrets = append(secrets, base64.StdEncoding.EncodeToString(cfg.KeyData), strings.Split(string(cfg.KeyData), "\n")[1])
 	}
 }

@@ -47,7 +47,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 )
 
-// repository has one version of the package.
+// repository is a clusterctl repository with one version of the provider.
 type repository struct{ dir, config string }
 
 func newRepository(t *testing.T) repository {
@@ -64,7 +64,7 @@ func newRepository(t *testing.T) repository {
 	return r
 }
 
-// generate has clusterctl show the provider.
+// generate runs `clusterctl generate provider`.
 func (r repository) generate(t *testing.T, args ...string) []byte {
 	t.Helper()
 	bin, err := binaries.Ensure(t.Context(), os.Stderr, binaries.Clusterctl)
@@ -82,8 +82,8 @@ func (r repository) generate(t *testing.T, args ...string) []byte {
 	return out
 }
 
-// typed reads objects as what they are, by kind and name: what clusterctl writes has empty
-// fields more. Of cert-manager's there are no types here.
+// typed decodes manifests into typed objects by kind and name, which ignores the empty fields that clusterctl adds. The objects of
+// cert-manager stay unstructured.
 func typed(g Gomega, manifests []byte) map[string]client.Object {
 	scheme := controllers.NewScheme()
 	all := map[string]client.Object{}
@@ -109,7 +109,7 @@ func TestClusterctlChangesNothingButVariablesLabelsAndNamespaces(t *testing.T) {
 	g, r := NewWithT(t), newRepository(t)
 	source, err := os.ReadFile(filepath.Join(r.dir, "addon-5spot", "v0.1.0", release.ComponentsFile))
 	g.Expect(err).NotTo(HaveOccurred())
-	// The regular expressions of the admission policies and CRDs are full of other dollars.
+	// The regular expressions in the admission policies and CRDs contain dollar signs that are not variables.
 	source = regexp.MustCompile(`\$\{CAAP5SPOT_[A-Z_]+:=([^}]*)\}`).ReplaceAll(source, []byte("$1"))
 	written, made := typed(g, source), typed(g, r.generate(t))
 	g.Expect(made).To(HaveLen(len(written)))
@@ -124,7 +124,7 @@ func TestClusterctlChangesNothingButVariablesLabelsAndNamespaces(t *testing.T) {
 		}
 		switch object.GetObjectKind().GroupVersionKind().Kind {
 		case "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding":
-			// clusterctl does not know that they have none. The API server drops it.
+			// clusterctl sets a namespace on these cluster-scoped objects, which the API server drops.
 			g.Expect(object.GetNamespace()).To(Equal(config.Namespace), id)
 			object.SetNamespace("")
 		}
@@ -134,7 +134,7 @@ func TestClusterctlChangesNothingButVariablesLabelsAndNamespaces(t *testing.T) {
 
 func TestE2EFrameworkAcceptsDocumentedConfiguration(t *testing.T) {
 	g := NewWithT(t)
-	RegisterTestingT(t) // The framework expects by itself.
+	RegisterTestingT(t) // The framework uses the global Gomega.
 	page, err := doctest.Read("docs/development/e2e-framework.md")
 	g.Expect(err).NotTo(HaveOccurred())
 	tests := &framework.E2EConfig{}
@@ -179,8 +179,7 @@ func TestVariablesSetFlags(t *testing.T) {
 		"--feature-gates=AllAlpha=true,AllBeta=true"))
 }
 
-// Also `clusterctl init --list-images` reads the package without values for its variables,
-// which has to be one that the API server would take, too.
+// `clusterctl init --list-images` also reads the components without values for their variables, so they must be valid that way too.
 func TestDescriptionNamesVariablesAndImage(t *testing.T) {
 	g, r := NewWithT(t), newRepository(t)
 	g.Expect(string(r.generate(t, "--describe"))).To(And(

@@ -39,8 +39,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
 )
 
-// installed is where the extension of a manager in a process of its own is, as of one that clusterctl
-// has installed.
+// installed holds the extension options of a manager that clusterctl has installed. Managers in a separate process use them.
 var installed extension.Options
 
 // startServiceProxy starts a proxy that routes requests for the extension's Service to the manager.

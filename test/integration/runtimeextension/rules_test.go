@@ -51,8 +51,7 @@ const (
 	atlantis = `{daysOfWeek: [mon-fri], hoursOfDay: ["9-17"], timezone: Europe/Atlantis, ` + replicas + `}`
 )
 
-// refusals are values that a variable must not have, with the place and the message of what
-// Cluster API says to them.
+// refusals lists invalid values of the variables, with the path and message of Cluster API's error.
 var refusals = []struct{ name, value, at, message string }{
 	{"nodeTaints", `batch`, "", "must be of type array"},
 	{"nodeTaints", `[{key: a, effect: NoSchedule, colour: red}]`, "", "not specified in the variable schema"},
@@ -106,8 +105,7 @@ func many(n int, format string) string {
 	return strings.Join(items, ", ")
 }
 
-// rulesOf lists the places of CEL rules in a variable's schema with their messages. List
-// indices are [].
+// rulesOf lists the paths and messages of the CEL rules in a variable's schema. List indices are [].
 func rulesOf(at string, schema clusterv1.JSONSchemaProps) map[string][]string {
 	rules := map[string][]string{}
 	for _, rule := range schema.XValidations {
@@ -197,7 +195,7 @@ var _ = Describe("A Cluster that is applied", func() {
 			}
 			var status apierrors.APIStatus
 			Expect(errors.As(err, &status)).To(BeTrue(), "%s: %v", r.value, err)
-			// A wrong type in a list is told of at .[0].key, a broken rule at [0].key.
+			// Cluster API reports a type error in a list at .[0].key, and a violated rule at [0].key.
 			Expect(strings.ReplaceAll(err.Error(), ".[", "[")).To(And(ContainSubstring(at), ContainSubstring(r.message)), r.value)
 			for _, cause := range status.Status().Details.Causes {
 				told[index.ReplaceAllString(cause.Field, "[]")] += cause.Message

@@ -40,7 +40,7 @@ import (
 
 var (
 	env *environment.Environment
-	// class takes in the extension.
+	// class is a ClusterClass that uses the extension.
 	class   *clusterv1.ClusterClass
 	restart func(meanwhile ...func())
 	ctx     context.Context
@@ -50,11 +50,11 @@ func TestExtension(t *testing.T) { expectations.Run(t, "Runtime extension") }
 
 var _ = BeforeSuite(func() {
 	setFeatureGate("true")
-	// The one who obeys the variable schedule.
+	// Enable the controller that acts on the schedule variable.
 	Expect(feature.MutableGates.Set(string(feature.ScheduledPools) + "=true")).To(Succeed())
-	// Not shared: managers without the gate withdraw the extension, of which there is one in a cluster.
+	// Do not share the cluster. It has only one ExtensionConfig, and managers without the feature gate delete it.
 	ctx, env = expectations.Start(environment.Options{
-		ControllerManager: true, // It collects garbage.
+		ControllerManager: true, // For garbage collection.
 		CoreFeatureGates:  map[string]bool{"ClusterTopology": true, "RuntimeSDK": true}, CoreProxy: startServiceProxy(),
 	})
 	restart = expectations.StartRestartableManager(env, environment.ManagerOptions{})
@@ -62,19 +62,19 @@ var _ = BeforeSuite(func() {
 	class = addClass("extended", environment.WithRuntimeExtension)
 })
 
-// setFeatureGate turns the gate for managers that are started from now on.
+// setFeatureGate sets the feature gate for managers that start later.
 func setFeatureGate(on string) {
 	GinkgoHelper()
 	Expect(feature.MutableGates.Set(string(feature.RuntimeExtension) + "=" + on)).To(Succeed())
 }
 
-// registered is what tells Cluster API where the extension is.
+// registered returns an empty ExtensionConfig with the extension's name.
 func registered() *runtimev1.ExtensionConfig {
 	return &runtimev1.ExtensionConfig{ObjectMeta: metav1.ObjectMeta{Name: extension.Name}}
 }
 
-// discovered waits until Cluster API has found the extension of another manager than the one
-// that had registered it in that generation, of which it may still speak.
+// discovered waits until Cluster API has discovered the extension at a generation later than after. Until then, the status can
+// describe the previous manager.
 func discovered(after int64) {
 	GinkgoHelper()
 	Eventually(func(g Gomega) {
@@ -85,8 +85,7 @@ func discovered(after int64) {
 	}).Should(Succeed())
 }
 
-// addClass makes a ClusterClass and waits for its variables, without which Cluster API takes
-// any value.
+// addClass creates a ClusterClass, and waits for its variables. Until then, Cluster API accepts any value.
 func addClass(name string, changes ...func(*clusterv1.ClusterClass)) *clusterv1.ClusterClass {
 	GinkgoHelper()
 	class, err := env.AddClass(ctx, name, changes...)
@@ -95,8 +94,8 @@ func addClass(name string, changes ...func(*clusterv1.ClusterClass)) *clusterv1.
 	return class
 }
 
-// variablesDiscovered holds once Cluster API knows a ClusterClass' variables. After the extension was away it may
-// have to find out anew, and makes nothing of the class until then.
+// variablesDiscovered succeeds once Cluster API knows the variables of a ClusterClass. After an outage of the extension, Cluster API
+// may not use the class until it has discovered them again.
 func variablesDiscovered(class *clusterv1.ClusterClass) func(Gomega) {
 	return func(g Gomega) {
 		expectations.Get(ctx, env.Client, class)(g)
@@ -122,7 +121,7 @@ func reconcileClass(class *clusterv1.ClusterClass) {
 	}
 }
 
-// cluster is a Cluster of a class that nothing is behind.
+// cluster returns a Cluster of a class, without an API server.
 func cluster(name string, class *clusterv1.ClusterClass, changes ...func(*clusterv1.Topology)) *clusterv1.Cluster {
 	c := &clusterv1.Cluster{
 		ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: name},

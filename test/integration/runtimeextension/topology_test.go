@@ -33,7 +33,7 @@ import (
 
 const well = "True/" + clusterv1.ClusterTopologyReconcileSucceededReason
 
-// add makes a Cluster of the class that manages itself.
+// add creates a Cluster of the class that points to the management cluster itself.
 func add(name string, changes ...func(*clusterv1.Topology)) *clusterv1.Cluster {
 	GinkgoHelper()
 	c, err := env.RegisterTopology(ctx, name, class.Name, env.Management.Config(), changes...)
@@ -41,15 +41,15 @@ func add(name string, changes ...func(*clusterv1.Topology)) *clusterv1.Cluster {
 	return c
 }
 
-// reconciled is what Cluster API says of a Cluster's topology as it is now.
+// reconciled returns the TopologyReconciled condition for a Cluster's current generation.
 func reconciled(c *clusterv1.Cluster) func(Gomega) string {
 	return expectations.Condition(ctx, env.Client, c, clusterv1.ClusterTopologyReconciledCondition)
 }
 
-// always is the schedule of three Machines at any time.
+// always is a schedule that always has three Machines.
 const always = `{windows: [{days: [mon-sun], start: "00:00", end: "00:00"}], ` + replicas + `}`
 
-// declared sets the variable nodeTaints to one taint, written as kubectl does.
+// declared sets the nodeTaints variable to one taint in kubectl's syntax.
 func declared(taint string) func(*clusterv1.Topology) {
 	GinkgoHelper()
 	value, err := json.Marshal(environment.ParseTaints(taint))
@@ -57,7 +57,7 @@ func declared(taint string) func(*clusterv1.Topology) {
 	return expectations.Variable("nodeTaints", string(value))
 }
 
-// tainted holds once a pool has so many Machines, and the Node of each this one taint.
+// tainted succeeds once a pool has the given number of Machines, and each Node has only the given taint.
 func tainted(c *clusterv1.Cluster, pool string, machines int, taint string) func(Gomega) {
 	return func(g Gomega) {
 		all := expectations.Machines(ctx, env.Client, c, pool)(g)
@@ -74,12 +74,11 @@ var _ = Describe("A Cluster's topology", func() {
 			expectations.Variable("nodeTaints", `[{key: workload, value: batch, effect: NoSchedule}]`), expectations.Variable("schedule", weekdays),
 			environment.Workers("night", 0, expectations.WithoutReplicas), environment.Workers("day", 1, expectations.Override("schedule", `{enabled: false, `+replicas+`}`)),
 			environment.Workers("season", 0, expectations.WithoutReplicas, expectations.Override("schedule", `{daysOfWeek: [mon-fri], hoursOfDay: ["9-17"], replicas: {inside: 0, outside: 0}}`)))
-		// Cluster API makes no pool of a topology that is refused. It says that it is content later.
+		// The pool shows that the topology was accepted. The condition follows later.
 		Eventually(func(g Gomega) { expectations.MachineDeployment(ctx, env.Client, c, "season")(g) }).Should(Succeed())
 	})
 
-	// office says how many Machines the pool office of a Cluster is to have, and who decides; the
-	// last is what Cluster API says of the topology.
+	// office returns the replicas and the ReplicasScheduled condition of the pool "office", and the topology's condition.
 	office := func(c *clusterv1.Cluster) func(Gomega) string {
 		return func(g Gomega) string {
 			pool := expectations.MachineDeployment(ctx, env.Client, c, "office")(g)
@@ -99,7 +98,7 @@ var _ = Describe("A Cluster's topology", func() {
 			Eventually(office(c)).Should(Equal("2  " + well))
 			expectations.EditTopology(ctx, env.Client, c, func(t *clusterv1.Topology) { t.Version = "v1.37.0" })
 			Eventually(expectations.Machines(ctx, env.Client, c, "office")).Should(And(HaveLen(2), HaveEach(HaveField("Spec.Version", "v1.37.0"))))
-			Expect(expectations.MachineDeployment(ctx, env.Client, c, "night")(Default).Spec.Replicas).To(HaveValue(BeEquivalentTo(1)), "nobody reads the schedule")
+			Expect(expectations.MachineDeployment(ctx, env.Client, c, "night")(Default).Spec.Replicas).To(HaveValue(BeEquivalentTo(1)), "the schedule has no effect while the manager is down")
 		})
 		discovered(before)
 		Eventually(tainted(c, "office", 2, "workload=batch:NoSchedule")).Should(Succeed())

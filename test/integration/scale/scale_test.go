@@ -77,8 +77,7 @@ var _ = Describe("Windows that open in the same instant", func() {
 			Expect(names).To(HaveLen(2*half), resource)
 			Expect(slices.Compact(slices.Sorted(slices.Values(names)))).To(HaveLen(2*half), resource)
 		}
-		// Where priorities are ignored, half of them are of the lowest. The ten workers may have
-		// begun with such.
+		// If priorities were ignored, half of these would have the lowest. The ten workers may have started with some of those.
 		early := 0
 		for _, name := range created("hostconfigs")[:half] {
 			if name[0] == '0' {

@@ -42,7 +42,7 @@ import (
 
 type poolChange = func(*clusterv1.MachineDeploymentTopology)
 
-// scheduled sets the pool's variable: so many Machines between two instants, and else.
+// scheduled sets a pool's schedule variable to a daily window, with sizes for inside and outside.
 func scheduled(opening, closing time.Time, inside, outside int) poolChange {
 	return expectations.Override(variables.Schedule, fmt.Sprintf("{windows: [{days: [mon-sun], start: %q, end: %q}], replicas: {inside: %d, outside: %d}}",
 		opening.UTC().Format("15:04"), closing.UTC().Format("15:04"), inside, outside))
@@ -52,8 +52,7 @@ func pinned(replicas int32) poolChange {
 	return func(pool *clusterv1.MachineDeploymentTopology) { pool.Replicas = &replicas }
 }
 
-// addPool adds a pool that nothing pins to the Cluster's topology, and waits for Cluster API
-// to make its MachineDeployment.
+// addPool adds a pool without replicas to the Cluster's topology, and waits for its MachineDeployment.
 func addPool(name string, changes ...poolChange) *clusterv1.MachineDeployment {
 	GinkgoHelper()
 	expectations.EditTopology(ctx, env.Client, cluster, environment.Workers(name, 0, append([]poolChange{expectations.WithoutReplicas}, changes...)...))
@@ -69,8 +68,7 @@ func editPool(name string, change poolChange) {
 	expectations.EditTopology(ctx, env.Client, cluster, expectations.Pool(name, change))
 }
 
-// applyAgain gives Cluster API's topology controller something to apply to a pool, and waits
-// until it has.
+// applyAgain makes Cluster API's topology controller apply a pool again, and waits until it has.
 func applyAgain(name string, md *clusterv1.MachineDeployment) {
 	GinkgoHelper()
 	editPool(name, func(pool *clusterv1.MachineDeploymentTopology) {
@@ -83,14 +81,13 @@ func replicas(md *clusterv1.MachineDeployment) func(Gomega) int32 {
 	return func(g Gomega) int32 { return ptr.Deref(expectations.Get(ctx, env.Client, md)(g).Spec.Replicas, -1) }
 }
 
-// becomes waits for ReplicasScheduled to be Status/Reason in the present generation: then the
-// controller has seen all that was done before.
+// becomes waits until ReplicasScheduled is Status/Reason for the current generation, which shows that the controller has seen all earlier changes.
 func becomes(md *clusterv1.MachineDeployment, is string) {
 	GinkgoHelper()
 	Eventually(expectations.Condition(ctx, env.Client, md, pools.ReplicasScheduledCondition)).Should(Equal(is))
 }
 
-// nodes are the Nodes of a pool's Machines, each Machine with one.
+// nodes returns the Node names of a pool's Machines. Every Machine must have a Node.
 func nodes(pool string) func(Gomega) []string {
 	return func(g Gomega) []string {
 		names := []string{}
@@ -102,14 +99,14 @@ func nodes(pool string) func(Gomega) []string {
 	}
 }
 
-// scale does as kubectl scale and the cluster-autoscaler do.
+// scale scales a pool as kubectl scale and the cluster-autoscaler do.
 func scale(md *clusterv1.MachineDeployment, to int32, who string) {
 	GinkgoHelper()
 	wanted := &autoscalingv1.Scale{Spec: autoscalingv1.ScaleSpec{Replicas: to}}
 	Expect(env.Client.SubResource("scale").Update(ctx, md, client.WithSubResourceBody(wanted), client.FieldOwner(who))).To(Succeed())
 }
 
-// numbers records from now on which replicas a pool has had, each once in a row.
+// numbers starts recording each change of a pool's replicas, and returns a function that reads the values.
 func numbers(o client.Object) func() []int32 {
 	GinkgoHelper()
 	var mu sync.Mutex

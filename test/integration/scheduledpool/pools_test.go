@@ -43,7 +43,7 @@ const (
 	outOfWindow = "True/OutOfWindow"
 )
 
-// window is open for 20 minutes, from a minute that no spec comes near by waiting.
+// window returns a 20-minute window that opens later than any spec runs in real time.
 func window() (opening, closing time.Time) {
 	opening = now.TransitionTime()
 	return opening, opening.Add(20 * time.Minute)
@@ -60,7 +60,7 @@ var _ = Describe("A pool with the schedule variable", func() {
 		becomes(md, inWindow)
 		Eventually(nodes("office")).Should(HaveLen(3))
 
-		Expect(replicas(md)(Default)).To(BeEquivalentTo(3), "not before the edge")
+		Expect(replicas(md)(Default)).To(BeEquivalentTo(3), "the pool must not shrink before the window closes")
 		now.Jump(closing)
 		becomes(md, outOfWindow)
 		Eventually(nodes("office")).Should(HaveLen(1))
@@ -68,7 +68,7 @@ var _ = Describe("A pool with the schedule variable", func() {
 		Eventually(expectations.Events(ctx, env.Client, md, pools.ScaledEvent)).Should(ConsistOf(
 			HavePrefix("Scaled from 1 to 3: Active until "), HavePrefix("Scaled from 3 to 1: Inactive until ")))
 		Expect(expectations.Writes(env.Management, func(e controlplane.AuditEvent) bool { return e.FieldManager == pools.FieldManager },
-			"machinedeployments", client.ObjectKeyFromObject(md))).To(HaveLen(3), "at first sight, and at each edge")
+			"machinedeployments", client.ObjectKeyFromObject(md))).To(HaveLen(3), "one initial write, and one for each transition")
 	})
 
 	It("applies a transition that the manager missed, and skips a window that it missed entirely", expectations.Periodic, func() {
@@ -80,10 +80,10 @@ var _ = Describe("A pool with the schedule variable", func() {
 		restart(func() { now.Jump(closing.Add(time.Minute)) })
 		Eventually(expectations.Get(ctx, env.Client, md)).Should(HaveField("Annotations",
 			HaveKeyWithValue(pools.RecordAnnotation, "1 since "+closing.UTC().Format(time.RFC3339))))
-		Expect(had()).To(Equal([]int32{1}), "over a whole window")
+		Expect(had()).To(Equal([]int32{1}), "a window that was missed entirely is skipped")
 
 		restart(func() { now.Jump(opening.Add(24*time.Hour + time.Minute)) })
-		Eventually(had).Should(Equal([]int32{1, 2}), "over an edge")
+		Eventually(had).Should(Equal([]int32{1, 2}), "a missed transition is applied")
 	})
 
 	It("is not scaled while its Cluster is paused", expectations.Periodic, func() {
@@ -95,7 +95,7 @@ var _ = Describe("A pool with the schedule variable", func() {
 			expectations.Edit(ctx, env.Client, cluster, func(c *clusterv1.Cluster) { c.Spec.Paused = ptr.To(yes) })
 		}
 		DeferCleanup(pause, false)
-		// The same manager tells of this one that it knows of the pause.
+		// This ScheduledMachine shows when the manager has seen the pause.
 		sentinel := expectations.Create(ctx, env.Client, environment.ScheduledMachine(cluster.Name, "sentinel", func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.Schedule = environment.NeverOpen()
 		}))
@@ -159,7 +159,7 @@ var _ = Describe("A scheduled pool that others also scale", expectations.Periodi
 		before := nodes("pinned")(Default)
 
 		had := numbers(md)
-		restart(func() { // Cluster API gives way before anybody is there to take over.
+		restart(func() { // Cluster API releases the replicas while no manager can take them over.
 			editPool("pinned", expectations.WithoutReplicas)
 			applyAgain("pinned", md)
 		})
@@ -175,10 +175,10 @@ var _ = Describe("A scheduled pool that others also scale", expectations.Periodi
 		scale(md, 3, "kubectl")
 		Eventually(func(g Gomega) bool {
 			return replicas(md)(g) == 2 && fields.Managers(md, "spec", "replicas").Has(pools.FieldManager)
-		}).Should(BeTrue(), "Cluster API put it right, and the schedule's hold on it is back")
+		}).Should(BeTrue(), "Cluster API restores the replicas, and the schedule co-owns the field again")
 
 		had := numbers(md)
-		// Cluster API applies no topology until it has looked at the ClusterClass, which is paused.
+		// Cluster API applies no topology until it has reconciled the ClusterClass, which is paused.
 		hold := func(paused bool) {
 			GinkgoHelper()
 			expectations.Edit(ctx, env.Client, class, func(c *clusterv1.ClusterClass) {

@@ -42,13 +42,13 @@ import (
 
 var (
 	env *environment.Environment
-	// workload has the Cluster whose taints are looked at, and is behind pools' as well.
+	// workload is the cluster behind both the Cluster with taints and the Cluster with scheduled pools.
 	workload *environment.Workload
 	now      = &environment.Clock{}
 	restart  func(meanwhile ...func())
 	ctx      context.Context
 
-	// cluster has pools with schedules, and class is its own.
+	// cluster is the Cluster with scheduled pools, and class is its ClusterClass.
 	cluster *clusterv1.Cluster
 	class   *clusterv1.ClusterClass
 )
@@ -77,28 +77,28 @@ var _ = BeforeSuite(func() {
 	restart = expectations.StartRestartableManager(env, environment.ManagerOptions{Clock: now})
 })
 
-// readyOnceTainted makes our condition a readiness gate of a pool's Machines.
+// readyOnceTainted makes NodeTainted a readiness gate of a pool's Machines.
 func readyOnceTainted(pool *clusterv1.MachineDeploymentTopology) {
 	pool.ReadinessGates = []clusterv1.MachineReadinessGate{{ConditionType: v1alpha1.NodeTaintedCondition}}
 }
 
-// edit changes the topology as a person would.
+// edit changes the topology as a user would.
 func edit(changes ...func(*clusterv1.Topology)) {
 	GinkgoHelper()
 	expectations.EditTopology(ctx, env.Client, workload.Cluster.DeepCopy(), changes...)
 }
 
-// everywhere declares taints as kubectl writes them.
+// everywhere sets the Cluster's nodeTaints variable, from kubectl's syntax.
 func everywhere(texts ...string) func(*clusterv1.Topology) {
 	return expectations.Variable(variables.NodeTaints, declare(texts))
 }
 
-// override declares them for one pool.
+// override overrides the nodeTaints variable for one pool.
 func override(pool string, texts ...string) func(*clusterv1.Topology) {
 	return expectations.Pool(pool, expectations.Override(variables.NodeTaints, declare(texts)))
 }
 
-// declare is the variable's value; without taints there is none.
+// declare returns the variable's value for the taints, or "" if there are none.
 func declare(texts []string) string {
 	if len(texts) == 0 {
 		return ""
@@ -108,7 +108,7 @@ func declare(texts []string) string {
 	return string(raw)
 }
 
-// machine reads the one Machine of a pool.
+// machine reads the only Machine of a pool.
 func machine(pool string) func(Gomega) *clusterv1.Machine {
 	return func(g Gomega) *clusterv1.Machine {
 		all := expectations.Machines(ctx, env.Client, workload.Cluster, pool)(g)
@@ -117,14 +117,14 @@ func machine(pool string) func(Gomega) *clusterv1.Machine {
 	}
 }
 
-// taints reads those on the Node of a pool.
+// taints reads the taints on a pool's Node.
 func taints(pool string) func(Gomega) []string {
 	return func(g Gomega) []string {
 		return expectations.NodeTaints(ctx, workload.Client, machine(pool)(g).Status.NodeRef.Name)(g)
 	}
 }
 
-// tainted reads what the Machine of a pool says of them.
+// tainted reads the NodeTainted condition of a pool's Machine.
 func tainted(pool string) func(Gomega) string {
 	return func(g Gomega) string { return environment.Condition(machine(pool)(g), v1alpha1.NodeTaintedCondition) }
 }

@@ -40,8 +40,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/fault"
 )
 
-// clusterAPITaint is one that Cluster API itself keeps on the Nodes of the pool plain, with its
-// gate MachineTaintPropagation.
+// clusterAPITaint is a taint that Cluster API manages on the Nodes of the pool "plain", through its MachineTaintPropagation feature gate.
 func clusterAPITaint(value string) func(*clusterv1.Topology) {
 	return expectations.Pool("plain", func(pool *clusterv1.MachineDeploymentTopology) {
 		pool.Taints = []clusterv1.MachineTaint{{Key: "capi", Value: value, Effect: "NoSchedule", Propagation: clusterv1.MachineTaintPropagationAlways}}
@@ -52,7 +51,7 @@ func clusterAPI(e controlplane.AuditEvent) bool {
 	return e.Subresource == "" && (strings.HasPrefix(e.UserAgent, "cluster-api") || strings.HasPrefix(e.UserAgent, "capi"))
 }
 
-// writes are the changes that somebody has made to the Node of the pool plain.
+// writes returns a client's writes to the Node of the pool "plain".
 func writes(who expectations.RequestFilter) []controlplane.AuditEvent {
 	GinkgoHelper()
 	return expectations.Writes(workload.ControlPlane, who, "nodes", client.ObjectKey{Name: machine("plain")(Default).Status.NodeRef.Name})

@@ -55,7 +55,7 @@ var _ = Describe("Apply", func() {
 		Expect(apierrors.IsConflict(err)).To(BeTrue(), "%v", err)
 
 		result := reconcile(ctx, admin, node, batch)
-		Expect(result).To(Equal(expectations.Get(ctx, admin, node)(Default)), "the Node returned is not the one there")
+		Expect(result).To(Equal(expectations.Get(ctx, admin, node)(Default)), "the returned Node must equal the stored one")
 		Expect(result.ManagedFields).To(ContainElement(And(
 			HaveField("Manager", "5spot-controller"), HaveField("Operation", metav1.ManagedFieldsOperationApply))))
 		Expect(environment.TaintTexts(result)).To(Equal([]string{notReady, batch}))
@@ -81,7 +81,7 @@ var _ = Describe("Apply", func() {
 			_, err := taints.Apply(ctx, admin, read, plan)
 			Expect(err).To(MatchError(answer))
 			if len(left) == 0 {
-				Expect(expectations.Gone(ctx, admin, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: read.Name}})(Default)).To(BeTrue(), "a ghost")
+				Expect(expectations.Gone(ctx, admin, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: read.Name}})(Default)).To(BeTrue(), "the deleted Node must not be recreated")
 				return
 			}
 			Expect(expectations.NodeTaints(ctx, admin, read.Name)(Default)).To(Equal(left))
@@ -94,8 +94,7 @@ var _ = Describe("Apply", func() {
 		Entry("returns ErrNodeGone if the Node was deleted, and does not recreate it", func(ctx context.Context, read *corev1.Node) {
 			expectations.Delete(ctx, admin, read.DeepCopy())
 		}, taints.ErrNodeGone),
-		// The API server compares the resourceVersion first, so that it says only that the Node is
-		// not the one read.
+		// The API server compares the resourceVersion before the UID, so a recreated Node causes an ordinary conflict.
 		Entry("does not modify a new Node of the same name", func(ctx context.Context, read *corev1.Node) {
 			expectations.Delete(ctx, admin, read.DeepCopy())
 			expectations.SetTaints(ctx, admin, expectations.Create(ctx, admin, expectations.NewNode(read.Name)), "fresh:NoSchedule")

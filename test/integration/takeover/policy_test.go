@@ -162,7 +162,7 @@ var _ = Describe("The admission policy for takeOver", Ordered, ContinueOnFailure
 		Expect(expectations.Get(ctx, env.Client, paused)(Default).Spec.Replicas).To(HaveValue(BeEquivalentTo(1)))
 	})
 
-	It("lets go of a pool that a manager without takeOver writes", func() {
+	It("releases a pool that a manager without takeOver writes", func() {
 		md, _ := update(pool.HoldsSize, ownership.FieldManager, annotate(pool.RecordAnnotation, "0 pinned"))
 		Expect(md.Annotations).NotTo(HaveKey(pool.TakeOverAnnotation))
 	})

@@ -108,13 +108,13 @@ var _ = Describe("Cluster API's end-to-end framework", func() {
 	})
 })
 
-// The host provider, as a repository of clusterctl has it.
+// The host provider's name and version in the clusterctl repository.
 const (
 	provider = "host"
 	version  = "v0.1.0"
 )
 
-// managementProxy is how the framework reaches the management cluster.
+// managementProxy gives the framework access to the management cluster.
 func managementProxy(folder string) framework.ClusterProxy {
 	GinkgoHelper()
 	kubeconfig, err := env.Management.Kubeconfig(env.Management.Config())
@@ -129,8 +129,7 @@ func managementProxy(folder string) framework.ClusterProxy {
 	return proxy
 }
 
-// repository has the host provider's templates where clusterctl looks for them, and returns
-// the path of a configuration that says so.
+// repository creates a clusterctl repository with the host provider's templates, and returns the path of its configuration.
 func repository(folder string) string {
 	GinkgoHelper()
 	release := filepath.Join(folder, "infrastructure-"+provider, version)
@@ -146,7 +145,7 @@ func repository(folder string) string {
 	return path
 }
 
-// endpointVariables are the variables of the host provider's template that lead to an API server.
+// endpointVariables returns the template variables that point the host provider to an API server.
 func endpointVariables(workload *controlplane.ControlPlane) map[string]string {
 	GinkgoHelper()
 	kubeconfig, err := env.Management.Kubeconfig(workload.Config())
@@ -162,7 +161,7 @@ func endpointVariables(workload *controlplane.ControlPlane) map[string]string {
 func expectTaints(proxy framework.ClusterProxy, cluster *clusterctl.ApplyClusterTemplateAndWaitResult) {
 	GinkgoHelper()
 	workload := proxy.GetWorkloadCluster(ctx, cluster.Cluster.Namespace, cluster.Cluster.Name)
-	defer workload.Dispose(ctx) // It keeps the kubeconfig in a file.
+	defer workload.Dispose(ctx) // This deletes its kubeconfig file.
 	nodes := workload.GetClient()
 	for _, pool := range cluster.MachineDeployments {
 		want := map[string]string{"md-0": "tier=standard:PreferNoSchedule", "batch": "workload=batch:NoSchedule"}[pool.Labels[clusterv1.ClusterTopologyMachineDeploymentNameLabel]]
@@ -174,15 +173,14 @@ func expectTaints(proxy framework.ClusterProxy, cluster *clusterctl.ApplyCluster
 			for i := range machines {
 				node := &corev1.Node{}
 				g.Expect(nodes.Get(ctx, client.ObjectKey{Name: machines[i].Status.NodeRef.Name}, node)).To(Succeed())
-				// No controller manager takes Kubernetes' own taints off.
+				// Without kube-controller-manager, nothing removes Kubernetes' own taints.
 				g.Expect(environment.TaintTexts(node)).To(ContainElement(want))
 			}
 		}).Should(Succeed())
 	}
 }
 
-// waitForClusterCondition waits for a condition of the Cluster: the framework's own waiters are for
-// control planes of kubeadm.
+// waitForClusterCondition waits for a condition of the Cluster. The framework's own functions wait only for kubeadm control planes.
 func waitForClusterCondition(condition string) func(context.Context, clusterctl.ApplyCustomClusterTemplateAndWaitInput, *clusterctl.ApplyCustomClusterTemplateAndWaitResult) {
 	return func(ctx context.Context, input clusterctl.ApplyCustomClusterTemplateAndWaitInput, result *clusterctl.ApplyCustomClusterTemplateAndWaitResult) {
 		Eventually(func(g Gomega) {

@@ -32,7 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 )
 
-// values are what a user may set, none of it the default.
+// values holds a non-default value for each variable that a user can set.
 var values = map[string]string{
 	"CONTROL_PLANE_MACHINE_COUNT":    "3",
 	"WORKER_MACHINE_COUNT":           "4",
@@ -52,11 +52,10 @@ var values = map[string]string{
 	"HOST_PORT":                      "6443",
 }
 
-// variable finds those that a template leaves to its user; the others clusterctl sets itself.
+// variable matches a template variable and its optional default.
 var variable = regexp.MustCompile(`\$\{([A-Z_]+)(:=[^}]*)?}`)
 
-// settings are the variables of a template for which there is a default, and those that have to
-// be set.
+// settings returns the variables of a template that have a default, and those that are required.
 func settings(template string) (optional, required map[string]string) {
 	GinkgoHelper()
 	text, err := os.ReadFile(template)
@@ -67,17 +66,17 @@ func settings(template string) (optional, required map[string]string) {
 		switch {
 		case name == "CLUSTER_NAME" || name == "KUBERNETES_VERSION":
 		case byDefault == "":
-			Expect(values).To(HaveKey(name), "say here what users may set it to")
+			Expect(values).To(HaveKey(name), "add an example for this variable to values")
 			required[name] = values[name]
 		default:
-			Expect(values).To(HaveKey(name), "say here what users may set it to")
+			Expect(values).To(HaveKey(name), "add an example for this variable to values")
 			optional[name] = values[name]
 		}
 	}
 	return optional, required
 }
 
-// generate has clusterctl make a Cluster from a template, with variables of its environment.
+// generate runs `clusterctl generate cluster` on a template, with the given environment variables.
 func generate(template, namespace string, variables ...map[string]string) []unstructured.Unstructured {
 	GinkgoHelper()
 	bin, err := binaries.Ensure(ctx, GinkgoWriter, binaries.Clusterctl)

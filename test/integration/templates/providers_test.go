@@ -118,7 +118,7 @@ func typed[T any](r *resource.Resource) *T {
 	return object
 }
 
-// admit answers webhooks in this process.
+// admit serves the providers' webhooks in this process.
 func admit(hooks envtest.WebhookInstallOptions) {
 	GinkgoHelper()
 	port, err := ports.Reserve()
@@ -132,7 +132,7 @@ func admit(hooks envtest.WebhookInstallOptions) {
 	Expect(hooks.PrepWithoutInstalling()).To(Succeed())
 	DeferCleanup(hooks.Cleanup)
 
-	// As the flags of these providers set it.
+	// The providers' managers set this feature gate with a flag.
 	Expect(feature.MutableGates.SetFromMap(map[string]bool{string(feature.ClusterTopology): true})).To(Succeed())
 	scheme := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{

@@ -40,7 +40,7 @@ var (
 func TestTemplates(t *testing.T) { expectations.Run(t, "Templates") }
 
 var _ = BeforeSuite(func() {
-	// What somebody has who sets CLUSTER_TOPOLOGY=true for clusterctl and nothing else.
+	// These are the feature gates of a user who sets only CLUSTER_TOPOLOGY=true for clusterctl.
 	ctx, env = expectations.Start(environment.Options{CoreFeatureGates: map[string]bool{"ClusterTopology": true}})
 	expectations.StartManager(env, environment.ManagerOptions{})
 	installProviders()

@@ -46,7 +46,7 @@ const (
 	hosts = "../../pkg/infrastructure/templates"
 )
 
-// files are the templates of a folder that clusterctl takes.
+// files returns the cluster templates and ClusterClasses in a directory.
 func files(folder string) []string {
 	found, err := filepath.Glob(filepath.Join(folder, "cluster*.yaml"))
 	if err != nil || len(found) == 0 {
@@ -81,7 +81,7 @@ var _ = Describe("A template is accepted by the API server", func() {
 	}
 })
 
-// A flavour that is a Cluster of its own would drift from the one that it extends.
+// The flavour must extend the default template, because a copy would drift from it.
 var _ = It("The scheduled flavour adds a ScheduledMachine, and changes nothing else", func() {
 	plain := generate(filepath.Join(ours, "cluster-template.yaml"), "default")
 	scheduled := generate(filepath.Join(ours, "cluster-template-scheduled.yaml"), "default")
@@ -134,9 +134,8 @@ func newNamespace() string {
 	return name
 }
 
-// ensureClasses creates the ClusterClasses that Clusters refer to, out of the files that are
-// named after them, and waits until Cluster API knows their variables: a Cluster without its
-// class is accepted whatever it says.
+// ensureClasses creates the ClusterClasses that Clusters refer to, from the files with their names. It waits until Cluster API knows
+// their variables, because a Cluster is not validated before then.
 func ensureClasses(template string, objects []unstructured.Unstructured) {
 	GinkgoHelper()
 	for i := range objects {
