@@ -35,23 +35,22 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
-// ClusterOptions describes an API server that is to be a Cluster.
+// ClusterOptions describes an API server to register as a Cluster.
 type ClusterOptions struct {
-	// Namespace and Name are the Cluster's.
+	// Namespace and Name identify the Cluster.
 	Namespace, Name string
-	// Kubeconfig reaches the API server as an administrator.
+	// Kubeconfig gives administrator access to the API server.
 	Kubeconfig []byte
-	// Endpoint is the API server's, by default the kubeconfig's.
+	// Endpoint is the API server's address. It defaults to the address in the kubeconfig.
 	Endpoint clusterv1.APIEndpoint
-	// Version is the Kubernetes version that it runs, such as v1.36.3; it may be empty.
+	// Version is the optional Kubernetes version, such as v1.36.3.
 	Version string
 	// WithoutControlPlane makes NewCluster leave out the HostControlPlane, as users do who import an existing cluster.
 	WithoutControlPlane bool
 }
 
-// NewCluster registers an API server that runs already: it creates a HostCluster, a
-// HostControlPlane and a Cluster of one name, and the Cluster's kubeconfig Secret. It
-// does not wait for any of them.
+// NewCluster registers a running API server. It creates a HostCluster, a HostControlPlane and a Cluster with the same name, and the
+// kubeconfig Secret. It does not wait for them.
 func NewCluster(ctx context.Context, mgmt client.Client, o ClusterOptions) (*clusterv1.Cluster, error) {
 	if err := o.complete(); err != nil {
 		return nil, err
@@ -68,8 +67,7 @@ func NewCluster(ctx context.Context, mgmt client.Client, o ClusterOptions) (*clu
 			},
 		},
 	}
-	// What the Cluster refers to comes first: Cluster API looks again for what it misses
-	// after half a minute only.
+	// Create the Cluster last. If a referenced object is missing, Cluster API retries only after 30 seconds.
 	referenced := []client.Object{&infrav1.HostCluster{ObjectMeta: meta, Spec: infrav1.HostClusterSpec{ControlPlaneEndpoint: o.Endpoint}}}
 	if o.WithoutControlPlane {
 		cluster.Spec.ControlPlaneRef = clusterv1.ContractVersionedObjectReference{}
@@ -84,8 +82,7 @@ func NewCluster(ctx context.Context, mgmt client.Client, o ClusterOptions) (*clu
 	return cluster, createKubeconfig(ctx, mgmt, cluster, o.Kubeconfig)
 }
 
-// NewTopologyCluster registers an API server that runs already as a Cluster that is made from
-// a ClusterClass of the host provider, and creates the Cluster's kubeconfig Secret.
+// NewTopologyCluster registers a running API server as a Cluster with a ClusterClass of the host provider, and creates the kubeconfig Secret.
 func NewTopologyCluster(ctx context.Context, mgmt client.Client, o ClusterOptions, topology clusterv1.Topology) (*clusterv1.Cluster, error) {
 	if err := o.complete(); err != nil {
 		return nil, err
@@ -100,7 +97,7 @@ func NewTopologyCluster(ctx context.Context, mgmt client.Client, o ClusterOption
 	return cluster, createKubeconfig(ctx, mgmt, cluster, o.Kubeconfig)
 }
 
-// complete finds the endpoint where it is not given.
+// complete defaults the endpoint.
 func (o *ClusterOptions) complete() (err error) {
 	if o.Endpoint.IsValid() {
 		return nil
@@ -116,8 +113,7 @@ func createKubeconfig(ctx context.Context, mgmt client.Client, cluster *clusterv
 	return createSecret(ctx, mgmt, cluster, secret.Kubeconfig, map[string][]byte{secret.KubeconfigDataName: data})
 }
 
-// AddAuthority creates the Secret in which kubeadm's bootstrap provider looks for the authority of
-// a Cluster's API server, as a control plane provider makes it.
+// AddAuthority creates the Cluster's CA Secret, as a control plane provider does. The kubeadm bootstrap provider needs it.
 func AddAuthority(ctx context.Context, mgmt client.Client, cluster *clusterv1.Cluster, authority pki.Pair) error {
 	return createSecret(ctx, mgmt, cluster, secret.ClusterCA, map[string][]byte{
 		secret.TLSCrtDataName: authority.Cert, secret.TLSKeyDataName: authority.Key,
@@ -130,7 +126,7 @@ func createSecret(ctx context.Context, mgmt client.Client, cluster *clusterv1.Cl
 			Namespace: cluster.Namespace,
 			Name:      secret.Name(cluster.Name, purpose),
 			Labels:    map[string]string{clusterv1.ClusterNameLabel: cluster.Name},
-			// It goes with the Cluster.
+			// The Secret is deleted with the Cluster.
 			OwnerReferences: []metav1.OwnerReference{{
 				APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: cluster.Name, UID: cluster.UID,
 			}},
@@ -144,7 +140,7 @@ func createSecret(ctx context.Context, mgmt client.Client, cluster *clusterv1.Cl
 	return nil
 }
 
-// endpointOf is the address in a kubeconfig.
+// endpointOf returns the server address in a kubeconfig.
 func endpointOf(kubeconfig []byte) (clusterv1.APIEndpoint, error) {
 	cfg, err := clientcmd.RESTConfigFromKubeConfig(kubeconfig)
 	if err != nil {

@@ -33,7 +33,7 @@ func TestCRDsFollowClusterAPIContract(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(definitions).To(HaveLen(8))
 	for _, crd := range definitions {
-		// Cluster API does not look a CRD up: it computes the name.
+		// Cluster API computes the name of a CRD instead of looking it up.
 		g.Expect(crd.Name).To(Equal(contract.CalculateCRDName(crd.Spec.Group, crd.Spec.Names.Kind)))
 		g.Expect(crd.Labels).To(And(
 			HaveKeyWithValue("cluster.x-k8s.io/v1beta2", "v1beta2"),

@@ -42,12 +42,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/backend/simulated"
 )
 
-// beating has a machine send heartbeats often.
+// beating makes a machine send frequent heartbeats.
 func beating(s *set) {
 	s.hostMachine.Spec.Simulated.HeartbeatInterval = &metav1.Duration{Duration: 200 * time.Millisecond}
 }
 
-// dedicated has a Node register with a taint.
+// dedicated makes a Node register with a taint.
 func dedicated(s *set) {
 	s.config.Spec.NodeTaints = append(s.config.Spec.NodeTaints, hostbootstrapv1.NodeTaint{Key: "dedicated", Value: "ml", Effect: corev1.TaintEffectNoSchedule})
 }
@@ -56,7 +56,7 @@ func leaseOf(node string) *coordinationv1.Lease {
 	return &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: corev1.NamespaceNodeLease, Name: node}}
 }
 
-// writes are the simulated machines' writes to a Node of the workload cluster.
+// writes returns the simulated machines' writes to a Node.
 func writes(name string) []controlplane.AuditEvent {
 	GinkgoHelper()
 	return expectations.Writes(workload.ControlPlane, func(e controlplane.AuditEvent) bool { return e.UserAgent == simulated.UserAgent }, "nodes", client.ObjectKey{Name: name})
@@ -78,10 +78,10 @@ var _ = Describe("A Machine", func() {
 		Expect(joined.Status.NodeInfo.KubeletVersion).To(Equal("v1.36.3"))
 
 		Expect(ready(s).UID).To(Equal(joined.UID))
-		// Creation has whole seconds.
+		// The creation timestamp has a resolution of one second.
 		Expect(time.Since(joined.CreationTimestamp.Time)).To(BeNumerically(">=", 2*time.Second))
 		Eventually(node("joins")).Should(HaveField("Spec.Taints", HaveExactElements(HaveField("Key", "dedicated"))),
-			"Cluster API takes its taint off, Kubernetes the one of Nodes that are not Ready")
+			"Cluster API removes the uninitialized taint, and Kubernetes removes the not-ready taint")
 
 		Eventually(expectations.Condition(ctx, env.Client, s.machine, clusterv1.MachineReadyCondition)).Should(HavePrefix("True/"))
 		Expect(s.machine.Spec.ProviderID).To(Equal(id))
@@ -115,9 +115,9 @@ var _ = Describe("A Machine", func() {
 		Expect(env.Client.Delete(ctx, s.machine)).To(Succeed())
 		Eventually(expectations.Get(ctx, workload.Client, pod)).Should(And(
 			HaveField("DeletionTimestamp", Not(BeNil())), HaveField("DeletionGracePeriodSeconds", HaveValue(BeZero()))),
-			"evicted by Cluster API, let go by the machine, held by its finalizer")
+			"the Pod is evicted and stopped, and only its finalizer remains")
 		Expect(expectations.Gone(ctx, env.Client, s.hostMachine)(Default)).To(BeFalse())
-		Expect(node("drained")(Default)).To(Satisfy(util.IsNodeReady), "a machine that is drained runs")
+		Expect(node("drained")(Default)).To(Satisfy(util.IsNodeReady), "the machine keeps running during the drain")
 		expectations.Edit(ctx, workload.Client, pod, func(pod *corev1.Pod) { pod.Finalizers = nil })
 
 		expectations.Delete(ctx, env.Client, s.machine)
@@ -153,7 +153,7 @@ var _ = Describe("A Machine", func() {
 		Expect(second.Spec.ProviderID).To(Equal(first.Spec.ProviderID))
 		Expect(second.Spec.Taints).To(And(ContainElement(HaveField("Key", "dedicated")), Not(ContainElement(HaveField("Key", "admin")))))
 		Eventually(node("deleted")).Should(And(Satisfy(util.IsNodeReady), HaveField("Annotations", HaveKeyWithValue(clusterv1.MachineAnnotation, "deleted"))),
-			"Cluster API takes care of the new Node")
+			"Cluster API manages the new Node")
 	})
 
 	It("does not modify another Machine's Node", func() {
@@ -165,7 +165,7 @@ var _ = Describe("A Machine", func() {
 			})
 			Expect(err).NotTo(HaveOccurred())
 			return len(tried)
-		}).Should(BeNumerically(">", 1), "it tries to register")
+		}).Should(BeNumerically(">", 1), "the machine keeps trying to register")
 		Expect(writes("taken")).To(BeEmpty())
 		By("deleting the other Node")
 		Expect(workload.Client.Delete(ctx, foreign)).To(Succeed())

@@ -44,11 +44,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/controllers"
 )
 
-// UserAgent is what a manager of NewManager bears towards the management cluster.
+// UserAgent identifies the provider's requests to the management cluster.
 const UserAgent = "host-provider"
 
-// AddToScheme adds the provider's kinds and those of Cluster API and Kubernetes that it
-// works with.
+// AddToScheme adds the provider's kinds, and the Cluster API and Kubernetes kinds that it uses.
 func AddToScheme(scheme *runtime.Scheme) error {
 	for _, add := range []func(*runtime.Scheme) error{
 		corev1.AddToScheme, clusterv1.AddToScheme,
@@ -61,11 +60,11 @@ func AddToScheme(scheme *runtime.Scheme) error {
 	return nil
 }
 
-// Options says how the provider works.
+// Options configures the provider.
 type Options struct {
-	// Backend makes the machines.
+	// Backend runs the machines.
 	Backend backend.Backend
-	// Namespace is the only one whose objects NewManager looks at; empty means all.
+	// Namespace restricts the provider to one namespace. It defaults to all namespaces.
 	Namespace string
 }
 
@@ -88,8 +87,7 @@ func setup(mgr manager.Manager, machines backend.Backend) error {
 	return nil
 }
 
-// NewManager returns a manager that runs the provider and nothing else: no leader
-// election, no metrics, no limit on requests.
+// NewManager returns a manager that runs only the provider, without leader election, metrics or rate limits.
 func NewManager(cfg *rest.Config, o Options) (manager.Manager, error) {
 	scheme := runtime.NewScheme()
 	if err := AddToScheme(scheme); err != nil {

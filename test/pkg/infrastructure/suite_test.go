@@ -54,14 +54,14 @@ var _ = BeforeSuite(func() {
 	Expect(err).NotTo(HaveOccurred())
 })
 
-// set is a Machine with what stands behind it, all of one name.
+// set is a Machine with its HostConfig and HostMachine, which all have the same name.
 type set struct {
 	machine     *clusterv1.Machine
 	config      *hostbootstrapv1.HostConfig
 	hostMachine *infrav1.HostMachine
 }
 
-// create makes a Machine; each change makes it what a test needs. It is gone after the test.
+// create creates a Machine with the given changes, and deletes it after the test.
 func create(name string, changes ...func(*set)) *set {
 	GinkgoHelper()
 	meta := metav1.ObjectMeta{Namespace: environment.Namespace, Name: name}
@@ -85,17 +85,16 @@ func create(name string, changes ...func(*set)) *set {
 	return s
 }
 
-// node reads the Node of a name.
 func node(name string) func(Gomega) *corev1.Node {
 	return expectations.Get(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}})
 }
 
-// absent tells whether there is no such Node.
+// absent reports whether the Node does not exist.
 func absent(name string) func(Gomega) bool {
 	return expectations.Gone(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}})
 }
 
-// ready waits until the Node is Ready and its Machine knows it.
+// ready waits until the Node is Ready and its Machine refers to it.
 func ready(s *set) *corev1.Node {
 	GinkgoHelper()
 	Eventually(node(s.machine.Name)).Should(Satisfy(util.IsNodeReady))

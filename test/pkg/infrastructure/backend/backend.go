@@ -30,31 +30,30 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
-// Machine is what a backend is told of a HostMachine.
+// Machine describes a HostMachine to a backend.
 type Machine struct {
 	// Cluster is the Cluster that the machine joins.
 	Cluster client.ObjectKey
-	// Name is the HostMachine's.
+	// Name is the HostMachine's namespace and name.
 	Name client.ObjectKey
-	// UID is the HostMachine's; it tells a new HostMachine from an old one of its name.
+	// UID distinguishes the HostMachine from an earlier one with the same name.
 	UID types.UID
-	// ProviderID is what the Node carries.
+	// ProviderID is the Node's provider ID.
 	ProviderID string
-	// Version is the Machine's Kubernetes version, empty where it names none.
+	// Version is the Machine's Kubernetes version. It can be empty.
 	Version string
-	// BootstrapData reads what the Machine's bootstrap provider made. A backend calls it
-	// for a machine that it does not have yet.
+	// BootstrapData reads the Machine's bootstrap data. A backend calls it only for a new machine.
 	BootstrapData func(context.Context) ([]byte, error)
-	// Spec is the HostMachine's.
+	// Spec is the HostMachine's spec.
 	Spec infrav1.HostMachineSpec
-	// StartTime is when the machine was first made, zero where it never was.
+	// StartTime is when the machine was first created, or zero for a new machine.
 	StartTime time.Time
-	// Kubeconfig reads how the cluster is reached. A backend calls it to connect, and
-	// again when credentials are refused or the API server does not answer.
+	// Kubeconfig reads the cluster's kubeconfig. A backend calls it to connect, and again if the credentials are rejected or the API
+	// server is unreachable.
 	Kubeconfig func(context.Context) ([]byte, error)
 }
 
-// NodeName is the name of the machine's Node.
+// NodeName returns the name of the machine's Node.
 func (m *Machine) NodeName() string {
 	if m.Spec.Simulated.NodeName != "" {
 		return m.Spec.Simulated.NodeName
@@ -62,46 +61,42 @@ func (m *Machine) NodeName() string {
 	return m.Name.Name
 }
 
-// Status is what a backend tells of a machine.
+// Status is the state of a machine, as its backend reports it.
 type Status struct {
-	// StartTime is when the machine was made.
+	// StartTime is when the machine was created.
 	StartTime time.Time
-	// Addresses are the machine's.
+	// Addresses are the machine's network addresses.
 	Addresses []clusterv1.MachineAddress
-	// Starting says that the machine still does what its bootstrap data has it do, so that more
-	// can be told soon.
+	// Starting is true while the machine is running its bootstrap commands.
 	Starting bool
-	// Trouble is the end of what the machine said, as a cloud shows it of a console, where it has
-	// not joined the cluster.
+	// Trouble is the end of the machine's console output if it failed to join the cluster.
 	Trouble string
 }
 
-// ErrNotRunning is returned before Run and after it.
+// ErrNotRunning is returned before Run starts and after it returns.
 var ErrNotRunning = errors.New("the backend is not running")
 
-// NodeFate says what becomes of the Node of a machine that is removed.
+// NodeFate specifies who deletes the Node of a removed machine.
 type NodeFate int
 
 const (
-	// LeaveNode is for a Machine whose Node Cluster API deletes, as it does last in a
-	// Machine's deletion. The backend deletes it only if it is there for long after.
+	// LeaveNode leaves the Node to Cluster API, which deletes it at the end of a Machine's deletion. The backend deletes the Node
+	// only if it still exists much later.
 	LeaveNode NodeFate = iota
-	// DeleteNode is for a Node that nobody else deletes.
+	// DeleteNode makes the backend delete the Node.
 	DeleteNode
 )
 
-// Backend makes machines. Its methods are safe for concurrent use.
+// Backend creates and removes machines. Its methods are safe for concurrent use.
 type Backend interface {
-	// Run lets machines live until ctx is done, then returns once all have stopped.
-	// What they left in the workload clusters stays.
+	// Run runs the machines until ctx is done, and returns once all have stopped. Their objects stay in the workload clusters.
 	Run(ctx context.Context) error
-	// Ensure makes the machine unless it is there. A machine whose Node exists already,
-	// since before the provider was restarted, takes it over. It does not wait for the
-	// workload cluster. A reconcile.TerminalError says that trying again is of no use.
+	// Ensure creates the machine unless it exists, and does not wait for the workload cluster. After a restart of the provider, the
+	// machine adopts its existing Node. A reconcile.TerminalError means that a retry cannot succeed.
 	Ensure(ctx context.Context, m Machine) (Status, error)
-	// Remove stops the machine: when it returns, the machine writes nothing more.
+	// Remove stops the machine. After it returns, the machine makes no more writes.
 	Remove(ctx context.Context, m Machine, fate NodeFate) error
-	// Forget stops the machine of a HostMachine that went without being reconciled, as
-	// clusterctl move lets it go. Its Node stays, for another provider to take over.
+	// Forget stops the machine of a HostMachine that was deleted without its finalizer, as by clusterctl move. The Node stays, so
+	// that another instance of the provider can adopt it.
 	Forget(name client.ObjectKey)
 }

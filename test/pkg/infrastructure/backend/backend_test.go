@@ -30,7 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/backend"
 )
 
-// recorder is a backend that notes what it is asked.
+// recorder is a backend that records its calls.
 type recorder struct{ asked []string }
 
 func (r *recorder) Run(ctx context.Context) error {
@@ -68,7 +68,7 @@ func TestByTypeDispatchesToSelectedBackend(t *testing.T) {
 	one := backend.ByType{infrav1.SimulatedBackend: simulated}
 	_, err := one.Ensure(t.Context(), m)
 	g.Expect(err).To(MatchError(ContainSubstring(`spec.backend: this host provider runs without the backend "kubelet"`)))
-	g.Expect(errors.Is(err, reconcile.TerminalError(nil))).To(BeTrue(), "trying again is of no use")
+	g.Expect(errors.Is(err, reconcile.TerminalError(nil))).To(BeTrue(), "the error must be terminal")
 	g.Expect(one.Remove(t.Context(), m, backend.LeaveNode)).To(Succeed())
 
 	for _, row := range []struct {
@@ -77,7 +77,7 @@ func TestByTypeDispatchesToSelectedBackend(t *testing.T) {
 	}{{both, simulated}, {backend.ByType{infrav1.KubeletBackend: kubelet}, kubelet}} {
 		row.want.asked = nil
 		g.Expect(row.of.Ensure(t.Context(), backend.Machine{})).Error().NotTo(HaveOccurred())
-		g.Expect(row.want.asked).To(Equal([]string{"ensure"}), "of a HostMachine that names none")
+		g.Expect(row.want.asked).To(Equal([]string{"ensure"}), "calls for a HostMachine without spec.backend")
 	}
 }
 

@@ -27,14 +27,13 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/cloudinit"
 )
 
-// Registration is what a Node registers with.
+// Registration holds the settings that a Node registers with.
 type Registration struct {
 	Taints []corev1.Taint
 	Labels map[string]string
 }
 
-// Registration reads from bootstrap data, that of a HostConfig or of a KubeadmConfig, what the
-// machine's Node registers with. An error says what is wrong with it.
+// Registration parses the Node's settings from the bootstrap data of a HostConfig or a KubeadmConfig.
 func (m *Machine) Registration(data []byte) (Registration, error) {
 	if !cloudinit.Is(data) {
 		return parseHostConfig(data)
@@ -46,7 +45,7 @@ func (m *Machine) Registration(data []byte) (Registration, error) {
 	return parseJoinConfiguration(config)
 }
 
-// CloudConfig reads bootstrap data of the format cloud-config, as this machine takes it.
+// CloudConfig parses bootstrap data in the cloud-config format, with this machine's variables.
 func (m *Machine) CloudConfig(data []byte) (*cloudinit.Config, error) {
 	return cloudinit.Parse(data, map[string]string{
 		"ds.meta_data.local_hostname": m.NodeName(),
@@ -66,10 +65,10 @@ func parseHostConfig(data []byte) (Registration, error) {
 	return r, nil
 }
 
-// joinFile is where kubeadm's bootstrap provider has kubeadm find its configuration.
+// joinFile is where the kubeadm bootstrap provider writes the JoinConfiguration.
 const joinFile = "/run/kubeadm/kubeadm-join-config.yaml"
 
-// parseJoinConfiguration reads what kubeadm would have the kubelet register with.
+// parseJoinConfiguration returns the Node's settings from kubeadm's JoinConfiguration.
 func parseJoinConfiguration(config *cloudinit.Config) (Registration, error) {
 	file := config.File(joinFile)
 	if file == nil {

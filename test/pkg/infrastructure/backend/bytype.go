@@ -28,13 +28,13 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
-// ByType makes each machine with the backend that its HostMachine's spec.backend names. Where that
-// is empty it is a simulated one, or of the only backend.
+// ByType passes each machine to the backend that its spec.backend names. The default is the only backend, or the simulated one if
+// there are several.
 type ByType map[infrav1.BackendType]Backend
 
 var _ Backend = ByType{}
 
-// Run runs all of them.
+// Run runs all backends.
 func (b ByType) Run(ctx context.Context) error {
 	group, ctx := errgroup.WithContext(ctx)
 	for _, one := range b {
@@ -43,7 +43,7 @@ func (b ByType) Run(ctx context.Context) error {
 	return group.Wait()
 }
 
-// Ensure makes the machine unless it is there.
+// Ensure creates the machine unless it exists.
 func (b ByType) Ensure(ctx context.Context, m Machine) (Status, error) {
 	one, err := b.of(&m)
 	if err != nil {
@@ -52,16 +52,16 @@ func (b ByType) Ensure(ctx context.Context, m Machine) (Status, error) {
 	return one.Ensure(ctx, m)
 }
 
-// Remove stops the machine. One that no backend of this provider made has none.
+// Remove stops the machine. It does nothing if the provider lacks the machine's backend.
 func (b ByType) Remove(ctx context.Context, m Machine, fate NodeFate) error {
 	one, err := b.of(&m)
 	if err != nil {
-		return nil //nolint:nilerr // Nothing was made.
+		return nil //nolint:nilerr // No machine was created.
 	}
 	return one.Remove(ctx, m, fate)
 }
 
-// Forget stops the machine, whichever backend has it.
+// Forget stops the machine in all backends.
 func (b ByType) Forget(name client.ObjectKey) {
 	for _, one := range b {
 		one.Forget(name)

@@ -33,19 +33,19 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Config is what a machine does when it starts for the first time, in this order.
+// Config lists the steps of a machine's first boot, in order.
 type Config struct {
 	BootCommands []string `json:"bootcmd,omitempty"`
 	Files        []File   `json:"write_files,omitempty"`
 	Commands     []string `json:"runcmd,omitempty"`
 }
 
-// File is one to write.
+// File is a file to write.
 type File struct {
 	Path string `json:"path"`
-	// Owner is USER:GROUP, empty for root's.
+	// Owner is USER:GROUP. It defaults to root.
 	Owner string `json:"owner,omitempty"`
-	// Permissions are octal, 0644 where empty.
+	// Permissions is an octal mode. It defaults to 0644.
 	Permissions string `json:"permissions,omitempty"`
 	Encoding    string `json:"encoding,omitempty"`
 	Append      bool   `json:"append,omitempty"`
@@ -57,14 +57,13 @@ const (
 	jinja  = "## template: jinja"
 )
 
-// Is tells whether bootstrap data is a cloud-config.
+// Is reports whether bootstrap data is a cloud-config.
 func Is(data []byte) bool {
 	text := strings.TrimPrefix(string(data), jinja+"\n")
 	return strings.HasPrefix(text, header)
 }
 
-// Parse reads a cloud-config. Variables are what a cloud tells a machine of itself, by the names
-// that templates call them, such as ds.meta_data.local_hostname.
+// Parse parses a cloud-config. The variables are the instance metadata that its template can use, such as ds.meta_data.local_hostname.
 func Parse(data []byte, variables map[string]string) (*Config, error) {
 	text := string(data)
 	if strings.HasPrefix(text, jinja) {
@@ -100,7 +99,7 @@ func render(text string, variables map[string]string) (string, error) {
 	return text, errors.Join(errs...)
 }
 
-// File finds what is written to a path, nil where nothing is.
+// File returns the file that is written to a path, or nil.
 func (c *Config) File(path string) *File {
 	for i := range c.Files {
 		if c.Files[i].Path == path {
@@ -110,7 +109,7 @@ func (c *Config) File(path string) *File {
 	return nil
 }
 
-// Mode are the file's permissions.
+// Mode returns the file's permissions.
 func (f *File) Mode() (fs.FileMode, error) {
 	if f.Permissions == "" {
 		return 0o644, nil
@@ -122,7 +121,7 @@ func (f *File) Mode() (fs.FileMode, error) {
 	return fs.FileMode(mode), nil
 }
 
-// Data is what the file holds.
+// Data returns the file's content.
 func (f *File) Data() ([]byte, error) {
 	data := []byte(f.Content)
 	var err error

@@ -25,7 +25,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/cloudinit"
 )
 
-// written is what the kubeadm bootstrap provider writes, but for the length of the files.
+// written is the output of the kubeadm bootstrap provider, with shortened files.
 const written = `## template: jinja
 #cloud-config
 

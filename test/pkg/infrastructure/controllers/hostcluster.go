@@ -31,8 +31,7 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
-// HostCluster reconciles HostClusters: one is provisioned once its API server's
-// endpoint is known. There is nothing to delete.
+// HostCluster reconciles HostClusters. A HostCluster is provisioned once its endpoint is known, and needs no cleanup.
 type HostCluster struct {
 	Client client.Client
 }

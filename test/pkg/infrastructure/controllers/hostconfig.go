@@ -38,8 +38,7 @@ import (
 	hostbootstrapv1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/bootstrap/v1beta2"
 )
 
-// HostConfig reconciles HostConfigs: it writes each one's bootstrap data, once, into a
-// Secret of the HostConfig's name.
+// HostConfig reconciles HostConfigs. It writes the bootstrap data once, to a Secret with the HostConfig's name.
 type HostConfig struct {
 	Client client.Client
 	// Secrets reads Secrets, uncached.
@@ -51,7 +50,7 @@ func (r *HostConfig) SetupWithManager(mgr ctrl.Manager) error {
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named("hostconfig").
 		For(&hostbootstrapv1.HostConfig{}, builder.WithPredicates(changedByOthers())).
-		// Its owner may come into the cache after the reference to it.
+		// The owning Machine can reach the cache later than the owner reference.
 		Watches(&clusterv1.Machine{}, handler.EnqueueRequestsFromMapFunc(configOf), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(ofCluster(r.Client, &hostbootstrapv1.HostConfigList{})),
 			builder.WithPredicates(clusterTurned())).
@@ -72,7 +71,7 @@ func configOf(_ context.Context, o client.Object) []reconcile.Request {
 	return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.Bootstrap.ConfigRef.Name}}}
 }
 
-// Reconcile makes the Secret of a HostConfig.
+// Reconcile creates the Secret of a HostConfig.
 func (r *HostConfig) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	config, err := read[hostbootstrapv1.HostConfig](ctx, r.Client, req.Namespace, req.Name)
 	if config == nil || err != nil {
@@ -90,7 +89,7 @@ func (r *HostConfig) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	switch {
 	case paused(cluster, config):
 	case ptr.Deref(config.Status.Initialization.DataSecretCreated, false):
-		// Bootstrap data does not change under a machine that may have read it.
+		// Never change bootstrap data that a machine may already have read.
 	case hasControlPlane && !ptr.Deref(cluster.Status.Initialization.ControlPlaneInitialized, false):
 		setCondition(config, clusterv1.ReadyCondition, false, hostbootstrapv1.WaitingForControlPlaneReason,
 			fmt.Sprintf("the control plane of Cluster %s is not initialized", cluster.Name))
@@ -102,8 +101,8 @@ func (r *HostConfig) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return ctrl.Result{RequeueAfter: retry(config)}, writeStatus(ctx, r.Client, before, config)
 }
 
-// retry is when to look again at a Secret that stands in the way: most often that of a
-// former HostConfig of the name, which the garbage collector is about to remove.
+// retry is the requeue delay if another Secret has the name. That Secret usually belongs to a deleted HostConfig, and is about to be
+// garbage collected.
 func retry(config *hostbootstrapv1.HostConfig) time.Duration {
 	if conditions.GetReason(config, clusterv1.ReadyCondition) == hostbootstrapv1.DataSecretNotOursReason {
 		return time.Second
@@ -111,7 +110,7 @@ func retry(config *hostbootstrapv1.HostConfig) time.Duration {
 	return 0
 }
 
-// ensureSecret makes the Secret and reports it, or reports another of its name.
+// ensureSecret creates the Secret, and reports the result or a name conflict in the status.
 func (r *HostConfig) ensureSecret(ctx context.Context, cluster *clusterv1.Cluster, config *hostbootstrapv1.HostConfig) error {
 	data, err := yaml.Marshal(config.Spec)
 	if err != nil {

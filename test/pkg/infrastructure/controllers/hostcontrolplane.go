@@ -34,11 +34,10 @@ import (
 	hostcontrolplanev1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/controlplane/v1beta2"
 )
 
-// HostControlPlane reconciles HostControlPlanes: one is initialized once the cluster's
-// kubeconfig Secret, which whoever runs the API server makes, is there.
+// HostControlPlane reconciles HostControlPlanes. A HostControlPlane is initialized once the cluster's kubeconfig Secret exists.
 type HostControlPlane struct {
 	Client client.Client
-	// Secrets reads Secrets, uncached: nobody keeps kubeconfigs in memory for this.
+	// Secrets reads Secrets without a cache, so that kubeconfigs are not kept in memory.
 	Secrets client.Reader
 }
 
@@ -83,7 +82,7 @@ func (r *HostControlPlane) Reconcile(ctx context.Context, req ctrl.Request) (ctr
 	return ctrl.Result{}, writeStatus(ctx, r.Client, before, controlPlane)
 }
 
-// observe brings the status up to date.
+// observe updates the status.
 func (r *HostControlPlane) observe(ctx context.Context, cluster *clusterv1.Cluster, controlPlane *hostcontrolplanev1.HostControlPlane) error {
 	status := &controlPlane.Status
 	status.ExternalManagedControlPlane = ptr.To(true)

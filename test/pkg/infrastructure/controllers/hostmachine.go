@@ -44,8 +44,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/backend"
 )
 
-// HostMachine reconciles HostMachines: it has a backend make the machine of each, once
-// the Machine has bootstrap data, and remove it.
+// HostMachine reconciles HostMachines. It creates a machine in the backend once the Machine has bootstrap data, and removes it on deletion.
 type HostMachine struct {
 	Client client.Client
 	// Secrets reads Secrets, uncached.
@@ -59,7 +58,7 @@ func (r *HostMachine) SetupWithManager(mgr ctrl.Manager) error {
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named("hostmachine").
 		For(&infrav1.HostMachine{}, builder.WithPredicates(changedByOthers())).
-		// A Machine's bootstrap data is part of its spec; its status changes too often.
+		// Only the Machine's spec matters, because it names the bootstrap data. The status changes too often.
 		Watches(&clusterv1.Machine{}, handler.EnqueueRequestsFromMapFunc(toMachine),
 			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(ofCluster(r.Client, &infrav1.HostMachineList{})),
@@ -72,11 +71,10 @@ func (r *HostMachine) SetupWithManager(mgr ctrl.Manager) error {
 	return nil
 }
 
-// Reconcile makes or removes the machine of a HostMachine.
+// Reconcile creates or removes the machine of a HostMachine.
 func (r *HostMachine) Reconcile(ctx context.Context, req ctrl.Request) (result ctrl.Result, err error) {
 	defer func() {
-		// Neither is news: a conflict is with a cache that lags behind, and a backend
-		// that is not running is about to run, or the process about to end.
+		// Both errors are expected. A conflict comes from a stale cache, and the backend is not running during startup and shutdown.
 		if apierrors.IsConflict(err) || errors.Is(err, backend.ErrNotRunning) {
 			result, err = ctrl.Result{RequeueAfter: 50 * time.Millisecond}, nil
 		}
@@ -140,12 +138,11 @@ func reportFault(hostMachine *infrav1.HostMachine) bool {
 	return true
 }
 
-// unsaid is how long a new HostMachine may wait without saying so. Cluster API mirrors
-// each condition in the Machine, in several requests, and what comes within seconds is
-// not worth them where hundreds of Machines are made at once.
+// unsaid is how long a new HostMachine waits before its status reports why. Cluster API mirrors each condition to the Machine with
+// several requests, which is too expensive for a short wait when hundreds of Machines are created.
 const unsaid = 15 * time.Second
 
-// waitsFor returns what a machine has to wait for, an empty reason for nothing.
+// waitsFor returns what a machine is waiting for. The reason is empty if it can start.
 func waitsFor(cluster *clusterv1.Cluster, machine *clusterv1.Machine) (reason, message string) {
 	switch {
 	case !ptr.Deref(cluster.Status.Initialization.InfrastructureProvisioned, false):
@@ -156,11 +153,10 @@ func waitsFor(cluster *clusterv1.Cluster, machine *clusterv1.Machine) (reason, m
 	return "", ""
 }
 
-// starting is how often a machine is looked at that has not told how its start went.
+// starting is the requeue interval while a machine is bootstrapping.
 const starting = time.Second
 
-// ensure makes the machine. It changes the HostMachine's status, and returns what that is to be
-// compared with and when there will be more to tell.
+// ensure creates the machine, and updates the HostMachine's status in memory. It returns the base for the status patch, and the requeue delay.
 func (r *HostMachine) ensure(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine,
 	hostMachine, before *infrav1.HostMachine,
 ) (_ *infrav1.HostMachine, again time.Duration, err error) {
@@ -168,7 +164,7 @@ func (r *HostMachine) ensure(ctx context.Context, cluster *clusterv1.Cluster, ma
 	if err != nil {
 		return before, 0, err
 	}
-	paused(cluster, hostMachine) // Of the generation that the claim made.
+	paused(cluster, hostMachine) // The claim changed the generation, so set the condition again.
 	status, err := r.Backend.Ensure(ctx, r.describe(client.ObjectKeyFromObject(cluster), machine, hostMachine))
 	if errors.Is(err, backend.ErrNotRunning) {
 		return before, 0, err
@@ -190,8 +186,8 @@ func (r *HostMachine) ensure(ctx context.Context, cluster *clusterv1.Cluster, ma
 	return before, again, nil
 }
 
-// claim writes the finalizer and the providerID, before there is anything to remove. It
-// leaves the status that was set in hostMachine and returns the object as it is written.
+// claim writes the finalizer and the providerID before the machine is created. It keeps the pending status changes in hostMachine,
+// and returns the stored object.
 func (r *HostMachine) claim(ctx context.Context, hostMachine, before *infrav1.HostMachine) (*infrav1.HostMachine, error) {
 	claimed := before.DeepCopy()
 	controllerutil.AddFinalizer(claimed, infrav1.MachineFinalizer)
@@ -208,7 +204,7 @@ func (r *HostMachine) claim(ctx context.Context, hostMachine, before *infrav1.Ho
 	return claimed, nil
 }
 
-// remove stops the machine and lets the HostMachine go.
+// remove stops the machine and removes the finalizer.
 func (r *HostMachine) remove(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine, hostMachine *infrav1.HostMachine) error {
 	if !controllerutil.ContainsFinalizer(hostMachine, infrav1.MachineFinalizer) {
 		return nil
@@ -221,7 +217,7 @@ func (r *HostMachine) remove(ctx context.Context, cluster *clusterv1.Cluster, ma
 	}
 	before := hostMachine.DeepCopy()
 	controllerutil.RemoveFinalizer(hostMachine, infrav1.MachineFinalizer)
-	// A merge patch replaces the list: another's finalizer must not be lost.
+	// A merge patch replaces the whole list, so the lock protects other finalizers.
 	err := r.Client.Patch(ctx, hostMachine, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 	if client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("removing the finalizer: %w", err)
@@ -229,9 +225,8 @@ func (r *HostMachine) remove(ctx context.Context, cluster *clusterv1.Cluster, ma
 	return nil
 }
 
-// nodeFate says whether Cluster API deletes the Node, which it does as a Machine's
-// deletion ends, unless the whole cluster goes or the Machine never knew its Node
-// (isDeleteNodeAllowed in Cluster API's core/reconcilers/machine).
+// nodeFate returns who deletes the Node. Cluster API does so at the end of a Machine's deletion, unless the Cluster is being deleted
+// or the Machine has no nodeRef. See isDeleteNodeAllowed in Cluster API's core/reconcilers/machine.
 func nodeFate(cluster *clusterv1.Cluster, machine *clusterv1.Machine) backend.NodeFate {
 	if cluster == nil || !cluster.DeletionTimestamp.IsZero() ||
 		machine == nil || machine.DeletionTimestamp.IsZero() || !machine.Status.NodeRef.IsDefined() {
@@ -240,7 +235,7 @@ func nodeFate(cluster *clusterv1.Cluster, machine *clusterv1.Machine) backend.No
 	return backend.LeaveNode
 }
 
-// describe tells a backend of a HostMachine. machine may be nil when that is removed.
+// describe converts a HostMachine for the backend. machine may be nil during a removal.
 func (r *HostMachine) describe(cluster client.ObjectKey, machine *clusterv1.Machine, hostMachine *infrav1.HostMachine) backend.Machine {
 	described := backend.Machine{
 		Cluster:    cluster,
@@ -258,7 +253,7 @@ func (r *HostMachine) describe(cluster client.ObjectKey, machine *clusterv1.Mach
 	return described
 }
 
-// kubeconfig reads how machines reach the cluster that they join, as everybody else does.
+// kubeconfig reads the Cluster's kubeconfig Secret, which the machines use too.
 func (r *HostMachine) kubeconfig(ctx context.Context, cluster client.ObjectKey) ([]byte, error) {
 	s, err := secret.Get(ctx, r.Secrets, cluster, secret.Kubeconfig)
 	if err != nil {
@@ -280,10 +275,10 @@ func (r *HostMachine) bootstrapData(ctx context.Context, machine *clusterv1.Mach
 	return secret.Data[hostbootstrapv1.DataSecretKey], nil
 }
 
-// formatKey is where a bootstrap provider that knows several formats names that of its data.
+// formatKey is the Secret key that names the format of the bootstrap data.
 const formatKey = "format"
 
-// providerID is a HostMachine's and its Node's for ever.
+// providerID returns the immutable provider ID of a HostMachine and its Node.
 func providerID(hostMachine *infrav1.HostMachine) string {
 	return fmt.Sprintf("host://%s/%s", hostMachine.Namespace, hostMachine.Name)
 }

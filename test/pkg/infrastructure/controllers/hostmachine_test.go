@@ -79,7 +79,7 @@ func TestBootstrapData(t *testing.T) {
 	g.Expect(read("cloud-config")).To(Equal([]byte("data")))
 	_, err := read("ignition")
 	g.Expect(err).To(MatchError(ContainSubstring("Secret a has the format ignition, which HostMachines do not support: use cloud-config")))
-	g.Expect(errors.Is(err, reconcile.TerminalError(nil))).To(BeTrue(), "trying again is of no use")
+	g.Expect(errors.Is(err, reconcile.TerminalError(nil))).To(BeTrue(), "the error must be terminal")
 }
 
 func TestWaitsForNamesMissingPrerequisite(t *testing.T) {

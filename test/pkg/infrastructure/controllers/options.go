@@ -27,14 +27,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/queue"
 )
 
-// controllerOptions are the same for every controller. Names may repeat: a suite may
-// run the provider several times in a process.
+// controllerOptions returns the options for all controllers. It allows duplicate names, because a suite can run the provider several
+// times in one process.
 func controllerOptions() controller.Options {
 	return controller.Options{
 		MaxConcurrentReconciles: 20,
 		SkipNameValidation:      ptr.To(true),
 		NewQueue:                queue.New,
-		// The default shares 10 retries a second among all objects.
+		// The default rate limiter allows only 10 retries per second for all objects together.
 		RateLimiter: workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](20*time.Millisecond, 5*time.Second),
 	}
 }

@@ -35,8 +35,7 @@ type object interface {
 	conditions.Setter
 }
 
-// writeStatus writes what changed in an object's status since before, in one request
-// and none where nothing did. The status has no other writer.
+// writeStatus patches an object's status if it differs from before. The status has no other writer.
 func writeStatus(ctx context.Context, c client.Client, before, after client.Object) error {
 	patch := client.MergeFrom(before)
 	data, err := patch.Data(after)
@@ -52,7 +51,7 @@ func writeStatus(ctx context.Context, c client.Client, before, after client.Obje
 	return nil
 }
 
-// setCondition sets a condition of the object's present generation.
+// setCondition sets a condition for the object's current generation.
 func setCondition(o object, conditionType string, status bool, reason, message string) {
 	condition := metav1.Condition{Type: conditionType, Status: metav1.ConditionFalse, Reason: reason, Message: message, ObservedGeneration: o.GetGeneration()}
 	if status {
@@ -61,8 +60,7 @@ func setCondition(o object, conditionType string, status bool, reason, message s
 	conditions.Set(o, condition)
 }
 
-// paused sets the Paused condition and reports whether the object is to be left alone.
-// CAPI's helper for this writes it in a request of its own.
+// paused sets the Paused condition, and reports whether the object is paused. Cluster API's helper would need an extra request.
 func paused(cluster *clusterv1.Cluster, o object) bool {
 	var because []string
 	if cluster != nil && ptr.Deref(cluster.Spec.Paused, false) {

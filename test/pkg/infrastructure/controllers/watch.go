@@ -33,8 +33,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
-// changedByOthers passes what somebody else than the controller changed: the spec and
-// the metadata. The controller's own status writes wake nobody.
+// changedByOthers passes changes to the spec and the metadata, so that the controller's own status writes trigger no reconcile.
 func changedByOthers() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		before, after := e.ObjectOld, e.ObjectNew
@@ -48,7 +47,7 @@ func changedByOthers() predicate.Predicate {
 	}}
 }
 
-// clusterTurned passes changes of a Cluster that its machines wait for.
+// clusterTurned passes the changes to a Cluster that its machines wait for.
 func clusterTurned() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		before, ok := e.ObjectOld.(*clusterv1.Cluster)
@@ -59,8 +58,7 @@ func clusterTurned() predicate.Predicate {
 	}}
 }
 
-// ofCluster maps a Cluster, and whatever bears a Cluster's name in the label for it, to
-// the objects of a kind that bear the same.
+// ofCluster maps a Cluster, or an object with its cluster-name label, to that Cluster's objects of one kind.
 func ofCluster(c client.Client, list client.ObjectList) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		name := o.GetLabels()[clusterv1.ClusterNameLabel]
@@ -89,7 +87,7 @@ func ofCluster(c client.Client, list client.ObjectList) handler.MapFunc {
 	}
 }
 
-// owner returns the name of the owner of that kind of Cluster API's, empty for none.
+// owner returns the name of the owner of the given Cluster API kind, or "".
 func owner(o client.Object, kind string) string {
 	for _, ref := range o.GetOwnerReferences() {
 		if gv, err := schema.ParseGroupVersion(ref.APIVersion); err == nil && gv.Group == clusterv1.GroupVersion.Group && ref.Kind == kind {
@@ -99,7 +97,7 @@ func owner(o client.Object, kind string) string {
 	return ""
 }
 
-// read gets an object of the namespace, nil where there is none.
+// read returns an object, or nil if it does not exist.
 func read[T any, P interface {
 	*T
 	client.Object
@@ -114,7 +112,7 @@ func read[T any, P interface {
 	return o, nil
 }
 
-// owners returns the Machine that owns o and its Cluster, nil for what is not there.
+// owners returns the Machine that owns o, and its Cluster. Each is nil if it does not exist.
 func owners(ctx context.Context, c client.Reader, o client.Object) (*clusterv1.Machine, *clusterv1.Cluster, error) {
 	machine, err := read[clusterv1.Machine](ctx, c, o.GetNamespace(), owner(o, "Machine"))
 	if err != nil {

@@ -1,5 +1,5 @@
-# A Cluster whose API server runs already, from the ClusterClass in clusterclass-nodetaints.yaml,
-# with a pool that has the Cluster's taints and one with its own.
+# A Cluster whose API server is already running, from the ClusterClass in clusterclass-nodetaints.yaml,
+# with a pool that has the Cluster's taints and a pool with its own.
 apiVersion: v1
 kind: Secret
 metadata:

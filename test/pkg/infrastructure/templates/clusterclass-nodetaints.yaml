@@ -1,5 +1,5 @@
-# A ClusterClass of the host provider. It declares our variables itself, which takes neither
-# Cluster API's gate RuntimeSDK nor ours called RuntimeExtension.
+# A ClusterClass of the host provider. It declares the variables inline, so it needs neither
+# Cluster API's RuntimeSDK feature gate nor this provider's RuntimeExtension feature gate.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: ClusterClass
 metadata:

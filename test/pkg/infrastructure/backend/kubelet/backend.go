@@ -37,18 +37,18 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/cloudinit"
 )
 
-// CredentialsFunc makes what a node's programs identify themselves with.
+// CredentialsFunc issues the credentials for a node's components.
 type CredentialsFunc func(name, address string) (nodes.Credentials, error)
 
-// Backend is the backend kubelet.
+// Backend runs machines as real nodes.
 type Backend struct {
-	// Network is where machines are connected.
+	// Network is the network that the machines join.
 	Network *nodes.Network
 	// Images are files that `ctr images import` reads. One of them holds SandboxImage.
 	Images []string
-	// SandboxImage is what each pod's sandbox runs.
+	// SandboxImage is the pause image for Pod sandboxes.
 	SandboxImage string
-	// Registries are the URLs that machines pull from instead of hosts.
+	// Registries maps registry hosts to the URLs that machines pull from instead.
 	Registries map[string]string
 
 	mu       sync.Mutex
@@ -59,16 +59,15 @@ type Backend struct {
 
 var _ backend.Backend = &Backend{}
 
-// machine is a node, or one in the making.
+// machine is a node that is running or starting.
 type machine struct {
 	uid   types.UID
 	node  *nodes.Node
 	start time.Time
-	join  *join // nil where the node joins without kubeadm
+	join  *join // nil if the node joins without kubeadm
 }
 
-// AddCluster tells how nodes of a cluster identify themselves. The API server of the
-// cluster has to be reached at the network's address.
+// AddCluster sets the source of credentials for a cluster's nodes. The cluster's API server must be reachable at the network's address.
 func (b *Backend) AddCluster(cluster client.ObjectKey, credentials CredentialsFunc) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -78,7 +77,7 @@ func (b *Backend) AddCluster(cluster client.ObjectKey, credentials CredentialsFu
 	b.clusters[cluster] = credentials
 }
 
-// Node returns the node of a HostMachine, for a test to do something to it.
+// Node returns the node of a HostMachine, so that a test can control it.
 func (b *Backend) Node(name client.ObjectKey) (*nodes.Node, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -88,8 +87,7 @@ func (b *Backend) Node(name client.ObjectKey) (*nodes.Node, error) {
 	return nil, fmt.Errorf("HostMachine %s has no node", name)
 }
 
-// Run lets nodes live until ctx is done. With several managers on one Backend they live
-// until the last of them ends.
+// Run runs the nodes until ctx is done. If several managers share the Backend, the nodes run until the last one stops.
 func (b *Backend) Run(ctx context.Context) error {
 	b.mu.Lock()
 	b.runs++
@@ -114,7 +112,7 @@ func (b *Backend) Run(ctx context.Context) error {
 	return errors.Join(errs...)
 }
 
-// Ensure makes the machine unless it is there.
+// Ensure creates the machine unless it exists.
 func (b *Backend) Ensure(ctx context.Context, m backend.Machine) (backend.Status, error) {
 	b.mu.Lock()
 	if b.runs == 0 {
@@ -123,7 +121,7 @@ func (b *Backend) Ensure(ctx context.Context, m backend.Machine) (backend.Status
 	}
 	present, credentials := b.machines[m.Name], b.clusters[m.Cluster]
 	if present != nil {
-		present.uid = m.UID // As after clusterctl move.
+		present.uid = m.UID // The UID changes after clusterctl move.
 	}
 	b.mu.Unlock()
 	if present != nil {
@@ -198,7 +196,7 @@ func (m *machine) status() backend.Status {
 	return s
 }
 
-// Remove ends the machine, and deletes its Node where nobody else does.
+// Remove stops the machine, and deletes its Node unless Cluster API will.
 func (b *Backend) Remove(ctx context.Context, m backend.Machine, fate backend.NodeFate) error {
 	b.mu.Lock()
 	if b.runs == 0 {
@@ -221,17 +219,16 @@ func (b *Backend) Remove(ctx context.Context, m backend.Machine, fate backend.No
 		return nil
 	}
 	if err := deleteNode(ctx, &m); err != nil {
-		// As a machine that is switched off cannot tidy up either.
+		// Do not retry. A real machine that is powered off cannot clean up either.
 		ctrl.LoggerFrom(ctx).Error(err, "Leaving the Node of a removed machine", "Node", m.NodeName())
 	}
 	return nil
 }
 
-// Forget leaves the machine to the provider that its HostMachine moved to, if only that
-// of this Backend: the same name takes it over.
+// Forget keeps the machine running, so that a moved HostMachine with the same name can adopt it.
 func (b *Backend) Forget(client.ObjectKey) {}
 
-// deleteNode deletes the machine's Node and no other of its name.
+// deleteNode deletes the Node if it belongs to this machine.
 func deleteNode(ctx context.Context, m *backend.Machine) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()

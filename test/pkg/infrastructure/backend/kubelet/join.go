@@ -27,11 +27,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/cloudinit"
 )
 
-// join is the first start of a machine, which does what its bootstrap data says, as cloud-init
-// has it done. It ends with the node.
+// join is a machine's first boot, which runs its bootstrap data as cloud-init would. It is canceled if the node stops.
 type join struct {
 	done chan struct{}
-	// trouble is why the node has not joined, empty where it has; set before done is closed.
+	// trouble is why the node failed to join, or empty after a success. It is set before done is closed.
 	trouble string
 }
 
@@ -58,16 +57,14 @@ func (j *join) state() (starting bool, trouble string) {
 }
 
 const (
-	// success is where a bootstrap provider has a machine say that it joined, by Cluster API's
-	// contract.
+	// success is the sentinel file that marks a successful bootstrap in Cluster API's contract.
 	success = "/run/cluster-api/bootstrap-success.complete"
 	console = "/var/log/cloud-init-output.log"
-	// environment has the service manager that kubeadm is to find before this machine's own.
+	// environment makes kubeadm find the node's service manager before the host's.
 	environment = "HOME=/root PATH=/opt/bin:/run/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 )
 
-// run does what a machine is told to, and returns the end of what was printed, or nothing where
-// the node has joined.
+// run executes the bootstrap data. If the node fails to join, it returns the end of the output.
 func run(ctx context.Context, node *nodes.Node, config *cloudinit.Config) (said string, err error) {
 	if err := node.WaitForBoot(ctx); err != nil {
 		return "", err
@@ -86,7 +83,7 @@ func run(ctx context.Context, node *nodes.Node, config *cloudinit.Config) (said 
 	return node.Run(ctx, "bash", "-c", fmt.Sprintf("[ -e %s ] || tail -n 12 %s", success, console))
 }
 
-// execute runs commands one after the other in one shell, whatever becomes of each.
+// execute runs the commands in one shell, and continues after a failure.
 func execute(ctx context.Context, node *nodes.Node, name string, commands []string) error {
 	script := "/var/lib/cloud/instance/scripts/" + name
 	file := &cloudinit.File{Path: script, Permissions: "0700", Content: "#!/bin/sh\n" + strings.Join(commands, "\n") + "\n"}
@@ -97,7 +94,7 @@ func execute(ctx context.Context, node *nodes.Node, name string, commands []stri
 	return err
 }
 
-// write writes a file on the node, where a path may lead over symbolic links.
+// write writes a file on the node. The path may contain symlinks.
 func write(ctx context.Context, node *nodes.Node, file *cloudinit.File) error {
 	data, err := file.Data()
 	if err != nil {
@@ -119,7 +116,7 @@ func write(ctx context.Context, node *nodes.Node, file *cloudinit.File) error {
 	return err
 }
 
-// token is the secret with which a machine joins.
+// token returns the bootstrap token that the machine joins with.
 var token = regexp.MustCompile(`\b[a-z0-9]{6}\.[a-z0-9]{16}\b`)
 
 func withoutTokens(text string) string {

@@ -28,7 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/backend"
 )
 
-// Backend is the backend simulated. New makes one.
+// Backend simulates machines. Create one with New.
 type Backend struct {
 	mu     sync.Mutex
 	runs   int
@@ -43,8 +43,7 @@ var _ backend.Backend = &Backend{}
 // New returns a backend without machines.
 func New() *Backend { return &Backend{} }
 
-// Run lets machines live until ctx is done. With several managers on one Backend they
-// live until the last of them ends.
+// Run runs the machines until ctx is done. If several managers share the Backend, the machines run until the last one stops.
 func (b *Backend) Run(ctx context.Context) error {
 	b.mu.Lock()
 	b.runs++
@@ -71,7 +70,7 @@ func (b *Backend) Run(ctx context.Context) error {
 	return nil
 }
 
-// Ensure makes the machine unless it is there.
+// Ensure creates the machine unless it exists.
 func (b *Backend) Ensure(ctx context.Context, m backend.Machine) (backend.Status, error) {
 	if status, there, err := b.keep(&m, nil); there || err != nil {
 		return status, err
@@ -88,8 +87,7 @@ func (b *Backend) Ensure(ctx context.Context, m backend.Machine) (backend.Status
 	return status, err
 }
 
-// keep lets a machine follow its HostMachine. One that is not there is made with the
-// settings given, and not without them.
+// keep updates a machine from its HostMachine. It creates a missing machine only if settings are given.
 func (b *Backend) keep(m *backend.Machine, made *settings) (status backend.Status, there bool, err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -125,8 +123,7 @@ func (b *Backend) keep(m *backend.Machine, made *settings) (status backend.Statu
 	return backend.Status{StartTime: present.start, Addresses: addresses(node)}, true, nil
 }
 
-// Remove stops the machine, and deletes its Node where nobody else does. Where the
-// workload cluster does not answer, the Node is deleted later.
+// Remove stops the machine, and deletes its Node unless Cluster API will. If the workload cluster is unreachable, it deletes the Node later.
 func (b *Backend) Remove(ctx context.Context, m backend.Machine, fate backend.NodeFate) error {
 	b.mu.Lock()
 	if b.ctx == nil {
@@ -146,11 +143,11 @@ func (b *Backend) Remove(ctx context.Context, m backend.Machine, fate backend.No
 			return nil
 		}
 	case leaving != nil:
-		// The Node is another HostMachine's by now.
+		// The Node now belongs to another HostMachine.
 		b.mu.Unlock()
 		return nil
 	default:
-		// Made before the provider was restarted.
+		// The machine was created before the provider restarted.
 		leaving = newMachine(&m, f.conn, &settings{uid: m.UID, providerID: m.ProviderID})
 		f.put(leaving)
 	}
@@ -183,7 +180,7 @@ func (b *Backend) Forget(name client.ObjectKey) {
 	}
 }
 
-// fleet returns the machines of m's cluster, b.mu being held.
+// fleet returns the machines of m's cluster. The caller must hold b.mu.
 func (b *Backend) fleet(m *backend.Machine) *fleet {
 	f := b.fleets[m.Cluster]
 	if f == nil {

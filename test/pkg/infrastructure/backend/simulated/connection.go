@@ -30,7 +30,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 )
 
-// UserAgent is what the machines' requests bear.
+// UserAgent identifies the requests of simulated machines.
 const UserAgent = "host-simulated"
 
 const (
@@ -39,9 +39,7 @@ const (
 	recheck = time.Second
 )
 
-// connection is the client of a workload cluster. It follows the kubeconfig: once a
-// request failed for want of an answer or of valid credentials it looks whether that
-// has changed.
+// connection is the client of a workload cluster. It reloads the kubeconfig after a request gets no response or is unauthorized.
 type connection struct {
 	mu         sync.Mutex
 	kubeconfig func(context.Context) ([]byte, error)
@@ -52,14 +50,13 @@ type connection struct {
 	missing    bool
 }
 
-// from sets where the kubeconfig comes from.
+// from sets the source of the kubeconfig.
 func (c *connection) from(kubeconfig func(context.Context) ([]byte, error)) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.kubeconfig = kubeconfig
 }
 
-// get returns the client.
 func (c *connection) get(ctx context.Context) (kubernetes.Interface, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -83,14 +80,14 @@ func (c *connection) get(ctx context.Context) (kubernetes.Interface, error) {
 	return client, nil
 }
 
-// doubtful reports whether the last request failed for want of an answer.
+// doubtful reports whether a failed request has made the kubeconfig suspect.
 func (c *connection) doubtful() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.doubted
 }
 
-// answered takes note of how a request ended.
+// answered records the result of a request.
 func (c *connection) answered(err error) {
 	var status apierrors.APIStatus
 	if err == nil || errors.As(err, &status) && !apierrors.IsUnauthorized(err) {
@@ -101,7 +98,7 @@ func (c *connection) answered(err error) {
 	c.doubted = true
 }
 
-// over reports whether the kubeconfig is gone, and the cluster with it.
+// over reports whether the kubeconfig is deleted, which means that the cluster is too.
 func (c *connection) over() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()

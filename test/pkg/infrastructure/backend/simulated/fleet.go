@@ -32,25 +32,23 @@ import (
 )
 
 const (
-	// workers is how many requests a cluster sees at a time. It bounds the load, and a
-	// cluster that does not answer holds up no other.
+	// workers limits the concurrent requests to each cluster. An unreachable cluster does not block the others.
 	workers = 20
 	// leftBehind is how long Cluster API has to delete the Node of a removed machine.
 	// It gives up after 10 s of its own (nodeDeletionTimeoutSeconds).
 	leftBehind = 30 * time.Second
-	// givenUp is how long the Node of a removed machine is tried to be deleted.
+	// givenUp is how long the backend tries to delete the Node of a removed machine.
 	givenUp = 5 * time.Minute
 )
 
-// item is what there is to do: a step of the machine of a Node, or a pod that was told
-// to go.
+// item is a unit of work: the next step of a Node's machine, or a terminating Pod.
 type item struct {
 	node string
 	pod  types.NamespacedName
 	uid  types.UID
 }
 
-// fleet is the machines of one cluster, woken by one queue.
+// fleet holds the machines of one cluster, which share a work queue.
 type fleet struct {
 	cluster client.ObjectKey
 	conn    *connection
@@ -63,7 +61,7 @@ type fleet struct {
 	machines map[string]*machine // by Node
 }
 
-// newFleet starts a fleet that lives until ctx is done and stop is called.
+// newFleet starts a fleet that runs until ctx is done and stop is called.
 func newFleet(ctx context.Context, cluster client.ObjectKey, kubeconfig func(context.Context) ([]byte, error)) *fleet {
 	f := &fleet{
 		cluster:  cluster,
@@ -81,7 +79,7 @@ func newFleet(ctx context.Context, cluster client.ObjectKey, kubeconfig func(con
 	return f
 }
 
-// stop waits until nothing runs any more.
+// stop waits until all goroutines have exited.
 func (f *fleet) stop() {
 	f.queue.ShutDown()
 	f.running.Wait()
@@ -105,7 +103,7 @@ func (f *fleet) add(m *machine) {
 	f.seePodsOf(m.node)
 }
 
-// drop forgets m, unless another machine has its place already.
+// drop forgets m, unless another machine has already replaced it.
 func (f *fleet) drop(m *machine) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -125,7 +123,7 @@ func (f *fleet) work(ctx context.Context) {
 	}
 }
 
-// do takes the next step of i and sees to the one after it.
+// do processes i, and requeues it for its next step.
 func (f *fleet) do(ctx context.Context, i item) {
 	if ctx.Err() != nil {
 		return
@@ -149,7 +147,7 @@ func (f *fleet) do(ctx context.Context, i item) {
 	}
 }
 
-// remove waits for the step that m is taking and sees to its Node.
+// remove waits for m's current step, and schedules the deletion of its Node.
 func (f *fleet) remove(ctx context.Context, m *machine, fate backend.NodeFate) {
 	m.mu.Lock()
 	m.life.removed = time.Now()
@@ -171,8 +169,7 @@ func (f *fleet) remove(ctx context.Context, m *machine, fate backend.NodeFate) {
 	}
 }
 
-// collect deletes what is left of m once it is time, and forgets m. It returns after
-// which time to come back, negative for never.
+// collect deletes m's Node once that is due, and forgets m. It returns the requeue delay, or a negative value for none.
 func (f *fleet) collect(ctx context.Context, m *machine) time.Duration {
 	m.mu.Lock()
 	defer m.mu.Unlock()

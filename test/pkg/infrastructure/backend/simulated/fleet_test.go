@@ -33,8 +33,7 @@ import (
 	clienttesting "k8s.io/client-go/testing"
 )
 
-// removed returns a fleet with one machine that was removed and whose Node may be
-// deleted from an instant on, and the API server with that Node.
+// removed returns a fleet with one removed machine, and a fake API server with its Node. The Node may be deleted from the given time.
 func removed(collect time.Time) (*fleet, *machine, *fake.Clientset) {
 	client := fake.NewClientset(&corev1.Node{
 		ObjectMeta: metav1.ObjectMeta{Name: "n", UID: "u"}, Spec: corev1.NodeSpec{ProviderID: "host://default/n"},

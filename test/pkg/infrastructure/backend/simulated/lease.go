@@ -30,12 +30,12 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// renewLease renews the Node's Lease and makes it where there is none.
+// renewLease renews the Node's Lease, or creates it.
 func renewLease(ctx context.Context, client kubernetes.Interface, node string, uid types.UID, interval time.Duration) error {
 	leases := client.CoordinationV1().Leases(corev1.NamespaceNodeLease)
 	spec := coordinationv1.LeaseSpec{
 		HolderIdentity: ptr.To(node),
-		// A kubelet renews four times in a Lease's duration.
+		// A kubelet renews its Lease four times per lease duration.
 		LeaseDurationSeconds: ptr.To(max(1, int32((4 * interval).Seconds()))),
 		RenewTime:            ptr.To(metav1.NowMicro()),
 	}

@@ -23,29 +23,28 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// life is where a machine stands. It says what comes next and when, and does nothing.
+// life is the state of a machine. It computes the next action and its time, without side effects.
 type life struct {
-	// sought says that the Node was looked for before it is to be registered.
+	// sought is true once the machine has checked for an existing Node.
 	sought bool
-	// node is the Node that was registered or taken over, empty before.
+	// node is the UID of the registered or adopted Node, or empty.
 	node types.UID
-	// joined is when the Node appeared.
+	// joined is when the Node was registered.
 	joined time.Time
-	// deleted says that the Node went although the machine did not.
+	// deleted is true if the Node was deleted while the machine was running.
 	deleted bool
-	// forced is what the Node's readiness was set to, nil where time decides.
+	// forced is the readiness that SetReady requested. If it is nil, readyAfter decides.
 	forced *bool
-	// shown is the readiness that the Node shows.
+	// shown is the readiness in the Node's status.
 	shown bool
-	// turned is when it came to show that.
+	// turned is when shown last changed.
 	turned time.Time
-	// beat is when the last heartbeat was.
+	// beat is the time of the last heartbeat.
 	beat time.Time
-	// leased says that the Node's Lease was written.
+	// leased is true once the Node's Lease has been written.
 	leased bool
 
-	// removed is when the machine was removed, and collect from when on a Node that is
-	// left may be deleted.
+	// removed is when the machine was removed. collect is the earliest time at which its Node may be deleted.
 	removed, collect time.Time
 }
 
@@ -59,9 +58,8 @@ const (
 	report   action = "report"
 )
 
-// next returns what there is to do at an instant and, where that is nothing, after
-// which time there will be something; negative means never. start is when the machine
-// was made.
+// next returns the action that is due. If none is due, it returns the time until the next one, or a negative value for never. start
+// is when the machine was created.
 func (l *life) next(now, start time.Time, s *settings) (action, time.Duration) {
 	switch {
 	case l.deleted:
@@ -88,7 +86,7 @@ func (l *life) next(now, start time.Time, s *settings) (action, time.Duration) {
 	return rest, wait
 }
 
-// ready is the readiness that the Node should show at an instant.
+// ready reports whether the Node should be Ready at the given time.
 func (l *life) ready(now time.Time, s *settings) bool {
 	return ptr.Deref(l.forced, !now.Before(l.joined.Add(s.readyAfter)))
 }

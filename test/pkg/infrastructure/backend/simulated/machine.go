@@ -45,7 +45,7 @@ const (
 	lastBackoff  = 5 * time.Second
 )
 
-// errNodeGone says that the Node was deleted, or that another one bears its name.
+// errNodeGone means that the Node was deleted or replaced.
 var errNodeGone = errors.New("the Node is gone")
 
 // machine is one simulated machine.
@@ -53,19 +53,17 @@ type machine struct {
 	name client.ObjectKey // of the HostMachine
 	node string
 	conn *connection
-	// start is when it was made.
+	// start is when the machine was created.
 	start    time.Time
 	settings atomic.Pointer[settings]
 	removed  atomic.Bool
 
-	// mu is held for a whole step, requests included: who holds it knows that the
-	// machine does nothing.
+	// mu is held for a whole step, including its requests, so holding it pauses the machine.
 	mu     sync.Mutex
 	life   life
 	failed int
 }
 
-// newMachine returns a machine that has done nothing yet.
 func newMachine(of *backend.Machine, conn *connection, s *settings) *machine {
 	m := &machine{name: of.Name, node: of.NodeName(), conn: conn, start: of.StartTime}
 	if m.start.IsZero() {
@@ -75,8 +73,7 @@ func newMachine(of *backend.Machine, conn *connection, s *settings) *machine {
 	return m
 }
 
-// step does what is due and returns after which time to come again; negative means
-// not before something happens.
+// step performs the action that is due. It returns the requeue delay, or a negative value for none.
 func (m *machine) step(ctx context.Context, log logr.Logger) time.Duration {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -123,15 +120,14 @@ func (m *machine) act(ctx context.Context, what action) error {
 	return err
 }
 
-// backoff is the time to wait after a failure.
+// backoff returns the delay after a failure.
 func (m *machine) backoff() time.Duration {
 	wait := min(firstBackoff<<min(m.failed, 10), lastBackoff)
 	m.failed++
 	return wait
 }
 
-// register makes the Node. One that is there already is taken over if it is this
-// machine's.
+// register creates the Node. It adopts an existing Node that belongs to this machine.
 func (m *machine) register(ctx context.Context, c kubernetes.Interface) error {
 	s := *m.settings.Load()
 	if s.version == "" {
@@ -154,7 +150,7 @@ func (m *machine) register(ctx context.Context, c kubernetes.Interface) error {
 	}
 	m.life.node, m.life.joined = node.UID, now
 	m.life.shown, m.life.turned = false, now
-	// Machines that join together do not send their heartbeats together.
+	// Spread the heartbeats of machines that join together.
 	m.life.beat = now.Add(-rand.N(s.heartbeatInterval / 2))
 	return nil
 }
@@ -171,10 +167,10 @@ func (m *machine) registerWithoutProviderID(ctx context.Context) error {
 	return client.IgnoreAlreadyExists(err)
 }
 
-// errNotYet is for what another attempt will find changed.
+// errNotYet means that the step should be retried.
 var errNotYet = errors.New("not yet")
 
-// seek takes over the machine's Node if it is there.
+// seek adopts the machine's Node if it exists.
 func (m *machine) seek(ctx context.Context, c kubernetes.Interface) error {
 	node, err := c.CoreV1().Nodes().Get(ctx, m.node, metav1.GetOptions{})
 	if apierrors.IsNotFound(err) {
@@ -212,7 +208,7 @@ func (m *machine) report(ctx context.Context, c kubernetes.Interface) error {
 	}
 	m.life.shown, m.life.turned = ready, turned
 	if m.life.leased && m.life.beat.Add(s.heartbeatInterval).After(now) {
-		return nil // Between two heartbeats, for a change alone.
+		return nil // Only the readiness changed, and no heartbeat is due.
 	}
 	if m.life.leased {
 		m.life.beat = now
@@ -224,7 +220,7 @@ func (m *machine) report(ctx context.Context, c kubernetes.Interface) error {
 	return nil
 }
 
-// whetherGone tells a Node that is gone or another's from a request that was wrong.
+// whetherGone returns errNodeGone if the Node was deleted or replaced, and otherwise an error.
 func (m *machine) whetherGone(ctx context.Context, c kubernetes.Interface, cause error) error {
 	node, err := c.CoreV1().Nodes().Get(ctx, m.node, metav1.GetOptions{})
 	switch {
@@ -238,7 +234,7 @@ func (m *machine) whetherGone(ctx context.Context, c kubernetes.Interface, cause
 	return cause
 }
 
-// deleteNode deletes the Node if it is this machine's, and its Lease.
+// deleteNode deletes the Node and its Lease if they belong to this machine.
 func (m *machine) deleteNode(ctx context.Context) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout/2)
 	defer cancel()
@@ -262,7 +258,7 @@ func (m *machine) deleteNode(ctx context.Context) (err error) {
 	err = c.CoreV1().Nodes().Delete(ctx, m.node, metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: ptr.To(m.life.node)}})
 	switch {
 	case apierrors.IsConflict(err):
-		return nil // Another Node bears the name, and the Lease is its.
+		return nil // The Lease belongs to another Node with the same name.
 	case client.IgnoreNotFound(err) != nil:
 		return err
 	}

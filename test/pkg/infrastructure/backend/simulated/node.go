@@ -29,8 +29,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/uuid"
 )
 
-// newNode is the Node that a machine registers, status and all, as a kubelet does
-// (pkg/kubelet/kubelet_node_status.go in Kubernetes).
+// newNode returns the Node that a machine registers. It includes the status, as in Kubernetes' pkg/kubelet/kubelet_node_status.go.
 func newNode(name string, s *settings, now time.Time) *corev1.Node {
 	labels := map[string]string{
 		corev1.LabelHostname:   name,
@@ -67,7 +66,7 @@ func newNode(name string, s *settings, now time.Time) *corev1.Node {
 	}
 }
 
-// nodeConditions are those that a kubelet keeps, in its words.
+// nodeConditions returns the conditions that a kubelet sets, with the same reasons and messages.
 func nodeConditions(ready bool, joined, turned, now time.Time) []corev1.NodeCondition {
 	fine := func(t corev1.NodeConditionType, reason, message string) corev1.NodeCondition {
 		return corev1.NodeCondition{
@@ -90,8 +89,7 @@ func nodeConditions(ready bool, joined, turned, now time.Time) []corev1.NodeCond
 	}
 }
 
-// statusPatch is a strategic merge patch of the status of the Node with that UID. A
-// Node of the name with another UID refuses it.
+// statusPatch returns a strategic merge patch of a Node's status. It fails on a Node with another UID.
 func statusPatch(node types.UID, conditions []corev1.NodeCondition) []byte {
 	var patch struct {
 		Metadata struct {
@@ -105,12 +103,12 @@ func statusPatch(node types.UID, conditions []corev1.NodeCondition) []byte {
 	patch.Status.Conditions = conditions
 	data, err := json.Marshal(patch)
 	if err != nil {
-		panic(err) // Plain data, which always has a JSON form.
+		panic(err) // Marshaling plain data cannot fail.
 	}
 	return data
 }
 
-// showsReady reads whether the Node is Ready, and since when it is or is not.
+// showsReady returns whether the Node is Ready, and the time of the last transition.
 func showsReady(node *corev1.Node) (ready bool, since time.Time) {
 	for _, c := range node.Status.Conditions {
 		if c.Type == corev1.NodeReady {

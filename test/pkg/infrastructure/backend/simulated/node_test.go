@@ -51,7 +51,7 @@ func TestStatusPatch(t *testing.T) {
 	for _, c := range after.Status.Conditions {
 		switch c.Type {
 		case "Others":
-			g.Expect(c.Status).To(Equal(corev1.ConditionTrue), "conditions of others stay")
+			g.Expect(c.Status).To(Equal(corev1.ConditionTrue), "conditions from other writers are kept")
 		case corev1.NodeReady:
 			g.Expect(c.LastHeartbeatTime.Time).To(BeTemporally("==", now))
 		default:

@@ -27,9 +27,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/backend"
 )
 
-// SetReady turns the Node of a cluster Ready or not Ready and keeps it so, whatever
-// readyAfter says. When it returns without an error the Node shows it. One that is yet to
-// join will show it then.
+// SetReady makes a Node Ready or NotReady, overriding readyAfter. It returns once the Node's status is written. A Node that has not
+// joined yet gets this readiness when it joins.
 func (b *Backend) SetReady(cluster client.ObjectKey, node string, ready bool) error {
 	return b.with(context.Background(), cluster, node, func(ctx context.Context, m *machine) error {
 		m.life.forced = ptr.To(ready)
@@ -43,10 +42,9 @@ func (b *Backend) SetReady(cluster client.ObjectKey, node string, ready bool) er
 	})
 }
 
-// RecreateNode deletes the Node of a machine, if it is there, and registers it anew, as
-// a kubelet does that is started again after kubectl delete node: same name and
-// providerID, another UID, the taints and labels of the bootstrap data and no others.
-// readyAfter counts again, and what SetReady said is forgotten.
+// RecreateNode deletes a machine's Node and registers it again, like a kubelet that restarts after kubectl delete node. The new Node
+// has the same name and providerID, and only the taints and labels from the bootstrap data. readyAfter starts again, and SetReady no
+// longer applies.
 func (b *Backend) RecreateNode(ctx context.Context, cluster client.ObjectKey, node string) error {
 	return b.with(ctx, cluster, node, func(ctx context.Context, m *machine) error {
 		old := m.life.node
@@ -66,7 +64,7 @@ func (b *Backend) RecreateNode(ctx context.Context, cluster client.ObjectKey, no
 	})
 }
 
-// with lets do change the machine of a Node and wakes the machine.
+// with calls do with the machine of a Node, and then requeues the machine.
 func (b *Backend) with(ctx context.Context, cluster client.ObjectKey, node string, do func(context.Context, *machine) error) error {
 	b.mu.Lock()
 	running, f := b.ctx != nil, b.fleets[cluster]
@@ -89,7 +87,7 @@ func (b *Backend) with(ctx context.Context, cluster client.ObjectKey, node strin
 	return err
 }
 
-// hold does something to m between two steps.
+// hold calls do between two steps of m.
 func (m *machine) hold(do func() error) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()

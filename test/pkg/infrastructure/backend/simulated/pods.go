@@ -32,9 +32,7 @@ import (
 
 const byNode = "spec.nodeName"
 
-// podInformer watches the pods of the cluster, so that those that were told to go can
-// be let go, as a kubelet does once their containers have stopped. Without that a
-// drained Node would never be empty.
+// podInformer watches the cluster's Pods, so that the fleet can remove terminating Pods as a kubelet does. Otherwise, a drain would never finish.
 func (f *fleet) podInformer() (toolscache.Indexer, toolscache.Controller) {
 	assigned := func(o *metav1.ListOptions) { o.FieldSelector = "spec.nodeName!=" }
 	store, informer := toolscache.NewInformerWithOptions(toolscache.InformerOptions{
@@ -83,19 +81,18 @@ func (f *fleet) podInformer() (toolscache.Indexer, toolscache.Controller) {
 	return store.(toolscache.Indexer), informer
 }
 
-// seePodsOf takes note of the pods of a Node anew, of which nothing was known so far.
+// seePodsOf queues the terminating Pods of a Node that the fleet has just learned about.
 func (f *fleet) seePodsOf(node string) {
 	pods, err := f.pods.ByIndex(byNode, node)
 	if err != nil {
-		panic(err) // The index is the informer's own.
+		panic(err) // The index always exists.
 	}
 	for _, pod := range pods {
 		f.seePod(pod)
 	}
 }
 
-// seePod takes note of a pod that was told to go and whose Node is ours. A grace of
-// zero says that the kubelet has let go already and that finalizers hold it.
+// seePod queues a terminating Pod on a simulated Node. A grace period of zero means that the kubelet is done, and only finalizers remain.
 func (f *fleet) seePod(o any) {
 	pod, ok := o.(*corev1.Pod)
 	if !ok || pod.DeletionTimestamp == nil || ptr.Deref(pod.DeletionGracePeriodSeconds, 0) == 0 {

@@ -30,7 +30,7 @@ import (
 
 const defaultHeartbeatInterval = 10 * time.Second
 
-// settings is what a machine's Node looks like and when things happen to it.
+// settings holds the properties and the timing of a machine's Node.
 type settings struct {
 	uid        types.UID
 	providerID string
@@ -43,8 +43,7 @@ type settings struct {
 	joinAfter, readyAfter, heartbeatInterval time.Duration
 }
 
-// settingsOf reads them from a HostMachine and its bootstrap data. An error says what
-// is wrong with the latter.
+// settingsOf reads the settings from a HostMachine and its bootstrap data. It fails if the bootstrap data is invalid.
 func settingsOf(m *backend.Machine, data []byte) (*settings, error) {
 	registration, err := m.Registration(data)
 	if err != nil {
@@ -60,8 +59,7 @@ func settingsOf(m *backend.Machine, data []byte) (*settings, error) {
 	return s.following(m), nil
 }
 
-// following returns settings that differ from s in what a HostMachine may change while
-// its machine runs.
+// following returns a copy of s with the HostMachine's mutable fields updated.
 func (s *settings) following(m *backend.Machine) *settings {
 	next := *s
 	next.uid = m.UID

@@ -53,20 +53,18 @@ spec:
           metadata:
             type: object
           spec:
-            description: |-
-              HostConfigSpec says what a Node registers with. As YAML it is the bootstrap data
-              that a HostMachine's backend reads.
+            description: HostConfigSpec specifies how a Node registers. Its YAML form
+              is the bootstrap data that a HostMachine's backend reads.
             properties:
               nodeLabels:
                 additionalProperties:
                   type: string
-                description: nodeLabels are on the Node from its registration on.
+                description: nodeLabels are the labels that the Node registers with.
                 type: object
               nodeTaints:
                 description: |-
-                  nodeTaints are on the Node from its registration on, as a kubelet's
-                  registerWithTaints. node.cluster.x-k8s.io/uninitialized:NoSchedule among them is
-                  taken off by Cluster API once it has labelled the Node.
+                  nodeTaints are the taints that the Node registers with, like a kubelet's registerWithTaints. If they include
+                  node.cluster.x-k8s.io/uninitialized:NoSchedule, Cluster API removes that taint once it has labelled the Node.
                 items:
                   description: NodeTaint is a taint that a Node registers with.
                   properties:
@@ -95,7 +93,7 @@ spec:
                 x-kubernetes-list-type: map
             type: object
           status:
-            description: HostConfigStatus is what Cluster API reads of a HostConfig.
+            description: HostConfigStatus is the observed state of a HostConfig.
             properties:
               conditions:
                 description: conditions are Ready and Paused.
@@ -159,19 +157,17 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               dataSecretName:
-                description: |-
-                  dataSecretName names the Secret with the bootstrap data, always the HostConfig's
-                  own name.
+                description: dataSecretName is the name of the Secret with the bootstrap
+                  data. It always equals the HostConfig's name.
                 maxLength: 253
                 minLength: 1
                 type: string
               initialization:
-                description: initialization says how far the first provisioning has
-                  come.
+                description: initialization reports the progress of the initial provisioning.
                 minProperties: 1
                 properties:
                   dataSecretCreated:
-                    description: dataSecretCreated is true once the Secret is there.
+                    description: dataSecretCreated is true once the Secret exists.
                     type: boolean
                 type: object
             type: object

@@ -23,7 +23,8 @@ spec:
   - name: v1beta2
     schema:
       openAPIV3Schema:
-        description: HostConfigTemplate makes HostConfigs for sets of Machines.
+        description: HostConfigTemplate is a template for the HostConfigs of a set
+          of Machines.
         properties:
           apiVersion:
             description: |-
@@ -43,10 +44,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: HostConfigTemplateSpec holds what HostConfigs are made from.
+            description: HostConfigTemplateSpec is the desired state of a HostConfigTemplate.
             properties:
               template:
-                description: HostConfigTemplateResource is a HostConfig to be.
+                description: HostConfigTemplateResource describes the HostConfigs
+                  that are created from a template.
                 properties:
                   metadata:
                     description: |-
@@ -93,21 +95,20 @@ spec:
                         type: object
                     type: object
                   spec:
-                    description: |-
-                      HostConfigSpec says what a Node registers with. As YAML it is the bootstrap data
-                      that a HostMachine's backend reads.
+                    description: HostConfigSpec specifies how a Node registers. Its
+                      YAML form is the bootstrap data that a HostMachine's backend
+                      reads.
                     properties:
                       nodeLabels:
                         additionalProperties:
                           type: string
-                        description: nodeLabels are on the Node from its registration
-                          on.
+                        description: nodeLabels are the labels that the Node registers
+                          with.
                         type: object
                       nodeTaints:
                         description: |-
-                          nodeTaints are on the Node from its registration on, as a kubelet's
-                          registerWithTaints. node.cluster.x-k8s.io/uninitialized:NoSchedule among them is
-                          taken off by Cluster API once it has labelled the Node.
+                          nodeTaints are the taints that the Node registers with, like a kubelet's registerWithTaints. If they include
+                          node.cluster.x-k8s.io/uninitialized:NoSchedule, Cluster API removes that taint once it has labelled the Node.
                         items:
                           description: NodeTaint is a taint that a Node registers
                             with.

@@ -36,8 +36,8 @@ spec:
     name: v1beta2
     schema:
       openAPIV3Schema:
-        description: HostControlPlane is a control plane that runs already, and that
-          somebody else runs.
+        description: HostControlPlane represents an externally managed control plane
+          that is already running.
         properties:
           apiVersion:
             description: |-
@@ -57,19 +57,18 @@ spec:
           metadata:
             type: object
           spec:
-            description: HostControlPlaneSpec describes a control plane that runs
-              already.
+            description: HostControlPlaneSpec describes a control plane that is already
+              running.
             properties:
               version:
-                description: |-
-                  version is the Kubernetes version that it runs, such as v1.36.3. A ClusterClass
-                  sets it.
+                description: version is the Kubernetes version of the control plane,
+                  such as v1.36.3. A ClusterClass sets it.
                 maxLength: 256
                 minLength: 1
                 type: string
             type: object
           status:
-            description: HostControlPlaneStatus is what Cluster API reads of a HostControlPlane.
+            description: HostControlPlaneStatus is the observed state of a HostControlPlane.
             properties:
               conditions:
                 description: conditions are Available and Paused.
@@ -134,13 +133,11 @@ spec:
                 x-kubernetes-list-type: map
               externalManagedControlPlane:
                 description: |-
-                  externalManagedControlPlane is always true: no Machine or Node stands for the
-                  control plane. Without it Cluster API drains no Node and deletes none, for want
-                  of control plane Machines.
+                  externalManagedControlPlane is always true, because the control plane has no Machines or Nodes. Otherwise, Cluster API would
+                  neither drain nor delete Nodes.
                 type: boolean
               initialization:
-                description: initialization says how far the first provisioning has
-                  come.
+                description: initialization reports the progress of the initial provisioning.
                 minProperties: 1
                 properties:
                   controlPlaneInitialized:
@@ -149,13 +146,13 @@ spec:
                     type: boolean
                 type: object
               version:
-                description: version is the same, for readers of the contract's older
-                  field.
+                description: version is the running version, for clients that read
+                  the contract's older field.
                 maxLength: 256
                 minLength: 1
                 type: string
               versions:
-                description: versions holds the one version that runs.
+                description: versions has one entry, the running version.
                 items:
                   description: StatusVersion groups version-related status information.
                   properties:

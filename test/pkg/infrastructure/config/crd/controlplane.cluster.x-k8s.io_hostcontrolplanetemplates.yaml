@@ -23,7 +23,8 @@ spec:
   - name: v1beta2
     schema:
       openAPIV3Schema:
-        description: HostControlPlaneTemplate makes HostControlPlanes for a ClusterClass.
+        description: HostControlPlaneTemplate is a template for the HostControlPlanes
+          of a ClusterClass.
         properties:
           apiVersion:
             description: |-
@@ -43,12 +44,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: HostControlPlaneTemplateSpec holds what HostControlPlanes
-              are made from.
+            description: HostControlPlaneTemplateSpec is the desired state of a HostControlPlaneTemplate.
             properties:
               template:
-                description: HostControlPlaneTemplateResource is a HostControlPlane
-                  to be.
+                description: HostControlPlaneTemplateResource describes the HostControlPlanes
+                  that are created from a template.
                 properties:
                   metadata:
                     description: |-
@@ -95,9 +95,9 @@ spec:
                         type: object
                     type: object
                   spec:
-                    description: |-
-                      HostControlPlaneTemplateResourceSpec is empty: the version, which is all that a
-                      HostControlPlane says, comes from the Cluster.
+                    description: HostControlPlaneTemplateResourceSpec is empty, because
+                      a HostControlPlane's only field, the version, comes from the
+                      Cluster.
                     type: object
                 type: object
             required:

@@ -37,7 +37,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: HostCluster is the infrastructure of a cluster whose API server
-          runs already.
+          is already running.
         properties:
           apiVersion:
             description: |-
@@ -57,12 +57,12 @@ spec:
           metadata:
             type: object
           spec:
-            description: HostClusterSpec says where the cluster's API server is.
+            description: HostClusterSpec specifies the endpoint of the cluster's API
+              server.
             properties:
               controlPlaneEndpoint:
-                description: |-
-                  controlPlaneEndpoint is where the API server is reached. Whoever creates the
-                  cluster sets it, here or in the Cluster.
+                description: controlPlaneEndpoint is the address of the API server.
+                  Set it here or in the Cluster.
                 minProperties: 1
                 properties:
                   host:
@@ -79,7 +79,7 @@ spec:
                 type: object
             type: object
           status:
-            description: HostClusterStatus is what Cluster API reads of a HostCluster.
+            description: HostClusterStatus is the observed state of a HostCluster.
             properties:
               conditions:
                 description: conditions are Ready and Paused.
@@ -143,8 +143,7 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               initialization:
-                description: initialization says how far the first provisioning has
-                  come.
+                description: initialization reports the progress of the initial provisioning.
                 minProperties: 1
                 properties:
                   provisioned:

@@ -23,7 +23,7 @@ spec:
   - name: v1beta2
     schema:
       openAPIV3Schema:
-        description: HostClusterTemplate makes HostClusters for a ClusterClass.
+        description: HostClusterTemplate is a template for the HostClusters of a ClusterClass.
         properties:
           apiVersion:
             description: |-
@@ -43,11 +43,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: HostClusterTemplateSpec holds what HostClusters are made
-              from.
+            description: HostClusterTemplateSpec is the desired state of a HostClusterTemplate.
             properties:
               template:
-                description: HostClusterTemplateResource is a HostCluster to be.
+                description: HostClusterTemplateResource describes the HostClusters
+                  that are created from a template.
                 properties:
                   metadata:
                     description: |-
@@ -94,13 +94,12 @@ spec:
                         type: object
                     type: object
                   spec:
-                    description: HostClusterSpec says where the cluster's API server
-                      is.
+                    description: HostClusterSpec specifies the endpoint of the cluster's
+                      API server.
                     properties:
                       controlPlaneEndpoint:
-                        description: |-
-                          controlPlaneEndpoint is where the API server is reached. Whoever creates the
-                          cluster sets it, here or in the Cluster.
+                        description: controlPlaneEndpoint is the address of the API
+                          server. Set it here or in the Cluster.
                         minProperties: 1
                         properties:
                           host:

@@ -59,25 +59,25 @@ spec:
           metadata:
             type: object
           spec:
-            description: HostMachineSpec says what a machine is.
+            description: HostMachineSpec is the desired state of a HostMachine.
             properties:
               backend:
-                description: |-
-                  backend says what the machine is, by default simulated, or else the one that the provider
-                  runs with.
+                description: backend selects the backend that runs the machine. It
+                  defaults to the provider's only backend, or to simulated if there
+                  are several.
                 enum:
                 - simulated
                 - kubelet
                 type: string
               providerID:
-                description: |-
-                  providerID is host://NAMESPACE/NAME of the HostMachine, set when the machine is
-                  made. The Node carries the same.
+                description: providerID is host://NAMESPACE/NAME of the HostMachine.
+                  It is set when the machine is created, and equals the Node's provider
+                  ID.
                 maxLength: 512
                 minLength: 1
                 type: string
               simulated:
-                description: simulated holds the settings of the backend simulated.
+                description: simulated holds the settings for the simulated backend.
                 minProperties: 1
                 properties:
                   deletionError:
@@ -88,25 +88,23 @@ spec:
                     type: string
                   heartbeatInterval:
                     description: heartbeatInterval is the time between two heartbeats
-                      of the Node, by default 10s.
+                      of the Node. It defaults to 10s.
                     pattern: ^0$|^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                   joinAfter:
-                    description: |-
-                      joinAfter is the time from provisioning until the Node object appears, such as
-                      500ms, by default none.
+                    description: joinAfter is the time from provisioning until the
+                      Node is registered, such as 500ms. It defaults to 0.
                     pattern: ^0$|^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                   nodeName:
-                    description: nodeName is the Node's name, by default that of the
-                      HostMachine.
+                    description: nodeName is the name of the Node. It defaults to
+                      the HostMachine's name.
                     maxLength: 253
                     minLength: 1
                     type: string
                   readyAfter:
-                    description: |-
-                      readyAfter is the time from the Node's appearance until it turns Ready, by
-                      default none.
+                    description: readyAfter is the time from the Node's registration
+                      until it is Ready. It defaults to 0.
                     pattern: ^0$|^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
                   registersWhileStopping:
@@ -136,10 +134,10 @@ spec:
               rule: '!has(self.simulated) || !has(self.backend) || self.backend ==
                 ''simulated'''
           status:
-            description: HostMachineStatus is what Cluster API reads of a HostMachine.
+            description: HostMachineStatus is the observed state of a HostMachine.
             properties:
               addresses:
-                description: addresses are the machine's.
+                description: addresses are the network addresses of the machine.
                 items:
                   description: MachineAddress contains information for the node's
                     address.
@@ -228,18 +226,17 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               initialization:
-                description: initialization says how far the first provisioning has
-                  come.
+                description: initialization reports the progress of the initial provisioning.
                 minProperties: 1
                 properties:
                   provisioned:
-                    description: provisioned is true once the machine was made; its
-                      Node joins later.
+                    description: provisioned is true once the machine has been created.
+                      Its Node joins later.
                     type: boolean
                 type: object
               startTime:
-                description: startTime is when the machine was made; joinAfter counts
-                  from it.
+                description: startTime is when the machine was created. joinAfter
+                  counts from this time.
                 format: date-time
                 type: string
             type: object

@@ -23,7 +23,8 @@ spec:
   - name: v1beta2
     schema:
       openAPIV3Schema:
-        description: HostMachineTemplate makes HostMachines for sets of Machines.
+        description: HostMachineTemplate is a template for the HostMachines of a set
+          of Machines.
         properties:
           apiVersion:
             description: |-
@@ -43,11 +44,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: HostMachineTemplateSpec holds what HostMachines are made
-              from.
+            description: HostMachineTemplateSpec is the desired state of a HostMachineTemplate.
             properties:
               template:
-                description: HostMachineTemplateResource is a HostMachine to be.
+                description: HostMachineTemplateResource describes the HostMachines
+                  that are created from a template.
                 properties:
                   metadata:
                     description: |-
@@ -94,25 +95,26 @@ spec:
                         type: object
                     type: object
                   spec:
-                    description: HostMachineSpec says what a machine is.
+                    description: HostMachineSpec is the desired state of a HostMachine.
                     properties:
                       backend:
-                        description: |-
-                          backend says what the machine is, by default simulated, or else the one that the provider
-                          runs with.
+                        description: backend selects the backend that runs the machine.
+                          It defaults to the provider's only backend, or to simulated
+                          if there are several.
                         enum:
                         - simulated
                         - kubelet
                         type: string
                       providerID:
-                        description: |-
-                          providerID is host://NAMESPACE/NAME of the HostMachine, set when the machine is
-                          made. The Node carries the same.
+                        description: providerID is host://NAMESPACE/NAME of the HostMachine.
+                          It is set when the machine is created, and equals the Node's
+                          provider ID.
                         maxLength: 512
                         minLength: 1
                         type: string
                       simulated:
-                        description: simulated holds the settings of the backend simulated.
+                        description: simulated holds the settings for the simulated
+                          backend.
                         minProperties: 1
                         properties:
                           deletionError:
@@ -124,25 +126,24 @@ spec:
                             type: string
                           heartbeatInterval:
                             description: heartbeatInterval is the time between two
-                              heartbeats of the Node, by default 10s.
+                              heartbeats of the Node. It defaults to 10s.
                             pattern: ^0$|^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                             type: string
                           joinAfter:
-                            description: |-
-                              joinAfter is the time from provisioning until the Node object appears, such as
-                              500ms, by default none.
+                            description: joinAfter is the time from provisioning until
+                              the Node is registered, such as 500ms. It defaults to
+                              0.
                             pattern: ^0$|^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                             type: string
                           nodeName:
-                            description: nodeName is the Node's name, by default that
-                              of the HostMachine.
+                            description: nodeName is the name of the Node. It defaults
+                              to the HostMachine's name.
                             maxLength: 253
                             minLength: 1
                             type: string
                           readyAfter:
-                            description: |-
-                              readyAfter is the time from the Node's appearance until it turns Ready, by
-                              default none.
+                            description: readyAfter is the time from the Node's registration
+                              until it is Ready. It defaults to 0.
                             pattern: ^0$|^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                             type: string
                           registersWhileStopping:

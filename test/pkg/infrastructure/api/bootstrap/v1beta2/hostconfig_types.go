@@ -24,23 +24,21 @@ import (
 
 // Reasons of a HostConfig's Ready condition.
 const (
-	// WaitingForControlPlaneReason says that there is no API server to join yet.
+	// WaitingForControlPlaneReason means that there is no API server to join yet.
 	WaitingForControlPlaneReason = "WaitingForControlPlane"
-	// DataSecretAvailableReason says that the Secret is there.
+	// DataSecretAvailableReason means that the Secret exists.
 	DataSecretAvailableReason = "DataSecretAvailable"
-	// DataSecretNotOursReason says that another Secret bears the name.
+	// DataSecretNotOursReason means that an unrelated Secret has the same name.
 	DataSecretNotOursReason = "DataSecretNotOurs"
 )
 
-// DataSecretKey is the key of the bootstrap data in its Secret, as the contract has it.
+// DataSecretKey is the Secret key that the contract specifies for bootstrap data.
 const DataSecretKey = "value"
 
-// HostConfigSpec says what a Node registers with. As YAML it is the bootstrap data
-// that a HostMachine's backend reads.
+// HostConfigSpec specifies how a Node registers. Its YAML form is the bootstrap data that a HostMachine's backend reads.
 type HostConfigSpec struct {
-	// nodeTaints are on the Node from its registration on, as a kubelet's
-	// registerWithTaints. node.cluster.x-k8s.io/uninitialized:NoSchedule among them is
-	// taken off by Cluster API once it has labelled the Node.
+	// nodeTaints are the taints that the Node registers with, like a kubelet's registerWithTaints. If they include
+	// node.cluster.x-k8s.io/uninitialized:NoSchedule, Cluster API removes that taint once it has labelled the Node.
 	// +optional
 	// +listType=map
 	// +listMapKey=key
@@ -48,7 +46,7 @@ type HostConfigSpec struct {
 	// +kubebuilder:validation:MaxItems=64
 	NodeTaints []NodeTaint `json:"nodeTaints,omitempty"`
 
-	// nodeLabels are on the Node from its registration on.
+	// nodeLabels are the labels that the Node registers with.
 	// +optional
 	NodeLabels map[string]string `json:"nodeLabels,omitempty"`
 }
@@ -67,7 +65,7 @@ type NodeTaint struct {
 	Effect corev1.TaintEffect `json:"effect"`
 }
 
-// HostConfigStatus is what Cluster API reads of a HostConfig.
+// HostConfigStatus is the observed state of a HostConfig.
 type HostConfigStatus struct {
 	// conditions are Ready and Paused.
 	// +optional
@@ -76,22 +74,21 @@ type HostConfigStatus struct {
 	// +kubebuilder:validation:MaxItems=32
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// initialization says how far the first provisioning has come.
+	// initialization reports the progress of the initial provisioning.
 	// +optional
 	Initialization HostConfigInitializationStatus `json:"initialization,omitempty,omitzero"`
 
-	// dataSecretName names the Secret with the bootstrap data, always the HostConfig's
-	// own name.
+	// dataSecretName is the name of the Secret with the bootstrap data. It always equals the HostConfig's name.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	DataSecretName string `json:"dataSecretName,omitempty"`
 }
 
-// HostConfigInitializationStatus says how far the first provisioning has come.
+// HostConfigInitializationStatus reports the progress of the initial provisioning.
 // +kubebuilder:validation:MinProperties=1
 type HostConfigInitializationStatus struct {
-	// dataSecretCreated is true once the Secret is there.
+	// dataSecretCreated is true once the Secret exists.
 	// +optional
 	DataSecretCreated *bool `json:"dataSecretCreated,omitempty"`
 }
@@ -132,13 +129,13 @@ type HostConfigList struct {
 	Items           []HostConfig `json:"items"`
 }
 
-// HostConfigTemplateSpec holds what HostConfigs are made from.
+// HostConfigTemplateSpec is the desired state of a HostConfigTemplate.
 type HostConfigTemplateSpec struct {
 	// +required
 	Template HostConfigTemplateResource `json:"template"`
 }
 
-// HostConfigTemplateResource is a HostConfig to be.
+// HostConfigTemplateResource describes the HostConfigs that are created from a template.
 type HostConfigTemplateResource struct {
 	// +optional
 	ObjectMeta clusterv1.ObjectMeta `json:"metadata,omitempty,omitzero"`
@@ -146,7 +143,7 @@ type HostConfigTemplateResource struct {
 	Spec HostConfigSpec `json:"spec,omitempty,omitzero"`
 }
 
-// HostConfigTemplate makes HostConfigs for sets of Machines.
+// HostConfigTemplate is a template for the HostConfigs of a set of Machines.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:storageversion

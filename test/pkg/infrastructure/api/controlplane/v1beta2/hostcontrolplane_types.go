@@ -23,24 +23,22 @@ import (
 
 // Reasons of a HostControlPlane's Available condition.
 const (
-	// WaitingForKubeconfigReason says that the Secret CLUSTER-kubeconfig is missing or
-	// has no key value.
+	// WaitingForKubeconfigReason means that the Secret CLUSTER-kubeconfig is missing, or lacks the key "value".
 	WaitingForKubeconfigReason = "WaitingForKubeconfig"
-	// AvailableReason says that the API server can be reached as the Secret says.
+	// AvailableReason means that the kubeconfig Secret exists.
 	AvailableReason = "KubeconfigAvailable"
 )
 
-// HostControlPlaneSpec describes a control plane that runs already.
+// HostControlPlaneSpec describes a control plane that is already running.
 type HostControlPlaneSpec struct {
-	// version is the Kubernetes version that it runs, such as v1.36.3. A ClusterClass
-	// sets it.
+	// version is the Kubernetes version of the control plane, such as v1.36.3. A ClusterClass sets it.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=256
 	Version string `json:"version,omitempty"`
 }
 
-// HostControlPlaneStatus is what Cluster API reads of a HostControlPlane.
+// HostControlPlaneStatus is the observed state of a HostControlPlane.
 type HostControlPlaneStatus struct {
 	// conditions are Available and Paused.
 	// +optional
@@ -49,17 +47,16 @@ type HostControlPlaneStatus struct {
 	// +kubebuilder:validation:MaxItems=32
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// initialization says how far the first provisioning has come.
+	// initialization reports the progress of the initial provisioning.
 	// +optional
 	Initialization HostControlPlaneInitializationStatus `json:"initialization,omitempty,omitzero"`
 
-	// externalManagedControlPlane is always true: no Machine or Node stands for the
-	// control plane. Without it Cluster API drains no Node and deletes none, for want
-	// of control plane Machines.
+	// externalManagedControlPlane is always true, because the control plane has no Machines or Nodes. Otherwise, Cluster API would
+	// neither drain nor delete Nodes.
 	// +optional
 	ExternalManagedControlPlane *bool `json:"externalManagedControlPlane,omitempty"`
 
-	// versions holds the one version that runs.
+	// versions has one entry, the running version.
 	// +optional
 	// +listType=map
 	// +listMapKey=version
@@ -67,14 +64,14 @@ type HostControlPlaneStatus struct {
 	// +kubebuilder:validation:MaxItems=100
 	Versions []clusterv1.StatusVersion `json:"versions,omitempty"`
 
-	// version is the same, for readers of the contract's older field.
+	// version is the running version, for clients that read the contract's older field.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=256
 	Version string `json:"version,omitempty"`
 }
 
-// HostControlPlaneInitializationStatus says how far the first provisioning has come.
+// HostControlPlaneInitializationStatus reports the progress of the initial provisioning.
 // +kubebuilder:validation:MinProperties=1
 type HostControlPlaneInitializationStatus struct {
 	// controlPlaneInitialized is true once the cluster's kubeconfig Secret was seen.
@@ -82,7 +79,7 @@ type HostControlPlaneInitializationStatus struct {
 	ControlPlaneInitialized *bool `json:"controlPlaneInitialized,omitempty"`
 }
 
-// HostControlPlane is a control plane that runs already, and that somebody else runs.
+// HostControlPlane represents an externally managed control plane that is already running.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -121,13 +118,13 @@ type HostControlPlaneList struct {
 	Items           []HostControlPlane `json:"items"`
 }
 
-// HostControlPlaneTemplateSpec holds what HostControlPlanes are made from.
+// HostControlPlaneTemplateSpec is the desired state of a HostControlPlaneTemplate.
 type HostControlPlaneTemplateSpec struct {
 	// +required
 	Template HostControlPlaneTemplateResource `json:"template"`
 }
 
-// HostControlPlaneTemplateResource is a HostControlPlane to be.
+// HostControlPlaneTemplateResource describes the HostControlPlanes that are created from a template.
 type HostControlPlaneTemplateResource struct {
 	// +optional
 	ObjectMeta clusterv1.ObjectMeta `json:"metadata,omitempty,omitzero"`
@@ -135,11 +132,10 @@ type HostControlPlaneTemplateResource struct {
 	Spec HostControlPlaneTemplateResourceSpec `json:"spec,omitempty,omitzero"`
 }
 
-// HostControlPlaneTemplateResourceSpec is empty: the version, which is all that a
-// HostControlPlane says, comes from the Cluster.
+// HostControlPlaneTemplateResourceSpec is empty, because a HostControlPlane's only field, the version, comes from the Cluster.
 type HostControlPlaneTemplateResourceSpec struct{}
 
-// HostControlPlaneTemplate makes HostControlPlanes for a ClusterClass.
+// HostControlPlaneTemplate is a template for the HostControlPlanes of a ClusterClass.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:storageversion

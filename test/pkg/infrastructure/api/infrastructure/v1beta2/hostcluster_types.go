@@ -21,19 +21,17 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
-// WaitingForControlPlaneEndpointReason says that neither the HostCluster nor its
-// Cluster names the API server.
+// WaitingForControlPlaneEndpointReason means that neither the HostCluster nor its Cluster specifies the API server's endpoint.
 const WaitingForControlPlaneEndpointReason = "WaitingForControlPlaneEndpoint"
 
-// HostClusterSpec says where the cluster's API server is.
+// HostClusterSpec specifies the endpoint of the cluster's API server.
 type HostClusterSpec struct {
-	// controlPlaneEndpoint is where the API server is reached. Whoever creates the
-	// cluster sets it, here or in the Cluster.
+	// controlPlaneEndpoint is the address of the API server. Set it here or in the Cluster.
 	// +optional
 	ControlPlaneEndpoint clusterv1.APIEndpoint `json:"controlPlaneEndpoint,omitempty,omitzero"`
 }
 
-// HostClusterStatus is what Cluster API reads of a HostCluster.
+// HostClusterStatus is the observed state of a HostCluster.
 type HostClusterStatus struct {
 	// conditions are Ready and Paused.
 	// +optional
@@ -42,12 +40,12 @@ type HostClusterStatus struct {
 	// +kubebuilder:validation:MaxItems=32
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// initialization says how far the first provisioning has come.
+	// initialization reports the progress of the initial provisioning.
 	// +optional
 	Initialization HostClusterInitializationStatus `json:"initialization,omitempty,omitzero"`
 }
 
-// HostClusterInitializationStatus says how far the first provisioning has come.
+// HostClusterInitializationStatus reports the progress of the initial provisioning.
 // +kubebuilder:validation:MinProperties=1
 type HostClusterInitializationStatus struct {
 	// provisioned is true once the endpoint is known.
@@ -55,7 +53,7 @@ type HostClusterInitializationStatus struct {
 	Provisioned *bool `json:"provisioned,omitempty"`
 }
 
-// HostCluster is the infrastructure of a cluster whose API server runs already.
+// HostCluster is the infrastructure of a cluster whose API server is already running.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -92,13 +90,13 @@ type HostClusterList struct {
 	Items           []HostCluster `json:"items"`
 }
 
-// HostClusterTemplateSpec holds what HostClusters are made from.
+// HostClusterTemplateSpec is the desired state of a HostClusterTemplate.
 type HostClusterTemplateSpec struct {
 	// +required
 	Template HostClusterTemplateResource `json:"template"`
 }
 
-// HostClusterTemplateResource is a HostCluster to be.
+// HostClusterTemplateResource describes the HostClusters that are created from a template.
 type HostClusterTemplateResource struct {
 	// +optional
 	ObjectMeta clusterv1.ObjectMeta `json:"metadata,omitempty,omitzero"`
@@ -106,7 +104,7 @@ type HostClusterTemplateResource struct {
 	Spec HostClusterSpec `json:"spec,omitempty,omitzero"`
 }
 
-// HostClusterTemplate makes HostClusters for a ClusterClass.
+// HostClusterTemplate is a template for the HostClusters of a ClusterClass.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:storageversion

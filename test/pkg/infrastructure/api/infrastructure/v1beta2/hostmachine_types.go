@@ -26,17 +26,15 @@ const MachineFinalizer = "infrastructure.cluster.x-k8s.io/hostmachine"
 
 // Reasons of a HostMachine's Ready condition.
 const (
-	// WaitingForClusterInfrastructureReason says that the Cluster's infrastructure is
-	// not provisioned yet.
+	// WaitingForClusterInfrastructureReason means that the Cluster's infrastructure is not provisioned yet.
 	WaitingForClusterInfrastructureReason = "WaitingForClusterInfrastructure"
-	// WaitingForBootstrapDataReason says that the Machine has no bootstrap data yet.
+	// WaitingForBootstrapDataReason means that the Machine has no bootstrap data yet.
 	WaitingForBootstrapDataReason = "WaitingForBootstrapData"
-	// ProvisionedReason says that the machine runs.
+	// ProvisionedReason means that the machine is running.
 	ProvisionedReason = "Provisioned"
-	// ProvisioningFailedReason says that the backend could not make the machine.
+	// ProvisioningFailedReason means that the backend could not create the machine.
 	ProvisioningFailedReason = "ProvisioningFailed"
-	// BootstrapFailedReason says that the machine runs and did not join the cluster; the
-	// message is the end of what it said.
+	// BootstrapFailedReason means that the machine is running but did not join the cluster. The message has the end of its output.
 	BootstrapFailedReason = "BootstrapFailed"
 )
 
@@ -62,63 +60,58 @@ const (
 	SurvivesWithoutProviderID Survival = "WithoutProviderID"
 )
 
-// BackendType says what a HostMachine's machine is.
+// BackendType selects the backend that runs a HostMachine.
 // +kubebuilder:validation:Enum=simulated;kubelet
 type BackendType string
 
 const (
-	// SimulatedBackend is a Node object that is kept alive, with no machine behind it.
+	// SimulatedBackend maintains a Node object without a real machine.
 	SimulatedBackend BackendType = "simulated"
-	// KubeletBackend is a node of the provider's own machine, with a kubelet and a
-	// containerd.
+	// KubeletBackend runs a real kubelet and containerd on the provider's host.
 	KubeletBackend BackendType = "kubelet"
 )
 
-// HostMachineSpec says what a machine is.
+// HostMachineSpec is the desired state of a HostMachine.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.simulated) || !has(self.backend) || self.backend == 'simulated'",message="simulated: only for backend simulated",fieldPath=".simulated"
 type HostMachineSpec struct {
-	// providerID is host://NAMESPACE/NAME of the HostMachine, set when the machine is
-	// made. The Node carries the same.
+	// providerID is host://NAMESPACE/NAME of the HostMachine. It is set when the machine is created, and equals the Node's provider ID.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	ProviderID string `json:"providerID,omitempty"`
 
-	// backend says what the machine is, by default simulated, or else the one that the provider
-	// runs with.
+	// backend selects the backend that runs the machine. It defaults to the provider's only backend, or to simulated if there are several.
 	// +optional
 	Backend BackendType `json:"backend,omitempty"`
 
-	// simulated holds the settings of the backend simulated.
+	// simulated holds the settings for the simulated backend.
 	// +optional
 	Simulated SimulatedMachine `json:"simulated,omitempty,omitzero"`
 }
 
-// SimulatedMachine holds the settings of the backend simulated.
+// SimulatedMachine holds the settings for the simulated backend.
 // +kubebuilder:validation:MinProperties=1
 type SimulatedMachine struct {
-	// nodeName is the Node's name, by default that of the HostMachine.
+	// nodeName is the name of the Node. It defaults to the HostMachine's name.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	NodeName string `json:"nodeName,omitempty"`
 
-	// joinAfter is the time from provisioning until the Node object appears, such as
-	// 500ms, by default none.
+	// joinAfter is the time from provisioning until the Node is registered, such as 500ms. It defaults to 0.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Pattern=`^0$|^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$`
 	JoinAfter *metav1.Duration `json:"joinAfter,omitempty"`
 
-	// readyAfter is the time from the Node's appearance until it turns Ready, by
-	// default none.
+	// readyAfter is the time from the Node's registration until it is Ready. It defaults to 0.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Pattern=`^0$|^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$`
 	ReadyAfter *metav1.Duration `json:"readyAfter,omitempty"`
 
-	// heartbeatInterval is the time between two heartbeats of the Node, by default 10s.
+	// heartbeatInterval is the time between two heartbeats of the Node. It defaults to 10s.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Pattern=`^0$|^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$`
@@ -147,7 +140,7 @@ type SimulatedMachine struct {
 	RegistersWhileStopping bool `json:"registersWhileStopping,omitempty"`
 }
 
-// HostMachineStatus is what Cluster API reads of a HostMachine.
+// HostMachineStatus is the observed state of a HostMachine.
 type HostMachineStatus struct {
 	// conditions are Ready, Paused and, during a fault, InstanceReady.
 	// +optional
@@ -156,25 +149,25 @@ type HostMachineStatus struct {
 	// +kubebuilder:validation:MaxItems=32
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// initialization says how far the first provisioning has come.
+	// initialization reports the progress of the initial provisioning.
 	// +optional
 	Initialization HostMachineInitializationStatus `json:"initialization,omitempty,omitzero"`
 
-	// addresses are the machine's.
+	// addresses are the network addresses of the machine.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
 	Addresses []clusterv1.MachineAddress `json:"addresses,omitempty"`
 
-	// startTime is when the machine was made; joinAfter counts from it.
+	// startTime is when the machine was created. joinAfter counts from this time.
 	// +optional
 	StartTime metav1.MicroTime `json:"startTime,omitempty,omitzero"`
 }
 
-// HostMachineInitializationStatus says how far the first provisioning has come.
+// HostMachineInitializationStatus reports the progress of the initial provisioning.
 // +kubebuilder:validation:MinProperties=1
 type HostMachineInitializationStatus struct {
-	// provisioned is true once the machine was made; its Node joins later.
+	// provisioned is true once the machine has been created. Its Node joins later.
 	// +optional
 	Provisioned *bool `json:"provisioned,omitempty"`
 }
@@ -217,13 +210,13 @@ type HostMachineList struct {
 	Items           []HostMachine `json:"items"`
 }
 
-// HostMachineTemplateSpec holds what HostMachines are made from.
+// HostMachineTemplateSpec is the desired state of a HostMachineTemplate.
 type HostMachineTemplateSpec struct {
 	// +required
 	Template HostMachineTemplateResource `json:"template"`
 }
 
-// HostMachineTemplateResource is a HostMachine to be.
+// HostMachineTemplateResource describes the HostMachines that are created from a template.
 type HostMachineTemplateResource struct {
 	// +optional
 	ObjectMeta clusterv1.ObjectMeta `json:"metadata,omitempty,omitzero"`
@@ -231,7 +224,7 @@ type HostMachineTemplateResource struct {
 	Spec HostMachineSpec `json:"spec,omitempty,omitzero"`
 }
 
-// HostMachineTemplate makes HostMachines for sets of Machines.
+// HostMachineTemplate is a template for the HostMachines of a set of Machines.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:storageversion
