@@ -78,7 +78,7 @@ func (l *Lamp) On(hours int) error
 func New(watts int) *Lamp
 `
 
-// TestBreaksReportsOnlyIncompatibleChanges changes what was released, one thing a row.
+// Each row changes one thing in a released interface.
 func TestBreaksReportsOnlyIncompatibleChanges(t *testing.T) {
 	others, err := compiled([]string{"time"})
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
@@ -168,7 +168,7 @@ var (
 const objects = `spec: {resources: [{metricNamePrefix: lamp, labelsFromPath: {name: []}, metrics: [
   {name: state, each: {stateSet: {labelName: is, labelsFromPath: {type: []}}}}]}]}`
 
-// TestMetricsAreReadFromTheirDefinitions: the reference, which is written by hand, may be behind.
+// The handwritten reference can be outdated, so the definitions in the code decide.
 func TestMetricsAreReadFromTheirDefinitions(t *testing.T) {
 	const documented = "Lamps: lamp_burnt_total = counter\nLamps: lamp_info = gauge\nLamps: lamp_state = gauge\nLamps: lamp_watts = gauge\n"
 	const released = "Lamps: lamp_burnt_total = counter why\nLamps: lamp_info = gauge version\n" +
@@ -200,7 +200,7 @@ func TestMetricsAreReadFromTheirDefinitions(t *testing.T) {
 	}
 }
 
-// TestAPIBreaksIncludeRemovedDependencies: a type of another package, or one that is internal.
+// The released API can refer to a type in another package, or to an internal type, that no longer exists.
 func TestAPIBreaksIncludeRemovedDependencies(t *testing.T) {
 	g := NewWithT(t)
 	others, err := compiled([]string{"time"})

@@ -27,8 +27,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// TestClientCodeStillCompiles against the module as others see it: without what is internal,
-// and with the versions of all else that it asks for.
+// The client is compiled as a separate module, so it cannot use internal packages, and gets the dependency versions that this module requires.
 func TestClientCodeStillCompiles(t *testing.T) {
 	g, dir := NewWithT(t), t.TempDir()
 	root, err := filepath.Abs("../..")
@@ -47,7 +46,7 @@ func TestClientCodeStillCompiles(t *testing.T) {
 		{"build", "."},
 	} {
 		command := exec.Command("go", arguments...)
-		command.Dir, command.Env = dir, append(os.Environ(), "CGO_ENABLED=0") // As all else is compiled.
+		command.Dir, command.Env = dir, append(os.Environ(), "CGO_ENABLED=0") // Match the other builds, to share the build cache.
 		output, err := command.CombinedOutput()
 		g.Expect(err).NotTo(HaveOccurred(), "%s", output)
 	}

@@ -1,4 +1,4 @@
-# flannel's own manifest, which is taken from its module, with the programs of this one.
+# flannel's upstream manifest from its Go module, changed to run the binaries that this module builds.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

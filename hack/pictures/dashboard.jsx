@@ -1,5 +1,5 @@
-// Draws a dashboard as Grafana does, without its server: Grafana's own components show what a
-// Prometheus answers to the dashboard's queries.
+// Draws a dashboard as Grafana does, without its server: Grafana's own components show
+// the results of the dashboard's Prometheus queries.
 import '@fontsource/inter/latin-400.css';
 import '@fontsource/inter/latin-500.css';
 import {
@@ -15,16 +15,16 @@ import { firstValueFrom } from 'rxjs';
 const theme = createTheme({ colors: { mode: 'light' } });
 const replaceVariables = (text) => text; // Whoever calls draw has done so.
 
-// The server registers these, and has more of them.
+// The Grafana server normally registers these, among others.
 standardFieldConfigEditorRegistry.setInit(() => ['unit', 'decimals', 'min', 'thresholds', 'color', 'custom'].map((id) => (
   { id, path: id, name: id, process: (value) => value, shouldApply: () => true })));
 standardTransformersRegistry.setInit(() => [
   { id: 'organize', name: 'organize', transformation: () => Promise.resolve(standardTransformers.organizeFieldsTransformer) }]);
 
-// What Grafana takes where a dashboard says nothing of it.
+// Grafana's defaults for the settings that a dashboard omits.
 const defaults = { timeseries: { color: { mode: 'palette-classic' } } };
 
-// ask has Prometheus answer a query, and makes of that what Grafana's data source does.
+// ask runs a Prometheus query, and converts the result as Grafana's data source does.
 async function ask(prometheus, { from, to, step }, { expr, range, legendFormat, format }) {
   const times = range ? { start: from, end: to, step } : { time: to };
   const answer = await fetch(`${prometheus}/api/v1/query${range ? '_range' : ''}?${new URLSearchParams({ query: expr, ...times })}`);
@@ -73,7 +73,7 @@ const gap = 8;
 const row = 30 + gap;
 const place = ({ x, y, w, h }, column) => ({ left: x * column, top: y * row, width: w * column - gap, height: h * row - gap });
 
-// hides tells whether there is more in an element than it shows.
+// hides reports whether an element's content overflows it.
 const hides = (element) => getComputedStyle(element).overflow !== 'visible'
   && (element.scrollWidth > element.clientWidth || element.scrollHeight > element.clientHeight);
 
@@ -123,7 +123,7 @@ window.draw = async (dashboard, prometheus, range, note) => {
       </main>
     </ThemeContext.Provider>,
   );
-  // Icons come last, and each panel has one.
+  // Icons load last, and each panel has one.
   const sections = () => [...document.querySelectorAll('main > div > section')];
   do {
     await new Promise(requestAnimationFrame);

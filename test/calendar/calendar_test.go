@@ -51,8 +51,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/chromium"
 )
 
-// shown is a preview with all that a page may have: the clock changes on its fourth day,
-// and an admin holds one of the taints.
+// shown returns a preview that uses every feature of the page. It has a DST change on its fourth day, and a taint that an administrator owns.
 func shown(t *testing.T) *preview.Preview {
 	sm := environment.ScheduledMachine("my-cluster", "batch-worker", environment.Taints("workload=batch:NoSchedule", "dedicated=ml:NoExecute"),
 		func(sm *v1alpha1.ScheduledMachine) {
@@ -71,7 +70,7 @@ func shown(t *testing.T) *preview.Preview {
 	return p
 }
 
-// open shows the page in a browser of its own.
+// open opens the page in a new browser.
 func open(t *testing.T, p interface{ HTML(io.Writer) error }) context.Context {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "calendar.html")
@@ -93,7 +92,7 @@ func open(t *testing.T, p interface{ HTML(io.Writer) error }) context.Context {
 	return tab
 }
 
-// ask has the page evaluate an expression.
+// ask evaluates a JavaScript expression in the page.
 func ask[T any](t *testing.T, tab context.Context, expression string) T {
 	t.Helper()
 	answer, err := chromedp.Run(tab, chromedp.Evaluate[T](expression))
@@ -115,7 +114,7 @@ func TestPreviewPageInBrowser(t *testing.T) {
 			for _, hour := range []preview.Hour{preview.On, preview.Off} {
 				legend[hour] = at(drawn, ask[[][]float64](t, tab, centres("document.querySelectorAll('.key."+string(hour)+"')"))[0])
 			}
-			g.Expect(contrast(legend[preview.On], legend[preview.Off])).To(BeNumerically(">=", 3), "on is told from off")
+			g.Expect(contrast(legend[preview.On], legend[preview.Off])).To(BeNumerically(">=", 3), "active and inactive hours need enough contrast")
 			for i, day := range p.Days {
 				cells := ask[[][]float64](t, tab, centres(fmt.Sprintf("document.querySelectorAll('.day')[%d].querySelectorAll('.bar span')", i)))
 				g.Expect(cells).To(HaveLen(24))
@@ -154,7 +153,7 @@ func TestPreviewPageInBrowser(t *testing.T) {
 		for range 5 {
 			g.Expect(chromedp.Do(tab, chromedp.KeyEvent(kb.Tab))).To(Succeed())
 			stops = append(stops, ask[string](t, tab, `document.activeElement.getAttribute('aria-labelledby') || document.activeElement.textContent`))
-			g.Expect(ask[string](t, tab, `getComputedStyle(document.activeElement).outline`)).To(ContainSubstring("solid 3px"), "the focus is seen")
+			g.Expect(ask[string](t, tab, `getComputedStyle(document.activeElement).outline`)).To(ContainSubstring("solid 3px"), "the focus must be visible")
 		}
 		g.Expect(stops).To(Equal([]string{"Week of Thu 2026-10-22", "Week of Thu 2026-10-29", "Created objects", "Taints", "calendar"}))
 	})
@@ -222,7 +221,7 @@ func screenshot(t *testing.T, tab context.Context, scheme, name string) image.Im
 	for _, text := range ask[[][]float64](t, tab, `[...new Set([...document.querySelectorAll('body, h1, p, a, th, td, li, caption')]
 				.map(e => getComputedStyle(e).color))].map(c => c.match(/[0-9]+/g).map(Number))`) {
 		ink := color.RGBA{R: uint8(text[0]), G: uint8(text[1]), B: uint8(text[2]), A: 255}
-		g.Expect(contrast(ink, page)).To(BeNumerically(">=", 4.5), "%v can be read", ink)
+		g.Expect(contrast(ink, page)).To(BeNumerically(">=", 4.5), "text in %v needs more contrast", ink)
 	}
 	return drawn
 }
@@ -235,7 +234,7 @@ func at(drawn image.Image, point []float64) color.Color {
 	return drawn.At(int(point[0]), int(point[1]))
 }
 
-// contrast is that of WCAG 2.2: https://www.w3.org/TR/WCAG22/#dfn-contrast-ratio
+// contrast returns the contrast ratio of WCAG 2.2: https://www.w3.org/TR/WCAG22/#dfn-contrast-ratio
 func contrast(a, b color.Color) float64 {
 	one, other := luminance(a), luminance(b)
 	return (max(one, other) + 0.05) / (min(one, other) + 0.05)

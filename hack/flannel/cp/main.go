@@ -49,7 +49,7 @@ func install(from, to string) error {
 	if !errors.Is(err, syscall.ETXTBSY) {
 		return err
 	}
-	// A program that runs.
+	// A running program cannot be overwritten, so remove it first.
 	if err := os.Remove(to); err != nil {
 		return err
 	}

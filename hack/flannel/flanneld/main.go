@@ -28,17 +28,17 @@ import (
 	"syscall"
 
 	"github.com/flannel-io/flannel/pkg/backend"
-	_ "github.com/flannel-io/flannel/pkg/backend/vxlan" // It registers itself.
+	_ "github.com/flannel-io/flannel/pkg/backend/vxlan" // Registers the backend.
 	"github.com/flannel-io/flannel/pkg/ipmatch"
 	"github.com/flannel-io/flannel/pkg/subnet/kube"
 )
 
 const (
-	// annotations is the prefix of those that flannel writes on Nodes.
+	// annotations is the prefix of flannel's Node annotations.
 	annotations = "flannel.alpha.coreos.com"
-	// networkFile is where the manifest mounts what network there is to be.
+	// networkFile is where the manifest mounts the network configuration.
 	networkFile = "/etc/kube-flannel/net-conf.json"
-	// subnetFile tells the CNI plugin of the node's part of it. A reboot ends it.
+	// subnetFile passes the node's subnet to the CNI plugin. A reboot deletes it.
 	subnetFile = "/run/flannel/subnet.env"
 )
 
@@ -65,7 +65,7 @@ func run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	// It takes the interface of the default route.
+	// Use the interface of the default route.
 	outside, err := ipmatch.LookupExtIface("", "", "", family, ipmatch.PublicIPOpts{})
 	if err != nil {
 		return err

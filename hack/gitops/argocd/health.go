@@ -27,7 +27,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// checks are what the ConfigMap argocd-cm has, among them Lua scripts that tell the health of a kind.
+// checks holds the data of the ConfigMap argocd-cm, which includes a Lua health check for each kind.
 type checks map[string]string
 
 func readChecks(settings string) (checks, error) {
@@ -40,7 +40,7 @@ func readChecks(settings string) (checks, error) {
 	return configMap.Data, err
 }
 
-// GetResourceHealth is nil where there is no script for the kind.
+// GetResourceHealth returns nil if the kind has no script.
 func (c checks) GetResourceHealth(o *unstructured.Unstructured) (*health.HealthStatus, error) {
 	script, known := c["resource.customizations.health."+o.GroupVersionKind().Group+"_"+o.GetKind()]
 	if !known {

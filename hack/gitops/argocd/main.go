@@ -45,7 +45,7 @@ import (
 const (
 	// application is the name of the Application that owns the objects.
 	application = "fleet"
-	// tracking is the annotation that says so.
+	// tracking is the annotation that marks an object as owned by the Application.
 	tracking = "argocd.argoproj.io/tracking-id"
 	// fieldManager is the name under which Argo CD applies.
 	fieldManager = "argocd-controller"
@@ -67,7 +67,7 @@ func run(ctx context.Context, manifests, settings, applicationFile string, timeo
 	if err != nil {
 		return err
 	}
-	cfg.QPS, cfg.Burst = 50, 100 // As Argo CD has them.
+	cfg.QPS, cfg.Burst = 50, 100 // These are Argo CD's defaults.
 	checks, err := readChecks(settings)
 	if err != nil {
 		return err
@@ -109,7 +109,7 @@ func run(ctx context.Context, manifests, settings, applicationFile string, timeo
 	return reconcile(ctx, cfg, live, objects, checks, timeout)
 }
 
-// trackingID is no other object's: whoever copies the annotation does not make Argo CD an owner.
+// trackingID returns a value that is unique to the object, so that a copied annotation does not make Argo CD an owner.
 func trackingID(o *unstructured.Unstructured) string {
 	gvk := o.GroupVersionKind()
 	return fmt.Sprintf("%s:%s/%s:%s/%s", application, gvk.Group, gvk.Kind, o.GetNamespace(), o.GetName())
@@ -164,7 +164,7 @@ func pause(_ common.SyncPhase, _ int, last bool) error {
 	return nil
 }
 
-// unhealthy names an object that is in Git and not healthy in the cluster, or none.
+// unhealthy describes the first object from Git that is not healthy, or returns "".
 func unhealthy(compared sync.ReconciliationResult, checks health.HealthOverride) string {
 	for i, target := range compared.Target {
 		if target == nil {
@@ -177,7 +177,7 @@ func unhealthy(compared sync.ReconciliationResult, checks health.HealthOverride)
 				return err.Error()
 			}
 		}
-		// Of a kind that Argo CD does not know all are healthy.
+		// Argo CD treats an object of an unknown kind as healthy.
 		if is != nil && is.Status != health.HealthStatusHealthy {
 			return fmt.Sprintf("%s %s is %s: %s", target.GetKind(), target.GetName(), is.Status, is.Message)
 		}

@@ -49,7 +49,7 @@ import (
 var (
 	amd64 = v1.Platform{OS: "linux", Architecture: "amd64"}
 	arm64 = v1.Platform{OS: "linux", Architecture: "arm64"}
-	// pause is the smallest of the images.
+	// pause is the smallest image.
 	pause  = Test()[0]
 	source = Source{Dir: "../../..", Version: "v1.2.3", Revision: "0123abc", Repository: "Example-Org/fork"}
 )
@@ -63,7 +63,7 @@ func built(t *testing.T, spec Spec, platform v1.Platform) v1.Image {
 	return img
 }
 
-// pauses are the smallest of the images, each built once.
+// pauses builds the pause image once for each architecture.
 var pauses = map[string]func() (v1.Image, error){}
 
 func init() {
@@ -76,7 +76,7 @@ func TestTwoBuildsGiveTheSameDigest(t *testing.T) {
 	g := NewWithT(t)
 	first, err := pauses["arm64"]()
 	g.Expect(err).NotTo(HaveOccurred())
-	// Another folder is another place on this machine, which must not show.
+	// The image must not depend on the path of the temporary directory.
 	t.Setenv("TMPDIR", t.TempDir())
 	digest, err := built(t, pause, arm64).Digest()
 	g.Expect(err).NotTo(HaveOccurred())
@@ -104,7 +104,7 @@ func TestBuildSetsConfigAndLabels(t *testing.T) {
 	}))
 }
 
-// extract writes what an image holds into a folder and returns the names.
+// extract writes the files of an image to a directory, and returns their names.
 func extract(t *testing.T, img v1.Image, dir string) []string {
 	t.Helper()
 	files := mutate.Extract(img)
@@ -215,7 +215,7 @@ func TestTarLayoutAndRegistryHoldTheSameImage(t *testing.T) {
 	digest, err := index.Digest()
 	g.Expect(err).NotTo(HaveOccurred())
 	folder := filepath.Join(dir, "pause")
-	for range 2 { // A second time over what is there.
+	for range 2 { // The second write replaces the first.
 		g.Expect(WriteLayout(folder, index)).To(Succeed())
 	}
 	written, err := layout.ImageIndexFromPath(folder)

@@ -25,8 +25,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// The manager has dependencies with more than one licence, with notices, and with code of others
-// within theirs.
+// The manager's dependencies include modules with several licences, with notices, and with vendored third-party code.
 func TestLicencesListsEachLicenceOnce(t *testing.T) {
 	g := NewWithT(t)
 	files, err := licences(t.Context(), source.Dir, amd64, ".")

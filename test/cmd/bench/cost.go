@@ -35,7 +35,7 @@ import (
 
 // cost is what this provider and Cluster API have spent during some time.
 type cost struct {
-	// ours and theirs have the CPU time that was spent, and the memory at the end.
+	// ours and theirs hold the CPU time and final memory of this provider and of Cluster API.
 	ours, theirs process.Usage
 	// requests counts this provider's requests to the management cluster by verb.
 	requests     map[string]int

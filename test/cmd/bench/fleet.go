@@ -94,7 +94,7 @@ func (f *fleet) measure(ctx context.Context) (r fleetResult, err error) {
 // phase is the cost of one part of the benchmark.
 type phase struct {
 	took time.Duration
-	// ours and theirs have the CPU time of the phase, and the memory at its end.
+	// ours and theirs hold the CPU time and final memory of this provider and of Cluster API.
 	ours, theirs process.Usage
 	// traffic has the requests and probes of the phase, and the connections and watches at its end.
 	traffic          traffic

@@ -34,7 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers"
 )
 
-// Schedule makes a ScheduledMachine for business hours, and tells whether its Machine is there.
+// Schedule creates a ScheduledMachine for business hours, and reports whether its Machine exists.
 func Schedule(ctx context.Context, cfg *rest.Config) (bool, error) {
 	c, err := client.New(cfg, client.Options{Scheme: controllers.NewScheme()})
 	if err != nil {
@@ -72,7 +72,7 @@ func Schedule(ctx context.Context, cfg *rest.Config) (bool, error) {
 	return sm.Status.Phase == v1alpha1.PhaseActive && sm.Status.NodeRef != nil, nil
 }
 
-// Addon puts Aether into the Clusters that have a label.
+// Addon installs Aether in the Clusters that have a label.
 func Addon(label string) *v1alpha1.AetherAddon {
 	return &v1alpha1.AetherAddon{Spec: v1alpha1.AetherAddonSpec{
 		ClusterSelector: metav1.LabelSelector{MatchLabels: map[string]string{label: ""}},
@@ -95,7 +95,7 @@ func Calendar(w io.Writer, sm *v1alpha1.ScheduledMachine) error {
 	return p.HTML(w)
 }
 
-// Run has the controllers in a manager of the user's own.
+// Run runs the controllers in the user's own manager.
 func Run(ctx context.Context, cfg *rest.Config) error {
 	mgr, err := ctrl.NewManager(cfg, controllers.ManagerOptions("mine", "default", 10*time.Minute))
 	if err != nil {

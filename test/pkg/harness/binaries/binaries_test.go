@@ -39,7 +39,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
-// lines is an output that may be read while it is written.
+// lines is a buffer that is safe for concurrent use.
 type lines struct {
 	mu     sync.Mutex
 	buffer bytes.Buffer
@@ -57,8 +57,7 @@ func (l *lines) String() string {
 	return l.buffer.String()
 }
 
-// tiny is a module with a program that prints what it was stamped with, one that does
-// nothing, and one that does not compile.
+// tiny returns a module with three programs. One prints its version, one does nothing, and one does not compile.
 func tiny(t *testing.T) source {
 	t.Helper()
 	module := t.TempDir()
@@ -113,13 +112,13 @@ func TestEnsureBuildsOnceForConcurrentCallers(t *testing.T) {
 
 	var quiet lines
 	g.Expect(from.ensure(t.Context(), &quiet, []Name{Etcd})).To(Succeed())
-	g.Expect(quiet.String()).To(BeEmpty(), "nothing had to be built")
+	g.Expect(quiet.String()).To(BeEmpty(), "nothing is printed if nothing is built")
 	output, err := exec.Command(from.path(Etcd)).CombinedOutput()
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(string(output)).To(Equal("v1.2.3"))
 	left, err := os.ReadDir(from.target)
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(left).To(HaveLen(3), "the programs and the lock")
+	g.Expect(left).To(HaveLen(3), "only the two programs and the lock file remain")
 }
 
 func TestEnsureRebuildsChangedSources(t *testing.T) {
@@ -129,13 +128,13 @@ func TestEnsureRebuildsChangedSources(t *testing.T) {
 	build := func() os.FileInfo {
 		var out lines
 		g.Expect(from.ensure(t.Context(), &out, []Name{Etcd})).To(Succeed())
-		g.Expect(out.String()).To(BeEmpty(), "it took no time")
+		g.Expect(out.String()).To(BeEmpty(), "a quick build prints no progress")
 		built, err := os.Stat(from.path(Etcd))
 		g.Expect(err).NotTo(HaveOccurred())
 		return built
 	}
 	first := build()
-	g.Expect(os.SameFile(first, build())).To(BeTrue(), "it was up to date")
+	g.Expect(os.SameFile(first, build())).To(BeTrue(), "an up-to-date binary is not replaced")
 	from.ldflags = "-X main.version=v1.2.4"
 	g.Expect(os.SameFile(first, build())).To(BeFalse())
 }
@@ -190,7 +189,7 @@ func TestEnsurePrefersPrebuiltAssets(t *testing.T) {
 	t.Setenv(assetsVariable, assets)
 	held := filepath.Join(assets, "kubectl")
 	g.Expect(os.WriteFile(held, []byte("#!/bin/sh\n"), 0o755)).To(Succeed())
-	// Not a program, so it does not count.
+	// A file that is not executable is ignored.
 	g.Expect(os.WriteFile(filepath.Join(assets, "etcd"), nil, 0o644)).To(Succeed())
 	from := tiny(t)
 	var out lines
@@ -200,7 +199,7 @@ func TestEnsurePrefersPrebuiltAssets(t *testing.T) {
 	g.Expect(out.String()).NotTo(ContainSubstring("kubectl"))
 }
 
-// slowGo puts a "go" in the way that starts a child, says its pid and never ends.
+// slowGo puts a fake "go" on the PATH. It starts a child, records the child's PID and never exits.
 func slowGo(t *testing.T) (childPid func() int) {
 	t.Helper()
 	dir := t.TempDir()

@@ -39,7 +39,7 @@ func TestProgress(t *testing.T) {
 		g.Eventually(p.Done(), timeouts.Unit).Should(BeClosed())
 		return p
 	}
-	// The build was past errors when the other command looked.
+	// The package "errors" was already compiled when go list ran, so the list omits it.
 	all := printed("list", "io\na/b\na/main\n")
 	programs := []string{"a/main"}
 	for text, progress := range map[string]string{

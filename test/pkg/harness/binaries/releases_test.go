@@ -35,7 +35,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// mirror serves files of a release on loopback.
+// mirror serves release files on loopback.
 func mirror(t *testing.T, files map[string][]byte) string {
 	t.Helper()
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -55,7 +55,7 @@ func sumOf(data []byte) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// fetched is what came of the missing programs, and what was said.
+// fetched downloads the missing binaries, and returns their contents and the printed output.
 func fetched(t *testing.T, from releases, missing ...Name) (map[Name]string, string) {
 	t.Helper()
 	from.connect, from.all, from.progressInterval = 10*time.Second, time.Minute, time.Hour

@@ -33,7 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
-// That the manager reconciles, and with the gates that it is given, every suite with Machines shows.
+// Every suite with Machines already shows that the manager reconciles with the given feature gates.
 func TestManagerLifecycleAndStartErrors(t *testing.T) {
 	g := NewWithT(t)
 	cp, err := controlplane.Start(t.Context(), controlplane.Options{Name: "capi"})
@@ -50,9 +50,9 @@ func TestManagerLifecycleAndStartErrors(t *testing.T) {
 	extension := &runtimev1.ExtensionConfig{ObjectMeta: metav1.ObjectMeta{Name: "refused"}, Spec: runtimev1.ExtensionConfigSpec{
 		ClientConfig: runtimev1.ClientConfig{URL: "https://127.0.0.1:1"},
 	}}
-	// The API server takes up new webhooks a moment after they were written.
+	// The API server needs a moment to start using new webhooks.
 	g.Eventually(func() error { return api.Create(t.Context(), extension.DeepCopy(), client.DryRunAll) }, timeouts.Unit, "100ms").
-		Should(MatchError(ContainSubstring("RuntimeSDK")), "by which exp/extension knows the remedy")
+		Should(MatchError(ContainSubstring("RuntimeSDK")), "exp/extension recognizes the error by this word")
 
 	g.Expect(core.Stop()).To(Succeed())
 	g.Expect(syscall.Kill(core.Process().Pid(), 0)).To(MatchError(syscall.ESRCH))

@@ -24,7 +24,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// Who watches sees a write before the one who made it has its answer.
+// A watcher can see a write before the writer gets its response.
 func TestAuditLogTracksPendingWrites(t *testing.T) {
 	g := NewWithT(t)
 	log := newAuditLog("")
@@ -34,10 +34,10 @@ func TestAuditLogTracksPendingWrites(t *testing.T) {
 	}
 	g.Expect(log.hasPendingWrite(time.Now())).To(BeFalse())
 	stage("webhook", "RequestReceived", received.Add(-pendingWriteTimeout))
-	g.Expect(log.hasPendingWrite(time.Now())).To(BeFalse(), "a write that has had no effect for so long is not waited for")
+	g.Expect(log.hasPendingWrite(time.Now())).To(BeFalse(), "a write that has timed out is not awaited")
 	stage("ours", "RequestReceived", received)
 	g.Expect(log.hasPendingWrite(time.Now())).To(BeTrue())
-	g.Expect(log.hasPendingWrite(received.Add(-time.Millisecond))).To(BeFalse(), "what came later is of no interest")
+	g.Expect(log.hasPendingWrite(received.Add(-time.Millisecond))).To(BeFalse(), "a write that arrived later is not awaited")
 	g.Expect(log.filtered(nil)).To(BeEmpty())
 	stage("ours", "ResponseComplete", received)
 	g.Expect(log.hasPendingWrite(time.Now())).To(BeFalse())

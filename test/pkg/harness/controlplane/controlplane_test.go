@@ -46,7 +46,7 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	// Built before any test, so that no test's time contains a build.
+	// Build first, so that the build does not count toward a test's duration.
 	if _, err := binaries.Ensure(context.Background(), os.Stderr,
 		binaries.Etcd, binaries.KubeAPIServer, binaries.KubeControllerManager, binaries.KubeScheduler); err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -89,7 +89,7 @@ func folders(t *testing.T, name string) []string {
 	return found
 }
 
-// What takes a server as it is has one for all: to start one takes seconds.
+// These checks share one control plane, because starting one takes seconds.
 func TestControlPlane(t *testing.T) {
 	out := gbytes.NewBuffer()
 	cp := start(t, controlplane.Options{Name: "one", ControllerManager: true, Scheduler: true, Audit: true, Out: out})
@@ -98,7 +98,7 @@ func TestControlPlane(t *testing.T) {
 	testPodsAreRestricted(t, cp)
 	testAWebhookNeedsNoCABundle(t, cp)
 	testItComesBack(t, cp, out)
-	testAuditHasEveryAnsweredRequest(t, cp) // It stops the server.
+	testAuditHasEveryAnsweredRequest(t, cp) // This stops the API server.
 	testOutage(t, cp)
 	testTwoShareAnEtcdAndLeaveNothing(t, cp)
 }
@@ -106,7 +106,7 @@ func TestControlPlane(t *testing.T) {
 func testItComesBack(t *testing.T, cp *controlplane.ControlPlane, out *gbytes.Buffer) {
 	g := NewWithT(t)
 	before := cp.Pids()
-	g.Expect(syscall.Kill(before[len(before)-2], syscall.SIGKILL)).To(Succeed()) // Etcd is the last.
+	g.Expect(syscall.Kill(before[len(before)-2], syscall.SIGKILL)).To(Succeed()) // The last PID is etcd's.
 	g.Eventually(out, timeouts.Unit).Should(gbytes.Say("Restarting the API server of one: kube-apiserver .* exited: signal: killed"))
 	g.Expect(crds.InstallFiles(t.Context(), cp.Config(), "../../../../config/crd/bases")).To(Succeed(), "InstallFiles waits until the API server responds")
 	g.Expect(cp.Pids()).To(HaveLen(len(before)))
@@ -119,12 +119,12 @@ func testTwoShareAnEtcdAndLeaveNothing(t *testing.T, owner *controlplane.Control
 	g.Expect(err).NotTo(HaveOccurred())
 	nodes, err := clientFor(t, guest.Config()).CoreV1().Nodes().List(t.Context(), metav1.ListOptions{})
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(nodes.Items).To(BeEmpty(), "those that were made are the owner's")
+	g.Expect(nodes.Items).To(BeEmpty(), "a control plane that shares etcd does not see the owner's Nodes")
 
 	crossed := owner.Config()
 	crossed.Host = guest.Config().Host
 	_, err = clientFor(t, crossed).CoreV1().Nodes().List(t.Context(), metav1.ListOptions{})
-	g.Expect(err).To(MatchError(ContainSubstring("certificate")), "each has an authority of its own")
+	g.Expect(err).To(MatchError(ContainSubstring("certificate")), "each control plane has its own CA")
 	_, err = guest.Audit(nil)
 	g.Expect(err).To(MatchError(ContainSubstring("Options.Audit")))
 
@@ -132,14 +132,14 @@ func testTwoShareAnEtcdAndLeaveNothing(t *testing.T, owner *controlplane.Control
 	g.Expect(owners).To(HaveLen(4))
 	g.Expect(folders(t, "one")).NotTo(BeEmpty())
 	g.Expect(owner.Stop()).To(Succeed())
-	for _, pid := range owners[:3] { // Etcd is the last.
+	for _, pid := range owners[:3] { // The last PID is etcd's.
 		g.Expect(alive(pid)).To(BeFalse(), "pid %d", pid)
 	}
 	g.Expect(owner.StartAPIServer(t.Context())).To(MatchError(ContainSubstring("has stopped")))
 	createNode(t, guest.Config(), "of-the-guest")
 	pids := guest.Pids()
 	g.Expect(pids).To(HaveLen(2))
-	cancel() // It ends with its context.
+	cancel() // Canceling the context stops the control plane.
 	for _, pid := range pids {
 		g.Eventually(func() bool { return alive(pid) }, timeouts.Unit).Should(BeFalse(), "pid %d", pid)
 	}
@@ -194,7 +194,7 @@ func testAuditHasEveryAnsweredRequest(t *testing.T, cp *controlplane.ControlPlan
 	g := NewWithT(t)
 	client := clientFor(t, cp.Config())
 	creations := func(e controlplane.AuditEvent) bool {
-		// Events, which the controller manager makes at a time of its own, are named after their Nodes.
+		// Filter by resource, because kube-controller-manager creates Events with the names of their Nodes at any time.
 		return e.Verb == "create" && e.Resource == "nodes" && strings.HasPrefix(e.Name, "each-")
 	}
 	for i := range 50 {
@@ -228,7 +228,7 @@ func testOutage(t *testing.T, cp *controlplane.ControlPlane) {
 	g.Eventually(func() error {
 		_, err := client.CoreV1().ServiceAccounts("later").Get(t.Context(), "default", metav1.GetOptions{})
 		return err
-	}, "60s", "100ms").Should(Succeed(), "the controller manager works on")
+	}, "60s", "100ms").Should(Succeed(), "kube-controller-manager keeps working after the outage")
 }
 
 func testUsersHaveWhatRBACGivesThem(t *testing.T, cp *controlplane.ControlPlane) {

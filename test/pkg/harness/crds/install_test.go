@@ -26,7 +26,7 @@ import (
 	clienttesting "k8s.io/client-go/testing"
 )
 
-// That what is installed can be used at once, and updated, all suites on API servers show.
+// Every suite on API servers already shows that installed CRDs are usable at once, and can be updated.
 func TestInstallFailsFastOnCRDNameConflict(t *testing.T) {
 	there := &apiextensionsv1.CustomResourceDefinition{}
 	there.Status.Conditions = []apiextensionsv1.CustomResourceDefinitionCondition{{Type: apiextensionsv1.NamesAccepted, Status: apiextensionsv1.ConditionFalse}}

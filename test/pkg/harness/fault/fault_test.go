@@ -36,8 +36,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
-// start puts a proxy before an upstream that tells whose patches have arrived, and what they said. That
-// watches and all else pass between a manager and an API server, the suites show by working.
+// start starts a proxy in front of a server that reports the credentials, user agent and body of each patch. The suites cover
+// watches and other requests.
 func start(t *testing.T) (proxy *fault.Proxy, upstream *httptest.Server, arrived <-chan string) {
 	t.Helper()
 	patches := make(chan string, 10)
@@ -71,18 +71,18 @@ func TestProxyActions(t *testing.T) {
 		told            OmegaMatcher
 		done            int
 	}{
-		"passed":          {fault.Pass, fault.Pass, Succeed(), 1},
-		"request dropped": {fault.Drop, fault.Pass, cut, 0},
-		"answer dropped":  {fault.Pass, fault.Drop, cut, 1},
-		"request failed":  {fault.Fail(http.StatusConflict), fault.Pass, conflict, 0},
-		"answer failed":   {fault.Pass, fault.Fail(http.StatusConflict), conflict, 1},
+		"passed":           {fault.Pass, fault.Pass, Succeed(), 1},
+		"request dropped":  {fault.Drop, fault.Pass, cut, 0},
+		"response dropped": {fault.Pass, fault.Drop, cut, 1},
+		"request failed":   {fault.Fail(http.StatusConflict), fault.Pass, conflict, 0},
+		"response failed":  {fault.Pass, fault.Fail(http.StatusConflict), conflict, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			proxy, _, arrived := start(t)
 			removeRequest := proxy.OnRequest(func(*http.Request) fault.Action { return row.request })
 			removeAnswer := proxy.OnResponse(func(*http.Request, int) fault.Action { return row.answer })
-			// Later hooks overrule nothing by passing, and each reads the whole body.
+			// A later hook's Pass does not override an earlier action, and each hook can read the whole body.
 			seen := make(chan string, 10)
 			proxy.OnRequest(func(r *http.Request) fault.Action {
 				seen <- body(r)
@@ -93,7 +93,7 @@ func TestProxyActions(t *testing.T) {
 				return fault.Pass
 			})
 			g.Expect(patch(t.Context(), proxy.Config(), "a")).To(row.told)
-			g.Expect(arrived).To(HaveLen(row.done), "nobody repeats a patch")
+			g.Expect(arrived).To(HaveLen(row.done), "the patch must not be repeated")
 			g.Expect(seen).To(Receive(Equal("{}")))
 			if row.done > 0 {
 				g.Expect(seen).To(Receive(Equal("{} answered 200, 1 done")))
@@ -127,7 +127,7 @@ func TestProxyHoldsUntilReleasedOrClosed(t *testing.T) {
 		go func() { done <- patch(t.Context(), proxy.Config(), node) }()
 		<-asked
 	}
-	g.Expect(patch(t.Context(), proxy.Config(), "other")).To(Succeed(), "other requests go on")
+	g.Expect(patch(t.Context(), proxy.Config(), "other")).To(Succeed(), "other requests are not held")
 	g.Expect(arrived).To(HaveLen(1))
 	close(release)
 	g.Eventually(done, timeouts.Unit).Should(Receive(BeNil()))

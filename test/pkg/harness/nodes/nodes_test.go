@@ -59,7 +59,7 @@ func TestNodeLifecycle(t *testing.T) {
 	_, err := n.Run(t.Context(), "touch", "/run/lost", "/etc/kept", "/opt/kept", "/var/lib/kept")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(n.Path("/run/lost")).To(BeAnExistingFile())
-	// What a kubelet makes elsewhere would stay on the machine.
+	// Files that the kubelet creates in other directories would stay on the host.
 	g.Expect(n.Path("/var/lib/kubelet/volume-plugins")).To(BeADirectory())
 	g.Expect(n.Run(t.Context(), "bash", "-c", "cat /proc/$(pidof kubelet)/environ")).To(ContainSubstring("TMPDIR=/run\x00"))
 	brief, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
@@ -78,11 +78,11 @@ func TestNodeLifecycle(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(n.Path("/run/lost")).NotTo(BeAnExistingFile())
 	for _, dir := range []string{"/etc", "/opt", "/var/lib"} {
-		g.Expect(filepath.Join(dir, "kept")).NotTo(BeAnExistingFile(), "the machine has its own")
+		g.Expect(filepath.Join(dir, "kept")).NotTo(BeAnExistingFile(), "the node must not write to the host's directories")
 	}
 
-	g.Expect(broken).NotTo(Receive(), "a reboot is no fault")
-	_, _ = n.Run(t.Context(), "bash", "-c", "kill -9 $(pidof kubelet)") // It may end with the node.
+	g.Expect(broken).NotTo(Receive(), "a reboot is not an unexpected exit")
+	_, _ = n.Run(t.Context(), "bash", "-c", "kill -9 $(pidof kubelet)") // The command can fail, because it exits with the node.
 	g.Eventually(broken).Should(Receive(MatchError(ContainSubstring("a node daemon exited"))))
 	g.Expect(n.Crash()).To(Succeed())
 	_, err = n.Run(t.Context(), "true")
@@ -90,20 +90,20 @@ func TestNodeLifecycle(t *testing.T) {
 	g.Expect(n.Disconnect(t.Context())).NotTo(Succeed())
 }
 
-// testPodsReach puts a second node beside one whose pod runs.
+// testPodsReach starts a second node, and checks the connections from its Pod and from the Pod on one.
 func testPodsReach(t *testing.T, one *nodes.Node) {
 	g := newGomega(t)
 	registry, err := images.Serve(t.Context(), network.Address(), built)
 	g.Expect(err).NotTo(HaveOccurred())
 	t.Cleanup(func() { g.Expect(registry.Close()).To(Succeed()) })
 	two := start(t, "two", func(o *nodes.Options) {
-		o.Images = nil // Not even the sandbox is there: all is pulled.
+		o.Images = nil // Preload nothing, so that even the sandbox image is pulled.
 		o.Registries = map[string]string{images.Host: registry.URL()}
 	})
 	g.Eventually(readiness(t, "two")).Should(Equal("True"))
 	createPod(t, "two")
 	g.Eventually(pod(t, "two")).Should(Equal("ready after 0 restarts"))
-	// connect has the pod of a node connect to somewhere.
+	// connect makes a node's Pod connect to an address.
 	connect := func(n *nodes.Node, to string) func() (string, error) {
 		return func() (string, error) {
 			return n.Run(t.Context(), "bash", "-c", fmt.Sprintf(
@@ -118,7 +118,7 @@ func testPodsReach(t *testing.T, one *nodes.Node) {
 		} {
 			g.Eventually(connect(n, to)).Should(ContainSubstring("connected to"), "from node %s to %s", n.Name(), what)
 			conn, err := n.Dial(t.Context(), "tcp", to)
-			g.Expect(err).NotTo(HaveOccurred(), "from this machine, as if on node %s, to %s", n.Name(), what)
+			g.Expect(err).NotTo(HaveOccurred(), "from this host, through the network of node %s, to %s", n.Name(), what)
 			g.Expect(conn.Close()).To(Succeed())
 		}
 	}
@@ -140,9 +140,9 @@ func TestNewNetworkRemovesLeftovers(t *testing.T) {
 	g := newGomega(t)
 	hierarchy := "/sys/fs/cgroup"
 	if _, err := os.Stat(hierarchy + "/cgroup.procs"); err != nil {
-		hierarchy += "/memory" // Version 1.
+		hierarchy += "/memory" // cgroup v1
 	}
-	// Not the number that the next network gets.
+	// Use a number that the next network will not claim.
 	left := filepath.Join(hierarchy, "5spot-harness-99", "node", "kubepods")
 	g.Expect(os.MkdirAll(left, 0o755)).To(Succeed())
 	addLink(t, "5spot99", "type", "bridge")

@@ -85,7 +85,7 @@ func run(m *testing.M) (code int, err error) {
 	if client, err = kubernetes.NewForConfig(plane.Config()); err != nil {
 		return 1, err
 	}
-	// Tests do not hear of a Ctrl-C, and would end with nothing tidied up.
+	// Handle Ctrl-C here, because the tests would otherwise exit without cleaning up.
 	defer context.AfterFunc(ctx, func() {
 		fmt.Fprintln(os.Stderr, "interrupted", errors.Join(plane.Stop(), network.Close(), work.Close()))
 		os.Exit(1)
@@ -93,7 +93,7 @@ func run(m *testing.M) (code int, err error) {
 	return m.Run(), nil
 }
 
-// start makes a node and removes it, with its Node, after the test.
+// start starts a node, and deletes it and its Node object after the test.
 func start(t *testing.T, name string, changes ...func(*nodes.Options)) *nodes.Node {
 	t.Helper()
 	options := nodes.Options{
@@ -133,7 +133,7 @@ func newGomega(t *testing.T) *WithT {
 	return g
 }
 
-// readiness is the status of a Node's condition Ready, or why there is none.
+// readiness returns the status of a Node's Ready condition, or why it has none.
 func readiness(t *testing.T, name string) func() string {
 	return func() string {
 		node, err := client.CoreV1().Nodes().Get(t.Context(), name, metav1.GetOptions{})
@@ -158,7 +158,7 @@ func node(t *testing.T, name string) *corev1.Node {
 	return n
 }
 
-// createPod makes a pod that serves HTTP, on the node of its name.
+// createPod creates a Pod that serves HTTP on the node with the same name.
 func createPod(t *testing.T, name string) {
 	t.Helper()
 	pod := &corev1.Pod{
@@ -174,7 +174,7 @@ func createPod(t *testing.T, name string) {
 	}
 }
 
-// pod says how a pod fares, and how often it was started again.
+// pod returns a summary of a Pod's status and its restart count.
 func pod(t *testing.T, name string) func() string {
 	return func() string {
 		p, err := client.CoreV1().Pods(metav1.NamespaceDefault).Get(t.Context(), name, metav1.GetOptions{})

@@ -35,7 +35,7 @@ func TestReserveIsExclusive(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(Release(port)).To(Succeed())
 	_, err = hold(port.Number())
-	g.Expect(err).To(MatchError(syscall.EADDRINUSE), "a server is there")
+	g.Expect(err).To(MatchError(syscall.EADDRINUSE), "a server is listening on the port")
 	g.Expect(listener.Close()).To(Succeed())
 
 	release, err := hold(port.Number())

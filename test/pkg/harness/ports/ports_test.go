@@ -32,7 +32,7 @@ func TestReserveLetsAServerListen(t *testing.T) {
 	numbers := map[int]bool{}
 	for _, port := range reserved {
 		numbers[port.Number()] = true
-		// Twice, as over an outage: the reservation outlives the server.
+		// Listen twice, as around an outage, because the reservation must outlive the server.
 		for range 2 {
 			_, err := net.Dial("tcp4", port.Address())
 			g.Expect(err).To(MatchError(ContainSubstring("connection refused")))

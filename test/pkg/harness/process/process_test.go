@@ -70,11 +70,11 @@ func TestStopSendsSIGTERMFirst(t *testing.T) {
 	g.Expect(p.Err()).NotTo(HaveOccurred())
 	g.Expect(p.Stop()).To(Succeed())
 	g.Expect(p.Done()).To(BeClosed())
-	g.Expect(p.Err()).NotTo(HaveOccurred(), "it was stopped, so its exit code is no error")
+	g.Expect(p.Err()).NotTo(HaveOccurred(), "the exit code of a stopped process is not an error")
 	g.Expect(p.LogTail()).To(ContainSubstring("asked"))
 	g.Expect(alive(p.Pid())).To(BeFalse())
 	g.Expect(p.Stop()).To(Succeed(), "stopping again")
-	g.Expect(p.Kill()).To(Succeed(), "killing what is gone")
+	g.Expect(p.Kill()).To(Succeed(), "killing a process that has exited")
 }
 
 func TestStopKillsAfterTheTimeout(t *testing.T) {
@@ -118,7 +118,7 @@ func TestErrExplainsAnUnexpectedExit(t *testing.T) {
 	g.Expect(p.Err()).To(MatchError(And(ContainSubstring("script (pid "), ContainSubstring("exit status 7"), HaveSuffix("last words"))))
 	tail := p.LogTail()
 	g.Expect(len(tail)).To(BeNumerically("<=", 4<<10))
-	g.Expect(tail).To(HavePrefix("line "), "it begins with a whole line")
+	g.Expect(tail).To(HavePrefix("line "), "the tail begins with a whole line")
 
 	dead := start(t, t.Context(), `echo well; echo "fatal error: concurrent map writes"; i=0; while [ $i -lt 2000 ]; do echo "goroutine $i"; i=$((i+1)); done; exit 2`)
 	g.Eventually(dead.Done(), timeouts.Unit).Should(BeClosed())
@@ -153,8 +153,7 @@ func TestStartSetsEnvironmentDirectoryAndLog(t *testing.T) {
 	g.Expect(string(data)).To(Equal("first in " + dir + "\nsecond in " + dir + "\n"))
 }
 
-// TestChildrenOutliveThreads: a child is killed when the thread that forked it ends,
-// so it must not have been forked from the thread of whoever called Start.
+// The kernel kills a child when the thread that forked it exits, so Start must not fork from its caller's thread.
 func TestChildrenOutliveThreads(t *testing.T) {
 	g := NewWithT(t)
 	var mu sync.Mutex
@@ -189,7 +188,7 @@ func TestChildrenOutliveThreads(t *testing.T) {
 	}, "500ms", "50ms").Should(Equal(len(children)))
 }
 
-// TestProcessGroupIsKilled: only the child asks for a signal, its own children did not.
+// Only the direct child has a parent-death signal. Its own children must be killed through the process group.
 func TestProcessGroupIsKilled(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Log("children have no process group of their own on", runtime.GOOS)
@@ -197,7 +196,7 @@ func TestProcessGroupIsKilled(t *testing.T) {
 	}
 	for _, row := range []struct{ name, script string }{
 		{"stopped", `sleep 1000 & echo "grandchild $!."; wait`},
-		{"ended by itself", `sleep 1000 & echo "grandchild $!."`},
+		{"exited by itself", `sleep 1000 & echo "grandchild $!."`},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -211,8 +210,7 @@ func TestProcessGroupIsKilled(t *testing.T) {
 	}
 }
 
-// running tells whether pid is there and no zombie: an orphan is reaped by whoever
-// adopted it, in its own time.
+// running reports whether the process exists and is not a zombie. An orphan can stay a zombie for a while.
 func running(pid int) bool {
 	data, err := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/stat")
 	if err != nil {

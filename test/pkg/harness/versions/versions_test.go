@@ -38,7 +38,7 @@ func TestWatchResumesOrReportsAnError(t *testing.T) {
 	node := func(version string) *corev1.Node {
 		return &corev1.Node{ObjectMeta: metav1.ObjectMeta{ResourceVersion: version}}
 	}
-	// The server ends each watch after one event: that which follows the version asked for.
+	// The server ends each watch after one event, the one that follows the requested version.
 	next := map[string]watch.Event{
 		"2": {Type: watch.Modified, Object: node("3")},
 		"3": {Type: watch.Deleted, Object: node("4")},

@@ -56,7 +56,7 @@ func TestNewRemovesAbandonedDirectories(t *testing.T) {
 
 	next, err := workdir.New("next")
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(living.Path()).To(BeADirectory(), "its owner lives")
+	g.Expect(living.Path()).To(BeADirectory(), "a directory whose owner is running is kept")
 	g.Expect(foreign).To(BeADirectory())
 	g.Expect(living.Close()).To(Succeed())
 	g.Expect(next.Close()).To(Succeed())

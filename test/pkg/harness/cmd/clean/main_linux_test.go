@@ -66,6 +66,6 @@ func TestInUseDetectsAClaimedNetwork(t *testing.T) {
 	for _, path := range named {
 		g.Expect(inUse(path)).To(BeTrue(), path)
 	}
-	g.Expect(inUse("/sys/class/net/5spot9")).To(BeFalse(), "another number")
+	g.Expect(inUse("/sys/class/net/5spot9")).To(BeFalse(), "an unclaimed network number is not in use")
 	g.Expect(claim.Close()).To(Succeed())
 }

@@ -37,7 +37,7 @@ func TestLinkOnceRelinksOnlyChangedBinaries(t *testing.T) {
 		"m_test.go": {Data: []byte(`package m; import ("testing"; "m/word"); func Test(t *testing.T) { t.Log(word.Say()) }`)},
 		"word/w.go": {},
 	})).To(Succeed())
-	// test runs a test that says what a package which it imports has it say.
+	// test runs go test with linkonce on a module whose test prints word, and returns the output.
 	test := func(folder, word string, flags ...string) string {
 		g.Expect(os.WriteFile(filepath.Join(dir, "word", "w.go"), []byte("package word\n//go:noinline\nfunc Say() string { return "+word+" }"), 0o644)).To(Succeed())
 		said, _ := exec.Command("go", append([]string{"-C", dir, "test", "-v", "-count=1", "-vet=off", "-toolexec", tool + " " + folder}, flags...)...).CombinedOutput()
@@ -54,11 +54,11 @@ func TestLinkOnceRelinksOnlyChangedBinaries(t *testing.T) {
 	g.Expect(test(kept, `"first"`)).To(ContainSubstring("first"))
 	linked := program().ModTime()
 	g.Expect(test(kept, `"first"`)).To(ContainSubstring("first"))
-	g.Expect(program().ModTime()).To(Equal(linked), "it was linked again")
+	g.Expect(program().ModTime()).To(Equal(linked), "the cached binary must be reused")
 	g.Expect(test(kept, `"second"`)).To(ContainSubstring("second"))
 	g.Expect(program().ModTime()).NotTo(Equal(linked))
 	g.Expect(test(kept, `"second"`, "-ldflags=-X=m.version=v1")).To(ContainSubstring("second"))
-	g.Expect(filepath.Glob(filepath.Join(kept, "*", "*", "*"))).To(HaveLen(2), "one of another version takes the place of none")
+	g.Expect(filepath.Glob(filepath.Join(kept, "*", "*", "*"))).To(HaveLen(2), "a build with other linker flags is cached separately")
 	g.Expect(test(kept, `third`)).To(And(ContainSubstring("undefined: third"), ContainSubstring("[build failed]")))
-	g.Expect(test(filepath.Join(dir, "go.mod"), `"fourth"`)).To(ContainSubstring("fourth"), "where nothing can be kept")
+	g.Expect(test(filepath.Join(dir, "go.mod"), `"fourth"`)).To(ContainSubstring("fourth"), "linking works even if the cache is not writable")
 }
