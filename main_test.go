@@ -54,8 +54,8 @@ func TestFlagsMatchReference(t *testing.T) {
 	NewWithT(t).Expect(doctest.CheckFlags("manager", fs)).To(Succeed())
 }
 
-// A manager that does not know one of its arguments does not start, and one that listens elsewhere is
-// never Ready. And the package repeats the defaults of what its variables set.
+// The manager does not start with an unknown argument, and is never Ready if its probes use another port. The defaults of the
+// clusterctl variables must also equal those of the flags.
 func TestDeploymentMatchesManagerFlagsAndPorts(t *testing.T) {
 	g := NewWithT(t)
 	data, err := os.ReadFile("config/manager/manager.yaml")
@@ -70,7 +70,7 @@ func TestDeploymentMatchesManagerFlagsAndPorts(t *testing.T) {
 			variables++
 			name, value := parts[1], parts[2]
 			arg = "--" + name + "=" + value
-			if f := fs.Lookup(name); f != nil && name != "v" && name != "feature-gates" { // main sets the one, and no gate is the other's default.
+			if f := fs.Lookup(name); f != nil && name != "v" && name != "feature-gates" { // main sets -v, and the default of feature-gates is empty.
 				g.Expect(value).To(Equal(f.DefValue), "--%s", name)
 			}
 		}
@@ -91,10 +91,10 @@ func TestManagerAcceptsTheProfilingFlagsOfClusterAPI(t *testing.T) {
 
 func TestManagerTrustsBundledCAsIfSystemHasNone(t *testing.T) {
 	if runtime.GOOS != "linux" {
-		t.Skip("other systems are asked, not read")
+		t.Skip("only Linux reads the system's CAs from files")
 	}
 	g, nowhere := NewWithT(t), "/nowhere"
-	// Go reads the system's authorities once, when a program starts: so this one is started again.
+	// Go loads the system's CAs only once per process, so the test runs itself again.
 	if os.Getenv("SSL_CERT_DIR") == nowhere {
 		for root := range bundle.Roots() {
 			authority, err := x509.ParseCertificate(root.Certificate)

@@ -78,6 +78,6 @@ func TestPrinterColumnsBeginWithTheVerdictAndEndWithTheAge(t *testing.T) {
 		}
 		facts := slices.DeleteFunc(headings, identifiesObject)
 		g.Expect(facts[:2]).To(HaveExactElements("Severity", "Verdict"), kind)
-		g.Expect(facts).NotTo(ContainElement(BeElementOf("Ready", "Reason", "State", "Because")), "%s has a second answer", kind)
+		g.Expect(facts).NotTo(ContainElement(BeElementOf("Ready", "Reason", "State", "Because")), "%s has a column that repeats the verdict", kind)
 	}
 }

@@ -41,7 +41,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/crds"
 )
 
-// render is what `kustomize build config/default` gives.
+// render returns the output of `kustomize build config/default`.
 func render(g Gomega) (resmap.ResMap, []*unstructured.Unstructured) {
 	rendered, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), "default")
 	g.Expect(err).NotTo(HaveOccurred())
@@ -67,7 +67,7 @@ func TestComponentsHaveTheNamesAndLabelsThatClusterctlExpects(t *testing.T) {
 		case "Namespace":
 			g.Expect(object.GetName()).To(Equal(config.Namespace))
 		case "CustomResourceDefinition":
-			// Its name is its group's and plural's.
+			// A CRD has no prefix, because its name must be its plural and its group.
 			g.Expect(object.GetLabels()).To(And(
 				HaveKeyWithValue("cluster.x-k8s.io/v1beta2", "v1alpha1"),
 				HaveKeyWithValue("clusterctl.cluster.x-k8s.io", "")), id)
@@ -75,7 +75,7 @@ func TestComponentsHaveTheNamesAndLabelsThatClusterctlExpects(t *testing.T) {
 			g.Expect(object.GetNamespace()).To(BeEmpty(), id)
 			g.Expect(object.GetName()).To(HavePrefix(config.Namespace+"-"), id)
 		default:
-			t.Errorf("%s: is it cluster-scoped? Say so here", id)
+			t.Errorf("%s: add this kind to the namespaced or the cluster-scoped list", id)
 		}
 	}
 }
@@ -106,7 +106,7 @@ func TestPrinterColumnsReferToExistingFields(t *testing.T) {
 	g.Expect(columns).To(BeNumerically(">", 0))
 }
 
-// element is the part of a JSONPath that chooses one of a list.
+// element matches an index or filter in a JSONPath.
 var element = regexp.MustCompile(`\[[^]]*\]`)
 
 func TestComponentsReferenceOnlyExistingObjects(t *testing.T) {
@@ -122,7 +122,7 @@ func TestComponentsReferenceOnlyExistingObjects(t *testing.T) {
 	var references int
 	refer := func(from *unstructured.Unstructured, kind, name string) {
 		references++
-		g.Expect(defined).To(HaveKey(kind+"/"+name), "%s %s refers to it", from.GetKind(), from.GetName())
+		g.Expect(defined).To(HaveKey(kind+"/"+name), "%s %s refers to a missing object", from.GetKind(), from.GetName())
 	}
 	for _, object := range objects {
 		if name, ok, _ := unstructured.NestedString(object.Object, "roleRef", "name"); ok {
@@ -220,7 +220,7 @@ func TestManagerMeetsClusterctlContractAndRestrictedPodSecurity(t *testing.T) {
 func TestExtensionCAStaysTrustedAcrossRenewals(t *testing.T) {
 	g := NewWithT(t)
 	_, objects := render(g)
-	// spec is that of the object of a kind that has a value at a path.
+	// spec returns the spec of the object of a kind that has the value at the path.
 	spec := func(kind, value string, path ...string) map[string]any {
 		at := slices.IndexFunc(objects, func(o *unstructured.Unstructured) bool {
 			found, _, _ := unstructured.NestedString(o.Object, path...)
@@ -239,8 +239,7 @@ func TestExtensionCAStaysTrustedAcrossRenewals(t *testing.T) {
 	g.Expect(lasts.Hours()).To(BeNumerically(">=", 5*365*24))
 }
 
-// clusterctl substitutes variables in the whole file, the regular expressions of the
-// rules included.
+// clusterctl substitutes variables in the whole file, including the regular expressions of the rules.
 func TestComponentsSurviveClusterctlVariableSubstitution(t *testing.T) {
 	g := NewWithT(t)
 	rendered, _ := render(g)

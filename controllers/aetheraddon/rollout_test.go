@@ -29,7 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
-// pick tells which Clusters are begun of those at these places.
+// pick returns the indexes of the Clusters that selectBatch chooses, given their states.
 func pick(places []rolloutState, maxClusters int) (picked []int) {
 	all := make([]*member, len(places))
 	for i, p := range places {
@@ -81,8 +81,7 @@ func TestNewMemberSkipsAnUnsupportedCluster(t *testing.T) {
 	g.Expect(m.unavailableCause).To(Equal("Aether needs Kubernetes 1.30 or later"))
 }
 
-// A fleet lives through changes that succeed or fail, Clusters that go away and come back,
-// and budgets that are edited.
+// Changes succeed or fail, Clusters become unreachable and recover, and maxClusters is edited, in random order.
 func TestSelectBatchNeverExceedsMaxClusters(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
 		fleet := make([]rolloutState, rapid.IntRange(0, 20).Draw(t, "clusters"))
@@ -103,18 +102,18 @@ func TestSelectBatchNeverExceedsMaxClusters(t *testing.T) {
 			picked := pick(fleet, maxClusters)
 			for _, i := range picked {
 				if fleet[i] != stateAwaitingUpdate && fleet[i] != stateSuperseded && fleet[i] != stateAwaitingRemoval {
-					t.Fatalf("a Cluster was begun at %v", fleet[i])
+					t.Fatalf("selected a Cluster in state %v", fleet[i])
 				}
 				if fleet[i] == stateAwaitingRemoval && slices.Contains(fleet, stateAwaitingUpdate) {
-					t.Fatalf("Aether is removed before others have theirs: %v", fleet)
+					t.Fatalf("an uninstall started before all updates: %v", fleet)
 				}
 				fleet[i] = stateInProgress
 			}
 			if now := middle(); now > max(before, maxClusters) {
-				t.Fatalf("%d were in the middle, now %d, of at most %d", before, now, maxClusters)
+				t.Fatalf("the changes in progress rose from %d to %d, and the limit is %d", before, now, maxClusters)
 			}
 			if middle() < maxClusters && (slices.Contains(fleet, stateAwaitingUpdate) || slices.Contains(fleet, stateAwaitingRemoval)) {
-				t.Fatalf("a place is free and a Cluster has its turn: %v", fleet)
+				t.Fatalf("a slot is free although a Cluster is waiting: %v", fleet)
 			}
 			return len(picked)
 		}
@@ -153,7 +152,7 @@ func TestSelectBatchNeverExceedsMaxClusters(t *testing.T) {
 			},
 			"another budget": func(t *rapid.T) { maxClusters = rapid.IntRange(1, 5).Draw(t, "most") },
 		})
-		// Where every change succeeds, all have it in the end.
+		// If every change succeeds, all Clusters end up updated.
 		for i, p := range fleet {
 			if p == stateUnavailable {
 				fleet[i] = stateAwaitingUpdate

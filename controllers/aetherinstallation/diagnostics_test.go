@@ -36,7 +36,7 @@ import (
 
 var noon = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 
-// agentOn is an agent's Pod that has not been Ready since noon.
+// agentOn returns an agent Pod that has not been Ready since noon.
 func agentOn(node string, containers ...corev1.ContainerStatus) corev1.Pod {
 	return corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Name: "aether-agent-" + strings.Repeat(node[len(node)-1:], 5), CreationTimestamp: metav1.NewTime(noon.Add(-time.Hour))},
@@ -154,7 +154,7 @@ func TestListWarningsFiltersEventsOnTheServer(t *testing.T) {
 	g.Expect(slices.Sorted(maps.Keys(warnings))).To(Equal([]string{"agent", "agents", "guard"}))
 }
 
-// TestExplainPodsIsStable: every change of the message causes a status write and another reconcile.
+// Every change of the message causes a status write and another reconcile.
 func TestExplainPodsIsStable(t *testing.T) {
 	g := NewWithT(t)
 	var pods []corev1.Pod

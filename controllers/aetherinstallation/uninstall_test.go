@@ -37,10 +37,10 @@ func TestUninstallAfterFailedUpdateReplacesAgentsGradually(t *testing.T) {
 	uninstall, err := renderer.Uninstall(v1alpha1.AetherSpec{Images: v1alpha1.AetherImages{Agent: wanted}})
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	for name, row := range map[string]struct {
-		// present is the image that was applied last, and updated on how many of 40 nodes it is.
+		// present is the last applied image, and updated is the number of the 40 Nodes that run it.
 		present string
 		updated int32
-		// ready says of each image that agents have whether one of them is Ready.
+		// ready holds, for each image that agents run, whether one of those agents is Ready.
 		ready   map[string]bool
 		untried bool
 		image   string
@@ -77,7 +77,7 @@ func TestUninstallAfterFailedUpdateReplacesAgentsGradually(t *testing.T) {
 			ds := asTyped[appsv1.DaemonSet](adjusted).Spec
 			g.Expect([]string{ds.Template.Spec.InitContainers[0].Image, ds.Template.Spec.Containers[0].Image}).To(HaveEach(row.image))
 			g.Expect(ds.UpdateStrategy.RollingUpdate.MaxUnavailable.String()).To(Equal(row.atOnce), "three nodes are down")
-			g.Expect(findAgents(uninstall).Spec.Template.Spec.Containers[0].Image).To(Equal(wanted), "they are shared")
+			g.Expect(findAgents(uninstall).Spec.Template.Spec.Containers[0].Image).To(Equal(wanted), "the shared manifests must not be modified")
 		})
 	}
 }

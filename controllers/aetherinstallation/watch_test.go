@@ -41,14 +41,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
-// cluster is a workload cluster with nothing of ours but agents, and the ClusterCache's connection to it.
+// cluster is a fake workload cluster that has only the agent DaemonSet, and a ClusterCache that connects to it.
 type cluster struct {
 	clustercache.ClusterCache
 	connection atomic.Pointer[rest.Config]
-	// agents is what a list brings, and events what the watch of them tells then.
+	// agents is the response to a list, and events feeds the watch that follows it.
 	agents atomic.Value
 	events chan string
-	// watches are those that are open.
+	// watches counts the open watches.
 	watches atomic.Int32
 }
 
@@ -80,7 +80,7 @@ func (c *cluster) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// started is a controller that runs.
+// started is a fake controller that is already running.
 type started struct {
 	controller.Controller
 	ctx   context.Context
@@ -91,7 +91,7 @@ func (c started) Watch(s source.Source) error { return s.Start(c.ctx, c.queue) }
 
 var key = client.ObjectKey{Namespace: "default", Name: "prod"}
 
-// start starts a workload cluster. What it returns connects to it anew.
+// start starts a fake workload cluster. Each call of connect makes a new connection to it.
 func start(t *testing.T) (g *WithT, r *Reconciler, there *cluster, state *clusterState, connect func() *watchCache) {
 	g, there = NewWithT(t), &cluster{events: make(chan string)}
 	g.SetDefaultEventuallyTimeout(timeouts.Unit)
@@ -113,13 +113,13 @@ func start(t *testing.T) (g *WithT, r *Reconciler, there *cluster, state *cluste
 	}
 }
 
-// broken is how the API server ends a watch that is to begin anew.
+// broken is the event with which the API server ends an expired watch.
 const broken = `{"type": "ERROR", "object": {"kind": "Status", "code": 410}}`
 
 func TestWatchCacheFollowsAPIServer(t *testing.T) {
 	g, _, there, _, connect := start(t)
 	agents := func(source string) string {
-		// The API server sorts ports as numbers. What went through a map is sorted as text.
+		// The API server sorts these ports as numbers, but a round trip through a map sorts them as text.
 		return fmt.Sprintf(`{"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"namespace": %q, "name": %q, "uid": "1", "annotations": {%q: %q}, `+
 			`"managedFields": [{"manager": %q, "operation": "Apply", "fieldsV1": {"k:{\"containerPort\":9090}": {}, "k:{\"containerPort\":10080}": {}}}]}}`,
 			agent.Namespace, agent.Name, v1alpha1.SourceHashAnnotation, source, v1alpha1.AetherFieldManager)

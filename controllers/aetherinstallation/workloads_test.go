@@ -46,7 +46,7 @@ func TestFewNodesMissingAllowsOneNodeOrTenPercent(t *testing.T) {
 	}
 	ds := &appsv1.DaemonSet{Status: appsv1.DaemonSetStatus{DesiredNumberScheduled: 2, UpdatedNumberScheduled: 1, NumberAvailable: 1}}
 	ds.Generation = 2
-	NewWithT(t).Expect(fewNodesMissing(ds)).To(BeFalse(), "Kubernetes has not acted upon it yet")
+	NewWithT(t).Expect(fewNodesMissing(ds)).To(BeFalse(), "the DaemonSet controller has not observed this generation yet")
 }
 
 func TestDeploymentProblemDoesNotCountOldPods(t *testing.T) {

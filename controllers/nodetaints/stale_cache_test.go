@@ -82,7 +82,7 @@ func TestIsShuttingDownCallsDeprecatedLeaving(t *testing.T) {
 			return says && sm == objects.ScheduledMachine && machine == objects.Machine
 		}}
 		if r.isShuttingDown(objects) != says {
-			t.Errorf("it said %t, and was not heard", says)
+			t.Errorf("the callback returned %t, but isShuttingDown disagrees", says)
 		}
 	}
 }

@@ -39,7 +39,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/ports"
 )
 
-// unfilled is the cache of a manager that waits for an API server, until the test ends.
+// unfilled is a cache that does not sync until the test ends, as if the API server were unreachable.
 type unfilled struct {
 	cache.Cache
 	end <-chan struct{}
@@ -55,8 +55,8 @@ func (u unfilled) WaitForCacheSync(context.Context) bool {
 	return true
 }
 
-// Cluster API's manager ends if the extension does not answer soon, and our caches may need that
-// manager. While nobody answers, only the variables may stop a Cluster.
+// Cluster API's manager exits unless the extension answers soon, and this manager's caches can depend on Cluster API. While the
+// extension is down, only the discovery of variables may block a Cluster.
 func TestSetupDoesNotBlockClusterAPI(t *testing.T) {
 	g, dir := NewWithT(t), t.TempDir()
 	ca, err := pki.NewCA("extension")
@@ -97,7 +97,7 @@ func TestSetupDoesNotBlockClusterAPI(t *testing.T) {
 		ignored := handler.FailurePolicy != nil && *handler.FailurePolicy == runtimehooksv1.FailurePolicyIgnore
 		stopping[handler.Name] = !ignored
 		if ignored {
-			// Cluster API waits for as long at each look at each Cluster.
+			// Cluster API can wait this long in each reconcile of each Cluster.
 			g.Expect(handler.TimeoutSeconds).To(HaveValue(BeNumerically("<=", 3)), handler.Name)
 		}
 	}

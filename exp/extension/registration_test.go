@@ -86,7 +86,7 @@ func TestRegisterWaitsForTheServerAndFollowsTheCA(t *testing.T) {
 			return applied
 		}
 
-		g.Expect(after(certificateTimeout+soon)).To(BeEmpty(), "Cluster API's manager would wait for an answer")
+		g.Expect(after(certificateTimeout+soon)).To(BeEmpty(), "an extension that cannot answer must not be registered")
 		g.Expect(events.Events).To(Receive(And(
 			HavePrefix("Warning RuntimeExtensionCertificateMissing"), ContainSubstring("Secret caap5spot-system/caap5spot-webhook-service-cert"))))
 		answers = nil
@@ -99,12 +99,12 @@ func TestRegisterWaitsForTheServerAndFollowsTheCA(t *testing.T) {
 		g.Expect(after(soon)).To(HaveLen(2))
 		g.Expect(applied[1].Spec.ClientConfig.CABundle).To(BeEquivalentTo("second, as after an upgrade"))
 
-		// As test/pkg/harness/capi has it from Cluster API.
+		// test/pkg/harness/capi checks that Cluster API returns this error.
 		refuses = errors.New("spec: Forbidden: can be set only if the RuntimeSDK feature flag is enabled")
 		g.Expect(after(resyncInterval + soon)).To(HaveLen(3))
-		g.Expect(after(2*retryInterval)).To(HaveLen(5), "Cluster API may be starting as well")
+		g.Expect(after(2*retryInterval)).To(HaveLen(5), "the registration is retried, because Cluster API may be restarting")
 		g.Expect(events.Events).To(Receive(And(HavePrefix("Warning RuntimeExtensionRefused"), ContainSubstring("set EXP_RUNTIME_SDK=true"))))
-		g.Expect(events.Events).NotTo(Receive(), "it is said once")
+		g.Expect(events.Events).NotTo(Receive(), "the Event is emitted once")
 	})
 }
 
@@ -138,7 +138,7 @@ func TestDesiredConfigHasTheWatchFilterLabel(t *testing.T) {
 	g.Expect((&registration{}).desiredConfig(owner, nil).Labels).NotTo(HaveKey(clusterv1.WatchLabel))
 }
 
-// issue puts a new certificate into a folder, as cert-manager and the kubelet do.
+// issue writes a new certificate to a directory, as cert-manager and the kubelet do.
 func issue(g Gomega, ca *pki.CA, dir string) {
 	pair, err := ca.Serving()
 	g.Expect(err).NotTo(HaveOccurred())
@@ -147,7 +147,7 @@ func issue(g Gomega, ca *pki.CA, dir string) {
 	}
 }
 
-// A certificate can be renewed at any time, and what Cluster API trusts is to fit what is served.
+// The certificate can be renewed at any time, and the registered CA bundle must still match it.
 func TestCABundleMatchesTheServedCertificate(t *testing.T) {
 	g, dir := NewWithT(t), t.TempDir()
 	r := &registration{Options: Options{CertDir: dir}}
@@ -167,7 +167,7 @@ func TestCABundleMatchesTheServedCertificate(t *testing.T) {
 			_ = connection.Close()
 		}
 	}()
-	// call shakes hands with the extension, as one who trusts a bundle.
+	// call performs a TLS handshake with the extension, and trusts only the bundle.
 	call := func(bundle []byte) error {
 		roots := x509.NewCertPool()
 		roots.AppendCertsFromPEM(bundle)
@@ -179,7 +179,7 @@ func TestCABundleMatchesTheServedCertificate(t *testing.T) {
 	}
 
 	g.Expect(r.desiredConfig(metav1.OwnerReference{}, r.caBundle()).Annotations).
-		To(HaveKey(runtimev1.InjectCAFromSecretAnnotation), "without an authority of ours Cluster API looks for cert-manager's")
+		To(HaveKey(runtimev1.InjectCAFromSecretAnnotation), "without a CA file, Cluster API injects the CA from cert-manager's Secret")
 	first, err := pki.NewCA("first")
 	g.Expect(err).NotTo(HaveOccurred())
 	issue(g, first, dir)

@@ -40,7 +40,7 @@ func TestWithCleanupDirsChangesOnlyTheInstaller(t *testing.T) {
 	before := rendered.DeepCopy()
 	previous := []agent.Folders{{Conf: "/etc/cni/net.d", Bin: "/opt/cni/bin"}}
 	cleaning := WithCleanupDirs(rendered, previous)
-	g.Expect(rendered).To(Equal(before), "it is shared")
+	g.Expect(rendered).To(Equal(before), "the shared manifests must not be modified")
 	g.Expect(WithCleanupDirs(rendered, nil)).To(BeIdenticalTo(rendered))
 	g.Expect(cleaning.GetAnnotations()[v1alpha1.SourceHashAnnotation]).NotTo(Equal(rendered.GetAnnotations()[v1alpha1.SourceHashAnnotation]))
 

@@ -35,7 +35,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// find returns the one object of a kind, as its type.
+// find returns the only object of a kind, converted to its Go type.
 func find[T any](g Gomega, objects []*unstructured.Unstructured, kind string) *T {
 	var found []*T
 	for _, o := range objects {
@@ -120,7 +120,7 @@ func TestInstallAppliesEveryField(t *testing.T) {
 	}))
 }
 
-// expectProbesOn expects that an agent listens where the kubelet asks.
+// expectProbesOn expects the agent to listen on the port that the kubelet probes.
 func expectProbesOn(g Gomega, container corev1.Container, port int32) {
 	g.Expect(container.Env).To(ContainElement(corev1.EnvVar{Name: "HEALTH_PORT", Value: strconv.Itoa(int(port))}))
 	for path, probe := range map[string]*corev1.Probe{"/readyz": container.ReadinessProbe, "/healthz": container.LivenessProbe} {
@@ -182,7 +182,7 @@ func TestFieldPatchesAreDeterministic(t *testing.T) {
 	g := NewWithT(t)
 	r, all := defaultRenderer(), spec(g, every)
 	first := r.fieldPatches(all)
-	for range 200 { // A map that has two keys mostly gives them in the same order.
+	for range 200 { // A map with two keys usually iterates in the same order.
 		g.Expect(r.fieldPatches(all)).To(Equal(first))
 	}
 }
@@ -229,7 +229,7 @@ func TestRendererNamesTheInvalidPatch(t *testing.T) {
 			g := NewWithT(t)
 			_, err := defaultRenderer().Install(spec(g, "patches: ["+good+", "+test.patch+"]"))
 			g.Expect(err).To(MatchError(ContainSubstring(test.message)))
-			g.Expect(err).NotTo(MatchError(ContainSubstring("hello")), "who reads Events may not know what patches hold")
+			g.Expect(err).NotTo(MatchError(ContainSubstring("hello")), "the error goes into an Event, and must not reveal the patch")
 			_, err = defaultRenderer().Uninstall(spec(g, "patches: ["+good+", "+test.patch+"]"))
 			g.Expect(err).To(MatchError(ContainSubstring(test.message)))
 			t.Log(err)

@@ -33,7 +33,7 @@ import (
 // calm describes a cluster that is below its limit of gated Nodes.
 var calm = Counts{Nodes: 10}
 
-// startupTaint is what the guard adds.
+// startupTaint is the taint that the guard adds.
 var startupTaint = corev1.Taint{Key: TaintKey, Value: TaintValue, Effect: TaintEffect}
 
 // defaultPolicy is the guard's default Policy.
@@ -162,7 +162,7 @@ func TestDecideForTheGuard(t *testing.T) {
 		s            aetherInput
 		add          Reason
 		requeueAfter time.Duration
-		// missing is since when the agent is known to be missing afterwards.
+		// missingSince is the expected start of the agent's absence after the decision.
 		missingSince time.Time
 	}{
 		{"a Ready agent: nothing", aetherInput{pods: []corev1.Pod{AgentPod(ReadyForAnHour())}}, "", 0, none},
@@ -196,7 +196,7 @@ func TestDecideForTheGuard(t *testing.T) {
 		{"rebooted, but not targeted by the DaemonSet: nothing",
 			aetherInput{daemonSet: NewDaemonSet(SelectingPool("b")), state: rebootedFor(0)}, "", 0, none},
 
-		// What a replica makes of a Node that it has not looked at before.
+		// In these rows, the replica sees the Node for the first time.
 		{"not Ready for 20 s", aetherInput{pods: []corev1.Pod{AgentPod(UnreadySince(Ago(20 * second)))}}, "", 10 * second, Ago(20 * second)},
 		{"not Ready for an hour", aetherInput{pods: []corev1.Pod{AgentPod(UnreadySince(Ago(time.Hour)))}}, ReasonAgentMissing, 0, Ago(time.Hour)},
 		{"being deleted for 20 s, Ready to the end",

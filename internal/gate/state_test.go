@@ -82,18 +82,18 @@ func TestStoreTracksTaintAge(t *testing.T) {
 	unknown := NewNode(named("unknown"), WithTaints(startupTaint))
 	m.Observe(Aether, unknown, Ago(time.Minute))
 	m.Observe(Aether, unknown, Now)
-	g.Expect(gated()).To(Equal([]any{1, Ago(time.Minute)}), "from when it was first seen")
+	g.Expect(gated()).To(Equal([]any{1, Ago(time.Minute)}), "counted from when the taint was first seen")
 
 	registered := startupTaint
 	registered.Value = ""
 	m.Observe(Aether, NewNode(named("registered"), WithTaints(registered)), Now)
-	g.Expect(gated()).To(Equal([]any{2, Ago(time.Hour)}), "from the Node's registration")
+	g.Expect(gated()).To(Equal([]any{2, Ago(time.Hour)}), "counted from the Node's registration")
 
 	m.Observe(Aether, NewNode(named("registered")), Now)
 	g.Expect(gated()).To(Equal([]any{1, Ago(time.Minute)}))
 	m.Observe(Aether, NewNode(named("registered"), WithTaints(registered)), Now)
 	m.Forget(unknown)
-	g.Expect(gated()).To(Equal([]any{1, Now}), "it was seen without the taint since")
+	g.Expect(gated()).To(Equal([]any{1, Now}), "the Node has been seen without the taint since its registration")
 }
 
 func version(v string) func(*corev1.Node) {
@@ -116,7 +116,7 @@ func TestStoreCountsWritesBeforeWatchEvents(t *testing.T) {
 	m.RecordTaint(Aether, NewNode(version("11"), WithTaints(startupTaint)), Now)
 	g.Expect(count()).To(Equal(Counts{Nodes: 1, GatedNodes: 1}))
 	m.Observe(Aether, NewNode(version("10"), WithBootID("a")), Now)
-	g.Expect(count()).To(Equal(Counts{Nodes: 1, GatedNodes: 1}), "that was before the write")
+	g.Expect(count()).To(Equal(Counts{Nodes: 1, GatedNodes: 1}), "a version from before the write is ignored")
 	s, _ = m.Get(NewNode())
 	g.Expect(s.WrittenVersion).To(Equal("11"))
 

@@ -87,7 +87,7 @@ func TestMachinesOf(t *testing.T) {
 		return machines
 	}
 	g.Expect(brings("a", "host://1")).To(Equal([]string{"named"}))
-	g.Expect(brings("a", "")).To(Equal([]string{"named"}), "made anew, and its providerID is yet to be written")
+	g.Expect(brings("a", "")).To(Equal([]string{"named"}), "a recreated Node has no providerID yet")
 	g.Expect(brings("b", "host://2")).To(Equal([]string{"unnamed"}))
 	g.Expect(brings("b", "")).To(BeEmpty())
 }
@@ -109,7 +109,7 @@ func TestMachineChangedAcceptsOnlyUpdatesThatAffectTheNode(t *testing.T) {
 	}
 	paused := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{clusterv1.PausedAnnotation: ""}}}
 	if !MachineChanged().Update(event.UpdateEvent{ObjectOld: paused, ObjectNew: &clusterv1.Machine{}}) {
-		t.Error("what was declared while it was paused would never come")
+		t.Error("taints that were declared during a pause would never be applied")
 	}
 }
 

@@ -45,7 +45,7 @@ func expectInvalid(t *testing.T, spec v1alpha1.Schedule, at, advice string) {
 		t.Errorf("the advice %q lacks %q", errs[0].Detail, advice)
 	}
 	if is := plan.At(time.Now()); is.Wants != Keep {
-		t.Errorf("with errors the plan says %+v", is)
+		t.Errorf("unexpected state of an invalid plan: %+v", is)
 	}
 }
 
@@ -87,7 +87,7 @@ func expectEdges(t testing.TB, s *Plan, after, activation, cleanup string) {
 	}
 }
 
-// expectNoEdges expects activity to be the same for ever, before and after.
+// expectNoEdges expects no transition before or after the instant.
 func expectNoEdges(t testing.TB, s *Plan, instant string) {
 	t.Helper()
 	expectNext(t, s, instant, never)
@@ -95,8 +95,7 @@ func expectNoEdges(t testing.TB, s *Plan, instant string) {
 	expectEdges(t, s, instant, never, never)
 }
 
-// expectTimeline follows the edges from an instant on, forth and then back. The last
-// may be never.
+// expectTimeline follows the transitions from an instant, forward and then backward. The last one may be never.
 func expectTimeline(t testing.TB, s *Plan, from string, edges ...string) {
 	t.Helper()
 	instant := at(t, from)

@@ -32,7 +32,7 @@ var root = field.NewPath("spec", "schedule")
 
 func list(items ...string) []string { return items }
 
-// daysAndHours is a schedule in the New York zone, which most cases here use.
+// daysAndHours returns a schedule in the New York time zone, which most cases use.
 func daysAndHours(days, hours string) v1alpha1.Schedule {
 	return v1alpha1.Schedule{DaysOfWeek: list(days), HoursOfDay: list(hours), Timezone: "America/New_York"}
 }
@@ -256,7 +256,7 @@ func TestPlanIsNeverActiveInHourThatDSTSkips(t *testing.T) {
 			t.Fatalf("active at %s", instant)
 		}
 	}
-	// From the Sunday before straight to the one after.
+	// The transitions go from the previous Sunday directly to the next one.
 	expectEdges(t, s, "2026-03-01T07:00:00Z", "2026-03-15T06:00:00Z", "2026-03-01T08:00:00Z")
 	expectPrevious(t, s, "2026-03-15T05:59:59Z", "2026-03-01T08:00:00Z")
 }
@@ -267,7 +267,7 @@ func TestPlanDistinguishesNightHoursFromOvernightWindow(t *testing.T) {
 		wall          string
 		hours, window bool
 	}{
-		{"2026-01-05 03:00", true, false}, // Mon: its hour counts; the night began on Sunday
+		{"2026-01-05 03:00", true, false}, // Monday has this hour, but an overnight window would have begun on Sunday.
 		{"2026-01-05 12:00", false, false},
 		{"2026-01-05 22:00", true, true},
 		{"2026-01-06 06:59", true, true},

@@ -36,7 +36,7 @@ func TestPlanStartsEarlyBeforeWindows(t *testing.T) {
 		name                string
 		spec                v1alpha1.Schedule
 		early               time.Duration
-		stopped             string // until then
+		stopped             string // the end of a stop override
 		instant             string
 		reason, message     string
 		activation, cleanup string

@@ -32,16 +32,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
 
-// oddZones have shifts of half an hour, of two hours and of a day, at midnight, in
-// Ramadan, backwards, in the past only, and offsets of quarters and of seconds.
+// oddZones have unusual offset changes: by 30 minutes, two hours or a day, at midnight, for Ramadan, negative, or only in the past.
+// Some have offsets in quarter hours or seconds.
 var oddZones = []string{
 	"UTC", "Australia/Lord_Howe", "Africa/Casablanca", "Pacific/Apia", "America/Sao_Paulo", "Asia/Kathmandu",
 	"America/New_York", "Europe/Dublin", "America/Caracas", "Antarctica/Troll", "Pacific/Chatham", "Asia/Pyongyang",
 	"Africa/Monrovia", "Europe/Amsterdam", "America/Havana", "Asia/Manila", "Pacific/Kwajalein", "Asia/Gaza",
 }
 
-// shifts gives the seconds at which the offset of the zone changes from 1840 to 2045,
-// found by halving the days in which it does.
+// shifts returns the Unix times of each zone's offset changes from 1840 to 2045. It finds them by bisection.
 var shifts = sync.OnceValue(func() map[string][]int64 {
 	found := map[string][]int64{}
 	for _, name := range oddZones {
@@ -77,7 +76,7 @@ func unixDate(year int) int64 {
 	return time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC).Unix()
 }
 
-// genInstant gives instants around the shifts of the zone more often than not.
+// genInstant generates instants, mostly near an offset change of the zone.
 func genInstant(zone string) *rapid.Generator[time.Time] {
 	return rapid.Custom(func(t *rapid.T) time.Time {
 		var unix int64
@@ -124,7 +123,7 @@ func genHours() *rapid.Generator[[]string] {
 	})
 }
 
-// genClock prefers the small hours, in which clocks shift.
+// genClock generates times of day, mostly in the early morning, when DST changes happen.
 func genClock() *rapid.Generator[string] {
 	return rapid.Custom(func(t *rapid.T) string {
 		minute := rapid.OneOf(
@@ -147,7 +146,7 @@ func genWindow() *rapid.Generator[v1alpha1.Window] {
 	})
 }
 
-// genExceptions gives exceptions within so many days of an instant.
+// genExceptions generates exceptions within the given number of days of an instant.
 func genExceptions(around time.Time, reach, most int) *rapid.Generator[[]v1alpha1.Exception] {
 	return rapid.SliceOfN(rapid.Custom(func(t *rapid.T) v1alpha1.Exception {
 		from := around.AddDate(0, 0, rapid.IntRange(-reach, reach).Draw(t, "days to from"))
@@ -159,7 +158,7 @@ func genExceptions(around time.Time, reach, most int) *rapid.Generator[[]v1alpha
 	}), 0, most)
 }
 
-// genSpans gives exceptions of which some begin or end within a day.
+// genSpans generates exceptions, some of which begin or end within a day.
 func genSpans(around time.Time) *rapid.Generator[[]v1alpha1.Exception] {
 	return rapid.Custom(func(t *rapid.T) []v1alpha1.Exception {
 		all := genExceptions(around, 5, 5).Draw(t, "days")
@@ -179,8 +178,7 @@ func genSpans(around time.Time) *rapid.Generator[[]v1alpha1.Exception] {
 	})
 }
 
-// genShared gives a schedule by SharedSchedules, or with exceptions of those. One may be missing, or not
-// enabled, now and then.
+// genShared generates a schedule that refers to SharedSchedules or imports their exceptions. Occasionally, one is missing or disabled.
 func genShared(spec v1alpha1.Schedule, around time.Time) *rapid.Generator[Inputs] {
 	return rapid.Custom(func(t *rapid.T) Inputs {
 		in := Inputs{Own: spec, Namespace: "team", Shared: Shared{}}
@@ -200,7 +198,7 @@ func genShared(spec v1alpha1.Schedule, around time.Time) *rapid.Generator[Inputs
 			for range rapid.IntRange(0, 2).Draw(t, "lists") {
 				refs = append(refs, share(v1alpha1.Schedule{
 					Exceptions: genSpans(around).Draw(t, "shared exceptions"),
-					// None of these counts for whoever takes the exceptions.
+					// exceptionsFrom ignores these fields.
 					Timezone: "Pacific/Apia", Enabled: new(false), ExceptionsFrom: []v1alpha1.ScheduleReference{{Name: "nobody"}},
 				}, from, namespace()))
 			}
@@ -216,7 +214,7 @@ func genShared(spec v1alpha1.Schedule, around time.Time) *rapid.Generator[Inputs
 	})
 }
 
-// genSpec gives schedules of every shape, all of them valid.
+// genSpec generates valid schedules of every shape.
 func genSpec(zone string, around time.Time) *rapid.Generator[v1alpha1.Schedule] {
 	return rapid.Custom(func(t *rapid.T) v1alpha1.Schedule {
 		spec := v1alpha1.Schedule{Timezone: zone}
@@ -239,8 +237,8 @@ func genSpec(zone string, around time.Time) *rapid.Generator[v1alpha1.Schedule] 
 	})
 }
 
-// genOverride gives overrides that end within three days of an instant, often where a schedule has an edge
-// or the clock shifts, and maybe have begun only then.
+// genOverride generates overrides that end within three days of an instant, often at a transition or an offset change. Some also
+// begin in that period.
 func genOverride(around time.Time) *rapid.Generator[Inputs] {
 	return rapid.Custom(func(t *rapid.T) Inputs {
 		near := func() time.Time {
@@ -258,7 +256,7 @@ func genOverride(around time.Time) *rapid.Generator[Inputs] {
 	})
 }
 
-// genEarly gives early starts that are shorter than most gaps of a schedule, and some that are longer.
+// genEarly generates startEarly values. Most are shorter than the gaps of a schedule, and some are longer.
 func genEarly() *rapid.Generator[time.Duration] {
 	return rapid.OneOf(
 		rapid.Map(rapid.IntRange(0, 90), func(minutes int) time.Duration { return time.Duration(minutes) * time.Minute }),
@@ -267,7 +265,7 @@ func genEarly() *rapid.Generator[time.Duration] {
 	)
 }
 
-// question is a schedule and an instant to ask it about.
+// question is a schedule and an instant at which to evaluate it.
 type question struct {
 	*Plan
 	oracle  *oracle

@@ -28,12 +28,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
-// grammars are the parsers beside the patterns that say the same.
+// grammars pairs each parser with the CRD pattern that must accept the same input.
 var grammars = []struct {
 	name    string
 	pattern *regexp.Regexp
 	parse   func(string) error
-	// narrower says that the parser knows more than the pattern can say.
+	// narrower is true if the parser rejects input that a pattern cannot exclude.
 	narrower bool
 }{
 	{"days", crdPattern("daysOfWeek"), func(s string) error { return parseDays(s, new(daySet)) }, false},
@@ -53,7 +53,7 @@ func crdPattern(name string) *regexp.Regexp {
 	return regexp.MustCompile(string(rule.FindSubmatch(crd)[1]))
 }
 
-// checkGrammars compares what each parser and its pattern say of an input.
+// checkGrammars checks that each parser and its pattern agree on an input.
 func checkGrammars(t interface{ Fatalf(string, ...any) }, input string) {
 	for _, g := range grammars {
 		err := g.parse(input)
@@ -126,7 +126,7 @@ func TestPropertyDayAndHourRangesRoundTrip(t *testing.T) {
 	})
 }
 
-// FuzzParsers looks for input on which a parser panics, or differs from its pattern.
+// FuzzParsers searches for input on which a parser panics, or disagrees with its pattern.
 func FuzzParsers(f *testing.F) {
 	for _, seed := range list("mon-fri", "fri-mon,wed", "monday", "9-17", "22-6,0", "9:30", "24:00", "00:00", "2026-12-24",
 		"2026-02-30", "Europe/Berlin", "../x", "", ",", "-", "é") {

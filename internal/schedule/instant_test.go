@@ -32,7 +32,7 @@ func TestInstantParsesTimesInScheduleTimezone(t *testing.T) {
 	for _, row := range []struct{ zone, now, text, instant string }{
 		{"Europe/Berlin", "2026-12-21T16:50:00Z", "22:00", "2026-12-21T21:00:00Z"},
 		{"Europe/Berlin", "2026-12-21T16:50:00Z", "9:00", "2026-12-22T08:00:00Z"},
-		{"Europe/Berlin", "2026-12-21T16:50:00Z", "17:50", "2026-12-22T16:50:00Z"}, // It is now.
+		{"Europe/Berlin", "2026-12-21T16:50:00Z", "17:50", "2026-12-22T16:50:00Z"}, // The current time means tomorrow.
 		{"Europe/Berlin", "2026-12-21T16:50:00Z", "24:00", "2026-12-21T23:00:00Z"},
 		{"Europe/Berlin", "2026-12-21T16:50:00Z", "2026-12-24T24:00", "2026-12-24T23:00:00Z"},
 		{"Europe/Berlin", "2026-12-21T16:50:00Z", "2026-12-28T22:00:30", "2026-12-28T21:00:30Z"},
@@ -44,13 +44,13 @@ func TestInstantParsesTimesInScheduleTimezone(t *testing.T) {
 		{"Europe/Berlin", "2026-12-21T16:50:00Z", "2026-12-24", "2026-12-23T23:00:00Z"},
 		{"Europe/Berlin", "2026-12-21T16:50:00Z", "2026-07-01 18:00", "2026-07-01T16:00:00Z"},
 		{"Europe/Berlin", "2026-12-21T16:50:00Z", "2026-12-24T18:00:00-05:00", "2026-12-24T23:00:00Z"},
-		{"Europe/Berlin", "2026-03-28T20:00:00Z", "02:30", "2026-03-29T01:00:00Z"}, // Spring skips it.
+		{"Europe/Berlin", "2026-03-28T20:00:00Z", "02:30", "2026-03-29T01:00:00Z"}, // DST skips this time.
 		{"Europe/Berlin", "2026-03-01T00:00:00Z", "2026-03-29T02:30", "2026-03-29T01:00:00Z"},
 		{"America/New_York", "2026-03-01T00:00:00Z", "2026-03-08T02:30", "2026-03-08T07:00:00Z"},
-		{"Europe/Berlin", "2026-10-24T20:00:00Z", "02:30", "2026-10-25T00:30:00Z"}, // Autumn repeats it.
+		{"Europe/Berlin", "2026-10-24T20:00:00Z", "02:30", "2026-10-25T00:30:00Z"}, // DST repeats this time.
 		{"Europe/Berlin", "2026-10-25T00:45:00Z", "02:30", "2026-10-25T01:30:00Z"},
 		{"Europe/Berlin", "2026-10-01T00:00:00Z", "2026-10-25T02:30", "2026-10-25T00:30:00Z"},
-		{"America/St_Johns", "2010-11-07T02:30:30Z", "23:30", "2010-11-07T03:00:00Z"}, // Back over midnight.
+		{"America/St_Johns", "2010-11-07T02:30:30Z", "23:30", "2010-11-07T03:00:00Z"}, // The clock goes back across midnight.
 	} {
 		t.Run(row.zone+" "+row.now+" "+row.text, func(t *testing.T) {
 			plan := compiled(t, v1alpha1.Schedule{Timezone: row.zone, DaysOfWeek: list("mon"), HoursOfDay: list("9")})
@@ -67,12 +67,12 @@ func TestInstantParsesTimesInScheduleTimezone(t *testing.T) {
 	}
 }
 
-// A time of day is the first minute at which the clock comes to show it, or passes it.
+// A time of day resolves to the first minute at which the clock shows or skips it.
 func TestPropertyInstantIsNextOccurrenceOfTimeOfDay(t *testing.T) {
 	property.Check(t, func(rt *rapid.T) {
 		zone := rapid.SampledFrom(oddZones).Draw(rt, "zone")
 		plan := compiled(t, v1alpha1.Schedule{Timezone: zone, DaysOfWeek: list("mon"), HoursOfDay: list("9")})
-		// Since 1975 clocks shift at whole minutes, and by such.
+		// Since 1975, all offset changes happen at whole minutes, and by whole minutes.
 		known := append(slices.DeleteFunc(slices.Clone(shifts()[zone]), func(unix int64) bool { return unix < unixDate(1975) }), unixDate(2026))
 		now := time.Unix(rapid.SampledFrom(known).Draw(rt, "shift")+rapid.Int64Range(-2*86400, 2*86400).Draw(rt, "seconds from it"), 0)
 		text := genClock().Draw(rt, "time of day")

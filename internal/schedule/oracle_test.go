@@ -30,35 +30,33 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
 
-// oracle answers by brute force. It shares no code with what it judges: it reads the
-// clock with the time package, minute by minute or second by second, and compares
-// with the text of the spec.
+// oracle evaluates a schedule by brute force, and shares no code with the implementation. It reads the local time for each minute or
+// second, and compares it with the text of the spec.
 type oracle struct {
 	zone *time.Location
-	// forced are the exceptions that count, the strongest first.
+	// forced holds the applicable exceptions, in order of precedence.
 	forced []v1alpha1.Exception
-	// windows are those of the spec that counts, and days and hours are on together.
+	// windows, days and hours come from the effective spec. Both a day and an hour must match.
 	windows []v1alpha1.Window
 	days    [7]bool
 	hours   [24]bool
-	// kept is why it is never on; empty: it may be.
+	// kept is the reason why the schedule is never active, or empty.
 	kept string
-	// overrides count since then, or ever, the stronger first.
+	// overrides are in order of precedence. They apply from since, or always if that is zero.
 	overrides []v1alpha1.ScheduleOverrideSpec
 	since     time.Time
-	// early is how long before the clock turns it on it is on already, and ahead what was seen of that.
+	// early is the startEarly duration. ahead caches the last search for an upcoming start.
 	early time.Duration
 	ahead struct {
-		from, to time.Time // The clock has it off there.
-		opens    bool      // It turns on at the end.
+		from, to time.Time // The schedule is inactive in this range.
+		opens    bool      // It becomes active at the end of the range.
 	}
-	// seen keeps answers for one reading of the clock: to the minute, or to the day
-	// where there are but exceptions of whole days.
+	// seen caches the verdict for each local minute, or for each day if the schedule has only whole-day exceptions.
 	seen   map[reading]verdict
 	byDays bool
 	// dates caches the rules that apply to each date.
 	dates map[time.Time]*dateRules
-	// last is the answer for the last reading.
+	// last caches the most recent verdict.
 	last struct {
 		reading
 		verdict
@@ -147,7 +145,7 @@ func (o *oracle) verdict(t time.Time) verdict {
 	return verdict{true, "StartingEarly"}
 }
 
-// opensSoon looks as far ahead as the early start reaches, and on from where it looked before.
+// opensSoon reports whether the schedule becomes active within startEarly. It resumes its previous search.
 func (o *oracle) opensSoon(t time.Time) bool {
 	a, until := &o.ahead, t.Add(o.early)
 	if t.Before(a.from) || !t.Before(a.to) {
@@ -165,7 +163,7 @@ func (o *oracle) opensSoon(t time.Time) bool {
 	return a.opens && !a.to.After(until)
 }
 
-// read gives what the clock makes of it.
+// read returns the verdict for the local time of t, without overrides or startEarly.
 func (o *oracle) read(t time.Time) verdict {
 	local := t.In(o.zone)
 	var r reading
@@ -231,7 +229,7 @@ func (o *oracle) judge(r reading) verdict {
 	return verdict{false, "OutOfWindow"}
 }
 
-// named gives the weekdays that the lists name, Sunday first, by walking each range day by day.
+// named returns the weekdays that the lists contain, Sunday first. It walks each range day by day.
 func named(lists []string) (days [7]bool) {
 	week := []string{"sun", "mon", "tue", "wed", "thu", "fri", "sat"}
 	for _, list := range lists {
@@ -246,7 +244,7 @@ func named(lists []string) (days [7]bool) {
 	return days
 }
 
-// numbered gives the hours that the lists name.
+// numbered returns the hours that the lists contain.
 func numbered(lists []string) (hours [24]bool) {
 	for _, list := range lists {
 		for part := range strings.SplitSeq(list, ",") {
@@ -263,8 +261,7 @@ func numbered(lists []string) (hours [24]bool) {
 	return hours
 }
 
-// instants gives every whole second of (from, to] at which something may change: each whole
-// minute, and every second of a minute in which seconds matter.
+// instants returns the times in (from, to] at which the state can change: each whole minute, and every second of a minute in which seconds matter.
 func (o *oracle) instants(from, to time.Time, secondsMatter func(minute int64) bool, yield func(time.Time) bool) {
 	first, last := from.Unix()+1, to.Unix()
 	for minute := minuteOf(first); minute <= last; minute += 60 {
@@ -280,13 +277,12 @@ func (o *oracle) instants(from, to time.Time, secondsMatter func(minute int64) b
 	}
 }
 
-// minuteOf gives the last whole minute up to second, also before 1970.
+// minuteOf rounds a Unix time down to a whole minute, even before 1970.
 func minuteOf(second int64) int64 {
 	return second - (second%60+60)%60
 }
 
-// hasSeconds says whether the clock passes a minute elsewhere than at whole minutes of UTC in the
-// minute that begins there.
+// hasSeconds reports whether the zone's offset has a seconds part during the given minute.
 func (o *oracle) hasSeconds(minute int64) bool {
 	for _, s := range []int64{minute, minute + 59} {
 		if _, offset := time.Unix(s, 0).In(o.zone).Zone(); offset%60 != 0 {
@@ -296,7 +292,7 @@ func (o *oracle) hasSeconds(minute int64) bool {
 	return false
 }
 
-// secondsMatter says whether it does so then or after the early start, or an override begins or ends there.
+// secondsMatter reports whether the state can change within the minute, because of an override or an offset with seconds.
 func (o *oracle) secondsMatter(minute int64) bool {
 	for _, override := range o.overrides {
 		if minuteOf(o.since.Unix()) == minute || minuteOf(override.Until.Unix()) == minute {
@@ -307,7 +303,7 @@ func (o *oracle) secondsMatter(minute int64) bool {
 	return early%60 != 0 || o.hasSeconds(minute) || o.hasSeconds(minute+early)
 }
 
-// next gives the first change of (t, until].
+// next returns the first transition in (t, until].
 func (o *oracle) next(t, until time.Time) (change time.Time, found bool) {
 	now := o.active(t)
 	o.instants(t, until, o.secondsMatter, func(instant time.Time) bool {
@@ -319,7 +315,7 @@ func (o *oracle) next(t, until time.Time) (change time.Time, found bool) {
 	return change, found
 }
 
-// previous gives the last change of (since, t].
+// previous returns the last transition in (since, t].
 func (o *oracle) previous(t, since time.Time) (change time.Time, found bool) {
 	before := o.active(since)
 	o.instants(since, t, o.secondsMatter, func(instant time.Time) bool {
@@ -331,7 +327,7 @@ func (o *oracle) previous(t, since time.Time) (change time.Time, found bool) {
 	return change, found
 }
 
-// edges gives the first turn to on and the first turn to off of (t, until].
+// edges returns the first start and the first stop in (t, until].
 func (o *oracle) edges(t, until time.Time) (activation, cleanup time.Time) {
 	before := o.active(t)
 	o.instants(t, until, o.secondsMatter, func(instant time.Time) bool {

@@ -27,7 +27,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
-// drawSpan gives how far the oracle looks: less far where it goes by seconds.
+// drawSpan returns how far the oracle searches. The span is shorter if it must check every second.
 func drawSpan(t *rapid.T, q question) time.Duration {
 	if q.oracle.secondsMatter(minuteOf(q.instant.Unix())) {
 		return rapid.SampledFrom([]time.Duration{6 * time.Hour, 26 * time.Hour}).Draw(t, "span")
@@ -113,8 +113,8 @@ func TestPropertySpansMatchOracle(t *testing.T) {
 	})
 }
 
-// Exceptions alone change at local midnights and at shifts, which since 1975 are at
-// quarters of an hour: coarse steps let the oracle look over two years.
+// With only exceptions, transitions happen at local midnight or at offset changes, which have been on quarter hours since 1975. Such
+// coarse steps let the oracle cover two years.
 func TestPropertyTransitionsMatchOracleOverTwoYears(t *testing.T) {
 	property.Check(t, func(rt *rapid.T) {
 		zone := rapid.SampledFrom(oddZones).Draw(rt, "zone")
@@ -170,7 +170,7 @@ func TestPropertyNextAndPreviousVisitSameTransitions(t *testing.T) {
 				rt.Fatalf("Previous(%s): got %s, %t, expected the instant itself", next, back, ok)
 			}
 			if q.early > 0 && known && next.Sub(previous) > gapSearchLimit*time.Second {
-				return // It bridged gap after gap, and was taken to be on for ever.
+				return // startEarly bridged every gap up to the search limit, so the plan counts as always active.
 			}
 			if q.timeline.calendar != nil && (!known || next.After(previous.AddDate(searchYears-1, 0, 0))) {
 				instant, previous, known = next, next, true

@@ -25,9 +25,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
-// TestRandomSchedulesMatchOracle holds random schedules against the oracle at single seconds, those around edges above all:
-// it asks little of each, and so has thousands where the other properties have a hundred. Rapid's flags say how
-// many and from which seed; `make test-schedules` has more, with new seeds.
+// TestRandomSchedulesMatchOracle compares random schedules with the oracle at single instants, mostly near transitions. Each check
+// is cheap, so it tests thousands of schedules instead of a hundred. Rapid's flags set the number and the seed. `make
+// test-schedules` tests more, with new seeds.
 func TestRandomSchedulesMatchOracle(t *testing.T) {
 	n, began, told := 0, time.Now(), time.Now()
 	property.CheckN(t, 5000, func(rt *rapid.T) {

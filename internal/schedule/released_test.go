@@ -55,7 +55,7 @@ func TestReleasedSchedulesKeepTheirTransitions(t *testing.T) {
 	}
 }
 
-// weeks are the edges of 2027 in UTC: a line for each week that is not as the one before.
+// weeks returns the transitions of 2027 in UTC, with one line for each week that differs from the previous one.
 func weeks(p *Plan) (lines []string) {
 	before := "none"
 	for week := time.Date(2026, 12, 28, 0, 0, 0, 0, time.UTC); week.Year() < 2028; week = week.AddDate(0, 0, 7) {

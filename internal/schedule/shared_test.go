@@ -24,7 +24,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// shared are SharedSchedules of a namespace.
+// shared returns SharedSchedules in a namespace.
 func shared(namespace string, specs map[string]v1alpha1.Schedule) Shared {
 	all := Shared{}
 	for name, spec := range specs {
@@ -42,7 +42,7 @@ func refs(namespace string, names ...string) (all []v1alpha1.ScheduleReference) 
 	return all
 }
 
-// Each day of that week is decided by another part; 2026-12-21 is a Monday.
+// A different source decides each day of this week. 2026-12-21 is a Monday.
 func TestPlanPrecedenceWithSharedSchedules(t *testing.T) {
 	off := func(from, to string) []v1alpha1.Exception {
 		return []v1alpha1.Exception{exception(from, to, false)}

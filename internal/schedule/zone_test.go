@@ -27,8 +27,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
-// tzif writes a zone in the format of RFC 9636, version 2: standard times of so many
-// seconds, one from each shift on, and a rule for what comes after the last.
+// tzif encodes a time zone in the format of RFC 9636, version 2. It has one offset in seconds for each shift, and a rule for later times.
 func tzif(shifts []int64, offsets []int32, rule string) []byte {
 	header := func(times, types int) []byte {
 		data := append([]byte("TZif2"), make([]byte, 15)...)
@@ -38,7 +37,7 @@ func tzif(shifts []int64, offsets []int32, rule string) []byte {
 		return data
 	}
 	data := header(0, 1)
-	data = append(data, make([]byte, 6+4)...) // a version 1 block that nobody reads
+	data = append(data, make([]byte, 6+4)...) // an unused version 1 block
 	data = append(data, header(len(shifts), len(offsets))...)
 	for _, shift := range shifts {
 		data = binary.BigEndian.AppendUint64(data, uint64(shift))
@@ -54,9 +53,8 @@ func tzif(shifts []int64, offsets []int32, rule string) []byte {
 	return append(data, "\n"+rule+"\n"...)
 }
 
-// Ciudad Juárez moved by an hour on 2022-11-30, and follows a rule since. In a
-// database without the years that the rule covers, time.Time.ZoneBounds tells days
-// after that shift that they belong to what began on 2022-11-06.
+// Ciudad Juárez changed its offset on 2022-11-30, and has followed a rule since. If the database omits the years that the rule
+// covers, time.Time.ZoneBounds wrongly returns 2022-11-06 as the start for the days after that change.
 func TestSegmentStartsAtLastListedOffsetChange(t *testing.T) {
 	shift := at(t, "2022-11-30T06:00:00Z")
 	zone, err := time.LoadLocationFromTZData("Test/Juarez", tzif(
@@ -65,7 +63,7 @@ func TestSegmentStartsAtLastListedOffsetChange(t *testing.T) {
 		t.Fatal(err)
 	}
 	if start, _ := at(t, "2022-12-05T00:00:00Z").In(zone).ZoneBounds(); !start.Before(shift) {
-		t.Fatalf("ZoneBounds gives %s: this test shows nothing any more", start)
+		t.Fatalf("ZoneBounds returns %s, so this test no longer covers its bug", start)
 	}
 	if got := segmentAt(zone, at(t, "2022-12-05T00:00:00Z").Unix()); got.start != shift.Unix() || got.offset != -7*3600 {
 		t.Errorf("the segment starts at %s, expected %s", time.Unix(got.start, 0).UTC(), shift)
@@ -78,7 +76,7 @@ func TestSegmentStartsAtLastListedOffsetChange(t *testing.T) {
 		"2022-11-30T05:15:00Z", "2022-11-30T05:45:00Z", "2022-11-30T06:15:00Z", "2022-11-30T06:45:00Z", "2022-12-01T06:15:00Z")
 }
 
-// A leap year's last day has passed the end that time.Time.ZoneBounds gives.
+// For the last day of a leap year, time.Time.ZoneBounds returns an end that has already passed.
 func TestSegmentContainsLastDayOfLeapYear(t *testing.T) {
 	for _, name := range list("America/New_York", "Australia/Lord_Howe", "Europe/Dublin") {
 		zone, err := timezone.Load(name)

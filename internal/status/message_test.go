@@ -26,7 +26,7 @@ func TestShortenTruncatesAtACharacterBoundary(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(Shorten("as it is", 8)).To(Equal("as it is"))
 	g.Expect(Shorten("too long", 3)).To(Equal("too …"))
-	g.Expect(Shorten("Zürich", 2)).To(Equal("Z …"), "no half of a letter")
+	g.Expect(Shorten("Zürich", 2)).To(Equal("Z …"), "a multi-byte character must not be split")
 }
 
 func TestMessageOmitsTextThatChangesBetweenRetries(t *testing.T) {

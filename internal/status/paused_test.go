@@ -56,7 +56,7 @@ func TestPausedKeepsObservedGenerationCurrent(t *testing.T) {
 			sm.Generation, sm.Annotations = 2, map[string]string{clusterv1.PausedAnnotation: ""}
 			g.Expect(c.Update(t.Context(), sm)).To(Succeed())
 
-			for range 3 { // Events of its own writes bring it again.
+			for range 3 { // The controller's own writes trigger further reconciles.
 				g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(sm), sm)).To(Succeed())
 				g.Expect(Paused(t.Context(), c, nil, sm)).To(BeTrue())
 			}

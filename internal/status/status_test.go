@@ -41,7 +41,7 @@ var part = OwnedFields[*v1alpha1.ScheduledMachine]{
 	},
 }
 
-// setUp returns an API server's stand-in that counts writes, and the object as read.
+// setUp returns a fake client, a counter of its writes, and the stored object.
 func setUp(t *testing.T) (c client.Client, writes *int, sm *v1alpha1.ScheduledMachine) {
 	t.Helper()
 	scheme := runtime.NewScheme()
@@ -63,7 +63,7 @@ func setUp(t *testing.T) (c client.Client, writes *int, sm *v1alpha1.ScheduledMa
 	return c, writes, sm
 }
 
-// tainted is what the controller judged from an object as it read it.
+// tainted returns a copy of the object with the status that the taint controller computes.
 func tainted(read *v1alpha1.ScheduledMachine) *v1alpha1.ScheduledMachine {
 	sm := read.DeepCopy()
 	sm.Status.NodeRef = &v1alpha1.NodeReference{Name: "node"}
@@ -71,7 +71,7 @@ func tainted(read *v1alpha1.ScheduledMachine) *v1alpha1.ScheduledMachine {
 	return sm
 }
 
-// meanwhile is what the other controller writes.
+// meanwhile simulates a status write by another controller.
 func meanwhile(t *testing.T, c client.Client, read *v1alpha1.ScheduledMachine) {
 	t.Helper()
 	other := read.DeepCopy()
@@ -86,7 +86,7 @@ func TestWriteSendsOneRequestOnlyIfOwnedFieldsChanged(t *testing.T) {
 	g := NewWithT(t)
 	c, writes, read := setUp(t)
 	sm := tainted(read)
-	sm.Status.Phase = v1alpha1.PhaseError // Not the controller's to write.
+	sm.Status.Phase = v1alpha1.PhaseError // Another controller owns this field.
 	w := Writer{Client: c, Recorder: record.NewFakeRecorder(1)}
 	g.Expect(Write(t.Context(), w, part, read, sm)).To(Succeed())
 	g.Expect(*writes).To(Equal(1))
@@ -97,7 +97,7 @@ func TestWriteSendsOneRequestOnlyIfOwnedFieldsChanged(t *testing.T) {
 	g.Expect(*writes).To(Equal(1))
 }
 
-// kubectl wait goes by the generation that a condition speaks of.
+// kubectl wait checks the observedGeneration of a condition.
 func TestWriteKeepsObservedGenerationOfUnchangedConditions(t *testing.T) {
 	g := NewWithT(t)
 	c, _, read := setUp(t)
@@ -118,7 +118,7 @@ func TestWritePreservesConcurrentChanges(t *testing.T) {
 	g := NewWithT(t)
 	c, _, read := setUp(t)
 	meanwhile(t, c, read)
-	// It is left to the next reconcile, or made again.
+	// After a conflict, Write retries only with a live reader. Otherwise, the next reconcile writes the status.
 	for _, w := range []Writer{{Client: c}, {Client: c, Live: c, Recorder: record.NewFakeRecorder(1)}} {
 		g.Expect(Write(t.Context(), w, part, read, tainted(read))).To(Succeed())
 		now := &v1alpha1.ScheduledMachine{}
@@ -133,7 +133,7 @@ func TestWriteCacheAvoidsConflictsWithOwnWrites(t *testing.T) {
 	g := NewWithT(t)
 	c, writes, read := setUp(t)
 	w := Writer{Client: c, Live: c, Cache: NewWriteCache(), Recorder: record.NewFakeRecorder(2)}
-	for range 2 { // Of what is found out again nothing is written.
+	for range 2 { // The same result is not written twice.
 		g.Expect(Write(t.Context(), w, part, read, tainted(read))).To(Succeed())
 		g.Expect(*writes).To(Equal(1))
 	}
@@ -142,13 +142,13 @@ func TestWriteCacheAvoidsConflictsWithOwnWrites(t *testing.T) {
 	sm.Status.Phase = v1alpha1.PhaseActive
 	g.Expect(Write(t.Context(), w, phase, read, sm)).To(Succeed())
 	g.Expect(*writes).To(Equal(2))
-	g.Expect(conditions.IsTrue(sm, v1alpha1.NodeTaintedCondition)).To(BeTrue(), "another controller's")
+	g.Expect(conditions.IsTrue(sm, v1alpha1.NodeTaintedCondition)).To(BeTrue(), "another controller's condition is kept")
 
 	meanwhile(t, c, sm)
 	sm = tainted(read)
 	sm.Status.NodeRef.Name = "another"
 	g.Expect(Write(t.Context(), w, part, read, sm)).To(Succeed())
-	g.Expect(*writes).To(Equal(4), "of what others write it knows nothing")
+	g.Expect(*writes).To(Equal(4), "the cache does not know about other writers")
 	g.Expect(conditions.IsTrue(sm, v1alpha1.MachineReadyCondition)).To(BeTrue())
 }
 
@@ -172,7 +172,7 @@ func TestWriteDropsStatusOfAnEditedOrRecreatedObject(t *testing.T) {
 	g.Expect(live.Status.Conditions).To(BeEmpty())
 }
 
-// A reconcile that follows another at once reads what was there before it.
+// A reconcile that directly follows another can read a stale object.
 func TestWriteEmitsOneEventForRepeatedChanges(t *testing.T) {
 	for _, row := range []struct {
 		what, by string

@@ -27,7 +27,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// on makes the list of a Node.
+// on parses a Node's taints from kubectl's syntax.
 func on(texts ...string) []corev1.Taint {
 	var taints []corev1.Taint
 	for _, text := range texts {
@@ -37,7 +37,7 @@ func on(texts ...string) []corev1.Taint {
 	return taints
 }
 
-// nodeWith makes a Node with taints and, if there is one, a record.
+// nodeWith returns a Node with taints and an optional ownership annotation.
 func nodeWith(taints []corev1.Taint, record []v1alpha1.NodeTaint) *corev1.Node {
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node-1", UID: "uid-1", ResourceVersion: "1"}}
 	node.Spec.Taints = taints
@@ -47,7 +47,7 @@ func nodeWith(taints []corev1.Taint, record []v1alpha1.NodeTaint) *corev1.Node {
 	return node
 }
 
-// after is the Node once the API server has accepted the plan.
+// after returns the Node as it is once the plan has been applied.
 func after(node *corev1.Node, p Plan) *corev1.Node {
 	node = node.DeepCopy()
 	if p.Empty() {
@@ -61,7 +61,7 @@ func after(node *corev1.Node, p Plan) *corev1.Node {
 	return node
 }
 
-// written is what a plan sends and says.
+// written holds the fields of a plan that tests compare.
 type written struct {
 	Empty     bool
 	Summary   string
@@ -79,7 +79,7 @@ const pending = v1alpha1.PendingTaint + ":NoSchedule"
 
 const noSchedule = v1alpha1.TaintEffect(corev1.TaintEffectNoSchedule)
 
-// TestForAppliesEachOwnershipRule shows what each does, in order; those for taints of Cluster API have a test of their own below.
+// The rows follow the order of the rules. TestForLeavesMachineTaintsToClusterAPI covers the rules for Cluster API's taints.
 func TestForAppliesEachOwnershipRule(t *testing.T) {
 	for _, row := range []struct {
 		name     string
@@ -109,7 +109,7 @@ func TestForAppliesEachOwnershipRule(t *testing.T) {
 			written{Empty: true, Taints: on("w=a:NoSchedule"), Owned: list("w=a:NoSchedule")},
 		},
 		{
-			"InPlace, recorded with another value: the record keeps it",
+			"InPlace, recorded with another value, which the annotation keeps",
 			list("w=b:NoSchedule"), on("w=b:NoSchedule"), list("w=a:NoSchedule"),
 			written{Empty: true, Taints: on("w=b:NoSchedule"), Owned: list("w=a:NoSchedule")},
 		},
@@ -158,17 +158,17 @@ func TestForAppliesEachOwnershipRule(t *testing.T) {
 			written{Summary: "stopped tracking w=a:NoSchedule"},
 		},
 		{
-			"Reopened, whoever set it",
+			"Reopened, regardless of who set the taint",
 			nil, on("5spot.finos.org/closing=x:NoExecute", "w=a:NoSchedule"), nil,
 			written{Summary: "removed 5spot.finos.org/closing=x:NoExecute", Taints: on("w=a:NoSchedule")},
 		},
 		{
-			"Reopened, declared and recorded, which it cannot be",
+			"Reopened, even if it is declared and recorded",
 			list("5spot.finos.org/closing:NoSchedule"), on("5spot.finos.org/closing:NoSchedule"), list("5spot.finos.org/closing:NoSchedule"),
 			written{Summary: "removed 5spot.finos.org/closing:NoSchedule; gave up ownership of 5spot.finos.org/closing:NoSchedule"},
 		},
 		{
-			"ReservedKey, recorded though we cannot have applied it",
+			"ReservedKey, recorded although the provider cannot have applied it",
 			nil, on("node-role.kubernetes.io/control-plane:NoSchedule"), list("node-role.kubernetes.io/control-plane:NoSchedule"),
 			written{Summary: "gave up ownership of node-role.kubernetes.io/control-plane:NoSchedule", Taints: on("node-role.kubernetes.io/control-plane:NoSchedule")},
 		},
@@ -222,7 +222,7 @@ func TestForAppliesEachOwnershipRule(t *testing.T) {
 			p := For(node, row.declared)
 			g.Expect(sent(p)).To(Equal(row.want))
 			g.Expect(p.RecordError).NotTo(HaveOccurred())
-			g.Expect(For(after(node, p), row.declared).Empty()).To(BeTrue(), "a second run writes")
+			g.Expect(For(after(node, p), row.declared).Empty()).To(BeTrue(), "a second run must not write")
 		})
 	}
 }
@@ -241,13 +241,13 @@ func TestForPreservesOrderAndTimeAdded(t *testing.T) {
 	want[0].TimeAdded, want[1].TimeAdded, want[2].TimeAdded = &early, &late, &early
 	g.Expect(p.Taints).To(Equal(want))
 	g.Expect(p.Summary()).To(Equal("added z=1:NoExecute, a=1:NoSchedule; updated ours=new:NoExecute; removed gone=1:NoSchedule"))
-	g.Expect(node).To(Equal(before), "the Node that was read has been changed")
+	g.Expect(node).To(Equal(before), "the input Node must not be modified")
 
 	p.Taints[0].TimeAdded.Time = time.Unix(3000, 0)
-	g.Expect(node).To(Equal(before), "the plan shares memory with the Node that was read")
+	g.Expect(node).To(Equal(before), "the plan must not share memory with the input Node")
 }
 
-// TestForLeavesMachineTaintsToClusterAPI: what Cluster API's own record lists is Cluster API's.
+// The taints in Cluster API's own annotation belong to Cluster API.
 func TestForLeavesMachineTaintsToClusterAPI(t *testing.T) {
 	for _, tc := range []struct {
 		name       string
@@ -260,20 +260,20 @@ func TestForLeavesMachineTaintsToClusterAPI(t *testing.T) {
 	}{
 		{"declared with the same value: satisfied", "w:NoSchedule", list("w=a:NoSchedule"), on("w=a:NoSchedule"), nil,
 			written{Empty: true, Taints: on("w=a:NoSchedule"), Satisfied: list("w=a:NoSchedule")}, false},
-		{"declared with the same value, in our record too: given up", "w:NoSchedule", list("w=a:NoSchedule"), on("w=a:NoSchedule"), list("w=a:NoSchedule"),
+		{"declared with the same value and owned: ownership is released", "w:NoSchedule", list("w=a:NoSchedule"), on("w=a:NoSchedule"), list("w=a:NoSchedule"),
 			written{Summary: "gave up ownership of w=a:NoSchedule", Taints: on("w=a:NoSchedule"), Satisfied: list("w=a:NoSchedule")}, false},
 		{"declared with another value: conflict", "w:NoSchedule", list("w=a:NoSchedule"), on("w=m:NoSchedule"), nil,
 			written{Empty: true, Taints: on("w=m:NoSchedule"),
 				Conflicts: []Conflict{{Key: "w", Effect: noSchedule, Declared: "a", Present: "m", Reason: HeldByMachine}}}, true},
-		{"declared with another value, in our record as it is: conflict, given up, not updated", "w:NoSchedule", list("w=a:NoSchedule"), on("w=m:NoSchedule"), list("w=m:NoSchedule"),
+		{"declared with another value and owned: conflict, ownership is released without an update", "w:NoSchedule", list("w=a:NoSchedule"), on("w=m:NoSchedule"), list("w=m:NoSchedule"),
 			written{Summary: "gave up ownership of w=m:NoSchedule", Taints: on("w=m:NoSchedule"),
 				Conflicts: []Conflict{{Key: "w", Effect: noSchedule, Declared: "a", Present: "m", Applied: "m", Reason: HeldByMachine}}}, true},
 		{"declared and absent: left to Cluster API", "w:NoSchedule", list("w=a:NoSchedule"), nil, nil,
 			written{Empty: true,
 				Conflicts: []Conflict{{Key: "w", Effect: noSchedule, Declared: "a", Reason: ClaimedByMachine}}}, true},
-		{"not declared, in our record: given up, not removed", "w:NoSchedule", nil, on("w=a:NoSchedule"), list("w=a:NoSchedule"),
+		{"not declared but owned: ownership is released, and the taint stays", "w:NoSchedule", nil, on("w=a:NoSchedule"), list("w=a:NoSchedule"),
 			written{Summary: "gave up ownership of w=a:NoSchedule", Taints: on("w=a:NoSchedule")}, false},
-		{"not declared, absent, in our record: given up", "w:NoSchedule", nil, nil, list("w=a:NoSchedule"),
+		{"not declared, absent but owned: ownership is released", "w:NoSchedule", nil, nil, list("w=a:NoSchedule"),
 			written{Summary: "gave up ownership of w=a:NoSchedule"}, false},
 		{"another effect is another taint", "w:NoExecute", nil, on("w=a:NoSchedule"), list("w=a:NoSchedule"),
 			written{Summary: "removed w=a:NoSchedule"}, false},
@@ -291,7 +291,7 @@ func TestForLeavesMachineTaintsToClusterAPI(t *testing.T) {
 			p := For(node, tc.declared)
 			g.Expect(sent(p)).To(Equal(tc.want))
 			g.Expect(p.Complete()).To(Equal(!tc.incomplete))
-			g.Expect(For(after(node, p), tc.declared).Empty()).To(BeTrue(), "a second run writes")
+			g.Expect(For(after(node, p), tc.declared).Empty()).To(BeTrue(), "a second run must not write")
 		})
 	}
 }
@@ -304,7 +304,7 @@ func TestForOwnsNoTaintIfTheAnnotationIsInvalid(t *testing.T) {
 	p := For(node, list("w=a:NoSchedule"))
 	g.Expect(p.RecordError).To(HaveOccurred())
 	g.Expect(sent(p)).To(Equal(written{Empty: true, Taints: on("w=a:NoSchedule", "old=1:NoSchedule"), Satisfied: list("w=a:NoSchedule")}),
-		"nothing is owned, everything is kept, and the record alone is no reason to write")
+		"with an invalid annotation, no taint is owned or removed, and nothing is written")
 
 	p = For(node, list("w=b:NoSchedule", "n=1:NoSchedule"))
 	g.Expect(p.RecordError).To(HaveOccurred())
@@ -313,7 +313,7 @@ func TestForOwnsNoTaintIfTheAnnotationIsInvalid(t *testing.T) {
 
 	node = after(node, p)
 	p = For(node, list("w=b:NoSchedule", "n=1:NoSchedule"))
-	g.Expect(p.RecordError).NotTo(HaveOccurred(), "the write mends the record")
+	g.Expect(p.RecordError).NotTo(HaveOccurred(), "the write repairs the annotation")
 	g.Expect(p.Owned).To(Equal(list("n=1:NoSchedule")))
 }
 

@@ -31,7 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
-// The alphabets are small so that what is declared, present and recorded meets often.
+// The alphabets are small, so that declared, present and recorded taints often overlap.
 func genTaint() *rapid.Generator[v1alpha1.NodeTaint] {
 	return rapid.Custom(func(t *rapid.T) v1alpha1.NodeTaint {
 		return v1alpha1.NodeTaint{
@@ -98,10 +98,8 @@ func values(taints []v1alpha1.NodeTaint) map[identity]string {
 	return m
 }
 
-// TestForNeverChangesForeignTaints: whatever the input, a taint on the Node is changed
-// or removed only if the record has it with the very value that is there, nobody
-// else claims it and its key is not reserved; all others stay as they are, in their
-// order; what is added stands at the end.
+// A taint may be changed or removed only if the ownership annotation has its current value, no other controller claims it, and its
+// key is not reserved. All other taints keep their order, and new ones are appended.
 func TestForNeverChangesForeignTaints(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
 		node := genNode().Draw(t, "node")
@@ -109,12 +107,12 @@ func TestForNeverChangesForeignTaints(t *testing.T) {
 		before := node.DeepCopy()
 		p := For(node, desired)
 		if !reflect.DeepEqual(node, before) {
-			t.Fatal("the Node that was read has been changed")
+			t.Fatal("the input Node was modified")
 		}
 
 		record, err := DecodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation])
 		if (err != nil) != (p.RecordError != nil) {
-			t.Fatalf("record error %v, plan says %v", err, p.RecordError)
+			t.Fatalf("the annotation's error is %v, but the plan reports %v", err, p.RecordError)
 		}
 		facts, _, _ := collectFacts(node)
 		recorded, wanted := values(record), values(distinct(desired))
@@ -134,10 +132,10 @@ func TestForNeverChangesForeignTaints(t *testing.T) {
 				}
 			case declared:
 				if !stays || now.Value != want || !now.TimeAdded.Equal(taint.TimeAdded) {
-					t.Fatalf("ours: %v became %v (%v), want value %q", taint, now, stays, want)
+					t.Fatalf("the owned taint %v became %v (%v), want value %q", taint, now, stays, want)
 				}
 			case stays:
-				t.Fatalf("ours and not declared: %v stays", taint)
+				t.Fatalf("the owned taint %v is not declared, but was kept", taint)
 			}
 			if stays {
 				kept = append(kept, now)
@@ -172,7 +170,7 @@ func TestForIsIdempotent(t *testing.T) {
 	})
 }
 
-// TestPlanIsConsistent: what the fields of a plan say agrees with what it sends.
+// The summary fields of a plan must agree with the taints that it writes.
 func TestPlanIsConsistent(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
 		node := genNode().Draw(t, "node")
@@ -186,7 +184,7 @@ func TestPlanIsConsistent(t *testing.T) {
 		record, _ := DecodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation])
 		same := reflect.DeepEqual(p.Taints, node.Spec.Taints) && maps.Equal(values(record), values(p.Owned))
 		if p.Empty() != same || (p.Summary() == "") != same {
-			t.Fatalf("empty is %v, but list and record the same is %v: %q", p.Empty(), same, p.Summary())
+			t.Fatalf("the plan's emptiness is %v, but unchanged taints and annotation is %v: %q", p.Empty(), same, p.Summary())
 		}
 
 		wanted := values(desired)
@@ -197,7 +195,7 @@ func TestPlanIsConsistent(t *testing.T) {
 				t.Fatalf("owns %v, which is not declared", taint)
 			}
 			if facts.lookup(taint).Claimed || ReservedKey(id.key) {
-				t.Fatalf("owns %v, which is somebody else's", taint)
+				t.Fatalf("owns %v, which belongs to another user or controller", taint)
 			}
 			present, there := result[id]
 			if !there {
@@ -236,14 +234,13 @@ func TestPlanIsConsistent(t *testing.T) {
 	})
 }
 
-// TestForKeepsOwnershipAcrossSequencesOfEdits lets an admin and us write in turn and keeps a ledger, apart from
-// the record, of who set each value. Whatever an admin set stays until an admin
-// changes it.
+// An administrator and the provider write in turn, while the test tracks independently who set each value. An administrator's taint
+// must stay until an administrator changes it.
 func TestForKeepsOwnershipAcrossSequencesOfEdits(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
 		node := nodeWith(nil, nil)
-		theirs := map[identity]string{} // what an admin set, and is there
-		ours := map[identity]string{}   // what we set, and still claim
+		theirs := map[identity]string{} // present taints that an administrator set
+		ours := map[identity]string{}   // taints that the provider set and still owns
 		var desired []v1alpha1.NodeTaint
 
 		t.Repeat(map[string]func(*rapid.T){
@@ -256,7 +253,7 @@ func TestForKeepsOwnershipAcrossSequencesOfEdits(t *testing.T) {
 					i = len(node.Spec.Taints) - 1
 				}
 				node.Spec.Taints[i].Value = taint.Value
-				// Putting our value back is how an admin gives way.
+				// An administrator returns a taint to the provider by restoring its value.
 				if value, claimed := ours[id]; claimed && value == taint.Value {
 					delete(theirs, id)
 				} else {
@@ -290,7 +287,7 @@ func TestForKeepsOwnershipAcrossSequencesOfEdits(t *testing.T) {
 				present := byIdentity(node.Spec.Taints)
 				for id, value := range theirs {
 					if got, there := present[id]; !there || got.Value != value {
-						t.Fatalf("an admin set %v=%q, and there is %v (%v)", id, value, got, there)
+						t.Fatalf("an admin set %v=%q, but the Node has %v (%v)", id, value, got, there)
 					}
 				}
 				record, err := DecodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation])
@@ -305,7 +302,7 @@ func TestForKeepsOwnershipAcrossSequencesOfEdits(t *testing.T) {
 	})
 }
 
-// TestForAcceptsArbitraryInput: any strings anywhere, duplicates on the Node included.
+// The input can have any strings, and duplicate taints on the Node.
 func TestForAcceptsArbitraryInput(t *testing.T) {
 	anything := rapid.Custom(func(t *rapid.T) v1alpha1.NodeTaint {
 		return v1alpha1.NodeTaint{

@@ -41,8 +41,8 @@ func TestDecodeRecord(t *testing.T) {
 			want: list("w=a:NoSchedule", "w=b:NoExecute")},
 		{name: "an older controller's entry without a value", annotation: `[{"key":"w","effect":"NoSchedule"}]`, want: list("w:NoSchedule")},
 		{name: "null as value", annotation: `[{"key":"w","value":null,"effect":"NoSchedule"}]`, want: list("w:NoSchedule")},
-		{name: "a later controller's member", annotation: `[{"key":"w","value":"a","effect":"NoSchedule","since":"2026-01-01"}]`, want: list("w=a:NoSchedule")},
-		{name: "twice the same", annotation: `[{"key":"w","effect":"NoSchedule"},{"key":"w","value":"","effect":"NoSchedule"}]`, want: list("w:NoSchedule")},
+		{name: "an unknown field from a later release", annotation: `[{"key":"w","value":"a","effect":"NoSchedule","since":"2026-01-01"}]`, want: list("w=a:NoSchedule")},
+		{name: "a duplicate entry", annotation: `[{"key":"w","effect":"NoSchedule"},{"key":"w","value":"","effect":"NoSchedule"}]`, want: list("w:NoSchedule")},
 		{name: "white space", annotation: " [ ] \n"},
 
 		{name: "not JSON", annotation: `w=batch:NoSchedule`, err: "as a JSON array of taints"},

@@ -52,5 +52,5 @@ func TestOwners(t *testing.T) {
 	g.Expect(owners()).To(Equal([]Owner{Ours, Admin, Admin, ClusterAPI, ClusterAPI, Aether, System, System}))
 
 	node.Annotations[v1alpha1.AppliedTaintsAnnotation] = "broken"
-	g.Expect(owners()[0]).To(Equal(Admin), "what the record does not say is not ours")
+	g.Expect(owners()[0]).To(Equal(Admin), "with an invalid annotation, the provider owns no taint")
 }

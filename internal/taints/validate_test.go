@@ -29,7 +29,7 @@ import (
 
 var nodeTaints = field.NewPath("spec", "nodeTaints")
 
-// taint reads a taint as Format writes it.
+// taint parses a taint in the syntax of Format.
 func taint(text string) v1alpha1.NodeTaint {
 	rest, effect, _ := cutLast(text, ":")
 	key, value, _ := strings.Cut(rest, "=")
@@ -57,11 +57,11 @@ func TestValidate(t *testing.T) {
 	for _, tc := range []struct {
 		name   string
 		taints []v1alpha1.NodeTaint
-		want   []string // each a part of one message, in order
+		want   []string // one substring for each error, in order
 	}{
 		{"none", nil, nil},
 		{"with and without a value", list("workload=batch:NoSchedule", "dedicated:NoExecute", "soft=1:PreferNoSchedule"), nil},
-		{"a domain of one's own", list("example.com/workload=batch:NoSchedule"), nil},
+		{"a custom domain", list("example.com/workload=batch:NoSchedule"), nil},
 		{"same key, another effect", list("workload=batch:NoSchedule", "workload=batch:NoExecute"), nil},
 		{"duplicate with another value", list("workload=a:NoSchedule", "workload=b:NoSchedule"),
 			[]string{"spec.nodeTaints[1]: Duplicate value: \"workload=b:NoSchedule\": a Node has at most one taint for each key and effect, and spec.nodeTaints[0] has the same key and effect"}},
@@ -119,7 +119,7 @@ func TestReservedKey(t *testing.T) {
 
 		"":                            false,
 		"workload":                    false,
-		"kubernetes.io":               false, // no prefix, a name
+		"kubernetes.io":               false, // a name without a prefix
 		"example.com/kubernetes.io":   false,
 		"notkubernetes.io/x":          false,
 		"myk8s.io/x":                  false,

@@ -34,7 +34,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// recorder is a client that takes applies and patches, and can do nothing else.
+// recorder is a client that supports only Apply and Patch.
 type recorder struct {
 	client.Client
 	requests []string
@@ -155,7 +155,7 @@ func TestApplyClassifiesErrors(t *testing.T) {
 			for _, sentinel := range []error{ErrStale, ErrNodeGone} {
 				g.Expect(errors.Is(err, sentinel)).To(Equal(errors.Is(tc.want, sentinel)), "%v", sentinel)
 			}
-			g.Expect(tc.is(err)).To(BeTrue(), "the API server's answer is lost: %v", err)
+			g.Expect(tc.is(err)).To(BeTrue(), "the API server's error must be wrapped: %v", err)
 		})
 	}
 }

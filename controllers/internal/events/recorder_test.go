@@ -105,12 +105,12 @@ func TestRecorderLogsAndCountsEachDroppedEvent(t *testing.T) {
 		cause            string
 		dropped          int
 	}{
-		"the queue is full":           {objects: maxQueued + 2, repeats: 1, cause: queueFull, dropped: 2},
-		"one object has too many":     {objects: 1, repeats: 28, cause: rateLimited, dropped: 3},
-		"the write is forbidden":      {failures: []error{apierrors.NewForbidden(corev1.Resource("events"), "", nil)}, objects: 2, repeats: 1, cause: writeFailed, dropped: 1},
-		"a webhook is broken":         {failures: []error{apierrors.NewInternalError(errors.New("webhook"))}, objects: 1, repeats: 1, cause: writeFailed, dropped: 1},
-		"the API server is busy":      {failures: []error{apierrors.NewTooManyRequests("", 1), errors.New("refused")}, objects: 1, repeats: 1, cause: writeFailed},
-		"the recorder's life is over": {isStopped: true, objects: 2, repeats: 1, cause: stopped, dropped: 2},
+		"the queue is full":        {objects: maxQueued + 2, repeats: 1, cause: queueFull, dropped: 2},
+		"one object has too many":  {objects: 1, repeats: 28, cause: rateLimited, dropped: 3},
+		"the write is forbidden":   {failures: []error{apierrors.NewForbidden(corev1.Resource("events"), "", nil)}, objects: 2, repeats: 1, cause: writeFailed, dropped: 1},
+		"a webhook is broken":      {failures: []error{apierrors.NewInternalError(errors.New("webhook"))}, objects: 1, repeats: 1, cause: writeFailed, dropped: 1},
+		"the API server is busy":   {failures: []error{apierrors.NewTooManyRequests("", 1), errors.New("refused")}, objects: 1, repeats: 1, cause: writeFailed},
+		"the recorder has stopped": {isStopped: true, objects: 2, repeats: 1, cause: stopped, dropped: 2},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

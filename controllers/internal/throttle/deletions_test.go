@@ -31,7 +31,7 @@ func TestReserveThrottlesUnreachableCluster(t *testing.T) {
 	for name, row := range map[string]struct {
 		answers bool
 		silent  time.Duration
-		// sixth is when the first one goes that has to wait, and last when the twentieth does.
+		// sixth is the delay of the sixth deletion, the first that can be throttled. last is the delay of the twentieth.
 		sixth, last time.Duration
 	}{
 		"the cluster is reachable":                       {true, 0, 0, 0},
@@ -58,8 +58,8 @@ func TestReserveThrottlesUnreachableCluster(t *testing.T) {
 					g.Expect(turns[maxUnreachableDeletions-1]).To(BeZero(), night)
 					g.Expect(turns[maxUnreachableDeletions]).To(Equal(row.sixth), night)
 					g.Expect(turns[19]).To(Equal(row.last), night)
-					g.Expect(turn(19)).To(Equal(row.last), "its turn is kept")
-					g.Expect(asked).To(Equal(1), "one answer is enough for all")
+					g.Expect(turn(19)).To(Equal(row.last), "a repeated request keeps its turn")
+					g.Expect(asked).To(Equal(1), "one probe serves all deletions")
 					time.Sleep(throttleIdleTTL/2 + time.Duration(i)*24*time.Hour) // The state survives only the first pause.
 				}
 			})

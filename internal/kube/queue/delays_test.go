@@ -30,10 +30,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 )
 
-// moment is time enough for what is due to become ready.
+// moment is long enough for due requests to become ready.
 const moment = time.Microsecond
 
-// ready takes all that is ready, in order.
+// ready removes and returns all ready requests, in order.
 func ready(q priorityqueue.PriorityQueue[request]) []string {
 	time.Sleep(moment)
 	synctest.Wait()
@@ -64,7 +64,7 @@ func TestQueueMeasuresDelaysWithInjectedClock(t *testing.T) {
 		q.AddWithOpts(after(2*time.Hour, 4), named("later"))
 		q.AddRateLimited(named("retry"))
 		time.Sleep(3 * time.Hour)
-		g.Expect(ready(q)).To(BeEmpty(), "whatever the real clock says")
+		g.Expect(ready(q)).To(BeEmpty(), "the real clock must not matter")
 		fake.Step(time.Minute)
 		g.Expect(ready(q)).To(Equal([]string{"retry 0"}))
 		fake.Step(59 * time.Minute)
@@ -77,12 +77,11 @@ func TestQueueMeasuresDelaysWithInjectedClock(t *testing.T) {
 		}()
 		synctest.Wait()
 		fake.Step(time.Hour)
-		g.Expect(<-worker).To(Equal("later"), "who waits is woken")
+		g.Expect(<-worker).To(Equal("later"), "a waiting worker wakes up")
 	})
 }
 
-// hasty is a clock that is put forward each time between a look at it and the timer that
-// is made from that.
+// hasty is a clock that jumps forward between a call of Now and the creation of a timer.
 type hasty struct{ *clocktesting.FakeClock }
 
 func (c hasty) NewTimer(d time.Duration) clock.Timer {
@@ -110,12 +109,12 @@ func TestQueueRequeuesAtOnceIfClockJumpsDuringReconcile(t *testing.T) {
 		work := func(forward time.Duration) []string {
 			next, _ := q.Get()
 			fake.Step(forward)
-			q.AddAfter(next, time.Hour) // As it was before the clock was put forward.
+			q.AddAfter(next, time.Hour) // The delay was computed before the clock jumped.
 			q.Done(next)
 			return ready(q)
 		}
 		q.Add(named("a"))
-		g.Expect(work(time.Hour)).To(Equal([]string{"a 0"}), "the edge has come")
+		g.Expect(work(time.Hour)).To(Equal([]string{"a 0"}), "the request is due, because the clock jumped past its time")
 		q.Add(named("a"))
 		g.Expect(work(0)).To(BeEmpty())
 		fake.Step(time.Hour)

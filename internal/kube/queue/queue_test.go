@@ -69,7 +69,7 @@ func TestShutDownDoesNotHangUnderLoad(t *testing.T) {
 		select {
 		case <-ended:
 		case <-time.After(30 * time.Second):
-			t.Fatalf("in round %d a worker did not end", round)
+			t.Fatalf("in round %d a worker did not exit", round)
 		}
 	}
 }
@@ -87,7 +87,7 @@ func TestGetReturnsHighestPriorityAtTimeOfCall(t *testing.T) {
 		g.Expect(priority).To(Equal(2 - i))
 		g.Expect(shutdown).To(BeFalse())
 		q.Done(got)
-		// What comes while nobody asks is not behind what came before.
+		// A request with a higher priority goes first, even if it is added while no worker is waiting.
 		if name == "high" {
 			q.AddWithOpts(priorityqueue.AddOpts{Priority: ptr.To(5)}, named("higher"))
 			got, _ := q.Get()
@@ -109,7 +109,7 @@ func TestShutDownReleasesWorkersAndIgnoresLaterAdds(t *testing.T) {
 		}()
 		synctest.Wait()
 		q.ShutDownWithDrain()
-		g.Expect(<-waiting).To(BeTrue(), "who waits is sent home")
+		g.Expect(<-waiting).To(BeTrue(), "a waiting worker returns on shutdown")
 		q.ShutDown()
 		g.Expect(q.ShuttingDown()).To(BeTrue())
 		q.Add(named("late"))
@@ -117,6 +117,6 @@ func TestShutDownReleasesWorkersAndIgnoresLaterAdds(t *testing.T) {
 		q.AddRateLimited(named("again"))
 		_, _, shutdown := q.GetWithPriority()
 		g.Expect(shutdown).To(BeTrue())
-		// The bubble ends only where no goroutine is left.
+		// synctest fails the test if a goroutine remains.
 	})
 }

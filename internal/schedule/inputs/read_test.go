@@ -98,7 +98,7 @@ func TestPlanAppliesReasonsInOrderOfPrecedence(t *testing.T) {
 		})
 	}
 	plan, _ := of(sm(killed), cluster, machine, nil).Plan()
-	NewWithT(t).Expect(plan.Active(noon)).To(BeTrue(), "status tells of the schedule all the same")
+	NewWithT(t).Expect(plan.Active(noon)).To(BeTrue(), "the schedule is still evaluated for the status")
 }
 
 func TestReadOverrideIgnoresOverrideOfDeletedOwner(t *testing.T) {

@@ -58,7 +58,7 @@ func TestReadSharedFollowsReferences(t *testing.T) {
 		client.ObjectKey{Namespace: "platform", Name: "office"}, client.ObjectKey{Namespace: "platform", Name: "holidays"}, client.ObjectKey{Namespace: "platform", Name: "own"}))
 }
 
-// A manager with --namespace has a cache that refuses to be asked about others.
+// With --namespace, the manager's cache rejects reads from other namespaces.
 func TestReadSharedSkipsUnwatchedNamespaces(t *testing.T) {
 	g := NewWithT(t)
 	scheme := runtime.NewScheme()

@@ -47,7 +47,7 @@ func TestValidateNamesInvalidFieldAndRemedy(t *testing.T) {
 	for _, row := range []struct {
 		name   string
 		change func(*spec)
-		want   []string // all in the one error; none: valid
+		want   []string // parts of the only error, or nil if the spec is valid
 	}{
 		{"valid spec", func(*spec) {}, nil},
 		{"clusterName of 63 characters", func(s *spec) { s.ClusterName = strings.Repeat("a", 63) }, nil},

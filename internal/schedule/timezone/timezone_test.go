@@ -28,7 +28,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// British Columbia has kept its summer time since March 2026. It became known that month.
+// British Columbia has been on permanent DST since March 2026, which was announced in that month.
 func TestEmbeddedDatabaseHasRecentRuleChanges(t *testing.T) {
 	g := NewWithT(t)
 	r := selectDatabase(embeddedDatabase, t.TempDir())

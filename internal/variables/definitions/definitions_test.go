@@ -23,7 +23,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// without takes words out of a schema that Cluster API does not know.
+// without removes the keywords that Cluster API does not support from a schema.
 func without(schema any, words ...string) any {
 	switch s := schema.(type) {
 	case map[string]any:
