@@ -105,7 +105,7 @@ func TestKeeperEditsTheConfigThatCRIOLoads(t *testing.T) {
 	for _, binary := range []string{"bridge", agent.PluginType} {
 		write(t, filepath.Join(bin, binary), "")
 	}
-	r := &fakeRuntime{says: cri.Config{ConfDir: dir, PluginDirs: []string{bin}}}
+	r := &fakeRuntime{response: cri.Config{ConfDir: dir, PluginDirs: []string{bin}}}
 	k := startKeeper(t, dir, func(k *Keeper) {
 		k.Bin, k.Ask, k.NodeDir, k.NodeBin = bin, r.ask, Folder{Name: dir}, Folder{Name: bin}
 	})

@@ -65,16 +65,16 @@ func TestChainBesideWritesDropInAndTriggersReload(t *testing.T) {
 	g.Expect(os.Mkdir(folder, 0o755)).To(Succeed())
 	write(t, filepath.Join(folder, "10-bridge.conf"), `{"type":"bridge"}`)
 	events := watch(t, dir)
-	heard := func() {
+	expectReloadEvent := func() {
 		g.Eventually(events, timeouts.Unit).Should(Receive(HaveField("Op", fsnotify.Remove)), "containerd watches only the top-level directory")
 	}
 
 	g.Expect(ChainBeside(path, []byte(ours))).To(BeTrue())
-	heard()
+	expectReloadEvent()
 	g.Expect(ChainBeside(path, []byte(ours))).To(BeFalse())
 	g.Expect(names(t, folder)).To(Equal([]string{"10-bridge.conf", "zz-aether-cni.conf"}))
 	g.Expect(UnchainBeside(dir)).To(ConsistOf(filepath.Join(folder, "zz-aether-cni.conf")))
-	heard()
+	expectReloadEvent()
 	g.Expect(names(t, folder)).To(Equal([]string{"10-bridge.conf"}))
 	g.Expect(names(t, dir)).To(Equal([]string{"10-n.conflist", "n"}))
 	g.Expect(UnchainBeside(dir)).To(BeEmpty())

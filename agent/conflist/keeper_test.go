@@ -94,8 +94,8 @@ func (k *kept) logged() []string {
 	return append([]string(nil), k.logs...)
 }
 
-// looked reports whether the Keeper has finished its first check.
-func (k *kept) looked() bool { return k.rests.n.Load() > 0 }
+// hasChecked reports whether the Keeper has finished its first check.
+func (k *kept) hasChecked() bool { return k.rests.n.Load() > 0 }
 
 func TestKeeperRestoresTheEntryAfterAnOverwrite(t *testing.T) {
 	const fancy = `{"type":"aether-cni", "kept": 1.0}`
@@ -138,7 +138,7 @@ func TestKeeperRestoresTheEntryAfterAnOverwrite(t *testing.T) {
 			dir, path := newConfDir(t)
 			g.Expect(Edit(path, func(data []byte) ([]byte, error) { return Chain(data, []byte(fancy)) })).To(BeTrue())
 			k := startKeeper(t, dir, nil)
-			g.Eventually(k.looked, timeouts.Unit, "5ms").Should(BeTrue())
+			g.Eventually(k.hasChecked, timeouts.Unit, "5ms").Should(BeTrue())
 			g.Expect(k.Chained()).To(BeTrue())
 			g.Expect(k.reasserts.Load()).To(BeZero())
 
@@ -187,11 +187,11 @@ func TestKeeperLeavesUnusableConfigsUnchanged(t *testing.T) {
 			g := NewWithT(t)
 			dir := filepath.Join(t.TempDir(), "cni", "net.d")
 			path := filepath.Join(dir, row.file)
-			var there []string
+			var filesBefore []string
 			if row.file != "" {
 				g.Expect(os.MkdirAll(dir, 0o755)).To(Succeed())
 				write(t, path, row.text)
-				there = names(t, dir)
+				filesBefore = names(t, dir)
 			}
 			k := startKeeper(t, dir, nil)
 			g.Eventually(k.logged, timeouts.Unit).Should(ContainElement(ContainSubstring(row.why)))
@@ -202,7 +202,7 @@ func TestKeeperLeavesUnusableConfigsUnchanged(t *testing.T) {
 				g.Expect(filepath.Dir(dir)).NotTo(BeADirectory())
 				g.Expect(os.MkdirAll(dir, 0o755)).To(Succeed())
 			} else {
-				g.Expect(names(t, dir)).To(Equal(there))
+				g.Expect(names(t, dir)).To(Equal(filesBefore))
 				g.Expect(content(t, path)).To(Equal(row.text))
 			}
 
@@ -226,7 +226,7 @@ func TestKeeperFollowsTheActiveConfig(t *testing.T) {
 		write(t, later, plain)
 		before := []any{stat(t, path), stat(t, later)}
 		k := startKeeper(t, dir, nil)
-		g.Eventually(k.looked, timeouts.Unit, "5ms").Should(BeTrue())
+		g.Eventually(k.hasChecked, timeouts.Unit, "5ms").Should(BeTrue())
 
 		write(t, filepath.Join(dir, "05-new.conflist"), newer)
 		g.Expect(k.Chained()).To(BeFalse())
@@ -245,7 +245,7 @@ func TestKeeperWatchesRecreatedDirectory(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	defer func() { g.Expect(held.Close()).To(Succeed()) }()
 	k := startKeeper(t, dir, nil)
-	g.Eventually(k.looked, timeouts.Unit, "5ms").Should(BeTrue())
+	g.Eventually(k.hasChecked, timeouts.Unit, "5ms").Should(BeTrue())
 
 	g.Expect(os.Remove(dir)).To(Succeed())
 	g.Expect(os.Mkdir(dir, 0o755)).To(Succeed())

@@ -39,22 +39,22 @@ func TestReadyFailsIfPodsWouldBypassThePlugin(t *testing.T) {
 		programs       []string
 		pods, attached bool
 		want           error
-		says           []string
+		messages       []string
 	}{
 		{name: "the plugin is chained", files: map[string]string{"10-n.conflist": chained}, programs: both},
 		{name: "the first file is a single-plugin configuration", files: multus, programs: both,
-			want: ErrNotList, says: []string{"00-multus.conf", "write a .conflist"}},
+			want: ErrNotList, messages: []string{"00-multus.conf", "write a .conflist"}},
 		{name: "no configuration, though there are Pods", pods: true, programs: both,
-			want: ErrNone, says: []string{"net.d", "set cniConfDir"}},
+			want: ErrNone, messages: []string{"net.d", "set cniConfDir"}},
 		{name: "no configuration yet", programs: both},
 		{name: "malformed", files: map[string]string{"10-n.conflist": "{"}, programs: both,
-			want: ErrMalformed, says: []string{"10-n.conflist"}},
+			want: ErrMalformed, messages: []string{"10-n.conflist"}},
 		{name: "wrong binary directory", files: map[string]string{"10-n.conflist": plain}, programs: both[1:],
-			want: ErrElsewhere, says: []string{"10-n.conflist", "bridge is not in", "bin", "set cniBinDir"}},
+			want: ErrElsewhere, messages: []string{"10-n.conflist", "bridge is not in", "bin", "set cniBinDir"}},
 		{name: "wrong binary directory, plugin chained", files: map[string]string{"10-n.conflist": chained}, programs: both[1:], want: ErrElsewhere},
 		{name: "binary directory looks wrong, but Pods were attached", files: map[string]string{"10-n.conflist": chained}, programs: both[1:], attached: true},
 		{name: "the plugin binary is missing", files: map[string]string{"10-n.conflist": chained}, programs: both[:1], attached: true,
-			want: errNoBinary, says: []string{"bin/aether-cni is missing"}},
+			want: errNoBinary, messages: []string{"bin/aether-cni is missing"}},
 		{name: "no binary directory is mounted", files: map[string]string{"10-n.conflist": chained}},
 	} {
 		t.Run(row.name, func(t *testing.T) {
@@ -78,7 +78,7 @@ func TestReadyFailsIfPodsWouldBypassThePlugin(t *testing.T) {
 				return
 			}
 			g.Expect(err).To(MatchError(row.want))
-			for _, text := range row.says {
+			for _, text := range row.messages {
 				g.Expect(err).To(MatchError(ContainSubstring(text)))
 			}
 			g.Expect(k.Steady()).To(MatchError(row.want), "the startup taint must stay too")

@@ -96,23 +96,23 @@ func TestFolderMatchesNameOrMountSource(t *testing.T) {
 
 // fakeRuntime answers the Keeper's queries for the CNI configuration.
 type fakeRuntime struct {
-	mu    sync.Mutex
-	says  cri.Config
-	err   error
-	asked int
+	mu       sync.Mutex
+	response cri.Config
+	err      error
+	asked    int
 }
 
 func (r *fakeRuntime) ask(context.Context) (cri.Config, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.asked++
-	return r.says, r.err
+	return r.response, r.err
 }
 
-func (r *fakeRuntime) set(says cri.Config, err error) {
+func (r *fakeRuntime) set(response cri.Config, err error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.says, r.err = says, err
+	r.response, r.err = response, err
 }
 
 func (r *fakeRuntime) times() int {
@@ -127,7 +127,7 @@ func TestKeeperTrustsTheRuntimeOverFiles(t *testing.T) {
 	dir, path := newConfDir(t)
 	write(t, path, chained)
 	loaded := []string{"bridge", agent.PluginType}
-	r := &fakeRuntime{says: cri.Config{ConfDir: "/k3s/net.d", Loaded: []string{"flannel"}}}
+	r := &fakeRuntime{response: cri.Config{ConfDir: "/k3s/net.d", Loaded: []string{"flannel"}}}
 	clock := clocktesting.NewFakeClock(time.Now())
 	g.Expect((&Keeper{Dir: dir, Ask: r.ask}).Ready()).To(MatchError(errRuntimeNotQueried))
 	k := startKeeper(t, dir, func(k *Keeper) { k.Ask, k.Clock, k.NodeDir = r.ask, clock, Folder{Name: "/etc/cni/net.d"} })
@@ -155,7 +155,7 @@ func TestKeeperTriggersReloadOfStaleRuntimeConfig(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := newConfDir(t)
 	write(t, path, chained)
-	r := &fakeRuntime{says: cri.Config{ConfDir: dir, Loaded: []string{"bridge"}}}
+	r := &fakeRuntime{response: cri.Config{ConfDir: dir, Loaded: []string{"bridge"}}}
 	events := watch(t, dir)
 	go func() {
 		for event := range events {
@@ -169,8 +169,8 @@ func TestKeeperTriggersReloadOfStaleRuntimeConfig(t *testing.T) {
 	g.Eventually(clock.HasWaiters, timeouts.Unit).Should(BeTrue())
 	g.Expect(k.Steady()).To(MatchError(errNotReloaded))
 	g.Eventually(func() []string {
-		says, _ := r.ask(t.Context())
-		return says.Loaded
+		response, _ := r.ask(t.Context())
+		return response.Loaded
 	}, "10s").Should(ContainElement(agent.PluginType))
 	clock.Step(minQueryInterval)
 	g.Eventually(k.Steady, timeouts.Unit).Should(Succeed())
@@ -207,12 +207,12 @@ func TestKeeperUnchainsIfBinDirIsWrong(t *testing.T) {
 			for _, program := range []string{"bridge", agent.PluginType} {
 				write(t, filepath.Join(bin, program), "")
 			}
-			r := &fakeRuntime{says: cri.Config{ConfDir: dir, PluginDirs: []string{"/usr/lib/cni"}, Loaded: []string{"bridge", agent.PluginType}}}
+			r := &fakeRuntime{response: cri.Config{ConfDir: dir, PluginDirs: []string{"/usr/lib/cni"}, Loaded: []string{"bridge", agent.PluginType}}}
 			k := startKeeper(t, dir, func(k *Keeper) {
 				k.Bin, k.Ask, k.NodeDir, k.NodeBin = bin, r.ask, Folder{Name: dir}, Folder{Name: bin}
 				k.Attached = func() bool { return attached }
 			})
-			g.Eventually(k.looked, timeouts.Unit, "5ms").Should(BeTrue())
+			g.Eventually(k.hasChecked, timeouts.Unit, "5ms").Should(BeTrue())
 			g.Expect(k.Ready()).To(MatchError(ContainSubstring("loads CNI plugins from /usr/lib/cni; set cniBinDir to that directory")))
 			g.Expect(content(t, path)).To(Equal(map[bool]string{false: plain, true: chained}[attached]))
 			g.Expect(Missing(beside)).To(Equal(!attached))

@@ -33,13 +33,13 @@ import (
 
 // The contents of fake plugin binaries. The fake containerd interprets them.
 const (
-	// asking is Aether's plugin, which calls the agent. A version number follows it.
-	asking = "asks the agent, version "
-	// handing is the pass-through plugin that replaces Aether's during an uninstall.
-	handing = "hands on"
-	// delegating is Multus, and passing is any other plugin.
-	delegating = "calls others"
-	passing    = "passes"
+	// aetherPlugin is Aether's plugin, which calls the agent. A version number follows it.
+	aetherPlugin = "asks the agent, version "
+	// passThroughPlugin replaces Aether's plugin during an uninstall.
+	passThroughPlugin = "hands on"
+	// multusPlugin is Multus, and otherPlugin is any other plugin.
+	multusPlugin = "calls others"
+	otherPlugin  = "passes"
 )
 
 // containerd is a fake runtime that starts Pods with libcni. It uses the first configuration in one directory, and the binaries in another.
@@ -97,13 +97,13 @@ func (r *containerd) ExecPlugin(ctx context.Context, path string, stdin []byte, 
 		return nil, err
 	}
 	switch text := string(program); {
-	case text == delegating:
+	case text == multusPlugin:
 		for _, delegate := range conf.Delegates {
 			if err := r.network(ctx, delegate); err != nil {
 				return nil, err
 			}
 		}
-	case text == passing, text == handing, r.agent && len(text) > len(asking) && text[:len(asking)] == asking:
+	case text == otherPlugin, text == passThroughPlugin, r.agent && len(text) > len(aetherPlugin) && text[:len(aetherPlugin)] == aetherPlugin:
 	default:
 		return nil, fmt.Errorf("%s: no agent answers", filepath.Base(path))
 	}

@@ -64,7 +64,7 @@ func newNode(t *testing.T) node {
 	n.Expect(os.Mkdir(n.BinDir, 0o755)).To(Succeed())
 	n.Expect(os.Mkdir(n.ConfDir, 0o755)).To(Succeed())
 	n.write(n.Plugin, "version 1")
-	n.write(n.StandIn, handing)
+	n.write(n.StandIn, passThroughPlugin)
 	n.write(filepath.Join(n.BinDir, "bridge"), bridge)
 	return n
 }
@@ -296,12 +296,12 @@ func TestUninstallReportsFilesItCannotClean(t *testing.T) {
 	n.write(n.conf("10-n.conflist"), chained)
 	n.Expect(Install(n.Options)).To(Succeed())
 	n.Expect(n.uninstall()).To(And(MatchError(ErrNamed), MatchError(conflist.ErrOnlyOurs)))
-	n.Expect(n.files()).To(Equal(map[string]string{"aether-cni": handing, "05-alone.conflist": alone, "10-n.conflist": plain}))
+	n.Expect(n.files()).To(Equal(map[string]string{"aether-cni": passThroughPlugin, "05-alone.conflist": alone, "10-n.conflist": plain}))
 
 	n.Expect(os.Remove(n.conf("05-alone.conflist"))).To(Succeed())
 	n.write(n.conf("00-broken.conflist"), half)
 	n.Expect(n.uninstall()).To(And(MatchError(ErrNamed), MatchError(conflist.ErrMalformed)))
-	n.Expect(n.files()).To(Equal(map[string]string{"aether-cni": handing, "00-broken.conflist": half, "10-n.conflist": plain}))
+	n.Expect(n.files()).To(Equal(map[string]string{"aether-cni": passThroughPlugin, "00-broken.conflist": half, "10-n.conflist": plain}))
 
 	n.write(n.conf("00-broken.conflist"), half+"]}")
 	n.Expect(n.uninstall()).To(Succeed(), "the uninstall succeeds once the file is fixed")

@@ -51,7 +51,7 @@ func newMachine(g Gomega, dir string, programsInBoth bool) *machine {
 	for _, folder := range []string{"conf-0", "conf-1", "bin-0", "bin-1"} {
 		g.Expect(os.MkdirAll(m.path(folder), 0o755)).To(Succeed())
 	}
-	for name, text := range map[string]string{"bridge": passing, "portmap": passing, "cilium-cni": passing, "istio-cni": passing, "multus": delegating} {
+	for name, text := range map[string]string{"bridge": otherPlugin, "portmap": otherPlugin, "cilium-cni": otherPlugin, "istio-cni": otherPlugin, "multus": multusPlugin} {
 		g.Expect(os.WriteFile(filepath.Join(m.bin, name), []byte(text), 0o755)).To(Succeed())
 		if programsInBoth {
 			g.Expect(os.WriteFile(filepath.Join(m.path("bin-1"), name), []byte(text), 0o755)).To(Succeed())
@@ -92,15 +92,15 @@ type aether struct {
 	// conf and bin select the configured directories. former holds the previously configured ones.
 	conf, bin int
 	former    []agent.Folders
-	// careless is true if conflistReassert is off.
-	careless bool
+	// reassertOff is true if conflistReassert is off.
+	reassertOff bool
 }
 
 func (a *aether) options() Options {
 	plugin, standIn := filepath.Join(a.dir, "plugin"), filepath.Join(a.dir, "stand-in")
 	g := NewWithT(a.t)
-	g.Expect(os.WriteFile(plugin, fmt.Appendf(nil, "%s%d", asking, a.version), 0o755)).To(Succeed())
-	g.Expect(os.WriteFile(standIn, []byte(handing), 0o755)).To(Succeed())
+	g.Expect(os.WriteFile(plugin, fmt.Appendf(nil, "%s%d", aetherPlugin, a.version), 0o755)).To(Succeed())
+	g.Expect(os.WriteFile(standIn, []byte(passThroughPlugin), 0o755)).To(Succeed())
 	now := a.folders()
 	return Options{Plugin: plugin, StandIn: standIn, ConfDir: now.Conf, BinDir: now.Bin, Root: "/", Log: logr.Discard()}
 }
@@ -130,9 +130,9 @@ func (a *aether) roll(change func()) {
 	g.Expect(Install(o)).To(Succeed())
 }
 
-// tend simulates the agent's reaction to a change in its directories.
-func (a *aether) tend() {
-	if !a.careless {
+// reassert simulates the agent's reaction to a change in its directories.
+func (a *aether) reassert() {
+	if !a.reassertOff {
 		NewWithT(a.t).Expect(Install(a.options())).To(Succeed())
 	}
 }
@@ -173,7 +173,7 @@ func TestUninstallRestoresNodeAfterAnySequenceOfChanges(t *testing.T) {
 					for _, m := range []*machine{never, a.machine} {
 						g.Expect(does(m.containerd.conf)).To(Succeed())
 					}
-					a.tend()
+					a.reassert()
 				}
 			}
 			change := func(change func()) func() { return func() { a.roll(change) } }
@@ -182,7 +182,7 @@ func TestUninstallRestoresNodeAfterAnySequenceOfChanges(t *testing.T) {
 				"cniConfDir back":  change(func() { a.conf = 0 }),
 				"cniBinDir":        change(func() { a.bin = 1 }),
 				"image":            change(func() { a.version++ }),
-				"conflistReassert": change(func() { a.careless = true }),
+				"conflistReassert": change(func() { a.reassertOff = true }),
 				"tolerations":      change(func() {}), // Tolerations and resources change no file on the node.
 				"resources":        change(func() {}),
 				"base CNI":         outsider(writeBaseCNI),
@@ -193,7 +193,7 @@ func TestUninstallRestoresNodeAfterAnySequenceOfChanges(t *testing.T) {
 				"other folder": func() {
 					g.Expect(writeBaseCNI(never.path("conf-1"))).To(Succeed())
 					g.Expect(writeBaseCNI(a.path("conf-1"))).To(Succeed())
-					a.tend()
+					a.reassert()
 				},
 			}
 			names := slices.Sorted(maps.Keys(steps))
@@ -220,7 +220,7 @@ func TestUninstallCleansConfigThatIstioCopiesConcurrently(t *testing.T) {
 		m := newMachine(g, dir, false)
 		g.Expect(writeBaseCNI(m.conf)).To(Succeed())
 		o := Options{Plugin: filepath.Join(dir, "plugin"), ConfDir: m.conf, BinDir: m.bin, Log: logr.Discard()}
-		g.Expect(os.WriteFile(o.Plugin, []byte(asking), 0o755)).To(Succeed())
+		g.Expect(os.WriteFile(o.Plugin, []byte(aetherPlugin), 0o755)).To(Succeed())
 		g.Expect(Install(o)).To(Succeed())
 		g.Expect(istio(m.conf)).To(Succeed())
 

@@ -33,15 +33,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
-// slow signals on begun when an ADD starts, and then waits for goOn.
+// slow signals on begun when an ADD starts, and then waits for proceed.
 type slow struct {
 	Verify
-	begun, goOn chan struct{}
+	begun, proceed chan struct{}
 }
 
 func (s *slow) Attach(ctx context.Context, _ socket.Attachment) error {
 	close(s.begun)
-	<-s.goOn
+	<-s.proceed
 	return ctx.Err()
 }
 

@@ -93,7 +93,7 @@ func TestServerRecoversFromBeingKilledDuringARequest(t *testing.T) {
 
 func TestServerFinishesRequestsDuringShutdown(t *testing.T) {
 	g := NewWithT(t)
-	slow := &slow{begun: make(chan struct{}), goOn: make(chan struct{})}
+	slow := &slow{begun: make(chan struct{}), proceed: make(chan struct{})}
 	a := startServer(t, t.TempDir(), func(s *Server) { s.Network = slow })
 	answer, stopped := make(chan error, 1), make(chan error, 1)
 	go func() { answer <- a.call(socket.Add, attachment(t, "a")) }()
@@ -101,7 +101,7 @@ func TestServerFinishesRequestsDuringShutdown(t *testing.T) {
 	go func() { stopped <- a.stop() }()
 	g.Eventually(func() error { return a.Ready(t.Context()) }, timeouts.Unit, "5ms").Should(MatchError(socket.ErrNoAnswer))
 	g.Expect(stopped).NotTo(Receive())
-	close(slow.goOn)
+	close(slow.proceed)
 	g.Eventually(answer, timeouts.Unit).Should(Receive(BeNil()))
 	g.Eventually(stopped, timeouts.Unit).Should(Receive(BeNil()))
 }

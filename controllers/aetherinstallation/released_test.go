@@ -37,20 +37,20 @@ func TestParseParentReadsReleasedApplySet(t *testing.T) {
 
 func checkStoredApplySet(t *testing.T, file string, cniDirs []agent.Folders) {
 	const consequence = "obsolete objects would not be pruned after an upgrade or rollback"
-	g, there := NewWithT(t), &corev1.ConfigMap{}
+	g, configMap := NewWithT(t), &corev1.ConfigMap{}
 	stored, err := os.ReadFile("../../hack/compatibility/released/stored/" + file)
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(yaml.UnmarshalStrict(stored, there)).To(Succeed())
-	g.Expect((&inventory{parent: there}).recordedCNIDirs()).To(Equal(cniDirs))
-	p := parseParent(there)
+	g.Expect(yaml.UnmarshalStrict(stored, configMap)).To(Succeed())
+	g.Expect((&inventory{parent: configMap}).recordedCNIDirs()).To(Equal(cniDirs))
+	p := parseParent(configMap)
 	g.Expect(p.nodeRecordComplete).To(BeFalse())
-	g.Expect(p.matches(there)).To(BeTrue(), consequence)
+	g.Expect(p.matches(configMap)).To(BeTrue(), consequence)
 	g.Expect(p.digests).To(HaveKey(objectID(daemonSetKind.GroupKind(), &metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name})), consequence)
 
 	// Keys that separate field managers own are not part of the parsed content.
-	there.Data[installedNodesKey] = "uid-1,uid-2"
-	there.Data[cniDirsKey] = `[{"conf":"/etc/cni/net.d","bin":"/opt/cni/bin"}]`
-	g.Expect(p.matches(there)).To(BeTrue(), consequence)
-	g.Expect(parseParent(there)).To(Equal(p))
-	g.Expect((&inventory{parent: there}).recordedCNIDirs()).To(HaveLen(1))
+	configMap.Data[installedNodesKey] = "uid-1,uid-2"
+	configMap.Data[cniDirsKey] = `[{"conf":"/etc/cni/net.d","bin":"/opt/cni/bin"}]`
+	g.Expect(p.matches(configMap)).To(BeTrue(), consequence)
+	g.Expect(parseParent(configMap)).To(Equal(p))
+	g.Expect((&inventory{parent: configMap}).recordedCNIDirs()).To(HaveLen(1))
 }

@@ -92,22 +92,22 @@ func (c started) Watch(s source.Source) error { return s.Start(c.ctx, c.queue) }
 var key = client.ObjectKey{Namespace: "default", Name: "prod"}
 
 // start starts a fake workload cluster. Each call of connect makes a new connection to it.
-func start(t *testing.T) (g *WithT, r *Reconciler, there *cluster, state *clusterState, connect func() *watchCache) {
-	g, there = NewWithT(t), &cluster{events: make(chan string)}
+func start(t *testing.T) (g *WithT, r *Reconciler, workloadCluster *cluster, state *clusterState, connect func() *watchCache) {
+	g, workloadCluster = NewWithT(t), &cluster{events: make(chan string)}
 	g.SetDefaultEventuallyTimeout(timeouts.Unit)
-	there.agents.Store("")
-	server := httptest.NewServer(there)
+	workloadCluster.agents.Store("")
+	server := httptest.NewServer(workloadCluster)
 	t.Cleanup(server.Close)
 	queue := workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedControllerRateLimiter[reconcile.Request]())
 	t.Cleanup(queue.ShutDown)
-	r = &Reconciler{Clusters: workload.Clusters{ClusterCache: there}, controller: started{ctx: t.Context(), queue: queue}}
+	r = &Reconciler{Clusters: workload.Clusters{ClusterCache: workloadCluster}, controller: started{ctx: t.Context(), queue: queue}}
 	state = newClusterState()
-	return g, r, there, state, func() *watchCache {
-		there.connection.Store(&rest.Config{Host: server.URL, QPS: -1})
+	return g, r, workloadCluster, state, func() *watchCache {
+		workloadCluster.connection.Store(&rest.Config{Host: server.URL, QPS: -1})
 		g.Expect(r.ensureWatches(t.Context(), key, state)).To(Succeed())
 		m := state.cache
 		g.Eventually(m.HasSynced).Should(BeTrue())
-		g.Eventually(there.watches.Load).Should(BeEquivalentTo(len(watchedResources)))
+		g.Eventually(workloadCluster.watches.Load).Should(BeEquivalentTo(len(watchedResources)))
 		g.Expect(queue.Len()).To(Equal(1), "a change queues a reconcile")
 		return m
 	}
@@ -117,7 +117,7 @@ func start(t *testing.T) (g *WithT, r *Reconciler, there *cluster, state *cluste
 const broken = `{"type": "ERROR", "object": {"kind": "Status", "code": 410}}`
 
 func TestWatchCacheFollowsAPIServer(t *testing.T) {
-	g, _, there, _, connect := start(t)
+	g, _, workloadCluster, _, connect := start(t)
 	agents := func(source string) string {
 		// The API server sorts these ports as numbers, but a round trip through a map sorts them as text.
 		return fmt.Sprintf(`{"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"namespace": %q, "name": %q, "uid": "1", "annotations": {%q: %q}, `+
@@ -129,7 +129,7 @@ func TestWatchCacheFollowsAPIServer(t *testing.T) {
 		g.Expect(live.UnmarshalJSON([]byte(agents(source)))).To(Succeed())
 		return appliedDigest(live)
 	}
-	there.agents.Store(agents("listed"))
+	workloadCluster.agents.Store(agents("listed"))
 	m := connect()
 	shown := func() string {
 		inv := m.inventory()
@@ -139,24 +139,24 @@ func TestWatchCacheFollowsAPIServer(t *testing.T) {
 		return appliedDigest(inv.members[agentsID])
 	}
 	g.Expect(shown()).To(Equal(record("listed")))
-	there.events <- fmt.Sprintf(`{"type": "MODIFIED", "object": %s}`, agents("changed"))
+	workloadCluster.events <- fmt.Sprintf(`{"type": "MODIFIED", "object": %s}`, agents("changed"))
 	g.Eventually(shown).Should(Equal(record("changed")))
-	there.events <- fmt.Sprintf(`{"type": "DELETED", "object": %s}`, agents("changed"))
+	workloadCluster.events <- fmt.Sprintf(`{"type": "DELETED", "object": %s}`, agents("changed"))
 	g.Eventually(shown).Should(BeEmpty())
-	there.agents.Store(agents("missed"))
-	there.events <- broken
+	workloadCluster.agents.Store(agents("missed"))
+	workloadCluster.events <- broken
 	g.Eventually(shown).Should(Equal(record("missed")))
 }
 
 func TestWatchCacheStopsWithConnection(t *testing.T) {
-	g, r, there, state, connect := start(t)
+	g, r, workloadCluster, state, connect := start(t)
 	first := connect()
 	g.Expect(r.ensureWatches(t.Context(), key, state)).To(Succeed())
 	g.Expect(state.cache).To(BeIdenticalTo(first))
 	g.Expect(connect()).NotTo(BeIdenticalTo(first))
 
 	// A paused Cluster is not reconciled. The cache notices the new connection when a watch restarts.
-	there.connection.Store(&rest.Config{})
-	there.events <- broken
-	g.Eventually(there.watches.Load).Should(BeZero())
+	workloadCluster.connection.Store(&rest.Config{})
+	workloadCluster.events <- broken
+	g.Eventually(workloadCluster.watches.Load).Should(BeZero())
 }

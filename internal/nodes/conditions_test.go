@@ -37,7 +37,7 @@ func TestReportNodeSetsNodeTaintedAndConflictConditions(t *testing.T) {
 		value, record     string // on the Node
 		ready             corev1.ConditionStatus
 		tainted, conflict string
-		says              string
+		message           string
 		mirrored          int
 	}{
 		"the taint is applied":                          {"1", "[" + applied + "]", "True", "True/Applied", "False/NoConflict", "", 1},
@@ -52,13 +52,13 @@ func TestReportNodeSetsNodeTaintedAndConflictConditions(t *testing.T) {
 			node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: row.ready}}
 			d := &Declaration{Object: sm}
 			d.reportNode(node, taints.For(node, []v1alpha1.NodeTaint{{Key: "w", Value: "1", Effect: "NoSchedule"}}))
-			said := func(conditionType string) string {
+			statusAndReason := func(conditionType string) string {
 				c := conditions.Get(sm, conditionType)
 				return fmt.Sprintf("%s/%s", c.Status, c.Reason)
 			}
-			g.Expect(said(v1alpha1.NodeTaintedCondition)).To(Equal(row.tainted))
-			g.Expect(said(v1alpha1.TaintOwnershipConflictCondition)).To(Equal(row.conflict))
-			g.Expect(conditions.GetMessage(sm, v1alpha1.NodeTaintedCondition)).To(ContainSubstring(row.says))
+			g.Expect(statusAndReason(v1alpha1.NodeTaintedCondition)).To(Equal(row.tainted))
+			g.Expect(statusAndReason(v1alpha1.TaintOwnershipConflictCondition)).To(Equal(row.conflict))
+			g.Expect(conditions.GetMessage(sm, v1alpha1.NodeTaintedCondition)).To(ContainSubstring(row.message))
 			g.Expect(d.Applied).To(HaveLen(row.mirrored))
 		})
 	}

@@ -45,7 +45,7 @@ import (
 func TestKeepPreservesStatusUntilFirstConnectionAttempt(t *testing.T) {
 	applied := []metav1.Condition{{Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.TaintsAppliedReason}}
 	for name, row := range map[string]struct {
-		said        []metav1.Condition
+		previous    []metav1.Condition
 		provisioned bool
 		reason      string
 		result      ctrl.Result
@@ -56,7 +56,7 @@ func TestKeepPreservesStatusUntilFirstConnectionAttempt(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := newDeclaration()
-			d.Object.SetConditions(slices.Clone(row.said))
+			d.Object.SetConditions(slices.Clone(row.previous))
 			d.Machine.Status.NodeRef.Name = "node"
 			d.Cluster.Status.Initialization.InfrastructureProvisioned = ptr.To(row.provisioned)
 			k := newKeeper(fake.NewClientBuilder().Build(), d)

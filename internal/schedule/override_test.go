@@ -30,7 +30,7 @@ func TestOverrideTakesPrecedenceUntilItExpires(t *testing.T) {
 	office := daysAndHours("mon-fri", "9-17")
 	disabled := office
 	disabled.Enabled = &no
-	says := func(state v1alpha1.OverrideState, until, reason string) *v1alpha1.ScheduleOverride {
+	overrideWithReason := func(state v1alpha1.OverrideState, until, reason string) *v1alpha1.ScheduleOverride {
 		return &v1alpha1.ScheduleOverride{Spec: v1alpha1.ScheduleOverrideSpec{State: state, Until: metav1.NewTime(at(t, until)), By: "anna", Reason: reason}}
 	}
 	for _, row := range []struct {
@@ -41,19 +41,19 @@ func TestOverrideTakesPrecedenceUntilItExpires(t *testing.T) {
 		reason, message     string
 		activation, cleanup string
 	}{
-		{"a start extends the window", office, says("Started", "2026-01-06T03:00:00Z", "release night"), "2026-01-05T22:00:00Z", v1alpha1.OverriddenOnReason,
+		{"a start extends the window", office, overrideWithReason("Started", "2026-01-06T03:00:00Z", "release night"), "2026-01-05T22:00:00Z", v1alpha1.OverriddenOnReason,
 			`Active until Mon 2026-01-05 22:00 EST (America/New_York): started by anna, "release night".`, "2026-01-06T14:00:00Z", "2026-01-06T03:00:00Z"},
-		{"a start does not shorten the window", office, says("Started", "2026-01-05T20:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.OverriddenOnReason,
+		{"a start does not shorten the window", office, overrideWithReason("Started", "2026-01-05T20:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.OverriddenOnReason,
 			"Active until Mon 2026-01-05 18:00 EST (America/New_York): started by anna until Mon 2026-01-05 15:00 EST.", "2026-01-06T14:00:00Z", "2026-01-05T23:00:00Z"},
-		{"a stop for the rest of the window", office, says("Stopped", "2026-01-05T23:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.OverriddenOffReason,
+		{"a stop for the rest of the window", office, overrideWithReason("Stopped", "2026-01-05T23:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.OverriddenOffReason,
 			"Inactive until Tue 2026-01-06 09:00 EST (America/New_York): stopped by anna until Mon 2026-01-05 18:00 EST.", "2026-01-06T14:00:00Z", "2026-01-06T23:00:00Z"},
-		{"a stop for part of the window", office, says("Stopped", "2026-01-05T20:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.OverriddenOffReason,
+		{"a stop for part of the window", office, overrideWithReason("Stopped", "2026-01-05T20:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.OverriddenOffReason,
 			"Inactive until Mon 2026-01-05 15:00 EST (America/New_York): stopped by anna.", "2026-01-05T20:00:00Z", "2026-01-05T23:00:00Z"},
-		{"an expired override is ignored", office, says("Started", "2026-01-06T03:00:00Z", ""), "2026-01-06T03:00:00Z", v1alpha1.OutOfWindowReason,
+		{"an expired override is ignored", office, overrideWithReason("Started", "2026-01-06T03:00:00Z", ""), "2026-01-06T03:00:00Z", v1alpha1.OutOfWindowReason,
 			"Inactive until Tue 2026-01-06 09:00 EST (America/New_York): outside daysOfWeek mon-fri with hoursOfDay 9-17.", "2026-01-06T14:00:00Z", "2026-01-06T23:00:00Z"},
-		{"an unknown state is ignored", office, says("Hibernated", "2026-01-06T03:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.InWindowReason,
+		{"an unknown state is ignored", office, overrideWithReason("Hibernated", "2026-01-06T03:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.InWindowReason,
 			"Active until Mon 2026-01-05 18:00 EST (America/New_York): in daysOfWeek mon-fri with hoursOfDay 9-17.", "2026-01-06T14:00:00Z", "2026-01-05T23:00:00Z"},
-		{"a disabled schedule stays disabled", disabled, says("Started", "2026-01-06T03:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.DisabledReason,
+		{"a disabled schedule stays disabled", disabled, overrideWithReason("Started", "2026-01-06T03:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.DisabledReason,
 			"spec.schedule.enabled is false: existing Machines keep running and no new ones are created", never, never},
 	} {
 		t.Run(row.name, func(t *testing.T) {

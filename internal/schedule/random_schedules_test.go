@@ -29,11 +29,11 @@ import (
 // is cheap, so it tests thousands of schedules instead of a hundred. Rapid's flags set the number and the seed. `make
 // test-schedules` tests more, with new seeds.
 func TestRandomSchedulesMatchOracle(t *testing.T) {
-	n, began, told := 0, time.Now(), time.Now()
+	n, began, lastLogged := 0, time.Now(), time.Now()
 	property.CheckN(t, 5000, func(rt *rapid.T) {
-		if n++; time.Since(told) > 10*time.Second {
-			told = time.Now()
-			t.Logf("%d schedules after %s", n, told.Sub(began).Round(time.Second))
+		if n++; time.Since(lastLogged) > 10*time.Second {
+			lastLogged = time.Now()
+			t.Logf("%d schedules after %s", n, lastLogged.Sub(began).Round(time.Second))
 		}
 		q := draw(rt, t)
 		compare := func(instant time.Time) {

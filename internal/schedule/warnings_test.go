@@ -32,10 +32,10 @@ func TestOdditiesWarnsAboutLikelyMistakes(t *testing.T) {
 	}
 	const berlin = "Europe/Berlin"
 	for _, row := range []struct {
-		what string
-		spec v1alpha1.Schedule
-		from string
-		says []string
+		what     string
+		spec     v1alpha1.Schedule
+		from     string
+		messages []string
 	}{
 		{"every day from 00:00 to 23:59", in(berlin, window("mon-sun", "00:00", "23:59")), "2026-10-22T08:00:00Z",
 			list("The schedule is inactive for a single minute, for example at Thu 2026-10-22 23:59 CEST, because a window excludes its end time. If that is not intended, set end to 00:00.")},
@@ -61,8 +61,8 @@ func TestOdditiesWarnsAboutLikelyMistakes(t *testing.T) {
 			list("On Fri 2011-12-30, a clock change (DST) skips 09:00 to 18:00, so that part of the schedule does not run.")},
 	} {
 		t.Run(row.what, func(t *testing.T) {
-			if got := compiled(t, row.spec).Oddities(at(t, row.from)); !slices.Equal(got, row.says) {
-				t.Errorf("got %q, expected %q", got, row.says)
+			if got := compiled(t, row.spec).Oddities(at(t, row.from)); !slices.Equal(got, row.messages) {
+				t.Errorf("got %q, expected %q", got, row.messages)
 			}
 		})
 	}

@@ -30,13 +30,13 @@ func TestShortenTruncatesAtACharacterBoundary(t *testing.T) {
 }
 
 func TestMessageOmitsTextThatChangesBetweenRetries(t *testing.T) {
-	for said, message := range map[string]string{
+	for input, message := range map[string]string{
 		"x509: certificate has expired or is not yet valid: current time 2026-12-01T09:12:44Z is after 2026-11-30T00:00:00Z": "x509: certificate has expired or is not yet valid: is after 2026-11-30T00:00:00Z",
 		"read tcp 10.0.0.1:43210->10.96.0.5:443: connection reset by peer":                                                   "read tcp 10.96.0.5:443: connection reset by peer",
 		"read tcp [fd00::1]:43210->[fd00::5]:443: connection reset by peer":                                                  "read tcp [fd00::5]:443: connection reset by peer",
 		"2 of 8 nodes have the new agent":                                                                                    "2 of 8 nodes have the new agent",
 	} {
-		NewWithT(t).Expect(Message(said)).To(Equal(message))
+		NewWithT(t).Expect(Message(input)).To(Equal(message))
 	}
 }
 

@@ -175,8 +175,8 @@ func TestWriteDropsStatusOfAnEditedOrRecreatedObject(t *testing.T) {
 // A reconcile that directly follows another can read a stale object.
 func TestWriteEmitsOneEventForRepeatedChanges(t *testing.T) {
 	for _, row := range []struct {
-		what, by string
-		told     int
+		what, by   string
+		wantEvents int
 	}{
 		{"a new message", "", 1},
 		{"a message that another controller has reported", v1alpha1.MachineReadyCondition, 1},
@@ -195,7 +195,7 @@ func TestWriteEmitsOneEventForRepeatedChanges(t *testing.T) {
 				conditions.Set(sm, metav1.Condition{Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionFalse, Reason: "Now", Message: "all is lost"})
 				g.Expect(Write(t.Context(), Writer{Client: c, Live: c, Recorder: events}, part, read, sm)).To(Succeed())
 			}
-			g.Expect(events.Events).To(HaveLen(row.told))
+			g.Expect(events.Events).To(HaveLen(row.wantEvents))
 		})
 	}
 }

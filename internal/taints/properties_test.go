@@ -197,8 +197,8 @@ func TestPlanIsConsistent(t *testing.T) {
 			if facts.lookup(taint).Claimed || ReservedKey(id.key) {
 				t.Fatalf("owns %v, which belongs to another user or controller", taint)
 			}
-			present, there := result[id]
-			if !there {
+			present, exists := result[id]
+			if !exists {
 				t.Fatalf("owns %v, which is not on the Node", taint)
 			}
 			changed := slices.ContainsFunc(p.Conflicts, func(c Conflict) bool {
@@ -215,8 +215,8 @@ func TestPlanIsConsistent(t *testing.T) {
 
 		complete := len(p.Refused) == 0
 		for _, taint := range desired {
-			present, there := result[identityOf(taint)]
-			complete = complete && there && present.Value == taint.Value
+			present, exists := result[identityOf(taint)]
+			complete = complete && exists && present.Value == taint.Value
 		}
 		if p.Complete() != complete {
 			t.Fatalf("complete is %v, want %v: %v declared, %v", p.Complete(), complete, desired, p.Taints)
@@ -286,8 +286,8 @@ func TestForKeepsOwnershipAcrossSequencesOfEdits(t *testing.T) {
 			"": func(t *rapid.T) {
 				present := byIdentity(node.Spec.Taints)
 				for id, value := range theirs {
-					if got, there := present[id]; !there || got.Value != value {
-						t.Fatalf("an admin set %v=%q, but the Node has %v (%v)", id, value, got, there)
+					if got, exists := present[id]; !exists || got.Value != value {
+						t.Fatalf("an admin set %v=%q, but the Node has %v (%v)", id, value, got, exists)
 					}
 				}
 				record, err := DecodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation])

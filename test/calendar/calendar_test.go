@@ -131,13 +131,13 @@ func TestPreviewPageInBrowser(t *testing.T) {
 		g := NewWithT(t)
 		tree, err := chromedp.Call(tab, accessibility.GetFullAXTree, accessibility.GetFullAXTreeParams{})
 		g.Expect(err).NotTo(HaveOccurred())
-		var said []string
+		var announced []string
 		for _, node := range tree.Nodes {
 			if !node.Ignored && node.Role != nil && node.Name != nil {
-				said = append(said, fmt.Sprintf("%s %s", node.Role.Value, node.Name.Value))
+				announced = append(announced, fmt.Sprintf("%s %s", node.Role.Value, node.Name.Value))
 			}
 		}
-		g.Expect(said).To(ContainElements(
+		g.Expect(announced).To(ContainElements(
 			`"heading" "batch-worker"`,
 			`"navigation" "On this page"`,
 			`"region" "Active hours"`, `"table" "Active hours"`, `"columnheader" "Europe/Berlin"`, `"columnheader" "Hours of the day"`,

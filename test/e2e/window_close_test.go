@@ -93,7 +93,7 @@ func watchPods(guarded string) *watched {
 		}
 		w.mu.Lock()
 		defer w.mu.Unlock()
-		if _, there := w.asked[pod.Name]; !there && !pod.DeletionTimestamp.IsZero() {
+		if _, known := w.asked[pod.Name]; !known && !pod.DeletionTimestamp.IsZero() {
 			w.asked[pod.Name] = time.Now()
 		}
 		if event.Type == watch.Deleted {

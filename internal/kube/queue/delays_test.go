@@ -81,10 +81,10 @@ func TestQueueMeasuresDelaysWithInjectedClock(t *testing.T) {
 	})
 }
 
-// hasty is a clock that jumps forward between a call of Now and the creation of a timer.
-type hasty struct{ *clocktesting.FakeClock }
+// jumpingClock is a clock that jumps forward between a call of Now and the creation of a timer.
+type jumpingClock struct{ *clocktesting.FakeClock }
 
-func (c hasty) NewTimer(d time.Duration) clock.Timer {
+func (c jumpingClock) NewTimer(d time.Duration) clock.Timer {
 	if d < time.Hour {
 		c.Step(time.Second)
 	}
@@ -93,7 +93,7 @@ func (c hasty) NewTimer(d time.Duration) clock.Timer {
 
 func TestQueueTimerIsNotLateAfterClockJump(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		q := WithClock(hasty{clocktesting.NewFakeClock(time.Now())})("test", newLimiter()).(*queue)
+		q := WithClock(jumpingClock{clocktesting.NewFakeClock(time.Now())})("test", newLimiter()).(*queue)
 		defer q.ShutDown()
 		q.AddAfter(named("a"), 10*time.Second)
 		NewWithT(t).Expect(ready(q)).To(Equal([]string{"a 0"}))

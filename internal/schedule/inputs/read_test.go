@@ -112,9 +112,9 @@ func TestReadOverrideIgnoresOverrideOfDeletedOwner(t *testing.T) {
 	scheme := runtime.NewScheme()
 	NewWithT(t).Expect(v1alpha1.AddToScheme(scheme)).To(Succeed())
 	for _, row := range []struct {
-		name  string
-		there *v1alpha1.ScheduleOverride
-		its   bool
+		name   string
+		stored *v1alpha1.ScheduleOverride
+		its    bool
 	}{
 		{"owned by the object", override("batch.scheduledmachine", of("1")), true},
 		{"without an owner", override("batch.scheduledmachine"), true},
@@ -123,7 +123,7 @@ func TestReadOverrideIgnoresOverrideOfDeletedOwner(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
-			found, err := ReadOverride(t.Context(), fake.NewClientBuilder().WithScheme(scheme).WithObjects(row.there).Build(), sm)
+			found, err := ReadOverride(t.Context(), fake.NewClientBuilder().WithScheme(scheme).WithObjects(row.stored).Build(), sm)
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(found != nil).To(Equal(row.its))
 		})

@@ -40,9 +40,9 @@ func TestReadSharedFollowsReferences(t *testing.T) {
 	g := NewWithT(t)
 	scheme := runtime.NewScheme()
 	g.Expect(v1alpha1.AddToScheme(scheme)).To(Succeed())
-	there := fake.NewClientBuilder().WithScheme(scheme)
+	builder := fake.NewClientBuilder().WithScheme(scheme)
 	for name, from := range map[string]string{"office": "holidays", "holidays": "more", "own": "more", "more": "more"} {
-		there.WithObjects(&v1alpha1.SharedSchedule{
+		builder.WithObjects(&v1alpha1.SharedSchedule{
 			ObjectMeta: metav1.ObjectMeta{Namespace: "platform", Name: name},
 			Spec:       v1alpha1.Schedule{ExceptionsFrom: []v1alpha1.ScheduleReference{{Name: from}}},
 		})
@@ -53,7 +53,7 @@ func TestReadSharedFollowsReferences(t *testing.T) {
 	}
 	proposed := client.ObjectKey{Namespace: "team", Name: "proposed"}
 	known := schedule.Shared{proposed: {}}
-	g.Expect(ReadShared(t.Context(), there.Build(), of, "team", known)).To(Succeed())
+	g.Expect(ReadShared(t.Context(), builder.Build(), of, "team", known)).To(Succeed())
 	g.Expect(slices.Collect(maps.Keys(known))).To(ConsistOf(proposed,
 		client.ObjectKey{Namespace: "platform", Name: "office"}, client.ObjectKey{Namespace: "platform", Name: "holidays"}, client.ObjectKey{Namespace: "platform", Name: "own"}))
 }

@@ -153,7 +153,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 
 	It("blocks new Pods with a clear error until an agent runs, except for its own Pods", expectations.Periodic, func() {
 		useDropInNetwork(two)
-		relent := blockAgent(two)
+		unblock := blockAgent(two)
 		pod, ours := createPod(metav1.NamespaceDefault, two), createPod(agent.Namespace, two)
 		Eventually(sandboxErrors(pod)).Should(ContainElement(And(
 			ContainSubstring(`plugin type="aether-cni"`),
@@ -162,7 +162,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Expect(networkReady(two)).To(BeTrue(), "without a ready network, the kubelet would not start Aether's own Pods either")
 		Eventually(state(ours)).Should(Equal(running))
 		Expect(state(pod)()).To(Equal("pending"))
-		relent()
+		unblock()
 		Eventually(state(pod)).Should(Equal(running))
 		Expect(attached(pod, two)).To(BeTrue())
 	})
@@ -172,14 +172,14 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Eventually(state(old)).Should(Equal(running))
 		uid := old.UID
 		began := time.Now()
-		relent := blockAgent(one)
+		unblock := blockAgent(one)
 		Eventually(isGated(one)).Should(BeTrue())
 		AddReportEntry("from the agent's exit to the taint", time.Since(began))
 		Expect(time.Since(began)).To(BeNumerically(">=", grace))
 
 		young := createPod(metav1.NamespaceDefault, one)
 		Consistently(state(young)).Should(Equal("unscheduled"))
-		relent()
+		unblock()
 		Eventually(state(young)).Should(Equal(running))
 		Expect(state(old)()).To(Equal(running))
 		Expect(old.UID).To(Equal(uid))

@@ -54,13 +54,13 @@ func agentOn(n *nodes.Node) *corev1.Pod {
 	return oldest
 }
 
-// blockAgent kills a node's agent, and holds the lock that its replacement needs to serve, until relent is called.
-func blockAgent(n *nodes.Node) (relent func()) {
+// blockAgent kills a node's agent, and holds the lock that its replacement needs to serve, until unblock is called.
+func blockAgent(n *nodes.Node) (unblock func()) {
 	GinkgoHelper()
 	folder, err := os.Open(n.Path(agent.RunDir))
 	Expect(err).NotTo(HaveOccurred())
-	relent = sync.OnceFunc(func() { _ = folder.Close() })
-	DeferCleanup(relent)
+	unblock = sync.OnceFunc(func() { _ = folder.Close() })
+	DeferCleanup(unblock)
 	container := func() corev1.ContainerStatus { return agentOn(n).Status.ContainerStatuses[0] }
 	killed := container().ContainerID
 	Expect(n.Run(ctx, "ctr", "--namespace", "k8s.io", "tasks", "kill", "--signal", "SIGKILL",
@@ -68,7 +68,7 @@ func blockAgent(n *nodes.Node) (relent func()) {
 	Eventually(func() error { return syscall.Flock(int(folder.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) }).
 		WithPolling(time.Millisecond).Should(Succeed())
 	Eventually(container).Should(And(HaveField("ContainerID", Not(Equal(killed))), HaveField("State.Running", Not(BeNil()))))
-	return relent
+	return unblock
 }
 
 // attached reports whether a node's agent has recorded an attachment for the Pod.

@@ -57,9 +57,9 @@ func networkReady(n *nodes.Node) bool {
 	conn, err := grpc.NewClient("unix://"+n.Path("/run/containerd/containerd.sock"), grpc.WithTransportCredentials(insecure.NewCredentials()))
 	Expect(err).NotTo(HaveOccurred())
 	defer func() { Expect(conn.Close()).To(Succeed()) }()
-	told, err := runtimeapi.NewRuntimeServiceClient(conn).Status(ctx, &runtimeapi.StatusRequest{})
+	response, err := runtimeapi.NewRuntimeServiceClient(conn).Status(ctx, &runtimeapi.StatusRequest{})
 	Expect(err).NotTo(HaveOccurred())
-	for _, condition := range told.GetStatus().GetConditions() {
+	for _, condition := range response.GetStatus().GetConditions() {
 		if condition.GetType() == runtimeapi.NetworkReady {
 			return condition.GetStatus()
 		}

@@ -82,7 +82,7 @@ func TestAgentReadinessMatchesCRIONetworkSelection(t *testing.T) {
 				outcome = "may be another than the first"
 				g.Expect(n.logged()).To(MatchRegexp(`"files"=\S+ .*-%s[.]`, network))
 			}
-		}, "30s", "100ms").Should(Succeed(), "seed %d, CRI-O is configured to use %q from\n%s", seed, n.told, n.text)
+		}, "30s", "100ms").Should(Succeed(), "seed %d, CRI-O is configured to use %q from\n%s", seed, n.defaultNetwork, n.text)
 		outcomes[outcome]++
 	}
 	t.Log(outcomes)
@@ -139,8 +139,8 @@ type node struct {
 	*plugin
 	dir, conf string
 	bins      []string
-	// told is the network that CRI-O is configured to use, if any. text holds the configurations that were written.
-	told, text string
+	// defaultNetwork is the network that CRI-O is configured to use, if any. text holds the configurations that were written.
+	defaultNetwork, text string
 	// before is the network that a Pod got before the installation.
 	before string
 	keeper *conflist.Keeper
@@ -175,7 +175,7 @@ func (p *plugin) startNode(r *rand.Rand) *node {
 	n.keeper = &conflist.Keeper{
 		Dir: n.conf, Bin: n.bins[0], NodeDir: conflist.Folder{Name: n.conf}, NodeBin: conflist.Folder{Name: n.bins[0]},
 		Ask: func(context.Context) (cri.Config, error) {
-			return cri.Config{ConfDir: n.conf, PluginDirs: n.bins, Network: n.told}, nil
+			return cri.Config{ConfDir: n.conf, PluginDirs: n.bins, Network: n.defaultNetwork}, nil
 		},
 		Log: funcr.New(func(_, line string) {
 			n.mu.Lock()
@@ -194,7 +194,7 @@ func (n *node) configure(r *rand.Rand) {
 		return pick("loopback", "loopback", "loopback", "loopback", "loopback", "old", "far", "missing")
 	}
 	if r.IntN(6) == 0 {
-		n.told = pick("a", "b")
+		n.defaultNetwork = pick("a", "b")
 	}
 	for _, network := range []string{"a", "b", "c", "d"}[:1+r.IntN(4)] {
 		file := fmt.Sprintf("net.d/%02d-%s", r.IntN(100), network)
@@ -231,7 +231,7 @@ func (n *node) visible() bool {
 
 // startCRIO runs CRI-O's CNI library in its own network namespace until the test ends.
 func (n *node) startCRIO() {
-	crio := exec.CommandContext(n.Context(), "unshare", append([]string{"--net", filepath.Join(n.runtimes, "crio"), n.told, n.conf, filepath.Join(n.dir, "cache")}, n.bins...)...)
+	crio := exec.CommandContext(n.Context(), "unshare", append([]string{"--net", filepath.Join(n.runtimes, "crio"), n.defaultNetwork, n.conf, filepath.Join(n.dir, "cache")}, n.bins...)...)
 	crio.Env = append(os.Environ(), "CNI_NETNS_OVERRIDE=1") // Otherwise, plugins refuse to configure their own namespace.
 	crio.Stderr = n.Output()
 	names, err := crio.StdinPipe()

@@ -108,9 +108,9 @@ var _ = Describe("The authorization policy, when a ScheduledMachine is created,"
 	It("checks permissions in the ScheduledMachine's namespace", func(ctx context.Context) {
 		c := user(ctx, "elsewhere", createMachines, createKubeadmConfigs, createHostMachines)
 		grant(ctx, "kube-public", "elsewhere", may("*", "5spot.finos.org", "scheduledmachines"), createMachines, createHostMachines)
-		there := with("{}")
-		there.SetNamespace("kube-public")
-		Eventually(try).WithContext(ctx).WithArguments(c, there).Should(refusedBecause("may not create kubeadmconfigs.bootstrap.cluster.x-k8s.io in namespace kube-public"))
+		inOtherNamespace := with("{}")
+		inOtherNamespace.SetNamespace("kube-public")
+		Eventually(try).WithContext(ctx).WithArguments(c, inOtherNamespace).Should(refusedBecause("may not create kubeadmconfigs.bootstrap.cluster.x-k8s.io in namespace kube-public"))
 	})
 
 	Context("from templates", func() {

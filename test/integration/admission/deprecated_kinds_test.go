@@ -31,7 +31,7 @@ import (
 var _ = Describe("A ScheduledMachine with deprecated provider kinds", func() {
 	It("is accepted with a warning that names the replacement", func(ctx context.Context) {
 		c, warned := expectations.ClientWithWarnings(cluster.Config())
-		said := func(spec string) func(Gomega) []string {
+		warningsFor := func(spec string) func(Gomega) []string {
 			return func(g Gomega) []string {
 				*warned = nil
 				g.Expect(try(ctx, c, with(spec))).To(Succeed())
@@ -45,7 +45,7 @@ var _ = Describe("A ScheduledMachine with deprecated provider kinds", func() {
 			"{infrastructureSpec: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: DockerMachine}}": "use a DevMachine",
 			template("infrastructure", "infrastructure.cluster.x-k8s.io", "DockerMachineTemplate", "small"):    "use a DevMachineTemplate",
 		} {
-			Eventually(said(spec)).Should(ConsistOf(ContainSubstring(remedy)), spec)
+			Eventually(warningsFor(spec)).Should(ConsistOf(ContainSubstring(remedy)), spec)
 		}
 		for _, spec := range []string{
 			"{}",
@@ -53,7 +53,7 @@ var _ = Describe("A ScheduledMachine with deprecated provider kinds", func() {
 			"{bootstrapSpec: {apiVersion: bootstrap.cluster.x-k8s.io/v1beta1, kind: K0sWorkerConfig}}",
 			"{infrastructureSpec: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: RemoteMachine}}",
 		} {
-			Expect(said(spec)(Default)).To(BeEmpty(), spec)
+			Expect(warningsFor(spec)(Default)).To(BeEmpty(), spec)
 		}
 
 		By("editing an unrelated field")

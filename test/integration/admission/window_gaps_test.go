@@ -58,10 +58,10 @@ var _ = Describe("Windows with a one-minute gap", func() {
 			machine.Spec.Schedule.Timezone = "UTC" // UTC has no DST.
 			plan, errs := schedule.NewPlan(schedule.Inputs{Own: machine.Spec.Schedule}, nil)
 			Expect(errs).To(BeEmpty())
-			previewed, told := BeEmpty(), BeEmpty()
+			previewed, wantWarnings := BeEmpty(), BeEmpty()
 			if row.gap {
 				previewed = ConsistOf(ContainSubstring("inactive for a single minute"))
-				told = ConsistOf(ContainSubstring("the schedule is off for a single minute"))
+				wantWarnings = ConsistOf(ContainSubstring("the schedule is off for a single minute"))
 			}
 			Expect(plan.Oddities(time.Now())).To(previewed, row.windows)
 			shared := &v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: machine.Namespace, Name: "gaps"}, Spec: machine.Spec.Schedule}
@@ -70,7 +70,7 @@ var _ = Describe("Windows with a one-minute gap", func() {
 					*warned = nil
 					g.Expect(try(ctx, c, o)).To(Succeed())
 					return *warned
-				}).Should(told, row.windows)
+				}).Should(wantWarnings, row.windows)
 			}
 		}
 	})

@@ -122,16 +122,16 @@ func counts(addon *v1alpha1.AetherAddon) func(Gomega) string {
 	}
 }
 
-// installed lists the Clusters that have an AetherInstallation. It appends the result of spell to each name.
-func installed(namespace string, spell func(v1alpha1.AetherInstallation) string) func(Gomega) []string {
+// installed lists the Clusters that have an AetherInstallation. It appends the result of describe to each name.
+func installed(namespace string, describe func(v1alpha1.AetherInstallation) string) func(Gomega) []string {
 	return func(g Gomega) []string {
 		list := &v1alpha1.AetherInstallationList{}
 		g.Expect(admin.List(ctx, list, client.InNamespace(namespace))).To(Succeed())
-		said := []string{}
+		entries := []string{}
 		for _, i := range list.Items {
-			said = append(said, i.Name+spell(i))
+			entries = append(entries, i.Name+describe(i))
 		}
-		return said
+		return entries
 	}
 }
 

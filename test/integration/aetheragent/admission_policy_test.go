@@ -135,26 +135,26 @@ var _ = Describe("Aether's admission policy", Ordered, func() {
 	})
 
 	Describe("for the agent", func() {
-		var here client.Client
+		var ownAgent client.Client
 
-		BeforeAll(func(ctx SpecContext) { here = asAgent(ctx, closed) })
+		BeforeAll(func(ctx SpecContext) { ownAgent = asAgent(ctx, closed) })
 
 		It("rejects writes and Events for another Node", func(ctx SpecContext) {
-			there := asAgent(ctx, open)
-			Expect(dryRunPatch(ctx, there, closed, gate.Aether.RemoveTaint)).To(beDeniedWith(fmt.Sprintf("the agent of Node %s may only modify that Node", open.Name)))
-			Expect(dryRunEvent(ctx, here, closed)).To(Succeed())
-			Expect(dryRunEvent(ctx, here, open)).To(beDeniedWith("aether-agent may only write Events about its own Node"))
+			otherAgent := asAgent(ctx, open)
+			Expect(dryRunPatch(ctx, otherAgent, closed, gate.Aether.RemoveTaint)).To(beDeniedWith(fmt.Sprintf("the agent of Node %s may only modify that Node", open.Name)))
+			Expect(dryRunEvent(ctx, ownAgent, closed)).To(Succeed())
+			Expect(dryRunEvent(ctx, ownAgent, open)).To(beDeniedWith("aether-agent may only write Events about its own Node"))
 		})
 
 		It("rejects adding or changing the startup taint", func(ctx SpecContext) {
 			Expect(dryRunPatch(ctx, asAgent(ctx, open), open, add)).To(beDeniedWith(agentMay))
-			Expect(dryRunPatch(ctx, here, closed, func(n *corev1.Node) { n.Spec.Taints[3].Value = "other" })).To(beDeniedWith(agentMay))
+			Expect(dryRunPatch(ctx, ownAgent, closed, func(n *corev1.Node) { n.Spec.Taints[3].Value = "other" })).To(beDeniedWith(agentMay))
 		})
 
 		It("rejects any other Node change, alone or together with the taint", func(ctx SpecContext) {
 			for _, m := range forbiddenChanges {
-				Expect(dryRunPatch(ctx, here, closed, m.change)).To(beDeniedWith(agentMay), m.what)
-				Expect(dryRunPatch(ctx, here, closed, func(n *corev1.Node) {
+				Expect(dryRunPatch(ctx, ownAgent, closed, m.change)).To(beDeniedWith(agentMay), m.what)
+				Expect(dryRunPatch(ctx, ownAgent, closed, func(n *corev1.Node) {
 					m.change(n)
 					gate.Aether.RemoveTaint(n)
 				})).To(beDeniedWith(agentMay), m.what+" beside the taint")
@@ -232,17 +232,17 @@ var _ = Describe("Aether's admission policy", Ordered, func() {
 			Expect(admin.Create(ctx, object)).To(Succeed())
 			DeferCleanup(func(ctx context.Context) { Expect(admin.Delete(ctx, object)).To(Succeed()) })
 		}
-		here := asAgent(ctx, closed)
+		ownAgent := asAgent(ctx, closed)
 		node := expectations.Get(ctx, admin, closed)(Default)
 		// RBAC reads its rules from a cache.
-		Eventually(func() error { return here.Delete(ctx, node.DeepCopy(), client.DryRunAll) }).Should(beDeniedWith(agentMay))
-		Expect(here.Create(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "ghost"}}, client.DryRunAll)).
+		Eventually(func() error { return ownAgent.Delete(ctx, node.DeepCopy(), client.DryRunAll) }).Should(beDeniedWith(agentMay))
+		Expect(ownAgent.Create(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "ghost"}}, client.DryRunAll)).
 			To(beDeniedWith(fmt.Sprintf("the agent of Node %s may only modify that Node", closed.Name)))
 		// The API server itself rejects this change from a user who may not delete the Node.
-		Expect(dryRunPatch(ctx, here, closed, addOwner)).To(beDeniedWith(agentMay))
+		Expect(dryRunPatch(ctx, ownAgent, closed, addOwner)).To(beDeniedWith(agentMay))
 		status := node.DeepCopy()
 		status.Status.Phase = corev1.NodeTerminated
-		Expect(here.Status().Patch(ctx, status, client.MergeFrom(node), client.DryRunAll)).To(beDeniedWith(agentMay))
+		Expect(ownAgent.Status().Patch(ctx, status, client.MergeFrom(node), client.DryRunAll)).To(beDeniedWith(agentMay))
 	})
 
 	It("allows the agent to remove the taint from a very large Node", func(ctx SpecContext) {
@@ -260,7 +260,7 @@ var _ = Describe("Aether's admission policy", Ordered, func() {
 			})
 		}
 		Expect(admin.Status().Patch(ctx, node, before)).To(Succeed())
-		here := asAgent(ctx, closed)
-		Expect(dryRunPatch(ctx, here, closed, gate.Aether.RemoveTaint)).To(Succeed())
+		ownAgent := asAgent(ctx, closed)
+		Expect(dryRunPatch(ctx, ownAgent, closed, gate.Aether.RemoveTaint)).To(Succeed())
 	})
 })

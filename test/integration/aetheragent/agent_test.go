@@ -94,27 +94,27 @@ var _ = Describe("The agent", func() {
 		node := expectations.Node(ctx, admin, startupTaint)
 		h := newHost(ctx, node)
 		expectations.ReportReady(ctx, admin, h.pod, corev1.ConditionFalse, time.Now())
-		vacate := h.occupy()
+		vacate := h.lockSocketDir()
 		h.configure(unchained)
 		h.start()
-		said := []string{}
+		logLines := []string{}
 		for _, condition := range []struct {
 			until string
-			mend  func()
+			fix   func()
 		}{
 			{"the agent's Pod is Ready", func() { expectations.ReportReady(ctx, admin, h.pod, corev1.ConditionTrue, time.Now()) }},
 			{"the agent is serving CNI requests", vacate},
 			{"aether-cni is in the CNI configuration", func() { h.configure(chained) }},
 		} {
 			Eventually(func() []string {
-				said = append(said, h.logged("The startup taint stays on the Node")...)
-				return said
+				logLines = append(logLines, h.logged("The startup taint stays on the Node")...)
+				return logLines
 			}).Should(ContainElement(ContainSubstring(condition.until)))
 			Expect(gated(ctx, node)(Default)).To(BeTrue())
-			condition.mend()
+			condition.fix()
 		}
 		Eventually(gated(ctx, node)).Should(BeFalse())
-		Expect(said).To(HaveLen(3), "each reason is logged once")
+		Expect(logLines).To(HaveLen(3), "each reason is logged once")
 	})
 
 	It("does not require the plugin to be chained if conflistReassert is false", func(ctx SpecContext) {
@@ -132,7 +132,7 @@ var _ = Describe("The agent", func() {
 		node := expectations.Node(ctx, admin, startupTaint)
 		h := newHost(ctx, node)
 		var refused atomic.Int32
-		mend := throughProxy(h).OnRequest(func(*http.Request) fault.Action {
+		fix := throughProxy(h).OnRequest(func(*http.Request) fault.Action {
 			refused.Add(1)
 			return fault.Drop
 		})
@@ -140,7 +140,7 @@ var _ = Describe("The agent", func() {
 		Eventually(refused.Load).Should(BeNumerically(">", 1))
 		Eventually(h.answers).WithContext(ctx).Should(Succeed())
 		Eventually(h.ready).Should(Succeed())
-		mend()
+		fix()
 		Eventually(gated(ctx, node)).Should(BeFalse())
 	})
 
@@ -150,7 +150,7 @@ var _ = Describe("The agent", func() {
 		proxy := throughProxy(h)
 		var mu sync.Mutex
 		var tries []time.Time
-		relent := proxy.OnRequest(func(r *http.Request) fault.Action {
+		stopConflicts := proxy.OnRequest(func(r *http.Request) fault.Action {
 			if asked := fault.Describe(r); asked.Resource != "nodes" || asked.Verb != "patch" {
 				return fault.Pass
 			}
@@ -173,7 +173,7 @@ var _ = Describe("The agent", func() {
 		Expect(h.answers(ctx)).To(Succeed())
 		Expect(gated(ctx, node)(Default)).To(BeTrue())
 
-		relent()
+		stopConflicts()
 		Eventually(gated(ctx, node)).Should(BeFalse())
 	})
 

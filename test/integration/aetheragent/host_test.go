@@ -109,8 +109,8 @@ func (h *host) start() (stop func()) {
 	return stop
 }
 
-// occupy locks the socket's directory as a hung agent would, so that this agent cannot serve. It returns a function that releases the lock.
-func (h *host) occupy() (leave func()) {
+// lockSocketDir locks the socket's directory as a hung agent would, so that this agent cannot serve until unlock is called.
+func (h *host) lockSocketDir() (unlock func()) {
 	GinkgoHelper()
 	folder := filepath.Dir(h.Socket)
 	Expect(os.MkdirAll(folder, 0o700)).To(Succeed())

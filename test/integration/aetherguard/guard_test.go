@@ -125,7 +125,7 @@ var _ = Describe("A Node whose agent is missing", func() {
 	})
 
 	It("keeps its grace period when the leader changes", expectations.Periodic, func(ctx SpecContext) {
-		leader := startReplica(credentials(ctx), newClock(), dies)
+		leader := startReplica(credentials(ctx), newClock(), keepLeaseOnExit)
 		Eventually(leader.elected).Should(BeClosed())
 		standby := startReplica(credentials(ctx), newClock())
 

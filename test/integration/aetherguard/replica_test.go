@@ -65,8 +65,8 @@ func lead(ctx context.Context) *replica {
 	return r
 }
 
-// dies makes a guard exit without releasing its lease.
-func dies(o *ctrl.Options) { o.LeaderElectionReleaseOnCancel = false }
+// keepLeaseOnExit makes a guard exit without releasing its lease.
+func keepLeaseOnExit(o *ctrl.Options) { o.LeaderElectionReleaseOnCancel = false }
 
 // leadBehind starts a leader behind a proxy. write decides how the proxy handles each Node patch.
 func leadBehind(ctx context.Context, write func() fault.Action) *replica {

@@ -92,12 +92,12 @@ var _ = Describe("Ten Nodes that run the previous release of Aether", Ordered, e
 	BeforeAll(func(ctx SpecContext) {
 		others, theirs := cluster, admin
 		DeferCleanup(func() { cluster, admin = others, theirs })
-		there, c := expectations.StartServer(controlplane.Options{
+		server, c := expectations.StartServer(controlplane.Options{
 			Name: "rollout", Audit: true, SharedEtcd: cluster,
 			// The Nodes send no heartbeats.
 			ControllerManager: true, ControllerManagerArgs: []string{"--controllers=*,-node-lifecycle-controller"},
 		})
-		cluster, admin = there, c
+		cluster, admin = server, c
 		lasting, cancel := context.WithCancel(context.Background())
 		DeferCleanup(cancel)
 		expectations.SimulatePods(lasting, c, home, func(pod *corev1.Pod) bool { return pod.Spec.Containers[0].Image != broken && !full.Load() })

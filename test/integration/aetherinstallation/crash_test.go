@@ -138,9 +138,9 @@ var _ = It("An install and an uninstall complete if the manager is killed after 
 			Expect(err).NotTo(HaveOccurred())
 			Eventually(func(g Gomega) bool {
 				gone := expectations.Gone(ctx, env.Client, leaving)(g)
-				there := expectations.Condition(ctx, env.Client, arriving, v1alpha1.ReadyCondition)(g) == running
-				done = gone && there
-				return done || (arrivals.hasCrashed() || there) && (departures.hasCrashed() || gone)
+				isInstalled := expectations.Condition(ctx, env.Client, arriving, v1alpha1.ReadyCondition)(g) == running
+				done = gone && isInstalled
+				return done || (arrivals.hasCrashed() || isInstalled) && (departures.hasCrashed() || gone)
 			}).Should(BeTrue(), func() string {
 				return dumpStatus(arriving)() + dumpStatus(leaving)() + strings.Join(arrivals.made, "\n") + "\n\n" + strings.Join(departures.made, "\n")
 			})

@@ -69,9 +69,9 @@ func changeImage() {
 // content returns the labels, spec and subjects of an object in the workload cluster.
 func content(o client.Object) func(Gomega) []any {
 	return func(g Gomega) []any {
-		there, err := runtime.DefaultUnstructuredConverter.ToUnstructured(expectations.Get(ctx, one.Client, o)(g))
+		stored, err := runtime.DefaultUnstructuredConverter.ToUnstructured(expectations.Get(ctx, one.Client, o)(g))
 		g.Expect(err).NotTo(HaveOccurred())
-		return []any{o.GetLabels(), there["spec"], there["subjects"]}
+		return []any{o.GetLabels(), stored["spec"], stored["subjects"]}
 	}
 }
 
@@ -126,11 +126,11 @@ var _ = Describe("Aether in a workload cluster", func() {
 		}).Should(Succeed())
 	})
 
-	DescribeTable("is restored if an administrator", func(o client.Object, change func(), written, told string) {
+	DescribeTable("is restored if an administrator", func(o client.Object, change func(), written, eventPattern string) {
 		c.reconcileTwice(i)
 		before := content(o)(Default)
 		change()
-		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.DriftCorrectedEvent)).Should(ConsistOf(MatchRegexp("^" + told)))
+		Eventually(expectations.Events(ctx, env.Client, i, v1alpha1.DriftCorrectedEvent)).Should(ConsistOf(MatchRegexp("^" + eventPattern)))
 		Expect(content(o)(Default)).To(Equal(before))
 		Expect(c.takeWrites()).To(Equal([]string{written}))
 	},

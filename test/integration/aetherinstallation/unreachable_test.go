@@ -52,7 +52,7 @@ var _ = Describe("An AetherInstallation with connection failures", expectations.
 	It("completes an interrupted install when the workload cluster is reachable again", func() {
 		far := register(one, "interrupted")
 		var down atomic.Bool
-		mend := far.proxy.OnRequest(func(r *http.Request) fault.Action {
+		endOutage := far.proxy.OnRequest(func(r *http.Request) fault.Action {
 			if d := fault.Describe(r); d.Write() && d.Resource == "daemonsets" {
 				down.Store(true)
 			}
@@ -65,7 +65,7 @@ var _ = Describe("An AetherInstallation with connection failures", expectations.
 		i := install(far.object, quick+"images: {agent: another, guard: another}")
 		Eventually(down.Load).Should(BeTrue(), dumpStatus(i))
 		waitForCondition(i, unreachable)
-		mend()
+		endOutage()
 		waitForCondition(i, running)
 	})
 

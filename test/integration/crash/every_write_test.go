@@ -45,7 +45,7 @@ func releasedManager(commit string) program {
 		GinkgoHelper()
 		path, err := released.Manager(ctx, GinkgoWriter, commit)
 		Expect(err).NotTo(HaveOccurred())
-		return lasting(env.StartManagerBinary(ctx, path, toManagement.Config(), manyAtOnce()...))
+		return stopAfterTest(env.StartManagerBinary(ctx, path, toManagement.Config(), manyAtOnce()...))
 	}
 }
 
@@ -62,7 +62,7 @@ var _ = It("An upgrade from the first release recovers from any crash without re
 // killAnywhere kills a manager after each write in each stage of a ScheduledMachine's life, and lets the next manager recover. It
 // calls check for each remaining Machine.
 func killAnywhere(prefix string, first, next program, check func(*clusterv1.Machine)) {
-	all := everywhere()
+	all := allPlaces()
 	for round := range rounds {
 		if places := occupy(fmt.Sprint(prefix, round), all); len(places) > 0 {
 			killOnce(places, first, next, check)
@@ -93,13 +93,13 @@ func killOnce(places map[*v1alpha1.ScheduledMachine]*place, first, next program,
 	crash(manager, places)
 	By("starting the next manager")
 	manager = next()
-	expectWhole(places)
+	expectRecovered(places)
 	for sm := range places {
 		if get(sm) { // Force a reconcile, even if nothing was left to do after the crash.
 			edit(sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Priority = ptr.To[int32](1) })
 		}
 	}
-	expectWhole(places)
+	expectRecovered(places)
 	for sm := range places {
 		if get(sm) && sm.Status.MachineRef != nil {
 			check(expectations.Get(ctx, env.Client, machineOf(sm))(Default))
@@ -159,8 +159,8 @@ func crash(manager *process.Process, places map[*v1alpha1.ScheduledMachine]*plac
 	g.lift()
 }
 
-// expectWhole waits until each ScheduledMachine has finished its stage, and checks that no object was created twice.
-func expectWhole(places map[*v1alpha1.ScheduledMachine]*place) {
+// expectRecovered waits until each ScheduledMachine has finished its stage, and checks that no object was created twice.
+func expectRecovered(places map[*v1alpha1.ScheduledMachine]*place) {
 	GinkgoHelper()
 	for sm, p := range places {
 		Eventually(p.done(sm)).Should(BeTrue(), func() string {

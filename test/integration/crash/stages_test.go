@@ -103,7 +103,7 @@ const tainting = "patch nodes"
 var drain = stage{
 	name:   "the window closes, and the Machine's deletion is slow",
 	begin:  func(sm *v1alpha1.ScheduledMachine) { edit(sm, closeWindow) },
-	done:   isGoing,
+	done:   isTerminating,
 	writes: []string{"delete machines", "patch scheduledmachines/status"},
 	trials: 6,
 	check:  expectMade,
@@ -112,8 +112,8 @@ var drain = stage{
 // hook is a Machine annotation that blocks Cluster API's drain until it is removed.
 const hook = clusterv1.PreDrainDeleteHookAnnotationPrefix + "/test"
 
-// isGoing reports whether the status shows that the Machine is terminating.
-func isGoing(sm *v1alpha1.ScheduledMachine) func() bool {
+// isTerminating reports whether the status shows that the Machine is terminating.
+func isTerminating(sm *v1alpha1.ScheduledMachine) func() bool {
 	return func() bool {
 		return get(sm) && sm.Status.Phase == v1alpha1.PhaseShuttingDown &&
 			environment.Condition(sm, v1alpha1.MachineReadyCondition) == "False/"+v1alpha1.MachineDeletingReason
@@ -168,8 +168,8 @@ func (p *place) last(name string) func(made []string) bool {
 	}
 }
 
-// everywhere returns the places for a ScheduledMachine's whole life.
-func everywhere() (all []*place) {
+// allPlaces returns the places for a ScheduledMachine's whole life.
+func allPlaces() (all []*place) {
 	add := func(s *stage, before []stage, change func(*v1alpha1.ScheduledMachine)) {
 		all = append(all, &place{s, before, change, map[string][]string{}, map[bool][]string{}})
 	}

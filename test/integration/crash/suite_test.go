@@ -75,7 +75,7 @@ func ofThisTree() *process.Process { return startManager(toManagement) }
 // startManager runs the real binary behind a proxy until the test ends.
 func startManager(proxy *fault.Proxy, args ...string) *process.Process {
 	GinkgoHelper()
-	return lasting(env.StartManagerProcess(ctx, proxy.Config(), slices.Concat(manyAtOnce(), []string{environment.ShortSettlingFlag()}, args)...))
+	return stopAfterTest(env.StartManagerProcess(ctx, proxy.Config(), slices.Concat(manyAtOnce(), []string{environment.ShortSettlingFlag()}, args)...))
 }
 
 // manyAtOnce returns flags that give the manager enough workers, because the gate blocks one for each ScheduledMachine. One cluster
@@ -84,8 +84,8 @@ func manyAtOnce() []string {
 	return []string{"--scheduledmachine-concurrency=100", "--nodetaints-concurrency=500"}
 }
 
-// lasting stops the process when the test ends.
-func lasting(p *process.Process, err error) *process.Process {
+// stopAfterTest stops the process when the test ends.
+func stopAfterTest(p *process.Process, err error) *process.Process {
 	GinkgoHelper()
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() { Expect(p.Stop()).To(Succeed()) })

@@ -175,7 +175,7 @@ var _ = Describe("kubectl 5spot explain", expectations.Periodic, func() {
 })
 
 var _ = It("kubectl 5spot suggests --context if the cluster has no ScheduledMachine CRD", func() {
-	out, err := kubectl(there, "5spot", "explain", "nobody")
+	out, err := kubectl(workloadKubeconfig, "5spot", "explain", "nobody")
 	Expect(err).To(HaveOccurred())
 	Expect(out).To(HavePrefix("error: this cluster has no ScheduledMachine CRD: select the management cluster with --context or --kubeconfig"))
 })

@@ -52,8 +52,8 @@ var (
 	env      *environment.Environment
 	workload *environment.Workload
 	ctx      context.Context
-	// programs is the directory with kubectl and the plugin. management and there are the kubeconfigs of the two clusters.
-	programs, management, there string
+	// programs is the directory with kubectl and the plugin. The others are the kubeconfigs of the two clusters.
+	programs, management, workloadKubeconfig string
 )
 
 func TestKubectl(t *testing.T) { expectations.Run(t, "kubectl 5spot") }
@@ -80,7 +80,7 @@ var _ = BeforeSuite(func() {
 	Expect(err).NotTo(HaveOccurred())
 	expectations.StartManager(env, environment.ManagerOptions{})
 	management = logIn("person", env.Management.Config())
-	there, err = workload.WriteKubeconfig("person", workload.Config())
+	workloadKubeconfig, err = workload.WriteKubeconfig("person", workload.Config())
 	Expect(err).NotTo(HaveOccurred())
 })
 
@@ -101,7 +101,7 @@ func kubectl(kubeconfig string, args ...string) (string, error) {
 
 // run runs a command with kubectl on the PATH. In the output, it replaces the suite's namespace with "default".
 func run(cmd *exec.Cmd, kubeconfig string) (string, error) {
-	cmd.Env = append(os.Environ(), "PATH="+programs+":"+os.Getenv("PATH"), "KUBECONFIG="+kubeconfig, "WORKLOAD="+there)
+	cmd.Env = append(os.Environ(), "PATH="+programs+":"+os.Getenv("PATH"), "KUBECONFIG="+kubeconfig, "WORKLOAD="+workloadKubeconfig)
 	out, err := cmd.CombinedOutput()
 	GinkgoWriter.Printf("$ %s\n%s\n", strings.Join(cmd.Args, " "), out)
 	return strings.ReplaceAll(string(out), environment.Namespace, "default"), err

@@ -68,8 +68,8 @@ func rules() []string {
 // alerts checks that alerts fire and resolve. It covers only those that can resolve during a test.
 func alerts() {
 	for _, row := range []struct {
-		alert       string
-		cause, mend func()
+		alert      string
+		cause, fix func()
 	}{
 		{"FiveSpotMachineMissing", func() {
 			Expect(env.Client.Create(ctx, environment.ScheduledMachine("nowhere", "lost"))).To(Succeed())
@@ -94,7 +94,7 @@ func alerts() {
 		By(row.alert)
 		row.cause()
 		Eventually(firing).Should(ContainElement(row.alert))
-		row.mend()
+		row.fix()
 		Eventually(firing).ShouldNot(ContainElement(row.alert))
 	}
 }

@@ -186,7 +186,7 @@ var _ = Describe("A Cluster that is applied", func() {
 	})
 
 	It("is rejected with a remedy for every validation rule", func() {
-		told := map[string]string{}
+		messagesByField := map[string]string{}
 		for _, r := range refusals {
 			_, err := dryRunCluster(expectations.Variable(r.name, r.value))
 			at := fmt.Sprintf("spec.topology.variables[%s]", r.name)
@@ -198,7 +198,7 @@ var _ = Describe("A Cluster that is applied", func() {
 			// Cluster API reports a type error in a list at .[0].key, and a violated rule at [0].key.
 			Expect(strings.ReplaceAll(err.Error(), ".[", "[")).To(And(ContainSubstring(at), ContainSubstring(r.message)), r.value)
 			for _, cause := range status.Status().Details.Causes {
-				told[index.ReplaceAllString(cause.Field, "[]")] += cause.Message
+				messagesByField[index.ReplaceAllString(cause.Field, "[]")] += cause.Message
 			}
 		}
 		var known int
@@ -206,7 +206,7 @@ var _ = Describe("A Cluster that is applied", func() {
 			for at, messages := range rulesOf("", v.Definitions[0].Schema.OpenAPIV3Schema) {
 				for _, message := range messages {
 					known++
-					Expect(told[fmt.Sprintf("spec.topology.variables[%s].value%s", v.Name, at)]).To(ContainSubstring(message))
+					Expect(messagesByField[fmt.Sprintf("spec.topology.variables[%s].value%s", v.Name, at)]).To(ContainSubstring(message))
 				}
 			}
 		}

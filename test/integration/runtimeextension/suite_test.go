@@ -78,10 +78,10 @@ func registered() *runtimev1.ExtensionConfig {
 func discovered(after int64) {
 	GinkgoHelper()
 	Eventually(func(g Gomega) {
-		there := expectations.Get(ctx, env.Client, registered())(g)
-		g.Expect(there.Generation).To(BeNumerically(">", after))
-		g.Expect(conditions.Get(there, runtimev1.ExtensionConfigDiscoveredCondition)).To(HaveValue(And(
-			HaveField("Status", metav1.ConditionTrue), HaveField("ObservedGeneration", there.Generation))))
+		extensionConfig := expectations.Get(ctx, env.Client, registered())(g)
+		g.Expect(extensionConfig.Generation).To(BeNumerically(">", after))
+		g.Expect(conditions.Get(extensionConfig, runtimev1.ExtensionConfigDiscoveredCondition)).To(HaveValue(And(
+			HaveField("Status", metav1.ConditionTrue), HaveField("ObservedGeneration", extensionConfig.Generation))))
 	}).Should(Succeed())
 }
 

@@ -26,8 +26,8 @@ import (
 
 func TestTailCoreLog(t *testing.T) {
 	g := NewWithT(t)
-	said := TailCoreLog()
-	g.Expect(said()).To(BeEmpty(), "there is no log before the core manager starts")
+	tail := TailCoreLog()
+	g.Expect(tail()).To(BeEmpty(), "there is no log before the core manager starts")
 
 	coreLog = filepath.Join(t.TempDir(), "log")
 	defer func() { coreLog = "" }()
@@ -39,9 +39,9 @@ func TestTailCoreLog(t *testing.T) {
 		g.Expect(log.Close()).To(Succeed())
 	}
 	write("Waiting Machine=default/a\n")
-	g.Expect(said()).To(Equal("Waiting Machine=default/a\n"), "the core manager started after the call")
+	g.Expect(tail()).To(Equal("Waiting Machine=default/a\n"), "the core manager started after the call")
 
-	said = TailCoreLog()
+	tail = TailCoreLog()
 	write("Waiting Machine=default/b\n" + "Waiting Machine=fleet-1/c\n")
-	g.Expect(said()).To(Equal("Waiting Machine=default/b\n"), "only new lines about this namespace are returned")
+	g.Expect(tail()).To(Equal("Waiting Machine=default/b\n"), "only new lines about this namespace are returned")
 }

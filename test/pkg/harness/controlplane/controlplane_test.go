@@ -94,16 +94,16 @@ func TestControlPlane(t *testing.T) {
 	out := gbytes.NewBuffer()
 	cp := start(t, controlplane.Options{Name: "one", ControllerManager: true, Scheduler: true, Audit: true, Out: out})
 	testAuditShowsAPatchAndItsUserAgent(t, cp)
-	testUsersHaveWhatRBACGivesThem(t, cp)
+	testUsersHaveOnlyTheirRBACPermissions(t, cp)
 	testPodsAreRestricted(t, cp)
 	testAWebhookNeedsNoCABundle(t, cp)
-	testItComesBack(t, cp, out)
+	testCrashedAPIServerRestarts(t, cp, out)
 	testAuditHasEveryAnsweredRequest(t, cp) // This stops the API server.
 	testOutage(t, cp)
 	testTwoShareAnEtcdAndLeaveNothing(t, cp)
 }
 
-func testItComesBack(t *testing.T, cp *controlplane.ControlPlane, out *gbytes.Buffer) {
+func testCrashedAPIServerRestarts(t *testing.T, cp *controlplane.ControlPlane, out *gbytes.Buffer) {
 	g := NewWithT(t)
 	before := cp.Pids()
 	g.Expect(syscall.Kill(before[len(before)-2], syscall.SIGKILL)).To(Succeed()) // The last PID is etcd's.
@@ -231,7 +231,7 @@ func testOutage(t *testing.T, cp *controlplane.ControlPlane) {
 	}, "60s", "100ms").Should(Succeed(), "kube-controller-manager keeps working after the outage")
 }
 
-func testUsersHaveWhatRBACGivesThem(t *testing.T, cp *controlplane.ControlPlane) {
+func testUsersHaveOnlyTheirRBACPermissions(t *testing.T, cp *controlplane.ControlPlane) {
 	g := NewWithT(t)
 	cfg, err := cp.ConfigFor("nobody-special", "some-group")
 	g.Expect(err).NotTo(HaveOccurred())

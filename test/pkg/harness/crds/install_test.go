@@ -28,9 +28,9 @@ import (
 
 // Every suite on API servers already shows that installed CRDs are usable at once, and can be updated.
 func TestInstallFailsFastOnCRDNameConflict(t *testing.T) {
-	there := &apiextensionsv1.CustomResourceDefinition{}
-	there.Status.Conditions = []apiextensionsv1.CustomResourceDefinitionCondition{{Type: apiextensionsv1.NamesAccepted, Status: apiextensionsv1.ConditionFalse}}
+	existing := &apiextensionsv1.CustomResourceDefinition{}
+	existing.Status.Conditions = []apiextensionsv1.CustomResourceDefinitionCondition{{Type: apiextensionsv1.NamesAccepted, Status: apiextensionsv1.ConditionFalse}}
 	client := &fake.Clientset{}
-	client.AddReactor("get", "*", func(clienttesting.Action) (bool, runtime.Object, error) { return true, there, nil })
-	NewWithT(t).Expect(waitUntilUsable(t.Context(), client, there)).To(MatchError(errNamesNotAccepted))
+	client.AddReactor("get", "*", func(clienttesting.Action) (bool, runtime.Object, error) { return true, existing, nil })
+	NewWithT(t).Expect(waitUntilUsable(t.Context(), client, existing)).To(MatchError(errNamesNotAccepted))
 }

@@ -68,7 +68,7 @@ func TestProxyActions(t *testing.T) {
 	cut, conflict := MatchError(ContainSubstring("EOF")), MatchError(apierrors.IsConflict, "a conflict")
 	for name, row := range map[string]struct {
 		request, answer fault.Action
-		told            OmegaMatcher
+		result          OmegaMatcher
 		done            int
 	}{
 		"passed":           {fault.Pass, fault.Pass, Succeed(), 1},
@@ -92,7 +92,7 @@ func TestProxyActions(t *testing.T) {
 				seen <- fmt.Sprintf("%s answered %d, %d done", body(r), code, len(arrived))
 				return fault.Pass
 			})
-			g.Expect(patch(t.Context(), proxy.Config(), "a")).To(row.told)
+			g.Expect(patch(t.Context(), proxy.Config(), "a")).To(row.result)
 			g.Expect(arrived).To(HaveLen(row.done), "the patch must not be repeated")
 			g.Expect(seen).To(Receive(Equal("{}")))
 			if row.done > 0 {

@@ -140,7 +140,7 @@ func Own(opened *os.File) error {
 	if err != nil {
 		return err
 	}
-	if there, err := os.Stat(opened.Name()); err != nil || !os.SameFile(locked, there) {
+	if current, err := os.Stat(opened.Name()); err != nil || !os.SameFile(locked, current) {
 		return ErrTaken
 	}
 	return nil

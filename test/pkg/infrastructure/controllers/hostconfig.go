@@ -128,17 +128,17 @@ func (r *HostConfig) ensureSecret(ctx context.Context, cluster *clusterv1.Cluste
 	}
 	switch err := r.Client.Create(ctx, made); {
 	case apierrors.IsAlreadyExists(err):
-		there, err := read[corev1.Secret](ctx, r.Secrets, config.Namespace, config.Name)
+		existing, err := read[corev1.Secret](ctx, r.Secrets, config.Namespace, config.Name)
 		if err != nil {
 			return fmt.Errorf("getting Secret %s: %w", config.Name, err)
 		}
-		if there != nil && isRestored(there, cluster) {
-			there.OwnerReferences = made.OwnerReferences
-			if err := r.Client.Update(ctx, there); err != nil {
+		if existing != nil && isRestored(existing, cluster) {
+			existing.OwnerReferences = made.OwnerReferences
+			if err := r.Client.Update(ctx, existing); err != nil {
 				return fmt.Errorf("adopting Secret %s: %w", config.Name, err)
 			}
 		}
-		if there == nil || !metav1.IsControlledBy(there, config) {
+		if existing == nil || !metav1.IsControlledBy(existing, config) {
 			message := fmt.Sprintf("Secret %s is not controlled by this HostConfig: delete it, or give the HostConfig another name", config.Name)
 			setCondition(config, clusterv1.ReadyCondition, false, hostbootstrapv1.DataSecretNotOursReason, message)
 			return nil

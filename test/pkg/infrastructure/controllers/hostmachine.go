@@ -111,7 +111,7 @@ func (r *HostMachine) Reconcile(ctx context.Context, req ctrl.Request) (result c
 		return ctrl.Result{}, nil
 	}
 	if reason, message := waitsFor(cluster, machine); reason != "" {
-		if wait := time.Until(hostMachine.CreationTimestamp.Add(unsaid)); wait > 0 {
+		if wait := time.Until(hostMachine.CreationTimestamp.Add(waitReportDelay)); wait > 0 {
 			return ctrl.Result{RequeueAfter: wait}, nil
 		}
 		setCondition(hostMachine, clusterv1.ReadyCondition, false, reason, message)
@@ -138,9 +138,9 @@ func reportFault(hostMachine *infrav1.HostMachine) bool {
 	return true
 }
 
-// unsaid is how long a new HostMachine waits before its status reports why. Cluster API mirrors each condition to the Machine with
+// waitReportDelay is how long a new HostMachine waits before its status reports why. Cluster API mirrors each condition to the Machine with
 // several requests, which is too expensive for a short wait when hundreds of Machines are created.
-const unsaid = 15 * time.Second
+const waitReportDelay = 15 * time.Second
 
 // waitsFor returns what a machine is waiting for. The reason is empty if it can start.
 func waitsFor(cluster *clusterv1.Cluster, machine *clusterv1.Machine) (reason, message string) {

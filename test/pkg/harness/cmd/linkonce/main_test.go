@@ -40,8 +40,8 @@ func TestLinkOnceRelinksOnlyChangedBinaries(t *testing.T) {
 	// test runs go test with linkonce on a module whose test prints word, and returns the output.
 	test := func(folder, word string, flags ...string) string {
 		g.Expect(os.WriteFile(filepath.Join(dir, "word", "w.go"), []byte("package word\n//go:noinline\nfunc Say() string { return "+word+" }"), 0o644)).To(Succeed())
-		said, _ := exec.Command("go", append([]string{"-C", dir, "test", "-v", "-count=1", "-vet=off", "-toolexec", tool + " " + folder}, flags...)...).CombinedOutput()
-		return string(said)
+		output, _ := exec.Command("go", append([]string{"-C", dir, "test", "-v", "-count=1", "-vet=off", "-toolexec", tool + " " + folder}, flags...)...).CombinedOutput()
+		return string(output)
 	}
 	program := func() os.FileInfo {
 		all, err := filepath.Glob(filepath.Join(kept, "*", "*", "*"))

@@ -38,11 +38,11 @@ func bootstrap(node *nodes.Node, config *cloudinit.Config) *join {
 	j := &join{done: make(chan struct{})}
 	go func() {
 		defer close(j.done)
-		said, err := run(context.Background(), node, config)
+		tail, err := run(context.Background(), node, config)
 		if err != nil {
-			said = err.Error()
+			tail = err.Error()
 		}
-		j.trouble = withoutTokens(said)
+		j.trouble = withoutTokens(tail)
 	}()
 	return j
 }
@@ -65,7 +65,7 @@ const (
 )
 
 // run executes the bootstrap data. If the node fails to join, it returns the end of the output.
-func run(ctx context.Context, node *nodes.Node, config *cloudinit.Config) (said string, err error) {
+func run(ctx context.Context, node *nodes.Node, config *cloudinit.Config) (tail string, err error) {
 	if err := node.WaitForBoot(ctx); err != nil {
 		return "", err
 	}

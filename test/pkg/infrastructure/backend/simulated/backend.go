@@ -72,7 +72,7 @@ func (b *Backend) Run(ctx context.Context) error {
 
 // Ensure creates the machine unless it exists.
 func (b *Backend) Ensure(ctx context.Context, m backend.Machine) (backend.Status, error) {
-	if status, there, err := b.keep(&m, nil); there || err != nil {
+	if status, exists, err := b.keep(&m, nil); exists || err != nil {
 		return status, err
 	}
 	data, err := m.BootstrapData(ctx)
@@ -88,7 +88,7 @@ func (b *Backend) Ensure(ctx context.Context, m backend.Machine) (backend.Status
 }
 
 // keep updates a machine from its HostMachine. It creates a missing machine only if settings are given.
-func (b *Backend) keep(m *backend.Machine, made *settings) (status backend.Status, there bool, err error) {
+func (b *Backend) keep(m *backend.Machine, made *settings) (status backend.Status, exists bool, err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.ctx == nil {

@@ -37,8 +37,8 @@ const (
 	// leftBehind is how long Cluster API has to delete the Node of a removed machine.
 	// It gives up after 10 s of its own (nodeDeletionTimeoutSeconds).
 	leftBehind = 30 * time.Second
-	// givenUp is how long the backend tries to delete the Node of a removed machine.
-	givenUp = 5 * time.Minute
+	// nodeDeletionTimeout is how long the backend tries to delete the Node of a removed machine.
+	nodeDeletionTimeout = 5 * time.Minute
 )
 
 // item is a unit of work: the next step of a Node's machine, or a terminating Pod.
@@ -177,7 +177,7 @@ func (f *fleet) collect(ctx context.Context, m *machine) time.Duration {
 		return wait
 	}
 	if err := m.deleteNode(ctx); err != nil {
-		if time.Since(m.life.removed) < givenUp && !f.conn.over() {
+		if time.Since(m.life.removed) < nodeDeletionTimeout && !f.conn.over() {
 			if m.failed == 0 {
 				f.log.Error(err, "Deleting the Node of a removed machine", "Node", m.node)
 			}

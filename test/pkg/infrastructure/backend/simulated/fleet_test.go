@@ -92,7 +92,7 @@ func TestCollectRetriesFailedNodeDeletion(t *testing.T) {
 		again      bool
 	}{
 		{"retries while the API server is unreachable", nil, time.Minute, true},
-		{"gives up after the deadline", nil, givenUp, false},
+		{"gives up after the deadline", nil, nodeDeletionTimeout, false},
 		{"gives up if the kubeconfig is deleted", apierrors.NewNotFound(schema.GroupResource{Resource: "secrets"}, "c-kubeconfig"), time.Minute, false},
 	} {
 		t.Run(row.name, func(t *testing.T) {

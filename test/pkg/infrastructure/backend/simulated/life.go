@@ -25,8 +25,8 @@ import (
 
 // life is the state of a machine. It computes the next action and its time, without side effects.
 type life struct {
-	// sought is true once the machine has checked for an existing Node.
-	sought bool
+	// lookedUp is true once the machine has checked for an existing Node.
+	lookedUp bool
 	// node is the UID of the registered or adopted Node, or empty.
 	node types.UID
 	// joined is when the Node was registered.
@@ -69,7 +69,7 @@ func (l *life) next(now, start time.Time, s *settings) (action, time.Duration) {
 		switch {
 		case wait <= 0:
 			return register, 0
-		case !l.sought:
+		case !l.lookedUp:
 			return seek, 0
 		}
 		return rest, wait

@@ -37,8 +37,8 @@ func TestNextChoosesActionOfSimulatedKubelet(t *testing.T) {
 		wait int
 	}{
 		{"first looks for an existing Node", life{}, 0, seek, 0},
-		{"waits for the join delay", life{sought: true}, 1, rest, 4},
-		{"registers after the join delay", life{sought: true}, 5, register, 0},
+		{"waits for the join delay", life{lookedUp: true}, 1, rest, 4},
+		{"registers after the join delay", life{lookedUp: true}, 5, register, 0},
 		{"registers without a lookup if overdue", life{}, 60, register, 0},
 		{"creates the Lease after joining", life{node: "u", joined: at(5), beat: at(5)}, 5, report, 0},
 		{"waits for the next heartbeat", life{node: "u", joined: at(5), beat: at(5), leased: true}, 6, rest, 9},

@@ -174,7 +174,7 @@ var errNotYet = errors.New("not yet")
 func (m *machine) seek(ctx context.Context, c kubernetes.Interface) error {
 	node, err := c.CoreV1().Nodes().Get(ctx, m.node, metav1.GetOptions{})
 	if apierrors.IsNotFound(err) {
-		m.life.sought = true
+		m.life.lookedUp = true
 		return nil
 	}
 	if err != nil {
@@ -183,7 +183,7 @@ func (m *machine) seek(ctx context.Context, c kubernetes.Interface) error {
 	if want := m.settings.Load().providerID; node.Spec.ProviderID != want {
 		return fmt.Errorf("a Node of the name has providerID %q instead of %q", node.Spec.ProviderID, want)
 	}
-	m.life.sought = true
+	m.life.lookedUp = true
 	m.life.node, m.life.joined = node.UID, node.CreationTimestamp.Time
 	m.life.shown, m.life.turned = showsReady(node)
 	m.life.beat = time.Time{}
@@ -202,7 +202,7 @@ func (m *machine) report(ctx context.Context, c kubernetes.Interface) error {
 	_, err := c.CoreV1().Nodes().Patch(ctx, m.node, types.StrategicMergePatchType, patch, metav1.PatchOptions{}, "status")
 	switch {
 	case apierrors.IsNotFound(err), apierrors.IsConflict(err), apierrors.IsInvalid(err):
-		return m.whetherGone(ctx, c, err)
+		return m.checkNodeGone(ctx, c, err)
 	case err != nil:
 		return err
 	}
@@ -220,8 +220,8 @@ func (m *machine) report(ctx context.Context, c kubernetes.Interface) error {
 	return nil
 }
 
-// whetherGone returns errNodeGone if the Node was deleted or replaced, and otherwise an error.
-func (m *machine) whetherGone(ctx context.Context, c kubernetes.Interface, cause error) error {
+// checkNodeGone returns errNodeGone if the Node was deleted or replaced, and otherwise an error.
+func (m *machine) checkNodeGone(ctx context.Context, c kubernetes.Interface, cause error) error {
 	node, err := c.CoreV1().Nodes().Get(ctx, m.node, metav1.GetOptions{})
 	switch {
 	case apierrors.IsNotFound(err):
