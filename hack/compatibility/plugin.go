@@ -59,5 +59,5 @@ func (a *api) checkPluginScope(was, is string) error {
 		pluginDir, strings.Join(added, "\n"))
 }
 
-// isAddition tells a new name from other compatible changes, such as a function that has become a variable.
+// isAddition distinguishes a new name from other compatible changes, such as a function that has become a variable.
 func isAddition(change apidiff.Change) bool { return strings.HasSuffix(change.Message, ": added") }

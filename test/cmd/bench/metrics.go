@@ -38,7 +38,7 @@ func scrapeMetrics(ctx context.Context, n int) ([]row, error) {
 	if err != nil {
 		return nil, err
 	}
-	m.Collector.OmitObjectNames = true // Few series are exported, so the time is that of the sample.
+	m.Collector.OmitObjectNames = true // Few series are exported, so this measures the time to take the sample.
 	edited := m.AddCluster("edited")
 	rows := []row{
 		timeRepeatedly(func() { m.Sample() }).medianRow(fmt.Sprintf("CPU time of one sample of %d objects", n)),

@@ -34,7 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images"
 )
 
-// addon is the suite's only AetherAddon.
+// addon returns the suite's only AetherAddon.
 func addon() *v1alpha1.AetherAddon {
 	return &v1alpha1.AetherAddon{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "aether"}}
 }

@@ -66,7 +66,7 @@ var _ = BeforeSuite(func() {
 	past = recordHistory()
 })
 
-// program starts a manager that runs until the test ends.
+// program is a function that starts a manager, which runs until the test ends.
 type program func() *process.Process
 
 // ofThisTree starts the manager that is built from the working tree, behind the proxy.

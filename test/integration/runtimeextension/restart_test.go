@@ -39,7 +39,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
 )
 
-// installed holds the extension options of a manager that clusterctl has installed. Managers in a separate process use them.
+// installed holds the port and certificates of the extension for a manager that runs as a separate process, like an installed one.
 var installed extension.Options
 
 // startServiceProxy starts a proxy that routes requests for the extension's Service to the manager.

@@ -40,7 +40,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/fault"
 )
 
-// clusterAPITaint is a taint that Cluster API manages on the Nodes of the pool "plain", through its MachineTaintPropagation feature gate.
+// clusterAPITaint returns a change that makes Cluster API manage a taint on the Nodes of the pool "plain". It needs the
+// MachineTaintPropagation feature gate.
 func clusterAPITaint(value string) func(*clusterv1.Topology) {
 	return expectations.Pool("plain", func(pool *clusterv1.MachineDeploymentTopology) {
 		pool.Taints = []clusterv1.MachineTaint{{Key: "capi", Value: value, Effect: "NoSchedule", Propagation: clusterv1.MachineTaintPropagationAlways}}

@@ -63,7 +63,7 @@ var _ = DescribeTable("The holdUntilTainted patch changes only the pools that op
 	expectations.Edit(ctx, env.Client, class, func(c *clusterv1.ClusterClass) { c.Spec.Patches = shipped })
 	Eventually(registrationTaints(held)).Should(ConsistOf(map[string]any{"key": v1alpha1.PendingTaint, "effect": "NoSchedule"}))
 	Eventually(held).Should(HaveField("Annotations", HaveKeyWithValue("capacity.cluster-autoscaler.kubernetes.io/taints", "workload=batch:NoSchedule")),
-		"with default feature gates, the autoscaler is told about the permanent taints only")
+		"with default feature gates, the autoscaler's annotation has only the permanent taints")
 	heldSpec := held(Default).Spec.Template.Spec
 
 	By("removing nodeTaints, and turning the default off explicitly")

@@ -46,7 +46,7 @@ func Substitute(text string, length time.Duration) string {
 
 // Picture describes a picture of a dashboard.
 type Picture struct {
-	// Name is that of the file in templates/dashboards, without the extension.
+	// Name is the file name in templates/dashboards, without the extension.
 	Name string
 	// CropAt is the title of the first row to omit, or "".
 	CropAt string

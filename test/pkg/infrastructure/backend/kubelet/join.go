@@ -116,7 +116,7 @@ func write(ctx context.Context, node *nodes.Node, file *cloudinit.File) error {
 	return err
 }
 
-// token returns the bootstrap token that the machine joins with.
+// token matches a bootstrap token, which is a secret.
 var token = regexp.MustCompile(`\b[a-z0-9]{6}\.[a-z0-9]{16}\b`)
 
 func withoutTokens(text string) string {
