@@ -71,13 +71,13 @@ var _ = Describe("The example ClusterClass", Ordered, func() {
 		sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: example.Namespace, Name: "night"}}
 		DeferCleanup(func() { expectations.Delete(ctx, env.Client, sm) })
 		eventually(sm, v1alpha1.ObjectsValidCondition, "True/"+v1alpha1.ObjectsAcceptedReason)
-		Expect(says("get", "hostconfig", sm.Name, "-o", "jsonpath={.spec.nodeTaints[*].key}")).To(Equal(v1alpha1.PendingTaint))
+		Expect(mustKubectl("get", "hostconfig", sm.Name, "-o", "jsonpath={.spec.nodeTaints[*].key}")).To(Equal(v1alpha1.PendingTaint))
 
 		By("changing the inherited taint on the Node")
 		enter("kubectl taint node night tier=gold:PreferNoSchedule --overwrite", folder, "bin/workload-2.kubeconfig", "modified")
-		Expect(cells(says("5spot", "nodes", sm.Name), sm.Name)).To(
+		Expect(cells(mustKubectl("5spot", "nodes", sm.Name), sm.Name)).To(
 			Equal([]string{"default", sm.Name, example.Name, "-", sm.Name, "true", "workload", "tier (conflict)", "-", "-", "-"}))
-		Expect(says("5spot", "explain", "cluster/"+example.Name)).To(And(
+		Expect(mustKubectl("5spot", "explain", "cluster/"+example.Name)).To(And(
 			ContainSubstring("In the Cluster's nodeTaints variable, set the taint"), Not(ContainSubstring("no longer declared"))))
 
 		By("referring to a template of the class")

@@ -55,7 +55,7 @@ var _ = It("explain names the NodeGate of a Node, the Pod that it waits for, and
 
 	const want = "NodeGate cni keeps Pods off Node worker-7 of Cluster my-cluster with the taint " + key + ".\n" +
 		"  Pod cni/cni-worker-7 is not Ready: image cni:v2 cannot be pulled: not found.\n"
-	Expect(says("5spot", "explain", "node/worker-7")).To(HavePrefix(want))
-	Eventually(says).WithArguments("5spot", "explain", "nodegate/cni").Should(MatchRegexp(`Node worker-7 of Cluster my-cluster .*cni-worker-7`))
-	Expect(says("5spot", "explain", sm.Name)).To(ContainSubstring("NodeGate cni does not keep Pods off Node not-gated"))
+	Expect(mustKubectl("5spot", "explain", "node/worker-7")).To(HavePrefix(want))
+	Eventually(mustKubectl).WithArguments("5spot", "explain", "nodegate/cni").Should(MatchRegexp(`Node worker-7 of Cluster my-cluster .*cni-worker-7`))
+	Expect(mustKubectl("5spot", "explain", sm.Name)).To(ContainSubstring("NodeGate cni does not keep Pods off Node not-gated"))
 })

@@ -54,7 +54,7 @@ var _ = Describe("kubectl 5spot nodes", expectations.Periodic, func() {
 		})
 		taint(sm.Name, "team=x:NoSchedule", "aether.io/agent-not-ready=true:NoSchedule", "node.kubernetes.io/unschedulable:NoSchedule")
 
-		Eventually(func() []string { return cells(says("5spot", "nodes"), "build-agent") }).Should(Equal([]string{
+		Eventually(func() []string { return cells(mustKubectl("5spot", "nodes"), "build-agent") }).Should(Equal([]string{
 			"default", "build-agent", cluster, "-", "build-agent", "true", "workload, dedicated", "team", "pool", "agent-not-ready", "unschedulable"}))
 		all, _ := kubectl(management, "5spot", "nodes", "-A", "-o", "wide") // The clusters of other suites may be unreachable.
 		Expect(cells(all, "build-agent")).To(Equal([]string{
@@ -67,8 +67,8 @@ var _ = Describe("kubectl 5spot nodes", expectations.Periodic, func() {
 		machine := machineOf(sm)
 		expectations.Edit(ctx, env.Client, machine, func(m *clusterv1.Machine) { controllerutil.AddFinalizer(m, "test/stay") })
 		Expect(env.Client.Delete(ctx, sm)).To(Succeed())
-		Eventually(func() []string { return cells(says("5spot", "nodes"), sm.Name) }).Should(Equal([]string{"default", sm.Name, cluster, "-", sm.Name, "Gone"}))
-		Expect(says("5spot", "explain", sm.Name)).To(ContainSubstring("Node leaving no longer exists.\n  The Machine is shutting down.\n"))
+		Eventually(func() []string { return cells(mustKubectl("5spot", "nodes"), sm.Name) }).Should(Equal([]string{"default", sm.Name, cluster, "-", sm.Name, "Gone"}))
+		Expect(mustKubectl("5spot", "explain", sm.Name)).To(ContainSubstring("Node leaving no longer exists.\n  The Machine is shutting down.\n"))
 		expectations.Edit(ctx, env.Client, machine, func(m *clusterv1.Machine) { controllerutil.RemoveFinalizer(m, "test/stay") })
 	})
 })
@@ -98,7 +98,7 @@ var _ = Describe("A pool of a Cluster's topology", expectations.Periodic, func()
 		const name = "my-cluster-gpu-x7k2p-9w8dm-5mzkh"
 		shown := func(args ...string) string {
 			GinkgoHelper()
-			return strings.ReplaceAll(says(args...), machine.Name, name)
+			return strings.ReplaceAll(mustKubectl(args...), machine.Name, name)
 		}
 		Expect(cells(shown("5spot", "nodes"), name)).To(
 			Equal([]string{"default", name, cluster, "gpu", name, "true", "gpu", "workload (conflict)", "-", "-", "-"}))
@@ -123,19 +123,19 @@ var _ = Describe("A conflicting taint set by an administrator", func() {
 		By("previewing a manifest that declares the taint")
 		file := save(environment.ScheduledMachine(cluster, sm.Name, taints))
 		const conflict = `Taint workload:NoSchedule should have the value "batch", but another user or controller set it to "web"`
-		Expect(says("5spot", "preview", "-f", file)).To(And(
+		Expect(mustKubectl("5spot", "preview", "-f", file)).To(And(
 			ContainSubstring("Taints of the existing Node batch-worker\n  Conflict: "+conflict),
 			ContainSubstring("dedicated=ml:NoExecute is present, applied by 5-Spot."),
 			Not(ContainSubstring("Not checked"))))
-		Expect(says("5spot", "preview", sm.Name)).NotTo(ContainSubstring("Conflict"), "the stored spec has no conflict")
+		Expect(mustKubectl("5spot", "preview", sm.Name)).NotTo(ContainSubstring("Conflict"), "the stored spec has no conflict")
 
 		By("applying the manifest")
-		says("apply", "-f", file)
+		mustKubectl("apply", "-f", file)
 		eventually(sm, v1alpha1.TaintOwnershipConflictCondition, "True/TaintOwnershipConflict")
-		Expect(cells(says("5spot", "nodes"), sm.Name)).To(
+		Expect(cells(mustKubectl("5spot", "nodes"), sm.Name)).To(
 			Equal([]string{"default", sm.Name, cluster, "-", sm.Name, "true", "dedicated", "workload (conflict)", "-", "-", "-"}))
 		eventually(sm, v1alpha1.MachineReadyCondition, "True/Ready")
-		explained := says("5spot", "explain", sm.Name)
+		explained := mustKubectl("5spot", "explain", sm.Name)
 		const want = "  The schedule is active indefinitely (UTC): in windows[0], mon-sun 00:00 to 00:00 of the next day.\n" +
 			"  The Machine is Ready.\n" +
 			"\n" +
@@ -150,7 +150,7 @@ var _ = Describe("A conflicting taint set by an administrator", func() {
 		out, err := run(exec.CommandContext(ctx, "bash", "-c", advice), management)
 		Expect(err).NotTo(HaveOccurred(), out)
 		eventually(sm, v1alpha1.NodeTaintedCondition, "True/Applied")
-		Expect(says("5spot", "explain", sm.Name)).To(ContainSubstring("Node batch-worker has 2 of 2 declared taints."))
+		Expect(mustKubectl("5spot", "explain", sm.Name)).To(ContainSubstring("Node batch-worker has 2 of 2 declared taints."))
 	})
 })
 
@@ -159,7 +159,7 @@ var _ = It("kubectl 5spot preview reports missing prerequisites", expectations.P
 		sm.Spec.BootstrapSpec, sm.Spec.BootstrapRef = nil, &v1alpha1.TemplateReference{APIGroup: "bootstrap.cluster.x-k8s.io", Kind: "HostConfigTemplate", Name: "missing"}
 		sm.Spec.InfrastructureSpec = environment.Embedded("infrastructure.cluster.x-k8s.io/v1beta2", "UnknownMachine", `{}`)
 	})
-	Expect(says("5spot", "preview", "-f", save(wanted))).To(And(
+	Expect(mustKubectl("5spot", "preview", "-f", save(wanted))).To(And(
 		ContainSubstring("There is no Cluster nowhere in namespace default: no Machine is created until it exists."),
 		ContainSubstring("There is no provider CRD for kind UnknownMachine.infrastructure.cluster.x-k8s.io"),
 		ContainSubstring("There is no HostConfigTemplate missing in namespace default")))
@@ -168,7 +168,7 @@ var _ = It("kubectl 5spot preview reports missing prerequisites", expectations.P
 var _ = Describe("kubectl 5spot explain", expectations.Periodic, func() {
 	It("explains why there is no Machine", func() {
 		create(cluster, "closed", v1alpha1.ReadyCondition, "True/OutOfWindow", func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() })
-		Expect(says("5spot", "explain", "closed")).To(Equal("OK. Machine closed does not exist.\n" +
+		Expect(mustKubectl("5spot", "explain", "closed")).To(Equal("OK. Machine closed does not exist.\n" +
 			"  The schedule is inactive indefinitely (UTC): outside all exceptions, and the schedule has no weekly windows.\n\n" +
 			"There is no Node.\n  There is no Machine.\n"))
 	})
@@ -241,7 +241,7 @@ var _ = Describe("An outdated Machine in a Cluster without a control plane", fun
 		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.FailureDomain = "zone-b" })
 		eventually(sm, v1alpha1.MachineUpToDateCondition, "False/NextMachine")
 
-		advice := regexp.MustCompile("`(kubectl patch .*)`").FindStringSubmatch(says("5spot", "explain", sm.Name))
+		advice := regexp.MustCompile("`(kubectl patch .*)`").FindStringSubmatch(mustKubectl("5spot", "explain", sm.Name))
 		Expect(advice).To(HaveLen(2))
 		command := strings.ReplaceAll(advice[1], "default", sm.Namespace) // The output shows the namespace as "default".
 		out, err := run(exec.CommandContext(ctx, "timeout", "3m", "bash", "-c", command), management)

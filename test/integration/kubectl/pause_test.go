@@ -42,15 +42,15 @@ var _ = It("pause holds a pool that has only the ClusterClass variable, while it
 	size := expectations.PoolSize(ctx, env.Client, md)
 	Eventually(size).Should(Equal("1"))
 
-	Expect(says("5spot", "pause", "cluster/held")).To(HavePrefix("md/" + md.Name + ": paused\n"))
+	Expect(mustKubectl("5spot", "pause", "cluster/held")).To(HavePrefix("md/" + md.Name + ": paused\n"))
 	expectations.EditTopology(ctx, env.Client, held, expectations.Pool("variable", expectations.Override(variables.Schedule, closed),
 		func(entry *clusterv1.MachineDeploymentTopology) {
 			entry.Metadata.Labels = map[string]string{"revision": "2"}
 		}))
 	Eventually(expectations.Get(ctx, env.Client, md)).Should(HaveField("Labels", HaveKey("revision")))
 	Consistently(size).Should(Equal("1"))
-	Expect(says("5spot", "status", "cluster/held")).To(ContainSubstring("Paused by "))
+	Expect(mustKubectl("5spot", "status", "cluster/held")).To(ContainSubstring("Paused by "))
 
-	Expect(says("5spot", "unpause", "cluster/held")).To(ContainSubstring("changes from 1 to 0"))
+	Expect(mustKubectl("5spot", "unpause", "cluster/held")).To(ContainSubstring("changes from 1 to 0"))
 	Eventually(size).Should(Equal("0"))
 })

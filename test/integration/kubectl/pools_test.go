@@ -51,7 +51,7 @@ var _ = Describe("A pool", Ordered, func() {
 		}))
 		base = environment.ScheduledPool(cluster, name, func(sp *v1alpha1.ScheduledPool) { sp.Name, sp.Spec.Inside.Replicas = "base", new(int32(1)) })
 		DeferCleanup(func() {
-			says("delete", "sp/office", "sp/base", "--ignore-not-found")
+			mustKubectl("delete", "sp/office", "sp/base", "--ignore-not-found")
 			expectations.Delete(ctx, env.Client, md)
 		})
 	})
@@ -67,7 +67,7 @@ var _ = Describe("A pool", Ordered, func() {
 		expectations.Edit(ctx, env.Client, office, func(sp *v1alpha1.ScheduledPool) { sp.Spec.Schedule = environment.AlwaysOpen() })
 		Expect(env.Client.Create(ctx, base)).To(Succeed()) // The later specs use it too.
 		Eventually(expectations.Condition(ctx, env.Client, base, v1alpha1.ScheduleActiveCondition)).Should(HavePrefix("True"))
-		out := says("5spot", "stop", "sp/office", "--for", "1h", "--wait", "--timeout", "2m")
+		out := mustKubectl("5spot", "stop", "sp/office", "--for", "1h", "--wait", "--timeout", "2m")
 		Expect(out).To(MatchRegexp(`(?s)changes from 2 to 1.*keeps 1 Machine because of sp/base.*size: 1 Machine\n$`))
 		suggested := regexp.MustCompile("`kubectl 5spot (.*) -n default(.*)`").FindStringSubmatch(out)
 		Expect(plugin(suggested[1] + suggested[2] + " --dry-run")).To(ContainSubstring("changes from 1 to 0"))
@@ -133,7 +133,7 @@ var _ = Describe("A pool", Ordered, func() {
 			sp.Spec.Schedule, sp.Spec.ShutdownNotice = environment.Window(time.Now().UTC().Add(-time.Hour), time.Now().UTC().Add(time.Hour)), []string{"3h"}
 		})
 		Eventually(plugin).WithArguments(`nodes -o jsonpath={.items[?(@.pool=="shared")].taints[*].owner}`).Should(MatchRegexp("(?i)^5-spot 5-spot$"))
-		node := says("5spot", "nodes", "sp/"+base.Name, "-o", `jsonpath={.items[*].node}`)
+		node := mustKubectl("5spot", "nodes", "sp/"+base.Name, "-o", `jsonpath={.items[*].node}`)
 		Expect(plugin("explain " + node)).To(MatchRegexp(`1 of 1 declared taints.\n  ci=true:NoSchedule is present, applied by 5-Spot.\n.*within-3h:NoSchedule announces .*\n$`))
 		Expect(plugin("explain md/shared")).To(MatchRegexp(`(?s)covers a whole window.*should have the taint ci=true.*ScheduledPool base: .*3h before its drain`))
 		taint(node, "ci=false:NoSchedule")
@@ -142,8 +142,8 @@ var _ = Describe("A pool", Ordered, func() {
 	})
 
 	It("cannot be stopped while it is paused", func() {
-		says("annotate", "md/shared", clusterv1.PausedAnnotation+"=true")
-		defer says("annotate", "md/shared", clusterv1.PausedAnnotation+"-")
+		mustKubectl("annotate", "md/shared", clusterv1.PausedAnnotation+"=true")
+		defer mustKubectl("annotate", "md/shared", clusterv1.PausedAnnotation+"-")
 		out, err := plugin("stop sp/base --for 1h")
 		Expect(err).To(HaveOccurred())
 		Expect(out).To(ContainSubstring("MachineDeployment shared is paused"))

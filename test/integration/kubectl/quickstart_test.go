@@ -47,16 +47,16 @@ var _ = Describe("In the Cluster of the demo,", Ordered, expectations.Periodic, 
 		folder := GinkgoT().TempDir()
 		Expect(readme.Save(folder)).To(Succeed())
 		enter("kubectl apply -f gpu-nights.yaml", folder, management, "created")
-		DeferCleanup(func() { says("delete", "scheduledmachine", "gpu-nights") })
-		says("5spot", "start", "gpu-nights", "--for", "1h", "--wait")
-		Eventually(func() string { return says("5spot", "explain", "gpu-nights") }).Should(And(
+		DeferCleanup(func() { mustKubectl("delete", "scheduledmachine", "gpu-nights") })
+		mustKubectl("5spot", "start", "gpu-nights", "--for", "1h", "--wait")
+		Eventually(func() string { return mustKubectl("5spot", "explain", "gpu-nights") }).Should(And(
 			HavePrefix("OK."), ContainSubstring("follows MachineDeployment gpu"), ContainSubstring("has 1 of 1 declared taint"), Not(ContainSubstring("NodeHeld"))))
 	})
 
 	It("the commands of the quick start produce the documented output", func() {
 		page, err := doctest.Read("docs/quick-start.md")
 		Expect(err).NotTo(HaveOccurred())
-		Expect(page.Commands[0].Line).To(Equal("make demo"), "which is a test of its own")
+		Expect(page.Commands[0].Line).To(Equal("make demo"), "make demo has its own test")
 		for _, command := range page.Commands[1:] {
 			enter(command.Line, "../../..", management, command.Pattern())
 		}

@@ -91,7 +91,7 @@ var _ = It("The calendar recipes work as documented, with the documented Role fo
 		Expect(os.WriteFile(filepath.Join(folder, "examples", filepath.Base(example)), text, 0o600)).To(Succeed())
 	}
 	Expect(os.CopyFS(folder, os.DirFS("../../../cmd/kubectl-5spot/holidays/testdata"))).To(Succeed())
-	DeferCleanup(func() { says("delete", "scheduledmachines,sharedschedules", "--all") })
+	DeferCleanup(func() { mustKubectl("delete", "scheduledmachines,sharedschedules", "--all") })
 	for _, command := range slices.Concat(page.Commands, otherCalendars) {
 		who, output := management, command.Pattern()
 		switch {

@@ -35,13 +35,13 @@ var _ = It("kubectl 5spot stop and resume of a SharedSchedule apply to the Sched
 	sm := create(cluster, "follows", v1alpha1.ScheduleActiveCondition, "True/InWindow", func(sm *v1alpha1.ScheduledMachine) {
 		sm.Spec.Schedule = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: shared.Name}}
 	})
-	Expect(says("5spot", "stop", "sharedschedule/always", "--for", "2h", "--reason", "the air conditioning")).To(MatchRegexp("^always: off until .* UTC, [0-9]+[hm] from now\n  ScheduledMachine follows is off until .*\n$"))
+	Expect(mustKubectl("5spot", "stop", "sharedschedule/always", "--for", "2h", "--reason", "the air conditioning")).To(MatchRegexp("^always: off until .* UTC, [0-9]+[hm] from now\n  ScheduledMachine follows is off until .*\n$"))
 	eventually(sm, v1alpha1.ScheduleActiveCondition, "False/OverriddenOff")
-	Expect(says("5spot", "explain", sm.Name)).To(ContainSubstring(`, "the air conditioning" (SharedSchedule always).`))
-	Expect(says("5spot", "explain", "sharedschedule/always")).To(And(
+	Expect(mustKubectl("5spot", "explain", sm.Name)).To(ContainSubstring(`, "the air conditioning" (SharedSchedule always).`))
+	Expect(mustKubectl("5spot", "explain", "sharedschedule/always")).To(And(
 		MatchRegexp(`^\w+\. SharedSchedule always is inactive\.\n`), HaveSuffix("\n  ScheduledMachine follows follows the schedule.\n")))
-	Expect(says("5spot", "preview", sm.Name)).To(ContainSubstring(`, "the air conditioning" (SharedSchedule always).`))
-	Expect(says("5spot", "resume", "sharedschedule/always")).To(HavePrefix("always: following the schedule. Active indefinitely (UTC): in windows[0], mon-sun 00:00 to 00:00 of the next day.\n"))
+	Expect(mustKubectl("5spot", "preview", sm.Name)).To(ContainSubstring(`, "the air conditioning" (SharedSchedule always).`))
+	Expect(mustKubectl("5spot", "resume", "sharedschedule/always")).To(HavePrefix("always: following the schedule. Active indefinitely (UTC): in windows[0], mon-sun 00:00 to 00:00 of the next day.\n"))
 	eventually(sm, v1alpha1.ScheduleActiveCondition, "True/InWindow")
 	_, err := kubectl(management, "5spot", "stop", "sharedschedule/nowhere")
 	Expect(err).To(HaveOccurred())

@@ -117,8 +117,8 @@ func enter(command, folder, kubeconfig, pattern string) {
 	})
 }
 
-// says runs kubectl as an administrator, expects it to succeed, and returns its output.
-func says(args ...string) string {
+// mustKubectl runs kubectl as an administrator, expects it to succeed, and returns its output.
+func mustKubectl(args ...string) string {
 	GinkgoHelper()
 	out, err := kubectl(management, args...)
 	Expect(err).NotTo(HaveOccurred(), out)
