@@ -1470,7 +1470,7 @@ spec:
                           description: |-
                             missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
                             minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
-                            before the window closes.
+                            before the window closes. A cordon does not make a ScheduledMachine's Node missing if it was usable in this window.
                           properties:
                             count:
                               description: count is the number of affected Nodes or
@@ -1505,7 +1505,7 @@ spec:
                           type: boolean
                         replacements:
                           description: |-
-                            replacements is the number of Machines that were replaced before their Node became Ready and schedulable.
+                            replacements is the number of Machines that were replaced because they had failed to start.
                             It is reset when no Node is missing.
                           format: int32
                           minimum: 0
@@ -1632,7 +1632,7 @@ spec:
                     description: |-
                       missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
                       minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
-                      before the window closes.
+                      before the window closes. A cordon does not make a ScheduledMachine's Node missing if it was usable in this window.
                     properties:
                       count:
                         description: count is the number of affected Nodes or hosts.
@@ -1665,7 +1665,7 @@ spec:
                     type: boolean
                   replacements:
                     description: |-
-                      replacements is the number of Machines that were replaced before their Node became Ready and schedulable.
+                      replacements is the number of Machines that were replaced because they had failed to start.
                       It is reset when no Node is missing.
                     format: int32
                     minimum: 0
@@ -1817,7 +1817,7 @@ spec:
                           description: |-
                             missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
                             minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
-                            before the window closes.
+                            before the window closes. A cordon does not make a ScheduledMachine's Node missing if it was usable in this window.
                           properties:
                             count:
                               description: count is the number of affected Nodes or
@@ -1852,7 +1852,7 @@ spec:
                           type: boolean
                         replacements:
                           description: |-
-                            replacements is the number of Machines that were replaced before their Node became Ready and schedulable.
+                            replacements is the number of Machines that were replaced because they had failed to start.
                             It is reset when no Node is missing.
                           format: int32
                           minimum: 0
