@@ -366,5 +366,5 @@ func TestTimedOutDrainOfAReleaseStaysAWarningWhileThePoolSleeps(t *testing.T) {
 	g.Expect(s.sizeAt(night)).To(Equal("0"))
 	asleep := s.statusAt(night)
 	g.Expect(asleep.PoolStatuses).To(ConsistOf(HaveField("LastFailedWindow", BeComparableTo(failed))))
-	g.Expect(asleep.Verdict).To(And(HaveField("Severity", v1alpha1.SeverityWarning), HaveField("Reason", "LastWindowFailed")))
+	g.Expect(asleep.Verdict).To(And(HaveField("Severity", v1alpha1.SeverityWarning), HaveField("Reason", "DrainTimedOut")))
 }
