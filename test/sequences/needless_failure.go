@@ -91,9 +91,9 @@ func (c change) missedWindow() bool {
 	return c.before.ManagerDown && c.before.lacksNodes() && c.mayEndWindow()
 }
 
-// lacksNodes reports whether the pool has fewer usable Nodes than its replicas or its schedules ask for. Only the
+// lacksNodes reports whether the pool has fewer usable Nodes than its replicas, bounds or schedules ask for. Only the
 // manager knows the own size of a pool that it has not woken.
 func (m Moment) lacksNodes() bool {
 	w := m.wish()
-	return m.ReadyNodes < max(m.Replicas, w.size.Min, w.ceiling.Min) || w.own && w.frozen
+	return m.ReadyNodes < max(m.Replicas, m.Bounds.Min, w.size.Min, w.ceiling.Min) || w.own && w.frozen
 }
