@@ -118,6 +118,7 @@ var _ = Describe("A Cluster with a KubeadmControlPlane", Ordered, func() {
 		Eventually(machines).Should(ContainElement("control-plane v1.36.0"))
 		resumeAll()
 		Eventually(machines).Should(ContainElement("warns v1.35.0"))
+		Eventually(expectations.Get(ctx, env.Client, warns)).Should(HaveField("Status.ProviderID", Not(BeEmpty())), "without a host, the upgrade would replace it")
 		Eventually(condition(waits, v1alpha1.MachineReadyCondition)).Should(HaveSuffix(v1alpha1.ControlPlaneNotStableReason))
 		Eventually(condition(sp, v1alpha1.ReadyCondition)).Should(Equal("False/" + pool.ScalingBlockedReason))
 
