@@ -99,22 +99,15 @@ func (trace Trace) differsWhenScaled(regular Trace) bool {
 	return false
 }
 
-// scalings returns the moment before each attempt to scale the pool. That includes the removal of the last schedule with
-// both sizes beside a peak: the replicas that it leaves become the pool's own only while the peak is inactive.
+// scalings returns the moment before each attempt to scale the pool.
 func (trace Trace) scalings() (before Trace) {
 	for i, m := range trace {
 		byUser := m.scale.Set || m.maximum.Set || m.manifest.Set
-		leavesReplicas := i > 0 && trace[i-1].wish().explicit && !m.wish().explicit && m.hasPeak()
-		if byUser || leavesReplicas || m.event == addNode || m.event == removeNode {
+		if byUser || m.event == addNode || m.event == removeNode {
 			before = append(before, trace[i-1])
 		}
 	}
 	return before
-}
-
-func (s Setup) hasPeak() bool {
-	enabled := s.enabled()
-	return slices.ContainsFunc(enabled[:], func(one spec) bool { return one.exists() && !one.outside.Set })
 }
 
 // hadLongerGracePeriod reports whether an edit has shortened the grace period, even if it was reverted later. A scale-down
