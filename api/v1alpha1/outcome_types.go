@@ -29,7 +29,7 @@ type Outcome struct {
 
 	// missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
 	// minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
-	// before the window closes. A cordon does not make a ScheduledMachine's Node missing if it was usable in this window.
+	// before the window closes.
 	// +optional
 	MissingNodes *Deviation `json:"missingNodes,omitempty"`
 

@@ -87,6 +87,7 @@ func TestCordonOfAUsableNodeFailsNoWindow(t *testing.T) {
 		w.run(24 * time.Minute)
 		g.Expect(conditions.GetReason(w.sm(), v1alpha1.ReadyCondition)).To(Equal(v1alpha1.NodeCordonedReason))
 		g.Expect(conditions.Has(w.sm(), v1alpha1.StalledCondition)).To(BeFalse())
+		g.Expect(w.sm().Status.Outcome.MissingNodes).NotTo(BeNil(), "Bookings and metrics must not count the Node as usable")
 
 		g.Expect(w.verdictAfter(30 * time.Minute)).To(MatchRegexp(isOK))
 		g.Expect(w.eventReasons).NotTo(ContainElement(v1alpha1.NodeMissingReason))

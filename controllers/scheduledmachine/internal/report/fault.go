@@ -68,6 +68,8 @@ func faultOfMachine(s state.Snapshot, providerError string) *status.Problem {
 	missing := describeMissingNode(s)
 	isNodeUnready := conditions.GetReason(s.ScheduledMachine, v1alpha1.NodeTaintedCondition) == v1alpha1.NodeNotReadyReason
 	switch {
+	case isInMaintenance(s):
+		return nil
 	case isMachineReady(s) && !isNodeUnready:
 		return faultOfReadyNode(s)
 	case providerError != "":
@@ -84,25 +86,28 @@ func faultOfMachine(s state.Snapshot, providerError string) *status.Problem {
 	return status.NewProblem(notReady, "The Machine is not Ready"+detailOf(s.Machine, clusterv1.MachineReadyCondition))
 }
 
-// faultOfReadyNode returns the reason why a Ready Node accepts no Pods, or nil. A cordon on a Node that was usable in this
-// window is maintenance, and no fault.
+// faultOfReadyNode returns the reason why a Ready Node accepts no Pods, or nil. A cordon comes last, because it can be no fault.
 func faultOfReadyNode(s state.Snapshot) *status.Problem {
-	for _, conditionType := range []string{v1alpha1.NodeCordonedCondition, v1alpha1.NodeHeldCondition, v1alpha1.NodeGatedCondition} {
-		isMaintenance := conditionType == v1alpha1.NodeCordonedCondition && wasUsable(s) && !s.Node.NeedsDrain
-		if conditions.IsTrue(s.ScheduledMachine, conditionType) && !isMaintenance {
+	for _, conditionType := range []string{v1alpha1.NodeHeldCondition, v1alpha1.NodeGatedCondition, v1alpha1.NodeCordonedCondition} {
+		if conditions.IsTrue(s.ScheduledMachine, conditionType) {
 			return problemOf(s, conditionType)
 		}
 	}
 	return nil
 }
 
-// wasUsable reports whether the stored status shows that the Machine's Node has been usable in this window.
-func wasUsable(s state.Snapshot) bool {
-	stored := storedOutcome(s)
-	if stored.MissingNodes == nil {
-		return stored.WantedNodes > 0 && !hasNewMachine(s)
+// isInMaintenance reports whether only a user's cordon keeps Pods off a Node that was usable in this window.
+func isInMaintenance(s state.Snapshot) bool {
+	if !hasReadyNode(s) || s.Node.NeedsDrain {
+		return false
 	}
-	return stored.NodeLost && !s.Machine.CreationTimestamp.After(stored.MissingNodes.Since.Time)
+	stored := storedOutcome(s)
+	wasUsable := stored.WantedNodes > 0 && !hasNewMachine(s)
+	if stored.MissingNodes != nil {
+		wasUsable = stored.NodeLost && !s.Machine.CreationTimestamp.After(stored.MissingNodes.Since.Time)
+	}
+	obstacle := faultOfReadyNode(s)
+	return wasUsable && obstacle != nil && obstacle.Reason == v1alpha1.NodeCordonedReason
 }
 
 // problemOf returns the reason and the message of a condition of the ScheduledMachine, or nil if it is absent.

@@ -62,8 +62,11 @@ func storedOutcome(s state.Snapshot) v1alpha1.Outcome {
 	return ptr.Deref(s.ScheduledMachine.Status.Outcome, v1alpha1.Outcome{})
 }
 
-// hasUsableNode reports whether the Machine is Ready, and its Node accepts Pods or is only cordoned for maintenance.
-func hasUsableNode(s state.Snapshot) bool {
+// hasUsableNode reports whether the Machine is Ready and its Node accepts Pods.
+func hasUsableNode(s state.Snapshot) bool { return hasReadyNode(s) && faultOfReadyNode(s) == nil }
+
+// hasReadyNode reports whether both the Machine and its Node are Ready.
+func hasReadyNode(s state.Snapshot) bool {
 	if s.Machine == nil || state.IsDeleting(s.Machine) || !isMachineReady(s) {
 		return false
 	}
@@ -71,7 +74,7 @@ func hasUsableNode(s state.Snapshot) bool {
 	case "", v1alpha1.NoNodeYetReason, v1alpha1.NodeNotReadyReason:
 		return false
 	}
-	return faultOfReadyNode(s) == nil
+	return true
 }
 
 // hasNewMachine reports whether the Machine was created after the stored status was computed.

@@ -71,11 +71,13 @@ var OwnedFields = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 			}
 		}
 		for _, warning := range outcome.Warnings(before.Status.Outcome, sm.Status.Outcome) {
-			message := warning.Message
-			if ready := conditions.Get(sm, v1alpha1.ReadyCondition); ready.Reason == warning.Reason {
-				message = ready.Message // Ready adds the cause and the remedy.
+			switch ready := conditions.Get(sm, v1alpha1.ReadyCondition); ready.Reason {
+			case v1alpha1.NodeCordonedReason: // The Node is only missing because a user has cordoned it.
+			case warning.Reason:
+				emit(corev1.EventTypeWarning, warning.Reason, ready.Message) // Ready adds the cause and the remedy.
+			default:
+				emit(corev1.EventTypeWarning, warning.Reason, warning.Message)
 			}
-			emit(corev1.EventTypeWarning, warning.Reason, message)
 		}
 		emitFailedWindow(before, sm, emit)
 	},

@@ -48,7 +48,9 @@ func (b *builder) readyCondition() metav1.Condition {
 	if c := conditions.Get(b.ScheduledMachine, v1alpha1.NodeGatedCondition); c != nil && ready.Reason == v1alpha1.MachineReadyReason {
 		ready.Message = c.Type + ": " + c.Message
 	}
-	if overdue := outcome.Overdue(b.updated.Status.Outcome); overdue != nil {
+	overdue := outcome.Overdue(b.updated.Status.Outcome)
+	isPlanned := ready.Reason == v1alpha1.NodeCordonedReason && isInMaintenance(b.Snapshot)
+	if overdue != nil && !isPlanned {
 		return newCondition(ready.Type, metav1.ConditionFalse, overdue.Reason, strings.TrimSpace(ready.Message+"\n"+overdue.Message))
 	}
 	return ready

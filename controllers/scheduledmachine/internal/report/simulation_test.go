@@ -193,7 +193,7 @@ func (w *simulation) trueDeadline() (deadline time.Time) {
 	inGracePeriod := track(&w.closedSince, closed && seen)
 	isWanted := !closed && !w.sm.Spec.KillSwitch
 	isReady := w.hasNode() && !state.IsDeleting(w.machine) && !w.gated && conditions.IsTrue(w.machine, clusterv1.MachineReadyCondition)
-	usable := isReady && (!w.cordoned || w.worked.Equal(&w.machine.CreationTimestamp))
+	usable := isReady && !w.cordoned
 	switch {
 	case w.managerDown:
 	case !isWanted:
