@@ -303,7 +303,7 @@ func TestStatusShowsTheSchedulableNodesOfEachSelectedPool(t *testing.T) {
 		o.Cordoned.Insert(m.Name)
 	}
 	o.runUntil("09:30")
-	o.g.Expect(o.rows()).To(ConsistOf("md/workers Problem: NodeMissing 0/5", "md/other Problem: NodeMissing 4/5", "sm/desk OK 1/1"))
+	o.g.Expect(o.rows()).To(ConsistOf("md/workers NodeCordoned 0/5", "md/other NodeCordoned 4/5", "sm/desk OK 1/1"))
 }
 
 func TestStartingPoolDoesNotInheritTheDeadlineOfAnother(t *testing.T) {

@@ -134,7 +134,6 @@ var situations = map[string]struct {
 	"cordon": {
 		at: "09:00", change: func(o *office) { o.Cordoned.Insert(o.workers.Running[0].Name) },
 		until: "09:05", used: 4, missed: 1,
-		problems: []string{"NotReady MachineDeployment dev/workers"},
 	},
 	"hanging drain": {
 		at: "09:00", change: func(o *office) { o.desk.DrainHangs, o.workers.DrainHangs = true, true },

@@ -100,7 +100,7 @@ func (c *calendar) planMonth() {
 	c.during(week+day+16*time.Hour, 6*time.Hour, c.setUpgrading)
 	c.at(week+2*day+15*time.Hour, func() { c.Cordoned.Insert(c.desk.Running[0].Name) })
 	c.at(week+3*day+10*time.Hour, func() { c.Cordoned.Insert(c.workers.Running[0].Name) })
-	c.at(week+3*day+10*time.Hour+15*time.Minute, func() { c.Cordoned.Clear() })
+	c.at(week+3*day+12*time.Hour, func() { c.Cordoned.Clear() })
 	c.planNewCluster(week + 3*day + 20*time.Hour)
 	c.during(week+4*day+10*time.Hour, 3*time.Hour, c.setHostPaused)
 

@@ -34,6 +34,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/fleet"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
@@ -152,7 +153,7 @@ func (w workloadClusters) GetHealthCheckingState(_ context.Context, cluster clie
 
 func (w workloadClusters) WhyUnschedulable(_ context.Context, _ client.ObjectKey, node string, _ []v1alpha1.NodeTaint) (why string, known bool) {
 	if w.model.Cordoned.Has(node) {
-		why = "cordoned"
+		why = taints.DescribeCordon(node)
 	}
 	return why, true
 }
