@@ -68,12 +68,12 @@ func (p observedPool) window() outcome.Window {
 	return w
 }
 
-// combinedPeriod returns the times of a window that covers active schedules. They are zero if one has no start or no end.
+// combinedPeriod returns the times of a window that covers active schedules. They are zero if one has no end.
 func combinedPeriod(active []pool.Source) (w outcome.Window) {
 	early := true
 	for _, source := range active {
 		state := source.State
-		if state.Opens.IsZero() && (state.Since.IsZero() || state.Until.IsZero()) {
+		if state.Opens.IsZero() && state.Until.IsZero() {
 			return outcome.Window{}
 		}
 		w.Start = requeue.Earliest(w.Start, state.Since)

@@ -45,6 +45,14 @@ func TestStatusReportsMissingNodesAtTheDeadlineOfTheirWindow(t *testing.T) {
 				Spec:       v1alpha1.BookingSpec{ClusterName: f.md.Spec.ClusterName, Until: metav1.NewTime(morning.Add(time.Hour))},
 			})
 		}, 45 * time.Minute},
+		"a short Booking without a start": {func(f *fixture) {
+			f.sp.Spec.StartEarly = ""
+			f.sp.Spec.Schedule = v1alpha1.Schedule{OnDemand: true}
+			f.others = append(f.others, &v1alpha1.Booking{
+				ObjectMeta: named("job"),
+				Spec:       v1alpha1.BookingSpec{ClusterName: f.md.Spec.ClusterName, Until: metav1.NewTime(f.now.Add(4 * time.Minute))},
+			})
+		}, 3 * time.Minute},
 		"a short window": {func(f *fixture) {
 			f.sp.Spec.StartEarly, f.sp.Spec.Schedule = "", v1alpha1.Schedule{Windows: []v1alpha1.Window{{Days: []string{"mon-sun"}, Start: "07:15", End: "07:30"}}}
 		}, 14 * time.Minute},
