@@ -66,18 +66,19 @@ func (b *builder) withDiagnostics(message string, measured *v1alpha1.Outcome) st
 	return message
 }
 
-// replacementAdvice returns a sentence to append to a message, or "" if the Machine is already leaving or would not be
-// replaced. It uses killSwitch, because `kubectl delete machine` skips the drain in some Clusters. The wait covers the
-// longest timeouts.
+// replacementAdvice returns a sentence to append to a message, or "" if the Machine is already leaving or the next one may
+// not work. It uses killSwitch, because `kubectl delete machine` skips the drain in some Clusters. The wait covers the
+// longest timeouts, and the trap unsets killSwitch even if the wait is interrupted.
 func (in Input) replacementAdvice() string {
-	valid := in.Findings.ObjectsValid
-	if in.Want != schedule.On || in.Node.NeedsDrain || valid != nil && valid.Status == metav1.ConditionFalse {
+	valid := ptr.Deref(in.Findings.ObjectsValid, metav1.Condition{})
+	mayNotJoin := valid.Reason == v1alpha1.VersionSkewReason || valid.Reason == v1alpha1.ControlPlaneNotStableReason
+	if in.Want != schedule.On || in.Node.NeedsDrain || valid.Status == metav1.ConditionFalse || mayNotJoin {
 		return ""
 	}
-	return fmt.Sprintf(". To drain and replace the Machine now, set killSwitch until it is gone: "+
-		"`kubectl patch scheduledmachine %[1]s -n %[2]s --type merge -p 'spec: {killSwitch: true}' && "+
-		"kubectl wait machine.cluster.x-k8s.io %[1]s -n %[2]s --for=delete --timeout=49h && "+
-		"kubectl patch scheduledmachine %[1]s -n %[2]s --type merge -p 'spec: {killSwitch: false}'`", in.ScheduledMachine.Name, in.ScheduledMachine.Namespace)
+	return fmt.Sprintf(". To drain and replace the Machine now, end any pause, and set killSwitch until the Machine is gone: "+
+		"`(trap \"kubectl patch scheduledmachine %[1]s -n %[2]s --type merge -p 'spec: {killSwitch: false}'\" EXIT INT; "+
+		"kubectl patch scheduledmachine %[1]s -n %[2]s --type merge -p 'spec: {killSwitch: true}' && "+
+		"kubectl wait machine.cluster.x-k8s.io %[1]s -n %[2]s --for=delete --timeout=49h)`", in.ScheduledMachine.Name, in.ScheduledMachine.Namespace)
 }
 
 // describeMissingNode names the step of the start that the Machine has not passed, or returns nil if its Node is Ready.

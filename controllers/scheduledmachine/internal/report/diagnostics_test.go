@@ -18,6 +18,8 @@ package report
 
 import (
 	"errors"
+	"os/exec"
+	"strings"
 	"testing"
 	"time"
 
@@ -84,12 +86,24 @@ func TestMachineReadyDiagnostics(t *testing.T) {
 
 func TestReplacementAdviceIsOmittedIfTheMachineIsLeavingOrWouldNotReturn(t *testing.T) {
 	for name, o := range map[string]state.Snapshot{
-		"killSwitch is set":            NewSnapshot(schedule.Gone, Running),
-		"the window has closed":        NewSnapshot(schedule.Off, Running),
-		"the schedule is disabled":     NewSnapshot(schedule.Keep, Running),
-		"it is being replaced":         NewSnapshot(schedule.On, Unhealthy, func(o *state.Snapshot) { o.Node.NeedsDrain = true }),
+		"killSwitch is set":        NewSnapshot(schedule.Gone, Running),
+		"the window has closed":    NewSnapshot(schedule.Off, Running),
+		"the schedule is disabled": NewSnapshot(schedule.Keep, Running),
+		"it is being replaced":     NewSnapshot(schedule.On, Unhealthy, func(o *state.Snapshot) { o.Node.NeedsDrain = true }),
+		"the next Machine may not join": NewSnapshot(schedule.On, Running, func(o *state.Snapshot) {
+			conditions.Set(o.ScheduledMachine, newCondition(v1alpha1.ObjectsValidCondition, metav1.ConditionTrue, v1alpha1.VersionSkewReason, ""))
+		}),
 		"the next Machine is rejected": NewSnapshot(schedule.On, Running, Checked(errors.New("denied"))),
 	} {
 		NewWithT(t).Expect(builderFor(o, decide.Step{}, nil).replacementAdvice()).To(BeEmpty(), name)
 	}
+}
+
+func TestReplacementAdviceUnsetsKillSwitchEvenIfTheWaitFails(t *testing.T) {
+	g := NewWithT(t)
+	command := strings.Split(builderFor(NewSnapshot(schedule.On, Running), decide.Step{}, nil).replacementAdvice(), "`")[1]
+	const kubectl = `kubectl() { echo "$*"; [ "$1" != wait ]; }; `
+	output, _ := exec.CommandContext(t.Context(), "sh", "-c", kubectl+command).Output() // The failed wait fails the command.
+	g.Expect(strings.Split(strings.TrimSpace(string(output)), "\n")).To(HaveExactElements(
+		HaveSuffix("spec: {killSwitch: true}"), HavePrefix("wait "), HaveSuffix("spec: {killSwitch: false}")))
 }
