@@ -18,6 +18,7 @@ package decide
 
 import (
 	"cmp"
+	"strings"
 
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -48,8 +49,12 @@ func LossOfShutdown(s state.Snapshot, release *state.Release) *v1alpha1.FailedWi
 	sm := s.ScheduledMachine
 	if release != nil {
 		remains := release.Remains
-		if !remains.Volumes { // The last report can be about volumes that have detached since.
-			remains.Report = cmp.Or(conditions.GetMessage(sm, shutdown.DrainBlockedCondition), remains.Report)
+		pods := conditions.GetMessage(sm, shutdown.DrainBlockedCondition)
+		switch {
+		case !remains.Volumes: // The last report can be about volumes that have detached since.
+			remains.Report = cmp.Or(pods, remains.Report)
+		case remains.Pods:
+			remains.Report = strings.TrimSpace(pods + "\n" + remains.Report)
 		}
 		return shutdown.Policy{}.Judge(release.Machine, remains)
 	}

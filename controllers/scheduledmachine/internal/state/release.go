@@ -18,6 +18,7 @@ package state
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -46,6 +47,10 @@ func ReleaseOf(previous, machine *clusterv1.Machine, realNow time.Time) *Release
 	remains.Report = cmp.Or(remains.Report, earlier.Report)
 	if ownTimeouts.Judge(machine, remains) == nil {
 		return nil
+	}
+	waited := DeletionStageOf(previous)
+	if waited.Reason == clusterv1.MachineDeletingDrainingNodeReason { // Cluster API writes the next step before the time at which the drain ended.
+		remains.ReleasedAt = slices.MaxFunc([]time.Time{remains.ReleasedAt, waited.TimesOut}, time.Time.Compare)
 	}
 	return &Release{Machine: machine, Remains: remains}
 }
