@@ -175,3 +175,13 @@ func TestHostThatJoinsDuringAPauseEndsAnEarlierFailure(t *testing.T) {
 		g.Expect(w.verdictAfter(10 * time.Minute)).To(MatchRegexp(isOK))
 	})
 }
+
+func TestPauseDuringADrainReportsTheLossAndNoMachine(t *testing.T) {
+	runLossExample(t, "the drain times out", withControlPlane, func(g Gomega, w *world) {
+		w.budgetBlocks = true
+		w.run(91 * time.Minute)
+		w.toggleCommandPause()
+		g.Expect(w.verdictAfter(10 * time.Minute)).To(MatchRegexp(hasLostPods + "at 2000-01-01T03:05:00Z"))
+		g.Expect(w.sm().Status.MachineRef).To(BeNil())
+	})
+}

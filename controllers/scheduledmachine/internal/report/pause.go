@@ -37,6 +37,7 @@ var PausedFields = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 	Copy: func(from, to *v1alpha1.ScheduledMachine) {
 		to.Status.Verdict = from.Status.Verdict
 		to.Status.Phase = from.Status.Phase
+		to.Status.MachineRef = from.Status.MachineRef
 		to.Status.Outcome = from.Status.Outcome
 		to.Status.LastFailedWindow = from.Status.LastFailedWindow
 		to.Status.NextSize = ""
@@ -57,6 +58,9 @@ func Paused(s state.Snapshot) (_ *v1alpha1.ScheduledMachine, endsFailure bool) {
 	keepsRunning := s.IsHeld() && s.Machine != nil && !shutdown.HasBegun(s.ScheduledMachine, s.Machine)
 	if keepsRunning && reportsShutdown(s.ScheduledMachine) {
 		b.withdrawShutdown()
+	}
+	if s.IsHeld() && s.Machine == nil { // Cluster API finishes a deletion that began before the pause.
+		b.updated.Status.MachineRef = nil
 	}
 	endsFailure = hasUsableNode(s) && storedOutcome(s).MissingNodes != nil
 	if endsFailure {
