@@ -195,7 +195,9 @@ func (w *world) finishDrain() {
 
 	pod := get[corev1.Pod](w.workload)
 	isRunning := pod != nil && pod.DeletionTimestamp == nil
-	w.doubtDrain(pod != nil && w.budgetBlocks || w.machine().Status.Deletion != nil && !w.canAct())
+	wasBlocked := drained.Status.Deletion != nil
+	hasTimedOut := time.Since(drained.DeletionTimestamp.Time) >= time.Duration(*drained.Spec.Deletion.NodeDrainTimeoutSeconds)*time.Second
+	w.doubtDrain(pod != nil && w.budgetBlocks || wasBlocked && (hasTimedOut || !w.canAct())) // Cluster API evicts no Pod after the timeout.
 	isEvictedNow := w.kind == withControlPlane && !w.budgetBlocks && !w.isNodeUnknown()
 	isReclaimed := metav1.HasAnnotation(drained.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation)
 	lost := loss{v1alpha1.DrainTimedOutReason, "a Pod was stopped without an eviction at " + time.Now().UTC().Format(time.TimeOnly)}
