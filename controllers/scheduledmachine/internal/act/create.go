@@ -119,7 +119,8 @@ func (a *Actor) createChild(ctx context.Context, s state.Snapshot, c providers.S
 			return s, err
 		}
 	}
-	switch err = objects.Create(ctx, obj); {
+	err = objects.Create(ctx, obj)
+	switch {
 	case err == nil:
 		ctrl.LoggerFrom(ctx).Info("Created bootstrap or infrastructure object", "kind", obj.GetKind(), "name", obj.GetName())
 	case apierrors.IsAlreadyExists(err): // The cache is stale. Read the existing object to find out who owns it.

@@ -158,7 +158,11 @@ func isOutdatedWithoutHost(s state.Snapshot) bool {
 	valid := preflight.Current(s.ScheduledMachine)
 	isAccepted := valid != nil && valid.Status != metav1.ConditionFalse
 	isPoolAccepted := s.ScheduledMachine.Spec.TemplatesFrom == nil || s.Templates.IsPoolAccepted
-	return state.NeverHadHost(s.Machine) && isAccepted && isPoolAccepted && (desired.IsOutdated(s) || missedUpgrade(s))
+	mayReplace := state.NeverHadHost(s.Machine) && isAccepted && isPoolAccepted
+	if !mayReplace {
+		return false
+	}
+	return desired.IsOutdated(s) || missedUpgrade(s)
 }
 
 // missedUpgrade reports whether the control plane has moved to a later minor version than the Machine has. A patch

@@ -66,7 +66,11 @@ var OwnedFields = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 		}
 		for _, t := range []string{v1alpha1.ScheduleValidCondition, v1alpha1.ScheduleActiveCondition, v1alpha1.MachineReadyCondition, v1alpha1.ObjectsValidCondition} {
 			c := conditions.Get(sm, t)
-			if c != nil && (c.Status == metav1.ConditionFalse && status.NeedsUserAction(c.Reason) || preflight.IsWarning(c) || c.Reason == v1alpha1.DeletionDeferredReason) {
+			if c == nil {
+				continue
+			}
+			needsUserAction := c.Status == metav1.ConditionFalse && status.NeedsUserAction(c.Reason)
+			if needsUserAction || preflight.IsWarning(c) || c.Reason == v1alpha1.DeletionDeferredReason {
 				emit(corev1.EventTypeWarning, c.Reason, c.Message)
 			}
 		}

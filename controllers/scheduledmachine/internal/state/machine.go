@@ -75,7 +75,8 @@ func DeletionStageOf(machine *clusterv1.Machine) DeletionStage {
 	deletion := ptr.Deref(machine.Status.Deletion, clusterv1.MachineDeletionStatus{})
 	s := DeletionStage{Reason: conditions.GetReason(machine, clusterv1.MachineDeletingCondition)}
 	setTimeout := func(since metav1.Time, seconds *int32) {
-		if s.Started = since.Time; !since.IsZero() && ptr.Deref(seconds, 0) > 0 {
+		s.Started = since.Time
+		if !since.IsZero() && ptr.Deref(seconds, 0) > 0 {
 			s.TimesOut = since.Add(time.Duration(*seconds) * time.Second)
 			hash := fnv.New32a()
 			_, _ = hash.Write([]byte(machine.UID)) // Writing to a hash never fails.
