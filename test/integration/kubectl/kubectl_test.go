@@ -241,7 +241,7 @@ var _ = Describe("An outdated Machine in a Cluster without a control plane", fun
 		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.FailureDomain = "zone-b" })
 		eventually(sm, v1alpha1.MachineUpToDateCondition, "False/NextMachine")
 
-		advice := regexp.MustCompile("`(kubectl patch .*)`").FindStringSubmatch(mustKubectl("5spot", "explain", sm.Name))
+		advice := regexp.MustCompile("`(.*kubectl patch .*)`").FindStringSubmatch(mustKubectl("5spot", "explain", sm.Name))
 		Expect(advice).To(HaveLen(2))
 		command := strings.ReplaceAll(advice[1], "default", sm.Namespace) // The output shows the namespace as "default".
 		out, err := run(exec.CommandContext(ctx, "timeout", "3m", "bash", "-c", command), management)
