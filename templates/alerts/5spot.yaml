@@ -261,7 +261,7 @@ groups:
         The processes in spec.killIfCommands do not stop the Machine. Usually the reclaim agent is not running on its
         Node.
         Run `kubectl 5spot status -n {{ $labels.object_namespace }}{{ with $labels.cluster_name }} --cluster {{ . }}{{ end }}` to see the cause.
-      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/how-to/emergency-reclaim.md
+      runbook_url: https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/how-to/lend-hosts.md#set-up-the-agent
 
   # This stays during a restart, like caap5spot:object_problem:max.
   - record: caap5spot:nodegate_longest_gated_seconds:max

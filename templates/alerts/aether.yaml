@@ -13,7 +13,7 @@ groups:
       description: >-
         The Node has the taint aether.io/agent-not-ready. The Aether agent on the Node removes the taint once it
         can set up Pod networking. Follow the runbook to find the Node and check its agent.
-      runbook_url: &runbook https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/debugging-gated-nodes.md
+      runbook_url: &runbook https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/debugging-aether.md
 
   # The delay gives the Nodes time to pull the images when Aether is first installed.
   - alert: AetherNodesHeldOpen

@@ -33,7 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
-const lendHosts = "docs/how-to/emergency-reclaim.md"
+const lendHosts = "docs/how-to/lend-hosts.md"
 
 // generateHosts runs the documented command on a list. It returns the name and address of each generated
 // ScheduledMachine, and the text that the user sees.

@@ -36,7 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
 
-const lendHosts = "docs/how-to/emergency-reclaim.md"
+const lendHosts = "docs/how-to/lend-hosts.md"
 
 // demoScripts returns the commands that copy the demo's files, start the hosts with a job, and finish that job.
 func demoScripts() (copyFiles, startJob, finishJob string) {

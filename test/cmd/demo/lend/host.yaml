@@ -1,4 +1,4 @@
-# The file host.yaml of docs/how-to/emergency-reclaim.md, for the simulated hosts of make demo.
+# The file host.yaml of docs/how-to/lend-hosts.md, for the simulated hosts of make demo.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledMachine
 metadata:

@@ -1,4 +1,4 @@
-# A job on a lent host of make demo. Apply it to the workload cluster. See docs/how-to/emergency-reclaim.md.
+# A job on a lent host of make demo. Apply it to the workload cluster. See docs/how-to/lend-hosts.md.
 apiVersion: v1
 kind: Pod
 metadata:
