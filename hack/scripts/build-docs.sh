@@ -41,6 +41,10 @@ mapfile -t pages < <(find README.md CONTRIBUTING.md SECURITY.md docs -name '*.md
 echo "checking the contents and the links of ${#pages[@]} pages"
 status=0
 for page in "${pages[@]}"; do
+  # A page with a redirect exists only for links to GitHub.
+  if grep -qF "\"/${page%.md}.html\" =" "$book/book.toml"; then
+    continue
+  fi
   chapter=${page/%README.md/index.md}
   if ! grep -qF "]($chapter)" "$book/src/SUMMARY.md"; then
     echo "$page is missing from the contents. Add a list item for it to $contents." >&2
