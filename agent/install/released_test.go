@@ -29,7 +29,7 @@ import (
 func TestInstallWritesReleasedEntryFormat(t *testing.T) {
 	const impact = "after an upgrade or a rollback, the agent could not restore the plugin in the CNI configuration"
 	n := newNode(t)
-	stored, err := os.ReadFile("../../hack/compatibility/released/stored/aether-cni-entry")
+	stored, err := os.ReadFile("../../hack/compatibility/released/stored/v0.1.0/aether-cni-entry")
 	n.Expect(err).NotTo(HaveOccurred())
 	n.Expect(conflist.Chain([]byte(plain), stored)).To(BeEquivalentTo(chained), impact)
 	n.Expect(Install(n.Options)).To(Succeed())

@@ -25,7 +25,7 @@ import (
 )
 
 func TestStoreReadsAndWritesReleasedRecordFormat(t *testing.T) {
-	const stored = "../../hack/compatibility/released/stored/attachments"
+	const stored = "../../hack/compatibility/released/stored/v0.1.0/attachments"
 	const impact = "after an upgrade or a rollback, the agent would forget the attachments of running Pods"
 	g := NewWithT(t)
 	open := func(dir string) *store {

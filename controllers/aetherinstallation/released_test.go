@@ -31,8 +31,8 @@ import (
 // TestParseParentReadsReleasedApplySet checks that the stored format has not changed since the
 // release.
 func TestParseParentReadsReleasedApplySet(t *testing.T) {
-	t.Run("20a59b7", func(t *testing.T) { checkStoredApplySet(t, "applyset.yaml", nil) })
-	t.Run("38af5ea", func(t *testing.T) { checkStoredApplySet(t, "38af5ea/applyset.yaml", []agent.Folders{usual}) })
+	t.Run("v0.1.0", func(t *testing.T) { checkStoredApplySet(t, "v0.1.0/applyset.yaml", nil) })
+	t.Run("v0.1.1", func(t *testing.T) { checkStoredApplySet(t, "v0.1.1/applyset.yaml", []agent.Folders{usual}) })
 }
 
 func checkStoredApplySet(t *testing.T, file string, cniDirs []agent.Folders) {

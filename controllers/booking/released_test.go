@@ -33,7 +33,7 @@ import (
 func TestMissedBookingOfAReleaseStaysAWarningForADay(t *testing.T) {
 	f := newFixture(t)
 	f.booking = &v1alpha1.Booking{}
-	data, err := os.ReadFile("../../hack/compatibility/released/stored/3b89ce01/missed-booking.yaml")
+	data, err := os.ReadFile("../../hack/compatibility/released/stored/v0.1.7/missed-booking.yaml")
 	f.g.Expect(errors.Join(err, yaml.UnmarshalStrict(data, f.booking))).To(Succeed())
 	f.cluster.Name = f.booking.Spec.ClusterName
 	f.cluster.UID = "295cf8ba-fd2a-4df2-abed-1cb4c65fe670" // The Booking is deleted with the Cluster that it has recorded.

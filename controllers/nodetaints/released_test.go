@@ -34,7 +34,7 @@ func TestNoticeOfAReleaseOutlastsAMissingSchedule(t *testing.T) {
 	g := NewWithT(t)
 	objects := inputs.Objects{ScheduledMachine: &v1alpha1.ScheduledMachine{}, Machine: &clusterv1.Machine{}, Cluster: &clusterv1.Cluster{}}
 	for file, o := range map[string]any{"scheduledmachine": objects.ScheduledMachine, "machine": objects.Machine, "cluster": objects.Cluster} {
-		data, err := os.ReadFile("../../hack/compatibility/released/stored/85369df7/" + file + ".yaml")
+		data, err := os.ReadFile("../../hack/compatibility/released/stored/v0.1.4/" + file + ".yaml")
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(yaml.UnmarshalStrict(data, o)).To(Succeed())
 	}

@@ -35,15 +35,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
-// The ScheduledMachines of 73c5b825 have a daily window from 06:00 to 09:00 UTC, and a nodeDrainTimeout of 10 minutes.
+// The ScheduledMachines of v0.1.6 have a daily window from 06:00 to 09:00 UTC, and a nodeDrainTimeout of 10 minutes.
 var (
 	storedDrainStart = time.Date(2026, time.December, 31, 11, 4, 49, 0, time.UTC)
 	nextStoredWindow = time.Date(2027, time.January, 1, 6, 0, 0, 0, time.UTC)
 )
 
-// load adds an object that 73c5b825 stored. Unlike put, it keeps the UID and the creation time.
+// load adds an object that v0.1.6 stored. Unlike put, it keeps the UID and the creation time.
 func (s *server) load(g Gomega, name string, o client.Object) {
-	data, err := os.ReadFile("../../hack/compatibility/released/stored/73c5b825/" + name + ".yaml")
+	data, err := os.ReadFile("../../hack/compatibility/released/stored/v0.1.6/" + name + ".yaml")
 	g.Expect(errors.Join(err, yaml.UnmarshalStrict(data, o))).To(Succeed())
 	s.objects[keyOf(o)] = o
 }

@@ -49,7 +49,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
-// The pools of c888d9c1 have a daily window from 08:00 to 12:36 UTC, which has just closed.
+// The pools of v0.1.2 have a daily window from 08:00 to 12:36 UTC, which has just closed.
 var (
 	closed     = time.Date(2026, time.December, 28, 12, 36, 0, 0, time.UTC)
 	nextWindow = time.Date(2026, time.December, 29, 8, 0, 0, 0, time.UTC)
@@ -110,7 +110,7 @@ func (s storedPool) sizeAt(now time.Time) string {
 }
 
 func TestReconcilerWakesAHibernatedPoolOfARelease(t *testing.T) {
-	g, s := NewWithT(t), loadPool(t, "c888d9c1/hibernated")
+	g, s := NewWithT(t), loadPool(t, "v0.1.2/hibernated")
 	stored := maps.Clone(s.pool.Annotations)
 	g.Expect(s.sizeAt(closed.Add(time.Hour))).To(Equal("0 in 0-0"))
 	for _, key := range []string{"5spot.finos.org/saved-replicas", "5spot.finos.org/saved-bounds", "5spot.finos.org/scheduled-replicas"} {
@@ -121,7 +121,7 @@ func TestReconcilerWakesAHibernatedPoolOfARelease(t *testing.T) {
 }
 
 func TestReconcilerRestoresAnUnscheduledPoolOfARelease(t *testing.T) {
-	g, s := NewWithT(t), loadPool(t, "c888d9c1/hibernated")
+	g, s := NewWithT(t), loadPool(t, "v0.1.2/hibernated")
 	g.Expect(s.Delete(t.Context(), s.schedule)).To(Succeed())
 	s.sizeAt(closed.Add(time.Hour))
 	g.Expect(s.sizeAt(closed.Add(2 * time.Hour))).To(Equal("3 in 1-5"))
@@ -129,8 +129,8 @@ func TestReconcilerRestoresAnUnscheduledPoolOfARelease(t *testing.T) {
 }
 
 func TestReconcilerContinuesTheGracePeriodOfARelease(t *testing.T) {
-	machines := []client.Object{readStored(t, "c888d9c1/closing-machine-1", &clusterv1.Machine{}), readStored(t, "c888d9c1/closing-machine-2", &clusterv1.Machine{})}
-	g, s := NewWithT(t), loadPool(t, "c888d9c1/closing", machines...)
+	machines := []client.Object{readStored(t, "v0.1.2/closing-machine-1", &clusterv1.Machine{}), readStored(t, "v0.1.2/closing-machine-2", &clusterv1.Machine{})}
+	g, s := NewWithT(t), loadPool(t, "v0.1.2/closing", machines...)
 	g.Expect(s.sizeAt(closed.Add(time.Hour - time.Second))).To(Equal("2"))
 	for _, stored := range machines {
 		current := &clusterv1.Machine{}
@@ -141,7 +141,7 @@ func TestReconcilerContinuesTheGracePeriodOfARelease(t *testing.T) {
 	g.Expect(s.sizeAt(nextWindow)).To(Equal("2"))
 }
 
-// The pools of 03a4bd5a have two replicas until windowEnd, and one afterwards.
+// The pools of v0.1.3 have two replicas until windowEnd, and one afterwards.
 var (
 	settlingEnd = time.Date(2026, time.December, 29, 6, 40, 33, 0, time.UTC)
 	windowEnd   = time.Date(2026, time.December, 29, 8, 0, 0, 0, time.UTC)
@@ -163,7 +163,7 @@ func (s storedPool) annotationsOf(machine *clusterv1.Machine) map[string]string 
 
 func TestReconcilerContinuesTheSettlingTimeOfARelease(t *testing.T) {
 	g := NewWithT(t)
-	s, _ := loadRunningPool(t, "03a4bd5a/settling")
+	s, _ := loadRunningPool(t, "v0.1.3/settling")
 	g.Expect(s.sizeAt(settlingEnd.Add(-time.Second))).To(Equal("2"))
 	g.Expect(s.pool.Annotations["5spot.finos.org/schedules"]).To(ContainSubstring(`"until":"2026-12-29T06:40:33Z"`), "a rollback needs this time")
 	g.Expect(s.sizeAt(settlingEnd)).To(Equal("1"))
@@ -171,7 +171,7 @@ func TestReconcilerContinuesTheSettlingTimeOfARelease(t *testing.T) {
 
 func TestReconcilerRemovesTheMachineThatAReleaseNotified(t *testing.T) {
 	g := NewWithT(t)
-	s, notified := loadRunningPool(t, "03a4bd5a/notified")
+	s, notified := loadRunningPool(t, "v0.1.3/notified")
 	g.Expect(s.sizeAt(windowEnd.Add(-time.Second))).To(Equal("2"))
 	g.Expect(s.annotationsOf(notified)).To(Equal(notified.Annotations), "a rollback needs the notice")
 	g.Expect(s.sizeAt(windowEnd)).To(Equal("1"))
@@ -179,7 +179,7 @@ func TestReconcilerRemovesTheMachineThatAReleaseNotified(t *testing.T) {
 }
 
 func TestReconcilerEndsTheDrainOfAReleaseAtItsTimeout(t *testing.T) {
-	for _, release := range []string{"03a4bd5a", "85369df7"} {
+	for _, release := range []string{"v0.1.3", "v0.1.4"} {
 		t.Run(release, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) { // Drains follow the real clock, which Sleep advances at once here.
 				g := NewWithT(t)
@@ -199,7 +199,7 @@ func TestReconcilerEndsTheDrainOfAReleaseAtItsTimeout(t *testing.T) {
 func TestPoolTaintsOfAReleaseAreReadAndWrittenUnchanged(t *testing.T) {
 	const key = "5spot.finos.org/pool-taints"
 	g := NewWithT(t)
-	s, _ := loadRunningPool(t, "03a4bd5a/notified")
+	s, _ := loadRunningPool(t, "v0.1.3/notified")
 	taints, err := pool.Of(s.pool).Taints()
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(taints.All()).To(Equal(s.schedule.Spec.NodeTaints))
@@ -208,7 +208,7 @@ func TestPoolTaintsOfAReleaseAreReadAndWrittenUnchanged(t *testing.T) {
 	g.Expect(written).To(HaveKeyWithValue(key, s.pool.Annotations[key]))
 }
 
-// at returns a time of the day on which the objects of 85369df7 and eba5bfe3 were stored.
+// at returns a time of the day on which the objects of v0.1.4 and v0.1.5 were stored.
 func at(hour, minute, second int) time.Time {
 	return time.Date(2026, time.December, 30, hour, minute, second, 0, time.UTC)
 }
@@ -216,9 +216,9 @@ func at(hour, minute, second int) time.Time {
 // A clusterSelector selects the pool, whose window opens at 13:00. A user had scaled it to 1 before the first Booking.
 func TestReconcilerFollowsTheBookingsOfARelease(t *testing.T) {
 	g := NewWithT(t)
-	running := readStored(t, "85369df7/running-booking", &v1alpha1.Booking{})
-	upcoming := readStored(t, "85369df7/upcoming-booking", &v1alpha1.Booking{})
-	s := loadPool(t, "85369df7/booked", running, upcoming)
+	running := readStored(t, "v0.1.4/running-booking", &v1alpha1.Booking{})
+	upcoming := readStored(t, "v0.1.4/upcoming-booking", &v1alpha1.Booking{})
+	s := loadPool(t, "v0.1.4/booked", running, upcoming)
 	s.settlingTime = pool.DefaultSettlingTime
 	g.Expect(s.sizeAt(running.Spec.Until.Add(-time.Second))).To(Equal("3"))
 	g.Expect(s.sizeAt(running.Spec.Until.Time)).To(Equal("1"))
@@ -231,7 +231,7 @@ func TestReconcilerFollowsTheBookingsOfARelease(t *testing.T) {
 
 func TestReconcilerKeepsTheGracePeriodOfAScheduleThatAReleaseSawDeleted(t *testing.T) {
 	g := NewWithT(t)
-	s, _ := loadRunningPool(t, "85369df7/closing")
+	s, _ := loadRunningPool(t, "v0.1.4/closing")
 	graceEnd := at(3, 52, 18).Add(time.Hour)
 	g.Expect(s.sizeAt(graceEnd.Add(-time.Second))).To(Equal("2"))
 	g.Expect(s.pool.Annotations["5spot.finos.org/schedules"]).To(ContainSubstring(`"gone":[{"name":"peak","gracePeriod":"1h0m0s"`), "a rollback needs this period")
@@ -240,7 +240,7 @@ func TestReconcilerKeepsTheGracePeriodOfAScheduleThatAReleaseSawDeleted(t *testi
 
 func TestReconcilerRestoresTheBoundsThatAReleaseHeldForANotice(t *testing.T) {
 	g := NewWithT(t)
-	s, notified := loadRunningPool(t, "85369df7/notified")
+	s, notified := loadRunningPool(t, "v0.1.4/notified")
 	g.Expect(s.sizeAt(at(4, 0, 0))).To(Equal("2 in 2-2"))
 	g.Expect(s.annotationsOf(notified)).To(Equal(notified.Annotations), "a rollback needs the notice")
 
@@ -249,9 +249,9 @@ func TestReconcilerRestoresTheBoundsThatAReleaseHeldForANotice(t *testing.T) {
 	g.Expect(s.sizeAt(at(4, 10, 0))).To(Equal("2 in 1-5"))
 }
 
-// loadTakenOverPool returns a pool of eba5bfe3 whose size Helm applies, and answers the probe as the admission policy does.
+// loadTakenOverPool returns a pool of v0.1.5 whose size Helm applies, and answers the probe as the admission policy does.
 func loadTakenOverPool(t *testing.T, name string) storedPool {
-	s := loadPool(t, "eba5bfe3/"+name)
+	s := loadPool(t, "v0.1.5/"+name)
 	s.settlingTime = pool.DefaultSettlingTime
 	s.Client = interceptor.NewClient(s.Client.(client.WithWatch), interceptor.Funcs{
 		Patch: func(ctx context.Context, c client.WithWatch, o client.Object, patch client.Patch, options ...client.PatchOption) error {
@@ -291,7 +291,7 @@ func TestReconcilerHibernatesAPoolThatAReleaseTookOver(t *testing.T) {
 	g.Expect(s.pool.Annotations).To(HaveKeyWithValue("5spot.finos.org/take-over", "size"))
 }
 
-// The pools of 73c5b825 have a daily window from 06:00 to 13:00 UTC.
+// The pools of v0.1.6 have a daily window from 06:00 to 13:00 UTC.
 var (
 	afternoon   = time.Date(2026, time.December, 31, 15, 0, 0, 0, time.UTC)
 	nextMorning = time.Date(2027, time.January, 1, 6, 0, 0, 0, time.UTC)
@@ -310,7 +310,7 @@ func (s storedPool) statusAt(now time.Time, nodes ...corev1.Node) v1alpha1.Sched
 
 func TestFailedWindowOfAReleaseStaysAWarningUntilThePoolHasItsNodes(t *testing.T) {
 	g := NewWithT(t)
-	s := loadPool(t, "73c5b825/failed")
+	s := loadPool(t, "v0.1.6/failed")
 	failed := s.schedule.Status.PoolStatuses[0].LastFailedWindow.DeepCopy()
 	g.Expect(s.sizeAt(afternoon)).To(Equal("0"))
 	asleep := s.statusAt(afternoon)
@@ -331,7 +331,7 @@ func TestFailedWindowOfAReleaseStaysAWarningUntilThePoolHasItsNodes(t *testing.T
 
 func TestKnownHostOfAReleaseIsReportedIfItRegistersWithoutAMachine(t *testing.T) {
 	g := NewWithT(t)
-	s := loadPool(t, "73c5b825/failed")
+	s := loadPool(t, "v0.1.6/failed")
 	known := slices.Clone(s.schedule.Status.KnownHosts)
 	g.Expect(s.statusAt(afternoon).KnownHosts).To(Equal(known), "a rollback needs these hosts")
 
@@ -344,7 +344,7 @@ func TestKnownHostOfAReleaseIsReportedIfItRegistersWithoutAMachine(t *testing.T)
 // The pause began inside the window. The grace period is 30 minutes.
 func TestReconcilerHoldsAPoolUntilThePauseOfAReleaseEnds(t *testing.T) {
 	g := NewWithT(t)
-	s := loadPool(t, "73c5b825/paused")
+	s := loadPool(t, "v0.1.6/paused")
 	g.Expect(pause.Of(s.schedule)).To(HaveField("Reason", "storage incident"))
 	g.Expect(s.sizeAt(afternoon)).To(Equal("2"))
 	unpaused := afternoon.Add(time.Hour)
@@ -359,7 +359,7 @@ func TestReconcilerHoldsAPoolUntilThePauseOfAReleaseEnds(t *testing.T) {
 
 func TestTimedOutDrainOfAReleaseStaysAWarningWhileThePoolSleeps(t *testing.T) {
 	g := NewWithT(t)
-	s := loadPool(t, "3b89ce01/timed-out")
+	s := loadPool(t, "v0.1.7/timed-out")
 	failed := s.schedule.Status.PoolStatuses[0].LastFailedWindow.DeepCopy()
 	g.Expect(failed.Reason).To(Equal("DrainTimedOut"))
 	night := failed.Time.Add(12 * time.Hour)

@@ -33,19 +33,19 @@ func TestPublishedAcceptsTheVerdictsOfARelease(t *testing.T) {
 		object conditions.Getter
 		want   string
 	}{
-		"eba5bfe3/scheduledmachine":     {&v1alpha1.ScheduledMachine{}, "OK Ready"},
-		"eba5bfe3/sharedschedule":       {&v1alpha1.SharedSchedule{}, "OK InWindow"},
-		"eba5bfe3/booking":              {&v1alpha1.Booking{}, "OK Upcoming"},
-		"eba5bfe3/asleep-scheduledpool": {&v1alpha1.ScheduledPool{}, "OK AtDesiredSize"},
-		"eba5bfe3/nodegate":             {&v1alpha1.NodeGate{}, "OK Active"},
+		"v0.1.5/scheduledmachine":     {&v1alpha1.ScheduledMachine{}, "OK Ready"},
+		"v0.1.5/sharedschedule":       {&v1alpha1.SharedSchedule{}, "OK InWindow"},
+		"v0.1.5/booking":              {&v1alpha1.Booking{}, "OK Upcoming"},
+		"v0.1.5/asleep-scheduledpool": {&v1alpha1.ScheduledPool{}, "OK AtDesiredSize"},
+		"v0.1.5/nodegate":             {&v1alpha1.NodeGate{}, "OK Active"},
 
-		"73c5b825/failed-scheduledmachine": {&v1alpha1.ScheduledMachine{}, "Warning LastWindowFailed"},
-		"73c5b825/failed-scheduledpool":    {&v1alpha1.ScheduledPool{}, "Warning LastWindowFailed"},
+		"v0.1.6/failed-scheduledmachine": {&v1alpha1.ScheduledMachine{}, "Warning LastWindowFailed"},
+		"v0.1.6/failed-scheduledpool":    {&v1alpha1.ScheduledPool{}, "Warning LastWindowFailed"},
 
-		"3b89ce01/timed-out-scheduledmachine": {&v1alpha1.ScheduledMachine{}, "Warning LastWindowFailed"},
-		"3b89ce01/timed-out-scheduledpool":    {&v1alpha1.ScheduledPool{}, "Warning LastWindowFailed"},
-		"3b89ce01/missed-booking":             {&v1alpha1.Booking{}, "Warning LastWindowFailed"},
-		"3b89ce01/contested-scheduledmachine": {&v1alpha1.ScheduledMachine{}, "Problem TaintOwnershipConflict"},
+		"v0.1.7/timed-out-scheduledmachine": {&v1alpha1.ScheduledMachine{}, "Warning LastWindowFailed"},
+		"v0.1.7/timed-out-scheduledpool":    {&v1alpha1.ScheduledPool{}, "Warning LastWindowFailed"},
+		"v0.1.7/missed-booking":             {&v1alpha1.Booking{}, "Warning LastWindowFailed"},
+		"v0.1.7/contested-scheduledmachine": {&v1alpha1.ScheduledMachine{}, "Problem TaintOwnershipConflict"},
 	} {
 		t.Run(file, func(t *testing.T) {
 			g := NewWithT(t)

@@ -28,7 +28,7 @@ import (
 )
 
 func TestReleasedSchedulesKeepTheirTransitions(t *testing.T) {
-	const stored = "../../hack/compatibility/released/stored/"
+	const stored = "../../hack/compatibility/released/stored/v0.1.0/"
 	const impact = "after an upgrade or a rollback, Machines would start and stop at different times"
 	g := NewWithT(t)
 	read := func(file string, into any) {

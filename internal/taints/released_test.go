@@ -35,10 +35,10 @@ func TestForReadsTheNodeOfEachRelease(t *testing.T) {
 		prefix  string
 		closing bool
 	}{
-		"20a59b7":  {"", false},
-		"38af5ea":  {"38af5ea/", true},
-		"03a4bd5a": {"03a4bd5a/", false},
-		"3b89ce01": {"3b89ce01/contested-", false},
+		"v0.1.0": {"v0.1.0/", false},
+		"v0.1.1": {"v0.1.1/", true},
+		"v0.1.3": {"v0.1.3/", false},
+		"v0.1.7": {"v0.1.7/contested-", false},
 	} {
 		t.Run(release, func(t *testing.T) {
 			g := NewWithT(t)

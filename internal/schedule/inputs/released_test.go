@@ -49,7 +49,7 @@ func TestPlanKeepsTheTransitionsOfARelease(t *testing.T) {
 		"override":         &v1alpha1.ScheduleOverride{},
 		"shared-override":  &v1alpha1.ScheduleOverride{},
 	} {
-		data, err := os.ReadFile("../../../hack/compatibility/released/stored/38af5ea/" + file + ".yaml")
+		data, err := os.ReadFile("../../../hack/compatibility/released/stored/v0.1.1/" + file + ".yaml")
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(yaml.UnmarshalStrict(data, object)).To(Succeed())
 		builder.WithObjects(object)

@@ -36,7 +36,7 @@ import (
 // createStored creates an object that v0.1.2 stored.
 func createStored[T client.Object](c client.Client, name string, o T) T {
 	GinkgoHelper()
-	data, err := os.ReadFile("../../../hack/compatibility/released/stored/c888d9c1/" + name + ".yaml")
+	data, err := os.ReadFile("../../../hack/compatibility/released/stored/v0.1.2/" + name + ".yaml")
 	Expect(errors.Join(err, yaml.UnmarshalStrict(data, o))).To(Succeed())
 	o.SetResourceVersion("")
 	return expectations.Create(ctx, c, o)

@@ -33,7 +33,7 @@ import (
 
 // TestGracePeriodStartedByAReleaseContinues checks that a grace period started by a release continues after an upgrade.
 func TestGracePeriodStartedByAReleaseContinues(t *testing.T) {
-	for _, file := range []string{"shutting-down.yaml", "38af5ea/shutting-down.yaml"} {
+	for _, file := range []string{"v0.1.0/shutting-down.yaml", "v0.1.1/shutting-down.yaml"} {
 		t.Run(file, func(t *testing.T) {
 			const impact = "an upgrade would restart the grace period"
 			g, o := NewWithT(t), NewSnapshot(schedule.Off, Running)
@@ -66,7 +66,7 @@ func TestStatusWaitsForRemovalOfLegacyShutdown(t *testing.T) {
 func TestHostClaimedByAReleaseStaysTaken(t *testing.T) {
 	g := NewWithT(t)
 	claim := &unstructured.Unstructured{}
-	g.Expect(yaml.Unmarshal([]byte(Stored(t, "03a4bd5a/remotemachine.yaml")[0]), claim)).To(Succeed())
+	g.Expect(yaml.Unmarshal([]byte(Stored(t, "v0.1.3/remotemachine.yaml")[0]), claim)).To(Succeed())
 	message, err := startOrWait(t, withFrozenCache(claim), onSharedHost(claim.GetNamespace(), "night-shift"))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(message).To(ContainSubstring("RemoteMachine day-shift uses"), "after an upgrade, two Machines would use one host")

@@ -39,10 +39,10 @@ import (
 func TestObjectsCreatedByAReleaseAreStillRecognized(t *testing.T) {
 	const impact = "after an upgrade or rollback, a ScheduledMachine would not recognize its own objects"
 	g, s := NewWithT(t), state.Snapshot{ScheduledMachine: &v1alpha1.ScheduledMachine{}}
-	g.Expect(yaml.Unmarshal([]byte(Stored(t, "scheduledmachine.yaml")[0]), s.ScheduledMachine)).To(Succeed())
+	g.Expect(yaml.Unmarshal([]byte(Stored(t, "v0.1.0/scheduledmachine.yaml")[0]), s.ScheduledMachine)).To(Succeed())
 	g.Expect(controllerutil.ContainsFinalizer(s.ScheduledMachine, v1alpha1.ScheduledMachineFinalizer)).To(BeTrue(), impact)
 	hashes := map[string]string{}
-	for _, text := range Stored(t, "made.yaml") {
+	for _, text := range Stored(t, "v0.1.0/made.yaml") {
 		made := &unstructured.Unstructured{}
 		g.Expect(yaml.Unmarshal([]byte(text), &made.Object)).To(Succeed())
 		g.Expect(s.OwnsChild(made)).To(BeTrue(), impact)
@@ -57,7 +57,7 @@ func TestObjectsCreatedByAReleaseAreStillRecognized(t *testing.T) {
 func TestMachineCreatedByAReleaseIsNotOutdated(t *testing.T) {
 	g := NewWithT(t)
 	read := func(name string, into any) {
-		g.Expect(yaml.Unmarshal([]byte(Stored(t, "3b89ce01/hostless-"+name+".yaml")[0]), into)).To(Succeed())
+		g.Expect(yaml.Unmarshal([]byte(Stored(t, "v0.1.7/hostless-"+name+".yaml")[0]), into)).To(Succeed())
 	}
 	in := inputs.Objects{ScheduledMachine: &v1alpha1.ScheduledMachine{}, Machine: &clusterv1.Machine{}}
 	read("scheduledmachine", in.ScheduledMachine)

@@ -35,7 +35,7 @@ func TestMachineHashMatchesTheMachinesOfAReleaseAfterAnUpgrade(t *testing.T) {
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(yaml.Unmarshal(data, into)).To(Succeed())
 	}
-	for _, prefix := range []string{"85369df7/", "73c5b825/draining-", "3b89ce01/hostless-"} {
+	for _, prefix := range []string{"v0.1.4/", "v0.1.6/draining-", "v0.1.7/hostless-"} {
 		t.Run(prefix, func(t *testing.T) {
 			g := NewWithT(t)
 			sm := &v1alpha1.ScheduledMachine{}

@@ -297,7 +297,7 @@ func TestCheckRolloutKeepsAFailureUntilANewMachineIsAvailable(t *testing.T) {
 	}
 }
 
-func TestCheckRolloutConvertsTheWarningThatTheLastReleaseStored(t *testing.T) {
+func TestCheckRolloutConvertsTheWarningThatAnEarlierReleaseStored(t *testing.T) {
 	const warning = "In the rollout to HostMachineTemplate v2, version v1.36.3, a new Node stayed gated and none has passed (" + gateMessage + "). " +
 		"A scale-down can delete the working Machines, and all new Machines use this template: revert or fix the template, or fix the agent that the gate waits for"
 	g, f := NewWithT(t), newRolloutFixture(t)

@@ -32,9 +32,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// createStored creates an object that the interrupted uninstall of 73c5b825 has left. It keeps the stored UID.
+// createStored creates an object that the interrupted uninstall of v0.1.6 has left. It keeps the stored UID.
 func (w *world) createStored(c client.Client, name string, o client.Object) {
-	data, err := os.ReadFile("../../../../../hack/compatibility/released/stored/73c5b825/uninstalling-" + name + ".yaml")
+	data, err := os.ReadFile("../../../../../hack/compatibility/released/stored/v0.1.6/uninstalling-" + name + ".yaml")
 	w.Expect(errors.Join(err, yaml.UnmarshalStrict(data, o))).To(Succeed())
 	o.SetResourceVersion("")
 	w.Expect(c.Create(w.ctx, o)).To(Succeed())

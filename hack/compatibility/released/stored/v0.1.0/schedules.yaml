@@ -1,4 +1,4 @@
-# When schedules that 20a59b7 stored turn on and off in 2027, as it said itself: in UTC, a line for each week that is not as the one before.
+# The transitions in 2027 of schedules that v0.1.0 stored, as that release computed them. Times are in UTC. A week has a line only if it differs from the week before.
 - object: scheduledmachine.yaml
   weeks:
   - 2026-12-28
