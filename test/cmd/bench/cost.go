@@ -40,6 +40,8 @@ type cost struct {
 	// requests counts this provider's requests to the management cluster by verb.
 	requests     map[string]int
 	coreRequests int
+	// hostStatusWrites counts those of the requests that write the status of a ScheduledMachine.
+	hostStatusWrites int
 }
 
 // measureCost returns the cost of the time for which do runs.
@@ -66,6 +68,9 @@ func measureCost(env *environment.Environment, manager *process.Process, do func
 			c.coreRequests++
 		case isFromManager(e) && !isFixedCost(e):
 			c.requests[verbOf(e)]++
+			if e.Resource == "scheduledmachines" && e.Subresource == "status" {
+				c.hostStatusWrites++
+			}
 		}
 	}
 	return c, err
@@ -103,6 +108,7 @@ func (c cost) plus(later cost) cost {
 	sum.ours.CPU += c.ours.CPU
 	sum.theirs.CPU += c.theirs.CPU
 	sum.coreRequests += c.coreRequests
+	sum.hostStatusWrites += c.hostStatusWrites
 	sum.requests = maps.Clone(later.requests)
 	for verb, count := range c.requests {
 		sum.requests[verb] += count
@@ -133,12 +139,18 @@ func (c cost) describeRequests(machines int) string {
 // windowRows describes the cost of opening and closing a window.
 func windowRows(opening, closing cost, machines int, sample string) []row {
 	window := opening.plus(closing)
-	return []row{
+	rows := []row{
 		{"CPU time for a window: this provider and Cluster API", window.describeCPU(), sample},
 		{"CPU time to close it: this provider and Cluster API", closing.describeCPU(), sample},
 		{"Peak memory: this provider and Cluster API", window.describePeakMemory(), sample},
 		{"Requests per Machine for a window: this provider and Cluster API", window.describeRequests(machines), sample},
 	}
+	if window.hostStatusWrites == 0 {
+		return rows
+	}
+	perHost := func(c cost) float64 { return float64(c.hostStatusWrites) / float64(machines) }
+	writes := fmt.Sprintf("%.2f (opening %.2f, closing %.2f)", perHost(window), perHost(opening), perHost(closing))
+	return append(rows, row{"Status writes per ScheduledMachine for a window", writes, sample})
 }
 
 // atTwoSizes runs a benchmark with a tenth of its size and with its full size, or only the latter for --single-size.

@@ -40,24 +40,53 @@ const (
 	idleTime = 50 * time.Millisecond
 )
 
+// These options of the command line apply to machine-cost.
+var (
+	hostStarts []time.Duration
+	skipRest   bool
+)
+
 // day runs a manager through the 24 hours around one window.
 type day struct {
 	env             *environment.Environment
 	manager         *process.Process
 	clock, profiler *ports.Port
+	hosts           costWorkload
 }
 
+// measureHosts measures a day for each time that hosts need to start. Slow hosts run only at the full size.
+func measureHosts(ctx context.Context, n int) ([]row, error) {
+	var all []row
+	for _, start := range hostStarts {
+		hosts := asScheduledMachines
+		hosts.start = start
+		measure := hosts.measureDay
+		if start == 0 {
+			measure = atTwoSizes(measure)
+		}
+		rows, err := measure(ctx, n)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, rows...)
+	}
+	return all, nil
+}
+
+// measuresRest reports whether the hours between the transitions are measured. Their cost does not depend on the start.
+func (d *day) measuresRest() bool { return d.hosts.start == 0 && !skipRest }
+
 // measureDay measures 12 hours in which the window of n ScheduledMachines is closed, and 12 in which it is open.
-func measureDay(ctx context.Context, n int) (_ []row, err error) {
+func (w costWorkload) measureDay(ctx context.Context, n int) (_ []row, err error) {
 	if managerCommit != "" || managerBinary != "" { // The clock of another manager cannot be moved.
-		return asScheduledMachines.measureWindow(ctx, n)
+		return w.measureWindow(ctx, n)
 	}
 	reserved, err := ports.ReserveN(2)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, ports.Release(reserved...)) }()
-	d := day{clock: reserved[0], profiler: reserved[1]}
+	d := day{clock: reserved[0], profiler: reserved[1], hosts: w}
 	if d.env, err = startManagement(ctx, environment.Options{ControllerManager: true}); err != nil {
 		return nil, err
 	}
@@ -67,13 +96,13 @@ func measureDay(ctx context.Context, n int) (_ []row, err error) {
 	}
 	opens := time.Now().Truncate(time.Minute).Add(12 * time.Hour)
 	closes := opens.Add(12*time.Hour - time.Minute)
-	if _, err := asScheduledMachines.setUp(ctx, d.env, n, environment.Window(opens, closes)); err != nil {
+	if _, err := w.setUp(ctx, d.env, n, environment.Window(opens, closes)); err != nil {
 		return nil, err
 	}
 
 	var closed, opening, open, closing cost
 	var rows []row
-	sample := fmt.Sprintf("%d ScheduledMachines", n)
+	sample := w.describe(n)
 	for _, p := range []struct {
 		name string
 		cost *cost
@@ -84,7 +113,14 @@ func measureDay(ctx context.Context, n int) (_ []row, err error) {
 		{"open", &open, func() error { return d.restUntil(ctx, closes) }},
 		{"closing", &closing, func() error { return d.transitionAt(ctx, closes, 0) }},
 	} {
-		saveProfiles := startProfiles(ctx, d.profiler.Address(), fmt.Sprintf("%d-hosts-%s", n, p.name))
+		isRest := p.cost == &closed || p.cost == &open
+		if isRest && !d.measuresRest() {
+			if err := p.do(); err != nil {
+				return nil, err
+			}
+			continue
+		}
+		saveProfiles := startProfiles(ctx, d.profiler.Address(), w.profileName(n, p.name))
 		*p.cost, err = measureCost(d.env, d.manager, p.do)
 		if err := errors.Join(err, saveProfiles()); err != nil {
 			return nil, err
@@ -92,7 +128,17 @@ func measureDay(ctx context.Context, n int) (_ []row, err error) {
 		rows = append(rows, phaseRows(p.name, *p.cost, n, sample)...)
 	}
 	rows = append(rows, windowRows(opening, closing, n, sample)...)
+	if !d.measuresRest() {
+		return rows, nil
+	}
 	return append(rows, row{"Requests per Machine for a day at rest: this provider and Cluster API", closed.plus(open).describeRequests(n), sample}), nil
+}
+
+func (w costWorkload) profileName(n int, phase string) string {
+	if w.start == 0 {
+		return fmt.Sprintf("%d-hosts-%s", n, phase)
+	}
+	return fmt.Sprintf("%d-hosts-of-%s-%s", n, w.start, phase)
 }
 
 func phaseRows(name string, c cost, machines int, sample string) []row {
@@ -137,18 +183,29 @@ func (d *day) advance(ctx context.Context, by time.Duration) (time.Time, error) 
 
 // transitionAt moves the clock to a transition, after which the given number of Machines must be running.
 func (d *day) transitionAt(ctx context.Context, at time.Time, machines int) error {
+	if err := d.jumpTo(ctx, at); err != nil {
+		return err
+	}
+	return d.hosts.untilTransitionEnds(ctx, d.env, machines)
+}
+
+func (d *day) jumpTo(ctx context.Context, at time.Time) error {
 	now, err := d.advance(ctx, 0)
 	if err != nil {
 		return err
 	}
-	if _, err := d.advance(ctx, at.Sub(now)); err != nil {
-		return err
-	}
-	return untilTransitionEnds(ctx, d.env, machines)
+	_, err = d.advance(ctx, at.Sub(now))
+	return err
 }
 
 // restUntil moves the clock in steps to shortly before a transition. After each step, it lets the manager finish its work.
 func (d *day) restUntil(ctx context.Context, transition time.Time) error {
+	if !d.measuresRest() {
+		// The last hour has the checks before a window, which would otherwise count as its cost.
+		if err := d.jumpTo(ctx, transition.Add(-time.Hour)); err != nil {
+			return err
+		}
+	}
 	var last progressOfManager
 	return until(ctx, idleTime, "the hours of rest have passed", func(ctx context.Context) (bool, error) {
 		current, err := d.readProgress()

@@ -51,7 +51,7 @@ type row struct{ measurement, result, sample string }
 
 var benchmarks = []benchmark{
 	{"schedule", "Compute the next schedule transition", 1_000_000, "calls per schedule", false, nextTransition},
-	{"machine-cost", "Count the requests and CPU time of a day of ScheduledMachines", 200, "Machines", false, atTwoSizes(measureDay)},
+	{"machine-cost", "Count the requests and CPU time of a day of ScheduledMachines", 200, "Machines", false, measureHosts},
 	{"pool-cost", "Count the requests and CPU time of a window of one pool", 200, "Machines", false, atTwoSizes(asOnePool.measureWindow)},
 	{"selector", "Scale the pools of one selector", 100, "pools", false, scaleSelectedPools},
 	{"manyselector", "Scale many pools of one selector", 1000, "pools", false, scaleSelectedPools},

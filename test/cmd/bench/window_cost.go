@@ -39,12 +39,24 @@ const restTime = 10 * time.Second
 type costWorkload struct {
 	unit   string
 	create func(ctx context.Context, env *environment.Environment, n int, hours v1alpha1.Schedule) error
+	// start is how long a host needs until its Node is Ready.
+	start time.Duration
 }
 
 var (
-	asScheduledMachines = costWorkload{"ScheduledMachines", createHosts}
-	asOnePool           = costWorkload{"Machines in one pool", createOnePool}
+	asScheduledMachines = costWorkload{unit: "ScheduledMachines", create: createHosts}
+	asOnePool           = costWorkload{unit: "Machines in one pool", create: createOnePool}
 )
+
+// notReadyTime returns the last part of a start, in which the Node has joined but is not Ready.
+func (w costWorkload) notReadyTime() time.Duration { return w.start / 4 }
+
+func (w costWorkload) describe(n int) string {
+	if w.start == 0 {
+		return fmt.Sprintf("%d %s", n, w.unit)
+	}
+	return fmt.Sprintf("%d %s that start in %s", n, w.unit, w.start)
+}
 
 func createHosts(ctx context.Context, env *environment.Environment, n int, hours v1alpha1.Schedule) error {
 	if err := each(n, "creating ScheduledMachines", func(i int) error {
@@ -76,7 +88,11 @@ func (w costWorkload) setUp(ctx context.Context, env *environment.Environment, n
 		return nil, err
 	}
 	shared := &v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "hours"}, Spec: hours}
-	host := infrav1.HostMachineSpec{Simulated: infrav1.SimulatedMachine{HeartbeatInterval: &metav1.Duration{Duration: 24 * time.Hour}}}
+	host := infrav1.HostMachineSpec{Simulated: infrav1.SimulatedMachine{
+		JoinAfter:         &metav1.Duration{Duration: w.start - w.notReadyTime()},
+		ReadyAfter:        &metav1.Duration{Duration: w.notReadyTime()},
+		HeartbeatInterval: &metav1.Duration{Duration: 24 * time.Hour},
+	}}
 	if err := errors.Join(env.Client.Create(ctx, shared), env.AddMachineTemplates(ctx, "bench", host)); err != nil {
 		return nil, err
 	}
@@ -102,7 +118,7 @@ func (w costWorkload) measureWindow(ctx context.Context, n int) (_ []row, err er
 			if err := environment.Edit(ctx, env.Client, shared, func(s *v1alpha1.SharedSchedule) { s.Spec = hours }); err != nil {
 				return err
 			}
-			return untilTransitionEnds(ctx, env, machines)
+			return w.untilTransitionEnds(ctx, env, machines)
 		})
 	}
 	opening, err := transition(environment.AlwaysOpen(), n)
@@ -113,13 +129,16 @@ func (w costWorkload) measureWindow(ctx context.Context, n int) (_ []row, err er
 	if err != nil {
 		return nil, err
 	}
-	return windowRows(opening, closing, n, fmt.Sprintf("%d %s", n, w.unit)), nil
+	return windowRows(opening, closing, n, w.describe(n)), nil
 }
 
-// untilTransitionEnds waits until the given number of Machines is running, and then for the restTime.
-func untilTransitionEnds(ctx context.Context, env *environment.Environment, machines int) error {
+// untilTransitionEnds waits until the given number of Machines is running and Ready, and then for the restTime.
+func (w costWorkload) untilTransitionEnds(ctx context.Context, env *environment.Environment, machines int) error {
 	if err := untilRunning(ctx, env, "bench", machines, 2*time.Second); err != nil {
 		return err
 	}
-	return idleFor(ctx, restTime)
+	if machines == 0 {
+		return idleFor(ctx, restTime)
+	}
+	return idleFor(ctx, w.notReadyTime()+restTime) // A Machine is running as soon as its Node has joined.
 }
