@@ -29,7 +29,7 @@ import (
 	"testing"
 )
 
-// tiers are the build constraints that the Makefile runs and the linter sees.
+// tiers are the build constraints that the make targets run and the linter sees.
 var tiers = []string{"integration", "extended", "periodic", "e2e", "e2e && periodic", "headlamp"}
 
 // suiteTrees maps the directories in which every test needs a tag to the usual tag of a package in them.
@@ -82,7 +82,7 @@ func firstConstraint(constraints map[string]string, dir string) string {
 
 var (
 	constraintLine = regexp.MustCompile(`(?m)^//go:build .*`)
-	// ignoredDirectory matches the directories in which the Makefile does not look for tests.
+	// ignoredDirectory matches the directories in which hack/make/test.mk does not look for tests.
 	ignoredDirectory = regexp.MustCompile(`^(bin|test/conformance)$|(^|/)(\.[^/]+|testdata|node_modules)$`)
 )
 

@@ -20,6 +20,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -194,19 +195,25 @@ func policyEntries() (string, error) {
 	return lines(all), nil
 }
 
-// phony matches a .PHONY line of the Makefile.
+// phony matches a .PHONY line of a makefile.
 var phony = regexp.MustCompile(`(?m)^\.PHONY: (.*)$`)
 
 // targets lists the make targets, including those that make help does not show.
 func targets() (string, error) {
-	data, err := os.ReadFile("Makefile")
+	included, err := filepath.Glob("hack/make/*.mk")
 	if err != nil {
 		return "", err
 	}
 	all := map[string]string{}
-	for _, found := range phony.FindAllStringSubmatch(string(data), -1) {
-		for _, target := range strings.Fields(found[1]) {
-			all["make "+target] = ""
+	for _, file := range append(included, "Makefile") {
+		data, err := os.ReadFile(file)
+		if err != nil {
+			return "", err
+		}
+		for _, found := range phony.FindAllStringSubmatch(string(data), -1) {
+			for _, target := range strings.Fields(found[1]) {
+				all["make "+target] = ""
+			}
 		}
 	}
 	return lines(all), nil

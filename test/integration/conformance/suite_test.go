@@ -90,7 +90,7 @@ func addTemplates(name string, joinAfter time.Duration) {
 // build builds the command, and the example suite with only its own go.mod, as another provider would.
 func build() {
 	GinkgoHelper()
-	Expect(testcache.DependOn(filepath.Join(root, "Makefile"), filepath.Join(root, "test/conformance"))).To(Succeed())
+	Expect(testcache.DependOn(filepath.Join(root, "Makefile"), filepath.Join(root, "hack/make"), filepath.Join(root, "test/conformance"))).To(Succeed())
 
 	Eventually(start("make", "conformance", "ARGS=--help"), runTimeout).Should(gexec.Exit(0))
 	exampleSuite = filepath.Join(GinkgoT().TempDir(), "example.test")

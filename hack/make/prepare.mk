@@ -1,0 +1,35 @@
+# build-tool NAME PACKAGE defines a rule that builds a tool whose version is pinned in hack/tools.
+define build-tool
+$(TOOLS)/$(1): hack/tools/go.mod hack/tools/go.sum
+	@echo "building $(1) (once, cached in $(TOOLS))"
+	@env $(BUILD_ENV) $(GO) -C hack/tools build $(LINK_ONCE) -ldflags "-s -w" -o $(CURDIR)/$(TOOLS)/$(1) $(2)
+	@touch $$@
+endef
+$(eval $(call build-tool,controller-gen,sigs.k8s.io/controller-tools/cmd/controller-gen))
+$(eval $(call build-tool,crd-ref-docs,github.com/elastic/crd-ref-docs))
+$(eval $(call build-tool,golangci-lint,github.com/golangci/golangci-lint/v2/cmd/golangci-lint))
+
+PREBUILD = env $(BUILD_ENV) $(GO) run ./test/cmd/prebuild
+
+##@ Prepare tests
+
+.PHONY: servers
+servers: runner ## Keep control planes running for repeated runs of a suite, until Ctrl-C
+	@exec $(BIN)/run host
+
+.PHONY: runner
+runner: ## Build the test runner and the binaries that `make test` needs
+	@exec $(PREPARE) run $(if $(LINKED),linkonce) manager kubectl-5spot $(CONTROL_PLANE_BINARIES) capi-core
+
+.PHONY: binaries
+binaries: export SERVERS := $(or $(SERVERS),build)
+binaries: ## Build etcd, Kubernetes and Cluster API from their Go modules, and cache them in bin/
+	@exec $(PREPARE)
+
+prebuild-%: binaries runner
+	@$(PREBUILD) $*
+
+.PHONY: prebuild
+prebuild: prebuild-latest-release prebuild-flux prebuild-nodes $(addprefix $(TOOLS)/,controller-gen crd-ref-docs golangci-lint) ## Build everything that CI runs
+	@$(call compile,integration,$(INTEGRATION_PACKAGES) $(UNIT_PACKAGES))
+	@$(call compile,extended e2e,$(EXTENDED_PACKAGES) $(E2E_PACKAGES))
