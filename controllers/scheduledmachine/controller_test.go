@@ -42,7 +42,8 @@ import (
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
 )
 
-// Events for a Machine, Cluster or override enqueue the ScheduledMachine in every manager.
+// The reconciler must check the filter itself, because an event for a Machine, Cluster or override enqueues the
+// ScheduledMachine in every manager, regardless of its watch filter.
 func TestReconcileHonorsWatchFilter(t *testing.T) {
 	g := NewWithT(t)
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker", Labels: map[string]string{clusterv1.WatchLabel: "theirs"}}}
@@ -74,7 +75,7 @@ func TestReconcileHonorsKillSwitchIfMetadataPatchIsRejected(t *testing.T) {
 	}}
 	live := fake.NewClientBuilder().WithScheme(NewScheme()).WithStatusSubresource(sm).WithObjects(sm, machine, cluster).WithInterceptorFuncs(refusing).Build()
 	events := record.NewFakeRecorder(10)
-	// The cache returns stale once that is set.
+	// Once stale is set, the cached client returns it instead of the current ScheduledMachine.
 	var stale *v1alpha1.ScheduledMachine
 	c := interceptor.NewClient(live, interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
 		if into, ok := o.(*v1alpha1.ScheduledMachine); ok && stale != nil {
@@ -107,7 +108,7 @@ func TestReconcileHonorsKillSwitchIfMetadataPatchIsRejected(t *testing.T) {
 	g.Expect(events.Events).NotTo(Receive(), "the Event is not repeated")
 }
 
-func TestReconcileReportsAPauseThatKeepsAMachineWhichTheStatusLacks(t *testing.T) {
+func TestReconcileReportsAPauseThatDelaysAShutdownEvenIfStatusHasNoMachine(t *testing.T) {
 	g := NewWithT(t)
 	meta := metav1.ObjectMeta{Namespace: "team", Name: "worker", UID: "1"}
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: meta, Spec: ValidSpec()}

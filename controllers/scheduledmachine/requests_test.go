@@ -34,7 +34,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// If you add a request, also add it to the account in docs/development/benchmarks.md.
+// If you add a request, also add it to the table of requests in docs/development/benchmarks.md.
 func TestRequestsOfAWindowAndOfAnHourAtRest(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(v1alpha1.ScheduledMachineSpec{

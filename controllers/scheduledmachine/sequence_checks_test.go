@@ -37,6 +37,7 @@ import (
 
 // The checks in this file restate the documentation. They call no code of the manager.
 
+// wish is the state of the Machine that the user's schedule, overrides and Bookings ask for.
 type wish string
 
 const (
@@ -101,7 +102,8 @@ func (w *world) isMachinePaused() bool {
 
 func (w *world) canAct() bool { return !w.managerDown && !w.restoring && !w.isPaused() }
 
-// isNodeManaged reports false if the state of the Machine keeps the manager away from the Node.
+// isNodeManaged reports whether the manager can act on the Node. It cannot if the Machine is paused, terminating or
+// missing, or has no nodeRef.
 func (w *world) isNodeManaged() bool {
 	return !w.isMachinePaused() && !w.isNodeUnknown() && !w.isTerminating() && !w.hasHostWithoutMachine()
 }
@@ -146,7 +148,7 @@ func duration(text string) time.Duration {
 	return d
 }
 
-// violation ends a sequence that has broken a guarantee.
+// violation is the panic value that ends a sequence when a guarantee is broken.
 type violation struct {
 	guarantee string
 	history   []string
@@ -334,7 +336,7 @@ func (w *world) checkStatusIsTrue() {
 		w.require(ready.Status == metav1.ConditionFalse || isExcused, guarantee, "the missing pool is not reported: %v", ready)
 	case wanted == shouldRun && w.machine() == nil && w.awaitsRestoredMachine():
 		w.require(ready.Status == metav1.ConditionFalse, guarantee, "the wait for the restore is not reported: %v", ready)
-	case !w.hasTemplates(): // Templates are polled, so their deletion is reported within an hour.
+	case !w.hasTemplates(): // Templates are polled, so their deletion can go unreported for up to an hour.
 	case w.hasHostWithoutMachine():
 		isKept := wanted != shouldStay && w.overrideAt(time.Now()) != "Reclaimed" && w.hours() != nil
 		w.require(!isKept || isLeftBehind && ready.Status == metav1.ConditionFalse, guarantee, "the host without a Machine is not reported: %v", ready)
@@ -342,7 +344,7 @@ func (w *world) checkStatusIsTrue() {
 		w.require(ready.Status == metav1.ConditionFalse, guarantee, "a problem is not reported: %v", ready)
 	case w.hours() == nil:
 		w.require(ready.Status == metav1.ConditionFalse || wanted == shouldStopNow || sm.Spec.Schedule.Enabled != nil, guarantee, "the missing SharedSchedule is not reported")
-	case wanted == shouldRun && w.node() != nil && w.editedNode == w.node().UID: // Ready can report the conflict.
+	case wanted == shouldRun && w.node() != nil && w.editedNode == w.node().UID: // Ready may be False because of the taint conflict.
 	case wanted == shouldRun && w.isNodeReady() && w.isNodeManaged(), wanted == shouldStop && w.machine() == nil:
 		w.require(ready.Status == metav1.ConditionTrue && !conditions.Has(sm, v1alpha1.StalledCondition), guarantee, "nothing is wrong, but Ready is %v", ready)
 	case exceeds(w.refusedSince, 3*time.Minute):

@@ -43,7 +43,8 @@ const (
 	withoutControlPlane
 )
 
-// nodesToDrain returns nil for a Cluster with a control plane, because a server can hold only one Machine.
+// nodesToDrain returns the manager's access to the Nodes that it drains. It returns nil if Cluster API drains them,
+// because the in-memory server cannot also hold the control plane Machine that would show this.
 func (w *world) nodesToDrain() *workload.Nodes {
 	if w.kind == withControlPlane {
 		return nil
@@ -66,7 +67,7 @@ func (w *world) hasDrainCordon() bool {
 	return metav1.HasAnnotation(w.node().ObjectMeta, "5spot.finos.org/drain-cordon")
 }
 
-// observation is a wish and a spec, and the time since which both have been unchanged.
+// observation records since when the wish and the generation of the ScheduledMachine have been unchanged.
 type observation struct {
 	wish       wish
 	generation int64
@@ -105,7 +106,8 @@ func (w *world) gracePeriod() time.Duration {
 
 func (w *world) isReclaimed() bool { return w.overrideAt(time.Now()) == "Reclaimed" }
 
-// requestsReclaim reports whether the Node asks for a reclaim, which replaces a start before that can cancel a shutdown.
+// requestsReclaim reports whether the Node asks for a reclaim. The reclaim then overwrites a Started override before
+// that override can cancel a shutdown.
 func (w *world) requestsReclaim() bool {
 	isArmed := len(w.sm().Spec.KillIfCommands) > 0
 	return isArmed && w.node() != nil && metav1.HasAnnotation(w.node().ObjectMeta, "5spot.finos.org/reclaim-requested")
@@ -116,13 +118,15 @@ const (
 	volumeTimeout  = 30 * time.Minute
 )
 
-// needsMoreTime reports whether the Machine must outlast nodeDrainTimeout, because its Pods are stopping or unknown.
+// needsMoreTime reports whether the drain must continue past nodeDrainTimeout, because a Pod is still terminating or
+// the Pods cannot be listed.
 func (w *world) needsMoreTime() bool {
 	pod := get[corev1.Pod](w.workload)
 	return w.node() != nil && w.refusesPodList || pod != nil && pod.DeletionTimestamp != nil
 }
 
-// isDrainOverdue allows for one more attempt after each limit.
+// isDrainOverdue reports whether the manager should have ended the drain and deleted the Machine by now. It allows 10
+// seconds for a last attempt after each timeout.
 func (w *world) isDrainOverdue() bool {
 	const attempt = 10 * time.Second
 	limit := w.gracePeriod() + duration(w.sm().Spec.NodeDrainTimeout) + attempt

@@ -29,42 +29,44 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// doubts remembers what can have failed a window since the last usable Node.
-type doubts struct {
-	// reasons holds the reasons of the verdict that a failed window may have.
+// possibleFailures records the events since the last usable Node that allow the manager to report a failed window.
+type possibleFailures struct {
+	// reasons holds the verdict reasons that the manager may report for a failed window.
 	reasons sets.Set[string]
-	// wantedSince is the start of the window, and unusableSince the time since which it has lacked its Node.
+	// wantedSince is the start of the window. unusableSince is the time since which the window has had no usable Node.
 	wantedSince, unusableSince time.Time
 }
 
-func (d *doubts) add(reason string) { d.reasons = d.reasons.Union(sets.New(reason)) }
+func (d *possibleFailures) add(reason string) { d.reasons = d.reasons.Union(sets.New(reason)) }
 
-// checkNoFalseAlarm is the reverse of checkNoSilentLoss: a failed window needs a loss, and ends with the next usable Node.
+// checkNoFalseAlarm is the reverse of checkNoSilentLoss. It checks that the manager reports a failed window only after
+// a possible loss, and only until the next usable Node.
 func (w *world) checkNoFalseAlarm() {
 	stored := w.reasonOfFailedWindow()
-	w.require(stored == "" || w.doubts.reasons.Has(stored), "No false alarm", "nothing was lost, but the window has failed: %v", w.sm().Status.LastFailedWindow)
+	w.require(stored == "" || w.possibleFailures.reasons.Has(stored), "No false alarm", "nothing was lost, but the window has failed: %v", w.sm().Status.LastFailedWindow)
 }
 
-// doubtDrain allows the reason DrainTimedOut if Pods stop with their host, or if the manager cannot know that none do.
-func (w *world) doubtDrain(mayLosePods bool) {
+// allowDrainFailure allows the reason DrainTimedOut if mayLosePods is true. That is the case if a host is deleted with
+// running Pods, or if the manager cannot rule that out.
+func (w *world) allowDrainFailure(mayLosePods bool) {
 	if mayLosePods {
-		w.doubts.add(v1alpha1.DrainTimedOutReason)
+		w.possibleFailures.add(v1alpha1.DrainTimedOutReason)
 	}
 }
 
-// watchDoubtsAt allows the reason LastWindowFailed after a reclaim, and if a window lacks its Node past the deadline or
-// while the manager is down. The deadline of a short window is a minute before its end.
-func (w *world) watchDoubtsAt(t time.Time) {
+// trackPossibleFailuresAt allows the reason LastWindowFailed after a reclaim, and if a window has no usable Node past
+// its deadline or while the manager is down. The deadline of a short window is a minute before its end.
+func (w *world) trackPossibleFailuresAt(t time.Time) {
 	const deadline = 20 * time.Minute
-	d := &w.doubts
+	d := &w.possibleFailures
 	wanted := w.wishAt(t)
 	isUsable := w.isNodeReady() && w.isNodeManaged()
 	isClosed := wanted == shouldStop || wanted == shouldStopNow
 	switch {
 	case isClosed && w.canAct():
-		*d = doubts{reasons: d.reasons}
+		*d = possibleFailures{reasons: d.reasons}
 	case isUsable && wanted == shouldRun && w.canAct():
-		*d = doubts{wantedSince: cmp.Or(d.wantedSince, t)}
+		*d = possibleFailures{wantedSince: cmp.Or(d.wantedSince, t)}
 	case !isUsable:
 		d.wantedSince = cmp.Or(d.wantedSince, t)
 		d.unusableSince = cmp.Or(d.unusableSince, t)

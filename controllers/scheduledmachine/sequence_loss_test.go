@@ -36,21 +36,23 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine"
 )
 
-// overdueAfter is the documented deadline of a Node, plus the time by which the world slows polling down.
+// overdueAfter is the documented 20-minute deadline for a Node, plus two minutes because the model polls less often.
 const overdueAfter = 22 * time.Minute
 
 // loss is something that the verdict must report. The zero value means that nothing was lost.
 type loss struct{ reason, description string }
 
-// witness remembers what has happened to the host and its Pod.
+// witness records the losses that actually happened, so that checkNoSilentLoss can compare them with the status.
 type witness struct {
-	// loss describes a loss after which no Node was usable. unseenLoss is one during the manager's current outage.
+	// loss is the latest loss since a Node was last usable. unseenLoss is a loss during the manager's current outage.
 	loss, unseenLoss loss
 	// shortSince is the time since which the Node has been missing, or zero.
 	shortSince time.Time
-	// outageInputs holds the objects of users when the manager went down, or nil while it runs.
+	// outageInputs holds the objects that users edit, as they were when the manager went down. It is nil while the
+	// manager runs.
 	outageInputs []client.Object
-	// isBlind is true during an outage in which a user has changed one of them, or Cluster API does not check the Node.
+	// isBlind is true if the manager cannot detect a loss after this outage, because a user changed one of outageInputs,
+	// or because Cluster API does not report the health of the Node.
 	isBlind bool
 	// wasOverdue is true if the Node has been overdue since before the outage.
 	wasOverdue bool
@@ -70,7 +72,7 @@ func (w *world) checkNoSilentLoss() {
 		return
 	}
 	stored := w.reasonOfFailedWindow()
-	hasWorseLoss := stored == v1alpha1.LastWindowFailedReason && w.doubts.reasons.Has(stored)
+	hasWorseLoss := stored == v1alpha1.LastWindowFailedReason && w.possibleFailures.reasons.Has(stored)
 	w.require(stored == lost.reason || hasWorseLoss, guarantee, "%s, but the failed window has the reason %q", lost.description, stored)
 	verdict := w.sm().Status.Verdict
 	isWorse := verdict.Severity == v1alpha1.SeverityProblem || verdict.Severity == v1alpha1.SeverityUnknown
@@ -93,7 +95,8 @@ func (w *world) reasonOfFailedWindow() string {
 	return v1alpha1.LastWindowFailedReason
 }
 
-// watchHostUntil covers a time in which no object changes. Windows, Bookings and overrides end at whole minutes.
+// watchHostUntil records losses from now until end, a period in which no object changes. It checks at each whole
+// minute, because windows, Bookings and overrides end only then.
 func (w *world) watchHostUntil(end time.Time) {
 	w.watchHostAt(time.Now())
 	for t := time.Now().Truncate(time.Minute).Add(time.Minute); t.Before(end); t = t.Add(time.Minute) {
@@ -104,7 +107,7 @@ func (w *world) watchHostUntil(end time.Time) {
 func (w *world) watchHostAt(t time.Time) {
 	seen := &w.witness
 	w.watchOutage(t)
-	w.watchDoubtsAt(t)
+	w.trackPossibleFailuresAt(t)
 	wanted := w.wishAt(t)
 	isUsable := w.isNodeReady() && !w.isTerminating()
 	switch {
@@ -197,7 +200,7 @@ func (w *world) finishDrain() {
 	isRunning := pod != nil && pod.DeletionTimestamp == nil
 	wasBlocked := drained.Status.Deletion != nil
 	hasTimedOut := time.Since(drained.DeletionTimestamp.Time) >= time.Duration(*drained.Spec.Deletion.NodeDrainTimeoutSeconds)*time.Second
-	w.doubtDrain(pod != nil && w.budgetBlocks || wasBlocked && (hasTimedOut || !w.canAct())) // Cluster API evicts no Pod after the timeout.
+	w.allowDrainFailure(pod != nil && w.budgetBlocks || wasBlocked && (hasTimedOut || !w.canAct())) // Cluster API evicts no Pod after the timeout.
 	isEvictedNow := w.kind == withControlPlane && !w.budgetBlocks && !w.isNodeUnknown()
 	isReclaimed := metav1.HasAnnotation(drained.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation)
 	lost := loss{v1alpha1.DrainTimedOutReason, "a Pod was stopped without an eviction at " + time.Now().UTC().Format(time.TimeOnly)}
@@ -254,7 +257,7 @@ func TestLossOfAWindowIsAWarningUntilTheNextNode(t *testing.T) {
 			w.managerDown = true
 			w.run(2 * time.Hour)
 		},
-		hasFailedWindow + "The manager did not run during": func(w *world) { // A Booking passes.
+		hasFailedWindow + "The manager did not run during": func(w *world) { // A Booking starts and ends during the outage.
 			w.run(91 * time.Minute)
 			w.book(bookingNames[0], worker.Name, 5*time.Minute, 10*time.Minute)
 			w.run(time.Minute)
@@ -326,7 +329,7 @@ func TestInterruptedStartIsALossOnlyIfTheProviderReportsAnError(t *testing.T) {
 			host := clone(w.management.objects["HostMachine"]).(*unstructured.Unstructured)
 			host.Object["status"] = map[string]any{"conditions": []any{map[string]any{"type": "InstanceReady", "status": "False", "reason": reason}}}
 			w.management.put(host)
-			w.doubts.add(v1alpha1.LastWindowFailedReason) // The model has no provider errors.
+			w.possibleFailures.add(v1alpha1.LastWindowFailedReason) // The model has no provider errors.
 			w.run(5 * time.Minute)
 
 			w.stale["ScheduledMachine"] = w.sm()

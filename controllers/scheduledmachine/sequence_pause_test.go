@@ -47,7 +47,7 @@ func (w *world) toggleCommandPause() {
 	})
 }
 
-// isHeld reports whether only the plugin's pause keeps the manager from acting.
+// isHeld reports whether `kubectl 5spot pause` is the only thing that keeps the manager from acting.
 func (w *world) isHeld() bool {
 	if !w.hasCommandPause() || w.managerDown || w.restoring {
 		return false

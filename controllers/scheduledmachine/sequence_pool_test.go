@@ -93,7 +93,8 @@ func (w *world) isOutdatedWithoutHost() bool {
 	return w.pool() != nil && !hasHost && m.Spec.Version != w.pool().Spec.Template.Spec.Version
 }
 
-// awaitsRestoredMachine reports whether restored objects from earlier templates are still kept for their own Machine.
+// awaitsRestoredMachine reports whether the manager is still waiting for a restore to bring back the Machine of objects
+// that were cloned from earlier templates.
 func (w *world) awaitsRestoredMachine() bool {
 	if w.pool() == nil || exceeds(w.restored, 10*time.Minute) || w.restored.IsZero() {
 		return false
@@ -197,7 +198,7 @@ func TestDeletionWithoutThePoolRemovesTheObjectsOfAnUnfinishedMachine(t *testing
 	})
 }
 
-func TestPoolAtRestOrScaledCausesNoRequest(t *testing.T) {
+func TestUnchangedOrScaledPoolCausesNoRequest(t *testing.T) {
 	runPoolExample(t, func(g Gomega, w *world) {
 		w.requests = nil
 		edit(w.management, func(md *clusterv1.MachineDeployment) { md.Spec.Replicas = new(int32(3)) })

@@ -58,7 +58,7 @@ func TestSequencesWithTemplatesFromAPool(t *testing.T) { checkSequences(t, withC
 
 func checkSequences(t *testing.T, kind clusterKind, templatesFrom *v1alpha1.PoolReference) {
 	property.CheckSequences(t, sequenceCount, func(rt *rapid.T) {
-		var stopped any // rapid ends a sequence with a panic, which must reach it outside the bubble.
+		var stopped any // rapid ends a sequence with a panic, which must be raised again outside the synctest bubble.
 		var stack []byte
 		synctest.Test(t, func(*testing.T) {
 			defer func() {
@@ -263,7 +263,8 @@ func (w *world) operatorSteps() map[string]func(*rapid.T) {
 	}
 }
 
-// actorSteps are the steps of those who know nothing of the schedule.
+// actorSteps returns the steps of actors that are unaware of the schedule: the kubelet, an administrator and a GitOps
+// tool.
 func (w *world) actorSteps() map[string]func(*rapid.T) {
 	return map[string]func(*rapid.T){
 		"change the Node's health": func(t *rapid.T) {
@@ -328,7 +329,7 @@ func (w *world) faultSteps() map[string]func(*rapid.T) {
 		steps[name] = func(*rapid.T) {
 			w.log("%s: %t", name, toggle(fault, true))
 			if !*fault {
-				w.run(time.Minute) // No event shows the end of a fault, so the manager must retry by itself.
+				w.run(time.Minute) // The end of a fault triggers no watch event, so the manager must retry by itself.
 			}
 		}
 	}

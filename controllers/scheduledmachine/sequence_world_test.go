@@ -59,8 +59,8 @@ var (
 	managementKinds = slices.Concat(bookingNames, []string{"HostConfig", "HostMachine", "Machine", "SharedSchedule", "ScheduleOverride", "ScheduledMachine", "Cluster"})
 )
 
-// world runs the scheduledmachine, nodetaints and reclaim controllers for one ScheduledMachine, and plays Cluster API.
-// It must run in a synctest bubble, in which time.Sleep advances the clock at once.
+// world runs the scheduledmachine, nodetaints and reclaim controllers for one ScheduledMachine, and simulates Cluster
+// API. It must run in a synctest bubble, in which time.Sleep advances the clock at once.
 type world struct {
 	management, workload *server
 	controllers          []*loop
@@ -72,7 +72,8 @@ type world struct {
 	// followsPool is true if the spec has templatesFrom. rotations counts the versions of that pool.
 	followsPool bool
 	rotations   int
-	// drainable is since when the manager has been able to remove the Machine, for the same wish and spec.
+	// drainable records since when the manager has been able to remove the Machine without a change of the wish or the
+	// spec.
 	drainable observation
 	// leavingSeen is like stopSeen, but includes killSwitch.
 	leavingSeen time.Time
@@ -84,7 +85,7 @@ type world struct {
 	writesUntilFailure                                                  int
 	stale                                                               map[string]client.Object
 
-	// frozen is true while the manager is down without losing its memory.
+	// frozen is true while the manager is suspended. Unlike a restart, this keeps its in-memory state.
 	frozen bool
 	// disconnected keeps Cluster API from finding the Node of a restored Machine.
 	disconnected bool
@@ -100,21 +101,22 @@ type world struct {
 	// noticeUntil is the time until which the Node must keep its notice if the schedule is lost.
 	noticeUntil time.Time
 
-	// stopSeen is when the manager could first see that the Machine should stop, after it last saw that it should run.
+	// stopSeen is the first time at which the manager could see that the Machine should stop. It is reset when the
+	// manager sees that the Machine should run.
 	stopSeen time.Time
-	// These times are since when the manager has been able to see, without interruption, that the Machine should stop,
-	// and that the Node is idle, unreadable or missing.
+	// These fields record since when the manager could continuously see a state. In order: the Machine should stop, the
+	// Node is idle, its Pods cannot be listed, and the Node is missing.
 	offSince, idleSince, refusedSince, missingSince time.Time
-	// pausedNode is the Node after the previous step, if the manager was not allowed to change it.
-	pausedNode *corev1.Node
-	witness    witness
-	doubts     doubts
+	// pausedNode is a copy of the Node from the previous step. It is set only while the manager must not change the Node.
+	pausedNode       *corev1.Node
+	witness          witness
+	possibleFailures possibleFailures
 }
 
 // loop is a controller with the state of its work queue.
 type loop struct {
 	reconcile.Reconciler
-	// minDelay slows polling down, which would otherwise take most of the test's time.
+	// minDelay is the shortest requeue delay. Without it, polling would take most of the test's time.
 	minDelay time.Duration
 	// watches lists the kinds whose changes wake the controller, and seen holds the objects of its last run.
 	watches []string
@@ -180,7 +182,7 @@ func (w *world) startManager() {
 func (w *world) admit(verb, kind string) error {
 	if kind == "Machine" && verb == "delete" {
 		hasPod := get[corev1.Pod](w.workload) != nil
-		w.doubtDrain(w.mayHaveUnknownNode() || w.kind == withoutControlPlane && (hasPod || w.refusesPodList))
+		w.allowDrainFailure(w.mayHaveUnknownNode() || w.kind == withoutControlPlane && (hasPod || w.refusesPodList))
 	}
 	switch {
 	case verb == "list" && w.refusesPodList, verb == "delete" && kind == "Machine" && w.rejectsDeletions:
@@ -206,7 +208,7 @@ func (w *world) admit(verb, kind string) error {
 
 const refusal = "denied by policy"
 
-// run lets time pass. Controllers run only after a change or at the time that they asked for.
+// run advances the clock by d. A controller runs only after a watched object changes, or when its requeue is due.
 func (w *world) run(d time.Duration) {
 	for end := time.Now().Add(d); ; {
 		w.watchOutage(time.Now())
@@ -358,7 +360,7 @@ func (w *world) hasHostObject() bool {
 
 func (w *world) hasHostWithoutMachine() bool { return w.machine() == nil && w.hasHostObject() }
 
-// loseMachine leaves the objects that Velero backs up during a drain.
+// loseMachine removes the Machine and keeps its other objects, like a Velero backup that is taken during a drain.
 func (w *world) loseMachine(hostIsGone bool) {
 	w.log("the backup lacks the Machine; its host is gone: %t", hostIsGone)
 	w.management.remove("Machine")
@@ -371,7 +373,8 @@ func (w *world) isNodeUnknown() bool {
 	return w.machine() != nil && w.node() != nil && !w.machine().Status.NodeRef.IsDefined()
 }
 
-// mayHaveUnknownNode also reports true if the host of a restored Machine is gone, which only Cluster API could tell the manager.
+// mayHaveUnknownNode reports whether the Machine has a Node or a provider ID, but no nodeRef. The host of a restored
+// Machine may be gone, but the manager cannot know that until Cluster API reports it.
 func (w *world) mayHaveUnknownNode() bool {
 	m := w.machine()
 	return w.isNodeUnknown() || m != nil && m.Spec.ProviderID != "" && !m.Status.NodeRef.IsDefined()

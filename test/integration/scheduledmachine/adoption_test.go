@@ -33,7 +33,7 @@ import (
 
 var _ = Describe("An unrelated object with the same name", func() {
 	It("is never adopted, changed or deleted", expectations.Periodic, func() {
-		// Labels prove nothing: anybody can write them.
+		// Matching labels do not prove ownership, because any user can set them.
 		named := metav1.ObjectMeta{Namespace: environment.Namespace, Name: "foreign", Labels: map[string]string{
 			v1alpha1.ScheduledMachineLabel: "foreign", clusterv1.ClusterNameLabel: cluster,
 		}}
@@ -74,8 +74,8 @@ var _ = Describe("An unrelated object with the same name", func() {
 	})
 })
 
-// disown takes the ScheduledMachine off the owners of what was made for it. Cluster API puts the
-// Machine's children below it again, as it does after a restore.
+// disown removes all owner references from the Machine and its bootstrap and infrastructure objects. Cluster API then
+// makes the Machine their owner again, as it does after a restore.
 func disown(sm *v1alpha1.ScheduledMachine) {
 	GinkgoHelper()
 	for _, o := range []client.Object{machine(sm)(Default), host(sm)(Default), config(sm)(Default)} {
@@ -94,7 +94,7 @@ var _ = Describe("A Machine that lost its owner", func() {
 		Expect(machine(sm)(Default).UID).To(Equal(uid))
 	})
 
-	// The ScheduledMachine out of a backup is another object, with another UID.
+	// A ScheduledMachine that is restored from a backup has a new UID.
 	It("is deleted by killSwitch on a restored ScheduledMachine", expectations.Periodic, func() {
 		backup := createReady("restored")
 		uid := machine(backup)(Default).UID

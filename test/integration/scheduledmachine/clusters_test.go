@@ -35,7 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure"
 )
 
-// register makes another Cluster of the same API server.
+// register creates another Cluster whose kubeconfig points to the suite's workload cluster.
 func register(name string) *clusterv1.Cluster {
 	GinkgoHelper()
 	c, err := env.Register(ctx, name, workload.Config())
@@ -93,7 +93,7 @@ var _ = Describe("A paused ScheduledMachine", func() {
 		sm := createReady("paused-cluster", inCluster(c.Name), grace("1h"))
 		Expect(condition(sm, v1alpha1.PausedCondition)(Default)).To(Equal("False/NotPaused"))
 
-		By("the schedule waits")
+		By("closing the window during a pause")
 		pause(true)
 		Eventually(condition(sm, v1alpha1.PausedCondition)).Should(Equal("True/Paused"))
 		edit(sm, schedule(environment.NeverOpen()))
@@ -103,7 +103,7 @@ var _ = Describe("A paused ScheduledMachine", func() {
 		pause(false)
 		waitForPhase(sm, v1alpha1.PhaseShuttingDown)
 
-		By("killSwitch and deletion wait")
+		By("setting killSwitch and deleting the ScheduledMachine during a pause")
 		pause(true)
 		Eventually(condition(sm, v1alpha1.PausedCondition)).Should(Equal("True/Paused"))
 		edit(sm, killed(true))
@@ -143,7 +143,7 @@ var _ = Describe("Deleting a Cluster", func() {
 	It("deletes its ScheduledMachines although it does not own them", func() {
 		mortal := register("mortal")
 		sm := create("mortal", inCluster("mortal"), schedule(environment.NeverOpen()), func(sm *v1alpha1.ScheduledMachine) {
-			// As earlier versions had it.
+			// Earlier releases made the Cluster an owner of the ScheduledMachine.
 			sm.OwnerReferences = []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: mortal.Name, UID: mortal.UID}}
 		})
 		Eventually(expectations.Get(ctx, env.Client, sm)).Should(WithTransform(owners, BeEmpty()))

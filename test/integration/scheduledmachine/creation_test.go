@@ -67,7 +67,7 @@ var _ = Describe("A ScheduledMachine in its window", func() {
 		})
 		ours := And(HaveKeyWithValue(v1alpha1.ScheduledMachineLabel, "embedded"), HaveKeyWithValue(clusterv1.ClusterNameLabel, cluster))
 
-		By("the Machine")
+		By("checking the Machine")
 		m := machine(sm)(Default)
 		Expect(m.Labels).To(And(ours, HaveKeyWithValue("team", "batch")))
 		Expect(m.Annotations).To(HaveKeyWithValue("example.com/note", "machine"))
@@ -81,7 +81,7 @@ var _ = Describe("A ScheduledMachine in its window", func() {
 			HaveField("InfrastructureRef", clusterv1.ContractVersionedObjectReference{APIGroup: infrastructureGroup, Kind: "HostMachine", Name: "embedded"}),
 			HaveField("Bootstrap.ConfigRef", clusterv1.ContractVersionedObjectReference{APIGroup: bootstrapGroup, Kind: "HostConfig", Name: "embedded"})))
 
-		By("the infrastructure and the bootstrap object")
+		By("checking the infrastructure and bootstrap objects")
 		h, c := host(sm)(Default), config(sm)(Default)
 		Expect(h.Labels).To(And(ours, HaveKeyWithValue("rack", "7"), HaveKeyWithValue("team", "batch")))
 		Expect(h.Annotations).To(HaveKeyWithValue("example.com/note", "host"))
@@ -91,7 +91,7 @@ var _ = Describe("A ScheduledMachine in its window", func() {
 			Expect(owners(o)).To(ConsistOf("Machine/embedded*", "ScheduledMachine/embedded"))
 		}
 
-		By("status names all of them")
+		By("checking that status refers to all three objects")
 		reference := func(apiVersion, kind string) any {
 			return HaveValue(Equal(v1alpha1.ObjectReference{APIVersion: apiVersion, Kind: kind, Name: "embedded", Namespace: sm.Namespace}))
 		}
@@ -113,7 +113,8 @@ var _ = Describe("A ScheduledMachine in its window", func() {
 		config.Spec.Template.Spec.NodeLabels = map[string]string{"from": "template"}
 		expectations.Create(ctx, env.Client, host)
 		expectations.Create(ctx, env.Client, config)
-		// What another management cluster had may have a name that is longer than a label's value.
+		// A ScheduledMachine that was moved from another management cluster already has the finalizer. Its name may be
+		// longer than the 63 characters that a label value allows.
 		moved := func(sm *v1alpha1.ScheduledMachine) { sm.Finalizers = []string{v1alpha1.ScheduledMachineFinalizer} }
 		sm := createReady("cloned-"+strings.Repeat("long-", 15)+"name", fromTemplates("workers"), moved)
 
@@ -167,7 +168,7 @@ var _ = Describe("A ScheduledMachine in its window", func() {
 			both := map[string]string{"changes": "new", "comes": "x"}
 			sm.Spec.MachineTemplate = &v1alpha1.MachineTemplate{Labels: both, Annotations: both}
 			sm.Spec.NodeDrainTimeout = "77s"
-			// These take effect with the next Machine.
+			// These fields take effect with the next Machine.
 			sm.Spec.Version = "v1.36.4"
 			sm.Spec.InfrastructureSpec.Spec.Raw = []byte(`{"simulated":{"nodeName":"another"}}`)
 		})

@@ -35,8 +35,9 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
-// waitForPromptDryRuns waits out the first seconds of a CRD, in which the API server delays each creation by two
-// seconds. The manager's dry run would time out, and it would not try again for a minute.
+// waitForPromptDryRuns waits until a dry run of a new kind returns quickly. For the first seconds after a CRD is
+// created, the API server delays each creation by two seconds. The manager's dry run would time out, and would not be
+// retried for a minute.
 func waitForPromptDryRuns(apiVersion, kind string) {
 	GinkgoHelper()
 	Eventually(func() error {

@@ -57,8 +57,9 @@ var _ = Describe("shutdownWhenIdle", func() {
 	nodeTaints := func(sm *v1alpha1.ScheduledMachine) func(Gomega) []string {
 		return expectations.NodeTaints(ctx, workload.Client, sm.Name)
 	}
-	// waits is what status says; time passes meanwhile, up to the next look at the Node.
-	waits := func(sm *v1alpha1.ScheduledMachine) func(Gomega) string {
+	// waitMessage returns the message of MachineReady. Each call advances the clock by a second, so that the manager
+	// eventually counts the Node's Pods again.
+	waitMessage := func(sm *v1alpha1.ScheduledMachine) func(Gomega) string {
 		return func(g Gomega) string {
 			now.Jump(now.Now().Add(time.Second))
 			return message(sm, v1alpha1.MachineReadyCondition)(g)
@@ -72,21 +73,21 @@ var _ = Describe("shutdownWhenIdle", func() {
 		now.Jump(end)
 		Eventually(nodeTaints(sm)).Should(Equal([]string{closing}))
 
-		By("the scheduler had chosen the Node the moment before")
+		By("binding a Pod that the scheduler had assigned just before the taint")
 		Expect(workload.Client.SubResource("binding").Create(ctx, late, &corev1.Binding{Target: corev1.ObjectReference{Kind: "Node", Name: sm.Name}})).To(Succeed())
-		Eventually(waits(sm)).Should(HaveSuffix("is waiting for Pod default/batch and 1 more"))
+		Eventually(waitMessage(sm)).Should(HaveSuffix("is waiting for Pod default/batch and 1 more"))
 		Expect(condition(sm, v1alpha1.ReadyCondition)(Default)).To(Equal("True/ShuttingDown"))
 
 		By("completing one Pod")
 		before := client.MergeFrom(batch.DeepCopy())
 		batch.Status.Phase = corev1.PodSucceeded
 		Expect(workload.Client.Status().Patch(ctx, batch, before)).To(Succeed())
-		Eventually(waits(sm)).Should(HaveSuffix("is waiting for Pod default/late"))
+		Eventually(waitMessage(sm)).Should(HaveSuffix("is waiting for Pod default/late"))
 		Expect(writes(sm, "machines", "delete")).To(BeEmpty())
 
 		By("deleting the other Pod")
 		expectations.Delete(ctx, workload.Client, late)
-		Eventually(waits(sm)).Should(ContainSubstring("Cluster API"))
+		Eventually(waitMessage(sm)).Should(ContainSubstring("Cluster API"))
 		Expect(now.Now()).To(BeTemporally("<", end.Add(2*time.Hour)))
 		Eventually(events(sm, v1alpha1.MachineDeletedEvent)).Should(ConsistOf(ContainSubstring("its Node is idle")))
 		waitForPhase(sm, v1alpha1.PhaseInactive)
@@ -96,7 +97,7 @@ var _ = Describe("shutdownWhenIdle", func() {
 		sm := createReady("drain-rule", whenIdle)
 		createPod("storage", sm.Name)
 		edit(sm, schedule(environment.NeverOpen()))
-		Eventually(waits(sm)).Should(HaveSuffix("is waiting for Pod default/storage"))
+		Eventually(waitMessage(sm)).Should(HaveSuffix("is waiting for Pod default/storage"))
 		rule := named[clusterv1.MachineDrainRule](sm)
 		rule.Spec = clusterv1.MachineDrainRuleSpec{
 			Drain:    clusterv1.MachineDrainRuleDrainConfig{Behavior: clusterv1.MachineDrainRuleDrainBehaviorSkip},
@@ -104,7 +105,7 @@ var _ = Describe("shutdownWhenIdle", func() {
 			Pods:     []clusterv1.MachineDrainRulePodSelector{{NamespaceSelector: metav1.SetAsLabelSelector(map[string]string{corev1.LabelMetadataName: "default"})}},
 		}
 		expectations.Create(ctx, env.Client, rule)
-		Eventually(waits(sm)).ShouldNot(ContainSubstring("is waiting for"))
+		Eventually(waitMessage(sm)).ShouldNot(ContainSubstring("is waiting for"))
 		Eventually(events(sm, v1alpha1.MachineDeletedEvent)).Should(ConsistOf(ContainSubstring("its Node is idle")))
 	})
 
@@ -114,7 +115,7 @@ var _ = Describe("shutdownWhenIdle", func() {
 		sm := createReady("busy", windows(minutes(end, -30), end), whenIdle)
 		createPod("server", sm.Name)
 		now.Jump(end)
-		Eventually(waits(sm)).Should(HaveSuffix("is waiting for Pod default/server"))
+		Eventually(waitMessage(sm)).Should(HaveSuffix("is waiting for Pod default/server"))
 
 		override := expectations.Create(ctx, env.Client, environment.Override(sm, v1alpha1.OverrideStarted, until))
 		Eventually(nodeTaints(sm)).Should(BeEmpty())

@@ -69,7 +69,7 @@ var _ = Describe("A ScheduledMachine", func() {
 	})
 
 	It("replaces a Machine without a host after an edit", expectations.Periodic, func() {
-		sm := create("no-host", hostSpec(`{"backend":"kubelet"}`)) // This suite has no such backend.
+		sm := create("no-host", hostSpec(`{"backend":"kubelet"}`)) // This suite does not run the kubelet backend, so the Machine gets no host.
 		Eventually(condition(sm, v1alpha1.MachineReadyCondition)).Should(Equal("False/NotReady"))
 		edit(sm, hostSpec(`{}`))
 		collected(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))

@@ -38,17 +38,17 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
-// hostSpec writes the spec of the embedded HostMachine.
+// hostSpec sets the spec of the embedded HostMachine.
 func hostSpec(text string) change {
 	return func(sm *v1alpha1.ScheduledMachine) { sm.Spec.InfrastructureSpec.Spec.Raw = []byte(text) }
 }
 
 var _ = Describe("ObjectsValid", func() {
-	DescribeTable("names the invalid field while the window is closed", func(name, reason string, wrong change, told ...string) {
-		sm := create(name, schedule(environment.NeverOpen()), wrong)
+	DescribeTable("names the invalid field while the window is closed", func(name, reason string, mistake change, messageParts ...string) {
+		sm := create(name, schedule(environment.NeverOpen()), mistake)
 		Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("False/" + reason))
 		why := message(sm, v1alpha1.ObjectsValidCondition)(Default)
-		for _, part := range told {
+		for _, part := range messageParts {
 			Expect(why).To(ContainSubstring(part))
 		}
 		Expect(condition(sm, v1alpha1.ReadyCondition)(Default)).To(Equal("False/" + reason))
@@ -129,7 +129,7 @@ var _ = Describe("ObjectsValid", func() {
 			for {
 				connection, err := gone.Accept()
 				if err != nil {
-					return // The spec is over.
+					return // The listener was closed at the end of the spec.
 				}
 				_ = connection.Close()
 			}
@@ -141,7 +141,7 @@ var _ = Describe("ObjectsValid", func() {
 				sm.Spec.InfrastructureSpec.Metadata = &v1alpha1.EmbeddedMetadata{Labels: only}
 			})
 		}
-		// It may take a moment until the API server asks the webhook.
+		// The API server may take a moment to start calling a new webhook.
 		Eventually(func(g Gomega) {
 			sm := labelled(rand.String(5))
 			Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).ShouldNot(BeEmpty())

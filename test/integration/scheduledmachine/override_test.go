@@ -47,7 +47,7 @@ var _ = Describe("An override", func() {
 		By("applying the manifest again")
 		apply(declared, "ScheduledMachine")
 
-		By("the window closes")
+		By("closing the window")
 		now.Jump(closes)
 		expectNoMoreWrites(sm)
 		Expect(condition(sm, v1alpha1.ScheduleActiveCondition)(Default)).To(Equal("True/OverriddenOn"))
@@ -66,7 +66,8 @@ var _ = Describe("An override", func() {
 	})
 })
 
-// beTiedWithoutOwner matches an override that is deleted with its target, and that Argo CD can prune.
+// beTiedWithoutOwner matches an override that names its target in an annotation instead of an owner reference. The
+// manager deletes such an override with its target, and Argo CD can still prune it.
 func beTiedWithoutOwner() OmegaMatcher {
 	return And(HaveField("Annotations", HaveKey(parent.Annotation)), HaveField("OwnerReferences", BeEmpty()))
 }

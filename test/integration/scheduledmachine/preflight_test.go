@@ -86,7 +86,7 @@ var _ = Describe("The preflight check", func() {
 		template := expectations.Create(ctx, env.Client, &infrav1.HostMachineTemplate{ObjectMeta: meta})
 		expectations.Create(ctx, env.Client, &hostbootstrapv1.HostConfigTemplate{ObjectMeta: meta})
 		const pollPeriod = 55 * time.Minute
-		now.Jump(now.Now().Truncate(pollPeriod).Add(pollPeriod)) // Each step below then has the polls of one period.
+		now.Jump(now.Now().Truncate(pollPeriod).Add(pollPeriod)) // Start at the beginning of a poll period, so that each step below spans exactly one.
 		opens := minutes(now.TransitionTime(), 450)
 		var hosts []*v1alpha1.ScheduledMachine
 		for _, name := range []string{"alike-a", "alike-b", "alike-c", "alike-d"} {
@@ -94,7 +94,8 @@ var _ = Describe("The preflight check", func() {
 			Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/Accepted"))
 			hosts = append(hosts, sm)
 		}
-		// requestsAt returns the resources of the requests that the hosts send at the given times.
+		// requestsAt reconciles all ScheduledMachines at the given times, and returns the resource of each request that the
+		// manager sends for them.
 		requestsAt := func(times ...time.Time) (resources []string) {
 			began := time.Now()
 			for _, t := range times {
@@ -116,7 +117,7 @@ var _ = Describe("The preflight check", func() {
 		names := []string{"secrets", "secrets", "secrets", "secrets"}
 		dryRuns := []string{"hostconfigs", "hostmachines", "machines"}
 
-		By("resting for an hour")
+		By("letting an hour pass without changes")
 		start := now.Now()
 		Expect(requestsAt(minutes(start, 15), minutes(start, 30), minutes(start, 45), minutes(start, 60))).To(ConsistOf(templates))
 

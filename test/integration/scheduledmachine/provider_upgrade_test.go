@@ -37,7 +37,8 @@ import (
 	hostbootstrapv1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/bootstrap/v1beta2"
 )
 
-// rackMachines is a provider's kind of which one version is served, as its label says.
+// rackMachines returns the CRD of a fake infrastructure provider. It serves only the given version, which its contract
+// label names.
 func rackMachines(group, served string) *apiextensionsv1.CustomResourceDefinition {
 	crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{
 		Name: "rackmachines." + group, Labels: map[string]string{clusterv1.GroupVersion.Group + "/v1beta1": served},
@@ -57,7 +58,8 @@ func rackMachines(group, served string) *apiextensionsv1.CustomResourceDefinitio
 	return crd
 }
 
-// grantManagerAccess gives the manager a kind that it does not know, as our users do.
+// grantManagerAccess gives the manager RBAC permissions for a provider's resource through an aggregated ClusterRole, as
+// a user would.
 func grantManagerAccess(resource, group string) {
 	GinkgoHelper()
 	expectations.Create(ctx, env.Client, &rbacv1.ClusterRole{
@@ -89,7 +91,7 @@ var _ = It("A running manager follows a provider upgrade that removes an API ver
 	crd := rackMachines(group, "v1alpha1")
 	contract := crd.Labels
 	crd.Labels = nil
-	// No event tells of a CRD: it is looked at again after half a minute at most.
+	// The manager does not watch CRDs, but retries within 30 seconds.
 	later := func(g Gomega) string {
 		now.Jump(now.Now().Add(30 * time.Second))
 		return message(before, v1alpha1.MachineReadyCondition)(g)
@@ -101,7 +103,8 @@ var _ = It("A running manager follows a provider upgrade that removes an API ver
 	expectations.Edit(ctx, env.Client, crd, func(crd *apiextensionsv1.CustomResourceDefinition) { crd.Labels = contract })
 	Eventually(func(g Gomega) *clusterv1.Machine { later(g); return machine(before)(g) }).Should(HaveField("Spec.InfrastructureRef.Kind", "RackMachine"))
 
-	// Where a version ends while Cluster API begins to watch it, that waits for a minute.
+	// Wait until Cluster API has reconciled the RackMachine. If the version were removed while Cluster API starts its
+	// watch, Cluster API would block for a minute.
 	rackMachine := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: group + "/v1alpha1", Kind: "RackMachine"}}
 	Eventually(func(g Gomega) []string {
 		g.Expect(env.Client.Get(ctx, client.ObjectKeyFromObject(before), rackMachine)).To(Succeed())
@@ -113,7 +116,7 @@ var _ = It("A running manager follows a provider upgrade that removes an API ver
 	expectations.Edit(ctx, env.Client, crd, func(crd *apiextensionsv1.CustomResourceDefinition) {
 		crd.Labels, crd.Spec.Versions = after.Labels, after.Spec.Versions
 	})
-	// What was made before its next step failed has to be found again.
+	// The bootstrap template is missing at first, so the creation must also survive a retry in the new API version.
 	template := &hostbootstrapv1.HostConfigTemplate{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "upgrade"}}
 	sm := create("upgrade-after", rack("v1beta1"), func(sm *v1alpha1.ScheduledMachine) {
 		sm.Spec.BootstrapSpec, sm.Spec.BootstrapRef = nil, &v1alpha1.TemplateReference{APIGroup: bootstrapGroup, Kind: "HostConfigTemplate", Name: template.Name}
@@ -125,7 +128,8 @@ var _ = It("A running manager follows a provider upgrade that removes an API ver
 		Eventually(expectations.Get(ctx, env.Client, sm)).Should(HaveField("Status.InfrastructureRef.APIVersion", group+"/v1beta1"))
 		edit(sm, killed(true))
 		expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseTerminated)
-		// Cluster API watches each kind in the version that it saw first, and hears nothing of this one any more.
+		// Cluster API keeps watching the removed version, so it gets no more events for RackMachines. Edit the Machine to
+		// trigger its reconcile.
 		Eventually(func(g Gomega) []string {
 			err := environment.Edit(ctx, env.Client, &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name}},
 				func(m *clusterv1.Machine) {

@@ -48,8 +48,9 @@ func installKind(group, kind string) {
 	Expect(crds.Install(ctx, env.Management.Config(), crd)).To(Succeed())
 }
 
-// These specs make the writes of k0smotron's internal/controller/infrastructure/remote_machine_controller.go. It
-// holds a finalizer until it has cleaned up the host, and copies the address and key of a pooled host to the spec.
+// These specs imitate the writes of k0smotron's internal/controller/infrastructure/remote_machine_controller.go. That
+// controller holds a finalizer until it has cleaned up the host, and copies the address and key of a pooled host to the
+// spec.
 var _ = Describe("A ScheduledMachine with a RemoteMachine", Ordered, ContinueOnFailure, func() {
 	const machineReady = v1alpha1.MachineReadyCondition
 	group := infrav1.GroupVersion.Group

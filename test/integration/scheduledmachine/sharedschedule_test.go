@@ -89,7 +89,7 @@ var _ = Describe("A SharedSchedule", func() {
 
 		Eventually(users(office)).Should(HaveValue(BeEquivalentTo(len(all))))
 
-		By("its window moves")
+		By("moving its window")
 		edited := time.Now()
 		expectations.Edit(ctx, env.Client, office, func(s *v1alpha1.SharedSchedule) {
 			s.Spec.Windows = environment.Window(later, minutes(later, 10)).Windows
@@ -147,7 +147,7 @@ var _ = Describe("A SharedSchedule", func() {
 		Expect(sm.Status.Phase).To(Equal(v1alpha1.PhaseActive))
 		Expect(expectations.Get(ctx, env.Client, office)(Default).Status.Active).To(HaveValue(BeTrue()))
 
-		By("the window is closed by an edit, long after it opened")
+		By("closing the window with an edit, long after it opened")
 		edited := now.Now()
 		expectations.Edit(ctx, env.Client, office, func(s *v1alpha1.SharedSchedule) { s.Spec = environment.NeverOpen() })
 		waitForPhase(sm, v1alpha1.PhaseShuttingDown)

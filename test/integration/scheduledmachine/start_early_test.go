@@ -45,7 +45,7 @@ var _ = Describe("A Machine that starts early", func() {
 		Expect(sm.Status.LastStarts).To(BeEmpty(), "recording the start now would end the early start")
 		uid := machine(sm)(Default).UID
 
-		By("the window opens")
+		By("opening the window")
 		now.Jump(opens)
 		Eventually(condition(sm, v1alpha1.ScheduleActiveCondition)).Should(Equal("True/InWindow"))
 		Eventually(expectations.Get(ctx, env.Client, sm)).Should(HaveField("Status.LastStarts", HaveLen(1)))

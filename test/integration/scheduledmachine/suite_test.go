@@ -47,15 +47,15 @@ var (
 	workload *environment.Workload
 	now      = &environment.Clock{}
 	ctx      context.Context
-	// restart ends the manager, lets things happen while there is none, and starts another.
+	// restart stops the manager, runs the given functions while it is down, and starts a new manager.
 	restart func(meanwhile ...func())
 )
 
 func TestScheduledMachine(t *testing.T) { expectations.Run(t, "ScheduledMachine lifecycle") }
 
 var _ = BeforeSuite(func() {
-	// Garbage collection by owner references is part of a Cluster's deletion.
-	// Specs other than the main paths change CRDs, which would pause the garbage collector of a shared cluster.
+	// Deleting a Cluster needs the garbage collector, which runs in the controller manager. Specs other than the main
+	// paths change CRDs, which would pause the garbage collector of a shared cluster.
 	ctx, env = expectations.Start(environment.Options{Shared: expectations.OnlyMainPaths(), ControllerManager: true, CoreUnlimited: true})
 	var err error
 	workload, err = env.AddWorkload(ctx, cluster, controlplane.Options{})
@@ -86,7 +86,7 @@ func enabled(yes bool) change {
 	return func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule.Enabled = ptr.To(yes) }
 }
 
-// paused keeps the manager from a ScheduledMachine, as where a Cluster is backed up and restored.
+// paused sets or removes Cluster API's paused annotation.
 func paused(yes bool) change {
 	return func(sm *v1alpha1.ScheduledMachine) {
 		delete(sm.Annotations, clusterv1.PausedAnnotation)
@@ -96,8 +96,7 @@ func paused(yes bool) change {
 	}
 }
 
-// hook keeps a Machine that has a Node from going until release: Cluster API waits
-// for it before it drains.
+// hook is a pre-drain hook. It blocks the deletion of a Machine that has a Node until release removes it.
 const hook = clusterv1.PreDrainDeleteHookAnnotationPrefix + "/test"
 
 func withPreDrainHook(sm *v1alpha1.ScheduledMachine) {
@@ -117,7 +116,7 @@ func create(name string, changes ...change) *v1alpha1.ScheduledMachine {
 	return expectations.Create(ctx, env.Client, sm)
 }
 
-// createReady is create, waiting until all is as it should be in the window.
+// createReady creates a ScheduledMachine and waits until its Ready condition is True with the reason Ready.
 func createReady(name string, changes ...change) *v1alpha1.ScheduledMachine {
 	GinkgoHelper()
 	sm := create(name, changes...)
@@ -151,19 +150,20 @@ func existingKinds(sm *v1alpha1.ScheduledMachine) func(Gomega) []string {
 	return expectations.ChildKinds(ctx, env.Client, sm)
 }
 
-// expectNoMoreWrites waits until nothing is written any more to a ScheduledMachine.
+// expectNoMoreWrites waits until a reconcile no longer changes the ScheduledMachine.
 func expectNoMoreWrites(sm *v1alpha1.ScheduledMachine) {
 	GinkgoHelper()
 	Eventually(expectations.UnchangedByReconcile(ctx, env.Client, sm)).Should(BeTrue())
 }
 
-// object is a pointer to a T, as the API's types are.
+// object constrains a type parameter to a *T that implements client.Object.
 type object[T any] interface {
 	*T
 	client.Object
 }
 
-// named is an object that bears a ScheduledMachine's name, as all do that are made for it.
+// named returns an empty T with the namespace and name of the ScheduledMachine. Its Machine and its bootstrap and
+// infrastructure objects all have that name.
 func named[T any, O object[T]](sm *v1alpha1.ScheduledMachine) O {
 	o := O(new(T))
 	o.SetNamespace(sm.Namespace)
@@ -183,7 +183,7 @@ func config(sm *v1alpha1.ScheduledMachine) func(Gomega) *hostbootstrapv1.HostCon
 	return expectations.Get(ctx, env.Client, named[hostbootstrapv1.HostConfig](sm))
 }
 
-// owners writes owner references as Kind/name, the controller with a star.
+// owners formats the owner references as "Kind/name", with a trailing "*" for the controller.
 func owners(o client.Object) []string {
 	texts := []string{}
 	for _, r := range o.GetOwnerReferences() {
@@ -196,7 +196,8 @@ func owners(o client.Object) []string {
 	return texts
 }
 
-// writes are those of this provider's manager to what a resource has of a ScheduledMachine's name.
+// writes returns the audit events for the manager's writes to the object of a resource that has the ScheduledMachine's
+// name. If a verb is given, it returns only the writes with that verb.
 func writes(sm *v1alpha1.ScheduledMachine, resource string, verbs ...string) []controlplane.AuditEvent {
 	GinkgoHelper()
 	return expectations.Writes(env.Management, func(e controlplane.AuditEvent) bool {

@@ -34,13 +34,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/versions"
 )
 
-// collected waits for Kubernetes' garbage collector, which rests for half a minute each time that a kind
-// comes or goes, as beside other specs.
+// collected is Eventually with slower polling, for results that depend on the garbage collector. The garbage collector
+// pauses for up to 30 seconds whenever another spec adds or removes a CRD.
 func collected(actual any) AsyncAssertion {
 	return EventuallyWithOffset(1, actual).WithPolling(500 * time.Millisecond)
 }
 
-// windows is a schedule of daily windows, each a pair of full minutes, in UTC.
+// windows sets a schedule of daily windows in UTC. Each pair of times is the start and end of one window, at whole
+// minutes.
 func windows(edges ...time.Time) change {
 	var s v1alpha1.Schedule
 	for i := 0; i+1 < len(edges); i += 2 {
@@ -49,10 +50,10 @@ func windows(edges ...time.Time) change {
 	return schedule(s)
 }
 
-// minutes is the n-th full minute after one.
+// minutes returns the time n minutes after from.
 func minutes(from time.Time, n int) time.Time { return from.Add(time.Duration(n) * time.Minute) }
 
-// expectOnce holds where a request was made once since it was due by the clock of schedules.
+// expectOnce checks that the manager has sent a request exactly once since due, which is a time on the test clock.
 func expectOnce(sm *v1alpha1.ScheduledMachine, verb, resource string, due time.Time) {
 	GinkgoHelper()
 	var at []time.Time
@@ -85,7 +86,8 @@ func expectTransitions(sm *v1alpha1.ScheduledMachine, activation, cleanup time.T
 	Expect(sm.Status).To(And(HaveField("NextActivation", at(activation)), HaveField("NextCleanup", at(cleanup)), HaveField("NextChange", at(next))))
 }
 
-// phases records those of a ScheduledMachine from now on.
+// phases starts recording the phases of a ScheduledMachine. The returned function stops recording and returns them
+// without consecutive duplicates.
 func phases(sm *v1alpha1.ScheduledMachine) func() []v1alpha1.Phase {
 	GinkgoHelper()
 	seen := make(chan v1alpha1.Phase, 1000)
@@ -116,7 +118,7 @@ var _ = Describe("Schedule transitions", func() {
 		expectTransitions(sm, first, end)
 		Expect(existingKinds(sm)(Default)).To(BeEmpty())
 
-		By("the window opens")
+		By("opening the window")
 		now.Jump(first)
 		waitForPhase(sm, v1alpha1.PhaseActive)
 		expectOnce(sm, "create", "machines", first)
@@ -140,7 +142,7 @@ var _ = Describe("Schedule transitions", func() {
 		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name}}
 		collected(expectations.Gone(ctx, env.Client, secret)).Should(BeTrue(), "or for the Secret")
 
-		By("the next window opens")
+		By("opening the next window")
 		now.Jump(second)
 		waitForPhase(sm, v1alpha1.PhaseActive)
 		expectOnce(sm, "create", "machines", second)
@@ -183,13 +185,13 @@ var _ = Describe("Schedule transitions", func() {
 		why := message(sm, v1alpha1.MachineReadyCondition)(Default)
 		Expect(why).To(HavePrefix("spec.bootstrapRef: HostConfigTemplate none in namespace " + environment.Namespace + " does not exist; create the template or refer to a different one"))
 		Eventually(events(sm, v1alpha1.TemplateNotFoundReason)).Should(ConsistOf(why))
-		// The first retry comes after 50 ms, each later one after twice as long: the tenth is later than anybody waits here.
+		// The backoff starts at 50 ms and doubles, so after nine failures the next retry comes later than this spec waits.
 		Eventually(func(g Gomega) float64 {
 			now.Jump(now.Now().Add(time.Second))
 			return failures(g)
 		}).Should(BeNumerically(">=", before+9))
 		now.Jump(end.Add(-3 * time.Second))
-		// A reconcile that overlapped the jump has set its timer from the earlier time, so cause another one.
+		// A reconcile that ran during the jump has set its timer from the old time, so trigger another reconcile.
 		atJump := failures(Default)
 		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { sm.Annotations = map[string]string{"example.com/jumped": "true"} })
 		Eventually(failures).Should(BeNumerically(">", atJump), "the next retry is due after the transition")

@@ -113,7 +113,7 @@ func TestRunKeepsFinalizerWhileObjectsExist(t *testing.T) {
 	}
 }
 
-// A Machine that has changed since the attempt could have a Node that the attempt did not find.
+// If the Machine has changed since the drain was attempted, it could have a Node that the drain did not find.
 func TestAttemptKeepsADrainOnlyIfTheConfirmedMachineIsUnchanged(t *testing.T) {
 	for name, hasChanged := range map[string]bool{"the Machine is unchanged": false, "the Machine has changed": true} {
 		t.Run(name, func(t *testing.T) {

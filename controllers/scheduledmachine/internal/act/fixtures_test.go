@@ -31,7 +31,7 @@ import (
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
 )
 
-// newActor returns an Actor at noon with an empty memory. It does not store failures.
+// newActor returns an Actor with no in-memory state and a clock set to noon. It does not store failures.
 func newActor(cached client.Client, live client.Reader) *Actor {
 	return &Actor{
 		Observer: &observe.Observer{Objects: providers.Client{Client: cached, APIReader: live}},

@@ -82,7 +82,7 @@ func TestLatenessCoversTheStartAndTheEndOfAGracePeriod(t *testing.T) {
 	}
 }
 
-// secondsLate returns the sum of all delays that were observed for an edge.
+// secondsLate returns the sum of the lateness histogram for one value of the edge label.
 func secondsLate(g Gomega, edge string) float64 {
 	metric := &dto.Metric{}
 	g.Expect(lateness.Seconds.WithLabelValues(edge).(prometheus.Metric).Write(metric)).To(Succeed())

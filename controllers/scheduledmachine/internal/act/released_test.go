@@ -52,7 +52,8 @@ func TestGracePeriodStartedByAReleaseContinues(t *testing.T) {
 	}
 }
 
-// Once the status no longer reports the shutdown, the annotation is taken for one from Git and is never removed.
+// The annotation must be removed first. Once the status no longer reports the shutdown, the manager assumes that the
+// annotation came from Git, and never removes it.
 func TestStatusWaitsForRemovalOfLegacyShutdown(t *testing.T) {
 	g, o := NewWithT(t), NewSnapshot(schedule.Off)
 	o.ScheduledMachine.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: Noon.Format(time.RFC3339)}

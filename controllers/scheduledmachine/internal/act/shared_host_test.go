@@ -139,7 +139,8 @@ func TestCreateNamesTheHolderOnlyInItsNamespace(t *testing.T) {
 	}
 }
 
-// startOrWait takes all steps toward a new Machine, and returns why the ScheduledMachine waits, or "".
+// startOrWait runs all steps that create a Machine. It returns why the ScheduledMachine must wait, or "" if it need
+// not.
 func startOrWait(t *testing.T, a *Actor, o state.Snapshot) (_ string, err error) {
 	var done decide.Attempts
 	for err == nil && decide.Next(o, done).Action == decide.Create {

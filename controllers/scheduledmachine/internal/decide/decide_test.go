@@ -55,7 +55,8 @@ func foreground(o *state.Snapshot) { o.Cluster.Finalizers = []string{metav1.Fina
 
 func withReadError(o *state.Snapshot) { o.ReadErr = errors.New("no answer") }
 
-// withRestoredHost adds the objects of a Machine that had a host, and that a backup omitted.
+// withRestoredHost adds the bootstrap and infrastructure objects of a provisioned host, but no Machine. That is the
+// state after restoring a backup that omitted the Machine.
 func withRestoredHost(o *state.Snapshot) {
 	WithChildren(o)
 	o.Host.Restored = &state.RestoredHost{Unstructured: o.Children.Infrastructure, ProviderID: "host://1"}

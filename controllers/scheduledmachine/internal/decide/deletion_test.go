@@ -34,7 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// The message contains the stage, its start and its timeout. After the timeout, the Machine is annotated
+// The message names the deletion stage, its start and its timeout. After the timeout, the manager annotates the Machine
 // so that Cluster API reconciles it even while backing off.
 func TestNextReportsDeletionStage(t *testing.T) {
 	const draining, detaching = clusterv1.MachineDeletingDrainingNodeReason, clusterv1.MachineDeletingWaitingForVolumeDetachReason

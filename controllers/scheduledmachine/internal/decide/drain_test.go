@@ -42,17 +42,17 @@ func TestDrainFirst(t *testing.T) {
 		attempt *drain.Report
 		want    Action
 	}{
-		"evicts once more after both timeouts":           {[]Change{expired}, nil, Drain},
-		"waits for the connection after both timeouts":   {[]Change{expired}, &drain.Report{Postponed: true}, None},
-		"waits for a blocked Pod":                        {[]Change{started}, blocked, None},
-		"gives up on that Pod after the drain timeout":   {[]Change{overdue}, blocked, DeleteMachine},
-		"gives up on that Pod when the others have gone": {[]Change{ended}, blocked, DeleteMachine},
-		"waits for an unreachable cluster":               {[]Change{ended}, unreachable, None},
-		"gives up on that cluster after both timeouts":   {[]Change{expired}, unreachable, DeleteMachine},
-		"waits for a stopping Pod":                       {[]Change{ended}, stopping, None},
-		"gives up on that Pod after both timeouts":       {[]Change{expired}, stopping, DeleteMachine},
-		"starts again if the clock was set back":         {[]Change{DrainedByManager(shutdown.Drain{Started: Noon.Add(time.Hour)})}, nil, StartDrain},
-		"leaves the Node of a paused Machine alone":      {[]Change{started, Annotated("", clusterv1.PausedAnnotation)}, nil, None},
+		"evicts once more after both timeouts":                   {[]Change{expired}, nil, Drain},
+		"waits for the connection after both timeouts":           {[]Change{expired}, &drain.Report{Postponed: true}, None},
+		"waits for a blocked Pod":                                {[]Change{started}, blocked, None},
+		"gives up on a blocked Pod after the drain timeout":      {[]Change{overdue}, blocked, DeleteMachine},
+		"gives up on a blocked Pod once the others are gone":     {[]Change{ended}, blocked, DeleteMachine},
+		"waits for an unreachable cluster":                       {[]Change{ended}, unreachable, None},
+		"gives up on an unreachable cluster after both timeouts": {[]Change{expired}, unreachable, DeleteMachine},
+		"waits for a stopping Pod":                               {[]Change{ended}, stopping, None},
+		"gives up on a stopping Pod after both timeouts":         {[]Change{expired}, stopping, DeleteMachine},
+		"starts again if the clock was set back":                 {[]Change{DrainedByManager(shutdown.Drain{Started: Noon.Add(time.Hour)})}, nil, StartDrain},
+		"leaves the Node of a paused Machine alone":              {[]Change{started, Annotated("", clusterv1.PausedAnnotation)}, nil, None},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := NewSnapshot(schedule.Gone, append([]Change{Running, Joined}, row.changes...)...)
@@ -61,7 +61,8 @@ func TestDrainFirst(t *testing.T) {
 	}
 }
 
-// After a rollback, the manager evicts no Pod once the end is stored, and waits for volumes from that time.
+// The end must not be stored too early. After a rollback, the earlier release evicts no more Pods once the end is
+// stored, and counts the volume timeout from that time.
 func TestDrainAfterAttemptHasAnEndOnlyIfThePodsAreGoneOrOutOfTime(t *testing.T) {
 	recent := Noon.Add(-time.Minute)
 	old := Noon.Add(-time.Hour)

@@ -53,7 +53,7 @@ func TestObjectsCreatedByAReleaseAreStillRecognized(t *testing.T) {
 	g.Expect(hashes).To(Equal(map[string]string{"Machine": "", "HostMachine": children.Infrastructure.Hash.String(), "HostConfig": children.Bootstrap.Hash.String()}), impact)
 }
 
-// An upgrade would replace an outdated Machine that has no host yet.
+// If the Machine counted as outdated and had no host yet, an upgrade would replace it.
 func TestMachineCreatedByAReleaseIsNotOutdated(t *testing.T) {
 	g := NewWithT(t)
 	read := func(name string, into any) {

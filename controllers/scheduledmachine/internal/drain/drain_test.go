@@ -43,12 +43,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/workloadtest"
 )
 
-// fixture has one fake client for both clusters. Its evictions change no Pod.
+// fixture uses one fake client for the management and the workload cluster. Evictions are recorded, but delete no Pod.
 type fixture struct {
 	cluster *clusterv1.Cluster
 	machine *clusterv1.Machine
 	node    *corev1.Node
-	// listErr can reject a list.
+	// listErr, if set, returns the error for a List call, or nil to allow the call.
 	listErr func(client.ObjectList) error
 
 	// evicted maps the name of a Pod to the grace period of its eviction.
@@ -246,7 +246,7 @@ func TestDrainKeepsTheSharedReadsOfTwoClustersApart(t *testing.T) {
 	}
 }
 
-func TestDrainLeavesOutWhatTheMachineIsExcludedFrom(t *testing.T) {
+func TestDrainSkipsPodsOrVolumesOnRequest(t *testing.T) {
 	g := NewWithT(t)
 	f := newFixture()
 	d := f.drainer(pod("web"), attachedTo("pc-1"))

@@ -96,7 +96,8 @@ func TestFindLeftoverNamesObjectsOfThePreviousMachine(t *testing.T) {
 	})
 }
 
-// The manager may not read such a kind, and the error would block the deletion of the ScheduledMachine.
+// The manager has no permission to read a kind such as AWSCluster, and that error would block the deletion of the
+// ScheduledMachine.
 func TestChildKindsOmitsTheKindOfACluster(t *testing.T) {
 	s := NewSnapshot(schedule.Gone, func(o *state.Snapshot) { o.ScheduledMachine.Spec.InfrastructureRef.Kind = "AWSClusterTemplate" })
 	NewWithT(t).Expect(childKinds(s)).To(ConsistOf(HaveField("Kind", "KubeadmConfig")))

@@ -22,7 +22,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 )
 
-// newObserver returns an Observer with an empty memory.
+// newObserver returns an Observer with no in-memory state.
 func newObserver(cached client.Client, live client.Reader) *Observer {
 	return &Observer{Objects: providers.Client{Client: cached, APIReader: live}}
 }

@@ -38,7 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-// If the error varied, each status write would trigger an immediate retry.
+// If the error message varied, each reconcile would write status and so trigger an immediate retry.
 func TestAllReturnsStableError(t *testing.T) {
 	g := NewWithT(t)
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker"}}

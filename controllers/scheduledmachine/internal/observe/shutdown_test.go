@@ -37,7 +37,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/workloadtest"
 )
 
-// waitingForVolumes adds a Machine whose drain has timed out at noon, and whose wait for volumes has the given state.
+// waitingForVolumes adds a terminating Machine whose drain timed out at noon. stage is the reason of its Deleting
+// condition, and detached is the status of its VolumeDetachSucceeded condition.
 func waitingForVolumes(stage string, detached corev1.ConditionStatus) Change {
 	return func(o *state.Snapshot) {
 		AtDeletionStage(stage)(o)
@@ -58,11 +59,11 @@ func TestShutdownIsJudgedOnceWhenTheHostIsReleased(t *testing.T) {
 		nodeReady corev1.ConditionStatus
 		want      string
 	}{
-		"a volume still keeps the host":          {waits, 10 * time.Minute, corev1.PodRunning, corev1.ConditionTrue, ""},
-		"the job has finished in that time":      {detached, 10 * time.Minute, corev1.PodSucceeded, corev1.ConditionTrue, ""},
-		"the job is still running":               {detached, 10 * time.Minute, corev1.PodRunning, corev1.ConditionTrue, v1alpha1.DrainTimedOutReason},
-		"the job may have stopped with its host": {detached, 10 * time.Minute, corev1.PodSucceeded, corev1.ConditionFalse, v1alpha1.DrainTimedOutReason},
-		"the volume is still attached":           {attached, 30 * time.Minute, corev1.PodSucceeded, corev1.ConditionTrue, v1alpha1.VolumeDetachTimedOutReason},
+		"a volume still delays the host's deletion": {waits, 10 * time.Minute, corev1.PodRunning, corev1.ConditionTrue, ""},
+		"the job finished during the volume wait":   {detached, 10 * time.Minute, corev1.PodSucceeded, corev1.ConditionTrue, ""},
+		"the job is still running":                  {detached, 10 * time.Minute, corev1.PodRunning, corev1.ConditionTrue, v1alpha1.DrainTimedOutReason},
+		"the job may have stopped with its host":    {detached, 10 * time.Minute, corev1.PodSucceeded, corev1.ConditionFalse, v1alpha1.DrainTimedOutReason},
+		"the volume is still attached":              {attached, 30 * time.Minute, corev1.PodSucceeded, corev1.ConditionTrue, v1alpha1.VolumeDetachTimedOutReason},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

@@ -43,7 +43,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// The errors imitate those of the API server. The lifecycle suite checks them against a real one.
+// The errors imitate those of the API server. test/integration/scheduledmachine checks them against a real one.
 func TestObjectsValidCondition(t *testing.T) {
 	hosts := schema.GroupResource{Group: "infrastructure.cluster.x-k8s.io", Resource: "hostmachines"}
 	host := schema.GroupKind{Group: hosts.Group, Kind: "HostMachine"}
@@ -142,7 +142,7 @@ func TestDryRunBacksOffOnlyKindsThatTimeOut(t *testing.T) {
 // would trigger another reconcile.
 func TestPreflightKeepsResultWhileCacheLags(t *testing.T) {
 	r := &Checker{}
-	r.running.Store(maxConcurrentPreflights) // Others are asked of.
+	r.running.Store(maxConcurrentPreflights) // All slots are taken, so no new check can start.
 	kept := func(change func(*v1alpha1.ScheduledMachine)) bool {
 		s := newSubject()
 		r.record(newSubject(checked(errors.New("rejected"))), nil).realTime = time.Time{}
@@ -194,9 +194,9 @@ func TestTemplateWarnings(t *testing.T) {
 	}
 	c := providers.Source{Role: providers.Infrastructure, Template: &v1alpha1.TemplateReference{}}
 	for _, row := range []struct {
-		what     string
-		template *unstructured.Unstructured
-		says     string // in True/TemplateWillGo; empty: True/Accepted
+		what        string
+		template    *unstructured.Unstructured
+		wantMessage string // wantMessage is part of the expected TemplateWillGo warning, or empty if none is expected.
 	}{
 		{"none", nil, ""},
 		{"a user's template", template("DockerMachineTemplate", nil, nil), ""},
@@ -208,8 +208,8 @@ func TestTemplateWarnings(t *testing.T) {
 		t.Run(row.what, func(t *testing.T) {
 			g, is := NewWithT(t), objectsValidCondition(templateWarnings(c, row.template))
 			g.Expect(string(is.Status)).To(Equal("True"))
-			g.Expect(is.Message).To(ContainSubstring(row.says))
-			g.Expect(is.Reason == v1alpha1.TemplateWillGoReason).To(Equal(row.says != ""))
+			g.Expect(is.Message).To(ContainSubstring(row.wantMessage))
+			g.Expect(is.Reason == v1alpha1.TemplateWillGoReason).To(Equal(row.wantMessage != ""))
 		})
 	}
 }

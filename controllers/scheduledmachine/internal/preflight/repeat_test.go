@@ -36,7 +36,7 @@ func TestPollsNoticeEachChangeInTimeWithFewReconciles(t *testing.T) {
 		lastHour := s.NextWindow.Add(-time.Hour)
 		var polls []time.Time
 		for s.Now.Before(s.NextWindow) {
-			// In the worst case, the change follows the oldest read that this poll accepts.
+			// In the worst case, the object changes just after the oldest cached read that this poll still accepts.
 			changed := s.Now.Add(time.Nanosecond - s.ForStatus().Objects.Freshness.MaxAge)
 			deadline := changed.Add(10 * time.Minute)
 			if changed.Before(lastHour) {

@@ -108,7 +108,8 @@ func TestMachineVersionFollowsTheControlPlaneUnlessTheBootstrapSpecHasItsOwn(t *
 	}
 }
 
-// freeNames is a Builder for a management cluster without provider CRDs, in which no object is built.
+// freeNames is a Builder that reports no name conflicts. It stands for a management cluster without provider CRDs, so
+// its other methods are never called.
 type freeNames struct{ Builder }
 
 func (freeNames) CheckNames(context.Context) []error { return nil }
@@ -158,13 +159,13 @@ func TestVersionProblem(t *testing.T) {
 	}
 }
 
-func TestControlPlaneCacheKeepsOnlyAStateAtRestForTheStatus(t *testing.T) {
+func TestControlPlaneCacheReusesOnlyAStableStateForTheStatus(t *testing.T) {
 	for name, row := range map[string]struct {
 		state controlPlaneState
 		err   error
 		reads int
 	}{
-		"at rest":        {controlPlaneState{version: "v1.36.3", target: "v1.36.3"}, nil, 1},
+		"stable":         {controlPlaneState{version: "v1.36.3", target: "v1.36.3"}, nil, 1},
 		"being upgraded": {controlPlaneState{version: "v1.36.3", target: "v1.37.0"}, nil, 2},
 		"unreadable":     {controlPlaneState{}, context.DeadlineExceeded, 2},
 	} {

@@ -37,8 +37,8 @@ import (
 func TestCreateOmitsRejectedEmptySpec(t *testing.T) {
 	spec := field.NewPath("spec")
 	for name, row := range map[string]struct {
-		refused *field.Error // of an object that has a spec
-		made    bool
+		rejection *field.Error // rejection is the API server's error for an object that has a spec.
+		created   bool
 	}{
 		"the kind rejects an empty spec": {field.Invalid(spec, map[string]any{}, "spec in body should have at least 1 properties"), true},
 		"the kind requires a field":      {field.Required(spec.Child("backend"), ""), false},
@@ -51,13 +51,13 @@ func TestCreateOmitsRejectedEmptySpec(t *testing.T) {
 			c := fake.NewClientBuilder().WithInterceptorFuncs(interceptor.Funcs{
 				Create: func(_ context.Context, _ client.WithWatch, o client.Object, _ ...client.CreateOption) error {
 					if _, has := o.(*unstructured.Unstructured).Object["spec"]; has {
-						return apierrors.NewInvalid(o.GetObjectKind().GroupVersionKind().GroupKind(), o.GetName(), field.ErrorList{row.refused})
+						return apierrors.NewInvalid(o.GetObjectKind().GroupVersionKind().GroupKind(), o.GetName(), field.ErrorList{row.rejection})
 					}
 					return nil
 				},
 			}).Build()
 			err = (Client{Client: c}).Create(t.Context(), obj)
-			g.Expect(err == nil).To(Equal(row.made), "%v", err)
+			g.Expect(err == nil).To(Equal(row.created), "%v", err)
 		})
 	}
 }

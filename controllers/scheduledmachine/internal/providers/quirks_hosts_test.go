@@ -74,7 +74,7 @@ func TestHostWarnings(t *testing.T) {
 	}
 }
 
-// hostPool has one PooledRemoteMachine.
+// hostPool is a Reader that lists one PooledRemoteMachine.
 type hostPool struct {
 	client.Reader
 	reservedFor string

@@ -45,8 +45,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/workloadtest"
 )
 
-// desk is a ScheduledMachine whose Node requests a reclaim. Its Machine runs on 192.0.2.10, and its spec has since
-// been changed to 192.0.2.11.
+// desk is a fixture with a ScheduledMachine whose Node requests a reclaim. Its Machine runs on 192.0.2.10, and the
+// address in its spec has since been changed to 192.0.2.11.
 type desk struct {
 	*Reconciler
 	t              *testing.T

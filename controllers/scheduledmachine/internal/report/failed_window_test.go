@@ -131,7 +131,7 @@ func TestFailedWindowHasTheDateOfAReclaimFromTheEndOfTheWindowUntilTheResume(t *
 	w.override.Spec.State = v1alpha1.OverrideReclaimed
 	w.override.CreationTimestamp = metav1.NewTime(Noon.Add(-24 * time.Hour)) // The reclaim reuses the override of a manual start.
 	w.reconcile()
-	for i := range w.sm.Status.Conditions { // Conditions get the real time.
+	for i := range w.sm.Status.Conditions { // conditions.Set uses the real clock, not the simulated one.
 		w.sm.Status.Conditions[i].LastTransitionTime = metav1.NewTime(w.now)
 	}
 	g.Expect(w.runUntil(g, 115*time.Minute)).To(BeEmpty())

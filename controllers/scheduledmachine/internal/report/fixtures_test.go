@@ -22,8 +22,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 )
 
-// builderFor returns a builder for a snapshot whose reconcile has ended with the given step and error. The preflight
-// check confirms the stored condition.
+// builderFor returns a status builder for a reconcile that ended with the given step and error. The ObjectsValid
+// condition keeps its stored value.
 func builderFor(s state.Snapshot, last decide.Step, err error) *builder {
 	return newBuilder(Input{Snapshot: s, Result: decide.Result{Step: last, Err: err}, Findings: state.Findings{ObjectsValid: preflight.Current(s.ScheduledMachine)}})
 }

@@ -46,7 +46,7 @@ func TestReadyAndKstatus(t *testing.T) {
 	const starts, drains = 20 * time.Minute, 35 * time.Minute
 	realNow := time.Now()
 	ago := func(d time.Duration) metav1.Time { return metav1.NewTime(realNow.Add(-d)) }
-	wrong := func(is metav1.ConditionStatus, reason string, since time.Duration) func(*Input) {
+	withProblem := func(is metav1.ConditionStatus, reason string, since time.Duration) func(*Input) {
 		return func(s *Input) {
 			conditions.Set(s.ScheduledMachine, metav1.Condition{Type: v1alpha1.StalledCondition, Status: is, Reason: reason, LastTransitionTime: ago(since)})
 			s.Result.Step.Problem = status.NewProblem(reason, "because")
@@ -57,7 +57,7 @@ func TestReadyAndKstatus(t *testing.T) {
 			conditions.Set(s.ScheduledMachine, newCondition(v1alpha1.NodeTaintedCondition, is, reason, ""))
 		}
 	}
-	made := func(age time.Duration, is metav1.ConditionStatus) func(*Input) {
+	withMachine := func(age time.Duration, is metav1.ConditionStatus) func(*Input) {
 		return func(s *Input) {
 			s.Machine = &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: ago(age)}}
 			s.Machine.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineReadyCondition, Status: is, Reason: "NotReady", Message: "* NodeHealthy: no Node yet"}}
@@ -73,49 +73,49 @@ func TestReadyAndKstatus(t *testing.T) {
 	deleting := func(since time.Duration) func(*Input) {
 		return func(s *Input) {
 			closed(s)
-			made(time.Hour, metav1.ConditionTrue)(s)
+			withMachine(time.Hour, metav1.ConditionTrue)(s)
 			s.Machine.Status.NodeRef.Name = "worker"
 			s.Machine.DeletionTimestamp = ptr.To(ago(since))
 			s.Result.Step = decide.WaitFor(v1alpha1.MachineDeletingReason, "Waiting for Cluster API")
 		}
 	}
 	for _, row := range []struct {
-		what  string
-		is    []func(*Input)
-		ready string
-		tools kstatus.Status
-		turns time.Duration // turns is the time after which the status changes without an event, or zero.
+		what         string
+		is           []func(*Input)
+		ready        string
+		tools        kstatus.Status
+		changesAfter time.Duration // changesAfter is the time after which the status changes without an event, or zero.
 	}{
 		{"the Machine is about to be created", nil, "True/Starting", kstatus.CurrentStatus, starts},
-		{"its Machine starts", []func(*Input){made(0, metav1.ConditionFalse)}, "True/Starting", kstatus.CurrentStatus, starts},
-		{"its Node waits for taints", []func(*Input){made(time.Minute, metav1.ConditionTrue), tainted("False", v1alpha1.NodeNotReadyReason)}, "True/Starting", kstatus.CurrentStatus, starts - time.Minute},
-		{"its Machine does not come up", []func(*Input){made(starts, metav1.ConditionFalse)}, "False/NodeMissing", kstatus.FailedStatus, 0},
-		{"the provider reports a terminal failure", []func(*Input){made(0, metav1.ConditionFalse), func(s *Input) {
+		{"its Machine starts", []func(*Input){withMachine(0, metav1.ConditionFalse)}, "True/Starting", kstatus.CurrentStatus, starts},
+		{"its Node waits for taints", []func(*Input){withMachine(time.Minute, metav1.ConditionTrue), tainted("False", v1alpha1.NodeNotReadyReason)}, "True/Starting", kstatus.CurrentStatus, starts - time.Minute},
+		{"its Machine does not come up", []func(*Input){withMachine(starts, metav1.ConditionFalse)}, "False/NodeMissing", kstatus.FailedStatus, 0},
+		{"the provider reports a terminal failure", []func(*Input){withMachine(0, metav1.ConditionFalse), func(s *Input) {
 			s.Machine.Status.Deprecated = &clusterv1.MachineDeprecatedStatus{V1Beta1: &clusterv1.MachineV1Beta1DeprecatedStatus{FailureMessage: ptr.To("no such flavor")}}
 		}}, "False/NotReady", kstatus.InProgressStatus, starts},
-		{"the Machine is Ready and its Node is tainted", []func(*Input){made(time.Hour, metav1.ConditionTrue), tainted("True", v1alpha1.TaintsAppliedReason)}, "True/Ready", kstatus.CurrentStatus, 0},
-		{"NodeTainted describes the previous generation", []func(*Input){made(time.Hour, "True"), tainted("True", v1alpha1.TaintsAppliedReason), editSpec},
+		{"the Machine is Ready and its Node is tainted", []func(*Input){withMachine(time.Hour, metav1.ConditionTrue), tainted("True", v1alpha1.TaintsAppliedReason)}, "True/Ready", kstatus.CurrentStatus, 0},
+		{"NodeTainted describes the previous generation", []func(*Input){withMachine(time.Hour, "True"), tainted("True", v1alpha1.TaintsAppliedReason), editSpec},
 			"Unknown/TaintsNotObserved", kstatus.InProgressStatus, 0},
-		{"NodeTainted is stale on a new Machine", []func(*Input){made(0, "True"), tainted("True", v1alpha1.TaintsAppliedReason), editSpec},
+		{"NodeTainted is stale on a new Machine", []func(*Input){withMachine(0, "True"), tainted("True", v1alpha1.TaintsAppliedReason), editSpec},
 			"Unknown/TaintsNotObserved", kstatus.InProgressStatus, 0},
 		{"NodeTainted is stale during shutdown", []func(*Input){deleting(0), tainted("True", v1alpha1.TaintsAppliedReason), editSpec},
 			"True/ShuttingDown", kstatus.CurrentStatus, drains + starts},
-		{"the Node is held", []func(*Input){made(0, "False"), held(v1alpha1.WaitingForTaintsReason)}, "True/Starting", kstatus.CurrentStatus, starts},
-		{"the Node is held too long while starting", []func(*Input){made(0, "False"), held(v1alpha1.NodeHeldTooLongReason)},
+		{"the Node is held", []func(*Input){withMachine(0, "False"), held(v1alpha1.WaitingForTaintsReason)}, "True/Starting", kstatus.CurrentStatus, starts},
+		{"the Node is held too long while starting", []func(*Input){withMachine(0, "False"), held(v1alpha1.NodeHeldTooLongReason)},
 			"False/NodeHeldTooLong", kstatus.InProgressStatus, starts},
-		{"the Node is tainted but held too long", []func(*Input){made(0, "True"), tainted("True", v1alpha1.TaintsAppliedReason), held(v1alpha1.NodeHeldTooLongReason)},
+		{"the Node is tainted but held too long", []func(*Input){withMachine(0, "True"), tainted("True", v1alpha1.TaintsAppliedReason), held(v1alpha1.NodeHeldTooLongReason)},
 			"False/NodeHeldTooLong", kstatus.InProgressStatus, starts},
-		{"the Node is held because of a conflict", []func(*Input){made(0, "True"), tainted("False", v1alpha1.TaintOwnershipConflictReason), held(v1alpha1.NodeHeldTooLongReason)},
+		{"the Node is held because of a conflict", []func(*Input){withMachine(0, "True"), tainted("False", v1alpha1.TaintOwnershipConflictReason), held(v1alpha1.NodeHeldTooLongReason)},
 			"False/TaintOwnershipConflict", kstatus.InProgressStatus, time.Minute},
-		{"a new Machine loses its Node", []func(*Input){made(0, metav1.ConditionFalse), func(s *Input) {
+		{"a new Machine loses its Node", []func(*Input){withMachine(0, metav1.ConditionFalse), func(s *Input) {
 			s.ScheduledMachine.Status.Outcome = &v1alpha1.Outcome{WantedNodes: 1}
 		}}, "False/NotReady", kstatus.InProgressStatus, starts},
-		{"the Node is cordoned", []func(*Input){made(0, "True"), tainted("True", v1alpha1.TaintsAppliedReason), func(s *Input) {
+		{"the Node is cordoned", []func(*Input){withMachine(0, "True"), tainted("True", v1alpha1.TaintsAppliedReason), func(s *Input) {
 			conditions.Set(s.ScheduledMachine, newCondition(v1alpha1.NodeCordonedCondition, metav1.ConditionTrue, v1alpha1.NodeCordonedReason, ""))
 		}}, "False/NodeCordoned", kstatus.InProgressStatus, starts},
-		{"a taint is in conflict", []func(*Input){made(0, metav1.ConditionTrue), tainted("False", v1alpha1.TaintOwnershipConflictReason)}, "False/TaintOwnershipConflict", kstatus.InProgressStatus, time.Minute},
+		{"a taint is in conflict", []func(*Input){withMachine(0, metav1.ConditionTrue), tainted("False", v1alpha1.TaintOwnershipConflictReason)}, "False/TaintOwnershipConflict", kstatus.InProgressStatus, time.Minute},
 
-		{"the grace period is running", []func(*Input){closed, made(time.Hour, metav1.ConditionTrue), func(s *Input) {
+		{"the grace period is running", []func(*Input){closed, withMachine(time.Hour, metav1.ConditionTrue), func(s *Input) {
 			s.Result.Step = decide.WaitFor(v1alpha1.WaitingForShutdownGraceReason, "Machine worker will be deleted later")
 			s.Result.Step.RequeueAt = s.Now.Add(time.Hour)
 		}}, "True/ShuttingDown", kstatus.CurrentStatus, 0},
@@ -131,11 +131,11 @@ func TestReadyAndKstatus(t *testing.T) {
 			"False/ClusterNotFound", kstatus.InProgressStatus, time.Minute},
 		{"a template is missing", []func(*Input){func(s *Input) { s.Result.Step.Problem = status.NewProblem(v1alpha1.TemplateNotFoundReason, "because") }},
 			"False/TemplateNotFound", kstatus.InProgressStatus, time.Minute},
-		{"a template has been missing for a minute", []func(*Input){wrong("False", v1alpha1.TemplateNotFoundReason, time.Minute)}, "False/TemplateNotFound", kstatus.FailedStatus, starts},
-		{"a name conflict is stalled", []func(*Input){wrong("True", v1alpha1.NameTakenReason, time.Second)}, "False/NameTaken", kstatus.FailedStatus, starts},
-		{"the spec was edited during a name conflict", []func(*Input){wrong("True", v1alpha1.NameTakenReason, time.Hour), func(s *Input) { s.ScheduledMachine.Generation++ }},
+		{"a template has been missing for a minute", []func(*Input){withProblem("False", v1alpha1.TemplateNotFoundReason, time.Minute)}, "False/TemplateNotFound", kstatus.FailedStatus, starts},
+		{"a name conflict is stalled", []func(*Input){withProblem("True", v1alpha1.NameTakenReason, time.Second)}, "False/NameTaken", kstatus.FailedStatus, starts},
+		{"the spec was edited during a name conflict", []func(*Input){withProblem("True", v1alpha1.NameTakenReason, time.Hour), func(s *Input) { s.ScheduledMachine.Generation++ }},
 			"False/NameTaken", kstatus.InProgressStatus, time.Minute},
-		{"the problem was fixed", []func(*Input){wrong("True", v1alpha1.NameTakenReason, time.Hour), closed, func(s *Input) { s.Result.Step.Problem = nil }},
+		{"the problem was fixed", []func(*Input){withProblem("True", v1alpha1.NameTakenReason, time.Hour), closed, func(s *Input) { s.Result.Step.Problem = nil }},
 			"True/OutOfWindow", kstatus.CurrentStatus, 0},
 		{"it is being deleted", []func(*Input){deleting(0), func(s *Input) { s.Want, s.ScheduledMachine.DeletionTimestamp = schedule.Gone, ptr.To(ago(0)) }},
 			"False/Deleting", kstatus.TerminatingStatus, drains + starts},
@@ -156,10 +156,10 @@ func TestReadyAndKstatus(t *testing.T) {
 			ready := conditions.Get(s.updated, v1alpha1.ReadyCondition)
 			g.Expect(string(ready.Status) + "/" + ready.Reason).To(Equal(row.ready))
 			g.Expect(kstatusOf(g, s.updated)).To(Equal(row.tools))
-			if row.turns == 0 {
+			if row.changesAfter == 0 {
 				g.Expect(s.refreshAt).To(BeZero())
 			} else {
-				g.Expect(s.nextRequeueTime()).To(BeTemporally("~", Noon.Add(row.turns), 2*time.Second), "the status changes then")
+				g.Expect(s.nextRequeueTime()).To(BeTemporally("~", Noon.Add(row.changesAfter), 2*time.Second), "the status changes then")
 			}
 
 			s.updated.Generation++
@@ -181,7 +181,7 @@ func kstatusOf(g Gomega, sm *v1alpha1.ScheduledMachine) kstatus.Status {
 func TestReadyUsesObjectsValidOfCurrentGeneration(t *testing.T) {
 	for _, row := range []struct {
 		objects    metav1.ConditionStatus
-		generation int64 // generation is that of the condition. The current one is 2.
+		generation int64 // generation is the condition's observedGeneration. The object is at generation 2.
 		ready      metav1.ConditionStatus
 	}{
 		{metav1.ConditionFalse, 2, metav1.ConditionFalse},

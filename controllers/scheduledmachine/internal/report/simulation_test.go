@@ -49,8 +49,8 @@ const (
 	documentedDeletionTimeouts = 35 * time.Minute
 )
 
-// simulation plays Cluster API, a provider, the nodetaints controller and a user around the pure decision and
-// status code. The window is open for two hours and closed for two hours.
+// simulation runs the pure decision and status code, and simulates Cluster API, a provider, the nodetaints controller
+// and a user. The window is open for two hours and closed for two hours.
 type simulation struct {
 	now      time.Time
 	sm       *v1alpha1.ScheduledMachine
@@ -59,10 +59,11 @@ type simulation struct {
 	override *v1alpha1.ScheduleOverride
 
 	rejectsWrites, neverJoins, neverDeletes, cordoned, gated, managerDown bool
-	// closedSince is when a manager first saw that the window has closed. The other times are since when the Node has
-	// really been missing and the host unwanted.
+	// closedSince is when the manager first saw the window closed. missingSince is when the Node actually went missing,
+	// and unwantedSince is when the host became due for deletion, whether or not the manager saw it.
 	closedSince, missingSince, unwantedSince time.Time
-	// worked is the creation time of the Machine whose Node a manager has seen usable in this window. A cordon on that Node is maintenance.
+	// worked identifies, by its creation time, the Machine whose Node the manager has seen usable in this window. A
+	// cordon on that Node counts as maintenance, not as a failure.
 	worked metav1.Time
 }
 
@@ -99,7 +100,7 @@ func (w *simulation) advance() {
 	}
 }
 
-// disturb may cause or end a failure, edit the spec, or restart the manager.
+// disturb randomly starts or ends a fault, edits the spec, or restarts the manager.
 func (w *simulation) disturb(g Gomega, random *rand.Rand, withDowntime bool) {
 	begins := random.IntN(3) == 0
 	switch random.IntN(20) {
@@ -180,7 +181,8 @@ func (w *simulation) reconcile() Report {
 	return computed
 }
 
-// trueDeadline records what has really happened, and returns the earliest deadline, or the zero time.
+// trueDeadline tracks the actual state, independently of the code under test. It returns the earliest deadline for a
+// missing Node or an undeleted host, or the zero time.
 func (w *simulation) trueDeadline() (deadline time.Time) {
 	track := func(since *time.Time, holds bool) bool {
 		if *since = requeue.Earliest(*since, w.now); !holds {
@@ -215,8 +217,8 @@ func (w *simulation) trueDeadline() (deadline time.Time) {
 	return deadline
 }
 
-// runUntil reconciles every five minutes until a time after noon, each time from what the API server would have stored.
-// It returns the messages of the Events about failed windows.
+// runUntil reconciles every five minutes until noon plus end. Each reconcile starts from the status as the API server
+// would have stored it. It returns the messages of the Events about failed windows.
 func (w *simulation) runUntil(g Gomega, end time.Duration) (events []string) {
 	for ; w.now.Before(Noon.Add(end)); w.advance() {
 		before := w.sm

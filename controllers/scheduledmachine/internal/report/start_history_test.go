@@ -38,7 +38,7 @@ func TestLastStarts(t *testing.T) {
 		return v1alpha1.MachineStart{Created: metav1.NewTime(at), Ready: metav1.NewTime(at.Add(took))}
 	}
 	before := []v1alpha1.MachineStart{start(5, time.Minute), start(4, time.Minute), start(3, time.Minute), start(2, time.Minute), start(1, time.Minute)}
-	this := start(0, 4*time.Minute) // Its taints came a minute after its Machine was Ready.
+	this := start(0, 4*time.Minute) // The Node was tainted a minute after the Machine became Ready.
 	for _, row := range []struct {
 		name   string
 		change func(*state.Snapshot)

@@ -35,7 +35,7 @@ func TestSetMachineUpToDate(t *testing.T) {
 	for _, row := range []struct {
 		what string
 		o    state.Snapshot
-		says string // says is the status and the reason of the condition.
+		want string // want is the status and the reason of the condition.
 	}{
 		{"nothing was edited", NewSnapshot(schedule.On, Running), "True/UpToDate"},
 		{"its version was written without a v", NewSnapshot(schedule.On, Running, func(o *state.Snapshot) {
@@ -52,11 +52,11 @@ func TestSetMachineUpToDate(t *testing.T) {
 			s.setMachineUpToDate()
 			is := conditions.Get(s.updated, v1alpha1.MachineUpToDateCondition)
 			if is == nil {
-				g.Expect(row.says).To(Equal("/"))
+				g.Expect(row.want).To(Equal("/"))
 				return
 			}
-			g.Expect(string(is.Status) + "/" + is.Reason).To(Equal(row.says))
-			if row.says == "False/NextMachine" {
+			g.Expect(string(is.Status) + "/" + is.Reason).To(Equal(row.want))
+			if row.want == "False/NextMachine" {
 				g.Expect(is.Message).To(And(ContainSubstring("spec.version, spec.infrastructureRef."), ContainSubstring("kubectl patch scheduledmachine worker -n team")))
 			}
 		})

@@ -75,7 +75,7 @@ func TestGracePeriodStartsWhenTheManagerSeesTheShutdown(t *testing.T) {
 			g.Expect(since).To(BeTemporally("==", row.want))
 			g.Expect(recorded).To(Equal(row.recorded))
 			s.Machine = WithShutdownAnnotation(s)
-			s.ScheduledMachine.Status.NextCleanup = TimeOrNil(later) // The status announces the end of the next window.
+			s.ScheduledMachine.Status.NextCleanup = TimeOrNil(later) // nextCleanup already shows the end of the next window.
 			again, recorded := s.ShutdownSince()
 			g.Expect(again).To(BeTemporally("==", since), "the stored time is the same")
 			g.Expect(recorded).To(BeTrue())

@@ -46,7 +46,8 @@ func TestOwnershipWithoutOwnerReferences(t *testing.T) {
 	for name, row := range map[string]struct {
 		labels map[string]string
 		owners owners
-		// machine and child specify whether it is owned as a Machine, and as the child of the Machine with the UID 2.
+		// machine is whether the object counts as the ScheduledMachine's own Machine. child is whether it counts as a
+		// bootstrap or infrastructure object of its Machine, which has the UID 2.
 		machine, child bool
 	}{
 		"no owner":                              {labelled("prod", "worker"), nil, true, true},
