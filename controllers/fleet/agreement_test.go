@@ -57,7 +57,7 @@ func (o *office) rows() (rows []string) {
 	return rows
 }
 
-// addPeak adds a schedule that only raises the pool, and that is never active.
+// addPeak adds a schedule that has no outside size, so it can only raise the pool. Its window never opens.
 func (o *office) addPeak(replicas int32) {
 	name := o.workers.Deployment.Name
 	o.Apply(&v1alpha1.ScheduledPool{ObjectMeta: fleetmodel.Named(name + "-peak"), Spec: v1alpha1.ScheduledPoolSpec{
@@ -73,7 +73,7 @@ func (o *office) referTo(name string) {
 	o.setSchedules(v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: name}})
 }
 
-// forms are the ways to schedule a pool. A selector matches the pools with the label.
+// forms lists the ways to schedule a pool, each as a change to the office.
 var forms = []func(*office){
 	func(*office) {},
 	func(o *office) { o.addPeak(50) },
@@ -135,7 +135,7 @@ func (o *office) disarmReclaim(reason string) {
 	fleetmodel.SetCondition(o.desk.Object, v1alpha1.ReclaimArmedCondition, false, reason)
 }
 
-// addReconciled adds an object with the name of the Cluster, and a Ready condition that has just changed.
+// addReconciled adds an object that is named after the Cluster, with a Ready condition that has just changed.
 func (o *office) addReconciled(object status.Object, ready bool, reason string) {
 	object.SetNamespace(o.cluster.Namespace)
 	object.SetName(o.cluster.Name)
@@ -171,7 +171,7 @@ func (o *office) addAddon(reason string) {
 	o.addReconciled(&v1alpha1.AetherAddon{Status: v1alpha1.AetherAddonStatus{ObservedGeneration: 1}}, false, reason)
 }
 
-// alertOf names the alert for each reason with which status reports one of the faults.
+// alertOf maps each reason that `kubectl 5spot status` shows for one of the faults to the name of its alert.
 var alertOf = map[string]string{
 	"NodeMissing": "NodeMissing", "HostNotDeleted": "HostNotDeleted", "TemplateNotFound": "MachineMissing", "StatusOutOfDate": "EdgeMissed",
 	"AboveScheduledSize": "PoolLeftOn", "SchedulePaused": "PausedTooLong", "ClusterUnreachable": "ClusterUnreachable",
@@ -180,7 +180,8 @@ var alertOf = map[string]string{
 	"Starting": "InstallationStuck", "ApplyFailed": "InstallationStuck", "ClustersNotReady": "NotReady",
 }
 
-// expectAgreement compares the problems of each Cluster, and the baseline of each object.
+// expectAgreement checks that the metrics and `kubectl 5spot status` report the same problems for each Cluster, and the
+// same baseline number of Nodes for each object.
 func (o *office) expectAgreement() {
 	series, err := o.Collect().Series()
 	o.g.Expect(err).NotTo(HaveOccurred())
@@ -188,7 +189,7 @@ func (o *office) expectAgreement() {
 	for _, problem := range problemsIn(series) {
 		parts := strings.Fields(problem)
 		cluster, name, _ := strings.Cut(parts[2], "/")
-		suppressed := o.Unreachable.Has(cluster) && parts[1] != "Cluster" // The alert rules do this.
+		suppressed := o.Unreachable.Has(cluster) && parts[1] != "Cluster" // The alert rules suppress these problems too.
 		if !suppressed && parts[0] != "NeedsAttention" {
 			exported.Insert(cmp.Or(cluster, name) + " " + parts[0])
 		}
@@ -205,12 +206,13 @@ func (o *office) expectAgreement() {
 	o.g.Expect(sets.List(printed)).To(Equal(sets.List(exported)), "at %s: %q %q", o.Clock.Now(), o.rows(), problemsIn(series))
 }
 
-// expectMetricForEachProblem also holds before a deadline. The reverse does not, because the metric includes normal
-// startups whose deadline is in the alert rule.
+// expectMetricForEachProblem checks that each problem in `kubectl 5spot status` has a series, even before its deadline.
+// The reverse does not hold: normal startups also have a series, because the alert rule applies their deadline.
 func (o *office) expectMetricForEachProblem() {
 	exported := o.currentProblems()
 	for _, item := range o.status().Items {
-		// The Warning about a pause needs a published verdict, which the model has only for the pools of a ScheduledPool.
+		// A paused pool has a series only if its verdict is published. The model publishes verdicts only for the pools of a
+		// ScheduledPool.
 		warnsAboutPool := item.Health == health.Warning && len(item.Schedules) > 0 && o.PublishesVerdicts
 		if item.Health >= health.Unknown || warnsAboutPool {
 			place := cmp.Or(item.Cluster, item.Name)

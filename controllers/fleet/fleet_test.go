@@ -39,7 +39,7 @@ func condition(conditionType string, is metav1.ConditionStatus, reason string, a
 	return metav1.Condition{Type: conditionType, Status: is, Reason: reason, LastTransitionTime: *in(-ago)}
 }
 
-// read gives the metrics that are not zero, by name and labels.
+// read returns the gauges that are not zero, keyed by name and labels.
 func read(t *testing.T, metrics []prometheus.Metric) map[string]float64 {
 	values := map[string]float64{}
 	for _, metric := range metrics {

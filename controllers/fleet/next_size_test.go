@@ -43,7 +43,8 @@ func (o *office) nextSizes() (all []string) {
 	return all
 }
 
-// bookUntil books the pools of the Cluster, or else a ScheduledMachine, until an hour of Monday.
+// bookUntil books the named ScheduledMachine, or the Cluster's pools if the name is empty, until the given hour on
+// Monday.
 func (o *office) bookUntil(hour time.Duration, scheduledMachine string) {
 	o.Apply(&v1alpha1.Booking{ObjectMeta: fleetmodel.Named("late" + scheduledMachine), Spec: v1alpha1.BookingSpec{
 		ClusterName: o.cluster.Name, ScheduledMachine: scheduledMachine,

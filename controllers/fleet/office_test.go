@@ -56,7 +56,8 @@ func newOffice(t *testing.T) *office {
 	return o
 }
 
-// runUntil advances to a time of day. It samples on the way, so that an outdated demand would show.
+// runUntil advances the clock to a time of day in steps of five minutes. It collects metrics before each reconcile, so
+// that tests notice if the collector keeps an outdated scheduled size.
 func (o *office) runUntil(timeOfDay string) {
 	for o.Clock.Now().Format("15:04") != timeOfDay {
 		o.Clock.SetTime(o.Clock.Now().Add(5*time.Minute - 30*time.Second))
@@ -72,7 +73,8 @@ func (o *office) scrape() map[string]float64 {
 	return series
 }
 
-// currentProblems scrapes without advancing the clock, so that runUntil can follow.
+// currentProblems returns the exported problems. Unlike scrape, it does not advance the clock, so runUntil's
+// five-minute steps stay aligned.
 func (o *office) currentProblems() []string {
 	series, err := o.Collect().Series()
 	o.g.Expect(err).NotTo(HaveOccurred())

@@ -29,7 +29,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// cached is a cache of ScheduledMachines.
+// cached is a fake cache that lists a fixed set of ScheduledMachines.
 type cached []v1alpha1.ScheduledMachine
 
 func (c cached) Get(context.Context, client.ObjectKey, client.Object, ...client.GetOption) error {

@@ -30,7 +30,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetmodel"
 )
 
-// situations gives the number of hosts in each account, and all problems, some time after a change to the office.
+// situations lists changes to the office. Each row makes its change at the time at. It gives the expected problems and
+// the number of used, saved, missed and wasted hosts at the time until.
 var situations = map[string]struct {
 	at, until                   string
 	change                      func(*office)
@@ -297,7 +298,7 @@ func TestCollectorWithoutNamesMeasuresEachObjectBeforeTheSum(t *testing.T) {
 	o.ScaleByHand(other, 5)
 	o.runUntil("10:00")
 	o.scrape()
-	o.Delete(other.Deployment) // Its time stays in the sum.
+	o.Delete(other.Deployment) // The time of a deleted pool stays in the sum.
 	series := o.scrape()
 	for _, account := range []string{"missed", "wasted"} {
 		o.g.Expect(sum(series, account+`",cluster_name="dev",kind="MachineDeployment",object_namespace="team"}`)).To(Equal(2*30.0), account)

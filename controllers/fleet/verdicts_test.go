@@ -41,7 +41,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetmodel"
 )
 
-// headlampCases holds published objects with their verdicts. A test of the Headlamp plugin reads it.
+// headlampCases is a generated file of objects and their expected verdicts. A test of the Headlamp plugin reads it.
 const headlampCases = "../../exp/headlamp/src/status/verdicts.generated.json"
 
 var crds = config.CRDs()
@@ -70,16 +70,18 @@ func (o *office) column(object status.Object, name string) string {
 	return out.String()
 }
 
-// expectVerdict checks the columns of an object, and the row, series and alert of the only pool or ScheduledMachine.
+// expectVerdict checks that `kubectl get`, `kubectl 5spot status`, the metrics and the alerts show the same verdict.
+// The fleet must have only one pool or ScheduledMachine.
 func (o *office) expectVerdict(object status.Object, want health.Health, reason string) {
 	o.g.Expect(o.column(object, "Severity")).To(Equal(want.String()), "the column for "+reason)
 	o.g.Expect(o.column(object, "Verdict")).To(Equal(reason))
 	o.g.Expect(o.status().Items).To(ConsistOf(And(HaveField("Health", want), HaveField("Reason", reason))), "status for "+reason)
 	o.StartManager()
-	// The series of a list that runs out is on its SharedSchedule, and not on each user. A risk names no list.
+	// If a list of exceptions runs out, the series is on its SharedSchedule and not on the objects that use it. A
+	// ScheduleAtRisk condition names no SharedSchedule, so its series stays on the pool.
 	runsOut := reason == v1alpha1.ExceptionsExpiredReason || reason == v1alpha1.ExceptionsRunningOutReason
 	blamesList := runsOut && !conditions.Has(object, pool.ScheduleAtRiskCondition)
-	isPause := health.Of(reason, "").IsPause() // Its series is on the paused object, and this fleet has none.
+	isPause := health.Of(reason, "").IsPause() // A pause has its series on the paused object, and no object is paused here.
 	problems := o.currentProblems()
 	o.g.Expect(len(problems) > 0).To(Equal(want >= health.Warning && !blamesList && !isPause), "the metrics for "+reason)
 	for _, problem := range problems {
@@ -89,7 +91,7 @@ func (o *office) expectVerdict(object status.Object, want health.Health, reason 
 	}
 }
 
-// headlampCase returns one line of the file. It omits the fields that do not affect a verdict.
+// headlampCase returns one line of the headlampCases file. It omits the fields that do not affect a verdict.
 func (o *office) headlampCase(want health.Health, reason string, objects ...status.Object) string {
 	var encoded []map[string]any
 	for _, object := range objects {
@@ -137,7 +139,7 @@ func TestColumnStatusMetricsAndHeadlampShowTheRankOfEveryReason(t *testing.T) {
 			machines.expectVerdict(sm, row.Health, reason)
 			cases = append(cases, machines.headlampCase(row.Health, reason, sm))
 
-			if row.Health == health.OK { // The verdict on the pool keeps the reason of Ready.
+			if row.Health == health.OK { // An OK pool takes its reason from Ready, not from ScheduleAtRisk.
 				continue
 			}
 			pools.setRisk(reason)

@@ -307,7 +307,7 @@ func TestVerdictRanksAScheduledMachineAndNamesTheCause(t *testing.T) {
 	}
 }
 
-func TestVerdictIsOutOfDateIfTheManagerDoesNotEndAProgress(t *testing.T) {
+func TestVerdictIsOutOfDateIfItStaysProgressingForTooLong(t *testing.T) {
 	g := NewWithT(t)
 	f := newFleet()
 	notReady(f.installation, v1alpha1.StartingReason)
@@ -332,7 +332,7 @@ func TestVerdictDoesNotBlameTheManagerForPendingScalingThatAWarningOutranks(t *t
 	NewWithT(t).Expect(f.diagnose().Verdict(f.workers.Subject).Reason).To(Equal(pool.NoDrainTimeoutReason))
 }
 
-func TestVerdictIgnoresAnOutageThatOnlyTheTaintsOfADrainingNodeRemember(t *testing.T) {
+func TestVerdictIgnoresAStaleOutageInNodeTaintedDuringAShutdown(t *testing.T) {
 	f := newFleet()
 	f.sm.Status.Phase = v1alpha1.PhaseShuttingDown
 	stall(f.sm, v1alpha1.HostNotDeletedReason)

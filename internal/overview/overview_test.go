@@ -48,7 +48,7 @@ type office struct {
 	sp      *v1alpha1.ScheduledPool
 }
 
-// reconcile stores the manager's decision on the pool.
+// reconcile computes the manager's decision for the pool, and stores it in the pool's annotations.
 func (f *office) reconcile(t *testing.T, settlingTime time.Duration) {
 	sources, err := (&pool.Evaluator{Reader: f.Client(), Now: f.Now}).Sources(t.Context(), pool.Of(f.md))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
@@ -73,7 +73,8 @@ func (f *office) loseNodes(count int32, reason, message string) {
 	f.sp.Status.Conditions = f.Ready(metav1.ConditionFalse, reason, message)
 }
 
-// startSlowly makes the ScheduledPool lack all Nodes for 25 minutes, with a deadline in 20 minutes.
+// startSlowly makes the ScheduledPool report that all its Nodes have been missing for 25 minutes, with 20 minutes left
+// until the deadline.
 func (f *office) startSlowly(reason string) {
 	st := &f.sp.Status
 	st.Conditions, st.ReadyNodes = f.Ready(metav1.ConditionFalse, reason, ""), new(int32)

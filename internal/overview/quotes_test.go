@@ -77,7 +77,7 @@ func TestItemDescribesAListAsSentences(t *testing.T) {
 	NewWithT(t).Expect(describe(item)).To(HaveSuffix(": Drain not completed yet. Pod jobs/build: cannot evict pod"))
 }
 
-func TestAttentionHasEqualMessagesOnce(t *testing.T) {
+func TestAttentionListsIdenticalMessagesOnce(t *testing.T) {
 	var report Report
 	add := func(cluster, message string, names ...string) {
 		for _, name := range names {

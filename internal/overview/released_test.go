@@ -32,8 +32,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 )
 
-// The objects were recorded from a cluster with the manager of v0.1.3, which lists no pools in its status. One
-// selector matches the pools a and b. The pools a and single each have a cordoned Node, and asleep has no template.
+// The objects were recorded from a cluster with the manager of v0.1.3, which lists no pools in its status. One selector
+// matches the pools "a" and "b". The pools "a" and "single" each have a cordoned Node, and the pool "asleep" has no
+// template.
 func TestReportShowsTheProblemsThatAReleasedManagerReports(t *testing.T) {
 	g := NewWithT(t)
 	recorded, err := os.ReadFile("testdata/v0.1.3.jsonl")

@@ -38,7 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 )
 
-// newReportedOffice returns the office with the status that today's manager has published.
+// newReportedOffice returns the office fixture with the status that the current manager publishes.
 func newReportedOffice(t *testing.T) *office {
 	hours := fleetfixture.Weekdays("08:00", "18:00")
 	f := &office{Fleet: fleetfixture.Fleet{Now: time.Date(2026, 12, 21, 12, 0, 0, 0, time.UTC)}}

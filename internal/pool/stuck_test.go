@@ -30,7 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
-// unreadable has no MachineSets, and cannot read the provider's objects.
+// unreadable is a Reader that lists no MachineSets, and fails to get the provider's objects.
 type unreadable struct{}
 
 func (unreadable) Get(context.Context, client.ObjectKey, client.Object, ...client.GetOption) error {
@@ -69,7 +69,7 @@ func TestExplainReportsASlowDeletionThatBlocksAScaleUp(t *testing.T) {
 	}{
 		"a quick deletion":           {steady, time.Second, deletingHost, "", false},
 		"there is no provider ID":    {steady, time.Minute, deletingHost, "", false},
-		"a host takes its time":      {steady, time.Minute, deletingHost, "a", false},
+		"a slow deletion":            {steady, time.Minute, deletingHost, "a", false},
 		"an overdue deletion":        {steady, time.Hour, deletingHost, "a", true},
 		"a drain":                    {steady, time.Hour, clusterv1.MachineDeletingDrainingNodeReason, "a", false},
 		"a rollout":                  {rollingOut, time.Hour, deletingHost, "a", false},

@@ -34,7 +34,7 @@ func TestJudgeFailsAShutdownOnlyIfItsHostIsDeletedWithPodsOrVolumes(t *testing.T
 		waiting  = clusterv1.MachineDeletingWaitingForVolumeDetachReason
 		deleting = clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason
 	)
-	// The drain ends after 540 seconds.
+	// In each row, the drain lasts 540 seconds, so a drain timeout of 540 has expired and one of 600 has not.
 	for name, row := range map[string]struct {
 		step                        string
 		drainSeconds, volumeSeconds int32
@@ -46,7 +46,7 @@ func TestJudgeFailsAShutdownOnlyIfItsHostIsDeletedWithPodsOrVolumes(t *testing.T
 		"a volume keeps the host and its Pods": {waiting, 540, 7200, true, ""},
 		"Pods remain":                          {deleting, 540, 60, false, v1alpha1.DrainTimedOutReason},
 		"the wait for volumes is overdue":      {waiting, 600, 60, true, v1alpha1.VolumeDetachTimedOutReason},
-		"Cluster API has ended that wait":      {deleting, 600, 60, true, v1alpha1.VolumeDetachTimedOutReason},
+		"Cluster API ended the volume wait":    {deleting, 600, 60, true, v1alpha1.VolumeDetachTimedOutReason},
 		"Pods and volumes remain":              {waiting, 540, 60, true, v1alpha1.VolumeDetachTimedOutReason},
 		"the user waits for no Pod or volume":  {deleting, 1, 1, true, ""},
 		"the user waits only for Pods":         {deleting, 540, 1, true, v1alpha1.DrainTimedOutReason},

@@ -41,7 +41,7 @@ users: [{name: admin, user: {token: hunter2}}]
 contexts: [{name: prod, context: {cluster: prod, user: admin}}]
 current-context: `
 
-func holding(kubeconfig string) *corev1.Secret {
+func kubeconfigSecret(kubeconfig string) *corev1.Secret {
 	return &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: prod.Namespace, Name: SecretName(prod), Labels: map[string]string{clusterv1.ClusterNameLabel: prod.Name}},
 		Data:       map[string][]byte{"value": []byte(kubeconfig)},
@@ -70,27 +70,27 @@ func TestLoadKubeconfigExplainsInvalidKubeconfig(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			_, err := configOf(reader(holding(c.kubeconfig)), nil)
+			_, err := configOf(reader(kubeconfigSecret(c.kubeconfig)), nil)
 			g.Expect(err).To(MatchError(ErrKubeconfig))
 			g.Expect(err).To(MatchError(And(ContainSubstring(c.message), Not(ContainSubstring("hunter2")))))
 		})
 	}
 	g := NewWithT(t)
-	g.Expect(configOf(reader(holding(complete+"prod")), nil)).To(HaveField("Host", "https://prod.example.com"))
+	g.Expect(configOf(reader(kubeconfigSecret(complete+"prod")), nil)).To(HaveField("Host", "https://prod.example.com"))
 }
 
-// reached is what Cluster API knows of a workload cluster.
-type reached struct {
+// fakeClusterCache reports a fixed connection state for every workload cluster.
+type fakeClusterCache struct {
 	clustercache.ClusterCache
 	state     clustercache.HealthCheckingState
 	connected bool
 }
 
-func (r reached) GetHealthCheckingState(context.Context, client.ObjectKey) clustercache.HealthCheckingState {
+func (r fakeClusterCache) GetHealthCheckingState(context.Context, client.ObjectKey) clustercache.HealthCheckingState {
 	return r.state
 }
 
-func (r reached) GetReader(context.Context, client.ObjectKey) (client.Reader, error) {
+func (r fakeClusterCache) GetReader(context.Context, client.ObjectKey) (client.Reader, error) {
 	if r.connected {
 		return nil, nil
 	}
@@ -106,14 +106,14 @@ func TestUntriedIsTrueUntilAConnectionIsAttempted(t *testing.T) {
 		connected        bool
 		untried          bool
 	}{
-		"the manager has just started":      {untried: true},
-		"it was never reached":              {failures: 1, tried: now},
-		"its credentials were refused":      {failures: 1, tried: now, succeeded: now, untried: true},
-		"the new ones were refused as well": {failures: 2, tried: now, succeeded: now},
-		"one probe failed":                  {failures: 1, tried: now, succeeded: now, connected: true},
-		"it is reachable":                   {tried: now, succeeded: now, connected: true},
+		"the manager has just started":     {untried: true},
+		"it was never reached":             {failures: 1, tried: now},
+		"its credentials were refused":     {failures: 1, tried: now, succeeded: now, untried: true},
+		"new credentials were refused too": {failures: 2, tried: now, succeeded: now},
+		"one probe failed":                 {failures: 1, tried: now, succeeded: now, connected: true},
+		"it is reachable":                  {tried: now, succeeded: now, connected: true},
 	} {
-		c := Clusters{ClusterCache: reached{state: clustercache.HealthCheckingState{
+		c := Clusters{ClusterCache: fakeClusterCache{state: clustercache.HealthCheckingState{
 			LastProbeTime: row.tried, LastProbeSuccessTime: row.succeeded, ConsecutiveFailures: row.failures,
 		}, connected: row.connected}}
 		if c.Untried(t.Context(), cluster) != row.untried {
@@ -128,7 +128,7 @@ func TestLoadKubeconfigDistinguishesUnlabeledFromMissingSecret(t *testing.T) {
 	_, err := configOf(none, none)
 	g.Expect(err).To(MatchError(ContainSubstring("Secret prod-kubeconfig does not exist")))
 
-	unlabelled := holding(complete + "prod")
+	unlabelled := kubeconfigSecret(complete + "prod")
 	unlabelled.Labels = nil
 	_, err = configOf(none, reader(unlabelled))
 	g.Expect(err).To(MatchError(ContainSubstring("kubectl label secret -n default prod-kubeconfig cluster.x-k8s.io/cluster-name=prod")))

@@ -40,7 +40,7 @@ func TestKubeconfigThatNamesAnExistingFileIsRejectedOnBothPaths(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			stored := holding(strings.Replace(complete, edit.from, edit.to, 1) + "prod")
+			stored := kubeconfigSecret(strings.Replace(complete, edit.from, edit.to, 1) + "prod")
 			rejected := MatchError(HavePrefix("no usable kubeconfig: the kubeconfig in Secret prod-kubeconfig refers to certificate or token files"))
 			g.Expect(configOf(reader(stored), nil)).Error().To(rejected)
 			g.Expect(KubeconfigReader{reader(stored)}.Get(t.Context(), client.ObjectKeyFromObject(stored), &corev1.Secret{})).To(rejected)

@@ -63,7 +63,7 @@ func TestClusterLimiterRequeuesOneWaiterPerRelease(t *testing.T) {
 	g := NewWithT(t)
 	limiter, q := newTestLimiter(t, 5)
 	g.Expect(limiter.tryAcquire(key("a"), request("first"))).To(BeTrue())
-	for range 2 { // Asking twice is waiting once.
+	for range 2 { // A repeated request is queued only once.
 		g.Expect(limiter.tryAcquire(key("a"), request("second"))).To(BeFalse())
 	}
 	g.Expect(limiter.tryAcquire(key("a"), request("third"))).To(BeFalse())

@@ -68,9 +68,9 @@ func TestSecondsObservesEachTransitionOfAPoolOnce(t *testing.T) {
 	}
 	for _, step := range []struct {
 		at   time.Duration
-		want [4]float64 // The increase of the count and the sum of activations, then of cleanups.
+		want [4]float64 // The increase of the histogram's count and sum for activations, then for cleanups.
 	}{
-		{7 * time.Hour, [4]float64{}}, // The first scaling is no transition.
+		{7 * time.Hour, [4]float64{}}, // The initial scaling does not count as a transition.
 		{8*time.Hour + 40*time.Second, [4]float64{1, 40, 0, 0}},
 		{18*time.Hour + 7*time.Second, [4]float64{0, 0, 1, 7}},
 	} {

@@ -49,7 +49,7 @@ func TestMeasureTracksDeviationsAndWarnsOnce(t *testing.T) {
 		{"the window closes", 50, 75, Observation{UnwantedHosts: 3, DeletionTimeout: 5 * time.Minute}, false, "", ""},
 		{"the next window opens", 70, 75, Observation{WantedNodes: 1, UnwantedHosts: 1, DeletionTimeout: 5 * time.Minute}, true, "", ""},
 		{"a host remains", 75, 90, Observation{WantedNodes: 1, UnwantedHosts: 1}, true, undeleted, undeleted},
-		{"it blocks the Node", 90, 0, Observation{WantedNodes: 1, UnwantedHosts: 1}, false, undeleted, missing},
+		{"the remaining host delays the next Node", 90, 0, Observation{WantedNodes: 1, UnwantedHosts: 1}, false, undeleted, missing},
 		{"the clock is set back", 1, 21, Observation{WantedNodes: 1}, true, "", ""},
 		{"nothing is wanted or left", 100, 0, Observation{}, false, "", ""},
 	} {
@@ -98,7 +98,7 @@ func TestMeasureDoesNotAllowTheLeadTimeForALostNode(t *testing.T) {
 	NewWithT(t).Expect(NextDeadline(lost)).To(Equal(start.Add(ProgressDeadline)))
 }
 
-func TestHasFailedIsTrueOnlyForAStartThatHadItsTime(t *testing.T) {
+func TestHasFailedIsTrueOnlyIfTheDeadlinePassedOrAMachineWasReplaced(t *testing.T) {
 	after := func(elapsed time.Duration, seen Observation) *v1alpha1.Outcome {
 		seen.WantedNodes = 1
 		seen.MissingSince = start

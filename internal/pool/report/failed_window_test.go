@@ -52,7 +52,8 @@ func (f *fixture) missFirstWindow() {
 	f.g.Expect(f.observeAt(time.Hour, 2, 1)).To(Equal("Problem/NodeMissing"))
 }
 
-// pauseAnotherSchedule holds the pool, while the status of f.sp is still updated.
+// pauseAnotherSchedule adds a second, paused ScheduledPool. That stops the pool from scaling, while the status of f.sp
+// is still updated.
 func (f *fixture) pauseAnotherSchedule() {
 	other := f.sp.DeepCopy()
 	other.Name = "other"
@@ -249,7 +250,7 @@ func TestWindowFailsBeforeItsDeadlineIfTheProviderReportsAnError(t *testing.T) {
 	f.g.Expect(f.sp.Status.Verdict.Message).To(ContainSubstring("the image does not exist"))
 }
 
-func TestFailedWindowKeepsTheQuoteAboutAMachineThatWasReplaced(t *testing.T) {
+func TestFailedWindowKeepsTheProviderErrorOfAMachineThatWasReplaced(t *testing.T) {
 	f := newFixture(t)
 	f.startWithProviderError()
 	f.observeAt(time.Hour, 2, 0)

@@ -58,10 +58,10 @@ type fixture struct {
 	// unschedulable and disconnected apply to all Nodes.
 	unschedulable string
 	disconnected  bool
-	// outage is the cause of the failure of the manager's own connection.
+	// outage is the reason why the manager cannot connect to the workload cluster, or "".
 	outage      string
 	watchFilter string
-	// keptObserver is optional. Without it, each update is the first one of a new manager.
+	// keptObserver, if set, is reused by all updates. Otherwise, each update behaves like the first one after a restart.
 	keptObserver *Observer
 
 	warnings     []string

@@ -84,7 +84,7 @@ func (f *fleet) book(i int, length time.Duration) {
 	f.set(i, 2, 0)
 }
 
-// verdicts updates and stores the status, and returns the names of the pools with each "Severity/Reason".
+// verdicts updates and stores the status, and returns the pool names grouped by their "Severity/Reason".
 func (f *fleet) verdicts() map[string][]string {
 	f.update()
 	status.Publish(f.sp, time.Now())

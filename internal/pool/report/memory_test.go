@@ -86,7 +86,7 @@ func TestObserverDoesNotRememberADecisionThatIsStillToBeApplied(t *testing.T) {
 	f.g.Expect(second).NotTo(BeIdenticalTo(first))
 }
 
-// storeDecision writes the whole state on the pool, as the pool controller does.
+// storeDecision stores the decision on the pool, as the pool controller does.
 func (f *fixture) storeDecision() {
 	for version := range 2 {
 		evaluator := pool.Evaluator{Reader: f.client(), Now: f.now}

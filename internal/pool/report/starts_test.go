@@ -65,7 +65,7 @@ func newBootingFleet(t *testing.T, boots ...time.Duration) *bootingFleet {
 	return f
 }
 
-// runUntil does the work of the controllers at each time at which something changes.
+// runUntil simulates the controllers until end, jumping from one change to the next.
 func (f *bootingFleet) runUntil(end time.Time) {
 	for f.now.Before(end) {
 		times := []time.Time{end}

@@ -200,7 +200,7 @@ func TestStatusIgnoresABlockedDrainOfARollout(t *testing.T) {
 	f.sp.Spec.MachineDeployment, f.sp.Spec.Selector = "", &metav1.LabelSelector{}
 	f.others = append(f.others, &clusterv1.MachinePool{ObjectMeta: f.md.ObjectMeta, Spec: clusterv1.MachinePoolSpec{ClusterName: "fleet", Replicas: f.md.Spec.Replicas}})
 	f.setReadyMachines(3)
-	for _, m := range f.machines { // Both kinds of pools see these Machines.
+	for _, m := range f.machines { // With both labels, the MachineDeployment and the MachinePool share these Machines.
 		m.Labels[clusterv1.MachinePoolNameLabel] = f.md.Name
 	}
 	f.blockDrain(f.machines[0])

@@ -65,7 +65,7 @@ func (f *fixture) withTaint() *fixture {
 	return f
 }
 
-// storeTaints changes the MachineDeployment as the controller that stores taints does.
+// storeTaints stores the taints of the given schedules on the MachineDeployment, as the pooltaints controller does.
 func (f *fixture) storeTaints(schedules ...*v1alpha1.ScheduledPool) *pool.Taints {
 	d := pool.Of(f.md).DecideTaints(schedules, f.now, time.Minute)
 	d.SetOn(f.md.Annotations)

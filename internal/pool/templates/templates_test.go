@@ -74,13 +74,13 @@ func TestReadFindsTheWorkerPoolOfTheClusterByEitherName(t *testing.T) {
 		pools []client.Object
 		want  string
 	}{
-		"its own name":              {[]client.Object{deployment("cpu"), deployment("gpu")}, "gpu"},
-		"its name in the topology":  {[]client.Object{deployment("workload-gpu-x", inTopology)}, "workload-gpu-x"},
-		"its own name before that":  {[]client.Object{deployment("a", inTopology), deployment("gpu"), deployment("z", inTopology)}, "gpu"},
-		"a terminating predecessor": {[]client.Object{deployment("a", inTopology), deployment("z", inTopology, terminating)}, "a"},
-		"another Cluster":           {[]client.Object{deployment("gpu", func(md *clusterv1.MachineDeployment) { md.Spec.ClusterName = "other" })}, ""},
-		"another namespace":         {[]client.Object{deployment("gpu", func(md *clusterv1.MachineDeployment) { md.Namespace = "other" })}, ""},
-		"a control plane":           {[]client.Object{deployment("gpu", controlPlane)}, ""},
+		"its own name":                  {[]client.Object{deployment("cpu"), deployment("gpu")}, "gpu"},
+		"its name in the topology":      {[]client.Object{deployment("workload-gpu-x", inTopology)}, "workload-gpu-x"},
+		"its own name takes precedence": {[]client.Object{deployment("a", inTopology), deployment("gpu"), deployment("z", inTopology)}, "gpu"},
+		"a terminating predecessor":     {[]client.Object{deployment("a", inTopology), deployment("z", inTopology, terminating)}, "a"},
+		"another Cluster":               {[]client.Object{deployment("gpu", func(md *clusterv1.MachineDeployment) { md.Spec.ClusterName = "other" })}, ""},
+		"another namespace":             {[]client.Object{deployment("gpu", func(md *clusterv1.MachineDeployment) { md.Namespace = "other" })}, ""},
+		"a control plane":               {[]client.Object{deployment("gpu", controlPlane)}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

@@ -49,7 +49,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
 )
 
-// promised is the time within which the manual promises to report an unreachable cluster.
+// promised is the documented time within which the manager reports an unreachable cluster.
 const promised = 35 * time.Second
 
 func TestCacheConnectsOnlyWhileAControllerNeedsTheCluster(t *testing.T) {
@@ -82,7 +82,7 @@ func TestCacheConnectsOnlyWhileAControllerNeedsTheCluster(t *testing.T) {
 	})
 }
 
-// startAtOnce is a running controller.
+// startAtOnce imitates a running controller, which starts each source as soon as it is added.
 type startAtOnce struct{ ctx context.Context }
 
 func (c startAtOnce) Watch(s source.Source) error { return s.Start(c.ctx, nil) }
@@ -188,7 +188,7 @@ func TestCacheReconnectsWithARotatedKubeconfigWithoutAnOutage(t *testing.T) {
 		before, _ := f.clusters.Connection(f.ctx, prod)
 		f.setKubeconfig(firstHost, "second")
 		f.server.token.Store("second")
-		for i := range 7 { // The watch of the old token still delivers events.
+		for i := range 7 { // The watch that was opened with the old token still delivers events.
 			f.server.add(fmt.Sprint(i))
 			pass(promised / 7)
 		}

@@ -57,17 +57,18 @@ var prod = client.ObjectKey{Namespace: "default", Name: "prod"}
 // firstHost is the address in the first kubeconfig.
 const firstHost = "prod.example.com"
 
-// These faults of an API server are not HTTP status codes.
+// An apiServer's fault is either an HTTP status code or one of these values.
 const hangs, refuses = 1, 2
 
-// apiServer serves Nodes in memory. The version of the list is the length of its history.
+// apiServer serves Nodes from memory. Its resourceVersion is the length of its history. A watch is "mute" if it stays
+// open but delivers no more events.
 type apiServer struct {
 	fault                          atomic.Int64
 	token                          atomic.Value
 	sockets, watches, lists, other atomic.Int64
 	accepted                       chan net.Conn
-	// holdsHeaders imitates nginx, which sends the headers of a watch with its first event or its end. If mutesAll is
-	// true, new watches are mute from their start.
+	// holdsHeaders imitates nginx, which delays the response headers of a watch until its first event or its end.
+	// mutesAll makes all new watches mute.
 	holdsHeaders, mutesAll atomic.Bool
 	// omitsBookmarks imitates an etcd that reports no progress. If endsWatches is true, new watches end at once.
 	omitsBookmarks, endsWatches atomic.Bool
@@ -76,7 +77,7 @@ type apiServer struct {
 	// isSlow delays each request by 4 seconds.
 	isSlow   atomic.Bool
 	requests atomic.Int64
-	// dialed counts the sockets that were ever opened. Those up to the number lostSockets get no more responses.
+	// dialed counts the sockets that were ever opened. The first lostSockets of them get no more responses.
 	dialed, lostSockets atomic.Int64
 	// closedHost is an address that drops all requests.
 	closedHost atomic.Value
@@ -85,9 +86,9 @@ type apiServer struct {
 
 	mu      sync.Mutex
 	history []nodeEvent
-	// oldest is the first version at which a watch can start. Watches of an earlier epoch are mute.
+	// oldest is the oldest resourceVersion at which a watch can start. Incrementing epoch makes all open watches mute.
 	oldest, epoch int
-	// changed is closed and replaced when the watches have something to do.
+	// changed is closed and replaced to wake the open watches.
 	changed chan struct{}
 }
 
@@ -97,7 +98,7 @@ type nodeEvent struct {
 	node   corev1.Node
 }
 
-// socketNumber is the context key for the value of dialed when the socket of a request was opened.
+// socketNumber is the context key for the sequence number of a request's socket.
 type socketNumber struct{}
 
 func (s *apiServer) Accept() (net.Conn, error) {
@@ -132,7 +133,7 @@ func (s *apiServer) change(do func()) {
 	synctest.Wait()
 }
 
-// record appends to the history. A modified Node is cordoned. The caller must hold the lock.
+// record appends an event to the history. A Modified event cordons the Node. The caller must hold the lock.
 func (s *apiServer) record(change watch.EventType, name string) {
 	node := newNode(name, len(s.history)+1)
 	node.Spec.Unschedulable = change == watch.Modified
@@ -157,10 +158,10 @@ func (s *apiServer) nodesAt(version int) []corev1.Node {
 	return slices.SortedFunc(maps.Values(byName), func(a, b corev1.Node) int { return strings.Compare(a.Name, b.Name) })
 }
 
-// mute loses the open watches without closing them.
+// mute makes the open watches stop delivering events, without closing them.
 func (s *apiServer) mute() { s.change(func() { s.epoch++ }) }
 
-// fail starts a fault, or ends it with 0. Only a server that refuses connections closes its watches.
+// fail starts a fault, or ends it if fault is 0. Open watches are closed only by the fault refuses.
 func (s *apiServer) fail(fault int64) { s.change(func() { s.fault.Store(fault) }) }
 
 func newNode(name string, version int) corev1.Node {
@@ -213,11 +214,11 @@ func (s *apiServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// list serves one page. All pages have the version of the first one.
+// list serves one page of Nodes. All pages have the resourceVersion of the first page.
 func (s *apiServer) list(w http.ResponseWriter, r *http.Request) {
 	const tokenFormat = "%d/%d"
 	limit, _ := strconv.Atoi(r.URL.Query().Get("limit"))
-	if limit != 1 { // A probe is no list.
+	if limit != 1 { // Health probes use limit=1, and do not count as lists.
 		s.lists.Add(1)
 		<-time.After(s.pageDelay)
 	}
@@ -304,12 +305,13 @@ type fixture struct {
 	management client.Client
 	cluster    *clusterv1.Cluster
 	clusters   workload.Clusters
-	// events counts the events of a source. If isNeeded is true, its controller uses the Cluster for each.
+	// events counts the events that a fake controller receives. If isNeeded is true, the controller uses the Cluster's
+	// connection on each event, which keeps it open.
 	events   atomic.Int64
 	isNeeded atomic.Bool
 }
 
-// test runs with simulated time, and one Cluster that has the Node a.
+// test runs a test in a synctest bubble, with one Cluster that has a Node named "a".
 func test(t *testing.T, run func(*fixture)) {
 	synctest.Test(t, func(t *testing.T) {
 		f := &fixture{WithT: NewWithT(t), ctx: logr.NewContext(t.Context(), logr.Discard())}
@@ -345,7 +347,7 @@ func test(t *testing.T, run func(*fixture)) {
 				if err != nil {
 					return nil, err
 				}
-				// A kubeconfig has credentials only with TLS, which the server does not use.
+				// client-go loads a kubeconfig's credentials only for https, but the fake server uses plain http.
 				return &rest.Config{Host: strings.Replace(config.Host, "https", "http", 1), BearerToken: config.BearerToken, Dial: f.server.dial}, nil
 			},
 		})

@@ -37,11 +37,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
 )
 
-// cacheKinds has each kind of cache that watches through a connection.
+// cacheKinds lists each kind of cache that watches a workload cluster through a connection.
 var cacheKinds = map[string]struct {
-	// start returns a function that returns the cached Node names.
+	// start starts the cache, and returns a function that lists the names of its Nodes.
 	start func(*fixture) func() ([]string, error)
-	// maxSilence is the time after which the cache replaces a mute watch, and maxDelay the time after which it lists.
+	// maxSilence is the longest time until the cache replaces a mute watch. maxDelay is the longest time until it falls
+	// back to a list if every watch is mute.
 	maxSilence, maxDelay time.Duration
 }{
 	"the Nodes of the connection": {func(f *fixture) func() ([]string, error) { return f.nodes }, 23 * time.Second, 23 * time.Second},
@@ -157,7 +158,8 @@ func TestCachesRenewQuietWatchesWithoutAnOutageOrAList(t *testing.T) {
 	}
 }
 
-// The suite aetherinstallation checks that the controllers start these numbers of watches, and send nothing else.
+// test/integration/aetherinstallation checks that the real controllers start these numbers of watches, and send no
+// other requests.
 func TestCachesOfAQuietClusterSendFewRequestsInADay(t *testing.T) {
 	const gateWatches = 2
 	for name, c := range map[string]struct{ aetherWatches, limit int }{
@@ -185,7 +187,8 @@ func TestCachesOfAQuietClusterSendFewRequestsInADay(t *testing.T) {
 	}
 }
 
-// muteAllowance covers the list after a mute watch, and the probe behind a proxy that holds back headers.
+// muteAllowance is the extra time for the list that follows a mute watch, and for the probe that is needed behind a
+// proxy that delays headers.
 const muteAllowance = 3 * time.Second
 
 func TestCachesReplaceMuteWatchesInTime(t *testing.T) {

@@ -44,7 +44,7 @@ type fixture struct {
 	cluster clusterv1.Cluster
 	pool    clusterv1.MachinePool
 	filter  string
-	// listErr is the result of listing ScheduledPools, of which there are none.
+	// listErr is the error that listing ScheduledPools returns. The fixture has no ScheduledPools.
 	listErr   error
 	intercept interceptor.Funcs
 	events    *record.FakeRecorder

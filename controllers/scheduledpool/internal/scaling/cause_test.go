@@ -39,7 +39,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
-// loggedPool reconciles a pool that has had 3 replicas from dayShift since noon.
+// loggedPool is a fixture for tests of the log. Its pool has had 3 replicas since noon, set by the dayShift schedule.
 type loggedPool struct {
 	t *testing.T
 	g Gomega
@@ -78,7 +78,8 @@ func (p *loggedPool) update(o client.Object) {
 	p.g.Expect(p.Client.Update(p.t.Context(), o)).To(Succeed())
 }
 
-// shareHours moves the hours to a SharedSchedule, adds a holiday list of another namespace, and lets that settle.
+// shareHours moves the windows to a SharedSchedule that imports holidays from another namespace, and waits for the
+// settling time.
 func (p *loggedPool) shareHours() (office, holidays *v1alpha1.SharedSchedule) {
 	holidays = &v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "platform", Name: "holidays", UID: "holidays"}, Spec: p.hours.Spec.Schedule}
 	office = &v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{Name: "office", UID: "office"}, Spec: p.hours.Spec.Schedule}
@@ -93,14 +94,14 @@ func (p *loggedPool) shareHours() (office, holidays *v1alpha1.SharedSchedule) {
 	return office, holidays
 }
 
-// closeAt makes a SharedSchedule end at a time of day.
+// closeAt makes the daily window of a SharedSchedule close at the given time of day.
 func (p *loggedPool) closeAt(s *v1alpha1.SharedSchedule, end string) {
 	s.Spec.Windows = []v1alpha1.Window{{Days: []string{"mon-sun"}, Start: "08:00", End: end}}
 	p.update(s)
 }
 
-// queryAt reconciles at a time after noon, and returns the lines that the documented query finds in the log of those
-// reconciles. The log has klog's text format and the lowest verbosity.
+// queryAt reconciles at the given time after noon. It returns the log lines that the command under "What happened last
+// night" in docs/monitoring.md selects. The log has klog's text format and the lowest verbosity.
 func (p *loggedPool) queryAt(after time.Duration) []string {
 	var log bytes.Buffer
 	ctx := ctrl.LoggerInto(p.t.Context(), textlogger.NewLogger(textlogger.NewConfig(textlogger.Output(&log))))

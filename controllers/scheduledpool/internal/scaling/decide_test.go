@@ -40,14 +40,14 @@ func TestDecideFollowsTheVariable(t *testing.T) {
 	evening := time.Date(2026, 12, 17, 18, 0, 0, 0, time.UTC)
 	for _, row := range []struct {
 		name     string
-		variable string // empty: there is none
+		variable string // Empty if the pool has no schedule variable.
 		pinned   *int32
 		before   string
 		now      time.Time
 
 		record   string
 		replicas int32
-		reason   string // empty: no condition
+		reason   string // Empty if no condition is expected.
 		message  string
 		next     time.Time
 	}{
@@ -65,7 +65,7 @@ func TestDecideFollowsTheVariable(t *testing.T) {
 			record: "2", replicas: 2, reason: v1alpha1.InWindowReason, message: "Active indefinitely",
 		},
 		{
-			name: "always empty, for a season", variable: `{` + officeHours + `,"replicas":{"inside":0,"outside":0}}`, before: since, now: noon,
+			name: "zero replicas inside and outside", variable: `{` + officeHours + `,"replicas":{"inside":0,"outside":0}}`, before: since, now: noon,
 			record: "0 since 2026-12-17T08:00:00Z", reason: v1alpha1.InWindowReason, message: "Scheduled replicas: 0. Active until", next: evening,
 		},
 		{
@@ -73,11 +73,11 @@ func TestDecideFollowsTheVariable(t *testing.T) {
 			replicas: 3, reason: v1alpha1.DisabledReason, message: "enabled is false",
 		},
 		{
-			name: "pinned, and Cluster API has written the number", variable: `{` + officeHours + `,"replicas":{"inside":5,"outside":0}}`, pinned: ptr.To[int32](3), before: since, now: noon,
+			name: "pinned, and Cluster API has written the replicas", variable: `{` + officeHours + `,"replicas":{"inside":5,"outside":0}}`, pinned: ptr.To[int32](3), before: since, now: noon,
 			record: "3 pinned", replicas: 3, reason: pool.ReplicasPinnedReason, message: "remove spec.topology.workers.machineDeployments[workers].replicas from Cluster office", next: evening,
 		},
 		{
-			name: "pinned, and Cluster API has yet to write the number", variable: `{` + officeHours + `,"replicas":{"inside":5,"outside":0}}`, pinned: ptr.To[int32](4), before: since, now: noon,
+			name: "pinned, and Cluster API has yet to write the replicas", variable: `{` + officeHours + `,"replicas":{"inside":5,"outside":0}}`, pinned: ptr.To[int32](4), before: since, now: noon,
 			record: since, replicas: 3, reason: pool.ReplicasPinnedReason, message: "remove spec.topology", next: evening,
 		},
 		{
@@ -93,7 +93,7 @@ func TestDecideFollowsTheVariable(t *testing.T) {
 			record: since, replicas: 3, reason: pool.InvalidScheduleReason, message: "variable schedule of MachineDeployment workers.timezone",
 		},
 		{
-			name: "by a SharedSchedule", variable: `{"ref":{"name":"office-hours"},"replicas":{"inside":5,"outside":0}}`, before: since, now: noon,
+			name: "a reference to a SharedSchedule", variable: `{"ref":{"name":"office-hours"},"replicas":{"inside":5,"outside":0}}`, before: since, now: noon,
 			record: since, replicas: 3, reason: pool.InvalidScheduleReason, message: "a pool's schedule cannot refer to SharedSchedules",
 		},
 		{
@@ -101,7 +101,7 @@ func TestDecideFollowsTheVariable(t *testing.T) {
 			record: since, replicas: 3, reason: pool.InvalidScheduleReason, message: "workers.replicas.inside: Required value",
 		},
 		{
-			name: "one number misspelt: it does not count as none", variable: `{` + officeHours + `,"replicas":{"insde":5,"outside":0}}`, before: since, now: noon,
+			name: "a misspelt size is an error, not zero", variable: `{` + officeHours + `,"replicas":{"insde":5,"outside":0}}`, before: since, now: noon,
 			record: since, replicas: 3, reason: pool.InvalidScheduleReason, message: "workers.replicas.inside: Required value",
 		},
 		{
@@ -151,8 +151,8 @@ func TestDecideDependsOnTheOwnersOfReplicas(t *testing.T) {
 		{name: "no owner, scaled to 0 and then to 1", appliedLast: true, replicas: 1, seen: 2, record: "5", message: "Scheduled replicas: 5", claim: true},
 		{name: "unknown owner: the API server dropped managedFields", unknown: true, replicas: 1, seen: 2, record: "5", message: "Scheduled replicas: 5"},
 		{name: "no owner, value other than the default", claim: true, replicas: 3, seen: 2, record: "5", message: "Scheduled replicas: 5"},
-		{name: "Cluster API, which may write them once more", owners: []string{ownership.TopologyManager, ownership.FieldManager}, replicas: 3, seen: 1, record: "3 pinned", message: gone},
-		{name: "Cluster API, which leaves a pool alone that waits for its upgrade", owners: []string{ownership.TopologyManager, ownership.FieldManager}, replicas: 3, seen: 2, record: "5", message: "Scheduled replicas: 5"},
+		{name: "shared with Cluster API, which has not observed the Cluster's edit", owners: []string{ownership.TopologyManager, ownership.FieldManager}, replicas: 3, seen: 1, record: "3 pinned", message: gone},
+		{name: "shared with Cluster API, which skips a pool that waits for an upgrade", owners: []string{ownership.TopologyManager, ownership.FieldManager}, replicas: 3, seen: 2, record: "5", message: "Scheduled replicas: 5"},
 		{name: "Cluster API alone, which has not released the field yet", owners: []string{ownership.TopologyManager}, replicas: 3, seen: 2, record: "3 pinned", message: gone, claim: true},
 		{name: "the topology", owners: []string{ownership.TopologyManager, ownership.FieldManager}, replicas: 3, pinned: true, seen: 2, record: "3 pinned", message: "remove spec.topology"},
 		{name: "only the topology owns replicas after an external change", owners: []string{ownership.TopologyManager}, replicas: 3, pinned: true, seen: 2, record: "3 pinned", message: "remove spec.topology", claim: true},

@@ -95,7 +95,8 @@ func TestFailureIncludesABlockedDrainWhoseMachineIsGoneAfterItsDeadline(t *testi
 	g.Expect(failureAfter(time.Hour)).To(HaveField("Message", MatchRegexp("may have stopped.*Machine a: Pod jobs/build")))
 }
 
-// storeFailure updates the WindowFailed condition as two reconciles do, and returns its status and reason.
+// storeFailure updates the WindowFailed condition twice, as two reconciles would. It returns the status followed by the
+// reason, or "" if the condition is absent.
 func (f *fixture) storeFailure() string {
 	for range 2 {
 		o := f.observe()

@@ -66,7 +66,7 @@ func closed(inside *pool.Size, outside pool.Size) pool.Source {
 
 func bounds(lower, upper int32) pool.Size { return pool.Size{Min: lower, Max: upper, Bounds: true} }
 
-// transition switches the first schedule a minute later.
+// transition advances the clock by a minute, and switches the first schedule to the given state.
 func (f *fixture) transition(to schedule.Wants) {
 	f.now = f.now.Add(time.Minute)
 	f.sources[0].State.Wants, f.sources[0].State.Since, f.sources[0].State.Until = to, f.now, f.now.Add(time.Minute)
@@ -125,7 +125,8 @@ func (f *fixture) observe() *observed {
 	return o
 }
 
-// step stores one decision as the controller does: on the pool if that changes, and otherwise on the Machines.
+// step makes one decision and stores it as the controller does. It updates the pool if the decision changes the pool,
+// and the Machines otherwise.
 func (f *fixture) step() decision {
 	o := f.observe()
 	d := decide(o, f.now)
@@ -143,7 +144,7 @@ func (f *fixture) step() decision {
 	return d
 }
 
-// settle repeats step until nothing can change any more, and describes the result.
+// settle runs enough steps to reach a stable state, and returns the fixture's String.
 func (f *fixture) settle() string {
 	for range 5 {
 		f.step()

@@ -32,7 +32,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
-// withRemovals returns the fixture's state as if the given scale-downs were coming, one hour apart.
+// withRemovals returns the observed state with upcoming scale-downs, one hour apart. Each value of remaining is the
+// number of replicas after one scale-down.
 func (f *fixture) withRemovals(p client.Object, remaining ...int32) *observed {
 	o := f.observe()
 	o.pool, o.target.Sources[0].Notices = pool.Of(p), shutdown.ParseNotices([]string{"3h"})

@@ -176,7 +176,7 @@ func TestCheckRolloutWarnsOnceANewNodeHasBeenGatedForLongerThanAStart(t *testing
 	}
 }
 
-func TestCheckRolloutIgnoresGatedNodesThatSayNothingAboutTheTemplate(t *testing.T) {
+func TestCheckRolloutIgnoresGatedNodesThatAreUnrelatedToANewTemplate(t *testing.T) {
 	for name, change := range map[string]func(*rolloutFixture){
 		"no rollout is running": func(f *rolloutFixture) {
 			f.md.Status.Conditions = nil

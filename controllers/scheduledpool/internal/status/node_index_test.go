@@ -118,7 +118,7 @@ func TestRestartedReconcilerReportsAHostThatReturnsUnderItsOwnName(t *testing.T)
 	restartWith := func(nodes ...corev1.Node) {
 		r := restarted(c, true)
 		r.ListNodes = func(context.Context, client.ObjectKey) ([]corev1.Node, bool) { return nodes, true }
-		r.indexOf(t.Context(), dev) // Another ScheduledPool of the Cluster comes first.
+		r.indexOf(t.Context(), dev) // The reconcile of another ScheduledPool has already built the Cluster's index.
 		g.Expect(r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(sp)})).Error().NotTo(HaveOccurred())
 		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(sp), sp)).To(Succeed())
 	}

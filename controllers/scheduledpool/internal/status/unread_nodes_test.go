@@ -72,7 +72,8 @@ func newCluster() *clusterv1.Cluster {
 	return cluster
 }
 
-// restarted returns a Reconciler whose Nodes are usable, or have not arrived yet.
+// restarted returns a new Reconciler. If nodesAreKnown is true, all Nodes are usable. Otherwise, the Reconciler is
+// still waiting for the Nodes to be listed.
 func restarted(c client.Client, nodesAreKnown bool) *Reconciler {
 	r := &Reconciler{Client: c, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(noon), VariableEnabled: true}
 	r.awaitsNodes = func(client.ObjectKey) bool { return true }

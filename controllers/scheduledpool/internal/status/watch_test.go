@@ -25,7 +25,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestReconcilerRestsInProportionToThePoolsUnlessTheSpecChanges(t *testing.T) {
+func TestRemainingRestGrowsWithTheNumberOfPoolsAndIsZeroAfterASpecChange(t *testing.T) {
 	g := NewWithT(t)
 	sp := &v1alpha1.ScheduledPool{}
 	now := time.Date(2026, 12, 21, 8, 0, 0, 0, time.UTC)
