@@ -43,7 +43,8 @@ func TestAlertRulesPassPromtoolTests(t *testing.T) {
 	promtool(g, t, append([]string{"test", "rules"}, tests...)...)
 }
 
-// The documented configuration is complete, so a merge with the defaults of a chart cannot remove a receiver that it needs.
+// The documented configuration must define every receiver that it uses, because it cannot rely on the defaults of a
+// Helm chart.
 func TestDocumentedRoutingIsValidAndDeliversOnlyTheProvidersAlerts(t *testing.T) {
 	g := NewWithT(t)
 	configuration, err := prometheus.DocumentedRouting()

@@ -76,8 +76,9 @@ var alertCases = map[string]alertCase{
 
 type alertCase struct{ metric, healthy, failing, labels string }
 
-// problemCase returns a problem that has lasted exactly the given minutes at minute 65, or one minute less. The
-// scrape has the namespace of the manager, and the alert must have that of the object.
+// problemCase returns the case for an alert that fires once a problem has lasted the given minutes. At minute 65, the
+// failing series has lasted exactly that long, and the healthy one a minute less. The series has the manager's
+// namespace, which the alert must replace with the object's namespace.
 func problemCase(problem string, minutes int, labels string) alertCase {
 	const object = `kind="k", object_namespace="team", name="m", cluster_name="w"`
 	return alertCase{

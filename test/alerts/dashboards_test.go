@@ -32,8 +32,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/dashboards"
 )
 
-// expectedSamples holds each panel's expected result for the series of twoClusters, in promtool's format. The
-// key of a panel's second query ends with its letter.
+// expectedSamples maps each panel's title to its expected result for the series of twoClusters, in promtool's format.
+// The key of a panel's second query is the title followed by " B".
 var expectedSamples = map[string][]sample{
 	"Needs attention":             {{"{}", 2}},
 	"Wanted Nodes that are Ready": {{"{}", 0.75}},

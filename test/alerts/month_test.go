@@ -42,7 +42,7 @@ const (
 	paging = `count(ALERTS{alertstate="firing", severity!="none"})`
 )
 
-// calendar is a fleet with a plan of work. Its times count from the first Monday.
+// calendar is a simulated fleet with a list of planned steps. Their times count from the first Monday.
 type calendar struct {
 	*recording
 	dev     *clusterv1.Cluster
@@ -171,7 +171,8 @@ func (c *calendar) setHostPaused(on bool) {
 	}
 }
 
-// timeOutDrains stores what the controllers store if a disruption budget blocks the last drain.
+// timeOutDrains stores the failed window that the controllers would store if a disruption budget had blocked the last
+// drain.
 func (c *calendar) timeOutDrains() {
 	failed := status.NewFailedWindow(c.Clock.Now(), v1alpha1.DrainTimedOutReason, "Pod shop/web was still running")
 	c.desk.Object.Status.LastFailedWindow = failed
@@ -219,12 +220,12 @@ func TestRulesRaiseOneAlertWithoutAGapFromAFailedStartUntilTheNextNode(t *testin
 		length  time.Duration
 	}{
 		"desk":    {func(c *calendar) *fleetmodel.Hosts { return &c.desk.Hosts }, month},
-		"workers": {func(c *calendar) *fleetmodel.Hosts { return &c.workers.Hosts }, 8 * day}, // Another month would only cost time.
+		"workers": {func(c *calendar) *fleetmodel.Hosts { return &c.workers.Hosts }, 8 * day}, // A whole month would add time, but no coverage.
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := newCalendar(t)
 			c.planMonth()
-			// The start on Friday fails, so the failure must outlast the pause and the outage of the weekend.
+			// The start on Friday fails, so the alert must keep firing through the weekend's pause and outage.
 			c.during(4*day, day, func(on bool) { row.hostsOf(c).JoinFails = on })
 			c.run(row.length)
 

@@ -46,7 +46,8 @@ type recording struct {
 	scrapes  []map[string]float64
 	// rules is the file in templates/alerts that Prometheus loads.
 	rules string
-	// skipsSamples saves time in a long recording. The counters of machine time then stand still.
+	// skipsSamples skips the sampling between scrapes, to speed up a long recording. The counters of machine time then do
+	// not advance.
 	skipsSamples bool
 }
 
@@ -107,7 +108,8 @@ func (r *recording) expect(queries ...query) {
 	}))
 }
 
-// firedUntil lists all alerts that may and must have fired, each as its name followed by that of its object.
+// firedUntil returns a query that expects exactly the given alerts to have fired by end. Each alert is "ALERT" or
+// "ALERT OBJECT".
 func firedUntil(end string, alerts ...string) query {
 	q := query{Expr: `count by (alertname, name) (count_over_time(ALERTS{alertstate="firing"}[` + end + `]))`, EvalTime: end}
 	for _, alert := range alerts {

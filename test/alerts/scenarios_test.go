@@ -65,7 +65,7 @@ func TestDocumentedQueryGivesTheMachineHoursOfATroubledWeek(t *testing.T) {
 	documented := regexp.MustCompile(`(?s)sum by \(account\).*?3600`).FindString(string(page))
 	const (
 		hosts, hoursPerDay = 5, 10.5
-		failedStart        = 10.25 // The window and the early start.
+		failedStart        = 10.25 // The hours of the window and its early start.
 		outage             = 4
 		leftOn, itsDrain   = 3 * 24, 3 * 5.0 / 60
 		used               = hosts*5*hoursPerDay - hoursPerDay + leftOn + itsDrain

@@ -21,8 +21,8 @@ import (
 	"slices"
 )
 
-// The basic checks see only two successive moments. They rebuild none of the manager's state, such as the pool's own
-// size or a grace period, so the nightly search can run them with new seeds. Do not add exemptions to them.
+// The basic checks compare only two successive moments. They do not reconstruct any of the manager's state, such as the
+// pool's own size or a grace period, so the nightly search can run them with new seeds. Do not add exemptions to them.
 
 // change is the effect of one action or timer.
 type change struct{ before, now Moment }
@@ -52,7 +52,7 @@ func onlySchedulesShrinkThePool(c change) string {
 	return ""
 }
 
-// startingReplicas returns the replicas before the manager reacted to the action.
+// startingReplicas returns the replicas after the action, but before the manager reacted to it.
 func (c change) startingReplicas() int32 {
 	if c.now.scale.Set {
 		return c.now.scale.Min

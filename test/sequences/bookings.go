@@ -43,7 +43,7 @@ type booking struct {
 
 func (b booking) isRunning(now time.Time) bool { return !b.from.After(now) && b.until.After(now) }
 
-// appliesTo reports whether the Booking is a window of a schedule, according to docs/how-to/wake-and-stop.md.
+// appliesTo reports whether the Booking activates the schedule in a slot, according to docs/how-to/wake-and-stop.md.
 func (b booking) appliesTo(slot int, s spec) bool {
 	shrinks := s.inside.Set && (s.inside.Min < s.outside.Min || s.inside.Max < s.outside.Max)
 	switch {
@@ -130,7 +130,8 @@ func (u User) writeBookings(ctx context.Context, before Setup, a Action) error {
 	return errors.Join(errs...)
 }
 
-// bookingsOnlyAdd checks the actions on Bookings. Only one that lowers the scheduled size may shrink the pool.
+// bookingsOnlyAdd checks that a change to the Bookings shrinks the pool only if it changes or cancels a running
+// Booking, and so lowers the scheduled size.
 func bookingsOnlyAdd(h *history) string {
 	if h.now.bookings == h.before.bookings || !h.shrank() {
 		return ""
@@ -146,8 +147,8 @@ func bookingsOnlyAdd(h *history) string {
 	return "the pool shrank although no Booking that it needed was withdrawn"
 }
 
-// bookingsRestoreTheMinimum checks the regular transitions during a Booking, including the one after which only the
-// Booking keeps the pool running.
+// bookingsRestoreTheMinimum checks that a regular transition during a Booking restores the scheduled minimum. That
+// includes a window that closes, after which only the Booking keeps the pool running.
 func bookingsRestoreTheMinimum(h *history) string {
 	if h.wish.frozen || !h.isUndisturbedSince(h.now.Now) {
 		return ""

@@ -25,6 +25,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
+// hibernationTo returns a schedule without an inside size. Its outside size is a ceiling: it lowers a larger pool at
+// night, and never raises a smaller one.
 func hibernationTo(ceiling Size) spec { return spec{hours: byDay, outside: ceiling} }
 
 func TestHibernationOnlyLowersThePool(t *testing.T) {
@@ -33,8 +35,8 @@ func TestHibernationOnlyLowersThePool(t *testing.T) {
 		bounds, outside Size
 		want            []string
 	}{
-		"a parked pool":                    {0, Size{}, exactly(1), nil},
-		"a parked pool with bounds":        {0, between(0, 4), exactly(1), []string{"18:00:00 0 in 0-1", "08:00:00 0 in 0-4"}},
+		"an empty pool":                    {0, Size{}, exactly(1), nil},
+		"an empty pool with bounds":        {0, between(0, 4), exactly(1), []string{"18:00:00 0 in 0-1", "08:00:00 0 in 0-4"}},
 		"a pool at the ceiling":            {1, Size{}, exactly(1), nil},
 		"a pool above the ceiling":         {3, Size{}, exactly(1), []string{"18:00:00 1", "08:00:00 3"}},
 		"bounds above the ceiling":         {3, between(2, 4), exactly(1), []string{"18:00:00 1 in 1-1", "08:00:00 3 in 2-4"}},
@@ -61,7 +63,7 @@ func TestRaisedPoolReturnsToItsOwnSizeBelowTheCeiling(t *testing.T) {
 	}
 }
 
-func TestParkedPoolKeepsTheMachinesThatAUserAddsAtNight(t *testing.T) {
+func TestEmptyPoolKeepsTheMachinesThatAUserAddsAtNight(t *testing.T) {
 	s := settled(0, Size{}, hibernationTo(exactly(1)))
 	s.waitUntil("20:00:00")
 	s.scale(3)

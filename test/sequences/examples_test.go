@@ -44,7 +44,7 @@ func (s spec) withGracePeriod() spec {
 	return s
 }
 
-// settled returns a pool that has had its schedules for an hour.
+// settled returns a sequence in which the pool has had the given schedules for an hour.
 func settled(replicas int32, bounds Size, schedules ...spec) *Sequence {
 	s := newSequence(replicas, bounds)
 	for slot, one := range schedules {
@@ -60,7 +60,8 @@ func (s *Sequence) waitUntil(timeOfDay string) {
 	s.wait((t.Sub(s.setup().Now) + 24*time.Hour) % (24 * time.Hour))
 }
 
-// expectSizes waits for another hour, checks the guarantees, and compares all changes of the pool's size.
+// expectSizes waits for another hour and checks the guarantees. want lists each change of the pool's size as "TIME
+// SIZE". It returns the reasons of all Warning Events.
 func expectSizes(t *testing.T, s *Sequence, want ...string) (warnings []string) {
 	t.Helper()
 	s.wait(time.Hour)

@@ -29,7 +29,7 @@ var (
 	anyHours   = rapid.SampledFrom(allHours)
 	anyInside  = rapid.SampledFrom([]Size{{}, exactly(3), exactly(1), exactly(4), between(2, 5), between(0, 3)})
 	anyOutside = rapid.SampledFrom([]Size{exactly(0), exactly(1), {}, between(0, 2)})
-	// anyCeiling can exceed the replicas and the bounds of a pool.
+	// anyCeiling is the outside size of a hibernation schedule. It can exceed the replicas and the bounds of a pool.
 	anyCeiling = rapid.SampledFrom([]Size{exactly(2), exactly(4), between(2, 5)})
 	anyBounds  = rapid.SampledFrom([]Size{{}, {}, between(1, 3), between(0, 4)})
 	anyWait    = rapid.SampledFrom([]time.Duration{time.Hour, 20 * time.Second, 2 * time.Minute, 12 * time.Hour, 26 * time.Hour})
@@ -114,7 +114,8 @@ func (g generator) changeTimeouts(t *rapid.T) {
 	}
 }
 
-// actAroundTransition lets others act shortly before and after a transition, when notices, grace periods and drains run.
+// actAroundTransition draws actions shortly before and after a transition, while notices, grace periods and drains are
+// running.
 func (g generator) actAroundTransition(t *rapid.T) {
 	transition := g.setup().nextTransition()
 	for _, offset := range []time.Duration{-20 * time.Minute, 7 * time.Minute} {

@@ -26,7 +26,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
-// check finds a violation of one guarantee in docs/guarantees.md. It returns "" if there is none.
+// check looks for a violation of one guarantee in docs/guarantees.md. find describes the violation, or returns "".
 type check struct {
 	guarantee string
 	find      func(*history) string
@@ -57,8 +57,8 @@ var (
 	}
 )
 
-// surelyWanted returns the replicas that a wish protects. The end of a raise, or a tool that lowers the own size,
-// can take a pool below its ceiling.
+// surelyWanted returns the replicas below which the manager must not shrink the pool. A hibernating pool may go below
+// its ceiling after a peak ends, or after a tool lowers its own size.
 func (h *history) surelyWanted(w wish) int32 {
 	if w.ceiling.Set && (h.raised || h.now.takeOver) {
 		return max(w.raisedTo, min(h.ownMin, w.ceiling.Max))
@@ -80,7 +80,7 @@ func noAccidentalRemoval(h *history) string {
 			return true
 		}
 		s.overrides = h.now.overrides
-		for slot, overridden := range h.overridden { // An override applies the edits of its own schedule.
+		for slot, overridden := range h.overridden { // An override makes the edits of its own schedule apply without settling.
 			if overridden {
 				s.schedules[slot] = h.now.enabled()[slot]
 				s.schedules[slot].shared = false
@@ -99,7 +99,7 @@ func noAccidentalRemoval(h *history) string {
 		return "the pool shrank below its scheduled size"
 	case !h.hasCause:
 		return "the pool shrank without a transition, an override or an edit that lowers its size"
-	case h.before.Scheduled == pool.GracePeriodReason && h.now.Text == "" && !h.mayHideTransition(): // The edits have not changed a running scale-down.
+	case h.before.Scheduled == pool.GracePeriodReason && h.now.Text == "" && !h.mayHideTransition(): // A timer ended a grace period that the unsettled edits did not affect.
 		return ""
 	case !h.isSettled() && !wasIntended:
 		return "the pool shrank before its schedules had settled"
@@ -107,7 +107,8 @@ func noAccidentalRemoval(h *history) string {
 	return ""
 }
 
-// controlPlanesAreLeftAlone checks the Nodes. noAccidentalRemoval checks the replicas, as for any pool without a schedule.
+// controlPlanesAreLeftAlone checks that the Nodes of a control plane get no shutdown taint. noAccidentalRemoval checks
+// its replicas, as for any pool without a schedule.
 func controlPlanesAreLeftAlone(h *history) string {
 	tainted := h.now.NotifiedNodes > h.before.NotifiedNodes || h.now.ClosedNodes > h.before.ClosedNodes+h.before.NotifiedNodes
 	if h.now.controlPlane && tainted {
@@ -133,7 +134,7 @@ func pausedNodesKeepWorking(h *history) string {
 
 func noOutdatedSize(h *history) string {
 	allowed := max(h.ownMax, h.wish.size.Min, h.ownBounds.Min)
-	if h.now.controlPlane { // It returns to its daytime size.
+	if h.now.controlPlane { // A control plane that was scaled down returns to its inside size.
 		for _, one := range h.now.schedules {
 			allowed = max(allowed, one.inside.Min)
 		}
@@ -174,7 +175,7 @@ func validSchedulesStillAdd(h *history) string {
 func sizesAreNotLost(h *history) string {
 	switch {
 	case !h.wish.own:
-	case h.now.takeOver && h.wish.raised && h.scaledByHand: // A size that a tool applies is saved until the peak ends.
+	case h.now.takeOver && h.wish.raised && h.scaledByHand: // A size that a tool applies takes effect only when the peak ends.
 	case h.now.Replicas < h.ownMin:
 		return fmt.Sprintf("the pool has not returned to its own size of %d", h.ownMin)
 	case h.ownBounds.Set && !h.mayHoldMaximum() && h.now.Bounds.Max < h.ownBounds.Max:
@@ -198,7 +199,7 @@ func itConverges(h *history) string {
 	return ""
 }
 
-// fewestWhileHibernating returns the Nodes that a hibernating pool surely needs, or zero for any other pool.
+// fewestWhileHibernating returns the fewest Nodes that a hibernating pool may have, or zero for any other pool.
 func (h *history) fewestWhileHibernating() int32 {
 	fewest := min(h.ownMin, h.wish.ceiling.Min)
 	if h.ownBounds.Set {
@@ -207,7 +208,8 @@ func (h *history) fewestWhileHibernating() int32 {
 	return fewest
 }
 
-// hibernationOnlyLowers compares a hibernating pool with its own size. noOutdatedSize checks that it does not grow.
+// hibernationOnlyLowers checks that hibernation takes a pool no lower than its own size or its ceiling, and never
+// raises its bounds. noOutdatedSize checks that the replicas do not grow.
 func hibernationOnlyLowers(h *history) string {
 	ceiling := h.wish.ceiling
 	switch {
@@ -241,7 +243,7 @@ func statusIsTrue(h *history) string {
 			}
 		case !h.wish.own && h.now.Replicas > h.wish.size.Max && ready == "True/"+v1alpha1.PoolAtSizeReason:
 			return "the pool is larger than scheduled, but Ready is " + ready
-		case h.scaledByHand && h.now.Replicas < h.wish.ceiling.Min: // The pool may be below the size that it had for the night.
+		case h.scaledByHand && h.now.Replicas < h.wish.ceiling.Min: // A user may have scaled the pool below its hibernation size.
 		case healthy && !h.wish.raised && !strings.HasPrefix(ready, "True/"):
 			return "the pool has its Nodes, but Ready is " + ready
 		}

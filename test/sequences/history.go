@@ -29,22 +29,24 @@ import (
 // restTime returns the time after which the pool must have reached its size, and status must report any problem.
 func restTime(grace time.Duration) time.Duration { return SettlingTime + grace + 21*time.Minute }
 
-// history is what a user who watches the pool knows at one moment.
+// history is what the checks know about the pool at one moment. It is derived only from what a user could observe.
 type history struct {
 	change
 	wish wish
 
-	// edited is the time of the last change to the schedules, and disturbed of any action or transition.
+	// edited is the time of the last change to the schedules. disturbed is the time of the last action or transition.
 	edited, disturbed time.Time
 	// runningSince is the time since which the manager could act on the current schedules.
 	runningSince time.Time
-	// intended holds the setups that users left unchanged for the settling time, and that the pool may still follow.
+	// intended holds earlier setups that stayed unchanged for the settling time. The pool may follow them until the
+	// latest edit has settled.
 	intended []Setup
 	// overridden marks the schedules whose override changed since the schedules last settled.
 	overridden [slots]bool
-	// hasCause is true from a transition, override or edit until the pool is at rest. An edit that only raises is no cause.
+	// hasCause is true if the pool has a reason to shrink. It lasts from a transition, override or edit until the pool is
+	// at rest. An edit that only raises the size does not count.
 	hasCause bool
-	// predicted is the result of a preview after which nothing else has happened.
+	// predicted is the size that the last preview predicted. The next action or transition clears it.
 	predicted string
 	// warned is true if a Warning has reported missing Nodes.
 	warned bool
@@ -52,22 +54,23 @@ type history struct {
 	// wasScaledByHand is its value before the action.
 	scaledByHand, wasScaledByHand bool
 
-	// The pool's own size is between ownMin and ownMax. raised is true if a schedule without outside may have
-	// added Machines to it.
+	// The pool's own size is between ownMin and ownMax. raised is true if a peak may have added Machines to the pool.
 	ownMin, ownMax int32
 	ownBounds      Size
 	raised         bool
 
 	removals
 
-	// acted is the time of the last action, and openUntil the last time at which each Machine had no notice.
+	// acted is the time of the last action. openUntil holds, for each Machine, the last time at which it had no notice.
 	acted     time.Time
 	openUntil map[types.UID]time.Time
-	// replicasBeforePeak is from the last moment at which no schedule set or raised the size.
+	// replicasBeforePeak is the number of replicas at the last moment at which no schedule set or raised the size.
 	replicasBeforePeak int32
-	// wokeDuringNotice is true if the pool had no Node to protect when its notice began.
+	// wokeDuringNotice is true if the pool grew while a notice could already be running, and had no Node to notify before
+	// that.
 	wokeDuringNotice bool
-	// wakingNoticeEnd is the latest end of that notice, which continues if its schedule is removed and applied again.
+	// wakingNoticeEnd is the latest time at which the notice of wokeDuringNotice can end. That notice continues if its
+	// schedule is removed and applied again.
 	wakingNoticeEnd time.Time
 }
 
@@ -110,7 +113,8 @@ func (h *history) check(checks []check) error {
 	return nil
 }
 
-// rest forgets the changes that have had their effect.
+// rest is called when the pool is at rest. It forgets the changes that have taken effect, and records the pool's own
+// size if the pool has it.
 func (h *history) rest() {
 	h.hasCause = false
 	h.longestGrace = h.now.longest().grace
@@ -139,7 +143,7 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 			h.intended = append(h.intended, h.before.Setup)
 		}
 	}
-	if next.event == replacePool { // The schedules are new to the pool, and its own size is that of the manifest.
+	if next.event == replacePool { // The replaced pool has no stored state, and its manifest sets its own size.
 		edited = true
 		h.ownMin = 0
 		h.ownBounds = Size{}
@@ -168,7 +172,7 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 		}
 	case next.maximum.Set:
 		h.scaledByHand = true
-	case involvesBooking: // The pool returns to its manual size afterwards.
+	case involvesBooking: // The pool returns to its manually set size after the Booking.
 	case wasAtRest && !edited && !h.wish.frozen && !h.wish.raised && !h.wish.own && (previous.own && !previous.raised || !previous.own && h.wish.size != previous.size):
 		h.scaledByHand = false
 	}
@@ -195,7 +199,8 @@ func (h *history) noteResult() {
 	}
 }
 
-// mayHideTransition reports whether the schedules from before an unsettled edit would have had a transition since.
+// mayHideTransition reports whether the schedules, as they were before an unsettled edit, would have had a transition
+// by now.
 func (h *history) mayHideTransition() bool {
 	return slices.ContainsFunc(h.intended, func(s Setup) bool { return !s.nextTransition().After(h.now.Now) })
 }

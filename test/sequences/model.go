@@ -53,7 +53,8 @@ type model struct {
 	timers map[string]time.Time
 	// closedAt holds the time at which each Node got the closing taint.
 	closedAt map[string]time.Time
-	// reported is the version of the store for which status was last computed. That waits while statusLags is true.
+	// reported is the version of the store for which status was last computed. Status is not computed while statusLags is
+	// true.
 	reported   int
 	statusLags bool
 	killedPod  bool
@@ -120,7 +121,7 @@ func (m *model) nextTimer(limit time.Time) time.Time {
 func (m *model) perform(ctx context.Context, a Action) error {
 	<-time.After(time.Until(a.Now))
 	err := m.user.Perform(ctx, m.setup, a)
-	if m.setup.ManagerDown != a.ManagerDown || m.setup.unreadable != a.unreadable { // Both make it reconcile everything.
+	if m.setup.ManagerDown != a.ManagerDown || m.setup.unreadable != a.unreadable { // After either change, the manager reconciles every object.
 		m.restartManager()
 	}
 	if m.policyMissing != a.policyMissing { // The manager polls the policy.
@@ -153,7 +154,7 @@ func (m *model) perform(ctx context.Context, a Action) error {
 	return errors.Join(err, readErr)
 }
 
-// isStatusDue reports whether a change or a timer waits for the controller that writes the status.
+// isStatusDue reports whether the status controller has a pending change or an expired timer.
 func (m *model) isStatusDue() bool {
 	for _, sp := range all[*v1alpha1.ScheduledPool](m.store) {
 		due, found := m.timers[sp.Name]

@@ -35,7 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
-// inject causes an event that only the model supports. It returns the replicas if the action has set them.
+// inject performs an event that only the model supports. It returns the replicas if the action has set them.
 func (m *model) inject(a Action) Size {
 	switch a.event {
 	case failWrite:
@@ -71,7 +71,8 @@ func (m *model) inject(a Action) Size {
 	return a.scale
 }
 
-// pick returns one of the running Machines that have a Node and lack an annotation, if there are any.
+// pick returns the running Machine at index, among those that have a Node and lack the given annotation. The index
+// wraps around. It returns nil if there is no such Machine.
 func (m *model) pick(index int, without string) []*clusterv1.Machine {
 	candidates := slices.DeleteFunc(m.machines(), func(o *clusterv1.Machine) bool {
 		return o.DeletionTimestamp != nil || !o.Status.NodeRef.IsDefined() || o.Annotations[without] != ""
@@ -97,7 +98,8 @@ func outdate(o *clusterv1.Machine) {
 	conditions.Set(o, metav1.Condition{Type: clusterv1.MachineUpToDateCondition, Status: metav1.ConditionFalse, Reason: clusterv1.MachineNotUpToDateReason})
 }
 
-// fail makes a Node not Ready. Cluster API does not prefer to delete it if its kubelet is unreachable.
+// fail makes a Node not Ready. If its kubelet is unreachable, Cluster API does not give its Machine priority in a
+// scale-down.
 func fail(unreachable bool) func(*clusterv1.Machine) {
 	nodeReady := metav1.Condition{Type: clusterv1.MachineNodeReadyCondition, Status: metav1.ConditionFalse, Reason: clusterv1.MachineNodeNotReadyReason}
 	if unreachable {
@@ -154,7 +156,8 @@ func (m *model) replacePool() Size {
 	return exactly(1)
 }
 
-// dropStatus leaves the pool and its Machines as a restore creates them. A backup omits terminating objects.
+// dropStatus puts the pool and its Machines in the state that a restore leaves: without status, and without terminating
+// Machines.
 func (m *model) dropStatus() {
 	for _, stored := range m.machines() {
 		if stored.DeletionTimestamp != nil {

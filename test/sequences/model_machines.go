@@ -30,7 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
-// A Node's Pods are first counted idleDelay after it is closed. nodeTimer names the timer for that.
+// The Pods of a Node are first counted idleDelay after it gets the closing taint. nodeTimer is the name of that timer.
 const idleDelay, nodeTimer = 10 * time.Second, "nodes"
 
 func (m *model) machines() []*clusterv1.Machine { return all[*clusterv1.Machine](m.store) }

@@ -30,8 +30,8 @@ import (
 // nodeDeadline is the documented time for which a Node may be missing.
 const nodeDeadline = 20 * time.Minute
 
-// noNeedlessFailure is the reverse of [noSilentLoss]. It checks that a failed window has a loss of its kind as its cause,
-// and that it ends with the next good start.
+// noNeedlessFailure is the reverse of [noSilentLoss]. It checks that status reports a failed window only after a loss
+// with that reason, and only until the next good start.
 func noNeedlessFailure(trace Trace) error {
 	// causes holds the reasons for which the model has had a loss since the last good start.
 	causes := map[string]bool{}
@@ -73,7 +73,7 @@ func (c change) isGoodStart() bool {
 	return c.before.isSeen() && c.now.isSeen() && completes && hasNewMachine
 }
 
-// isSeen reports whether the status has measured the pool at this moment.
+// isSeen reports whether the status reflects the pool at this moment.
 func (m Moment) isSeen() bool { return !m.wish().frozen && !m.statusLags }
 
 // skippedDrain reports whether the pool shrank while Cluster API did not know a Node.
@@ -86,13 +86,14 @@ func (c change) mayEndWindow() bool {
 	return c.now.wish() != c.before.wish() || c.now.Replicas < c.before.Replicas
 }
 
-// missedWindow reports whether a window ends that the manager has not started, however short it was.
+// missedWindow reports whether a window ends whose Nodes never started because the manager was down. The length of the
+// window does not matter.
 func (c change) missedWindow() bool {
 	return c.before.ManagerDown && c.before.lacksNodes() && c.mayEndWindow()
 }
 
-// lacksNodes reports whether the pool has fewer usable Nodes than its replicas, bounds or schedules ask for. Only the
-// manager knows the own size of a pool that it has not woken.
+// lacksNodes reports whether the pool has fewer usable Nodes than its replicas, bounds or schedules ask for. It is also
+// true if the manager cannot wake the pool, because the checks do not know the pool's own size.
 func (m Moment) lacksNodes() bool {
 	w := m.wish()
 	return m.ReadyNodes < max(m.Replicas, m.Bounds.Min, w.size.Min, w.ceiling.Min) || w.own && w.frozen

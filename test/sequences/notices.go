@@ -18,8 +18,8 @@ package sequences
 
 func (s Setup) hasNotice() bool { return s.longest().notice > 0 }
 
-// fewestReplicasSoon returns the lowest limit that a transition within the notice sets. It returns false if no
-// notice can have begun.
+// fewestReplicasSoon returns the lowest maximum size that any transition within the notice period sets. It returns
+// false if there is no such transition, so that no notice can have begun.
 func (s Setup) fewestReplicasSoon() (fewest int32, found bool) {
 	return s.lowestSoon(func(w wish) int32 { return w.size.Max })
 }
@@ -34,7 +34,7 @@ func (h *history) mostNodesThatStay() (most int32, found bool) {
 	})
 }
 
-// lowestSoon returns the lowest result of limitOf for the transitions within the notice.
+// lowestSoon returns the lowest result of limitOf for the transitions within the notice period.
 func (s Setup) lowestSoon(limitOf func(wish) int32) (fewest int32, found bool) {
 	for end := s.Now.Add(s.longest().notice); s.hasNotice() && !s.nextTransition().After(end); {
 		s.Now = s.nextTransition()
@@ -52,7 +52,7 @@ func (h *history) mayHoldMaximum() bool {
 
 func (h *history) trackNotices() {
 	grew := h.now.Replicas > h.before.Replicas || len(h.now.running()) > len(h.before.running())
-	if h.now.Text != "" || grew { // In the model, new Machines look like the others at once.
+	if h.now.Text != "" || grew { // The model boots new Machines at once, so count growth as an action.
 		h.acted = h.now.Now
 	}
 	if previous := h.before.wish(); previous.own && !previous.raised {
@@ -80,10 +80,10 @@ func removedNodesHadNotice(h *history) string {
 		return ""
 	}
 	for _, m := range h.removed() {
-		if m.failed { // It takes the place of a Node that had notice.
+		if m.failed { // A failed Node is removed instead of one that had notice.
 			continue
 		}
-		if m.idle || !h.now.Busy || h.now.noBoots { // shutdownWhenIdle may remove it early.
+		if m.idle || !h.now.Busy || h.now.noBoots { // shutdownWhenIdle may remove an idle Node early.
 			continue
 		}
 		if h.now.Now.Sub(h.openUntil[m.uid]) < notice {

@@ -31,7 +31,7 @@ func (s spec) withNotice() spec {
 	return s
 }
 
-// expectNotices checks the guarantees, and compares all changes of the pool's size and its notified Nodes.
+// expectNotices checks the guarantees. want lists each change of the pool's size or of its number of notified Nodes.
 func expectNotices(t *testing.T, s *Sequence, want ...string) {
 	t.Helper()
 	s.waitUntil("23:00:00")

@@ -27,10 +27,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
-// removals is what a user knows about the grace periods and drains of a pool.
+// removals is the part of the history that tracks the grace periods and drains of a pool.
 type removals struct {
-	// tooLargeSince is the time since which the pool has had more replicas than its schedules want. hadGrace
-	// holds the grace period that each schedule has had ever since, even if it was removed.
+	// tooLargeSince is the time since which the pool has had more replicas than its schedules want. hadGrace holds the
+	// shortest grace period that each schedule has had since then. It is kept if the schedule is removed.
 	tooLargeSince time.Time
 	hadGrace      [slots]time.Duration
 	// longestGrace is the longest grace period of any schedule since the pool was at rest.
@@ -41,19 +41,21 @@ type removals struct {
 	drains map[types.UID]drain
 	// runningUntil holds the time at which the deletion of each terminating Machine began, for any cause.
 	runningUntil map[types.UID]time.Time
-	// disconnectedAt is the last time at which Cluster API could not look up Nodes, and restoredAt the first.
+	// disconnectedAt is the last time at which Cluster API could not look up Nodes. restoredAt is the time of the restore
+	// that caused this.
 	disconnectedAt, restoredAt time.Time
 }
 
 type replica struct {
 	// maybeWanted is the last time at which any schedule may have wanted the replica.
 	maybeWanted time.Time
-	// wanted is the last time at which settled schedules wanted it, and drainTimeout is the longest of their timeouts.
+	// wanted is the last time at which settled schedules wanted the replica. drainTimeout is the longest drain timeout of
+	// those schedules.
 	wanted       time.Time
 	drainTimeout time.Duration
 }
 
-// drain holds the range in which the timeout of a drain must be, if no schedule is edited.
+// drain holds the start of a drain, and the range in which its timeout must lie if no schedule is edited.
 type drain struct {
 	start           time.Time
 	atLeast, atMost time.Duration
@@ -101,7 +103,7 @@ func (s Setup) drainTimeoutAbove(replicas int32, w wish) (longest time.Duration)
 
 func (h *history) trackGracePeriod(previous wish) {
 	wasAwake := previous.own && h.before.Scheduled != pool.GracePeriodReason && h.isUndisturbedSince(h.now.Now)
-	if wasAwake && !h.wish.own { // Waking has ended the earlier scale-down, with the grace periods of deleted schedules.
+	if wasAwake && !h.wish.own { // Waking ended the earlier scale-down, so deleted schedules no longer add a grace period.
 		h.tooLargeSince = time.Time{}
 	}
 	tooLarge := h.startingReplicas() > h.surelyWanted(h.wish) && (!h.wish.own || h.raised)
@@ -118,7 +120,7 @@ func (h *history) trackGracePeriod(previous wish) {
 		h.tooLargeSince = time.Time{}
 	}
 	for slot, s := range h.now.enabled() {
-		if h.isSettled() && (s.exists() || h.scaledByHand) { // A shorter period applies when it has settled.
+		if h.isSettled() && (s.exists() || h.scaledByHand) { // A shorter grace period applies once the edit has settled.
 			h.hadGrace[slot] = min(h.hadGrace[slot], s.grace)
 		}
 	}
@@ -143,7 +145,8 @@ func (h *history) newDrain() drain {
 	return d
 }
 
-// limitAllDrains notes that a scale-down to zero also applies to the Machines that were already terminating.
+// limitAllDrains records that the drain timeout of a scale-down to zero also applies to Machines that were already
+// terminating.
 func (h *history) limitAllDrains() {
 	for _, m := range h.before.machines {
 		if !m.terminating {
@@ -151,7 +154,7 @@ func (h *history) limitAllDrains() {
 		}
 		d := h.newDrain()
 		_, bySchedule := h.drains[m.uid]
-		if bySchedule { // It may keep the timeout of an earlier scale-down.
+		if bySchedule { // The Machine may keep the timeout of an earlier scale-down.
 			d.atMost = max(d.atMost, longDrainTimeout)
 		}
 		h.drains[m.uid] = d
@@ -197,7 +200,8 @@ func drainsAreNotCutShort(h *history) string {
 	return ""
 }
 
-// removalsEnd checks the pool as it has been until the given time, so that a later action cannot hide a lost timer.
+// removalsEnd checks that no drain or grace period has outlasted its timeout by the given time. It runs before the next
+// action, which could otherwise trigger a reconcile and hide a lost timer.
 func removalsEnd(h *history, until time.Time) string {
 	if h.wish.frozen || h.now.disconnected {
 		return ""

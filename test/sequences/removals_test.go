@@ -32,9 +32,10 @@ func (s spec) withGrace(period time.Duration) spec {
 	return s
 }
 
+// peak returns a schedule without an outside size, which only raises the pool.
 func peak(h hours, replicas int32) spec { return spec{hours: h, inside: exactly(replicas)} }
 
-// expectHosts checks the guarantees, and compares all changes of the number of hosts. It returns the last moment.
+// expectHosts checks the guarantees. want lists each change of the number of hosts. It returns the last moment.
 func expectHosts(t *testing.T, s *Sequence, want ...string) Moment {
 	t.Helper()
 	s.waitUntil("23:30:00")
@@ -169,7 +170,7 @@ func TestScheduleThatTookNoPartInAScaleDownNeitherAddsNorRemovesItsDrainTimeout(
 func TestScaleDownRemovesTheFailedNode(t *testing.T) {
 	office := spec{hours: byDay, inside: exactly(3), outside: exactly(1)}
 	for _, schedule := range []spec{office, office.withNotice(), office.withGracePeriod()} {
-		for node := range 6 { // Each Node, with and without a reachable kubelet.
+		for node := range 6 { // Fail each of three Nodes, with and without a reachable kubelet.
 			s := settled(3, Size{}, schedule)
 			s.wait(4*time.Hour + 50*time.Minute + schedule.grace)
 			s.onNode(failNode, node)

@@ -33,7 +33,7 @@ var sequenceCount = 50
 
 func TestMain(m *testing.M) {
 	utilruntime.Must(flag.Set("rapid.steps", "5"))
-	debug.SetGCPercent(800) // The live heap is so small that the collector would run all the time.
+	debug.SetGCPercent(800) // The live heap is so small that the garbage collector would otherwise run all the time.
 	m.Run()
 }
 

@@ -17,6 +17,13 @@ limitations under the License.
 // Package sequences searches for sequences of user actions that break a guarantee of scheduled pools. See
 // docs/guarantees.md. It generates the actions, runs the pool controllers against an in-memory model of the API
 // server and Cluster API, and checks the result. test/integration/sequences replays sequences on real servers.
+//
+// The package uses these terms:
+//   - A pool's own size is the size that a user or a tool gave it. The pool has that size while no schedule sets one.
+//   - A hibernation schedule has no inside size. Its outside size is a ceiling, which only lowers a larger pool.
+//   - A peak is a schedule without an outside size. It only raises the pool.
+//   - A slot is the index of one of the pool's schedules.
+//   - A pool is at rest if nothing has happened for so long that all its deadlines have passed.
 package sequences
 
 import (
@@ -120,14 +127,15 @@ type Setup struct {
 	paused                                [slots]bool
 	sharedHours                           hours
 	clusterPaused, drainsBlocked, noBoots bool
-	// byCommand is true if `kubectl 5spot pause` has paused a slot, so that the pause only holds the size.
+	// byCommand is true for a slot that `kubectl 5spot pause` has paused. That pause stops scaling, but does not freeze
+	// taints.
 	byCommand [slots]bool
 	// disconnected is true if Cluster API cannot look up the Nodes of restored Machines.
 	disconnected bool
 	// controlPlane is true if the pool's Machine template has the label of a control plane.
 	controlPlane bool
 	unreadable   unreadable
-	// takeOver is true if the ScheduledPools have that field.
+	// takeOver is true if the ScheduledPools set spec.takeOver.
 	takeOver bool
 	// policyMissing is true if the admission policy for takeOver has no effect.
 	policyMissing bool
@@ -163,7 +171,8 @@ func (s Setup) isOverridden(slot int) bool { return s.Now.Before(s.overrides[slo
 
 func (s Setup) isPaused() bool { return s.clusterPaused || slices.Contains(s.paused[:], true) }
 
-// freezesNodes reports whether a pause also keeps the taints of a shutdown.
+// freezesNodes reports whether a pause also freezes the shutdown taints, as every pause except `kubectl 5spot pause`
+// does.
 func (s Setup) freezesNodes() bool {
 	for slot, paused := range s.paused {
 		if paused && !s.byCommand[slot] {
@@ -189,25 +198,25 @@ func (s Setup) nextTransition() time.Time {
 	return s.nextBookingEdge(next)
 }
 
-// wish is what the documentation promises for a setup. It is computed without the code under test.
+// wish is the size that the documentation promises for a setup. It is computed without the code under test.
 type wish struct {
 	// scheduled is false if no schedule is enabled. frozen is true if the manager must not or cannot scale.
 	scheduled, frozen bool
-	// own is true if the pool should have its own size, or size if that is larger.
+	// own is true if the pool should have its own size. A peak can still raise it to size.
 	own  bool
 	size Size
-	// ceiling is set while the pool hibernates. It is part of the maximum of size, but only applies to a larger pool.
-	// raisedTo is the maximum of the active schedules without outside.
+	// ceiling is the outside size while the pool hibernates. It counts toward size.Max, but never raises the pool.
+	// raisedTo is the largest maximum of the active peaks.
 	ceiling  Size
 	raisedTo int32
-	// usesOwn is true if a schedule omits a size, and raised is true if one without outside is active.
+	// usesOwn is true if a schedule omits inside or outside. raised is true if a peak is active.
 	usesOwn, raised bool
 	// explicit is true if a schedule has both sizes.
 	explicit bool
 	active   [slots]bool
 }
 
-// allowsAsMuchAs reports whether two wishes set the size in the same way, and this one lowers no maximum.
+// allowsAsMuchAs reports whether both wishes set the size in the same way, and w lowers no maximum of the earlier one.
 func (w wish) allowsAsMuchAs(earlier wish) bool {
 	bothSetTheSize := !w.own && !earlier.own && !w.frozen && !earlier.frozen
 	return bothSetTheSize && w.explicit == earlier.explicit && w.size.Max >= earlier.size.Max && w.raisedTo >= earlier.raisedTo

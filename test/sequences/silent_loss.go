@@ -60,13 +60,14 @@ func noSilentLoss(trace Trace) error {
 	return nil
 }
 
-// compare returns how a verdict and a stored failure miss the loss, or "". Missing Nodes outrank a timed-out drain, and a
-// present problem outranks both in the verdict. [noNeedlessFailure] checks that the Nodes were missing.
+// compare describes how the verdict or the stored failure fails to report the loss, or returns "". LastWindowFailed is
+// accepted instead of DrainTimedOut, because it ranks higher; [noNeedlessFailure] checks that Nodes were really
+// missing. A current problem may replace both in the verdict.
 func (w *witness) compare(verdict v1alpha1.Verdict, stored string) string {
 	switch {
 	case verdict.Severity == v1alpha1.SeverityOK:
 		return "is OK"
-	case !w.wasReported: // A pause has frozen the status first.
+	case !w.wasReported: // A pause froze the status before the loss was stored.
 		return ""
 	case w.loss.mayContinue && verdict.Severity == v1alpha1.SeverityProblem:
 		return ""
@@ -79,25 +80,28 @@ func (w *witness) compare(verdict v1alpha1.Verdict, stored string) string {
 }
 
 type loss struct {
-	// reason is the one that status must give.
+	// reason is the reason that status must report.
 	reason, text string
-	// mayContinue is true if the pool can still need the missing Nodes, or need them again before its next status.
+	// mayContinue is true if the pool may still need the missing Nodes, or may need them again before its next status
+	// update.
 	mayContinue bool
 }
 
-// witness remembers what has happened to the hosts and Pods of the pool during the life of one ScheduledPool.
+// witness records the losses that actually happened to the pool during the life of one ScheduledPool.
 type witness struct {
-	// loss describes a loss after which no Node has become usable. unseenLoss is one during the manager's current outage.
+	// loss is the latest loss since a Node last became usable. unseenLoss is a loss during the manager's current outage.
 	loss, unseenLoss loss
 	// wasReported is true if the manager has had the chance to store the loss.
 	wasReported bool
 	// shortSince is the time since which Nodes have been missing, or zero.
 	shortSince time.Time
-	// isBlind is true during an outage of the manager that began during a change, or in which something has changed.
+	// isBlind is true if the manager cannot detect a loss after its current outage. That is the case if the outage began
+	// while the pool was changing, or if something changed during the outage.
 	isBlind bool
 }
 
-// watch takes one step. isUndated is true if the pool and its Machines cannot date the losses of the current outage.
+// watch records the losses between two moments. isUndated is true if the pool and its Machines have no timestamp from
+// which the manager could tell, after its outage, when the Nodes went missing.
 func (w *witness) watch(before, now Moment, slot int, isUndated bool) {
 	isRestored := now.event == restore || now.event == dropStatus
 	if isRestored || !now.enabled()[slot].exists() {
@@ -146,13 +150,13 @@ func (w *witness) watchOutage(before, now Moment, isOverdue, isUndated bool) {
 
 func (m Moment) isChange() bool { return m.Text != "" && m.event != failNode }
 
-// hasUndatedShortfall reports whether Nodes are missing because of a gate or manual scaling.
+// hasUndatedShortfall reports whether Nodes are missing because of a gate or manual scaling, which leave no timestamp.
 func (m Moment) hasUndatedShortfall() bool {
 	return m.Replicas < m.neededNodes() || slices.ContainsFunc(m.machines, func(one machine) bool { return one.gated })
 }
 
-// neededNodes returns the written minimum of the pool. A pool that runs with its own size needs at least one Node,
-// unless its replicas are surplus.
+// neededNodes returns the minimum that the schedules specify. A pool that runs with its own size needs at least one
+// Node, unless it is empty or about to be scaled down.
 func (m Moment) neededNodes() int32 {
 	w := m.wish()
 	if w.own && w.scheduled && m.Scheduled != pool.GracePeriodReason {
@@ -161,7 +165,8 @@ func (m Moment) neededNodes() int32 {
 	return w.size.Min
 }
 
-// mayStillNeed reports whether the pool can need Nodes above its written minimum: those of its own size, or its first one.
+// mayStillNeed reports whether the pool may need the given number of Nodes although its schedules specify a lower
+// minimum. That is the case if it has its own size, or if it still runs and the number is at most one.
 func (m Moment) mayStillNeed(nodes int32) bool {
 	w := m.wish()
 	return w.own || nodes <= min(m.Replicas, w.size.Max, 1)

@@ -150,7 +150,7 @@ func TestLossDuringAnOutageOfTheManagerIsAWarning(t *testing.T) {
 	}
 }
 
-func TestDisablingTheScheduleEndsTheWarningForGood(t *testing.T) {
+func TestDisablingTheScheduleEndsTheWarningPermanently(t *testing.T) {
 	for name, lose := range map[string]func(*Sequence){
 		"a failed start":    func(s *Sequence) { s.do("hosts fail").noBoots = true },
 		"a timed-out drain": func(s *Sequence) { s.do("block drains").drainsBlocked = true },

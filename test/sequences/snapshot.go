@@ -41,7 +41,7 @@ type Snapshot struct {
 	risk string
 	// verdicts holds the verdict of each ScheduledPool.
 	verdicts [variableSlot]v1alpha1.Verdict
-	// failures holds the reason of the Warning for the failed window that each ScheduledPool has stored, or "".
+	// failures holds the reason of the failed window that each ScheduledPool has stored, or "".
 	failures [variableSlot]string
 	// Warnings holds the reasons of recent Warning Events. The caller of [User.Observe] sets it.
 	Warnings []string
@@ -160,7 +160,7 @@ func storedFailure(sp *v1alpha1.ScheduledPool) string {
 type Moment struct {
 	Action
 	Snapshot
-	// Annotations are those of the pool in the model.
+	// Annotations holds the pool's annotations. Only the model sets it.
 	Annotations map[string]string
 	// predicted is the size that the kubectl plugin predicts, if the action asks for it.
 	predicted string

@@ -33,7 +33,7 @@ type Action struct {
 	// manifest is the size that a tool applies.
 	manifest Size
 	event    event
-	// node selects the Node of an event. It counts from the oldest one, and wraps around.
+	// node is the index of the Node that an event affects. It counts from the oldest Node, and wraps around.
 	node int
 }
 
@@ -65,9 +65,10 @@ type Sequence struct {
 	Replicas int32
 	Bounds   Size
 	Actions  []Action
-	// lazyStatus lets the status of ScheduledPools lag behind quick successions of actions, which saves most reconciles.
+	// lazyStatus delays the status of ScheduledPools while actions follow each other quickly, which saves most
+	// reconciles.
 	lazyStatus bool
-	// withoutStatus leaves that status out, for a run of which only the sizes are compared.
+	// withoutStatus skips the status of ScheduledPools, for a run in which only the sizes are compared.
 	withoutStatus bool
 }
 
@@ -164,8 +165,8 @@ func (s *Sequence) restore() {
 	s.toggleClusterPause()
 }
 
-// restoreOldBackup restores all objects from a backup that was taken before time passed. To the manager, nothing
-// has happened to them since then. Cluster API cannot connect to the workload cluster at first.
+// restoreOldBackup takes a backup, calls passTime, and restores the backup. The restored objects show nothing of what
+// happened in between. Cluster API cannot connect to the workload cluster for the duration disconnected.
 func (s *Sequence) restoreOldBackup(passTime func(), disconnected time.Duration) {
 	s.toggleManager()
 	s.toggleClusterPause()

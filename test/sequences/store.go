@@ -50,12 +50,12 @@ type store struct {
 	objects []client.Object
 	// version counts the writes.
 	version int
-	// scalerDue is true after a write that the controller that scales pools watches.
+	// scalerDue is true after a write that would trigger the scaling controller.
 	scalerDue bool
 	// failNext makes the next patch fail. If stale is set, the next read of the pool returns it.
 	failNext        bool
 	stale, previous client.Object
-	// policyMissing leaves the manager's check of the policy for takeOver unanswered.
+	// policyMissing simulates a missing takeOver admission policy, so the manager's dry run comes back unchanged.
 	policyMissing bool
 }
 
@@ -137,7 +137,7 @@ func (s *store) List(_ context.Context, list client.ObjectList, options ...clien
 	return nil
 }
 
-// put stores an object that the caller no longer uses.
+// put stores an object without copying it. The caller must not modify it afterwards.
 func (s *store) put(o client.Object) {
 	s.version++
 	o.SetResourceVersion(strconv.Itoa(s.version))
@@ -201,7 +201,7 @@ func (s *store) Delete(_ context.Context, o client.Object, _ ...client.DeleteOpt
 
 // Patch stores the whole object, which is equivalent to a patch with an optimistic lock.
 func (s *store) Patch(_ context.Context, o client.Object, _ client.Patch, options ...client.PatchOption) error {
-	if slices.Contains(options, client.PatchOption(client.DryRunAll)) { // The manager checks the policy for takeOver.
+	if slices.Contains(options, client.PatchOption(client.DryRunAll)) { // The manager detects the takeOver policy with a dry run.
 		if !s.policyMissing {
 			o.SetAnnotations(map[string]string{pool.TakeOverAnnotation: ownership.PolicyAnswer})
 		}
@@ -223,7 +223,8 @@ func (s *store) Patch(_ context.Context, o client.Object, _ client.Patch, option
 	return nil
 }
 
-// Apply merges, because the model has no managedFields. The controller then removes annotations with a patch.
+// Apply acts like a merge patch, because the model has no managedFields. The controller then removes annotations with a
+// separate patch.
 func (s *store) Apply(ctx context.Context, o runtime.ApplyConfiguration, _ ...client.ApplyOption) error {
 	return s.Patch(ctx, o.(client.Object), client.Merge)
 }

@@ -35,7 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
-// taintedPool is a pool with one Node, whose taints follow the production decision and plan.
+// taintedPool is a pool with one Node, whose taints are decided and applied by the production code.
 type taintedPool struct {
 	pool        pool.Pool
 	node        corev1.Node

@@ -28,11 +28,11 @@ import (
 )
 
 // In these sequences, all ScheduledPools have takeOver, and a tool applies the pool's manifest at any time. The model
-// stands in for the admission policy during a server-side apply, which sends both bounds. test/integration/takeover runs
-// that policy in a real API server, also with tools that send only one.
+// simulates the admission policy for a server-side apply, which sends both bounds. test/integration/takeover runs the
+// real policy in an API server, also with tools that send only one bound.
 
-// generateWithTakeOver draws such a sequence. The manifest has autoscaler bounds if the pool starts with some, and
-// replicas otherwise.
+// generateWithTakeOver draws a sequence with takeOver. The manifest has autoscaler bounds if the pool starts with
+// bounds, and replicas otherwise.
 func generateWithTakeOver(t *rapid.T) *Sequence {
 	g := generator{newSequence(rapid.Int32Range(1, 3).Draw(t, "replicas"), anyBounds.Draw(t, "bounds")), true}
 	g.lazyStatus = true
@@ -66,7 +66,8 @@ func (g generator) changePolicy(*rapid.T) {
 	g.do("delete the policy for takeOver").policyMissing = true
 }
 
-// applyManifest does nothing without the policy, because the model has no managedFields with which a tool would pin the pool.
+// applyManifest lets a tool apply a size. It does nothing while the policy is missing, because the model has no
+// managedFields that would make the tool the owner of the size.
 func (g generator) applyManifest(t *rapid.T) {
 	if g.setup().policyMissing {
 		return
@@ -94,7 +95,8 @@ func (g generator) applyAroundTransition(t *rapid.T) {
 	}
 }
 
-// admit writes the size of a manifest through the admission policy. It returns the replicas if it has set them.
+// admit applies the size of a manifest as the admission policy would change it. It returns the replicas if it has set
+// them.
 func (m *model) admit(size Size) Size {
 	md := m.pool().DeepCopy()
 	defer m.put(md)
@@ -115,7 +117,7 @@ func (m *model) admit(size Size) Size {
 	return Size{}
 }
 
-// noteManifest makes an applied size the pool's own one, unless the pool has that size already.
+// noteManifest records the size that a tool applied as the pool's own size, unless the pool already has that size.
 func (h *history) noteManifest() {
 	switch size := h.now.manifest; {
 	case !size.Set:
@@ -137,7 +139,7 @@ func toolsDoNotResize(h *history) string {
 	}
 	// A hibernating pool follows its own size, up to its outside size or that of an active peak.
 	isWithinCeiling := func(n int32) bool { return h.wish.ceiling.Set && n <= h.wish.size.Max }
-	schedulesBounds := !h.now.enabled()[variableSlot].exists() // The variable sets none, and can supersede the others.
+	schedulesBounds := !h.now.enabled()[variableSlot].exists() // The variable sets no bounds, and can supersede the other schedules.
 	switch {
 	case h.now.manifest.Bounds && h.shrank():
 		return "the bounds of a tool have removed Machines"

@@ -55,9 +55,9 @@ func (s *Sequence) waitForBookings() {
 
 // checkAgainst returns an error if the pool ever has fewer replicas than in the run without Bookings.
 //
-// Scaling during booked time means something else than scaling at the same time without it. For example, it changes the
-// own size of a pool that is awake, and lasts only until the Booking ends. From then on, the pool must only get its
-// scheduled minimum whenever a transition restores it in the other run.
+// The same manual scaling can have a different effect in the two runs. For example, during a Booking it changes the
+// own size of a pool that is awake, or lasts only until the Booking ends. After such scaling, the check only requires
+// the scheduled minimum, and only when a transition restores that minimum in the run without Bookings.
 func (trace Trace) checkAgainst(regular Trace) error {
 	var times []time.Time
 	for _, m := range slices.Concat(trace, regular) {
@@ -110,8 +110,9 @@ func (trace Trace) scalings() (before Trace) {
 	return before
 }
 
-// hadLongerGracePeriod reports whether an edit has shortened the grace period, even if it was reverted later. A scale-down
-// that a Booking delayed then gets the shorter one, whereas the other run may keep its surplus Machines for the period that had begun.
+// hadLongerGracePeriod reports whether an edit has shortened the grace period, even if it was reverted later. A
+// scale-down that a Booking delayed then gets the shorter period, while the run without Bookings may still be in the
+// longer one.
 func (trace Trace) hadLongerGracePeriod() bool {
 	for i, m := range trace[1:] {
 		if m.longest().grace < trace[i].longest().grace {
@@ -123,14 +124,15 @@ func (trace Trace) hadLongerGracePeriod() bool {
 
 func hasSurplus(m Moment) bool { return m.Replicas > m.wish().size.Max }
 
-// waitsForNodes reports whether a scale-down waits for Cluster API to look up Nodes. The drain timeout limits
-// that wait, and the end of a Booking can have another timeout than the scale-down of the other run.
+// waitsForNodes reports whether a scale-down is waiting for Cluster API to look up Nodes. The drain timeout limits that
+// wait, and can differ between the end of a Booking and the scale-down in the run without Bookings.
 func waitsForNodes(m Moment) bool {
 	hasUnknownNode := slices.ContainsFunc(m.machines, func(one machine) bool { return one.unknownNode })
 	return m.disconnected && hasUnknownNode && hasSurplus(m) && m.Scheduled == pool.GracePeriodReason
 }
 
-// keptReplicasSince reports whether the replicas are unchanged since a matching moment. A window may have opened for them meanwhile.
+// keptReplicasSince reports whether the replicas have not changed since a moment that matches. This also holds if a
+// window has opened since then and kept those replicas.
 func (trace Trace) keptReplicasSince(matches func(Moment) bool) bool {
 	for _, m := range slices.Backward(trace) {
 		if m.Replicas != trace.last().Replicas {
