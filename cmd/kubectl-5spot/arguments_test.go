@@ -116,7 +116,7 @@ func TestTheNameOfAScheduleTakesPrecedenceOverThatOfACluster(t *testing.T) {
 	}
 }
 
-func TestCommandsSayWhatToTypeForTheNameOfAnotherKind(t *testing.T) {
+func TestCommandsSuggestTheRightArgumentForTheNameOfAnotherKind(t *testing.T) {
 	plugintest.LogInToFleet(t, plugintest.ThreeClusters())
 	const cluster, deployment = "dev-1 is a Cluster: use cluster/dev-1", "workers is a MachineDeployment: use md/workers"
 	const nothing = "nothing found for typo in namespace default: list the names with `kubectl 5spot status -A -o wide`"

@@ -43,15 +43,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
 )
 
-// changingCommands are the commands that change the objects which they select, with their required flags.
+// changingCommands lists the commands that modify the objects they select, with their required flags.
 var changingCommands = []string{"start --for 1h", "stop --for 1h", "resume", "pause", "unpause", "book --running-machines --for 1h --name x"}
 
 // rowPattern matches the name of a ScheduledMachine, or the name that a pool shares with its ScheduledPool.
 var rowPattern = regexp.MustCompile(`\w+-(host|pool)\b`)
 
-// logInToLabelledFleet serves the Clusters hub, dev, test and, in the namespace team, remote. Each has the rows NAME-host
-// and NAME-pool, except that hub has no pool. The command has something to change in each row. The result collects the
-// rows that it changes.
+// logInToLabelledFleet serves the Clusters hub, dev and test, and the Cluster remote in the namespace team. Each has
+// the rows NAME-host and NAME-pool in `kubectl 5spot status`, except that hub has no pool. Each row starts in a state
+// that the given command would change. The returned set collects the rows that the command writes to.
 func logInToLabelledFleet(t *testing.T, command string) sets.Set[string] {
 	all := &fleetfixture.Fleet{}
 	for name, env := range map[string]string{"hub": "prod", "dev": "dev", "test": "dev", "remote": "dev"} {
@@ -92,7 +92,7 @@ func logInToLabelledFleet(t *testing.T, command string) sets.Set[string] {
 	return changed
 }
 
-// rowOf returns the row that a write affects.
+// rowOf returns the name of the status row that a write request affects.
 func rowOf(r *http.Request) string {
 	var written struct{ Metadata metav1.ObjectMeta }
 	_ = json.NewDecoder(r.Body).Decode(&written) // Only a new object has its name in the body.
@@ -104,7 +104,7 @@ func rowOf(r *http.Request) string {
 	return rowPattern.FindString(name)
 }
 
-// rowsIn returns the rows in the warnings that contain a phrase.
+// rowsIn returns the row names that appear in the warnings that contain a phrase.
 func rowsIn(warnings, phrase string) sets.Set[string] {
 	rows := sets.New[string]()
 	for line := range strings.Lines(warnings) {
@@ -115,7 +115,7 @@ func rowsIn(warnings, phrase string) sets.Set[string] {
 	return rows
 }
 
-// inScript returns the plugin without a terminal.
+// inScript returns a plugin whose standard input is not a terminal, as in a script.
 func inScript(t *testing.T) plugintest.Plugin {
 	in, err := os.Open(os.DevNull)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
@@ -125,9 +125,9 @@ func inScript(t *testing.T) plugintest.Plugin {
 
 func TestCommandsChangeWhatStatusShowsOrNameTheDifference(t *testing.T) {
 	for _, row := range []struct {
-		// types precedes the selector, except for status and book.
+		// types holds the resource types that precede the selector. The commands status and book do not take them.
 		types, selector string
-		// isExact is true if no command may differ from status.
+		// isExact is true if each command must change exactly the rows that status shows.
 		isExact bool
 	}{
 		{"", "cluster/dev", true},
@@ -184,7 +184,7 @@ func TestPauseKeepsItsSelectionAndSuggestsTheLabelsOfClusters(t *testing.T) {
 	g.Expect(sets.List(changed)).To(ConsistOf("dev-host"))
 }
 
-func TestCommandsChangeOtherClustersThanTheNamedEntryOnlyAfterAWarning(t *testing.T) {
+func TestCommandsWarnBeforeTheyChangeClustersOtherThanTheNamedKubeconfigEntry(t *testing.T) {
 	const warning = "covers other Clusters: dev, test. For Cluster hub alone, specify cluster/hub. To select only the management cluster, use --context"
 	for _, command := range changingCommands {
 		line := command + " sp --all --cluster hub"
@@ -224,7 +224,7 @@ func TestCommandsChangeOtherClustersThanTheNamedEntryOnlyAfterAWarning(t *testin
 	}
 }
 
-func TestCommandsAskOnlyIfTheEntryHasTheNameOfAClusterAndTheyChangeAnother(t *testing.T) {
+func TestCommandsAskOnlyIfTheKubeconfigEntryIsNamedAfterAClusterAndTheyChangeAnother(t *testing.T) {
 	for line, asks := range map[string]bool{
 		"pause --all --cluster a":           false,
 		"pause cluster/hub --cluster hub":   false,
@@ -243,7 +243,7 @@ func TestCommandsAskOnlyIfTheEntryHasTheNameOfAClusterAndTheyChangeAnother(t *te
 	}
 }
 
-func TestStopNamesTheRemedyIfTheEntryIsAWorkloadCluster(t *testing.T) {
+func TestStopNamesTheRemedyIfTheKubeconfigEntryIsAWorkloadCluster(t *testing.T) {
 	g := NewWithT(t)
 	changed := logInToLabelledFleet(t, "stop")
 	workload := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {

@@ -37,7 +37,7 @@ func startUnresponsiveServer(t *testing.T) (server string, accepted <-chan net.C
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = listener.Close() })
-	connections := make(chan net.Conn, 100) // Nobody closes them.
+	connections := make(chan net.Conn, 100) // The connections stay open, so requests hang.
 	go func() {
 		for {
 			connection, err := listener.Accept()

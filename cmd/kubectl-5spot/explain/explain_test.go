@@ -33,7 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// condition is of the present spec.
+// condition returns a condition that has observed the current generation.
 func condition(conditionType string, status metav1.ConditionStatus, reason, message string) metav1.Condition {
 	return metav1.Condition{Type: conditionType, Status: status, Reason: reason, Message: message, ObservedGeneration: 2}
 }
@@ -74,7 +74,7 @@ var (
 	unreachable = condition(v1alpha1.NodeTaintedCondition, metav1.ConditionUnknown, v1alpha1.ClusterUnreachableReason, "Workload cluster c cannot be reached: is its API server up?")
 )
 
-// beingDeleted is a ScheduledMachine that is being deleted.
+// beingDeleted sets the deletion timestamp of a ScheduledMachine.
 func beingDeleted(sm *v1alpha1.ScheduledMachine) *v1alpha1.ScheduledMachine {
 	sm.DeletionTimestamp = &metav1.Time{Time: time.Date(2026, 10, 22, 16, 0, 0, 0, time.UTC)}
 	return sm
@@ -153,7 +153,7 @@ func TestMachineReportsThePauseInsteadOfFrozenTimes(t *testing.T) {
 	g.Expect(Machine(s).Because).To(ContainElement("A stop is due."))
 }
 
-// node has the taints, those of the record being ours.
+// node returns a Node with the given taints. record is the annotation that lists the taints that this provider owns.
 func node(ready corev1.ConditionStatus, record string, list ...corev1.Taint) *corev1.Node {
 	return &corev1.Node{
 		ObjectMeta: metav1.ObjectMeta{Name: "n", Annotations: map[string]string{

@@ -38,7 +38,7 @@ func variable(name, value string) []clusterv1.ClusterVariable {
 	return []clusterv1.ClusterVariable{{Name: name, Value: apiextensionsv1.JSON{Raw: []byte(value)}}}
 }
 
-// withPoolLabel puts a Machine into a pool, by the labels that Cluster API gives it.
+// withPoolLabel puts a Machine into a pool by setting the labels that Cluster API would set.
 func withPoolLabel(label, value string) func(*clusterv1.Machine) {
 	return func(m *clusterv1.Machine) {
 		m.Labels = map[string]string{clusterv1.ClusterTopologyOwnedLabel: "", label: value}

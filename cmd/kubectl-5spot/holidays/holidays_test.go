@@ -30,7 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
-// now is when the documented command was run.
+// now is the time at which the example in the documentation was generated.
 var now = time.Date(2026, 12, 21, 13, 0, 0, 0, time.UTC)
 
 func sample(t testing.TB, name string) []byte {
@@ -59,13 +59,13 @@ func TestManifestMatchesDocs(t *testing.T) {
 	g.Expect(found.Manifest("public-holidays", "")).To(Equal(withoutComment))
 }
 
-// calendar puts lines of events, which an empty one ends, into a calendar.
+// calendar returns an iCalendar file with the given event lines. An empty line starts the next event.
 func calendar(lines ...string) []byte {
 	events := strings.ReplaceAll(strings.Join(lines, "\n"), "\n\n", "\nEND:VEVENT\nBEGIN:VEVENT\n")
 	return []byte("BEGIN:VCALENDAR\nBEGIN:VEVENT\n" + events + "\nEND:VEVENT\nEND:VCALENDAR\n")
 }
 
-// texts are the spans of holidays, each as its first day, its last, and its names.
+// texts formats each span of holidays as "FIRST-LAST NAME".
 func texts(h *Holidays) (all []string) {
 	for _, s := range h.spans {
 		text := s.from.Format("060102-") + s.lastDay().Format("060102 ")
@@ -84,7 +84,7 @@ func TestReadConvertsEventsToDays(t *testing.T) {
 	for _, row := range []struct {
 		name  string
 		lines []string
-		// days are those of 2026 and 2027.
+		// days lists the expected spans in 2026 and 2027, as YYMMDD-YYMMDD.
 		days []string
 	}{
 		{"a date without an end lasts one day", []string{"DTSTART;VALUE=DATE:20270501"}, []string{"270501-270501"}},
@@ -133,7 +133,7 @@ func TestReadConvertsEventsToDays(t *testing.T) {
 	}
 }
 
-// Outlook may write a whole day in UTC.
+// Outlook may write an all-day event as times in UTC.
 func TestReadUsesCalendarTimezone(t *testing.T) {
 	const outlook = "BEGIN:VTIMEZONE\nTZID:W. Europe Standard Time\nEND:VTIMEZONE"
 	for _, zone := range []string{"X-WR-TIMEZONE:Europe/Berlin", outlook, "X-WR-TIMEZONE:Ours\n" + outlook, "X-WR-TIMEZONE:Europe/Berlin\nBEGIN:VTIMEZONE\nTZID:Asia/Tokyo\nEND:VTIMEZONE"} {
@@ -178,7 +178,7 @@ func TestReadReportsSkippedEvents(t *testing.T) {
 		})
 	}
 
-	t.Run("a line", func(t *testing.T) {
+	t.Run("a malformed line", func(t *testing.T) {
 		g := NewWithT(t)
 		found, err := Read(calendar("DESCRIPTION:folded", " and", "broken", date), now, 1, nil)
 		g.Expect(err).NotTo(HaveOccurred())

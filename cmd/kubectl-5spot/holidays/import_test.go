@@ -67,7 +67,7 @@ func TestImportFollowsRFC5545(t *testing.T) {
 			"BEGIN:STANDARD DTSTART:16011028T030000 RRULE:FREQ=YEARLY;BYDAY=-1SU;BYMONTH=10 TZOFFSETFROM:+0400 TZOFFSETTO:+0300 END:STANDARD " +
 			"BEGIN:DAYLIGHT DTSTART:16010325T020000 RRULE:FREQ=YEARLY;BYDAY=-1SU;BYMONTH=3 TZOFFSETFROM:+0300 TZOFFSETTO:+0400 END:DAYLIGHT END:VTIMEZONE "
 	)
-	// One space separates lines, and two separate events.
+	// In lines, one space separates iCalendar lines, and two spaces separate events.
 	for _, row := range []struct{ name, lines, want string }{
 		{"DTSTART counts as the first occurrence", "DTSTART:20270501 RRULE:FREQ=WEEKLY;BYDAY=MO;COUNT=2", "270501-270501 270503-270503"},
 		{"BYDAY with and without a number", "DTSTART:20270503 RRULE:FREQ=MONTHLY;BYDAY=MO,1FR;COUNT=3", "270503-270503 270507-270507 270510-270510"},
@@ -164,7 +164,7 @@ func TestImportBoundsLargeCalendars(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(found.Notes[maxSkippedNotes:]).To(ConsistOf("2900 more events or lines are skipped"))
 
-	// A search until the year 9999 for each of these rules would exceed maxWork.
+	// Searching each of these rules up to the year 9999 would exceed maxWork.
 	found, err = Read(events(100, "DTSTART:20200101\nRRULE:FREQ=YEARLY;BYMONTH=2;BYMONTHDAY=30"), now, 1, nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(found.spans).To(BeEmpty())

@@ -110,7 +110,7 @@ func TestPropertyEquivalentCalendarsGiveSameExceptions(t *testing.T) {
 				line = strings.TrimSuffix(line, "\n")
 				for first := true; line != ""; first = false {
 					cut := min(width, len(line))
-					if code != encoding.Nop { // Others know no half of a letter.
+					if code != encoding.Nop { // Do not fold inside a character, because the halves could not be encoded.
 						for cut < len(line) && line[cut]&0xC0 == 0x80 {
 							cut++
 						}
@@ -137,7 +137,7 @@ func TestPropertyEquivalentCalendarsGiveSameExceptions(t *testing.T) {
 	})
 }
 
-// FuzzRead looks for files on which something panics, or whose SharedSchedule would be refused.
+// FuzzRead checks that no file causes a panic, or produces a SharedSchedule that the controller would reject.
 func FuzzRead(f *testing.F) {
 	f.Add(sample(f, "public"))
 	f.Add(calendar("DTSTART;TZID=Europe/Berlin:20251225T000000", "RRULE:FREQ=YEARLY;UNTIL=20261224T230000Z;BYDAY=-5MO;BYSETPOS=-1", "EXDATE:20261224T230000Z"))

@@ -41,8 +41,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
 )
 
-// countingClient returns a fake client, and the number of its requests by the Go type that they read, such as Machine
-// or MachineList. It rejects lists of the forbidden types.
+// countingClient returns a fake client, and a map that counts its requests by Go type, such as Machine or MachineList.
+// The client rejects lists of the forbidden types.
 func countingClient(g Gomega, objects []client.Object, forbidden ...string) (client.Client, map[string]int) {
 	scheme, requests := runtime.NewScheme(), map[string]int{}
 	kinds := runtime.NewSchemeBuilder(clientgoscheme.AddToScheme, clusterv1.AddToScheme, v1alpha1.AddToScheme)

@@ -105,7 +105,7 @@ func TestCalendarHasEveryDayOnce(t *testing.T) {
 	g := NewWithT(t)
 	s, errs := schedule.NewPlan(schedule.Inputs{Own: v1alpha1.Schedule{Timezone: "America/Sao_Paulo", DaysOfWeek: []string{"mon"}, HoursOfDay: []string{"0-23"}}}, nil)
 	g.Expect(errs).To(BeEmpty())
-	// Of that year's clock changes one skipped midnight and one repeated it.
+	// In 2018, both DST changes of this zone happened at midnight.
 	year := buildDays(s, time.Date(2018, 1, 1, 12, 0, 0, 0, s.Zone()), 7*MaxWeeks)
 	for i, day := range year {
 		g.Expect(day.Name()).To(Equal(time.Date(2018, 1, 1+i, 0, 0, 0, 0, time.UTC).Format("Mon 2006-01-02")))

@@ -130,7 +130,7 @@ func TestTextWithColorOnlyAddsEscapeCodes(t *testing.T) {
 }
 
 func TestPreviewOmitsUTCColumnForUTCSchedule(t *testing.T) {
-	for zone, times := range map[string]int{"UTC": 1, "Africa/Abidjan": 2} { // The same clock, which only one of the names says.
+	for zone, times := range map[string]int{"UTC": 1, "Africa/Abidjan": 2} { // Abidjan has the same time as UTC, but its name does not show that.
 		g, sm := NewWithT(t), officeHours()
 		sm.Spec.Schedule.Timezone = zone
 		p := previewed(g, sm, "", 1)
@@ -139,7 +139,7 @@ func TestPreviewOmitsUTCColumnForUTCSchedule(t *testing.T) {
 	}
 }
 
-// The past is unknown, because the override may have replaced another.
+// The preview cannot show the override in the past, because it may have replaced another override.
 func TestPreviewShowsOverrideFromNowOn(t *testing.T) {
 	for _, row := range []struct {
 		state v1alpha1.OverrideState

@@ -34,7 +34,7 @@ func TestTextEndsWithTotals(t *testing.T) {
 		sum      string
 	}{
 		{officeHours().Spec.Schedule, "2026-12-07", 2, "14 days: on for 90 h, off for 246 h"},
-		{officeHours().Spec.Schedule, "2026-10-22", 2, "14 days: on for 90 h, off for 247 h"}, // The clock is put back.
+		{officeHours().Spec.Schedule, "2026-10-22", 2, "14 days: on for 90 h, off for 247 h"}, // DST ends in this period.
 		{allDay, "2026-12-07", 1, "7 days: on for 167 h 53 min, off for 7 min"},
 	} {
 		t.Run(row.sum, func(t *testing.T) {

@@ -63,7 +63,8 @@ func fromDocs(kubeletArgs ...bootstrapv1.Arg) change {
 	}
 }
 
-// followingPool replaces the embedded specs with a pool of 0 replicas, whose templates have the same content.
+// followingPool replaces the embedded specs with templatesFrom. It creates a pool of 0 replicas whose templates have
+// the same content.
 func followingPool(name string) change {
 	return func(sm *v1alpha1.ScheduledMachine) {
 		GinkgoHelper()

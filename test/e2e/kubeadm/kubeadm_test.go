@@ -44,14 +44,14 @@ const batch = "workload=batch:NoSchedule"
 
 type change = func(*v1alpha1.ScheduledMachine)
 
-// embedded bootstraps with a KubeadmConfig of that spec.
+// embedded sets bootstrapSpec to a KubeadmConfig with the given spec.
 func embedded(spec string) change {
 	return func(sm *v1alpha1.ScheduledMachine) {
 		sm.Spec.BootstrapSpec = environment.Embedded(bootstrapv1.GroupVersion.String(), "KubeadmConfig", spec)
 	}
 }
 
-// fromTemplate does so with a KubeadmConfigTemplate, which it makes.
+// fromTemplate creates a KubeadmConfigTemplate with the given spec, and sets bootstrapRef to it.
 func fromTemplate(name, spec string) change {
 	GinkgoHelper()
 	template := &bootstrapv1.KubeadmConfigTemplate{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: name}}
@@ -63,8 +63,8 @@ func fromTemplate(name, spec string) change {
 	}
 }
 
-// create makes a ScheduledMachine on a real node. What is wrong with that is told where the test
-// failed.
+// create creates a ScheduledMachine that runs on a real node. If the spec fails, the node's logs are added to its
+// report.
 func create(name string, changes ...change) *v1alpha1.ScheduledMachine {
 	GinkgoHelper()
 	onRealNode := func(sm *v1alpha1.ScheduledMachine) {
@@ -82,7 +82,7 @@ func create(name string, changes ...change) *v1alpha1.ScheduledMachine {
 	return sm
 }
 
-// createPod makes a pod that only the Node of that name can run.
+// createPod creates a Pod that can run only on the named Node.
 func createPod(name, node string, changes ...func(*corev1.Pod)) *corev1.Pod {
 	GinkgoHelper()
 	taint := environment.ParseTaint(batch)
@@ -153,7 +153,8 @@ var _ = Describe("A ScheduledMachine with a KubeadmConfig", func() {
 	})
 })
 
-// expectBackAfterReboot reboots a Node, whose machine has done what its KubeadmConfig says of files.
+// expectBackAfterReboot checks that the node has the files from its KubeadmConfig, reboots it, and waits until the same
+// Node is Ready again.
 func expectBackAfterReboot(sm *v1alpha1.ScheduledMachine, node *corev1.Node) {
 	GinkgoHelper()
 	before := node.DeepCopy()
@@ -169,7 +170,8 @@ func expectBackAfterReboot(sm *v1alpha1.ScheduledMachine, node *corev1.Node) {
 	Expect(node.UID).To(Equal(before.UID))
 }
 
-// registration has a Node register with a taint and a label, and its machine do something before.
+// registration is a KubeadmConfig spec that registers the Node with a taint and a label, and runs a script before
+// `kubeadm join`.
 const registration = `{
 	"files": [{"path": "/usr/local/bin/5spot-prepare", "permissions": "0755", "content": "#!/bin/sh\ntest $(hostname) = {{ ds.meta_data.local_hostname }} && touch /tmp/5spot-prepared"}],
 	"preKubeadmCommands": ["5spot-prepare"],

@@ -46,7 +46,7 @@ var (
 
 func TestKubeadm(t *testing.T) { expectations.Run(t, "kubeadm join on real nodes") }
 
-var _ = BeforeSuite(func(SpecContext) { // After a Ctrl-C ginkgo waits for what takes a context.
+var _ = BeforeSuite(func(SpecContext) { // After Ctrl-C, Ginkgo waits only for functions that take a context.
 	SetDefaultEventuallyPollingInterval(200 * time.Millisecond)
 	ctx, env = expectations.Start(environment.Options{Nodes: true, Kubeadm: true, ControllerManager: true, CoreUnlimited: true})
 	var err error

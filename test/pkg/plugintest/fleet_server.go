@@ -55,8 +55,8 @@ var servedKinds = map[schema.GroupVersion][]string{
 	{Group: "infrastructure.cluster.x-k8s.io", Version: "v1beta2"}: {"HostMachineTemplate"},
 }
 
-// FleetServer is an API server for the objects of a fleet. Its user is anna, who can write Bookings and ScheduleOverrides,
-// and patch annotations.
+// FleetServer is a fake API server for the objects of a fleet. It treats every client as the user anna, who can write
+// Bookings and ScheduleOverrides, and patch annotations.
 type FleetServer struct {
 	mu      sync.Mutex
 	objects []client.Object
@@ -68,7 +68,7 @@ type FleetServer struct {
 	BeforeWrite func(http.ResponseWriter, *http.Request) bool
 }
 
-// LogInToFleet makes a new [FleetServer] the management cluster.
+// LogInToFleet starts a [FleetServer], and points the plugin's kubeconfig at it.
 func LogInToFleet(t *testing.T, f *fleetfixture.Fleet) *FleetServer {
 	t.Helper()
 	s := &FleetServer{}
@@ -123,7 +123,7 @@ func (s *FleetServer) PutBeforeNextWrite(o client.Object) {
 var objectPath = regexp.MustCompile(`^/apis/[^/]+/[^/]+(?:/namespaces/([^/]+))?/([^/]+)(?:/([^/]+))?$`)
 
 func (s *FleetServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	body, _ := io.ReadAll(r.Body) // The server notices a closed connection only after this.
+	body, _ := io.ReadAll(r.Body) // net/http notices a closed connection only after the body has been read.
 	r.Body = io.NopCloser(bytes.NewReader(body))
 	s.Requests.Add(1)
 	parts := objectPath.FindStringSubmatch(r.URL.Path)

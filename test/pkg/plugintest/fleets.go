@@ -36,8 +36,8 @@ import (
 // NoCapacity is the provider's error in a [FailedStart].
 const NoCapacity = "AWSMachine a reports InsufficientInstanceCapacity"
 
-// FailedStart is a fleet in which the ScheduledPool nightly has a healthy pool in the Cluster good, and a pool without
-// capacity in the Cluster short. The ScheduledMachine desk of that Cluster has the same fault.
+// FailedStart is a fleet in which the ScheduledPool "nightly" has a healthy pool in the Cluster "good", and a pool
+// whose provider has no capacity in the Cluster "short". The ScheduledMachine "desk" in "short" has the same fault.
 type FailedStart struct {
 	fleetfixture.Fleet
 	Short   *clusterv1.Cluster
@@ -81,7 +81,7 @@ func NewFailedStart() *FailedStart {
 	return f
 }
 
-// LogInToPool serves a pool that the ScheduledPools a and b keep on. The first one reports that scaling fails.
+// LogInToPool serves a pool with the ScheduledPools "a" and "b", which are always open. "a" reports that scaling fails.
 func LogInToPool(t *testing.T) {
 	t.Helper()
 	f := fleetfixture.Fleet{Now: time.Now()}
@@ -93,7 +93,7 @@ func LogInToPool(t *testing.T) {
 	LogInToFleet(t, &f)
 }
 
-// PauseAs pauses objects as the pause command of a user would.
+// PauseAs pauses objects as `kubectl 5spot pause` would for the given user.
 func PauseAs(user string, objects ...client.Object) {
 	for _, o := range objects {
 		pause.Set(o, pause.Record{By: user, Reason: "suspected bug", Since: metav1.Now()})

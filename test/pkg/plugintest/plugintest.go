@@ -35,10 +35,10 @@ import (
 // Plugin builds the root command for each execution.
 type Plugin func() *cobra.Command
 
-// Nowhere is a server that refuses every connection.
+// Nowhere is the address of a server that refuses every connection.
 const Nowhere = "http://127.0.0.1:1"
 
-// LogIn makes a server the management cluster.
+// LogIn points the plugin's kubeconfig at a server, as its management cluster.
 func LogIn(t *testing.T, server string) {
 	t.Helper()
 	content := fmt.Sprintf(`{clusters: [{name: a, cluster: {server: %q}}], contexts: [{name: a, context: {cluster: a}}], current-context: a}`, server)
@@ -71,7 +71,7 @@ func (p Plugin) ExecuteOffline(t *testing.T, args ...string) (string, error) {
 	return p.Execute(t, args...)
 }
 
-// Execute runs a command as a user who is logged in.
+// Execute runs a command with the current kubeconfig, which [LogIn] sets.
 func (p Plugin) Execute(t *testing.T, args ...string) (string, error) {
 	t.Helper()
 	cmd := p()

@@ -33,8 +33,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// ServeBatchWorker serves ScheduledMachine batch-worker and its Machine, whose Node is ip-10-0-42-17.
-// Requests for what is silent are never answered.
+// ServeBatchWorker serves ScheduledMachine batch-worker and its Machine, whose Node is ip-10-0-42-17. It returns the
+// server's URL. The server never answers a request whose path ends with one of the suffixes in silent.
 func ServeBatchWorker(t *testing.T, silent ...string) string {
 	t.Helper()
 	content, err := os.ReadFile(BatchWorkerFile(t))

@@ -324,7 +324,7 @@ describe('viewFleet while the manager is behind', () => {
 });
 
 describe('viewFleet with an earlier manager', () => {
-  /** The verdicts and sizes remain from a later manager, and must be ignored. */
+  /** A rollback leaves the verdicts and sizes of the newer manager, which must be ignored. */
   function rolledBack(report: Partial<PoolReport>, status: ScheduledPool['status'] = {}): Items {
     const items = fleet({ dev: { ...report, verdict: problem('Obsolete') } }, status);
     for (const schedule of items.ScheduledPool) {

@@ -52,20 +52,20 @@ func TestBookWaitsUntilTheTimeoutUnlessWaitingCannotHelp(t *testing.T) {
 	for name, row := range map[string]struct {
 		reason  string
 		stalled bool
-		// stop is the length of a stop.
+		// stop is the duration of a Stopped override on the pool, or zero.
 		stop    time.Duration
 		timeout string
 		// want is part of the error, or empty if the command succeeds.
 		want string
 	}{
-		"starting":                           {reason: v1alpha1.BookingStartingReason, timeout: "1ms", want: waits},
-		"late Nodes, by an earlier manager":  {reason: v1alpha1.NodeMissingReason, stalled: true, timeout: "1ms", want: waits},
-		"a late drain, by an earlier one":    {reason: v1alpha1.HostNotDeletedReason, stalled: true, timeout: "1ms", want: waits},
-		"no schedule, by an earlier manager": {reason: v1alpha1.BookingNothingMatchesReason, stalled: true, timeout: "1ms"},
-		"stalled":                            {reason: v1alpha1.InvalidSpecReason, stalled: true, timeout: "1ms", want: "are not usable (InvalidSpec)"},
-		"a pool that a user has emptied":     {reason: v1alpha1.PoolScaledByOthersReason, timeout: "1ms", want: "are not usable (ScaledByOthers)"},
-		"ended":                              {reason: v1alpha1.BookingEndedReason, timeout: "1ms", want: "are not usable (Ended)"},
-		"a stop beyond the timeout":          {reason: v1alpha1.OverriddenOffReason, stop: time.Hour, timeout: "20s", want: "cannot start before the timeout (OverriddenOff)"},
+		"starting": {reason: v1alpha1.BookingStartingReason, timeout: "1ms", want: waits},
+		"late Nodes, reported by an earlier release":   {reason: v1alpha1.NodeMissingReason, stalled: true, timeout: "1ms", want: waits},
+		"a late drain, reported by an earlier release": {reason: v1alpha1.HostNotDeletedReason, stalled: true, timeout: "1ms", want: waits},
+		"no schedule, reported by an earlier release":  {reason: v1alpha1.BookingNothingMatchesReason, stalled: true, timeout: "1ms"},
+		"stalled":                        {reason: v1alpha1.InvalidSpecReason, stalled: true, timeout: "1ms", want: "are not usable (InvalidSpec)"},
+		"a pool that a user has emptied": {reason: v1alpha1.PoolScaledByOthersReason, timeout: "1ms", want: "are not usable (ScaledByOthers)"},
+		"ended":                          {reason: v1alpha1.BookingEndedReason, timeout: "1ms", want: "are not usable (Ended)"},
+		"a stop beyond the timeout":      {reason: v1alpha1.OverriddenOffReason, stop: time.Hour, timeout: "20s", want: "cannot start before the timeout (OverriddenOff)"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

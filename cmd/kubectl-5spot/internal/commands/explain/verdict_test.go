@@ -71,7 +71,7 @@ func TestExplainBeginsWithWhatOutranksTheStatusOfTheObject(t *testing.T) {
 	}
 }
 
-func TestExplainOfAPoolThatTheStatusOnlyCountsReadsTheErrorFromItsMachine(t *testing.T) {
+func TestExplainOfAPoolThatTheStatusOmitsReadsTheErrorFromItsMachine(t *testing.T) {
 	f := plugintest.NewFailedStart()
 	st := &f.Nightly.Status
 	st.OmittedPools = 1

@@ -38,7 +38,7 @@ import (
 
 var plugin = plugintest.Plugin(func() *cobra.Command { return cli.NewRoot(NewCommand) })
 
-// inPool is a Machine of Cluster prod.
+// inPool returns the situation of a pool Machine in the Cluster prod.
 func inPool(namespace string) explain.Situation {
 	return explain.Situation{Pool: &explain.Pool{}, Machine: &clusterv1.Machine{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "a"}, Spec: clusterv1.MachineSpec{ClusterName: "prod"},

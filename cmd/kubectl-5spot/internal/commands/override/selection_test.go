@@ -38,7 +38,7 @@ func TestStartAndStopSelectTheSchedulesOfAClusterOrPool(t *testing.T) {
 		"mp/spot":                      {"gpu" + sp},
 		"cluster/ci":                   {"gpu" + sm, "office" + sp, "gpu" + sp},
 		"sp --all --cluster ci":        {"office" + sp, "gpu" + sp},
-		"sp --all --cluster a":         {"office" + sp, "gpu" + sp, "development" + sp}, // This is the entry of the kubeconfig.
+		"sp --all --cluster a":         {"office" + sp, "gpu" + sp, "development" + sp}, // Here, --cluster names a kubeconfig entry, not a Cluster.
 		"md --all":                     {"office" + sp, "development" + sp},
 		"cluster/dev-1 md/dev-2-md":    {"development" + sp},
 		"cluster/dev-1 sp/development": {"development" + sp},

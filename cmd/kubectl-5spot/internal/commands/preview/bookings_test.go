@@ -44,7 +44,7 @@ spec:
   nodeDrainTimeout: 10m
 `
 
-// saturdayBooking is far in the future, because a cluster has no Bookings that have ended.
+// saturdayBooking lies far in the future, because the manager deletes Bookings that have ended.
 const saturdayBooking = `apiVersion: 5spot.finos.org/v1alpha1
 kind: Booking
 metadata:

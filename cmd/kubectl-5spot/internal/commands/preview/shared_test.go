@@ -33,8 +33,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
 )
 
-// logInToSharedHours serves the SharedSchedules platform/hours, which is always open, and platform/holidays. Their users
-// are two pools and a ScheduledMachine in another namespace. The pool of the Cluster booked stays up without them.
+// logInToSharedHours serves the SharedSchedules platform/hours, which is always open, and platform/holidays. Two pools
+// and a ScheduledMachine in another namespace use them. A Booking keeps the pool of the Cluster "booked" running.
 func logInToSharedHours(t *testing.T) {
 	t.Helper()
 	f := &fleetfixture.Fleet{Now: time.Now()}
@@ -128,7 +128,7 @@ func TestPreviewReadsSharedSchedulesFromTheSameFile(t *testing.T) {
 		ContainSubstring("SharedSchedule default/office-hours could not be read from the cluster; pass the SharedSchedule's manifest with -f instead"),
 		ContainSubstring("check --context and --kubeconfig"))))
 
-	// Each may have a file of its own, in any order.
+	// The objects can also be in separate files, in any order.
 	out, err = plugin.ExecuteOffline(t, "preview", "--at", "2026-12-24T15:00", "-f", plugintest.WriteFile(t, documents[2]), "-f", plugintest.WriteFile(t, documents[0]), "-f", plugintest.WriteFile(t, documents[1]))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(out).To(And(ContainSubstring("Thu 2026-12-24  ·········█████··········  09:00-14:00"), Not(ContainSubstring("omits the exceptions"))))

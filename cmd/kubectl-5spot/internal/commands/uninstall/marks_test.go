@@ -37,7 +37,7 @@ func declaredValues(g Gomega, name string) (values []string) {
 	for _, dir := range []string{"api", "controllers", "internal"} {
 		g.Expect(fs.WalkDir(repository, dir, func(path string, _ fs.DirEntry, err error) error {
 			isSource := strings.HasSuffix(path, ".go") && !strings.HasSuffix(path, "_test.go")
-			isAether := strings.Contains(path, "aether") // It has an uninstall of its own.
+			isAether := strings.Contains(path, "aether") // Aether is uninstalled separately.
 			if err != nil || !isSource || isAether {
 				return err
 			}
@@ -57,7 +57,7 @@ func TestUninstallKnowsEveryCondition(t *testing.T) {
 	onlyOnOwnKinds := []string{
 		"Ready", "Stalled", "Paused", "ScheduleActive", "ScheduleValid", "ObjectsValid", "MachineReady", "MachineUpToDate", "ReclaimArmed",
 		"NodeCordoned", "NodeLeftBehind", "IdleCheckFailed", "ExceptionsCurrent", "PoolsReported",
-		"LastWindowFailed", // Bookings have their own constant, beside that of pools.
+		"LastWindowFailed", // This is the constant for Bookings. Pools have another one with the same value.
 	}
 	g.Expect(declaredValues(g, `\w+Condition`)).To(ConsistOf(slices.Concat(machineConditions, poolConditions, onlyOnOwnKinds)),
 		"if Machines or pools get the condition, add it to marks.go")

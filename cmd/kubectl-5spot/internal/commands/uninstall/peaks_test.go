@@ -34,7 +34,8 @@ func TestUninstallKeepsTheMachinesOfARunningPeak(t *testing.T) {
 		return func(w *world) { change(w, deployment("a", 0), do) }
 	}
 	for name, test := range map[string]struct {
-		// The pool has 2 replicas of its own. other holds the fields of a second schedule, whose window is closed.
+		// The pool's own size is 2 replicas. peak holds the spec fields of the running peak, and other those of a second
+		// schedule, whose window is closed.
 		hasBounds   bool
 		peak, other string
 		// then runs after the peak has begun.

@@ -40,8 +40,8 @@ func (w *world) createStored(c client.Client, name string, o client.Object) {
 	w.Expect(c.Create(w.ctx, o)).To(Succeed())
 }
 
-// All windows of the pools were closed. The release had paused the schedules, resized the pools, and deleted the larger
-// of the two schedules of office.
+// In the stored state, all windows of the pools are closed. The release was interrupted after it had paused the
+// schedules, resized the pools, and deleted the larger of the two schedules of the pool "office".
 func TestUninstallFinishesTheInterruptedUninstallOfARelease(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		<-time.After(time.Until(time.Date(2026, time.December, 31, 12, 0, 0, 0, time.UTC)))

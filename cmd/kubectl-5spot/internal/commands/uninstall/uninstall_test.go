@@ -162,7 +162,7 @@ func TestUninstallLeavesDaytimeSizesAndNothingThatNeedsTheManager(t *testing.T) 
 	})
 }
 
-// interruptionStep is the distance between the interrupted writes. With the build tag extended, it is 1.
+// interruptionStep makes the test interrupt the uninstall at every nth write. The build tag extended sets it to 1.
 var interruptionStep = 10
 
 func TestUninstallReachesTheSameResultAfterAnInterruptionAtEachWrite(t *testing.T) {

@@ -66,14 +66,15 @@ import (
 // The Clusters of a world. Only the first has an API server.
 const reachable, unreachable = "shop", "lost"
 
-// world is a management cluster and one workload cluster in memory. It runs the manager's controller that scales pools,
-// and stand-ins for the controllers that remove finalizers. It must be used in a synctest bubble.
+// world is a management cluster and one workload cluster in memory. It runs the real controller that scales pools, and
+// simulates the controllers that remove finalizers. It must be used in a synctest bubble.
 type world struct {
 	*WithT
 	ctx                  context.Context
 	management, workload client.WithWatch
 
-	// writes counts the writes of the command. The write number failAt takes effect, and then fails like all later ones.
+	// writes counts the writes of the command. Write number failAt takes effect but returns an error. All later writes
+	// fail without effect.
 	writes, failAt int
 	// forbidden is a resource that the user may not write.
 	forbidden        string
@@ -176,7 +177,8 @@ func (w *world) write(send func() error) error {
 	return err
 }
 
-// asUser returns the client of the command. The controllers run whenever it checks on a deletion.
+// asUser returns the client that the command uses. The simulated controllers run whenever the command lists
+// ScheduledMachines or NodeGates, as it does while it waits for their deletion.
 func (w *world) asUser(c client.WithWatch) client.Client {
 	return interceptor.NewClient(c, interceptor.Funcs{
 		Create: func(_ context.Context, _ client.WithWatch, o client.Object, _ ...client.CreateOption) error {
@@ -224,7 +226,8 @@ func all[T client.Object](w *world, c client.Client, lists ...client.ObjectList)
 	return found
 }
 
-// finalize stands in for the manager, Cluster API and the garbage collector. They never finish in the unreachable Cluster.
+// finalize completes pending deletions, as the manager, Cluster API and the garbage collector would. Deletions in the
+// unreachable Cluster never complete.
 func (w *world) finalize() {
 	w.removeUndeclaredTaints()
 	for _, o := range all[client.Object](w, w.management, &v1alpha1.ScheduledMachineList{}, &v1alpha1.NodeGateList{}) {
@@ -244,7 +247,8 @@ func (w *world) finalize() {
 	}
 }
 
-// removeUndeclaredTaints applies the manager's rules to each Node of a pool that has lost the ScheduledPool of its name.
+// removeUndeclaredTaints removes the manager's taints from the Nodes of each pool whose ScheduledPool was deleted. In
+// these tests, a ScheduledPool has the name of its pool.
 func (w *world) removeUndeclaredTaints() {
 	for _, node := range all[*corev1.Node](w, w.workload, &corev1.NodeList{}) {
 		name, isInPool := node.Labels[clusterv1.MachineDeploymentNameLabel]
@@ -378,7 +382,7 @@ func with[T any](o T, changes ...func(T)) T {
 	return o
 }
 
-// parse sets the fields of an object that a YAML text has.
+// parse unmarshals formatted YAML into an object, and returns the object.
 func parse[T any](o T, text string, args ...any) T {
 	if err := yaml.Unmarshal(fmt.Appendf(nil, text, args...), o); err != nil {
 		panic(err)
