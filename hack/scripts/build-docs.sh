@@ -23,9 +23,6 @@ summary() {
   echo "[Contents](docs/index.md)"
   sed -nE -e 's|^## (.*)|\n# \1\n|p' -e 's|^- (\[[^]]+\])\(([^)]+)\).*|- \1(docs/\2)|p' "$contents" |
     sed -e 's|(docs/\.\./|(|' -e 's|README\.md)|index.md)|'
-  # The contents omit this page, but mdBook builds only the pages of the menu.
-  echo
-  echo "[Steps for earlier builds](docs/reference/earlier-builds.md)"
 }
 
 require mdbook 0.5.2

@@ -78,7 +78,7 @@ func startManager(ctx context.Context, env *environment.Environment, flags ...st
 	env.ManagerEnv = managerEnv
 	binary := managerBinary
 	if binary == "" && managerCommit != "" {
-		if binary, err = released.Manager(ctx, os.Stderr, managerCommit); err != nil {
+		if binary, err = released.ManagerOfCommit(ctx, os.Stderr, managerCommit); err != nil {
 			return nil, err
 		}
 	}

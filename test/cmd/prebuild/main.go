@@ -38,13 +38,13 @@ import (
 // groups holds the builds by their name on the command line.
 var groups = map[string]func(context.Context) error{
 	"latest-release": func(ctx context.Context) error {
-		if _, err := released.Plugin(ctx, os.Stderr, released.Commit); err != nil {
+		if _, err := released.Plugin(ctx, os.Stderr, released.Latest); err != nil {
 			return err
 		}
-		return buildManagers(ctx, released.Commit)
+		return buildManagers(ctx, released.Latest)
 	},
 	"earlier-releases": func(ctx context.Context) error {
-		return buildManagers(ctx, released.FirstCommit, released.SecondCommit, released.FourthCommit, released.FifthCommit)
+		return buildManagers(ctx, "v0.1.0", "v0.1.1", "v0.1.3", "v0.1.4")
 	},
 	"flux": func(ctx context.Context) error {
 		_, err := binaries.EnsureGitOps(ctx, os.Stderr, binaries.Flux)
@@ -77,9 +77,9 @@ func run(ctx context.Context, names []string) error {
 	return nil
 }
 
-func buildManagers(ctx context.Context, commits ...string) error {
-	for _, commit := range commits {
-		if _, err := released.Manager(ctx, os.Stderr, commit); err != nil {
+func buildManagers(ctx context.Context, versions ...string) error {
+	for _, version := range versions {
+		if _, err := released.Manager(ctx, os.Stderr, version); err != nil {
 			return err
 		}
 	}
@@ -121,7 +121,7 @@ func buildForNodes(ctx context.Context) error {
 	}
 	defer func() { _ = work.Close() }()
 	sources := work.Path("released")
-	if err := released.Unpack(ctx, released.Commit, sources); err != nil {
+	if err := released.Unpack(ctx, released.Latest, sources); err != nil {
 		return err
 	}
 	_, err = released.Images(ctx, os.Stderr, sources)

@@ -61,7 +61,7 @@ import (
 // The versions that are installed: the last release, and its successor, which is this tree, as
 // what README.md installs.
 const (
-	first  = released.Version
+	first  = released.Latest
 	second = "v0.2.0"
 )
 
@@ -94,7 +94,7 @@ var _ = BeforeSuite(func(setup SpecContext) {
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() { Expect(work.Close()).To(Succeed()) })
 	sources := work.Path("released")
-	Expect(released.Unpack(ctx, released.Commit, sources)).To(Succeed())
+	Expect(released.Unpack(ctx, released.Latest, sources)).To(Succeed())
 	network, err := nodes.NewNetwork(ctx, GinkgoWriter)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() { Expect(network.Close()).To(Succeed()) })

@@ -106,7 +106,7 @@ var _ = Describe("Ten Nodes that run the previous release of Aether", Ordered, e
 			nodes = append(nodes, expectations.Node(ctx, admin))
 		}
 		sources := filepath.Join(GinkgoT().TempDir(), "released")
-		Expect(released.Unpack(ctx, released.Commit, sources)).To(Succeed())
+		Expect(released.Unpack(ctx, released.Latest, sources)).To(Succeed())
 		install(ctx, filepath.Join(sources, "agent", "manifests", manifests.Base))
 		Eventually(rolledOut(ctx)).Should(Succeed())
 	})

@@ -39,11 +39,11 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
-// releasedManager returns a function that starts the manager of a released commit behind the proxy.
-func releasedManager(commit string) program {
+// releasedManager returns a function that starts the manager of a release behind the proxy.
+func releasedManager(version string) program {
 	return func() *process.Process {
 		GinkgoHelper()
-		path, err := released.Manager(ctx, GinkgoWriter, commit)
+		path, err := released.Manager(ctx, GinkgoWriter, version)
 		Expect(err).NotTo(HaveOccurred())
 		return stopAfterTest(env.StartManagerBinary(ctx, path, toManagement.Config(), manyAtOnce()...))
 	}
@@ -55,8 +55,8 @@ var _ = Describe("A manager killed between any two writes of a ScheduledMachine'
 	})
 })
 
-var _ = It("An upgrade from the first release recovers from any crash without replacing or orphaning a Machine", expectations.Periodic, func() {
-	killAnywhere("migrate", releasedManager(released.FirstCommit), ofThisTree, expectRenewed)
+var _ = It("An upgrade from v0.1.0 recovers from any crash without replacing or orphaning a Machine", expectations.Periodic, func() {
+	killAnywhere("migrate", releasedManager("v0.1.0"), ofThisTree, expectRenewed)
 })
 
 // killAnywhere kills a manager after each write in each stage of a ScheduledMachine's life, and lets the next manager recover. It

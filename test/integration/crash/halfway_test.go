@@ -127,7 +127,7 @@ var _ = Describe("A manager killed halfway through creation", func() {
 		}
 	},
 		Entry("after a restart", "restart", ofThisTree, ofThisTree),
-		Entry("after an upgrade from the latest release", "upgrade", releasedManager(released.Commit), ofThisTree),
-		Entry("after a rollback to the latest release", "rollback", ofThisTree, releasedManager(released.Commit)),
+		Entry("after an upgrade from the latest release", "upgrade", releasedManager(released.Latest), ofThisTree),
+		Entry("after a rollback to the latest release", "rollback", ofThisTree, releasedManager(released.Latest)),
 	)
 })

@@ -41,7 +41,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/crds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/ports"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
 // runningManager is a manager process with functions that read its endpoints.
@@ -89,7 +88,7 @@ var _ = Describe("The manager", func() {
 		Eventually(size).Should(Equal("0"))
 		Expect(first.Stop()).To(Succeed())
 
-		m := startManager(grant("no-pools", released.SecondCommit))
+		m := startManager(grant("no-pools", "v0.1.1"))
 		Eventually(m.readiness).Should(Equal("ok"))
 		Eventually(m.metrics).Should(reportState("scheduledpools.5spot.finos.org", "Forbidden"))
 		const remedy = "grant the manager get, list and watch on scheduledpools.5spot.finos.org"
@@ -119,7 +118,7 @@ var _ = Describe("The manager", func() {
 		override := expectations.Create(ctx, env.Client, environment.Override(sm, v1alpha1.OverrideStarted, time.Now().Add(time.Hour)))
 		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() })
 
-		startManager(grant("no-overrides", released.FirstCommit))
+		startManager(grant("no-overrides", "v0.1.0"))
 		Eventually(ready(sm)).Should(Equal("False/ScheduleNotFound"))
 		Expect(conditions.GetMessage(sm, v1alpha1.ReadyCondition)).To(ContainSubstring("ScheduleOverrides cannot be read"))
 		Expect(expectations.Writes(env.Management, expectations.ByManager, "machines", client.ObjectKeyFromObject(sm))).NotTo(ContainElement(HaveField("Verb", "delete")))
@@ -132,7 +131,7 @@ var _ = Describe("The manager", func() {
 
 	It("starts but does not stop Machines while it may not read Bookings", func() {
 		const remedy = "grant the manager get, list and watch on bookings.5spot.finos.org"
-		startManager(grant("no-bookings", released.FourthCommit))
+		startManager(grant("no-bookings", "v0.1.3"))
 		md := expectations.Create(ctx, env.Client, environment.MachineDeployment(clusterName, "maybe-booked", className, 0))
 		sp := expectations.Create(ctx, env.Client, environment.ScheduledPool(clusterName, md.Name))
 		sm := expectTaintedMachine("maybe-booked")

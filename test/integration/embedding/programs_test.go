@@ -20,6 +20,7 @@ package embedding_test
 
 import (
 	"os"
+	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -36,12 +37,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
-func startProgram(name, commit string) {
+func startProgram(name, version string) {
 	GinkgoHelper()
-	installCRDs(commit)
+	installCRDs(version)
 	self, err := os.Executable()
 	Expect(err).NotTo(HaveOccurred())
-	untilSpecEnds(env.StartManagerBinary(ctx, self, grant(name, commit), "--program="+name))
+	untilSpecEnds(env.StartManagerBinary(ctx, self, grant(name, version), "--program="+name))
 }
 
 // expectVariableToScale creates a Cluster whose schedule variable raises a pool from the default of one replica.
@@ -53,10 +54,22 @@ func expectVariableToScale(name string) {
 	Eventually(expectations.MachineDeployment(ctx, env.Client, cluster, "spot")).Should(HaveField("Spec.Replicas", HaveValue(BeEquivalentTo(2))))
 }
 
+func entryForEachRelease() (entries []TableEntry) {
+	versions, err := released.Versions()
+	if err != nil {
+		panic(err) // Ginkgo is still building the tree of specs, and reports this panic.
+	}
+	for _, version := range versions {
+		entries = append(entries, Entry(version, version))
+	}
+	return entries
+}
+
 var _ = Describe("A program with the CRDs and RBAC of its release", func() {
-	DescribeTable("creates, taints and deletes a Machine", func(version, commit string) {
-		startProgram(version, commit)
-		sm := expectTaintedMachine("of-" + commit[:7])
+	DescribeTable("creates, taints and deletes a Machine", func(version string) {
+		Expect(programs).To(HaveKey(version))
+		startProgram(version, version)
+		sm := expectTaintedMachine("of-" + strings.ReplaceAll(version, ".", "-"))
 		expectations.ExpectNoWrites(2*time.Second, func() []controlplane.AuditEvent {
 			return expectations.Writes(env.Management, expectations.User(version), "scheduledmachines", client.ObjectKeyFromObject(sm))
 		})
@@ -64,18 +77,11 @@ var _ = Describe("A program with the CRDs and RBAC of its release", func() {
 		expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseInactive)
 		expectations.Delete(ctx, env.Client, sm)
 	},
-		Entry("v0.1.0", "v0.1.0", released.FirstCommit),
-		Entry("v0.1.1", "v0.1.1", released.SecondCommit),
-		Entry("v0.1.2", "v0.1.2", released.ThirdCommit),
-		Entry("v0.1.3", "v0.1.3", released.FourthCommit),
-		Entry("v0.1.4", "v0.1.4", released.FifthCommit),
-		Entry("v0.1.5", "v0.1.5", released.SixthCommit),
-		Entry("v0.1.6", "v0.1.6", released.SeventhCommit),
-		Entry("v0.1.7", "v0.1.7", released.Commit),
+		entryForEachRelease(),
 	)
 
 	It("runs single reconcilers", func() {
-		startProgram("v0.1.0-single", released.FirstCommit)
+		startProgram("v0.1.0-single", "v0.1.0")
 		sm := expectations.Create(ctx, env.Client, environment.ScheduledMachine(clusterName, "single"))
 		Eventually(expectations.ChildKinds(ctx, env.Client, sm)).Should(ContainElement("Machine"))
 		expectVariableToScale("single")
@@ -83,7 +89,7 @@ var _ = Describe("A program with the CRDs and RBAC of its release", func() {
 
 	It("runs a single reconciler with Cluster API's ClusterCache", func() {
 		const conditionType = "example.com/DriverReady"
-		startProgram("v0.1.5-single", released.SixthCommit)
+		startProgram("v0.1.5-single", "v0.1.5")
 		// The Clusters of other specs have the same API server, so the gate must not select them.
 		expectations.Edit(ctx, env.Client, workload.Cluster, func(c *clusterv1.Cluster) { metav1.SetMetaDataLabel(&c.ObjectMeta, "gated", "true") })
 		nodeGate := expectations.Create(ctx, env.Client, environment.ConditionGate("driver", conditionType), func(g *v1alpha1.NodeGate) {

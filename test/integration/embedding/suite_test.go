@@ -61,7 +61,7 @@ const (
 	clusterName = "embedding"
 	// className is the name of a ClusterClass and of its templates.
 	className = "workers"
-	// thisTree stands for the checkout in place of a released commit.
+	// thisTree stands for the checkout in place of the version of a release.
 	thisTree = ""
 )
 
@@ -105,22 +105,22 @@ var _ = BeforeSuite(func() {
 	Expect(err).NotTo(HaveOccurred())
 })
 
-// configOf returns the directory config of a commit.
-func configOf(commit string) string {
+// configOf returns the directory config of a version.
+func configOf(version string) string {
 	GinkgoHelper()
 	root, err := binaries.Repository()
 	Expect(err).NotTo(HaveOccurred())
-	if commit != thisTree {
+	if version != thisTree {
 		root = filepath.Join(GinkgoT().TempDir(), "sources")
-		Expect(released.Unpack(ctx, commit, root)).To(Succeed())
+		Expect(released.Unpack(ctx, version, root)).To(Succeed())
 	}
 	return filepath.Join(root, "config")
 }
 
-// installCRDs installs the provider's CRDs of a commit, and deletes its other ones.
-func installCRDs(commit string) {
+// installCRDs installs the provider's CRDs of a version, and deletes its other ones.
+func installCRDs(version string) {
 	GinkgoHelper()
-	wanted, err := crds.ReadFiles(filepath.Join(configOf(commit), "crd", "bases"))
+	wanted, err := crds.ReadFiles(filepath.Join(configOf(version), "crd", "bases"))
 	Expect(err).NotTo(HaveOccurred())
 	for _, crd := range config.CRDs() {
 		if !slices.ContainsFunc(wanted, func(w *apiextensionsv1.CustomResourceDefinition) bool { return w.Name == crd.Name }) {
@@ -130,14 +130,14 @@ func installCRDs(commit string) {
 	Expect(crds.Install(ctx, env.Management.Config(), wanted...)).To(Succeed())
 }
 
-// grant gives a user the manager's ClusterRole of a commit and access to the host provider, and returns the user's credentials.
-func grant(user, commit string) *rest.Config {
+// grant gives a user the manager's ClusterRole of a version and access to the host provider, and returns the user's credentials.
+func grant(user, version string) *rest.Config {
 	GinkgoHelper()
-	text, err := os.ReadFile(filepath.Join(configOf(commit), "rbac", "role.yaml"))
+	text, err := os.ReadFile(filepath.Join(configOf(version), "rbac", "role.yaml"))
 	Expect(err).NotTo(HaveOccurred())
 	role := &rbacv1.ClusterRole{}
 	Expect(yaml.UnmarshalStrict(text, role)).To(Succeed())
-	role.Name, role.Rules = user+commit, append(role.Rules, environment.HostRole().Rules...)
+	role.Name, role.Rules = user+version, append(role.Rules, environment.HostRole().Rules...)
 	Expect(env.Client.Create(ctx, role)).To(Succeed())
 	Expect(env.Client.Create(ctx, &rbacv1.ClusterRoleBinding{
 		ObjectMeta: metav1.ObjectMeta{Name: role.Name},

@@ -70,7 +70,7 @@ func (f *fleet) waitForBooking() {
 var _ = It("A rollback with a clusterSelector scales down no pool of an unselected Cluster", expectations.Periodic, func() {
 	const withoutBookings = "v0.1.3"
 	start(environment.Options{})
-	managerBinaries[withoutBookings] = must(released.Manager(ctx, GinkgoWriter, released.FourthCommit))
+	managerBinaries[withoutBookings] = must(released.Manager(ctx, GinkgoWriter, "v0.1.3"))
 	nightly := map[string]string{"hibernate": "nightly"}
 	workers := map[string]string{"role": "worker"}
 	expectations.Edit(ctx, env.Client, must(env.Register(ctx, secondCluster, workload.Config())), func(c *clusterv1.Cluster) { c.Labels = nightly })
@@ -91,7 +91,7 @@ var _ = It("A rollback with a clusterSelector scales down no pool of an unselect
 	runManager(later)
 	Eventually(expectations.PoolSize(ctx, env.Client, development)).Should(Equal("0"))
 
-	installCRDs(released.FourthCommit)
+	installCRDs("v0.1.3")
 	Eventually(expectations.Get(ctx, env.Client, sp)).Should(HaveField("Spec.ClusterSelector", BeNil()))
 	runManager(withoutBookings)
 

@@ -52,7 +52,7 @@ func must[T any](value T, err error) T {
 func publish() {
 	GinkgoHelper()
 	sources := filepath.Join(dir, "earlier")
-	Expect(released.Unpack(ctx, released.Commit, sources)).To(Succeed())
+	Expect(released.Unpack(ctx, released.Latest, sources)).To(Succeed())
 	options := release.Options{Root: sources, Version: earlier, Registry: "registry.example.com/team", Tag: earlier}
 	run("cp " + must(release.WriteRepository(ctx, filepath.Join(dir, ".config/cluster-api/repository"), options)) + " .config/cluster-api/")
 	options.Root, options.Version, options.Tag = must(binaries.Repository()), later, later

@@ -20,6 +20,7 @@ package operations_test
 
 import (
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -68,24 +69,24 @@ var _ = It("A rollback to any release leaves no kind that its manager ignores", 
 	const book = "kubectl 5spot book " + clusterName + " --for 2h"
 	developer.Runs(book)
 
-	commands := scripts(earlierBuildsPage, "After a rollback")
-	rollBackTo := func(commit string, missingFeatures int) {
+	commands := slices.Concat(scripts(releasesPage, "v0.1.3"), scripts(releasesPage, "v0.1.1"), scripts(releasesPage, "v0.1.0"))
+	rollBackTo := func(version string, missingFeatures int) {
 		GinkgoHelper()
-		sources := filepath.Join(dir, commit)
-		Expect(released.Unpack(ctx, commit, sources)).To(Succeed())
+		sources := filepath.Join(dir, version)
+		Expect(released.Unpack(ctx, version, sources)).To(Succeed())
 		known := must(crds.ReadFiles(filepath.Join(sources, "config", "crd", "bases")))
 		run(strings.Join(commands[:missingFeatures], "\n"))
-		Expect(providerKinds(installedCRDs())).To(ConsistOf(providerKinds(known)), "the kinds after a rollback to %.8s", commit)
+		Expect(providerKinds(installedCRDs())).To(ConsistOf(providerKinds(known)), "the kinds after a rollback to %s", version)
 	}
-	rollBackTo(released.Commit, 0)
-	rollBackTo(released.SeventhCommit, 0)
-	rollBackTo(released.SixthCommit, 0)
-	rollBackTo(released.FifthCommit, 0)
-	rollBackTo(released.FourthCommit, 1)
+	rollBackTo(released.Latest, 0)
+	rollBackTo("v0.1.6", 0)
+	rollBackTo("v0.1.5", 0)
+	rollBackTo("v0.1.4", 0)
+	rollBackTo("v0.1.3", 1)
 	Expect(developer.FailsToRun(book)).To(ContainSubstring("this cluster has no Booking CRD"))
-	rollBackTo(released.ThirdCommit, 1)
-	rollBackTo(released.SecondCommit, 2)
-	rollBackTo(released.FirstCommit, len(commands))
+	rollBackTo("v0.1.2", 1)
+	rollBackTo("v0.1.1", 2)
+	rollBackTo("v0.1.0", len(commands))
 })
 
 var _ = It("A restore brings back the fields that a rollback erased", expectations.Periodic, func() {
@@ -96,7 +97,7 @@ var _ = It("A restore brings back the fields that a rollback erased", expectatio
 	original := expectations.Create(ctx, env.Client, sm).DeepCopy().Spec
 	run(scripts("operations/backup.md", "Export manifests with kubectl")[0])
 
-	installCRDs(released.SecondCommit)
+	installCRDs("v0.1.1")
 	read := expectations.Get(ctx, env.Client, sm)
 	Eventually(read).Should(HaveField("Spec.KillIfCommands", BeEmpty()))
 	run("kubectl label scheduledmachine workstation written=true") // Any write stores the pruned object.

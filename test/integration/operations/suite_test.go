@@ -56,7 +56,7 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	bin := must(binaries.Ensure(ctx, GinkgoWriter, binaries.Manager, binaries.Kubectl, binaries.Clusterctl, binaries.Plugin))
 	GinkgoT().Setenv("PATH", filepath.Dir(bin.Path(binaries.Plugin))+":"+os.Getenv("PATH"))
 	managerBinaries[later] = bin.Path(binaries.Manager)
-	managerBinaries[earlier] = must(released.Manager(ctx, GinkgoWriter, released.Commit))
+	managerBinaries[earlier] = must(released.Manager(ctx, GinkgoWriter, released.Latest))
 })
 
 // start gives a spec its own management cluster, because the commands act on all namespaces.

@@ -55,7 +55,7 @@ func startSkew() *skew {
 		sp:      create(env.Client, environment.ScheduledPool(clusterName, "office", asleep)),
 		sm:      create(env.Client, environment.ScheduledMachine(clusterName, "desk", closed)),
 		user:    terminal.LogIn(ctx, env.Management, terminal.NewDirectory(ctx), "anna", "system:masters"),
-		plugins: []string{"kubectl 5spot", must(released.Plugin(ctx, GinkgoWriter, released.Commit))},
+		plugins: []string{"kubectl 5spot", must(released.Plugin(ctx, GinkgoWriter, released.Latest))},
 	}
 }
 
@@ -84,11 +84,11 @@ func (s *skew) publishProblem() {
 }
 
 // installCRDs stops the manager, and installs the CRDs of a release.
-func installCRDs(commit string) {
+func installCRDs(version string) {
 	GinkgoHelper()
 	stopManager()
 	sources := filepath.Join(dir, "earlier")
-	Expect(released.Unpack(ctx, commit, sources)).To(Succeed())
+	Expect(released.Unpack(ctx, version, sources)).To(Succeed())
 	Expect(crds.InstallFiles(ctx, env.Management.Config(), filepath.Join(sources, "config", "crd", "bases"))).To(Succeed())
 }
 
@@ -116,20 +116,20 @@ var _ = It("The plugins and managers of this and the latest release work togethe
 	s.expectRow(`md/office +OK`, "0")
 	Eventually(expectations.Get(ctx, env.Client, s.sp)).Should(HaveField("Status.Verdict.Severity", v1alpha1.SeverityOK))
 
-	installCRDs(released.Commit)
+	installCRDs(released.Latest)
 	s.expectOneStatus()
 })
 
 var _ = It("The manager does not repeat a status that the CRDs of a release without failed windows prune", expectations.Periodic, func() {
 	s := startSkew()
-	installCRDs(released.SixthCommit)
+	installCRDs("v0.1.5")
 	s.expectOneStatus()
 })
 
 var _ = It("The plugins ignore the verdict that a rollback to a release without verdicts leaves behind", expectations.Periodic, func() {
 	const withoutVerdicts = "v0.1.4"
 	s := startSkew()
-	managerBinaries[withoutVerdicts] = must(released.Manager(ctx, GinkgoWriter, released.FifthCommit))
+	managerBinaries[withoutVerdicts] = must(released.Manager(ctx, GinkgoWriter, "v0.1.4"))
 	s.publishProblem()
 
 	runManager(withoutVerdicts)
@@ -137,7 +137,7 @@ var _ = It("The plugins ignore the verdict that a rollback to a release without 
 	s.expectRow(`md/office +OK`, "0")
 	Expect(expectations.Get(ctx, env.Client, s.sp)(Default).Status.Verdict.Severity).To(Equal(v1alpha1.SeverityProblem))
 
-	installCRDs(released.FifthCommit)
+	installCRDs("v0.1.4")
 	Eventually(expectations.Get(ctx, env.Client, s.sp)).Should(HaveField("Status.Verdict", BeZero()))
 	s.expectOneStatus()
 })

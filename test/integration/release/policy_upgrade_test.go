@@ -22,6 +22,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -57,14 +58,15 @@ func TestInstallFileReplacesThePoliciesThatAnotherInstallerApplied(t *testing.T)
 	g.Expect(admin.List(ctx, fresh)).To(Succeed())
 	g.Expect(fresh.Items).NotTo(BeEmpty())
 
-	commits := []string{
-		released.FirstCommit, released.SecondCommit, released.Commit, released.SeventhCommit, released.SixthCommit, released.FifthCommit,
-		released.FourthCommit, released.ThirdCommit,
-	}
-	for _, commit := range commits {
-		t.Logf("Upgrading from %.8s", commit)
-		sources := filepath.Join(dir, commit)
-		g.Expect(released.Unpack(ctx, commit, sources)).To(Succeed())
+	versions, err := released.Versions()
+	g.Expect(err).NotTo(HaveOccurred())
+	// The requests at the end follow the upgrade from v0.1.2, whose policy for NodeGates has an outdated match condition.
+	versions = slices.DeleteFunc(versions, func(version string) bool { return version == "v0.1.2" })
+	versions = append(versions, "v0.1.2")
+	for _, version := range versions {
+		t.Log("Upgrading from", version)
+		sources := filepath.Join(dir, version)
+		g.Expect(released.Unpack(ctx, version, sources)).To(Succeed())
 		g.Expect(os.WriteFile(filepath.Join(sources, "kustomization.yaml"), []byte("namePrefix: caap5spot-\nresources: [config/admission]"), 0o600)).To(Succeed())
 		g.Expect(admin.DeleteAllOf(ctx, &admissionregistrationv1.ValidatingAdmissionPolicy{})).To(Succeed())
 		kubectl("apply", "--server-side", "--force-conflicts", "--field-manager=clusterctl", "-k", sources)

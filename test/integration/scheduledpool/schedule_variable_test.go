@@ -94,7 +94,7 @@ var _ = Describe("The schedule variable", expectations.Periodic, func() {
 	})
 
 	It("scales nothing after an upgrade from v0.1.1, and warns about the autoscaler", func() {
-		previous, err := released.Manager(ctx, GinkgoWriter, released.SecondCommit)
+		previous, err := released.Manager(ctx, GinkgoWriter, "v0.1.1")
 		Expect(err).NotTo(HaveOccurred())
 		var md, before *clusterv1.MachineDeployment
 		restart(func() {

@@ -44,8 +44,8 @@ func emptyPool(name string) *clusterv1.MachineDeployment {
 	return md
 }
 
-// firstPolicyCommit is the first release with the policy. clusterctl does not upgrade the policy, so it can outlast any release.
-const firstPolicyCommit = released.SixthCommit
+// firstPolicyRelease is the first release with the policy. clusterctl does not upgrade the policy, so it can outlast any release.
+const firstPolicyRelease = "v0.1.5"
 
 // useFirstPolicy installs the policy of that release for one spec.
 func useFirstPolicy() {
@@ -59,7 +59,7 @@ func useFirstPolicy() {
 		Eventually(applies).Should(BeTrue())
 	}
 	sources := filepath.Join(GinkgoT().TempDir(), "sources")
-	Expect(released.Unpack(ctx, firstPolicyCommit, sources)).To(Succeed())
+	Expect(released.Unpack(ctx, firstPolicyRelease, sources)).To(Succeed())
 	DeferCleanup(replacePolicy, func() { Expect(env.InstallTakeOverPolicy(ctx)).To(Succeed()) })
 	replacePolicy(func() { kubectl("create", "-f", filepath.Join(sources, policies.TakeOverSource)) })
 }

@@ -39,29 +39,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images"
 )
 
-const (
-	// Commit is the commit of the latest release.
-	Commit = "3b89ce016c0ffa6fd6fb4c18b8167a276708cda3"
-	// Version is the version that tests give to the latest release.
-	Version = "v0.1.7"
-	// FirstCommit is the commit of the first release. The manager migrates the Machines that it created.
-	FirstCommit = "20a59b764f26f7cb750f274993b2a4441843e4ad"
-	// SecondCommit is the commit of the last release without ScheduledPools and NodeGates.
-	SecondCommit = "38af5ea27a387d09f9e2f31019200d6b5fc703f2"
-	// ThirdCommit is the commit of the last release without settling and shutdown notices.
-	ThirdCommit = "c888d9c197c4c95967ab4999e28cb02773f8a73c"
-	// FourthCommit is the commit of the last release without Bookings and clusterSelector.
-	FourthCommit = "03a4bd5a2dd78bec5bdf90607d97135edbc97aaf"
-	// FifthCommit is the commit of the last release without takeOver and verdicts.
-	FifthCommit = "85369df7ce6b8022079784de2d33c9890cce522c"
-	// SixthCommit is the commit of the last release without failed windows and the manager's own drain.
-	SixthCommit = "eba5bfe39ea08caceeaf4723c44d0c8a7fcb3490"
-	// SeventhCommit is the commit of the last release in which every pause freezes the taints and cordons of Nodes.
-	SeventhCommit = "73c5b825d3882642760a13c6c7b324f53beec108"
-)
-
-// Unpack creates dir and writes the sources of a released commit into it.
-func Unpack(ctx context.Context, commit, dir string) error {
+// Unpack creates dir and writes the sources of a release into it.
+func Unpack(ctx context.Context, version, dir string) error {
+	commit, err := commitOf(version)
+	if err != nil {
+		return err
+	}
 	root, err := binaries.Repository()
 	if err != nil {
 		return err
@@ -71,7 +54,7 @@ func Unpack(ctx context.Context, commit, dir string) error {
 
 func unpack(ctx context.Context, repository, commit, dir string) error {
 	if err := run(ctx, "git", "-C", repository, "cat-file", "-e", commit+"^{commit}"); err != nil {
-		return fmt.Errorf("a release, commit %.7s, is not in the history of this checkout; run `git fetch --unshallow`: %w", commit, err)
+		return fmt.Errorf("commit %.7s is not in the history of this checkout; run `git fetch --unshallow`: %w", commit, err)
 	}
 	archive := dir + ".tar"
 	defer func() { _ = os.Remove(archive) }()
@@ -104,21 +87,26 @@ type Image struct {
 // Images returns the images of the latest release by name. They never change, so they are built
 // once from the directory sources and cached in bin/.
 func Images(ctx context.Context, out io.Writer, sources string) (map[string]Image, error) {
-	kept, err := cacheDir(Commit, "linux")
+	commit, err := commitOf(Latest)
 	if err != nil {
 		return nil, err
 	}
+	kept, err := cacheDir(commit, "linux")
+	if err != nil {
+		return nil, err
+	}
+	from := image.Source{Dir: sources, Version: Latest, Revision: commit}
 	all := map[string]Image{}
 	for _, spec := range image.Release() {
 		// Nodes store images by file name, so the name includes the version.
-		one := Image{File: filepath.Join(kept, spec.Name+"-"+Version+".tar")}
-		if one.Tag, err = name.NewTag(manifests.Registry + "/" + spec.Name + ":" + Version); err != nil {
+		one := Image{File: filepath.Join(kept, spec.Name+"-"+Latest+".tar")}
+		if one.Tag, err = name.NewTag(manifests.Registry + "/" + spec.Name + ":" + Latest); err != nil {
 			return nil, fmt.Errorf("naming image %s: %w", spec.Name, err)
 		}
 		one.Image, err = tarball.ImageFromPath(one.File, &one.Tag)
 		if errors.Is(err, os.ErrNotExist) {
 			_, _ = fmt.Fprintf(out, "building %s (first run only; cached in %s)\n", one.Tag, kept)
-			one.Image, err = build(ctx, spec, sources, one)
+			one.Image, err = build(ctx, spec, from, one)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("image %s: %w", one.Tag, err)
@@ -128,13 +116,26 @@ func Images(ctx context.Context, out io.Writer, sources string) (map[string]Imag
 	return all, nil
 }
 
-// Manager returns the path of the manager binary of a released commit. It is built once and cached in bin/.
-func Manager(ctx context.Context, out io.Writer, commit string) (path string, err error) {
+// Manager returns the path of the manager binary of a release. It is built once and cached in bin/.
+func Manager(ctx context.Context, out io.Writer, version string) (path string, err error) {
+	commit, err := commitOf(version)
+	if err != nil {
+		return "", err
+	}
+	return ManagerOfCommit(ctx, out, commit)
+}
+
+// ManagerOfCommit is like [Manager] for any commit.
+func ManagerOfCommit(ctx context.Context, out io.Writer, commit string) (path string, err error) {
 	return program(ctx, out, binaries.Manager, commit)
 }
 
 // Plugin is like [Manager] for the kubectl plugin.
-func Plugin(ctx context.Context, out io.Writer, commit string) (path string, err error) {
+func Plugin(ctx context.Context, out io.Writer, version string) (path string, err error) {
+	commit, err := commitOf(version)
+	if err != nil {
+		return "", err
+	}
 	return program(ctx, out, binaries.Plugin, commit)
 }
 
@@ -156,8 +157,7 @@ func cacheDir(commit, system string) (string, error) {
 	return filepath.Join(root, "bin", fmt.Sprintf("released-%.7s-%s-%s", commit, system, runtime.GOARCH)), err
 }
 
-func build(ctx context.Context, spec image.Spec, sources string, one Image) (v1.Image, error) {
-	from := image.Source{Dir: sources, Version: Version, Revision: Commit}
+func build(ctx context.Context, spec image.Spec, from image.Source, one Image) (v1.Image, error) {
 	built, err := image.Build(ctx, spec, from, v1.Platform{OS: "linux", Architecture: runtime.GOARCH})
 	if err != nil {
 		return nil, err

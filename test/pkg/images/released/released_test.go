@@ -34,6 +34,26 @@ func git(g Gomega, dir string, args ...string) string {
 	return strings.TrimSpace(string(out))
 }
 
+func TestVersionsStartWithTheLatestAndEachHasASection(t *testing.T) {
+	g := NewWithT(t)
+	page, err := os.ReadFile(filepath.Join("../../../..", Page))
+	g.Expect(err).NotTo(HaveOccurred())
+	var sections []string
+	for line := range strings.Lines(string(page)) {
+		heading, isSection := strings.CutPrefix(line, "## ")
+		if isSection {
+			sections = append(sections, strings.TrimSpace(heading))
+		}
+	}
+	g.Expect(Versions()).To(Equal(sections))
+	g.Expect(sections).To(ContainElement("v0.1.0"))
+	g.Expect(sections[0]).To(Equal(Latest))
+}
+
+func TestUnpackRejectsAnUnknownVersion(t *testing.T) {
+	NewWithT(t).Expect(Unpack(t.Context(), "v0.0.1", t.TempDir())).To(MatchError(ContainSubstring(`has no release "v0.0.1"`)))
+}
+
 func TestUnpackReadsSourcesFromGitHistory(t *testing.T) {
 	g, full, dir := NewWithT(t), t.TempDir(), t.TempDir()
 	git(g, full, "init", "--quiet")
@@ -53,7 +73,7 @@ func TestUnpackReadsSourcesFromGitHistory(t *testing.T) {
 	shallow := filepath.Join(dir, "shallow")
 	git(g, dir, "clone", "--quiet", "--depth=1", "file://"+full, shallow)
 	g.Expect(unpack(t.Context(), shallow, released, filepath.Join(dir, "none"))).To(MatchError(
-		ContainSubstring("commit " + released[:7] + ", is not in the history of this checkout; run `git fetch --unshallow`")))
+		ContainSubstring("commit " + released[:7] + " is not in the history of this checkout; run `git fetch --unshallow`")))
 	g.Expect(filepath.Join(dir, "none")).NotTo(BeADirectory())
 	git(g, shallow, "fetch", "--quiet", "--unshallow")
 	g.Expect(unpack(t.Context(), shallow, released, filepath.Join(dir, "fetched"))).To(Succeed())
