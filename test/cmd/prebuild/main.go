@@ -44,7 +44,7 @@ var groups = map[string]func(context.Context) error{
 		return buildManagers(ctx, released.Latest)
 	},
 	"earlier-releases": func(ctx context.Context) error {
-		return buildManagers(ctx, "v0.1.0", "v0.1.1", "v0.1.3", "v0.1.4")
+		return buildManagers(ctx, "v0.1.0", "v0.1.1")
 	},
 	"flux": func(ctx context.Context) error {
 		_, err := binaries.EnsureGitOps(ctx, os.Stderr, binaries.Flux)

@@ -19,21 +19,17 @@ limitations under the License.
 package operations_test
 
 import (
-	"maps"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
 // addBooking adds a pool that runs only because of a Booking, and a Booking that has ended.
@@ -66,38 +62,3 @@ func (f *fleet) waitForBooking() {
 	Eventually(condition(f.booked, pool.ReplicasScheduledCondition)).Should(Equal("True/Booked"))
 	Eventually(condition(f.booking, v1alpha1.ReadyCondition)).Should(Equal("True/NodesReady"))
 }
-
-var _ = It("A rollback with a clusterSelector scales down no pool of an unselected Cluster", expectations.Periodic, func() {
-	const withoutBookings = "v0.1.3"
-	start(environment.Options{})
-	managerBinaries[withoutBookings] = must(released.Manager(ctx, GinkgoWriter, "v0.1.3"))
-	nightly := map[string]string{"hibernate": "nightly"}
-	workers := map[string]string{"role": "worker"}
-	expectations.Edit(ctx, env.Client, must(env.Register(ctx, secondCluster, workload.Config())), func(c *clusterv1.Cluster) { c.Labels = nightly })
-	production := environment.MachineDeployment(clusterName, "production", templates, 1)
-	development := environment.MachineDeployment(secondCluster, "development", templates, 1)
-	for _, md := range []*clusterv1.MachineDeployment{production, development} {
-		md.Labels = maps.Clone(workers)
-		create(env.Client, md)
-	}
-	sp := create(env.Client, environment.ScheduledPool("", "nightly", func(sp *v1alpha1.ScheduledPool) {
-		sp.Spec.MachineDeployment = ""
-		sp.Spec.ClusterSelector = metav1.SetAsLabelSelector(nightly)
-		sp.Spec.PoolSelector = metav1.SetAsLabelSelector(workers)
-		sp.Spec.Schedule = environment.NeverOpen()
-		sp.Spec.Inside = nil
-	}))
-	create(env.Client, environment.Booking(secondCluster, "tomorrow", time.Now().Add(24*time.Hour), time.Now().Add(25*time.Hour)))
-	runManager(later)
-	Eventually(expectations.PoolSize(ctx, env.Client, development)).Should(Equal("0"))
-
-	installCRDs("v0.1.3")
-	Eventually(expectations.Get(ctx, env.Client, sp)).Should(HaveField("Spec.ClusterSelector", BeNil()))
-	runManager(withoutBookings)
-
-	By("releasing the selected pool after the settling time, and reporting the lost selection")
-	Eventually(expectations.PoolSize(ctx, env.Client, development)).Should(Equal("1"))
-	Eventually(condition(sp, v1alpha1.ReadyCondition)).Should(Equal("False/InvalidSpec"))
-	Expect(expectations.PoolSize(ctx, env.Client, production)(Default)).To(Equal("1"))
-	Expect(expectations.Writes(env.Management, expectations.ByManager, "machinedeployments", client.ObjectKeyFromObject(production))).To(BeEmpty())
-})

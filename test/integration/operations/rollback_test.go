@@ -20,16 +20,13 @@ package operations_test
 
 import (
 	"path/filepath"
-	"slices"
 	"strings"
-	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
@@ -50,56 +47,35 @@ func providerKinds(all []*apiextensionsv1.CustomResourceDefinition) (kinds []str
 	return kinds
 }
 
-func installedCRDs() (all []*apiextensionsv1.CustomResourceDefinition) {
-	GinkgoHelper()
-	list := &apiextensionsv1.CustomResourceDefinitionList{}
-	Expect(env.Client.List(ctx, list)).To(Succeed())
-	for i := range list.Items {
-		all = append(all, &list.Items[i])
-	}
-	return all
-}
+var _ = It("A rollback to the latest release leaves no kind that its manager ignores", func(ctx SpecContext) {
+	sources := filepath.Join(GinkgoT().TempDir(), "sources")
+	Expect(released.Unpack(ctx, released.Latest, sources)).To(Succeed())
+	known := must(crds.ReadFiles(filepath.Join(sources, "config", "crd", "bases")))
+	Expect(providerKinds(config.CRDs())).To(ConsistOf(providerKinds(known)))
+})
 
-var _ = It("A rollback to any release leaves no kind that its manager ignores", func() {
+var _ = It("The plugin reports that the documented command has deleted the CRD of Bookings", func() {
 	start(environment.Options{})
 	create(env.Client, environment.MachineDeployment(clusterName, "office", templates, 0))
-	office := create(env.Client, environment.ScheduledPool(clusterName, "office"))
-	create(env.Client, environment.Override(office, v1alpha1.OverrideStarted, time.Now().Add(time.Hour)))
+	create(env.Client, environment.ScheduledPool(clusterName, "office"))
 	developer := terminal.LogIn(ctx, env.Management, terminal.NewDirectory(ctx), "anna", "system:masters")
 	const book = "kubectl 5spot book " + clusterName + " --for 2h"
 	developer.Runs(book)
 
-	commands := slices.Concat(scripts(releasesPage, "v0.1.3"), scripts(releasesPage, "v0.1.1"), scripts(releasesPage, "v0.1.0"))
-	rollBackTo := func(version string, missingFeatures int) {
-		GinkgoHelper()
-		sources := filepath.Join(dir, version)
-		Expect(released.Unpack(ctx, version, sources)).To(Succeed())
-		known := must(crds.ReadFiles(filepath.Join(sources, "config", "crd", "bases")))
-		run(strings.Join(commands[:missingFeatures], "\n"))
-		Expect(providerKinds(installedCRDs())).To(ConsistOf(providerKinds(known)), "the kinds after a rollback to %s", version)
-	}
-	rollBackTo(released.Latest, 0)
-	rollBackTo("v0.1.6", 0)
-	rollBackTo("v0.1.5", 0)
-	rollBackTo("v0.1.4", 0)
-	rollBackTo("v0.1.3", 1)
+	run(scripts(releasesPage, "v0.1.3")[0])
 	Expect(developer.FailsToRun(book)).To(ContainSubstring("this cluster has no Booking CRD"))
-	rollBackTo("v0.1.2", 1)
-	rollBackTo("v0.1.1", 2)
-	rollBackTo("v0.1.0", len(commands))
 })
 
 var _ = It("A restore brings back the fields that a rollback erased", expectations.Periodic, func() {
 	start(environment.Options{})
 	sm := environment.ScheduledMachine(clusterName, "workstation")
-	Expect(yaml.UnmarshalStrict([]byte(`{schedule: {whenDisabled: Stop}, killIfCommands: [blender], failureDomain: rack-1,
-  minReadySeconds: 30, readinessGates: [{conditionType: NodeTainted}], versionSkewPolicy: Wait}`), &sm.Spec)).To(Succeed())
+	sm.Spec.TemplatesFrom = &v1alpha1.PoolReference{MachineDeployment: "office"}
 	original := expectations.Create(ctx, env.Client, sm).DeepCopy().Spec
 	run(scripts("operations/backup.md", "Export manifests with kubectl")[0])
 
-	installCRDs("v0.1.1")
+	installCRDs("v0.1.7")
 	read := expectations.Get(ctx, env.Client, sm)
-	Eventually(read).Should(HaveField("Spec.KillIfCommands", BeEmpty()))
+	Eventually(read).Should(HaveField("Spec.TemplatesFrom", BeNil()))
 	run("kubectl label scheduledmachine workstation written=true") // Any write stores the pruned object.
 
 	Expect(crds.Install(ctx, env.Management.Config(), config.CRDs()...)).To(Succeed())

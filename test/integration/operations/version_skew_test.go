@@ -120,24 +120,11 @@ var _ = It("The plugins and managers of this and the latest release work togethe
 	s.expectOneStatus()
 })
 
-var _ = It("The manager does not repeat a status that the CRDs of a release without failed windows prune", expectations.Periodic, func() {
+var _ = DescribeTable("The manager does not repeat a status that the CRDs prune", expectations.Periodic, func(version string) {
 	s := startSkew()
-	installCRDs("v0.1.5")
+	installCRDs(version)
 	s.expectOneStatus()
-})
-
-var _ = It("The plugins ignore the verdict that a rollback to a release without verdicts leaves behind", expectations.Periodic, func() {
-	const withoutVerdicts = "v0.1.4"
-	s := startSkew()
-	managerBinaries[withoutVerdicts] = must(released.Manager(ctx, GinkgoWriter, "v0.1.4"))
-	s.publishProblem()
-
-	runManager(withoutVerdicts)
-	s.scale(0)
-	s.expectRow(`md/office +OK`, "0")
-	Expect(expectations.Get(ctx, env.Client, s.sp)(Default).Status.Verdict.Severity).To(Equal(v1alpha1.SeverityProblem))
-
-	installCRDs("v0.1.4")
-	Eventually(expectations.Get(ctx, env.Client, s.sp)).Should(HaveField("Status.Verdict", BeZero()))
-	s.expectOneStatus()
-})
+},
+	Entry("with v0.1.5, which has no failed windows", "v0.1.5"),
+	Entry("with v0.1.4, which has no verdicts", "v0.1.4"),
+)

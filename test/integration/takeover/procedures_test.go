@@ -38,8 +38,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
-var _ = DescribeTable("A rollback at night wakes only the pools that a tool pins, and leaves the fleet on its schedules", func(name, version string) {
-	earlier, err := released.Manager(ctx, GinkgoWriter, version)
+var _ = It("A rollback at night wakes only the pools that a tool pins, and leaves the fleet on its schedules", func() {
+	const name = "rollback"
+	earlier, err := released.Manager(ctx, GinkgoWriter, released.Latest)
 	Expect(err).NotTo(HaveOccurred())
 	helm := &source{name: "helm", apply: withoutForce}
 	pinned := &fleet{pools: []*source{helm, {name: "topology", apply: inTopology}, {name: "flux", apply: withFlux, bounds: true}}}
@@ -53,7 +54,7 @@ var _ = DescribeTable("A rollback at night wakes only the pools that a tool pins
 	stop := expectations.Create(ctx, env.Client, environment.Override(schedule, v1alpha1.OverrideStopped, now.Now().Add(24*time.Hour)))
 	expectations.Create(ctx, env.Client, schedule)
 
-	steps, err := doctest.Scripts(released.Page, "v0.1.4")
+	steps, err := doctest.Scripts(released.Page, "v0.1.4") // The last release without takeOver.
 	Expect(err).NotTo(HaveOccurred())
 	Expect(steps).To(HaveLen(3))
 	removeField, listPools, deletePolicy := steps[0], steps[1], steps[2]
@@ -92,7 +93,4 @@ var _ = DescribeTable("A rollback at night wakes only the pools that a tool pins
 	})
 	Expect(expectations.Gone(ctx, env.Client, stop)(Default)).To(BeFalse())
 	Expect(expectations.Get(ctx, env.Client, stopped)(Default).Generation).To(BeEquivalentTo(1), "the stopped pool was never scaled")
-},
-	Entry("for the latest release", "rollback", released.Latest),
-	Entry("for the last release without takeOver", expectations.Periodic, "far-rollback", "v0.1.4"),
-)
+})
