@@ -15,6 +15,8 @@ limitations under the License.
 */
 
 // Package controllers registers the provider's controllers with a controller-runtime manager.
+//
+// To embed the controllers in your own program, import this package and api/v1alpha1.
 package controllers
 
 import (

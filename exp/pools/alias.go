@@ -15,6 +15,8 @@ limitations under the License.
 */
 
 // Package pools exports the controller that scales MachineDeployments and MachinePools on a schedule.
+//
+// This package is kept only for existing programs. New programs should call controllers.Setup.
 package pools
 
 import (

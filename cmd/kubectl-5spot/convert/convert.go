@@ -15,6 +15,8 @@ limitations under the License.
 */
 
 // Package convert translates the objects of FINOS 5-Spot into the objects of this provider.
+//
+// This package is kept public only for existing programs. New programs should run the plugin, or import api/v1alpha1.
 package convert
 
 import (

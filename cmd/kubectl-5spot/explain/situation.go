@@ -16,6 +16,8 @@ limitations under the License.
 
 // Package explain builds the output of `kubectl 5spot explain`, which describes the state of a Machine and of its
 // Node's taints. It makes no API calls; the caller passes in all objects.
+//
+// This package is kept public only for existing programs. New programs should run the plugin, or import api/v1alpha1.
 package explain
 
 import (

@@ -16,6 +16,8 @@ limitations under the License.
 
 // Package holidays converts an iCalendar file (RFC 5545) into a SharedSchedule manifest. It tolerates common
 // deviations from the standard and performs no I/O.
+//
+// This package is kept public only for existing programs. New programs should run the plugin, or import api/v1alpha1.
 package holidays
 
 import (

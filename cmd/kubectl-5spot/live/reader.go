@@ -16,6 +16,8 @@ limitations under the License.
 
 // Package live reads objects from the management and workload clusters for the kubectl plugin, with the user's own
 // permissions. The only objects that it changes are ScheduleOverrides and Bookings.
+//
+// This package is kept public only for existing programs. New programs should run the plugin, or import api/v1alpha1.
 package live
 
 import (

@@ -16,6 +16,8 @@ limitations under the License.
 
 // Package preview builds the output of `kubectl 5spot preview`: when a ScheduledMachine runs, which objects it
 // creates and which taints it applies. It makes no API calls; callers add the cluster state with [Preview.See].
+//
+// This package is kept public only for existing programs. New programs should run the plugin, or import api/v1alpha1.
 package preview
 
 import (
