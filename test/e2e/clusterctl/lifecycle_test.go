@@ -47,8 +47,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/management"
 )
 
-// pod is the one of a provider's manager.
-func pod(on *management.Cluster, provider string) *corev1.Pod {
+// managerPod returns the only Pod of a provider's manager that is not terminating.
+func managerPod(on *management.Cluster, provider string) *corev1.Pod {
 	GinkgoHelper()
 	pods := &corev1.PodList{}
 	Expect(on.Client.List(ctx, pods, client.MatchingLabels{clusterv1.ProviderNameLabel: provider})).To(Succeed())
@@ -61,32 +61,32 @@ var _ = Describe("clusterctl", Ordered, func() {
 	It("installs the provider beside Cluster API", func() {
 		clusterctl(source, "init", "--core", "cluster-api", "--addon", "5spot", "--bootstrap", "-", "--control-plane", "-", "--wait-providers")
 		for _, provider := range []string{"cluster-api", config.ProviderName} {
-			Expect(pod(source, provider).Status.Phase).To(Equal(corev1.PodRunning), provider)
-			// A container may be told as not ready for a moment after its Deployment has become available.
-			Eventually(func() []corev1.ContainerStatus { return pod(source, provider).Status.ContainerStatuses }).
+			Expect(managerPod(source, provider).Status.Phase).To(Equal(corev1.PodRunning), provider)
+			// A container can be reported as not ready for a moment after its Deployment has become available.
+			Eventually(func() []corev1.ContainerStatus { return managerPod(source, provider).Status.ContainerStatuses }).
 				Should(ConsistOf(And(HaveField("Ready", true), HaveField("RestartCount", BeZero()))), provider)
 		}
 	})
 
 	It("installs reachable webhook and metrics endpoints", func() {
-		refused := &clusterv1.Cluster{
-			ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "refused"},
+		invalid := &clusterv1.Cluster{
+			ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "invalid"},
 			Spec: clusterv1.ClusterSpec{Topology: clusterv1.Topology{
 				ClassRef: clusterv1.ClusterClassRef{Name: "class"}, Version: "latest",
 			}},
 		}
-		Eventually(func() error { return source.Client.Create(ctx, refused) }).Should(MatchError(And(
+		Eventually(func() error { return source.Client.Create(ctx, invalid) }).Should(MatchError(And(
 			ContainSubstring("admission webhook"), ContainSubstring("must be a valid semantic version"))))
 
 		for _, provider := range []string{"cluster-api", config.ProviderName} {
-			address := pod(source, provider).Status.PodIP + ":8443"
+			address := managerPod(source, provider).Status.PodIP + ":8443"
 			Eventually(metrics(address, false)).Should(HavePrefix("401"), provider)
 			Eventually(metrics(address, true)).Should(And(HavePrefix("200"), ContainSubstring("controller_runtime_reconcile_total")), provider)
 		}
 	})
 
 	It("installs a manager that creates Machines and taints their Nodes", func() {
-		startHosts(source)
+		startHostProvider(source)
 		addCluster()
 		declared := map[string]string{machine: taint, leaving: leavingTaint}
 		for name, taint := range declared {
@@ -102,7 +102,7 @@ var _ = Describe("clusterctl", Ordered, func() {
 	It("installs a manager that deploys its own version of Aether", func() {
 		Expect(source.Client.Create(ctx, aetherAddon())).To(Succeed())
 		Eventually(aetherState(source)).Should(Equal("True/Running"))
-		Expect(agentImage()).To(HaveSuffix(":" + first))
+		Expect(agentImage()).To(HaveSuffix(":" + releasedVersion))
 		for _, node := range []string{machine, leaving, poolNode(source)} {
 			Eventually(expectations.NodeTaints(ctx, workloadClient, node)).ShouldNot(ContainElement(HavePrefix(gate.TaintKey)))
 		}
@@ -114,7 +114,7 @@ var _ = Describe("clusterctl", Ordered, func() {
 
 	It("upgrades the provider without disrupting Machines or Nodes", upgrade)
 
-	It("rolls the provider back without disrupting Machines or Nodes", goBack)
+	It("rolls the provider back without disrupting Machines or Nodes", rollBack)
 
 	It("produces a tainted Node with the commands in docs/development/local-clusters.md", func() {
 		stop := serveMachines(target)
@@ -130,8 +130,8 @@ var _ = Describe("clusterctl", Ordered, func() {
 	})
 
 	It("moves all objects to another management cluster during a window, without disrupting the Node", func() {
-		startHosts(target)
-		before, nodeBefore, host, aetherBefore := objects(source), node(), providerID(source), installed()
+		startHostProvider(target)
+		before, nodeBefore, host, aetherBefore := objects(source), node(), providerID(source), aetherUIDs()
 		seen, began := watchNodes(), time.Now()
 		clusterctl(source, "move", "--to-kubeconfig", kubeconfig(target))
 		Expect(objects(source)).To(BeEmpty())
@@ -143,13 +143,13 @@ var _ = Describe("clusterctl", Ordered, func() {
 		Expect(owners(objects(target))).To(Equal(owners(before)))
 		Expect(providerID(target)).To(Equal(host))
 		Expect(environment.Edit(ctx, target.Client, scheduled(target), environment.Taints(taint, "moved:NoSchedule"))).To(Succeed())
-		// It knows what is ours.
+		// The manager replaces the earlier taint, so it still owns that taint.
 		Eventually(seen).Should(HaveKeyWithValue(machine, []string{taint + " returned:NoSchedule", taint + " moved:NoSchedule"}))
 
 		By("checking that nothing was created or deleted twice")
 		Eventually(agentImage).Should(HaveSuffix(":" + release.DevelopmentTag))
 		Eventually(aetherState(target)).Should(Equal("True/Running"))
-		aetherNow := installed()
+		aetherNow := aetherUIDs()
 		for object, uid := range aetherBefore {
 			Expect(aetherNow).To(HaveKeyWithValue(object, uid))
 		}
@@ -168,7 +168,7 @@ var _ = Describe("clusterctl", Ordered, func() {
 		}
 		Expect(target.Audit(func(e controlplane.AuditEvent) bool {
 			return e.Write() && e.Received.After(began) && e.Resource == "machines" && e.Verb == "create"
-		})).To(HaveLen(2), "by clusterctl")
+		})).To(HaveLen(2), "clusterctl creates each Machine once")
 	})
 
 	It("installs a manager that applies the nodeTaints variable with default feature gates", func() {
@@ -189,18 +189,18 @@ var _ = Describe("clusterctl", Ordered, func() {
 	})
 
 	It("can be replaced by kubectl apply of the plain release file", func() {
-		run(target, "kubectl", "apply", "--server-side", "--force-conflicts", "-f", work.Path("repository", config.ProviderName, second, release.InstallFile))
+		run(target, "kubectl", "apply", "--server-side", "--force-conflicts", "-f", work.Path("repository", config.ProviderName, nextVersion, release.InstallFile))
 		run(target, "kubectl", "rollout", "status", "--timeout=3m", "--namespace="+config.Namespace, "deployment/caap5spot-controller-manager")
 		expectations.Edit(ctx, target.Client, scheduled(target), environment.Taints(taint, "reinstalled:NoSchedule"))
 		Eventually(expectations.NodeTaints(ctx, workloadClient, machine)).Should(ContainElement("reinstalled:NoSchedule"))
 	})
 })
 
-// metrics asks a Pod for its metrics, as somebody who may see them or as nobody.
-func metrics(address string, known bool) func() (string, error) {
+// metrics returns a function that reads the HTTP status and the metrics of a Pod, with or without a token.
+func metrics(address string, withToken bool) func() (string, error) {
 	GinkgoHelper()
 	cfg := &rest.Config{Host: "https://" + address, Dial: source.Node.Dial, TLSClientConfig: rest.TLSClientConfig{Insecure: true}}
-	if known {
+	if withToken {
 		kubeconfig, err := source.ServiceAccountKubeconfig(ctx, "prometheus")
 		Expect(err).NotTo(HaveOccurred())
 		admin, err := clientcmd.RESTConfigFromKubeConfig(kubeconfig)

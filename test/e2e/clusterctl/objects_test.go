@@ -46,8 +46,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/management"
 )
 
-// cluster is the Cluster's name; machine the ScheduledMachine's and its Node's, as leaving is
-// of one whose window closes; pool a pool's in the topology.
+// cluster is the name of the Cluster, and pool is the name of a pool in its topology. machine and leaving are the names
+// of two ScheduledMachines and of their Nodes. The window of leaving closes before the upgrade.
 const (
 	cluster = "shop"
 	machine = "batch"
@@ -59,9 +59,9 @@ const (
 	poolTaint    = "tier=spot:PreferNoSchedule" // The guard needs a Node to run on.
 )
 
-// startHosts adds the host provider to a management cluster, from outside, until the suite ends.
-// All have the same machines behind them.
-func startHosts(on *management.Cluster) {
+// startHostProvider runs the host provider for a management cluster in this process, until the suite ends. Both
+// management clusters share the same hosts.
+func startHostProvider(on *management.Cluster) {
 	GinkgoHelper()
 	kinds, err := infrastructure.CRDs()
 	Expect(err).NotTo(HaveOccurred())
@@ -72,13 +72,13 @@ func startHosts(on *management.Cluster) {
 	until, cancel := context.WithCancel(ctx)
 	ended := make(chan error, 1)
 	go func() { ended <- provider.Start(until) }()
-	running.Push(func() error {
+	untilSuiteEnds.Push(func() error {
 		cancel()
 		return <-ended
 	})
 }
 
-// addCluster makes the Cluster from a ClusterClass whose variables a pool overrides.
+// addCluster creates the Cluster from a ClusterClass, with a pool that overrides its variables.
 func addCluster() {
 	GinkgoHelper()
 	run(source, "bash", "-c", "sed 's/backend: simulated/backend: kubelet/' ../../pkg/infrastructure/templates/clusterclass-nodetaints.yaml | kubectl apply -f -")
@@ -94,19 +94,19 @@ func addCluster() {
 	Expect(err).NotTo(HaveOccurred())
 }
 
-// onRealNode has a kubelet behind a ScheduledMachine's Node, which Aether has to open.
+// onRealNode gives a ScheduledMachine a real kubelet, which registers with Aether's startup taint.
 func onRealNode(sm *v1alpha1.ScheduledMachine) {
 	sm.Spec.BootstrapSpec.Spec.Raw = []byte(`{"nodeTaints":[{"key":"aether.io/agent-not-ready","effect":"NoSchedule"}]}`)
 	sm.Spec.InfrastructureSpec.Spec.Raw = []byte(`{"backend":"kubelet"}`)
 	sm.Spec.NodeDrainTimeout = "1h"
 }
 
-// shop names the Cluster.
+// shop returns a Cluster that has only its name.
 func shop() *clusterv1.Cluster {
 	return &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: cluster}}
 }
 
-// poolNode is the name of the pool's one Node.
+// poolNode waits for the pool's only Node, and returns its name.
 func poolNode(on *management.Cluster) (name string) {
 	GinkgoHelper()
 	Eventually(func(g Gomega) {
@@ -118,7 +118,7 @@ func poolNode(on *management.Cluster) (name string) {
 	return name
 }
 
-// scheduled is the ScheduledMachine in a management cluster.
+// scheduled reads the ScheduledMachine whose window stays open.
 func scheduled(on *management.Cluster) *v1alpha1.ScheduledMachine {
 	GinkgoHelper()
 	sm := &v1alpha1.ScheduledMachine{}
@@ -126,12 +126,12 @@ func scheduled(on *management.Cluster) *v1alpha1.ScheduledMachine {
 	return sm
 }
 
-// condition says one of the ScheduledMachine's.
+// condition returns a function that reads the status and the reason of one of that ScheduledMachine's conditions.
 func condition(on *management.Cluster, conditionType string) func() string {
 	return func() string { return environment.Condition(scheduled(on), conditionType) }
 }
 
-// node is the one that the ScheduledMachine has brought.
+// node reads that ScheduledMachine's Node.
 func node() *corev1.Node {
 	GinkgoHelper()
 	n := &corev1.Node{}
@@ -139,8 +139,8 @@ func node() *corev1.Node {
 	return n
 }
 
-// aetherAddon has Aether in each Cluster, with all Pods of an update at once. Kubernetes looks but
-// once after minReadySeconds, at some of several agents too early, and then waits for any event.
+// aetherAddon returns an AetherAddon for all Clusters, which updates all Pods at once. It removes minReadySeconds,
+// because the DaemonSet controller checks only once after that time, which can be too early for some Pods.
 func aetherAddon() *v1alpha1.AetherAddon {
 	patch := func(kind, name, spec string) v1alpha1.Patch {
 		return v1alpha1.Patch{Patch: fmt.Sprintf("{apiVersion: apps/v1, kind: %s, metadata: {name: %s, namespace: %s}, spec: {%s: {rollingUpdate: {maxSurge: 100%%}}}}",
@@ -154,7 +154,7 @@ func aetherAddon() *v1alpha1.AetherAddon {
 	}
 }
 
-// aetherState says what becomes of Aether in the Cluster, wherever that is managed.
+// aetherState returns a function that reads the Ready condition of the Cluster's AetherInstallation.
 func aetherState(on *management.Cluster) func() (string, error) {
 	return func() (string, error) {
 		i := &v1alpha1.AetherInstallation{}
@@ -163,7 +163,7 @@ func aetherState(on *management.Cluster) func() (string, error) {
 	}
 }
 
-// agentImage is what the DaemonSet in the workload cluster runs.
+// agentImage returns the image of the agent's DaemonSet in the workload cluster.
 func agentImage() (string, error) {
 	ds := &appsv1.DaemonSet{}
 	err := workloadClient.Get(ctx, client.ObjectKey{Namespace: agent.Namespace, Name: agent.Name}, ds)
@@ -173,9 +173,9 @@ func agentImage() (string, error) {
 	return ds.Spec.Template.Spec.Containers[0].Image, nil
 }
 
-// installed are the UIDs of all that Aether consists of in the workload cluster. An earlier release may
-// have less of it.
-func installed() map[string]types.UID {
+// aetherUIDs returns the UIDs of Aether's objects in the workload cluster. It skips missing objects, because an earlier
+// release can have fewer.
+func aetherUIDs() map[string]types.UID {
 	GinkgoHelper()
 	all, err := aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version).Install(v1alpha1.AetherSpec{})
 	Expect(err).NotTo(HaveOccurred())
@@ -190,7 +190,7 @@ func installed() map[string]types.UID {
 	return uids
 }
 
-// movable are the kinds of what makes the Cluster.
+// movable lists the kinds that clusterctl move must transfer.
 var movable = []string{
 	"cluster.x-k8s.io/v1beta2 ClusterClass", "cluster.x-k8s.io/v1beta2 Cluster",
 	"cluster.x-k8s.io/v1beta2 MachineDeployment", "cluster.x-k8s.io/v1beta2 MachineSet", "cluster.x-k8s.io/v1beta2 Machine",
@@ -200,7 +200,7 @@ var movable = []string{
 	"v1 Secret",
 }
 
-// objects are those of these kinds in a management cluster.
+// objects lists the objects of the movable kinds in a management cluster.
 func objects(on *management.Cluster) []unstructured.Unstructured {
 	GinkgoHelper()
 	var all []unstructured.Unstructured
@@ -217,7 +217,7 @@ func objects(on *management.Cluster) []unstructured.Unstructured {
 	return all
 }
 
-// identities are the UIDs of objects by their kind and name.
+// identities returns the UIDs of objects by their kind and name.
 func identities(of []unstructured.Unstructured) map[string]types.UID {
 	uids := map[string]types.UID{}
 	for _, o := range of {
@@ -226,7 +226,7 @@ func identities(of []unstructured.Unstructured) map[string]types.UID {
 	return uids
 }
 
-// owners are the names of what owns objects, the controller marked.
+// owners returns the kinds and names of the owners of each object, and marks its controller.
 func owners(of []unstructured.Unstructured) map[string][]string {
 	uids := maps.Collect(func(yield func(types.UID, string) bool) {
 		for name, uid := range identities(of) {
@@ -239,7 +239,7 @@ func owners(of []unstructured.Unstructured) map[string][]string {
 	for _, o := range of {
 		id := o.GetKind() + "/" + o.GetName()
 		for _, owner := range o.GetOwnerReferences() {
-			name := uids[owner.UID] // Empty where the owner is not there.
+			name := uids[owner.UID] // The name is empty if the owner does not exist.
 			if owner.Controller != nil && *owner.Controller {
 				name += " (controller)"
 			}
@@ -250,7 +250,7 @@ func owners(of []unstructured.Unstructured) map[string][]string {
 	return all
 }
 
-// providerID says which host the Machine is, wherever it is managed.
+// providerID returns the provider ID of the running Machine, which identifies its host.
 func providerID(on *management.Cluster) string {
 	GinkgoHelper()
 	m := &clusterv1.Machine{}

@@ -58,26 +58,25 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/management"
 )
 
-// The versions that are installed: the last release, and its successor, which is this tree, as
-// what README.md installs.
+// The suite installs releasedVersion, and upgrades it to nextVersion, which it builds from this tree.
 const (
-	first  = released.Latest
-	second = "v0.2.0"
+	releasedVersion = released.Latest
+	nextVersion     = "v0.2.0"
 )
 
 var (
 	ctx  context.Context
 	work *workdir.Dir
-	// source is the management cluster that things happen in, target the one moved to.
+	// source is the management cluster that the specs start in. They later move the objects to target.
 	source, target *management.Cluster
 	// workload is the API server of the workload cluster.
 	workload       *controlplane.ControlPlane
 	workloadClient client.WithWatch
-	// machines are its nodes.
+	// machines runs the nodes of the workload cluster.
 	machines *kubelet.Backend
-	// running has what outlives the spec that starts it.
-	running stops.Stack
-	// configuration is clusterctl's configuration for the repository.
+	// untilSuiteEnds stops the components that outlive the spec that starts them.
+	untilSuiteEnds stops.Stack
+	// configuration is the path of clusterctl's configuration file, which names the local repository.
 	configuration string
 )
 
@@ -100,18 +99,18 @@ var _ = BeforeSuite(func(setup SpecContext) {
 	DeferCleanup(func() { Expect(network.Close()).To(Succeed()) })
 	earlier, err := released.Images(ctx, GinkgoWriter, sources)
 	Expect(err).NotTo(HaveOccurred())
-	registry, err := management.ServeImages(ctx, network.Address(), GinkgoWriter, second, earlier[release.ImageName].Built)
+	registry, err := management.ServeImages(ctx, network.Address(), GinkgoWriter, nextVersion, earlier[release.ImageName].Built)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() { Expect(registry.Close()).To(Succeed()) })
-	configuration = publish(sources, first)
-	addObsolete()
+	configuration = publish(sources, releasedVersion)
+	addObsoletePolicy()
 
 	var starting errgroup.Group
 	start := func(name string, cluster **management.Cluster) {
 		starting.Go(func() (err error) {
 			*cluster, err = management.Start(ctx, management.Options{
 				Name: name, Network: network, Registry: registry, Out: GinkgoWriter,
-				OnUnexpectedExit: func(err error) { GinkgoWriter.Printf("node %s broke down: %v\n", name, err) },
+				OnUnexpectedExit: func(err error) { GinkgoWriter.Printf("node %s exited unexpectedly: %v\n", name, err) },
 			})
 			return err
 		})
@@ -139,12 +138,11 @@ var _ = BeforeSuite(func(setup SpecContext) {
 	Expect(err).NotTo(HaveOccurred())
 	workloadClient, err = client.NewWithWatch(workload.Config(), client.Options{Scheme: environment.NewScheme()})
 	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(func() { Expect(running.Stop()).To(Succeed()) })
+	DeferCleanup(func() { Expect(untilSuiteEnds.Stop()).To(Succeed()) })
 	machines.AddCluster(client.ObjectKey{Namespace: environment.Namespace, Name: cluster}, workload.NodeCredentials)
 })
 
-// prepareMachines has the images ready that nodes of the workload cluster run, beside those of
-// the last release.
+// prepareMachines sets up the nodes of the workload cluster, with the Aether images of this tree and of the latest release.
 func prepareMachines(network *nodes.Network, earlier ...released.Image) error {
 	built, err := images.Build(ctx, agent.Name, agent.GuardName)
 	if err != nil {
@@ -158,24 +156,25 @@ func prepareMachines(network *nodes.Network, earlier ...released.Image) error {
 	return err
 }
 
-// What a management cluster has to say of a spec that failed there.
+// After a failed spec, print the objects and logs of both management clusters.
 var _ = ReportAfterEach(func(report SpecReport) {
 	for _, on := range []*management.Cluster{source, target} {
 		if !report.Failed() || on == nil {
 			continue
 		}
-		for _, ask := range []string{
+		for _, query := range []string{
 			"get clusters,machinedeployments,machines,hostmachines,scheduledmachines,aetherinstallations --all-namespaces --output=wide",
-			"get deployments,pods,events --all-namespaces --output=wide", // Apart: of a list with an unknown kind kubectl shows none.
+			"get deployments,pods,events --all-namespaces --output=wide", // This is a separate query, because kubectl prints nothing if one kind is unknown.
 			"logs --all-containers --tail=40 --prefix --namespace=" + config.Namespace + " --selector=" + clusterv1.ProviderNameLabel + "=" + config.ProviderName,
 			"logs --tail=40 --namespace=capi-system --selector=" + clusterv1.ProviderNameLabel + "=cluster-api",
 		} {
-			_, _ = try(on, "kubectl", strings.Fields(ask)...)
+			_, _ = try(on, "kubectl", strings.Fields(query)...)
 		}
 	}
 })
 
-// publish adds a version of the package to the repository, made of the sources in a folder.
+// publish builds a version from the sources in root, and adds it to the local repository. It returns the path of
+// clusterctl's configuration file.
 func publish(root, version string) string {
 	GinkgoHelper()
 	config, err := release.WriteRepository(ctx, work.Path("repository"), release.Options{
@@ -185,9 +184,9 @@ func publish(root, version string) string {
 	return config
 }
 
-// obsolete is an object that only the first version has. Admission policies are no kind that
-// clusterctl knows to be cluster-scoped.
-func obsolete() *admissionregistrationv1.ValidatingAdmissionPolicy {
+// obsoletePolicy returns an object that only the released version has. It is an admission policy, because clusterctl
+// does not know that this kind is cluster-scoped.
+func obsoletePolicy() *admissionregistrationv1.ValidatingAdmissionPolicy {
 	return &admissionregistrationv1.ValidatingAdmissionPolicy{
 		TypeMeta:   metav1.TypeMeta{APIVersion: admissionregistrationv1.SchemeGroupVersion.String(), Kind: "ValidatingAdmissionPolicy"},
 		ObjectMeta: metav1.ObjectMeta{Name: "caap5spot-system-obsolete"},
@@ -203,24 +202,24 @@ func obsolete() *admissionregistrationv1.ValidatingAdmissionPolicy {
 	}
 }
 
-// addObsolete puts it into the first version, after that was published.
-func addObsolete() {
+// addObsoletePolicy appends obsoletePolicy to the components manifest of the released version.
+func addObsoletePolicy() {
 	GinkgoHelper()
-	data, err := yaml.Marshal(obsolete())
+	data, err := yaml.Marshal(obsoletePolicy())
 	Expect(err).NotTo(HaveOccurred())
-	file, err := os.OpenFile(work.Path("repository", "addon-5spot", first, release.ComponentsFile), os.O_APPEND|os.O_WRONLY, 0)
+	file, err := os.OpenFile(work.Path("repository", "addon-5spot", releasedVersion, release.ComponentsFile), os.O_APPEND|os.O_WRONLY, 0)
 	Expect(err).NotTo(HaveOccurred())
 	_, err = file.WriteString("---\n" + string(data))
 	Expect(errors.Join(err, file.Close())).To(Succeed())
 }
 
-// clusterctl runs it on a management cluster and returns what it printed.
+// clusterctl runs clusterctl against a management cluster, and returns its standard output.
 func clusterctl(on *management.Cluster, args ...string) string {
 	GinkgoHelper()
 	return run(on, "clusterctl", append(args, "--config", configuration)...)
 }
 
-// run is try where that has to succeed.
+// run is like try, but fails the spec if the program fails.
 func run(on *management.Cluster, program string, args ...string) string {
 	GinkgoHelper()
 	out, err := try(on, program, args...)
@@ -228,7 +227,7 @@ func run(on *management.Cluster, program string, args ...string) string {
 	return out
 }
 
-// try runs a program as a person would in whose shell that management cluster is chosen.
+// try runs a program with the kubeconfig of a management cluster, and returns its standard output.
 func try(on *management.Cluster, program string, args ...string) (string, error) {
 	GinkgoHelper()
 	began := time.Now()

@@ -53,65 +53,65 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/management"
 )
 
-// lingering holds up the drain of the Node whose window closes, for as long as it is there.
-var lingering = &corev1.Pod{
-	ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "lingering"},
+// slowPod takes an hour to terminate, so it blocks the drain of the Node whose window closes.
+var slowPod = &corev1.Pod{
+	ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "slow"},
 	Spec: corev1.PodSpec{
 		NodeName: leaving, TerminationGracePeriodSeconds: ptr.To[int64](3600),
 		Containers: []corev1.Container{{Name: "workload", Image: images.Workload, Args: []string{"--linger=1h"}}},
 	},
 }
 
-// upgrade goes from the last release to this tree while a window is open, a Machine is drained,
-// and the new manager is killed as soon as it acts.
+// upgrade upgrades from the latest release to this tree while one window is open and another Machine is being drained.
+// It kills the new manager as soon as that becomes the leader.
 func upgrade() {
 	By("starting to drain a Machine")
-	Expect(workloadClient.Create(ctx, lingering)).To(Succeed())
-	pods := expectations.Get(ctx, workloadClient, lingering)
+	Expect(workloadClient.Create(ctx, slowPod)).To(Succeed())
+	pods := expectations.Get(ctx, workloadClient, slowPod)
 	Eventually(pods).Should(HaveField("Status.Phase", corev1.PodRunning))
 	expectations.Edit(ctx, source.Client, scheduledMachine(leaving), func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() })
 	Eventually(pods).Should(HaveField("DeletionTimestamp", Not(BeNil())))
 
 	root, err := binaries.Repository()
 	Expect(err).NotTo(HaveOccurred())
-	publish(root, second)
-	Expect(clusterctl(source, "upgrade", "plan")).To(MatchRegexp(`addon-5spot +caap5spot-system +AddonProvider +%s +%s`, first, second))
-	unnoticed(second, "upgraded:NoSchedule", func() {
+	publish(root, nextVersion)
+	Expect(clusterctl(source, "upgrade", "plan")).To(MatchRegexp(`addon-5spot +caap5spot-system +AddonProvider +%s +%s`, releasedVersion, nextVersion))
+	expectNoDisruption(nextVersion, "upgraded:NoSchedule", func() {
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
 		killed := make(chan error, 1)
-		go func() { killed <- killLeader(ctx, source, second) }()
+		go func() { killed <- killLeader(ctx, source, nextVersion) }()
 		clusterctl(source, "upgrade", "apply", "--contract", "v1beta2", "--wait-providers")
 		var killErr error
 		Eventually(killed).Should(Receive(&killErr), "the new manager must become the leader")
 		Expect(killErr).NotTo(HaveOccurred())
 	})
-	Expect(source.Client.Get(ctx, client.ObjectKeyFromObject(obsolete()), obsolete())).To(Satisfy(apierrors.IsNotFound), "the first version alone had it")
+	Expect(source.Client.Get(ctx, client.ObjectKeyFromObject(obsoletePolicy()), obsoletePolicy())).To(Satisfy(apierrors.IsNotFound), "only the released version has this policy")
 }
 
-// goBack installs the last release again, in the midst of the same.
-func goBack() {
-	unnoticed(first, "returned:NoSchedule", func() {
+// rollBack installs the latest release again while the drain is still running.
+func rollBack() {
+	expectNoDisruption(releasedVersion, "returned:NoSchedule", func() {
 		expectAuthorizationDuring(source, func() {
-			clusterctl(source, "upgrade", "apply", "--addon", "5spot:"+first, "--wait-providers")
+			clusterctl(source, "upgrade", "apply", "--addon", "5spot:"+releasedVersion, "--wait-providers")
 		})
 	})
-	// Cluster API looks every 20 s whether the Node is drained.
-	Expect(workloadClient.Delete(ctx, lingering, client.GracePeriodSeconds(0))).To(Succeed())
+	// End the drain now, because Cluster API checks it only every 20 seconds.
+	Expect(workloadClient.Delete(ctx, slowPod, client.GracePeriodSeconds(0))).To(Succeed())
 }
 
-// unnoticed installs another version. No object may be lost or made anew, and no taint of a Node
-// may come or go but one that the new manager is told to set, which takes another's place.
-func unnoticed(version, next string, install func()) {
+// expectNoDisruption calls install, and expects that no object is deleted or recreated, and that no taint changes.
+// It then checks that the new manager works, by declaring the taint next.
+func expectNoDisruption(version, next string, install func()) {
 	GinkgoHelper()
 	spot, before, seen := poolNode(source), identities(objects(source)), watchNodes()
 	declared := strings.Join(expectations.TaintsOf(node()), " ")
 	install()
-	Expect(pod(source, config.ProviderName).Spec.Containers[0].Image).To(HaveSuffix(":" + version))
+	Expect(managerPod(source, config.ProviderName).Spec.Containers[0].Image).To(HaveSuffix(":" + version))
 
 	By("waiting for the rollout of that version's Aether")
 	agents := version
-	if version == second {
+	if version == nextVersion {
 		agents = release.DevelopmentTag
 	}
 	Eventually(agentImage).Should(HaveSuffix(":" + agents))
@@ -122,16 +122,16 @@ func unnoticed(version, next string, install func()) {
 	Eventually(condition(source, v1alpha1.NodeTaintedCondition)).Should(Equal("True/Applied"))
 
 	after := identities(objects(source))
-	tell("Machines before " + version + " and after:\n" + compare(before, after))
+	addToReport("Machines before " + version + " and after:\n" + formatMachineUIDs(before, after))
 	Expect(after).To(Equal(before))
 	Eventually(seen).Should(Equal(map[string][]string{
 		machine: {declared, taint + " " + next}, leaving: {leavingTaint}, spot: {poolTaint},
 	}))
 }
 
-// tell adds to the file that make test-e2e prints at its end: of a suite that passes, go test
-// shows nothing but its name.
-func tell(text string) {
+// addToReport appends text to the file that make test-e2e prints at its end, because go test hides the output of a
+// suite that passes.
+func addToReport(text string) {
 	GinkgoHelper()
 	AddReportEntry(text)
 	if path := os.Getenv("E2E_REPORT"); path != "" {
@@ -142,8 +142,8 @@ func tell(text string) {
 	}
 }
 
-// compare lists the UIDs of Machines.
-func compare(before, after map[string]types.UID) string {
+// formatMachineUIDs lists the UID of each Machine before and after a change.
+func formatMachineUIDs(before, after map[string]types.UID) string {
 	var text strings.Builder
 	for _, name := range slices.Sorted(maps.Keys(before)) {
 		if strings.HasPrefix(name, "Machine/") {
@@ -153,12 +153,12 @@ func compare(before, after map[string]types.UID) string {
 	return text.String()
 }
 
-// scheduledMachine names one.
+// scheduledMachine returns a ScheduledMachine that has only its name.
 func scheduledMachine(name string) *v1alpha1.ScheduledMachine {
 	return &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: name}}
 }
 
-// killLeader waits until the manager of a version leads, and kills it where it is.
+// killLeader waits until the manager of a version is the leader, and kills its container.
 func killLeader(ctx context.Context, on *management.Cluster, version string) error {
 	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: config.Namespace, Name: "controller-leader-election-caap5spot"}}
 	container := ""
@@ -183,8 +183,8 @@ func killLeader(ctx context.Context, on *management.Cluster, version string) err
 	return err
 }
 
-// watchNodes records from now on which taints each Node of the workload cluster has had, less
-// those of Kubernetes and Cluster API, each list once in a row.
+// watchNodes returns a function that lists the successive taints of each Node from now on. It omits the taints of
+// Kubernetes and Cluster API, and updates that change no taint.
 func watchNodes() func() map[string][]string {
 	GinkgoHelper()
 	var mu sync.Mutex
@@ -199,7 +199,7 @@ func watchNodes() func() map[string][]string {
 		case event.Type == watch.Deleted:
 			taints = "deleted"
 		case n.Annotations[v1alpha1.AppliedTaintsAnnotation] == "":
-			taints += ", and no record of whose they are"
+			taints += ", without the ownership annotation"
 		}
 		mu.Lock()
 		defer mu.Unlock()
