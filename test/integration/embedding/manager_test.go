@@ -78,7 +78,7 @@ func reportState(resource, state string) OmegaMatcher {
 var _ = Describe("The manager", func() {
 	BeforeEach(func() { installCRDs(thisTree) })
 
-	It("runs the features of an earlier role, and keeps a saved size until it may read ScheduledPools", func() {
+	It("runs the features that the ClusterRole of an earlier release allows, and keeps a saved size until it may read ScheduledPools", func() {
 		first := startManager(nil)
 		md := expectations.Create(ctx, env.Client, environment.MachineDeployment(clusterName, "hibernated", className, 1))
 		sp := expectations.Create(ctx, env.Client, environment.ScheduledPool(clusterName, md.Name), func(sp *v1alpha1.ScheduledPool) {

@@ -61,7 +61,7 @@ const (
 	clusterName = "embedding"
 	// className is the name of a ClusterClass and of its templates.
 	className = "workers"
-	// thisTree stands for the checkout in place of the version of a release.
+	// thisTree is the version that selects the checkout instead of a release.
 	thisTree = ""
 )
 
@@ -71,7 +71,8 @@ var (
 	workload *environment.Workload
 )
 
-// programs run in a copy of the test process, because feature gates and metrics are global.
+// programs holds the embedding programs by name. Each runs in a copy of the test process, because feature gates and
+// metrics are global.
 var programs = map[string]func(context.Context, *rest.Config) error{
 	"v0.1.0": v010.Run, "v0.1.0-single": v010.RunSingleReconcilers, "v0.1.1": v011.Run, "v0.1.2": v012.Run, "v0.1.3": v013.Run,
 	"v0.1.4": v014.Run, "v0.1.5": v014.Run, // v0.1.5 added nothing to controllers.Options.
@@ -105,7 +106,7 @@ var _ = BeforeSuite(func() {
 	Expect(err).NotTo(HaveOccurred())
 })
 
-// configOf returns the directory config of a version.
+// configOf returns the path of the config directory of a version.
 func configOf(version string) string {
 	GinkgoHelper()
 	root, err := binaries.Repository()

@@ -36,7 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
-// The upgrade page uses these versions. The earlier one is the last release, and the later one is this tree.
+// The upgrade page uses these versions. The earlier one is the latest release, and the later one is this tree.
 const earlier, later = "v0.1.99", "v0.1.100"
 
 // manager stands in for the Pod of the manager's Deployment, which has no Node to run on.
@@ -48,7 +48,7 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-// publish writes the user's clusterctl configuration with the earlier version, and builds the later one in bin/.
+// publish adds the earlier version to the user's clusterctl repository, and writes the manifests of the later one to bin/.
 func publish() {
 	GinkgoHelper()
 	sources := filepath.Join(dir, "earlier")
@@ -59,7 +59,8 @@ func publish() {
 	Expect(release.Write(filepath.Join(dir, "bin/repository/addon-5spot", later), options)).To(Succeed())
 }
 
-// follow runs documented commands with the home directory of publish. It skips make, which would push images.
+// follow runs documented commands with the clusterctl configuration that publish has written. It skips make, which
+// would push images.
 func follow(steps ...string) {
 	GinkgoHelper()
 	run(`export HOME="$PWD" XDG_CONFIG_HOME="$PWD/.config"; make() { :; }` + "\n" + strings.Join(steps, "\n"))

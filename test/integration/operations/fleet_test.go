@@ -51,10 +51,10 @@ type fleet struct {
 	// desk runs only because of its override.
 	desk     *v1alpha1.ScheduledMachine
 	override *v1alpha1.ScheduleOverride
-	// early measures how long its Machine takes to start. closed has no Machine, because it follows never.
+	// early measures how long its Machine takes to start. closed has no Machine, because it uses the SharedSchedule never.
 	early, closed *v1alpha1.ScheduledMachine
 	never         *v1alpha1.SharedSchedule
-	// awake would shrink without peak, and paused without the pause of suspended.
+	// awake would shrink without the schedule peak. paused would shrink if the schedule suspended were not paused.
 	awake, paused, hibernated     *clusterv1.MachineDeployment
 	base, peak, suspended, nights *v1alpha1.ScheduledPool
 	gate                          *v1alpha1.NodeGate
@@ -126,7 +126,7 @@ func nodes() []corev1.Node {
 	return list.Items
 }
 
-// clearConditions lets a spec see when the next manager has reconciled the objects.
+// clearConditions removes the conditions of objects, so that a spec can see when the next manager has reconciled them.
 func clearConditions(objects ...client.Object) {
 	GinkgoHelper()
 	for _, o := range objects {
@@ -134,7 +134,7 @@ func clearConditions(objects ...client.Object) {
 	}
 }
 
-// waitUntilSettled waits until the manager has reported on a pool, and the settling time hides no removal.
+// waitUntilSettled waits until the manager has reported on a pool and the settling time is over, which could delay a removal.
 func waitUntilSettled(md *clusterv1.MachineDeployment) {
 	GinkgoHelper()
 	Eventually(condition(md, pool.ReplicasScheduledCondition)).ShouldNot(Or(BeEmpty(), HaveSuffix("/Settling")))
@@ -166,7 +166,7 @@ func (f *fleet) describe() (lines []string) {
 	return lines
 }
 
-// machineCreationsAndDeletions also finds Machines that existed only for a moment.
+// machineCreationsAndDeletions reads the audit log, so it also finds Machines that existed only for a moment.
 func machineCreationsAndDeletions() []controlplane.AuditEvent {
 	return expectations.Writes(env.Management, func(e controlplane.AuditEvent) bool { return e.Code == http.StatusCreated || e.Verb == "delete" },
 		"machines", client.ObjectKey{Namespace: environment.Namespace})

@@ -88,9 +88,9 @@ func (h *lentHost) setSchedule(hours v1alpha1.Schedule) {
 	expectations.Edit(ctx, env.Client, h.ScheduledMachine, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = hours })
 }
 
-// clearObstacle lets a spec see the next manager's first attempt. clearConditions would look like a restore, after which
-// a drain starts again.
-func (h *lentHost) clearObstacle() {
+// clearReportedObstacle removes the condition that names the obstacle, so that a spec can see the next manager's first
+// attempt. clearConditions would look like a restore, after which a drain starts again.
+func (h *lentHost) clearReportedObstacle() {
 	GinkgoHelper()
 	sm := expectations.Get(ctx, env.Client, h.ScheduledMachine)(Default)
 	conditions.Delete(sm, v1alpha1.MachineReadyCondition)
@@ -139,7 +139,7 @@ func changeVersionDuringDrains(prefix, from, to string) {
 	By("changing the version to " + to)
 	stopManager()
 	for h := range started {
-		h.clearObstacle()
+		h.clearReportedObstacle()
 	}
 	wantedMeanwhile.setSchedule(environment.AlwaysOpen())
 	runManager(to)

@@ -52,8 +52,8 @@ func matchConditions(policyName string) []admissionregistrationv1.MatchCondition
 	return expectations.Get(ctx, env.Client, policy)(Default).Spec.MatchConditions
 }
 
-// orphan lets a Machine outlive its ScheduledMachine. It does not leave the provider's objects to the garbage collector, which
-// lags after a change of CRDs. clusterctl does not move an object that still refers to a missing owner.
+// orphan lets a Machine outlive its ScheduledMachine. It also removes that owner from the provider's objects, because
+// the garbage collector lags after a change of CRDs, and clusterctl does not move an object with a missing owner.
 func orphan(machine *clusterv1.Machine, owner *v1alpha1.ScheduledMachine) {
 	GinkgoHelper()
 	expectations.Edit(ctx, env.Client, machine, func(m *clusterv1.Machine) { m.OwnerReferences = nil })
@@ -83,7 +83,7 @@ func moveTo(target *environment.Environment) {
 	run = onTarget
 }
 
-var _ = Describe("A fleet that the last release created", Ordered, func() {
+var _ = Describe("A fleet that the latest release created", Ordered, func() {
 	var (
 		f       *fleet
 		target  *environment.Environment
@@ -106,7 +106,7 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		follow(scripts(upgradePage, section)...)
 		Expect(installedVersion()).To(Equal(version))
 		if version == later {
-			Expect(matchConditions(gatePolicy+"-retained")).To(Equal(matchConditions(gatePolicy)), "the copy must not mix two versions")
+			Expect(matchConditions(gatePolicy+"-retained")).To(Equal(matchConditions(gatePolicy)), "the retained policy must not mix the match conditions of two versions")
 		}
 		expectUnchanged()
 	}
@@ -177,7 +177,7 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		writes = 7 // clusterctl creates each Machine once.
 		Eventually(condition(f.early, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 		expectUnchanged()
-		Expect(f.early.Status.LastStarts).To(BeEmpty(), "the Machine did not start there")
+		Expect(f.early.Status.LastStarts).To(BeEmpty(), "the Machine started before the move, so the target has measured no start")
 		Eventually(condition(f.desk, v1alpha1.ScheduleActiveCondition)).Should(Equal("True/OverriddenOn"))
 		Eventually(condition(f.peak, v1alpha1.ScheduleActiveCondition)).Should(Equal("True/InWindow"))
 		Eventually(condition(f.awake, pool.ReplicasScheduledCondition)).Should(Equal("True/InWindow"))
@@ -192,14 +192,14 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		Eventually(expectations.PoolSize(ctx, env.Client, f.hibernated)).Should(Equal("0 in 0-0"))
 	})
 
-	It("loses the ScheduledMachines of a moved Cluster that is deleted", func() {
+	It("has its ScheduledMachines deleted with their moved Cluster", func() {
 		Expect(env.Client.Delete(ctx, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: secondCluster}})).To(Succeed())
 		for _, sm := range []*v1alpha1.ScheduledMachine{f.early, f.closed} {
 			Eventually(expectations.Gone(ctx, env.Client, sm)).Should(BeTrue(), sm.Name)
 		}
 	})
 
-	It("keeps its pools after an uninstall with the manager of the last release", func() {
+	It("keeps its pools after an uninstall with the manager of the latest release", func() {
 		steps := readUninstall()
 		declareNoLeaderElection()
 		runManager(earlier)
@@ -216,7 +216,7 @@ var _ = Describe("A fleet that the last release created", Ordered, func() {
 		expectations.WaitForMachines(ctx, env.Client, f.booked, 1)
 		expectations.WaitForMachines(ctx, env.Client, charted.md, 1)
 		Expect(expectations.Get(ctx, env.Client, machineNamed(f.desk.Name))(Default)).To(And(HaveField("UID", desk), HaveField("DeletionTimestamp", BeNil())))
-		expectNothingOfTheProvider()
+		expectProviderLeftNothing()
 		Expect(taintedNodes()).To(HaveLen(1))
 	})
 

@@ -149,7 +149,7 @@ var _ = It("An upgrade and a rollback during a notice, a grace period and a drai
 		Consistently(describeShutdowns, environment.ShortSettlingTime, time.Second).WithArguments(pairs).Should(Equal(before))
 	}
 
-	By("upgrading during the shutdowns of the last release")
+	By("upgrading during the shutdowns of the latest release")
 	runManager(earlier)
 	began := time.Now()
 	pairs = beginShutdowns("earlier-")

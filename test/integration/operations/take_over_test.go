@@ -34,7 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
 
-// chartedPool is a sleeping pool that is taken over, and whose chart sets one replica.
+// chartedPool is a sleeping pool with takeOver, whose Helm chart sets one replica.
 type chartedPool struct {
 	md       *clusterv1.MachineDeployment
 	schedule *v1alpha1.ScheduledPool

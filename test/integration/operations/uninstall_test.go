@@ -71,7 +71,7 @@ func outputOf(script string) string {
 }
 
 // declareNoLeaderElection removes the arguments of the manager's Deployment, because the process that stands in for its
-// Pod holds no Lease. A minute after the installation, the uninstall would otherwise take the manager for stopped.
+// Pod holds no Lease. A minute after the installation, the uninstall would otherwise conclude that the manager is down.
 func declareNoLeaderElection() {
 	GinkgoHelper()
 	run("kubectl patch deployment caap5spot-controller-manager -n " + config.Namespace +
@@ -97,9 +97,9 @@ func taintedNodes() (names []string) {
 	return names
 }
 
-// expectNothingOfTheProvider searches the Nodes and the objects of Cluster API, except those of the given Clusters.
-// It accepts the declared taint, and the keys with which a ScheduledMachine adopts a kept Machine.
-func expectNothingOfTheProvider(givenUp ...string) {
+// expectProviderLeftNothing expects none of this provider's keys or conditions on the Nodes and on Cluster API's objects,
+// except in the given Clusters. It accepts the declared taint, and the keys with which a ScheduledMachine adopts a kept Machine.
+func expectProviderLeftNothing(givenUp ...string) {
 	GinkgoHelper()
 	withoutKeptKeys := strings.NewReplacer(v1alpha1.ScheduledMachineLabel, "", v1alpha1.SourceHashAnnotation, "", v1alpha1.AppliedTaintsAnnotation, "").Replace
 	for _, node := range nodes() {
@@ -244,7 +244,7 @@ var _ = It("The uninstall at night leaves every pool at its daytime size, althou
 	start(environment.Options{ControllerManager: true, CoreFeatureGates: map[string]bool{"ClusterTopology": true}})
 	install("bin/release")
 	declareNoLeaderElection()
-	stop := expectations.StartManager(env, environment.ManagerOptions{}) // No settling time hides a wrong order of the steps.
+	stop := expectations.StartManager(env, environment.ManagerOptions{}) // A settling time would hide a wrong order of the steps.
 	f := createNightFleet()
 	sm := create(env.Client, environment.ScheduledMachine(clusterName, "removed"))
 	kept := create(env.Client, environment.ScheduledMachine(f.lost.Cluster.Name, "kept"))
@@ -257,7 +257,7 @@ var _ = It("The uninstall at night leaves every pool at its daytime size, althou
 	f.addGate()
 	Expect(f.lost.StopAPIServer()).To(Succeed())
 
-	By("naming what would strand Nodes or hang")
+	By("listing the problems that block the uninstall")
 	needsManager := environment.MachineDeployment(clusterName, "gated", templates, 0)
 	environment.ReadyOnceUngated(needsManager)
 	create(env.Client, needsManager)
@@ -297,7 +297,7 @@ var _ = It("The uninstall at night leaves every pool at its daytime size, althou
 	}
 	run(steps.cleanUp)
 	Expect(f.sizes(Default)).To(ConsistOf(day))
-	expectNothingOfTheProvider(f.lost.Cluster.Name)
+	expectProviderLeftNothing(f.lost.Cluster.Name)
 	Expect(taintedNodes()).To(HaveLen(2))
 	Expect(expectations.ChildKinds(ctx, env.Client, sm)(Default)).To(BeEmpty())
 	var removed []string

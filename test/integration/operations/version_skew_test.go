@@ -36,7 +36,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
-// skew is a sleeping pool and ScheduledMachine, which a user reads with the plugins of this and the latest release.
+// skew holds a sleeping pool and a sleeping ScheduledMachine, which a user reads with the plugins of this tree and of
+// the latest release.
 type skew struct {
 	md      *clusterv1.MachineDeployment
 	sp      *v1alpha1.ScheduledPool
@@ -72,7 +73,7 @@ func (s *skew) scale(replicas int32) {
 	expectations.Edit(ctx, env.Client, s.md, func(md *clusterv1.MachineDeployment) { md.Spec.Replicas = &replicas })
 }
 
-// publishProblem lets the manager of this tree publish a verdict that both plugins agree with.
+// publishProblem scales the sleeping pool up, and waits until the manager of this tree and both plugins report the Problem.
 func (s *skew) publishProblem() {
 	GinkgoHelper()
 	runManager(later)
@@ -92,8 +93,8 @@ func installCRDs(version string) {
 	Expect(crds.InstallFiles(ctx, env.Management.Config(), filepath.Join(sources, "config", "crd", "bases"))).To(Succeed())
 }
 
-// expectOneStatus starts the manager of this tree, and expects it not to repeat a status that the CRDs prune.
-func (s *skew) expectOneStatus() {
+// expectNoStatusLoop starts the manager of this tree, and expects it not to keep writing status fields that the CRDs prune.
+func (s *skew) expectNoStatusLoop() {
 	GinkgoHelper()
 	clearConditions(s.sp, s.sm)
 	runManager(later)
@@ -117,13 +118,13 @@ var _ = It("The plugins and managers of this and the latest release work togethe
 	Eventually(expectations.Get(ctx, env.Client, s.sp)).Should(HaveField("Status.Verdict.Severity", v1alpha1.SeverityOK))
 
 	installCRDs(released.Latest)
-	s.expectOneStatus()
+	s.expectNoStatusLoop()
 })
 
-var _ = DescribeTable("The manager does not repeat a status that the CRDs prune", expectations.Periodic, func(version string) {
+var _ = DescribeTable("The manager does not keep writing status fields that the CRDs prune", expectations.Periodic, func(version string) {
 	s := startSkew()
 	installCRDs(version)
-	s.expectOneStatus()
+	s.expectNoStatusLoop()
 },
 	Entry("with v0.1.5, which has no failed windows", "v0.1.5"),
 	Entry("with v0.1.4, which has no verdicts", "v0.1.4"),

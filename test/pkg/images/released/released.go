@@ -91,7 +91,7 @@ func Images(ctx context.Context, out io.Writer, sources string) (map[string]Imag
 	if err != nil {
 		return nil, err
 	}
-	kept, err := cacheDir(commit, "linux")
+	cache, err := cacheDir(commit, "linux")
 	if err != nil {
 		return nil, err
 	}
@@ -99,13 +99,13 @@ func Images(ctx context.Context, out io.Writer, sources string) (map[string]Imag
 	all := map[string]Image{}
 	for _, spec := range image.Release() {
 		// Nodes store images by file name, so the name includes the version.
-		one := Image{File: filepath.Join(kept, spec.Name+"-"+Latest+".tar")}
+		one := Image{File: filepath.Join(cache, spec.Name+"-"+Latest+".tar")}
 		if one.Tag, err = name.NewTag(manifests.Registry + "/" + spec.Name + ":" + Latest); err != nil {
 			return nil, fmt.Errorf("naming image %s: %w", spec.Name, err)
 		}
 		one.Image, err = tarball.ImageFromPath(one.File, &one.Tag)
 		if errors.Is(err, os.ErrNotExist) {
-			_, _ = fmt.Fprintf(out, "building %s (first run only; cached in %s)\n", one.Tag, kept)
+			_, _ = fmt.Fprintf(out, "building %s (first run only; cached in %s)\n", one.Tag, cache)
 			one.Image, err = build(ctx, spec, from, one)
 		}
 		if err != nil {
@@ -144,11 +144,11 @@ func program(ctx context.Context, out io.Writer, binary binaries.Name, commit st
 	if err != nil {
 		return "", err
 	}
-	kept, err := cacheDir(commit, runtime.GOOS)
+	cache, err := cacheDir(commit, runtime.GOOS)
 	if err != nil {
 		return "", err
 	}
-	return binaries.EnsureEarlierProgram(ctx, out, binary, kept, func(ctx context.Context, dir string) error { return unpack(ctx, root, commit, dir) })
+	return binaries.EnsureEarlierProgram(ctx, out, binary, cache, func(ctx context.Context, dir string) error { return unpack(ctx, root, commit, dir) })
 }
 
 // cacheDir returns the directory for the build results of a commit and an operating system.

@@ -26,7 +26,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// git runs it as somebody, and returns what it printed.
+// git runs a Git command with a test identity, and returns its output.
 func git(g Gomega, dir string, args ...string) string {
 	cmd := exec.Command("git", append([]string{"-c", "user.name=test", "-c", "user.email=test@example.com", "-C", dir}, args...)...)
 	out, err := cmd.CombinedOutput()
