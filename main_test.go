@@ -50,7 +50,7 @@ func managerFlags() *pflag.FlagSet {
 
 func TestFlagsMatchReference(t *testing.T) {
 	fs := managerFlags()
-	fs.AddGoFlagSet(flag.CommandLine) // It has --kubeconfig.
+	fs.AddGoFlagSet(flag.CommandLine) // controller-runtime registers --kubeconfig there.
 	NewWithT(t).Expect(doctest.CheckFlags("manager", fs)).To(Succeed())
 }
 
@@ -70,7 +70,7 @@ func TestDeploymentMatchesManagerFlagsAndPorts(t *testing.T) {
 			variables++
 			name, value := parts[1], parts[2]
 			arg = "--" + name + "=" + value
-			if f := fs.Lookup(name); f != nil && name != "v" && name != "feature-gates" { // main sets -v, and the default of feature-gates is empty.
+			if f := fs.Lookup(name); f != nil && name != "v" && name != "feature-gates" { // The defaults of -v and --feature-gates are not in the flag set.
 				g.Expect(value).To(Equal(f.DefValue), "--%s", name)
 			}
 		}

@@ -73,7 +73,7 @@ func TestPrinterColumnsBeginWithTheVerdictAndEndWithTheAge(t *testing.T) {
 	identifiesObject := func(heading string) bool { return slices.Contains([]string{"Name", "Cluster", "Addon"}, heading) }
 	for kind, headings := range defaultColumns() {
 		g.Expect(headings[len(headings)-1]).To(Equal("Age"), kind)
-		if kind == "ScheduleOverride" { // It has no status.
+		if kind == "ScheduleOverride" { // A ScheduleOverride has no status.
 			continue
 		}
 		facts := slices.DeleteFunc(headings, identifiesObject)

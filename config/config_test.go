@@ -164,7 +164,7 @@ func TestComponentsReferenceOnlyExistingObjects(t *testing.T) {
 			}
 			names, _, _ := unstructured.NestedStringSlice(rule.(map[string]any), "resourceNames")
 			for _, name := range names {
-				refer(object, "ValidatingAdmissionPolicy", strings.TrimSuffix(name, "-retained")) // The manager creates the copies.
+				refer(object, "ValidatingAdmissionPolicy", strings.TrimSuffix(name, "-retained")) // The manager creates the "-retained" copies at run time.
 			}
 		}
 	}

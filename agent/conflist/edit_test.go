@@ -41,7 +41,7 @@ import (
 const (
 	plain   = `{"name":"n","plugins":[{"type":"bridge"}]}`
 	chained = `{"name":"n","plugins":[{"type":"bridge"},` + ours + `]}`
-	// newer is plain after another writer has changed it.
+	// newer is the configuration plain, as another writer has changed it.
 	newer = `{"name":"newer","plugins":[{"type":"bridge"}]}`
 )
 
@@ -251,7 +251,7 @@ func TestEditNeverRevertsARacingWrite(t *testing.T) {
 	}()
 	version := int64(0)
 	next := func() {
-		if written.Load() == version { // The latest version has been written.
+		if written.Load() == version { // The writer has caught up, so request the next version.
 			version++
 			now <- version
 		}

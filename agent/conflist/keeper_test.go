@@ -40,7 +40,7 @@ func TestRecheckTakesLongerThanTestsWait(t *testing.T) {
 	NewWithT(t).Expect(Recheck).To(BeNumerically(">", timeouts.Unit))
 }
 
-// rests is a real clock that counts how often the Keeper waits.
+// rests is a real clock that counts how often the Keeper starts to wait.
 type rests struct {
 	clock.RealClock
 	n atomic.Int64
@@ -249,7 +249,7 @@ func TestKeeperWatchesRecreatedDirectory(t *testing.T) {
 
 	g.Expect(os.Remove(dir)).To(Succeed())
 	g.Expect(os.Mkdir(dir, 0o755)).To(Succeed())
-	time.Sleep(3 * debounceDelay) // No other event may reveal the change to the Keeper.
+	time.Sleep(3 * debounceDelay) // Let the Keeper process these events first, so that only a new watch can see the next writes.
 	write(t, filepath.Join(dir, agent.EntryFile), ours)
 	write(t, filepath.Join(dir, "10-n.conflist"), plain)
 	g.Eventually(k.Chained, timeouts.Unit, "5ms").Should(BeTrue())

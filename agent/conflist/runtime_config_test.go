@@ -159,7 +159,7 @@ func TestKeeperTriggersReloadOfStaleRuntimeConfig(t *testing.T) {
 	events := watch(t, dir)
 	go func() {
 		for event := range events {
-			if event.Has(fsnotify.Remove) { // As containerd does (cniNetConfSyncer).
+			if event.Has(fsnotify.Remove) { // containerd's cniNetConfSyncer also reloads when a file is removed.
 				r.set(cri.Config{ConfDir: dir, Loaded: []string{"bridge", agent.PluginType}}, nil)
 			}
 		}

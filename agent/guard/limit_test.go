@@ -23,7 +23,7 @@ import (
 )
 
 func TestShareIsANumberOrAPercentageRoundedUp(t *testing.T) {
-	for text, want := range map[string][]int{ // for 0, 1, 5, 6 and 1000 Nodes
+	for text, want := range map[string][]int{ // The expected limits for 0, 1, 5, 6 and 1000 Nodes.
 		"20%":  {0, 1, 1, 2, 200},
 		"1%":   {0, 1, 1, 1, 10},
 		"100%": {0, 1, 5, 6, 1000},

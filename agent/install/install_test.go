@@ -210,7 +210,7 @@ func TestInstallChainsPluginInDropInDirectory(t *testing.T) {
 	n.Expect(n.binary()).NotTo(BeAnExistingFile())
 }
 
-// The container has 128 MiB of memory.
+// Reading such a file could exceed the container's memory limit of 128 MiB.
 func TestInstallDoesNotReadOversizedConfig(t *testing.T) {
 	n := newNode(t)
 	huge := n.conf("00-huge.conflist")
@@ -308,7 +308,7 @@ func TestUninstallReportsFilesItCannotClean(t *testing.T) {
 	n.Expect(n.files()).To(Equal(map[string]string{"00-broken.conflist": `{"name":"m","plugins":[{"type":"bridge"}]}`, "10-n.conflist": plain}))
 }
 
-// A read-only directory, as on GKE, stays recorded after the user chooses another one.
+// After a user replaces a read-only directory, as on GKE, it stays in the list of previous directories to clean.
 func TestUninstallToleratesReadOnlyPreviousDirectory(t *testing.T) {
 	if os.Getuid() != 0 {
 		t.Skip("only root can mount")

@@ -46,7 +46,7 @@ func TestSummarizeStatusDoesNotCountAWaitTowardTheLimitOfAStart(t *testing.T) {
 				s := &scope{installation: &v1alpha1.AetherInstallation{}}
 				healthAfter := func(elapsed time.Duration) health.Health {
 					s.summarizeStatus()
-					time.Sleep(elapsed) // It advances the clock of synctest at once.
+					time.Sleep(elapsed) // In a synctest bubble, Sleep advances the clock at once.
 					return health.JudgeObject(s.installation, time.Now()).Health
 				}
 				wait(s)

@@ -157,7 +157,7 @@ func TestReconcilerReportsTheLastBookingBeyondTheLimitUntilOthersEnd(t *testing.
 
 	f.clock.SetTime(evening.Add(time.Minute))
 	f.reconcile()
-	f.reconcile() // The status of the ended Booking triggers it.
+	f.reconcile() // In a real manager, the status write of the ended Booking triggers this reconcile.
 	f.g.Expect(f.ready(f.booking)).To(HavePrefix("True/"))
 }
 

@@ -33,7 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// sized gives the pool replicas, after the manager has applied a size.
+// sized stores applied as the size that the manager has applied, and sets the actual replicas of the pool.
 func sized(mode pool.Mode, applied, replicas int32) func(*fixture) {
 	return func(f *fixture) {
 		f.office.Spec.Inside.Replicas = &applied
@@ -45,7 +45,7 @@ func sized(mode pool.Mode, applied, replicas int32) func(*fixture) {
 	}
 }
 
-// autoscaled schedules autoscaler bounds, and gives the pool replicas after the manager has applied them.
+// autoscaled schedules autoscaler bounds that the manager has already applied, and sets the pool's actual replicas.
 func autoscaled(lower, upper, replicas int32) func(*fixture) {
 	return func(f *fixture) {
 		f.office.Spec.Inside = &v1alpha1.PoolSize{Min: &lower, Max: &upper}

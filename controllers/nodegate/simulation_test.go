@@ -66,7 +66,8 @@ type simulation struct {
 	nodeWatch, daemonSets *workload.Informer
 	pods                  map[types.UID]*workload.Informer
 	aetherPods            map[string][]corev1.Pod
-	// The live objects are in the API server. If podWatchIsMute is true, changes of Pods reach no watch.
+	// The live fields hold the objects in the API server. If podWatchIsMute is true, the watches miss all changes to
+	// Pods.
 	livePods        map[string]corev1.Pod
 	liveCSINodes    []storagev1.CSINode
 	liveDaemonSets  []appsv1.DaemonSet
@@ -118,7 +119,7 @@ func (s *simulation) syncGates() {
 	s.manager.setGates(s.cluster, s.gates)
 }
 
-// settle reconciles the Nodes that are due. The hold goes first, which is the worst case for the gates.
+// settle reconciles the Nodes that are due. It ends holdUntilTainted first, which is the worst order for the gates.
 func (s *simulation) settle() {
 	for range 100 {
 		idle := true

@@ -81,7 +81,7 @@ func TestReconcileKeepsAnExpiredOverrideForTheLongestGracePeriod(t *testing.T) {
 	g.Expect(v1alpha1.AddToScheme(scheme)).To(Succeed())
 	s := &v1alpha1.SharedSchedule{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "office", UID: "1"},
-		Spec:       v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"0-23"}}, // It has no transitions.
+		Spec:       v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"0-23"}}, // Always active, so only the override causes a transition.
 	}
 	override := &v1alpha1.ScheduleOverride{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "office.sharedschedule"},

@@ -28,14 +28,14 @@ import (
 	"golang.org/x/tools/go/packages"
 )
 
-// plugin only reads the reasons that the other programs report.
+// plugin is the kubectl plugin's package. It is skipped, because it only reads the reasons that other programs report.
 const plugin = module + "/cmd/kubectl-5spot"
 
 // reasonName matches the names of the constants for the reasons of conditions and Events.
 var reasonName = regexp.MustCompile(`^[A-Z]\w*(Reason|Event)$`)
 
-// reportedReasons lists the reasons that the manager and Aether's programs use. The reference of conditions cannot show
-// that one was lost, because it is generated from the constants, which must stay.
+// reportedReasons lists the reasons that the manager and Aether's programs use. The generated reference of conditions
+// cannot show that a reason is no longer reported, because it lists the constants, and released constants must stay.
 func reportedReasons() (string, error) {
 	_, programs, err := public()
 	if err != nil {

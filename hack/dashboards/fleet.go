@@ -20,7 +20,7 @@ import (
 	"github.com/grafana/grafana-foundation-sdk/go/dashboard"
 )
 
-// unfiltered ends the title of a row whose metrics name no namespace or workload Cluster.
+// unfiltered is the title suffix for a row that the namespace and Cluster variables cannot filter.
 const unfiltered = " (all namespaces)"
 
 // fleetDashboard shows the savings and problems first, then the state of the objects and the manager.

@@ -26,7 +26,8 @@ const selected = `cluster=~"$cluster", object_namespace=~"$namespace", cluster_n
 // objectLabels identify an object within a management cluster.
 const objectLabels = "object_namespace, cluster_name, kind, name"
 
-// enteredPrice has no value while the price is empty. The sum keeps the query valid in that case.
+// enteredPrice is the price that the user has entered. It has no value while the field is empty, and "+ 0" keeps the
+// query valid in that case.
 const enteredPrice = `(vector($price + 0) > 0)`
 
 // machineHours returns the hours in the given accounts during the selected range, summed by the labels.
@@ -43,7 +44,8 @@ func hosts(states string) string {
 func withOverviewPanels(fleet *dashboard.DashboardBuilder) *dashboard.DashboardBuilder {
 	wastedNow := deduplicated(`rate(caap5spot_object_machine_seconds_total{`+selected+`, account="wasted"}[5m])`, "pod", objectLabels)
 	problems := `caap5spot_object_problem{` + selected + `}`
-	// These get a higher value, which sorts them below the failures. They often apply to all hosts of a fleet.
+	// Warnings other than failed windows get a higher value, which sorts them below the failures. They often apply to all
+	// hosts of a fleet.
 	otherWarnings := `2 * caap5spot_object_problem{` + selected + `, problem="NeedsAttention", reason!~"LastWindowFailed|VolumeDetachTimedOut"}`
 	zeroIfMeasured := `0 * count(caap5spot_observed_seconds_total{cluster=~"$cluster"})`
 	return fleet.WithRow(dashboard.NewRowBuilder("Overview")).

@@ -68,7 +68,7 @@ func TestPinnedRendererAddsDigestsOnlyToDefaultImages(t *testing.T) {
 	}
 }
 
-// An AetherAddon paces an update only if the release changes.
+// An AetherAddon rolls out gradually only if the release name changes, so new digests must change that name.
 func TestPinnedRendererHasItsOwnRelease(t *testing.T) {
 	release := func(digests map[string]string) string {
 		return NewPinnedRenderer(manifests.Files, manifests.ReleaseFor, manifests.Registry, "v1", digests).Release()

@@ -55,7 +55,8 @@ func silentSince(seconds int64) func(*corev1.Node) {
 	}
 }
 
-// fateOf runs the search and the Closer. Only the warning about stopped Nodes counts as a report.
+// fateOf runs the search and the Closer, and returns what happened to the named Node. The Node counts as reported only
+// if it appears in the warning about stopped Nodes.
 func fateOf(t *testing.T, remote client.Client, name string, suspects []Suspect, cached, live client.Reader) fate {
 	message := DescribeStopped(cluster.Name, apply(t, remote, suspects, cached, live))
 	err := remote.Get(t.Context(), client.ObjectKey{Name: name}, &corev1.Node{})

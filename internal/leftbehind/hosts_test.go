@@ -24,7 +24,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// afterWindow returns a memory that has seen the Node pc-0077 in the pool workers.
+// afterWindow returns a HostMemory that has seen the Node pc-0077 in the pool "workers".
 func afterWindow() *HostMemory {
 	memory := &HostMemory{}
 	IndexByPool([]corev1.Node{newNode("pc-0077", "host://1", annotated("workers-abcde-fghij", "MachineSet", "workers-abcde"))}, memory.Of(clusterKey))

@@ -34,7 +34,7 @@ import (
 func TestReportNodeSetsNodeTaintedAndConflictConditions(t *testing.T) {
 	const applied = `{"key":"w","value":"1","effect":"NoSchedule"}`
 	for what, row := range map[string]struct {
-		value, record     string // on the Node
+		value, record     string // The Node's taint value and ownership annotation.
 		ready             corev1.ConditionStatus
 		tainted, conflict string
 		message           string

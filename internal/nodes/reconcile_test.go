@@ -82,7 +82,7 @@ func TestKeeperDoesNotBlameWorkloadClusterForManagementErrors(t *testing.T) {
 			}).Build()
 			d.Outdated = func(context.Context) (bool, error) { return true, trouble }
 			g.Expect(k.Keep(t.Context(), reconcile.Request{}, d)).Error().To(MatchError(trouble))
-			d.Object.SetName("worker") // Its Machine is gone, and left the Node.
+			d.Object.SetName("worker") // The Machine "worker" is gone, but its Node remains.
 			k.Deletions.Record(d.clusterKey(), "worker", machineCreated)
 			g.Expect(k.DeleteLeftNode(t.Context(), reconcile.Request{}, d)).Error().To(MatchError(trouble))
 			g.Expect(conditions.Has(d.Object, v1alpha1.NodeTaintedCondition)).To(BeFalse())

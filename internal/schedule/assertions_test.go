@@ -95,7 +95,8 @@ func expectNoEdges(t testing.TB, s *Plan, instant string) {
 	expectEdges(t, s, instant, never, never)
 }
 
-// expectTimeline follows the transitions from an instant, forward and then backward. The last one may be never.
+// expectTimeline checks the transitions after the instant from, first forward and then backward. The last of the edges
+// may be the constant never, which means that no more transitions follow.
 func expectTimeline(t testing.TB, s *Plan, from string, edges ...string) {
 	t.Helper()
 	instant := at(t, from)

@@ -59,7 +59,7 @@ func checkGrammars(t interface{ Fatalf(string, ...any) }, input string) {
 		err := g.parse(input)
 		matches := g.pattern.MatchString(input)
 		if g.name == "timezone" && input == "" {
-			continue // the default
+			continue // An empty time zone selects the default.
 		}
 		if err == nil && !matches {
 			t.Fatalf("%s: %q is accepted by the parser, but not by the pattern", g.name, input)

@@ -94,7 +94,8 @@ func (o *oracle) repeatsOn(r *v1alpha1.Recurrence, date time.Time) bool {
 	return true
 }
 
-// hasPosition reports whether a date has one of the positions among the days of its month that count.
+// hasPosition reports whether a date is at one of the positions, such as first or last, among the days of its month for
+// which counts returns true.
 func hasPosition(date time.Time, positions []int32, counts func(time.Time) bool) bool {
 	countDays := func(step int) (n int32) {
 		for day := date; day.Month() == date.Month(); day = day.AddDate(0, 0, step) {

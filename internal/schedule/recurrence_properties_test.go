@@ -73,7 +73,7 @@ func addRecurringRules(t *rapid.T, spec *v1alpha1.Schedule, around time.Time) {
 		case 2:
 			e.From = around.Format(time.DateOnly)
 		case 3:
-			if e.Repeat.EveryWeeks == 0 && around.Year() > calendarCycleYears { // An earlier date must match.
+			if e.Repeat.EveryWeeks == 0 && around.Year() > calendarCycleYears { // With an end date, the rule must have matched before it.
 				e.To = around.Format(time.DateOnly)
 			}
 		}

@@ -102,7 +102,8 @@ func (s *jobStream) advance(to time.Time) {
 	now.Jump(to)
 }
 
-// evicted returns the unfinished Jobs whose Pods the drain evicted. It also evicts completed Pods.
+// evicted returns the unfinished Jobs whose Pods the drain evicted. It omits finished Jobs, whose Pods the drain evicts
+// too.
 func (s *jobStream) evicted(g Gomega) (names []string) {
 	evictions, err := workload.Audit(func(e controlplane.AuditEvent) bool {
 		return e.Subresource == "eviction" && strings.HasPrefix(e.Name, s.node)

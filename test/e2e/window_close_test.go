@@ -40,7 +40,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/versions"
 )
 
-// deployment runs two pods that tolerate batch.
+// deployment returns a Deployment of two Pods that tolerate the batch taint.
 func deployment(name string) *appsv1.Deployment {
 	labels := map[string]string{"app": name}
 	return &appsv1.Deployment{
@@ -53,7 +53,7 @@ func deployment(name string) *appsv1.Deployment {
 	}
 }
 
-// podsOf lists the pods of an app.
+// podsOf lists the Pods of an app.
 func podsOf(app string) []corev1.Pod {
 	GinkgoHelper()
 	list := &corev1.PodList{}
@@ -61,7 +61,7 @@ func podsOf(app string) []corev1.Pod {
 	return list.Items
 }
 
-// readyOn counts the ready pods of an app on a Node.
+// readyOn counts the Ready Pods of an app on a Node.
 func readyOn(app, node string) func() int {
 	return func() int {
 		n := 0
@@ -77,7 +77,7 @@ func readyOn(app, node string) func() int {
 // watched records the readiness and the deletion of Pods.
 type watched struct {
 	mu    sync.Mutex
-	ready map[string]bool // pods of the guarded app
+	ready map[string]bool // The readiness of each Pod of the app that has a disruption budget.
 	least int
 	asked map[string]time.Time
 	gone  map[string]time.Time

@@ -42,7 +42,7 @@ func TestReserveThrottlesUnreachableCluster(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				g, deletions := NewWithT(t), &Deletions{}
-				for i, night := range []string{"first", "second", "third"} { // The cluster recovers unobserved between outages.
+				for i, night := range []string{"first", "second", "third"} { // Each night is a new outage. The throttle never sees the recovery in between.
 					asked, began := 0, time.Now()
 					probe := func() (bool, time.Time) {
 						asked++
@@ -60,7 +60,7 @@ func TestReserveThrottlesUnreachableCluster(t *testing.T) {
 					g.Expect(turns[19]).To(Equal(row.last), night)
 					g.Expect(turn(19)).To(Equal(row.last), "a repeated request keeps its turn")
 					g.Expect(asked).To(Equal(1), "one probe serves all deletions")
-					time.Sleep(throttleIdleTTL/2 + time.Duration(i)*24*time.Hour) // The state survives only the first pause.
+					time.Sleep(throttleIdleTTL/2 + time.Duration(i)*24*time.Hour) // Only the first sleep is shorter than throttleIdleTTL.
 				}
 			})
 		})

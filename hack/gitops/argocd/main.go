@@ -168,7 +168,7 @@ func pause(_ common.SyncPhase, _ int, last bool) error {
 func unhealthy(compared sync.ReconciliationResult, checks health.HealthOverride) string {
 	for i, target := range compared.Target {
 		if target == nil {
-			continue // It is being pruned.
+			continue // The object is no longer in Git, and is being pruned.
 		}
 		is := &health.HealthStatus{Status: health.HealthStatusMissing}
 		if o := compared.Live[i]; o != nil {

@@ -155,7 +155,7 @@ func notes(o Options, images []byte) ([]byte, error) {
 		return nil, fmt.Errorf("parsing the template of the release notes: %w", err)
 	}
 	var text bytes.Buffer
-	// `go run` compiles this program with the Go that also builds the release.
+	// runtime.Version is also the Go version of the release, because `go run` uses the same toolchain.
 	err = parsed.Execute(&text, map[string]any{"Version": o.Version, "Repository": o.Repository, "Images": string(images), "Go": runtime.Version()})
 	if err != nil {
 		return nil, fmt.Errorf("writing the release notes: %w", err)

@@ -47,7 +47,7 @@ func TestFailedReconcileIsRetriedAtItsDeadlineOrAfterTheBackoff(t *testing.T) {
 				return reconcile.Result{RequeueAfter: After(start, start.Add(deadline))}, errors.New("rejected")
 			})}
 			g.Expect(k.Reconcile(t.Context(), reconcile.Request{})).Error().To(MatchError("rejected"))
-			q.AddAfter(reconcile.Request{}, backoff) // controller-runtime does this after an error.
+			q.AddAfter(reconcile.Request{}, backoff) // controller-runtime adds this backoff after an error.
 			q.Get()
 			g.Expect(time.Since(start)).To(Equal(want), "deadline in %s", deadline)
 		})

@@ -55,7 +55,7 @@ func parseArguments(arguments []string, warnings io.Writer) ([]benchmark, error)
 	}
 	for name, replacement := range replacements {
 		sizes[name] = flags.Int(name, 0, "")
-		_ = flags.MarkDeprecated(name, "use --"+replacement) // The flag exists.
+		_ = flags.MarkDeprecated(name, "use --"+replacement) // This cannot fail, because the flag exists.
 	}
 	if err := flags.Parse(arguments); err != nil {
 		return nil, err
@@ -78,7 +78,7 @@ func parseArguments(arguments []string, warnings io.Writer) ([]benchmark, error)
 		fmt.Fprintf(warnings, "Benchmark %s has been deprecated, running %s instead\n", name, replacement)
 		size := *sizes[replacement]
 		if flags.Changed(name) {
-			// The units can differ, so a deprecated flag only shortens the run.
+			// The two flags can count different things, so a deprecated flag may only reduce the size.
 			size = min(size, *sizes[name])
 		}
 		wanted[replacement] = max(wanted[replacement], size)

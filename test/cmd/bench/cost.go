@@ -40,7 +40,7 @@ type cost struct {
 	// requests counts this provider's requests to the management cluster by verb.
 	requests     map[string]int
 	coreRequests int
-	// hostStatusWrites counts those of the requests that write the status of a ScheduledMachine.
+	// hostStatusWrites counts the requests that write the status of a ScheduledMachine.
 	hostStatusWrites int
 }
 

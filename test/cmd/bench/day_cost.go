@@ -73,12 +73,13 @@ func measureHosts(ctx context.Context, n int) ([]row, error) {
 	return all, nil
 }
 
-// measuresRest reports whether the hours between the transitions are measured. Their cost does not depend on the start.
+// measuresRest reports whether the hours between the transitions are measured. Their cost does not depend on how long
+// hosts take to start, so one run covers them.
 func (d *day) measuresRest() bool { return d.hosts.start == 0 && !skipRest }
 
 // measureDay measures 12 hours in which the window of n ScheduledMachines is closed, and 12 in which it is open.
 func (w costWorkload) measureDay(ctx context.Context, n int) (_ []row, err error) {
-	if managerCommit != "" || managerBinary != "" { // The clock of another manager cannot be moved.
+	if managerCommit != "" || managerBinary != "" { // Only the clockedmanager binary has a clock that can be moved.
 		return w.measureWindow(ctx, n)
 	}
 	reserved, err := ports.ReserveN(2)

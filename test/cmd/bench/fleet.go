@@ -101,7 +101,8 @@ type phase struct {
 	statusReconciles float64
 }
 
-// measurePhase scrapes and profiles the manager outside the time whose CPU use counts, as far as possible.
+// measurePhase measures the cost of do. As far as possible, it scrapes and profiles the manager before and after the
+// measurement, so that this adds no CPU time.
 func (f *fleet) measurePhase(ctx context.Context, name string, do func(context.Context) error) (p phase, err error) {
 	metricsBefore, err := scrapeManager(f.metrics.Address())
 	if err != nil {
@@ -189,7 +190,8 @@ func (f *fleet) countPoolsWithEvent(ctx context.Context, since time.Time) (int, 
 	return pools.Len(), err
 }
 
-// restart has the times from the start of a new manager process, and its usage when it had caught up.
+// restart holds the time that a new manager process needs to write its first status and to open all watches, and its
+// resource usage at that point.
 type restart struct {
 	firstStatus, allWatches time.Duration
 	usage                   process.Usage

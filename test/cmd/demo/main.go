@@ -129,7 +129,7 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	}
 	t.printf("using %s", bin.Versions())
 	e, err := environment.Start(ctx, environment.Options{
-		Images: []string{agent.Name, agent.GuardName}, // They are built only for real nodes.
+		Images: []string{agent.Name, agent.GuardName}, // The images are built only for real nodes.
 		Nodes:  realNodes, ControllerManager: true, Out: t.out, Step: func(what string) { t.printf("starting %s", what) },
 		CoreFeatureGates: map[string]bool{"ClusterTopology": true, "MachineTaintPropagation": true},
 	})

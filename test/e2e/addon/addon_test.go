@@ -47,7 +47,7 @@ const readOnlyRecords = `
 - {op: add, path: /spec/template/spec/containers/0/volumeMounts/-, value: {name: records, mountPath: /run/aether/attachments, readOnly: true}}
 `
 
-// installation returns the key of the site's AetherInstallation as an object.
+// installation returns an empty AetherInstallation with the site's name, for use with Get.
 func (s *site) installation() *v1alpha1.AetherInstallation {
 	return &v1alpha1.AetherInstallation{ObjectMeta: metav1.ObjectMeta{Namespace: s.Cluster.Namespace, Name: s.Cluster.Name}}
 }

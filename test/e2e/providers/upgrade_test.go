@@ -112,7 +112,7 @@ var _ = Describe("A Cluster with a KubeadmControlPlane", Ordered, func() {
 
 	It("applies versionSkewPolicy to a start during an upgrade, which a running Machine does not block", func() {
 		stopAll()
-		const hook = clusterv1.PreDrainDeleteHookAnnotationPrefix + "/test" // It keeps the upgrade from finishing.
+		const hook = clusterv1.PreDrainDeleteHookAnnotationPrefix + "/test" // The hook keeps the upgrade from finishing.
 		run("kubectl annotate machines --all " + hook + "=held")
 		upgrade("v1.36.0")
 		Eventually(machines).Should(ContainElement("control-plane v1.36.0"))

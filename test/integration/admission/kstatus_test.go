@@ -31,9 +31,9 @@ import (
 var _ = Describe("Tools that use kstatus", func() {
 	for kind, table := range tables {
 		if kind == "ScheduleOverride" {
-			continue // Its ScheduledMachine reports its status.
+			continue // An override has no status. Its target reports it.
 		}
-		It("wait for a new "+kind+" until its controller has told of it", func(ctx context.Context) {
+		It("wait for a new "+kind+" until its controller has written its status", func(ctx context.Context) {
 			const tool = client.FieldOwner("kustomize-controller")
 			manifest := parse(table.valid)
 			manifest.SetName("production") // An AetherInstallation must have the name of its Cluster.

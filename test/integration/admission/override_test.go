@@ -47,7 +47,7 @@ var overrideRules = []rule{
 		refuses: []refusal{
 			{"null", []string{"spec: Required value"}},
 			{"{state: null}", []string{"spec.state: Required value"}},
-			{"{state: on}", []string{"spec.state"}}, // YAML reads a boolean.
+			{"{state: on}", []string{"spec.state"}}, // YAML parses "on" as a boolean.
 			{"{state: Paused}", []string{"spec.state: Unsupported value", `supported values: "Started", "Stopped"`}},
 		},
 	},
@@ -57,7 +57,7 @@ var overrideRules = []rule{
 		refuses: []refusal{
 			{"{until: null}", []string{"spec.until", "until is required: set it to the time at which the override expires, such as 2026-12-21T21:00:00Z"}},
 			{"{until: '22:00'}", []string{"spec.until", "must be of type date-time"}},
-			{"{until: '2026-12-21T21:00:00z'}", []string{"until"}}, // Go cannot decode it.
+			{"{until: '2026-12-21T21:00:00z'}", []string{"until"}}, // Go cannot decode a lowercase z.
 		},
 	},
 	{
@@ -81,7 +81,7 @@ var _ = Describe("The policy for overrides", func() {
 		Expect(try(ctx, anna, changed(validOverride, by("system:serviceaccount:default:robot")))).To(Succeed())
 		Expect(try(ctx, anna, changed(validOverride, by("anna")))).To(Succeed())
 
-		object := expectations.Create(ctx, admin, changed(validOverride, by("ben"))) // As clusterctl move does.
+		object := expectations.Create(ctx, admin, changed(validOverride, by("ben"))) // An administrator may name another user, as clusterctl move does.
 		Expect(dryRunPatch(ctx, anna, object, `{"metadata":{"labels":{"a":"b"}}}`)).To(Succeed())
 		Expect(dryRunPatch(ctx, anna, object, `{"spec":{"state":"Stopped"}}`)).To(refused)
 		Expect(dryRunPatch(ctx, anna, object, `{"spec":{"state":"Stopped","by":"anna"}}`)).To(Succeed())

@@ -230,7 +230,7 @@ var _ = It("The guard taints two of ten Nodes whose agents fail together, report
 	}
 	Expect(closed(Default)).To(HaveLen(2))
 
-	By("the agents recover")
+	By("letting the agents recover")
 	report(corev1.ConditionTrue)
 	Eventually(closed).Should(BeEmpty())
 	reconcileAll()
@@ -256,14 +256,14 @@ var _ = Describe("A Node that reboots", func() {
 		leader.reconcile(ctx, node.Name)
 		Expect(writes(node)).To(HaveLen(1))
 
-		By("the standby takes over")
+		By("letting the standby take over")
 		standby.reconcile(ctx, node.Name)
 		leader.stop()
 		Eventually(standby.elected).Should(BeClosed())
 		standby.reconcile(ctx, node.Name)
 		Expect(writes(node)).To(HaveLen(1))
 
-		By("the next boot")
+		By("rebooting again")
 		reboot(ctx, node, "third")
 		Eventually(taints(ctx, node)).Should(Equal([]string{k}))
 		Expect(writes(node)).To(HaveLen(2))

@@ -121,7 +121,7 @@ var _ = Describe("Ten Nodes that run the previous release of Aether", Ordered, e
 		}).Should(Succeed())
 		expectNoneClosed(ctx, r)
 
-		By("agents that do not start")
+		By("rolling out agents that do not start")
 		use := func(image string) {
 			GinkgoHelper()
 			expectations.Edit(ctx, admin, agents, func(ds *appsv1.DaemonSet) { ds.Spec.Template.Spec.Containers[0].Image = image })
@@ -153,7 +153,7 @@ var _ = Describe("Ten Nodes that run the previous release of Aether", Ordered, e
 		for _, pod := range pods(ctx, agent.GuardName)(Default) {
 			evict(pod)
 		}
-		By("a guard that runs and is not Ready")
+		By("running a guard that is not Ready")
 		Eventually(pods(ctx, agent.GuardName)).Should(HaveLen(2))
 		next := pods(ctx, agent.GuardName)(Default)[0]
 		pending := client.MergeFrom(next.DeepCopy())

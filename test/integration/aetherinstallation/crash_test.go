@@ -65,7 +65,7 @@ func (g *crashInjector) concerns(r *http.Request) (write string, ok bool) {
 	}
 	write = strings.TrimSpace(d.Verb + " " + d.Resource + " " + d.Subresource)
 	if d.Subresource == "status" || d.Resource != "aetherinstallations" && d.Resource != "configmaps" {
-		return write, true // The status differs after each restart, and one loop writes all objects of a kind.
+		return write, true // Ignore the body: the status differs after each restart, and one loop writes all objects of a kind.
 	}
 	body, err := io.ReadAll(r.Body)
 	return fmt.Sprintf("%s (%x)", write, crc32.ChecksumIEEE(body)), err == nil

@@ -212,7 +212,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 		const kinds, id = "applyset.kubernetes.io/contains-group-kinds", "applyset.kubernetes.io/id"
 		parent := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: "aether"}}
 		labels := map[string]string{memberLabel: expectations.Get(ctx, c.Client, parent)(Default).Labels[id]}
-		// This release has no Lease among its manifests.
+		// Use a Lease as the outdated object, because the current manifests have none.
 		lease := expectations.Create(ctx, c.Client, &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "earlier", Labels: labels}})
 		edit(parent, func(parent *corev1.ConfigMap) {
 			all := append(strings.Split(parent.Annotations[kinds], ","), "Lease.coordination.k8s.io")

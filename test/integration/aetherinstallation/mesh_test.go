@@ -42,8 +42,8 @@ const (
 	applySetID  = "applyset-lTw01XAwlABq1_yJqy2253iOy0wb80fl9Gm-QhaSmpk-v1"
 )
 
-// installMesh creates the objects by which the chart of the Aether service mesh collides with this provider's, and a
-// Secret and a Pending Pod in its Namespace.
+// installMesh creates the objects of the Aether service mesh's chart whose names collide with this provider's objects.
+// It also creates a Secret and a Pending Pod in the mesh's Namespace.
 func installMesh(helm client.Client) []client.Object {
 	GinkgoHelper()
 	ofChart := map[string]string{"app.kubernetes.io/managed-by": "Helm"}
@@ -71,7 +71,8 @@ func installMesh(helm client.Client) []client.Object {
 	return all
 }
 
-// failAsAnEarlierRelease applies what earlier releases applied before the mesh's DaemonSet rejected theirs.
+// failAsAnEarlierRelease creates the objects that an earlier release applied before it failed on the mesh's existing
+// DaemonSet.
 func failAsAnEarlierRelease(workload client.Client) {
 	GinkgoHelper()
 	asManager := client.WithFieldOwner(workload, v1alpha1.AetherFieldManager)

@@ -42,7 +42,7 @@ type requestCounter struct {
 	nodeWatches, others atomic.Int64
 
 	mu sync.Mutex
-	// timeouts has the longest timeoutSeconds of each watch of another kind than Nodes.
+	// timeouts holds the longest timeoutSeconds of each watch, except the watch of Nodes.
 	timeouts map[string]int
 }
 
@@ -51,10 +51,10 @@ func (c *requestCounter) count(r *http.Request) fault.Action {
 	query := r.URL.Query()
 	switch {
 	case !strings.Contains(r.UserAgent(), managerAgent):
-	case request.Resource == "nodes" && query.Get("limit") == "1": // On a busy machine, a probe follows a late response.
+	case request.Resource == "nodes" && query.Get("limit") == "1": // Ignore probes, which follow a late response on a busy machine.
 	case request.Verb != "watch":
 		c.others.Add(1)
-	case query.Get("fieldSelector") == "reason=PodsBypassed": // This watch ends 2 minutes after the agents have started.
+	case query.Get("fieldSelector") == "reason=PodsBypassed": // Ignore this watch, which ends 2 minutes after the agents have started.
 	case request.Resource == "nodes":
 		c.nodeWatches.Add(1)
 	default:

@@ -164,7 +164,7 @@ var _ = Describe("Two managers with leader election", expectations.Periodic, fun
 		create(one)
 		Eventually(isActive(one)).Should(BeTrue(), func() string { return describe(one) })
 
-		By("the leader is killed in the middle of a creation: the other finishes it after the lease has expired")
+		By("killing the leader during a creation, which the other manager finishes after the lease has expired")
 		two := led("led-by-two")
 		killed := make(chan time.Time, 1)
 		remove := first.proxy.OnResponse(func(r *http.Request, _ int) fault.Action {
@@ -195,7 +195,7 @@ var _ = Describe("Two managers with leader election", expectations.Periodic, fun
 		Expect(second.written()).To(ContainElement("create machines led-by-two"))
 		Expect(second.written()).NotTo(ContainElement("create hostmachines led-by-two"))
 
-		By("a change after the hand-over is applied once")
+		By("checking that a change after the handover is applied once")
 		edit(one, environment.Taints("workload=batch:NoSchedule", "added=later:NoExecute"))
 		Eventually(isActive(one)).Should(BeTrue(), func() string { return describe(one) })
 		expectTainted(one)

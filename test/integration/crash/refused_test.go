@@ -46,7 +46,7 @@ var _ = Describe("A deletion that the API server rejects", func() {
 
 		By("rejecting both deletions")
 		deletions := map[string]fault.Action{
-			"machines/" + machine.Name:  fault.Fail(http.StatusUnprocessableEntity), // As an admission policy does.
+			"machines/" + machine.Name:  fault.Fail(http.StatusUnprocessableEntity), // An admission policy rejects with this status.
 			"hostconfigs/" + child.Name: fault.Fail(http.StatusInternalServerError),
 		}
 		admit := toManagement.OnRequest(func(r *http.Request) fault.Action {

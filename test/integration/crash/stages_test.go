@@ -126,7 +126,8 @@ func expectRunning(sm *v1alpha1.ScheduledMachine, made int) {
 	expectTainted(sm)
 }
 
-// place is a stage in which several ScheduledMachines see a crash, each after a different write.
+// place is a stage under test. Several ScheduledMachines go through it, and the manager crashes after a different write
+// for each.
 type place struct {
 	*stage
 	// before lists the stages that they complete first.
@@ -187,7 +188,7 @@ func allPlaces() (all []*place) {
 }
 
 const (
-	// rounds limits the number of crashes to twice what an idle machine needs.
+	// rounds limits the number of crashes. An idle machine needs about half as many.
 	rounds = 8
 	// furtherTrials is the number of ScheduledMachines for each place in later rounds. Each costs a second of CPU time.
 	furtherTrials = 4

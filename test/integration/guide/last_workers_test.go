@@ -58,7 +58,7 @@ var _ = Describe("The guide for a Cluster without other workers", func() {
 		md := expectations.Create(ctx, env.Client, environment.MachineDeployment("workload-1", "last", "demo", 1))
 		sp := expectations.Create(ctx, env.Client, environment.ScheduledPool("workload-1", md.Name, func(sp *v1alpha1.ScheduledPool) {
 			sp.Spec.Inside = nil
-			sp.Spec.NodeDrainTimeout = "1h" // Only the rule can end the drain in time.
+			sp.Spec.NodeDrainTimeout = "1h" // So long that only the MachineDrainRule can end the drain in time.
 		}))
 		admin.Runs("kubectl wait sp/last --for=condition=Ready --timeout=2m")
 		machine := &clusterv1.Machine{}

@@ -91,7 +91,7 @@ var _ = Describe("Overrides", func() {
 		Expect(out).To(MatchRegexp(`requested-a is Ready\n.*requested-b is Ready\nerror: nothing found for missing .*\n$`))
 
 		By("showing the override without permission to read Machines")
-		revoke("ben", "machines", "bookings") // The Role of earlier releases lacks them.
+		revoke("ben", "machines", "bookings") // The Role of earlier releases lacks these resources.
 		Eventually(ben).WithArguments("5spot explain requested-a").Should(ContainSubstring("exists, according to"))
 		Expect(ben("5spot resume requested-a --dry-run=server")).To(ContainSubstring("(server dry run)"))
 		Expect(ben("5spot preview requested-a -o jsonpath={.active}")).To(Equal("true"))

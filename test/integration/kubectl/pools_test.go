@@ -65,7 +65,7 @@ var _ = Describe("A pool", Ordered, func() {
 
 	It("is stopped only as far as its other schedule allows", func() {
 		expectations.Edit(ctx, env.Client, office, func(sp *v1alpha1.ScheduledPool) { sp.Spec.Schedule = environment.AlwaysOpen() })
-		Expect(env.Client.Create(ctx, base)).To(Succeed()) // The later specs use it too.
+		Expect(env.Client.Create(ctx, base)).To(Succeed()) // Later specs use this ScheduledPool too.
 		Eventually(expectations.Condition(ctx, env.Client, base, v1alpha1.ScheduleActiveCondition)).Should(HavePrefix("True"))
 		out := mustKubectl("5spot", "stop", "sp/office", "--for", "1h", "--wait", "--timeout", "2m")
 		Expect(out).To(MatchRegexp(`(?s)changes from 2 to 1.*keeps 1 Machine because of sp/base.*size: 1 Machine\n$`))

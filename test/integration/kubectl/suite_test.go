@@ -74,7 +74,7 @@ var _ = BeforeSuite(func() {
 	Expect(err).NotTo(HaveOccurred())
 	workload, err = env.AddTopologyWorkload(ctx, cluster, class.Name, controlplane.Options{
 		Audit: true,
-		// Without kube-controller-manager, nothing would remove this plugin's taint from Ready Nodes.
+		// Without kube-controller-manager, nothing would remove the taint that this admission plugin adds to new Nodes.
 		ExtraArgs: []string{"--disable-admission-plugins=TaintNodesByCondition"},
 	})
 	Expect(err).NotTo(HaveOccurred())

@@ -77,7 +77,7 @@ func alerts() {
 			Expect(env.Client.Delete(ctx, environment.ScheduledMachine("nowhere", "lost"))).To(Succeed())
 		}},
 		{"FiveSpotTaintConflict", func() {}, func() { setValue(held, "1") }},
-		{"FiveSpotNodeGateNotReady", func() {}, func() { // Its DaemonSet has never existed.
+		{"FiveSpotNodeGateNotReady", func() {}, func() { // The gate's DaemonSet has never existed.
 			Expect(env.Client.Delete(ctx, environment.NodeGate(environment.DaemonSet("missing")))).To(Succeed())
 		}},
 		{"FiveSpotClusterUnreachable", func() {}, func() { // This alert has been firing from the start.

@@ -172,7 +172,7 @@ func queryPrometheus(g Gomega, query string) model.Vector {
 	return known
 }
 
-// scraped shows which targets the scrape configuration has.
+// scraped checks that Prometheus scrapes the expected targets.
 func scraped() {
 	Eventually(func(g Gomega) {
 		up := map[string]float64{}

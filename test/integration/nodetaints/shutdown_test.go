@@ -49,7 +49,7 @@ var _ = Describe("A ScheduledMachine with killSwitch set", func() {
 		})
 		before := len(requests(sm))
 
-		By("killSwitch, with other taints in the same edit")
+		By("setting killSwitch and changing the taints in one edit")
 		edit(sm, environment.Taints("a=2:NoSchedule", "c=1:NoExecute"), func(sm *v1alpha1.ScheduledMachine) { sm.Spec.KillSwitch = true })
 		By("removing, changing and adding taints as an administrator")
 		editTaints(sm, removeTaint("a=1:NoSchedule"), setTaint("b=admin:NoSchedule"), setTaint("c=admin:NoSchedule"))

@@ -49,7 +49,7 @@ var _ = Describe("Declared taints", func() {
 		Expect(condition(sm, v1alpha1.TaintOwnershipConflictCondition)(Default)).To(Equal("False/NoConflict"))
 		Eventually(events(sm, v1alpha1.NodeTaintsAppliedEvent)).Should(Equal([]string{"Node " + sm.Name + ": added workload=batch:NoSchedule, dedicated=ml:NoExecute"}))
 
-		By("heartbeats")
+		By("waiting for heartbeats")
 		var beats atomic.Int32
 		stop, err := rival.Watch(ctx, workload.Client, node(sm)(Default), func(*corev1.Node) { beats.Add(1) })
 		Expect(err).NotTo(HaveOccurred())

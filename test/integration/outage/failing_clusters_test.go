@@ -116,7 +116,7 @@ var _ = Describe("With failing workload clusters, the manager", Ordered, Continu
 	})
 
 	It("uses a rotated kubeconfig for the next request", func() {
-		// rotated[0] was changed just after the first rejection of the old token.
+		// The taint of rotated[0] was edited just after the old token was first rejected.
 		Expect(applied(well, "after", rotated[0])()).To(BeTrue())
 		expectOnePatchPerEdit(rotated[0].Name, 1)
 		Eventually(tainted(rotated...)).Should(ConsistOf(applies))

@@ -38,7 +38,7 @@ import (
 
 func TestScale(t *testing.T) { expectations.Run(t, "Scale") }
 
-// half is how many windows open with the highest priority, and with the lowest.
+// half is the number of ScheduledMachines with the highest priority. As many have the lowest.
 const half = 50
 
 var _ = Describe("Windows that open in the same instant", func() {
@@ -77,7 +77,8 @@ var _ = Describe("Windows that open in the same instant", func() {
 			Expect(names).To(HaveLen(2*half), resource)
 			Expect(slices.Compact(slices.Sorted(slices.Values(names)))).To(HaveLen(2*half), resource)
 		}
-		// If priorities were ignored, half of these would have the lowest. The ten workers may have started with some of those.
+		// If priorities were ignored, half of the first objects would have the lowest priority. A few can, because the ten
+		// workers may have started with them.
 		early := 0
 		for _, name := range created("hostconfigs")[:half] {
 			if name[0] == '0' {

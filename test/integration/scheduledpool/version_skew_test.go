@@ -31,7 +31,7 @@ import (
 	hostcontrolplanev1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/controlplane/v1beta2"
 )
 
-var _ = It("A sleeping pool without a ClusterClass is at risk from the upgrade of its control plane until its own", func() {
+var _ = It("A sleeping pool without a ClusterClass is at risk after its control plane is upgraded, until the pool is upgraded too", func() {
 	plain, err := env.Register(ctx, "without-class", workload.Config())
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() error { return env.Client.Delete(ctx, plain) })

@@ -40,7 +40,7 @@ var _ = Describe("A pool in an Argo CD Application", expectations.Periodic, func
 		dir := GinkgoT().TempDir()
 		Expect(guide.Save(dir)).To(Succeed())
 		documented := filepath.Join(dir, "application-patch.yaml")
-		// autoSync returns the status from before the sync.
+		// autoSync syncs the Application, and returns the sync status that it had before.
 		autoSync := func(application string) string {
 			return syncStatus.FindString(run(gitOpsTool(binaries.ArgoCD), "-application", application, s.file()))
 		}

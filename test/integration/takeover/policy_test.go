@@ -63,7 +63,8 @@ var _ = Describe("The admission policy for takeOver", Ordered, ContinueOnFailure
 		expectations.Edit(ctx, client.WithFieldOwner(env.Client, ownership.TakeOverManager), paused, annotate(pool.TakeOverAnnotation, held))
 	}
 
-	// update returns the result of a dry run on a pool of 3 in 1-4, with the given part held at zero.
+	// update edits a pool with 3 replicas and the bounds 1-4 in a dry run, and returns the result and its warnings. held
+	// is the part of the size that the manager holds at zero.
 	update := func(held, writer string, edits ...edit) (*clusterv1.MachineDeployment, []string) {
 		GinkgoHelper()
 		hold(held)

@@ -91,7 +91,7 @@ func (s *source) manifest() *unstructured.Unstructured {
 	md.Spec.Selector.MatchLabels = map[string]string{clusterv1.ClusterNameLabel: cluster, clusterv1.MachineDeploymentNameLabel: s.name}
 	md.Spec.Template.ObjectMeta = clusterv1.ObjectMeta{Labels: md.Spec.Selector.MatchLabels, Annotations: withoutDrain()}
 	var typed client.Object = md
-	if s.machinePool { // It has no provider, so only its size counts.
+	if s.machinePool { // The MachinePool has no provider, so specs check only its size.
 		md.Spec.Template.Spec.Bootstrap = clusterv1.Bootstrap{DataSecretName: &s.name}
 		md.Spec.Template.Spec.InfrastructureRef.Kind = "HostMachinePool"
 		typed = &clusterv1.MachinePool{ObjectMeta: md.ObjectMeta, Spec: clusterv1.MachinePoolSpec{

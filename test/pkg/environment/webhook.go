@@ -54,7 +54,7 @@ func HostWebhook(name string, address net.Addr, labels map[string]string) *admis
 // StartHangingWebhook makes the creation of HostMachines with the labels hang until the API server gives up after
 // 10 seconds. stop removes the webhook and is idempotent.
 func (e *Environment) StartHangingWebhook(ctx context.Context, labels map[string]string) (stop func() error, err error) {
-	listener, err := net.Listen("tcp", "127.0.0.1:0") // It never accepts a connection.
+	listener, err := net.Listen("tcp", "127.0.0.1:0") // Nothing calls Accept, so requests hang.
 	if err != nil {
 		return nil, err
 	}

@@ -51,7 +51,8 @@ func (w *world) checkAll() {
 	w.verify(false, w.eachGate(noteGatedNode))
 }
 
-// checkEvidence is not a basic check, because it rebuilds the deadline of each Node.
+// checkEvidence checks that a gate releases a Node only for a documented reason. It is not a basic check, because it
+// reconstructs the deadline of each Node.
 func (w *world) checkEvidence() {
 	if !*property.BasicChecks {
 		w.verify(false, w.eachGate(gatesNeedEvidence))
@@ -84,7 +85,7 @@ func (w *world) eachGate(check func(w *world, a *agent, h *host, tainted bool) e
 	})
 }
 
-// noteGatedNode remembers a taint, which from now on may be removed only for a reason.
+// noteGatedNode records that a Node has the taint, so that later checks require a reason for its removal.
 func noteGatedNode(_ *world, a *agent, h *host, tainted bool) error {
 	if p := h.agents[a]; tainted && !p.ready && a.appliesTo(h) {
 		p.mustWait, p.everGated = true, true

@@ -166,7 +166,7 @@ func scaleDown(w *world, h *host) {
 
 func restartManager(w *world, h *host) {
 	if w.gates()[0].gate.Spec.DryRun {
-		return // A dry run stores nothing, so it promises nothing across a restart.
+		return // A gate in dry-run mode stores no state, so nothing is guaranteed across a restart.
 	}
 	w.log("the manager restarts")
 	rebooted := w.maybe(fmt.Sprintf("  and %s reboots while it is down", h.name))

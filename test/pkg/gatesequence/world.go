@@ -87,7 +87,7 @@ type host struct {
 	controlPlane, labelled, held bool
 	// foreignTaints were added by a user.
 	foreignTaints []corev1.Taint
-	// lateLabelUntil is the time until which a new label is a part of the host's start.
+	// lateLabelUntil is the time until which a newly added label still counts as part of the host's startup.
 	lateLabelUntil time.Time
 	agents         map[*agent]*process
 }

@@ -27,7 +27,7 @@ import (
 
 func init() {
 	setFlag("rapid.seed", "1")
-	setFlag("rapid.nofailfile", "true") // Such a file would be an input of later runs.
+	setFlag("rapid.nofailfile", "true") // Later runs would replay the file of a failure.
 }
 
 // Check tests a property with 100 inputs, or as many as -rapid.checks specifies.

@@ -79,7 +79,7 @@ func newFixture() *fixture {
 }
 
 func set(obj *unstructured.Unstructured, value string, path ...string) {
-	_ = unstructured.SetNestedField(obj.Object, value, path...) // The fixture has these maps.
+	_ = unstructured.SetNestedField(obj.Object, value, path...) // This cannot fail, because the fixture has the parent maps.
 }
 
 func TestReconcileRemovesTheFinalizerOnlyIfNoHostWasTouched(t *testing.T) {

@@ -73,7 +73,7 @@ func firstUnmet(ctx context.Context, expectations []expectation) error {
 func (r *Run) printReadiness(ctx context.Context, k kind) {
 	object, err := r.management.get(ctx, k, r.name)
 	if err != nil {
-		return // The expectations report errors that last.
+		return // If the error persists, the step's expectations report it.
 	}
 	ready := condition(object, "Ready")
 	if ready == nil {

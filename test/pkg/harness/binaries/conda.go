@@ -39,8 +39,8 @@ const (
 )
 
 var (
-	// essentials decide between conda-forge and the pinned versions. The binaries for real nodes follow that decision,
-	// because a kubelet must not be newer than its API server.
+	// essentials are the binaries whose availability decides between conda-forge and the pinned versions. The binaries
+	// for real nodes come from the same origin, because a kubelet must not be newer than its API server.
 	essentials    = []Name{Etcd, KubeAPIServer, KubeControllerManager, Kubectl}
 	condaBinaries = slices.Concat(essentials, []Name{KubeScheduler, Kubelet, KubeProxy, Kubeadm})
 )

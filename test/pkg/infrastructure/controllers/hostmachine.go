@@ -101,7 +101,7 @@ func (r *HostMachine) Reconcile(ctx context.Context, req ctrl.Request) (result c
 	if !hostMachine.DeletionTimestamp.IsZero() {
 		return ctrl.Result{}, r.remove(ctx, cluster, machine, hostMachine)
 	}
-	if hostMachine.Spec.Simulated.RegistersWhileStopping { // The finalizer lets even the earliest deletion cause this fault.
+	if hostMachine.Spec.Simulated.RegistersWhileStopping { // Add the finalizer early, so that even an immediate deletion causes this fault.
 		before, err = r.claim(ctx, hostMachine, before)
 		if err != nil {
 			return ctrl.Result{}, err

@@ -112,7 +112,7 @@ func (b *Backend) keep(m *backend.Machine, made *settings) (status backend.Statu
 	case present.name != m.Name:
 		return status, false, fmt.Errorf("spec.simulated.nodeName: the name %s belongs to the Node of HostMachine %s; choose another one", node, present.name)
 	default:
-		b.owners[m.Name] = present // A survivor had no owner.
+		b.owners[m.Name] = present // The machine may have outlived an earlier HostMachine.
 		before := present.settings.Load()
 		after := before.following(m)
 		if !reflect.DeepEqual(before, after) {

@@ -34,8 +34,8 @@ import (
 const (
 	// workers limits the concurrent requests to each cluster. An unreachable cluster does not block the others.
 	workers = 20
-	// leftBehind is how long Cluster API has to delete the Node of a removed machine.
-	// It gives up after 10 s of its own (nodeDeletionTimeoutSeconds).
+	// leftBehind is how long the backend waits for Cluster API to delete the Node of a removed machine. Cluster API gives
+	// up after 10 seconds (nodeDeletionTimeoutSeconds).
 	leftBehind = 30 * time.Second
 	// nodeDeletionTimeout is how long the backend tries to delete the Node of a removed machine.
 	nodeDeletionTimeout = 5 * time.Minute

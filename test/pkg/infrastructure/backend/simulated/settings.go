@@ -77,7 +77,7 @@ func (s *settings) following(m *backend.Machine) *settings {
 func (s *settings) surviving(how infrav1.Survival) *settings {
 	next := *s
 	next.survivor = true
-	next.heartbeatInterval = time.Second // A heartbeat shows that the Node was deleted.
+	next.heartbeatInterval = time.Second // Only a failed heartbeat shows that the Node was deleted, so send them often.
 	if how == infrav1.SurvivesWithoutProviderID {
 		next.providerID = ""
 	}
