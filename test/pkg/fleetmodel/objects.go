@@ -200,7 +200,7 @@ func (m *Model) reportPools() error {
 		if err := reader.SetStatus(m.ctx, sp); err != nil {
 			return err
 		}
-		if conditions.Has(sp, v1alpha1.StalledCondition) { // Stalled got a real timestamp, so set it again with the model's clock.
+		if conditions.Has(sp, v1alpha1.StalledCondition) { // Stalled turns True after a delay in real time, so skip that delay.
 			SetCondition(sp, v1alpha1.StalledCondition, true, conditions.GetReason(sp, v1alpha1.StalledCondition))
 		}
 		m.publish(sp)
