@@ -48,24 +48,26 @@ func prunedFields(o Object) sets.Set[string] {
 
 // notePruning records the fields that a write has added and the API server has not returned. It keeps earlier losses,
 // because each controller sends only its own fields.
-func notePruning(before Object, sent sets.Set[string], written Object) {
+func notePruning(before, sent, written Object) {
+	isCAPIKind := health.Stored(written) == nil
+	hasNoLosses := prunedFields(written).Len() == 0 && hasSameStatus(sent, written)
+	if isCAPIKind || hasNoLosses {
+		return
+	}
 	returned := statusFields(written)
 	isCRDUpgraded := prunedFields(written).Intersection(returned).Len() > 0
 	if isCRDUpgraded {
 		pruned.Remove(written.GetUID())
 	}
-	lost := sent.Difference(returned)
+	lost := statusFields(sent).Difference(returned)
 	if lost.Len() > 0 {
 		lost = lost.Difference(statusFields(before)) // A patch omits the unchanged fields.
 		pruned.Add(written.GetUID(), lost.Union(prunedFields(written)))
 	}
 }
 
-// statusFields returns the paths of the status fields that are set. It ignores the kinds of Cluster API.
+// statusFields returns the paths of the status fields that are set.
 func statusFields(o Object) sets.Set[string] {
-	if health.Stored(o) == nil {
-		return nil
-	}
 	paths := sets.New[string]()
 	content, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(statusOf(o)) // API types always convert.
 	walkFields(content, "", func(_ map[string]any, _, path string) { paths.Insert(path) })
@@ -92,7 +94,7 @@ func withoutPrunedFields(o Object) Object {
 }
 
 // statusOf returns a pointer to the status. Converting the whole object would be several times slower.
-func statusOf(o Object) any {
+func statusOf(o runtime.Object) any {
 	return reflect.ValueOf(o).Elem().FieldByName("Status").Addr().Interface()
 }
 
@@ -116,11 +118,15 @@ func walkFields(value any, path string, visit func(parent map[string]any, name, 
 
 // Differs reports whether writing the status of the updated object would change the stored one.
 func Differs(stored, updated Object) bool {
-	updated = withoutPrunedFields(updated)
-	if sm, isMachine := stored.(*v1alpha1.ScheduledMachine); isMachine {
-		return !isSameStatus(sm.Status, updated.(*v1alpha1.ScheduledMachine).Status)
+	return !hasSameStatus(stored, withoutPrunedFields(updated))
+}
+
+func hasSameStatus(a, b Object) bool {
+	sm, isMachine := a.(*v1alpha1.ScheduledMachine)
+	if isMachine {
+		return isSameStatus(sm.Status, b.(*v1alpha1.ScheduledMachine).Status)
 	}
-	return !equality.Semantic.DeepEqual(stored, updated)
+	return equality.Semantic.DeepEqual(statusOf(a), statusOf(b))
 }
 
 // isSameStatus compares the conditions without reflection, which would be the slowest part of a reconcile that changes nothing.

@@ -58,17 +58,17 @@ func TestDiffersIgnoresTheLostFieldsOfAllWritersUntilOneIsStored(t *testing.T) {
 	withCount := stored.DeepCopy()
 	withCount.Status.GatedNodes = new(int32(0))
 
-	notePruning(withList, statusFields(withList), stored)
+	notePruning(withList, withList, stored)
 	g.Expect(Differs(stored, withList)).To(BeTrue(), "the patch did not contain the list")
 
-	notePruning(stored, statusFields(withList), stored)
+	notePruning(stored, withList, stored)
 	g.Expect(Differs(stored, withList)).To(BeFalse())
 	g.Expect(Differs(stored, withCount)).To(BeTrue())
 
-	notePruning(stored, statusFields(withCount), stored)
+	notePruning(stored, withCount, stored)
 	g.Expect(Differs(stored, withList)).To(BeFalse())
 	g.Expect(Differs(stored, withCount)).To(BeFalse())
 
-	notePruning(stored, statusFields(withCount), withCount)
+	notePruning(stored, withCount, withCount)
 	g.Expect(Differs(stored, withList)).To(BeTrue(), "the CRD was upgraded")
 }

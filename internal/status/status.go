@@ -24,11 +24,13 @@ package status
 import (
 	"context"
 	"fmt"
+	"reflect"
 	"slices"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/record"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -96,8 +98,8 @@ func Write[S any, T object[S]](ctx context.Context, w Writer, owned OwnedFields[
 		if newer, found := newerVersion(w.Cache, before); found {
 			before = newer
 		} else {
-			sent := statusFields(next)
-			err := w.Client.Status().Patch(ctx, next, optimisticPatch(before))
+			sent := onlyStatus(next).DeepCopyObject().(Object)
+			err := w.Client.Status().Patch(ctx, next, statusPatch{before})
 			switch {
 			case err == nil:
 				notePruning(before, sent, next)
@@ -176,6 +178,27 @@ func Metadata[S any, T object[S]](ctx context.Context, c client.Client, o T, cha
 // read.
 func optimisticPatch(before client.Object) client.Patch {
 	return client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
+}
+
+// statusPatch is an optimisticPatch that compares only the statuses, which are a small part of the objects. It names only
+// the changed fields, so the API server keeps those of a later release.
+type statusPatch struct {
+	before client.Object
+}
+
+func (statusPatch) Type() types.PatchType { return types.MergePatchType }
+
+func (p statusPatch) Data(updated client.Object) ([]byte, error) {
+	return optimisticPatch(onlyStatus(p.before)).Data(onlyStatus(updated))
+}
+
+// onlyStatus returns an object that has only the resourceVersion and the status of o. Both objects share the memory of
+// the status.
+func onlyStatus(o client.Object) client.Object {
+	reduced := reflect.New(reflect.TypeOf(o).Elem()).Interface().(client.Object)
+	reduced.SetResourceVersion(o.GetResourceVersion())
+	reflect.ValueOf(statusOf(reduced)).Elem().Set(reflect.ValueOf(statusOf(o)).Elem())
+	return reduced
 }
 
 // IsStaleWrite reports whether a write failed because the object was modified, deleted or created in the

@@ -97,6 +97,18 @@ func TestWriteSendsOneRequestOnlyIfOwnedFieldsChanged(t *testing.T) {
 	g.Expect(*writes).To(Equal(1))
 }
 
+// A patch that named other fields, or replaced the status, would drop the fields of a later release.
+func TestStatusPatchNamesOnlyTheChangedFieldsAndTheVersion(t *testing.T) {
+	before := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Name: "batch", ResourceVersion: "7"}}
+	before.Status.Phase = v1alpha1.PhaseActive
+	before.Status.NextSize = "0"
+	updated := before.DeepCopy()
+	updated.Spec.KillSwitch = true
+	updated.Status.NextSize = ""
+	updated.Status.LastNodeName = "node"
+	NewWithT(t).Expect(statusPatch{before}.Data(updated)).To(MatchJSON(`{"metadata": {"resourceVersion": "7"}, "status": {"nextSize": null, "lastNodeName": "node"}}`))
+}
+
 // kubectl wait checks the observedGeneration of a condition.
 func TestWriteKeepsObservedGenerationOfUnchangedConditions(t *testing.T) {
 	g := NewWithT(t)
