@@ -25,6 +25,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	"k8s.io/client-go/rest"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	capicontroller "sigs.k8s.io/cluster-api/util/controller"
 	"sigs.k8s.io/cluster-api/util/secret"
@@ -34,6 +35,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/onepass"
 )
 
 // ManagerOptions returns the scheme, cache and client options that the controllers require. The caller sets
@@ -52,7 +54,13 @@ func ManagerOptions(name, namespace string, syncPeriod time.Duration) ctrl.Optio
 	}
 	// The cache holds only some Secrets, so the client must read them from the API server.
 	reads := &client.CacheOptions{Unstructured: true, DisableFor: []client.Object{&corev1.Secret{}, &corev1.ConfigMap{}}}
-	return ctrl.Options{Scheme: scheme, Cache: cache, NewCache: availability.NewCache, NewClient: newClient, Client: client.Options{Cache: reads}}
+	return ctrl.Options{Scheme: scheme, Cache: cache, NewCache: newCache, NewClient: newClient, Client: client.Options{Cache: reads}}
+}
+
+// newCache returns a cache that decodes the events of the large and busy kinds in one pass.
+func newCache(config *rest.Config, options ctrlcache.Options) (ctrlcache.Cache, error) {
+	options = onepass.For(options, onepass.KindOf[clusterv1.Machine](), onepass.KindOf[clusterv1.Cluster](), onepass.KindOf[v1alpha1.ScheduledMachine]())
+	return availability.NewCache(config, options)
 }
 
 // hasClusterName selects the objects that belong to any Cluster.

@@ -25,7 +25,7 @@ test-slow: prebuild-neighbors ## Run the suites for GitOps tools, outages, metri
 	@$(call run-suites,periodic,,$(PERIODIC_PACKAGES))
 
 # Packages whose goroutines share memory. They also run with the race detector.
-RACE_PACKAGES := $(addprefix ./agent/,conflist guard remover server socket) ./controllers/... ./internal/kube/queue ./internal/kube/availability ./controllers/internal/events ./internal/workload/... ./controllers/internal/throttle ./internal/nodes ./test/integration/nodetaints
+RACE_PACKAGES := $(addprefix ./agent/,conflist guard remover server socket) ./controllers/... ./internal/kube/queue ./internal/kube/availability ./internal/kube/onepass ./controllers/internal/events ./internal/workload/... ./controllers/internal/throttle ./internal/nodes ./test/integration/nodetaints
 
 # The sequence tests run one reconcile at a time, so the race detector would only slow them down.
 .PHONY: test-race
