@@ -19,6 +19,8 @@ GOTEST_ARGS ?=
 # All targets except test-race compile with the same settings, so they share Go's build cache.
 export CGO_ENABLED := 0
 export GOFLAGS := $(strip $(GOFLAGS) $(shell cat hack/pkg/compiler/flags.txt))
+# COMPILE is the prefix of a command that compiles. Its setting is not exported, because it would change the benchmarks.
+COMPILE = env $(shell cat hack/pkg/compiler/environment.txt) $(BUILD_ENV)
 
 CONTROL_PLANE_BINARIES := etcd kube-apiserver kube-controller-manager kubectl
 NODE_BINARIES := kube-scheduler kubelet kube-proxy
@@ -41,11 +43,11 @@ cluster: ## Run a local cluster with real nodes until Ctrl-C (needs root). NODES
 
 .PHONY: build
 build: ## Build the manager as bin/manager
-	env $(BUILD_ENV) $(GO) build -ldflags "-s -w" -o $(BIN)/manager .
+	$(COMPILE) $(GO) build -ldflags "-s -w" -o $(BIN)/manager .
 
 .PHONY: plugin
 plugin: ## Build the kubectl plugin as bin/kubectl-5spot. Put it on your PATH to use it
-	env $(BUILD_ENV) $(GO) build -ldflags "-s -w" -o $(BIN)/kubectl-5spot ./cmd/kubectl-5spot
+	$(COMPILE) $(GO) build -ldflags "-s -w" -o $(BIN)/kubectl-5spot ./cmd/kubectl-5spot
 
 ##@ Develop
 
@@ -62,11 +64,11 @@ generate: $(TOOLS)/controller-gen $(TOOLS)/crd-ref-docs ## Regenerate deepcopy f
 	$(TOOLS)/controller-gen rbac:roleName=manager-role paths=. paths=./controllers/... paths=./exp/... paths=./internal/... output:rbac:dir=config/rbac
 	@mkdir -p docs/reference
 	$(TOOLS)/crd-ref-docs --source-path=api/v1alpha1 --config=hack/crd-ref-docs/config.yaml --templates-dir=hack/crd-ref-docs --renderer=markdown --output-path=docs/reference/api.md --log-level=ERROR
-	$(GO) run ./hack/classvariables
-	$(GO) run ./hack/dashboards
-	$(GO) run ./hack/patchschema
-	UPDATE_VERDICTS=1 $(GO) test -count=1 ./controllers/fleet -run ShowTheRankOfEveryReason
-	$(GO) run ./hack/reference
+	$(COMPILE) $(GO) run ./hack/classvariables
+	$(COMPILE) $(GO) run ./hack/dashboards
+	$(COMPILE) $(GO) run ./hack/patchschema
+	$(COMPILE) UPDATE_VERDICTS=1 $(GO) test -count=1 ./controllers/fleet -run ShowTheRankOfEveryReason
+	$(COMPILE) $(GO) run ./hack/reference
 
 .PHONY: lint
 lint: $(TOOLS)/golangci-lint ## Run gofmt and golangci-lint, which includes go vet
@@ -74,7 +76,7 @@ lint: $(TOOLS)/golangci-lint ## Run gofmt and golangci-lint, which includes go v
 
 .PHONY: verify
 verify: generate ## Check that generated files are up to date and that no released interface is broken
-	@hack/scripts/verify.sh $(LINK_ONCE)
+	@$(COMPILE) hack/scripts/verify.sh $(LINK_ONCE)
 
 .PHONY: docs
 docs: ## Build the documentation website and check its links (needs micromamba, or mdbook and lychee)

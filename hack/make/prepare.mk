@@ -2,14 +2,14 @@
 define build-tool
 $(TOOLS)/$(1): hack/tools/go.mod hack/tools/go.sum
 	@echo "building $(1) (once, cached in $(TOOLS))"
-	@env $(BUILD_ENV) $(GO) -C hack/tools build $(LINK_ONCE) -ldflags "-s -w" -o $(CURDIR)/$(TOOLS)/$(1) $(2)
+	@$(COMPILE) $(GO) -C hack/tools build $(LINK_ONCE) -ldflags "-s -w" -o $(CURDIR)/$(TOOLS)/$(1) $(2)
 	@touch $$@
 endef
 $(eval $(call build-tool,controller-gen,sigs.k8s.io/controller-tools/cmd/controller-gen))
 $(eval $(call build-tool,crd-ref-docs,github.com/elastic/crd-ref-docs))
 $(eval $(call build-tool,golangci-lint,github.com/golangci/golangci-lint/v2/cmd/golangci-lint))
 
-PREBUILD = env $(BUILD_ENV) $(GO) run ./test/cmd/prebuild
+PREBUILD = $(COMPILE) $(GO) run ./test/cmd/prebuild
 
 ##@ Prepare tests
 

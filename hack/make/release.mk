@@ -17,30 +17,30 @@ require-version = $(if $(VERSION),,$(error VERSION is not set. Set it to the ver
 
 .PHONY: images
 images: ## Build the container images in bin/images. ARGS=--push also pushes them
-	$(GO) run ./hack/images --out=$(BIN)/images $(IMAGE_FLAGS) $(ARGS)
+	$(COMPILE) $(GO) run ./hack/images --out=$(BIN)/images $(IMAGE_FLAGS) $(ARGS)
 
 .PHONY: release-artifacts
 release-artifacts: ## Write the manifests and the archives of the kubectl plugin to bin/release
-	@$(GO) run ./hack/release-artifacts $(RELEASE_FLAGS)
+	@$(COMPILE) $(GO) run ./hack/release-artifacts $(RELEASE_FLAGS)
 
 .PHONY: release-manifests
 release-manifests: ## Write only the manifests to bin/release
-	@$(GO) run ./hack/release-artifacts --plugin=false $(RELEASE_FLAGS)
+	@$(COMPILE) $(GO) run ./hack/release-artifacts --plugin=false $(RELEASE_FLAGS)
 
 .PHONY: local-repository
 local-repository: ## Add a release to a local clusterctl repository in bin/repository
-	@$(GO) run ./hack/release-artifacts --repository=bin/repository $(RELEASE_FLAGS)
+	@$(COMPILE) $(GO) run ./hack/release-artifacts --repository=bin/repository $(RELEASE_FLAGS)
 
 .PHONY: release-check
 release-check: ## Check that VERSION is new, and that metadata.yaml has its release series
 	$(require-version)
-	@$(GO) run ./hack/release-artifacts --check $(RELEASE_FLAGS)
+	@$(COMPILE) $(GO) run ./hack/release-artifacts --check $(RELEASE_FLAGS)
 
 .PHONY: release-files
 release-files: headlamp-plugin ## Write all files of a GitHub release to bin/release, after `make images ARGS=--push` (needs syft or micromamba)
 	$(require-version)
 	@source hack/scripts/require.sh && require syft 1.44.0 && \
-		$(GO) run ./hack/release-artifacts --pushed-images=$(BIN)/images --include=$(HEADLAMP_ARCHIVE) $(RELEASE_FLAGS)
+		$(COMPILE) $(GO) run ./hack/release-artifacts --pushed-images=$(BIN)/images --include=$(HEADLAMP_ARCHIVE) $(RELEASE_FLAGS)
 
 # A draft has no tag. Publishing it creates the tag at the target, so clusterctl never sees a tag without a release.
 .PHONY: release-upload

@@ -27,9 +27,9 @@ comma := ,
 # tags-flag TAGS turns a list of build tags into a flag for the go command.
 tags-flag = -tags=$(subst $() ,$(comma),$(1))
 # compile TAGS,PACKAGES compiles tests before any of them runs, so that no spec competes with the compiler.
-compile = env $(BUILD_ENV) hack/scripts/compile-tests.sh $(call tags-flag,$(1)) $(2)
-# run-suites TAGS,LABEL_FILTER,PACKAGES runs tests beside a shared management cluster. GOGC trades memory for CPU time.
-run-suites = $(call compile,$(1),$(3)) && $(BATCH) env GOGC=400 $(BUILD_ENV) SPECS='$(2)' \
+compile = $(COMPILE) hack/scripts/compile-tests.sh $(call tags-flag,$(1)) $(2)
+# run-suites TAGS,LABEL_FILTER,PACKAGES runs tests beside a shared management cluster.
+run-suites = $(call compile,$(1),$(3)) && $(BATCH) $(COMPILE) SPECS='$(2)' \
 	$(BIN)/run $(call tags-flag,$(1)) -vet=off -p $(LANES) -timeout 45m $(COUNT_FLAG) $(LINK_CACHE_FLAG) $(GOTEST_ARGS) $(call slowest-first,$(3))
 # run-on-nodes TAGS,LABEL_FILTER,PACKAGES runs suites on real nodes. They link their images, so the link cache is in GOFLAGS.
 run-on-nodes = $(call compile,$(1),$(3)) && env $(BUILD_ENV) SPECS='$(2)' GOFLAGS="$(GOFLAGS) $(LINK_CACHE_FLAG)" \
@@ -39,7 +39,7 @@ run-on-nodes = $(call compile,$(1),$(3)) && env $(BUILD_ENV) SPECS='$(2)' GOFLAG
 
 .PHONY: test-unit
 test-unit: ## Run only the unit and property tests
-	@$(GO_TEST) $(GOTEST_ARGS) $(UNIT_PACKAGES)
+	@$(COMPILE) $(GO_TEST) $(GOTEST_ARGS) $(UNIT_PACKAGES)
 
 .PHONY: test-extended
 test-extended: prebuild-latest-release prebuild-flux ## Test variations of the main paths, upgrades, crash recovery, embedding, alert rules and the tooling, as CI does
@@ -63,7 +63,7 @@ CONFORMANCE_COMMAND := github.com/5spot/cluster-api-addon-provider-5spot/test/co
 .PHONY: conformance
 conformance: ## Test schedules with your providers. It creates hosts. ARGS='--kubeconfig FILE --machine-deployment NAME'
 	@echo "compiling the test (the first time takes a few minutes)"
-	@env $(BUILD_ENV) $(CONFORMANCE_GO) build -ldflags "-s -w" -o $(CURDIR)/$(BIN)/conformance $(CONFORMANCE_COMMAND)
+	@$(COMPILE) $(CONFORMANCE_GO) build -ldflags "-s -w" -o $(CURDIR)/$(BIN)/conformance $(CONFORMANCE_COMMAND)
 	@exec $(BIN)/conformance $(ARGS)
 
 # Each benchmark builds the programs that it uses, but does not download them.
@@ -72,5 +72,5 @@ bench: export SERVERS := $(or $(SERVERS),build)
 bench: ## Run the benchmarks of docs/benchmarks.md (some need root). ARGS=NAME runs one
 	@$(if $(filter-out build,$(SERVERS)),exec $(PREPARE) $(CONTROL_PLANE_BINARIES))
 	@echo "compiling the benchmarks"
-	@$(GO) build -v -o $(BIN)/bench ./test/cmd/bench
+	@$(COMPILE) $(GO) build -v -o $(BIN)/bench ./test/cmd/bench
 	@exec $(BIN)/bench $(ARGS)

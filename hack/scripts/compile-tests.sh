@@ -18,4 +18,4 @@ report_progress() {
 }
 
 echo "compiling the tests"
-GOGC=400 "${GO:-go}" list -v -test -export -buildvcs=false "$@" 2>&1 > /dev/null | report_progress
+"${GO:-go}" list -v -test -export -buildvcs=false "$@" 2>&1 > /dev/null | report_progress

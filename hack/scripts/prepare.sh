@@ -33,7 +33,7 @@ report_progress() {
 }
 
 mkdir -p bin
-GOGC=400 GOTMPDIR="$PWD/bin" "${GO:-go}" build -v -o bin/binaries ./test/pkg/harness/cmd/binaries 2>&1 | report_progress
+env "$(< hack/pkg/compiler/environment.txt)" GOTMPDIR="$PWD/bin" "${GO:-go}" build -v -o bin/binaries ./test/pkg/harness/cmd/binaries 2>&1 | report_progress
 if (($# > 0)); then
   exec bin/binaries "$@" > /dev/null
 fi

@@ -23,13 +23,18 @@ import (
 	"strings"
 )
 
-// GarbageCollection is the environment entry that makes the compiler collect garbage less often, and run about 20% faster.
-const GarbageCollection = "GOGC=400"
+// The Makefile reads the same files.
+var (
+	//go:embed flags.txt
+	flags string
+	//go:embed environment.txt
+	environment string
+)
 
-// The Makefile reads the same file.
-//
-//go:embed flags.txt
-var flags string
+// GarbageCollection returns the environment entry that makes the compiler collect garbage less often, and run about 20% faster.
+func GarbageCollection() string {
+	return strings.TrimSpace(environment)
+}
 
 // Flags returns the flags for go build and go list. They leave out local paths and debug information. The linker would
 // discard the debug information, and writing it takes about 20% of the compiler's time.

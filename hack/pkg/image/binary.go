@@ -54,5 +54,5 @@ func compile(ctx context.Context, binary Binary, out string, source Source, plat
 
 // goEnv returns the environment in which the go command builds for platform.
 func goEnv(platform v1.Platform) []string {
-	return append(os.Environ(), "CGO_ENABLED=0", compiler.GarbageCollection, "GOOS="+platform.OS, "GOARCH="+platform.Architecture)
+	return append(os.Environ(), "CGO_ENABLED=0", compiler.GarbageCollection(), "GOOS="+platform.OS, "GOARCH="+platform.Architecture)
 }

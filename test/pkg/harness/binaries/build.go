@@ -120,7 +120,7 @@ func (s source) goCommand(ctx context.Context, staging, command string, args ...
 		Env: []string{
 			// Use fixed settings, because different ones would miss the build cache.
 			"CGO_ENABLED=0", "GOWORK=off", "GOFLAGS=" + flags,
-			compiler.GarbageCollection,
+			compiler.GarbageCollection(),
 			"GOTMPDIR=" + staging,
 		},
 		Dir:    s.module,
