@@ -53,7 +53,7 @@ test-fuzz: ## Run each fuzz target. FUZZTIME=5m sets the time for each
 REPEAT ?= 1
 
 .PHONY: test-e2e
-test-e2e: prebuild-nodes ## Run all specs on real nodes (needs root). REPEAT=10 runs them ten times
+test-e2e: binaries prebuild-nodes ## Run all specs on real nodes (needs root). REPEAT=10 runs them ten times
 	@$(call run-on-nodes,e2e periodic,,$(E2E_PACKAGES) $(PERIODIC_E2E_PACKAGES))
 
 .PHONY: test-compat

@@ -26,7 +26,13 @@ binaries: export SERVERS := $(or $(SERVERS),build)
 binaries: ## Build etcd, Kubernetes and Cluster API from their Go modules, and cache them in bin/
 	@exec $(PREPARE)
 
-prebuild-%: binaries runner
+# This leaves out the two providers that only test/e2e/providers starts, which is a periodic suite.
+.PHONY: common-binaries
+common-binaries: export SERVERS := $(or $(SERVERS),build)
+common-binaries:
+	@exec $(PREPARE) manager $(CONTROL_PLANE_BINARIES) $(NODE_BINARIES) kubeadm capi-core capi-kubeadm-bootstrap clusterctl
+
+prebuild-%: common-binaries runner
 	@$(PREBUILD) $*
 
 .PHONY: prebuild
