@@ -24,8 +24,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/distinct"
 )
 
 // Effect describes what a pause delays.
@@ -57,7 +55,12 @@ func Cause(cluster *clusterv1.Cluster, kind string, o metav1.Object) string {
 
 // Join combines sentences, and omits empty and repeated ones.
 func Join(sentences ...string) string {
-	kept := slices.DeleteFunc(distinct.Values(sentences), func(sentence string) bool { return sentence == "" })
+	var kept []string
+	for _, sentence := range sentences {
+		if sentence != "" && !slices.Contains(kept, sentence) {
+			kept = append(kept, sentence)
+		}
+	}
 	return strings.Join(kept, ". ")
 }
 
