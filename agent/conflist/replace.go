@@ -27,7 +27,6 @@ import (
 	"time"
 
 	"github.com/google/renameio/v2"
-	"golang.org/x/sys/unix"
 )
 
 // ErrChanged means that another process wrote a file after it was read.
@@ -77,7 +76,7 @@ func replace(path string, old, data []byte) (err error) {
 		return ErrChanged
 	}
 	switch err := exchange(t.Name(), target); {
-	case errors.Is(err, unix.EINVAL): // NFS and older ZFS versions do not support RENAME_EXCHANGE.
+	case errors.Is(err, syscall.EINVAL): // NFS and older ZFS versions do not support RENAME_EXCHANGE.
 		return t.CloseAtomicallyReplace()
 	case err != nil:
 		return err
@@ -137,6 +136,4 @@ func undoExchange(pending *renameio.PendingFile, target string) error {
 }
 
 // exchange atomically swaps two files. It is a variable so that tests can inject a concurrent write.
-var exchange = func(a, b string) error {
-	return os.NewSyscallError("renameat2", unix.Renameat2(unix.AT_FDCWD, a, unix.AT_FDCWD, b, unix.RENAME_EXCHANGE))
-}
+var exchange = exchangeFiles
