@@ -46,7 +46,7 @@ func (s *scenario) gateNode(ctx context.Context) error {
 	if err := s.env.Client.Create(ctx, workers); err != nil {
 		return fmt.Errorf("creating the MachineDeployment: %w", err)
 	}
-	s.printf("MachineDeployment workers created with the readiness gate NodeGated, and without a schedule")
+	s.printf("MachineDeployment workers created without a schedule; its readiness gate NodeGated keeps a gated Machine unavailable")
 	machine, err := s.waitForMachine(ctx, "the Node to be gated", func(m clusterv1.Machine) bool {
 		return conditions.IsTrue(&m, v1alpha1.NodeGatedCondition) && conditions.IsFalse(&m, clusterv1.AvailableCondition)
 	})
@@ -54,7 +54,6 @@ func (s *scenario) gateNode(ctx context.Context) error {
 		return err
 	}
 	s.gatedNode = machine.Status.NodeRef.Name
-	s.printf("the Machine has NodeGated=True, so Cluster API does not count it as available")
 	return s.showKubectl(ctx, s.management, "5spot", "explain", "node/"+s.gatedNode)
 }
 
@@ -73,6 +72,6 @@ func (s *scenario) releaseNode(ctx context.Context) error {
 	}); err != nil {
 		return err
 	}
-	s.printf("the Machine has NodeGated=False, and is available")
-	return s.showKubectl(ctx, s.management, "delete", "nodegate", name, "--timeout="+stepTimeout.String())
+	s.printf("the Machine is available; deleting the NodeGate")
+	return s.checkKubectl(ctx, "delete", "nodegate", name, "--timeout="+stepTimeout.String())
 }

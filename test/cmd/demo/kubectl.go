@@ -63,9 +63,13 @@ func (s *scenario) showKubectl(ctx context.Context, kubeconfig string, args ...s
 	return nil
 }
 
-func (s *scenario) showEvents(ctx context.Context) error {
-	return s.showKubectl(ctx, s.management, "get", "events", "--field-selector", "involvedObject.kind=ScheduledMachine",
-		"-o", "custom-columns=REASON:.reason,MESSAGE:.message")
+// checkKubectl runs kubectl against the management cluster, and prints nothing. An error has the output.
+func (s *scenario) checkKubectl(ctx context.Context, args ...string) error {
+	out, err := s.runKubectl(ctx, s.management, args...)
+	if err != nil {
+		return errors.Join(fmt.Errorf("running kubectl %s: %w: %s", strings.Join(args, " "), err, out), ctx.Err())
+	}
+	return nil
 }
 
 func (s *scenario) printNextSteps() {

@@ -138,7 +138,8 @@ func (s *scenario) showFleet(ctx context.Context) error {
 	}); err != nil {
 		return fmt.Errorf("%w\nLast output of kubectl 5spot status:\n%s", err, out)
 	}
-	if err := s.showKubectl(ctx, s.management, "5spot", "explain", "scheduledpool/"+name); err != nil {
+	// The tour has shown explain already. It runs again because `make test-compat` covers old versions only with the demo.
+	if err := s.checkKubectl(ctx, "5spot", "explain", "scheduledpool/"+name); err != nil {
 		return err
 	}
 	return s.showKubectl(ctx, s.management, status...)
@@ -156,6 +157,5 @@ func (s *scenario) showPoolAtSize(ctx context.Context, size int32) error {
 	}); err != nil {
 		return err
 	}
-	s.printf("the pool has %d Nodes in the workload cluster", size)
 	return s.showKubectl(ctx, s.management, "get", "scheduledpools")
 }

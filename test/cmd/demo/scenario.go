@@ -82,6 +82,18 @@ type step struct {
 	run   func(context.Context) error
 }
 
+// inOrder returns a function that runs the parts of a step, and stops at the first error.
+func inOrder(parts ...func(context.Context) error) func(context.Context) error {
+	return func(ctx context.Context) error {
+		for _, part := range parts {
+			if err := part(ctx); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+}
+
 func (s *scenario) run(ctx context.Context) error {
 	steps := []step{{"The schedule is active: a Machine is created", s.createMachine}}
 	if s.backend == infrav1.KubeletBackend {
@@ -92,15 +104,13 @@ func (s *scenario) run(ctx context.Context) error {
 		}...)
 	}
 	steps = append(steps, []step{
-		{"An administrator adds taints", s.addAdminTaints},
-		{"Taints are removed from the spec", s.removeTaints},
+		{"The manager changes only its own taints", inOrder(s.addAdminTaints, s.removeTaints)},
 		{"An override keeps the Machine running", s.startOverride},
 		{"The override expires: the Machine is deleted", s.expireOverride},
 		{"A running pool gets a schedule", s.schedulePool},
 		{"The window closes: the pool shrinks", s.shrinkPool},
-		{"A NodeGate keeps Pods off a new Node", s.gateNode},
-		{"The agent is ready: the Node is released", s.releaseNode},
-		{"The status of the fleet", s.showFleet},
+		{"A NodeGate keeps Pods off a new Node until its agent is ready", inOrder(s.gateNode, s.releaseNode)},
+		{"A Booking wakes the pool", s.showFleet},
 	}...)
 	for _, step := range steps {
 		s.heading(step.title)
@@ -127,13 +137,12 @@ func (s *scenario) createMachine(ctx context.Context) error {
 	if err := s.waitFor(ctx, "the Node to join", func() (bool, error) { return found(s.node(ctx, node)) }); err != nil {
 		return err
 	}
-	s.printf("Node joined, providerID %s", node.Spec.ProviderID)
 	if err := s.waitFor(ctx, "the taints to be applied", func() (bool, error) {
 		return s.hasTaints("workload=batch:NoSchedule", "dedicated=ml:NoExecute")(s.node(ctx, node), node)
 	}); err != nil {
 		return err
 	}
-	s.printf("Node Ready, taints applied: %s", formatUserTaints(node))
+	s.printf("Node joined, taints applied: %s", formatUserTaints(node))
 	if err := s.waitForCondition(ctx, v1alpha1.MachineReadyCondition, "True"); err != nil {
 		return err
 	}
@@ -142,10 +151,7 @@ func (s *scenario) createMachine(ctx context.Context) error {
 
 func (s *scenario) addAdminTaints(ctx context.Context) error {
 	node := &corev1.Node{}
-	if err := s.showKubectl(ctx, s.cluster, "taint", "nodes", name, "maintenance=tonight:NoSchedule"); err != nil {
-		return err
-	}
-	if err := s.showKubectl(ctx, s.cluster, "taint", "nodes", name, "tier=admin:NoSchedule"); err != nil {
+	if err := s.showKubectl(ctx, s.cluster, "taint", "nodes", name, "maintenance=tonight:NoSchedule", "tier=admin:NoSchedule"); err != nil {
 		return err
 	}
 	s.printf("adding tier=gold:NoSchedule to the spec, which conflicts with the administrator's tier=admin:NoSchedule")
@@ -165,7 +171,6 @@ func (s *scenario) addAdminTaints(ctx context.Context) error {
 	if ok, err := s.hasTaints("maintenance=tonight:NoSchedule", "tier=admin:NoSchedule", "workload=batch:NoSchedule", "dedicated=ml:NoExecute")(s.node(ctx, node), node); err != nil || !ok {
 		return fmt.Errorf("the Node should have the administrator's two taints and the declared taints, but has %s: %w", formatTaints(node), err)
 	}
-	s.printf("the Node still has the administrator's taints: %s", formatTaints(node))
 	return nil
 }
 
@@ -175,7 +180,6 @@ func (s *scenario) removeTaints(ctx context.Context) error {
 	}); err != nil {
 		return err
 	}
-	s.printf("removed dedicated=ml:NoExecute and tier=gold:NoSchedule from the spec")
 	node := &corev1.Node{}
 	if err := s.waitFor(ctx, "dedicated=ml:NoExecute to be removed from the Node", func() (bool, error) {
 		if err := s.node(ctx, node); err != nil {
@@ -188,12 +192,8 @@ func (s *scenario) removeTaints(ctx context.Context) error {
 	if ok, err := s.hasTaints("maintenance=tonight:NoSchedule", "tier=admin:NoSchedule", "workload=batch:NoSchedule")(nil, node); !ok {
 		return fmt.Errorf("only dedicated=ml:NoExecute should have been removed, but the Node has %s: %w", formatTaints(node), err)
 	}
-	s.printf("dedicated=ml:NoExecute was removed from the Node, and the other taints remain: %s", formatTaints(node))
-	if err := s.waitForCondition(ctx, v1alpha1.TaintOwnershipConflictCondition, "False"); err != nil {
-		return err
-	}
-	s.printf("the conflict is resolved, because the spec no longer declares the tier taint")
-	return s.showEvents(ctx)
+	s.printf("removed dedicated=ml and tier=gold from the spec; the Node keeps %s", formatUserTaints(node))
+	return s.waitForCondition(ctx, v1alpha1.TaintOwnershipConflictCondition, "False")
 }
 
 func (s *scenario) startOverride(ctx context.Context) error {
@@ -212,15 +212,11 @@ func (s *scenario) startOverride(ctx context.Context) error {
 		return err
 	}
 	s.clock.Jump(windowEnd)
-	s.printf("advancing the manager's clock to %s, the end of the window", windowEnd.Format("15:04"))
+	s.printf("advancing the manager's clock to %s: the window has ended, but the Machine stays", windowEnd.Format("15:04"))
 	if err := s.showKubectl(ctx, s.management, "get", "scheduledmachines"); err != nil {
 		return err
 	}
-	if err := s.waitForPhase(ctx, v1alpha1.PhaseActive); err != nil {
-		return err
-	}
-	s.printf("the window has ended, but the override keeps the Machine running")
-	return nil
+	return s.waitForPhase(ctx, v1alpha1.PhaseActive)
 }
 
 func (s *scenario) expireOverride(ctx context.Context) error {
@@ -229,7 +225,6 @@ func (s *scenario) expireOverride(ctx context.Context) error {
 	if err := s.waitForPhase(ctx, v1alpha1.PhaseShuttingDown); err != nil {
 		return err
 	}
-	s.printf("the schedule applies again: the phase changed to ShuttingDown %d ms after the override expired", max(s.clock.Since(s.overrideEnd).Milliseconds(), 0))
 	machine := &clusterv1.Machine{}
 	if err := s.waitFor(ctx, "deletion of the Machine to start", func() (bool, error) {
 		err := s.env.Client.Get(ctx, key, machine)
@@ -241,21 +236,17 @@ func (s *scenario) expireOverride(ctx context.Context) error {
 	if err := s.waitFor(ctx, "the Machine to be deleted", func() (bool, error) { return isGone(s.env.Client.Get(ctx, key, machine)) }); err != nil {
 		return err
 	}
-	s.printf("Machine, HostMachine and HostConfig deleted")
 	if err := s.waitFor(ctx, "the Node to be deleted", func() (bool, error) { return isGone(s.node(ctx, &corev1.Node{})) }); err != nil {
 		return err
 	}
-	s.printf("Node deleted")
+	s.printf("Machine, HostMachine, HostConfig and Node deleted")
 	if err := s.waitForPhase(ctx, v1alpha1.PhaseInactive); err != nil {
 		return err
 	}
 	// The override must be deleted before the clock is reset, because in real time it has not expired yet.
-	if err := s.waitFor(ctx, "the override to be deleted", func() (bool, error) {
+	return s.waitFor(ctx, "the override to be deleted", func() (bool, error) {
 		return isGone(s.env.Client.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: name + v1alpha1.ScheduledMachineOverrideSuffix}, &v1alpha1.ScheduleOverride{}))
-	}); err != nil {
-		return err
-	}
-	return s.showKubectl(ctx, s.management, "get", "scheduledmachines")
+	})
 }
 
 // resetClock returns the manager to real time, so that schedules which the user creates afterwards work. It
