@@ -1,5 +1,12 @@
 ##@ Maintain
 
+# A released field cannot be corrected, so lint-api reports only the lines that differ from this commit.
+API_BASE ?= $(shell git merge-base HEAD main)
+
+.PHONY: lint-api
+lint-api: $(TOOLS)/kube-api-linter ## Check new API fields with kube-api-linter. API_BASE=COMMIT sets what counts as new
+	$(TOOLS)/kube-api-linter run --config hack/kube-api-linter.yml --new-from-rev=$(API_BASE) ./api/...
+
 .PHONY: lint-workflows
 lint-workflows: ## Check the GitHub workflows with actionlint
 	$(GO) run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12

@@ -8,6 +8,7 @@ endef
 $(eval $(call build-tool,controller-gen,sigs.k8s.io/controller-tools/cmd/controller-gen))
 $(eval $(call build-tool,crd-ref-docs,github.com/elastic/crd-ref-docs))
 $(eval $(call build-tool,golangci-lint,github.com/golangci/golangci-lint/v2/cmd/golangci-lint))
+$(eval $(call build-tool,kube-api-linter,sigs.k8s.io/kube-api-linter/cmd/golangci-lint-kube-api-linter))
 
 PREBUILD = $(COMPILE) $(GO) run ./test/cmd/prebuild
 
