@@ -29,6 +29,10 @@ const (
 	// IdleCheckFailedCondition is True if shutdownWhenIdle cannot update the Node or count its Pods. The Node then
 	// counts as busy.
 	IdleCheckFailedCondition = "IdleCheckFailed"
+	// DrainBlockedCondition exists while Cluster API cannot evict a Pod in a drain that it will end by timeout. On a
+	// ScheduledMachine, it also exists from the timeout of any drain until the host is deleted. Its time is
+	// the start of that drain. If the Machine disappears while the manager is down, this condition shows that Pods may have stopped.
+	DrainBlockedCondition = "DrainBlocked"
 )
 
 // Reasons that report a missing Node or an unwanted host.

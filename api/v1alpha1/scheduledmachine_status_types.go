@@ -48,7 +48,7 @@ const (
 type ScheduledMachineStatus struct {
 	// conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
 	// ScheduleValid, ObjectsValid, MachineReady, MachineUpToDate, NodeTainted, NodeHeld, NodeCordoned,
-	// NodeGated, NodeLeftBehind, IdleCheckFailed, ReclaimArmed, ExceptionsCurrent, TaintOwnershipConflict and Paused.
+	// NodeGated, NodeLeftBehind, IdleCheckFailed, DrainBlocked, ReclaimArmed, ExceptionsCurrent, TaintOwnershipConflict and Paused.
 	// +optional
 	// +listType=map
 	// +listMapKey=type

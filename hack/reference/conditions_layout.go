@@ -41,7 +41,7 @@ var conditionSections = []section{{
 		"reason as `Ready`.",
 	id:    "Condition types of a ScheduledMachine",
 	block: "ReadyCondition",
-	add:   []string{"NodeCordonedCondition", "NodeGatedCondition", "NodeLeftBehindCondition", "IdleCheckFailedCondition", "shutdown.DrainBlockedCondition"},
+	add:   []string{"NodeCordonedCondition", "NodeGatedCondition", "NodeLeftBehindCondition", "IdleCheckFailedCondition", "DrainBlockedCondition"},
 }, {
 	text: "### Ready\n\n" +
 		"If no Machine is scheduled, `Ready` has the reason of `ScheduleActive`. If another condition reports a problem,\n" +
@@ -234,7 +234,7 @@ var conditionSections = []section{{
 		"A MachineDeployment or MachinePool has these conditions if a ScheduledPool or the ClusterClass variable `schedule` applies to it.",
 	id:    "Condition types of a MachineDeployment that has a schedule",
 	block: "pool.ReplicasScheduledCondition",
-	add:   []string{"shutdown.DrainBlockedCondition"},
+	add:   []string{"DrainBlockedCondition"},
 }, {
 	text:  "### ReplicasScheduled",
 	id:    "Reasons of ReplicasScheduled and of Events on a MachineDeployment",

@@ -29,11 +29,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 )
 
-// DrainBlockedCondition exists while Cluster API cannot evict a Pod in a drain that it will end by timeout. On a
-// ScheduledMachine, it also exists from the timeout of any drain until the host is deleted. Its time is
-// the start of that drain. If the Machine disappears while the manager is down, this condition shows that Pods may have stopped.
-const DrainBlockedCondition = "DrainBlocked"
-
 // Owner is a ScheduledMachine or a pool.
 type Owner interface {
 	metav1.Object
@@ -52,14 +47,14 @@ func ResumedAt(o Owner, now time.Time) time.Time {
 // BlockedDrain returns the new DrainBlocked condition, or nil. The condition of an earlier drain is first removed,
 // because an update would keep its time.
 func BlockedDrain(o Owner, machines []*clusterv1.Machine) *metav1.Condition {
-	stored := conditions.Get(o, DrainBlockedCondition)
+	stored := conditions.Get(o, v1alpha1.DrainBlockedCondition)
 	for _, m := range machines {
 		hasTimeout := ptr.Deref(m.Spec.Deletion.NodeDrainTimeoutSeconds, 0) > 1
 		switch {
 		case m.Status.Deletion == nil, !hasTimeout, !capi.IsDrainBlocked(m):
 		case stored == nil:
 			return &metav1.Condition{
-				Type: DrainBlockedCondition, Status: metav1.ConditionTrue, LastTransitionTime: m.Status.Deletion.NodeDrainStartTime,
+				Type: v1alpha1.DrainBlockedCondition, Status: metav1.ConditionTrue, LastTransitionTime: m.Status.Deletion.NodeDrainStartTime,
 				Reason: v1alpha1.MachineDeletingReason, Message: "Machine " + m.Name + ": " + conditions.GetMessage(m, clusterv1.MachineDeletingCondition),
 			}
 		case describesDrainOf(stored, m):
@@ -76,7 +71,7 @@ func describesDrainOf(blocked *metav1.Condition, m *clusterv1.Machine) bool {
 // UnseenTimeout returns the deadline of the drain in the DrainBlocked condition, if that drain is over and nothing shows
 // that it ended in time. Otherwise it returns the zero time. now must be the real time.
 func UnseenTimeout(o Owner, machines []*clusterv1.Machine, timeout time.Duration, now time.Time) (at time.Time, message string) {
-	blocked := conditions.Get(o, DrainBlockedCondition)
+	blocked := conditions.Get(o, v1alpha1.DrainBlockedCondition)
 	if blocked == nil || timeout <= time.Second || ResumedAt(o, now).After(blocked.LastTransitionTime.Time) {
 		return time.Time{}, ""
 	}

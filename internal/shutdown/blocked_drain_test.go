@@ -23,6 +23,8 @@ import (
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
 func TestUnseenTimeoutIgnoresADrainThatWasPaused(t *testing.T) {
@@ -39,7 +41,7 @@ func TestUnseenTimeoutIgnoresADrainThatWasPaused(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			owner := &clusterv1.MachineDeployment{}
 			owner.SetConditions([]metav1.Condition{
-				{Type: DrainBlockedCondition, Status: metav1.ConditionTrue, LastTransitionTime: metav1.NewTime(noon)},
+				{Type: v1alpha1.DrainBlockedCondition, Status: metav1.ConditionTrue, LastTransitionTime: metav1.NewTime(noon)},
 				{Type: clusterv1.PausedCondition, Status: row.paused, LastTransitionTime: metav1.NewTime(noon.Add(row.since))},
 			})
 			at, _ := UnseenTimeout(owner, nil, timeout, noon.Add(time.Hour))

@@ -1411,7 +1411,7 @@ spec:
                 description: |-
                   conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
                   ScheduleValid, ObjectsValid, MachineReady, MachineUpToDate, NodeTainted, NodeHeld, NodeCordoned,
-                  NodeGated, NodeLeftBehind, IdleCheckFailed, ReclaimArmed, ExceptionsCurrent, TaintOwnershipConflict and Paused.
+                  NodeGated, NodeLeftBehind, IdleCheckFailed, DrainBlocked, ReclaimArmed, ExceptionsCurrent, TaintOwnershipConflict and Paused.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.

@@ -49,7 +49,7 @@ func LossOfShutdown(s state.Snapshot, release *state.Release) *v1alpha1.FailedWi
 	sm := s.ScheduledMachine
 	if release != nil {
 		remains := release.Remains
-		pods := conditions.GetMessage(sm, shutdown.DrainBlockedCondition)
+		pods := conditions.GetMessage(sm, v1alpha1.DrainBlockedCondition)
 		switch {
 		case !remains.Volumes: // The last report can be about volumes that have detached since.
 			remains.Report = cmp.Or(pods, remains.Report)

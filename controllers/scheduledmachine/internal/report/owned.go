@@ -28,7 +28,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -46,7 +45,7 @@ var OwnedFields = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 		v1alpha1.MachineUpToDateCondition,
 		v1alpha1.NodeLeftBehindCondition,
 		v1alpha1.ExceptionsCurrentCondition,
-		shutdown.DrainBlockedCondition,
+		v1alpha1.DrainBlockedCondition,
 	},
 	Copy: func(from, to *v1alpha1.ScheduledMachine) {
 		existing := to.Status

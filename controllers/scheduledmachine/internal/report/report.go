@@ -32,7 +32,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -101,7 +100,7 @@ func (b *builder) computeStatus() {
 	// The check has its own transition time, and users could mistake the condition of an older generation for a result.
 	conditions.Delete(b.updated, v1alpha1.ObjectsValidCondition)
 	b.setOrDelete(v1alpha1.ObjectsValidCondition, b.Findings.ObjectsValid)
-	b.setOrDelete(shutdown.DrainBlockedCondition, blockedDrain(b.Snapshot))
+	b.setOrDelete(v1alpha1.DrainBlockedCondition, blockedDrain(b.Snapshot))
 	b.setMachineUpToDate()
 	machineReady := b.machineReadyCondition(measured)
 	b.reportRestoredHost(machineReady)

@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -53,7 +54,7 @@ func (r *Reconciler) report(ctx context.Context, o *observed, d decision, writeE
 	o.logRequestChange(ctx, d, scheduled)
 	_, statusErr := r.writeConditions(ctx, o, map[string]*metav1.Condition{
 		pool.ReplicasScheduledCondition: scheduled, pool.ScheduleAtRiskCondition: risk, pool.RolloutInterruptedCondition: rollout.condition,
-		pool.WindowFailedCondition: o.failure(d, realNow), shutdown.DrainBlockedCondition: shutdown.BlockedDrain(o.pool, o.current.ScaledAway(o.machines)),
+		pool.WindowFailedCondition: o.failure(d, realNow), v1alpha1.DrainBlockedCondition: shutdown.BlockedDrain(o.pool, o.current.ScaledAway(o.machines)),
 	})
 	return result, errors.Join(rolloutErr, err, statusErr)
 }
@@ -116,7 +117,7 @@ func (r *Reconciler) writeConditions(ctx context.Context, o *observed, all map[s
 func ownedStatus[T status.Object]() status.OwnedFields[T] {
 	return status.OwnedFields[T]{
 		Conditions: []string{
-			pool.ReplicasScheduledCondition, pool.ScheduleAtRiskCondition, pool.RolloutInterruptedCondition, pool.WindowFailedCondition, shutdown.DrainBlockedCondition,
+			pool.ReplicasScheduledCondition, pool.ScheduleAtRiskCondition, pool.RolloutInterruptedCondition, pool.WindowFailedCondition, v1alpha1.DrainBlockedCondition,
 		},
 		Events: func(before, p T, emit status.EmitFunc) {
 			c := conditions.Get(p, pool.ReplicasScheduledCondition)

@@ -56,7 +56,7 @@ var (
 	machineConditions = append([]string{v1alpha1.NodeGatedCondition}, nodes.Conditions...)
 	poolConditions    = []string{
 		pool.ReplicasScheduledCondition, pool.ScheduleAtRiskCondition, pool.ScheduleVerdictCondition,
-		pool.LastWindowFailedCondition, pool.RolloutInterruptedCondition, pool.WindowFailedCondition, shutdown.DrainBlockedCondition,
+		pool.LastWindowFailedCondition, pool.RolloutInterruptedCondition, pool.WindowFailedCondition, v1alpha1.DrainBlockedCondition,
 	}
 )
 
