@@ -38,13 +38,19 @@ func machineWith(conditionType, message string) *clusterv1.Machine {
 	}
 }
 
-// formatIn returns the first string literal that contains a phrase, from the source of one of Cluster API's
-// reconcilers. An upgrade of Cluster API that rewords the message therefore fails the test.
-func formatIn(g Gomega, file, phrase string) string {
+// reconcilerSource returns a file in core/reconcilers of the required version of Cluster API.
+func reconcilerSource(g Gomega, file string) []byte {
 	dir, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", "sigs.k8s.io/cluster-api").Output()
 	g.Expect(err).NotTo(HaveOccurred())
 	code, err := os.ReadFile(filepath.Join(strings.TrimSpace(string(dir)), "core", "reconcilers", file))
 	g.Expect(err).NotTo(HaveOccurred())
+	return code
+}
+
+// formatIn returns the first string literal that contains a phrase, from the source of one of Cluster API's
+// reconcilers. An upgrade of Cluster API that rewords the message therefore fails the test.
+func formatIn(g Gomega, file, phrase string) string {
+	code := reconcilerSource(g, file)
 	format, err := strconv.Unquote(string(regexp.MustCompile(`"[^"\n]*` + phrase + `[^"\n]*"`).Find(code)))
 	g.Expect(err).NotTo(HaveOccurred(), "%s has no message with %q", file, phrase)
 	return format
