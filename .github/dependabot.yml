@@ -1,3 +1,4 @@
+# docs/development/dependencies.md lists the dependencies that are updated by hand.
 version: 2
 updates:
 - package-ecosystem: github-actions
@@ -8,18 +9,37 @@ updates:
     actions:
       patterns: ["*"]
 - package-ecosystem: npm
-  directory: /exp/headlamp
+  directories: [/exp/headlamp, /hack/pictures]
   schedule:
     interval: monthly
 - package-ecosystem: gomod
-  directories: [/, /hack/tools, /test/conformance/example]
+  directories:
+  - /
+  - /hack/binaries
+  - /hack/flannel
+  - /hack/gitops
+  - /hack/kube-state-metrics
+  - /hack/runtimes
+  - /hack/tools
+  - /test/conformance/example
   schedule:
     interval: weekly
+  # One pull request updates all modules, so that they keep sharing Go's build cache.
   groups:
     go:
       patterns: ["*"]
-  # Minor versions of these modules must match Cluster API's and those in hack/binaries.
-  # Update them together by hand.
+  # go.mod marks the module of a tool as indirect, so each needs an entry.
+  allow:
+  - dependency-type: direct
+  - {dependency-type: all, dependency-name: github.com/containerd/containerd/v2}
+  - {dependency-type: all, dependency-name: github.com/containernetworking/plugins}
+  - {dependency-type: all, dependency-name: github.com/elastic/crd-ref-docs}
+  - {dependency-type: all, dependency-name: github.com/golangci/golangci-lint/v2}
+  - {dependency-type: all, dependency-name: k8s.io/kube-state-metrics/v2}
+  - {dependency-type: all, dependency-name: "sigs.k8s.io/cluster-api*"}
+  - {dependency-type: all, dependency-name: sigs.k8s.io/controller-tools}
+  - {dependency-type: all, dependency-name: sigs.k8s.io/kube-api-linter}
+  # Minor versions of these modules must match Cluster API's.
   ignore:
   - dependency-name: k8s.io/*
     update-types: [version-update:semver-major, version-update:semver-minor]
