@@ -40,11 +40,11 @@ func TestRequestAtReturnsTheUserWhoCausesTheState(t *testing.T) {
 		request  Request
 		message  string
 	}{
-		"outside the windows":         {0, nil, Request{}, "outside windows[0]"},
+		"outside the windows":         {0, nil, Request{}, "outside the window"},
 		"an early start of a Booking": {1, nil, anna, `(Booking tests by anna, "release")`},
 		"a Booking":                   {2, nil, anna, "by anna"},
 		"an early start of a window":  {7, nil, Request{}, "08:00 UTC."},
-		"a Booking within a window":   {10, nil, Request{}, "in windows[0]"},
+		"a Booking within a window":   {10, nil, Request{}, "in the window"},
 		"a stop during a Booking":     {2, overridden(v1alpha1.OverrideStopped), bob, "stopped by bob"},
 		"a start":                     {0, overridden(v1alpha1.OverrideStarted), bob, "started by bob"},
 		"a reclaim":                   {10, overridden(v1alpha1.OverrideReclaimed), bob, "reclaimed"},

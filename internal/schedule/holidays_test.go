@@ -30,7 +30,7 @@ func TestOnDayOffSkipsTheNightThatStartsOnAHoliday(t *testing.T) {
 	g, now := NewWithT(t), at(t, "2027-11-24T23:00:00Z")
 	spec := parseSchedule(t, `{windows: [{days: [mon-fri], start: "22:00", end: "06:00"}], exceptions: [{name: Thanksgiving, from: "2027-11-25", active: false}]}`)
 	expectTimeline(t, compiled(t, spec), "2027-11-24T23:00:00Z", "2027-11-25T00:00:00Z", "2027-11-26T00:00:00Z")
-	g.Expect(compiled(t, spec).Oddities(now)).To(ConsistOf(HavePrefix("The day off on 2027-11-25 cuts windows[0] at midnight. Set the window's onDayOff to Skip")))
+	g.Expect(compiled(t, spec).Oddities(now)).To(ConsistOf(HavePrefix("The day off on 2027-11-25 cuts the window at midnight. Set the window's onDayOff to Skip")))
 
 	spec.Windows[0].OnDayOff = v1alpha1.DayOffTrim
 	g.Expect(compiled(t, spec).Oddities(now)).To(BeEmpty())

@@ -151,7 +151,7 @@ func sharedScheduleSuffix(shared string) string {
 // of windows, or daysOfWeek and hoursOfDay.
 func (r *rules) describeActive(open int) string {
 	if open != noWindow {
-		return fmt.Sprintf("in windows[%d], %s", open, r.windows[open])
+		return fmt.Sprintf("in %s, %s", r.windowLabel(open), r.windows[open])
 	}
 	return "in " + r.daysAndHours()
 }
@@ -161,7 +161,7 @@ func (r *rules) describeActive(open int) string {
 func (r *rules) describeInactive() string {
 	switch {
 	case len(r.windows) == 1:
-		return fmt.Sprintf("outside windows[0], %s", r.windows[0])
+		return fmt.Sprintf("outside %s, %s", r.windowLabel(0), r.windows[0])
 	case len(r.windows) > 1:
 		return fmt.Sprintf("outside all %d windows", len(r.windows))
 	case r.onDemand:
@@ -170,6 +170,14 @@ func (r *rules) describeInactive() string {
 		return "outside all exceptions, and the schedule has no weekly windows"
 	}
 	return "outside " + r.daysAndHours()
+}
+
+// windowLabel identifies a window in messages. It includes the index only if the schedule has several windows.
+func (r *rules) windowLabel(index int) string {
+	if len(r.windows) == 1 {
+		return "the window"
+	}
+	return fmt.Sprintf("windows[%d]", index)
 }
 
 func (r *rules) daysAndHours() string {

@@ -61,7 +61,7 @@ func TestRepeatSelectsDates(t *testing.T) {
 				opens, _ = plan.Edges(opens)
 				g.Expect(opens.Format(time.DateTime)).To(Equal(date + " 09:00:00"))
 			}
-			g.Expect(plan.At(opens).Message).To(HaveSuffix(": in windows[0], " + row.description + " 09:00 to 10:00."))
+			g.Expect(plan.At(opens).Message).To(HaveSuffix(": in the window, " + row.description + " 09:00 to 10:00."))
 		})
 	}
 }
@@ -89,7 +89,7 @@ func TestSearchEndsIfRecurringRulesCancelOut(t *testing.T) {
 func TestSearchFindsLeapDayAfterEightYears(t *testing.T) {
 	plan := compiled(t, parseSchedule(t, `{windows: [{repeat: {months: [feb], daysOfMonth: [29]}, start: "09:00", end: "10:00"}]}`))
 	expectTimeline(t, plan, "2096-02-29T09:00:00Z", "2096-02-29T10:00:00Z", "2104-02-29T09:00:00Z")
-	NewWithT(t).Expect(plan.Oddities(at(t, "2097-01-01T00:00:00Z"))).To(ContainElement(HavePrefix("No date in the next 12 months matches windows[0]")))
+	NewWithT(t).Expect(plan.Oddities(at(t, "2097-01-01T00:00:00Z"))).To(ContainElement(HavePrefix("No date in the next 12 months matches the window")))
 }
 
 func TestOnDemandScheduleIsInactiveWithoutWarning(t *testing.T) {

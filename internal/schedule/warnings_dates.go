@@ -93,8 +93,8 @@ func (p *Plan) cutNightWarnings(x *expansion) (warnings []string) {
 	suffix := sharedScheduleSuffix(p.rules.sharedName)
 	for i, w := range p.rules.windows {
 		if date := p.firstCut(x, w); date != "" {
-			warnings = append(warnings, fmt.Sprintf("The day off on %s cuts windows[%d]%s at midnight. "+
-				"Set the window's onDayOff to Skip to skip only the nights that start on a day off, or to Trim if this is intended.", date, i, suffix))
+			warnings = append(warnings, fmt.Sprintf("The day off on %s cuts %s%s at midnight. "+
+				"Set the window's onDayOff to Skip to skip only the nights that start on a day off, or to Trim if this is intended.", date, p.rules.windowLabel(i), suffix))
 		}
 	}
 	hours := p.rules.hours
@@ -141,7 +141,7 @@ func (p *Plan) recurrenceWarnings(t time.Time) []string {
 		found := false
 		x.eachWindowOccurrence(w, func(_, _ int64, _ bool) { found = true })
 		if !found {
-			warnings = append(warnings, fmt.Sprintf("No date in the next 12 months matches windows[%d], %s%s.", i, w, sharedScheduleSuffix(p.rules.sharedName)))
+			warnings = append(warnings, fmt.Sprintf("No date in the next 12 months matches %s, %s%s.", p.rules.windowLabel(i), w, sharedScheduleSuffix(p.rules.sharedName)))
 		}
 	}
 	return warnings

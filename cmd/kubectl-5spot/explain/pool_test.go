@@ -94,12 +94,12 @@ func TestMachineAndNodeExplainPoolMembers(t *testing.T) {
 		{"with taints and a schedule",
 			Situation{
 				Pool: gpu(func(p *Pool) {
-					p.Replicas = &metav1.Condition{Message: "Scheduled replicas: 1. Active indefinitely (UTC): in windows[0]."}
+					p.Replicas = &metav1.Condition{Message: "Scheduled replicas: 1. Active indefinitely (UTC): in the window."}
 				}),
 				Machine: machine(joined, inDeployment, told(condition("Ready", metav1.ConditionTrue, "Ready", ""), condition(v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, ""))),
 				Node:    node("True", nodeTaints, batch, corev1.Taint{Key: "team", Effect: corev1.TaintEffectNoSchedule}),
 			},
-			Answer{"Machine a exists.", []string{"The Machine belongs to MachineDeployment gpu of Cluster office.", "Scheduled replicas: 1. Active indefinitely (UTC): in windows[0].", "The Machine is Ready."}},
+			Answer{"Machine a exists.", []string{"The Machine belongs to MachineDeployment gpu of Cluster office.", "Scheduled replicas: 1. Active indefinitely (UTC): in the window.", "The Machine is Ready."}},
 			Answer{"Node n has 1 of 1 declared taints.", []string{
 				"workload=batch:NoSchedule is present, applied by 5-Spot.", "team:NoSchedule is also present: another user or controller set it, and 5-Spot never changes it."}}},
 		{"not reconciled by any controller",

@@ -104,7 +104,7 @@ var _ = Describe("A pool of a Cluster's topology", expectations.Periodic, func()
 			Equal([]string{"default", name, cluster, "gpu", name, "true", "gpu", "workload (conflict)", "-", "-", "-"}))
 		Expect(cells(shown("5spot", "nodes", "-o", "wide"), name)).To(ContainElements("gpu=a100:NoSchedule", "workload=web:NoSchedule (conflict)"))
 		const want = "  The Machine belongs to MachineDeployment gpu of Cluster my-cluster.\n" +
-			"  Scheduled replicas: 1. Active indefinitely (UTC): in windows[0], mon-sun 00:00 to 00:00 of the next day.\n" +
+			"  Scheduled replicas: 1. Active indefinitely (UTC): in the window, mon-sun 00:00 to 00:00 of the next day.\n" +
 			"  The Machine is Ready.\n" +
 			"\n" +
 			"Node my-cluster-gpu-x7k2p-9w8dm-5mzkh has 1 of 2 declared taints.\n" +
@@ -136,7 +136,7 @@ var _ = Describe("A conflicting taint set by an administrator", func() {
 			Equal([]string{"default", sm.Name, cluster, "-", sm.Name, "true", "dedicated", "workload (conflict)", "-", "-", "-"}))
 		eventually(sm, v1alpha1.MachineReadyCondition, "True/Ready")
 		explained := mustKubectl("5spot", "explain", sm.Name)
-		const want = "  The schedule is active indefinitely (UTC): in windows[0], mon-sun 00:00 to 00:00 of the next day.\n" +
+		const want = "  The schedule is active indefinitely (UTC): in the window, mon-sun 00:00 to 00:00 of the next day.\n" +
 			"  The Machine is Ready.\n" +
 			"\n" +
 			"Node batch-worker has 1 of 2 declared taints.\n" +

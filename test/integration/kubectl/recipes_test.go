@@ -57,7 +57,7 @@ var otherCalendars = []doctest.Command{
 		Line: "kubectl 5spot preview -f examples/scheduledmachine-batch-nights.yaml --at 2026-12-17T12:00 --weeks 1",
 		Output: `
 default/nightly, Cluster my-cluster
-Thu 2026-12-17 12:00 EST: inactive until Thu 2026-12-17 22:00 EST (America/New_York): outside windows[0], mon-fri 22:00 to 06:00 of the next day.
+Thu 2026-12-17 12:00 EST: inactive until Thu 2026-12-17 22:00 EST (America/New_York): outside the window, mon-fri 22:00 to 06:00 of the next day.
 
                 0     6     12    18      America/New_York          UTC
 Thu 2026-12-17  ██████▄▄▄▄············██  00:00-06:00, 22:00-24:00  05:00-11:00, Fri 03:00-Fri 05:00

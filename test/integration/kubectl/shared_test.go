@@ -41,7 +41,7 @@ var _ = It("kubectl 5spot stop and resume of a SharedSchedule apply to the Sched
 	Expect(mustKubectl("5spot", "explain", "sharedschedule/always")).To(And(
 		MatchRegexp(`^\w+\. SharedSchedule always is inactive\.\n`), HaveSuffix("\n  ScheduledMachine follows follows the schedule.\n")))
 	Expect(mustKubectl("5spot", "preview", sm.Name)).To(ContainSubstring(`, "the air conditioning" (SharedSchedule always).`))
-	Expect(mustKubectl("5spot", "resume", "sharedschedule/always")).To(HavePrefix("always: following the schedule. Active indefinitely (UTC): in windows[0], mon-sun 00:00 to 00:00 of the next day.\n"))
+	Expect(mustKubectl("5spot", "resume", "sharedschedule/always")).To(HavePrefix("always: following the schedule. Active indefinitely (UTC): in the window, mon-sun 00:00 to 00:00 of the next day.\n"))
 	eventually(sm, v1alpha1.ScheduleActiveCondition, "True/InWindow")
 	_, err := kubectl(management, "5spot", "stop", "sharedschedule/nowhere")
 	Expect(err).To(HaveOccurred())

@@ -128,7 +128,7 @@ func nightBooking() *v1alpha1.Booking {
 func TestLogHasTheCauseOfTheEventForAWindow(t *testing.T) {
 	p := newLoggedPool(t)
 	p.g.Expect(p.queryAt(time.Hour)).To(BeEmpty())
-	const cause = "Inactive until Fri 2026-12-18 08:00 UTC: outside windows[0], mon-sun 08:00 to 18:00."
+	const cause = "Inactive until Fri 2026-12-18 08:00 UTC: outside the window, mon-sun 08:00 to 18:00."
 	p.g.Expect(p.queryAt(6 * time.Hour)).To(ConsistOf(ContainSubstring(`"Updated the pool" before=3 now=0 cause="` + cause + `" annotations=`)))
 	p.g.Expect(p.events.Events).To(Receive(Equal("Normal ScaledBySchedule Scaled from 3 to 0: " + cause)))
 }
