@@ -123,13 +123,19 @@ func scheduleMessage(active *metav1.Condition) string {
 	if active.Message == "" {
 		return describeCondition(active)
 	}
-	switch message := strings.ToLower(active.Message[:1]) + active.Message[1:]; {
+	switch {
 	case schedule.Overridden(active.Reason):
-		return "A ScheduleOverride makes the schedule " + message
+		return "A ScheduleOverride makes the schedule " + lowerFirst(active.Message)
 	case schedule.IsScheduleReason(active.Reason):
-		return "The schedule is " + message
+		return "The schedule is " + lowerFirst(active.Message)
 	}
 	return withPeriod(active.Message)
+}
+
+// lowerFirst converts the first letter of a message to lower case.
+func lowerFirst(message string) string {
+	end := min(1, len(message))
+	return strings.ToLower(message[:end]) + message[end:]
 }
 
 // readyMessage describes a Machine whose Ready condition is True. The condition may be stale while reconciliation

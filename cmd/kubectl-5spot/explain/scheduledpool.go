@@ -32,6 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	poolreport "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -54,7 +55,7 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 	summary := fmt.Sprintf("%s matches %s.", subject, count(ptr.Deref(sp.Status.Pools, 0), "pool"))
 	a := explainReady(summary, &own, sp.Status.ObservedGeneration == sp.Generation)
 	if !a.mentions(active.Message) {
-		a.addReason(scheduleMessage(active))
+		a.addReason(poolScheduleMessage(active))
 	}
 	if isAboutPools {
 		a.addFaults(sp, pool.ScheduleAtRiskCondition)
@@ -83,6 +84,16 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 		a.addReason(describeCondition(tainted))
 	}
 	return a
+}
+
+// poolScheduleMessage turns the ScheduleActive condition of a ScheduledPool into a sentence. That condition ignores
+// Bookings, because each applies to only one Cluster.
+func poolScheduleMessage(active *metav1.Condition) string {
+	isInactive := active.Status == metav1.ConditionFalse && schedule.IsScheduleReason(active.Reason)
+	if !isInactive || schedule.Overridden(active.Reason) { // A stop takes precedence over Bookings.
+		return scheduleMessage(active)
+	}
+	return "Without a Booking, the schedule is " + lowerFirst(active.Message)
 }
 
 // hasReportWithReason reports whether the status lists a pool that is in the given state.
