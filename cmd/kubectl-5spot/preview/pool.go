@@ -90,10 +90,26 @@ func Pool(objects inputs.PoolObjects, readErr error, now time.Time, at string, w
 	if spec.Inside == nil {
 		p.addHibernationSavings()
 	}
+	if hasSwappedSizes(spec) {
+		p.Notes = append(p.Notes, "spec.inside is smaller than spec.outside, so start, stop, holidays and savings work the wrong way round. "+
+			"List the hours in which the pool runs in spec.schedule, and swap the two sizes.")
+	}
 	p.SeeManifests(objects, nil)
 	p.addNotice(spec.ShutdownNotice, shutdown.ForPool(spec))
 	p.Taints = explain.Taints(&corev1.Node{}, explain.Declaration{Taints: spec.NodeTaints})
 	return p, nil
+}
+
+// hasSwappedSizes reports whether a window lowers a bound and raises none. config/admission/sizes.yaml has the same rule.
+func hasSwappedSizes(spec v1alpha1.ScheduledPoolSpec) bool {
+	if spec.Inside == nil {
+		return false
+	}
+	inside := pool.SizeOf(*spec.Inside)
+	outside := pool.SizeOf(spec.Outside)
+	lowers := inside.Min < outside.Min || inside.Max < outside.Max
+	raises := inside.Min > outside.Min || inside.Max > outside.Max
+	return lowers && !raises
 }
 
 func poolTarget(spec v1alpha1.ScheduledPoolSpec) string {
