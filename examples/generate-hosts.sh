@@ -6,11 +6,35 @@ list=${2:?usage: generate-hosts.sh MANIFEST LIST}
 MANIFEST=$(cat "$1")
 export MANIFEST LC_ALL=C
 
-# tr removes the zero bytes of UTF-16.
-tr -d '\000' < "$list" | awk -v RS='\r\n|\r|\n' '
+work=$(mktemp -d)
+trap 'rm -r "$work"' EXIT
+cat < "$list" > "$work/saved" # The list can be a pipe, which can be read only once.
+
+# A byte order mark, or the zero bytes of the first letter, show the encoding.
+case $(od -An -N4 -tx1 "$work/saved" | tr -d ' ') in
+  fffe0000 | ??000000) encoding=UTF-32LE ;;
+  0000*) encoding=UTF-32BE ;;
+  fffe* | ??00*) encoding=UTF-16LE ;;
+  feff* | 00*) encoding=UTF-16BE ;;
+  *) encoding= ;;
+esac
+convert() {
+  if [ -n "$encoding" ]; then iconv -f "$encoding" -t UTF-8; else cat; fi
+}
+if ! convert < "$work/saved" > "$work/text" || ! tr -d '\000' < "$work/text" | cmp -s - "$work/text"; then
+  echo "$list is not text in a single encoding: save it as CSV in UTF-8" >&2
+  exit 1
+fi
+
+awk -v RS='\r\n|\r|\n' '
   function report(text) { print text | "cat >&2" }
   function reject(problem) { report("line " line ": " problem); failed = 1 }
   function endsInsideQuotes(text) { return text ~ /[,;\t]"([^"]|"")*$/ && gsub(/"/, "", text) % 2 }
+  function isAddress(text) { return tolower(text) ~ "^(" ipv4 "|" ipv6 "|" domain ")$" }
+  function hasAddress(text, separator,    parts, i) {
+    for (i = split(text, parts, separator); i > 0; i--) if (isAddress(parts[i])) return 1
+    return 0
+  }
   BEGIN {
     label = "[a-z0-9]([-a-z0-9]*[a-z0-9])?"
     octet = "([1-9]?[0-9]|1[0-9][0-9]|2[0-4][0-9]|25[0-5])"
@@ -18,16 +42,20 @@ tr -d '\000' < "$list" | awk -v RS='\r\n|\r|\n' '
     ipv6 = "[0-9a-f][0-9a-f][0-9a-f][0-9a-f]:[0-9a-f]*:[0-9a-f:]+"
     domain = "(" label "[.])+[a-z]" label
   }
-  { sub(/^(\357\273\277|\377\376|\376\377)? */, "") }   # a byte order mark
+  { sub(/^(\357\273\277)? */, "") }   # a byte order mark
   {
     line = NR
     # A quoted cell can contain line breaks.
-    while (endsInsideQuotes($0) && (getline rest) > 0) $0 = $0 " " rest
+    while (endsInsideQuotes($0) && (getline rest) > 0) {
+      if (hasAddress(rest, "[ \"]*[,;\t\"][ \"]*")) report("line " NR " is skipped, because it is inside the quotation marks that line " line " opens: " rest)
+      $0 = $0 " " rest
+    }
     if (endsInsideQuotes($0)) reject("a cell starts with a quotation mark that is never closed: close or remove it")
     gsub(/"/, "")
     sub(/^ +/, "")
     sub(/ +$/, "")
   }
+  /^#/ && hasAddress($0, "[ ,;\t#]+") { report("line " line " is skipped, because it starts with #: " $0) }
   /^#/ || /^[ \t,;]*$/ { next }
   {
     # Spaces separate the columns if nothing else does, or if the first cell would include the address.
@@ -35,7 +63,7 @@ tr -d '\000' < "$list" | awk -v RS='\r\n|\r|\n' '
     if (columns == 1 || cell[1] ~ / .*[.:]/) split($0, cell, /[ ,;\t]+/)
     name = tolower(cell[1])
     address = tolower(cell[2])
-    if (address !~ "^(" ipv4 "|" ipv6 "|" domain ")$")
+    if (!isAddress(address))
       reject("the second column must be an IP address or a full DNS name, but is \"" cell[2] "\": correct it, or delete the line if it is a header")
     else if (name !~ "^(" label "[.])*" label "$")
       reject("\"" cell[1] "\" is not a valid name: use the letters a to z, digits and hyphens")
@@ -54,4 +82,4 @@ tr -d '\000' < "$list" | awk -v RS='\r\n|\r|\n' '
     if (failed || !count) exit 1
     printf "%s", manifests
     report(hosts "Hosts: " count)
-  }'
+  }' < "$work/text"

@@ -61,15 +61,25 @@ func generateHosts(t *testing.T, list string) (hosts []string, printed string, f
 	return hosts, string(out), failure
 }
 
-func inUTF16(text string) string {
+func inUTF16(order binary.AppendByteOrder, text string) string {
 	var encoded []byte
 	for _, unit := range utf16.Encode([]rune(text)) {
-		encoded = binary.LittleEndian.AppendUint16(encoded, unit)
+		encoded = order.AppendUint16(encoded, unit)
+	}
+	return string(encoded)
+}
+
+func inUTF32(order binary.AppendByteOrder, text string) string {
+	var encoded []byte
+	for _, character := range text {
+		encoded = order.AppendUint32(encoded, uint32(character))
 	}
 	return string(encoded)
 }
 
 func TestLendingRecipeReadsListsAsPeopleSaveThem(t *testing.T) {
+	// In UTF-16, Т and Ģ contain the byte of a quotation mark, and 上 contains that of a line break.
+	const withNotes = "pc-1\t192.0.2.1\tТест\r\npc-2\t192.0.2.2\tĢ 上海\r\n"
 	for name, list := range map[string]string{
 		"Notepad without a final newline": "pc-1 192.0.2.1\r\npc-2 192.0.2.2",
 		"a byte order mark":               "\ufeffpc-1,192.0.2.1\r\npc-2,192.0.2.2\r\n",
@@ -79,7 +89,12 @@ func TestLendingRecipeReadsListsAsPeopleSaveThem(t *testing.T) {
 		"line breaks in a cell":           "pc-1,192.0.2.1,\"24\"\"\n\ngateway 192.0.2.254\"\r\npc-2,192.0.2.2,\"a,\"\r\n",
 		"inch marks in unquoted cells":    "pc-1,192.0.2.1,24\"\npc-2,192.0.2.2,27\"\n",
 		"spaces, and a comma in a note":   "pc-1 192.0.2.1 Doe, Jo\npc-2 192.0.2.2\n",
-		"UTF-16":                          inUTF16("\ufeffpc-1\t192.0.2.1\r\npc-2\t192.0.2.2\r\n"),
+		"UTF-16":                          inUTF16(binary.LittleEndian, "\ufeff"+withNotes),
+		"big-endian UTF-16":               inUTF16(binary.BigEndian, "\ufeff"+withNotes),
+		"UTF-16 without a mark":           inUTF16(binary.LittleEndian, withNotes),
+		"big-endian without a mark":       inUTF16(binary.BigEndian, withNotes),
+		"UTF-32":                          inUTF32(binary.LittleEndian, "\ufeff"+withNotes),
+		"big-endian UTF-32":               inUTF32(binary.BigEndian, "\ufeff"+withNotes),
 		"only carriage returns":           "pc-1,192.0.2.1,a\rpc-2,192.0.2.2,b\r",
 		"capitals, padding and a comment": "# name address\n  PC-1   192.0.2.1 \nPC-2 , 192.0.2.2\n",
 	} {
@@ -89,6 +104,22 @@ func TestLendingRecipeReadsListsAsPeopleSaveThem(t *testing.T) {
 			g.Expect(err).NotTo(HaveOccurred(), printed)
 			g.Expect(hosts).To(HaveExactElements("pc-1 192.0.2.1", "pc-2 192.0.2.2"))
 			g.Expect(printed).To(Equal("pc-1 192.0.2.1\npc-2 192.0.2.2\nHosts: 2\n"))
+		})
+	}
+}
+
+func TestLendingRecipeNamesEachSkippedLineThatHasAnAddress(t *testing.T) {
+	for name, row := range map[string]struct{ list, message string }{
+		"a comment":                  {"pc-1,192.0.2.1\n#pc-2,192.0.2.2\n", "line 2 is skipped, because it starts with #: #pc-2,192.0.2.2\n"},
+		"a comment with spaces":      {"# pc-2 PC-2.example.com\npc-1 192.0.2.1\n", "line 1 is skipped, because it starts with #"},
+		"a row between stray quotes": {"pc-1,192.0.2.1,\"Lab\npc-2,192.0.2.2,27\"\n", "line 2 is skipped, because it is inside the quotation marks that line 1 opens"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			hosts, printed, err := generateHosts(t, row.list)
+			g.Expect(err).NotTo(HaveOccurred(), printed)
+			g.Expect(hosts).To(HaveExactElements("pc-1 192.0.2.1"))
+			g.Expect(printed).To(ContainSubstring(row.message))
 		})
 	}
 }
@@ -118,6 +149,8 @@ func TestLendingRecipeNamesAnInvalidLineAndGeneratesNothing(t *testing.T) {
 		"an unclosed quote":         {"pc-2,192.0.2.2,\"Room\n" + valid, "line 1: a cell starts with a quotation mark that is never closed"},
 		"a repeated name":           {valid + "PC-1,192.0.2.2", "line 2: an earlier line has"},
 		"a repeated address":        {valid + "pc-2,192.0.2.1", "line 2: an earlier line has"},
+		"truncated UTF-16":          {inUTF16(binary.LittleEndian, "\ufeff"+valid) + "p", "hosts.csv is not text in a single encoding"},
+		"UTF-16 appended to UTF-8":  {valid + inUTF16(binary.LittleEndian, "pc-2,192.0.2.2"), "hosts.csv is not text in a single encoding"},
 		"no hosts":                  {"\r\n", "the list has no hosts"},
 	} {
 		t.Run(name, func(t *testing.T) {
