@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Tests the provider with the oldest supported versions of Kubernetes and Cluster API. It installs all CRDs and
-# admission policies, checks that the policies are enforced, puts a pool to sleep with the README's manifest, and runs the demo.
+# admission policies, checks that the policies are enforced, puts a pool to sleep with an example, and runs the demo.
 #
 # The Kubernetes binaries come from conda-forge. Cluster API's manager is built from its Go module.
 # CLUSTER_API_VERSION selects another 1.12 or 1.13 release.
@@ -37,5 +37,5 @@ GOWORK=off "$go" -C test/conformance build ./...
 
 echo "testing with $("$KUBEBUILDER_ASSETS/kube-apiserver" --version) and Cluster API $cluster_api"
 "$go" test -tags=extended -vet=off -count=1 -v -run '^TestInstallFile' ./test/integration/release
-"$go" test -tags=extended -vet=off -count=1 -v -run '^TestReadmeManifest' ./test/integration/release
+"$go" test -tags=extended -vet=off -count=1 -v -run '^TestExamplePutsAPoolToSleep' ./test/integration/release
 "${MAKE:-make}" --no-print-directory demo ARGS=--exit

@@ -44,9 +44,10 @@ func workingFleet(t *testing.T, overrideReason string) *fleetfixture.Fleet {
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	f := &fleetfixture.Fleet{Now: time.Date(2026, 10, 13, 10, 0, 0, 0, berlin)}
 
-	office, worker := fromPage[v1alpha1.ScheduledPool](t, "README.md", "dev-clusters.yaml"), batchWorker(t)
+	office := fromPage[v1alpha1.ScheduledPool](t, "examples/scheduledpool-dev-clusters.yaml", "scheduledpool-dev-clusters.yaml")
+	worker := batchWorker(t)
 	cluster := f.Cluster(worker.Spec.ClusterName).Name
-	// The Cluster's other pool has its own schedule, so the README's schedule selects only one.
+	// The Cluster's other pool has its own schedule, so the example's schedule selects only one.
 	office.Spec.ClusterSelector, office.Spec.ClusterName, office.Spec.MachineDeployment = nil, cluster, cluster+"-md-0"
 	f.Schedule(f.Deployment(cluster, office.Spec.MachineDeployment, 10), office.Name, office.Spec.Schedule, 10).Spec = office.Spec
 	f.Machine(cluster, worker.Name, worker.Spec.Schedule, true)

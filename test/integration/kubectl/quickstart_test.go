@@ -41,7 +41,7 @@ var _ = Describe("In the Cluster of the demo,", Ordered, expectations.Periodic, 
 		DeferCleanup(func() { expectations.Delete(ctx, env.Client, gpu) })
 	})
 
-	It("the first manifest of the README runs a held and tainted Machine", func() {
+	It("the manifest of the README runs a held and tainted Machine", func() {
 		readme, err := doctest.Read("README.md")
 		Expect(err).NotTo(HaveOccurred())
 		folder := GinkgoT().TempDir()

@@ -69,11 +69,11 @@ Taints of each new Node
 		"\nNot checked\n  current cluster state: the management cluster cannot be reached; check --context and --kubeconfig")))
 }
 
-func TestPreviewOfTheReadmeTurnsDevelopmentClustersOffAtNight(t *testing.T) {
+func TestPreviewOfTheExampleTurnsDevelopmentClustersOffAtNight(t *testing.T) {
 	g := NewWithT(t)
-	readme, err := doctest.Read("README.md")
+	example, err := doctest.Read("examples/scheduledpool-dev-clusters.yaml")
 	g.Expect(err).NotTo(HaveOccurred())
-	pool := readme.Manifests["dev-clusters.yaml"]
+	pool := example.Manifests["scheduledpool-dev-clusters.yaml"]
 	g.Expect(pool).To(ContainSubstring("takeOver: true"), "a chart may write the pools")
 	out, err := plugin.ExecuteOffline(t, "preview", "-f", plugintest.WriteFile(t, pool), "--at", "2026-10-22T10:00", "--weeks", "1")
 	g.Expect(err).NotTo(HaveOccurred())

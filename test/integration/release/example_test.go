@@ -38,14 +38,14 @@ import (
 )
 
 // `make test-compat` also runs this test against the oldest supported API server, which cannot run the policy.
-func TestReadmeManifestPutsAPoolToSleepWithoutThePolicyForTakeOver(t *testing.T) {
+func TestExamplePutsAPoolToSleepWithoutThePolicyForTakeOver(t *testing.T) {
 	g, ctx := NewWithT(t), context.WithoutCancel(t.Context()) // The cleanup functions stop the servers.
 	g.SetDefaultEventuallyTimeout(timeouts.Suite)
 	g.SetDefaultEventuallyPollingInterval(200 * time.Millisecond)
-	readme, err := doctest.Read("README.md")
+	example, err := doctest.Read("examples/scheduledpool-dev-clusters.yaml")
 	g.Expect(err).NotTo(HaveOccurred())
 	sp := &v1alpha1.ScheduledPool{}
-	g.Expect(yaml.UnmarshalStrict([]byte(readme.Manifests["dev-clusters.yaml"]), sp)).To(Succeed())
+	g.Expect(yaml.UnmarshalStrict([]byte(example.Manifests["scheduledpool-dev-clusters.yaml"]), sp)).To(Succeed())
 	sp.Namespace = environment.Namespace
 
 	env, err := environment.Start(ctx, environment.Options{CoreLean: true, Out: t.Output()})
