@@ -1,4 +1,4 @@
-# The rules of `make lint-api`. They are those of Cluster API, except for two: this API has booleans and durations.
+# The rules of `make lint-api`. They follow Cluster API's, but allow booleans, durations and defaults.
 version: "2"
 run:
   timeout: 0s
@@ -41,6 +41,10 @@ linters:
   exclusions:
     generated: strict
     paths: [_test\.go]
+    rules:
+      # An optional struct may be a pointer with omitempty, like bootstrapRef. Its JSON is the same as with omitzero.
+      - text: "^optionalfields: .*does not allow the zero value"
+        source: '\*[\w.]+ +`json:"\w+,omitempty"`'
 issues:
   max-same-issues: 0
   max-issues-per-linter: 0
