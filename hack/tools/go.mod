@@ -274,3 +274,6 @@ require (
 	sigs.k8s.io/structured-merge-diff/v6 v6.4.0 // indirect
 	sigs.k8s.io/yaml v1.6.0 // indirect
 )
+
+// This version has packages that later moved to their own modules. They would be ambiguous, and `go mod tidy` would fail.
+exclude google.golang.org/genproto v0.0.0-20220519153652-3a47de7e79bd
