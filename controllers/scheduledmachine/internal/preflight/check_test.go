@@ -48,6 +48,7 @@ func TestObjectsValidCondition(t *testing.T) {
 	hosts := schema.GroupResource{Group: "infrastructure.cluster.x-k8s.io", Resource: "hostmachines"}
 	host := schema.GroupKind{Group: hosts.Group, Kind: "HostMachine"}
 	unknown := status.NewProblem(v1alpha1.UnknownFieldReason, "unknown field")
+	upgrade := warning{status.NewProblem(v1alpha1.ControlPlaneNotStableReason, "")}
 	for name, row := range map[string]struct {
 		wrong []error
 		want  string
@@ -67,6 +68,7 @@ func TestObjectsValidCondition(t *testing.T) {
 		"the request times out":                   {[]error{fmt.Errorf("x: %w", context.DeadlineExceeded)}, "Unknown/NotChecked"},
 		"an unknown field and a template warning": {[]error{warning{status.NewProblem(v1alpha1.TemplateWillGoReason, "")}, unknown}, "False/UnknownField"},
 		"a warning without a dry run":             {[]error{warning{status.NewProblem(v1alpha1.VersionSkewReason, "")}, context.DeadlineExceeded}, "Unknown/VersionSkew"},
+		"an upgrade and a template warning":       {[]error{upgrade, warning{status.NewProblem(v1alpha1.TemplateWillGoReason, "")}}, "True/TemplateWillGo"},
 		"an unknown field and a timeout":          {[]error{context.DeadlineExceeded, unknown}, "False/UnknownField"},
 	} {
 		t.Run(name, func(t *testing.T) {

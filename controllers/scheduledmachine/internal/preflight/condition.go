@@ -84,14 +84,18 @@ func objectsValidCondition(errs []error) metav1.Condition {
 // The severities of preflight findings, in ascending order.
 const (
 	severityNone = iota
+	severityPassing
 	severityWarning
 	severityFieldDropped
 	severityNoMachine
 )
 
 func severityOf(err error, reason string) int {
+	isWarning := errors.As(err, &warning{})
 	switch {
-	case errors.As(err, &warning{}):
+	case isWarning && reason == v1alpha1.ControlPlaneNotStableReason: // It raises no alert, so it must not hide a warning that does.
+		return severityPassing
+	case isWarning:
 		return severityWarning
 	case reason == v1alpha1.UnknownFieldReason:
 		return severityFieldDropped
