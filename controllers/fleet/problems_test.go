@@ -152,6 +152,23 @@ func TestCollectorKeepsLastingProblemsDuringAPause(t *testing.T) {
 	o.g.Expect(o.currentProblems()).To(ConsistOf(append(lasting, "PausedTooLong Cluster dev/dev")))
 }
 
+func TestCollectorKeepsTheMissingNodesOfAPoolDuringAnyPause(t *testing.T) {
+	for name, pause := range map[string]func(*office){
+		"the schedule": func(o *office) { o.pause(o.workers.Schedule) },
+		"the pool":     func(o *office) { o.pause(o.workers.Deployment) },
+		"the Cluster":  func(o *office) { o.cluster.Spec.Paused = new(true) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := newOffice(t)
+			o.workers.JoinFails = true
+			o.runUntil("09:00")
+			pause(o)
+			o.runUntil("09:05")
+			o.g.Expect(o.currentProblems()).To(ContainElement("NodeMissing ScheduledPool dev/workers"))
+		})
+	}
+}
+
 func TestCollectorReportsAWarningBesideTheProblemOfAnotherPoolOfTheSchedule(t *testing.T) {
 	o := newOffice(t)
 	other := o.AddPool(o.cluster, "other", 3)

@@ -278,11 +278,15 @@ func (e *examiner) problemsOfPool(sp *v1alpha1.ScheduledPool, h *Hosts, report v
 	rule := health.RuleOf(report.Reason)
 	notApplied := rule.Stalls && !rule.Remote || IsScalingRefused(h.Object)
 	isCordoned := report.Reason == v1alpha1.NodeCordonedReason
+	hasStartedNodes := h.Object.(pool.Pool).Replicas() >= report.WantedNodes
+	isPaused := e.PausedBy(h.Subject, h.Object, h.Schedules...) != nil
 	for _, f := range outcome.Findings(report.Outcome) {
 		isMissing := f.Reason == v1alpha1.NodeMissingReason
 		missed := Problem{SubjectOf(sp, h.ClusterName), f.Reason, ""}
 		switch {
 		case !f.Overdue, isMissing && (notApplied || isCordoned):
+		case isMissing && isPaused && hasStartedNodes && h.LacksNodes: // The pause has not delayed their start.
+			found = append(found, missed)
 		case !conditions.IsTrue(sp, v1alpha1.PausedCondition):
 			found = append(found, ptr.Deref(e.delayOf(h), missed))
 		case isMissing && h.LacksNodes: // A paused status is not updated, so the deadline passed before the pause.
