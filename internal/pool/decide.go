@@ -66,7 +66,7 @@ func decideSize(in Input) Decision {
 	case d.IsFrozen():
 		d.State = in.State
 	case d.IsPaused(): // The Nodes accept Pods again, so they need a new grace period afterwards.
-		d.State = in.State.withGracePeriodReset().withBoundsReleased()
+		d.State = in.withMaximumRestored().withGracePeriodReset().withBoundsReleased()
 	case d.Obstacle != nil: // Edits are not recorded, so they settle when the obstacle has ended.
 		d.State = c.onlyAdd(stored).suspended(in)
 	case !c.mayRemove():

@@ -147,6 +147,18 @@ func (s State) withGracePeriodReset() State {
 	return s
 }
 
+// withMaximumRestored lets the autoscaler add Nodes when a pause cancels a grace period. The minimum stays, so that the
+// pause keeps the Machines. Bounds that a user has edited stay too.
+func (in Input) withMaximumRestored() State {
+	s := in.State
+	isHeld := len(s.surplus()) > 0 && s.Bounds == boundsFor(Exactly(s.GracePeriod.Replicas))
+	daytime := in.Daytime()
+	if isHeld && daytime.Size().Max > s.Size().Max && daytime.Bounds.Exist() {
+		s.Bounds.Max = daytime.Bounds.Max
+	}
+	return s
+}
+
 // GraceStarts returns the starts of the running grace periods in the format of [Shutdown.Since], earliest first.
 func (s State) GraceStarts() (starts []string) {
 	for _, period := range s.surplus() {

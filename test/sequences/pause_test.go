@@ -17,6 +17,7 @@ limitations under the License.
 package sequences
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -36,6 +37,29 @@ func TestPauseByCommandReopensTheNodesAndTheGracePeriodStartsAgain(t *testing.T)
 	s.wait(time.Hour)
 	s.togglePause(0)
 	expectSizes(t, s, "19:35:00 0")
+}
+
+func TestPauseByCommandLetsTheAutoscalerAddNodesUntilTheGracePeriodStartsAgain(t *testing.T) {
+	for name, row := range map[string]struct {
+		schedule spec
+		day      []string
+		paused   string
+		morning  string
+	}{
+		"hibernation": {hibernation, nil, "3 in 3-5", "3 in 1-5"},
+		"two sizes":   {spec{hours: byDay, inside: between(2, 8), outside: exactly(0)}, []string{"12:00:00 3 in 2-8"}, "3 in 3-8", "2 in 2-8"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := settled(3, between(1, 5), row.schedule.withGracePeriod())
+			s.waitUntil("18:05:00")
+			s.pauseByCommand(0)
+			s.wait(time.Hour)
+			s.togglePause(0)
+			s.waitUntil("09:00:00")
+			evening := []string{"18:00:00 3 in 3-3", "18:05:00 " + row.paused, "19:05:00 3 in 3-3", "19:35:00 0 in 0-0"}
+			expectSizes(t, s, slices.Concat(row.day, evening, []string{"08:00:00 " + row.morning})...)
+		})
+	}
 }
 
 func TestPauseByCommandEndsTheNoticeAndItsHoldOnTheAutoscaler(t *testing.T) {

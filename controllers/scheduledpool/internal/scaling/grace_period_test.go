@@ -71,7 +71,7 @@ func TestPauseOfThePoolItselfReopensItsNodesAndKeepsItsSize(t *testing.T) {
 	g.Expect(pool.ShutdownOf(&f.machines[0]).Stage).To(Equal(pool.Closing))
 	pause.Set(f.md, pause.Record{By: "anna"})
 	f.now = noon.Add(2 * time.Hour)
-	g.Expect(f.settle()).To(Equal("3 in 3-3 a:Reopening b:Reopening c:Reopening"))
+	g.Expect(f.settle()).To(Equal("3 in 3-5 a:Reopening b:Reopening c:Reopening"))
 	pause.Clear(f.md)
 	g.Expect(f.step().GraceEnd()).To(BeTemporally("==", noon.Add(3*time.Hour)))
 }
