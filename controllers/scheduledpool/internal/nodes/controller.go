@@ -23,6 +23,7 @@ import (
 	"context"
 	"errors"
 	"maps"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/record"
@@ -50,6 +51,10 @@ import (
 
 // controllerName is the name of the controller in logs and metrics.
 const controllerName = "poolnodes"
+
+// lastPodsInterval is the interval between counts of the Pods that have outlasted a drain. It is shorter than the time in
+// which a volume detaches, so that the end of the last Pod is seen before its host is deleted.
+const lastPodsInterval = 3 * time.Second
 
 // Record on the surplus Machines of a pool how many Pods keep their Nodes from being idle.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines,verbs=get;list;watch;patch
@@ -126,8 +131,13 @@ func (r *Reconciler) advance(ctx context.Context, cluster *clusterv1.Cluster, ma
 	case state.Stage == pool.Reopening && capi.HasNoNode(machine):
 		state.Stage = ""
 	case !machine.Status.NodeRef.IsDefined():
-	case state.Stage == pool.Counting, state.Stage == pool.Removing:
+	case state.Stage == pool.Counting:
 		work, result = node.Count(ctx, r.Clock.Now())
+	case state.Stage == pool.Removing:
+		work, result = node.Count(ctx, r.Clock.Now())
+		if result.Outcome == workload.Done {
+			result.RetryAfter = lastPodsInterval
+		}
 	case state.Stage == pool.Notified:
 		result = node.Reopen(ctx)
 	case state.Stage == pool.Closing:
