@@ -96,6 +96,23 @@ func TestCordonOfAUsableNodeFailsNoWindow(t *testing.T) {
 	})
 }
 
+func TestCordonDoesNotUseUpTheDeadlineOfAReboot(t *testing.T) {
+	for name, kind := range map[string]clusterKind{"with a control plane": withControlPlane, "without one": withoutControlPlane} {
+		runLossExample(t, name, kind, func(g Gomega, w *world) {
+			w.run(31 * time.Minute)
+			edit(w.workload, func(n *corev1.Node) { n.Spec.Unschedulable = true })
+			w.run(25 * time.Minute)
+			edit(w.workload, func(n *corev1.Node) { n.Status.Conditions[0].Status = corev1.ConditionFalse })
+			w.run(19 * time.Minute)
+			g.Expect(w.sm().Status.Outcome.MissingNodes.Overdue).To(BeFalse())
+			g.Expect(w.sm().Status.LastFailedWindow).To(BeNil())
+
+			w.run(2 * time.Minute)
+			g.Expect(conditions.GetReason(w.sm(), v1alpha1.ReadyCondition)).To(Equal(v1alpha1.NodeMissingReason))
+		})
+	}
+}
+
 func TestKillSwitchOrDisablingAcknowledgesAFailedWindow(t *testing.T) {
 	for name, change := range map[string]func(*v1alpha1.ScheduledMachine){
 		"killSwitch": func(sm *v1alpha1.ScheduledMachine) { toggle(&sm.Spec.KillSwitch, true) },

@@ -174,6 +174,17 @@ func TestStatusRemembersAWindowOnlyIfItEndsWithOverdueNodes(t *testing.T) {
 			f.g.Expect(f.observeAt(2*time.Hour, 2, 2)).To(Equal("Progressing/NodeCordoned"))
 			f.g.Expect(conditions.Has(f.sp, v1alpha1.StalledCondition)).To(BeFalse())
 		}, false},
+		"a Node reboots during a long cordon": {func(f *fixture) {
+			f.keptObserver = &Observer{}
+			f.observeAt(0, 2, 2)
+			f.unschedulable = taints.DescribeCordon("")
+			f.observeAt(time.Hour, 2, 2)
+			f.observeAt(2*time.Hour, 2, 1)
+			f.g.Expect(f.sp.Status.Outcome.MissingNodes.Overdue).To(BeFalse())
+			f.observeAt(2*time.Hour+20*time.Minute, 2, 1)
+			f.g.Expect(f.sp.Status.Outcome.MissingNodes.Overdue).To(BeTrue())
+			f.observeAt(3*time.Hour, 2, 2)
+		}, false},
 		"one Node is cordoned, and the other is lost": {func(f *fixture) {
 			f.keptObserver = &Observer{}
 			f.observeAt(0, 2, 2)

@@ -49,6 +49,11 @@ func measure(all []observedPool, now time.Time) {
 		if previous.UnwantedHosts != nil && p.DeletingSince.After(previous.UnwantedHosts.Since.Time) {
 			previous.UnwantedHosts.Since.Time = p.DeletingSince
 		}
+		// A cordon has no deadline, so it must not use up the time of a Node that then reboots or starts.
+		wasInMaintenance := p.previous.Reason == v1alpha1.NodeCordonedReason && previous.MissingNodes != nil
+		if wasInMaintenance && p.ReadyNodes+p.Cordoned < seen.WantedNodes {
+			previous.MissingNodes.Since.Time = now
+		}
 		p.measured = outcome.Measure(&previous, seen, now)
 	}
 }

@@ -104,7 +104,7 @@ func isInMaintenance(s state.Snapshot) bool {
 	stored := storedOutcome(s)
 	wasUsable := stored.WantedNodes > 0 && !hasNewMachine(s)
 	if stored.MissingNodes != nil {
-		wasUsable = stored.NodeLost && !s.Machine.CreationTimestamp.After(stored.MissingNodes.Since.Time)
+		wasUsable = hasLostUsableNode(s)
 	}
 	obstacle := faultOfReadyNode(s)
 	return wasUsable && obstacle != nil && obstacle.Reason == v1alpha1.NodeCordonedReason

@@ -55,7 +55,44 @@ func measureOutcome(s state.Snapshot) *v1alpha1.Outcome {
 		seen.UnwantedSince = hostUnwantedSince(s)
 		seen.DeletionTimeout = deletionTimeout(s)
 	}
-	return outcome.Measure(s.ScheduledMachine.Status.Outcome, seen, s.RealNow)
+	return outcome.Measure(withoutMaintenance(s), seen, s.RealNow)
+}
+
+// withoutMaintenance returns the stored outcome without the time in which a usable Node was only cordoned. A cordon has no
+// deadline, so it must not use up the time of a reboot.
+func withoutMaintenance(s state.Snapshot) *v1alpha1.Outcome {
+	st := s.ScheduledMachine.Status
+	isCordoned := s.Machine != nil && !state.IsDeleting(s.Machine) && conditions.IsTrue(s.ScheduledMachine, v1alpha1.NodeCordonedCondition)
+	if !isCordoned || !hasLostUsableNode(s) || describesMissingNode(st.LastFailedWindow, st.Outcome) {
+		return st.Outcome
+	}
+	since := faultySince(s)
+	if !since.After(st.Outcome.MissingNodes.Since.Time) {
+		return st.Outcome
+	}
+	shortened := st.Outcome.DeepCopy()
+	shortened.MissingNodes.Since.Time = since
+	return shortened
+}
+
+// hasLostUsableNode reports whether the stored status misses the Node of the current Machine, which was usable before.
+func hasLostUsableNode(s state.Snapshot) bool {
+	stored := storedOutcome(s)
+	return stored.MissingNodes != nil && stored.NodeLost && !s.Machine.CreationTimestamp.After(stored.MissingNodes.Since.Time)
+}
+
+// faultySince returns the time since which the Node has been gated or not Ready, or zero.
+func faultySince(s state.Snapshot) (since time.Time) {
+	for _, c := range s.ScheduledMachine.Status.Conditions {
+		isNotReady := c.Type == v1alpha1.NodeTaintedCondition && c.Reason == v1alpha1.NodeNotReadyReason
+		if isNotReady || c.Type == v1alpha1.NodeGatedCondition {
+			since = requeue.Earliest(since, c.LastTransitionTime.Time)
+		}
+	}
+	if machineReadiness(s) != nil && !isMachineReady(s) {
+		return requeue.Earliest(since, machineReadiness(s).LastTransitionTime.Time)
+	}
+	return since
 }
 
 func storedOutcome(s state.Snapshot) v1alpha1.Outcome {
