@@ -72,9 +72,13 @@ func blockedDrain(s state.Snapshot) *metav1.Condition {
 	if blocked != nil || !remains.Pods || !remains.ReleasedAt.IsZero() {
 		return blocked
 	}
+	pods := "Pods remained when the drain timed out"
+	if conditions.GetReason(s.Machine, clusterv1.MachineDeletingCondition) == clusterv1.MachineDeletingDrainingNodeReason {
+		pods = remains.Report
+	}
 	return cmp.Or(conditions.Get(s.ScheduledMachine, v1alpha1.DrainBlockedCondition), &metav1.Condition{
 		Type: v1alpha1.DrainBlockedCondition, Status: metav1.ConditionTrue, LastTransitionTime: s.Machine.Status.Deletion.NodeDrainStartTime,
-		Reason: v1alpha1.MachineDeletingReason, Message: "Machine " + s.Machine.Name + ": Pods remained when the drain timed out",
+		Reason: v1alpha1.MachineDeletingReason, Message: "Machine " + s.Machine.Name + ": " + pods,
 	})
 }
 
