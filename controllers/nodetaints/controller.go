@@ -105,7 +105,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	return r.Nodes.Build(ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(options).
-		For(&v1alpha1.ScheduledMachine{}, builder.WithPredicates(filter)).
+		For(&v1alpha1.ScheduledMachine{}, builder.WithPredicates(filter, predicate.Funcs{UpdateFunc: nodes.ScheduledMachineChanged})).
 		Watches(&clusterv1.Machine{},
 			handler.EnqueueRequestForOwner(mgr.GetScheme(), mgr.GetRESTMapper(), &v1alpha1.ScheduledMachine{}, handler.OnlyControllerOwner()),
 			builder.WithPredicates(r.Nodes.Deletions.Watch(), nodes.MachineChanged())).

@@ -79,6 +79,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	filter := predicates.ResourceHasFilterLabel(mgr.GetScheme(), ctrl.LoggerFrom(ctx).WithValues("controller", ControllerName), r.WatchFilterValue)
 	r.Nodes.Requests = nodes.MachinesOf(r.Client, isInPool)
 	ofCluster := nodes.MachinesOfCluster(r.Client, isEligibleMachine)
+	mayInherit := predicate.NewPredicateFuncs(func(o client.Object) bool { return r.mayInheritTaints(ctx, o) })
 	b := ctrl.NewControllerManagedBy(mgr)
 	if r.ScheduledPools {
 		for _, kind := range []client.Object{&clusterv1.MachineDeployment{}, &clusterv1.MachinePool{}} {
@@ -88,10 +89,10 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	return r.Nodes.Build(b.
 		Named(ControllerName).
 		WithOptions(options).
-		For(&clusterv1.Machine{}, builder.WithPredicates(predicate.NewPredicateFuncs(isEligibleMachine), nodes.MachineChanged())).
+		For(&clusterv1.Machine{}, builder.WithPredicates(nodes.MachineChanged(), mayInherit)).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(ofCluster), builder.WithPredicates(filter, predicate.GenerationChangedPredicate{})).
 		// A ScheduledMachine has the same name as its Machine, so its key can be enqueued directly.
-		Watches(&v1alpha1.ScheduledMachine{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(filter)),
+		Watches(&v1alpha1.ScheduledMachine{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(filter, mayInherit)),
 		r, ofCluster, options.MaxConcurrentReconciles)
 }
 

@@ -26,6 +26,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
@@ -35,6 +37,18 @@ import (
 func isEligibleMachine(o client.Object) bool {
 	machine, ok := o.(*clusterv1.Machine)
 	return ok && (isInPool(machine) || nodes.OfScheduledMachine(machine))
+}
+
+// mayInheritTaints reports whether a Machine or a ScheduledMachine can get taints from a pool or a topology.
+func (r *Reconciler) mayInheritTaints(ctx context.Context, o client.Object) bool {
+	machine, isMachine := o.(*clusterv1.Machine)
+	switch {
+	case !isMachine:
+		return index.MayHaveTopology(ctx, r.Client, o.GetNamespace(), o.(*v1alpha1.ScheduledMachine).Spec.ClusterName)
+	case nodes.OfScheduledMachine(machine):
+		return index.MayHaveTopology(ctx, r.Client, machine.Namespace, machine.Spec.ClusterName)
+	}
+	return isInPool(machine)
 }
 
 func isInPool(machine *clusterv1.Machine) bool {

@@ -170,3 +170,11 @@ func ClusterLifecycle() predicate.Predicate {
 			ptr.Deref(before.Spec.Paused, false) != ptr.Deref(after.Spec.Paused, false)
 	}}
 }
+
+// MayHaveTopology reports whether a cached Cluster has a topology, or cannot be read. A controller that skips the events of
+// other Clusters must watch the creation and the spec of Clusters.
+func MayHaveTopology(ctx context.Context, c client.Reader, namespace, name string) bool {
+	cluster := &clusterv1.Cluster{}
+	err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, cluster, client.UnsafeDisableDeepCopy)
+	return client.IgnoreNotFound(err) != nil || cluster.Spec.Topology.IsDefined()
+}

@@ -20,6 +20,7 @@ import (
 	"context"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/workqueue"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -39,14 +40,15 @@ import (
 )
 
 // SetupWithManager registers the controller with the manager.
-func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
+func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
 	r.Nodes.Requests = nodes.MachinesOf(r.Client, hasRunningNode)
 	ofCluster := nodes.MachinesOfCluster(r.Client, func(o client.Object) bool { return hasRunningNode(o.(*clusterv1.Machine)) })
 	selectionChanged := builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, predicate.LabelChangedPredicate{}))
+	mayBeGated := predicate.NewPredicateFuncs(func(o client.Object) bool { return r.mayNeedCondition(ctx, o.(*clusterv1.Machine)) })
 	b := ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(options).
-		For(&clusterv1.Machine{}, builder.WithPredicates(predicate.Funcs{UpdateFunc: machineChanged})).
+		For(&clusterv1.Machine{}, builder.WithPredicates(predicate.Funcs{UpdateFunc: machineChanged}, mayBeGated)).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(ofCluster), selectionChanged).
 		// An AetherInstallation has the same name as its Cluster.
 		Watches(&v1alpha1.AetherInstallation{}, handler.EnqueueRequestsFromMapFunc(ofCluster), selectionChanged)
@@ -59,6 +61,26 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 
 func hasRunningNode(machine *clusterv1.Machine) bool {
 	return machine.Status.NodeRef.IsDefined() && machine.DeletionTimestamp.IsZero()
+}
+
+// mayNeedCondition reports false only if a reconcile would find nothing to do. A NodeGate or an AetherInstallation that
+// is created later enqueues its Machines itself.
+func (r *Reconciler) mayNeedCondition(ctx context.Context, machine *clusterv1.Machine) bool {
+	if !hasRunningNode(machine) {
+		return false
+	}
+	if conditionOf(machine) != nil || hasReadinessGate(machine) {
+		return true
+	}
+	cluster := client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}
+	err := r.Client.Get(ctx, cluster, &v1alpha1.AetherInstallation{}, client.UnsafeDisableDeepCopy)
+	mayHaveAether := !apierrors.IsNotFound(err)
+	if mayHaveAether || r.Gates == nil {
+		return mayHaveAether
+	}
+	gates := &v1alpha1.NodeGateList{}
+	err = r.Client.List(ctx, gates, client.InNamespace(machine.Namespace), client.UnsafeDisableDeepCopy)
+	return err != nil || len(gates.Items) > 0
 }
 
 // machineChanged also accepts a change of the condition, because the last reconcile may have read an outdated one.

@@ -76,14 +76,17 @@ type Reconciler struct {
 }
 
 // SetupWithManager registers the controller with the manager.
-func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
-	r.Nodes.Requests, r.Nodes.NodeChanged = nodes.MachinesOf(r.Client, nodes.OfScheduledMachine), agentMetadataChanged()
+func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
+	isAffected := func(machine *clusterv1.Machine) bool { return r.ownerNeedsReconcile(ctx, machine) }
+	r.Nodes.Requests = nodes.MachinesOf(r.Client, isAffected)
+	r.Nodes.NodeChanged = agentMetadataChanged()
+	ofAffectedOwner := predicate.NewPredicateFuncs(func(o client.Object) bool { return isAffected(o.(*clusterv1.Machine)) })
 	return r.Nodes.Build(ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(options).
 		// Status updates also trigger a reconcile. They follow the adoption of a Machine and the end of a pause.
 		For(&v1alpha1.ScheduledMachine{}, builder.WithPredicates(predicate.NewPredicateFuncs(needsReconcile))).
-		Owns(&clusterv1.Machine{}, builder.WithPredicates(nodes.MachineChanged())).
+		Owns(&clusterv1.Machine{}, builder.WithPredicates(nodes.MachineChanged(), ofAffectedOwner)).
 		Watches(&v1alpha1.ScheduleOverride{}, handler.EnqueueRequestsFromMapFunc(overrides.MapToTarget(v1alpha1.ScheduledMachineOverrideSuffix))),
 		r, index.ScheduledMachinesOf(r.Client), options.MaxConcurrentReconciles)
 }
@@ -92,6 +95,16 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 func needsReconcile(o client.Object) bool {
 	sm := o.(*v1alpha1.ScheduledMachine)
 	return usesReclaim(sm) || conditions.IsTrue(sm, v1alpha1.NodeCordonedCondition)
+}
+
+// ownerNeedsReconcile applies needsReconcile to the ScheduledMachine of a Machine. It is true if that cannot be read.
+func (r *Reconciler) ownerNeedsReconcile(ctx context.Context, machine *clusterv1.Machine) bool {
+	if !nodes.OfScheduledMachine(machine) {
+		return false
+	}
+	sm := &v1alpha1.ScheduledMachine{}
+	err := r.Client.Get(ctx, client.ObjectKeyFromObject(machine), sm, client.UnsafeDisableDeepCopy)
+	return client.IgnoreNotFound(err) != nil || needsReconcile(sm)
 }
 
 // usesReclaim reports whether a ScheduledMachine sets killIfCommands, or has an agent that must be disarmed.

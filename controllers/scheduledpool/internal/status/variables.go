@@ -77,6 +77,7 @@ func (r *Reconciler) setupVariables(mgr ctrl.Manager, options controller.Options
 	itself := func(_ context.Context, cluster client.Object) []reconcile.Request {
 		return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(cluster)}}
 	}
+	enqueueClusterOfMember := enqueueTopologyOfMember(r.Client)
 	watches := ctrl.NewControllerManagedBy(mgr).
 		Named(variablesControllerName).
 		WithOptions(options).
@@ -88,17 +89,18 @@ func (r *Reconciler) setupVariables(mgr ctrl.Manager, options controller.Options
 	return nodes.Build(watches, &variablesReconciler{parent: r, whyUnschedulable: nodes.WhyUnschedulable}, itself, options.MaxConcurrentReconciles)
 }
 
-// enqueueClusterOfMember enqueues the Cluster of a pool or a Machine, after batchDelay.
-var enqueueClusterOfMember = handler.Funcs{
-	CreateFunc: func(_ context.Context, e event.CreateEvent, q queue) { enqueueClusterOf(e.Object, q) },
-	UpdateFunc: func(_ context.Context, e event.UpdateEvent, q queue) { enqueueClusterOf(e.ObjectNew, q) },
-	DeleteFunc: func(_ context.Context, e event.DeleteEvent, q queue) { enqueueClusterOf(e.Object, q) },
-}
-
-func enqueueClusterOf(member client.Object, q queue) {
-	name := member.GetLabels()[clusterv1.ClusterNameLabel]
-	if name != "" {
-		q.AddAfter(reconcile.Request{NamespacedName: client.ObjectKey{Namespace: member.GetNamespace(), Name: name}}, batchDelay)
+// enqueueTopologyOfMember enqueues the Cluster of a pool or a Machine after batchDelay, unless it has no topology.
+func enqueueTopologyOfMember(c client.Reader) handler.EventHandler {
+	enqueue := func(ctx context.Context, member client.Object, q queue) {
+		cluster := client.ObjectKey{Namespace: member.GetNamespace(), Name: member.GetLabels()[clusterv1.ClusterNameLabel]}
+		if cluster.Name != "" && index.MayHaveTopology(ctx, c, cluster.Namespace, cluster.Name) {
+			q.AddAfter(reconcile.Request{NamespacedName: cluster}, batchDelay)
+		}
+	}
+	return handler.Funcs{
+		CreateFunc: func(ctx context.Context, e event.CreateEvent, q queue) { enqueue(ctx, e.Object, q) },
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) { enqueue(ctx, e.ObjectNew, q) },
+		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) { enqueue(ctx, e.Object, q) },
 	}
 }
 
