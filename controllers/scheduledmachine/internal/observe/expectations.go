@@ -37,26 +37,22 @@ type Expectations struct {
 	pending memo.Expiring[types.UID, struct{}]
 }
 
-const (
-	// creationTTL expires a creation whose watch event never arrives, for example because the Machine was created and
-	// deleted while the watch was down. If the cache lags for longer, the request is repeated, which is harmless.
-	creationTTL = 2 * time.Second
-	// deletionTTL can be longer, because a deleted Machine never returns. The cache lags most while many windows close.
-	deletionTTL = time.Minute
-)
+// expectationTTL ends the wait for a watch event that never arrives, for example because the Machine was created and
+// deleted while the watch was down. It covers a slow request and the lag of the cache while many windows open or close.
+const expectationTTL = time.Minute
 
 // Create sends the request that creates the Machine of a ScheduledMachine, and expects that Machine unless it fails.
 func (e *Expectations) Create(sm *v1alpha1.ScheduledMachine, request func() error) error {
-	return e.expect(sm.UID, creationTTL, request)
+	return e.expect(sm.UID, request)
 }
 
 // Delete is like [Expectations.Create] for the deletion of a Machine.
 func (e *Expectations) Delete(machine *clusterv1.Machine, request func() error) error {
-	return e.expect(machine.UID, deletionTTL, request)
+	return e.expect(machine.UID, request)
 }
 
-func (e *Expectations) expect(uid types.UID, ttl time.Duration, request func() error) error {
-	e.pending.Set(uid, struct{}{}, ttl) // The watch event can arrive before the response.
+func (e *Expectations) expect(uid types.UID, request func() error) error {
+	e.pending.Set(uid, struct{}{}, expectationTTL) // The watch event can arrive before the response.
 	err := request()
 	if err != nil {
 		e.pending.Delete(uid)
