@@ -54,7 +54,8 @@ func (d *Declaration) markNoNode(message string) {
 	d.setCondition(v1alpha1.TaintOwnershipConflictCondition, metav1.ConditionFalse, v1alpha1.NoConflictReason, "")
 }
 
-const noNodeMessage = "Cluster API has not found a Node for the Machine yet"
+// NoNodeMessage applies both before and after the creation of a Machine, so that the creation causes no status write.
+const NoNodeMessage = "Cluster API has not found a Node yet"
 
 func (d *Declaration) whyNoNode() string {
 	switch {
@@ -62,9 +63,9 @@ func (d *Declaration) whyNoNode() string {
 		return fmt.Sprintf("Node %s does not exist", d.Machine.Status.NodeRef.Name)
 	case d.HoldUntilTainted:
 		return fmt.Sprintf("%s. If the Node exists but has no providerID, check that the cloud controller manager tolerates the taint %s",
-			noNodeMessage, v1alpha1.PendingTaint)
+			NoNodeMessage, v1alpha1.PendingTaint)
 	default:
-		return noNodeMessage
+		return NoNodeMessage
 	}
 }
 
@@ -84,7 +85,7 @@ func (d *Declaration) report(result workload.Result) (ctrl.Result, error) {
 // NoNodeYet, because Cluster API cannot find a Node in an unreachable cluster.
 func (d *Declaration) markUnreachable(message string) {
 	if d.Machine != nil && !d.Machine.Status.NodeRef.IsDefined() {
-		d.markNoNode(noNodeMessage + ". " + message)
+		d.markNoNode(NoNodeMessage + ". " + message)
 		d.Seen = false
 		return
 	}

@@ -42,7 +42,7 @@ import (
 // finished.
 func (k *Keeper) DeleteLeftNode(ctx context.Context, req reconcile.Request, d *Declaration) (ctrl.Result, error) {
 	if d.NodeRef == nil || d.NodeRef.UID == "" {
-		d.NoNode("There is no Machine")
+		d.NoNode(NoNodeMessage)
 		return ctrl.Result{}, nil
 	}
 	return d.report(k.Do(ctx, req, d.Cluster, func(ctx context.Context) error { return k.deleteNode(ctx, d) }))
@@ -56,7 +56,7 @@ func (k *Keeper) deleteNode(ctx context.Context, d *Declaration) error {
 	case err != nil:
 		return fmt.Errorf("deleting orphaned Node %s of the previous Machine: %w", d.NodeRef.Name, err)
 	default:
-		d.NoNode("There is no Machine")
+		d.NoNode(NoNodeMessage)
 	}
 	return nil
 }

@@ -29,6 +29,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/feature"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
@@ -59,7 +60,11 @@ func explainNodeTaints(s Situation) Answer {
 	switch {
 	case s.NodeName() == "":
 		a := Answer{Says: "There is no Node."}
-		if tainted != nil && tainted.Reason == v1alpha1.NoNodeYetReason {
+		switch {
+		case tainted == nil || tainted.Reason != v1alpha1.NoNodeYetReason:
+		case s.Machine == nil && tainted.Message == nodes.NoNodeMessage:
+			a.addReason("There is no Machine.")
+		default:
 			a.addReason(withPeriod(tainted.Message))
 		}
 		return a
