@@ -73,6 +73,8 @@ type Reconciler struct {
 	observer observe.Observer
 	actor    act.Actor
 	progress status.Combiner
+	// computed holds the status that the latest reconcile has sent.
+	computed memo.Expiring[client.ObjectKey, *v1alpha1.ScheduledMachine]
 	// failures holds the failed windows that only a deleted Machine showed, by the UID of their ScheduledMachine.
 	failures memo.Expiring[types.UID, *v1alpha1.FailedWindow]
 }
@@ -80,6 +82,7 @@ type Reconciler struct {
 // Reconcile creates, updates or deletes the Machine of one ScheduledMachine to match its schedule, and
 // updates the status.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	r.computed.Delete(req.NamespacedName) // If the cache lacks that status, its event must repeat this reconcile.
 	sm := &v1alpha1.ScheduledMachine{}
 	if err := r.Client.Get(ctx, req.NamespacedName, sm); err != nil || !index.Ours(sm, r.WatchFilterValue) {
 		r.forget(req.NamespacedName)
@@ -105,7 +108,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return r.report(ctx, before, report.Fault{}, decide.Result{Err: err})
 	}
 
-	fault := report.FindFault(before, r.observer.Explainer.Explain(ctx, before.Machine))
+	fault := report.FindFault(before, r.observer.Explain(ctx, before))
 	before = r.storeFailure(ctx, before, report.UnseenLoss(before, fault))
 	before = r.reportShutdown(ctx, before)
 	after, result := r.actor.Run(ctx, before)

@@ -37,6 +37,7 @@ limitations under the License.
 //   - failures keeps a failed window that only a deleted Machine showed, until it ends or seven days have
 //     passed. Each status write includes it, because a pause or an outage can prevent the first one.
 //   - status.Combiner holds the time at which each delayed progress report is due.
+//   - computed keeps the status that the latest reconcile has sent, so that its watch event causes no reconcile.
 //   - status.WriteCache keeps the objects returned by status writes for ten seconds, so that the next
 //     write does not cause a conflict. It is shared with the nodetaints controller.
 //

@@ -20,10 +20,12 @@ import (
 	"context"
 
 	"k8s.io/client-go/util/workqueue"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
@@ -43,4 +45,18 @@ func WatchDrain(r *Reconciler, before, after client.Object) {
 	q := workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedItemBasedRateLimiter[reconcile.Request]())
 	defer q.ShutDown()
 	r.watchReleases().Update(context.Background(), event.UpdateEvent{ObjectOld: before, ObjectNew: after}, q)
+}
+
+// IsNews passes a change of a cached object to the predicates of a Reconciler, and reports whether it causes a reconcile.
+// One of the objects may be nil.
+func IsNews(r *Reconciler, before, after client.Object) bool {
+	expectations := r.observer.Expectations.ClearOnMachineEvents()
+	switch after.(type) {
+	case *v1alpha1.ScheduledMachine:
+		return before == nil || r.isNews(event.UpdateEvent{ObjectOld: before, ObjectNew: after})
+	case *clusterv1.Machine:
+		return expectations.Create(event.CreateEvent{Object: after})
+	}
+	_, wasMachine := before.(*clusterv1.Machine)
+	return !wasMachine || expectations.Delete(event.DeleteEvent{Object: before})
 }

@@ -42,11 +42,16 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
-// minProgressDelay combines the writes of one Cluster API reconcile, which patches a Machine up to three times.
-const minProgressDelay = time.Second
+const (
+	// minProgressDelay combines the writes of one Cluster API reconcile, which patches a Machine up to three times.
+	minProgressDelay = time.Second
+	// maxProgressDelay limits the wait, because only a reconcile finds the error of a provider or a blocked drain.
+	maxProgressDelay = 20 * time.Second
+)
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
@@ -64,6 +69,17 @@ var enqueueByPriority = handler.Funcs{
 		}
 		enqueueScheduledMachine(q, e.ObjectNew)
 	},
+}
+
+// isNews reports whether an update of a ScheduledMachine is more than the status that its latest reconcile has computed.
+// A status that another writer has changed in the meantime differs from that.
+func (r *Reconciler) isNews(e event.UpdateEvent) bool {
+	computed, found := r.computed.Get(client.ObjectKeyFromObject(e.ObjectNew))
+	isResync := e.ObjectOld.GetResourceVersion() == e.ObjectNew.GetResourceVersion()
+	if !found || isResync || e.ObjectOld.GetUID() != e.ObjectNew.GetUID() {
+		return true
+	}
+	return !onlyStatusChanged(e.ObjectOld, e.ObjectNew) || status.Differs(e.ObjectNew.(*v1alpha1.ScheduledMachine), computed)
 }
 
 func onlyStatusChanged(before, after client.Object) bool {
@@ -100,7 +116,8 @@ func enqueueAfter(q queue, name types.NamespacedName, priority int, delay time.D
 // updates. When an object is deleted, the ScheduledMachine with the same name is enqueued regardless of
 // ownership, because it may be waiting for the name to become free.
 //
-// An update that is only progress waits for minProgressDelay, or for as long as the status of the owner waits for more progress.
+// An update that is only progress waits for minProgressDelay, or for as long as the status of the owner waits for more
+// progress, up to maxProgressDelay.
 func (r *Reconciler) enqueueOwner() handler.EventHandler {
 	owner := func(o client.Object) (name string) {
 		if i := slices.IndexFunc(o.GetOwnerReferences(), state.IsScheduledMachine); i >= 0 {
@@ -121,7 +138,8 @@ func (r *Reconciler) enqueueOwner() handler.EventHandler {
 			oldOwner, newOwner := owner(e.ObjectOld), owner(e.ObjectNew)
 			if newOwner != "" && oldOwner == newOwner && isOnlyProgress(e.ObjectOld, e.ObjectNew) {
 				key := types.NamespacedName{Namespace: e.ObjectNew.GetNamespace(), Name: newOwner}
-				enqueueAfter(q, key, handler.LowPriority, max(minProgressDelay, r.progress.Remaining(key, time.Now())))
+				delay := min(r.progress.Remaining(key, time.Now()), maxProgressDelay)
+				enqueueAfter(q, key, handler.LowPriority, max(minProgressDelay, delay))
 				return
 			}
 			enqueue(newOwner, e.ObjectNew, q)

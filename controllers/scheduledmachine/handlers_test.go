@@ -141,3 +141,35 @@ func TestIsOnlyProgress(t *testing.T) {
 		})
 	}
 }
+
+func TestIsNewsSkipsOnlyTheStatusThatTheLatestReconcileComputed(t *testing.T) {
+	keep := func(*v1alpha1.ScheduledMachine) {}
+	set := func(conditionType string) func(*v1alpha1.ScheduledMachine) {
+		return func(sm *v1alpha1.ScheduledMachine) {
+			conditions.Set(sm, NewCondition(conditionType, metav1.ConditionTrue, "Changed", ""))
+		}
+	}
+	for name, row := range map[string]struct {
+		compute, store func(*v1alpha1.ScheduledMachine)
+		want           bool
+	}{
+		"the computed status":          {keep, keep, false},
+		"a merge with another status":  {keep, set(v1alpha1.NodeTaintedCondition), true},
+		"an edit of the spec":          {keep, func(sm *v1alpha1.ScheduledMachine) { sm.Generation++ }, true},
+		"a resync":                     {keep, func(sm *v1alpha1.ScheduledMachine) { sm.ResourceVersion = "" }, true},
+		"a new result of ObjectsValid": {set(v1alpha1.ObjectsValidCondition), keep, true},
+		"the status of a new spec":     {func(sm *v1alpha1.ScheduledMachine) { sm.Status.ObservedGeneration++ }, keep, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := &Reconciler{}
+			before := NewSnapshot(schedule.On).ScheduledMachine
+			after := before.DeepCopy()
+			after.Status.Phase = v1alpha1.PhaseActive
+			row.compute(after)
+			r.expectStatus(before, after)
+			after.ResourceVersion = "2"
+			row.store(after)
+			NewWithT(t).Expect(r.isNews(event.UpdateEvent{ObjectOld: before, ObjectNew: after})).To(Equal(row.want))
+		})
+	}
+}

@@ -26,48 +26,57 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/record"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine"
 )
 
 // If you add a request, also add it to the table of requests in docs/development/benchmarks.md.
 func TestRequestsOfAWindowAndOfAnHourAtRest(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(v1alpha1.ScheduledMachineSpec{
-			Schedule:                v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: "office"}},
-			GracefulShutdownTimeout: "0s",
-			NodeDrainTimeout:        "1h",
-			NodeTaints:              []v1alpha1.NodeTaint{{Key: declaredTaint, Effect: "NoSchedule"}},
-		})
-		w.management.put(&v1alpha1.SharedSchedule{
-			ObjectMeta: metav1.ObjectMeta{Namespace: worker.Namespace, Name: "office"},
-			Spec:       v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"9", "10", "11"}},
-		})
+		w := newOfficeWorld()
 		g, midnight := NewWithT(t), time.Now()
 		w.run(time.Hour)
+		opening := map[string]int{
+			"create HostConfig": 1, "create HostMachine": 1, "create Machine": 1, "get Secret": 1, "get ScheduledMachine": 1, "get Machine": 1,
+			"status ScheduledMachine": 2, "status Machine": 1, "Event": 2,
+		}
+		slowOpening := maps.Clone(opening)
+		slowOpening["status ScheduledMachine"] = 4
+		slowOpening["get HostMachine"] = 1
+		closing := map[string]int{
+			"get ScheduledMachine": 1, "get Machine": 1, "get Cluster": 1, "get SharedSchedule": 1, "get ScheduleOverride": 2, "list BookingList": 1,
+			"delete Machine": 1, "status ScheduledMachine": 3, "Event": 1,
+		}
+		checks := map[string]int{"dry run HostConfig": 1, "dry run HostMachine": 1, "dry run Machine": 1, "get Secret": 1}
 		for _, phase := range []struct {
 			name    string
+			begin   func()
 			endsAt  time.Duration
 			hasNode bool
 			limits  map[string]int
 		}{
-			{"at rest", 5 * time.Hour, false, nil},
-			{"before the window", 8 * time.Hour, false, map[string]int{"dry run HostConfig": 1, "dry run HostMachine": 1, "dry run Machine": 1, "get Secret": 1}},
-			{"opening", 10 * time.Hour, true, map[string]int{
-				"create HostConfig": 1, "create HostMachine": 1, "create Machine": 1, "get Secret": 1, "get ScheduledMachine": 1, "get Machine": 1,
-				"status ScheduledMachine": 2, "status Machine": 1, "Event": 2,
-			}},
-			{"open", 11 * time.Hour, true, nil},
-			{"closing", 13 * time.Hour, false, map[string]int{
-				"get ScheduledMachine": 1, "get Machine": 1, "get Cluster": 1, "get SharedSchedule": 1, "get ScheduleOverride": 2, "list BookingList": 1,
-				"delete Machine": 1, "status ScheduledMachine": 3, "Event": 1,
-			}},
+			{"at rest", nil, 5 * time.Hour, false, nil},
+			{"before the window", nil, 8 * time.Hour, false, checks},
+			{"opening", nil, 10 * time.Hour, true, opening},
+			{"open", nil, 11 * time.Hour, true, nil},
+			{"closing", nil, 13 * time.Hour, false, closing},
+			{"before the next window", nil, 32 * time.Hour, false, checks},
+			{"opening slowly", func() { w.startSlowly(midnight.Add(33 * time.Hour)) }, 34 * time.Hour, true, slowOpening},
+			{"closing again", nil, 37 * time.Hour, false, closing},
 		} {
 			w.requests = nil
+			if phase.begin != nil {
+				phase.begin()
+			}
 			w.run(time.Until(midnight.Add(phase.endsAt)))
 			g.Expect(w.node() != nil).To(Equal(phase.hasNode), phase.name)
 			left := map[string]int{}
@@ -77,6 +86,79 @@ func TestRequestsOfAWindowAndOfAnHourAtRest(t *testing.T) {
 				g.Expect(left[request]).To(BeNumerically(">=", 0), "%s, the manager sends too many of %q: %q", phase.name, request, w.requests)
 			}
 		}
+	})
+}
+
+func TestScheduledStartReportsAnErrorWithin30SecondsAndProgressAfterTwoMinutes(t *testing.T) {
+	for reason, want := range map[string]time.Duration{"InstanceProvisionFailed": time.Minute, "InstanceNotReady": 123 * time.Second} {
+		synctest.Test(t, func(t *testing.T) {
+			w := newOfficeWorld()
+			g, opens := NewWithT(t), time.Now().Add(9*time.Hour)
+			message := func() string { return conditions.GetMessage(w.sm(), v1alpha1.MachineReadyCondition) }
+			w.hostsFail = true
+			w.run(time.Until(opens.Add(31 * time.Second)))
+			host := clone(w.management.objects["HostMachine"]).(*unstructured.Unstructured)
+			host.Object["status"] = map[string]any{"conditions": []any{map[string]any{"type": "InstanceReady", "status": "False", "reason": reason}}}
+			w.management.put(host)
+			w.reportStep("Booting")
+			w.run(time.Until(opens.Add(want - time.Second)))
+			g.Expect(message()).NotTo(ContainSubstring("Booting"), reason)
+			g.Expect(conditions.Has(w.machine(), clusterv1.MachineUpToDateCondition)).To(BeTrue(), "the Machine does not wait for the status")
+			w.run(time.Second)
+			g.Expect(message()).To(And(ContainSubstring(reason), ContainSubstring("Booting")))
+		})
+	}
+}
+
+// newOfficeWorld returns a world whose window is open from 9:00 to 12:00, and whose manager polls the provider.
+func newOfficeWorld() *world {
+	w := newWorld(v1alpha1.ScheduledMachineSpec{
+		Schedule:                v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: "office"}},
+		GracefulShutdownTimeout: "0s",
+		NodeDrainTimeout:        "1h",
+		NodeTaints:              []v1alpha1.NodeTaint{{Key: declaredTaint, Effect: "NoSchedule"}},
+	})
+	w.management.put(&v1alpha1.SharedSchedule{
+		ObjectMeta: metav1.ObjectMeta{Namespace: worker.Namespace, Name: "office"},
+		Spec:       v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"9", "10", "11"}},
+	})
+	scheduledmachine.AskProviders(w.controllers[0].Reconciler.(*scheduledmachine.Reconciler))
+	w.controllers[1].minDelay = 0
+	return w
+}
+
+// startSlowly plays a host that is provisioned after 45 seconds, joins after 90 seconds, and is Ready after 130 seconds.
+func (w *world) startSlowly(opens time.Time) {
+	runUntil := func(seconds time.Duration) { w.run(time.Until(opens.Add(seconds * time.Second))) }
+	w.hostsFail = true
+	runUntil(5)
+	w.reportStep("Waiting for bootstrap data")
+	runUntil(15)
+	w.reportStep("Waiting for a provider ID")
+	runUntil(45)
+	w.reportProviderID()
+	edit(w.management, func(m *clusterv1.Machine) {
+		m.Spec.ProviderID = "host://1"
+		m.Status.Initialization.InfrastructureProvisioned = new(true)
+	})
+	w.reportStep("Waiting for a Node")
+	runUntil(90)
+	w.workload.put(&corev1.Node{
+		ObjectMeta: metav1.ObjectMeta{Name: "node"},
+		Spec:       corev1.NodeSpec{ProviderID: "host://1", Taints: []corev1.Taint{adminTaint}},
+		Status:     corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionFalse}}},
+	})
+	edit(w.management, func(m *clusterv1.Machine) { m.Status.NodeRef.Name = "node" })
+	w.reportStep("The Node is not Ready")
+	runUntil(130)
+	edit(w.workload, func(node *corev1.Node) { node.Status.Conditions[0].Status = corev1.ConditionTrue })
+	w.hostsFail = false
+}
+
+// reportStep shows the progress of a start on the Machine, as Cluster API does.
+func (w *world) reportStep(message string) {
+	edit(w.management, func(m *clusterv1.Machine) {
+		conditions.Set(m, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionFalse, Reason: clusterv1.MachineNotReadyReason, Message: message})
 	})
 }
 

@@ -237,7 +237,7 @@ func (w *world) settle() {
 		before := w.version()
 		for _, c := range w.controllers {
 			w.trackTimes()
-			if !w.managerDown && (!slices.Equal(c.seen, w.cached(c.watches)) || !c.due.IsZero() && !c.due.After(time.Now())) {
+			if !w.managerDown && (c.hasNews(w.cached(c.watches)) || !c.due.IsZero() && !c.due.After(time.Now())) {
 				w.reconcile(c)
 			}
 		}

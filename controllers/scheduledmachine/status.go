@@ -21,11 +21,14 @@ import (
 	"errors"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/preflight"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
@@ -34,6 +37,9 @@ import (
 
 // cacheRetry is the requeue delay while the cache lacks a recent write, in case no watch event follows.
 const cacheRetry = 500 * time.Millisecond
+
+// computedTTL is how long the watch event of a status write is expected.
+const computedTTL = time.Minute
 
 // report writes the status for the snapshot and the result with which the steps have ended, and returns when to
 // reconcile again.
@@ -51,18 +57,37 @@ func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.
 	if report.NamesFinalizers(s) {
 		findings.Undeleted = r.observer.Undeleted(ctx, s)
 	}
-	computed := report.Compute(report.Input{Snapshot: s, Fault: fault, Result: result, Findings: findings, RemovalFailure: r.recallFailure(s)})
+	in := report.Input{Snapshot: s, Fault: fault, Result: result, Findings: findings, RemovalFailure: r.recallFailure(s)}
+	computed := report.Compute(in)
 	updated := computed.ScheduledMachine
-	if delay := r.progress.Delay(s.ScheduledMachine, updated, s.RealNow); delay > 0 {
-		return report.Later(s, requeue.After(s.Now, s.Now.Add(delay), requeue.Next(s.Now, computed.RequeueAt))), result.Err
+	quiet := report.QuietTime(in, updated)
+	delay := r.progress.Hold(s.ScheduledMachine, updated, s.RealNow, quiet)
+	if delay > 0 && !findings.Explanation.IsError {
+		err := result.Err
+		if quiet > 0 {
+			err = errors.Join(err, r.actor.FollowStatus(ctx, s, updated)) // Its writes must not wait for minutes.
+		}
+		return report.Later(s, requeue.After(s.Now, s.Now.Add(delay), requeue.Next(s.Now, computed.RequeueAt))), err
 	}
+	r.progress.Forget(client.ObjectKeyFromObject(updated))
 	hasNewMessage := conditions.GetMessage(s.ScheduledMachine, v1alpha1.MachineReadyCondition) != conditions.GetMessage(updated, v1alpha1.MachineReadyCondition)
 	if hasNewMessage && result.Drain != nil && result.Drain.Obstacle != "" {
 		ctrl.LoggerFrom(ctx).Info("The drain is not complete", "Machine", s.Machine.Name, "obstacle", result.Drain.Obstacle)
 	}
+	r.expectStatus(s.ScheduledMachine, updated)
 	err := status.Write(ctx, r.statusWriter(), report.OwnedFields, s.ScheduledMachine, updated)
 	err = errors.Join(result.Err, err, r.actor.FollowStatus(ctx, s, updated))
 	return computed.Result(s.Now, r.Clock.Now()), err
+}
+
+// expectStatus remembers a status that is about to be written, so that its watch event causes no reconcile. It skips a
+// status for a new spec or with a new result of the preflight check, because decisions wait for these to be stored.
+func (r *Reconciler) expectStatus(stored, updated *v1alpha1.ScheduledMachine) {
+	hasSameSpec := stored.Status.ObservedGeneration == updated.Status.ObservedGeneration
+	hasSameCheck := equality.Semantic.DeepEqual(preflight.Current(stored), preflight.Current(updated))
+	if hasSameSpec && hasSameCheck && status.Differs(stored, updated) {
+		r.computed.Set(client.ObjectKeyFromObject(updated), &v1alpha1.ScheduledMachine{Status: *updated.Status.DeepCopy()}, computedTTL)
+	}
 }
 
 // reportPause updates the verdict of a paused ScheduledMachine that has a status.

@@ -55,6 +55,7 @@ type Combiner struct {
 	pending map[client.ObjectKey]pendingStatus
 }
 
+// pendingStatus has the start and the end of a delay. since is zero while the status is held.
 type pendingStatus struct{ since, due time.Time }
 
 // Delay returns zero if a status should be written now. Otherwise the caller should discard the status, and
@@ -83,7 +84,8 @@ func (c *Combiner) postpone(key client.ObjectKey, now time.Time, limit time.Dura
 	others := len(c.pending)
 	if isPending {
 		others--
-	} else {
+	}
+	if p.since.IsZero() {
 		p.since = now
 	}
 	if growsWithLoad {
@@ -92,6 +94,18 @@ func (c *Combiner) postpone(key client.ObjectKey, now time.Time, limit time.Dura
 	p.due = p.since.Add(limit)
 	c.pending[key] = p
 	return p.due.Sub(now)
+}
+
+// Hold is like [Combiner.Delay], but keeps progress back for a quiet time. The usual delay begins after that time.
+func (c *Combiner) Hold(before, updated Object, now time.Time, quiet time.Duration) time.Duration {
+	delay := c.Delay(before, updated, now)
+	if quiet <= 0 || delay == 0 || longestDelay(before, updated) != progressDelay {
+		return delay
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.pending[client.ObjectKeyFromObject(updated)] = pendingStatus{due: now.Add(quiet)}
+	return quiet
 }
 
 // Remaining returns how long the status of an object will still wait, or zero. Until then, further progress needs no reconcile.

@@ -74,6 +74,16 @@ type Explanation struct {
 
 // Explain returns the explanation for a Machine, which may be nil. It never fails: if a read does, it returns what it last knew.
 func (e *Explainer) Explain(ctx context.Context, machine *clusterv1.Machine) Explanation {
+	return e.explain(ctx, machine, startDelay)
+}
+
+// ExplainRoutine is like [Explainer.Explain] for a Machine that may be one of many that start at once. Its first read
+// waits as long as the later ones.
+func (e *Explainer) ExplainRoutine(ctx context.Context, machine *clusterv1.Machine) Explanation {
+	return e.explain(ctx, machine, interval)
+}
+
+func (e *Explainer) explain(ctx context.Context, machine *clusterv1.Machine, firstRead time.Duration) Explanation {
 	if machine == nil {
 		return Explanation{}
 	}
@@ -84,7 +94,7 @@ func (e *Explainer) Explain(ctx context.Context, machine *clusterv1.Machine) Exp
 		return explanation
 	}
 	now := e.clock.Now()
-	due := machine.CreationTimestamp.Add(startDelay)
+	due := machine.CreationTimestamp.Add(firstRead)
 	if isDeleting {
 		due = machine.DeletionTimestamp.Add(deletionDelay)
 	}
@@ -101,7 +111,7 @@ func (e *Explainer) Explain(ctx context.Context, machine *clusterv1.Machine) Exp
 
 	ref := machine.Spec.InfrastructureRef
 	seen := e.read(ctx, machine, now)
-	explanation.RecheckAfter = interval
+	explanation.RecheckAfter = e.memory.untilNextRead(machine.UID, now)
 	explanation.IsError = explanation.IsError || seen.isError
 	if seen.quote != "" {
 		explanation.Cause = join(". ", explanation.Cause, fmt.Sprintf("%s %s reports %s", ref.Kind, ref.Name, seen.quote))

@@ -118,13 +118,15 @@ func TestExplainFollowsTheProviderWithoutAChangeOfTheMachine(t *testing.T) {
 	m := p.machine("a")
 	m.CreationTimestamp.Time = p.now.Now()
 	g.Expect(p.Explain(t.Context(), m)).To(Equal(Explanation{RecheckAfter: startDelay}))
+	p.now.Step(startDelay)
+	g.Expect(p.ExplainRoutine(t.Context(), m)).To(Equal(Explanation{RecheckAfter: interval - startDelay}))
 	g.Expect(p.reads).To(BeZero())
 
-	p.now.Step(startDelay)
 	g.Expect(p.Explain(t.Context(), m)).To(Equal(Explanation{RecheckAfter: interval}))
 	p.object = `status: {failureMessage: request 11111111-1111-1111-1111-111111111111 failed}`
-	g.Expect(p.Explain(t.Context(), m).Cause).To(BeEmpty())
-	p.now.Step(interval)
+	p.now.Step(interval - time.Second)
+	g.Expect(p.Explain(t.Context(), m)).To(Equal(Explanation{RecheckAfter: time.Second}), "a reconcile does not postpone the next read")
+	p.now.Step(time.Second)
 	first := p.Explain(t.Context(), m)
 	g.Expect(first.Cause).To(And(HaveSuffix("failed"), Satisfy(HasQuote)))
 

@@ -36,13 +36,13 @@ import (
 const (
 	// interval is how often an infrastructure object is read. These objects are polled, because a watch would cache all
 	// of them for the few that are stuck.
-	interval = 15 * time.Second
+	interval = 30 * time.Second
 	// readsPerInterval limits the requests. If more Machines are stuck, they take turns.
-	readsPerInterval = 300
+	readsPerInterval = 600
 	// retention is how long the result for a Machine is kept after the last question about it.
 	retention = 4 * interval
 	// failureBackoff is how long a kind is not read after a failure, such as a missing permission.
-	failureBackoff = 2 * interval
+	failureBackoff = interval
 	// readTimeout keeps a hanging conversion webhook from blocking a worker.
 	readTimeout = 3 * time.Second
 )
@@ -143,6 +143,18 @@ func (m *memory) recall(machine types.UID, kind schema.GroupKind, now time.Time)
 	m.reads++
 	known.readAt = now
 	return last, true
+}
+
+// untilNextRead returns the rest of the interval that began with the last read, so that a reconcile in between does not
+// postpone the next read.
+func (m *memory) untilNextRead(machine types.UID, now time.Time) time.Duration {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	known := m.machines[machine]
+	if known == nil || now.Sub(known.readAt) >= interval {
+		return interval
+	}
+	return known.readAt.Add(interval).Sub(now)
 }
 
 func (m *memory) store(machine types.UID, current reading) {

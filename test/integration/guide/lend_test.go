@@ -128,6 +128,7 @@ var _ = It("The guide to lending hosts ends with a status that names only the fa
 	now.Jump(opens)
 	Eventually(hostsWith(v1alpha1.MachineReadyReason)).Should(Equal(7))
 	Eventually(expectations.Message(ctx, env.Client, host("pc-004"), v1alpha1.ReadyCondition)).Should(ContainSubstring("no route to host"))
+	now.Jump(opens.Add(2 * time.Minute)) // A scheduled start reports no progress until then.
 	Eventually(expectations.Get(ctx, env.Client, host("pc-007"))).Should(HaveField("Status.ProviderID", Not(BeEmpty())))
 	Eventually(expectations.Condition(ctx, env.Client, host("pc-009"), v1alpha1.NodeTaintedCondition)).Should(Equal("False/NodeNotReady"))
 

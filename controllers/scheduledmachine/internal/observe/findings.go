@@ -25,6 +25,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
 // Findings reads what only the status depends on, for the snapshot and the result with which the steps have ended.
@@ -39,12 +40,20 @@ func (o *Observer) Findings(ctx context.Context, s state.Snapshot, result decide
 			found.RecheckAt = requeue.Earliest(found.RecheckAt, s.Now.Add(templatePollInterval))
 		}
 	}
-	found.Explanation = o.Explainer.Explain(ctx, s.Machine)
+	found.Explanation = o.Explain(ctx, s)
 	for _, c := range s.Sources.All() {
 		served, _ := o.Objects.ServedVersion(ctx, providers.KindsOf(s.Machine).Get(c.Role)) // The status keeps its previous reference.
 		found.Kinds.Set(c.Role, served)
 	}
 	return found
+}
+
+// Explain returns what the provider reports about the Machine of a snapshot.
+func (o *Observer) Explain(ctx context.Context, s state.Snapshot) stuck.Explanation {
+	if s.QuietTimeLeft() > 0 {
+		return o.Explainer.ExplainRoutine(ctx, s.Machine)
+	}
+	return o.Explainer.Explain(ctx, s.Machine)
 }
 
 // Undeleted returns the bootstrap and infrastructure objects of a terminating Machine. It leaves out those that cannot

@@ -48,7 +48,7 @@ func (b *builder) machineReadyCondition(measured *v1alpha1.Outcome) metav1.Condi
 	ready := machineReadiness(b.Snapshot)
 	switch {
 	case ready == nil:
-		return newCondition(t, metav1.ConditionUnknown, v1alpha1.MachineNotReadyReason, fmt.Sprintf("Machine %s has no Ready condition yet", b.Machine.Name))
+		return newCondition(t, metav1.ConditionUnknown, v1alpha1.MachineNotReadyReason, fmt.Sprintf("Waiting for Machine %s to become Ready", b.Machine.Name))
 	case ready.Status == metav1.ConditionTrue:
 		return newCondition(t, ready.Status, ready.Reason, ready.Message)
 	}
