@@ -168,7 +168,7 @@ var (
 const objects = `spec: {resources: [{metricNamePrefix: lamp, labelsFromPath: {name: []}, metrics: [
   {name: state, each: {stateSet: {labelName: is, labelsFromPath: {type: []}}}}]}]}`
 
-// The handwritten reference can be outdated, so the definitions in the code decide.
+// The reference page is not generated and can be outdated, so the check must detect a change that is only in the code.
 func TestMetricsAreReadFromTheirDefinitions(t *testing.T) {
 	const documented = "Lamps: lamp_burnt_total = counter\nLamps: lamp_info = gauge\nLamps: lamp_state = gauge\nLamps: lamp_watts = gauge\n"
 	const released = "Lamps: lamp_burnt_total = counter why\nLamps: lamp_info = gauge version\n" +

@@ -95,7 +95,8 @@ func describe(text string) (string, map[string]map[string]any, error) {
 				continue
 			}
 			addLine("%s", version.Name)
-			// Tables are for people, so a column can move, also to -o wide. Its heading and its field must stay in some column.
+			// Scripts should not parse table output, so a column may move, even to -o wide. Its heading and its
+			// JSONPath must each remain in some column.
 			for _, column := range version.AdditionalPrinterColumns {
 				addLine("%s column %s", version.Name, column.Name)
 				addLine("%s column for %s", version.Name, column.JSONPath)

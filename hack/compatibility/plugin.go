@@ -24,7 +24,8 @@ import (
 	"golang.org/x/tools/txtar"
 )
 
-// pluginDir is the directory whose public packages get no new names, because each release would freeze them.
+// pluginDir is the directory of the kubectl plugin. Its public packages must not export new names, because a released
+// name can never be removed.
 const pluginDir = "cmd/kubectl-5spot/"
 
 // checkPluginScope returns an error that lists the packages and exported names that the plugin has gained between two

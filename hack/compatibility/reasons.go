@@ -64,8 +64,8 @@ func reportedReasons() (string, error) {
 	return lines(all), nil
 }
 
-// reasonsIn returns the values of this module's reason constants that a file uses. An alias or a comparison reports
-// nothing, so it does not count.
+// reasonsIn returns the values of this module's reason constants that a file uses. It ignores uses in constant
+// declarations, comparisons and case labels, because they do not report the reason.
 func reasonsIn(file *ast.File, info *types.Info) (reasons []string) {
 	var visit func(ast.Node) bool
 	visit = func(node ast.Node) bool {

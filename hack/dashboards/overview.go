@@ -30,7 +30,8 @@ const objectLabels = "object_namespace, cluster_name, kind, name"
 // query valid in that case.
 const enteredPrice = `(vector($price + 0) > 0)`
 
-// machineHours returns the hours in the given accounts during the selected range, summed by the labels.
+// machineHours returns a query for the machine-hours in the selected time range, summed by the labels. accounts is a
+// regular expression for the label "account", such as "saved".
 func machineHours(accounts, labels string) string {
 	increase := `increase(caap5spot_object_machine_seconds_total{` + selected + `, account=~"` + accounts + `"}[$__range])`
 	return `sum by (` + labels + `) (` + deduplicated(increase, "pod", objectLabels, "account") + `) / 3600`
@@ -74,7 +75,7 @@ func withOverviewPanels(fleet *dashboard.DashboardBuilder) *dashboard.DashboardB
 			`sort_desc(round(`+machineHours("saved", "cluster, object_namespace, cluster_name")+`))`, "hours", "object_namespace", "cluster_name"))
 }
 
-// withObjectPanels adds the tables that name objects.
+// withObjectPanels adds a row of tables that list individual ScheduledMachines and pools.
 func withObjectPanels(fleet *dashboard.DashboardBuilder) *dashboard.DashboardBuilder {
 	nextSize := deduplicated(`caap5spot_object_next_size_timestamp_seconds{`+selected+`}`, objectLabels, "size")
 	return fleet.WithRow(dashboard.NewRowBuilder("Objects")).

@@ -69,7 +69,7 @@ func run(ctx context.Context, o options, push bool) error {
 	if err != nil {
 		return fmt.Errorf("--platforms: %w", err)
 	}
-	// An earlier list must not outlive a build that fails or is not pushed.
+	// Remove the list of images from an earlier push, so that it is not taken for the result of this build.
 	list := filepath.Join(o.out, image.PushedFile)
 	if err := os.RemoveAll(list); err != nil {
 		return err

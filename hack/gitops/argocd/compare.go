@@ -34,7 +34,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// isSynced compares the objects with the cluster, with the compare options in the Application's manifest.
+// isSynced reports whether the objects match the cluster. It uses the compare options from the Application's manifest.
 func isSynced(cfg *rest.Config, live cache.ClusterCache, objects []*unstructured.Unstructured, applicationFile string) (bool, error) {
 	data, err := os.ReadFile(applicationFile)
 	if err != nil {

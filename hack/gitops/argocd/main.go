@@ -156,7 +156,7 @@ func reconcile(ctx context.Context, cfg *rest.Config, live cache.ClusterCache, o
 	return nil
 }
 
-// pause gives controllers a moment to see what a wave has changed, before their health is read.
+// pause waits between two sync waves, so that controllers see the changes before the health of the objects is read.
 func pause(_ common.SyncPhase, _ int, last bool) error {
 	if !last {
 		time.Sleep(2 * time.Second)

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package compiler holds the settings of every build. A build with other flags would compile all packages again,
-// because the flags are part of the keys of Go's build cache.
+// Package compiler holds the settings that all Go builds in this repository share. A build with other flags would
+// compile all packages again, because the flags are part of the keys of Go's build cache.
 package compiler
 
 import (

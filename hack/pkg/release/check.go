@@ -24,8 +24,8 @@ import (
 	"golang.org/x/mod/semver"
 )
 
-// Check returns an error if clusterctl could not install the version, or if it has a tag. Building a published
-// version again would move the tags of its images.
+// Check returns an error if clusterctl could not install the version, or if a Git tag for the version exists. Building
+// a published version again would move the tags of its images.
 func Check(ctx context.Context, o Options) error {
 	// The Go module proxy, from which clusterctl takes the versions, lists only canonical ones.
 	if o.Version == "" || semver.Canonical(o.Version) != o.Version {

@@ -40,7 +40,8 @@ func Components(o Options) ([]byte, error) {
 	return withImage(rendered, o.reference(ImageName), pinAether(o)...)
 }
 
-// pinAether returns edits of the manager container that name Aether's images by digest.
+// pinAether returns edits that set the manager container's environment variables for Aether's images to references with
+// digests. It skips images without a digest.
 func pinAether(o Options) []yaml.Filter {
 	var edits []yaml.Filter
 	for _, name := range slices.Sorted(maps.Keys(aether.ImageVariables)) {

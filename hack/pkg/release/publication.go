@@ -69,8 +69,8 @@ func ReadDigests(dir string, o Options) (map[string]string, error) {
 	return digests, nil
 }
 
-// Complete adds the monitoring files, the list of images, the included file and the checksums to the release files
-// in dir. It writes [NotesFile] and [SubjectsFile] to the parent of dir.
+// Complete adds the monitoring files, the list of images, the file at the path include and the checksums to the release
+// files in dir. It writes [NotesFile] and [SubjectsFile] to the parent of dir.
 func Complete(dir string, o Options, include string) error {
 	files, err := monitoringFiles(o)
 	if err != nil {
@@ -139,7 +139,8 @@ func checksums(dir string) ([]byte, error) {
 	return sums, nil
 }
 
-// subjects extends the checksums of the release files with the checksum of their list, and the digests of the images.
+// subjects returns the contents of [SubjectsFile]: the checksums in sums, the checksum of [ChecksumsFile] itself, and
+// the digests of the images.
 func subjects(o Options, sums []byte) []byte {
 	all := fmt.Appendf(nil, "%s%x  %s\n", sums, sha256.Sum256(sums), ChecksumsFile)
 	for _, spec := range image.Release() {

@@ -135,7 +135,8 @@ func TestWriteRepositoryKeepsEarlierVersions(t *testing.T) {
 	}
 }
 
-// The documented installation with Cluster API Operator does not compress the files. ConfigMaps have the size limit of Secrets.
+// The documented installation with Cluster API Operator puts the files into one ConfigMap without compression. A
+// ConfigMap has the same size limit as a Secret.
 func TestFilesForClusterAPIOperatorFitInOneConfigMap(t *testing.T) {
 	g := NewWithT(t)
 	files, err := release.Files(options())

@@ -56,8 +56,8 @@ type Picture struct {
 	Step       time.Duration
 }
 
-// Draw writes the picture to a directory, using the page that `make pictures` builds. It fails if a panel has no
-// data or does not show all of it.
+// Draw writes the picture to a directory, using the web page that `make pictures` builds. It fails if a panel has no
+// data or hides some of its data.
 func (p Picture) Draw(ctx context.Context, log io.Writer, dir string) error {
 	root, err := binaries.Repository()
 	if err != nil {

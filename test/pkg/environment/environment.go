@@ -53,9 +53,9 @@ var Namespace = "default"
 
 // Options configures the management cluster.
 type Options struct {
-	// Shared uses the test runner's shared management cluster if there is one (see Host). That cluster has
-	// kube-controller-manager and all the feature gates that tests need, so those options only apply if there is
-	// none.
+	// Shared uses the test runner's shared management cluster (see Host), if there is one and Kubeadm is false. That
+	// cluster always has kube-controller-manager, the validation rules, lean CRDs and all the feature gates that tests
+	// need. Of the other options for the management cluster, only CoreUnlimited then applies.
 	Shared bool
 	// ControllerManager runs kube-controller-manager in the management cluster, for
 	// garbage collection by owner references.

@@ -82,7 +82,8 @@ func ReportNodeCondition(ctx context.Context, c client.Client, node, conditionTy
 	return c.Status().Patch(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: node}}, client.RawPatch(types.StrategicMergePatchType, patch))
 }
 
-// ReadyOnceUngated makes the Machines of a pool unavailable while their Nodes are gated.
+// ReadyOnceUngated adds a readiness gate to a MachineDeployment, so that its Machines are not Ready while their Nodes
+// are gated.
 func ReadyOnceUngated(md *clusterv1.MachineDeployment) {
 	md.Spec.Template.Spec.ReadinessGates = []clusterv1.MachineReadinessGate{
 		{ConditionType: v1alpha1.NodeGatedCondition, Polarity: clusterv1.NegativePolarityCondition},

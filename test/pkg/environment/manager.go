@@ -50,13 +50,14 @@ type ManagerOptions struct {
 	// MetricsAddress is the host and port on which metrics are served without TLS. By default, they are not served.
 	// Only one manager in a process can set it.
 	MetricsAddress string
-	// LeaderElection makes the manager hold the Lease of an installed manager.
+	// LeaderElection enables leader election, with the same Lease as an installed manager.
 	LeaderElection bool
 	// OnUnexpectedExit, if set, is called with the error when the manager exits unexpectedly.
 	OnUnexpectedExit func(error)
 }
 
-// ShortSettlingTime keeps settling on, as users have it, in suites that run in real time.
+// ShortSettlingTime is the pool settling time for suites that run in real time. It is not zero, so that those suites
+// also exercise the wait that follows an edit of a schedule.
 const ShortSettlingTime = 2 * time.Second
 
 // ShortSettlingFlag returns the flag that gives a manager process the ShortSettlingTime.

@@ -45,8 +45,9 @@ func (e *Environment) ManagerConfig() (*rest.Config, error) {
 	return e.Management.ConfigFor(managerUser, "system:serviceaccounts", "system:serviceaccounts:"+config.Namespace, "system:authenticated")
 }
 
-// installRBAC creates the ServiceAccount, the RBAC objects and the ExtensionConfig's owner from config/default,
-// and a role for the host provider's kinds.
+// installRBAC creates the ServiceAccount, the RBAC objects and the ValidatingWebhookConfiguration from config/default,
+// and a role for the host provider's kinds. The manager makes that webhook configuration the owner of its
+// ExtensionConfig.
 func (e *Environment) installRBAC(ctx context.Context) error {
 	objects, err := Kustomize("config/default")
 	if err != nil {

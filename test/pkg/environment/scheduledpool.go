@@ -59,8 +59,8 @@ func (e *Environment) AddMachineTemplates(ctx context.Context, name string, host
 	return errors.Join(e.Client.Create(ctx, machines), e.Client.Create(ctx, &bootstrapv1.HostConfigTemplate{ObjectMeta: meta}))
 }
 
-// AddEmptyPool creates a MachineDeployment without replicas, for ScheduledMachines to follow. Its bootstrap template has
-// the pending taint of holdUntilTainted.
+// AddEmptyPool creates a MachineDeployment with zero replicas and its templates, for use in the spec.templatesFrom of
+// ScheduledMachines. The bootstrap template registers Nodes with the pending taint that holdUntilTainted needs.
 func (e *Environment) AddEmptyPool(ctx context.Context, cluster, name string, host infrav1.HostMachineSpec) (*clusterv1.MachineDeployment, error) {
 	if err := e.AddMachineTemplates(ctx, name, host); err != nil {
 		return nil, err

@@ -141,8 +141,8 @@ func Host(ctx context.Context, out io.Writer) (socket string, stop func() error,
 	return socket, closers.Stop, nil
 }
 
-// sharedClusterStarter returns a function that starts a shared management cluster on its first call, with all the feature gates
-// that tests need.
+// sharedClusterStarter returns a function that starts a shared management cluster on its first call, and returns the
+// same response on later calls. The cluster has all the feature gates that tests need.
 func (e *Environment) sharedClusterStarter(out io.Writer, w clusterRequest) func() clusterResponse {
 	return sync.OnceValue(func() clusterResponse {
 		e.options = Options{Out: out, ControllerManager: true, CoreLean: true, CoreUnlimited: w.CoreUnlimited, CoreFeatureGates: map[string]bool{

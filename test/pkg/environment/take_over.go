@@ -37,7 +37,8 @@ import (
 // ErrNoMutatingPolicies means that the management cluster is too old for takeOver.
 var ErrNoMutatingPolicies = errors.New("the management cluster has no MutatingAdmissionPolicies")
 
-// TakeOverManifest returns the release file with the policies for takeOver that fits the management cluster.
+// TakeOverManifest returns the manifest of the admission policies for takeOver, in the API version that the management
+// cluster serves.
 func (e *Environment) TakeOverManifest() ([]byte, error) {
 	mapping, err := e.Client.RESTMapper().RESTMapping(schema.GroupKind{Group: "admissionregistration.k8s.io", Kind: "MutatingAdmissionPolicy"})
 	if meta.IsNoMatchError(err) {

@@ -68,8 +68,8 @@ func (e *Environment) AddClass(ctx context.Context, name string, changes ...func
 	return class, nil
 }
 
-// AddVacantWorkload starts a workload cluster, and leaves its Cluster and any ClusterClass to the user. See
-// [infrastructure.PrepareTopologyCluster].
+// AddVacantWorkload starts a workload cluster, and creates only its templates and its kubeconfig Secret. The user
+// applies the Cluster and its ClusterClass later. See [infrastructure.PrepareTopologyCluster].
 func (e *Environment) AddVacantWorkload(ctx context.Context, name string) error {
 	// Without kube-controller-manager, nothing would remove the taint that this plugin adds to new Nodes.
 	w, err := e.startWorkload(ctx, name, controlplane.Options{ExtraArgs: []string{"--disable-admission-plugins=TaintNodesByCondition"}})

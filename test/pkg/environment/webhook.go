@@ -34,8 +34,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
-// HostWebhook returns the configuration of a webhook NAME.example.com at an address. It validates the creation
-// of HostMachines that have the labels.
+// HostWebhook returns the configuration of a validating webhook named NAME.example.com. The API server calls it at the
+// given address when a HostMachine with the given labels is created.
 func HostWebhook(name string, address net.Addr, labels map[string]string) *admissionregistrationv1.ValidatingWebhookConfiguration {
 	return &admissionregistrationv1.ValidatingWebhookConfiguration{
 		ObjectMeta: metav1.ObjectMeta{Name: name + "-" + Namespace},

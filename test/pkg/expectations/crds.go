@@ -28,8 +28,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// DeleteCRD reads a CRD into crd, deletes it and waits until it is gone. If the API server's first cleanup fails, as it
-// can for a CRD that was never served, it may not retry for minutes unless the CRD changes.
+// DeleteCRD reads a CRD into crd, deletes it and waits until it is gone. It changes an annotation every second to make
+// the API server retry its cleanup. The first cleanup can fail for a CRD that was never served, and the next one could
+// otherwise be minutes later.
 func DeleteCRD(ctx context.Context, c client.Client, crd *apiextensionsv1.CustomResourceDefinition) {
 	GinkgoHelper()
 	Expect(client.IgnoreNotFound(c.Get(ctx, client.ObjectKeyFromObject(crd), crd))).To(Succeed())

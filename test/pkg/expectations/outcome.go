@@ -28,8 +28,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 )
 
-// MakeOverdue backdates the missing Node or the unwanted host of a ScheduledMachine by two hours, and waits until
-// the manager reports it as overdue. The reason is NodeMissing or HostNotDeleted.
+// MakeOverdue edits the status of a ScheduledMachine so that its Node has been missing, or its host has been unwanted,
+// for two hours. It waits until the manager reports that problem as overdue. reason selects the problem: NodeMissing or
+// HostNotDeleted.
 func MakeOverdue(ctx context.Context, c client.Client, sm *v1alpha1.ScheduledMachine, reason string) {
 	GinkgoHelper()
 	since := time.Now().Add(-2 * time.Hour)

@@ -61,7 +61,8 @@ func MachineUIDs(ctx context.Context, c client.Client, md *clusterv1.MachineDepl
 	}
 }
 
-// WaitForMachines waits until a MachineDeployment has exactly count running Machines, and returns their [MachineUIDs].
+// WaitForMachines waits until a MachineDeployment has exactly count Machines, each with a Node and none being deleted.
+// It returns their [MachineUIDs].
 func WaitForMachines(ctx context.Context, c client.Client, md *clusterv1.MachineDeployment, count int) (uids map[string]types.UID) {
 	GinkgoHelper()
 	Eventually(func(g Gomega) map[string]types.UID {

@@ -43,21 +43,22 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
-// MainPath labels the specs or suites with the tag integration that `make test` runs. `make test-extended` runs the others.
+// MainPath labels the integration specs and suites that `make test` runs. `make test-extended` runs those that have
+// neither this label nor [Periodic].
 var MainPath = Label("main")
 
 // OnlyMainPaths reports whether the running suite has the label filter of `make test`.
 func OnlyMainPaths() bool { return GinkgoLabelFilter() == "main && !periodic" }
 
-// Periodic labels specs that do not block a change. `make test-periodic` runs them.
+// Periodic labels specs that need not pass before a change is merged. `make test-periodic` runs them.
 var Periodic = Label("periodic")
 
 // labelFilterVariable is the environment variable in which make passes a label filter. It replaces -ginkgo.label-filter, which
 // test binaries without Ginkgo reject. If it is unset, all specs run.
 const labelFilterVariable = "SPECS"
 
-// Run runs the specs of a package, and gives all of them the labels. At the end, it prints each failure with a command
-// that reruns the spec.
+// Run runs the specs of a package, and adds the given labels to each spec. At the end, it prints each failure with a
+// command that reruns the spec.
 func Run(t *testing.T, name string, labels ...Labels) {
 	RegisterFailHandler(Fail)
 	// Without this, an Eventually with a context never times out.

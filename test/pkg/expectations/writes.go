@@ -33,7 +33,8 @@ import (
 // RequestFilter selects audit events by the client that sent the request.
 type RequestFilter func(controlplane.AuditEvent) bool
 
-// ByManager reports whether this provider's manager sent a request, either from this process or from its own.
+// ByManager reports whether this provider's manager sent a request. The manager can run in this process or as a
+// separate process.
 func ByManager(e controlplane.AuditEvent) bool {
 	return e.FieldManager == v1alpha1.FieldManager || e.FieldManager == v1alpha1.NodeFieldManager ||
 		strings.Contains(e.UserAgent, environment.ManagerAgent) || strings.Contains(e.UserAgent, "cluster-api-addon-provider-5spot")
@@ -50,8 +51,8 @@ func Writes(cp *controlplane.ControlPlane, filter RequestFilter, resource string
 	return events
 }
 
-// ExpectNoWrites waits for a period without writes, and fails if there is none. It tolerates writes that were already
-// in progress.
+// ExpectNoWrites waits until writes has returned no new entry for the given period, so it tolerates writes that were
+// already in progress. It fails if that takes longer than six periods.
 func ExpectNoWrites(period time.Duration, writes func() []controlplane.AuditEvent) {
 	GinkgoHelper()
 	before, since := writes(), time.Now()

@@ -43,7 +43,7 @@ func Weekdays(start, end string) v1alpha1.Schedule {
 	return v1alpha1.Schedule{Timezone: "Europe/Berlin", Windows: []v1alpha1.Window{{Days: []string{"mon-fri"}, Start: start, End: end}}}
 }
 
-// Ready returns conditions that consist of a Ready condition which has just changed.
+// Ready returns a list with only a Ready condition, whose last transition was at f.Now.
 func (f *Fleet) Ready(status metav1.ConditionStatus, reason, message string) []metav1.Condition {
 	return []metav1.Condition{{Type: v1alpha1.ReadyCondition, Status: status, Reason: reason, Message: message, LastTransitionTime: metav1.NewTime(f.Now)}}
 }
@@ -97,7 +97,7 @@ func (f *Fleet) Aether(cluster string) *v1alpha1.AetherInstallation {
 	return add(f, cluster, installation)
 }
 
-// Start adds an override that starts the target.
+// Start adds a ScheduleOverride that keeps the target started for the given time from f.Now.
 func (f *Fleet) Start(target client.Object, length time.Duration) *v1alpha1.ScheduleOverride {
 	o := environment.Override(target, v1alpha1.OverrideStarted, f.Now.Add(length))
 	return add(f, o.Name, o)

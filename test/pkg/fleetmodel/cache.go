@@ -52,7 +52,8 @@ type indexingManager struct {
 
 func (m indexingManager) GetFieldIndexer() client.FieldIndexer { return m.indexer }
 
-// startCache returns controller-runtime's cache with the manager's indexes, so that reads cost what they do there.
+// startCache returns a controller-runtime cache with the manager's indexes, so that reads cost as much as in the real
+// manager.
 func startCache(ctx context.Context) (cache.Cache, error) {
 	scheme, mapper := runtime.NewScheme(), meta.NewDefaultRESTMapper(nil)
 	if err := errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)); err != nil {
@@ -79,7 +80,7 @@ func startCache(ctx context.Context) (cache.Cache, error) {
 
 func (m *Model) storeOf(o client.Object) toolscache.Store {
 	informer, err := m.cache.GetInformer(m.ctx, o)
-	utilruntime.Must(err) // The kind is not in the scheme.
+	utilruntime.Must(err) // This fails only if the kind is not in the scheme.
 	return informer.(filledInformer).GetStore()
 }
 

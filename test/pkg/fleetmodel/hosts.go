@@ -34,7 +34,8 @@ const bootTime, drainTime = 10 * time.Minute, 5 * time.Minute
 // Hosts holds the Machines of a ScheduledMachine or a pool, and the faults that affect them. A host takes 10 minutes
 // to boot and 5 minutes to drain.
 type Hosts struct {
-	// Frozen makes all writes of the manager fail.
+	// Frozen stops the reconciliation of these hosts and of their schedule's status, as if all writes of the manager
+	// failed.
 	Frozen bool
 	// CreateFails, JoinFails and DrainHangs stop the hosts at that step.
 	CreateFails, JoinFails, DrainHangs bool
@@ -81,7 +82,8 @@ func SetCondition(o conditions.Setter, conditionType string, isTrue bool, reason
 	conditions.Set(o, c)
 }
 
-// setReady sets Ready and Stalled from a failure, which may be empty, and the outcome.
+// setReady sets the Ready and Stalled conditions. They report the failure reason or, if that is empty, an overdue
+// problem in measured.
 func setReady(o conditions.Setter, failure string, measured *v1alpha1.Outcome) {
 	if overdue := outcome.Overdue(measured); overdue != nil {
 		failure = cmp.Or(failure, overdue.Reason)

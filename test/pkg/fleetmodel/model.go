@@ -48,7 +48,8 @@ type Model struct {
 	Collector *fleet.Collector
 	// Unreachable holds names of Clusters, and Cordoned holds names of Nodes.
 	Unreachable, Cordoned sets.Set[string]
-	// PublishesVerdicts is false for a manager whose CRDs are from an earlier release, and drop the verdicts.
+	// PublishesVerdicts makes Reconcile set status.verdict. Leave it false to simulate the CRDs of an earlier release,
+	// from which the API server prunes that field.
 	PublishesVerdicts bool
 
 	ctx         context.Context
@@ -137,7 +138,7 @@ func (all Metrics) Series() (map[string]float64, error) {
 	return values, err
 }
 
-// workloadClusters answers the collector's questions about workload clusters.
+// workloadClusters is a fake that reports the model's unreachable Clusters and cordoned Nodes to the collector.
 type workloadClusters struct {
 	clustercache.ClusterCache
 	model *Model

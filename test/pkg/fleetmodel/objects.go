@@ -33,8 +33,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// OfficeHours returns the schedule of all objects: 08:00 to 18:00 on weekdays. They start 15 minutes early and have
-// a grace period of 10 minutes, so a host exists from 07:45 to 18:15.
+// OfficeHours returns the schedule that AddMachine and AddPool use: 08:00 to 18:00 on weekdays. Their hosts start 15
+// minutes early, have a grace period of 10 minutes and drain for 5, so a host exists from 07:45 to 18:15.
 func OfficeHours() v1alpha1.Schedule {
 	return v1alpha1.Schedule{Windows: []v1alpha1.Window{{Days: []string{"mon-fri"}, Start: "08:00", End: "18:00"}}}
 }
@@ -208,7 +208,7 @@ func (m *Model) reportPools() error {
 	return nil
 }
 
-// publish sets the verdict, as a write of the status does.
+// publish sets status.verdict if PublishesVerdicts is true, as the manager does when it writes a status.
 func (m *Model) publish(o status.Object) {
 	if m.PublishesVerdicts {
 		status.Publish(o, m.Clock.Now())

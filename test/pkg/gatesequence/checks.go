@@ -51,8 +51,8 @@ func (w *world) checkAll() {
 	w.verify(false, w.eachGate(noteGatedNode))
 }
 
-// checkEvidence checks that a gate releases a Node only for a documented reason. It is not a basic check, because it
-// reconstructs the deadline of each Node.
+// checkEvidence checks that a gate releases a Node only for a documented reason. The flag -basic-checks skips it,
+// because it recomputes the deadline of each Node.
 func (w *world) checkEvidence() {
 	if !*property.BasicChecks {
 		w.verify(false, w.eachGate(gatesNeedEvidence))

@@ -25,7 +25,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// This file does what kubelets, agents and the node lifecycle controller do to Nodes and Pods.
+// This file simulates the writes of kubelets, agents and the node lifecycle controller to Nodes and Pods.
 
 func noSchedule(key string) corev1.Taint {
 	return corev1.Taint{Key: key, Effect: corev1.TaintEffectNoSchedule}
@@ -46,7 +46,7 @@ func (w *world) setCondition(node *corev1.Node, conditionType corev1.NodeConditi
 	node.Status.Conditions = slices.Concat(others, []corev1.NodeCondition{{Type: conditionType, Status: status, LastHeartbeatTime: metav1.NewTime(w.Now())}})
 }
 
-// report copies the state of a host to its Node.
+// report returns a change that copies the state of a host to its Node.
 func (w *world) report(h *host) func(*corev1.Node) {
 	return func(n *corev1.Node) {
 		n.Labels = map[string]string{"worker": fmt.Sprint(!h.controlPlane), gpuLabel: fmt.Sprint(h.labelled)}
@@ -82,7 +82,7 @@ func (w *world) setReady(h *host, ready corev1.ConditionStatus) {
 	w.EditNode(h.name, w.report(h))
 }
 
-// restartWait begins a new period in which the agent is ready or unready.
+// restartWait records whether the agent is ready, and resets all timers. It keeps only everReady and everGated.
 func (p *process) restartWait(ready, mustWait bool) {
 	*p = process{ready: ready, mustWait: mustWait, everReady: p.everReady || ready, everGated: p.everGated}
 }

@@ -45,7 +45,8 @@ type System interface {
 	RestoreGate(*v1alpha1.NodeGate)
 	DeleteGate(*v1alpha1.NodeGate)
 	Status(*v1alpha1.NodeGate) v1alpha1.NodeGateStatus
-	// CreateNode creates a Node. If it is held, a ScheduledMachine declares DeclaredTaint for it.
+	// CreateNode creates a Node. If the Node has the pending taint of holdUntilTainted, a ScheduledMachine declares
+	// DeclaredTaint for it.
 	CreateNode(*corev1.Node)
 	EditNode(name string, change func(*corev1.Node))
 	DeleteNode(name string)
@@ -62,7 +63,7 @@ type System interface {
 	Verify(timed bool, check func() error) error
 }
 
-// DeclaredTaint is the taint that a held Node waits for.
+// DeclaredTaint is the taint that a Node must have before holdUntilTainted removes its pending taint.
 var DeclaredTaint = v1alpha1.NodeTaint{Key: "workload", Effect: "PreferNoSchedule"}
 
 const (
@@ -95,19 +96,22 @@ type host struct {
 // process is the state of one agent on one host.
 type process struct {
 	ready, everReady bool
-	// mustWait is true if the user relies on the taint: the host is starting, or it was gated after a failure.
+	// mustWait is true if the Node must have the startup taint until the agent is ready: the host is starting, or it
+	// was gated after the agent failed.
 	mustWait bool
 	// everGated is true if the host has had the taint.
 	everGated bool
 	// elapsed is how long the host has been reachable since it started, or since the agent's state changed.
 	elapsed time.Duration
-	// counted is the part of elapsed that counts toward the deadline. Without a timeout, a ready peer resets it.
+	// counted is the part of elapsed that counts toward the deadline. If the gate has no timeout, it stays zero while
+	// the agent is ready on a peer (see hasReadyPeer).
 	counted time.Duration
-	// overdue is true once counted has reached the deadline.
+	// overdue is true once counted has come within slack of the deadline.
 	overdue bool
-	// stuck is how long the Node has been due for release without interruption.
+	// stuck is how long ago the gate should have released the Node. It is negative before the deadline.
 	stuck time.Duration
-	// forgotten is the part of elapsed that preceded a restart of the manager, during which the Node had no taint.
+	// forgotten is the part of elapsed that the manager may have lost in a restart, because the Node did not have to be
+	// gated at that time.
 	forgotten time.Duration
 }
 
@@ -123,8 +127,8 @@ type world struct {
 	violation error
 }
 
-// Run runs one sequence. choose returns a number from 0 to n-1. repeat calls step as often as it likes, but not
-// after an error. An error names the violated guarantee, and lists the steps that led to it.
+// Run runs one sequence. choose must return a number from 0 to n-1. repeat can call step any number of times, and must
+// stop at the first error. The error names the violated guarantee, and lists the steps that led to it.
 func Run(s System, choose func(n int) int, repeat func(step func() error)) error {
 	w := &world{System: s, choose: choose, lastTick: s.Now()}
 	w.install()
@@ -217,7 +221,7 @@ func (w *world) hasReadyPeer(a *agent, h *host) bool {
 	})
 }
 
-// tick accounts for the time since the last call. Call it before each change to a host.
+// tick adds the time since its last call to the timers of each gated agent. Call it before each change to a host.
 func (w *world) tick() {
 	now := w.Now()
 	for _, h := range w.hosts {
@@ -252,7 +256,7 @@ func (w *world) maybe(description string) bool {
 	return chosen
 }
 
-// verify records the first violation of a guarantee.
+// verify runs a check, and records its error as the violation. It does nothing after the first violation.
 func (w *world) verify(timed bool, check func() error) {
 	if w.violation != nil {
 		return

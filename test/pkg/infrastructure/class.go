@@ -52,8 +52,9 @@ func NewClassTemplates(ctx context.Context, mgmt client.Client, meta metav1.Obje
 	return nil
 }
 
-// PrepareTopologyCluster creates the templates and the kubeconfig Secret for a Cluster that a user applies later.
-// They have the Cluster's name, and hold all that differs between runs, so the user's manifests need no edit.
+// PrepareTopologyCluster creates the templates and the kubeconfig Secret for a Cluster that a user applies later. They
+// are named after the Cluster. They hold the endpoint and the credentials, which differ between runs, so the user's
+// manifests need no edit.
 func PrepareTopologyCluster(ctx context.Context, mgmt client.Client, o ClusterOptions) error {
 	if err := o.complete(); err != nil {
 		return err

@@ -78,7 +78,7 @@ var _ = Describe("A Machine", func() {
 		Expect(joined.Status.NodeInfo.KubeletVersion).To(Equal("v1.36.3"))
 
 		Expect(ready(s).UID).To(Equal(joined.UID))
-		// The creation timestamp has a resolution of one second.
+		// The creation timestamp is rounded down to a second, so the measured time is never too short.
 		Expect(time.Since(joined.CreationTimestamp.Time)).To(BeNumerically(">=", 2*time.Second))
 		Eventually(node("joins")).Should(HaveField("Spec.Taints", HaveExactElements(HaveField("Key", "dedicated"))),
 			"Cluster API removes the uninitialized taint, and Kubernetes removes the not-ready taint")

@@ -16,8 +16,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// This suite tests the host provider with real API servers and Cluster API's core manager. It does not repeat what
-// the other suites already cover by using the provider, such as its speed.
+// This suite tests the host provider with real API servers and Cluster API's core manager. It leaves out what the other
+// suites already cover by using the provider.
 package infrastructure_test
 
 import (

@@ -25,9 +25,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images"
 )
 
-// ServeImages builds the manager images of Cluster API and this provider, and serves them together with the
-// earlier images from a local registry. This provider's image has the development tag, and also the tag next if
-// that is not empty.
+// ServeImages builds the manager images of Cluster API and this provider, and serves them from a local registry
+// together with the images in earlier. This provider's image has the development tag. If next is not empty, the image
+// also has that tag.
 func ServeImages(ctx context.Context, address string, out io.Writer, next string, earlier ...images.Built) (*images.Registry, error) {
 	built, err := images.Build(ctx, release.ImageName)
 	if err != nil {

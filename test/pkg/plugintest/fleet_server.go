@@ -111,7 +111,8 @@ func (s *FleetServer) Find(resource, namespace, name string) []client.Object {
 	})
 }
 
-// PutBeforeNextWrite stores an object after the next command has read the fleet, and before its write arrives.
+// PutBeforeNextWrite stores an object just before the server handles the next write, to simulate a change between a
+// command's read and its write.
 func (s *FleetServer) PutBeforeNextWrite(o client.Object) {
 	var once sync.Once
 	s.BeforeWrite = func(http.ResponseWriter, *http.Request) bool {

@@ -81,7 +81,8 @@ func NewFailedStart() *FailedStart {
 	return f
 }
 
-// LogInToPool serves a pool with the ScheduledPools "a" and "b", which are always open. "a" reports that scaling fails.
+// LogInToPool serves a pool with the ScheduledPools "a" and "b", whose schedules are always active. "a" reports that
+// scaling fails.
 func LogInToPool(t *testing.T) {
 	t.Helper()
 	f := fleetfixture.Fleet{Now: time.Now()}
@@ -127,7 +128,8 @@ func ThreeClusters() *fleetfixture.Fleet {
 	return f
 }
 
-// LogInToPartlyScheduledFleet serves a scheduled pool in the current namespace, and three others in two more namespaces.
+// LogInToPartlyScheduledFleet serves a scheduled pool in the current namespace, and four pools without a schedule in
+// the namespaces team-a and team-b. One of the four has the control plane label.
 func LogInToPartlyScheduledFleet(t *testing.T) *FleetServer {
 	f := &fleetfixture.Fleet{Now: time.Now()}
 	addPool := func(namespace, cluster, name string, replicas int32) *clusterv1.MachineDeployment {

@@ -27,7 +27,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
-// WriteFile returns the path of a new file of YAML documents.
+// WriteFile writes YAML documents to a temporary file, and returns its path.
 func WriteFile(t *testing.T, documents ...string) string {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "written.yaml")
@@ -49,7 +49,8 @@ func BatchWorkerFile(t *testing.T) string {
 	return filepath.Join(folder, "batch-worker.yaml")
 }
 
-// NightlyManifest turns the pools of labeled Clusters off for 108 of a week's 168 hours.
+// NightlyManifest is a ScheduledPool and a SharedSchedule that run the pools of Clusters with the label env=dev only
+// from 07:00 to 19:00 on weekdays. The pools are off for 108 of a week's 168 hours.
 const NightlyManifest = `
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledPool

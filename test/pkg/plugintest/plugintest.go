@@ -45,7 +45,8 @@ func LogIn(t *testing.T, server string) {
 	t.Setenv("KUBECONFIG", WriteFile(t, content))
 }
 
-// AddKubeconfigEntry adds a cluster to the kubeconfig of [LogIn]. An empty server means the management cluster.
+// AddKubeconfigEntry adds a cluster to the kubeconfig of [LogIn]. If server is empty, the entry gets the address of the
+// management cluster.
 func AddKubeconfigEntry(t *testing.T, name, server string) {
 	t.Helper()
 	g := gomega.NewWithT(t)

@@ -27,7 +27,7 @@ import (
 
 func init() {
 	setFlag("rapid.seed", "1")
-	setFlag("rapid.nofailfile", "true") // Later runs would replay the file of a failure.
+	setFlag("rapid.nofailfile", "true") // Do not save failing inputs, which later runs would replay.
 }
 
 // Check tests a property with 100 inputs, or as many as -rapid.checks specifies.
@@ -36,8 +36,9 @@ func Check(t rapid.TB, holds func(*rapid.T)) {
 	rapid.Check(t, holds)
 }
 
-// CheckN is like [Check] with another default number of inputs. A larger number includes the inputs of a smaller one.
-// The test must not be parallel, because rapid takes the number only from its flag.
+// CheckN is like [Check], but uses the given number of inputs unless -rapid.checks is passed. With the same seed, a
+// longer run starts with the inputs of a shorter one. The test must not be parallel, because CheckN changes rapid's
+// global flag.
 func CheckN(t rapid.TB, inputs int, holds func(*rapid.T)) {
 	t.Helper()
 	const name = "rapid.checks"

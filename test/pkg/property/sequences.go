@@ -23,8 +23,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// BasicChecks is true if sequence tests must leave out the checks that rebuild the manager's state. With new seeds,
-// those fail about as often for an error of their own as for a fault of the manager.
+// BasicChecks is true if sequence tests must skip the checks that keep their own model of the manager's state. With new
+// seeds, a failure of those checks is about as likely to be a bug in the model as in the manager.
 var BasicChecks = flag.Bool("basic-checks", false, "run only the checks of a sequence that need no copy of the manager's state")
 
 var searchTime = flag.Duration("search-time", 0, "repeat each sequence test for this long; use it with -rapid.seed=0")

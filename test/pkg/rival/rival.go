@@ -100,8 +100,8 @@ func Taints(node *corev1.Node) map[string]string {
 	return left
 }
 
-// Compare reports whether the rival wrote the second of two successive versions of a Node. It returns an error if
-// that write changed the other writer's taints.
+// Compare reports whether the rival wrote the second of two successive versions of a Node. It returns an error if the
+// rival changed another writer's taints, or another writer changed the rival's.
 func Compare(before, after *corev1.Node) (rival bool, err error) {
 	rival = before.Annotations[counter] != after.Annotations[counter]
 	switch {

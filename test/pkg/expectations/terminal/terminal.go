@@ -50,7 +50,8 @@ type User struct {
 	command func(script string) *exec.Cmd
 }
 
-// LogIn returns a member of a group who works in a directory from [NewDirectory].
+// LogIn returns a User with credentials for the given user name and group. Its scripts run in directory, which must
+// come from [NewDirectory].
 func LogIn(ctx context.Context, cp *controlplane.ControlPlane, directory, name, group string) User {
 	GinkgoHelper()
 	cfg, err := cp.ConfigFor(name, group)
@@ -90,7 +91,7 @@ func (u User) FailsToRun(script string) string {
 	return out
 }
 
-// Follows runs the commands under a heading, and expects their documented output.
+// Follows runs the commands under a heading of a documentation page, and expects the output that the page shows.
 func (u User) Follows(page, heading string) {
 	GinkgoHelper()
 	section, err := doctest.ReadSection(page, heading)

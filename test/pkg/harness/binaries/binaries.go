@@ -98,11 +98,11 @@ const serversVariable = "SERVERS"
 type Dir struct {
 	own    source
 	pinned source
-	// conda is the directory for servers from conda-forge, or "" if they must not be used.
+	// conda is the directory for the servers from conda-forge, or "" if they are not to be used.
 	conda string
 }
 
-// Versions describes the servers in use.
+// Versions describes the versions or the origin of Kubernetes and etcd, for messages.
 func (d Dir) Versions() string {
 	switch {
 	case isInstalled(d.conda):
@@ -136,9 +136,9 @@ func Ensure(ctx context.Context, out io.Writer, names ...Name) (Dir, error) {
 	return dir, dir.pinned.ensure(ctx, out, others)
 }
 
-// Prepare is like Ensure, but for interactive use. It first tries to download released binaries from the location in
-// servers, then tries conda-forge, and builds the rest. Progress starts at step 2, because make compiles the caller
-// in step 1.
+// Prepare is like Ensure, but for interactive use. servers is the value of the SERVERS variable. By default, Prepare
+// first tries to download released binaries, then tries conda-forge, and builds the rest. Its progress lines start at
+// step 2, because step 1 is make compiling the calling program.
 func Prepare(ctx context.Context, out io.Writer, servers string, names ...Name) (Dir, error) {
 	dir, err := locate(servers)
 	if err != nil {

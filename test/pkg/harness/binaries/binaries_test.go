@@ -57,7 +57,8 @@ func (l *lines) String() string {
 	return l.buffer.String()
 }
 
-// tiny returns a module with three programs. One prints its version, one does nothing, and one does not compile.
+// tiny returns a module with four programs. Two have the same base name: one prints its version, and one prints
+// "another". The third does nothing, and the fourth does not compile.
 func tiny(t *testing.T) source {
 	t.Helper()
 	module := t.TempDir()

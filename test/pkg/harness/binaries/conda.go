@@ -29,7 +29,8 @@ import (
 	"time"
 )
 
-// Conda is the value of Prepare's servers argument that uses conda-forge, or fails.
+// Conda is the value of Prepare's servers argument that requires the servers from conda-forge. Prepare fails if it
+// cannot fetch them.
 const Conda = "conda"
 
 // conda-forge does not have the versions that hack/binaries pins.
@@ -39,8 +40,9 @@ const (
 )
 
 var (
-	// essentials are the binaries whose availability decides between conda-forge and the pinned versions. The binaries
-	// for real nodes come from the same origin, because a kubelet must not be newer than its API server.
+	// essentials are the binaries that decide the origin of the servers: conda-forge is used only if the pinned version
+	// of one of them is missing, or if SERVERS requests it. The binaries for real nodes then come from conda-forge too,
+	// because a kubelet must not be newer than its API server.
 	essentials    = []Name{Etcd, KubeAPIServer, KubeControllerManager, Kubectl}
 	condaBinaries = slices.Concat(essentials, []Name{KubeScheduler, Kubelet, KubeProxy, Kubeadm})
 )
@@ -59,7 +61,8 @@ func (s source) condaDir(servers string) string {
 
 func isInstalled(dir string) bool { return dir != "" && executable(filepath.Join(dir, string(Etcd))) }
 
-// fetchFromConda creates dir with all binaries, or prints why it cannot.
+// fetchFromConda creates dir with all of condaBinaries, or prints why it cannot. It does nothing if dir is "" or
+// already has them.
 func fetchFromConda(ctx context.Context, out io.Writer, dir string) {
 	if dir == "" || isInstalled(dir) {
 		return

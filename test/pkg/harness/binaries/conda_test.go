@@ -64,7 +64,9 @@ case "$*" in *kubernetes-node=*) touch kubelet kube-proxy kubeadm ;; esac
 chmod +x *
 `
 
-// prepareOffline returns the binaries and the output of a preparation in which no download or build can succeed.
+// prepareOffline runs prepare in a setup in which downloads and builds fail, and only a fake micromamba works. The
+// binaries in cached already exist in their pinned versions. It returns the location of the binaries and the printed
+// output.
 func prepareOffline(t *testing.T, cached []Name, names ...Name) (Dir, string, error) {
 	t.Helper()
 	g := NewWithT(t)

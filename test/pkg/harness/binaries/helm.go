@@ -24,8 +24,8 @@ import (
 	"path/filepath"
 )
 
-// HelmVersions holds the versions of Helm that tests run. Helm 3 patches only the lines of a custom resource that have
-// changed, and Helm 4 uses server-side apply.
+// HelmVersions holds the versions of Helm that tests run. They update custom resources differently: Helm 3 patches only
+// the fields that changed in the chart, and Helm 4 uses server-side apply.
 var HelmVersions = []string{"3.19.0", "4.2.0"}
 
 // EnsureHelm installs a version of Helm from conda-forge if necessary, and returns its path.

@@ -87,7 +87,8 @@ type Manager struct {
 type program struct {
 	// binary is the executable, and also the manager's user name in the audit log.
 	binary binaries.Name
-	// components returns the manager's CRDs and webhook configurations. The result is cached.
+	// components returns the manager's CRDs and webhook configurations. The result may be shared, so use load to get a
+	// copy.
 	components func() (*components, error)
 	args       []string
 	// env, if set, returns environment variables for the given work directory.

@@ -33,7 +33,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
-// Every suite with Machines already shows that the manager reconciles with the given feature gates.
+// This test does not check that the manager reconciles or uses its feature gates, because every suite with Machines
+// covers that.
 func TestManagerLifecycleAndStartErrors(t *testing.T) {
 	g := NewWithT(t)
 	cp, err := controlplane.Start(t.Context(), controlplane.Options{Name: "capi"})

@@ -175,7 +175,8 @@ func newClient(cfg *rest.Config) (client.Client, error) {
 		}
 	}
 	cfg = rest.CopyConfig(cfg)
-	// Suppress deprecation warnings, because this client uses v1beta1 on purpose.
+	// Suppress deprecation warnings, because the webhook check of the kubeadm bootstrap provider uses v1beta1 on
+	// purpose.
 	cfg.WarningHandler = rest.NoWarnings{}
 	return client.New(cfg, client.Options{Scheme: scheme})
 }

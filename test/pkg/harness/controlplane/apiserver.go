@@ -229,8 +229,9 @@ func (cp *ControlPlane) runAPIServer() (*process.Process, error) {
 		Env: []string{
 			// Less frequent garbage collection makes startup 10% faster, at a cost of 100 MiB.
 			"GOGC=300",
-			// Trust the cluster's CA for webhooks without a caBundle. The API server caches each webhook configuration by
-			// name, and can miss an update that arrives while it fills that cache, such as the injection of the caBundle.
+			// Trust the cluster's CA for webhooks without a caBundle, so that they work even if the API server misses
+			// the injection of the caBundle. It caches each webhook configuration by name, and can miss an update that
+			// arrives while it fills that cache.
 			"SSL_CERT_FILE=" + cp.work.Path(caCertFile),
 		},
 		LogDir: cp.work.Path(),

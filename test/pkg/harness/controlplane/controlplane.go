@@ -76,7 +76,7 @@ type Options struct {
 	ExtraArgs []string
 	// ControllerManagerArgs are appended to kube-controller-manager's command line.
 	ControllerManagerArgs []string
-	// Out receives build progress if binaries are missing. It defaults to os.Stderr.
+	// Out receives build progress and reports of API server crashes. It defaults to os.Stderr.
 	Out io.Writer
 }
 
@@ -254,7 +254,7 @@ func (cp *ControlPlane) Pids() []int {
 	return pids
 }
 
-// Kubeconfig renders cfg, which one of the methods of cp returned, as a kubeconfig.
+// Kubeconfig renders cfg as a kubeconfig whose cluster, user and context have the control plane's name.
 func (cp *ControlPlane) Kubeconfig(cfg *rest.Config) ([]byte, error) {
 	return kubeconfig.FromConfig(cp.options.Name, cfg)
 }

@@ -26,7 +26,8 @@ import (
 	clienttesting "k8s.io/client-go/testing"
 )
 
-// Every suite on API servers already shows that installed CRDs are usable at once, and can be updated.
+// This test covers only the failure. Every suite with an API server shows that CRDs can be installed, used at once and
+// updated.
 func TestInstallFailsFastOnCRDNameConflict(t *testing.T) {
 	existing := &apiextensionsv1.CustomResourceDefinition{}
 	existing.Status.Conditions = []apiextensionsv1.CustomResourceDefinitionCondition{{Type: apiextensionsv1.NamesAccepted, Status: apiextensionsv1.ConditionFalse}}

@@ -24,7 +24,7 @@ limitations under the License.
 // goroutine and finishes before the request proceeds. Hooks run concurrently for different requests. An OnRequest
 // hook that kills the client must also return Drop, or the request is still forwarded.
 //
-// MuteWatches loses open watches without closing them.
+// MuteWatches stops open watches from delivering events, but does not close them.
 //
 // The proxy has its own CA and bearer token, and uses the target's credentials upstream. Give each client under
 // test its own proxy. The proxy uses HTTP/1.1, so closing one request's connection does not affect other requests.
@@ -69,7 +69,7 @@ type Proxy struct {
 	requests  []hook[func(*http.Request) Action]
 	responses []hook[func(*http.Request, int) Action]
 
-	// watches has the *watchBody of each open watch as a key.
+	// watches is the set of open watches. Its keys have the type *watchBody.
 	watches sync.Map
 
 	closeOnce sync.Once

@@ -23,8 +23,9 @@ import (
 	"sync/atomic"
 )
 
-// MuteWatches silences the open watches of a resource, such as "pods", as a broken tunnel can. They deliver nothing
-// more, not even their end, until the client closes them. Later watches work. It returns the number of muted watches.
+// MuteWatches silences the open watches of a resource, such as "pods", as a broken tunnel can. The client gets no more
+// events, and does not notice if the server closes the watch. Watches that start later are not affected. It returns the
+// number of muted watches.
 func (p *Proxy) MuteWatches(resource string) (muted int) {
 	for key := range p.watches.Range {
 		if open := key.(*watchBody); open.resource == resource {

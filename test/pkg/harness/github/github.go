@@ -40,7 +40,7 @@ type Repository struct {
 	Name string
 	// Versions lists the releases.
 	Versions []string
-	// Dir has the files of all these releases.
+	// Dir is the directory with the release files. All versions serve the same files.
 	Dir string
 }
 

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package nginx runs nginx as a reverse proxy that ends TLS in front of an API server. It unpacks the Debian package
-// into bin/nginx/, because installing the package would start a service.
+// Package nginx runs nginx as a reverse proxy that terminates TLS in front of an API server. If nginx is not on the
+// PATH, it unpacks the Debian package into bin/nginx/, because installing the package would start a service.
 package nginx
 
 import (
@@ -42,7 +42,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/workdir"
 )
 
-// configuration keeps the default buffering. Its arguments are the listening address and the URL of the API server.
+// configuration is the format string for nginx.conf. Its arguments are the listening address and the URL of the API
+// server. It leaves response buffering on, which is nginx's default.
 const configuration = `daemon off;
 master_process off;
 pid nginx.pid;

@@ -174,7 +174,7 @@ sandbox_image = %q
 config_path = "/etc/containerd/certs.d"
 `
 
-// cni is the CNI configuration.
+// cni returns the node's default CNI configuration.
 func (n *Node) cni() object {
 	return object{
 		"cniVersion": "1.0.0",

@@ -59,7 +59,8 @@ func TestNodeLifecycle(t *testing.T) {
 	_, err := n.Run(t.Context(), "touch", "/run/lost", "/etc/kept", "/opt/kept", "/var/lib/kept")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(n.Path("/run/lost")).To(BeAnExistingFile())
-	// Files that the kubelet creates in other directories would stay on the host.
+	// The kubelet must keep its files in the node's private directories. Files in other directories would stay on the
+	// host.
 	g.Expect(n.Path("/var/lib/kubelet/volume-plugins")).To(BeADirectory())
 	g.Expect(n.Run(t.Context(), "bash", "-c", "cat /proc/$(pidof kubelet)/environ")).To(ContainSubstring("TMPDIR=/run\x00"))
 	brief, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
@@ -90,7 +91,8 @@ func TestNodeLifecycle(t *testing.T) {
 	g.Expect(n.Disconnect(t.Context())).NotTo(Succeed())
 }
 
-// testPodsReach starts a second node, and checks the connections from its Pod and from the Pod on one.
+// testPodsReach starts a second node with a Pod. It checks that the Pods on both nodes can reach each other and the API
+// server, and that Node.Dial can reach all three.
 func testPodsReach(t *testing.T, one *nodes.Node) {
 	g := newGomega(t)
 	registry, err := images.Serve(t.Context(), network.Address(), built)

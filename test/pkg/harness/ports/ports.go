@@ -56,7 +56,7 @@ func Reserve() (*Port, error) {
 	return nil, fmt.Errorf("no free port on 127.0.0.1 between %d and %d: %w", lowest, highest, err)
 }
 
-// ReserveN reserves n ports, or none.
+// ReserveN reserves n ports. If it fails, no port stays reserved.
 func ReserveN(n int) ([]*Port, error) {
 	reserved := make([]*Port, 0, n)
 	for range n {

@@ -28,7 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
-// The kernel kills the children however the parent exits, so one way is enough to test.
+// The kernel kills the children however the parent exits, so it is enough to test SIGKILL.
 func TestProcessDiesWithItsParent(t *testing.T) {
 	const parent = "HARNESS_TEST_PARENT"
 	if os.Getenv(parent) != "" {

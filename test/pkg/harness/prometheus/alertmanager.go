@@ -79,7 +79,8 @@ func DocumentedRouting() ([]byte, error) {
 	return yaml.Marshal(values.Alertmanager.Config)
 }
 
-// alertmanagerCommand finds a program of Alertmanager, which Debian may have renamed.
+// alertmanagerCommand returns the command line that runs one of Alertmanager's programs. It looks for name on the PATH.
+// Otherwise it unpacks the Debian package, in which the program is called debianName.
 func alertmanagerCommand(ctx context.Context, out io.Writer, name, debianName string) ([]string, error) {
 	installed, err := exec.LookPath(name)
 	if err == nil {

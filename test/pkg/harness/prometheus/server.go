@@ -42,8 +42,8 @@ type Server struct {
 	stops stops.Stack
 }
 
-// Start starts Prometheus with the configuration and waits until it serves queries. It runs until Stop is called
-// or ctx is done. It first imports the history, which consists of paths of files in the OpenMetrics format.
+// Start starts Prometheus with the configuration and waits until it serves queries. It runs until Stop is called or ctx
+// is done. history lists OpenMetrics files whose samples are imported before the start.
 func Start(ctx context.Context, out io.Writer, configuration []byte, history ...string) (_ *Server, err error) {
 	s := &Server{}
 	defer func() {

@@ -29,7 +29,7 @@ import (
 // Latest is the version of the latest release. Tests roll back only to this version.
 const Latest = "v0.1.7"
 
-// Page has the table that maps each version to its commit.
+// Page is the path of the documentation page whose table maps each version to its commit.
 const Page = "docs/reference/releases.md"
 
 var tableRow = regexp.MustCompile("(?m)^\\| (v[0-9.]+) \\| `([0-9a-f]+)` \\|")

@@ -80,8 +80,8 @@ var ErrNotRunning = errors.New("the backend is not running")
 type NodeFate int
 
 const (
-	// LeaveNode leaves the Node to Cluster API, which deletes it at the end of a Machine's deletion. The backend deletes the Node
-	// only if it still exists much later.
+	// LeaveNode leaves the Node to Cluster API, which deletes it at the end of a Machine's deletion. The simulated
+	// backend deletes the Node if it still exists 30 seconds later.
 	LeaveNode NodeFate = iota
 	// DeleteNode makes the backend delete the Node.
 	DeleteNode
@@ -96,7 +96,7 @@ type Backend interface {
 	Ensure(ctx context.Context, m Machine) (Status, error)
 	// Remove stops the machine. After it returns, the machine makes no more writes.
 	Remove(ctx context.Context, m Machine, fate NodeFate) error
-	// Forget stops the machine of a HostMachine that was deleted without its finalizer, as by clusterctl move. The Node stays, so
-	// that another instance of the provider can adopt it.
+	// Forget handles a HostMachine that was deleted without its finalizer, as by clusterctl move. It leaves the Node,
+	// so that the moved HostMachine can adopt it. A simulated machine stops, and a real node keeps running.
 	Forget(name client.ObjectKey)
 }

@@ -61,7 +61,7 @@ func (b ByType) Remove(ctx context.Context, m Machine, fate NodeFate) error {
 	return one.Remove(ctx, m, fate)
 }
 
-// Forget stops the machine in all backends.
+// Forget calls Forget on all backends.
 func (b ByType) Forget(name client.ObjectKey) {
 	for _, one := range b {
 		one.Forget(name)

@@ -14,6 +14,6 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package controllers has the host provider's controllers, one per file. To support suites with hundreds of
-// Machines, they do not poll, write unchanged objects or rate-limit reconciles.
+// Package controllers has the host provider's controllers, one per file. To support suites with hundreds of Machines,
+// they avoid polling, skip writes that change nothing, and do not rate-limit reconciles.
 package controllers

@@ -101,8 +101,8 @@ func (r *HostConfig) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return ctrl.Result{RequeueAfter: retry(config)}, writeStatus(ctx, r.Client, before, config)
 }
 
-// retry returns the requeue delay if another Secret has the name. That Secret usually belongs to a deleted HostConfig, and is about
-// to be garbage collected.
+// retry returns the requeue delay. It is zero unless a Secret with another owner has the HostConfig's name. That Secret
+// usually belongs to a deleted HostConfig, and is about to be garbage collected.
 func retry(config *hostbootstrapv1.HostConfig) time.Duration {
 	if conditions.GetReason(config, clusterv1.ReadyCondition) == hostbootstrapv1.DataSecretNotOursReason {
 		return time.Second

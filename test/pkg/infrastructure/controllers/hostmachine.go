@@ -138,8 +138,9 @@ func reportFault(hostMachine *infrav1.HostMachine) bool {
 	return true
 }
 
-// waitReportDelay is how long a new HostMachine waits before its status reports why. Cluster API mirrors each condition to the Machine with
-// several requests, which is too expensive for a short wait when hundreds of Machines are created.
+// waitReportDelay is how old a HostMachine must be before its Ready condition reports what it is waiting for. Cluster
+// API mirrors each condition to the Machine with several requests, which is too expensive for a short wait when
+// hundreds of Machines are created.
 const waitReportDelay = 15 * time.Second
 
 // waitsFor returns what a machine is waiting for. The reason is empty if it can start.
@@ -164,7 +165,7 @@ func (r *HostMachine) ensure(ctx context.Context, cluster *clusterv1.Cluster, ma
 	if err != nil {
 		return before, 0, err
 	}
-	paused(cluster, hostMachine) // The claim changed the generation, so set the condition again.
+	paused(cluster, hostMachine) // claim may have changed the generation, so set the Paused condition again.
 	status, err := r.Backend.Ensure(ctx, r.describe(client.ObjectKeyFromObject(cluster), machine, hostMachine))
 	if errors.Is(err, backend.ErrNotRunning) {
 		return before, 0, err

@@ -60,7 +60,8 @@ func setCondition(o object, conditionType string, status bool, reason, message s
 	conditions.Set(o, condition)
 }
 
-// paused sets the Paused condition, and reports whether the object is paused. Cluster API's helper would need an extra request.
+// paused sets the Paused condition in memory, and reports whether the object is paused. It replaces Cluster API's
+// paused.EnsurePausedCondition, which sends a separate patch.
 func paused(cluster *clusterv1.Cluster, o object) bool {
 	var because []string
 	if cluster != nil && ptr.Deref(cluster.Spec.Paused, false) {

@@ -47,7 +47,8 @@ func changedByOthers() predicate.Predicate {
 	}}
 }
 
-// clusterTurned passes the changes to a Cluster that its machines wait for.
+// clusterTurned passes an update of a Cluster only if it changes the spec, the deletion timestamp or
+// status.initialization.
 func clusterTurned() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		before, ok := e.ObjectOld.(*clusterv1.Cluster)

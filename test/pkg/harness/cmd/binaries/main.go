@@ -14,9 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command binaries builds or downloads the named binaries and prints their paths. Without arguments, it prepares
-// all binaries that hack/binaries pins. It downloads from the upstream sites unless SERVERS is the URL of a
-// mirror, or "build" to build everything from source.
+// Command binaries builds or downloads the named binaries and prints their paths. Without arguments, it prepares all
+// binaries that hack/binaries pins. By default, it tries the upstream sites, then conda-forge, and builds the rest. Set
+// SERVERS to the URL of a mirror, to "download" to skip conda-forge, to "conda" to require it, or to "build" to build
+// everything from source.
 package main
 
 import (

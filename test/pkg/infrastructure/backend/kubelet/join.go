@@ -60,7 +60,8 @@ const (
 	// success is the sentinel file that marks a successful bootstrap in Cluster API's contract.
 	success = "/run/cluster-api/bootstrap-success.complete"
 	console = "/var/log/cloud-init-output.log"
-	// environment makes kubeadm find the node's service manager before the host's.
+	// environment holds the environment variables of the bootstrap commands. /opt/bin comes first in the PATH, so that
+	// kubeadm runs the node's systemctl script instead of the host's systemctl.
 	environment = "HOME=/root PATH=/opt/bin:/run/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 )
 

@@ -87,7 +87,8 @@ func (b *Backend) Ensure(ctx context.Context, m backend.Machine) (backend.Status
 	return status, err
 }
 
-// keep updates a machine from its HostMachine. It creates a missing machine only if settings are given.
+// keep updates a machine from its HostMachine. If the machine does not exist, keep creates it with the settings in
+// made, unless made is nil.
 func (b *Backend) keep(m *backend.Machine, made *settings) (status backend.Status, exists bool, err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -123,7 +124,8 @@ func (b *Backend) keep(m *backend.Machine, made *settings) (status backend.Statu
 	return backend.Status{StartTime: present.start, Addresses: addresses(node)}, true, nil
 }
 
-// Remove stops the machine, and deletes its Node unless Cluster API will. If the workload cluster is unreachable, it deletes the Node later.
+// Remove stops the machine, and deletes its Node unless Cluster API will. If the workload cluster is unreachable, it
+// deletes the Node later. A machine with spec.simulated.survives keeps running.
 func (b *Backend) Remove(ctx context.Context, m backend.Machine, fate backend.NodeFate) error {
 	b.mu.Lock()
 	if b.ctx == nil {
@@ -180,7 +182,7 @@ func (b *Backend) Forget(name client.ObjectKey) {
 	}
 }
 
-// fleet returns the machines of m's cluster. The caller must hold b.mu.
+// fleet returns the fleet of m's cluster, which it starts if necessary. The caller must hold b.mu.
 func (b *Backend) fleet(m *backend.Machine) *fleet {
 	f := b.fleets[m.Cluster]
 	if f == nil {

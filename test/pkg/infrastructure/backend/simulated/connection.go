@@ -80,14 +80,15 @@ func (c *connection) get(ctx context.Context) (kubernetes.Interface, error) {
 	return client, nil
 }
 
-// doubtful reports whether a failed request has made the kubeconfig suspect.
+// doubtful reports whether a request got no response or was unauthorized since the kubeconfig was last read.
 func (c *connection) doubtful() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.doubted
 }
 
-// answered records the result of a request.
+// answered takes the result of a request. If the request got no response or was unauthorized, it marks the kubeconfig
+// for reloading.
 func (c *connection) answered(err error) {
 	var status apierrors.APIStatus
 	if err == nil || errors.As(err, &status) && !apierrors.IsUnauthorized(err) {
@@ -98,7 +99,7 @@ func (c *connection) answered(err error) {
 	c.doubted = true
 }
 
-// over reports whether the kubeconfig is deleted, which means that the cluster is too.
+// over reports whether the kubeconfig Secret was missing at the last read, which means that the Cluster was deleted.
 func (c *connection) over() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()

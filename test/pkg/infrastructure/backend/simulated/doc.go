@@ -18,7 +18,8 @@ limitations under the License.
 // with taints and labels, marks it Ready, sends status and Lease heartbeats, and removes terminating Pods. It runs
 // no containers.
 //
-// Like a kubelet, it registers only once: a deleted Node stays deleted until RecreateNode is called or the
-// provider restarts. It never uses server-side apply and includes the UID in every write, so it cannot create a
-// Node by accident or modify a replacement.
+// Like a kubelet, it registers only once: a deleted Node stays deleted until RecreateNode is called or the provider
+// restarts. The exception is a machine that outlives its HostMachine (spec.simulated.survives). The backend never uses
+// server-side apply, and includes the UID when it patches or deletes a Node, so it cannot create a Node by accident or
+// modify a replacement.
 package simulated

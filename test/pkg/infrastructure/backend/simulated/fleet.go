@@ -61,7 +61,7 @@ type fleet struct {
 	machines map[string]*machine // by Node
 }
 
-// newFleet starts a fleet that runs until ctx is done and stop is called.
+// newFleet starts the workers and the Pod informer of a cluster. To stop them, cancel ctx and then call stop.
 func newFleet(ctx context.Context, cluster client.ObjectKey, kubeconfig func(context.Context) ([]byte, error)) *fleet {
 	f := &fleet{
 		cluster:  cluster,
@@ -79,7 +79,7 @@ func newFleet(ctx context.Context, cluster client.ObjectKey, kubeconfig func(con
 	return f
 }
 
-// stop waits until all goroutines have exited.
+// stop shuts down the queue, and waits until all goroutines have exited. The fleet's context must be done.
 func (f *fleet) stop() {
 	f.queue.ShutDown()
 	f.running.Wait()
@@ -147,7 +147,8 @@ func (f *fleet) do(ctx context.Context, i item) {
 	}
 }
 
-// remove waits for m's current step, and schedules the deletion of its Node.
+// remove waits for m's current step to finish. It then deletes m's Node at once if fate is DeleteNode and the cluster
+// is reachable, and otherwise queues the deletion.
 func (f *fleet) remove(ctx context.Context, m *machine, fate backend.NodeFate) {
 	m.mu.Lock()
 	m.life.removed = time.Now()

@@ -23,7 +23,7 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// life is the state of a machine. It computes the next action and its time, without side effects.
+// life is the state of a machine. Its methods compute the next action and its time, without side effects.
 type life struct {
 	// lookedUp is true once the machine has checked for an existing Node.
 	lookedUp bool
@@ -58,8 +58,8 @@ const (
 	report   action = "report"
 )
 
-// next returns the action that is due. If none is due, it returns the time until the next one, or a negative value for never. start
-// is when the machine was created.
+// next returns the action that is due. If none is due, it returns rest and the time until the next action, which is
+// negative if there will be none. start is when the machine was created.
 func (l *life) next(now, start time.Time, s *settings) (action, time.Duration) {
 	switch {
 	case l.deleted:

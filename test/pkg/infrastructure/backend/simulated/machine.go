@@ -155,7 +155,8 @@ func (m *machine) register(ctx context.Context, c kubernetes.Interface) error {
 	return nil
 }
 
-// registerWithoutProviderID creates a Node that the machine neither updates nor deletes, unless the Node exists.
+// registerWithoutProviderID creates the Node without a provider ID, unless it exists. The machine does not update or
+// delete such a Node.
 func (m *machine) registerWithoutProviderID(ctx context.Context) error {
 	c, err := m.conn.get(ctx)
 	if err != nil {
@@ -220,7 +221,8 @@ func (m *machine) report(ctx context.Context, c kubernetes.Interface) error {
 	return nil
 }
 
-// checkNodeGone returns errNodeGone if the Node was deleted or replaced, and otherwise an error.
+// checkNodeGone reads the Node after a write failed with cause. It returns errNodeGone if the Node was deleted or
+// replaced. Otherwise it returns cause, or the error of the read.
 func (m *machine) checkNodeGone(ctx context.Context, c kubernetes.Interface, cause error) error {
 	node, err := c.CoreV1().Nodes().Get(ctx, m.node, metav1.GetOptions{})
 	switch {

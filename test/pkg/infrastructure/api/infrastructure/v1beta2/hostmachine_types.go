@@ -38,7 +38,8 @@ const (
 	BootstrapFailedReason = "BootstrapFailed"
 )
 
-// InstanceReadyCondition holds the error of a fault. As with the AWS provider, Ready does not repeat it.
+// InstanceReadyCondition is False while a simulated start or deletion error applies, and has that error as its message.
+// As in the AWS provider, the Ready condition is then False but omits the error.
 const InstanceReadyCondition = "InstanceReady"
 
 // Reasons of a HostMachine's InstanceReady condition.
@@ -54,9 +55,10 @@ const (
 type Survival string
 
 const (
-	// SurvivesWithProviderID is a kubelet that knows its provider ID.
+	// SurvivesWithProviderID registers the Node with its provider ID, like a kubelet that is configured with one.
 	SurvivesWithProviderID Survival = "WithProviderID"
-	// SurvivesWithoutProviderID is a kubelet whose Node got its provider ID from a controller.
+	// SurvivesWithoutProviderID registers the Node without a provider ID, like a kubelet that relies on a controller to
+	// set it.
 	SurvivesWithoutProviderID Survival = "WithoutProviderID"
 )
 
