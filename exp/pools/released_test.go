@@ -291,7 +291,7 @@ func TestReconcilerHibernatesAPoolThatAReleaseTookOver(t *testing.T) {
 	g.Expect(s.pool.Annotations).To(HaveKeyWithValue("5spot.finos.org/take-over", "size"))
 }
 
-// The pools of v0.1.6 have a daily window from 06:00 to 13:00 UTC.
+// The pools v0.1.6/failed and v0.1.6/paused have a daily window from 06:00 to 13:00 UTC.
 var (
 	afternoon   = time.Date(2026, time.December, 31, 15, 0, 0, 0, time.UTC)
 	nextMorning = time.Date(2027, time.January, 1, 6, 0, 0, 0, time.UTC)

@@ -15,7 +15,7 @@ limitations under the License.
 */
 
 // Package conformance has a Ginkgo spec that checks whether schedules work with an infrastructure provider and a
-// bootstrap provider. It knows no provider, and imports neither Cluster API nor controller-runtime.
+// bootstrap provider. It has no provider-specific code, and imports neither Cluster API nor controller-runtime.
 package conformance
 
 import (

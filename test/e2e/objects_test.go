@@ -39,8 +39,8 @@ func schedule(s v1alpha1.Schedule) change {
 	return func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = s }
 }
 
-// create creates a ScheduledMachine on a real node. After the test, it reports the node's logs if the test failed, and waits until
-// everything is deleted.
+// create creates a ScheduledMachine on a real node. After the test, it deletes the ScheduledMachine and checks that
+// nothing remains. If the test failed, it first adds the node's logs to the report.
 func create(name string, changes ...change) *v1alpha1.ScheduledMachine {
 	GinkgoHelper()
 	sm := environment.ScheduledMachine(cluster, name, changes...)

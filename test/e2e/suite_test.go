@@ -57,7 +57,7 @@ var _ = BeforeSuite(func(setup SpecContext) {
 	DeferCleanup(func() { Expect(env.Stop()).To(Succeed()) })
 	workload, err = env.AddNodeWorkload(ctx, cluster, controlplane.Options{
 		Audit: true,
-		// This is twice the kubelet's heartbeat interval. The default is 50 seconds.
+		// Detect an unreachable Node after two kubelet heartbeats, instead of the default of 50 seconds.
 		ControllerManagerArgs: []string{"--node-monitor-grace-period=20s"},
 	})
 	Expect(err).NotTo(HaveOccurred())

@@ -187,7 +187,7 @@ var _ = Describe("A window that closes", func() {
 		Expect(err).NotTo(HaveOccurred())
 		var names []string
 		for _, e := range evicted {
-			if !expectations.ByManager(e) { // The control plane is external, so only Cluster API's evictions count.
+			if !expectations.ByManager(e) { // Count only Cluster API's evictions.
 				names = append(names, e.Name)
 			}
 		}

@@ -67,7 +67,8 @@ var _ = Describe("A window that opens", expectations.Periodic, func() {
 	})
 })
 
-// watchUntainted watches every future version of a Node, and reports whether one was Ready without the declared taints.
+// watchUntainted watches a Node. The returned function reports whether the Node has been Ready without any taint, not
+// counting those of Kubernetes and Cluster API.
 func watchUntainted(name string) func() bool {
 	GinkgoHelper()
 	var was atomic.Bool

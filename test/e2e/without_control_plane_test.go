@@ -40,8 +40,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure"
 )
 
-// importCluster registers the workload cluster a second time, without a control plane. It returns the change that
-// moves a ScheduledMachine there.
+// importCluster registers the workload cluster again as a Cluster without a control plane. It returns a change that
+// sets a ScheduledMachine's clusterName to that Cluster.
 func importCluster(name string, config *rest.Config) change {
 	GinkgoHelper()
 	kubeconfig, err := env.Management.Kubeconfig(config)

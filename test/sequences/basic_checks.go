@@ -21,8 +21,9 @@ import (
 	"slices"
 )
 
-// The basic checks compare only two successive moments. They do not reconstruct any of the manager's state, such as the
-// pool's own size or a grace period, so the nightly search can run them with new seeds. Do not add exemptions to them.
+// The basic checks compare only two successive moments, and do not reconstruct the manager's state, such as the pool's
+// own size or a grace period. Checks that do so can raise false alarms with new seeds, so the nightly search skips
+// them. Do not add exemptions to the basic checks.
 
 // change is the effect of one action or timer.
 type change struct{ before, now Moment }

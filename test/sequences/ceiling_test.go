@@ -73,7 +73,7 @@ func TestEmptyPoolKeepsTheMachinesThatAUserAddsAtNight(t *testing.T) {
 	expectSizes(t, s, "20:00:00 3")
 }
 
-// takenOverAtNight returns a pool with takeOver at 20:00.
+// takenOverAtNight returns a sequence that applies a schedule with takeOver, and then waits until 20:00.
 func takenOverAtNight(replicas int32, bounds Size, schedule spec) *Sequence {
 	s := newSequence(replicas, bounds)
 	s.Actions[0].takeOver = true

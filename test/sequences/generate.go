@@ -191,7 +191,7 @@ func (g generator) advanceClock(t *rapid.T) {
 	}
 }
 
-// scheduledPool draws a slot. It returns false if the slot is empty.
+// scheduledPool draws the slot of a ScheduledPool, and reports whether that ScheduledPool exists.
 func (g generator) scheduledPool(t *rapid.T) (int, bool) {
 	slot := rapid.IntRange(0, variableSlot-1).Draw(t, "ScheduledPool")
 	return slot, g.setup().schedules[slot].exists()

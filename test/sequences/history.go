@@ -48,7 +48,7 @@ type history struct {
 	hasCause bool
 	// predicted is the size that the last preview predicted. The next action or transition clears it.
 	predicted string
-	// warned is true if a Warning has reported missing Nodes.
+	// warned is true once any Warning Event in the sequence has reported missing Nodes.
 	warned bool
 	// scaledByHand is true from manual scaling until a transition changes the scheduled size.
 	// wasScaledByHand is its value before the action.
@@ -61,16 +61,17 @@ type history struct {
 
 	removals
 
-	// acted is the time of the last action. openUntil holds, for each Machine, the last time at which it had no notice.
+	// acted is the last time at which an action happened or the pool grew. openUntil holds, for each Machine, the last
+	// time at which it had no notice.
 	acted     time.Time
 	openUntil map[types.UID]time.Time
 	// replicasBeforePeak is the number of replicas at the last moment at which no schedule set or raised the size.
 	replicasBeforePeak int32
-	// wokeDuringNotice is true if the pool grew while a notice could already be running, and had no Node to notify before
-	// that.
+	// wokeDuringNotice is true if the pool's replicas or maximum grew within the notice period before a scale-down, and
+	// the pool had no surplus Node to notify until then.
 	wokeDuringNotice bool
-	// wakingNoticeEnd is the latest time at which the notice of wokeDuringNotice can end. That notice continues if its
-	// schedule is removed and applied again.
+	// wakingNoticeEnd is the latest time at which the notice of a pool that grew in this way can end. The notice continues
+	// if its schedule is removed and applied again.
 	wakingNoticeEnd time.Time
 }
 
@@ -113,8 +114,8 @@ func (h *history) check(checks []check) error {
 	return nil
 }
 
-// rest is called when the pool is at rest. It forgets the changes that have taken effect, and records the pool's own
-// size if the pool has it.
+// rest is called when the pool is at rest. It forgets the changes that have taken effect. If no schedule sets or raises
+// the size, it records the current size as the pool's own size.
 func (h *history) rest() {
 	h.hasCause = false
 	h.longestGrace = h.now.longest().grace

@@ -35,7 +35,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
-// inject performs an event that only the model supports. It returns the replicas if the action has set them.
+// inject performs an event that only the model supports. It returns the replicas that the action has set, or the zero
+// Size.
 func (m *model) inject(a Action) Size {
 	switch a.event {
 	case failWrite:
@@ -172,7 +173,7 @@ func (m *model) dropStatus() {
 }
 
 // checkCopy copies the pool with its annotations, and gives the copy another name and size, and no schedule. It returns
-// an error unless the copy keeps that size and loses the stored state.
+// an error unless the manager keeps that size and removes its own annotations from the copy.
 func (m *model) checkCopy(ctx context.Context) error {
 	bounds := between(0, 2).Annotations()
 	md := &clusterv1.MachineDeployment{ObjectMeta: m.user.named("copy")}

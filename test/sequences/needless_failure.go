@@ -27,11 +27,11 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// nodeDeadline is the documented time for which a Node may be missing.
+// nodeDeadline is the documented time after which a missing Node is overdue.
 const nodeDeadline = 20 * time.Minute
 
-// noNeedlessFailure is the reverse of [noSilentLoss]. It checks that status reports a failed window only after a loss
-// with that reason, and only until the next good start.
+// noNeedlessFailure is the converse of [noSilentLoss]. It checks that status reports a failed window only after a loss
+// with that reason, and only until the pool next starts successfully (see isGoodStart).
 func noNeedlessFailure(trace Trace) error {
 	// causes holds the reasons for which the model has had a loss since the last good start.
 	causes := map[string]bool{}
@@ -65,7 +65,8 @@ func noNeedlessFailure(trace Trace) error {
 	return nil
 }
 
-// isGoodStart reports whether the manager has seen new Machines give a pool all the Nodes that it needs.
+// isGoodStart reports whether a new Machine brought the pool to all the Ready Nodes that it needs, while the manager
+// was updating the status.
 func (c change) isGoodStart() bool {
 	needed := c.now.neededNodes()
 	completes := c.before.ReadyNodes < needed && c.now.ReadyNodes >= max(needed, c.now.Replicas)
@@ -76,18 +77,20 @@ func (c change) isGoodStart() bool {
 // isSeen reports whether the status reflects the pool at this moment.
 func (m Moment) isSeen() bool { return !m.wish().frozen && !m.statusLags }
 
-// skippedDrain reports whether the pool shrank while Cluster API did not know a Node.
+// skippedDrain reports whether the pool shrank while a Machine had a host but no nodeRef. Cluster API cannot drain the
+// Node of such a Machine.
 func (c change) skippedDrain() bool {
 	return c.shrank() && slices.ContainsFunc(c.before.machines, func(m machine) bool { return m.unknownNode })
 }
 
-// mayEndWindow reports whether the schedules may ask for fewer Nodes than the manager last saw.
+// mayEndWindow reports whether anything in the wish changed or the replicas dropped. That covers the end of a window,
+// but also other changes, such as an opening window, a pause or manual scaling.
 func (c change) mayEndWindow() bool {
 	return c.now.wish() != c.before.wish() || c.now.Replicas < c.before.Replicas
 }
 
-// missedWindow reports whether a window ends whose Nodes never started because the manager was down. The length of the
-// window does not matter.
+// missedWindow reports whether a window may have ended while the manager was down and the pool lacked Nodes. Such a
+// window counts as failed even if it was shorter than nodeDeadline.
 func (c change) missedWindow() bool {
 	return c.before.ManagerDown && c.before.lacksNodes() && c.mayEndWindow()
 }

@@ -24,7 +24,8 @@ func (s Setup) fewestReplicasSoon() (fewest int32, found bool) {
 	return s.lowestSoon(func(w wish) int32 { return w.size.Max })
 }
 
-// mostNodesThatStay is like [Setup.fewestReplicasSoon], but considers that the pool keeps its own size after a peak.
+// mostNodesThatStay is like [Setup.fewestReplicasSoon], except that a pool which returns to its own size keeps at least
+// replicasBeforePeak.
 func (h *history) mostNodesThatStay() (most int32, found bool) {
 	return h.now.lowestSoon(func(w wish) int32 {
 		if w.own {
@@ -80,7 +81,7 @@ func removedNodesHadNotice(h *history) string {
 		return ""
 	}
 	for _, m := range h.removed() {
-		if m.failed { // A failed Node is removed instead of one that had notice.
+		if m.failed { // A scale-down removes a failed Node first, even if another Node had the notice.
 			continue
 		}
 		if m.idle || !h.now.Busy || h.now.noBoots { // shutdownWhenIdle may remove an idle Node early.

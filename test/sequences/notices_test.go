@@ -31,7 +31,8 @@ func (s spec) withNotice() spec {
 	return s
 }
 
-// expectNotices checks the guarantees. want lists each change of the pool's size or of its number of notified Nodes.
+// expectNotices waits until 23:00 and checks the guarantees. want lists each change of the pool's size or of its number
+// of notified Nodes as "TIME NOTIFIED of SIZE".
 func expectNotices(t *testing.T, s *Sequence, want ...string) {
 	t.Helper()
 	s.waitUntil("23:00:00")

@@ -74,8 +74,8 @@ func resultOf(t *testing.T, report rapid.TB, s Sequence, batch []write) (string,
 	return fmt.Sprintf("size %s with the Machines %s", after.size(), survivors), trace
 }
 
-// losesScheduleWithBounds reports whether a batch replaces a schedule that has autoscaler bounds. The pool can keep
-// those bounds if another schedule sets its size before the replaced one is gone.
+// losesScheduleWithBounds reports whether a batch edits or deletes a schedule that has autoscaler bounds. The pool can
+// keep those bounds if another write of the batch sets its size first.
 func (s Setup) losesScheduleWithBounds(batch []write) bool {
 	return slices.ContainsFunc(batch, func(w write) bool {
 		replaced := s.enabled()[w.slot]

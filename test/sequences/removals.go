@@ -37,9 +37,10 @@ type removals struct {
 	longestGrace time.Duration
 	// replicas[n] describes the replica that a scale-down to n removes.
 	replicas [12]replica
-	// drains has an entry for each Machine that the schedule removed.
+	// drains has an entry for each Machine that a schedule removed, or that was terminating at a scale-down to zero.
 	drains map[types.UID]drain
-	// runningUntil holds the time at which the deletion of each terminating Machine began, for any cause.
+	// runningUntil holds the last time at which each Machine was running. For a terminating Machine, that is when its
+	// deletion began.
 	runningUntil map[types.UID]time.Time
 	// disconnectedAt is the last time at which Cluster API could not look up Nodes. restoredAt is the time of the restore
 	// that caused this.
@@ -55,7 +56,7 @@ type replica struct {
 	drainTimeout time.Duration
 }
 
-// drain holds the start of a drain, and the range in which its timeout must lie if no schedule is edited.
+// drain holds the start of a drain, and the shortest and longest timeout that the checks accept for it.
 type drain struct {
 	start           time.Time
 	atLeast, atMost time.Duration

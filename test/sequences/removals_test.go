@@ -35,7 +35,8 @@ func (s spec) withGrace(period time.Duration) spec {
 // peak returns a schedule without an outside size, which only raises the pool.
 func peak(h hours, replicas int32) spec { return spec{hours: h, inside: exactly(replicas)} }
 
-// expectHosts checks the guarantees. want lists each change of the number of hosts. It returns the last moment.
+// expectHosts waits until 23:30, checks the guarantees, and returns the last moment. want lists each change of the
+// number of hosts as "TIME HOSTS".
 func expectHosts(t *testing.T, s *Sequence, want ...string) Moment {
 	t.Helper()
 	s.waitUntil("23:30:00")

@@ -32,7 +32,7 @@ import (
 	"time"
 )
 
-// The settling time of all sequences, and the usual timeouts.
+// SettlingTime applies to all sequences. The other constants are common values for the timeouts of a schedule.
 const (
 	SettlingTime     = time.Minute
 	gracePeriod      = 30 * time.Minute
@@ -216,7 +216,8 @@ type wish struct {
 	active   [slots]bool
 }
 
-// allowsAsMuchAs reports whether both wishes set the size in the same way, and w lowers no maximum of the earlier one.
+// allowsAsMuchAs reports whether w lowers no maximum of the earlier wish. It is false if either wish is frozen or
+// leaves the pool its own size, or if only one of them is explicit.
 func (w wish) allowsAsMuchAs(earlier wish) bool {
 	bothSetTheSize := !w.own && !earlier.own && !w.frozen && !earlier.frozen
 	return bothSetTheSize && w.explicit == earlier.explicit && w.size.Max >= earlier.size.Max && w.raisedTo >= earlier.raisedTo

@@ -172,7 +172,8 @@ func (m Moment) mayStillNeed(nodes int32) bool {
 	return w.own || nodes <= min(m.Replicas, w.size.Max, 1)
 }
 
-// isSuspended reports whether a schedule is paused or cannot be evaluated.
+// isSuspended reports whether scaling is paused or a schedule cannot be evaluated. It ignores whether the manager is
+// down.
 func (m Moment) isSuspended() bool {
 	m.ManagerDown = false
 	return m.wish().frozen

@@ -24,7 +24,7 @@ import (
 
 // Action is one change to the pool or its environment.
 type Action struct {
-	// Text describes the action. It is empty if time passes.
+	// Text describes the action. It is empty if the action only advances the clock.
 	Text string
 	// Setup is the state after the action.
 	Setup
@@ -37,7 +37,7 @@ type Action struct {
 	node int
 }
 
-// event is an action that leaves the Setup unchanged.
+// event is a one-time effect of an action, such as a Node failure. Lasting settings are in Setup.
 type event int
 
 const (
@@ -151,22 +151,24 @@ func (s *Sequence) toggleManager() {
 	s.toggle("stop the manager", "start the manager", func(s *Setup) *bool { return &s.ManagerDown })
 }
 
-// makeControlPlane has the same effect as an upgrade from a release that scheduled control planes.
+// makeControlPlane labels the pool as a control plane. If the pool has schedules, this simulates an upgrade from a
+// release that still scheduled control planes.
 func (s *Sequence) makeControlPlane() {
 	a := s.do("label the pool's Machines as a control plane")
 	a.event = labelControlPlane
 	a.controlPlane = true
 }
 
-// restore follows docs/operations/backup.md.
+// restore recreates the ScheduledPools, overrides and Bookings while the Cluster is paused, as
+// docs/operations/backup.md describes.
 func (s *Sequence) restore() {
 	s.toggleClusterPause()
 	s.do("restore the schedules and overrides from an export").event = restore
 	s.toggleClusterPause()
 }
 
-// restoreOldBackup takes a backup, calls passTime, and restores the backup. The restored objects show nothing of what
-// happened in between. Cluster API cannot connect to the workload cluster for the duration disconnected.
+// restoreOldBackup simulates restoring a backup that was taken before passTime, so the objects show nothing of what
+// happened during it. Afterwards, Cluster API cannot reach the workload cluster for the duration given by disconnected.
 func (s *Sequence) restoreOldBackup(passTime func(), disconnected time.Duration) {
 	s.toggleManager()
 	s.toggleClusterPause()

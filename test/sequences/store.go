@@ -52,7 +52,8 @@ type store struct {
 	version int
 	// scalerDue is true after a write that would trigger the scaling controller.
 	scalerDue bool
-	// failNext makes the next patch fail. If stale is set, the next read of the pool returns it.
+	// failNext makes the next patch fail. If stale is set, the next read of the pool returns it. previous is the pool
+	// before the last change of its annotations.
 	failNext        bool
 	stale, previous client.Object
 	// policyMissing simulates a missing takeOver admission policy, so the manager's dry run comes back unchanged.

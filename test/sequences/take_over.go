@@ -95,8 +95,8 @@ func (g generator) applyAroundTransition(t *rapid.T) {
 	}
 }
 
-// admit applies the size of a manifest as the admission policy would change it. It returns the replicas if it has set
-// them.
+// admit applies the size in a manifest to the pool, and simulates the admission policy's mutation of that request. It
+// returns the replicas that it has set, or the zero Size.
 func (m *model) admit(size Size) Size {
 	md := m.pool().DeepCopy()
 	defer m.put(md)

@@ -34,7 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
 )
 
-// unbookedPools is the number of pools in another Cluster that has the same ScheduledPool.
+// unbookedPools is the number of pools in a second Cluster, which shares the ScheduledPool but has no Bookings.
 const unbookedPools = 20
 
 // bookCluster compares the manager's CPU time for n Bookings of one Cluster with that for a tenth of them. The

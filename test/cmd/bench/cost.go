@@ -33,18 +33,18 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
 )
 
-// cost is what this provider and Cluster API have spent during some time.
+// cost is the resource usage of this provider and of Cluster API during one measurement.
 type cost struct {
 	// ours and theirs hold the CPU time and final memory of this provider and of Cluster API.
 	ours, theirs process.Usage
-	// requests counts this provider's requests to the management cluster by verb.
+	// requests counts this provider's requests to the management cluster by verb, except those that match isFixedCost.
 	requests     map[string]int
 	coreRequests int
 	// hostStatusWrites counts the requests that write the status of a ScheduledMachine.
 	hostStatusWrites int
 }
 
-// measureCost returns the cost of the time for which do runs.
+// measureCost calls do, and returns the cost of both managers while it runs.
 func measureCost(env *environment.Environment, manager *process.Process, do func() error) (c cost, err error) {
 	began := time.Now()
 	ours, theirs, err := usageOfManagers(env, manager)
@@ -84,8 +84,8 @@ func usageOfManagers(env *environment.Environment, manager *process.Process) (ou
 
 func isFromManager(e controlplane.AuditEvent) bool { return strings.Contains(e.User, config.Namespace) }
 
-// isFixedCost reports whether a request serves a watch, or checks that a kind is available. The number of such requests
-// depends on the real time that has passed, and not on the number of Machines.
+// isFixedCost reports whether a request is a cluster-wide list or watch. The manager sends these to fill its cache and
+// to check that a kind is available, so their number depends on the elapsed time and not on the number of Machines.
 func isFixedCost(e controlplane.AuditEvent) bool {
 	return e.Namespace == "" && (e.Verb == "list" || e.Verb == "watch")
 }
@@ -102,7 +102,7 @@ func verbOf(e controlplane.AuditEvent) string {
 	}
 }
 
-// plus returns the cost of c and a later time together.
+// plus adds the CPU time and requests of two measurements. The memory figures are those of the later one.
 func (c cost) plus(later cost) cost {
 	sum := later
 	sum.ours.CPU += c.ours.CPU

@@ -34,7 +34,7 @@ import (
 const (
 	// clockStep is how far the manager's clock jumps at a time. That is about the shortest interval of its polls.
 	clockStep = 5 * time.Minute
-	// retryStep is how far the clock jumps while the manager is busy, so that postponed checks get their turn.
+	// retryStep replaces clockStep while the manager is busy. It lets short requeues become due without skipping a poll.
 	retryStep = 3 * time.Second
 	// idleTime is how long the manager must be idle before the next step.
 	idleTime = 50 * time.Millisecond
@@ -54,7 +54,7 @@ type day struct {
 	hosts           costWorkload
 }
 
-// measureHosts measures a day for each time that hosts need to start. Slow hosts run only at the full size.
+// measureHosts measures one day for each value of --host-start. If the value is zero, it also measures a tenth of n.
 func measureHosts(ctx context.Context, n int) ([]row, error) {
 	var all []row
 	for _, start := range hostStarts {
@@ -77,7 +77,8 @@ func measureHosts(ctx context.Context, n int) ([]row, error) {
 // hosts take to start, so one run covers them.
 func (d *day) measuresRest() bool { return d.hosts.start == 0 && !skipRest }
 
-// measureDay measures 12 hours in which the window of n ScheduledMachines is closed, and 12 in which it is open.
+// measureDay measures 12 hours in which the window of n ScheduledMachines is closed, and 12 in which it is open. With
+// --manager-commit or --manager-binary, it measures only the two transitions.
 func (w costWorkload) measureDay(ctx context.Context, n int) (_ []row, err error) {
 	if managerCommit != "" || managerBinary != "" { // Only the clockedmanager binary has a clock that can be moved.
 		return w.measureWindow(ctx, n)
@@ -182,7 +183,7 @@ func (d *day) advance(ctx context.Context, by time.Duration) (time.Time, error) 
 	return time.Parse(time.RFC3339Nano, string(body))
 }
 
-// transitionAt moves the clock to a transition, after which the given number of Machines must be running.
+// transitionAt moves the clock to a transition, and waits until the given number of Machines is running.
 func (d *day) transitionAt(ctx context.Context, at time.Time, machines int) error {
 	if err := d.jumpTo(ctx, at); err != nil {
 		return err
@@ -202,7 +203,8 @@ func (d *day) jumpTo(ctx context.Context, at time.Time) error {
 // restUntil moves the clock in steps to shortly before a transition. After each step, it lets the manager finish its work.
 func (d *day) restUntil(ctx context.Context, transition time.Time) error {
 	if !d.measuresRest() {
-		// The last hour has the checks before a window, which would otherwise count as its cost.
+		// Still step through the last hour. Otherwise, the manager's checks before a window would count as part of the
+		// transition.
 		if err := d.jumpTo(ctx, transition.Add(-time.Hour)); err != nil {
 			return err
 		}
@@ -224,7 +226,7 @@ func (d *day) restUntil(ctx context.Context, transition time.Time) error {
 	})
 }
 
-// progressOfManager changes while the manager works.
+// progressOfManager holds the manager's CPU time and request count. If two readings are equal, the manager is idle.
 type progressOfManager struct {
 	cpu      time.Duration
 	requests int

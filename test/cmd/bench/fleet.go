@@ -39,10 +39,10 @@ import (
 // fleetRest is the length of a phase at rest. It covers three health probes, and three samples of the metrics.
 const fleetRest = 30 * time.Second
 
-// singleSize is an option of the command line.
+// singleSize is set by --single-size. It skips the runs at a tenth of the size.
 var singleSize bool
 
-// compareFleets measures a tenth of n Clusters and then all of them, beside Cluster API.
+// compareFleets measures this provider and Cluster API with a tenth of n Clusters, and then with n Clusters.
 func compareFleets(ctx context.Context, n int) ([]row, error) {
 	large := &fleet{size: n, withMachines: true}
 	if singleSize {
@@ -59,14 +59,15 @@ func compareFleets(ctx context.Context, n int) ([]row, error) {
 	return append(rows, describeGrowth(few, many)), err
 }
 
-// measureEmptyFleet measures more Clusters than Cluster API could reconcile on a small host.
+// measureEmptyFleet measures n Clusters without Machines. Cluster API only serves its webhooks, so the fleet can be
+// larger than Cluster API could reconcile on a small host.
 func measureEmptyFleet(ctx context.Context, n int) ([]row, error) {
 	f := &fleet{size: n}
 	result, err := f.measure(ctx)
 	return result.rows(f), err
 }
 
-// measure runs the phases of a day.
+// measure starts the fleet and measures each phase of fleetResult.
 func (f *fleet) measure(ctx context.Context) (r fleetResult, err error) {
 	defer func() { err = errors.Join(err, f.stops.Stop()) }()
 	if err := f.start(ctx); err != nil {
@@ -101,8 +102,8 @@ type phase struct {
 	statusReconciles float64
 }
 
-// measurePhase measures the cost of do. As far as possible, it scrapes and profiles the manager before and after the
-// measurement, so that this adds no CPU time.
+// measurePhase measures the cost of do. It scrapes the metrics and fetches the heap and goroutine profiles outside the
+// measured time, so that they add no CPU time.
 func (f *fleet) measurePhase(ctx context.Context, name string, do func(context.Context) error) (p phase, err error) {
 	metricsBefore, err := scrapeManager(f.metrics.Address())
 	if err != nil {
@@ -118,7 +119,7 @@ func (f *fleet) measurePhase(ctx context.Context, name string, do func(context.C
 	p.theirs.CPU -= before.theirs.CPU
 	p.traffic.requests -= before.traffic.requests
 	p.traffic.probes -= before.traffic.probes
-	// A large fleet takes long, so an interrupted run should leave its figures behind.
+	// Print each phase at once, so that interrupting a long run does not lose its results.
 	fmt.Fprintf(os.Stderr, "%s, phase %s: took %s; the manager used %s of CPU time and has %d MiB; Cluster API used %s\n",
 		f, name, formatDuration(p.took), formatDuration(p.ours.CPU), p.ours.Resident>>20, formatDuration(p.theirs.CPU))
 	profileErr := saveProfiles()
@@ -177,7 +178,7 @@ func (f *fleet) measureTransition(ctx context.Context, name string, awake bool) 
 	return t, err
 }
 
-// countPoolsWithEvent returns the number of pools that have got an Event about their scaling since the given time.
+// countPoolsWithEvent returns the number of pools for which a scaling Event was emitted since the given time.
 func (f *fleet) countPoolsWithEvent(ctx context.Context, since time.Time) (int, error) {
 	events := &corev1.EventList{}
 	err := f.env.Client.List(ctx, events, client.MatchingFields{"reason": pool.ScaledEvent})
@@ -197,8 +198,8 @@ type restart struct {
 	usage                   process.Usage
 }
 
-// measureRestart marks the status of the ScheduledPool as outdated while no manager runs. The new manager would
-// otherwise have nothing to write.
+// measureRestart restarts the manager and measures how long it takes to catch up. It marks the status of the
+// ScheduledPool as outdated in between, because the new manager would otherwise have nothing to write.
 func (f *fleet) measureRestart(ctx context.Context) (r restart, err error) {
 	watches := f.workloads.traffic().watches
 	outdate := client.RawPatch(types.MergePatchType, []byte(`{"status":{"observedGeneration":-1}}`))
@@ -245,7 +246,8 @@ func (f *fleet) untilStatusIsCurrent(ctx context.Context, awake bool) error {
 	})
 }
 
-// isStatusCurrent reports whether the ScheduledPool has all its pools at the size for the day or the night.
+// isStatusCurrent reports whether the status of the ScheduledPool is up to date, and shows all pools awake or asleep as
+// requested.
 func (f *fleet) isStatusCurrent(ctx context.Context, awake bool) (bool, error) {
 	sp := &v1alpha1.ScheduledPool{}
 	err := f.env.Client.Get(ctx, client.ObjectKeyFromObject(f.scheduledPool), sp)

@@ -35,7 +35,7 @@ func (r fleetResult) rows(f *fleet) []row {
 	add := func(measurement, format string, values ...any) {
 		rows = append(rows, row{measurement, fmt.Sprintf(format, values...), f.String()})
 	}
-	// compare adds Cluster API's figure, if it runs its controllers.
+	// compare adds a row, which includes Cluster API's figure if Cluster API reconciles the fleet.
 	compare := func(measurement, ours, theirs string, ratio float64) {
 		if f.withMachines {
 			add(measurement+": this provider and Cluster API", "%s and %s (ratio %.2f)", ours, theirs, ratio)

@@ -78,7 +78,7 @@ func (f *fleet) nodes(awake bool) int {
 func (f *fleet) start(ctx context.Context) (err error) {
 	options := environment.Options{ControllerManager: true}
 	if !f.withMachines {
-		// Cluster API serves its webhooks for all namespaces, but has nothing to reconcile in this one.
+		// Restrict Cluster API's controllers to an empty namespace. Its webhooks still serve all namespaces.
 		options = environment.Options{CoreLean: true, CoreArgs: []string{"--namespace=" + metav1.NamespacePublic}}
 	}
 	if f.env, err = startManagement(ctx, options); err != nil {
@@ -140,8 +140,9 @@ func (f *fleet) createClusters(ctx context.Context) error {
 	})
 }
 
-// createPools creates the pools of one Cluster. The empty ones have autoscaler bounds, which hibernation lowers.
-// Each Cluster has its own templates. Cluster API makes a Cluster an owner of them, and those writes would conflict.
+// createPools creates the pools of one Cluster. The empty pools have autoscaler bounds, which hibernation lowers. Each
+// Cluster gets its own templates, because Cluster API adds the Cluster as their owner, and those writes would conflict
+// on shared templates.
 func (f *fleet) createPools(ctx context.Context, cluster string) error {
 	host := infrav1.HostMachineSpec{Simulated: infrav1.SimulatedMachine{HeartbeatInterval: &metav1.Duration{Duration: 24 * time.Hour}}}
 	if err := f.env.AddMachineTemplates(ctx, cluster, host); err != nil {
@@ -176,7 +177,8 @@ func (f *fleet) markProvisioned(ctx context.Context, cluster *clusterv1.Cluster)
 	return f.env.Client.Status().Patch(ctx, cluster, before)
 }
 
-// startManager turns settling off, so that an edit of the SharedSchedule acts like a schedule transition.
+// startManager starts the manager without a settling time, so that an edit of the SharedSchedule takes effect at once,
+// like a schedule transition.
 func (f *fleet) startManager(ctx context.Context) (err error) {
 	f.manager, err = startManager(ctx, f.env, "--pool-settling-time=0s",
 		"--insecure-diagnostics", "--diagnostics-address="+f.metrics.Address(), "--profiler-address="+f.profiler.Address())
@@ -211,7 +213,7 @@ func (f *fleet) schedule(ctx context.Context) error {
 	return f.untilIdle(ctx)
 }
 
-// allClusters returns a clusterSelector that matches Clusters without labels. An empty one is not allowed.
+// allClusters returns a clusterSelector that matches all Clusters of the benchmark. The API rejects an empty selector.
 func allClusters() *metav1.LabelSelector {
 	return &metav1.LabelSelector{
 		MatchExpressions: []metav1.LabelSelectorRequirement{{Key: "always-on", Operator: metav1.LabelSelectorOpDoesNotExist}},

@@ -38,7 +38,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/nodes"
 )
 
-// rebootGatedNode reboots a node that runs flannel, without a NodeGate and with the example for flannel.
+// rebootGatedNode reboots a node that runs flannel, first without a NodeGate and then with the example NodeGate for
+// flannel.
 func rebootGatedNode(ctx context.Context, n int) (_ []row, err error) {
 	env, _, err := startFleet(ctx, environment.Options{})
 	if err != nil {
@@ -72,7 +73,7 @@ func rebootGatedNode(ctx context.Context, n int) (_ []row, err error) {
 		return nil, err
 	}
 	lastBoot, settled := time.Now(), 10*time.Second
-	// A gate does not protect an older Node until its agent has been ready there, which includes minReadySeconds.
+	// A new NodeGate protects an existing Node only after flannel has been Ready there for minReadySeconds.
 	if err := until(ctx, 100*time.Millisecond, "flannel has been Ready for 10 seconds", func(ctx context.Context) (bool, error) {
 		pods := &corev1.PodList{}
 		err := c.Client.List(ctx, pods, client.InNamespace(cluster.FlannelDaemonSet().Namespace))

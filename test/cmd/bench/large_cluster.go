@@ -128,7 +128,7 @@ func addSimulatedNodes(ctx context.Context, c client.WithWatch, n int) (err erro
 func newSimulatedNode(name string) *corev1.Node {
 	node := &corev1.Node{
 		ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{corev1.LabelHostname: name, corev1.LabelOSStable: "linux", corev1.LabelArchStable: "amd64"}},
-		// Keep all Pods except the DaemonSet's away, because the Node cannot run them.
+		// The Node has no kubelet, so this taint keeps the guard replicas off it. The agent's DaemonSet tolerates the taint.
 		Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: "example.com/no-kubelet", Effect: corev1.TaintEffectNoSchedule}}},
 		Status: corev1.NodeStatus{
 			Allocatable: corev1.ResourceList{

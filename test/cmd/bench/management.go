@@ -37,7 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
-// These options of the command line apply to all benchmarks.
+// These command-line options apply to the benchmarks that start a manager.
 var (
 	managerCommit string
 	managerBinary string

@@ -32,13 +32,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetmodel"
 )
 
-// scrapeMetrics measures the metrics of n running objects in 200 Clusters. Half of them are pools of two Machines.
+// scrapeMetrics measures the CPU time to sample and scrape the metrics of n objects in 200 Clusters. Half of the
+// objects are ScheduledMachines, and half are pools of two Machines.
 func scrapeMetrics(ctx context.Context, n int) ([]row, error) {
 	m, err := runningFleet(ctx, n)
 	if err != nil {
 		return nil, err
 	}
-	m.Collector.OmitObjectNames = true // Few series are exported, so this measures the time to take the sample.
+	m.Collector.OmitObjectNames = true // Export few series, so that the first two rows measure only the sampling.
 	edited := m.AddCluster("edited")
 	rows := []row{
 		timeRepeatedly(func() { m.Sample() }).medianRow(fmt.Sprintf("CPU time of one sample of %d objects", n)),

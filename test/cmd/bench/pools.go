@@ -53,7 +53,8 @@ var selectedPools = map[string]string{"scheduled": "true"}
 // that sends the same patches. The transition raises the autoscaler bounds of empty MachineDeployments. A change
 // of replicas uses the same request, but the result would mostly show how fast Cluster API creates Machines.
 func scaleSelectedPools(ctx context.Context, n int) (_ []row, err error) {
-	// The end of the settling time would patch each pool once more, possibly during the measurement.
+	// Turn settling off. When the settling time ends, the manager patches each pool again, which could fall within the
+	// measurement.
 	env, manager, err := startFleetWith(ctx, environment.Options{}, "--pool-settling-time=0s")
 	if err != nil {
 		return nil, err

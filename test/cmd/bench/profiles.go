@@ -31,7 +31,7 @@ import (
 	"github.com/google/pprof/profile"
 )
 
-// profileDir is an option of the command line. If it is empty, no profiles are taken.
+// profileDir is set by --profiles. If it is empty, no profiles are taken.
 var profileDir string
 
 // startProfiles starts a CPU profile of the manager. save ends it, and writes it together with a heap and a goroutine

@@ -173,7 +173,8 @@ func editTaints(ctx context.Context, n int) (_ []row, err error) {
 	}, nil
 }
 
-// hangOtherCluster adds a workload cluster, suspends its API server, and edits the taints of all its Nodes.
+// hangOtherCluster adds a workload cluster, suspends its API server, and edits nodeTaints in all its ScheduledMachines.
+// The manager then has work that it cannot finish.
 func hangOtherCluster(ctx context.Context, env *environment.Environment) (resume func() error, err error) {
 	const name = "hung"
 	workload, err := env.AddWorkload(ctx, name, controlplane.Options{})

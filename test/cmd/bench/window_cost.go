@@ -32,7 +32,7 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
-// restTime is how long the cost of a transition is still counted after all Machines have started or gone.
+// restTime is how long the measurement of a transition continues after all Machines have started or been deleted.
 const restTime = 10 * time.Second
 
 // costWorkload is a number of Machines that follow one SharedSchedule and share their templates.
@@ -82,7 +82,7 @@ func createOnePool(ctx context.Context, env *environment.Environment, n int, hou
 	return errors.Join(env.Client.Create(ctx, environment.MachineDeployment("bench", sp.Name, "bench", 0)), env.Client.Create(ctx, sp))
 }
 
-// setUp creates a Cluster and the objects for n Machines, whose window must be closed. It returns their SharedSchedule.
+// setUp creates a Cluster and the objects for n Machines, and returns their SharedSchedule. hours must be inactive now.
 func (w costWorkload) setUp(ctx context.Context, env *environment.Environment, n int, hours v1alpha1.Schedule) (*v1alpha1.SharedSchedule, error) {
 	if _, err := env.AddWorkload(ctx, "bench", controlplane.Options{}); err != nil {
 		return nil, err

@@ -31,7 +31,8 @@ import (
 // agentReady is the Node condition that the demo's gate waits for. Unlike a DaemonSet, it needs no kubelet.
 const agentReady = "AgentReady"
 
-// gateNode creates a NodeGate, and then the pool that the quick start uses.
+// gateNode creates a NodeGate and the MachineDeployment "workers", and waits until the new Node is gated. The quick
+// start uses that MachineDeployment afterwards.
 func (s *scenario) gateNode(ctx context.Context) error {
 	g := environment.ConditionGate(name, agentReady)
 	if err := s.env.Client.Create(ctx, g); err != nil {
@@ -57,7 +58,8 @@ func (s *scenario) gateNode(ctx context.Context) error {
 	return s.showKubectl(ctx, s.management, "5spot", "explain", "node/"+s.gatedNode)
 }
 
-// releaseNode reports the condition. It then deletes the gate, because nothing would report it for later Nodes.
+// releaseNode sets the Node condition and waits until the Machine is available. It then deletes the NodeGate, because
+// nothing would set the condition on later Nodes.
 func (s *scenario) releaseNode(ctx context.Context) error {
 	if err := environment.ReportNodeCondition(ctx, s.workload.Client, s.gatedNode, agentReady); err != nil {
 		return fmt.Errorf("setting the Node condition: %w", err)

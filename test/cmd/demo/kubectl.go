@@ -63,7 +63,8 @@ func (s *scenario) showKubectl(ctx context.Context, kubeconfig string, args ...s
 	return nil
 }
 
-// checkKubectl runs kubectl against the management cluster, and prints nothing. An error has the output.
+// checkKubectl runs kubectl against the management cluster and prints nothing. If kubectl fails, the error includes its
+// output.
 func (s *scenario) checkKubectl(ctx context.Context, args ...string) error {
 	out, err := s.runKubectl(ctx, s.management, args...)
 	if err != nil {

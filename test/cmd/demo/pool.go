@@ -42,7 +42,7 @@ import (
 // poolSize is the number of replicas in the manifest of the demo's MachineDeployment.
 const poolSize = 2
 
-// schedulePool applies a MachineDeployment, and creates a ScheduledPool for it during its window.
+// schedulePool creates a MachineDeployment, and then a ScheduledPool for it whose window is open.
 func (s *scenario) schedulePool(ctx context.Context) error {
 	if err := s.env.AddMachineTemplates(ctx, name, infrav1.HostMachineSpec{Backend: s.backend}); err != nil {
 		return fmt.Errorf("creating the templates: %w", err)
@@ -66,7 +66,8 @@ func (s *scenario) schedulePool(ctx context.Context) error {
 	return s.showPoolAtSize(ctx, poolSize)
 }
 
-// addPool creates the MachineDeployment. Without takeOver, no tool may own its size.
+// addPool creates the MachineDeployment. It uses server-side apply only with takeOver, because a GitOps tool must not
+// own the replicas of a scheduled pool otherwise.
 func (s *scenario) addPool(ctx context.Context) error {
 	if s.takeOver {
 		return s.applyPool(ctx)
@@ -88,7 +89,8 @@ func (s *scenario) applyPool(ctx context.Context) error {
 	return s.env.Client.Patch(ctx, md, client.RawPatch(types.ApplyPatchType, manifest), client.FieldOwner("gitops"))
 }
 
-// shrinkPool closes the window, and applies the pool's manifest again.
+// shrinkPool closes the window and waits until the pool is empty. With takeOver, it shows that applying the manifest
+// again does not wake the pool. It then resets the clock.
 func (s *scenario) shrinkPool(ctx context.Context) error {
 	s.clock.Jump(s.poolWindowEnd)
 	s.printf("advancing the manager's clock to %s, the end of the window", s.poolWindowEnd.Format("15:04"))
@@ -138,7 +140,8 @@ func (s *scenario) showFleet(ctx context.Context) error {
 	}); err != nil {
 		return fmt.Errorf("%w\nLast output of kubectl 5spot status:\n%s", err, out)
 	}
-	// The tour has shown explain already. It runs again because `make test-compat` covers old versions only with the demo.
+	// An earlier step has shown the output of explain, so only check that it works for a ScheduledPool. `make test-compat`
+	// runs only the demo against old versions.
 	if err := s.checkKubectl(ctx, "5spot", "explain", "scheduledpool/"+name); err != nil {
 		return err
 	}

@@ -63,8 +63,8 @@ type scenario struct {
 	gatedNode string
 }
 
-// name differs from the names in the README and the quick start, so that their manifests can be applied
-// alongside.
+// name is the name of the demo's objects. It differs from the names in the README and the quick start, so that a user
+// can apply those manifests too.
 const name = "demo"
 
 var key = client.ObjectKey{Namespace: environment.Namespace, Name: name}

@@ -110,7 +110,7 @@ func (s *scenario) waitForReady(ctx context.Context, what string, o status.Objec
 	})
 }
 
-// waitForMachine returns the first Machine that matches.
+// waitForMachine waits until a Machine matches, and returns it.
 func (s *scenario) waitForMachine(ctx context.Context, what string, matches func(clusterv1.Machine) bool) (*clusterv1.Machine, error) {
 	var machine *clusterv1.Machine
 	err := s.waitFor(ctx, what, func() (bool, error) {

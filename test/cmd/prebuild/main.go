@@ -35,7 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
-// groups holds the builds by their name on the command line.
+// groups maps each command-line argument to the function that builds it.
 var groups = map[string]func(context.Context) error{
 	"latest-release": func(ctx context.Context) error {
 		if _, err := released.Plugin(ctx, os.Stderr, released.Latest); err != nil {

@@ -119,7 +119,7 @@ func (p *progress) names() string {
 // specsRan matches the summary line of a Ginkgo suite.
 var specsRan = regexp.MustCompile(`^Ran (\d+) of \d+ Specs`)
 
-// count adds the tests or specs whose end an event reports.
+// count updates the numbers of finished Go tests and Ginkgo specs from an event.
 func (p *progress) count(e event) {
 	isTopLevel := e.Test != "" && !strings.Contains(e.Test, "/")
 	hasRun := e.Action == "pass" || e.Action == "fail"

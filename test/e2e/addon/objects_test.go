@@ -61,7 +61,8 @@ func pause(paused bool) {
 	})
 }
 
-// state returns the Ready condition of the Cluster's AetherInstallation as Status/Reason.
+// state returns the Ready condition of the Cluster's AetherInstallation as Status/Reason, or NotFound if it cannot read
+// the object.
 func (s *site) state() string {
 	installation := &v1alpha1.AetherInstallation{}
 	if err := env.Client.Get(ctx, client.ObjectKeyFromObject(s.Cluster), installation); err != nil {

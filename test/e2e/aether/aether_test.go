@@ -39,7 +39,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/nodes"
 )
 
-// grace is the documented time that a Node may be without an agent.
+// grace is the documented time for which a Node may lack a Ready agent before it gets the startup taint.
 const grace = 30 * time.Second
 
 // Aether's files on a node, and the CNI configuration that it edits.

@@ -54,7 +54,7 @@ func agentOn(n *nodes.Node) *corev1.Pod {
 	return oldest
 }
 
-// blockAgent kills a node's agent, and holds the lock that its replacement needs to serve, until unblock is called.
+// blockAgent kills a node's agent and takes its file lock. The restarted agent cannot serve until unblock is called.
 func blockAgent(n *nodes.Node) (unblock func()) {
 	GinkgoHelper()
 	folder, err := os.Open(n.Path(agent.RunDir))

@@ -44,7 +44,7 @@ func flannelOn(n *nodes.Node) *corev1.Pod {
 	return nil
 }
 
-// connect makes one Pod connect to another, and returns the result that it reports.
+// connect returns a function that asks one Pod to connect to another, and returns the first Pod's response.
 func connect(from *corev1.Pod, on *nodes.Node, to *corev1.Pod) func() (string, error) {
 	return func() (string, error) {
 		request, err := http.NewRequestWithContext(ctx, http.MethodGet,

@@ -143,7 +143,7 @@ var _ = Describe("clusterctl", Ordered, func() {
 		Expect(owners(objects(target))).To(Equal(owners(before)))
 		Expect(providerID(target)).To(Equal(host))
 		Expect(environment.Edit(ctx, target.Client, scheduled(target), environment.Taints(taint, "moved:NoSchedule"))).To(Succeed())
-		// The manager replaces the earlier taint, so it still owns that taint.
+		// The new manager removes returned:NoSchedule, which shows that the ownership of taints survived the move.
 		Eventually(seen).Should(HaveKeyWithValue(machine, []string{taint + " returned:NoSchedule", taint + " moved:NoSchedule"}))
 
 		By("checking that nothing was created or deleted twice")

@@ -56,7 +56,7 @@ const (
 
 	taint        = "workload=batch:NoSchedule"
 	leavingTaint = "workload=night:NoSchedule"
-	poolTaint    = "tier=spot:PreferNoSchedule" // The guard needs a Node to run on.
+	poolTaint    = "tier=spot:PreferNoSchedule" // Not NoSchedule, because Aether's guard needs a Node to run on.
 )
 
 // startHostProvider runs the host provider for a management cluster in this process, until the suite ends. Both
@@ -118,7 +118,7 @@ func poolNode(on *management.Cluster) (name string) {
 	return name
 }
 
-// scheduled reads the ScheduledMachine whose window stays open.
+// scheduled reads the ScheduledMachine "batch", whose window stays open.
 func scheduled(on *management.Cluster) *v1alpha1.ScheduledMachine {
 	GinkgoHelper()
 	sm := &v1alpha1.ScheduledMachine{}
@@ -126,12 +126,12 @@ func scheduled(on *management.Cluster) *v1alpha1.ScheduledMachine {
 	return sm
 }
 
-// condition returns a function that reads the status and the reason of one of that ScheduledMachine's conditions.
+// condition returns a function that reads a condition of the ScheduledMachine "batch" as Status/Reason.
 func condition(on *management.Cluster, conditionType string) func() string {
 	return func() string { return environment.Condition(scheduled(on), conditionType) }
 }
 
-// node reads that ScheduledMachine's Node.
+// node reads the Node of the ScheduledMachine "batch".
 func node() *corev1.Node {
 	GinkgoHelper()
 	n := &corev1.Node{}

@@ -100,8 +100,8 @@ func rollBack() {
 	Expect(workloadClient.Delete(ctx, slowPod, client.GracePeriodSeconds(0))).To(Succeed())
 }
 
-// expectNoDisruption calls install, and expects that no object is deleted or recreated, and that no taint changes.
-// It then checks that the new manager works, by declaring the taint next.
+// expectNoDisruption calls install, and expects that no object is deleted or recreated, and that no taint changes. It
+// then checks that the new manager applies an edit of nodeTaints. next is the taint that the edit declares.
 func expectNoDisruption(version, next string, install func()) {
 	GinkgoHelper()
 	spot, before, seen := poolNode(source), identities(objects(source)), watchNodes()

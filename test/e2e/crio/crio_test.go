@@ -51,8 +51,9 @@ const old = `#!/bin/sh
 if [ "$CNI_COMMAND" = VERSION ]; then echo '{"cniVersion":"0.4.0","supportedVersions":["0.3.1","0.4.0"]}'; else exec %s; fi
 `
 
-// Pods use the plugin if the agent is Ready, and otherwise the agent names the reason. Aether never changes which
-// network CRI-O selects.
+// The test checks that a Ready agent means that Pods go through the plugin, unless the agent cannot tell which
+// configuration CRI-O uses and logs the candidates. An unready agent must name the reason. Aether must never change
+// which network CRI-O selects.
 func TestAgentReadinessMatchesCRIONetworkSelection(t *testing.T) {
 	p := startAgent(t)
 	nodes := make([]*node, 40)
@@ -120,7 +121,8 @@ func startAgent(t *testing.T) *plugin {
 	cni := &server.Server{Socket: filepath.Join(p.dir, "cni.sock"), Dir: filepath.Join(p.dir, "attachments"), Network: p}
 	p.run(cni.Run)
 	p.path = filepath.Join(p.dir, agent.PluginType)
-	// Bypass linkonce, because the socket path makes each binary different.
+	// The empty -toolexec turns off the linker cache (test/pkg/harness/cmd/linkonce), because the socket path makes each
+	// binary different.
 	output, err := exec.CommandContext(t.Context(), "go", "build", "-toolexec=", "-ldflags", "-X main.socket="+cni.Socket, "-o", p.path, "../../../agent/cmd/aether-cni").CombinedOutput()
 	p.Expect(err).NotTo(HaveOccurred(), string(output))
 	return p

@@ -82,7 +82,7 @@ func create(name string, changes ...change) *v1alpha1.ScheduledMachine {
 	return sm
 }
 
-// createPod creates a Pod that can run only on the named Node.
+// createPod creates a Pod that tolerates the batch taint and can run only on the named Node.
 func createPod(name, node string, changes ...func(*corev1.Pod)) *corev1.Pod {
 	GinkgoHelper()
 	taint := environment.ParseTaint(batch)

@@ -99,7 +99,8 @@ var _ = It("A ScheduledPool with a NodeGate, Aether and the hold wakes from zero
 	}
 })
 
-// addClusterWithHeldWorkers adds a Cluster without Nodes, whose workers run real kubelets and register with the hold.
+// addClusterWithHeldWorkers adds a Cluster that sets holdUntilTainted and has no Nodes yet. Its workers run real
+// kubelets, which register with the pending taint.
 func addClusterWithHeldWorkers(ctx context.Context, env *environment.Environment) *environment.Workload {
 	class, err := env.AddClass(ctx, "held", func(c *clusterv1.ClusterClass) {
 		c.Spec.Variables = []clusterv1.ClusterClassVariable{{

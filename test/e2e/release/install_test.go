@@ -83,7 +83,7 @@ func (u user) write(name, text string) {
 	Expect(os.WriteFile(file, []byte(text), 0o600)).To(Succeed())
 }
 
-// expectPods waits until a namespace has running Pods whose containers were pulled by exactly these references.
+// expectPods waits until all Pods in a namespace are ready, and their image references are exactly the given ones.
 func (u user) expectPods(kubectl, namespace string, references ...string) {
 	GinkgoHelper()
 	var want []string
@@ -97,7 +97,8 @@ func (u user) expectPods(kubectl, namespace string, references ...string) {
 	}).WithPolling(pollInterval).Should(ConsistOf(want))
 }
 
-// startCluster starts a management cluster with Cluster API and a workload cluster, and publishes the draft.
+// startCluster starts a management cluster with Cluster API and a workload cluster, and serves the draft release from a
+// fake GitHub.
 func startCluster() user {
 	GinkgoHelper()
 	cluster, err := management.Start(ctx, management.Options{Name: "management", Network: network, Registry: registry, Out: GinkgoWriter})

@@ -70,9 +70,9 @@ var (
 
 	network  *nodes.Network
 	registry *images.Registry
-	// registryHost is the address of the registry on loopback, which stands for ghcr.io.
+	// registryHost is the loopback address of the registry that replaces ghcr.io.
 	registryHost string
-	// attested is the input of the workflow's attestation step.
+	// attested holds the checksums that the workflow passes to its attestation step.
 	attested string
 )
 

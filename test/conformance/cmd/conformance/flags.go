@@ -32,7 +32,7 @@ import (
 
 const usage = "make conformance ARGS='--kubeconfig FILE --machine-deployment NAME'"
 
-// parseFlags returns flag.ErrHelp after it has printed the help.
+// parseFlags returns the options of the command line. For --help, it prints the usage and returns flag.ErrHelp.
 func parseFlags(args []string) (check.Options, error) {
 	var options check.Options
 	flags := flag.NewFlagSet("conformance", flag.ContinueOnError)

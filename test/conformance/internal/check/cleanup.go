@@ -28,7 +28,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// CleanUpTimeout returns how long CleanUp waits. Even after a short timeout, a drain has time to end.
+// CleanUpTimeout returns how long CleanUp waits. It adds the drain timeout, so that a drain can finish even if
+// Options.Timeout is short.
 func (r *Run) CleanUpTimeout() time.Duration { return drainTimeout + r.options.Timeout }
 
 // CleanUp deletes the objects of the run, and waits until they and their Machines are gone. If ctx has ended, it
@@ -45,7 +46,8 @@ func (r *Run) CleanUp(ctx context.Context) error {
 	return nil
 }
 
-// cleanUpCommands returns the steps of CleanUp for a shell. They never use the default cluster.
+// cleanUpCommands returns kubectl commands that do the same as CleanUp. They always pass --kubeconfig, so that they
+// cannot act on the user's default cluster.
 func (r *Run) cleanUpCommands() string {
 	flags := "--kubeconfig " + quoteForShell(cmp.Or(r.options.Kubeconfig, "MANAGEMENT-KUBECONFIG"))
 	if r.options.Context != "" {
@@ -61,7 +63,8 @@ func (r *Run) cleanUpCommands() string {
 
 func quoteForShell(value string) string { return "'" + strings.ReplaceAll(value, "'", `'\''`) + "'" }
 
-// deleteHosts deletes the objects that keep a host running, including the hook of an interrupted step.
+// deleteHosts deletes the objects that keep a host running. It also removes the deletion hook that an interrupted step
+// may have left.
 func (r *Run) deleteHosts(ctx context.Context) error {
 	hookErr := r.releaseDeletion(ctx)
 	if apierrors.IsNotFound(hookErr) {
@@ -70,7 +73,7 @@ func (r *Run) deleteHosts(ctx context.Context) error {
 	return errors.Join(hookErr, r.deleteAll(machineDeploymentKind, scheduledMachineKind, bookingKind, overrideKind)(ctx))
 }
 
-// deleteAll returns an expectation that requests the missing deletions, and is met once no object of the kinds remains.
+// deleteAll returns an expectation that deletes the run's objects of the given kinds, and is met once none remains.
 func (r *Run) deleteAll(kinds ...kind) expectation {
 	return func(ctx context.Context) error {
 		ctx = context.WithoutCancel(ctx)

@@ -42,7 +42,7 @@ func nodeNameOf(machine *unstructured.Unstructured) string {
 	return text(machine.Object, "status", "nodeRef", "name")
 }
 
-// hasSeen reports whether any Machine of the run has had this value in a field.
+// hasSeen reports whether the last known state of any Machine of the run has the value in the given field.
 func (r *Run) hasSeen(value string, path ...string) bool {
 	for _, machine := range r.seen {
 		if value != "" && text(machine.Object, path...) == value {
@@ -161,12 +161,13 @@ func (r *Run) noNodeRemains(ctx context.Context) error {
 	return err
 }
 
-// isOwnNode also recognizes a Node that has registered again, and so has lost its taint and its Machine.
+// isOwnNode reports whether a Node belongs to the run. It also recognizes a Node that registered again after its
+// deletion, and so has neither the taint nor the Machine annotation.
 func (r *Run) isOwnNode(node *unstructured.Unstructured) bool {
 	if r.hasTaint(node) || strings.Contains(node.GetName(), r.name) {
 		return true
 	}
-	// Another pool may have claimed the host since.
+	// If a Machine has claimed the Node, its name decides, because another pool may have reused the host.
 	machine := node.GetAnnotations()["cluster.x-k8s.io/machine"]
 	if machine != "" {
 		return strings.Contains(machine, r.name)

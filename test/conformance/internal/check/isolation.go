@@ -57,7 +57,7 @@ func (r *Run) checkOtherSchedules(ctx context.Context) error {
 	return nil
 }
 
-// matchingField returns the name of the selector that lets the run's pool in, or "" if the pool does not match.
+// matchingField returns the name of the selector in a ScheduledPool that matches the run's pool, or "" if none does.
 func (r *Run) matchingField(choice poolChoice) string {
 	if choice.ClusterSelector != nil {
 		if matches(choice.ClusterSelector, r.source.cluster.GetLabels()) && matches(choice.PoolSelector, r.poolLabels()) {
@@ -95,7 +95,7 @@ func (r *Run) checkOtherBookings(ctx context.Context) error {
 		if namesSchedule || text(booking.Object, "spec", "clusterName") != r.source.cluster.GetName() {
 			continue
 		}
-		// The API server has validated both times. Without from, the Booking has begun.
+		// The API server has validated both times. A missing from yields the zero time, so the Booking counts as started.
 		from, _ := time.Parse(time.RFC3339, text(booking.Object, "spec", "from"))
 		until, _ := time.Parse(time.RFC3339, text(booking.Object, "spec", "until"))
 		if from.Before(r.expiry()) && until.After(time.Now()) {

@@ -73,7 +73,7 @@ func (r *Run) create(ctx context.Context, k kind, name string, spec fields) erro
 	object.SetGroupVersionKind(k.resource.GroupVersion().WithKind(k.name))
 	object.SetName(name)
 	object.SetLabels(r.objectLabels())
-	// An interrupt must not cancel the request. The server could then create the object after the cleanup.
+	// Do not cancel the request on an interrupt. The API server might still complete it after the cleanup has run.
 	_, err := r.management.client(k).Create(context.WithoutCancel(ctx), object, metav1.CreateOptions{})
 	if err != nil {
 		return fmt.Errorf("creating %s %s: %w", k.name, name, err)
@@ -154,7 +154,7 @@ func (r *Run) changeOverride(ctx context.Context, state string) error {
 	return r.changeSpec(ctx, overrideKind, r.overrideName(), r.overrideSpec(state))
 }
 
-// holdDeletion and releaseDeletion apply to the Machine of the ScheduledMachine.
+// holdDeletion adds deletionHook to the Machine of the ScheduledMachine, and releaseDeletion removes it.
 func (r *Run) holdDeletion(ctx context.Context) error { return r.setDeletionHook(ctx, r.name) }
 
 func (r *Run) releaseDeletion(ctx context.Context) error { return r.setDeletionHook(ctx, nil) }

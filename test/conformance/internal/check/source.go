@@ -29,8 +29,8 @@ import (
 	"k8s.io/client-go/restmapper"
 )
 
-// source is what a run takes from the user's MachineDeployment. It has none of the labels, annotations and
-// selectors, through which other controllers would treat the run's Machines as part of that pool, except for the watch filter.
+// source holds the values that a run copies from the user's MachineDeployment. The watch filter is the only label among
+// them. Other labels, annotations and selectors could make controllers treat the run's Machines as part of that pool.
 type source struct {
 	cluster        *unstructured.Unstructured
 	version        string

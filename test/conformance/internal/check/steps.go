@@ -127,7 +127,8 @@ func (r *Run) interruptStart(ctx context.Context) error {
 	return r.waitForNode(ctx, scheduledPoolKind)
 }
 
-// stopPool checks for leftovers while the schedules still exist, as they do at night.
+// stopPool stops the pool, and checks that no Node, Secret or provider object remains. The schedules still exist at
+// this point, as they do between two windows.
 func (r *Run) stopPool(ctx context.Context) error {
 	if err := r.changeOverride(ctx, "Stopped"); err != nil {
 		return err

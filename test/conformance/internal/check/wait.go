@@ -110,7 +110,7 @@ func (r *Run) describe(ctx context.Context) string {
 	return strings.Join(lines, "\n")
 }
 
-// condition returns nil if the object has no condition of this type.
+// condition returns the object's condition of the given type, or nil.
 func condition(object *unstructured.Unstructured, conditionType string) fields {
 	for _, c := range items(object.Object, "status", "conditions") {
 		if text(c, "type") == conditionType {
@@ -120,7 +120,7 @@ func condition(object *unstructured.Unstructured, conditionType string) fields {
 	return nil
 }
 
-// formatCondition returns one line.
+// formatCondition formats a condition on a single line.
 func formatCondition(c fields) string {
 	line := fmt.Sprintf("%s=%s (%s) %s", text(c, "type"), text(c, "status"), text(c, "reason"), text(c, "message"))
 	return strings.Join(strings.Fields(line), " ")
