@@ -69,8 +69,8 @@ type Status struct {
 	Addresses []clusterv1.MachineAddress
 	// Starting is true while the machine is running its bootstrap commands.
 	Starting bool
-	// Trouble is the end of the machine's console output if it failed to join the cluster.
-	Trouble string
+	// JoinFailure is the end of the machine's console output if it failed to join the cluster.
+	JoinFailure string
 }
 
 // ErrNotRunning is returned before Run starts and after it returns.

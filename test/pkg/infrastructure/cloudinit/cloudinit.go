@@ -74,7 +74,7 @@ func Parse(data []byte, variables map[string]string) (*Config, error) {
 	}
 	c := &Config{}
 	if err := yaml.UnmarshalStrict([]byte(text), c); err != nil {
-		return nil, fmt.Errorf("this machine obeys bootcmd, write_files and runcmd of a cloud-config, with commands as text: %w", err)
+		return nil, fmt.Errorf("only bootcmd, write_files and runcmd of a cloud-config are supported, and each command must be a string: %w", err)
 	}
 	return c, nil
 }

@@ -42,7 +42,7 @@ func (r *HostCluster) SetupWithManager(mgr ctrl.Manager) error {
 		Named("hostcluster").
 		For(&infrav1.HostCluster{}, builder.WithPredicates(changedByOthers())).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(ofCluster(r.Client, &infrav1.HostClusterList{})),
-			builder.WithPredicates(clusterTurned())).
+			builder.WithPredicates(clusterChanged())).
 		WithOptions(controllerOptions()).
 		Complete(r)
 	if err != nil {

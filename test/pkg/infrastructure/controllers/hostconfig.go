@@ -53,7 +53,7 @@ func (r *HostConfig) SetupWithManager(mgr ctrl.Manager) error {
 		// The owning Machine can reach the cache later than the owner reference.
 		Watches(&clusterv1.Machine{}, handler.EnqueueRequestsFromMapFunc(configOf), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(ofCluster(r.Client, &hostbootstrapv1.HostConfigList{})),
-			builder.WithPredicates(clusterTurned())).
+			builder.WithPredicates(clusterChanged())).
 		WithOptions(controllerOptions()).
 		Complete(r)
 	if err != nil {

@@ -47,7 +47,7 @@ func (r *HostControlPlane) SetupWithManager(mgr ctrl.Manager) error {
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named("hostcontrolplane").
 		For(&hostcontrolplanev1.HostControlPlane{}, builder.WithPredicates(changedByOthers())).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(mine), builder.WithPredicates(clusterTurned())).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(mine), builder.WithPredicates(clusterChanged())).
 		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(mine), builder.OnlyMetadata,
 			builder.WithPredicates(predicate.NewPredicateFuncs(func(o client.Object) bool {
 				return strings.HasSuffix(o.GetName(), "-"+string(secret.Kubeconfig))

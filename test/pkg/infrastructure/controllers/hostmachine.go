@@ -62,7 +62,7 @@ func (r *HostMachine) SetupWithManager(mgr ctrl.Manager) error {
 		Watches(&clusterv1.Machine{}, handler.EnqueueRequestsFromMapFunc(toMachine),
 			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(ofCluster(r.Client, &infrav1.HostMachineList{})),
-			builder.WithPredicates(clusterTurned())).
+			builder.WithPredicates(clusterChanged())).
 		WithOptions(controllerOptions()).
 		Complete(r)
 	if err != nil {
@@ -178,8 +178,8 @@ func (r *HostMachine) ensure(ctx context.Context, cluster *clusterv1.Cluster, ma
 	hostMachine.Status.Addresses = status.Addresses
 	hostMachine.Status.Initialization.Provisioned = ptr.To(true)
 	setCondition(hostMachine, clusterv1.ReadyCondition, true, infrav1.ProvisionedReason, "")
-	if status.Trouble != "" {
-		setCondition(hostMachine, clusterv1.ReadyCondition, false, infrav1.BootstrapFailedReason, status.Trouble)
+	if status.JoinFailure != "" {
+		setCondition(hostMachine, clusterv1.ReadyCondition, false, infrav1.BootstrapFailedReason, status.JoinFailure)
 	}
 	if status.Starting {
 		again = starting

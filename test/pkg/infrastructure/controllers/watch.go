@@ -47,9 +47,9 @@ func changedByOthers() predicate.Predicate {
 	}}
 }
 
-// clusterTurned passes an update of a Cluster only if it changes the spec, the deletion timestamp or
+// clusterChanged passes an update of a Cluster only if it changes the spec, the deletion timestamp or
 // status.initialization.
-func clusterTurned() predicate.Predicate {
+func clusterChanged() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		before, ok := e.ObjectOld.(*clusterv1.Cluster)
 		after, ok2 := e.ObjectNew.(*clusterv1.Cluster)

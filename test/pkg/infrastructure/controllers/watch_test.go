@@ -69,7 +69,7 @@ func TestClusterPredicateIgnoresConditionChanges(t *testing.T) {
 			before := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Generation: 1}}
 			after := before.DeepCopy()
 			row.change(after)
-			if got := clusterTurned().Update(event.UpdateEvent{ObjectOld: before, ObjectNew: after}); got != row.want {
+			if got := clusterChanged().Update(event.UpdateEvent{ObjectOld: before, ObjectNew: after}); got != row.want {
 				t.Errorf("got %t, want %t", got, row.want)
 			}
 		})

@@ -191,7 +191,7 @@ func (m *machine) status() backend.Status {
 		{Type: clusterv1.MachineInternalIP, Address: m.node.Address()},
 	}}
 	if m.join != nil {
-		s.Starting, s.Trouble = m.join.state()
+		s.Starting, s.JoinFailure = m.join.state()
 	}
 	return s
 }

@@ -80,8 +80,8 @@ func (c *connection) get(ctx context.Context) (kubernetes.Interface, error) {
 	return client, nil
 }
 
-// doubtful reports whether a request got no response or was unauthorized since the kubeconfig was last read.
-func (c *connection) doubtful() bool {
+// mayBeStale reports whether a request got no response or was unauthorized since the kubeconfig was last read.
+func (c *connection) mayBeStale() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.doubted

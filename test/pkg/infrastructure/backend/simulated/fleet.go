@@ -161,7 +161,7 @@ func (f *fleet) remove(ctx context.Context, m *machine, fate backend.NodeFate) {
 	switch {
 	case fate == backend.LeaveNode:
 		f.queue.AddAfter(item{node: m.node}, leftBehind)
-	case f.conn.doubtful():
+	case f.conn.mayBeStale():
 		f.queue.Add(item{node: m.node})
 	default:
 		if wait := f.collect(ctx, m); wait >= 0 {

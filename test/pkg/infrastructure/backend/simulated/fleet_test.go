@@ -128,8 +128,8 @@ func TestConnectionReloadsKubeconfigOnlyAfterAuthOrNetworkErrors(t *testing.T) {
 		t.Run(row.name, func(t *testing.T) {
 			c := &connection{}
 			c.answered(row.err)
-			if c.doubtful() != row.want {
-				t.Errorf("doubtful is %t, want %t", c.doubtful(), row.want)
+			if c.mayBeStale() != row.want {
+				t.Errorf("mayBeStale is %t, want %t", c.mayBeStale(), row.want)
 			}
 		})
 	}

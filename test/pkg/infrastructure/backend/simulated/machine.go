@@ -87,7 +87,7 @@ func (m *machine) step(ctx context.Context, log logr.Logger) time.Duration {
 		case errors.Is(err, errNodeGone) && m.settings.Load().survivor:
 			m.life = life{}
 		case errors.Is(err, errNodeGone):
-			log.Info("The Node went although its machine did not, as by kubectl delete", "Node", m.node)
+			log.Info("The Node was deleted while its machine still runs", "Node", m.node)
 			m.life.deleted = true
 		case err != nil:
 			if m.failed == 0 && ctx.Err() == nil {
