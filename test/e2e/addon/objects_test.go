@@ -22,6 +22,7 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -66,7 +67,7 @@ func pause(paused bool) {
 func (s *site) state() string {
 	installation := &v1alpha1.AetherInstallation{}
 	if err := env.Client.Get(ctx, client.ObjectKeyFromObject(s.Cluster), installation); err != nil {
-		return string(metav1.StatusReasonNotFound)
+		return string(apierrors.ReasonForError(err))
 	}
 	return environment.Condition(installation, v1alpha1.ReadyCondition)
 }
