@@ -132,7 +132,7 @@ func expectRunbooksExist(g Gomega, path string) {
 	}
 }
 
-// Users have installed the alerts of earlier releases, so an address must stay even if no current alert links to it.
+// Users have installed the alerts of earlier releases, so their link targets must stay even if no current alert uses them.
 // After a release, add the output of:
 //
 //	git grep -ohE 'docs/[a-zA-Z/-]+\.md(#[a-z-]+)?' COMMIT -- templates/alerts templates/dashboards

@@ -30,8 +30,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// alertCases gives, for each alert, its metric, healthy and failing values, and the labels other than cluster
-// that the alert should have.
+// alertCases gives, for each alert, its metric, healthy and failing values, and the labels that the alert
+// should have besides cluster.
 var alertCases = map[string]alertCase{
 	"FiveSpotClusterUnreachable":     problemCase("ClusterUnreachable", 10, `severity="warning"`),
 	"FiveSpotEdgeMissed":             problemCase("EdgeMissed", 5, `severity="critical", edge="r"`),

@@ -104,7 +104,7 @@ func TestDashboardsCountEachTargetOnce(t *testing.T) {
 	}}}))
 }
 
-// panelQueries returns the queries of all dashboards, with all clusters selected.
+// panelQueries returns the query and expected result of each dashboard panel, with all clusters selected.
 func panelQueries(g Gomega) (queries []query) {
 	for title, expr := range panelExpressions(g) {
 		g.Expect(expectedSamples).To(HaveKey(title))

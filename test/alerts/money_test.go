@@ -55,7 +55,7 @@ func TestDocumentedQueryPricesEachPoolForACalendarMonth(t *testing.T) {
 	documented := regexp.MustCompile("(?s)### Report a month in money\n.*?```promql\n(.*?)```").FindSubmatch(page)
 	g.Expect(documented).NotTo(BeNil())
 
-	// Each pool saves one host during the month, and ten on the days before and after it.
+	// Each pool saves one machine-hour per hour during the month, and ten per hour on the days before and after it.
 	const saved = "0+36000x23 864000+3600x743 3542400+36000x24"
 	var input fleet
 	leader := podTargets("a", "leads", "caap5spot-manager")

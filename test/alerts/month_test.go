@@ -71,7 +71,7 @@ func (c *calendar) during(start, length time.Duration, set func(bool)) {
 	c.at(start+length, func() { set(false) })
 }
 
-// run does the steps that are planned before the end.
+// run runs the fleet until end, and performs each planned step at its time.
 func (c *calendar) run(end time.Duration) {
 	slices.SortStableFunc(c.steps, func(a, b step) int { return cmp.Compare(a.at, b.at) })
 	for _, s := range c.steps {
@@ -113,7 +113,7 @@ func (c *calendar) planMonth() {
 	c.at(3*week+5*day, c.book)
 }
 
-// planDeletedCluster adds a Cluster, and deletes it later. Its schedules stay.
+// planDeletedCluster adds a Cluster now, and plans its deletion. Its ScheduledMachine and ScheduledPools are not deleted.
 func (c *calendar) planDeletedCluster(when time.Duration) {
 	preview := c.AddCluster("preview")
 	c.AddMachine(preview, "runner")
@@ -134,7 +134,7 @@ func (c *calendar) planDeletedCluster(when time.Duration) {
 	c.at(when+time.Hour, func() { c.Delete(preview) })
 }
 
-// planNewCluster adds a Cluster whose control plane needs 45 minutes.
+// planNewCluster plans the creation of a Cluster whose control plane takes 45 minutes to initialize.
 func (c *calendar) planNewCluster(when time.Duration) {
 	var lab *clusterv1.Cluster
 	c.at(when, func() {

@@ -51,7 +51,7 @@ type recording struct {
 	skipsSamples bool
 }
 
-// record starts a recording at a time after Monday 00:00.
+// record starts a recording at Monday 00:00 plus start, with one scrape per interval.
 func record(t *testing.T, start, interval time.Duration) *recording {
 	m, err := fleetmodel.New(t.Context())
 	g := NewWithT(t)
@@ -60,7 +60,7 @@ func record(t *testing.T, start, interval time.Duration) *recording {
 	return &recording{Model: m, t: t, g: g, start: m.Clock.Now(), interval: interval, rules: "5spot.yaml"}
 }
 
-// runUntil runs the fleet until a time after the start of the recording.
+// runUntil runs and scrapes the fleet until the recording has the length end.
 func (r *recording) runUntil(end time.Duration) {
 	for r.Clock.Since(r.start) < end {
 		r.g.Expect(r.Reconcile()).To(Succeed())

@@ -51,7 +51,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/chromium"
 )
 
-// shown returns a preview that uses every feature of the page. It has a DST change on its fourth day, and a taint that an administrator owns.
+// shown returns a preview that uses every feature of the page. It has a DST change on its fourth day, and a taint that
+// conflicts with one on the Node.
 func shown(t *testing.T) *preview.Preview {
 	sm := environment.ScheduledMachine("my-cluster", "batch-worker", environment.Taints("workload=batch:NoSchedule", "dedicated=ml:NoExecute"),
 		func(sm *v1alpha1.ScheduledMachine) {
@@ -194,8 +195,8 @@ func TestPreviewPageShowsTheDocumentedScheduledMachine(t *testing.T) {
 	}
 }
 
-// screenshot draws the page in a color scheme, and checks the contrast of its text. If the picture has a name, it is
-// saved in the directory that the environment variable ARTIFACTS specifies.
+// screenshot draws the page in a color scheme, and checks the contrast of its text. If name and the environment
+// variable ARTIFACTS are both set, it saves the picture in that directory.
 func screenshot(t *testing.T, tab context.Context, scheme, name string) image.Image {
 	t.Helper()
 	g := NewWithT(t)

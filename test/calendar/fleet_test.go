@@ -47,7 +47,7 @@ func workingFleet(t *testing.T, overrideReason string) *fleetfixture.Fleet {
 	office := fromPage[v1alpha1.ScheduledPool](t, "examples/scheduledpool-dev-clusters.yaml", "scheduledpool-dev-clusters.yaml")
 	worker := batchWorker(t)
 	cluster := f.Cluster(worker.Spec.ClusterName).Name
-	// The Cluster's other pool has its own schedule, so the example's schedule selects only one.
+	// Restrict the example's ScheduledPool to one pool, because the Cluster's other pool has its own schedule.
 	office.Spec.ClusterSelector, office.Spec.ClusterName, office.Spec.MachineDeployment = nil, cluster, cluster+"-md-0"
 	f.Schedule(f.Deployment(cluster, office.Spec.MachineDeployment, 10), office.Name, office.Spec.Schedule, 10).Spec = office.Spec
 	f.Machine(cluster, worker.Name, worker.Spec.Schedule, true)
@@ -63,7 +63,7 @@ func workingFleet(t *testing.T, overrideReason string) *fleetfixture.Fleet {
 	return f
 }
 
-// fleetReport returns the report about that fleet with one more ScheduledMachine, whose host does not start.
+// fleetReport returns the report about workingFleet with one more ScheduledMachine, whose host does not start.
 func fleetReport(t *testing.T, overrideReason string) *overview.Report {
 	f := workingFleet(t, overrideReason)
 	failed := f.Machine("ci", "gpu-builder", fleetfixture.Weekdays("09:00", "17:00"), true)
@@ -131,7 +131,7 @@ func TestPagesNeedNoSidewaysScrolling(t *testing.T) {
 	}
 }
 
-// largeFleetReport returns 242 pools with names of up to 63 characters. Twelve warnings precede two problems.
+// largeFleetReport returns a report about 242 pools with names of up to 63 characters. Twelve warnings precede two problems.
 // Their messages differ, because equal messages share a line.
 func largeFleetReport(t *testing.T) *overview.Report {
 	f := &fleetfixture.Fleet{Now: time.Date(2026, 10, 13, 10, 0, 0, 0, time.UTC)}

@@ -47,7 +47,8 @@ type ScheduleSpecInput struct {
 	// MachineDeployment is the name of a working MachineDeployment. The spec uses its templates, and does not
 	// change it.
 	MachineDeployment string
-	// Timeout limits each wait, such as the wait for a new Node. It defaults to 20 minutes.
+	// Timeout limits each wait in a step, such as the wait for a new Node. It defaults to 20 minutes. The cleanup
+	// waits for Timeout plus the drain timeout.
 	Timeout time.Duration
 }
 

@@ -152,7 +152,7 @@ func TestProviderPageShowsTheWholeSuiteThatCIRuns(t *testing.T) {
 	g.Expect(regexp.MustCompile("(?s)```go\n.*?```").FindAllString(string(page), -1)).To(ConsistOf("```go\n" + suite + "```"))
 }
 
-// These modules would be forced on every provider that imports the spec.
+// A provider that imports the conformance spec would inherit the required versions of these modules.
 func TestConformanceModuleRequiresNeitherThisModuleNorClusterAPI(t *testing.T) {
 	g := NewWithT(t)
 	file, err := os.ReadFile("../conformance/go.mod")

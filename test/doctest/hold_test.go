@@ -101,8 +101,8 @@ func reservations(value any) (found []map[string]any) {
 	return found
 }
 
-// bootstrapLacksPendingTaint reports whether a spec names a bootstrap configuration that cannot hold its Node.
-// It looks for a referenced template in the given documents.
+// bootstrapLacksPendingTaint reports whether a spec's bootstrap configuration should set the pending taint but does
+// not. kubeadm configurations are exempt. It looks for a referenced template in the given documents.
 func bootstrapLacksPendingTaint(spec map[string]any, documents []string) bool {
 	if embedded, ok := spec["bootstrapSpec"].(map[string]any); ok {
 		return embedded["kind"] != "KubeadmConfig" && !hasPendingTaint(embedded)
@@ -120,7 +120,7 @@ func bootstrapLacksPendingTaint(spec map[string]any, documents []string) bool {
 	})
 }
 
-// Without the hold, the scheduler binds waiting Pods to a new Node before the manager can taint it.
+// Without holdUntilTainted, the scheduler binds waiting Pods to a new Node before the manager can taint it.
 func TestManifestsThatReserveANodeHoldItOrSayWhyNot(t *testing.T) {
 	g := NewWithT(t)
 	files, err := filepath.Glob("../../templates/*.yaml")

@@ -35,8 +35,8 @@ import (
 
 const lendHosts = "docs/how-to/lend-hosts.md"
 
-// generateHosts runs the documented command on a list. It returns the name and address of each generated
-// ScheduledMachine, and the text that the user sees.
+// generateHosts runs the documented command with list as hosts.csv. It returns the name and address of each generated
+// ScheduledMachine, and the command's output and error.
 func generateHosts(t *testing.T, list string) (hosts []string, printed string, failure error) {
 	t.Helper()
 	g, dir := NewWithT(t), t.TempDir()

@@ -147,7 +147,8 @@ func changeFreeze(schedule string) *v1alpha1.ScheduleOverride {
 	}
 }
 
-// lendHostsForANight adds a Cluster with 30 hosts, and ends their window. Five have failed, and pc-20 is paused.
+// lendHostsForANight adds a Cluster with 30 ScheduledMachines, and closes their window. Five hosts have failed to start,
+// and pc-20 is paused.
 func lendHostsForANight(cluster string) {
 	Expect(env.AddWorkload(ctx, cluster, workloadOptions)).Error().NotTo(HaveOccurred())
 	now := time.Now()

@@ -79,7 +79,7 @@ func grantDocumentedRole() {
 	})
 }
 
-// grantDefinitions lets the user open Headlamp's pages of custom resources.
+// grantDefinitions lets the user read CRDs, which Headlamp needs to show a custom resource.
 func grantDefinitions() {
 	role := &rbacv1.ClusterRole{
 		ObjectMeta: metav1.ObjectMeta{Name: "read-definitions"},

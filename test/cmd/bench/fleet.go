@@ -128,7 +128,8 @@ func (f *fleet) measurePhase(ctx context.Context, name string, do func(context.C
 	return p, errors.Join(doErr, beforeErr, afterErr, profileErr, err)
 }
 
-// readCounters returns the totals since the start of the processes.
+// readCounters returns the current usage and traffic. CPU time, requests and probes are cumulative. Memory,
+// connections and watches are current values.
 func (f *fleet) readCounters() (phase, error) {
 	ours, theirs, err := usageOfManagers(f.env, f.manager)
 	return phase{ours: ours, theirs: theirs, traffic: f.workloads.traffic()}, err

@@ -54,7 +54,7 @@ func user(ctx context.Context, name string, rules ...rbacv1.PolicyRule) client.C
 	cfg, err := cluster.ConfigFor(name)
 	Expect(err).NotTo(HaveOccurred())
 	c := expectations.Client(cfg)
-	// RBAC reads its rules from a cache.
+	// Wait until the RBAC authorizer has seen the new Role.
 	Eventually(func() error {
 		return c.List(ctx, &v1alpha1.ScheduledMachineList{}, client.InNamespace("default"))
 	}).WithContext(ctx).Should(Succeed())

@@ -31,7 +31,7 @@ import (
 var _ = Describe("Tools that use kstatus", func() {
 	for kind, table := range tables {
 		if kind == "ScheduleOverride" {
-			continue // An override has no status. Its target reports it.
+			continue // A ScheduleOverride has no status.
 		}
 		It("wait for a new "+kind+" until its controller has written its status", func(ctx context.Context) {
 			const tool = client.FieldOwner("kustomize-controller")

@@ -73,7 +73,8 @@ func dryRunPatch(ctx context.Context, c client.Client, object *unstructured.Unst
 	return c.Patch(ctx, object.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(patch)), client.DryRunAll)
 }
 
-// broken violates many rules, and unknown has an unknown time zone. Both were stored before the rules were installed.
+// broken is a ScheduledMachine that violates many rules, and unknown is one with an unknown time zone.
+// Both were stored before the rules were installed.
 var broken, unknown *unstructured.Unstructured
 
 func storeBroken(ctx context.Context) *unstructured.Unstructured {

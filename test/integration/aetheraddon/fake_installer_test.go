@@ -148,7 +148,7 @@ func (p *installer) mostAtOnce() int {
 	return p.most
 }
 
-// writeStatus reports the outcome. After a conflict, the next watch event repeats it.
+// writeStatus reports the outcome. After a conflict, the next watch event retries the write.
 func (p *installer) writeStatus(i *v1alpha1.AetherInstallation) {
 	original := i.DeepCopy()
 	o := p.decide(i)

@@ -49,7 +49,7 @@ var _ = Describe("An AetherAddon that is renamed in Git", func() {
 		old := newAddon(ns, "old", image("agent:v1"))
 		Eventually(counts(old)).Should(Equal("3 3 3"))
 		before := installed(ns, uid)(Default)
-		p.setOutcome(onlyIn(broken, "a", "b")) // Clusters that failed later do not block the new AetherAddon.
+		p.setOutcome(onlyIn(broken, "a", "b")) // Clusters that break after a successful rollout must not block the handover.
 		Eventually(counts(old)).Should(Equal("3 3 1"))
 
 		var renamed *v1alpha1.AetherAddon

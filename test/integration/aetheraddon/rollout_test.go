@@ -77,7 +77,7 @@ var _ = Describe("A rollout", func() {
 		const away = "0-young (Cluster API has no connection to the workload cluster), a (the Cluster has no Node that can run an agent), b (the workload cluster is unreachable)"
 		Eventually(conditionText(addon, v1alpha1.RolledOutCondition)).Should(Equal("False/WaitingForClusters: 2 of 5 Clusters are up to date; skipped until they become available: " + away))
 		Expect(counts(addon)(Default)).To(Equal("5 4 2"))
-		// Ready is true, because no further progress is possible.
+		// ClustersReady is False, but Ready is True, because the rollout can make no further progress.
 		Expect(conditionText(addon, v1alpha1.ClustersReadyCondition)(Default)).To(Equal("False/WaitingForClusters: Aether cannot currently be updated in " + away))
 		Expect(conditionText(addon, v1alpha1.ReadyCondition)(Default)).To(Equal("True/RolledOut: Aether cannot currently be updated in " + away))
 

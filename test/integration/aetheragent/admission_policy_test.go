@@ -234,11 +234,11 @@ var _ = Describe("Aether's admission policy", Ordered, func() {
 		}
 		ownAgent := asAgent(ctx, closed)
 		node := expectations.Get(ctx, admin, closed)(Default)
-		// RBAC reads its rules from a cache.
+		// Retry until the RBAC authorizer has seen the new ClusterRole.
 		Eventually(func() error { return ownAgent.Delete(ctx, node.DeepCopy(), client.DryRunAll) }).Should(beDeniedWith(agentMay))
 		Expect(ownAgent.Create(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "ghost"}}, client.DryRunAll)).
 			To(beDeniedWith(fmt.Sprintf("the agent of Node %s may only modify that Node", closed.Name)))
-		// The API server itself rejects this change from a user who may not delete the Node.
+		// Without the delete permission, the API server would reject a new owner reference before the policy sees it.
 		Expect(dryRunPatch(ctx, ownAgent, closed, addOwner)).To(beDeniedWith(agentMay))
 		status := node.DeepCopy()
 		status.Status.Phase = corev1.NodeTerminated

@@ -46,7 +46,7 @@ func (c *stopped) NewTimer(d time.Duration) clock.Timer {
 	return timer
 }
 
-// waits calls after, and then waits until the guard starts a timer of exactly d.
+// waits runs the given function, and then waits until the guard starts a timer of exactly d.
 func (c *stopped) waits(d time.Duration, after func()) {
 	GinkgoHelper()
 	c.next.Store(0)

@@ -140,8 +140,8 @@ func run(mgr ctrl.Manager) (stop func()) {
 // serial makes generated names unique.
 var serial atomic.Int64
 
-// newNodeFor creates a Node that registers with the startup taint, and a Ready agent that removes it. It waits until the guards have
-// seen the removal.
+// newNodeFor creates a Node with the startup taint and a Ready agent Pod. It then replaces the startup taint with the
+// given taints, and waits until the guards have seen the removal.
 func newNodeFor(ctx context.Context, guards []*replica, taints ...string) (*corev1.Node, *corev1.Pod) {
 	GinkgoHelper()
 	shown := func(closed int, after func()) {

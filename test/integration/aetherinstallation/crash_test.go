@@ -53,7 +53,8 @@ var needed = []string{
 	"validatingadmissionpolicies", "validatingadmissionpolicybindings",
 }
 
-// concerns reports whether a request writes to the AetherInstallation or to its workload cluster. Events do not count.
+// concerns returns a key that identifies a write, and whether the manager sent it to the AetherInstallation or to its
+// workload cluster. Events do not count.
 func (g *crashInjector) concerns(r *http.Request) (write string, ok bool) {
 	d := fault.Describe(r)
 	if !d.Write() || d.Resource == "events" || !strings.Contains(r.UserAgent(), managerAgent) ||

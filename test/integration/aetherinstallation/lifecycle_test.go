@@ -182,7 +182,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 			}, func(a *v1alpha1.AetherAddon) { a.Spec.DeletionPolicy = v1alpha1.DeletionPolicyOrphan })
 		}
 		before := i.UID
-		for _, name := range []string{"old", "new"} { // The first AetherAddon adopts the installation of a deleted one.
+		for _, name := range []string{"old", "new"} { // "old" adopts the existing AetherInstallation, and "new" takes it over from "old".
 			renamed := addon(name)
 			if name == "new" {
 				Expect(env.Client.Delete(ctx, &v1alpha1.AetherAddon{ObjectMeta: metav1.ObjectMeta{Namespace: i.Namespace, Name: "old"}})).To(Succeed())
@@ -208,7 +208,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 	})
 
 	It("prunes the objects of an earlier release", expectations.Periodic, func() {
-		// The annotation and the labels of an ApplySet.
+		// The annotation and the label on the parent object of an ApplySet.
 		const kinds, id = "applyset.kubernetes.io/contains-group-kinds", "applyset.kubernetes.io/id"
 		parent := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: "aether"}}
 		labels := map[string]string{memberLabel: expectations.Get(ctx, c.Client, parent)(Default).Labels[id]}

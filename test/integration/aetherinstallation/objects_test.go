@@ -81,7 +81,7 @@ func change(i *v1alpha1.AetherInstallation, change func(*v1alpha1.AetherInstalla
 	expectations.Edit(ctx, env.Client, i, change)
 }
 
-// waitForCondition waits for Ready, or another condition, to be Status/Reason.
+// waitForCondition waits until a condition has the given "Status/Reason". The condition type defaults to Ready.
 func waitForCondition(i *v1alpha1.AetherInstallation, is string, conditionType ...string) {
 	GinkgoHelper()
 	Eventually(expectations.Condition(ctx, env.Client, i, append(conditionType, v1alpha1.ReadyCondition)[0])).Should(Equal(is), dumpStatus(i))

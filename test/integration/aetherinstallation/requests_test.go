@@ -51,7 +51,7 @@ func (c *requestCounter) count(r *http.Request) fault.Action {
 	query := r.URL.Query()
 	switch {
 	case !strings.Contains(r.UserAgent(), managerAgent):
-	case request.Resource == "nodes" && query.Get("limit") == "1": // Ignore probes, which follow a late response on a busy machine.
+	case request.Resource == "nodes" && query.Get("limit") == "1": // Ignore health probes, which the manager sends if a response is slow.
 	case request.Verb != "watch":
 		c.others.Add(1)
 	case query.Get("fieldSelector") == "reason=PodsBypassed": // Ignore this watch, which ends 2 minutes after the agents have started.

@@ -51,7 +51,7 @@ var (
 	env *environment.Environment
 	// one is the workload cluster that the specs share. It is not reset between specs.
 	one *environment.Workload
-	// c is the Cluster through which most specs use it.
+	// c is the Cluster that most specs use. Its kubeconfig points to that workload cluster.
 	c       *cluster
 	restart func(meanwhile ...func())
 	ctx     context.Context
@@ -102,7 +102,7 @@ const (
 	down = "down"
 )
 
-// withoutNetwork holds the name of a workload whose Pods get no network, and so do not start.
+// withoutNetwork holds the name label of the Aether Pods that get no network, and so do not start.
 var withoutNetwork atomic.Value
 
 // cluster is a Cluster whose kubeconfig reaches a workload cluster through a proxy.

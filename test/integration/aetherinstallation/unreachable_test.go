@@ -78,7 +78,7 @@ var _ = Describe("An AetherInstallation with connection failures", expectations.
 		proxy := expectations.Proxy(one.Config())
 		kubeconfig, err := proxy.Kubeconfig()
 		Expect(err).NotTo(HaveOccurred())
-		// The manager reconnects with the new credentials at the next renewal of its Node watch, or at once if that is rejected.
+		// The manager reconnects with the new credentials at the next renewal of its Node watch, or at once if the renewal is rejected.
 		far.proxy.OnRequest(func(r *http.Request) fault.Action {
 			if d := fault.Describe(r); r.URL.Path == "/" || d.Resource == "nodes" && d.Verb == "watch" {
 				return fault.Pass

@@ -81,7 +81,7 @@ var _ = BeforeSuite(func() {
 	Expect(yaml.UnmarshalStrict(documentedManifest(fleetGuide, "nightly.yaml"), nightly)).To(Succeed())
 	nightly.Namespace = environment.Namespace
 	nightly.Spec.Schedule = hours.Spec // The manager watches only this suite's namespace.
-	nightly.Spec.StartEarly = "10m"    // With auto, a pool would learn a shorter lead time from its first Booking.
+	nightly.Spec.StartEarly = "10m"    // With startEarly: auto, the first Booking would shorten the lead time of later ones.
 	// Holidays keep the pools off, at whatever time the suite runs.
 	nightly.Spec.Schedule.Exceptions = []v1alpha1.Exception{{
 		From:   time.Now().AddDate(0, 0, -2).Format(time.DateOnly),

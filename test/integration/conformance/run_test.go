@@ -162,7 +162,8 @@ func createForSpec(object client.Object) {
 	})
 }
 
-// expectNoObjectOfARun does not wait, because a run ends only after its cleanup.
+// expectNoObjectOfARun checks that no object of a conformance run is left. It does not wait, because a run ends only
+// after its cleanup.
 func expectNoObjectOfARun() {
 	GinkgoHelper()
 	for _, list := range []client.ObjectList{

@@ -115,13 +115,13 @@ func start(program string, args ...string) *gexec.Session {
 	return session
 }
 
-// signalGroup sends a signal as a terminal does.
+// signalGroup sends a signal to the session's process group, as a terminal does.
 func signalGroup(session *gexec.Session, signal syscall.Signal) {
 	GinkgoHelper()
 	Expect(syscall.Kill(-session.Command.Process.Pid, signal)).To(Succeed())
 }
 
-// startCommand runs the command with the templates of a pool. A flag in args overrides the earlier one.
+// startCommand runs the command with the templates of a pool. Flags in args override the flags that it sets.
 func startCommand(pool string, args ...string) *gexec.Session {
 	GinkgoHelper()
 	flags := []string{"--kubeconfig", kubeconfig, "--namespace", environment.Namespace, "--machine-deployment", pool}

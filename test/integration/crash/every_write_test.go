@@ -200,8 +200,8 @@ func machineOf(sm *v1alpha1.ScheduledMachine) *clusterv1.Machine {
 	return &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name}}
 }
 
-// taintedOnce checks how often Nodes with the ScheduledMachine's name were written. Under load, a write can time out, and the audit
-// log then does not show whether it succeeded.
+// taintedOnce checks that the manager wrote each of the ScheduledMachine's successive Nodes once. times is the number of
+// those Nodes. A write that timed out may count or not, because the audit log does not show whether it succeeded.
 func taintedOnce(sm *v1alpha1.ScheduledMachine, times int) {
 	GinkgoHelper()
 	answered := expectations.Writes(workload.ControlPlane, expectations.ByManager, "nodes", client.ObjectKey{Name: sm.Name})

@@ -42,7 +42,7 @@ type stage struct {
 	done func(*v1alpha1.ScheduledMachine) func() bool
 	// writes are regular expressions for the writes after which a crash must be tried.
 	writes []string
-	// trials is the number of ScheduledMachines in the first round, about one for each write. On a busy machine, the manager writes
+	// trials is the number of ScheduledMachines in the first round, about one for each write. On a busy test host, the manager writes
 	// status more often, so more rounds follow.
 	trials int
 	// makes is the number of Machines that the stage creates. Each Node is tainted once.
@@ -93,7 +93,8 @@ var life = []stage{
 	},
 }
 
-// recordingShutdown stores the start of the grace period. Earlier releases store it on the ScheduledMachine.
+// recordingShutdown matches the write that stores the start of the grace period on the Machine. Earlier releases store
+// it on the ScheduledMachine.
 const recordingShutdown = "patch (scheduled)?machines"
 
 // tainting is the write to a Node. The status reports the taints afterwards.
@@ -130,7 +131,7 @@ func expectRunning(sm *v1alpha1.ScheduledMachine, made int) {
 // for each.
 type place struct {
 	*stage
-	// before lists the stages that they complete first.
+	// before lists the stages that each ScheduledMachine completes first.
 	before []stage
 	// change adapts each ScheduledMachine to the stage before it is created.
 	change func(*v1alpha1.ScheduledMachine)
@@ -188,7 +189,7 @@ func allPlaces() (all []*place) {
 }
 
 const (
-	// rounds limits the number of crashes. An idle machine needs about half as many.
+	// rounds limits how often the manager is killed. An idle test host needs about half as many rounds.
 	rounds = 8
 	// furtherTrials is the number of ScheduledMachines for each place in later rounds. Each costs a second of CPU time.
 	furtherTrials = 4

@@ -64,7 +64,7 @@ func leftOf(sm *v1alpha1.ScheduledMachine) []string {
 	return left
 }
 
-// isActive reports whether the ScheduledMachine has reached its state for an open window.
+// isActive reports whether the ScheduledMachine is Active and Ready, and its Node is tainted.
 func isActive(sm *v1alpha1.ScheduledMachine) func() bool {
 	return func() bool {
 		return get(sm) && sm.Status.Phase == v1alpha1.PhaseActive &&
@@ -73,7 +73,7 @@ func isActive(sm *v1alpha1.ScheduledMachine) func() bool {
 	}
 }
 
-// isInactive reports whether the ScheduledMachine has reached its state for a closed window.
+// isInactive reports whether the ScheduledMachine is Inactive and Ready, and its children and Node are gone.
 func isInactive(sm *v1alpha1.ScheduledMachine) func() bool {
 	return func() bool {
 		return get(sm) && sm.Status.Phase == v1alpha1.PhaseInactive &&

@@ -92,7 +92,7 @@ func stopAfterTest(p *process.Process, err error) *process.Process {
 	return p
 }
 
-// create creates ScheduledMachines. The next manager finishes deleting any that the test leaves.
+// create creates ScheduledMachines. If the test leaves one behind, the next test's manager finishes its deletion.
 func create(sms ...*v1alpha1.ScheduledMachine) {
 	GinkgoHelper()
 	for _, sm := range sms {

@@ -118,7 +118,7 @@ func configOf(version string) string {
 	return filepath.Join(root, "config")
 }
 
-// installCRDs installs the provider's CRDs of a version, and deletes its other ones.
+// installCRDs installs the provider's CRDs of a version, and deletes the CRDs that the version lacks.
 func installCRDs(version string) {
 	GinkgoHelper()
 	wanted, err := crds.ReadFiles(filepath.Join(configOf(version), "crd", "bases"))

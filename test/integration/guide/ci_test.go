@@ -42,7 +42,7 @@ import (
 
 var _ = Describe("The guide's commands for a CI job", Ordered, func() {
 	var (
-		// now is the manager's clock. The plugin uses the real one, so exceptions decide whether it is day or night.
+		// now is the manager's clock. The plugin uses the real one, so the specs open and close the window with exceptions.
 		now     = &environment.Clock{}
 		runner  terminal.User
 		runners *clusterv1.MachineDeployment

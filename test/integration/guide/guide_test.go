@@ -44,7 +44,7 @@ const guide = "docs/how-to/git-to-production.md"
 var _ = Describe("The guide from Git to production", Ordered, func() {
 	var (
 		// The manager's clock starts on a past working day before a holiday, so that the manifests need no changes.
-		// It catches up before the team books, because the plugin uses the real time.
+		// It jumps to the present before the first Booking, because the plugin uses the real time.
 		now       *environment.Clock
 		developer terminal.User
 		original  map[string]types.UID

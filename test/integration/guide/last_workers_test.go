@@ -115,7 +115,7 @@ var _ = Describe("The guide for a Cluster without other workers", func() {
 	})
 })
 
-// runProtectedPod runs a Pod on a Node, with a PodDisruptionBudget that needs this Pod.
+// runProtectedPod runs a Pod on a Node, with a PodDisruptionBudget that blocks its eviction.
 func runProtectedPod(name, node string, labels map[string]string) *corev1.Pod {
 	GinkgoHelper()
 	pod := expectations.NewPod(name, node)

@@ -93,7 +93,7 @@ var _ = It("The guide to lending hosts keeps other Pods off the hosts, and repla
 var _ = It("The guide to lending hosts ends with a status that names only the failed hosts, and their causes", func() {
 	now := &environment.Clock{}
 	stop := expectations.StartManager(env, environment.ManagerOptions{Clock: now})
-	admin.Runs("kubectl delete scheduledpools,sharedschedules --all") // status would also list those of other specs.
+	admin.Runs("kubectl delete scheduledpools,sharedschedules --all") // `kubectl 5spot status` would also list the objects of other specs.
 	// The plugin uses the real time, which stays outside this window.
 	opens := time.Now().UTC().Truncate(time.Hour).Add(2 * time.Hour)
 	closes := opens.Add(12 * time.Hour)
@@ -128,7 +128,7 @@ var _ = It("The guide to lending hosts ends with a status that names only the fa
 	now.Jump(opens)
 	Eventually(hostsWith(v1alpha1.MachineReadyReason)).Should(Equal(7))
 	Eventually(expectations.Message(ctx, env.Client, host("pc-004"), v1alpha1.ReadyCondition)).Should(ContainSubstring("no route to host"))
-	now.Jump(opens.Add(2 * time.Minute)) // A scheduled start reports no progress until then.
+	now.Jump(opens.Add(2 * time.Minute)) // The status reports no progress in the first two minutes of a scheduled start.
 	Eventually(expectations.Get(ctx, env.Client, host("pc-007"))).Should(HaveField("Status.ProviderID", Not(BeEmpty())))
 	Eventually(expectations.Condition(ctx, env.Client, host("pc-009"), v1alpha1.NodeTaintedCondition)).Should(Equal("False/NodeNotReady"))
 
@@ -138,7 +138,7 @@ var _ = It("The guide to lending hosts ends with a status that names only the fa
 	Expect(stop()).To(Succeed())
 	expectations.StartManager(env, environment.ManagerOptions{Clock: now})
 	DeferCleanup(func() { admin.Runs("kubectl delete -f hosts.yaml -f shared.yaml") })
-	// The edit shows when the new manager has written each status, because kubectl waits for the current generation.
+	// Change each spec, so that `kubectl wait` returns only after the new manager has written each status.
 	admin.Runs(`sed 's/value: "true"/value: "yes"/' hosts.yaml | kubectl apply -f -`)
 	admin.Runs("kubectl wait -f hosts.yaml --for=condition=Ready --timeout=2m")
 

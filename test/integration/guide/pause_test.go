@@ -44,12 +44,12 @@ var _ = It("A pause lets Pods start on Nodes that had a notice, and taints the h
 	closes := time.Now().Add(time.Hour)
 	hours := environment.Window(closes.Add(-5*time.Hour), closes)
 
-	taintsOf := func(node string) func(Gomega) []string { // expectations.NodeTaints omits notices.
+	taintsOf := func(node string) func(Gomega) []string { // expectations.NodeTaints omits the taints of shutdown notices.
 		return func(g Gomega) []string {
 			return environment.TaintTexts(expectations.Get(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: node}})(g))
 		}
 	}
-	// addHosts returns the names of the Machines of a new ScheduledMachine and a new pool.
+	// addHosts creates a ScheduledMachine and a pool, and returns the names of their Machines.
 	addHosts := func(name, startError string) []string {
 		Expect(env.AddMachineTemplates(ctx, name, infrav1.HostMachineSpec{Simulated: infrav1.SimulatedMachine{StartError: startError}})).To(Succeed())
 		md := expectations.Create(ctx, env.Client, environment.MachineDeployment("workload-1", name, name, 0))

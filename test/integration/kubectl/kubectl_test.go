@@ -81,7 +81,7 @@ var _ = Describe("A pool of a Cluster's topology", expectations.Periodic, func()
 		DeferCleanup(func() {
 			expectations.EditTopology(ctx, env.Client, workload.Cluster, func(t *clusterv1.Topology) { t.Workers.MachineDeployments = nil })
 		})
-		// tainted describes the taints of the pool's only Machine.
+		// tainted reads the pool's only Machine into machine, and returns its NodeTainted condition.
 		var machine clusterv1.Machine
 		tainted := func(g Gomega) string {
 			machines := expectations.Machines(ctx, env.Client, workload.Cluster, "gpu")(g)
@@ -94,7 +94,7 @@ var _ = Describe("A pool of a Cluster's topology", expectations.Periodic, func()
 		taint(machine.Status.NodeRef.Name, "workload=web:NoSchedule")
 		Eventually(tainted).Should(Equal("False/TaintOwnershipConflict"))
 
-		// The Machines of a pool have random name suffixes.
+		// The Machine's name has a random suffix, so shown replaces it with a fixed name.
 		const name = "my-cluster-gpu-x7k2p-9w8dm-5mzkh"
 		shown := func(args ...string) string {
 			GinkgoHelper()

@@ -53,7 +53,7 @@ func logInWithOverrideRole(user string) string {
 	cfg, err := env.Management.ConfigFor(user)
 	Expect(err).NotTo(HaveOccurred())
 	kubeconfig := logIn(user, cfg)
-	// RBAC reads its rules from a cache.
+	// Wait until the RBAC authorizer has seen the new Role.
 	Eventually(func() (string, error) { return kubectl(kubeconfig, "auth", "can-i", "create", "scheduleoverrides") }).Should(Equal("yes\n"))
 	return kubeconfig
 }

@@ -41,7 +41,7 @@ var (
 	template = regexp.MustCompile(`(bootstrap|infrastructure)Ref: {apiGroup: (\S+), kind: (?:Kubeadm|Dev)(\w+)Template, name: \S+}`)
 )
 
-// otherCalendars tries the examples to which the page only links.
+// otherCalendars holds commands that test the examples that the page links to but does not run.
 var otherCalendars = []doctest.Command{
 	{Line: "kubectl apply -f examples/calendars.yaml", Output: "sharedschedule.5spot.finos.org/trading-week created"},
 	{Line: "kubectl 5spot preview sharedschedule/month-end --at 2027-05-24T12:00", Output: "inactive until Fri 2027-05-28 18:00 EDT"},

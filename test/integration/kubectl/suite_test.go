@@ -125,7 +125,7 @@ func mustKubectl(args ...string) string {
 	return out
 }
 
-// cells returns the cells of the table row that begins with the name.
+// cells returns the cells of the table row that has the name in its second column.
 func cells(table, name string) []string {
 	for line := range strings.Lines(table) {
 		if row := regexp.MustCompile(` {2,}`).Split(strings.TrimSpace(line), -1); len(row) > 1 && row[1] == name {
@@ -149,7 +149,7 @@ func eventually(sm *v1alpha1.ScheduledMachine, conditionType, is string) {
 	Eventually(expectations.Condition(ctx, env.Client, sm, conditionType)).Should(Equal(is))
 }
 
-// save writes an object to a file, and returns its name.
+// save writes an object to a file, and returns the file's path.
 func save(o client.Object) string {
 	GinkgoHelper()
 	kind, err := env.Client.GroupVersionKindFor(o)

@@ -35,8 +35,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 )
 
-// rules are copies of the rule files whose alerts fire as soon as their condition is met.
-// test/alerts has all alerts with their durations.
+// rules copies the rule files without their "for" durations, so that alerts fire at once, and returns the paths of the
+// copies. test/alerts tests the durations.
 func rules() []string {
 	GinkgoHelper()
 	paths, err := filepath.Glob(template("alerts", "*.yaml"))

@@ -120,7 +120,7 @@ func startGuard() {
 	}
 }
 
-// The node that runs the agent, with its own temporary directories.
+// served is the name of the Node that runs the agent.
 const served = "served"
 
 var node struct {
@@ -192,7 +192,7 @@ func folder(name string) *workdir.Dir {
 	return dir
 }
 
-// template returns the path of a file that users copy.
+// template returns a path below the repository's templates directory.
 func template(elements ...string) string {
 	GinkgoHelper()
 	root, err := binaries.Repository()

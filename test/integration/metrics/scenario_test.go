@@ -75,7 +75,7 @@ func generateActivity() {
 	exerciseCNIPlugin()
 }
 
-// addStartThatIsDue adds a ScheduledMachine whose announced start has just passed. Windows open on whole minutes, so
+// addStartThatIsDue adds a ScheduledMachine whose status.nextActivation has just passed. Windows open on whole minutes, so
 // startEarly moves the start to the current second.
 func addStartThatIsDue() {
 	GinkgoHelper()
@@ -93,7 +93,8 @@ func addStartThatIsDue() {
 	expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { delete(sm.Annotations, clusterv1.PausedAnnotation) })
 }
 
-// exerciseCNIPlugin makes successful and failing CNI calls, and removes the plugin's entry.
+// exerciseCNIPlugin sends the agent one CNI request that succeeds and one that fails. It then removes aether-cni from
+// the node's CNI configuration, and waits until the agent has restored it.
 func exerciseCNIPlugin() {
 	GinkgoHelper()
 	By("calling the CNI plugin, and removing its entry")

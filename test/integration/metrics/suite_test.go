@@ -42,7 +42,7 @@ var (
 	env *environment.Environment
 	// workload is the cluster that has Aether.
 	workload *environment.Workload
-	// metrics holds the metrics port of each program.
+	// metrics holds the metrics port of each program. objects is the port of kube-state-metrics.
 	metrics struct{ manager, guard, agent, objects *ports.Port }
 	server  *prometheus.Server
 )

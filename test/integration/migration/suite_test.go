@@ -53,7 +53,7 @@ var (
 func TestMigration(t *testing.T) { expectations.Run(t, "Migration from 5-Spot") }
 
 var _ = BeforeSuite(func() {
-	// The garbage collector discovers new API versions only every 30 seconds.
+	// Do not share the cluster. After a CRD changes, the garbage collector takes up to 30 seconds to discover it.
 	ctx, env = expectations.Start(environment.Options{ControllerManager: true})
 	bin, err := binaries.Ensure(ctx, GinkgoWriter, binaries.Kubectl, binaries.Plugin)
 	Expect(err).NotTo(HaveOccurred())
@@ -80,7 +80,7 @@ func shell(line string) string {
 }
 
 // follow runs the commands of a section of the page, and repeats each one until it prints the documented output.
-// It calls clusterctl in place of a clusterctl command, which would need real nodes.
+// For a clusterctl command, which would need real nodes, it calls the given function instead.
 func follow(heading string, clusterctl func()) {
 	GinkgoHelper()
 	By(heading)

@@ -35,7 +35,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
 
-// gateTheMesh replaces the spec's DaemonSet and NodeGate with the agent of the Aether service mesh and its example.
+// gateTheMesh points daemonSet at a stand-in for the agent of the Aether service mesh, and replaces nodeGate with the
+// NodeGate in examples/gates/aether-mesh.yaml.
 func gateTheMesh() {
 	GinkgoHelper()
 	expectations.Delete(ctx, env.Client, nodeGate)
@@ -57,7 +58,8 @@ func gateTheMesh() {
 	Eventually(ready(createGate(nodeGate))).Should(Equal("True/Active"))
 }
 
-// createInstallation creates an AetherInstallation, and waits for the gate to yield. It is paused, so it installs nothing.
+// createInstallation creates a paused AetherInstallation, which installs nothing. It waits until the NodeGate reports
+// TaintKeyInUse and stops managing Nodes.
 func createInstallation() *v1alpha1.AetherInstallation {
 	GinkgoHelper()
 	installation := expectations.Create(ctx, env.Client, &v1alpha1.AetherInstallation{

@@ -107,7 +107,7 @@ var _ = Describe("A NodeGate that meets a problem", func() {
 		setPod(healthy, corev1.ConditionFalse)
 		reboot(healthy)
 		Eventually(gated(healthy)).Should(BeTrue())
-		advance(time.Minute) // A Ready status from before the reboot counts after 30 seconds.
+		advance(time.Minute) // Pass the 30 seconds after which a gate would normally trust a Ready status from before the reboot.
 		Consistently(advancing(time.Second, gated(healthy))).Should(BeTrue())
 		setPod(healthy, corev1.ConditionTrue)
 		Eventually(advancing(time.Second, gated(healthy))).Should(BeFalse())

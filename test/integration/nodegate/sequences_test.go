@@ -87,7 +87,7 @@ func decisions() (count uint64) {
 	return count
 }
 
-// waitUntilIdle waits until the gates have decided nothing for the given number of polls.
+// waitUntilIdle waits until the manager has evaluated no gate for the given number of polls.
 func waitUntilIdle(polls int) {
 	last := decisions()
 	Eventually(func() bool {

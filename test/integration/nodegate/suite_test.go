@@ -111,7 +111,7 @@ func advancing[T any](step time.Duration, read func(Gomega) T) func(Gomega) T {
 	}
 }
 
-// statusStep shortens the wait for the next status update.
+// statusStep is how far a spec advances the clock in each poll while it waits for a status update.
 const statusStep = 5 * time.Second
 
 func ready(g *v1alpha1.NodeGate) func(Gomega) string {

@@ -47,7 +47,7 @@ func (f *fleet) addBooking() {
 	f.startAgents(f.booked, 1)
 }
 
-// startAgents waits for the new Nodes of a pool, and lets them pass the gate.
+// startAgents waits for the new Nodes of a pool, and starts the DaemonSet Pods that their NodeGate requires.
 func (f *fleet) startAgents(md *clusterv1.MachineDeployment, count int) {
 	GinkgoHelper()
 	for node := range expectations.WaitForMachines(ctx, env.Client, md, count) {

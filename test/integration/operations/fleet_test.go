@@ -134,7 +134,8 @@ func clearConditions(objects ...client.Object) {
 	}
 }
 
-// waitUntilSettled waits until the manager has reported on a pool and the settling time is over, which could delay a removal.
+// waitUntilSettled waits until the manager has reported on a pool and its settling time is over. Until then, the manager
+// may delay a scale-down.
 func waitUntilSettled(md *clusterv1.MachineDeployment) {
 	GinkgoHelper()
 	Eventually(condition(md, pool.ReplicasScheduledCondition)).ShouldNot(Or(BeEmpty(), HaveSuffix("/Settling")))
@@ -166,7 +167,8 @@ func (f *fleet) describe() (lines []string) {
 	return lines
 }
 
-// machineCreationsAndDeletions reads the audit log, so it also finds Machines that existed only for a moment.
+// machineCreationsAndDeletions returns the audit events that created or deleted a Machine. Unlike a list of Machines,
+// they also show Machines that existed only for a moment.
 func machineCreationsAndDeletions() []controlplane.AuditEvent {
 	return expectations.Writes(env.Management, func(e controlplane.AuditEvent) bool { return e.Code == http.StatusCreated || e.Verb == "delete" },
 		"machines", client.ObjectKey{Namespace: environment.Namespace})

@@ -89,7 +89,7 @@ func (h *lentHost) setSchedule(hours v1alpha1.Schedule) {
 }
 
 // clearReportedObstacle removes the condition that names the obstacle, so that a spec can see the next manager's first
-// attempt. clearConditions would look like a restore, after which a drain starts again.
+// attempt. Removing all conditions would look like a restore from a backup, which restarts the drain.
 func (h *lentHost) clearReportedObstacle() {
 	GinkgoHelper()
 	sm := expectations.Get(ctx, env.Client, h.ScheduledMachine)(Default)

@@ -81,8 +81,8 @@ func (p *pair) stop() {
 	}
 }
 
-// beginShutdowns returns a pair with a notice, one in its grace period and one that is being drained. The first two
-// are due in an hour.
+// beginShutdowns creates three pairs: one with a shutdown notice, one in its grace period and one that is being drained.
+// The drains of the first two are due in an hour.
 func beginShutdowns(prefix string) []*pair {
 	GinkgoHelper()
 	notified := createPair(prefix+"notified", environment.Window(time.Now().Add(-4*time.Hour), time.Now().Add(time.Hour)), "0s", "2h")

@@ -64,7 +64,7 @@ var _ = It("A ScheduledMachine follows an empty pool through a change of the cla
 			Schedule: environment.AlwaysOpen(), GracefulShutdownTimeout: "0s",
 		},
 	})
-	// These read from env at the time of the call, because the move replaces it.
+	// These functions read env on each call, because moveTo replaces it.
 	machine := func(g Gomega) *clusterv1.Machine { return expectations.Get(ctx, env.Client, machineNamed(name))(g) }
 	pool := func(g Gomega) *clusterv1.MachineDeployment {
 		return expectations.MachineDeployment(ctx, env.Client, cluster, poolName)(g)

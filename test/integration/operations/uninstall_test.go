@@ -183,7 +183,7 @@ func createNightFleet() *nightFleet {
 	bounds := &v1alpha1.PoolSize{Min: new(int32(1)), Max: new(int32(6))}
 	addNightSchedule("autoscaled", f.addPool(newPool("autoscaled", 0)), bounds, exactly(0))
 
-	// The larger schedule is deleted first.
+	// This pool has two ScheduledPools. The one with the larger size is deleted first.
 	late := f.addPool(newPool("late", 2))
 	addNightSchedule("late", late, exactly(2), exactly(0), stillOpen, tainted)
 	addNightSchedule("weekdays", late, exactly(1), exactly(0))
@@ -205,7 +205,7 @@ func createNightFleet() *nightFleet {
 	return f
 }
 
-// sizes lists the size of each pool, by the name that its user gave it.
+// sizes lists the size of each pool, by its name in the topology, or else the name of its MachineDeployment.
 func (f *nightFleet) sizes(g Gomega) (lines []string) {
 	for _, md := range f.pools {
 		name, inTopology := md.Labels[clusterv1.ClusterTopologyMachineDeploymentNameLabel]
@@ -217,7 +217,7 @@ func (f *nightFleet) sizes(g Gomega) (lines []string) {
 	return lines
 }
 
-// addGate gates a Node without an agent in two Clusters.
+// addGate creates a NodeGate for two Clusters, and in each a Node that stays gated because it has no DaemonSet Pod.
 func (f *nightFleet) addGate() {
 	GinkgoHelper()
 	gated := map[string]string{"gated": "true"}
@@ -244,7 +244,7 @@ var _ = It("The uninstall at night leaves every pool at its daytime size, althou
 	start(environment.Options{ControllerManager: true, CoreFeatureGates: map[string]bool{"ClusterTopology": true}})
 	install("bin/release")
 	declareNoLeaderElection()
-	stop := expectations.StartManager(env, environment.ManagerOptions{}) // A settling time would hide a wrong order of the steps.
+	stop := expectations.StartManager(env, environment.ManagerOptions{}) // Use no settling time, which would hide steps that run in the wrong order.
 	f := createNightFleet()
 	sm := create(env.Client, environment.ScheduledMachine(clusterName, "removed"))
 	kept := create(env.Client, environment.ScheduledMachine(f.lost.Cluster.Name, "kept"))

@@ -46,7 +46,7 @@ var _ = It("After an upgrade, a stored NodeGate holds its Node until the agent i
 	start(environment.Options{})
 	daemonSet := expectations.Create(ctx, workload.Client, environment.DaemonSet("cni"))
 	node := createStored(workload.Client, "gated-node", &corev1.Node{})
-	expectations.Edit(ctx, workload.Client, node, func(n *corev1.Node) { n.Spec.Taints = n.Spec.Taints[:1] }) // The API server adds not-ready.
+	expectations.Edit(ctx, workload.Client, node, func(n *corev1.Node) { n.Spec.Taints = n.Spec.Taints[:1] }) // Remove the not-ready taint that the API server has added.
 	stored := node.DeepCopy().Spec.Taints
 	nodeGate := createStored(env.Client, "nodegate", &v1alpha1.NodeGate{})
 	now := &environment.Clock{}

@@ -60,7 +60,7 @@ func TestInstallFileReplacesThePoliciesThatAnotherInstallerApplied(t *testing.T)
 
 	versions, err := released.Versions()
 	g.Expect(err).NotTo(HaveOccurred())
-	// The requests at the end follow the upgrade from v0.1.2, whose policy for NodeGates has an outdated match condition.
+	// Upgrade from v0.1.2 last, so that the final requests test the replacement of its outdated match condition for NodeGates.
 	versions = slices.DeleteFunc(versions, func(version string) bool { return version == "v0.1.2" })
 	versions = append(versions, "v0.1.2")
 	for _, version := range versions {

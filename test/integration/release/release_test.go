@@ -109,7 +109,7 @@ func TestClusterctlChangesNothingButVariablesLabelsAndNamespaces(t *testing.T) {
 	g, r := NewWithT(t), newRepository(t)
 	source, err := os.ReadFile(filepath.Join(r.dir, "addon-5spot", "v0.1.0", release.ComponentsFile))
 	g.Expect(err).NotTo(HaveOccurred())
-	// The regular expressions in the admission policies and CRDs contain dollar signs that are not variables.
+	// Substitute only the provider's variables. The dollar signs in the regular expressions of policies and CRDs must stay.
 	source = regexp.MustCompile(`\$\{CAAP5SPOT_[A-Z_]+:=([^}]*)\}`).ReplaceAll(source, []byte("$1"))
 	written, made := typed(g, source), typed(g, r.generate(t))
 	g.Expect(made).To(HaveLen(len(written)))

@@ -46,7 +46,7 @@ func reconciled(c *clusterv1.Cluster) func(Gomega) string {
 	return expectations.Condition(ctx, env.Client, c, clusterv1.ClusterTopologyReconciledCondition)
 }
 
-// always is a schedule that always has three Machines.
+// always is a value of the schedule variable that keeps a pool at three Machines all week.
 const always = `{windows: [{days: [mon-sun], start: "00:00", end: "00:00"}], ` + replicas + `}`
 
 // declared sets the nodeTaints variable to one taint in kubectl's syntax.

@@ -38,7 +38,7 @@ import (
 
 func TestScale(t *testing.T) { expectations.Run(t, "Scale") }
 
-// half is the number of ScheduledMachines with the highest priority. As many have the lowest.
+// half is the number of ScheduledMachines with the highest priority, and also the number with the lowest.
 const half = 50
 
 var _ = Describe("Windows that open in the same instant", func() {

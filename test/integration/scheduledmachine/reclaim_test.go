@@ -36,7 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
 
-// These specs stand in for 5-Spot's agent, so they spell out the names that it uses.
+// These specs stand in for 5-Spot's agent, so they use its label and annotation keys as literals.
 var _ = Describe("Emergency reclaim", func() {
 	const agentLabel = "5spot.finos.org/reclaim-agent"
 	killIf := func(commands ...string) change {

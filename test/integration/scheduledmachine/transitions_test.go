@@ -65,7 +65,7 @@ func expectOnce(sm *v1alpha1.ScheduledMachine, verb, resource string, due time.T
 	Expect(at).To(HaveLen(1), "%s %s", verb, resource)
 }
 
-// expectGracePeriodAfter checks that the stored grace period has started between a time and now, and returns its start.
+// expectGracePeriodAfter checks that the stored grace period has started between earliest and now, and returns its start.
 func expectGracePeriodAfter(sm *v1alpha1.ScheduledMachine, earliest time.Time) time.Time {
 	GinkgoHelper()
 	since, err := time.Parse(time.RFC3339Nano, machine(sm)(Default).Annotations[v1alpha1.ShutdownSinceAnnotation])

@@ -65,7 +65,7 @@ func instanceGroup(name string) *unstructured.Unstructured {
 	return group
 }
 
-// addMachinePool creates a MachinePool without replicas.
+// addMachinePool creates a MachinePool with zero replicas.
 func addMachinePool(name string) *clusterv1.MachinePool {
 	GinkgoHelper()
 	Expect(env.Client.Create(ctx, instanceGroup(name))).To(Succeed())

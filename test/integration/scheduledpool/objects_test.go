@@ -52,13 +52,13 @@ func pinned(replicas int32) poolChange {
 	return func(pool *clusterv1.MachineDeploymentTopology) { pool.Replicas = &replicas }
 }
 
-// addPool adds a pool without replicas to the Cluster's topology, and waits for its MachineDeployment.
+// addPool adds a pool with replicas unset to the Cluster's topology, and waits for its MachineDeployment.
 func addPool(name string, changes ...poolChange) *clusterv1.MachineDeployment {
 	GinkgoHelper()
 	expectations.EditTopology(ctx, env.Client, cluster, environment.Workers(name, 0, append([]poolChange{expectations.WithoutReplicas}, changes...)...))
 	var md *clusterv1.MachineDeployment
 	Eventually(func(g Gomega) { md = expectations.MachineDeployment(ctx, env.Client, cluster, name)(g) }).Should(Succeed())
-	// Otherwise, the pool would create and delete Machines whenever a later spec advances the clock.
+	// Remove the schedule afterwards, or the pool would scale whenever a later spec advances the clock.
 	DeferCleanup(editPool, name, expectations.Override(variables.Schedule, ""))
 	return md
 }

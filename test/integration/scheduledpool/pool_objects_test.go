@@ -54,7 +54,7 @@ func addSchedule(name string, opening, closing time.Time, changes ...func(*v1alp
 	return expectations.Create(ctx, env.Client, sp)
 }
 
-// openWindow returns a window that has just opened.
+// openWindow returns a new window, and advances the clock to its start.
 func openWindow() (opening, closing time.Time) {
 	opening, closing = window()
 	now.Jump(opening)

@@ -43,7 +43,7 @@ const (
 	outOfWindow = "True/OutOfWindow"
 )
 
-// window returns a 20-minute window that opens later than any spec runs in real time.
+// window returns a 20-minute window that is so far ahead that it opens only if a spec advances the clock.
 func window() (opening, closing time.Time) {
 	opening = now.TransitionTime()
 	return opening, opening.Add(20 * time.Minute)
@@ -178,7 +178,7 @@ var _ = Describe("A scheduled pool that others also scale", expectations.Periodi
 		}).Should(BeTrue(), "Cluster API restores the replicas, and the schedule co-owns the field again")
 
 		had := numbers(md)
-		// Cluster API applies no topology until it has reconciled the ClusterClass, which is paused.
+		// hold pauses and edits the ClusterClass. Cluster API then applies no topology until it has reconciled that edit.
 		hold := func(paused bool) {
 			GinkgoHelper()
 			expectations.Edit(ctx, env.Client, class, func(c *clusterv1.ClusterClass) {

@@ -53,7 +53,7 @@ var _ = Describe("A pool that goes to sleep during a rollout to a broken templat
 			g.Expect(env.Client.List(ctx, machines, client.MatchingLabels{clusterv1.MachineDeploymentNameLabel: md.Name})).To(Succeed())
 			return machines.Items
 		}).Should(And(HaveLen(2), HaveEach(Satisfy(func(m clusterv1.Machine) bool {
-			return time.Since(m.CreationTimestamp.Time) > 10*time.Second // The manager reads provider errors only for Machines of this age.
+			return time.Since(m.CreationTimestamp.Time) > 10*time.Second // The manager reads provider errors only for Machines that are at least this old.
 		}))))
 
 		By("closing the window")

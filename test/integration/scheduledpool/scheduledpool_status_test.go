@@ -42,7 +42,7 @@ var _ = Describe("The status of a ScheduledPool", func() {
 
 	It("follows a SharedSchedule, its holidays, startEarly and overrides", func() {
 		const name = "status-shared"
-		// The manager does not time the start of a pool whose Cluster is unreachable.
+		// The manager does not measure the startup time of a pool whose Cluster is unreachable.
 		Eventually(expectations.Condition(ctx, env.Client, workload.Cluster, clusterv1.ClusterRemoteConnectionProbeCondition)).Should(HavePrefix("True/"))
 		sp := expectations.Create(ctx, env.Client, environment.ScheduledPool(workload.Cluster.Name, name, func(sp *v1alpha1.ScheduledPool) {
 			sp.Spec.Schedule, sp.Spec.StartEarly = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: name}}, v1alpha1.StartEarlyAuto

@@ -42,7 +42,7 @@ import (
 
 var (
 	env *environment.Environment
-	// workload is the cluster behind both the Cluster with taints and the Cluster with scheduled pools.
+	// workload is the workload cluster of the Cluster "taints". The Cluster "pools" uses the same API server.
 	workload *environment.Workload
 	now      = &environment.Clock{}
 	restart  func(meanwhile ...func())

@@ -153,8 +153,8 @@ func syncPods(g Gomega, md *clusterv1.MachineDeployment, busy bool) {
 	}
 }
 
-// fireTimers makes the manager reconcile the pool and its closed Machines. Its clock stands still between actions,
-// so that all times equal those of the model.
+// fireTimers makes the manager reconcile the pool and those of its Machines that are shutting down. The manager's clock
+// stands still between actions, so that all times equal those of the model.
 func fireTimers(md *clusterv1.MachineDeployment, step int) {
 	touch := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata":{"labels":{"step":"%d"}}}`, step))
 	Expect(env.Client.Patch(ctx, md, touch)).To(Succeed())

@@ -47,7 +47,7 @@ func emptyPool(name string) *clusterv1.MachineDeployment {
 // firstPolicyRelease is the first release with the policy. clusterctl does not upgrade the policy, so it can outlast any release.
 const firstPolicyRelease = "v0.1.5"
 
-// useFirstPolicy installs the policy of that release for one spec.
+// useFirstPolicy installs the policy of firstPolicyRelease for one spec.
 func useFirstPolicy() {
 	GinkgoHelper()
 	md := emptyPool("policy-probe")

@@ -49,7 +49,7 @@ func logInToPause(name string) terminal.User {
 	return user
 }
 
-// expectPauseToOutlast pauses a ScheduledPool that sync applies, and lets closing time pass.
+// expectPauseToOutlast checks that the pause of a ScheduledPool survives further calls of sync and the end of its window.
 func expectPauseToOutlast(name string, sync func(manifest string)) {
 	GinkgoHelper()
 	morning := now.TransitionTime()

@@ -75,7 +75,7 @@ func (s *source) replicasAndAnnotations() (*int32, map[string]string) {
 	return new(int32(s.size)), nil
 }
 
-// withoutDrain saves the 20 seconds that each drain takes.
+// withoutDrain returns Machine annotations that skip the drain, which would take 20 seconds.
 func withoutDrain() map[string]string {
 	return map[string]string{clusterv1.ExcludeNodeDrainingAnnotation: ""}
 }
@@ -132,7 +132,7 @@ func withoutEntry(t *clusterv1.Topology, name string) []clusterv1.MachineDeploym
 	return slices.DeleteFunc(t.Workers.MachineDeployments, func(md clusterv1.MachineDeploymentTopology) bool { return md.Name == name })
 }
 
-// gitOpsTools holds the path of each program, because even a build without changes takes seconds.
+// gitOpsTools caches the path of each built program, because even a build without changes takes seconds.
 var gitOpsTools = map[binaries.Name]string{}
 
 func gitOpsTool(name binaries.Name) string {
@@ -156,7 +156,8 @@ func kubectl(args ...string) string {
 
 func onClientSide(s *source) { kubectl("apply", "-f", s.file()) }
 
-// withoutForce sends the request of Helm 4, which fails if another field manager owns a field that it changes.
+// withoutForce applies the pool server-side without force, as Helm 4 does. The apply fails if it changes a field that
+// another field manager owns.
 func withoutForce(s *source) {
 	GinkgoHelper()
 	Expect(env.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(s.manifest()), client.FieldOwner("helm"))).To(Succeed())
@@ -195,7 +196,7 @@ type fleet struct {
 	morning, evening time.Time
 }
 
-// startFleet creates the pools by day, with one Machine each, and then schedules them.
+// startFleet advances the clock to the morning, creates the pools with one Machine each, and then schedules them.
 func startFleet(name string, pools ...*source) *fleet {
 	GinkgoHelper()
 	f := &fleet{pools: pools, morning: now.TransitionTime()}

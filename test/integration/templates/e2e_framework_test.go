@@ -173,7 +173,7 @@ func expectTaints(proxy framework.ClusterProxy, cluster *clusterctl.ApplyCluster
 			for i := range machines {
 				node := &corev1.Node{}
 				g.Expect(nodes.Get(ctx, client.ObjectKey{Name: machines[i].Status.NodeRef.Name}, node)).To(Succeed())
-				// Without kube-controller-manager, nothing removes Kubernetes' own taints.
+				// Allow other taints, because no kube-controller-manager runs here to remove Kubernetes' own.
 				g.Expect(environment.TaintTexts(node)).To(ContainElement(want))
 			}
 		}).Should(Succeed())

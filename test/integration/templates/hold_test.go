@@ -43,7 +43,7 @@ var _ = DescribeTable("The holdUntilTainted patch changes only the pools that op
 	ensureClasses(template, objects)
 	cluster := &clusterv1.Cluster{}
 	Expect(runtime.DefaultUnstructuredConverter.FromUnstructured(objects[0].Object, cluster)).To(Succeed())
-	// md-0 has taints but does not opt in, like a pool that is older than the patch.
+	// md-0 has taints but does not set holdUntilTainted, like a pool that predates that variable.
 	expectations.Variable(variables.NodeTaints, "[{key: team, effect: NoSchedule}]")(&cluster.Spec.Topology)
 	plain, held := expectations.MachineDeployment(ctx, env.Client, cluster, "md-0"), expectations.MachineDeployment(ctx, env.Client, cluster, "scheduled")
 

@@ -89,7 +89,7 @@ func (e editor) RoundTrip(request *http.Request) (*http.Response, error) {
 
 func unchanged(*http.Response) {}
 
-// unreadableForClientGo shows that client-go has decoded none of the events.
+// unreadableForClientGo sets a wrong Content-Type, so that a watch fails if client-go decodes its events.
 func unreadableForClientGo(response *http.Response) {
 	response.Header.Set("Content-Type", runtime.ContentTypeProtobuf)
 }

@@ -42,7 +42,7 @@ type Options struct {
 	Workload *rest.Config
 	// Namespace and MachineDeployment name the pool whose templates are used.
 	Namespace, MachineDeployment string
-	// Timeout limits each wait.
+	// Timeout limits each wait in a step. CleanUpTimeout limits the cleanup.
 	Timeout time.Duration
 	// Progress receives one line at a time.
 	Progress func(line string)
