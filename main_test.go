@@ -54,8 +54,8 @@ func TestFlagsMatchReference(t *testing.T) {
 	NewWithT(t).Expect(doctest.CheckFlags("manager", fs)).To(Succeed())
 }
 
-// The manager does not start with an unknown argument, and is never Ready if its probes use another port. The defaults of the
-// clusterctl variables must also equal those of the flags.
+// An unknown argument in the Deployment would stop the manager from starting, and a wrong probe port would keep it from
+// becoming Ready. The default of each clusterctl variable must also equal the default of its flag.
 func TestDeploymentMatchesManagerFlagsAndPorts(t *testing.T) {
 	g := NewWithT(t)
 	data, err := os.ReadFile("config/manager/manager.yaml")

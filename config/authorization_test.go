@@ -53,7 +53,8 @@ func TestAuthorizationPolicyChecksEachSpecFieldThatIsNotExempt(t *testing.T) {
 		"Add a new field to the variable `changed` in admission/authorization.yaml, or to exemptFields with the reason why it is harmless")
 }
 
-// checkedFields returns the names in the list that begins the variable `changed` of the authorization policy.
+// checkedFields returns the spec fields that the authorization policy checks. They are listed at the start of its CEL
+// variable `changed`.
 func checkedFields() []string {
 	var expression string
 	for _, object := range config.AdmissionPolicy() {

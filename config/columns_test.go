@@ -26,7 +26,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 )
 
-// longCells has a long, but ordinary value for each column that is wider than its heading.
+// longCells has a long but realistic value for each column whose values are wider than its heading.
 var longCells = map[string]string{
 	"Name":         "gpu-workers-1",
 	"Cluster":      "team-a-dev-1",

@@ -288,7 +288,8 @@ func TestEmbeddedObjectsMatchComponents(t *testing.T) {
 	}
 }
 
-// Flux with force treats status 422 as a change to an immutable field, so a typo would delete the object.
+// With force enabled, Flux treats status 422 as a change to an immutable field and recreates the object. A rejected typo
+// would then delete the object.
 func TestPoliciesRejectWithForbiddenInsteadOfInvalid(t *testing.T) {
 	g := NewWithT(t)
 	for _, object := range config.AdmissionPolicy() {

@@ -136,7 +136,8 @@ var parts = map[string]struct {
 	"act":     {imports: []string{"state", "desired", "decide", "observe"}, hasClient: true},
 }
 
-// Every request needs a context, so a package without that import cannot use the client of another package either.
+// Packages without hasClient must not import context either. That keeps them from sending requests through another
+// package.
 func TestPartsOfTheScheduledMachineControllerStayApart(t *testing.T) {
 	isClient := regexp.MustCompile(`^(context|k8s.io/client-go/.*|sigs.k8s.io/controller-runtime(/pkg/(client|cache|manager).*)?)$`).MatchString
 	found := map[string]bool{}

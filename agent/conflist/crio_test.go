@@ -117,7 +117,8 @@ func TestKeeperEditsTheConfigThatCRIOLoads(t *testing.T) {
 	g.Expect(k.logged()).To(ContainElement(And(ContainSubstring("cannot verify"), ContainSubstring(first), ContainSubstring(path))))
 }
 
-// A removed CNI can leave its configuration behind, and a distribution can have a second plugin directory.
+// If CRI-O has a second plugin directory, the Keeper cannot tell whether a missing binary is there, or whether the
+// configuration was left by a removed CNI.
 func TestKeeperReportsUnverifiableCRIOConfig(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := newConfDir(t)

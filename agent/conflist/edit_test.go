@@ -41,7 +41,7 @@ import (
 const (
 	plain   = `{"name":"n","plugins":[{"type":"bridge"}]}`
 	chained = `{"name":"n","plugins":[{"type":"bridge"},` + ours + `]}`
-	// newer is the configuration plain, as another writer has changed it.
+	// newer replaces plain when a test simulates a write by another process.
 	newer = `{"name":"newer","plugins":[{"type":"bridge"}]}`
 )
 
@@ -139,7 +139,7 @@ func TestEditLeavesSinglePluginConfigUnchanged(t *testing.T) {
 	g.Expect(content(t, path)).To(Equal(plain))
 }
 
-// asReadOnlyUser runs f without write permission, even if the tests run as root.
+// asReadOnlyUser runs f as the user nobody if the tests run as root, because root ignores file permissions.
 func asReadOnlyUser(f func()) {
 	done := make(chan struct{})
 	go func() {

@@ -40,7 +40,7 @@ func TestRecheckTakesLongerThanTestsWait(t *testing.T) {
 	NewWithT(t).Expect(Recheck).To(BeNumerically(">", timeouts.Unit))
 }
 
-// rests is a real clock that counts how often the Keeper starts to wait.
+// rests is a real clock that counts how many times the Keeper has started to wait.
 type rests struct {
 	clock.RealClock
 	n atomic.Int64

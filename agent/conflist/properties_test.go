@@ -33,7 +33,7 @@ import (
 
 var (
 	genBlank = rapid.OneOf(rapid.Just(""), rapid.StringOfN(rapid.RuneFrom([]rune(jsonWhitespace)), 0, 4, -1))
-	// libcni knows none of these keys, even though it ignores case.
+	// No key matches a field that libcni reads, even in a case-insensitive comparison.
 	genKey    = rapid.SampledFrom([]string{`"a"`, `"mtu"`, `"a\"]b"`, `"\u0061"`, `"π"`, `""`, `"list"`})
 	genScalar = rapid.SampledFrom([]string{`null`, `true`, `0`, `-0`, `1.50E+2`, `12345678901234567890`, `""`, `"}]\\"`, `"aether-cni"`, `"\ud83d\ude00"`, `"<&>"`})
 )

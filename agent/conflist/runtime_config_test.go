@@ -193,7 +193,8 @@ func TestKeeperDoesNotWaitForUnresponsiveRuntime(t *testing.T) {
 	g.Eventually(k.Chained, timeouts.Unit, "5ms").Should(BeTrue())
 }
 
-// Two directories contain the same binaries, so the installer cannot detect the wrong setting.
+// The configured directory also contains the primary CNI's binary, so only the runtime's response reveals the wrong
+// setting.
 func TestKeeperUnchainsIfBinDirIsWrong(t *testing.T) {
 	for name, attached := range map[string]bool{"no Pod would start": false, "Pods came through it": true} {
 		t.Run(name, func(t *testing.T) {

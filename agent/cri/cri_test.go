@@ -30,7 +30,7 @@ import (
 	runtimeapi "k8s.io/cri-api/pkg/apis/runtime/v1"
 )
 
-// fake is a container runtime that runs one named Pod.
+// fake is a container runtime that answers CRI requests with fixed data.
 type fake struct {
 	runtimeapi.UnimplementedRuntimeServiceServer
 	pod, cniconfig string

@@ -107,8 +107,8 @@ type world struct {
 	guard  *Reconciler
 	clock  *clocktesting.FakeClock
 	events *record.FakeRecorder
-	// late holds the Node versions that the watch has not delivered yet, and shown the last delivered version of each Node. closed
-	// holds the Nodes that the guard has gated because their agent is missing.
+	// late holds the Node versions that the watch has not delivered yet. shown holds the last delivered version of each
+	// Node. closed holds the Nodes that the guard has gated because their agent is missing.
 	late   []*corev1.Node
 	shown  map[string]*corev1.Node
 	closed map[string]bool

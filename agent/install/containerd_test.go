@@ -33,7 +33,7 @@ import (
 
 // The contents of fake plugin binaries. The fake containerd interprets them.
 const (
-	// aetherPlugin is Aether's plugin, which calls the agent. A version number follows it.
+	// aetherPlugin is Aether's plugin, which calls the agent. Tests append a version number to it.
 	aetherPlugin = "asks the agent, version "
 	// passThroughPlugin replaces Aether's plugin during an uninstall.
 	passThroughPlugin = "hands on"

@@ -308,7 +308,7 @@ func TestUninstallReportsFilesItCannotClean(t *testing.T) {
 	n.Expect(n.files()).To(Equal(map[string]string{"00-broken.conflist": `{"name":"m","plugins":[{"type":"bridge"}]}`, "10-n.conflist": plain}))
 }
 
-// After a user replaces a read-only directory, as on GKE, it stays in the list of previous directories to clean.
+// A read-only directory, as on GKE, is still cleaned as a previous directory after the user has configured another one.
 func TestUninstallToleratesReadOnlyPreviousDirectory(t *testing.T) {
 	if os.Getuid() != 0 {
 		t.Skip("only root can mount")

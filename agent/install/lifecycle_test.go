@@ -212,7 +212,7 @@ func TestUninstallRestoresNodeAfterAnySequenceOfChanges(t *testing.T) {
 	})
 }
 
-// Istio watches the original file, and writes its copy with a delay.
+// Istio watches the original file and writes its copy with a delay, so the copy can still contain the removed entry.
 func TestUninstallCleansConfigThatIstioCopiesConcurrently(t *testing.T) {
 	dir := t.TempDir()
 	synctest.Test(t, func(t *testing.T) {

@@ -153,7 +153,8 @@ func TestAgentAndGuardTolerateTheStartupTaint(t *testing.T) {
 	g.Expect(get[*appsv1.Deployment](g, objects, deployment).Spec.Template.Spec.Tolerations).To(tolerates)
 }
 
-// The guard would gate these Nodes forever. All other Nodes get an agent, whatever their taints.
+// The agent cannot run on unsupported Nodes, so the guard would gate them forever. All other Nodes get an agent, whatever
+// their taints.
 func TestDaemonSetExcludesUnsupportedNodes(t *testing.T) {
 	ds := get[*appsv1.DaemonSet](NewWithT(t), render(NewWithT(t), files(NewWithT(t)), manifests.Base), daemonSet)
 	for _, row := range []struct {
@@ -183,7 +184,8 @@ func TestClusterAPIDrainsNodesWithoutWaitingForTheGuard(t *testing.T) {
 	g.Expect(guard.Labels[clusterv1.PodDrainLabel]).To(BeEquivalentTo(strings.ToLower(string(clusterv1.MachineDrainRuleDrainBehaviorSkip))))
 }
 
-// Both agents of a node share the address that the kubelet probes, so the new one counts as Ready as soon as it starts.
+// During a rollout, the old agent answers the new agent's probes on the shared host port. The new agent is therefore
+// Ready as soon as it starts, and only minReadySeconds keeps the old one running.
 func TestDaemonSetKeepsOldAgentUntilNewOneIsStable(t *testing.T) {
 	g := NewWithT(t)
 	ds := get[*appsv1.DaemonSet](g, render(g, files(g), manifests.Base), daemonSet)

@@ -78,7 +78,7 @@ func TestPluginWhileAgentIsDown(t *testing.T) {
 		g.Expect(r.DelNetworkList(t.Context(), r.list, pod)).To(Succeed())
 		g.Expect(os.ReadDir(s.Dir)).To(HaveLen(1))
 		g.Expect(os.Remove(pod.NetNS)).To(Succeed())
-		// Add another Pod. The agent deletes the record of a missing network namespace only if it can see another one.
+		// Create a second network namespace. The agent deletes a stale record only if it can see other Pods' namespaces.
 		r.pod(t, "default", "cni-0f0f0f0f-0f0f-0f0f-0f0f-0f0f0f0f0f0f")
 		startAgent(t)
 		g.Eventually(func() ([]os.DirEntry, error) { return os.ReadDir(s.Dir) }, timeouts.Unit).Should(BeEmpty())

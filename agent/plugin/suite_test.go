@@ -70,7 +70,7 @@ func run(m *testing.M) int {
 func socketPath() string { return filepath.Join(runDir, "cni.sock") }
 func pluginPath() string { return filepath.Join(binDir, agent.PluginType) }
 
-// dependOnSources makes the test run again after a change to the sources of the plugin.
+// dependOnSources invalidates the cached test result when the plugin's sources change.
 func dependOnSources(t testing.TB) {
 	t.Helper()
 	NewWithT(t).Expect(testcache.DependOn("..", "../../internal", "../../go.mod")).To(Succeed())

@@ -125,7 +125,7 @@ func servingPod() *corev1.Pod {
 	}
 }
 
-// Every node runs an agent, and Nodes are updated constantly.
+// Nodes are updated constantly, and only an update of a Node with the startup taint needs a reconcile.
 func TestStartupTaintPredicateIgnoresOtherChanges(t *testing.T) {
 	g := NewWithT(t)
 	free, tainted := &corev1.Node{}, &corev1.Node{Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: gate.TaintKey, Effect: gate.TaintEffect}}}}

@@ -32,7 +32,6 @@ import (
 func TestListenCreatesSocketWithMode0600(t *testing.T) {
 	g := NewWithT(t)
 	path := filepath.Join(t.TempDir(), "cni.sock")
-	// Check the permissions directly after the socket is bound.
 	listener, err := listen(t.Context(), path)
 	g.Expect(err).NotTo(HaveOccurred())
 	defer func() { _ = listener.Close() }()

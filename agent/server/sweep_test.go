@@ -42,7 +42,7 @@ func TestSweepRunsAtStartupAndPeriodically(t *testing.T) {
 	}
 	g.Expect(a.stop()).To(Succeed())
 	g.Expect(os.Remove(early.Netns)).To(Succeed())
-	// Simulate a directory that is not mounted in the agent's container.
+	// The agent cannot see this Pod's netns directory, as if it were not mounted. The record must stay.
 	g.Expect(os.RemoveAll(filepath.Dir(unseen.Netns))).To(Succeed())
 
 	clock := testclock.NewFakeClock(time.Now())

@@ -46,8 +46,8 @@ func renderWithDirs(g Gomega, f agent.Folders) []*unstructured.Unstructured {
 	return objects
 }
 
-// running returns the members of an inventory whose DaemonSet uses one set of directories and cleans
-// others.
+// running returns the live objects of an installation: an agent DaemonSet that uses the directories f and cleans up the
+// directories cleans.
 func running(g Gomega, rolledOut bool, f agent.Folders, cleans ...agent.Folders) map[string]client.Object {
 	for _, o := range renderWithDirs(g, f) {
 		if memberID(o) == agentsID {

@@ -28,8 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
-// TestParseParentReadsReleasedApplySet checks that the stored format has not changed since the
-// release.
+// TestParseParentReadsReleasedApplySet checks that the ApplySet parents that releases stored can still be parsed.
 func TestParseParentReadsReleasedApplySet(t *testing.T) {
 	t.Run("v0.1.0", func(t *testing.T) { checkStoredApplySet(t, "v0.1.0/applyset.yaml", nil) })
 	t.Run("v0.1.1", func(t *testing.T) { checkStoredApplySet(t, "v0.1.1/applyset.yaml", []agent.Folders{usual}) })

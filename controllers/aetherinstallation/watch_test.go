@@ -155,7 +155,8 @@ func TestWatchCacheStopsWithConnection(t *testing.T) {
 	g.Expect(state.cache).To(BeIdenticalTo(first))
 	g.Expect(connect()).NotTo(BeIdenticalTo(first))
 
-	// A paused Cluster is not reconciled. The cache notices the new connection when a watch restarts.
+	// The cache must stop without a reconcile, because a paused Cluster gets none. It notices the new connection when a
+	// watch restarts.
 	workloadCluster.connection.Store(&rest.Config{})
 	workloadCluster.events <- broken
 	g.Eventually(workloadCluster.watches.Load).Should(BeZero())

@@ -53,7 +53,7 @@ type fixture struct {
 	others  []client.Object
 	// nodeProblem explains why the Node accepts no Pods.
 	nodeProblem string
-	// isConnecting is true while the Nodes have not arrived.
+	// isConnecting is true until the manager has listed the Nodes of the workload cluster.
 	isConnecting bool
 
 	client.Client
@@ -94,7 +94,7 @@ func newFixture(t *testing.T) *fixture {
 	return f
 }
 
-// start stores the objects.
+// start creates the fake client with the fixture's objects.
 func (f *fixture) start() {
 	scheme := runtime.NewScheme()
 	f.g.Expect(errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme))).To(Succeed())

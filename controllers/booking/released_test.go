@@ -36,7 +36,7 @@ func TestMissedBookingOfAReleaseStaysAWarningForADay(t *testing.T) {
 	data, err := os.ReadFile("../../hack/compatibility/released/stored/v0.1.7/missed-booking.yaml")
 	f.g.Expect(errors.Join(err, yaml.UnmarshalStrict(data, f.booking))).To(Succeed())
 	f.cluster.Name = f.booking.Spec.ClusterName
-	f.cluster.UID = "295cf8ba-fd2a-4df2-abed-1cb4c65fe670" // The Booking is deleted with the Cluster that it has recorded.
+	f.cluster.UID = "295cf8ba-fd2a-4df2-abed-1cb4c65fe670" // The stored Booking records this UID, and would be deleted if it differed.
 	f.start()
 	lifecycle := &LifecycleReconciler{Client: f.Client, Clock: f.clock, apiReader: f.Client}
 	request := ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.booking)}

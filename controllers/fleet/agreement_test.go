@@ -207,7 +207,7 @@ func (o *office) expectAgreement() {
 }
 
 // expectMetricForEachProblem checks that each problem in `kubectl 5spot status` has a series, even before its deadline.
-// The reverse does not hold: normal startups also have a series, because the alert rule applies their deadline.
+// The reverse does not hold: a normal startup also has a series, and the alert rule ignores it until its deadline.
 func (o *office) expectMetricForEachProblem() {
 	exported := o.currentProblems()
 	for _, item := range o.status().Items {

@@ -134,7 +134,7 @@ func (o *office) useVariable() {
 	o.Apply(o.cluster)
 }
 
-// sum adds the series that contain the text.
+// sum returns the total of all series whose name or labels contain text.
 func sum(series map[string]float64, text string) (total float64) {
 	for name, value := range series {
 		if strings.Contains(name, text) {

@@ -30,8 +30,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetmodel"
 )
 
-// situations lists changes to the office. Each row makes its change at the time at. It gives the expected problems and
-// the number of used, saved, missed and wasted hosts at the time until.
+// situations lists changes to the office. Each row applies change at the time of day in `at`. The remaining fields are
+// the problems and the numbers of used, saved, missed and wasted hosts that are expected at the time in `until`.
 var situations = map[string]struct {
 	at, until                   string
 	change                      func(*office)

@@ -39,7 +39,7 @@ func tolerating(keys string) (spec corev1.PodSpec) {
 func TestCheckTolerations(t *testing.T) {
 	for _, row := range []struct {
 		name string
-		// tolerated holds the keys that the DaemonSets of the gates a, b and c tolerate.
+		// tolerated has one entry for each of the gates a, b and c: the taint keys that the gate's DaemonSet tolerates.
 		tolerated []string
 		manager   *corev1.Pod
 		// want is the start of the last gate's message. The other gates must have none.

@@ -39,8 +39,8 @@ func WithoutManager(r *Reconciler) *Reconciler {
 // AskProviders makes a Reconciler poll the infrastructure object of a Machine that does not start.
 func AskProviders(r *Reconciler) { r.observer.Explainer = stuck.NewExplainer(r.Client, r.APIReader) }
 
-// WatchDrain passes an update of a Machine to the event handler that detects when a host is deleted with Pods or
-// volumes.
+// WatchDrain passes a Machine update to the event handler that detects a host being deleted while it still has Pods or
+// attached volumes.
 func WatchDrain(r *Reconciler, before, after client.Object) {
 	q := workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedItemBasedRateLimiter[reconcile.Request]())
 	defer q.ShutDown()

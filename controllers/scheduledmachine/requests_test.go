@@ -127,7 +127,7 @@ func newOfficeWorld() *world {
 	return w
 }
 
-// startSlowly plays a host that is provisioned after 45 seconds, joins after 90 seconds, and is Ready after 130 seconds.
+// startSlowly simulates a host that is provisioned after 45 seconds, joins after 90, and is Ready after 130.
 func (w *world) startSlowly(opens time.Time) {
 	runUntil := func(seconds time.Duration) { w.run(time.Until(opens.Add(seconds * time.Second))) }
 	w.hostsFail = true

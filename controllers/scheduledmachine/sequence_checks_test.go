@@ -103,7 +103,7 @@ func (w *world) isMachinePaused() bool {
 func (w *world) canAct() bool { return !w.managerDown && !w.restoring && !w.isPaused() }
 
 // isNodeManaged reports whether the manager can act on the Node. It cannot if the Machine is paused, terminating or
-// missing, or has no nodeRef.
+// missing, or if Cluster API has not found the Node yet.
 func (w *world) isNodeManaged() bool {
 	return !w.isMachinePaused() && !w.isNodeUnknown() && !w.isTerminating() && !w.hasHostWithoutMachine()
 }
@@ -271,7 +271,8 @@ func (w *world) checkTaintsHaveOneOwner() {
 
 const notice = "45m"
 
-// checkNotice compares the notice of a running Node with the end of its grace period. It allows for a minute of delay.
+// checkNotice checks that a running Node has the shutdown notice taint if and only if its drain is due within the notice
+// period. It allows for a minute of delay.
 func (w *world) checkNotice() {
 	promised := w.noticeUntil
 	w.noticeUntil = time.Time{}

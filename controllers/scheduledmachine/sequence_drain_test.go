@@ -43,8 +43,8 @@ const (
 	withoutControlPlane
 )
 
-// nodesToDrain returns the manager's access to the Nodes that it drains. It returns nil if Cluster API drains them,
-// because the in-memory server cannot also hold the control plane Machine that would show this.
+// nodesToDrain returns the manager's access to the Nodes that it drains, or nil if Cluster API drains them. The manager
+// would normally detect that case by a control plane Machine, but the in-memory server holds only one Machine.
 func (w *world) nodesToDrain() *workload.Nodes {
 	if w.kind == withControlPlane {
 		return nil
@@ -106,8 +106,8 @@ func (w *world) gracePeriod() time.Duration {
 
 func (w *world) isReclaimed() bool { return w.overrideAt(time.Now()) == "Reclaimed" }
 
-// requestsReclaim reports whether the Node asks for a reclaim. The reclaim then overwrites a Started override before
-// that override can cancel a shutdown.
+// requestsReclaim reports whether killIfCommands is set and the Node has requested a reclaim. Such a reclaim overwrites a
+// Started override before the override can cancel a shutdown.
 func (w *world) requestsReclaim() bool {
 	isArmed := len(w.sm().Spec.KillIfCommands) > 0
 	return isArmed && w.node() != nil && metav1.HasAnnotation(w.node().ObjectMeta, "5spot.finos.org/reclaim-requested")
@@ -168,8 +168,8 @@ func (w *world) checkCordonEnds() {
 	}
 }
 
-// runDrainExample runs steps at 00:50 in a Cluster without a control plane. The window closes at 01:00, a budget
-// protects the Pod, and the drain times out after 10 minutes.
+// runDrainExample runs steps at 00:50 in a Cluster without a control plane. The window closes at 01:00, a
+// PodDisruptionBudget protects the Pod, and the drain times out after 10 minutes.
 func runDrainExample(t *testing.T, steps func(Gomega, *world)) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorldIn(withoutControlPlane, v1alpha1.ScheduledMachineSpec{Schedule: everyOtherHour("even"), GracefulShutdownTimeout: "0s", NodeDrainTimeout: "10m"})

@@ -46,8 +46,8 @@ func (w *world) checkNoFalseAlarm() {
 	w.require(stored == "" || w.possibleFailures.reasons.Has(stored), "No false alarm", "nothing was lost, but the window has failed: %v", w.sm().Status.LastFailedWindow)
 }
 
-// allowDrainFailure allows the reason DrainTimedOut if mayLosePods is true. That is the case if a host is deleted with
-// running Pods, or if the manager cannot rule that out.
+// allowDrainFailure lets the manager report DrainTimedOut if mayLosePods is true. Callers pass true if a host is deleted
+// with running Pods, or if the manager cannot rule that out.
 func (w *world) allowDrainFailure(mayLosePods bool) {
 	if mayLosePods {
 		w.possibleFailures.add(v1alpha1.DrainTimedOutReason)

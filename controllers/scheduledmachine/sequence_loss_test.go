@@ -36,7 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine"
 )
 
-// overdueAfter is the documented 20-minute deadline for a Node, plus two minutes because the model polls less often.
+// overdueAfter is the documented 20-minute deadline for a Node, plus two minutes because the simulation delays requeues.
 const overdueAfter = 22 * time.Minute
 
 // loss is something that the verdict must report. The zero value means that nothing was lost.
@@ -83,7 +83,8 @@ func (w *world) isOutOfService() bool {
 	return w.sm().Spec.KillSwitch || !ptr.Deref(w.sm().Spec.Schedule.Enabled, true)
 }
 
-// reasonOfFailedWindow returns the documented reason of the verdict for status.lastFailedWindow, or "" if that is unset.
+// reasonOfFailedWindow returns the verdict reason that the documentation specifies for status.lastFailedWindow, or "" if
+// that field is unset.
 func (w *world) reasonOfFailedWindow() string {
 	failed := w.sm().Status.LastFailedWindow
 	switch {
@@ -329,7 +330,7 @@ func TestInterruptedStartIsALossOnlyIfTheProviderReportsAnError(t *testing.T) {
 			host := clone(w.management.objects["HostMachine"]).(*unstructured.Unstructured)
 			host.Object["status"] = map[string]any{"conditions": []any{map[string]any{"type": "InstanceReady", "status": "False", "reason": reason}}}
 			w.management.put(host)
-			w.possibleFailures.add(v1alpha1.LastWindowFailedReason) // The model has no provider errors.
+			w.possibleFailures.add(v1alpha1.LastWindowFailedReason) // The simulation does not track provider errors, so allow this failure explicitly.
 			w.run(5 * time.Minute)
 
 			w.stale["ScheduledMachine"] = w.sm()

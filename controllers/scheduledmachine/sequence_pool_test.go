@@ -109,8 +109,8 @@ func (w *world) isFromOtherVersion(kind schema.GroupVersionKind, version string)
 	return cloned != nil && cloned.GetAnnotations()[clusterv1.TemplateClonedFromNameAnnotation] != version
 }
 
-// checkMachineFollowsPool checks that a Machine has its version and both templates from the same state of the pool.
-// After a restore, a new Machine can adopt an older host.
+// checkMachineFollowsPool checks that a Machine has its version and both templates from the same state of the pool. It
+// checks nothing after a restore, because a new Machine can then adopt an older host.
 func (w *world) checkMachineFollowsPool() {
 	m := w.machine()
 	if !w.followsPool || m == nil || !w.restored.IsZero() {

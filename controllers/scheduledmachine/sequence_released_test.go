@@ -61,7 +61,8 @@ func runUpgrade(t *testing.T, name string, steps func(Gomega, *world)) {
 	})
 }
 
-// runUpgradeDuringDrain adds the stored Machine and its cordoned Node, on which a budget protects a Pod.
+// runUpgradeDuringDrain is like runUpgrade, but also loads the stored Machine and its cordoned Node. A
+// PodDisruptionBudget protects a Pod on that Node.
 func runUpgradeDuringDrain(t *testing.T, name string, steps func(Gomega, *world)) {
 	runUpgrade(t, name, func(g Gomega, w *world) {
 		w.management.load(g, "draining-machine", &clusterv1.Machine{})

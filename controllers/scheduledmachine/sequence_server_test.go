@@ -224,7 +224,7 @@ func (s *server) Patch(_ context.Context, o client.Object, patch client.Patch, _
 	case stored == nil:
 		return read(nil, o.GetName(), o)
 	case stored.GetResourceVersion() == o.GetResourceVersion() && patch.Type() == types.MergePatchType:
-		return s.write("update", clone(o), o) // The patch would have the same result.
+		return s.write("update", clone(o), o) // The object is unchanged since it was read, so an update equals the patch.
 	}
 	updated := reflect.New(reflect.TypeOf(o).Elem()).Interface().(client.Object)
 	utilruntime.Must(json.Unmarshal(must(jsonpatch.MergePatch(must(json.Marshal(stored)), must(patch.Data(o)))), updated))

@@ -72,8 +72,8 @@ type world struct {
 	// followsPool is true if the spec has templatesFrom. rotations counts the versions of that pool.
 	followsPool bool
 	rotations   int
-	// drainable records since when the manager has been able to remove the Machine without a change of the wish or the
-	// spec.
+	// drainable records since when the manager has been able to remove the Machine. A change of the wish or the spec resets
+	// it.
 	drainable observation
 	// leavingSeen is like stopSeen, but includes killSwitch.
 	leavingSeen time.Time
@@ -89,7 +89,7 @@ type world struct {
 	frozen bool
 	// disconnected keeps Cluster API from finding the Node of a restored Machine.
 	disconnected bool
-	// budgetBlocks keeps a drain from evicting the Pod.
+	// budgetBlocks simulates a PodDisruptionBudget that prevents the eviction of the Pod.
 	budgetBlocks bool
 
 	// windowHours lists the hours of a schedule that uses windows, because the checks read only hoursOfDay.
@@ -104,8 +104,8 @@ type world struct {
 	// stopSeen is the first time at which the manager could see that the Machine should stop. It is reset when the
 	// manager sees that the Machine should run.
 	stopSeen time.Time
-	// These fields record since when the manager could continuously see a state. In order: the Machine should stop, the
-	// Node is idle, its Pods cannot be listed, and the Node is missing.
+	// Each field is the time since which the manager could see a state without interruption: the Machine should stop
+	// (offSince), the Node is idle (idleSince), its Pods cannot be listed (refusedSince), or it is missing (missingSince).
 	offSince, idleSince, refusedSince, missingSince time.Time
 	// pausedNode is a copy of the Node from the previous step. It is set only while the manager must not change the Node.
 	pausedNode       *corev1.Node
@@ -139,7 +139,7 @@ func newWorldIn(kind clusterKind, spec v1alpha1.ScheduledMachineSpec) *world {
 	} else {
 		spec.BootstrapSpec = embed(providerKinds[0])
 		spec.InfrastructureSpec = embed(providerKinds[1])
-		spec.Version = "v1.36.0" // Without it, a Warning would hide every verdict of OK.
+		spec.Version = "v1.36.0" // Without a version, the verdict would be a Warning instead of OK.
 	}
 	w.management.put(&clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: clusterKey.Namespace, Name: clusterKey.Name}})
 	w.management.put(&v1alpha1.ScheduledMachine{ObjectMeta: worker, Spec: spec})

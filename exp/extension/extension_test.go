@@ -55,8 +55,9 @@ func (u unfilled) WaitForCacheSync(context.Context) bool {
 	return true
 }
 
-// Cluster API's manager exits unless the extension answers soon, and this manager's caches can depend on Cluster API. While the
-// extension is down, only the discovery of variables may block a Cluster.
+// The extension must answer before this manager's caches sync. Those caches can depend on Cluster API, whose manager
+// exits if the extension does not answer soon. While the extension is down, only the discovery of variables may block a
+// Cluster.
 func TestSetupDoesNotBlockClusterAPI(t *testing.T) {
 	g, dir := NewWithT(t), t.TempDir()
 	ca, err := pki.NewCA("extension")

@@ -208,7 +208,7 @@ func TestPoolTaintsOfAReleaseAreReadAndWrittenUnchanged(t *testing.T) {
 	g.Expect(written).To(HaveKeyWithValue(key, s.pool.Annotations[key]))
 }
 
-// at returns a time of the day on which the objects of v0.1.4 and v0.1.5 were stored.
+// at returns a time on 30 December 2026, the day on which the objects of v0.1.4 and v0.1.5 were stored.
 func at(hour, minute, second int) time.Time {
 	return time.Date(2026, time.December, 30, hour, minute, second, 0, time.UTC)
 }
@@ -249,7 +249,8 @@ func TestReconcilerRestoresTheBoundsThatAReleaseHeldForANotice(t *testing.T) {
 	g.Expect(s.sizeAt(at(4, 10, 0))).To(Equal("2 in 1-5"))
 }
 
-// loadTakenOverPool returns a pool of v0.1.5 whose size Helm applies, and answers the probe as the admission policy does.
+// loadTakenOverPool returns a pool of v0.1.5 whose size Helm applies. Its client answers the manager's dry-run patch as
+// the take-over admission policy does.
 func loadTakenOverPool(t *testing.T, name string) storedPool {
 	s := loadPool(t, "v0.1.5/"+name)
 	s.settlingTime = pool.DefaultSettlingTime
@@ -265,7 +266,7 @@ func loadTakenOverPool(t *testing.T, name string) storedPool {
 	return s
 }
 
-// Helm has changed the size from 2 in 1-4 while the pool slept. Its window opens at 08:00.
+// The pool had 2 replicas and bounds of 1-4. Helm has changed both while it was hibernated. Its window opens at 08:00.
 func TestReconcilerWakesAPoolThatAReleaseTookOver(t *testing.T) {
 	g := NewWithT(t)
 	s := loadTakenOverPool(t, "asleep")

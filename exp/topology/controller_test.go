@@ -96,7 +96,8 @@ func TestReconcileRemovesUndeclaredTaintsAfterWaitingForLimiter(t *testing.T) {
 	g.Expect(list.Items).To(HaveEach(HaveField("Spec.Taints", HaveExactElements(foreign))))
 }
 
-// member is a Machine of a topology's MachineDeployment that does not exist yet, and its Ready Node.
+// member is a fixture with a Machine and its Ready Node. The Machine belongs to a topology's MachineDeployment, which the
+// fixture does not create.
 type member struct {
 	*Reconciler
 	t        *testing.T

@@ -177,12 +177,12 @@ patches:
 	g.Expect([]string{string(ds.UID), ds.ResourceVersion}).To(HaveEach(BeEmpty()))
 }
 
-// Otherwise a restarted manager would apply unchanged objects again.
+// If the order of the patches varied, a restarted manager would apply unchanged objects again.
 func TestFieldPatchesAreDeterministic(t *testing.T) {
 	g := NewWithT(t)
 	r, all := defaultRenderer(), spec(g, every)
 	first := r.fieldPatches(all)
-	for range 200 { // A map with two keys usually iterates in the same order.
+	for range 200 { // Repeat often, because a small map usually iterates in the same order.
 		g.Expect(r.fieldPatches(all)).To(Equal(first))
 	}
 }

@@ -57,8 +57,8 @@ func decide(a aetherInput) Decision {
 	return Decide(in)
 }
 
-// The test starts with a Node that must be tainted for a missing agent. Each row changes one more
-// input, so that the preceding rule of decide matches.
+// The test starts with a Node that must be tainted for a missing agent. The rows are cumulative: each one changes another
+// input, so that a rule with higher precedence matches.
 func TestDecideUsesTheFirstMatchingRule(t *testing.T) {
 	long := Ago(time.Hour)
 	base := func() aetherInput {
@@ -196,7 +196,7 @@ func TestDecideForTheGuard(t *testing.T) {
 		{"rebooted, but not targeted by the DaemonSet: nothing",
 			aetherInput{daemonSet: NewDaemonSet(SelectingPool("b")), state: rebootedFor(0)}, "", 0, none},
 
-		// In these rows, the replica sees the Node for the first time.
+		// In these rows, the guard has no state for the Node yet, as after a restart.
 		{"not Ready for 20 s", aetherInput{pods: []corev1.Pod{AgentPod(UnreadySince(Ago(20 * second)))}}, "", 10 * second, Ago(20 * second)},
 		{"not Ready for an hour", aetherInput{pods: []corev1.Pod{AgentPod(UnreadySince(Ago(time.Hour)))}}, ReasonAgentMissing, 0, Ago(time.Hour)},
 		{"being deleted for 20 s, Ready to the end",

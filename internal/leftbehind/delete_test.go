@@ -45,7 +45,7 @@ const (
 	kept    fate = "kept"
 )
 
-// dead marks a Node as Kubernetes does if its host stops with its Machine.
+// dead sets a Node's Ready condition to Unknown 50 seconds after its Machine was deleted, as for a host that has stopped.
 var dead = silentSince(machineDeleted + 50)
 
 func silentSince(seconds int64) func(*corev1.Node) {
@@ -55,8 +55,8 @@ func silentSince(seconds int64) func(*corev1.Node) {
 	}
 }
 
-// fateOf runs the search and the Closer, and returns what happened to the named Node. The Node counts as reported only
-// if it appears in the warning about stopped Nodes.
+// fateOf runs Find and the Closer, and returns what happened to the named Node. It returns warned if there is a warning
+// about stopped Nodes.
 func fateOf(t *testing.T, remote client.Client, name string, suspects []Suspect, cached, live client.Reader) fate {
 	message := DescribeStopped(cluster.Name, apply(t, remote, suspects, cached, live))
 	err := remote.Get(t.Context(), client.ObjectKey{Name: name}, &corev1.Node{})

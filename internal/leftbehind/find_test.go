@@ -43,10 +43,10 @@ var (
 	foreignTaint = corev1.Taint{Key: "admin", Effect: corev1.TaintEffectNoSchedule}
 )
 
-// The Nodes register, and their Machines are deleted, at these times in seconds.
+// These are the Unix times at which the Nodes register and their Machines are deleted.
 const registered, machineDeleted = 1000, 2000
 
-// deletions has the Machine of desk and several Machines of the pool workers.
+// deletions returns a record of deleted Machines: desk, and 12 Machines of the pool workers.
 func deletions() *MachineDeletions {
 	d := &MachineDeletions{}
 	d.Record(clusterKey, "desk", time.Unix(machineDeleted, 0))
@@ -110,7 +110,7 @@ func management(g Gomega, objects ...client.Object) client.Reader {
 	return builder.Build()
 }
 
-// apply runs the search and the Closer, and returns the Nodes that remain.
+// apply runs Find and the Closer, and returns the left-behind Nodes that were not deleted.
 func apply(t *testing.T, remote client.Client, suspects []Suspect, cached, live client.Reader) []Node {
 	g := NewWithT(t)
 	found, err := Find(t.Context(), cached, clusterKey, suspects)
@@ -121,7 +121,7 @@ func apply(t *testing.T, remote client.Client, suspects []Suspect, cached, live 
 	return found
 }
 
-// update calls apply for one Node. It returns whether the Node is reported, and whether it is closed.
+// update calls apply for one Node. It returns whether the Node is reported, and whether it has the left-behind taint.
 func update(t *testing.T, node corev1.Node, suspects []Suspect, cached, live client.Reader) (isReported, isClosed bool) {
 	g := NewWithT(t)
 	remote := fake.NewClientBuilder().WithObjects(&node).Build()

@@ -41,7 +41,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
-// Without this behavior, every manager restart would report all clusters as unreachable.
+// If Keep overwrote the status before it had tried to connect, every restart would report all clusters as unreachable.
 func TestKeepPreservesStatusUntilFirstConnectionAttempt(t *testing.T) {
 	applied := []metav1.Condition{{Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.TaintsAppliedReason}}
 	for name, row := range map[string]struct {

@@ -66,7 +66,7 @@ func (f *office) selectMachinePool() *clusterv1.MachinePool {
 	return mp
 }
 
-// loseNodes makes the ScheduledPool of two pools report missing Nodes.
+// loseNodes adds a second pool to the ScheduledPool, and makes its status report count overdue Nodes.
 func (f *office) loseNodes(count int32, reason, message string) {
 	f.selectMachinePool()
 	f.sp.Status.Outcome = &v1alpha1.Outcome{WantedNodes: 6, MissingNodes: &v1alpha1.Deviation{Count: count, Overdue: true}}
@@ -82,7 +82,7 @@ func (f *office) startSlowly(reason string) {
 	f.Now = f.Now.Add(25 * time.Minute)
 }
 
-// drainNode makes the ScheduledMachine report a drain, and the given reason for its Node.
+// drainNode makes the ScheduledMachine report a drain. reason is the reason of its NodeTainted condition.
 func (f *office) drainNode(reason string) {
 	f.sm.Status.Outcome = &v1alpha1.Outcome{}
 	f.sm.Status.NodeRef = &v1alpha1.NodeReference{Name: "batch"}

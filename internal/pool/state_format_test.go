@@ -64,6 +64,6 @@ func TestRollbackDoesNotReadAHeldMinimumAsThePoolsOwn(t *testing.T) {
 	held := awake.heldAt(3, 3, morning, NoticeAnnotation)
 	g.Expect(held.withoutHold()).To(Equal(awake))
 
-	held.hold.Minimum = nil // An earlier release ignores this field.
+	held.hold.Minimum = nil // Simulate a rollback to a release that does not know this field.
 	g.Expect(Decide(Input{State: held, Sources: []Source{on(nil)}, Now: morning}).Bounds).To(Equal(awake.Bounds))
 }

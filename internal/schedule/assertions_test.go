@@ -31,7 +31,7 @@ func expectValid(t *testing.T, spec v1alpha1.Schedule) {
 	}
 }
 
-// expectInvalid expects exactly one error with the given field and advice, and a plan that keeps existing Machines.
+// expectInvalid expects exactly one error, for the field at and containing advice. The plan must keep existing Machines.
 func expectInvalid(t *testing.T, spec v1alpha1.Schedule, at, advice string) {
 	t.Helper()
 	plan, errs := NewPlan(Inputs{Own: spec}, root)
@@ -95,8 +95,8 @@ func expectNoEdges(t testing.TB, s *Plan, instant string) {
 	expectEdges(t, s, instant, never, never)
 }
 
-// expectTimeline checks the transitions after the instant from, first forward and then backward. The last of the edges
-// may be the constant never, which means that no more transitions follow.
+// expectTimeline checks that edges are the transitions after from, by walking them with Next and then with Previous. The
+// last edge may be the constant never, which means that no more transitions follow.
 func expectTimeline(t testing.TB, s *Plan, from string, edges ...string) {
 	t.Helper()
 	instant := at(t, from)

@@ -99,7 +99,7 @@ func TestCacheStaysBoundedUnderConcurrentUse(t *testing.T) {
 }
 
 func TestCalendarDropsMonthsAboveItsSizeLimit(t *testing.T) {
-	const days = maxCalendarSize // Each day has two transitions.
+	const days = maxCalendarSize // At two transitions a day, this is twice the size limit.
 	g, from := NewWithT(t), at(t, "2026-01-01T00:00:00Z")
 	plan := compiled(t, parseSchedule(t, `{windows: [{repeat: {days: [mon-sun]}, start: "09:00", end: "10:00"}]}`))
 	g.Expect(len(plan.Spans(from, from.AddDate(0, 0, days)))).To(Equal(days))

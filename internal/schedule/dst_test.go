@@ -22,7 +22,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// windowIn and hoursIn return a schedule with one rule in the given time zone.
+// windowIn returns a schedule with one window in the given time zone.
 func windowIn(zone, days, start, end string) v1alpha1.Schedule {
 	spec := windowOn(days, start, end)
 	spec.Timezone = zone

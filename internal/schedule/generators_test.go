@@ -32,8 +32,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
 
-// oddZones have unusual offset changes: by 30 minutes, two hours or a day, at midnight, for Ramadan, negative, or only in the past.
-// Some have offsets in quarter hours or seconds.
+// oddZones are mostly time zones with unusual offset changes: by 30 minutes, two hours or a whole day, at midnight, for
+// Ramadan, or with negative DST. Some no longer change, and some have offsets that are not whole hours or minutes.
 var oddZones = []string{
 	"UTC", "Australia/Lord_Howe", "Africa/Casablanca", "Pacific/Apia", "America/Sao_Paulo", "Asia/Kathmandu",
 	"America/New_York", "Europe/Dublin", "America/Caracas", "Antarctica/Troll", "Pacific/Chatham", "Asia/Pyongyang",

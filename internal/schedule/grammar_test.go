@@ -33,7 +33,7 @@ var grammars = []struct {
 	name    string
 	pattern *regexp.Regexp
 	parse   func(string) error
-	// narrower is true if the parser rejects input that a pattern cannot exclude.
+	// narrower is true if the parser also rejects some input that matches the pattern, such as 30 February.
 	narrower bool
 }{
 	{"days", crdPattern("daysOfWeek"), func(s string) error { return parseDays(s, new(daySet)) }, false},

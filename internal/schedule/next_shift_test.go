@@ -26,8 +26,8 @@ func TestNextShiftFindsNextUTCOffsetChange(t *testing.T) {
 	for _, row := range []struct{ zone, after, shift string }{
 		{"Europe/Berlin", "2026-07-01T00:00:00Z", "2026-10-25T01:00:00Z"},
 		{"Europe/Berlin", "2026-10-25T01:00:00Z", "2027-03-28T01:00:00Z"},
-		{"Australia/Lord_Howe", "2026-05-01T00:00:00Z", "2026-10-03T15:30:00Z"}, // By half an hour.
-		{"Europe/Berlin", "2040-12-31T12:00:00Z", "2041-03-31T01:00:00Z"},       // Over the end of a leap year.
+		{"Australia/Lord_Howe", "2026-05-01T00:00:00Z", "2026-10-03T15:30:00Z"}, // The offset changes by 30 minutes.
+		{"Europe/Berlin", "2040-12-31T12:00:00Z", "2041-03-31T01:00:00Z"},       // The search starts on the last day of a leap year.
 		{"Asia/Tokyo", "2026-01-01T00:00:00Z", ""},
 		{"UTC", "2026-01-01T00:00:00Z", ""},
 	} {

@@ -55,7 +55,7 @@ func (o *oracle) selects(e v1alpha1.Exception, date time.Time) bool {
 	return e.From <= text && text <= cmp.Or(e.To, text) && o.repeatsOn(e.Repeat, date)
 }
 
-// isDayOff reports whether the strongest exception that covers a whole date is inactive.
+// isDayOff reports whether the first exception, in order of precedence, that covers the whole date is inactive.
 func (o *oracle) isDayOff(date time.Time, withBusinessDayRules bool) bool {
 	text := date.Format(time.DateOnly)
 	for _, e := range o.forced {

@@ -40,7 +40,7 @@ type oracle struct {
 	windows []v1alpha1.Window
 	days    [7]bool
 	hours   [24]bool
-	// kept is the reason why the schedule is never active, or empty.
+	// kept is the reason why the schedule is not evaluated, such as a missing SharedSchedule, or empty.
 	kept string
 	// overrides are in order of precedence. They apply from since, or always if that is zero.
 	overrides []v1alpha1.ScheduleOverrideSpec
@@ -261,7 +261,8 @@ func numbered(lists []string) (hours [24]bool) {
 	return hours
 }
 
-// instants returns the times in (from, to] at which the state can change: each whole minute, and every second of a minute in which seconds matter.
+// instants calls yield for each time in (from, to] at which the state can change, until yield returns false. These are
+// the whole minutes, and every second of a minute for which secondsMatter is true.
 func (o *oracle) instants(from, to time.Time, secondsMatter func(minute int64) bool, yield func(time.Time) bool) {
 	first, last := from.Unix()+1, to.Unix()
 	for minute := minuteOf(first); minute <= last; minute += 60 {

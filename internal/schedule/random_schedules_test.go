@@ -25,9 +25,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
-// TestRandomSchedulesMatchOracle compares random schedules with the oracle at single instants, mostly near transitions. Each check
-// is cheap, so it tests thousands of schedules instead of a hundred. Rapid's flags set the number and the seed. `make
-// test-schedules` tests more, with new seeds.
+// TestRandomSchedulesMatchOracle compares random schedules with the oracle at single instants, mostly near transitions.
+// Each check is cheap, so it tests 5,000 schedules. `make test-schedules` tests more, with new seeds.
 func TestRandomSchedulesMatchOracle(t *testing.T) {
 	n, began, lastLogged := 0, time.Now(), time.Now()
 	property.CheckN(t, 5000, func(rt *rapid.T) {

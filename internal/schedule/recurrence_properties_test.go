@@ -107,7 +107,7 @@ func TestPropertyRecurringRulesMatchOracleAcrossLeapDayAndDST(t *testing.T) {
 
 func TestPropertyKeepTimezoneMatchesOracleInSourceZone(t *testing.T) {
 	property.Check(t, func(rt *rapid.T) {
-		// Clocks in these zones only move forward in spring, so no local time is ambiguous.
+		// In March, clocks in these zones only move forward, so no local time is ambiguous.
 		zones := rapid.SampledFrom([]string{"America/New_York", "Europe/London", "Asia/Kathmandu", "Pacific/Kiritimati", "Pacific/Pago_Pago"})
 		around := time.Date(2028, time.March, rapid.SampledFrom([]int{1, 12, 26}).Draw(rt, "day"), 0, 0, 0, 0, time.UTC)
 		imported, own := hoursIn(zones.Draw(rt, "source"), "mon-sun", "0-23"), hoursIn(zones.Draw(rt, "target"), "mon-sun", "0-23")

@@ -50,7 +50,7 @@ func TestPolicyReturnsStageAndDeadlineForBothKinds(t *testing.T) {
 		whenIdle     bool
 		progress     Progress
 		minutes      time.Duration
-		want, pool   string // pool is only set if a pool differs from a ScheduledMachine.
+		want, pool   string // pool is the expected stage for a pool's Machine, if that differs from want.
 	}{
 		"no shutdown has started":               {grace: "1h", want: "Running"},
 		"the default grace period":              {progress: busy, want: "GracePeriod until 12:05", pool: "Expired"},

@@ -97,7 +97,7 @@ func TestWriteSendsOneRequestOnlyIfOwnedFieldsChanged(t *testing.T) {
 	g.Expect(*writes).To(Equal(1))
 }
 
-// A patch that named other fields, or replaced the status, would drop the fields of a later release.
+// A patch that contained unchanged fields, or replaced the whole status, could drop fields written by a later release.
 func TestStatusPatchNamesOnlyTheChangedFieldsAndTheVersion(t *testing.T) {
 	before := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Name: "batch", ResourceVersion: "7"}}
 	before.Status.Phase = v1alpha1.PhaseActive

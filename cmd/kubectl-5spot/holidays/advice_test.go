@@ -27,8 +27,8 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// calendarOfDays returns a calendar with an all-day event for each argument, which is a name and further lines,
-// separated by "|".
+// calendarOfDays returns a calendar with one all-day event for each argument. An argument is the event's name, optionally
+// followed by more iCalendar lines, as in "name|line|line".
 func calendarOfDays(events ...string) []byte {
 	var lines []string
 	for i, e := range events {

@@ -139,7 +139,7 @@ func TestPreviewOmitsUTCColumnForUTCSchedule(t *testing.T) {
 	}
 }
 
-// The preview cannot show the override in the past, because it may have replaced another override.
+// The preview shows the override only from now on, because a different override may have applied earlier.
 func TestPreviewShowsOverrideFromNowOn(t *testing.T) {
 	for _, row := range []struct {
 		state v1alpha1.OverrideState

@@ -30,7 +30,7 @@ var copies = []struct {
 	ours string
 	// file is relative to core/reconcilers in Cluster API.
 	file string
-	// hashes identifies the source of each function that our code was last compared with.
+	// hashes maps each Cluster API function to the hash of its source when our code was last compared with it.
 	hashes map[string]string
 }{
 	{"controllers/scheduledmachine/internal/observe/drain.go and internal/kube/capi/control_plane.go", "machine/machine_controller.go", map[string]string{

@@ -104,7 +104,7 @@ func TestWatchEqualsClientGoForRandomObjects(t *testing.T) {
 			}
 			standard := sourceOf(t, serve(runtime.ContentTypeJSON), example)
 			onePass := sourceOf(t, serve(runtime.ContentTypeJSON), example, kinds...)
-			// client-go cannot decode JSON that has this content type.
+			// With this content type, the fallback to client-go fails, so only the one-pass decoder can produce events.
 			onePassAlone := sourceOf(t, serve(runtime.ContentTypeProtobuf), example, kinds...)
 
 			property.Check(t, func(t *rapid.T) {

@@ -69,7 +69,8 @@ func respond(code int, contentType string, body io.Reader) *http.Response {
 	return &http.Response{StatusCode: code, Header: http.Header{"Content-Type": {contentType}}, Body: closer}
 }
 
-// sourceOf returns what a cache gives its informer for the example. Without kinds, that is client-go's source.
+// sourceOf returns the ListerWatcher that a cache creates for the example's kind. If kinds is empty, it is the standard
+// one of client-go.
 func sourceOf(t testing.TB, s server, example client.Object, kinds ...Kind) (source toolscache.ListerWatcherWithContext) {
 	mapper := meta.NewDefaultRESTMapper(nil)
 	mapper.Add(example.GetObjectKind().GroupVersionKind(), meta.RESTScopeNamespace)

@@ -42,7 +42,8 @@ func modified(fields string) string {
 	return `{"type":"MODIFIED","object":{` + machineKind + `,` + fields + "}}\n"
 }
 
-// FuzzWatchEqualsClientGo puts the input between two plain events.
+// FuzzWatchEqualsClientGo checks that a watch returns the same result as client-go for any input between two valid
+// events.
 func FuzzWatchEqualsClientGo(f *testing.F) {
 	for _, seed := range []string{
 		plain,

@@ -122,7 +122,7 @@ func TestQueueRequeuesAtOnceIfClockJumpsDuringReconcile(t *testing.T) {
 	})
 }
 
-// jumpingQueue advances a clock by an hour whenever a request is parked in it.
+// jumpingQueue advances a clock by an hour whenever a request is added with the delay `never`.
 type jumpingQueue struct {
 	priorityqueue.PriorityQueue[request]
 	clock *clocktesting.FakeClock

@@ -39,7 +39,7 @@ func newTestQueue() *queue { return New("test", newLimiter()).(*queue) }
 
 func named(name string) request { return request{NamespacedName: types.NamespacedName{Name: name}} }
 
-// The wrapped queue hangs in about 20% of these shutdowns.
+// Without this package's wrapper, controller-runtime's priority queue hangs in about 20% of these shutdowns.
 func TestShutDownDoesNotHangUnderLoad(t *testing.T) {
 	for round := range 100 {
 		q := newTestQueue()

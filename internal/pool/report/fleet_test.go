@@ -33,7 +33,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// fleet is a ScheduledPool with many pools, each in its own Cluster. They are MachinePools, which need no Machines.
+// fleet is a ScheduledPool with many pools, each in its own Cluster. They are MachinePools, so the fixture needs no
+// Machines.
 type fleet struct {
 	*fixture
 	pools []*clusterv1.MachinePool

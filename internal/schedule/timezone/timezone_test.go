@@ -28,7 +28,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// British Columbia has been on permanent DST since March 2026, which was announced in that month.
+// British Columbia adopted permanent DST in March 2026, so only a recent database has the right offset for that winter.
 func TestEmbeddedDatabaseHasRecentRuleChanges(t *testing.T) {
 	g := NewWithT(t)
 	r := selectDatabase(embeddedDatabase, t.TempDir())

@@ -23,7 +23,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// without removes the keywords that Cluster API does not support from a schema.
+// without removes the given keywords from all levels of a schema.
 func without(schema any, words ...string) any {
 	switch s := schema.(type) {
 	case map[string]any:

@@ -35,7 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// The admission policy for Clusters rejects duplicates, which the schema cannot.
+// Duplicate taints are not tested, because the schema cannot detect them. The admission policy for Clusters rejects them.
 func TestNodeTaintsRejectsTheSameFieldsAsTheManager(t *testing.T) {
 	g := NewWithT(t)
 	validate := validatorOfNodeTaints(t)

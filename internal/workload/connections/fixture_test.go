@@ -161,7 +161,7 @@ func (s *apiServer) nodesAt(version int) []corev1.Node {
 // mute makes the open watches stop delivering events, without closing them.
 func (s *apiServer) mute() { s.change(func() { s.epoch++ }) }
 
-// fail starts a fault, or ends it if fault is 0. Open watches are closed only by the fault refuses.
+// fail starts a fault, or ends it if fault is 0. Of all faults, only `refuses` closes the open watches.
 func (s *apiServer) fail(fault int64) { s.change(func() { s.fault.Store(fault) }) }
 
 func newNode(name string, version int) corev1.Node {

@@ -91,7 +91,7 @@ func startWatchCache(f *fixture) func() ([]string, error) {
 	}
 }
 
-// testEachCache runs with each kind of cache, directly and behind a proxy that holds back the headers of watches.
+// testEachCache runs a test with each kind of cache, both directly and behind a proxy that delays the headers of watches.
 func testEachCache(t *testing.T, run func(f *fixture, cache runningCache)) {
 	for name, kind := range cacheKinds {
 		for _, holdsHeaders := range []bool{false, true} {

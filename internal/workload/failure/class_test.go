@@ -51,7 +51,7 @@ func TestExplainNamesTheClassAndQuotesNoError(t *testing.T) {
 
 func TestClassOfFindsACertificateThatEitherSideRejects(t *testing.T) {
 	server := httptest.NewUnstartedServer(http.NotFoundHandler())
-	// In TLS 1.3, a closed socket can overtake the server's alert.
+	// Use TLS 1.2. With TLS 1.3, the client may see the closed socket before it reads the server's certificate alert.
 	server.TLS = &tls.Config{ClientAuth: tls.RequireAnyClientCert, MaxVersion: tls.VersionTLS12}
 	server.Config.ErrorLog = log.New(io.Discard, "", 0)
 	server.StartTLS()

@@ -42,7 +42,8 @@ func machineWith(value metav1.ConditionStatus) *clusterv1.Machine {
 	return machine
 }
 
-// transitions returns the status that follows an absent, False, Unknown and True condition.
+// transitions calls next for a Machine whose condition is absent, False, Unknown and True, in that order. It returns the
+// four resulting statuses, separated by spaces.
 func transitions(next func(*clusterv1.Machine) *metav1.Condition) string {
 	var results []string
 	for _, before := range []metav1.ConditionStatus{"absent", "False", "Unknown", "True"} {

@@ -43,7 +43,7 @@ type objects struct {
 	node    corev1.Node
 }
 
-// heldNode returns a ScheduledMachine that reports its held Node.
+// heldNode returns a Node with the pending taint, and its Machine, Cluster and ScheduledMachine. NodeHeld is True.
 func heldNode() *objects {
 	o := &objects{}
 	o.cluster.Name, o.sm.Name, o.machine.Name, o.node.Name = "cluster", "a", "a", "node"

@@ -52,8 +52,8 @@ func TestGracePeriodStartedByAReleaseContinues(t *testing.T) {
 	}
 }
 
-// The annotation must be removed first. Once the status no longer reports the shutdown, the manager assumes that the
-// annotation came from Git, and never removes it.
+// The shutdown annotation must be removed before the status is written. Once the status no longer reports the shutdown,
+// the manager assumes that the annotation came from Git, and never removes it.
 func TestStatusWaitsForRemovalOfLegacyShutdown(t *testing.T) {
 	g, o := NewWithT(t), NewSnapshot(schedule.Off)
 	o.ScheduledMachine.Annotations = map[string]string{v1alpha1.ShutdownSinceAnnotation: Noon.Format(time.RFC3339)}

@@ -45,7 +45,7 @@ import (
 
 var remoteMachineKind = schema.GroupVersionKind{Group: "infrastructure.cluster.x-k8s.io", Version: "v1beta2", Kind: "RemoteMachine"}
 
-// onSharedHost returns a ScheduledMachine whose window has just opened.
+// onSharedHost returns the snapshot of a ScheduledMachine for the host 192.0.2.10. Its window has just opened.
 func onSharedHost(namespace, name string) state.Snapshot {
 	return onHost(namespace, name, "192.0.2.10")
 }

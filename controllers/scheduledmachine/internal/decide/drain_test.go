@@ -61,8 +61,8 @@ func TestDrainFirst(t *testing.T) {
 	}
 }
 
-// The end must not be stored too early. After a rollback, the earlier release evicts no more Pods once the end is
-// stored, and counts the volume timeout from that time.
+// The drain's end time must not be stored too early. After a rollback, the earlier release stops evicting Pods once it
+// finds an end time, and counts the volume timeout from it.
 func TestDrainAfterAttemptHasAnEndOnlyIfThePodsAreGoneOrOutOfTime(t *testing.T) {
 	recent := Noon.Add(-time.Minute)
 	old := Noon.Add(-time.Hour)

@@ -108,8 +108,8 @@ func TestMachineVersionFollowsTheControlPlaneUnlessTheBootstrapSpecHasItsOwn(t *
 	}
 }
 
-// freeNames is a Builder that reports no name conflicts. It stands for a management cluster without provider CRDs, so
-// its other methods are never called.
+// freeNames is a Builder that reports no name conflicts. Its other methods are never called, because the test's client
+// has no provider CRDs.
 type freeNames struct{ Builder }
 
 func (freeNames) CheckNames(context.Context) []error { return nil }

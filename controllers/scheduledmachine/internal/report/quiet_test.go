@@ -31,7 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// The transition was a minute before noon, and a deletion begins at noon.
+// In these snapshots, the last schedule transition was at 11:59, and any deletion began at 12:00.
 func TestQuietTimeCoversOnlyTheStepsOfAScheduledStartOrDeletion(t *testing.T) {
 	withoutTransition := func(s *state.Snapshot) { s.LastTransition = time.Time{} }
 	overridden := func(s *state.Snapshot) { s.Reason = v1alpha1.OverriddenOnReason }

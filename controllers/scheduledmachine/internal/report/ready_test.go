@@ -40,8 +40,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// Flux and Helm use kstatus to wait for objects. The admission suite covers a new ScheduledMachine, and
-// the tests of kstatus.Paused cover a paused one.
+// Flux and Helm use kstatus to wait for objects. The admission suite covers a new ScheduledMachine, and the tests of
+// Paused in internal/status cover a paused one.
 func TestReadyAndKstatus(t *testing.T) {
 	const starts, drains = 20 * time.Minute, 35 * time.Minute
 	realNow := time.Now()

@@ -123,7 +123,7 @@ func (w *simulation) disturb(g Gomega, random *rand.Rand, withDowntime bool) {
 		}
 	case 7:
 		w.deleteMachine()
-	case 8: // An edit has no timestamp, so the deadlines apply from when a manager sees it.
+	case 8: // A spec edit has no timestamp, so its deadlines start when the manager sees it. End any downtime to make that now.
 		w.sm.Spec.KillSwitch, w.managerDown = begins, false
 		w.sm.Generation++
 	case 9:

@@ -75,8 +75,7 @@ func TestOwnershipWithoutOwnerReferences(t *testing.T) {
 	}
 }
 
-// Deleting the infrastructure of a Machine that another owner has taken over would stop it without a
-// drain.
+// If another owner has taken over the Machine, deleting its infrastructure object would stop the host without a drain.
 func TestOwnsChildExcludesChildrenOfForeignMachine(t *testing.T) {
 	g, o := NewWithT(t), NewSnapshot(schedule.Off)
 	taken := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Name: "worker", UID: "2"}}

@@ -59,7 +59,7 @@ func newFixture(replicas int32, sources ...pool.Source) *fixture {
 	}
 }
 
-// closed returns a ScheduledPool whose window closed at noon. It hibernates if inside is nil.
+// closed returns the Source of a ScheduledPool whose window closed at noon. The pool hibernates if inside is nil.
 func closed(inside *pool.Size, outside pool.Size) pool.Source {
 	return pool.Source{Name: "hours", Inside: inside, Outside: outside, State: schedule.State{Wants: schedule.Off, Reason: "OutOfWindow", Since: noon, Until: noon.Add(time.Minute)}}
 }

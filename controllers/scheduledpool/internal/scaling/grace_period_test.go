@@ -40,7 +40,7 @@ func closingPool(outside int32) *fixture {
 	return newFixture(3, source).withMachines("a", "b", "c")
 }
 
-// countPods reports the number of Pods for the first Machines, as the poolnodes controller does.
+// countPods stores counts[i] on Machine i as the number of Pods on its Node, as the controller in ../nodes does.
 func (f *fixture) countPods(counts ...int32) {
 	for i, count := range counts {
 		state := pool.ShutdownOf(&f.machines[i])

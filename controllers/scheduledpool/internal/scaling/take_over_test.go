@@ -108,7 +108,7 @@ func TestDecideLeavesAPoolToItsToolAfterHandingItBackWithoutThePolicy(t *testing
 	f.settle()
 	f.policyMissing = true
 	f.step()
-	f.md.ManagedFields = nil // The API server gives a changed field to its writer.
+	f.md.ManagedFields = nil // The API server transfers ownership of a changed field to the field manager that changed it.
 	f.own("helm", otherField)
 	f.own(ownership.TakeOverManager, replicasField).Operation = metav1.ManagedFieldsOperationUpdate
 	g.Expect(f.settle()).To(Equal("3"))

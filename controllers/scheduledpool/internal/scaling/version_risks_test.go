@@ -116,7 +116,7 @@ func TestUpgradeOfATopologyIsAVersionSkewOnlyIfItLeavesThePoolBehind(t *testing.
 	} {
 		f := newVersionFixture(kubeadmTemplate, "v1.37.0")
 		f.inTopology("")
-		f.md.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(60)) // Any Warning would outrank the upgrade.
+		f.md.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(60)) // Without a drain timeout, a Warning would hide the upgrade.
 		entries := []clusterv1.MachineDeploymentTopology{{Name: "earlier"}, {Name: "workers"}, {Name: "later"}}
 		for i := range entries {
 			if entries[i].Name == row.annotated {

@@ -84,7 +84,7 @@ func withOverride(state v1alpha1.OverrideState, until time.Time) editObjects {
 	return func(o *inputs.Objects) { o.Override = (&overrideOptions{state: state}).overrideUntil(until) }
 }
 
-// decided returns the write that a command chooses, followed by its messages, one per line.
+// decided returns the change that a command makes to the override, followed by its messages, one per line.
 func decided(decide decideFunc, target overrideTarget, now time.Time) string {
 	change, err := decide(target, now)
 	write := "remove"

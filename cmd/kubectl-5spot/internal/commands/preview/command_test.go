@@ -88,7 +88,7 @@ func TestPreviewCombinesTheScheduledPoolsOfAFile(t *testing.T) {
 	g := NewWithT(t)
 	out, err := plugin.ExecuteOffline(t, "preview", "-f", "../../../../../examples/scheduledpool.yaml", "--at", "2026-12-21", "--weeks", "1")
 	g.Expect(err).NotTo(HaveOccurred())
-	// 3 Machines run for 120 h, and 7 more for 50 h 50 min. Grace periods add up to 5 * 7 + 3 hours.
+	// 3 Machines run for 120 h, and 7 more for 50 h 50 min. Grace periods add at most 5*7 + 3 = 38 machine-hours.
 	g.Expect(strings.Count(out, "Machine-hours: 716 to 754, compared with 1680")).To(Equal(2), out)
 	g.Expect(out).To(HaveSuffix("Total machine-hours: 716 to 754, compared with 1680 if always on. Saved: 926 to 964\n"))
 }

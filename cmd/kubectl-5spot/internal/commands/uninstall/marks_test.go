@@ -57,7 +57,7 @@ func TestUninstallKnowsEveryCondition(t *testing.T) {
 	onlyOnOwnKinds := []string{
 		"Ready", "Stalled", "Paused", "ScheduleActive", "ScheduleValid", "ObjectsValid", "MachineReady", "MachineUpToDate", "ReclaimArmed",
 		"NodeCordoned", "NodeLeftBehind", "IdleCheckFailed", "ExceptionsCurrent", "PoolsReported",
-		"LastWindowFailed", // This is the constant for Bookings. Pools have another one with the same value.
+		"LastWindowFailed", // Bookings and pools each declare this type. The other lists account for the pools' constant.
 	}
 	g.Expect(declaredValues(g, `\w+Condition`)).To(ConsistOf(slices.Concat(machineConditions, poolConditions, onlyOnOwnKinds)),
 		"if Machines or pools get the condition, add it to marks.go")

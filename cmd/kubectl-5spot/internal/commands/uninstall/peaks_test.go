@@ -34,8 +34,8 @@ func TestUninstallKeepsTheMachinesOfARunningPeak(t *testing.T) {
 		return func(w *world) { change(w, deployment("a", 0), do) }
 	}
 	for name, test := range map[string]struct {
-		// The pool's own size is 2 replicas. peak holds the spec fields of the running peak, and other those of a second
-		// schedule, whose window is closed.
+		// The pool starts with 2 replicas. peak holds the spec fields of a ScheduledPool with an open window and no outside
+		// size. other holds the spec fields of a second ScheduledPool, whose window is closed.
 		hasBounds   bool
 		peak, other string
 		// then runs after the peak has begun.

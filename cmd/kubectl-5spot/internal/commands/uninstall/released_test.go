@@ -32,7 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// createStored creates an object that the interrupted uninstall of v0.1.6 has left. It keeps the stored UID.
+// createStored creates an object as an interrupted uninstall of v0.1.6 left it, including its UID.
 func (w *world) createStored(c client.Client, name string, o client.Object) {
 	data, err := os.ReadFile("../../../../../hack/compatibility/released/stored/v0.1.6/uninstalling-" + name + ".yaml")
 	w.Expect(errors.Join(err, yaml.UnmarshalStrict(data, o))).To(Succeed())
@@ -40,8 +40,8 @@ func (w *world) createStored(c client.Client, name string, o client.Object) {
 	w.Expect(c.Create(w.ctx, o)).To(Succeed())
 }
 
-// In the stored state, all windows of the pools are closed. The release was interrupted after it had paused the
-// schedules, resized the pools, and deleted the larger of the two schedules of the pool "office".
+// In the stored state, all windows of the pools are closed. The uninstall of v0.1.6 was interrupted after it had paused
+// the schedules, resized the pools, and deleted the larger of the two schedules of the pool "office".
 func TestUninstallFinishesTheInterruptedUninstallOfARelease(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		<-time.After(time.Until(time.Date(2026, time.December, 31, 12, 0, 0, 0, time.UTC)))

@@ -46,7 +46,7 @@ func TestUninstallGivesEachPoolTheSizeOfItsPlan(t *testing.T) {
 	}
 	for name, test := range map[string]struct {
 		fields string
-		// then runs after the pool has gone to sleep.
+		// then runs after the schedule has scaled the pool down.
 		then       func(*world)
 		size, note string
 	}{

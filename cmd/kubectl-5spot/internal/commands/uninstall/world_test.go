@@ -63,7 +63,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 )
 
-// The Clusters of a world. Only the first has an API server.
+// These are the names of the Clusters in a world. Only the reachable Cluster has an API server.
 const reachable, unreachable = "shop", "lost"
 
 // world is a management cluster and one workload cluster in memory. It runs the real controller that scales pools, and
@@ -81,7 +81,7 @@ type world struct {
 	managerIsStopped bool
 	// managerIsFast lets the manager scale the pools whenever the command lists them.
 	managerIsFast bool
-	// scaleDowns describes each time that the manager has removed replicas.
+	// scaleDowns has one entry for each scale-down by the manager.
 	scaleDowns []string
 }
 
