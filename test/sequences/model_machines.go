@@ -30,8 +30,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
-// The model first counts the Pods of a Node idleDelay after the Node gets the closing taint. nodeTimer is the key of
-// that delay in model.timers.
+// idleDelay is how long the model waits after a Node gets the closing taint, before it counts the Node's Pods.
+// nodeTimer is the key of that wait in model.timers.
 const idleDelay, nodeTimer = 10 * time.Second, "nodes"
 
 func (m *model) machines() []*clusterv1.Machine { return all[*clusterv1.Machine](m.store) }

@@ -30,8 +30,9 @@ import (
 // nodeDeadline is the documented time after which a missing Node is overdue.
 const nodeDeadline = 20 * time.Minute
 
-// noNeedlessFailure is the converse of [noSilentLoss]. It checks that status reports a failed window only after a loss
-// with that reason, and only until the pool next starts successfully (see isGoodStart).
+// noNeedlessFailure checks that each failure in the status has a cause since the pool's last successful start (see
+// isGoodStart). DrainTimedOut needs a killed Pod or a skipped drain. LastWindowFailed needs a window that may have ended
+// without enough Nodes. It is the converse of [noSilentLoss].
 func noNeedlessFailure(trace Trace) error {
 	// causes holds the reasons for which the model has had a loss since the last good start.
 	causes := map[string]bool{}
