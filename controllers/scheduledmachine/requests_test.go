@@ -50,7 +50,7 @@ func TestRequestsOfAWindowAndOfAnHourAtRest(t *testing.T) {
 			"status ScheduledMachine": 2, "status Machine": 1, "Event": 2,
 		}
 		slowOpening := maps.Clone(opening)
-		slowOpening["status ScheduledMachine"] = 4
+		slowOpening["status ScheduledMachine"] = 5
 		slowOpening["get HostMachine"] = 1
 		closing := map[string]int{
 			"get ScheduledMachine": 1, "get Machine": 1, "get Cluster": 1, "get SharedSchedule": 1, "get ScheduleOverride": 2, "list BookingList": 1,

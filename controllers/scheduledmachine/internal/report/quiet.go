@@ -45,8 +45,9 @@ func QuietTime(in Input, updated *v1alpha1.ScheduledMachine) time.Duration {
 	return left
 }
 
-// describesOnlyAStep reports whether a new status differs from the stored one only in the provider ID and in the
-// conditions about a Machine that is not Ready. [status.Combiner] tells progress from problems in these conditions.
+// describesOnlyAStep reports whether a new status differs from the stored one only in the conditions about a Machine
+// that is not Ready. [status.Combiner] tells progress from problems in these conditions. The provider ID is no mere
+// step, because it identifies the host if the Machine disappears.
 func describesOnlyAStep(stored, updated *v1alpha1.ScheduledMachine) bool {
 	reverted := new(*updated)
 	reverted.Status.Conditions = slices.Clone(updated.Status.Conditions)
@@ -56,6 +57,5 @@ func describesOnlyAStep(stored, updated *v1alpha1.ScheduledMachine) bool {
 		}
 	}
 	reverted.Status.Verdict = stored.Status.Verdict
-	reverted.Status.ProviderID = stored.Status.ProviderID
 	return !conditions.IsTrue(updated, v1alpha1.MachineReadyCondition) && !status.Differs(stored, reverted)
 }

@@ -41,12 +41,12 @@ func TestQuietTimeCoversOnlyTheStepsOfAScheduledStartOrDeletion(t *testing.T) {
 	}
 	blocked := func(s *state.Snapshot) { s.Machine.Status.Conditions[0].Message = "cannot evict pod" }
 	nextStep := func(sm *v1alpha1.ScheduledMachine) {
-		sm.Status.ProviderID = "host://1"
 		conditions.Set(sm, NewCondition(v1alpha1.MachineReadyCondition, metav1.ConditionFalse, v1alpha1.MachineNotReadyReason, "Next"))
 	}
 	ready := func(sm *v1alpha1.ScheduledMachine) {
 		conditions.Set(sm, NewCondition(v1alpha1.MachineReadyCondition, metav1.ConditionTrue, v1alpha1.MachineReadyReason, ""))
 	}
+	identified := func(sm *v1alpha1.ScheduledMachine) { sm.Status.ProviderID = "host://1" }
 	failed := func(sm *v1alpha1.ScheduledMachine) { sm.Status.LastFailedWindow = &v1alpha1.FailedWindow{} }
 	for name, row := range map[string]struct {
 		snapshot state.Snapshot
@@ -56,6 +56,7 @@ func TestQuietTimeCoversOnlyTheStepsOfAScheduledStartOrDeletion(t *testing.T) {
 		"a start":               {NewSnapshot(schedule.On, Provisioning), nextStep, time.Minute},
 		"a start after an edit": {NewSnapshot(schedule.On, Provisioning, withoutTransition), nextStep, 0},
 		"a manual start":        {NewSnapshot(schedule.On, Provisioning, overridden), nextStep, 0},
+		"a provider ID":         {NewSnapshot(schedule.On, Provisioning), identified, 0},
 		"a Ready Machine":       {NewSnapshot(schedule.On, Running), ready, 0},
 		"a grace period":        {NewSnapshot(schedule.Off, Running), nextStep, 0},
 		"a new deletion":        {NewSnapshot(schedule.Off, Terminating), nextStep, 0},
