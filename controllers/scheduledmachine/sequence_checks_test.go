@@ -75,12 +75,21 @@ func (w *world) isInvalid() bool { return w.sm().Spec.NodeVolumeDetachTimeout ==
 
 // wishAt returns what the user has asked the Machine to do.
 func (w *world) wishAt(t time.Time) wish {
+	scheduled := w.scheduledAt(t)
+	if scheduled != shouldStopNow && w.sm() != nil && w.isInvalid() {
+		return shouldStay
+	}
+	return scheduled
+}
+
+// scheduledAt is like wishAt, but ignores an invalid spec, under which status still judges the windows.
+func (w *world) scheduledAt(t time.Time) wish {
 	switch sm, override := w.sm(), w.overrideAt(t); {
 	case sm == nil:
 		return shouldStay
 	case sm.Spec.KillSwitch, override == "Reclaimed":
 		return shouldStopNow
-	case w.restoring, w.isInvalid(), !ptr.Deref(sm.Spec.Schedule.Enabled, true), override == "" && w.hours() == nil:
+	case w.restoring, !ptr.Deref(sm.Spec.Schedule.Enabled, true), override == "" && w.hours() == nil:
 		return shouldStay
 	case override == "Started", override == "" && slices.Contains(w.hours(), strconv.Itoa(t.UTC().Hour())), override == "" && w.isBookedAt(t):
 		return shouldRun

@@ -71,10 +71,14 @@ func (w *world) trackPossibleFailuresAt(t time.Time) {
 		d.wantedSince = cmp.Or(d.wantedSince, t)
 		d.unusableSince = cmp.Or(d.unusableSince, t)
 	}
+	isOpen := w.scheduledAt(t) == shouldRun
+	if !isOpen && w.canAct() { // For example, the SharedSchedule is missing. The edit that ends this opens a new window.
+		d.wantedSince = time.Time{}
+	}
 	lacksNode := !d.unusableSince.IsZero()
 	isShort := t.Sub(d.wantedSince) <= deadline+time.Minute || w.overrideAt(t) != "" || w.isBookedAt(t)
-	endsSoon := isShort && w.wishAt(t.Add(2*time.Minute)) != shouldRun
-	isOverdue := lacksNode && (t.Sub(d.unusableSince) >= deadline-time.Minute || endsSoon && wanted == shouldRun)
+	endsSoon := isShort && w.scheduledAt(t.Add(2*time.Minute)) != shouldRun
+	isOverdue := lacksNode && (t.Sub(d.unusableSince) >= deadline-time.Minute || endsSoon && isOpen)
 	isMissed := w.managerDown && wanted == shouldRun && !isUsable
 	if isOverdue || isMissed || w.overrideAt(t) == "Reclaimed" {
 		d.add(v1alpha1.LastWindowFailedReason)

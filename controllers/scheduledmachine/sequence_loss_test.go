@@ -180,7 +180,7 @@ func (w *world) reportDrain() {
 	}
 	w.witness.sawBlockedDrain = !w.managerDown
 	edit(w.management, func(m *clusterv1.Machine) {
-		m.Status.Deletion = &clusterv1.MachineDeletionStatus{NodeDrainStartTime: *m.DeletionTimestamp}
+		m.Status.Deletion = &clusterv1.MachineDeletionStatus{NodeDrainStartTime: metav1.Now().Rfc3339Copy()}
 		conditions.Set(m, metav1.Condition{
 			Type: clusterv1.MachineDeletingCondition, Status: metav1.ConditionTrue,
 			Reason: clusterv1.MachineDeletingDrainingNodeReason, Message: "Pod jobs/build: cannot evict pod",
@@ -200,8 +200,7 @@ func (w *world) finishDrain() {
 	pod := get[corev1.Pod](w.workload)
 	isRunning := pod != nil && pod.DeletionTimestamp == nil
 	wasBlocked := drained.Status.Deletion != nil
-	hasTimedOut := time.Since(drained.DeletionTimestamp.Time) >= time.Duration(*drained.Spec.Deletion.NodeDrainTimeoutSeconds)*time.Second
-	w.allowDrainFailure(pod != nil && w.budgetBlocks || wasBlocked && (hasTimedOut || !w.canAct())) // Cluster API evicts no Pod after the timeout.
+	w.allowDrainFailure(pod != nil && w.budgetBlocks || wasBlocked && (hasDrainTimedOut(drained) || !w.canAct())) // Cluster API evicts no Pod after the timeout.
 	isEvictedNow := w.kind == withControlPlane && !w.budgetBlocks && !w.isNodeUnknown()
 	isReclaimed := metav1.HasAnnotation(drained.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation)
 	lost := loss{v1alpha1.DrainTimedOutReason, "a Pod was stopped without an eviction at " + time.Now().UTC().Format(time.TimeOnly)}

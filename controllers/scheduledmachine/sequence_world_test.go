@@ -390,7 +390,13 @@ func (w *world) isDrainBlocked() bool {
 		return false
 	}
 	skipped := w.isNodeUnknown() || metav1.HasAnnotation(m.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation)
-	return !skipped && time.Since(m.DeletionTimestamp.Time) < time.Duration(*m.Spec.Deletion.NodeDrainTimeoutSeconds)*time.Second
+	return !skipped && !hasDrainTimedOut(m)
+}
+
+// hasDrainTimedOut counts from the start of the drain, as Cluster API does. A pause of the Machine delays that start.
+func hasDrainTimedOut(m *clusterv1.Machine) bool {
+	timeout := time.Duration(*m.Spec.Deletion.NodeDrainTimeoutSeconds) * time.Second
+	return m.Status.Deletion != nil && time.Since(m.Status.Deletion.NodeDrainStartTime.Time) >= timeout
 }
 
 func (w *world) isNodeReady() bool {
