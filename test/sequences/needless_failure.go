@@ -84,10 +84,10 @@ func (c change) skippedDrain() bool {
 	return c.shrank() && slices.ContainsFunc(c.before.machines, func(m machine) bool { return m.unknownNode })
 }
 
-// mayEndWindow reports whether anything in the wish changed or the replicas dropped. That covers the end of a window,
+// mayEndWindow reports whether the wish changed, or the replicas or the minimum dropped. That covers the end of a window,
 // but also other changes, such as an opening window, a pause or manual scaling.
 func (c change) mayEndWindow() bool {
-	return c.now.wish() != c.before.wish() || c.now.Replicas < c.before.Replicas
+	return c.now.wish() != c.before.wish() || c.now.Replicas < c.before.Replicas || c.now.Bounds.Min < c.before.Bounds.Min
 }
 
 // missedWindow reports whether a window may have ended while the manager was down and the pool lacked Nodes. Such a
