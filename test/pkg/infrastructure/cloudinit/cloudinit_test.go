@@ -81,7 +81,7 @@ func TestParseReadsFilesAndCommands(t *testing.T) {
 func TestParseRejectsUnsupportedCloudConfig(t *testing.T) {
 	for data, why := range map[string]string{
 		"#cloud-config\nntp: {enabled: true}\n":                                 `unknown field "ntp"`,
-		"#cloud-config\nruncmd: [[ls, /]]\n":                                    "commands as text",
+		"#cloud-config\nruncmd: [[ls, /]]\n":                                    "each command must be a string",
 		"## template: jinja\n#cloud-config\nruncmd: ['{{ v1.region }}']\n":      "{{ v1.region }}",
 		"## template: jinja\n#cloud-config\nruncmd: ['{% if x %}y{% endif %}']": `"{%"`,
 	} {
