@@ -352,7 +352,7 @@ func test(t *testing.T, run func(*fixture)) {
 			},
 		})
 		f.clusters = workload.Clusters{ClusterCache: f.Cache, Secrets: f.management}
-		go func() { _ = f.Start(f.ctx) }()
+		go func() { _ = f.Start(t.Context()) }() // Tests may replace f.ctx.
 		f.Expect(f.clusters.Source(func(context.Context, client.Object) []ctrl.Request {
 			f.events.Add(1)
 			if f.isNeeded.Load() {
