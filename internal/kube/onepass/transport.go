@@ -1,0 +1,76 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package onepass
+
+import (
+	"context"
+	"io"
+	"net/http"
+)
+
+// receiver gets the body of a successful response before client-go does.
+type receiver interface {
+	// receive returns the body that client-go reads instead. The given body repeats its first error.
+	receive(body io.ReadCloser) io.ReadCloser
+}
+
+type receiverKey struct{}
+
+// withReceiver returns a context for a request of a client that uses [withTransport].
+func withReceiver(ctx context.Context, r receiver) context.Context {
+	return context.WithValue(ctx, receiverKey{}, r)
+}
+
+// withTransport returns a copy of an HTTP client that passes each response to the receiver of its request. This is the
+// only way to get at a response, because controller-runtime builds the requests and reveals none of them.
+func withTransport(standard *http.Client) *http.Client {
+	wrapped := *standard
+	if wrapped.Transport == nil {
+		wrapped.Transport = http.DefaultTransport
+	}
+	wrapped.Transport = transport{wrapped.Transport}
+	return &wrapped
+}
+
+type transport struct {
+	next http.RoundTripper
+}
+
+func (t transport) RoundTrip(request *http.Request) (*http.Response, error) {
+	response, err := t.next.RoundTrip(request)
+	r, hasReceiver := request.Context().Value(receiverKey{}).(receiver)
+	if err == nil && hasReceiver && response.StatusCode == http.StatusOK {
+		response.Body = r.receive(&stickyReader{ReadCloser: response.Body})
+	}
+	return response, err
+}
+
+// WrappedRoundTripper lets client-go find the TLS settings and the idle connections.
+func (t transport) WrappedRoundTripper() http.RoundTripper { return t.next }
+
+// stickyReader repeats its first error, so that client-go gets the error that this package has already read.
+type stickyReader struct {
+	io.ReadCloser
+	err error
+}
+
+func (r *stickyReader) Read(p []byte) (n int, err error) {
+	if r.err == nil {
+		n, r.err = r.ReadCloser.Read(p)
+	}
+	return n, r.err
+}
