@@ -130,6 +130,10 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if err := index.Add(ctx, mgr); err != nil {
 		return err
 	}
+	apiReader, err := newAPIReader(mgr)
+	if err != nil {
+		return fmt.Errorf("creating the API reader: %w", err)
+	}
 	secrets := workload.KubeconfigReader{Reader: mgr.GetCache()} // The manager's client reads Secrets without the cache.
 	clusterCache := connections.New(ctx, connections.Options{
 		Clusters:         mgr.GetClient(),
@@ -143,7 +147,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 		return fmt.Errorf("setting up the connections to workload clusters: %w", err)
 	}
 	clusters := func(controller string) workload.Clusters {
-		return workload.Clusters{ClusterCache: clusterCache, Secrets: secrets, Live: mgr.GetAPIReader(), Scheme: mgr.GetScheme(), Controller: controller}
+		return workload.Clusters{ClusterCache: clusterCache, Secrets: secrets, Live: apiReader, Scheme: mgr.GetScheme(), Controller: controller}
 	}
 	recorder, err := newRecorder(ctx, mgr)
 	if err != nil {
@@ -157,7 +161,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	nodesFor := func(controller string) *workload.Nodes { return &workload.Nodes{Clusters: clusters(controller)} }
 	newKeeper := func(controller string) *nodes.Keeper {
 		return &nodes.Keeper{
-			APIReader:    mgr.GetAPIReader(),
+			APIReader:    apiReader,
 			StatusCache:  statusCache,
 			Recorder:     recorder,
 			Nodes:        workload.Nodes{Clusters: clusters(controller)},
@@ -169,7 +173,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	poolNodes := nodesFor("scheduledpool")
 	all := []namedController{
 		{"scheduledmachine", o.ScheduledMachineConcurrency, &scheduledmachine.Reconciler{
-			Client: mgr.GetClient(), Cache: mgr.GetCache(), APIReader: mgr.GetAPIReader(), StatusCache: statusCache, Recorder: recorder,
+			Client: mgr.GetClient(), Cache: mgr.GetCache(), APIReader: apiReader, StatusCache: statusCache, Recorder: recorder,
 			Clock: o.Clock, Answers: clusters("scheduledmachine").Answers, WatchFilterValue: o.WatchFilterValue,
 			DeletePredecessorNodes: taints.Nodes.DeletePredecessorNodes, Nodes: nodesFor("scheduledmachine"),
 		}},
@@ -186,7 +190,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 			Nodes: poolNodes, VariableEnabled: feature.Gates.Enabled(feature.ScheduledPools),
 		}},
 		{"poolnodes", o.NodeTaintsConcurrency, &scheduledpool.NodesReconciler{
-			Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder,
+			Client: mgr.GetClient(), APIReader: apiReader, Recorder: recorder,
 			Nodes: nodesFor("poolnodes"), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 		}},
 		{scheduleoverride.ControllerName, lightConcurrency, &scheduleoverride.Reconciler{
@@ -204,23 +208,23 @@ func Setup(ctx context.Context, mgr ctrl.Manager, o Options) error {
 			TopologyTaints: feature.Gates.Enabled(feature.TopologyTaints),
 		}},
 		{"remotemachines", lightConcurrency, &machine.RemoteMachineReconciler{
-			Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
+			Client: mgr.GetClient(), APIReader: apiReader, Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
 		}},
 		{"adoptednodes", lightConcurrency, &machine.AdoptedNodesReconciler{
 			Client: mgr.GetClient(), Peek: clusterCache.Peek,
-			Closer: leftbehind.Closer{Nodes: nodesFor("adoptednodes"), APIReader: mgr.GetAPIReader(), Recorder: recorder},
+			Closer: leftbehind.Closer{Nodes: nodesFor("adoptednodes"), APIReader: apiReader, Recorder: recorder},
 		}},
 		{"gatedmachines", lightConcurrency, &machine.GatedReconciler{
-			Status: status.Writer{Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Cache: statusCache},
+			Status: status.Writer{Client: mgr.GetClient(), Live: apiReader, Cache: statusCache},
 			Client: mgr.GetClient(), Gates: gates, Nodes: nodesFor("gatedmachines"), WatchFilterValue: o.WatchFilterValue,
 		}},
 		{"nodetaints", o.NodeTaintsConcurrency, taints},
 		{"reclaim", o.NodeTaintsConcurrency, &scheduledmachine.ReclaimReconciler{
-			Status: status.Writer{Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Cache: statusCache, Recorder: recorder},
+			Status: status.Writer{Client: mgr.GetClient(), Live: apiReader, Cache: statusCache, Recorder: recorder},
 			Client: mgr.GetClient(), Nodes: nodesFor("reclaim"), Clock: o.Clock, WatchFilterValue: o.WatchFilterValue,
 		}},
 		{"aetheraddon", o.AetherAddonConcurrency, &aetheraddon.Reconciler{
-			Client: mgr.GetClient(), APIReader: mgr.GetAPIReader(), Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
+			Client: mgr.GetClient(), APIReader: apiReader, Recorder: recorder, WatchFilterValue: o.WatchFilterValue,
 			Renderer: renderer, Release: renderer.Release(),
 			// Delay the uninstall after an AetherAddon is deleted. This gives kubectl or a GitOps tool time to apply
 			// the remaining manifests, which may include a replacement AetherAddon.

@@ -18,7 +18,6 @@ package onepass
 
 import (
 	"context"
-	"reflect"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -27,7 +26,6 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
-	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 )
 
 // For returns cache options that decode the watches of the kinds in one pass. It returns options without an HTTP client
@@ -43,11 +41,9 @@ func For(options cache.Options, kinds ...Kind) cache.Options {
 		newInformer = toolscache.NewSharedIndexInformer
 	}
 	options.NewInformer = func(source toolscache.ListerWatcher, example runtime.Object, resync time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
-		gvk, err := apiutil.GVKForObject(example, options.Scheme)
-		for _, kind := range kinds {
-			if err == nil && kind.goType == reflect.TypeOf(example) {
-				source = kind.wrap(toolscache.ToListerWatcherWithContext(source), gvk)
-			}
+		kind, gvk, found := find(kinds, example, options.Scheme)
+		if found {
+			source = kind.wrap(toolscache.ToListerWatcherWithContext(source), gvk)
 		}
 		return newInformer(source, example, resync, indexers)
 	}

@@ -25,13 +25,15 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/watch"
+	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 )
 
-// Kind decodes the events of one Go type.
+// Kind decodes the objects of one Go type. Its functions return false if client-go could get another result. They rely on
+// the strict defaults of JSON v2, which reject duplicate names and invalid UTF-8. client-go accepts both.
 type Kind struct {
-	goType reflect.Type
-	// decode reads the next event. It returns false if client-go could get another result.
-	decode func(*jsontext.Decoder, schema.GroupVersionKind) (event watch.Event, isPlain bool)
+	goType       reflect.Type
+	decodeEvent  func(*jsontext.Decoder, schema.GroupVersionKind) (event watch.Event, isPlain bool)
+	decodeObject func([]byte, schema.GroupVersionKind) (o runtime.Object, isPlain bool)
 }
 
 // object constrains a runtime.Object to be a pointer to S.
@@ -43,34 +45,62 @@ type object[S any] interface {
 // KindOf returns the Kind of the API type S. Add each type to the tests of this package, because JSON v2 reads some
 // fields differently, such as numbers in a field of type any.
 func KindOf[S any, T object[S]]() Kind {
-	return Kind{goType: reflect.TypeFor[T](), decode: decode[S, T]}
+	return Kind{goType: reflect.TypeFor[T](), decodeEvent: decodeEvent[S, T], decodeObject: decodeObject[S, T]}
 }
 
-// wireEvent is an event as the API server sends it. It collects the unknown names beside "type" and beside "kind",
-// because client-go ignores case when it looks for the kind.
-type wireEvent[S any] struct {
-	Type   watch.EventType `json:"type"`
-	Object struct {
-		Known   *S             `json:",embed"`
-		Unknown jsontext.Value `json:",embed"`
-	} `json:"object"`
+// find returns the Kind of an object and its API name, or false if it is none of the kinds.
+func find(kinds []Kind, o runtime.Object, scheme *runtime.Scheme) (Kind, schema.GroupVersionKind, bool) {
+	for _, kind := range kinds {
+		if kind.goType == reflect.TypeOf(o) {
+			gvk, err := apiutil.GVKForObject(o, scheme)
+			return kind, gvk, err == nil
+		}
+	}
+	return Kind{}, schema.GroupVersionKind{}, false
+}
+
+// wireObject is an object as the API server sends it. It collects the unknown names beside "kind", because client-go
+// ignores case when it looks for the kind.
+type wireObject[S any, T object[S]] struct {
+	Known   *S             `json:",embed"`
 	Unknown jsontext.Value `json:",embed"`
+}
+
+// plain returns the object, or false if it has unknown names or is of another kind.
+func (w wireObject[S, T]) plain(gvk schema.GroupVersionKind) (runtime.Object, bool) {
+	o := T(w.Known)
+	if o == nil || len(w.Unknown) > 0 || o.GetObjectKind().GroupVersionKind() != gvk {
+		return nil, false
+	}
+	o.GetObjectKind().SetGroupVersionKind(schema.GroupVersionKind{}) // client-go also clears it.
+	return o, true
+}
+
+func decodeObject[S any, T object[S]](data []byte, gvk schema.GroupVersionKind) (runtime.Object, bool) {
+	var wire wireObject[S, T]
+	if err := json.Unmarshal(data, &wire); err != nil {
+		return nil, false
+	}
+	return wire.plain(gvk)
+}
+
+// wireEvent is an event as the API server sends it.
+type wireEvent[S any, T object[S]] struct {
+	Type    watch.EventType  `json:"type"`
+	Object  wireObject[S, T] `json:"object"`
+	Unknown jsontext.Value   `json:",embed"`
 }
 
 var typesWithObject = []watch.EventType{watch.Added, watch.Modified, watch.Deleted, watch.Bookmark}
 
-// decode relies on the strict defaults of JSON v2. They reject duplicate names and invalid UTF-8, which client-go accepts.
-func decode[S any, T object[S]](decoder *jsontext.Decoder, gvk schema.GroupVersionKind) (watch.Event, bool) {
-	var event wireEvent[S]
+func decodeEvent[S any, T object[S]](decoder *jsontext.Decoder, gvk schema.GroupVersionKind) (watch.Event, bool) {
+	var event wireEvent[S, T]
 	if err := json.UnmarshalDecode(decoder, &event); err != nil {
 		return watch.Event{}, false
 	}
-	o := T(event.Object.Known)
-	hasUnknownNames := len(event.Unknown) > 0 || len(event.Object.Unknown) > 0
-	isWatchedKind := o != nil && o.GetObjectKind().GroupVersionKind() == gvk
-	if hasUnknownNames || !isWatchedKind || !slices.Contains(typesWithObject, event.Type) {
+	o, isPlain := event.Object.plain(gvk)
+	if !isPlain || len(event.Unknown) > 0 || !slices.Contains(typesWithObject, event.Type) {
 		return watch.Event{}, false
 	}
-	o.GetObjectKind().SetGroupVersionKind(schema.GroupVersionKind{}) // client-go also clears it.
 	return watch.Event{Type: event.Type, Object: o}, true
 }

@@ -45,8 +45,8 @@ func mustMarshal(value any) []byte {
 	return data
 }
 
-// drawEvent returns an event in which most fields of the object have random values.
-func drawEvent(t *rapid.T, example client.Object) []byte {
+// drawObject returns an object in which most fields have random values.
+func drawObject(t *rapid.T, example client.Object) runtime.Object {
 	rawJSON := func(c randfill.Continue) []byte { return mustMarshal(map[string]any{c.String(0): c.Int63()}) }
 	o := example.DeepCopyObject()
 	randfill.NewWithSeed(rapid.Int64().Draw(t, "seed")).NilChance(0.1).NumElements(0, 2).Funcs(
@@ -55,6 +55,11 @@ func drawEvent(t *rapid.T, example client.Object) []byte {
 		func(fields *metav1.FieldsV1, c randfill.Continue) { fields.SetRawBytes(rawJSON(c)) },
 	).Fill(o)
 	o.GetObjectKind().SetGroupVersionKind(example.GetObjectKind().GroupVersionKind())
+	return o
+}
+
+func drawEvent(t *rapid.T, example client.Object) []byte {
+	o := drawObject(t, example)
 	eventType := rapid.SampledFrom([]watch.EventType{watch.Added, watch.Modified, watch.Deleted, watch.Bookmark}).Draw(t, "type")
 	return append(mustMarshal(map[string]any{"type": eventType, "object": o}), '\n')
 }
@@ -77,7 +82,7 @@ func objectsIn(value any) (objects []map[string]any) {
 	return objects
 }
 
-// drawDamage changes one field of an event, or adds a field with a similar name.
+// drawDamage changes one field of an event or an object, or adds a field with a similar name.
 func drawDamage(t *rapid.T, event []byte) []byte {
 	var content any
 	decoder := json.NewDecoder(bytes.NewReader(event))

@@ -69,15 +69,19 @@ func respond(code int, contentType string, body io.Reader) *http.Response {
 	return &http.Response{StatusCode: code, Header: http.Header{"Content-Type": {contentType}}, Body: closer}
 }
 
+func mapperOf(example client.Object) meta.RESTMapper {
+	mapper := meta.NewDefaultRESTMapper(nil)
+	mapper.Add(example.GetObjectKind().GroupVersionKind(), meta.RESTScopeNamespace)
+	return mapper
+}
+
 // sourceOf returns the ListerWatcher that a cache creates for the example's kind. If kinds is empty, it is the standard
 // one of client-go.
 func sourceOf(t testing.TB, s server, example client.Object, kinds ...Kind) (source toolscache.ListerWatcherWithContext) {
-	mapper := meta.NewDefaultRESTMapper(nil)
-	mapper.Add(example.GetObjectKind().GroupVersionKind(), meta.RESTScopeNamespace)
 	options := cache.Options{
 		HTTPClient:           &http.Client{Transport: s},
 		Scheme:               scheme,
-		Mapper:               mapper,
+		Mapper:               mapperOf(example),
 		DefaultFieldSelector: fields.OneTermEqualSelector("metadata.namespace", "team"),
 		DefaultLabelSelector: labels.SelectorFromSet(labels.Set{"site": "a"}),
 		NewInformer: func(lw toolscache.ListerWatcher, o runtime.Object, resync time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {

@@ -75,7 +75,7 @@ func startWatcher(kind Kind, gvk schema.GroupVersionKind, body *sharedBody, stan
 func (w *watcher) sendPlainEvents(kind Kind, gvk schema.GroupVersionKind, body *sharedBody) {
 	decoder := jsontext.NewDecoder(io.TeeReader(body.source, &body.undecoded))
 	for {
-		event, isPlain := kind.decode(decoder, gvk)
+		event, isPlain := kind.decodeEvent(decoder, gvk)
 		if !isPlain {
 			return
 		}
