@@ -61,7 +61,11 @@ func ManagerOptions(name, namespace string, syncPeriod time.Duration) ctrl.Optio
 var largeKinds = []onepass.Kind{
 	onepass.KindOf[clusterv1.Machine](),
 	onepass.KindOf[clusterv1.Cluster](),
+	onepass.KindOf[clusterv1.MachineDeployment](),
+	onepass.KindOf[clusterv1.MachineSet](),
+	onepass.KindOf[clusterv1.MachinePool](),
 	onepass.KindOf[v1alpha1.ScheduledMachine](),
+	onepass.KindOf[v1alpha1.ScheduledPool](),
 }
 
 func newCache(config *rest.Config, options ctrlcache.Options) (ctrlcache.Cache, error) {

@@ -20,6 +20,7 @@ import (
 	"context"
 	"io"
 	"net/http"
+	"reflect"
 	"testing"
 	"time"
 
@@ -36,24 +37,46 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
 var (
-	kinds    = []Kind{KindOf[clusterv1.Machine](), KindOf[clusterv1.Cluster](), KindOf[v1alpha1.ScheduledMachine]()}
-	machine  = &clusterv1.Machine{TypeMeta: metav1.TypeMeta{APIVersion: clusterv1.GroupVersion.String(), Kind: "Machine"}}
-	examples = []client.Object{
-		machine,
-		&clusterv1.Cluster{TypeMeta: metav1.TypeMeta{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster"}},
-		&v1alpha1.ScheduledMachine{TypeMeta: metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: "ScheduledMachine"}},
+	kinds = []Kind{
+		KindOf[clusterv1.Machine](),
+		KindOf[clusterv1.Cluster](),
+		KindOf[clusterv1.MachineDeployment](),
+		KindOf[clusterv1.MachineSet](),
+		KindOf[clusterv1.MachinePool](),
+		KindOf[v1alpha1.ScheduledMachine](),
+		KindOf[v1alpha1.ScheduledPool](),
 	}
-	scheme = runtime.NewScheme()
+	machine  = withKind(&clusterv1.Machine{})
+	examples = examplesOf(kinds)
+	scheme   = newScheme()
 )
 
-func init() {
-	utilruntime.Must(clusterv1.AddToScheme(scheme))
-	utilruntime.Must(v1alpha1.AddToScheme(scheme))
+func newScheme() *runtime.Scheme {
+	s := runtime.NewScheme()
+	utilruntime.Must(clusterv1.AddToScheme(s))
+	utilruntime.Must(v1alpha1.AddToScheme(s))
+	return s
+}
+
+func withKind(o client.Object) client.Object {
+	gvk, err := apiutil.GVKForObject(o, scheme)
+	utilruntime.Must(err)
+	o.GetObjectKind().SetGroupVersionKind(gvk)
+	return o
+}
+
+// examplesOf returns an empty object of each kind.
+func examplesOf(kinds []Kind) (objects []client.Object) {
+	for _, kind := range kinds {
+		objects = append(objects, withKind(reflect.New(kind.goType.Elem()).Interface().(client.Object)))
+	}
+	return objects
 }
 
 // server answers requests without a network.
