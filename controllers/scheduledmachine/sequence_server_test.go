@@ -31,6 +31,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -150,7 +151,7 @@ func (s *server) Get(_ context.Context, key client.ObjectKey, o client.Object, _
 	return read(s.objects[kindOf(o)], key.Name, o)
 }
 
-func (s *server) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
+func (s *server) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
 	switch list := list.(type) {
 	case *v1alpha1.BookingList:
 		list.Items = bookingsIn(s.objects)
@@ -159,7 +160,9 @@ func (s *server) List(_ context.Context, list client.ObjectList, _ ...client.Lis
 			list.Items = []corev1.Node{*node}
 		}
 	case *clusterv1.MachineList:
-		if machine := get[clusterv1.Machine](s); machine != nil {
+		machine := get[clusterv1.Machine](s)
+		selector := (&client.ListOptions{}).ApplyOptions(options).LabelSelector
+		if machine != nil && (selector == nil || selector.Matches(labels.Set(machine.Labels))) {
 			list.Items = []clusterv1.Machine{*machine}
 		}
 	case *clusterv1.MachineDeploymentList:
@@ -296,10 +299,10 @@ type laggingClient struct {
 	stale map[string]client.Object
 }
 
-func (c laggingClient) List(ctx context.Context, list client.ObjectList, _ ...client.ListOption) error {
+func (c laggingClient) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
 	all, isBookings := list.(*v1alpha1.BookingList)
 	if !isBookings {
-		return c.server.List(ctx, list)
+		return c.server.List(ctx, list, options...)
 	}
 	cached := maps.Clone(c.objects)
 	maps.Copy(cached, c.stale)

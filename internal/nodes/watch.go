@@ -86,15 +86,16 @@ const ClusterIndex = "5spot.cluster"
 // ByCluster returns a Machine's key for [ClusterIndex].
 func ByCluster(o client.Object) []string { return []string{o.GetLabels()[clusterv1.ClusterNameLabel]} }
 
-// ListMachines returns the Machines of a Cluster, which share memory with the cache and must not be modified. It
-// scans the namespace only if the reader lacks [ClusterIndex].
-func ListMachines(ctx context.Context, c client.Reader, cluster client.ObjectKey) ([]clusterv1.Machine, error) {
+// ListMachines returns the Machines of a Cluster that pass the filters. They share memory with the cache and must not be
+// modified. It scans the namespace only if the reader lacks [ClusterIndex].
+func ListMachines(ctx context.Context, c client.Reader, cluster client.ObjectKey, filters ...client.ListOption) ([]clusterv1.Machine, error) {
 	var ofCluster client.ListOption = client.MatchingLabels{clusterv1.ClusterNameLabel: cluster.Name}
 	if availability.HasIndex(c, &clusterv1.Machine{}, ClusterIndex) {
 		ofCluster = client.MatchingFields{ClusterIndex: cluster.Name}
 	}
 	list := &clusterv1.MachineList{}
-	err := c.List(ctx, list, client.InNamespace(cluster.Namespace), ofCluster, client.UnsafeDisableDeepCopy)
+	options := []client.ListOption{client.InNamespace(cluster.Namespace), ofCluster, client.UnsafeDisableDeepCopy}
+	err := c.List(ctx, list, append(options, filters...)...)
 	return list.Items, err
 }
 

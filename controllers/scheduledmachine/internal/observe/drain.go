@@ -20,7 +20,6 @@ import (
 	"context"
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -46,9 +45,7 @@ func (o *Observer) ReplacesClusterAPIDrain(ctx context.Context, s state.Snapshot
 	if o.Drainer == nil || !s.ClusterStays() {
 		return false
 	}
-	machines, err := nodes.ListMachines(ctx, o.Objects.Client, client.ObjectKeyFromObject(s.Cluster))
-	hasControlPlaneMachine := err == nil && slices.ContainsFunc(machines, func(m clusterv1.Machine) bool {
-		return metav1.HasLabel(m.ObjectMeta, clusterv1.MachineControlPlaneLabel) && m.DeletionTimestamp.IsZero()
-	})
+	controlPlane, err := nodes.ListMachines(ctx, o.Objects.Client, client.ObjectKeyFromObject(s.Cluster), client.HasLabels{clusterv1.MachineControlPlaneLabel})
+	hasControlPlaneMachine := err == nil && slices.ContainsFunc(controlPlane, func(m clusterv1.Machine) bool { return m.DeletionTimestamp.IsZero() })
 	return !hasControlPlaneMachine && !o.preflight.HasExternalControlPlane(ctx, o.subject(s))
 }

@@ -59,7 +59,11 @@ func TestMustDrain(t *testing.T) {
 		"there is a control plane Machine":    {NewSnapshot(schedule.Gone, Running, Joined, withControlPlaneMachine), false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			observer := newObserver(fake.NewClientBuilder().WithScheme(NewScheme()).WithObjects(controlPlane.DeepCopy()).Build(), nil)
+			worker := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{
+				Namespace: row.o.Cluster.Namespace, Name: "worker",
+				Labels: map[string]string{clusterv1.ClusterNameLabel: row.o.Cluster.Name},
+			}}
+			observer := newObserver(fake.NewClientBuilder().WithScheme(NewScheme()).WithObjects(controlPlane.DeepCopy(), worker).Build(), nil)
 			observer.Drainer = &drain.Drainer{}
 			NewWithT(t).Expect(observer.mustDrain(t.Context(), row.o)).To(Equal(row.want))
 		})
