@@ -128,3 +128,29 @@ func TestReconcileUncordonsAfterAResumeOnlyIfTheRequestWasRemoved(t *testing.T) 
 	g.Expect(d.settle()).To(BeNil())
 	g.Expect(d.node.Spec.Unschedulable).To(BeFalse())
 }
+
+func TestOwnerNeedsReconcileOnlyWithReclaimOrACordon(t *testing.T) {
+	for name, row := range map[string]struct {
+		commands  []string
+		condition string
+		want      bool
+	}{
+		"killIfCommands":  {commands: []string{"java"}, want: true},
+		"an armed agent":  {condition: v1alpha1.ReclaimArmedCondition, want: true},
+		"a cordoned Node": {condition: v1alpha1.NodeCordonedCondition, want: true},
+		"none of these":   {condition: v1alpha1.ReadyCondition},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			d := newDesk(t)
+			d.sm.Spec.KillIfCommands = row.commands
+			g.Expect(d.Client.Update(t.Context(), d.sm)).To(Succeed())
+			d.sm.Status.Conditions = []metav1.Condition{{Type: row.condition, Status: metav1.ConditionTrue}}
+			g.Expect(d.Client.Status().Update(t.Context(), d.sm)).To(Succeed())
+			machine := &clusterv1.Machine{}
+			g.Expect(d.Client.Get(t.Context(), client.ObjectKeyFromObject(d.sm), machine)).To(Succeed())
+
+			g.Expect(d.ownerNeedsReconcile(t.Context(), machine)).To(Equal(row.want))
+		})
+	}
+}

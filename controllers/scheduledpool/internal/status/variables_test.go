@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -75,4 +76,26 @@ func TestVariablesReconcilerRemembersTheLastFailedWindowAcrossARestart(t *testin
 	g.Expect(verdictAfter(2 * day)).To(HavePrefix("OK: "))
 	g.Expect(conditions.Has(workers, pool.LastWindowFailedCondition)).To(BeFalse())
 	g.Expect(recorder.Events).To(BeEmpty())
+}
+
+// delayedRequests records the calls of AddAfter.
+type delayedRequests struct {
+	queue
+	names []string
+}
+
+func (q *delayedRequests) AddAfter(request ctrl.Request, _ time.Duration) {
+	q.names = append(q.names, request.Name)
+}
+
+func TestEnqueueTopologyOfMemberSkipsAClusterWithoutATopology(t *testing.T) {
+	g := NewWithT(t)
+	c := withRunningPool(g, newCluster(), &clusterv1.Cluster{ObjectMeta: inDefault("plain")})
+	q := &delayedRequests{}
+	for _, cluster := range []string{"dev", "plain", "deleted"} {
+		machine := &clusterv1.Machine{ObjectMeta: inDefault("worker")}
+		machine.Labels = map[string]string{clusterv1.ClusterNameLabel: cluster}
+		enqueueTopologyOfMember(c).Create(t.Context(), event.CreateEvent{Object: machine}, q)
+	}
+	g.Expect(q.names).To(HaveExactElements("dev"))
 }
