@@ -29,11 +29,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // In these snapshots, the last schedule transition was at 11:59, and any deletion began at 12:00.
 func TestQuietTimeCoversOnlyTheStepsOfAScheduledStartOrDeletion(t *testing.T) {
 	withoutTransition := func(s *state.Snapshot) { s.LastTransition = time.Time{} }
+	endedLongAgo := func(s *state.Snapshot) { s.LastTransition = Noon.Add(-time.Hour) }
+	shutDownOnTime := func(s *state.Snapshot) { shutdown.Start{Time: s.LastTransition}.SetOn(&s.Machine.ObjectMeta) }
 	overridden := func(s *state.Snapshot) { s.Reason = v1alpha1.OverriddenOnReason }
 	draining := func(s *state.Snapshot) {
 		AtDeletionStage(clusterv1.MachineDeletingDrainingNodeReason)(s)
@@ -53,18 +56,20 @@ func TestQuietTimeCoversOnlyTheStepsOfAScheduledStartOrDeletion(t *testing.T) {
 		change   func(*v1alpha1.ScheduledMachine)
 		want     time.Duration
 	}{
-		"a start":               {NewSnapshot(schedule.On, Provisioning), nextStep, time.Minute},
-		"a start after an edit": {NewSnapshot(schedule.On, Provisioning, withoutTransition), nextStep, 0},
-		"a manual start":        {NewSnapshot(schedule.On, Provisioning, overridden), nextStep, 0},
-		"a provider ID":         {NewSnapshot(schedule.On, Provisioning), identified, 0},
-		"a Ready Machine":       {NewSnapshot(schedule.On, Running), ready, 0},
-		"a grace period":        {NewSnapshot(schedule.Off, Running), nextStep, 0},
-		"a new deletion":        {NewSnapshot(schedule.Off, Terminating), nextStep, 0},
-		"a deletion":            {NewSnapshot(schedule.Off, draining), nextStep, 2 * time.Minute},
-		"a slow deletion":       {NewSnapshot(schedule.Off, draining, After(3*time.Minute)), nextStep, 0},
-		"a blocked drain":       {NewSnapshot(schedule.Off, draining, blocked), nextStep, 0},
-		"a failed window":       {NewSnapshot(schedule.Off, draining), failed, 0},
-		"killSwitch":            {NewSnapshot(schedule.Gone, draining), nextStep, 0},
+		"a start":                              {NewSnapshot(schedule.On, Provisioning), nextStep, time.Minute},
+		"a start after an edit":                {NewSnapshot(schedule.On, Provisioning, withoutTransition), nextStep, 0},
+		"a manual start":                       {NewSnapshot(schedule.On, Provisioning, overridden), nextStep, 0},
+		"a provider ID":                        {NewSnapshot(schedule.On, Provisioning), identified, 0},
+		"a Ready Machine":                      {NewSnapshot(schedule.On, Running), ready, 0},
+		"a grace period":                       {NewSnapshot(schedule.Off, Running), nextStep, 0},
+		"a new deletion":                       {NewSnapshot(schedule.Off, Terminating), nextStep, 0},
+		"a deletion":                           {NewSnapshot(schedule.Off, draining), nextStep, 2 * time.Minute},
+		"a deletion after an edit":             {NewSnapshot(schedule.Off, draining, endedLongAgo), nextStep, 0},
+		"a deletion after a long grace period": {NewSnapshot(schedule.Off, draining, endedLongAgo, shutDownOnTime), nextStep, 2 * time.Minute},
+		"a slow deletion":                      {NewSnapshot(schedule.Off, draining, After(3*time.Minute)), nextStep, 0},
+		"a blocked drain":                      {NewSnapshot(schedule.Off, draining, blocked), nextStep, 0},
+		"a failed window":                      {NewSnapshot(schedule.Off, draining), failed, 0},
+		"killSwitch":                           {NewSnapshot(schedule.Gone, draining), nextStep, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			stored := row.snapshot.ScheduledMachine

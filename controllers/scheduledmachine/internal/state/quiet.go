@@ -37,10 +37,17 @@ func (s Snapshot) QuietTimeLeft() time.Duration {
 		return 0
 	case s.Want == schedule.On && !IsDeleting(s.Machine):
 		return max(s.LastTransition.Add(s.quietPeriodOfStart()).Sub(s.Now), 0)
-	case s.Want == schedule.Off && IsDeleting(s.Machine):
+	case s.Want == schedule.Off && IsDeleting(s.Machine) && s.shutdownFollowsTransition():
 		return max(s.Machine.DeletionTimestamp.Add(quietPeriod).Sub(s.RealNow), 0)
 	}
 	return 0
+}
+
+// shutdownFollowsTransition reports whether the shutdown began soon after the end of the window. It is false if an edit
+// has moved that end further into the past.
+func (s Snapshot) shutdownFollowsTransition() bool {
+	since, _ := s.ShutdownSince()
+	return since.Before(s.LastTransition.Add(quietPeriod))
 }
 
 // quietPeriodOfStart adds a second quietPeriod if the stored status already shows the last step, a Node that is not Ready.
