@@ -166,10 +166,12 @@ func isOnlyProgress(before, after client.Object) bool {
 		reflect.DeepEqual(before.GetOwnerReferences(), after.GetOwnerReferences())
 }
 
-// machineResults are the facts in the status of a Machine that must be acted on or reported at once.
+// machineResults are the facts about a Machine that must be acted on or reported at once.
 type machineResults struct {
 	isReady, isReadyExceptForNode, needsReplacement bool
 	failure                                         string
+	// providerID identifies the host if the Machine disappears.
+	providerID string
 }
 
 func resultsOf(machine *clusterv1.Machine) machineResults {
@@ -178,6 +180,7 @@ func resultsOf(machine *clusterv1.Machine) machineResults {
 		isReadyExceptForNode: capi.IsReadyExceptForNode(machine),
 		needsReplacement:     collections.IsUnhealthyAndOwnerRemediated(machine),
 		failure:              stuck.TerminalFailure(machine),
+		providerID:           machine.Spec.ProviderID,
 	}
 }
 

@@ -96,7 +96,7 @@ func (q *delayRecorder) AddWithOpts(o priorityqueue.AddOpts, _ ...reconcile.Requ
 func TestEnqueueOwnerDelaysProgressButNotADeletion(t *testing.T) {
 	before := NewSnapshot(schedule.On, Running).Machine
 	progressed := before.DeepCopy()
-	progressed.Spec.ProviderID = "host://new"
+	progressed.Status.Phase = string(clusterv1.MachinePhaseProvisioned)
 	deleted := before.DeepCopy()
 	deleted.DeletionTimestamp = new(metav1.Now())
 
@@ -128,7 +128,7 @@ func TestIsOnlyProgress(t *testing.T) {
 		want   bool
 	}{
 		"another step of the start": {set(metav1.ConditionFalse, clusterv1.MachineReadyCondition), true},
-		"a provider ID":             {func(m *clusterv1.Machine) { m.Spec.ProviderID = "host://1" }, true},
+		"a provider ID":             {func(m *clusterv1.Machine) { m.Spec.ProviderID = "host://1" }, false},
 		"the Machine is Ready":      {set(metav1.ConditionTrue, clusterv1.MachineReadyCondition), false},
 		"a failed health check":     {set(metav1.ConditionFalse, clusterv1.MachineHealthCheckSucceededCondition, clusterv1.MachineOwnerRemediatedCondition), false},
 		"a deletion":                {func(m *clusterv1.Machine) { m.DeletionTimestamp = new(metav1.Now()) }, false},
