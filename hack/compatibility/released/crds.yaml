@@ -2388,7 +2388,7 @@ spec:
               bootstrapSpec:
                 description: |-
                   bootstrapSpec is the bootstrap object to create with each Machine.
-                  Exactly one of bootstrapSpec and bootstrapRef must be set.
+                  It cannot be combined with bootstrapRef. Without templatesFrom, one of the two is required.
                 properties:
                   apiVersion:
                     description: apiVersion of the object, such as bootstrap.cluster.x-k8s.io/v1beta2.
@@ -2465,7 +2465,7 @@ spec:
                 description: |-
                   failureDomain is the failure domain, such as an availability zone, in which the Machine is created. It
                   should be one of the names in the Cluster's status.failureDomains. A change applies to the next Machine.
-                  By default, the infrastructure provider chooses the failure domain.
+                  It defaults to the failure domain of the pool in templatesFrom. Without one, the infrastructure provider chooses.
                 maxLength: 256
                 minLength: 1
                 type: string
@@ -2544,7 +2544,7 @@ spec:
               infrastructureSpec:
                 description: |-
                   infrastructureSpec is the infrastructure object to create with each Machine.
-                  Exactly one of infrastructureSpec and infrastructureRef must be set.
+                  It cannot be combined with infrastructureRef. Without templatesFrom, one of the two is required.
                 properties:
                   apiVersion:
                     description: apiVersion of the object, such as bootstrap.cluster.x-k8s.io/v1beta2.
@@ -3494,10 +3494,28 @@ spec:
                     and seconds, such as 10m
                   rule: self == 'auto' || self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
                     && self != '' && duration(self) <= duration('24h')
+              templatesFrom:
+                description: |-
+                  templatesFrom names a pool of the same Cluster. The pool supplies the bootstrap template, the infrastructure
+                  template, the version and the failure domain, except those that this spec sets. A change of the pool applies to
+                  the next Machine. The pool's taints, labels and timeouts are not copied, and the Machine does not belong to the pool.
+                properties:
+                  machineDeployment:
+                    description: |-
+                      machineDeployment is either the name of a MachineDeployment or its name in the Cluster's topology. It can have 0
+                      replicas.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - machineDeployment
+                type: object
               version:
                 description: |-
                   version is the Kubernetes version of the Machine, such as v1.36.4. A change applies to the next Machine.
-                  It defaults to the control plane's version, unless bootstrapSpec.spec has its own version field.
+                  It defaults to the version of the pool in templatesFrom. Without one, it defaults to the control plane's version,
+                  unless bootstrapSpec.spec has its own version field. If the machine image contains the kubelet, the version must
+                  match that image.
                 maxLength: 256
                 minLength: 1
                 type: string
@@ -3519,11 +3537,15 @@ spec:
             type: object
             x-kubernetes-validations:
             - fieldPath: .bootstrapSpec
-              message: set exactly one of bootstrapSpec and bootstrapRef
-              rule: has(self.bootstrapSpec) != has(self.bootstrapRef)
+              message: set exactly one of bootstrapSpec and bootstrapRef, or set templatesFrom
+                instead
+              rule: has(self.bootstrapSpec) != has(self.bootstrapRef) || has(self.templatesFrom)
+                && !has(self.bootstrapRef)
             - fieldPath: .infrastructureSpec
-              message: set exactly one of infrastructureSpec and infrastructureRef
-              rule: has(self.infrastructureSpec) != has(self.infrastructureRef)
+              message: set exactly one of infrastructureSpec and infrastructureRef,
+                or set templatesFrom instead
+              rule: has(self.infrastructureSpec) != has(self.infrastructureRef) ||
+                has(self.templatesFrom) && !has(self.infrastructureRef)
           status:
             default:
               observedGeneration: -1
@@ -3620,7 +3642,7 @@ spec:
                 description: |-
                   conditions describe the state in detail. The condition types are Ready, Stalled, ScheduleActive,
                   ScheduleValid, ObjectsValid, MachineReady, MachineUpToDate, NodeTainted, NodeHeld, NodeCordoned,
-                  NodeGated, NodeLeftBehind, IdleCheckFailed, ReclaimArmed, ExceptionsCurrent, TaintOwnershipConflict and Paused.
+                  NodeGated, NodeLeftBehind, IdleCheckFailed, DrainBlocked, ReclaimArmed, ExceptionsCurrent, TaintOwnershipConflict and Paused.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -3941,7 +3963,7 @@ spec:
                     type: boolean
                   replacements:
                     description: |-
-                      replacements is the number of Machines that were replaced before their Node became Ready and schedulable.
+                      replacements is the number of Machines that were replaced because they had failed to start.
                       It is reset when no Node is missing.
                     format: int32
                     minimum: 0
@@ -5573,7 +5595,7 @@ spec:
                           type: boolean
                         replacements:
                           description: |-
-                            replacements is the number of Machines that were replaced before their Node became Ready and schedulable.
+                            replacements is the number of Machines that were replaced because they had failed to start.
                             It is reset when no Node is missing.
                           format: int32
                           minimum: 0
@@ -5733,7 +5755,7 @@ spec:
                     type: boolean
                   replacements:
                     description: |-
-                      replacements is the number of Machines that were replaced before their Node became Ready and schedulable.
+                      replacements is the number of Machines that were replaced because they had failed to start.
                       It is reset when no Node is missing.
                     format: int32
                     minimum: 0
@@ -5920,7 +5942,7 @@ spec:
                           type: boolean
                         replacements:
                           description: |-
-                            replacements is the number of Machines that were replaced before their Node became Ready and schedulable.
+                            replacements is the number of Machines that were replaced because they had failed to start.
                             It is reset when no Node is missing.
                           format: int32
                           minimum: 0
