@@ -210,6 +210,13 @@ func TestReportShowsTheHealthAndPlanOfEachObject(t *testing.T) {
 			f.Now, f.md.Status.ReadyReplicas = f.Now.Add(9*time.Hour), nil
 			f.useVariable(t)
 		}, false, `md/workers Problem: HostNotDeleted 0 0`},
+		{"the variable with a blocked drain and a kubelet whose version has a suffix", func(f *office) {
+			f.md.Status.Conditions = []metav1.Condition{
+				{Type: clusterv1.ScalingDownCondition, Status: metav1.ConditionTrue, LastTransitionTime: metav1.NewTime(f.Now.Add(-time.Hour))},
+				{Type: clusterv1.RollingOutCondition, Status: metav1.ConditionTrue, Message: "Rolling out 3 not up-to-date replicas\n* Node.status.nodeInfo.kubeletVersion v1.36.3+k0s, v1.36.3 required"},
+			}
+			f.useVariable(t)
+		}, false, `md/workers Problem: HostNotDeleted 3 3`},
 		{"a ScheduledPool without a pool", func(f *office) {
 			f.sp.Spec.MachineDeployment, f.sp.Status.Pools, f.sp.Status.Conditions = "other", nil, f.Ready(isFalse, v1alpha1.PoolNotFoundReason, "")
 		}, false, `dev sp/office Problem: PoolNotFound - -`},

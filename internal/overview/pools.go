@@ -34,6 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
@@ -147,7 +148,7 @@ func (b *builder) compare(h *diagnosis.Hosts, p pool.Pool, d pool.Decision) {
 	switch {
 	case isMachinePool: // It has no ScalingDown condition.
 		h.HasSurplus = ptr.Deref(mp.Status.Replicas, 0) > p.Replicas()
-	case p.Replicas() > 0 && conditions.IsTrue(p, clusterv1.RollingOutCondition):
+	case p.Replicas() > 0 && capi.HasOutdatedMachines(p):
 	case conditions.IsTrue(p, clusterv1.ScalingDownCondition):
 		drain := time.Duration(ptr.Deref(p.MachineSpec().Deletion.NodeDrainTimeoutSeconds, 0)) * time.Second
 		h.HasSurplus = true

@@ -64,6 +64,9 @@ var copies = []struct {
 		"newestDeletionOrder": "d4a707c23bb4",
 		"randomDeletionOrder": "ee31b3c99998",
 	}},
+	{"internal/pool/rollout.go", "machine/machine_controller_status.go", map[string]string{
+		"setUpToDateCondition": "01689fa3ac6b",
+	}},
 	{"internal/taints/rules.go", "machine/machine_controller_noderef.go", map[string]string{
 		"propagateMachineTaintsToNode": "299f3d50a1b3",
 	}},

@@ -58,7 +58,6 @@ func newRolloutFixture(t *testing.T) *rolloutFixture {
 	f.md.Spec.Template.Spec = templateSpec("v2")
 	f.md.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(600))
 	f.settle()
-	conditions.Set(f.md, metav1.Condition{Type: clusterv1.RollingOutCondition, Status: metav1.ConditionTrue})
 	f.addMachine("v1", available)
 	f.addMachine("v2", gatedSinceNoon(metav1.ConditionTrue))
 	return f
@@ -133,7 +132,6 @@ func (f *rolloutFixture) sleep() {
 	g.Expect(r.Reconcile(f.t.Context(), request)).Error().NotTo(HaveOccurred())
 	g.Expect(c.Get(f.t.Context(), request.NamespacedName, f.md)).To(Succeed())
 	g.Expect(f.md.Spec.Replicas).To(HaveValue(BeZero()))
-	conditions.Delete(f.md, clusterv1.RollingOutCondition)
 	f.check(0)
 }
 
@@ -224,7 +222,6 @@ func TestReconcileRecordsAFailureIfThePoolSleepsBeforeANewMachineIsAvailable(t *
 			f.machines[1].Status.Conditions = nil
 			f.check(0)
 			f.machines = f.machines[1:]
-			conditions.Delete(f.md, clusterv1.RollingOutCondition)
 		}, interrupted},
 		"the new Node is available but gated": {func(f *rolloutFixture) {
 			gated := gatedSinceNoon(metav1.ConditionTrue)
@@ -313,7 +310,7 @@ func TestCheckRolloutConvertsTheWarningThatAnEarlierReleaseStored(t *testing.T) 
 	}
 }
 
-func TestRolloutChangedAcceptsOnlyAChangeOfTheGateOrAnAvailableMachine(t *testing.T) {
+func TestRolloutChangedAcceptsOnlyGatedAvailableOrOutdatedMachines(t *testing.T) {
 	g := NewWithT(t)
 	with := func(all ...metav1.Condition) *clusterv1.Machine {
 		return &clusterv1.Machine{Status: clusterv1.MachineStatus{Conditions: all}}
@@ -324,4 +321,8 @@ func TestRolloutChangedAcceptsOnlyAChangeOfTheGateOrAnAvailableMachine(t *testin
 	g.Expect(rolloutChanged().Update(event.UpdateEvent{ObjectOld: with(), ObjectNew: with(available)})).To(BeTrue())
 	g.Expect(rolloutChanged().Update(event.UpdateEvent{ObjectOld: with(), ObjectNew: with(trueSince(clusterv1.MachineReadyCondition, noon))})).To(BeFalse())
 	g.Expect(rolloutChanged().Create(event.CreateEvent{Object: with()})).To(BeFalse())
+	outdated := with()
+	outdate(outdated)
+	g.Expect(rolloutChanged().Update(event.UpdateEvent{ObjectOld: with(), ObjectNew: outdated})).To(BeTrue())
+	g.Expect(rolloutChanged().Delete(event.DeleteEvent{Object: outdated})).To(BeTrue(), "the rollout ends with its last outdated Machine")
 }
