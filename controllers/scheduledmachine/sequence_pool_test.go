@@ -184,6 +184,23 @@ func TestMissingPoolKeepsTheMachineOnlyUntilItsWindowCloses(t *testing.T) {
 	})
 }
 
+func TestMissingPoolCausesOneWarningOnlyAfterAMinute(t *testing.T) {
+	runPoolExample(t, func(g Gomega, w *world) {
+		w.management.remove(poolKinds...)
+		w.run(50 * time.Second)
+		w.rotatePool()
+		w.run(5 * time.Minute)
+		g.Expect(w.eventReasons).NotTo(ContainElement(v1alpha1.PoolNotFoundReason))
+
+		w.eventReasons = nil
+		w.management.remove(poolKinds...)
+		w.run(70 * time.Second)
+		g.Expect(w.eventReasons).To(ConsistOf(v1alpha1.PoolNotFoundReason))
+		w.run(10 * time.Minute)
+		g.Expect(w.eventReasons).To(ConsistOf(v1alpha1.PoolNotFoundReason))
+	})
+}
+
 func TestDeletionWithoutThePoolRemovesTheObjectsOfAnUnfinishedMachine(t *testing.T) {
 	runPoolExample(t, func(g Gomega, w *world) {
 		w.management.remove("HostMachineTemplate")

@@ -74,6 +74,12 @@ func causeOfStall(o Object) health.Finding {
 	return health.Finding{}
 }
 
+// stallsForPool reports whether a missing pool has outlasted the delay of Stalled. Until then, it causes no Warning
+// Event, because Cluster API creates the pools of a ClusterClass only after their Cluster.
+func stallsForPool(o Object) bool {
+	return conditions.IsTrue(o, v1alpha1.StalledCondition) && conditions.GetReason(o, v1alpha1.StalledCondition) == v1alpha1.PoolNotFoundReason
+}
+
 // NeedsUserAction reports whether a reason describes a problem that a user must fix.
 func NeedsUserAction(reason string) bool { return health.RuleOf(reason).Stalls }
 

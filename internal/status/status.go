@@ -28,12 +28,15 @@ import (
 	"slices"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/record"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
 // Object is a Kubernetes object that has conditions.
@@ -145,8 +148,14 @@ func (owned OwnedFields[T]) emitEvents(recorder record.EventRecorder, before, up
 	if owned.Events == nil {
 		return
 	}
+	if stallsForPool(updated) && !stallsForPool(before) {
+		recorder.Event(updated, corev1.EventTypeWarning, v1alpha1.PoolNotFoundReason, conditions.GetMessage(updated, v1alpha1.StalledCondition))
+	}
 	emitted := map[string]bool{} // Two conditions can report the same problem.
 	owned.Events(before, updated, func(eventType, reason, message string) {
+		if reason == v1alpha1.PoolNotFoundReason { // This Warning waits for Stalled.
+			return
+		}
 		if emitted[reason+message] || slices.ContainsFunc(before.GetConditions(), func(c metav1.Condition) bool {
 			return c.Message == message && (owned.Conditions == nil || slices.Contains(owned.Conditions, c.Type))
 		}) {
