@@ -133,6 +133,7 @@ func (r *Reconciler) observe(ctx context.Context, sm *v1alpha1.ScheduledMachine)
 // A pause also applies during a deletion: `clusterctl move` must not lead to a new finalizer or a deleted Machine in
 // the source cluster.
 func (r *Reconciler) reconcilePaused(ctx context.Context, s state.Snapshot) (ctrl.Result, error) {
+	r.observer.NotePause(s.ScheduledMachine)
 	s, err := r.observer.Machine(ctx, s, state.Cached)
 	if err != nil {
 		return ctrl.Result{}, err

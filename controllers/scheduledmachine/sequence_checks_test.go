@@ -176,7 +176,8 @@ func (w *world) require(holds bool, guarantee, format string, args ...any) {
 
 // checkWrite runs before each write of the manager takes effect.
 func (w *world) checkWrite(verb, kind string) {
-	w.require(!slices.Contains(poolKinds, kind), "The pool does not notice", "the manager writes the %s", kind)
+	isOfPool := w.followsPool && slices.Contains(poolKinds, kind)
+	w.require(!isOfPool, "The pool does not notice", "the manager writes the %s", kind)
 	if verb == "delete" {
 		w.checkNoAccidentalRemoval(kind)
 	}

@@ -18,10 +18,12 @@ package scheduledmachine_test
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -183,5 +185,34 @@ func TestPauseDuringADrainReportsTheLossAndNoMachine(t *testing.T) {
 		w.toggleCommandPause()
 		g.Expect(w.verdictAfter(10 * time.Minute)).To(MatchRegexp(hasLostPods + "at 2000-01-01T03:05:00Z"))
 		g.Expect(w.sm().Status.MachineRef).To(BeNil())
+	})
+}
+
+func TestOwnTemplateGetsItsOwnerBackAfterAPause(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := newWorld(v1alpha1.ScheduledMachineSpec{Schedule: everyOtherHour("even")})
+		kind := providerKinds[1].GroupVersion().WithKind("HostMachineTemplate")
+		putWithoutOwner := func() {
+			template := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"template": map[string]any{}}}}
+			template.SetGroupVersionKind(kind)
+			template.SetNamespace(worker.Namespace)
+			template.SetName("own")
+			w.management.put(template)
+		}
+		setPaused := func(paused bool) {
+			edit(w.management, func(c *clusterv1.Cluster) { c.Spec.Paused = &paused })
+			w.run(5 * time.Second)
+		}
+		putWithoutOwner()
+		edit(w.management, func(sm *v1alpha1.ScheduledMachine) {
+			sm.Spec.InfrastructureSpec = nil
+			sm.Spec.InfrastructureRef = &v1alpha1.TemplateReference{APIGroup: kind.Group, Kind: kind.Kind, Name: "own"}
+		})
+		w.run(10 * time.Minute)
+
+		setPaused(true)
+		putWithoutOwner()
+		setPaused(false)
+		NewWithT(t).Expect(w.management.objects[kind.Kind].GetOwnerReferences()).To(ConsistOf(HaveField("Kind", "Cluster")))
 	})
 }

@@ -69,6 +69,9 @@ type Observer struct {
 // Forget drops what is remembered about a ScheduledMachine that this controller no longer reconciles.
 func (o *Observer) Forget(key client.ObjectKey) { o.preflight.Forget(key) }
 
+// NotePause records that a ScheduledMachine is paused, so that its templates are read again afterwards.
+func (o *Observer) NotePause(sm *v1alpha1.ScheduledMachine) { o.preflight.NotePause(sm) }
+
 // Schedule reads the inputs of a schedule and the pool from the cache, and evaluates them. The snapshot has no Machine yet.
 func (o *Observer) Schedule(ctx context.Context, sm *v1alpha1.ScheduledMachine, c clock.PassiveClock) (state.Snapshot, error) {
 	in, err := inputs.Read(ctx, o.Objects.Client, sm)

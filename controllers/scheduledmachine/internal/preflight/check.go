@@ -114,6 +114,9 @@ func (r *Checker) Run(ctx context.Context, s Subject, next Builder) (retryAt tim
 		return time.Time{} // Pools are watched.
 	}
 	last := r.restore(s)
+	if last != nil && last.isExpired {
+		last = nil
+	}
 	compared := s
 	if last.isSuccess() && !last.hasFindings() { // Otherwise, the user may be waiting for the result of an edit or a repair.
 		compared = s.ForStatus()

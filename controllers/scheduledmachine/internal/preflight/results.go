@@ -69,6 +69,8 @@ type checkResult struct {
 	realTime time.Time
 	// checked is the time of the check, and pollAt that of the next poll, both on the injected clock.
 	checked, pollAt time.Time
+	// isExpired is true if the next check must neither reuse this result nor the shared reads of templates.
+	isExpired bool
 }
 
 // isDue reports whether the check must run again. The receiver is nil if there is no result for the current spec.
@@ -148,6 +150,15 @@ func (r *Checker) lastResult(sm *v1alpha1.ScheduledMachine) *checkResult {
 func hashWithoutTaints(spec v1alpha1.ScheduledMachineSpec) string {
 	spec.NodeTaints = nil
 	return providers.HashJSON(spec)
+}
+
+// NotePause has the check repeated after a pause if the spec refers to templates. A restore pauses the Cluster and can
+// remove their owner references, without which `clusterctl move` leaves them behind.
+func (r *Checker) NotePause(sm *v1alpha1.ScheduledMachine) {
+	hasOwnTemplate := sm.Spec.BootstrapRef != nil || sm.Spec.InfrastructureRef != nil
+	if last := r.lastResult(sm); last != nil && hasOwnTemplate {
+		last.isExpired = true
+	}
 }
 
 // Forget drops the stored result of a ScheduledMachine that this controller no longer reconciles.
