@@ -1,4 +1,4 @@
-# Schedules that do not follow office hours. See docs/how-to/calendar-recipes.md.
+# Schedules that do not follow office hours. See docs/api/schedules.md.
 #
 # Runs overnight from the last business day of each month. Monday 31 May 2027 is a holiday, so that batch starts on
 # the Friday before. Holidays from exceptionsFrom have the same effect.

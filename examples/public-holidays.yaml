@@ -1,4 +1,4 @@
-# Holidays that the plugin has imported from an iCalendar file. See docs/how-to/calendar-recipes.md.
+# Holidays that the plugin has imported from an iCalendar file. See docs/api/schedules.md.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: SharedSchedule
 metadata:

@@ -1,4 +1,4 @@
-# A Machine that runs during office hours. See docs/how-to/calendar-recipes.md.
+# A Machine that runs during office hours. See docs/api/schedules.md.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledMachine
 metadata:

@@ -1,5 +1,5 @@
 # A Machine that runs only on request. Start it with the plugin (docs/reference/kubectl.md): `kubectl 5spot start`.
-# See docs/how-to/calendar-recipes.md.
+# See docs/api/schedules.md.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledMachine
 metadata:

@@ -1,5 +1,5 @@
 # Puts development clusters to sleep at night and on weekends. In the morning, each pool returns to the size in its chart
-# or manifest. Data on the workers' local disks is lost, so first follow docs/how-to/git-to-production.md.
+# or manifest. Data on the workers' local disks is lost, so first follow docs/how-to/sleep.md.
 # To exclude pools that must stay, such as the system pool of AKS, see docs/how-to/fleet.md.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledPool

@@ -25,7 +25,7 @@ spec:
     - class: default-worker
       # With Cluster API's feature gate MachineTaintPropagation, this line taints every pool of this worker class.
       # taints: [{key: example.com/gpu, effect: NoSchedule, propagation: Always}]
-      # With a NodeGate or Aether, this line stops a rollout at the first gated Node. See docs/how-to/gate-nodes.md.
+      # With a NodeGate or Aether, this line stops a rollout at the first gated Node. See docs/api/nodegate.md.
       # readinessGates: [{conditionType: NodeGated, polarity: Negative}]
       bootstrap:
         templateRef:

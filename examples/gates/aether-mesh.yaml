@@ -1,5 +1,5 @@
 # Keeps Pods off a Node until the agent of the Aether service mesh, https://github.com/bpalermo/aether, is ready on it.
-# See docs/how-to/gate-nodes.md. Do not select the same Clusters with an AetherAddon.
+# See docs/api/nodegate.md. Do not select the same Clusters with an AetherAddon.
 # The key is the mesh's own, because the chart's agent tolerates no other taint. The mesh's agent also removes the
 # taint, and its controller also adds it. The SPIRE agent must tolerate it.
 # The mesh's agent does not run on Nodes that have nodeTaints.

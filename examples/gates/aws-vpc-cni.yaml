@@ -1,4 +1,4 @@
-# Keeps Pods off a Node until the AWS VPC CNI is ready on it. See docs/how-to/gate-nodes.md.
+# Keeps Pods off a Node until the AWS VPC CNI is ready on it. See docs/api/nodegate.md.
 # Compared with the manifests of v1.23.4, but not run.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: NodeGate

@@ -1,4 +1,4 @@
-# Keeps Pods off a Node until Calico is ready on it. See docs/how-to/gate-nodes.md.
+# Keeps Pods off a Node until Calico is ready on it. See docs/api/nodegate.md.
 # If the Tigera operator installed Calico, the namespace is calico-system. If you run Typha, it must tolerate
 # the taint.
 # Compared with the manifests of commit 0291087, but not run.

@@ -1,4 +1,4 @@
-# Keeps Pods off a Node until Cilium is ready on it. See docs/how-to/gate-nodes.md.
+# Keeps Pods off a Node until Cilium is ready on it. See docs/api/nodegate.md.
 # Add a toleration for this key to the Helm value operator.tolerations, and keep its default entries. Do not
 # use Cilium's own key: its operator removes that taint based on a Ready status from before the reboot.
 # Compared with the manifests of v1.20.5, but not run.

@@ -1,4 +1,4 @@
-# Keeps Pods off a Node until the AWS EFS CSI driver is ready on it. See docs/how-to/gate-nodes.md.
+# Keeps Pods off a Node until the AWS EFS CSI driver is ready on it. See docs/api/nodegate.md.
 # The key is the driver's own, so the driver also removes the taint when it starts.
 # Compared with the manifests of v2.1.12, but not run.
 apiVersion: 5spot.finos.org/v1alpha1

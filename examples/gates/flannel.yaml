@@ -1,4 +1,4 @@
-# Keeps Pods off a Node until flannel is ready on it. See docs/how-to/gate-nodes.md.
+# Keeps Pods off a Node until flannel is ready on it. See docs/api/nodegate.md.
 # flannel tolerates only NoSchedule taints, so do not register Nodes with the NoExecute effect.
 # flannel v0.28.4 has no readiness probe, so minReadySeconds covers the time until it works. v0.28.9 has a probe.
 # Run with flannel v0.28.4 on real kubelets.

@@ -1,4 +1,4 @@
-# Keeps Pods off a Node until Istio's CNI agent is ready on it. See docs/how-to/gate-nodes.md.
+# Keeps Pods off a Node until Istio's CNI agent is ready on it. See docs/api/nodegate.md.
 # Use the namespace of your istio-cni release. Do not use Istio's own key: istiod can remove that taint based
 # on a Ready status from before the reboot.
 # Compared with the manifests of commit 00ace66, but not run.

@@ -1,4 +1,4 @@
-# Keeps Pods off a Node until Linkerd's CNI plugin is ready on it. See docs/how-to/gate-nodes.md.
+# Keeps Pods off a Node until Linkerd's CNI plugin is ready on it. See docs/api/nodegate.md.
 # The Pod has no readiness probe, so it is Ready as soon as it starts. minReadySeconds covers the time until
 # it works.
 # Compared with the manifests of the Helm chart for plugin v1.6.2, but not run.

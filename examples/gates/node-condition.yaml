@@ -1,4 +1,4 @@
-# Keeps Pods off a GPU Node until node-problem-detector reports that its GPUs work. See docs/how-to/gate-nodes.md.
+# Keeps Pods off a GPU Node until node-problem-detector reports that its GPUs work. See docs/api/nodegate.md.
 # You need a custom plugin that sets this condition. Its check must exit with 1 if the GPUs work, and with 0 if they
 # do not, because node-problem-detector sets a condition to True when a check fails.
 # node-problem-detector, Node Feature Discovery and the driver's DaemonSet must all tolerate the taint. Add a

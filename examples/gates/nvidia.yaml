@@ -1,4 +1,4 @@
-# Keeps Pods off a Node until NVIDIA's device plugin is ready on it. See docs/how-to/gate-nodes.md.
+# Keeps Pods off a Node until NVIDIA's device plugin is ready on it. See docs/api/nodegate.md.
 # The plugin, Node Feature Discovery and the driver's DaemonSet must all tolerate the taint. Add a toleration for
 # this key to these Helm values, and keep their default entries:
 #   GPU operator: daemonsets.tolerations, which covers the driver, and node-feature-discovery.worker.tolerations

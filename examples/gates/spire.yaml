@@ -1,4 +1,4 @@
-# Keeps Pods off a Node until the SPIRE agent and its CSI driver are ready on it. See docs/how-to/gate-nodes.md.
+# Keeps Pods off a Node until the SPIRE agent and its CSI driver are ready on it. See docs/api/nodegate.md.
 # The names and namespace depend on your Helm release. Add a toleration for this key to the Helm values
 # spire-agent.tolerations, spiffe-csi-driver.tolerations and spire-server.tolerations.
 # Compared with the manifests of commit 8a28a1b of the Helm chart, but not run.

@@ -225,7 +225,7 @@ var conditionSections = []section{{
 	text: "## Machine\n\n" +
 		"If a ScheduledPool or the ClusterClass variable gives a pool taints, its Machines have the conditions\n" +
 		"[NodeTainted](#nodetainted), [TaintOwnershipConflict](#taintownershipconflict) and [NodeHeld](#nodeheld).\n\n" +
-		"In a Cluster with a NodeGate or Aether, Machines have the condition [NodeGated](../api/nodegate.md#the-machine-condition), with these reasons.",
+		"In a Cluster with a NodeGate or Aether, Machines have the condition [NodeGated](../api/nodegate.md#stop-a-rollout-at-a-gated-node), with these reasons.",
 	id:    "Reasons of NodeGated on a Machine",
 	block: "NodeNotGatedReason",
 	add:   []string{"NodeHasStartupTaintReason"},

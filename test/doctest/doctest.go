@@ -148,6 +148,32 @@ func All() ([]*Page, error) {
 	return pages, err
 }
 
+// FirstManifests returns the manifests with which the quick start and the pages of the kinds begin, by the name of
+// the page. It fails if a page has another code block or a section before its manifest.
+func FirstManifests() (map[string]string, error) {
+	pages, err := All()
+	if err != nil {
+		return nil, err
+	}
+	manifests := map[string]string{}
+	for _, page := range pages {
+		if page.Name != "docs/quick-start.md" && !strings.HasPrefix(page.Name, "docs/api/") {
+			continue
+		}
+		text, err := readFile(page.Name)
+		if err != nil {
+			return nil, err
+		}
+		introduction, _, _ := strings.Cut(string(text), "\n## ")
+		found := manifest.FindStringSubmatch(introduction)
+		if found == nil || strings.Index(introduction, found[0]) != strings.Index(introduction, "```") {
+			return nil, fmt.Errorf("%s must begin with a manifest", page.Name)
+		}
+		manifests[page.Name] = found[2]
+	}
+	return manifests, nil
+}
+
 // Save writes the page's manifests to a directory.
 func (p *Page) Save(dir string) error {
 	for name, text := range p.Manifests {

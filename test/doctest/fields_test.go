@@ -27,14 +27,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
-func TestScheduledPoolPageShowsEveryField(t *testing.T) {
+func TestScheduledPoolExampleShowsEveryField(t *testing.T) {
 	g := NewWithT(t)
-	page, err := doctest.Read("docs/api/scheduledpool.md")
+	page, err := doctest.Read("examples/scheduledpool-all-fields.yaml")
 	g.Expect(err).NotTo(HaveOccurred())
 	for _, spec := range []any{v1alpha1.ScheduledPoolSpec{}, v1alpha1.Schedule{}, v1alpha1.PoolSize{}} {
 		for _, field := range reflect.VisibleFields(reflect.TypeOf(spec)) {
 			name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
-			g.Expect(page.Manifests["all-fields.yaml"]).To(MatchRegexp(`\b%s:\s`, name))
+			g.Expect(page.Manifests["scheduledpool-all-fields.yaml"]).To(MatchRegexp(`\b%s:\s`, name))
 		}
 	}
 }

@@ -44,7 +44,7 @@ func sample(t testing.TB, name string) []byte {
 
 func TestManifestMatchesDocs(t *testing.T) {
 	g := NewWithT(t)
-	page, err := doctest.Read("docs/how-to/calendar-recipes.md")
+	page, err := doctest.Read("docs/api/schedules.md")
 	g.Expect(err).NotTo(HaveOccurred())
 	documented := slices.IndexFunc(page.Commands, func(command doctest.Command) bool {
 		return command.Line == "kubectl 5spot holidays public.ics --name public-holidays --years 1 --without Halloween > public-holidays.yaml"

@@ -1,5 +1,5 @@
 # A Cluster with one pool, as a chart writes it. It works only in make demo, which runs the API servers and creates the
-# templates for the names workload-2, workload-3 and workload-4. See docs/how-to/git-to-production.md.
+# templates for the names workload-2, workload-3 and workload-4. See docs/how-to/fleet.md.
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: HostCluster
 metadata:

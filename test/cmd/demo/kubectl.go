@@ -89,7 +89,7 @@ export KUBECONFIG=%[1]s WORKLOAD=%[2]s METRICS=%[5]s LOG=%[6]s PATH=%[3]s:$PATH
 
           Continue with docs/quick-start.md to schedule a tainted Machine and a pool,
           with docs/how-to/lend-hosts.md to lend hosts from a spreadsheet,
-          with docs/how-to/git-to-production.md to put several Clusters to sleep,
+          with docs/how-to/sleep.md to put a pool of a chart to sleep,
           or with docs/how-to/clusterclasses.md to try a ClusterClass.
           Press Ctrl-C to stop the demo.
 `, s.management, s.cluster, s.path, name, s.metricsURL, s.log.file.Name())

@@ -155,7 +155,7 @@ var jobCount int
 
 func startJob(runner terminal.User) ciJob {
 	GinkgoHelper()
-	scripts, err := doctest.Scripts(guide, "6. Wake the Cluster from CI")
+	scripts, err := doctest.Scripts(wakeAndStop, "Wake a Cluster from CI")
 	Expect(err).NotTo(HaveOccurred())
 	jobCount++
 	job := ciJob{id: fmt.Sprint("job-", jobCount), output: make(chan string, 1)}

@@ -39,9 +39,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/crds"
 )
 
-const guide = "docs/how-to/git-to-production.md"
+const guide, gitOpsGuide = "docs/how-to/sleep.md", "docs/how-to/git-to-production.md"
 
-var _ = Describe("The guide from Git to production", Ordered, func() {
+var _ = Describe("The guide to putting pools to sleep", Ordered, func() {
 	var (
 		// The manager's clock starts on a past working day before a holiday, so that the manifests need no changes.
 		// It jumps to the present before the first Booking, because the plugin uses the real time.
@@ -69,7 +69,7 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 
 	It("hands the replicas over without replacing a Machine", func() {
 		const heading = "Hand over the size instead"
-		scripts, err := doctest.Scripts(guide, heading)
+		scripts, err := doctest.Scripts(gitOpsGuide, heading)
 		Expect(err).NotTo(HaveOccurred())
 		Expect(scripts).To(HaveLen(2))
 		applySchedule, applyPool := scripts[0], scripts[1]
@@ -77,7 +77,7 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 		admin.Runs("sed -i /takeOver/d office.yaml")
 		admin.Runs(applySchedule)
 		Eventually(admin.Tries).WithArguments("kubectl 5spot explain sp/office").Should(HavePrefix("Problem: ReplicasPinned. ScheduledPool office "))
-		Expect(doctest.ApplyEdit(guide, heading, directory)).To(Succeed())
+		Expect(doctest.ApplyEdit(gitOpsGuide, heading, directory)).To(Succeed())
 		admin.Runs(applyPool)
 		Expect(expectations.PoolSize(ctx, env.Client, builders)(Default)).To(Equal("3"))
 		Expect(expectations.MachineUIDs(ctx, env.Client, builders)(Default)).To(Equal(original))
@@ -98,7 +98,9 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 	})
 
 	It("keeps the pool at zero for the night and the holiday, despite another sync", func() {
-		editAndFollow("4. Add holidays")
+		saveManifests("docs/api/schedules.md")
+		admin.Runs("kubectl apply --server-side -f holidays.yaml")
+		editOffice(`s/^  schedule:$/&\n    exceptionsFrom: [{name: holidays}]/`)
 		Expect(admin.Runs("kubectl 5spot preview sp/office --at 2027-12-23T12:00 --weeks 1")).To(
 			MatchRegexp(`Thu 2027-12-23 +·······░██████████······ +07:50-18:00 +06:50-17:00\s+Fri 2027-12-24 +·{24} +Christmas`))
 		Eventually(expectations.Get(ctx, env.Client, office)).Should(HaveField("Status.NextActivation.Time", BeTemporally("==", winterInBerlin("2026-01-02 07:50"))))
@@ -115,15 +117,11 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 
 	It("lets the team book only its own Cluster", func() {
 		now.Jump(time.Now())
-		section, err := doctest.ReadSection(guide, "5. Let a team wake its own Cluster")
-		Expect(err).NotTo(HaveOccurred())
-		Expect(section.Commands).To(HaveLen(2))
-		applyRole, book := section.Commands[0], section.Commands[1]
-
-		admin.Runs(applyRole.Line)
+		admin.Runs("kubectl apply --server-side -f examples/roles/booking.yaml")
 		Eventually(developer.Tries).WithArguments("kubectl auth can-i create bookings").Should(Equal("yes\n"))
 		Expect(developer.Runs("kubectl auth can-i book clusters.cluster.x-k8s.io/workload-1")).To(ContainSubstring("yes\n"))
-		Expect(developer.Runs(book.Line)).To(MatchRegexp(book.Pattern()))
+		Expect(developer.Runs("kubectl 5spot book workload-1 --for 3h --name late --wait")).To(
+			MatchRegexp(`(?s)booking/late: Cluster workload-1 is booked for 3h, from now until .*MachineDeployment builders: .* extra machine-hours.*The .* are usable`))
 		developer.Runs("kubectl 5spot book workload-1 --for 4h --name late")
 		developer.Runs("kubectl delete booking late")
 		Expect(developer.Runs("kubectl 5spot book workload-1 --schedule sp/office --from 'saturday 09:00' --until 17:00 --name load-test")).To(
@@ -138,9 +136,8 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 	})
 
 	It("lets a CI job wait for the Nodes, and cancels its Booking at the end", func() {
-		Expect(doctest.ApplyEdit(guide, "6. Wake the Cluster from CI", directory)).To(Succeed())
-		admin.Runs("kubectl apply --server-side -f office.yaml")
-		scripts, err := doctest.Scripts(guide, "6. Wake the Cluster from CI")
+		editOffice(`s/^  outside: .*/&\n  gracefulShutdownTimeout: 20m/`)
+		scripts, err := doctest.Scripts(wakeAndStop, "Wake a Cluster from CI")
 		Expect(err).NotTo(HaveOccurred())
 		Expect(developer.Runs("JOB_ID=7\n" + scripts[0])).To(MatchRegexp(`(?s)booked for 4h,.*are usable\n[^\n]*"ci-7" deleted`))
 	})
@@ -150,7 +147,9 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 		Expect(err).NotTo(HaveOccurred())
 		prefix := filepath.Join(operator, "example", "prometheus-operator-crd", "monitoring.coreos.com_")
 		Expect(crds.InstallFiles(ctx, env.Management.Config(), prefix+"podmonitors.yaml", prefix+"prometheusrules.yaml")).To(Succeed())
-		admin.Follows(guide, "7. Set up alerts")
+		const header = `apiVersion: monitoring.coreos.com/v1\nkind: PrometheusRule\nmetadata: {name: 5spot, namespace: caap5spot-system}\nspec:\n`
+		admin.Runs("{ printf '" + header + "'; sed 's/^/  /' templates/alerts/5spot.yaml; } > rules.yaml")
+		admin.Runs("kubectl apply --server-side -f rules.yaml -f templates/metrics/podmonitor-5spot.yaml")
 		Expect(admin.Runs("kubectl -n caap5spot-system get prometheusrule 5spot -o jsonpath={..alert}")).To(ContainSubstring("FiveSpotNodeMissing"))
 	})
 
@@ -184,7 +183,10 @@ var _ = Describe("The guide from Git to production", Ordered, func() {
 			admin.Runs("kubectl label cluster workload-1 hibernate-")
 			admin.Runs("kubectl delete clusters workload-3 workload-4 --ignore-not-found")
 		})
-		editAndFollow("3. Add more Clusters")
+		admin.Runs("kubectl apply --server-side -f test/cmd/demo/cluster.yaml")
+		admin.Runs("sed s/workload-3/workload-4/ test/cmd/demo/cluster.yaml | kubectl apply --server-side -f -")
+		admin.Runs("kubectl label clusters workload-1 hibernate=nightly")
+		editOffice(`/^  clusterName:/d; s/^  machineDeployment: .*/  clusterSelector: {matchLabels: {hibernate: nightly}}/`)
 		admin.Runs("kubectl wait machinedeployments workload-3-workers workload-4-workers --for=jsonpath={.status.readyReplicas}=2 --timeout=2m")
 		Eventually(expectations.Get(ctx, env.Client, office)).Should(HaveField("Status.PoolStatuses", HaveLen(len(pools))))
 
@@ -208,10 +210,12 @@ func waitForGracePeriod(pools ...*clusterv1.MachineDeployment) {
 	}
 }
 
-func editAndFollow(heading string) {
+// editOffice changes the guide's ScheduledPool with a sed script, and previews and applies it.
+func editOffice(script string) {
 	GinkgoHelper()
-	Expect(doctest.ApplyEdit(guide, heading, directory)).To(Succeed())
-	admin.Follows(guide, heading)
+	admin.Runs("sed -i '" + script + "' office.yaml")
+	admin.Runs("kubectl 5spot preview -f office.yaml")
+	admin.Runs("kubectl apply --server-side -f office.yaml")
 }
 
 func named(name string) metav1.ObjectMeta {

@@ -65,9 +65,14 @@ var _ = Describe("The example ClusterClass", Ordered, func() {
 		folder := GinkgoT().TempDir()
 		Expect(os.CopyFS(filepath.Join(folder, "examples"), os.DirFS(filepath.Join(root, "examples")))).To(Succeed())
 		Expect(os.Mkdir(filepath.Join(folder, "bin"), 0o700)).To(Succeed())
+		enter("kubectl 5spot preview -f examples/scheduledmachine-from-class.yaml", folder, management,
+			`(?s)workload=night:NoSchedule will be added.*tier=standard:PreferNoSchedule will be added.* It comes from the Cluster's nodeTaints variable`)
 		for _, command := range commandsOf("Add a ScheduledMachine") {
 			enter(command.Line, folder, management, command.Pattern())
 		}
+		enter("kubectl 5spot explain night", folder, management, `(?s)OK\. .*Node night has 2 of 2 declared taints\.`)
+		enter("kubectl get secret workload-2-kubeconfig -o jsonpath='{.data.value}' | base64 -d > bin/workload-2.kubeconfig", folder, management, "")
+		enter("kubectl get nodes -l node.cluster.x-k8s.io/workload=night -o name", folder, "bin/workload-2.kubeconfig", "node/night")
 		sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: example.Namespace, Name: "night"}}
 		DeferCleanup(func() { expectations.Delete(ctx, env.Client, sm) })
 		eventually(sm, v1alpha1.ObjectsValidCondition, "True/"+v1alpha1.ObjectsAcceptedReason)

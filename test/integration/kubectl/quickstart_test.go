@@ -19,6 +19,11 @@ limitations under the License.
 package kubectl_test
 
 import (
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 
@@ -60,5 +65,30 @@ var _ = Describe("In the Cluster of the demo,", Ordered, expectations.Periodic, 
 		for _, command := range page.Commands[1:] {
 			enter(command.Line, "../../..", management, command.Pattern())
 		}
+	})
+
+	It("the manifest with which a page begins becomes Ready", func() {
+		manifests, err := doctest.FirstManifests()
+		Expect(err).NotTo(HaveOccurred())
+		file := filepath.Join(GinkgoT().TempDir(), "first.yaml")
+		for _, page := range slices.Sorted(maps.Keys(manifests)) {
+			By(page)
+			Expect(os.WriteFile(file, []byte(manifests[page]), 0o600)).To(Succeed())
+			mustKubectl("apply", "-f", file)
+			mustKubectl("wait", "-f", file, "--for=condition=Ready", "--timeout=2m")
+			mustKubectl("delete", "-f", file)
+		}
+	})
+
+	It("the commands that try a ScheduledMachine start its host", func() {
+		page, err := doctest.Read("docs/api/scheduledmachine.md")
+		Expect(err).NotTo(HaveOccurred())
+		folder := GinkgoT().TempDir()
+		Expect(page.Save(folder)).To(Succeed())
+		apply, start, explain := page.Commands[0], page.Commands[1], page.Commands[2]
+		enter(apply.Line, folder, management, "created")
+		DeferCleanup(func() { mustKubectl("delete", "scheduledmachine", "night-worker") })
+		enter(start.Line, folder, management, "usable")
+		enter(explain.Line, folder, management, `^OK\.`)
 	})
 })

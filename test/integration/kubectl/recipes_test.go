@@ -43,6 +43,24 @@ var (
 
 // otherCalendars holds commands that test the examples that the page links to but does not run.
 var otherCalendars = []doctest.Command{
+	{
+		Line: "kubectl 5spot preview -f examples/sharedschedule.yaml --at 2026-12-21T12:00",
+		Output: `
+Mon 2026-12-21  ·········███████████████  09:00-24:00               08:00-23:00  Release night
+Tue 2026-12-22  ██·······█████████······  00:00-02:00, 09:00-18:00  Mon 23:00-01:00, 08:00-17:00  Release night
+…
+Thu 2026-12-24  ·········█████··········  09:00-14:00               08:00-13:00  Christmas Eve
+Fri 2026-12-25  ························  Winter break
+…
+Wed 2026-12-30  ████████████████████████  00:00-24:00               Tue 23:00-23:00  Year-end run
+`,
+	},
+	{Line: "kubectl apply -f examples/sharedschedule.yaml -f public-holidays.yaml"},
+	{Line: `kubectl patch sharedschedule office-hours --type merge -p '{"spec": {"exceptionsFrom": [{"name": "public-holidays"}, {"name": "holidays"}]}}'`},
+	{
+		Line:   "kubectl 5spot preview sharedschedule/office-hours --at 2026-12-28T12:00",
+		Output: `inactive until Mon 2027-01-04 09:00 CET (Europe/Berlin): exceptions[1] "Winter break"`,
+	},
 	{Line: "kubectl apply -f examples/calendars.yaml", Output: "sharedschedule.5spot.finos.org/trading-week created"},
 	{Line: "kubectl 5spot preview sharedschedule/month-end --at 2027-05-24T12:00", Output: "inactive until Fri 2027-05-28 18:00 EDT"},
 	{Line: "kubectl 5spot preview sharedschedule/patch-day --at 2027-06-01T12:00", Output: "inactive until Tue 2027-06-08 19:00 CEST"},
@@ -77,7 +95,7 @@ Wed 2026-12-23  ██████▄▄▄▄············██  00
 
 var _ = It("The calendar recipes work as documented, with the documented Role for overrides", expectations.Periodic, func() {
 	anna := logInWithOverrideRole("anna")
-	page, err := doctest.Read("docs/how-to/calendar-recipes.md")
+	page, err := doctest.Read("docs/api/schedules.md")
 	Expect(err).NotTo(HaveOccurred())
 	folder := GinkgoT().TempDir()
 	Expect(page.Save(folder)).To(Succeed())

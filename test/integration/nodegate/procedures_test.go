@@ -36,7 +36,7 @@ import (
 // documentedSteps returns a function for each command in a section of the how-to guide.
 func documentedSteps(heading string, node *corev1.Node) (steps []func()) {
 	GinkgoHelper()
-	section, err := doctest.ReadSection("docs/how-to/gate-nodes.md", heading)
+	section, err := doctest.ReadSection("docs/api/nodegate.md", heading)
 	Expect(err).NotTo(HaveOccurred())
 	bin, err := binaries.Ensure(ctx, GinkgoWriter, binaries.Kubectl)
 	Expect(err).NotTo(HaveOccurred())
