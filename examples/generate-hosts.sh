@@ -1,5 +1,6 @@
 #!/bin/sh
 # Prints a copy of a manifest for each host in a list. See docs/how-to/lend-hosts.md.
+# Commas, semicolons, tabs or spaces can separate the columns. Further columns and lines that start with # are ignored.
 # If a line is invalid, it prints no manifest, so that you cannot apply a part of the list by accident.
 set -eu
 list=${2:?usage: generate-hosts.sh MANIFEST LIST}

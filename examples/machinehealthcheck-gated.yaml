@@ -1,4 +1,5 @@
 # Replaces a Machine whose Node has been gated for 20 minutes. See docs/api/nodegate.md.
+# If the pool already has a MachineHealthCheck, add the entry of unhealthyMachineConditions to it instead.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineHealthCheck
 metadata:

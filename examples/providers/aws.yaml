@@ -15,7 +15,7 @@ spec:
     apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
     kind: KubeadmConfig
     spec:
-      joinConfiguration:
+      joinConfiguration: # An embedded KubeadmConfig must have the kubelet settings that the cloud requires.
         nodeRegistration:
           name: '{{ ds.meta_data.local_hostname }}'
           kubeletExtraArgs:
