@@ -60,6 +60,7 @@ test: runner ## Run the unit tests and the main paths on real control planes
 generate: $(TOOLS)/controller-gen $(TOOLS)/crd-ref-docs ## Regenerate deepcopy functions, CRDs, RBAC, ClusterClass variables, reference pages and dashboards
 	$(TOOLS)/controller-gen object:headerFile=hack/boilerplate.go.txt paths=./api/... paths=./test/pkg/infrastructure/api/...
 	$(TOOLS)/controller-gen crd paths=./api/... output:crd:dir=config/crd/bases
+	$(COMPILE) $(GO) run ./hack/crdbounds
 	$(TOOLS)/controller-gen crd paths=./test/pkg/infrastructure/api/... output:crd:dir=test/pkg/infrastructure/config/crd
 	$(TOOLS)/controller-gen rbac:roleName=manager-role paths=. paths=./controllers/... paths=./exp/... paths=./internal/... output:rbac:dir=config/rbac
 	@mkdir -p docs/reference

@@ -28,6 +28,8 @@ import (
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"sigs.k8s.io/yaml"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/bounds"
 )
 
 // readCRDs returns all CRDs as one YAML stream.
@@ -62,6 +64,7 @@ func crdBreaks(was, is string) ([]string, error) {
 	breaks, err := listBreaks(before, now)
 	for _, version := range slices.Sorted(maps.Keys(old)) {
 		if schema := current[version]; schema != nil {
+			bounds.Add(old[version]) // These bounds reject only objects that no release could read.
 			breaks = append(breaks, schemaBreaks(version, old[version], schema)...)
 		}
 	}

@@ -429,6 +429,8 @@ spec:
                         taint, or would have it in a dry run. It is absent if it is
                         0.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                     name:
                       description: name is the name of the Cluster.
@@ -444,6 +446,9 @@ spec:
                       description: since is the start of the longest wait among the
                         Cluster's gated Nodes.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     verdict:
                       description: verdict is the most important fact about the NodeGate
@@ -487,6 +492,8 @@ spec:
               clusters:
                 description: clusters is the number of selected Clusters.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               conditions:
                 description: |-
@@ -501,6 +508,9 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     message:
                       description: |-
@@ -556,11 +566,15 @@ spec:
                   gatedNodes is the number of Nodes that have the taint. In a dry run, it is the number of Nodes
                   that would have it.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               nodes:
                 description: nodes is the number of Nodes that the gate applies to
                   or that have the taint.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               observedGeneration:
                 description: |-
@@ -605,6 +619,9 @@ spec:
                         since is the time from which a gated Node has waited. It is absent for other problems, in a dry run, and
                         while the Node is unreachable, for example because its host is off.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                   required:
                   - cluster
@@ -618,6 +635,8 @@ spec:
                   unprotectedNodes is the number of Nodes that are not tainted although a DaemonSet has been unready
                   on them for longer than the grace period, for example because maxGated is reached.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               verdict:
                 description: verdict is the most important fact about the NodeGate

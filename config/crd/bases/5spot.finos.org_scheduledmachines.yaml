@@ -421,6 +421,7 @@ spec:
                   minReadySeconds is how long the Machine must be Ready before Cluster API reports it as Available. A change
                   also applies to an existing Machine. Defaults to 0.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               nodeDrainTimeout:
@@ -1421,6 +1422,9 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     message:
                       description: |-
@@ -1523,6 +1527,9 @@ spec:
                   time:
                     description: time is the time at which the failure began.
                     format: date-time
+                    maxItems: 0
+                    minItems: 1
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                 required:
                 - reason
@@ -1544,6 +1551,9 @@ spec:
                 description: lastScheduledTime is the creation time of the most recent
                   Machine.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               lastStarts:
                 description: |-
@@ -1556,11 +1566,17 @@ spec:
                     created:
                       description: created is the creation time of the Machine.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     ready:
                       description: ready is the time at which the Machine was Ready
                         and its Node accepted Pods.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                   required:
                   - created
@@ -1601,15 +1617,24 @@ spec:
                 description: nextActivation is the next time at which the schedule
                   becomes active.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               nextChange:
                 description: nextChange is the earlier of nextActivation and nextCleanup.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               nextCleanup:
                 description: nextCleanup is the next time at which the schedule becomes
                   inactive.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               nextSize:
                 description: nextSize is the number of Machines from nextChange on,
@@ -1621,6 +1646,9 @@ spec:
                   nextSizeTime is the time at which nextSize applies. A grace period starts then. Unlike nextChange, it is absent if
                   the schedule is not in effect, for example while killSwitch is set.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               nodeRef:
                 description: nodeRef refers to the Machine's Node once it has registered.
@@ -1655,6 +1683,9 @@ spec:
                   nodeUsableTime is the time at which the Node of the latest Machine first accepted Pods. It is set only
                   with startEarly: auto, and is added to lastStarts when the window opens.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               nodeWork:
                 description: |-
@@ -1671,6 +1702,7 @@ spec:
                       pods is the number of Pods that delay the shutdown. The Machine is deleted when this number reaches
                       zero.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   shutdownSince:
@@ -1678,6 +1710,9 @@ spec:
                       shutdownSince is the time at which the Machine's shutdown began. It ties the Pod count to that shutdown,
                       so that a later shutdown does not use a stale count.
                     format: date-time
+                    maxItems: 0
+                    minItems: 1
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                 required:
                 - pods
@@ -1704,12 +1739,16 @@ spec:
                       count:
                         description: count is the number of affected Nodes or hosts.
                         format: int32
+                        maximum: 2147483647
                         minimum: 1
                         type: integer
                       deadline:
                         description: deadline is the time by which a normal startup
                           or deletion has finished.
                         format: date-time
+                        maxItems: 0
+                        minItems: 1
+                        pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                         type: string
                       overdue:
                         description: overdue is true after the deadline. The Ready
@@ -1720,6 +1759,9 @@ spec:
                           since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
                           change it.
                         format: date-time
+                        maxItems: 0
+                        minItems: 1
+                        pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                         type: string
                     required:
                     - count
@@ -1735,6 +1777,7 @@ spec:
                       replacements is the number of Machines that were replaced because they had failed to start.
                       It is reset when no Node is missing.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   unwantedHosts:
@@ -1745,12 +1788,16 @@ spec:
                       count:
                         description: count is the number of affected Nodes or hosts.
                         format: int32
+                        maximum: 2147483647
                         minimum: 1
                         type: integer
                       deadline:
                         description: deadline is the time by which a normal startup
                           or deletion has finished.
                         format: date-time
+                        maxItems: 0
+                        minItems: 1
+                        pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                         type: string
                       overdue:
                         description: overdue is true after the deadline. The Ready
@@ -1761,6 +1808,9 @@ spec:
                           since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
                           change it.
                         format: date-time
+                        maxItems: 0
+                        minItems: 1
+                        pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                         type: string
                     required:
                     - count
@@ -1771,6 +1821,7 @@ spec:
                     description: wantedNodes is the number of Ready, schedulable Nodes
                       that the schedule requires now.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                 type: object
@@ -1797,6 +1848,9 @@ spec:
                     description: until is the time at which the schedule applies again.
                       It can be absent if state is Reclaimed.
                     format: date-time
+                    maxItems: 0
+                    minItems: 1
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                 required:
                 - state

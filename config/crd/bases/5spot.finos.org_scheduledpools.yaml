@@ -193,6 +193,7 @@ spec:
                     description: max is the upper bound for the cluster-autoscaler.
                       A larger pool is scaled down to it. It requires min.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   min:
@@ -200,6 +201,7 @@ spec:
                       min is the lower bound for the cluster-autoscaler. A smaller pool is scaled up to it, unless it hibernates.
                       It requires max.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   replicas:
@@ -207,6 +209,7 @@ spec:
                       replicas is the number of Machines. If the pool has cluster-autoscaler annotations, both bounds are set
                       to this number, except that hibernation raises neither. It cannot be combined with min or max.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                 type: object
@@ -323,6 +326,7 @@ spec:
                     description: max is the upper bound for the cluster-autoscaler.
                       A larger pool is scaled down to it. It requires min.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   min:
@@ -330,6 +334,7 @@ spec:
                       min is the lower bound for the cluster-autoscaler. A smaller pool is scaled up to it, unless it hibernates.
                       It requires max.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   replicas:
@@ -337,6 +342,7 @@ spec:
                       replicas is the number of Machines. If the pool has cluster-autoscaler annotations, both bounds are set
                       to this number, except that hibernation raises neither. It cannot be combined with min or max.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                 type: object
@@ -1228,6 +1234,9 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     message:
                       description: |-
@@ -1282,10 +1291,16 @@ spec:
                     description: ready is the time at which all Nodes were Ready.
                       It is absent until then.
                     format: date-time
+                    maxItems: 0
+                    minItems: 1
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   started:
                     description: started is the time at which the scale-up began.
                     format: date-time
+                    maxItems: 0
+                    minItems: 1
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                 required:
                 - started
@@ -1294,6 +1309,8 @@ spec:
                 description: desiredReplicas is the sum of spec.replicas of these
                   pools.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               inSchedule:
                 description: |-
@@ -1346,11 +1363,17 @@ spec:
                     created:
                       description: created is the creation time of the Machine.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     ready:
                       description: ready is the time at which the Machine was Ready
                         and its Node accepted Pods.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                   required:
                   - created
@@ -1363,17 +1386,26 @@ spec:
                 description: nextActivation is the next time at which the schedule
                   becomes active.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               nextChange:
                 description: |-
                   nextChange is the earlier of nextActivation and nextCleanup. It ignores Bookings and the other schedules of
                   a pool, so the size can change at another time. See nextSizeTime.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               nextCleanup:
                 description: nextCleanup is the next time at which the schedule becomes
                   inactive.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               nextSize:
                 description: nextSize is the sum of the sizes of all pools from nextSizeTime
@@ -1385,6 +1417,9 @@ spec:
                   nextSizeTime is the next time at which the size of any pool changes, with all schedules, Bookings and overrides.
                   A grace period starts then. It is absent if no change is in sight, or if the schedule is paused or disabled.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               observedGeneration:
                 description: |-
@@ -1428,6 +1463,9 @@ spec:
                         time:
                           description: time is the time at which the failure began.
                           format: date-time
+                          maxItems: 0
+                          minItems: 1
+                          pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                           type: string
                       required:
                       - reason
@@ -1445,6 +1483,9 @@ spec:
                       description: nextChange is the next transition of any schedule
                         of each pool.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     nextSize:
                       description: nextSize is the next different size. It is absent
@@ -1455,11 +1496,16 @@ spec:
                       description: nextSizeTime is the time at which nextSize applies.
                         A grace period starts then.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     nodesWithoutMachine:
                       description: nodesWithoutMachine is the number of Ready Nodes
                         in each pool whose Machine does not exist.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                     outcome:
                       description: |-
@@ -1476,12 +1522,16 @@ spec:
                               description: count is the number of affected Nodes or
                                 hosts.
                               format: int32
+                              maximum: 2147483647
                               minimum: 1
                               type: integer
                             deadline:
                               description: deadline is the time by which a normal
                                 startup or deletion has finished.
                               format: date-time
+                              maxItems: 0
+                              minItems: 1
+                              pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                               type: string
                             overdue:
                               description: overdue is true after the deadline. The
@@ -1492,6 +1542,9 @@ spec:
                                 since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
                                 change it.
                               format: date-time
+                              maxItems: 0
+                              minItems: 1
+                              pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                               type: string
                           required:
                           - count
@@ -1508,6 +1561,7 @@ spec:
                             replacements is the number of Machines that were replaced because they had failed to start.
                             It is reset when no Node is missing.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                         unwantedHosts:
@@ -1519,12 +1573,16 @@ spec:
                               description: count is the number of affected Nodes or
                                 hosts.
                               format: int32
+                              maximum: 2147483647
                               minimum: 1
                               type: integer
                             deadline:
                               description: deadline is the time by which a normal
                                 startup or deletion has finished.
                               format: date-time
+                              maxItems: 0
+                              minItems: 1
+                              pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                               type: string
                             overdue:
                               description: overdue is true after the deadline. The
@@ -1535,6 +1593,9 @@ spec:
                                 since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
                                 change it.
                               format: date-time
+                              maxItems: 0
+                              minItems: 1
+                              pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                               type: string
                           required:
                           - count
@@ -1545,6 +1606,7 @@ spec:
                           description: wantedNodes is the number of Ready, schedulable
                             Nodes that the schedule requires now.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                       type: object
@@ -1560,6 +1622,8 @@ spec:
                       description: readyNodes is the number of Ready, schedulable
                         Nodes in each pool.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                     reason:
                       description: reason is the reason that the Ready condition would
@@ -1607,6 +1671,8 @@ spec:
                       description: wantedNodes is the number of Ready, schedulable
                         Nodes that the schedules require now in each pool.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                   required:
                   - kind
@@ -1621,6 +1687,7 @@ spec:
                 description: omittedPools is the number of pools that poolStatuses
                   does not list.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               outcome:
@@ -1637,12 +1704,16 @@ spec:
                       count:
                         description: count is the number of affected Nodes or hosts.
                         format: int32
+                        maximum: 2147483647
                         minimum: 1
                         type: integer
                       deadline:
                         description: deadline is the time by which a normal startup
                           or deletion has finished.
                         format: date-time
+                        maxItems: 0
+                        minItems: 1
+                        pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                         type: string
                       overdue:
                         description: overdue is true after the deadline. The Ready
@@ -1653,6 +1724,9 @@ spec:
                           since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
                           change it.
                         format: date-time
+                        maxItems: 0
+                        minItems: 1
+                        pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                         type: string
                     required:
                     - count
@@ -1668,6 +1742,7 @@ spec:
                       replacements is the number of Machines that were replaced because they had failed to start.
                       It is reset when no Node is missing.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   unwantedHosts:
@@ -1678,12 +1753,16 @@ spec:
                       count:
                         description: count is the number of affected Nodes or hosts.
                         format: int32
+                        maximum: 2147483647
                         minimum: 1
                         type: integer
                       deadline:
                         description: deadline is the time by which a normal startup
                           or deletion has finished.
                         format: date-time
+                        maxItems: 0
+                        minItems: 1
+                        pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                         type: string
                       overdue:
                         description: overdue is true after the deadline. The Ready
@@ -1694,6 +1773,9 @@ spec:
                           since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
                           change it.
                         format: date-time
+                        maxItems: 0
+                        minItems: 1
+                        pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                         type: string
                     required:
                     - count
@@ -1704,6 +1786,7 @@ spec:
                     description: wantedNodes is the number of Ready, schedulable Nodes
                       that the schedule requires now.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                 type: object
@@ -1730,6 +1813,9 @@ spec:
                     description: until is the time at which the schedule applies again.
                       It can be absent if state is Reclaimed.
                     format: date-time
+                    maxItems: 0
+                    minItems: 1
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                 required:
                 - state
@@ -1775,6 +1861,9 @@ spec:
                         time:
                           description: time is the time at which the failure began.
                           format: date-time
+                          maxItems: 0
+                          minItems: 1
+                          pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                           type: string
                       required:
                       - reason
@@ -1793,6 +1882,9 @@ spec:
                       description: nextChange is the next transition of any schedule
                         of the pool.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     nextSize:
                       description: nextSize is the next different size. It is absent
@@ -1803,11 +1895,16 @@ spec:
                       description: nextSizeTime is the time at which nextSize applies.
                         A grace period starts then.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     nodesWithoutMachine:
                       description: nodesWithoutMachine is the number of Ready Nodes
                         of the pool whose Machine does not exist.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                     outcome:
                       description: outcome reports the missing Nodes and surplus hosts
@@ -1823,12 +1920,16 @@ spec:
                               description: count is the number of affected Nodes or
                                 hosts.
                               format: int32
+                              maximum: 2147483647
                               minimum: 1
                               type: integer
                             deadline:
                               description: deadline is the time by which a normal
                                 startup or deletion has finished.
                               format: date-time
+                              maxItems: 0
+                              minItems: 1
+                              pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                               type: string
                             overdue:
                               description: overdue is true after the deadline. The
@@ -1839,6 +1940,9 @@ spec:
                                 since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
                                 change it.
                               format: date-time
+                              maxItems: 0
+                              minItems: 1
+                              pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                               type: string
                           required:
                           - count
@@ -1855,6 +1959,7 @@ spec:
                             replacements is the number of Machines that were replaced because they had failed to start.
                             It is reset when no Node is missing.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                         unwantedHosts:
@@ -1866,12 +1971,16 @@ spec:
                               description: count is the number of affected Nodes or
                                 hosts.
                               format: int32
+                              maximum: 2147483647
                               minimum: 1
                               type: integer
                             deadline:
                               description: deadline is the time by which a normal
                                 startup or deletion has finished.
                               format: date-time
+                              maxItems: 0
+                              minItems: 1
+                              pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                               type: string
                             overdue:
                               description: overdue is true after the deadline. The
@@ -1882,6 +1991,9 @@ spec:
                                 since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
                                 change it.
                               format: date-time
+                              maxItems: 0
+                              minItems: 1
+                              pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                               type: string
                           required:
                           - count
@@ -1892,6 +2004,7 @@ spec:
                           description: wantedNodes is the number of Ready, schedulable
                             Nodes that the schedule requires now.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                       type: object
@@ -1907,6 +2020,8 @@ spec:
                       description: readyNodes is the number of Ready, schedulable
                         Nodes. It is 0 while the Cluster is unreachable.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                     reason:
                       description: reason is the reason that the Ready condition would
@@ -1954,6 +2069,8 @@ spec:
                       description: wantedNodes is the number of Ready, schedulable
                         Nodes that the schedules require now.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                   required:
                   - clusterName
@@ -1969,12 +2086,16 @@ spec:
                 description: pools is the number of MachineDeployments and MachinePools
                   that match.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               readyNodes:
                 description: |-
                   readyNodes is the number of Ready Nodes in these pools. Nodes of Machines that are being deleted are not
                   counted.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               verdict:
                 description: verdict is the most important fact about the ScheduledPool

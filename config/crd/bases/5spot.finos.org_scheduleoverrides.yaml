@@ -91,6 +91,9 @@ spec:
                   until is the time at which the override expires and the schedule applies again. This field is required
                   unless state is Reclaimed. Expired overrides are deleted.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
             required:
             - state

@@ -767,6 +767,9 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     message:
                       description: |-
@@ -827,16 +830,25 @@ spec:
                 description: nextActivation is the next time at which the schedule
                   becomes active.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               nextCleanup:
                 description: nextCleanup is the next time at which the schedule becomes
                   inactive.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               nextTransitionTime:
                 description: nextTransitionTime is the earlier of nextActivation and
                   nextCleanup.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               observedGeneration:
                 description: |-
@@ -850,6 +862,7 @@ spec:
                   users is the number of ScheduledMachines, ScheduledPools and other SharedSchedules that name this
                   SharedSchedule in ref or exceptionsFrom.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               verdict:

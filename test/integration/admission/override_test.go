@@ -58,6 +58,8 @@ var overrideRules = []rule{
 			{"{until: null}", []string{"spec.until", "until is required: set it to the time at which the override expires, such as 2026-12-21T21:00:00Z"}},
 			{"{until: '22:00'}", []string{"spec.until", "must be of type date-time"}},
 			{"{until: '2026-12-21T21:00:00z'}", []string{"until"}}, // Go cannot decode a lowercase z.
+			{"{until: '2026-12-21T21:00:00+25:00'}", []string{"spec.until"}},
+			{"{until: []}", []string{"spec.until"}},
 		},
 	},
 	{

@@ -83,6 +83,10 @@ func poolRules() []rule {
 			{"{nodeDrainTimeout: 25h}", []string{"spec.nodeDrainTimeout", durationRemedy}},
 		},
 	}, {
+		name:    "a size fits in 32 bits",
+		accepts: []string{"{inside: {replicas: null, min: 1, max: 2147483647}}"},
+		refuses: []refusal{{"{inside: {replicas: null, min: 1, max: 9999999999}}", []string{"spec.inside.max", "less than or equal to 2147483647"}}},
+	}, {
 		name:    "shutdownWhenIdle needs a grace period",
 		accepts: []string{"{shutdownWhenIdle: true, gracefulShutdownTimeout: 1h}", "{shutdownWhenIdle: false}"},
 		refuses: []refusal{
