@@ -23,6 +23,7 @@ package live
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -37,6 +38,7 @@ import (
 	storagev1 "k8s.io/api/storage/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -185,6 +187,10 @@ func wrapReadError(subject string, err error) error {
 		return fmt.Errorf("the request to the management cluster timed out: check its API server, increase --request-timeout, "+
 			"or select another cluster with --context or --kubeconfig: %w", err)
 	}
+	if isDecodingError(err) {
+		return fmt.Errorf("reading %s: an object has a value that cannot be decoded, which can also stop the manager; "+
+			"correct or delete that object with kubectl: %w", subject, err)
+	}
 	if isConnectionError(err) {
 		return fmt.Errorf("the management cluster cannot be reached; check --context and --kubeconfig: %w", err)
 	}
@@ -214,7 +220,18 @@ func isRejection(err error) bool {
 
 // isConnectionError reports whether a request failed without a status response from the API server.
 func isConnectionError(err error) bool {
-	return err != nil && !meta.IsNoMatchError(err) && apierrors.ReasonForError(err) == metav1.StatusReasonUnknown
+	if err == nil || isDecodingError(err) {
+		return false
+	}
+	return !meta.IsNoMatchError(err) && apierrors.ReasonForError(err) == metav1.StatusReasonUnknown
+}
+
+// isDecodingError reports whether a response has a number, a time or a quantity that does not fit its Go type.
+func isDecodingError(err error) bool {
+	var wrongType *json.UnmarshalTypeError
+	var wrongTime *time.ParseError
+	isWrongQuantity := errors.Is(err, resource.ErrFormatWrong) || errors.Is(err, resource.ErrSuffix)
+	return errors.As(err, &wrongType) || errors.As(err, &wrongTime) || isWrongQuantity
 }
 
 // missingKind returns the kind that the cluster does not serve, according to err. If the cluster lacks a whole API
