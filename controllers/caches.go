@@ -57,7 +57,7 @@ func ManagerOptions(name, namespace string, syncPeriod time.Duration) ctrl.Optio
 	return ctrl.Options{Scheme: scheme, Cache: cache, NewCache: newCache, NewClient: newClient, Client: client.Options{Cache: reads}}
 }
 
-// largeKinds are decoded in one pass, because their objects are large and change often.
+// The watches of the largeKinds are decoded in one pass, because their objects are large and change often.
 var largeKinds = []onepass.Kind{
 	onepass.KindOf[clusterv1.Machine](),
 	onepass.KindOf[clusterv1.Cluster](),
@@ -70,12 +70,6 @@ var largeKinds = []onepass.Kind{
 
 func newCache(config *rest.Config, options ctrlcache.Options) (ctrlcache.Cache, error) {
 	return availability.NewCache(config, onepass.For(options, largeKinds...))
-}
-
-// newAPIReader returns a reader like the manager's API reader, which decodes the largeKinds faster.
-func newAPIReader(mgr ctrl.Manager) (client.Reader, error) {
-	options := client.Options{HTTPClient: mgr.GetHTTPClient(), Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper()}
-	return onepass.NewClient(mgr.GetConfig(), options, largeKinds...)
 }
 
 // hasClusterName selects the objects that belong to any Cluster.

@@ -24,8 +24,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
-
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/onepass"
 )
 
 // machineFinalizerWarning is part of the API server's warning about each new Machine. Cluster API has chosen the
@@ -38,7 +36,7 @@ func newClient(config *rest.Config, options client.Options) (client.Client, erro
 		config = rest.CopyConfig(config)
 		config.WarningHandlerWithContext = warningFilter{log.NewKubeAPIWarningLogger(log.KubeAPIWarningLoggerOptions{})}
 	}
-	return onepass.NewClient(config, options, largeKinds...)
+	return client.New(config, options)
 }
 
 type warningFilter struct {

@@ -56,7 +56,7 @@ func (k Kind) wrap(source toolscache.ListerWatcherWithContext, gvk schema.GroupV
 		ListWithContextFunc: source.ListWithContext,
 		WatchFuncWithContext: func(ctx context.Context, options metav1.ListOptions) (watch.Interface, error) {
 			body := &sharedBody{released: make(chan struct{})}
-			standard, err := source.WatchWithContext(withReceiver(ctx, body), options)
+			standard, err := source.WatchWithContext(withBody(ctx, body), options)
 			if err != nil || body.source == nil {
 				return standard, err
 			}

@@ -14,12 +14,11 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package onepass decodes large custom resources in one pass, with JSON v2. client-go scans each byte of a watch event
-// ten times, and each byte of a response four times.
+// Package onepass decodes the watches of large custom resources in one pass, with JSON v2. client-go scans each byte of a
+// watch event ten times.
 //
 // client-go still sends, retries and counts each request, and handles all errors. This package only takes the plain
-// objects of the expected kind from a successful response. In a watch, client-go reads the first other event and
-// everything after it.
+// objects of the expected kind from a successful watch. client-go reads the first other event and everything after it.
 //
 // Delete this package when API servers serve custom resources as CBOR by default, or when client-go decodes JSON
 // about as fast.

@@ -28,12 +28,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 )
 
-// Kind decodes the objects of one Go type. Its functions return false if client-go could get another result. They rely on
+// Kind decodes the objects of one Go type. decodeEvent returns false if client-go could get another result. It relies on
 // the strict defaults of JSON v2, which reject duplicate names and invalid UTF-8. client-go accepts both.
 type Kind struct {
-	goType       reflect.Type
-	decodeEvent  func(*jsontext.Decoder, schema.GroupVersionKind) (event watch.Event, isPlain bool)
-	decodeObject func([]byte, schema.GroupVersionKind) (o runtime.Object, isPlain bool)
+	goType      reflect.Type
+	decodeEvent func(*jsontext.Decoder, schema.GroupVersionKind) (event watch.Event, isPlain bool)
 }
 
 // object constrains a runtime.Object to be a pointer to S.
@@ -45,7 +44,7 @@ type object[S any] interface {
 // KindOf returns the Kind of the API type S. Add each type to the tests of this package, because JSON v2 reads some
 // fields differently, such as numbers in a field of type any.
 func KindOf[S any, T object[S]]() Kind {
-	return Kind{goType: reflect.TypeFor[T](), decodeEvent: decodeEvent[S, T], decodeObject: decodeObject[S, T]}
+	return Kind{goType: reflect.TypeFor[T](), decodeEvent: decodeEvent[S, T]}
 }
 
 // find returns the Kind of an object and its API name, or false if it is none of the kinds.
@@ -74,14 +73,6 @@ func (w wireObject[S, T]) plain(gvk schema.GroupVersionKind) (runtime.Object, bo
 	}
 	o.GetObjectKind().SetGroupVersionKind(schema.GroupVersionKind{}) // client-go also clears it.
 	return o, true
-}
-
-func decodeObject[S any, T object[S]](data []byte, gvk schema.GroupVersionKind) (runtime.Object, bool) {
-	var wire wireObject[S, T]
-	if err := json.Unmarshal(data, &wire); err != nil {
-		return nil, false
-	}
-	return wire.plain(gvk)
 }
 
 // wireEvent is an event as the API server sends it.

@@ -22,20 +22,14 @@ import (
 	"net/http"
 )
 
-// receiver gets the body of a successful response before client-go does.
-type receiver interface {
-	// receive returns the body that client-go reads instead. The given body repeats its first error.
-	receive(body io.ReadCloser) io.ReadCloser
+type bodyKey struct{}
+
+// withBody returns a context for a watch whose response [withTransport] puts behind the given body.
+func withBody(ctx context.Context, body *sharedBody) context.Context {
+	return context.WithValue(ctx, bodyKey{}, body)
 }
 
-type receiverKey struct{}
-
-// withReceiver returns a context for a request of a client that uses [withTransport].
-func withReceiver(ctx context.Context, r receiver) context.Context {
-	return context.WithValue(ctx, receiverKey{}, r)
-}
-
-// withTransport returns a copy of an HTTP client that passes each response to the receiver of its request. This is the
+// withTransport returns a copy of an HTTP client that passes each response to the sharedBody of its request. This is the
 // only way to get at a response, because controller-runtime builds the requests and reveals none of them.
 func withTransport(standard *http.Client) *http.Client {
 	wrapped := *standard
@@ -52,9 +46,11 @@ type transport struct {
 
 func (t transport) RoundTrip(request *http.Request) (*http.Response, error) {
 	response, err := t.next.RoundTrip(request)
-	r, hasReceiver := request.Context().Value(receiverKey{}).(receiver)
-	if err == nil && hasReceiver && response.StatusCode == http.StatusOK {
-		response.Body = r.receive(&stickyReader{ReadCloser: response.Body})
+	body, isShared := request.Context().Value(bodyKey{}).(*sharedBody)
+	isAccepted := err == nil && response.StatusCode == http.StatusOK
+	if isShared && isAccepted {
+		body.source = &stickyReader{ReadCloser: response.Body}
+		response.Body = body
 	}
 	return response, err
 }

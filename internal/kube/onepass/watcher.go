@@ -35,11 +35,6 @@ type sharedBody struct {
 	released  chan struct{}
 }
 
-func (b *sharedBody) receive(body io.ReadCloser) io.ReadCloser {
-	b.source = body
-	return b
-}
-
 func (b *sharedBody) Read(p []byte) (int, error) {
 	<-b.released
 	if b.undecoded.Len() > 0 {

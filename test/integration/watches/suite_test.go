@@ -16,7 +16,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package watches_test compares the watches and responses of package onepass with those of client-go, on a real API server.
+// Package watches_test compares the watches of package onepass with those of client-go, on a real API server.
 package watches_test
 
 import (
@@ -32,7 +32,6 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
@@ -202,30 +201,5 @@ var _ = Describe("A watch that is decoded in one pass", func() {
 		got, watches := fill(kind)
 		Expect(got).To(Equal(want))
 		Expect(watches).To(Equal(wantWatches))
-	})
-})
-
-var _ = Describe("A response that is decoded in one pass", func() {
-	It("has client-go's object after a status patch and after a read", func(ctx context.Context) {
-		httpClient, err := rest.HTTPClientFor(server.Config())
-		Expect(err).NotTo(HaveOccurred())
-		onePass, err := onepass.NewClient(server.Config(), client.Options{HTTPClient: httpClient, Scheme: admin.Scheme()}, kind)
-		Expect(err).NotTo(HaveOccurred())
-		patched := environment.ScheduledMachine("dev", "patched")
-		Expect(admin.Create(ctx, patched)).To(Succeed())
-		key := client.ObjectKeyFromObject(patched)
-
-		patch := client.RawPatch(types.MergePatchType, []byte(`{"status":{"later":"a","lastNodeName":"node"}}`))
-		Expect(onePass.Status().Patch(ctx, patched, patch)).To(Succeed())
-		read := &v1alpha1.ScheduledMachine{}
-		Expect(onePass.Get(ctx, key, read)).To(Succeed())
-		want := &v1alpha1.ScheduledMachine{}
-		Expect(admin.Get(ctx, key, want)).To(Succeed())
-		Expect(want.Status.LastNodeName).To(Equal("node"))
-		Expect(patched).To(Equal(want))
-		Expect(read).To(Equal(want))
-
-		Expect(admin.Delete(ctx, patched)).To(Succeed())
-		Expect(onePass.Get(ctx, key, read)).To(MatchError(apierrors.IsNotFound, "IsNotFound"))
 	})
 })
