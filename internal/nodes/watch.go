@@ -19,6 +19,8 @@ package nodes
 import (
 	"cmp"
 	"context"
+	"maps"
+	"reflect"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -131,14 +133,20 @@ func MachineChanged() predicate.Predicate {
 	}, UpdateFunc: func(e event.UpdateEvent) bool {
 		before, after := e.ObjectOld.(*clusterv1.Machine), e.ObjectNew.(*clusterv1.Machine)
 		return before.UID != after.UID ||
+			isAdoptedOrReleased(before, after) ||
 			nodeIdentifier(before) != nodeIdentifier(after) ||
 			// Reconcile when the NodeHeld condition reaches the cache. An earlier reconcile could not see the condition,
 			// so it may have failed to remove it.
 			conditions.Has(before, v1alpha1.NodeHeldCondition) != conditions.Has(after, v1alpha1.NodeHeldCondition) ||
-			before.Labels[clusterv1.WatchLabel] != after.Labels[clusterv1.WatchLabel] ||
 			before.Annotations[v1alpha1.ShutdownSinceAnnotation] != after.Annotations[v1alpha1.ShutdownSinceAnnotation] ||
 			before.Annotations[shutdown.DrainStartAnnotation] != after.Annotations[shutdown.DrainStartAnnotation] ||
 			annotations.HasPaused(before) != annotations.HasPaused(after) ||
 			before.DeletionTimestamp.IsZero() != after.DeletionTimestamp.IsZero()
 	}}
+}
+
+// isAdoptedOrReleased reports whether a Machine may have joined or left a ScheduledMachine, a pool or a watch filter.
+func isAdoptedOrReleased(before, after *clusterv1.Machine) bool {
+	hasSameController := reflect.DeepEqual(metav1.GetControllerOfNoCopy(before), metav1.GetControllerOfNoCopy(after))
+	return !hasSameController || !maps.Equal(before.Labels, after.Labels)
 }

@@ -113,6 +113,22 @@ func TestMachineChangedAcceptsOnlyUpdatesThatAffectTheNode(t *testing.T) {
 	}
 }
 
+func TestMachineChangedAcceptsAnAdoptionAndItsEnd(t *testing.T) {
+	orphan := &clusterv1.Machine{}
+	for owner, adopted := range map[string]metav1.ObjectMeta{
+		"a ScheduledMachine": {OwnerReferences: []metav1.OwnerReference{{Kind: "ScheduledMachine", UID: "1", Controller: new(true)}}},
+		"a pool":             {Labels: map[string]string{clusterv1.MachineDeploymentNameLabel: "workers"}},
+	} {
+		machine := &clusterv1.Machine{ObjectMeta: adopted}
+		if !MachineChanged().Update(event.UpdateEvent{ObjectOld: orphan, ObjectNew: machine}) {
+			t.Errorf("the adoption by %s is ignored", owner)
+		}
+		if !MachineChanged().Update(event.UpdateEvent{ObjectOld: machine, ObjectNew: orphan}) {
+			t.Errorf("the release from %s is ignored", owner)
+		}
+	}
+}
+
 // The Node changes after it was cached: Cluster API annotates it with the name of a Machine.
 func TestKeepRetriesConflictOnlyOnTheMachinesNode(t *testing.T) {
 	for annotatedMachine, writes := range map[string]int{"worker": 2, "other": 1} {
