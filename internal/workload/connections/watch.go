@@ -241,6 +241,7 @@ func (w *nodeWatch) follow(events *restwatch.Decoder, onEvent func(version strin
 			return true
 		case !isNode: // The event is unreadable, or is an error, usually that the version is too old.
 			return false
+		case change == watch.Bookmark: // Cluster API's in-memory API server sends bookmarks without a request.
 		case change == watch.Deleted:
 			w.nodes.delete(node.Name)
 		default:

@@ -74,6 +74,17 @@ func TestCachePassesOnEachChangeOfANodeOnce(t *testing.T) {
 	})
 }
 
+func TestCacheStoresNoBookmark(t *testing.T) {
+	test(t, func(f *fixture) {
+		f.connect()
+		changes := f.subscribe()
+		f.server.change(func() { f.server.record(watch.Bookmark, "") })
+		f.server.add("b")
+		f.Expect(f.nodes()).To(ConsistOf("a", "b"))
+		f.Expect(changes()).To(HaveExactElements("none -> b"))
+	})
+}
+
 func TestCacheServesNoNodesBetweenAnExpiredWatchAndTheNextList(t *testing.T) {
 	test(t, func(f *fixture) {
 		f.server.add("b")
