@@ -33,6 +33,21 @@ func CanAsk(in io.Reader) bool {
 	return !isFile || term.IsTerminal(int(file.Fd()))
 }
 
+// AnswersTo returns the input of a user who sees the prompt, or nil if the prompt goes to a file or a pipe. If in belongs
+// to a script, as with xargs, the user answers at the terminal of the prompt.
+func AnswersTo(prompt io.Writer, in io.Reader) io.Reader {
+	screen, isFile := prompt.(*os.File)
+	switch {
+	case isFile && !CanAsk(screen):
+		return nil
+	case CanAsk(in):
+		return in
+	case isFile:
+		return screen
+	}
+	return nil
+}
+
 // Confirm asks a question, and returns nil if the user answers yes.
 func Confirm(in io.Reader, prompt io.Writer, question string) error {
 	fmt.Fprintf(prompt, "%s Type yes to continue: ", question)

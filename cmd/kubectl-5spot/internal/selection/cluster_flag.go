@@ -132,10 +132,14 @@ func (s Selection) confirmOtherClusters(cmd *cobra.Command, flag ClusterFlag, sn
 		covered = append(covered, s.clustersOf(cmd.Context(), snapshot, ref)...)
 	}
 	coversOthers := flag.WarnAboutOthers(cmd, covered)
-	if !coversOthers || s.ReadOnly || s.DryRun || !cli.CanAsk(cmd.InOrStdin()) {
+	if !coversOthers || s.ReadOnly || s.DryRun {
 		return nil
 	}
-	if err := cli.Confirm(cmd.InOrStdin(), cmd.ErrOrStderr(), "Change those Clusters?"); err != nil {
+	answers := cli.AnswersTo(cmd.ErrOrStderr(), cmd.InOrStdin())
+	if answers == nil {
+		return nil
+	}
+	if err := cli.Confirm(answers, cmd.ErrOrStderr(), "Change those Clusters?"); err != nil {
 		return fmt.Errorf("nothing was changed, because %w", err)
 	}
 	return nil
