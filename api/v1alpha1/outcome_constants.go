@@ -70,6 +70,6 @@ const (
 	// MachineReplacedEvent: a Machine that had failed to start was replaced.
 	MachineReplacedEvent = "MachineReplaced"
 	// DrainTimedOutEvent: a host is deleted with the Pods that outlasted nodeDrainTimeout. The message contains the last
-	// report of the drain. If a volume is still attached, the Event has the reason VolumeDetachTimedOut instead.
+	// report of the drain.
 	DrainTimedOutEvent = "DrainTimedOut"
 )

@@ -20,7 +20,6 @@ import (
 	"context"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -62,11 +61,9 @@ func (r *Reconciler) storeFailure(ctx context.Context, s state.Snapshot, failed 
 
 // reportShutdown emits and stores the failure of a shutdown whose host Cluster API has released, if there is one.
 func (r *Reconciler) reportShutdown(ctx context.Context, s state.Snapshot) state.Snapshot {
-	failed := r.observer.Shutdown(ctx, s)
-	if failed != nil {
-		r.Recorder.Event(s.ScheduledMachine, corev1.EventTypeWarning, failed.Reason, failed.Message)
-	}
-	return r.storeFailure(ctx, s, failed)
+	loss := r.observer.Shutdown(ctx, s)
+	loss.Emit(r.Recorder, s.ScheduledMachine)
+	return r.storeFailure(ctx, s, loss.Failure)
 }
 
 // watchReleases returns a handler for Machines that notices a host that is deleted with Pods or volumes. A reconcile

@@ -24,6 +24,8 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -47,30 +49,49 @@ type Remains struct {
 	ReleasedAt time.Time
 }
 
-// Judge returns the failure of a shutdown. It returns nil if the host still waits, or if nothing remains on it.
-func (p Policy) Judge(m *clusterv1.Machine, r Remains) *v1alpha1.FailedWindow {
-	if r.ReleasedAt.IsZero() {
-		return nil
+// Loss is the result of a shutdown. It is zero if nothing was lost.
+type Loss struct {
+	// Failure has the most serious reason, and a message about everything that was lost.
+	Failure *v1alpha1.FailedWindow
+	// Reasons has the reason of Failure and all others. Each gets a Warning Event.
+	Reasons []string
+}
+
+// NewLoss returns a loss with at least one reason. The most serious reason comes first.
+func NewLoss(at time.Time, message string, reasons ...string) Loss {
+	return Loss{Failure: status.NewFailedWindow(at, reasons[0], message), Reasons: reasons}
+}
+
+// Emit emits the Events of the loss.
+func (l Loss) Emit(recorder record.EventRecorder, o runtime.Object) {
+	for _, reason := range l.Reasons {
+		recorder.Event(o, corev1.EventTypeWarning, reason, l.Failure.Message)
 	}
-	var reason string
-	var sentences []string
+}
+
+// Judge returns the loss of a shutdown. It is zero if the host still waits, or if nothing remains on it.
+func (p Policy) Judge(m *clusterv1.Machine, r Remains) Loss {
+	if r.ReleasedAt.IsZero() {
+		return Loss{}
+	}
+	var reasons, sentences []string
 	if r.Volumes && !skipsWait(p.VolumeTimeout(m)) {
-		reason = v1alpha1.VolumeDetachTimedOutReason
+		reasons = append(reasons, v1alpha1.VolumeDetachTimedOutReason)
 		sentences = append(sentences, fmt.Sprintf("The volumes of Machine %s did not detach within %s, so its host is deleted while they are attached. "+
 			"Check that they still exist, and find out why they did not detach.", m.Name, p.VolumeTimeout(m)))
 	}
 	if r.Pods && !skipsWait(p.drainTimeout(m)) {
-		reason = cmp.Or(reason, v1alpha1.DrainTimedOutReason)
+		reasons = append(reasons, v1alpha1.DrainTimedOutReason)
 		sentences = append(sentences, "The drain of Machine "+m.Name+" timed out, so its host is deleted with the remaining Pods. "+
 			"To wait longer, increase nodeDrainTimeout. If a Pod may stop with its host, select it in a MachineDrainRule with the behavior Skip.")
 	}
-	if reason == "" {
-		return nil
+	if len(reasons) == 0 {
+		return Loss{}
 	}
 	if r.Report != "" {
 		sentences = append(sentences, "Last report: "+r.Report)
 	}
-	return status.NewFailedWindow(r.ReleasedAt, reason, strings.Join(sentences, " "))
+	return NewLoss(r.ReleasedAt, strings.Join(sentences, " "), reasons...)
 }
 
 // skipsWait reports whether a user has chosen not to wait. One second is the shortest timeout that Cluster API accepts.

@@ -60,13 +60,13 @@ func TestJudgeFailsAShutdownOnlyIfItsHostIsDeletedWithPodsOrVolumes(t *testing.T
 			}
 			m.SetV1Beta1Conditions(clusterv1.Conditions{detached})
 
-			failed := Policy{}.Judge(m, Policy{}.RemainsOf(m, noon.Add(time.Hour)))
+			failed := Policy{}.Judge(m, Policy{}.RemainsOf(m, noon.Add(time.Hour))).Failure
 			NewWithT(t).Expect(ptr.Deref(failed, v1alpha1.FailedWindow{}).Reason).To(Equal(row.want))
 		})
 	}
 }
 
 func TestJudgeNamesTheRemainingPodsAndTheRuleThatSkipsThem(t *testing.T) {
-	failed := Policy{}.Judge(&clusterv1.Machine{}, Remains{Pods: true, Report: "Pod jobs/build: cannot evict pod", ReleasedAt: noon})
+	failed := Policy{}.Judge(&clusterv1.Machine{}, Remains{Pods: true, Report: "Pod jobs/build: cannot evict pod", ReleasedAt: noon}).Failure
 	NewWithT(t).Expect(failed.Message).To(MatchRegexp("MachineDrainRule with the behavior Skip.*Pod jobs/build"))
 }

@@ -40,7 +40,7 @@ import (
 // bootstrap and infrastructure objects. attempt is the manager's own attempt to drain the Node, or nil.
 func (a *Actor) deleteMachine(ctx context.Context, s state.Snapshot, why string, attempt *drain.Report) (state.Snapshot, error) {
 	loss := decide.LossOfDeletion(s, attempt)
-	s = a.StoreFailure(ctx, s, loss)
+	s = a.StoreFailure(ctx, s, loss.Failure)
 	machine := s.Machine.DeepCopy()
 	// The UID precondition prevents the deletion of a different Machine that has taken the same name.
 	preconditions := client.Preconditions{UID: ptr.To(machine.UID)}
@@ -58,9 +58,7 @@ func (a *Actor) deleteMachine(ctx context.Context, s state.Snapshot, why string,
 		}
 		cause := causeFor(s, why)
 		a.Recorder.Eventf(s.ScheduledMachine, corev1.EventTypeNormal, v1alpha1.MachineDeletedEvent, "Deleting Machine %s: %s", machine.Name, cause.Text)
-		if loss != nil {
-			a.Recorder.Event(s.ScheduledMachine, corev1.EventTypeWarning, loss.Reason, loss.Message)
-		}
+		loss.Emit(a.Recorder, s.ScheduledMachine)
 		logCause(ctx, "Deleting Machine", machine.Name, cause)
 	}
 	// Treat the Machine as terminating. If it has already been removed, a watch event triggers another

@@ -32,24 +32,28 @@ import (
 func TestDeleteMachineWarnsOnlyIfPodsOrVolumesRemain(t *testing.T) {
 	for name, row := range map[string]struct {
 		attempt drain.Report
-		want    string
+		want    []string
 	}{
-		"a Pod remains":              {drain.Report{VolumesAreDetached: true, Obstacle: "Pod jobs/build: cannot evict pod"}, `^Warning DrainTimedOut The drain of Machine worker timed out.*Pod jobs/build`},
-		"the cluster is unreachable": {drain.Report{Obstacle: "no answer"}, `^Warning DrainTimedOut .*no answer`},
-		"a volume remains":           {drain.Report{PodsAreGone: true, HasVolumes: true, Obstacle: "Still attached: data"}, `^Warning VolumeDetachTimedOut .*Still attached: data`},
-		"nothing remains":            {drain.Report{Done: true, PodsAreGone: true, VolumesAreDetached: true}, ""},
+		"a Pod remains":              {drain.Report{VolumesAreDetached: true, Obstacle: "Pod jobs/build: cannot evict pod"}, []string{`^Warning DrainTimedOut The drain of Machine worker timed out.*Pod jobs/build`}},
+		"the cluster is unreachable": {drain.Report{Obstacle: "no answer"}, []string{`^Warning DrainTimedOut .*no answer`}},
+		"a volume remains":           {drain.Report{PodsAreGone: true, HasVolumes: true, Obstacle: "Still attached: data"}, []string{`^Warning VolumeDetachTimedOut .*Still attached: data`}},
+		"a Pod and its volume remain": {
+			drain.Report{HasVolumes: true, Obstacle: "Pod db/postgres: cannot evict pod"},
+			[]string{`^Warning VolumeDetachTimedOut `, `^Warning DrainTimedOut .*Pod db/postgres`},
+		},
+		"nothing remains": {drain.Report{Done: true, PodsAreGone: true, VolumesAreDetached: true}, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			o := NewSnapshot(schedule.Gone, Running, Joined, DrainedByManager(shutdown.Drain{Started: Noon.Add(-time.Hour)}))
-			recorder := record.NewFakeRecorder(2)
+			recorder := record.NewFakeRecorder(3)
 			a := actorWith(o.Machine)
 			a.Recorder = recorder
 
 			g.Expect(a.deleteMachine(t.Context(), o, "killSwitch is set", &row.attempt)).Error().NotTo(HaveOccurred())
 			g.Expect(recorder.Events).To(Receive(HavePrefix("Normal MachineDeleted")))
-			if row.want != "" {
-				g.Expect(recorder.Events).To(Receive(MatchRegexp(row.want)))
+			for _, want := range row.want {
+				g.Expect(recorder.Events).To(Receive(MatchRegexp(want)))
 			}
 			g.Expect(recorder.Events).NotTo(Receive())
 		})

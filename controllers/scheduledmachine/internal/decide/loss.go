@@ -26,26 +26,25 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// LossOfDeletion returns the failure of a shutdown if the manager deletes the Machine although Pods or volumes remain, or
-// may remain. Otherwise it returns nil. attempt is the manager's own attempt to drain the Node, or nil.
-func LossOfDeletion(s state.Snapshot, attempt *drain.Report) *v1alpha1.FailedWindow {
+// LossOfDeletion returns the loss of a shutdown if the manager deletes the Machine although Pods or volumes remain, or
+// may remain. attempt is the manager's own attempt to drain the Node, or nil.
+func LossOfDeletion(s state.Snapshot, attempt *drain.Report) shutdown.Loss {
 	switch {
 	case attempt != nil:
 		remains := shutdown.Remains{Pods: !attempt.PodsAreGone, Volumes: attempt.HasVolumes, Report: attempt.Obstacle, ReleasedAt: s.RealNow}
 		return shutdown.ForMachine(s.ScheduledMachine.Spec).Judge(s.Machine, remains)
 	case needsNodeLookup(s) && !s.Node.NeedsDrain:
-		return status.NewFailedWindow(s.RealNow, v1alpha1.DrainTimedOutReason, "Cluster API did not find the Node of Machine "+s.Machine.Name+
-			" in time, so its host may be deleted without a drain. To wait longer, increase spec.nodeDrainTimeout")
+		return shutdown.NewLoss(s.RealNow, "Cluster API did not find the Node of Machine "+s.Machine.Name+
+			" in time, so its host may be deleted without a drain. To wait longer, increase spec.nodeDrainTimeout", v1alpha1.DrainTimedOutReason)
 	}
-	return nil
+	return shutdown.Loss{}
 }
 
-// LossOfShutdown returns the failure of a shutdown that Cluster API has performed, or nil. If release is nil, only the
+// LossOfShutdown returns the loss of a shutdown that Cluster API has performed. If release is nil, only the
 // DrainBlocked condition can show a loss, for a Machine that disappeared while the manager was down.
-func LossOfShutdown(s state.Snapshot, release *state.Release) *v1alpha1.FailedWindow {
+func LossOfShutdown(s state.Snapshot, release *state.Release) shutdown.Loss {
 	sm := s.ScheduledMachine
 	if release != nil {
 		remains := release.Remains
@@ -62,7 +61,7 @@ func LossOfShutdown(s state.Snapshot, release *state.Release) *v1alpha1.FailedWi
 	isGone := s.Machine == nil || !state.IsDeleting(s.Machine)
 	at, message := shutdown.UnseenTimeout(sm, nil, drainTimeout(s), s.RealNow)
 	if !wasDeleting || !isGone || at.IsZero() {
-		return nil
+		return shutdown.Loss{}
 	}
-	return status.NewFailedWindow(at, v1alpha1.DrainTimedOutReason, message)
+	return shutdown.NewLoss(at, message, v1alpha1.DrainTimedOutReason)
 }

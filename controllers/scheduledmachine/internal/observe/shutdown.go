@@ -27,6 +27,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // LossTTL is how long the evidence of a loss is kept in memory. A pause or an outage can delay its report.
@@ -40,9 +41,9 @@ func (o *Observer) NoteRelease(owner types.UID, release *state.Release) {
 	}
 }
 
-// Shutdown returns the failure of a shutdown whose host Cluster API has released, or nil. It judges each shutdown once.
+// Shutdown returns the loss of a shutdown whose host Cluster API has released. It judges each shutdown once.
 // It checks the Pods that outlasted the drain, because they can have finished during the wait for volumes.
-func (o *Observer) Shutdown(ctx context.Context, s state.Snapshot) *v1alpha1.FailedWindow {
+func (o *Observer) Shutdown(ctx context.Context, s state.Snapshot) shutdown.Loss {
 	sm := s.ScheduledMachine
 	release, wasWatched := o.releases.Get(sm.UID)
 	if wasWatched {
@@ -50,11 +51,11 @@ func (o *Observer) Shutdown(ctx context.Context, s state.Snapshot) *v1alpha1.Fai
 	} else {
 		release = state.ReleaseOf(s.Machine, s.Machine, s.RealNow)
 	}
-	failed := decide.LossOfShutdown(s, release)
+	failed := decide.LossOfShutdown(s, release).Failure
 	judgedUntil, _ := o.judgedUntil.Get(sm.UID)
 	stored := ptr.Deref(sm.Status.LastFailedWindow, v1alpha1.FailedWindow{})
 	if failed == nil || !failed.Time.After(judgedUntil) || failed.Time.Equal(&stored.Time) {
-		return nil
+		return shutdown.Loss{}
 	}
 	o.judgedUntil.Set(sm.UID, slices.MaxFunc([]time.Time{s.RealNow, failed.Time.Time}, time.Time.Compare), LossTTL)
 

@@ -78,9 +78,9 @@ func TestShutdownIsJudgedOnceWhenTheHostIsReleased(t *testing.T) {
 				APIReader: fake.NewClientBuilder().WithScheme(NewScheme()).Build(),
 			}}
 
-			g.Expect(ptr.Deref(observer.Shutdown(t.Context(), o), v1alpha1.FailedWindow{}).Reason).To(Equal(row.want))
+			g.Expect(ptr.Deref(observer.Shutdown(t.Context(), o).Failure, v1alpha1.FailedWindow{}).Reason).To(Equal(row.want))
 			g.Expect(remote.Delete(t.Context(), node)).To(Succeed())
-			g.Expect(observer.Shutdown(t.Context(), o)).To(BeNil(), "it is not judged again")
+			g.Expect(observer.Shutdown(t.Context(), o).Failure).To(BeNil(), "it is not judged again")
 		})
 	}
 }

@@ -45,7 +45,7 @@ func ReleaseOf(previous, machine *clusterv1.Machine, realNow time.Time) *Release
 	remains.Pods = remains.Pods || earlier.Pods
 	remains.Volumes = remains.Volumes || earlier.Volumes
 	remains.Report = cmp.Or(remains.Report, earlier.Report)
-	if ownTimeouts.Judge(machine, remains) == nil {
+	if ownTimeouts.Judge(machine, remains).Failure == nil {
 		return nil
 	}
 	waited := DeletionStageOf(previous)

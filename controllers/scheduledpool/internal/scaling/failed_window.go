@@ -123,7 +123,7 @@ func (o *observed) judgeShutdowns(d decision, removed []*clusterv1.Machine, real
 		remains := limit.RemainsOf(m, realNow)
 		waits := remains.ReleasedAt.IsZero()
 		remains.ReleasedAt = cmp.Or(remains.ReleasedAt, realNow)
-		failed := windowFailed(limit.Policy().Judge(m, remains))
+		failed := windowFailed(limit.Policy().Judge(m, remains).Failure)
 		switch {
 		case failed == nil, o.hasEnded(failed):
 			hasEvidence = hasEvidence || pool.ShutdownOf(m).OutlivedItsPods()

@@ -42,25 +42,47 @@ const giveUpAfter = 10 * time.Second
 
 func (r *run) deleteScheduledMachines(ctx context.Context) error {
 	err := r.deleteAll(ctx, asObjects(r.plan.scheduledMachines), &v1alpha1.ScheduledMachineList{})
-	r.printDrainTimeouts(ctx)
+	r.printLosses(ctx)
 	return err
 }
 
-// printDrainTimeouts repeats the Events about Pods that stopped with their hosts, because no status remains to show them.
-func (r *run) printDrainTimeouts(ctx context.Context) {
-	events := &corev1.EventList{}
-	err := r.Management.List(ctx, events, client.MatchingFields{"reason": v1alpha1.DrainTimedOutEvent})
+// listLosses returns the Events about Pods and volumes that remained on a deleted host.
+func (c *Command) listLosses(ctx context.Context) (losses []corev1.Event, _ error) {
+	for _, reason := range []string{v1alpha1.DrainTimedOutReason, v1alpha1.VolumeDetachTimedOutReason} {
+		events := &corev1.EventList{}
+		if err := c.Management.List(ctx, events, client.MatchingFields{"reason": reason}); err != nil {
+			return nil, err
+		}
+		losses = append(losses, events.Items...)
+	}
+	return losses, nil
+}
+
+// printLosses repeats the losses of ScheduledMachines since the start of the uninstall, because no status remains to show them.
+func (r *run) printLosses(ctx context.Context) {
+	losses, err := r.listLosses(ctx)
 	if err != nil {
 		fmt.Fprintf(r.Out, "Warning: cannot check whether a drain timed out: %v\n", err)
 		return
 	}
 	for _, sm := range r.plan.scheduledMachines {
-		for _, event := range events.Items {
-			if event.InvolvedObject.UID == sm.UID {
-				fmt.Fprintf(r.Out, "Warning: %s: %q\n", describe(sm), event.Message)
+		messages := sets.New[string]() // The Events about one host share their message.
+		for _, event := range losses {
+			if event.InvolvedObject.UID == sm.UID && !r.isEarlierLoss(event) {
+				messages.Insert(event.Message)
 			}
 		}
+		for _, message := range sets.List(messages) {
+			fmt.Fprintf(r.Out, "Warning: %s: %q\n", describe(sm), message)
+		}
 	}
+}
+
+// isEarlierLoss compares no times, because the user's clock can differ from the manager's. A repeated Event has a higher count.
+func (r *run) isEarlierLoss(event corev1.Event) bool {
+	return slices.ContainsFunc(r.earlierLosses, func(earlier corev1.Event) bool {
+		return client.ObjectKeyFromObject(&earlier) == client.ObjectKeyFromObject(&event) && earlier.Count == event.Count
+	})
 }
 
 func (r *run) deleteGates(ctx context.Context) error {

@@ -17,26 +17,50 @@ limitations under the License.
 package uninstall
 
 import (
+	"context"
+	"regexp"
 	"testing"
 	"testing/synctest"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestUninstallNamesThePodsOfADrainThatTimedOut(t *testing.T) {
+func TestUninstallNamesOnlyTheLossesSinceItsStart(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		sm, machine := runningMachine(reachable, "busy")
-		timeout := &corev1.Event{
-			ObjectMeta:     metav1.ObjectMeta{Namespace: sm.Namespace, Name: "timeout"},
-			InvolvedObject: corev1.ObjectReference{UID: uidOf(sm)},
-			Reason:         v1alpha1.DrainTimedOutEvent,
-			Message:        "Pod jobs/render remains",
+		event := func(name, reason, message string) *corev1.Event {
+			return &corev1.Event{
+				ObjectMeta:     metav1.ObjectMeta{Namespace: sm.Namespace, Name: name},
+				InvolvedObject: corev1.ObjectReference{UID: uidOf(sm)},
+				Reason:         reason,
+				Message:        message,
+			}
 		}
-		w := newWorld(t, append(installation(), sm, machine, timeout)...)
-		w.Expect(w.uninstall(Options{})).To(MatchRegexp(`Warning: ScheduledMachine \S*busy: .*Pod jobs/render remains`))
+		yesterday := event("yesterday", v1alpha1.DrainTimedOutEvent, "Pod jobs/old remains")
+		repeated := event("repeated", v1alpha1.DrainTimedOutEvent, "Pod jobs/render remains")
+		w := newWorld(t, append(installation(), sm, machine, yesterday, repeated)...)
+		w.management = interceptor.NewClient(w.management, interceptor.Funcs{
+			Delete: func(ctx context.Context, c client.WithWatch, o client.Object, options ...client.DeleteOption) error {
+				if o.GetUID() == uidOf(sm) {
+					w.Expect(c.Patch(ctx, repeated, client.RawPatch(types.MergePatchType, []byte(`{"count": 2}`)))).To(Succeed())
+					w.Expect(c.Create(ctx, event("volume", v1alpha1.VolumeDetachTimedOutReason, "Volume cache remains"))).To(Succeed())
+					w.Expect(c.Create(ctx, event("db-volume", v1alpha1.VolumeDetachTimedOutReason, "Pod db and its volume remain"))).To(Succeed())
+					w.Expect(c.Create(ctx, event("db-pod", v1alpha1.DrainTimedOutEvent, "Pod db and its volume remain"))).To(Succeed())
+				}
+				return c.Delete(ctx, o, options...)
+			},
+		})
+
+		out, err := w.uninstall(Options{})
+		w.Expect(err).NotTo(HaveOccurred())
+		w.Expect(regexp.MustCompile(`Warning: ScheduledMachine \S*busy: .*`).FindAllString(out, -1)).To(ConsistOf(
+			ContainSubstring("Pod jobs/render remains"), ContainSubstring("Volume cache remains"), ContainSubstring("Pod db and its volume remain")))
 	})
 }

@@ -23,6 +23,7 @@ import (
 	"time"
 
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -40,11 +41,14 @@ type run struct {
 	*Command
 	plan     *plan
 	deadline time.Time
+	// earlierLosses holds the Events about losses that precede the uninstall.
+	earlierLosses []corev1.Event
 }
 
 // execute runs the steps. Their order keeps every size and Machine, however long the command is interrupted between two writes.
 func (c *Command) execute(ctx context.Context, p *plan) error {
 	r := &run{Command: c, plan: p, deadline: time.Now().Add(c.Timeout)}
+	r.earlierLosses, _ = c.listLosses(ctx) // After an error, printLosses prints all losses, or its own error.
 	steps := []struct {
 		title string
 		do    func(context.Context) error
