@@ -89,7 +89,8 @@ func (w *world) poolSteps() map[string]func(*rapid.T) {
 // isOutdatedWithoutHost reports whether the manager may replace the Machine in its window.
 func (w *world) isOutdatedWithoutHost() bool {
 	m := w.machine()
-	hasHost := w.node() != nil || m.Spec.ProviderID != ""
+	showsHost := w.node() != nil || m.Spec.ProviderID != ""
+	hasHost := showsHost || w.hasHostObject()
 	return w.pool() != nil && !hasHost && m.Spec.Version != w.pool().Spec.Template.Spec.Version
 }
 
@@ -162,6 +163,25 @@ func TestRotationOfThePoolReplacesAMachineWithoutAHostOnlyIfTheNewTemplatesWork(
 		w.rotatePool()
 		w.run(time.Minute)
 		g.Expect(w.machine().Spec.Version).To(Equal("v1.36.3"))
+	})
+}
+
+func TestRotationOfThePoolKeepsAHostThatIsBooting(t *testing.T) {
+	runPoolExample(t, func(g Gomega, w *world) {
+		w.hostsFail = true
+		w.run(91 * time.Minute)
+		w.reportProviderID()
+		booting := w.machine().UID
+		w.run(10 * time.Minute)
+		w.rotatePool()
+		w.run(2 * time.Minute)
+		g.Expect(w.machine().UID).To(Equal(booting))
+
+		w.hostsFail = false
+		g.Expect(w.verdictAfter(3 * time.Minute)).To(MatchRegexp(isOK))
+		g.Expect(w.machine().UID).To(Equal(booting))
+		w.run(2 * time.Hour)
+		g.Expect(w.machine().Spec.Version).To(Equal("v1.36.2"), "the next window takes the change")
 	})
 }
 

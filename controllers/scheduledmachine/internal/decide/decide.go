@@ -138,10 +138,8 @@ func forRunning(s state.Snapshot, done Attempts) Step {
 		// This happens if clusterctl moved the Machine while it was being deleted, because a move does not
 		// preserve the deletion timestamp.
 		return deleteBecause(s, "its infrastructure object no longer exists")
-	case isOutdatedWithoutHost(s):
+	case IsOutdatedAndUnprovisioned(s) && !s.Host.IsBooting:
 		return deleteBecause(s, describeChange(s)+" changed before it had a host, so it will be replaced")
-	case s.Templates.HasCorrection:
-		return deleteBecause(s, "its template changed before it had a host, so it will be replaced")
 	case terminating >= 0:
 		return waitForDeletion(s.Children.All()[terminating])
 	case slices.ContainsFunc(s.Sources.All(), s.IsMissing):
@@ -151,15 +149,19 @@ func forRunning(s state.Snapshot, done Attempts) Step {
 	}
 }
 
-// isOutdatedWithoutHost reports whether the Machine should be replaced now, because it never had a host and the next
-// one would differ, usually to correct that failure. The Machine is kept until the preflight check has run for the new
-// spec and the new values of the pool, and if that check fails.
-func isOutdatedWithoutHost(s state.Snapshot) bool {
+// IsOutdatedAndUnprovisioned reports whether the Machine shows no host, and the next one would differ, usually to correct
+// that failure. Such a Machine is replaced unless its host is booting.
+func IsOutdatedAndUnprovisioned(s state.Snapshot) bool {
+	return state.NeverHadHost(s.Machine) && (hasAcceptedChange(s) || s.Templates.HasCorrection)
+}
+
+// hasAcceptedChange reports whether the spec, the pool or the version has changed. It is false until the preflight check
+// has run for the new spec and the new values of the pool, and if that check fails.
+func hasAcceptedChange(s state.Snapshot) bool {
 	valid := preflight.Current(s.ScheduledMachine)
 	isAccepted := valid != nil && valid.Status != metav1.ConditionFalse
 	isPoolAccepted := s.ScheduledMachine.Spec.TemplatesFrom == nil || s.Templates.IsPoolAccepted
-	mayReplace := state.NeverHadHost(s.Machine) && isAccepted && isPoolAccepted
-	if !mayReplace {
+	if !isAccepted || !isPoolAccepted {
 		return false
 	}
 	return desired.IsOutdated(s) || missedUpgrade(s)
@@ -173,6 +175,8 @@ func missedUpgrade(s state.Snapshot) bool {
 
 func describeChange(s state.Snapshot) string {
 	switch {
+	case !hasAcceptedChange(s):
+		return "its template"
 	case missedUpgrade(s):
 		return "the control plane's version"
 	case s.ScheduledMachine.Spec.TemplatesFrom != nil:

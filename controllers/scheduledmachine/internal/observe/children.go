@@ -28,6 +28,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -101,6 +102,25 @@ func (o *Observer) findLeftover(ctx context.Context, s state.Snapshot) (string, 
 		return claim.Kind + " " + sm.Name, nil
 	}
 	return "", nil
+}
+
+// isBooting reports whether the Machine's infrastructure object has a provider ID, which the Machine shows only once it is
+// provisioned. It follows the Machine's reference, because the spec may now specify another kind.
+func (o *Observer) isBooting(ctx context.Context, machine *clusterv1.Machine) (bool, error) {
+	ref := machine.Spec.InfrastructureRef
+	gvk, err := o.Objects.ServedVersion(ctx, ref.GroupKind())
+	if meta.IsNoMatchError(err) { // A kind that is not served has no objects.
+		return false, nil
+	}
+	if err != nil {
+		return false, err
+	}
+	infrastructure := &unstructured.Unstructured{}
+	infrastructure.SetGroupVersionKind(gvk)
+	infrastructure.SetNamespace(machine.Namespace)
+	infrastructure.SetName(ref.Name)
+	id, err := o.Objects.ProviderID(ctx, infrastructure)
+	return id != "", err
 }
 
 // findRestoredHost returns the restored host of a ScheduledMachine that has no Machine, or nil.

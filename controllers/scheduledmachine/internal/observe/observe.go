@@ -33,6 +33,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/preflight"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
@@ -149,6 +150,10 @@ func (o *Observer) readForMachine(ctx context.Context, s state.Snapshot) state.S
 		s.Creation.Version, s.ReadErr = o.preflight.MachineVersion(ctx, o.subject(s))
 	case state.NeverHadHost(machine):
 		s.Creation.Version, _ = o.preflight.MachineVersion(ctx, o.subject(s).ForStatus()) // After an error, the Machine is kept.
+	}
+	isWanted := s.Want == schedule.On && !state.IsDeleting(machine)
+	if isWanted && s.ReadErr == nil && decide.IsOutdatedAndUnprovisioned(s) {
+		s.Host.IsBooting, s.ReadErr = o.isBooting(ctx, machine)
 	}
 	s.Node.IsMissing = o.Drainer != nil && s.SearchesForNode() && o.Drainer.FindsNoNode(ctx, machine)
 	s.Node.NeedsDrain = o.mustDrain(ctx, s)

@@ -48,10 +48,7 @@ func (o *Observer) findCorrection(ctx context.Context, s state.Snapshot) state.T
 	hasEdits := err == nil && s.Templates.Edited != providers.Pair[string]{}
 	isAccepted := o.preflight.AcceptsEdits(o.subject(s))
 	s.Templates.IsPoolAccepted = isAccepted
-	if hasEdits && s.Children.Infrastructure != nil && isAccepted {
-		host, err := objects.ProviderID(ctx, s.Children.Infrastructure) // The Machine shows a host only once it is provisioned.
-		s.Templates.HasCorrection = err == nil && host == ""
-	}
+	s.Templates.HasCorrection = hasEdits && isAccepted
 	return s.Templates
 }
 

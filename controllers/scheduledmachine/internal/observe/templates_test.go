@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/desired"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
@@ -38,30 +39,43 @@ import (
 )
 
 // A provider sets the provider ID on its own object long before the Machine shows it.
-func TestFindCorrectionKeepsAMachineWhoseInfrastructureObjectHasAHost(t *testing.T) {
-	for providerID, isReplaced := range map[string]bool{"": true, "host://1": false} {
-		t.Run("provider ID "+providerID, func(t *testing.T) {
-			g := NewWithT(t)
-			o := NewSnapshot(schedule.On, func(o *state.Snapshot) { o.ScheduledMachine.Spec.Version = "v1.36.4" }, Provisioning)
-			source := o.Sources.Infrastructure
-			template := &unstructured.Unstructured{}
-			template.SetGroupVersionKind(schema.GroupVersionKind{Group: source.Template.APIGroup, Version: "v1", Kind: source.Template.Kind})
-			template.SetNamespace(o.ScheduledMachine.Namespace)
-			template.SetName(source.Template.Name)
-			host := o.Children.Infrastructure
-			providers.RecordTemplate(o.ScheduledMachine, host, template)
-			g.Expect(unstructured.SetNestedField(host.Object, providerID, "spec", "providerID")).To(Succeed())
-			g.Expect(unstructured.SetNestedField(template.Object, "corrected", "spec", "template", "spec", "image")).To(Succeed())
+func TestNoChangeReplacesAMachineWhoseInfrastructureObjectHasAHost(t *testing.T) {
+	for name, change := range map[string]func(o *state.Snapshot, template *unstructured.Unstructured){
+		"an edit of the template": func(_ *state.Snapshot, template *unstructured.Unstructured) {
+			template.Object["spec"] = map[string]any{"template": map[string]any{"spec": map[string]any{"image": "corrected"}}}
 			template.SetGeneration(2)
-			c := serveProviders(template, host)
-			observer := newObserver(c, c)
-			o.Templates = observer.findCorrection(t.Context(), o)
-			g.Expect(o.Templates.Edited.Infrastructure).NotTo(BeEmpty())
-			valid, _ := observer.checkNextMachine(t.Context(), o, decide.Result{})
-			g.Expect(valid).To(HaveField("Status", metav1.ConditionTrue), "%v", valid)
+		},
+		"an edit of the spec": func(o *state.Snapshot, _ *unstructured.Unstructured) { OutdatedInfrastructure(o) },
+	} {
+		for providerID, isReplaced := range map[string]bool{"": true, "host://1": false} {
+			t.Run(name+", with provider ID "+providerID, func(t *testing.T) {
+				g := NewWithT(t)
+				o := NewSnapshot(schedule.On, func(o *state.Snapshot) { o.ScheduledMachine.Spec.Version = "v1.36.4" }, Provisioning)
+				source := o.Sources.Infrastructure
+				template := &unstructured.Unstructured{}
+				template.SetGroupVersionKind(schema.GroupVersionKind{Group: source.Template.APIGroup, Version: "v1", Kind: source.Template.Kind})
+				template.SetNamespace(o.ScheduledMachine.Namespace)
+				template.SetName(source.Template.Name)
+				host := o.Children.Infrastructure
+				host.SetNamespace(o.Machine.Namespace)
+				host.SetOwnerReferences([]metav1.OwnerReference{desired.ChildOwner(o.ScheduledMachine)})
+				providers.RecordTemplate(o.ScheduledMachine, host, template)
+				g.Expect(unstructured.SetNestedField(host.Object, providerID, "spec", "providerID")).To(Succeed())
+				change(&o, template)
+				c := serveProviders(template, host)
+				observer := newObserver(c, c)
+				o.Freshness = state.Live
+				o = observer.readForMachine(t.Context(), o)
+				valid, _ := observer.checkNextMachine(t.Context(), o, decide.Result{})
+				g.Expect(valid).To(HaveField("Status", metav1.ConditionTrue), "%v", valid)
+				Checked()(&o)
 
-			g.Expect(observer.findCorrection(t.Context(), o).HasCorrection).To(Equal(isReplaced))
-		})
+				o = observer.readForMachine(t.Context(), o)
+				g.Expect(o.ReadErr).NotTo(HaveOccurred())
+				g.Expect(decide.IsOutdatedAndUnprovisioned(o)).To(BeTrue())
+				g.Expect(decide.IsDeletionDue(o)).To(Equal(isReplaced))
+			})
+		}
 	}
 }
 

@@ -37,7 +37,7 @@ func IsProvisioned(machine *clusterv1.Machine) bool {
 	return ptr.Deref(machine.Status.Initialization.InfrastructureProvisioned, false)
 }
 
-// NeverHadHost reports whether deleting the Machine cannot stop a host.
+// NeverHadHost reports whether the Machine shows no host. The provider may already be booting one; see [Host.IsBooting].
 func NeverHadHost(machine *clusterv1.Machine) bool {
 	return !IsProvisioned(machine) && machine.Spec.ProviderID == "" && !machine.Status.NodeRef.IsDefined()
 }

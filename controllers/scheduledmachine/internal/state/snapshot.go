@@ -112,6 +112,9 @@ type Templates struct {
 type Host struct {
 	// Restored is an infrastructure object with a provider ID that was restored without its Machine.
 	Restored *RestoredHost
+	// IsBooting is true if the infrastructure object has a provider ID that the Machine does not show yet. It is read only
+	// for a Machine that would otherwise be replaced.
+	IsBooting bool
 	// Obstacle keeps the provider from provisioning and deleting the Machine, and ObstacleErr is the error of that check.
 	Obstacle    *providers.Obstacle
 	ObstacleErr error
