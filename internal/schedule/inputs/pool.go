@@ -76,14 +76,13 @@ func (o PoolObjects) Plan() (*schedule.Plan, field.ErrorList) {
 // validatePool repeats the admission checks on which the choice of pools and sizes depends, in case the
 // installed CRD is outdated. It also checks the syntax of the selector, which the CRD cannot.
 func validatePool(spec v1alpha1.ScheduledPoolSpec) field.ErrorList {
-	root, outside := field.NewPath("spec"), &spec.Outside
-	if spec.Inside != nil && spec.Outside == (v1alpha1.PoolSize{}) {
-		outside = nil
-	}
+	root := field.NewPath("spec")
 	return slices.Concat(
 		validatePoolTarget(root, spec),
+		validatePoolName(root.Child("machineDeployment"), spec.MachineDeployment),
+		validatePoolName(root.Child("machinePool"), spec.MachinePool),
 		validatePoolSize(root.Child("inside"), spec.Inside),
-		validatePoolSize(root.Child("outside"), outside),
+		validateOutside(root.Child("outside"), spec),
 		validateDuration(root.Child("gracefulShutdownTimeout"), spec.GracefulShutdownTimeout),
 		validateDuration(root.Child("nodeDrainTimeout"), spec.NodeDrainTimeout),
 		validateEarly(root.Child("startEarly"), spec.StartEarly),
@@ -138,6 +137,24 @@ func validateSelector(path *field.Path, selector *metav1.LabelSelector) field.Er
 	// The labels are a map. Sort their errors so that the condition message is the same in every reconcile.
 	slices.SortFunc(errs, func(a, b *field.Error) int { return strings.Compare(a.Error(), b.Error()) })
 	return errs
+}
+
+// validatePoolName rejects a name such as md/gpu. The plugin prints pools in that form, but no pool has such a name.
+func validatePoolName(path *field.Path, name string) field.ErrorList {
+	if strings.Contains(name, "/") {
+		return field.ErrorList{field.Invalid(path, name, "must be only the name of the pool, such as gpu instead of md/gpu")}
+	}
+	return nil
+}
+
+func validateOutside(path *field.Path, spec v1alpha1.ScheduledPoolSpec) field.ErrorList {
+	if spec.Outside != (v1alpha1.PoolSize{}) {
+		return validatePoolSize(path, &spec.Outside)
+	}
+	if spec.Inside == nil {
+		return field.ErrorList{field.Required(path, "set outside, inside, or both")}
+	}
+	return nil
 }
 
 func validatePoolSize(path *field.Path, size *v1alpha1.PoolSize) field.ErrorList {

@@ -33,14 +33,16 @@ func TestPoolPlanKeepsTheSizeIfTheSpecIsInvalid(t *testing.T) {
 	for change, path := range map[string]string{
 		"machinePool: office": "spec.machineDeployment",
 		"{clusterName: '', machineDeployment: '', selector: {}}": "spec.clusterName",
-		"inside: {min: 1}":            "spec.inside",
-		"outside: {min: 1, max: 2}":   "spec.outside",
-		"inside: {replicas: -1}":      "spec.inside.replicas",
-		"inside: {min: -1, max: 2}":   "spec.inside.min",
-		"inside: {min: 3, max: 2}":    "spec.inside.max",
-		"gracefulShutdownTimeout: 1d": "spec.gracefulShutdownTimeout",
-		"nodeDrainTimeout: 25h":       "spec.nodeDrainTimeout",
-		"startEarly: soon":            "spec.startEarly",
+		"{machineDeployment: '', machinePool: mp/gpu}":           "spec.machinePool",
+		"machineDeployment: md/gpu":                              "spec.machineDeployment",
+		"inside: {min: 1}":                                       "spec.inside",
+		"outside: {min: 1, max: 2}":                              "spec.outside",
+		"inside: {replicas: -1}":                                 "spec.inside.replicas",
+		"inside: {min: -1, max: 2}":                              "spec.inside.min",
+		"inside: {min: 3, max: 2}":                               "spec.inside.max",
+		"gracefulShutdownTimeout: 1d":                            "spec.gracefulShutdownTimeout",
+		"nodeDrainTimeout: 25h":                                  "spec.nodeDrainTimeout",
+		"startEarly: soon":                                       "spec.startEarly",
 	} {
 		g, sp := NewWithT(t), &v1alpha1.ScheduledPool{}
 		g.Expect(errors.Join(yaml.Unmarshal([]byte(valid), &sp.Spec), yaml.Unmarshal([]byte(change), &sp.Spec))).To(Succeed())
@@ -48,4 +50,11 @@ func TestPoolPlanKeepsTheSizeIfTheSpecIsInvalid(t *testing.T) {
 		g.Expect(errs).To(ConsistOf(HaveField("Field", path)), change)
 		g.Expect(plan.At(time.Unix(0, 0)).Wants).To(Equal(schedule.Keep), change)
 	}
+}
+
+func TestPoolWithoutASizeGetsTheAdviceOfTheAPIServer(t *testing.T) {
+	g := NewWithT(t)
+	sp := &v1alpha1.ScheduledPool{Spec: v1alpha1.ScheduledPoolSpec{ClusterName: "fleet", MachineDeployment: "gpu", Schedule: v1alpha1.Schedule{OnDemand: true}}}
+	_, errs := PoolObjects{ScheduledPool: sp}.Plan()
+	g.Expect(errs.ToAggregate()).To(MatchError("spec.outside: Required value: set outside, inside, or both"))
 }

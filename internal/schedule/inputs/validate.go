@@ -86,8 +86,12 @@ func (o Objects) validateLifecycleFields() field.ErrorList {
 func (o Objects) validateMachineFields() field.ErrorList {
 	spec, root := o.ScheduledMachine.Spec, field.NewPath("spec")
 	errs := ValidateSources(spec)
-	if spec.TemplatesFrom != nil && spec.TemplatesFrom.MachineDeployment == "" {
-		errs = append(errs, field.Required(root.Child("templatesFrom", "machineDeployment"), "the name of a MachineDeployment is required"))
+	if from := spec.TemplatesFrom; from != nil {
+		path := root.Child("templatesFrom", "machineDeployment")
+		if from.MachineDeployment == "" {
+			errs = append(errs, field.Required(path, "the name of a MachineDeployment is required"))
+		}
+		errs = append(errs, validatePoolName(path, from.MachineDeployment)...)
 	}
 	if t := spec.MachineTemplate; t != nil {
 		errs = append(errs, validateMetadata(root.Child("machineTemplate"), t.Labels, t.Annotations)...)

@@ -61,6 +61,8 @@ func TestValidateNamesInvalidFieldAndRemedy(t *testing.T) {
 			s.BootstrapSpec = nil
 			s.TemplatesFrom = &v1alpha1.PoolReference{MachineDeployment: "gpu"}
 		}, nil},
+		{"a pool as the plugin prints it", func(s *spec) { s.TemplatesFrom = &v1alpha1.PoolReference{MachineDeployment: "md/gpu"} },
+			[]string{"spec.templatesFrom.machineDeployment", "gpu instead of md/gpu"}},
 		{"a pool without a name", func(s *spec) { s.TemplatesFrom = &v1alpha1.PoolReference{} }, []string{"spec.templatesFrom.machineDeployment"}},
 		{"two infrastructures", func(s *spec) {
 			s.InfrastructureSpec = &v1alpha1.EmbeddedObject{}
