@@ -88,7 +88,8 @@ func (r *resolver) addSchedule(spec v1alpha1.Schedule, namespace, sharedName str
 	zone, own, errs := compile(spec, path)
 	r.errs = slices.Concat(r.errs, errs, validateReferences(spec, path))
 	if !ptr.Deref(spec.Enabled, true) && r.disabled == nil {
-		r.disabled = &State{Reason: v1alpha1.DisabledReason, Message: path.Child("enabled").String() + " is false: existing Machines keep running and no new ones are created"}
+		const effect = "a hibernated pool wakes, and other pools and ScheduledMachines neither start nor stop Machines"
+		r.disabled = &State{Reason: v1alpha1.DisabledReason, Message: path.Child("enabled").String() + " is false: " + effect}
 	}
 	switch {
 	case spec.Ref == nil:
