@@ -102,7 +102,8 @@ func (s Suspect) withStateOf(node *corev1.Node) Suspect {
 }
 
 // stoppedWithMachine is false for a Node that registered or ran after its Machine was deleted. Its kubelet may only have
-// missed some heartbeats, and would not register again.
+// missed some heartbeats, and would not register again. An older Node that just has the name of a ScheduledMachine's
+// host is not deleted either, but only reported.
 func (s Suspect) stoppedWithMachine() bool {
 	return s.isDead && s.created.Time.Before(s.machineEnd) && s.readinessChanged.Before(s.machineEnd.Add(StopTime))
 }

@@ -31,6 +31,9 @@ import (
 // intended. After a change, a pool therefore only grows until its schedules have been unchanged for the settling
 // time. The stored state keeps describing the earlier schedules, so the result does not depend on the order of
 // the writes.
+//
+// While an edit settles, a transition, an override or a cancelled Booking may also have to wait before it shrinks the
+// pool. A new notice and the removal of a taint wait too.
 
 // DefaultSettlingTime is the default of the manager's flag --pool-settling-time.
 const DefaultSettlingTime = time.Minute

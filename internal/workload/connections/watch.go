@@ -49,8 +49,8 @@ const (
 	probeDelay = time.Second
 	// minPatience allows for one attempt on the current socket, and one on a new socket.
 	minPatience = 2 * answerTimeout
-	// detectionTime is how long a cluster can be silent before its connection is given up. The manual promises a report
-	// within 35 seconds.
+	// detectionTime is how long a cluster can be silent before its connection is given up. The cluster is then reported
+	// as unreachable within 35 seconds.
 	detectionTime = maxWatchAge + minPatience
 
 	pageSize = 500

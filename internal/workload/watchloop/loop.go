@@ -111,7 +111,8 @@ type Source interface {
 //
 // One silent or broken watch proves no fault. An API server sends no bookmarks unless etcd reports progress, and many
 // proxies close idle requests. The loop therefore resumes with a short watch, whose end must arrive. It lists the
-// objects again only if that watch fails too, or if the API server rejects the version.
+// objects again only if that watch fails too, or if the API server rejects the version. If a proxy mutes every
+// watch, that list follows after about 150 seconds.
 func Run(ctx context.Context, source Source, onFailure func(error)) {
 	_ = Loop(ctx, &longWatches{Source: source, onFailure: onFailure}) // The only error is that of ctx.
 }

@@ -103,7 +103,7 @@ func drainStage(s state.Snapshot, attempt *drain.Report) state.DeletionStage {
 }
 
 // hasEnded reports whether a stage is done or has timed out. A timeout counts only after an attempt, so that Pods are
-// evicted even if the manager was down until then.
+// evicted even if the manager was down until then. The wait for volumes then starts when the manager returns.
 func hasEnded(s state.Snapshot, stage state.DeletionStage, attempt *drain.Report) bool {
 	if attempt == nil || attempt.Postponed {
 		return false

@@ -155,6 +155,7 @@ func (o *observed) savedSizeRisk() string {
 	return o.scheduled.LostSizeWarning()
 }
 
+// templateRisk describes a missing template. Cluster API can take 10 minutes to notice that a template was deleted.
 func (o *observed) templateRisk() string {
 	if message := conditions.GetMessage(o.pool, clusterv1.ScalingUpCondition); capi.WouldBlockScaleUp(message) {
 		return message + ": create the template, or correct the reference in the pool"
