@@ -38,7 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 )
 
-// workingFleet returns the fleet in the README's picture, on a Tuesday at 10:00. It includes two documented manifests.
+// workingFleet returns the fleet in the README's picture, on a Tuesday at 10:00. It includes three documented manifests.
 func workingFleet(t *testing.T, overrideReason string) *fleetfixture.Fleet {
 	berlin, err := timezone.Load("Europe/Berlin")
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
@@ -51,7 +51,8 @@ func workingFleet(t *testing.T, overrideReason string) *fleetfixture.Fleet {
 	office.Spec.ClusterSelector, office.Spec.ClusterName, office.Spec.MachineDeployment = nil, cluster, cluster+"-md-0"
 	f.Schedule(f.Deployment(cluster, office.Spec.MachineDeployment, 10), office.Name, office.Spec.Schedule, 10).Spec = office.Spec
 	f.Machine(cluster, worker.Name, worker.Spec.Schedule, true)
-	f.Schedule(f.Deployment(cluster, "gpu-nights", 0), "gpu-nights", fleetfixture.Weekdays("22:00", "05:00"), 4)
+	night := fromPage[v1alpha1.ScheduledMachine](t, "README.md", "gpu-nights.yaml")
+	f.Machine(cluster, night.Name, night.Spec.Schedule, false)
 
 	f.Gate("cni").Spec.ClusterSelector.MatchLabels = f.Cluster("ci").Labels
 	autoscaled := f.Deployment("ci", "runners", 9)
@@ -88,7 +89,7 @@ func TestFleetPageDrawsTheTotalOverTime(t *testing.T) {
 		box := ask[map[string]float64](t, tab, "document.querySelector('#total svg').getBoundingClientRect().toJSON()")
 		const peak = 27
 		// The keys are hours from now: Tuesday noon, the override at 21:00, the night, and Sunday noon.
-		for hours, nodes := range map[float64]float64{2: 21, 11: 5, 17: 6, 122: 2} {
+		for hours, nodes := range map[float64]float64{2: 21, 11: 6, 17: 3, 122: 2} {
 			x := box["x"] + box["width"]*hours/168
 			g.Expect(at(drawn, []float64{x, box["bottom"] - box["height"]*(nodes-0.6)/peak})).To(Equal(on), "after %v hours", hours)
 			g.Expect(at(drawn, []float64{x, box["bottom"] - box["height"]*(nodes+0.6)/peak})).NotTo(Equal(on), "after %v hours", hours)
