@@ -41,6 +41,10 @@ const (
 	// was last applied.
 	SourceHashAnnotation = "5spot.finos.org/source-hash"
 
+	// FromPoolAnnotation is set on a Machine that was created with templatesFrom.labelsAndTaints. It records the labels
+	// and taints that the pool had then, as JSON.
+	FromPoolAnnotation = "5spot.finos.org/from-pool"
+
 	// BoundPassedAnnotation is set on a terminating Machine when a deletion stage, such as the drain, has
 	// timed out. The value names the stage. The write makes Cluster API reconcile the Machine immediately,
 	// even if it is backing off because the workload cluster is unreachable.
@@ -226,10 +230,10 @@ const (
 	ObjectsNotCheckedReason = "NotChecked"
 	// VersionSkewReason: the control plane does not support the version of a new Machine. This is a warning,
 	// unless versionSkewPolicy is Wait. In that case the condition is False, and no Machine is created. It is also a
-	// warning if the machine image has given the running Machine an unsupported kubelet.
+	// warning if the running Machine has an unsupported kubelet.
 	VersionSkewReason = "VersionSkew"
-	// ControlPlaneNotStableReason: the control plane is being upgraded or provisioned. If versionSkewPolicy is
-	// Wait, no Machine is created until that has finished.
+	// ControlPlaneNotStableReason: the control plane is being upgraded or provisioned, or the upgrade has not reached
+	// the pool in templatesFrom yet. If versionSkewPolicy is Wait, no Machine is created until that has finished.
 	ControlPlaneNotStableReason = "ControlPlaneNotStable"
 	// UnknownFailureDomainReason: spec.failureDomain is not one of the Cluster's failure domains. This is a
 	// warning, and the Machine is still created.
@@ -286,8 +290,8 @@ const (
 	// Warning Event, and the ScheduledMachine is not Ready. If no controller is working on the Node, for example
 	// during a pause, the Warning is emitted for the Cluster.
 	NodeHeldTooLongReason = "NodeHeldTooLong"
-	// PendingTaintMissingReason: holdUntilTainted is true, but the Node registered without the pending taint. Add the taint to the
-	// bootstrap configuration. The manager emits a Warning Event, also on a pool that has nodeTaints or shutdownNotice.
+	// PendingTaintMissingReason: holdUntilTainted is true, but the Node registered without the pending taint. The message
+	// has the remedy. The manager emits a Warning Event, also on a pool that has nodeTaints or shutdownNotice.
 	PendingTaintMissingReason = "PendingTaintMissing"
 )
 

@@ -71,7 +71,7 @@ spec:
   - name: reserved
     expression: >-
       ['kubernetes.io/', 'k8s.io/', 'cluster.x-k8s.io/', '5spot.finos.org/scheduled-machine', '5spot.finos.org/source-hash',
-      '5spot.finos.org/applied-taints', '5spot.finos.org/shutdown-since']
+      '5spot.finos.org/applied-taints', '5spot.finos.org/shutdown-since', '5spot.finos.org/from-pool']
   - name: reservedKeys
     expression: >-
       [0, 1, 2].map(i, variables.labels[i].filter(k, variables.reserved.exists(r, k.startsWith(r))).map(k, variables.fieldPaths[i] + ".labels: '" + k + "'") +

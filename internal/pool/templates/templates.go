@@ -22,7 +22,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -44,6 +43,8 @@ type Supplied struct {
 	// Bootstrap, Infrastructure, Version and FailureDomain are empty if the spec has its own.
 	Bootstrap, Infrastructure *v1alpha1.TemplateReference
 	Version, FailureDomain    string
+	// Copied is empty without templatesFrom.labelsAndTaints.
+	Copied LabelsAndTaints
 	// Problem is the reason why the next Machine is unknown, or nil. If it is set, all other fields are empty.
 	Problem *status.Problem
 }
@@ -132,6 +133,9 @@ func Resolve(sm *v1alpha1.ScheduledMachine, md *clusterv1.MachineDeployment) Sup
 	if spec.FailureDomain == "" {
 		s.FailureDomain = machine.FailureDomain
 	}
+	if spec.TemplatesFrom.LabelsAndTaints {
+		s.Copied = LabelsAndTaintsOf(sm, md)
+	}
 	// Admission has not seen these references.
 	errs := inputs.ValidateSources(s.Fill(v1alpha1.ScheduledMachineSpec{TemplatesFrom: spec.TemplatesFrom}))
 	if len(errs) > 0 {
@@ -142,11 +146,13 @@ func Resolve(sm *v1alpha1.ScheduledMachine, md *clusterv1.MachineDeployment) Sup
 
 // PoolChanged accepts the updates of a MachineDeployment that can change the result of [Read]. Scaling is none of them.
 var PoolChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-	before := e.ObjectOld.(*clusterv1.MachineDeployment)
-	after := e.ObjectNew.(*clusterv1.MachineDeployment)
-	isSame := equality.Semantic.DeepEqual(&before.Spec.Template, &after.Spec.Template) && maps.Equal(before.Labels, after.Labels)
-	return !isSame || !before.DeletionTimestamp.Equal(after.DeletionTimestamp)
+	return !equality.Semantic.DeepEqual(usedFields(e.ObjectOld), usedFields(e.ObjectNew))
 }}
+
+func usedFields(o client.Object) []any {
+	md := o.(*clusterv1.MachineDeployment)
+	return []any{&md.Spec.Template, &md.Spec.Selector, md.Labels, md.DeletionTimestamp}
+}
 
 func reference(ref clusterv1.ContractVersionedObjectReference) *v1alpha1.TemplateReference {
 	return &v1alpha1.TemplateReference{APIGroup: ref.APIGroup, Kind: ref.Kind, Name: ref.Name}

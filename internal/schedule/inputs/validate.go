@@ -52,6 +52,7 @@ var (
 var reservedKeyPrefixes = []string{
 	"kubernetes.io/", "k8s.io/", "cluster.x-k8s.io/",
 	v1alpha1.ScheduledMachineLabel, v1alpha1.SourceHashAnnotation, v1alpha1.AppliedTaintsAnnotation, v1alpha1.ShutdownSinceAnnotation,
+	v1alpha1.FromPoolAnnotation,
 }
 
 // Validate repeats the admission checks for a ScheduledMachine, in case the installed CRD or admission policy is

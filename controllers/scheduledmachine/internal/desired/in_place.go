@@ -29,6 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/fields"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
@@ -68,7 +69,9 @@ func UpdatedMachine(s state.Snapshot) *clusterv1.Machine {
 	if s.Want != schedule.On && s.Want != schedule.Off || len(s.SpecErrors) > 0 {
 		return m
 	}
-	m.Labels = mergeOwned(m.Labels, Labels(sm, nil), keysUnder(owned, "metadata", "labels"))
+	copied := templates.RecordedOn(m) // A change in the pool applies to the next Machine.
+	m.Labels = mergeOwned(m.Labels, util.MergeMap(Labels(sm, nil), copied.Labels), keysUnder(owned, "metadata", "labels"))
+	m.Spec.Taints = copied.WithValues(m.Spec.Taints, sm.Spec.NodeTaints)
 	m.Annotations = mergeOwned(m.Annotations, machineTemplate(sm).Annotations, templateAnnotationKeys(owned))
 	ownedSpec := keysUnder(owned, "spec") // Keep a value that another client set, unless the spec has one too.
 	if len(sm.Spec.ReadinessGates) > 0 || slices.Contains(ownedSpec, "readinessGates") {
@@ -135,6 +138,7 @@ func mergeOwned(current, desired map[string]string, owned []string) map[string]s
 // stateAnnotations are the annotations of a Machine that do not come from spec.machineTemplate.
 var stateAnnotations = []string{
 	v1alpha1.ShutdownSinceAnnotation, shutdown.DrainStartAnnotation, shutdown.DrainEndAnnotation, v1alpha1.SourceHashAnnotation, inputs.EarlyStartAnnotation,
+	v1alpha1.FromPoolAnnotation,
 }
 
 // templateAnnotationKeys returns the keys of the annotations that this controller set and that must be removed

@@ -35,6 +35,7 @@ import (
 func NewMachine(s state.Snapshot) *clusterv1.Machine {
 	sm := s.ScheduledMachine
 	template := machineTemplate(sm)
+	copied := s.FromPool.Copied
 	reference := func(c providers.Source) clusterv1.ContractVersionedObjectReference {
 		return clusterv1.ContractVersionedObjectReference{APIGroup: c.Kind.Group, Kind: c.Kind.Kind, Name: sm.Name}
 	}
@@ -42,7 +43,7 @@ func NewMachine(s state.Snapshot) *clusterv1.Machine {
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace:   sm.Namespace,
 			Name:        sm.Name,
-			Labels:      Labels(sm, nil),
+			Labels:      util.MergeMap(Labels(sm, nil), copied.Labels),
 			Annotations: util.MergeMap(map[string]string{v1alpha1.SourceHashAnnotation: providers.MachineHash(s.FilledSpec()).String()}, template.Annotations),
 			// The Cluster is an additional owner. When the Cluster is deleted, Cluster API then deletes the Machine as
 			// soon as the Cluster's lifecycle hooks allow it, even if this controller is not running.
@@ -57,12 +58,14 @@ func NewMachine(s state.Snapshot) *clusterv1.Machine {
 			FailureDomain:     s.FilledSpec().FailureDomain,
 			ReadinessGates:    readinessGates(sm.Spec),
 			MinReadySeconds:   sm.Spec.MinReadySeconds,
+			Taints:            copied.WithValues(copied.Taints, sm.Spec.NodeTaints),
 			InfrastructureRef: reference(s.Sources.Infrastructure),
 			Bootstrap:         clusterv1.Bootstrap{ConfigRef: reference(s.Sources.Bootstrap)},
 			Deletion:          shutdown.WithTimeouts(clusterv1.MachineDeletionSpec{}, sm.Spec),
 		},
 	}
 	inputs.RecordEarlyStart(&machine.ObjectMeta, sm)
+	copied.RecordOn(&machine.ObjectMeta)
 	return machine
 }
 

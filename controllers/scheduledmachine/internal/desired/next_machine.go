@@ -20,9 +20,12 @@ import (
 	"fmt"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/equality"
+
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/preflight"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 )
 
 // ChangedFields returns the spec fields that have changed since the Machine was created and cannot be
@@ -39,6 +42,10 @@ func ChangedFields(s state.Snapshot) []string {
 		if spec.FailureDomain != "" && spec.FailureDomain != s.Machine.Spec.FailureDomain {
 			changed = append(changed, s.FromPool.FailureDomainField())
 		}
+	}
+	isAdopted := !providers.HashOf(s.Machine).IsKnown()
+	if !isAdopted && !equality.Semantic.DeepEqual(templates.RecordedOn(s.Machine), s.FromPool.Copied) {
+		changed = append(changed, "the labels and taints from spec.templatesFrom")
 	}
 	for _, c := range s.Sources.All() {
 		if !s.MachineUses(c) { // The spec now specifies a different kind.

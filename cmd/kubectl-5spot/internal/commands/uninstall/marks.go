@@ -63,7 +63,7 @@ var (
 // keptKeys need no manager.
 var keptKeys = []string{
 	// With these, the same ScheduledMachine can adopt its Machine and its taints again. Health checks select by the label.
-	v1alpha1.ScheduledMachineLabel, v1alpha1.SourceHashAnnotation, v1alpha1.AppliedTaintsAnnotation,
+	v1alpha1.ScheduledMachineLabel, v1alpha1.SourceHashAnnotation, v1alpha1.FromPoolAnnotation, v1alpha1.AppliedTaintsAnnotation,
 	// Users write this annotation. [run.removeHandOvers] removes it.
 	v1alpha1.ReplicasOwnerAnnotation,
 }
