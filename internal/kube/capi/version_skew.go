@@ -18,7 +18,10 @@ package capi
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/version"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -62,4 +65,40 @@ func ViolatedSkewRules(machineVersion, controlPlaneVersion string, bootstrap sch
 
 func isKubeadm(bootstrap schema.GroupKind) bool {
 	return bootstrap.Group == "bootstrap.cluster.x-k8s.io" && (bootstrap.Kind == "KubeadmConfig" || bootstrap.Kind == "KubeadmConfigTemplate")
+}
+
+// SkippedChecks returns the preflight checks in the annotation of a pool, or else in the annotation of its bootstrap
+// template. readTemplate may return nil.
+func SkippedChecks(list string, readTemplate func() map[string]any) (names []string) {
+	if list == "" {
+		list, _, _ = unstructured.NestedString(readTemplate(), "metadata", "annotations", clusterv1.MachineSetSkipPreflightChecksAnnotation)
+	}
+	if list == "" {
+		return nil
+	}
+	for name := range strings.SplitSeq(list, ",") {
+		names = append(names, strings.TrimSpace(name))
+	}
+	return names
+}
+
+// WithoutSkipped removes the rules whose checks are skipped.
+func WithoutSkipped(rules []SkewRule, skipped []string) []SkewRule {
+	return slices.DeleteFunc(rules, func(rule SkewRule) bool {
+		return slices.Contains(skipped, string(rule.Check)) || slices.Contains(skipped, string(clusterv1.MachineSetPreflightCheckAll))
+	})
+}
+
+// UpgradeSequence returns the names of the MachineDeployments in a topology that Cluster API upgrades without user
+// action. A hold also applies to all later pools.
+func UpgradeSequence(cluster *clusterv1.Cluster) (names []string) {
+	for _, entry := range cluster.Spec.Topology.Workers.MachineDeployments {
+		if _, held := entry.Metadata.Annotations[clusterv1.ClusterTopologyHoldUpgradeSequenceAnnotation]; held {
+			break
+		}
+		if _, deferred := entry.Metadata.Annotations[clusterv1.ClusterTopologyDeferUpgradeAnnotation]; !deferred {
+			names = append(names, entry.Name)
+		}
+	}
+	return names
 }

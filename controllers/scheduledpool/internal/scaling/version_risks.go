@@ -26,7 +26,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
 // This file predicts the version checks in Cluster API's core/reconcilers/machineset/machineset_preflight.go, which
@@ -43,24 +42,10 @@ var sameVersionRule = capi.SkewRule{
 // versionRisks tells a version skew that a user must end from one that ends with the running upgrade.
 func (o *observed) versionRisks(ctx context.Context, l *lookups) (lasting, passing string) {
 	skew := o.versionSkewRisk(ctx, l)
-	if skew == "" || !o.isUpgradedByTopology() {
+	if skew == "" || !slices.Contains(capi.UpgradeSequence(o.cluster), o.pool.TopologyName()) {
 		return skew, ""
 	}
 	return "", fmt.Sprintf("The Cluster is being upgraded to %s. A window that opens before Cluster API has upgraded the pool gets its Machines late", o.cluster.Spec.Topology.Version)
-}
-
-// isUpgradedByTopology reports whether Cluster API gives the pool the version of its Cluster without user action.
-// A hold also applies to all later pools of the topology.
-func (o *observed) isUpgradedByTopology() bool {
-	ref, inTopology := variables.PoolOf(o.pool.Object)
-	for _, entry := range o.cluster.Spec.Topology.Workers.MachineDeployments {
-		_, held := entry.Metadata.Annotations[clusterv1.ClusterTopologyHoldUpgradeSequenceAnnotation]
-		_, deferred := entry.Metadata.Annotations[clusterv1.ClusterTopologyDeferUpgradeAnnotation]
-		if held || entry.Name == ref.Name {
-			return inTopology && !held && !deferred
-		}
-	}
-	return false
 }
 
 // versionSkewRisk reports the first version check that will keep Cluster API from creating Machines.
@@ -78,8 +63,8 @@ func (o *observed) versionSkewRisk(ctx context.Context, l *lookups) string {
 		return ""
 	}
 	skipped := o.skippedChecks(ctx, l)
-	rules = slices.DeleteFunc(rules, func(rule capi.SkewRule) bool { return slices.Contains(skipped, string(rule.Check)) })
-	if len(rules) == 0 || slices.Contains(skipped, string(clusterv1.MachineSetPreflightCheckAll)) {
+	rules = capi.WithoutSkipped(rules, skipped)
+	if len(rules) == 0 {
 		return ""
 	}
 	remedy := "set spec.template.spec.version of the pool to " + controlPlane
@@ -126,18 +111,11 @@ func versionOf(cluster *clusterv1.Cluster) string {
 
 // skippedChecks returns the preflight checks that the pool turns off, or else those that its bootstrap template does.
 func (o *observed) skippedChecks(ctx context.Context, l *lookups) []string {
-	list := o.pool.GetAnnotations()[skipChecksKey]
-	bootstrap := o.pool.MachineSpec().Bootstrap.ConfigRef
-	if list == "" && bootstrap.IsDefined() {
-		template := l.object(ctx, o.pool.GetNamespace(), bootstrap)
-		list, _, _ = unstructured.NestedString(template, "metadata", "annotations", skipChecksKey)
-	}
-	if list == "" {
-		return nil
-	}
-	var names []string
-	for name := range strings.SplitSeq(list, ",") {
-		names = append(names, strings.TrimSpace(name))
-	}
-	return names
+	return capi.SkippedChecks(o.pool.GetAnnotations()[skipChecksKey], func() map[string]any {
+		bootstrap := o.pool.MachineSpec().Bootstrap.ConfigRef
+		if !bootstrap.IsDefined() {
+			return nil
+		}
+		return l.object(ctx, o.pool.GetNamespace(), bootstrap)
+	})
 }
