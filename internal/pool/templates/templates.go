@@ -43,6 +43,9 @@ type Supplied struct {
 	// Bootstrap, Infrastructure, Version and FailureDomain are empty if the spec has its own.
 	Bootstrap, Infrastructure *v1alpha1.TemplateReference
 	Version, FailureDomain    string
+	// TopologyName and SkippedChecks determine how Version is checked, and are empty without it. They are the name of the
+	// pool in the Cluster's topology, and the list of preflight checks in its annotation.
+	TopologyName, SkippedChecks string
 	// Copied is empty without templatesFrom.labelsAndTaints.
 	Copied LabelsAndTaints
 	// Problem is the reason why the next Machine is unknown, or nil. If it is set, all other fields are empty.
@@ -129,6 +132,8 @@ func Resolve(sm *v1alpha1.ScheduledMachine, md *clusterv1.MachineDeployment) Sup
 	}
 	if spec.Version == "" {
 		s.Version = machine.Version
+		s.TopologyName = pool.Of(md).TopologyName()
+		s.SkippedChecks = md.Annotations[clusterv1.MachineSetSkipPreflightChecksAnnotation]
 	}
 	if spec.FailureDomain == "" {
 		s.FailureDomain = machine.FailureDomain
@@ -151,7 +156,7 @@ var PoolChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 
 func usedFields(o client.Object) []any {
 	md := o.(*clusterv1.MachineDeployment)
-	return []any{&md.Spec.Template, &md.Spec.Selector, md.Labels, md.DeletionTimestamp}
+	return []any{&md.Spec.Template, &md.Spec.Selector, md.Labels, md.Annotations[clusterv1.MachineSetSkipPreflightChecksAnnotation], md.DeletionTimestamp}
 }
 
 func reference(ref clusterv1.ContractVersionedObjectReference) *v1alpha1.TemplateReference {

@@ -139,5 +139,8 @@ func TestPoolChangedIgnoresScaling(t *testing.T) {
 	g.Expect(accepts(func(md *clusterv1.MachineDeployment) { md.Spec.Replicas = new(int32(3)) })).To(BeFalse())
 	g.Expect(accepts(func(md *clusterv1.MachineDeployment) { md.Spec.Template.Spec.Version = "v1.37.0" })).To(BeTrue())
 	g.Expect(accepts(func(md *clusterv1.MachineDeployment) { md.Spec.Selector.MatchLabels = map[string]string{"a": "b"} })).To(BeTrue())
+	g.Expect(accepts(func(md *clusterv1.MachineDeployment) {
+		md.Annotations = map[string]string{clusterv1.MachineSetSkipPreflightChecksAnnotation: "All"}
+	})).To(BeTrue())
 	g.Expect(accepts(func(md *clusterv1.MachineDeployment) { md.DeletionTimestamp = new(metav1.Unix(1, 0)) })).To(BeTrue())
 }

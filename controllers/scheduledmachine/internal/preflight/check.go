@@ -201,13 +201,15 @@ func (r *Checker) compareWithCluster(ctx context.Context, s Subject) []error {
 	if err != nil {
 		ctrl.LoggerFrom(ctx).V(2).Info("Checked the version against the Cluster only", "error", err.Error())
 	}
+	p := s.versionProblem(ctx, controlPlane)
+	isSkewed := p != nil && p.Reason == v1alpha1.VersionSkewReason
+	coversKubelet := isSkewed && IsSameMinor(KubeletVersion(s.Machine), s.spec().Version)
 	kubelet := s.kubeletProblem(controlPlane)
-	if kubelet != nil {
+	if kubelet != nil && !coversKubelet {
 		findings = append(findings, warning{kubelet})
 	}
-	p := s.versionProblem(controlPlane)
 	switch {
-	case p != nil && p.Reason == v1alpha1.VersionSkewReason && s.WaitsForControlPlane():
+	case isSkewed && s.WaitsForControlPlane():
 		findings = append(findings, p)
 	case p != nil:
 		findings = append(findings, warning{p})

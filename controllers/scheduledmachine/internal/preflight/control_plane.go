@@ -33,6 +33,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 )
 
@@ -84,7 +85,9 @@ func topologyTarget(cluster *clusterv1.Cluster) string {
 // clusterFingerprint returns a hash of the Cluster fields that the preflight check depends on. Control plane objects
 // are not watched, but an upgrade also changes the versions or replica counts in the Cluster's status.
 func clusterFingerprint(cluster *clusterv1.Cluster) string {
-	return providers.HashJSON([]any{cluster.UID, cluster.Spec.ControlPlaneRef, topologyTarget(cluster), cluster.Status.ControlPlane, cluster.Status.FailureDomains})
+	return providers.HashJSON([]any{
+		cluster.UID, cluster.Spec.ControlPlaneRef, topologyTarget(cluster), capi.UpgradeSequence(cluster), cluster.Status.ControlPlane, cluster.Status.FailureDomains,
+	})
 }
 
 // ClusterChanged accepts the Cluster updates that can change the result of the preflight check.

@@ -19,8 +19,12 @@ package preflight
 import (
 	"context"
 	"fmt"
+	"slices"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/version"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -71,25 +75,30 @@ func (s Subject) versionMissing() *status.Problem {
 // result is based on the Cluster alone.
 func (r *Checker) VersionProblem(ctx context.Context, s Subject) (*status.Problem, error) {
 	controlPlane, err := r.readControlPlane(ctx, s)
-	return s.versionProblem(controlPlane), err
+	return s.versionProblem(ctx, controlPlane), err
 }
 
 // versionProblem returns the reason why a new Machine may be unable to join the control plane, or nil. It follows
 // the preflight checks of a MachineSet, except that the patch version is allowed to differ.
-func (s Subject) versionProblem(controlPlane controlPlaneState) *status.Problem {
+func (s Subject) versionProblem(ctx context.Context, controlPlane controlPlaneState) *status.Problem {
 	effect := "A new Machine is still created but may fail to join. To wait instead, set spec.versionSkewPolicy to Wait"
 	if s.WaitsForControlPlane() {
 		effect = "No Machine is created in the meantime, because spec.versionSkewPolicy is Wait"
 	}
 	requested := s.spec().Version
-	skew := s.describeSkew(requested, controlPlane)
+	rules := controlPlane.violatedRules(requested, s.Sources.Bootstrap.Kind)
+	remedy := "change spec.version and the machine image together"
+	if len(rules) > 0 && s.FromPool.Version != "" {
+		rules = capi.WithoutSkipped(rules, s.skippedChecks(ctx))
+		remedy = "give that pool the control plane's version"
+	}
 	switch {
-	case skew != "":
-		remedy := "change spec.version and the machine image together"
-		if s.FromPool.Version != "" {
-			remedy = "give that pool the control plane's version"
-		}
-		return status.NewProblem(v1alpha1.VersionSkewReason, fmt.Sprintf("%s is %s, but %s; %s. %s", s.FromPool.VersionField(), requested, skew, remedy, effect))
+	case len(rules) > 0 && slices.Contains(capi.UpgradeSequence(s.Cluster), s.FromPool.TopologyName):
+		return status.NewProblem(v1alpha1.ControlPlaneNotStableReason, fmt.Sprintf("Cluster %s is being upgraded to %s, and MachineDeployment %s is waiting for its turn. %s",
+			s.Cluster.Name, s.Cluster.Spec.Topology.Version, s.FromPool.Pool, effect))
+	case len(rules) > 0:
+		return status.NewProblem(v1alpha1.VersionSkewReason, fmt.Sprintf("%s is %s, but %s; %s. %s",
+			s.FromPool.VersionField(), requested, s.describeSkew(rules[0], controlPlane), remedy, effect))
 	case controlPlane.isUpgrading():
 		return status.NewProblem(v1alpha1.ControlPlaneNotStableReason, fmt.Sprintf("The control plane of Cluster %s is being upgraded from %s to %s. %s",
 			s.Cluster.Name, controlPlane.version, controlPlane.target, effect))
@@ -99,30 +108,43 @@ func (s Subject) versionProblem(controlPlane controlPlaneState) *status.Problem 
 	return nil
 }
 
-// kubeletProblem returns a problem if the machine image has given the current Machine a kubelet that the control plane
-// does not support, or nil. A kubelet of the Machine's own minor version does not count, because the next one can be newer.
+// skippedChecks returns the preflight checks that the pool turns off. A template that cannot be read turns off none.
+func (s Subject) skippedChecks(ctx context.Context) []string {
+	return capi.SkippedChecks(s.FromPool.SkippedChecks, func() map[string]any {
+		_, template, _ := s.ForStatus().Objects.Build(ctx, s.ScheduledMachine, s.Sources.Bootstrap)
+		return ptr.Deref(template, unstructured.Unstructured{}).Object
+	})
+}
+
+// kubeletProblem returns a problem if the control plane does not support the kubelet of the current Machine, or nil.
+// kubeadm's rule about joining counts only if the machine image has chosen the kubelet, because the next one is then the same.
 func (s Subject) kubeletProblem(controlPlane controlPlaneState) *status.Problem {
 	kubelet := KubeletVersion(s.Machine)
-	if kubelet == "" || IsSameMinor(kubelet, s.Machine.Spec.Version) {
-		return nil
+	bootstrap := s.Sources.Bootstrap.Kind
+	remedy := "change the version and the machine image together, and then replace the Machine"
+	if kubelet != "" && IsSameMinor(kubelet, s.Machine.Spec.Version) {
+		bootstrap = schema.GroupKind{}
+		remedy = "replace the Machine (see docs/api/scheduledmachine.md#replace-a-machine)"
 	}
-	skew := s.describeSkew(kubelet, controlPlane)
-	if skew == "" {
+	rules := controlPlane.violatedRules(kubelet, bootstrap)
+	if len(rules) == 0 {
 		return nil
 	}
 	return status.NewProblem(v1alpha1.VersionSkewReason, fmt.Sprintf(
-		"The kubelet of Machine %s has version %s, but %s; change the version and the machine image together, and then replace the Machine", s.Machine.Name, kubelet, skew))
+		"The kubelet of Machine %s has version %s, but %s; %s", s.Machine.Name, kubelet, s.describeSkew(rules[0], controlPlane), remedy))
 }
 
-// describeSkew returns the rule that a kubelet of the given version violates, or "". During an upgrade, a version that
-// fits either the old or the new control plane violates none.
-func (s Subject) describeSkew(kubelet string, controlPlane controlPlaneState) string {
-	rules := capi.ViolatedSkewRules(kubelet, controlPlane.version, s.Sources.Bootstrap.Kind)
-	fitsUpgrade := controlPlane.isUpgrading() && len(capi.ViolatedSkewRules(kubelet, controlPlane.target, s.Sources.Bootstrap.Kind)) == 0
-	if len(rules) == 0 || fitsUpgrade {
-		return ""
+// violatedRules returns the rules that a kubelet of the given version violates. During an upgrade, a version that fits
+// either the old or the new control plane violates none.
+func (s controlPlaneState) violatedRules(kubelet string, bootstrap schema.GroupKind) []capi.SkewRule {
+	if s.isUpgrading() && len(capi.ViolatedSkewRules(kubelet, s.target, bootstrap)) == 0 {
+		return nil
 	}
-	return fmt.Sprintf("the control plane of Cluster %s has version %s, and %s", s.Cluster.Name, controlPlane.version, rules[0].Text)
+	return capi.ViolatedSkewRules(kubelet, s.version, bootstrap)
+}
+
+func (s Subject) describeSkew(violated capi.SkewRule, controlPlane controlPlaneState) string {
+	return fmt.Sprintf("the control plane of Cluster %s has version %s, and %s", s.Cluster.Name, controlPlane.version, violated.Text)
 }
 
 // KubeletVersion returns the version that the kubelet of a Machine reports, or "". The Machine may be nil.

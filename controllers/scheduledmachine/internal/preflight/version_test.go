@@ -27,6 +27,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
@@ -149,7 +150,7 @@ func TestVersionProblem(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g, p := NewWithT(t), newSubject(func(o *Subject) {
 				o.ScheduledMachine.Spec.BootstrapSpec.Kind, o.ScheduledMachine.Spec.Version, o.ScheduledMachine.Spec.VersionSkewPolicy = row.kind, row.version, v1alpha1.VersionSkewPolicyWait
-			}).versionProblem(row.controlPlane)
+			}).versionProblem(t.Context(), row.controlPlane)
 			if row.want == "" {
 				g.Expect(p).To(BeNil())
 			} else {
@@ -196,6 +197,65 @@ func TestVersionOfThePoolIsUsedAndChecked(t *testing.T) {
 	r := &Checker{}
 	g.Expect(r.MachineVersion(t.Context(), s)).To(Equal("v1.36.3"))
 	g.Expect(r.VersionProblem(t.Context(), s)).To(MatchError(MatchRegexp("the version of MachineDeployment gpu is v1.36.3, but .*; give that pool")))
+}
+
+func TestVersionOfThePoolIsASkewOnlyIfTheUpgradeLeavesThePoolBehind(t *testing.T) {
+	const deferred, held = clusterv1.ClusterTopologyDeferUpgradeAnnotation, clusterv1.ClusterTopologyHoldUpgradeSequenceAnnotation
+	const waits, skew = "True/" + v1alpha1.ControlPlaneNotStableReason, "False/" + v1alpha1.VersionSkewReason
+	for name, row := range map[string]struct {
+		first, second map[string]string
+		skipped, want string
+	}{
+		"the pool waits for its turn":  {nil, nil, "", waits},
+		"the first pool is deferred":   {map[string]string{deferred: ""}, nil, "", waits},
+		"the pool is deferred":         {nil, map[string]string{deferred: ""}, "", skew},
+		"the first pool is held":       {map[string]string{held: ""}, nil, "", skew},
+		"the pool skips another check": {nil, map[string]string{held: ""}, "ControlPlaneIsStable", skew},
+		"the pool skips the check":     {nil, map[string]string{held: ""}, "KubeadmVersionSkew", "True/" + v1alpha1.ObjectsAcceptedReason},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			md := &clusterv1.MachineDeployment{}
+			md.Labels = map[string]string{clusterv1.ClusterTopologyOwnedLabel: "", clusterv1.ClusterTopologyMachineDeploymentNameLabel: "second"}
+			md.Annotations = map[string]string{clusterv1.MachineSetSkipPreflightChecksAnnotation: row.skipped}
+			md.Spec.Template.Spec.Version = "v1.36.3"
+			s := newSubject(func(s *Subject) {
+				s.ScheduledMachine.Spec.TemplatesFrom = &v1alpha1.PoolReference{MachineDeployment: "second"}
+				s.ScheduledMachine.Spec.VersionSkewPolicy = v1alpha1.VersionSkewPolicyWait
+				s.FromPool = templates.Resolve(s.ScheduledMachine, md)
+				s.Cluster = cluster("v1.37.0", nil)
+			})
+			pools := []clusterv1.MachineDeploymentTopology{{Name: "first"}, {Name: "second"}}
+			s.Cluster.Spec.Topology.Workers.MachineDeployments = pools
+			unannotated := s.Cluster.DeepCopy()
+			pools[0].Metadata.Annotations = row.first
+			pools[1].Metadata.Annotations = row.second
+
+			c := objectsValidCondition((&Checker{}).compareWithCluster(t.Context(), s))
+			g.Expect(string(c.Status) + "/" + c.Reason).To(Equal(row.want))
+			if row.want == skew {
+				g.Expect(ClusterChanged.Update(event.UpdateEvent{ObjectOld: unannotated, ObjectNew: s.Cluster})).To(BeTrue())
+			}
+		})
+	}
+}
+
+func TestCompareWithClusterWarnsOnceAboutAKubeletThatUpgradesHaveLeftBehind(t *testing.T) {
+	for name, row := range map[string]struct{ next, controlPlane, want string }{
+		"three minor versions":         {"v1.40.0", "v1.40.0", "^$"},
+		"four minor versions":          {"v1.41.0", "v1.41.0", "^The kubelet .* v1.37.2, .* at most 3 minor versions older .*; replace the Machine [^;]*$"},
+		"the spec has the old version": {"v1.37.2", "v1.41.0", "^spec.version is v1.37.2, [^;]*; change spec.version [^;]*$"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSubject(func(s *Subject) {
+				s.Cluster = cluster(row.controlPlane, nil)
+				s.ScheduledMachine.Spec.Version = row.next
+				s.Machine = &clusterv1.Machine{Spec: clusterv1.MachineSpec{Version: "v1.37.2"}}
+				s.Machine.Status.NodeInfo = &corev1.NodeSystemInfo{KubeletVersion: "v1.37.2"}
+			})
+			NewWithT(t).Expect(objectsValidCondition((&Checker{}).compareWithCluster(t.Context(), s)).Message).To(MatchRegexp(row.want))
+		})
+	}
 }
 
 func TestCompareWithClusterWarnsAboutAnUnsupportedKubeletFromTheImage(t *testing.T) {
