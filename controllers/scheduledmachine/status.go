@@ -70,6 +70,8 @@ func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.
 		return report.Later(s, requeue.After(s.Now, s.Now.Add(delay), requeue.Next(s.Now, computed.RequeueAt))), err
 	}
 	r.progress.Forget(client.ObjectKeyFromObject(updated))
+	computed = report.WithoutStep(in, computed)
+	updated = computed.ScheduledMachine
 	hasNewMessage := conditions.GetMessage(s.ScheduledMachine, v1alpha1.MachineReadyCondition) != conditions.GetMessage(updated, v1alpha1.MachineReadyCondition)
 	if hasNewMessage && result.Drain != nil && result.Drain.Obstacle != "" {
 		ctrl.LoggerFrom(ctx).Info("The drain is not complete", "Machine", s.Machine.Name, "obstacle", result.Drain.Obstacle)

@@ -46,11 +46,15 @@ func (b *builder) machineReadyCondition(measured *v1alpha1.Outcome) metav1.Condi
 		return newCondition(t, metav1.ConditionFalse, v1alpha1.MachineDeletingReason, "")
 	}
 	ready := machineReadiness(b.Snapshot)
+	waiting := fmt.Sprintf("Waiting for Machine %s to become Ready", b.Machine.Name)
 	switch {
 	case ready == nil:
-		return newCondition(t, metav1.ConditionUnknown, v1alpha1.MachineNotReadyReason, fmt.Sprintf("Waiting for Machine %s to become Ready", b.Machine.Name))
+		return newCondition(t, metav1.ConditionUnknown, v1alpha1.MachineNotReadyReason, waiting)
 	case ready.Status == metav1.ConditionTrue:
 		return newCondition(t, ready.Status, ready.Reason, ready.Message)
+	case !b.stepWithheldUntil.IsZero():
+		b.scheduleRefresh(b.stepWithheldUntil)
+		return newCondition(t, ready.Status, ready.Reason, waiting)
 	}
 	return newCondition(t, ready.Status, ready.Reason, b.withDiagnostics(ready.Message, measured))
 }

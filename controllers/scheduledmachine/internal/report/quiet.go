@@ -45,6 +45,20 @@ func QuietTime(in Input, updated *v1alpha1.ScheduledMachine) time.Duration {
 	return left
 }
 
+// WithoutStep returns the report to store. While the steps of a start are withheld, it names none of them, because the
+// stored step would soon be outdated.
+func WithoutStep(in Input, computed Report) Report {
+	left := in.QuietTimeLeft()
+	isStarting := conditions.GetReason(computed.ScheduledMachine, v1alpha1.ReadyCondition) == v1alpha1.MachineStartingReason
+	hasProblem := in.Host.Obstacle != nil || in.Findings.Explanation.IsError
+	isQuietStart := left > 0 && isStarting
+	if !isQuietStart || hasProblem {
+		return computed
+	}
+	in.stepWithheldUntil = in.Now.Add(left)
+	return Compute(in)
+}
+
 // describesOnlyAStep reports whether a new status differs from the stored one only in the conditions about a Machine
 // that is not Ready. [status.Combiner] tells progress from problems in these conditions. The provider ID is no mere
 // step, because it identifies the host if the Machine disappears.

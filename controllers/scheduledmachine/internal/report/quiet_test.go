@@ -82,3 +82,36 @@ func TestQuietTimeCoversOnlyTheStepsOfAScheduledStartOrDeletion(t *testing.T) {
 		})
 	}
 }
+
+func TestWithoutStepStoresANeutralMessageOnlyWhileStepsAreWithheld(t *testing.T) {
+	const step, neutral = "Waiting for a Node with spec.providerID host://1 to exist", "Waiting for Machine worker to become Ready"
+	joining := func(s *state.Snapshot) {
+		Running(s)
+		s.Machine.CreationTimestamp.Time = s.LastTransition
+		conditions.Set(s.Machine, NewCondition(clusterv1.MachineReadyCondition, metav1.ConditionUnknown, clusterv1.MachineReadyUnknownReason, step))
+	}
+	for name, row := range map[string]struct {
+		change func(*Input)
+		want   string
+	}{
+		"a scheduled start":    {func(*Input) {}, neutral},
+		"after the quiet time": {func(in *Input) { in.Now = Noon.Add(time.Minute) }, step},
+		"a manual start":       {func(in *Input) { in.Reason = v1alpha1.OverriddenOnReason }, step},
+		"a provider's error":   {func(in *Input) { in.Findings.Explanation.IsError = true }, step},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			in := Input{Snapshot: NewSnapshot(schedule.On, joining)}
+			row.change(&in)
+			computed := Compute(in)
+			stored := WithoutStep(in, computed)
+			g.Expect(conditions.GetMessage(stored.ScheduledMachine, v1alpha1.MachineReadyCondition)).To(Equal(row.want))
+			g.Expect(conditions.GetMessage(stored.ScheduledMachine, v1alpha1.ReadyCondition)).To(HaveSuffix(row.want))
+			if row.want == neutral {
+				g.Expect(stored.RequeueAt).To(Equal(Noon.Add(time.Minute)), "the step appears when the quiet time ends")
+				in.ScheduledMachine = stored.ScheduledMachine
+				g.Expect(QuietTime(in, Compute(in).ScheduledMachine)).To(Equal(time.Minute), "the step causes no write until then")
+			}
+		})
+	}
+}

@@ -45,6 +45,9 @@ type Input struct {
 	Findings state.Findings
 	// RemovalFailure is a failure that was found when a Machine was removed, such as a drain timeout. It is usually nil.
 	RemovalFailure *v1alpha1.FailedWindow
+
+	// stepWithheldUntil is zero, except in [WithoutStep].
+	stepWithheldUntil time.Time
 }
 
 // Report is the result of a reconcile for the user and for the work queue.
