@@ -124,7 +124,7 @@ spec:
     reason: Forbidden
     messageExpression: >-
       'spec.templatesFrom: ' + variables.user + ' may not patch all machinedeployments.cluster.x-k8s.io' + variables.where +
-      ': use bootstrapRef and infrastructureRef, or ask an administrator for this permission'
+      ': ask an administrator for this permission. Without a ClusterClass, you can use bootstrapRef and infrastructureRef instead'
   # Every checked field affects the Machine, so any change requires permission to create Machines.
   - expression: >-
       variables.changed.size() == 0 && !variables.takesFromPool ||

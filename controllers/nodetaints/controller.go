@@ -200,6 +200,7 @@ func (r *Reconciler) newDeclaration(objects inputs.Objects, stage machineStage, 
 		InGracePeriod:    stage == inGracePeriod,
 		Closing:          stage == inGracePeriod && sm.Spec.ShutdownWhenIdle,
 	}
+	d.BootstrapFromPool = sm.Spec.BootstrapSpec == nil && sm.Spec.BootstrapRef == nil
 	if r.Inherited != nil && objects.Cluster != nil && objects.Cluster.Spec.Topology.IsDefined() {
 		inherited, invalid := r.Inherited(objects.Cluster)
 		d.Taints, d.Clashes = taints.Merge(d.Taints, inherited)

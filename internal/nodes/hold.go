@@ -86,11 +86,14 @@ func (d *Declaration) checkRegistration(node *corev1.Node) {
 	if !d.HoldUntilTainted || d.isReportedNode(node) || !d.NeverHeld {
 		return
 	}
+	remedy := "Add that taint to the bootstrap configuration"
+	if d.BootstrapFromPool { // Nothing would remove the taint from the pool's own Nodes.
+		remedy = "Remove spec.holdUntilTainted, or set spec.bootstrapRef to a template of your own that has that taint. Do not add it to the pool's template"
+	}
 	d.setCondition(v1alpha1.NodeHeldCondition, metav1.ConditionFalse, v1alpha1.PendingTaintMissingReason, fmt.Sprintf(
-		"Node %s registered without the taint %s:NoSchedule, so holdUntilTainted cannot keep Pods off it. "+
-			"Add that taint to the bootstrap configuration (see docs/api/node-taints.md). "+
+		"Node %s registered without the taint %s:NoSchedule, so holdUntilTainted cannot keep Pods off it. %s (see docs/api/node-taints.md). "+
 			"A KubeadmConfig gets it automatically if holdUntilTainted is true when the Machine is created",
-		node.Name, v1alpha1.PendingTaint))
+		node.Name, v1alpha1.PendingTaint, remedy))
 }
 
 // reportHold updates the NodeHeld condition, which reports that the holdUntilTainted startup taint is

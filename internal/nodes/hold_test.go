@@ -135,6 +135,19 @@ func TestKeepReportsHoldWhileTheClusterFails(t *testing.T) {
 	g.Expect(conditions.GetMessage(d.Object, v1alpha1.NodeHeldCondition)).To(ContainSubstring("Secret workload-kubeconfig does not exist"))
 }
 
+func TestCheckRegistrationNeverAdvisesEditingTheTemplateOfAPool(t *testing.T) {
+	for isFromPool, want := range map[bool]string{
+		false: "keep Pods off it. Add that taint to the bootstrap configuration",
+		true:  "keep Pods off it. Remove spec.holdUntilTainted, or set spec.bootstrapRef",
+	} {
+		d := newDeclaration()
+		d.HoldUntilTainted = true
+		d.BootstrapFromPool = isFromPool
+		d.checkRegistration(readyNode("a", "host://1"))
+		NewWithT(t).Expect(conditions.GetMessage(d.Object, v1alpha1.NodeHeldCondition)).To(ContainSubstring(want))
+	}
+}
+
 func TestKeepWarnsOnlyIfANewNodeLacksThePendingTaint(t *testing.T) {
 	const missing = v1alpha1.PendingTaintMissingReason
 	for name, row := range map[string]struct {

@@ -99,6 +99,8 @@ type Declaration struct {
 	Outdated func(context.Context) (bool, error)
 	// HoldUntilTainted is true if the Node is expected to register with the holdUntilTainted startup taint.
 	HoldUntilTainted bool
+	// BootstrapFromPool is true if a ScheduledMachine shares the bootstrap template of a pool.
+	BootstrapFromPool bool
 	// InGracePeriod is true while the Machine waits to be deleted. During that time, the declared taints are
 	// applied only to a Node that has never received them.
 	InGracePeriod bool
