@@ -27,6 +27,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -85,7 +86,8 @@ func Machine(s Situation) Answer {
 		a.Because = append(a.Because, describeOutcome(sm.Status.Outcome)...)
 	}
 	if sm.Spec.TemplatesFrom != nil && conditions.IsTrue(sm, v1alpha1.ObjectsValidCondition) {
-		a.addReason(fmt.Sprintf("Each new Machine follows MachineDeployment %s (spec.templatesFrom).", sm.Spec.TemplatesFrom.MachineDeployment))
+		supplied, _ := templates.Describe(sm.Spec)
+		a.addReason(supplied)
 	}
 	a.addFailedWindow(sm.Status.LastFailedWindow)
 	a.addFaults(sm, v1alpha1.PausedCondition)

@@ -144,3 +144,18 @@ func TestPoolChangedIgnoresScaling(t *testing.T) {
 	})).To(BeTrue())
 	g.Expect(accepts(func(md *clusterv1.MachineDeployment) { md.DeletionTimestamp = new(metav1.Unix(1, 0)) })).To(BeTrue())
 }
+
+func TestDescribeNamesTheFieldsThatOverrideThePool(t *testing.T) {
+	g := NewWithT(t)
+	spec := follower().Spec
+	g.Expect(Describe(spec)).To(Equal("Each new Machine follows MachineDeployment gpu (spec.templatesFrom)."))
+
+	spec.InfrastructureSpec = &v1alpha1.EmbeddedObject{}
+	spec.Version = "v1.36.3"
+	g.Expect(Describe(spec)).To(HaveSuffix("(spec.templatesFrom), except for spec.infrastructureSpec, spec.version."))
+
+	spec.BootstrapRef = &v1alpha1.TemplateReference{}
+	sentence, isWarning := Describe(spec)
+	g.Expect(sentence).To(And(HavePrefix("MachineDeployment gpu supplies no template"), HaveSuffix("remove spec.bootstrapRef, spec.infrastructureSpec, spec.version.")))
+	g.Expect(isWarning).To(BeTrue())
+}

@@ -36,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/clustertaints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/followed"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
@@ -204,11 +205,30 @@ func explainMachines(ctx context.Context, management live.Reader, ref selection.
 			all = append(all, e)
 			continue
 		}
+		answers = append(answers, explainLabelsAndTaints(ctx, management, s.ScheduledMachine)...)
 		answers = append(answers, explainBookingsOf(ctx, management, s.ScheduledMachine, s.ScheduledMachine)...)
 		ref := selection.RefTo(kinds.ScheduledMachine, s.ScheduledMachine)
 		all = append(all, newExplanation(ref, append(answers, explainNoticeAndExceptions(ctx, management, ref)...)))
 	}
 	return all, nil
+}
+
+// explainLabelsAndTaints names the labels and taints of the pool in templatesFrom that a new Node lacks. This is only advice,
+// so it is left out for a user who may not read the pool.
+func explainLabelsAndTaints(ctx context.Context, management live.Reader, sm *v1alpha1.ScheduledMachine) (answers []explain.Answer) {
+	if sm.Spec.TemplatesFrom == nil {
+		return nil
+	}
+	md, _ := followed.ReadPool(ctx, management, sm)
+	if md == nil {
+		return nil
+	}
+	cluster, _ := clustertaints.ReadCluster(ctx, management, sm)
+	_, warnings := followed.Compare(sm, md, cluster)
+	for _, warning := range warnings {
+		answers = append(answers, explain.Answer{Says: warning})
+	}
+	return answers
 }
 
 // explainUnmanagedNode explains the NodeGates of a Node that has no managed Machine. It returns notFound if no gate

@@ -23,10 +23,13 @@ import (
 	. "github.com/onsi/gomega"
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
 )
 
@@ -56,4 +59,22 @@ func TestExplainWaitsForFirstStatus(t *testing.T) {
 			g.Expect(s.Unseen()).To(Equal(row.looks == 1))
 		})
 	}
+}
+
+func TestExplainSaysWhatThePoolSuppliesAndWhatTheNodeLacks(t *testing.T) {
+	f := &fleetfixture.Fleet{}
+	f.Cluster("ci")
+	md := f.Deployment("ci", "gpu", 0)
+	md.Spec.Template.Spec.Taints = []clusterv1.MachineTaint{{Key: "node-role.kubernetes.io/infra", Effect: "NoSchedule"}}
+	sm := f.Machine("ci", "night", fleetfixture.Weekdays("20:00", "06:00"), false)
+	sm.Spec.TemplatesFrom = &v1alpha1.PoolReference{MachineDeployment: "gpu"}
+	sm.Spec.BootstrapRef = &v1alpha1.TemplateReference{}
+	sm.Spec.InfrastructureRef = &v1alpha1.TemplateReference{}
+	conditions.Set(sm, metav1.Condition{Type: v1alpha1.ScheduleActiveCondition, Status: metav1.ConditionFalse, Reason: "Inactive"})
+	conditions.Set(sm, metav1.Condition{Type: v1alpha1.ObjectsValidCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.ObjectsAcceptedReason})
+	plugintest.LogInToFleet(t, f)
+	NewWithT(t).Expect(plugin.Execute(t, "explain", "night")).To(And(
+		ContainSubstring("MachineDeployment gpu supplies no template"),
+		ContainSubstring("unless you set spec.templatesFrom.labelsAndTaints: node-role.kubernetes.io/infra:NoSchedule."),
+		Not(ContainSubstring("follows MachineDeployment"))))
 }

@@ -279,13 +279,15 @@ func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledM
 		objects.Cluster, err = clustertaints.ReadCluster(ctx, r.management, sm)
 		return err
 	})
-	filled, poolNotes, poolErr := r.fillFromPool(ctx, sm, objects.Cluster)
+	pool, poolErr := r.readPool(ctx, sm, objects.Cluster)
+	filled := sm.DeepCopy()
+	filled.Spec = pool.Fill(filled.Spec)
 	objects.ScheduledMachine = filled
 	result, err := preview.With(objects, sharedErr, r.started, r.at, r.weeks)
 	if err != nil {
 		return nil, err
 	}
-	result.Notes = append(result.Notes, poolNotes...)
+	pool.addTo(result)
 	booked := r.fileBookingsOfMachine(sm, result.From)
 	// A user who may not read Machines can often read the overrides.
 	if r.clusterErr == nil && (currentErr == nil || apierrors.IsForbidden(currentErr)) {

@@ -18,74 +18,61 @@ package preview
 
 import (
 	"context"
-	"fmt"
-	"slices"
-	"strings"
 
-	"k8s.io/apimachinery/pkg/labels"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
-	"github.com/5spot/cluster-api-addon-provider-5spot/exp/topology"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/followed"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
-// fillFromPool returns the ScheduledMachine with the values that the pool in templatesFrom supplies, and the warnings
-// about that pool. After an error, it returns the ScheduledMachine as it is. The Cluster may be nil.
-func (r *previewRun) fillFromPool(ctx context.Context, sm *v1alpha1.ScheduledMachine, cluster *clusterv1.Cluster) (_ *v1alpha1.ScheduledMachine, notes []string, err error) {
-	if sm.Spec.TemplatesFrom == nil {
-		return sm, nil, nil
-	}
-	var candidates []pool.Pool
-	err = r.read(func() error {
-		objects, err := r.management.List(ctx, kinds.MachineDeployment, sm.Namespace, labels.Everything())
-		for _, o := range objects {
-			candidates = append(candidates, pool.Of(o))
-		}
-		return err
-	})
-	if err != nil {
-		return sm, nil, err
-	}
-	md := templates.Find(sm, candidates)
-	supplied := templates.Resolve(sm, md)
-	if supplied.Problem != nil {
-		return sm, []string{supplied.Problem.Message + ". Until then, no Machine is created."}, nil
-	}
-	missed := taintsOnlyOfPool(sm, md, cluster)
-	if len(missed) > 0 {
-		notes = append(notes, fmt.Sprintf("The Node does not get these taints of MachineDeployment %s unless you add them to spec.nodeTaints: %s.", md.Name, strings.Join(missed, ", ")))
-	}
-	filled := sm.DeepCopy()
-	filled.Spec = supplied.Fill(filled.Spec)
-	return filled, notes, nil
+// fromPool is what the pool in templatesFrom adds to a preview.
+type fromPool struct {
+	templates.Supplied
+	// copiedText is a sentence about the labels and taints that a new Node gets from the pool, or empty.
+	copiedText string
+	notes      []string
 }
 
-// taintsOnlyOfPool returns the taints that the Nodes of the pool get, and the Node of the ScheduledMachine does not.
-// It skips invalid declarations, which the status of their own objects reports.
-func taintsOnlyOfPool(sm *v1alpha1.ScheduledMachine, md *clusterv1.MachineDeployment, cluster *clusterv1.Cluster) (missed []string) {
-	scheduled, _ := pool.Of(md).Taints()
-	ofPool := slices.Clone(scheduled.All())
-	for _, taint := range md.Spec.Template.Spec.Taints {
-		ofPool = append(ofPool, v1alpha1.NodeTaint{Key: taint.Key, Value: taint.Value, Effect: v1alpha1.TaintEffect(taint.Effect)})
+// readPool returns the values that the pool supplies, and the warnings about that pool. The Cluster may be nil.
+func (r *previewRun) readPool(ctx context.Context, sm *v1alpha1.ScheduledMachine, cluster *clusterv1.Cluster) (p fromPool, err error) {
+	if sm.Spec.TemplatesFrom == nil {
+		return p, nil
 	}
-	own := sm.Spec.NodeTaints
-	if cluster != nil {
-		inherited, _ := topology.Inherited(cluster)
-		own = slices.Concat(own, inherited)
-		topologyPool, _ := variables.PoolOf(md)
-		ofVariable, _, _ := variables.NodeTaintsOf(cluster, topologyPool)
-		ofPool = append(ofPool, ofVariable...)
+	if sentence, isWarning := templates.Describe(sm.Spec); isWarning {
+		p.notes = append(p.notes, sentence)
 	}
-	for _, taint := range ofPool {
-		if taints.Index(own, taint) < 0 {
-			missed = append(missed, taints.Format(taint))
+	var md *clusterv1.MachineDeployment
+	err = r.read(func() (err error) {
+		md, err = followed.ReadPool(ctx, r.management, sm)
+		return err
+	})
+	comesWithCluster := md == nil && cluster == nil // Another note reports the missing Cluster.
+	if err != nil || comesWithCluster {
+		return p, err
+	}
+	p.Supplied = templates.Resolve(sm, md)
+	if p.Problem != nil {
+		p.notes = append(p.notes, p.Problem.Message+". Until then, no Machine is created.")
+		return p, nil
+	}
+	copied, lacking := followed.Compare(sm, md, cluster)
+	p.copiedText = copied
+	p.notes = append(p.notes, lacking...)
+	return p, nil
+}
+
+// addTo marks the values that come from the pool, and adds the warnings.
+func (p fromPool) addTo(result *preview.Preview) {
+	result.Notes = append(result.Notes, p.notes...)
+	for i, isSupplied := range []bool{p.Infrastructure != nil, p.Bootstrap != nil, p.Version != ""} { // This is the order of creation.
+		if isSupplied {
+			result.Creates[i].Detail += " (MachineDeployment " + p.Pool + ")"
 		}
 	}
-	slices.Sort(missed)
-	return slices.Compact(missed)
+	if p.copiedText != "" {
+		result.Taints = append(result.Taints, explain.Taint{Text: p.copiedText})
+	}
 }

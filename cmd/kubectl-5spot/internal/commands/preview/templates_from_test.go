@@ -17,6 +17,7 @@ limitations under the License.
 package preview
 
 import (
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -53,6 +54,8 @@ func TestPreviewShowsWhatThePoolSuppliesAndWhichOfItsTaintsAreMissing(t *testing
 	g.Expect(plugin.Execute(t, "preview", "-f", file)).To(ContainSubstring("Cluster ci has no MachineDeployment of workers named gpu"))
 
 	md := f.Deployment("ci", "gpu", 0)
+	md.Spec.Selector.MatchLabels = map[string]string{clusterv1.MachineDeploymentNameLabel: "gpu"}
+	md.Spec.Template.Labels = map[string]string{"node.cluster.x-k8s.io/pool": "gpu"}
 	md.Spec.Template.Spec = clusterv1.MachineSpec{
 		Version:           "v1.36.3",
 		Bootstrap:         clusterv1.Bootstrap{ConfigRef: clusterv1.ContractVersionedObjectReference{APIGroup: "bootstrap.cluster.x-k8s.io", Kind: "KubeadmConfigTemplate", Name: "join"}},
@@ -61,9 +64,31 @@ func TestPreviewShowsWhatThePoolSuppliesAndWhichOfItsTaintsAreMissing(t *testing
 	}
 	server.Put(md)
 	g.Expect(plugin.Execute(t, "preview", "-f", file)).To(And(
-		ContainSubstring("AWSMachine night, from AWSMachineTemplate large\n"),
-		ContainSubstring("Machine night, Kubernetes v1.36.3\n"),
-		ContainSubstring("unless you add them to spec.nodeTaints: gpu:NoExecute."),
+		ContainSubstring("AWSMachine night, from AWSMachineTemplate large (MachineDeployment gpu)\n"),
+		ContainSubstring("Machine night, Kubernetes v1.36.3 (MachineDeployment gpu)\n"),
+		ContainSubstring("unless you set spec.templatesFrom.labelsAndTaints: node.cluster.x-k8s.io/pool=gpu, gpu:NoExecute."),
 		ContainSubstring("There is no provider CRD for kind AWSMachineTemplate.infrastructure.cluster.x-k8s.io: install its provider, or correct the kind."),
 		ContainSubstring("(holdUntilTainted).\n")))
+
+	file = plugintest.WriteFile(t, strings.Replace(followerManifest, "gpu}", "gpu, labelsAndTaints: true}\n  version: v1.36.1", 1))
+	g.Expect(plugin.Execute(t, "preview", "-f", file)).To(And(
+		ContainSubstring("Machine night, Kubernetes v1.36.1\n"),
+		ContainSubstring("Cluster API adds these labels and taints of MachineDeployment gpu: node.cluster.x-k8s.io/pool=gpu, gpu:NoExecute."),
+		Not(ContainSubstring("The Node does not get"))))
+}
+
+func TestPreviewWarnsIfThePoolSuppliesNoTemplate(t *testing.T) {
+	file := plugintest.WriteFile(t, followerManifest+`
+  bootstrapRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: copy}
+  infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachineTemplate, name: copy}
+  version: v1.36.3
+`)
+	NewWithT(t).Expect(plugin.ExecuteOffline(t, "preview", "-f", file)).To(MatchRegexp(
+		"MachineDeployment gpu supplies no template, .* remove spec.bootstrapRef, spec.infrastructureRef, spec.version."))
+}
+
+func TestPreviewOfAClusterTemplateReportsTheMissingClusterButNotItsPool(t *testing.T) {
+	plugintest.LogInToFleet(t, &fleetfixture.Fleet{})
+	NewWithT(t).Expect(plugin.Execute(t, "preview", "-f", plugintest.WriteFile(t, followerManifest))).To(And(
+		ContainSubstring("There is no Cluster ci"), Not(ContainSubstring("create the pool"))))
 }
