@@ -5,12 +5,10 @@ metadata:
   name: first
 spec:
   clusterName: workload-1
-  templatesFrom: {machineDeployment: gpu}
+  templatesFrom: {machineDeployment: gpu, labelsAndTaints: true}
   schedule:
     daysOfWeek: [mon-sun]
     hoursOfDay: ["0-23"]
-  # Keep Pods off the new Node until its taints are applied. This needs kubeadm, or a bootstrap template that has the
-  # pending taint, as that of the demo's pool does. See docs/api/node-taints.md.
-  holdUntilTainted: true
+  # Not held: the pool's taint keeps other Pods off the new Node. See holdUntilTainted in docs/api/node-taints.md.
   nodeTaints:
   - {key: workload, value: batch, effect: NoSchedule}

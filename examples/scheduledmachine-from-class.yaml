@@ -5,7 +5,9 @@ metadata:
   name: night
 spec:
   clusterName: workload-2
-  templatesFrom: {machineDeployment: batch} # The name of the pool in the Cluster's topology.
+  templatesFrom:
+    machineDeployment: batch # The name of the pool in the Cluster's topology.
+    labelsAndTaints: true
   schedule:
     timezone: Europe/Berlin
     windows:
@@ -13,7 +15,7 @@ spec:
   machineTemplate:
     labels:
       node.cluster.x-k8s.io/workload: night # Cluster API copies labels with this prefix to the Node.
-  # Keep Pods off the new Node until its taints are applied.
+  # Keep Pods off the new Node until its taints are applied. Without kubeadm, this needs the Cluster's variable holdUntilTainted.
   holdUntilTainted: true
   nodeTaints:
   - {key: workload, value: night, effect: NoSchedule}

@@ -36,6 +36,7 @@ spec:
   # Use the current templates and version of the pool, which has the patches of the ClusterClass.
   templatesFrom:
     machineDeployment: md-0
+    labelsAndTaints: true
   schedule:
     timezone: "${SCHEDULE_TIMEZONE:=UTC}"
     daysOfWeek: ["${SCHEDULE_DAYS:=mon-sun}"]

@@ -122,6 +122,7 @@ spec:
   # Use the current templates and version of the MachineDeployment.
   templatesFrom:
     machineDeployment: "${CLUSTER_NAME}-md-0"
+    labelsAndTaints: true
   # Keep Pods off the new Node until its taints are applied.
   holdUntilTainted: true
   nodeTaints:

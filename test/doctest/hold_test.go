@@ -154,5 +154,5 @@ func TestManifestsThatReserveANodeHoldItOrSayWhyNot(t *testing.T) {
 		}
 	}
 	g.Expect(notHeld).To(BeEmpty(), `set holdUntilTainted and register the Node with the pending taint, or add the comment "# Not held: REASON"`)
-	g.Expect(held).To(ContainElements("../../README.md", "../../"+lendHosts, "../../templates/cluster-template-clusterclass.yaml"))
+	g.Expect(held).To(ContainElements("../../templates/cluster-template-scheduled.yaml", "../../"+lendHosts, "../../templates/cluster-template-clusterclass.yaml"))
 }

@@ -65,7 +65,7 @@ func fromDocs(kubeletArgs ...bootstrapv1.Arg) change {
 
 // followingPool replaces the embedded specs with templatesFrom. It creates a pool of 0 replicas whose templates have
 // the same content.
-func followingPool(name string) change {
+func followingPool(name string, changes ...func(*clusterv1.MachineDeployment)) change {
 	return func(sm *v1alpha1.ScheduledMachine) {
 		GinkgoHelper()
 		meta := metav1.ObjectMeta{Namespace: sm.Namespace, Name: name + "-pool"}
@@ -77,7 +77,7 @@ func followingPool(name string) change {
 		expectations.Create(ctx, env.Client, host)
 		md := environment.MachineDeployment(cluster, meta.Name, meta.Name, 0)
 		md.Spec.Template.Spec.Bootstrap.ConfigRef.Kind = "KubeadmConfigTemplate"
-		expectations.Create(ctx, env.Client, md)
+		expectations.Create(ctx, env.Client, md, changes...)
 
 		sm.Spec.TemplatesFrom = &v1alpha1.PoolReference{MachineDeployment: md.Name}
 		sm.Spec.BootstrapSpec = nil

@@ -48,7 +48,9 @@ func TestKubeadm(t *testing.T) { expectations.Run(t, "kubeadm join on real nodes
 
 var _ = BeforeSuite(func(SpecContext) { // After Ctrl-C, Ginkgo waits only for functions that take a context.
 	SetDefaultEventuallyPollingInterval(200 * time.Millisecond)
-	ctx, env = expectations.Start(environment.Options{Nodes: true, Kubeadm: true, ControllerManager: true, CoreUnlimited: true})
+	ctx, env = expectations.Start(environment.Options{
+		Nodes: true, Kubeadm: true, ControllerManager: true, CoreUnlimited: true, CoreFeatureGates: map[string]bool{"MachineTaintPropagation": true},
+	})
 	var err error
 	workload, err = env.AddNodeWorkload(ctx, cluster, controlplane.Options{Audit: true})
 	Expect(err).NotTo(HaveOccurred())

@@ -244,11 +244,13 @@ var _ = Describe("The authorization policy, for templatesFrom,", Ordered, func()
 		Expect(try(ctx, allPools, with("{templatesFrom: {machineDeployment: gpu}, bootstrapSpec: null}"))).To(refusedBecause("may not create hostmachines"))
 	})
 
-	It("requires that permission to change the pool or to take another template from it, but not for other edits", func(ctx context.Context) {
+	It("requires that permission to change the pool or to take more from it, but not for other edits", func(ctx context.Context) {
 		object := with("{templatesFrom: {machineDeployment: gpu}, bootstrapSpec: null}")
 		object.SetName("follower")
 		expectations.Create(ctx, admin, object)
-		for _, body := range []string{`{"spec":{"templatesFrom":{"machineDeployment":"other"}}}`, `{"spec":{"infrastructureSpec":null}}`} {
+		for _, body := range []string{
+			`{"spec":{"templatesFrom":{"machineDeployment":"other"}}}`, `{"spec":{"templatesFrom":{"labelsAndTaints":true}}}`, `{"spec":{"infrastructureSpec":null}}`,
+		} {
 			Expect(dryRunPatch(ctx, onePool, object, body)).To(rejected)
 			Expect(dryRunPatch(ctx, allPools, object, body)).To(Succeed())
 		}

@@ -26,6 +26,8 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
@@ -46,7 +48,7 @@ var _ = Describe("In the Cluster of the demo,", Ordered, expectations.Periodic, 
 		DeferCleanup(func() { expectations.Delete(ctx, env.Client, gpu) })
 	})
 
-	It("the manifest of the README runs a held and tainted Machine", func() {
+	It("the manifest of the README runs a Node with the label and the taint of the pool, without kubeadm and without a Warning", func() {
 		readme, err := doctest.Read("README.md")
 		Expect(err).NotTo(HaveOccurred())
 		folder := GinkgoT().TempDir()
@@ -55,7 +57,11 @@ var _ = Describe("In the Cluster of the demo,", Ordered, expectations.Periodic, 
 		DeferCleanup(func() { mustKubectl("delete", "scheduledmachine", "gpu-nights") })
 		mustKubectl("5spot", "start", "gpu-nights", "--for", "1h", "--wait")
 		Eventually(func() string { return mustKubectl("5spot", "explain", "gpu-nights") }).Should(And(
-			HavePrefix("OK."), ContainSubstring("follows MachineDeployment gpu"), ContainSubstring("has 1 of 1 declared taint"), Not(ContainSubstring("NodeHeld"))))
+			HavePrefix("OK."), ContainSubstring("follows MachineDeployment gpu"), ContainSubstring("has 1 of 1 declared taint"), Not(ContainSubstring("does not get"))))
+		node := expectations.Get(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "gpu-nights"}})
+		Eventually(node).Should(HaveField("Labels", HaveKeyWithValue("node.cluster.x-k8s.io/pool", "gpu")))
+		Expect(expectations.TaintsOf(node(Default))).To(ConsistOf("nvidia.com/gpu:NoSchedule", "example.com/nights-only:PreferNoSchedule"))
+		Expect(mustKubectl("get", "events", "--field-selector=type=Warning,involvedObject.kind=ScheduledMachine,involvedObject.name=gpu-nights", "-o", "name")).To(BeEmpty())
 	})
 
 	It("the commands of the quick start produce the documented output", func() {

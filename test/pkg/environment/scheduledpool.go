@@ -60,18 +60,14 @@ func (e *Environment) AddMachineTemplates(ctx context.Context, name string, host
 }
 
 // AddEmptyPool creates a MachineDeployment with zero replicas and its templates, for use in the spec.templatesFrom of
-// ScheduledMachines. The bootstrap template registers Nodes with the pending taint that holdUntilTainted needs.
+// ScheduledMachines. Its Nodes have a label with its name, and a taint that needs the feature gate MachineTaintPropagation.
 func (e *Environment) AddEmptyPool(ctx context.Context, cluster, name string, host infrav1.HostMachineSpec) (*clusterv1.MachineDeployment, error) {
 	if err := e.AddMachineTemplates(ctx, name, host); err != nil {
 		return nil, err
 	}
-	config := &bootstrapv1.HostConfigTemplate{ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: name}}
-	if err := Edit(ctx, e.Client, config, func(t *bootstrapv1.HostConfigTemplate) {
-		t.Spec.Template.Spec.NodeTaints = []bootstrapv1.NodeTaint{{Key: v1alpha1.PendingTaint, Effect: corev1.TaintEffectNoSchedule}}
-	}); err != nil {
-		return nil, err
-	}
 	md := MachineDeployment(cluster, name, name, 0)
+	md.Spec.Template.Labels = map[string]string{"node.cluster.x-k8s.io/pool": name}
+	md.Spec.Template.Spec.Taints = []clusterv1.MachineTaint{{Key: "nvidia.com/gpu", Effect: corev1.TaintEffectNoSchedule, Propagation: clusterv1.MachineTaintPropagationAlways}}
 	return md, e.Client.Create(ctx, md)
 }
 

@@ -1,0 +1,161 @@
+//go:build extended
+
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package operations_test
+
+import (
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kubeadmv1 "sigs.k8s.io/cluster-api/api/bootstrap/kubeadm/v1beta2"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+)
+
+const poolLabel, roleLabel = "node.cluster.x-k8s.io/pool", "node-role.kubernetes.io/ml"
+
+func follower(cluster, name, pool string, hours v1alpha1.Schedule) *v1alpha1.ScheduledMachine {
+	return &v1alpha1.ScheduledMachine{
+		ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: name},
+		Spec: v1alpha1.ScheduledMachineSpec{
+			ClusterName: cluster, TemplatesFrom: &v1alpha1.PoolReference{MachineDeployment: pool, LabelsAndTaints: true}, Schedule: hours,
+		},
+	}
+}
+
+func nodeNamed(name string) func(Gomega) *corev1.Node {
+	return expectations.Get(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}})
+}
+
+func warningsAbout(sm *v1alpha1.ScheduledMachine) []corev1.Event {
+	GinkgoHelper()
+	list := &corev1.EventList{}
+	Expect(env.Client.List(ctx, list, client.MatchingFields{"type": corev1.EventTypeWarning, "involvedObject.uid": string(sm.UID)})).To(Succeed())
+	return list.Items
+}
+
+var _ = Describe("A ScheduledMachine with labelsAndTaints", Ordered, expectations.Periodic, func() {
+	const kubeadmClass = "kubeadm"
+	var cluster *clusterv1.Cluster
+	tenant := clusterv1.MachineTaint{Key: "tenant", Value: "a", Effect: corev1.TaintEffectNoSchedule, Propagation: clusterv1.MachineTaintPropagationAlways}
+	poolNamed := func(name string) func(Gomega) *clusterv1.MachineDeployment {
+		return expectations.MachineDeployment(ctx, env.Client, cluster, name)
+	}
+
+	BeforeAll(func() {
+		start(environment.Options{ControllerManager: true, Kubeadm: true, CoreFeatureGates: map[string]bool{"ClusterTopology": true, "MachineTaintPropagation": true}})
+		expectations.StartManager(env, environment.ManagerOptions{})
+		join := &kubeadmv1.KubeadmConfigTemplate{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "join"}}
+		join.Spec.Template.Spec.PreKubeadmCommands = []string{"true"}
+		create(env.Client, join)
+		class := must(env.AddClass(ctx, "labelled", func(class *clusterv1.ClusterClass) {
+			workers := &class.Spec.Workers.MachineDeployments[0]
+			workers.Metadata.Labels = map[string]string{roleLabel: "", "team": "a"}
+			workers.Taints = []clusterv1.MachineTaint{tenant}
+			withKubeadm := *workers
+			withKubeadm.Class = kubeadmClass
+			withKubeadm.Bootstrap.TemplateRef = clusterv1.ClusterClassTemplateReference{APIVersion: kubeadmv1.GroupVersion.String(), Kind: "KubeadmConfigTemplate", Name: join.Name}
+			class.Spec.Workers.MachineDeployments = append(class.Spec.Workers.MachineDeployments, withKubeadm)
+		}))
+		cluster = must(env.RegisterTopology(ctx, "from-class", class.Name, workload.Config(),
+			environment.Workers("first", 1, func(p *clusterv1.MachineDeploymentTopology) {
+				p.Metadata.Labels = map[string]string{poolLabel: "first"}
+			}),
+			environment.Workers("second", 0, func(p *clusterv1.MachineDeploymentTopology) { p.Class = kubeadmClass })))
+		Eventually(poolNamed("first")).Should(HaveField("Status.ReadyReplicas", HaveValue(BeEquivalentTo(1))))
+	})
+
+	It("gets the labels of the worker class and of the topology, and keeps them if the pool changes", func() {
+		sm := expectations.Create(ctx, env.Client, follower(cluster.Name, "night", "first", environment.AlwaysOpen()))
+		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
+		hasLabels := HaveField("Labels", And(HaveKey(roleLabel), HaveKeyWithValue(poolLabel, "first"), Not(HaveKey("team"))))
+		Expect(nodeNamed(sm.Name)(Default)).To(hasLabels)
+		Expect(expectations.NodeTaints(ctx, workload.Client, sm.Name)(Default)).To(ConsistOf("tenant=a:NoSchedule"))
+		Expect(expectations.Machines(ctx, env.Client, cluster, "first")(Default)).To(HaveLen(1))
+
+		By("changing the label of the pool")
+		expectations.EditTopology(ctx, env.Client, cluster, expectations.Pool("first", func(p *clusterv1.MachineDeploymentTopology) { p.Metadata.Labels = nil }))
+		Eventually(expectations.Message(ctx, env.Client, sm, v1alpha1.MachineUpToDateCondition)).Should(ContainSubstring("the labels and taints from spec.templatesFrom"))
+
+		By("declaring the taint of the pool with another value")
+		expectations.Edit(ctx, env.Client, sm, environment.Taints("tenant=b:NoSchedule"))
+		Eventually(expectations.NodeTaints(ctx, workload.Client, sm.Name)).Should(ConsistOf("tenant=b:NoSchedule"))
+		Eventually(condition(sm, v1alpha1.NodeTaintedCondition)).Should(HavePrefix("True/"))
+		Expect(nodeNamed(sm.Name)(Default)).To(hasLabels)
+	})
+
+	It("is not selected by a pool whose selector has a copied label", func() {
+		md := environment.MachineDeployment(clusterName, "by-label", templates, 0)
+		md.Spec.Selector.MatchLabels = map[string]string{poolLabel: "by-label"}
+		md.Spec.Template.Labels = map[string]string{poolLabel: "by-label", roleLabel: ""}
+		expectations.Create(ctx, env.Client, md)
+		sm := expectations.Create(ctx, env.Client, follower(clusterName, "unselected", md.Name, environment.AlwaysOpen()))
+		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
+		Expect(nodeNamed(sm.Name)(Default).Labels).To(HaveKey(roleLabel))
+		Eventually(condition(md, clusterv1.MachineDeploymentMachinesReadyCondition)).Should(Equal("True/" + clusterv1.MachineDeploymentMachinesReadyNoReplicasReason))
+	})
+
+	It("can get copies of the templates of its pool before a rollback", func() {
+		command := scripts(releasesPage, "Copy the templates of a pool")[0]
+		run(strings.NewReplacer("CLUSTER", cluster.Name, "POOL", "first", "COPY", "copy").Replace(command))
+		sm := follower(cluster.Name, "copier", "first", environment.NeverOpen())
+		sm.Spec.TemplatesFrom = nil
+		sm.Spec.BootstrapRef = &v1alpha1.TemplateReference{APIGroup: "bootstrap.cluster.x-k8s.io", Kind: "HostConfigTemplate", Name: "copy"}
+		sm.Spec.InfrastructureRef = &v1alpha1.TemplateReference{APIGroup: "infrastructure.cluster.x-k8s.io", Kind: "HostMachineTemplate", Name: "copy"}
+		expectations.Create(ctx, env.Client, sm)
+		Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/" + v1alpha1.ObjectsAcceptedReason))
+	})
+
+	It("has no Warning while its pool waits for its turn in an upgrade", func() {
+		waits := follower(cluster.Name, "waits", "second", environment.NeverOpen())
+		waits.Spec.VersionSkewPolicy = v1alpha1.VersionSkewPolicyWait
+		followers := []*v1alpha1.ScheduledMachine{waits, follower(cluster.Name, "warns", "second", environment.NeverOpen())}
+		for _, sm := range followers {
+			expectations.Create(ctx, env.Client, sm)
+		}
+		expectAll := func(reason, message, severity string) {
+			GinkgoHelper()
+			for _, sm := range followers {
+				Eventually(expectations.Message(ctx, env.Client, sm, v1alpha1.ObjectsValidCondition)).Should(ContainSubstring(message))
+				Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/" + reason))
+				Expect(sm.Status.Verdict.Severity).To(BeEquivalentTo(severity))
+				Expect(warningsAbout(sm)).To(BeEmpty())
+			}
+		}
+		expectAll(v1alpha1.ObjectsAcceptedReason, "", "OK")
+
+		By("upgrading, while a hook keeps the first pool from finishing")
+		const hook = clusterv1.PreDrainDeleteHookAnnotationPrefix + "/test"
+		run("kubectl annotate machines -l " + clusterv1.ClusterTopologyMachineDeploymentNameLabel + "=first " + hook + "=held")
+		expectations.EditTopology(ctx, env.Client, cluster, func(t *clusterv1.Topology) { t.Version = "v1.37.0" })
+		Eventually(poolNamed("first")).Should(HaveField("Spec.Template.Spec.Version", "v1.37.0"))
+		expectAll(v1alpha1.ControlPlaneNotStableReason, "is waiting for its turn", "Progressing")
+
+		By("letting the upgrade reach the second pool")
+		run("kubectl annotate machines --all " + hook + "-")
+		Eventually(poolNamed("second")).Should(HaveField("Spec.Template.Spec.Version", "v1.37.0"))
+		expectAll(v1alpha1.ObjectsAcceptedReason, "", "OK")
+	})
+})
