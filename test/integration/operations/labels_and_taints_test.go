@@ -118,7 +118,7 @@ var _ = Describe("A ScheduledMachine with labelsAndTaints", Ordered, expectation
 	})
 
 	It("can get copies of the templates of its pool before a rollback", func() {
-		command := scripts(releasesPage, "Copy the templates of a pool")[0]
+		command := scripts(releasesPage, "v0.1.7")[0]
 		run(strings.NewReplacer("CLUSTER", cluster.Name, "POOL", "first", "COPY", "copy").Replace(command))
 		sm := follower(cluster.Name, "copier", "first", environment.NeverOpen())
 		sm.Spec.TemplatesFrom = nil
