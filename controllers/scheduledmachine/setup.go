@@ -62,7 +62,7 @@ const controllerName = "scheduledmachine"
 // +kubebuilder:rbac:groups=5spot.finos.org,resources=sharedschedules,verbs=get;list;watch
 // Check whether the Cluster exists, is paused or is being deleted.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=clusters,verbs=get;list;watch
-// Read the templates, the version and the failure domain of the pool in spec.templatesFrom.
+// Read the Machine template of the pool in spec.templatesFrom.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machinedeployments,verbs=list;watch
 // Create and delete Machines on schedule, and keep their metadata up to date.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines,verbs=get;list;watch;create;patch;delete

@@ -56,11 +56,14 @@ var _ = It("A ScheduledMachine follows an empty pool through a change of the cla
 	initialize(later)
 	restartManager()
 	class := must(env.AddClass(ctx, "patched", patchImageLabel("old")))
-	cluster := must(env.RegisterTopology(ctx, "from-class", class.Name, workload.Config(), environment.Workers(poolName, 0)))
+	labelled := func(p *clusterv1.MachineDeploymentTopology) {
+		p.Metadata.Labels = map[string]string{poolLabel: poolName}
+	}
+	cluster := must(env.RegisterTopology(ctx, "from-class", class.Name, workload.Config(), environment.Workers(poolName, 0, labelled)))
 	sm := create(env.Client, &v1alpha1.ScheduledMachine{
 		ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: name},
 		Spec: v1alpha1.ScheduledMachineSpec{
-			ClusterName: cluster.Name, TemplatesFrom: &v1alpha1.PoolReference{MachineDeployment: poolName},
+			ClusterName: cluster.Name, TemplatesFrom: &v1alpha1.PoolReference{MachineDeployment: poolName, LabelsAndTaints: true}, // Labels need no feature gate.
 			Schedule: environment.AlwaysOpen(), GracefulShutdownTimeout: "0s",
 		},
 	})
@@ -74,7 +77,7 @@ var _ = It("A ScheduledMachine follows an empty pool through a change of the cla
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 		Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/" + v1alpha1.ObjectsAcceptedReason))
 		Expect(machine(Default).Spec.Version).To(Equal(version))
-		Expect(nodes()).To(ConsistOf(HaveField("Labels", HaveKeyWithValue("image", image))))
+		Expect(nodes()).To(ConsistOf(HaveField("Labels", And(HaveKeyWithValue("image", image), HaveKeyWithValue(poolLabel, poolName)))))
 	}
 	expectPoolUntouched := func() {
 		GinkgoHelper()

@@ -86,9 +86,11 @@ func TestNewMachineGetsTheLabelsAndTaintsOfThePoolWithTheValuesOfTheSpec(t *test
 // Cluster API rejects spec.taints unless it has the feature gate MachineTaintPropagation.
 func TestNewMachineHasNoTaintsAndNoRecordIfNothingIsCopied(t *testing.T) {
 	g := NewWithT(t)
-	machine := desired.NewMachine(NewSnapshot(schedule.On, specWith("own")))
+	s := NewSnapshot(schedule.On, specWith("own"))
+	s.ScheduledMachine.Spec.Version = "v1.36.3"
+	machine := desired.NewMachine(s)
 	g.Expect(machine.Spec.Taints).To(BeNil())
-	g.Expect(machine.Annotations).To(Equal(map[string]string{v1alpha1.SourceHashAnnotation: "17228734afe45c18"}))
+	g.Expect(machine.Annotations).To(Equal(map[string]string{v1alpha1.SourceHashAnnotation: "17228734afe45c18"}), "the hash is that of earlier releases")
 }
 
 func TestRunningMachineFollowsTheSpecAtOnceAndThePoolWithTheNextMachine(t *testing.T) {

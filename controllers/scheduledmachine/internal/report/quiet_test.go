@@ -87,6 +87,7 @@ func TestWithoutStepStoresANeutralMessageOnlyWhileStepsAreWithheld(t *testing.T)
 	const step, neutral = "Waiting for a Node with spec.providerID host://1 to exist", "Waiting for Machine worker to become Ready"
 	joining := func(s *state.Snapshot) {
 		Running(s)
+		s.Inputs.ScheduledMachine = s.ScheduledMachine
 		s.Machine.CreationTimestamp.Time = s.LastTransition
 		conditions.Set(s.Machine, NewCondition(clusterv1.MachineReadyCondition, metav1.ConditionUnknown, clusterv1.MachineReadyUnknownReason, step))
 	}
