@@ -257,7 +257,7 @@ spec:
                   taint startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending:NoSchedule. When the Node is Ready, a
                   single write adds the nodeTaints and removes this startup taint. The startup taint is added to a
                   KubeadmConfig automatically. For other bootstrap providers, add it to the bootstrap configuration
-                  yourself. A change applies to the next Machine. Defaults to false.
+                  yourself, but not to the template of a pool. A change applies to the next Machine. Defaults to false.
                 type: boolean
               infrastructureRef:
                 description: infrastructureRef refers to an infrastructure template
@@ -1268,8 +1268,15 @@ spec:
                 description: |-
                   templatesFrom names a pool of the same Cluster. The pool supplies the bootstrap template, the infrastructure
                   template, the version and the failure domain, except those that this spec sets. A change of the pool applies to
-                  the next Machine. The pool's taints, labels and timeouts are not copied, and the Machine does not belong to the pool.
+                  the next Machine. The Machine does not belong to the pool, and gets its labels and taints only with labelsAndTaints.
                 properties:
+                  labelsAndTaints:
+                    description: |-
+                      labelsAndTaints gives the Machine the taints in the pool's spec.template.spec.taints, and the labels of that
+                      template that Cluster API copies to Nodes by default. The values in nodeTaints and machineTemplate.labels take
+                      precedence. Labels that would make the pool's selector match the Machine are left out. A change of this field or
+                      of the pool applies to the next Machine. Defaults to false.
+                    type: boolean
                   machineDeployment:
                     description: |-
                       machineDeployment is either the name of a MachineDeployment or its name in the Cluster's topology. It can have 0
@@ -1295,7 +1302,7 @@ spec:
               versionSkewPolicy:
                 description: |-
                   versionSkewPolicy specifies what happens if a Machine is due while the control plane does not support its
-                  version, or while the control plane is being upgraded. Warn reports the problem and creates the Machine.
+                  version, or while the Cluster is being upgraded. Warn reports the problem and creates the Machine.
                   Wait creates no Machine until the problem is resolved, as a MachineSet does. Defaults to Warn.
                 enum:
                 - Warn
