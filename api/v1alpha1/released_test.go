@@ -92,6 +92,10 @@ func TestReleasedObjectsRoundTripWithoutLoss(t *testing.T) {
 		"v0.1.7/hostless-scheduledmachine":  {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
 		"v0.1.7/timed-out-scheduledpool":    {&v1alpha1.ScheduledPool{}, nil},
 		"v0.1.7/missed-booking":             {&v1alpha1.Booking{}, nil},
+
+		"v0.1.8/running-scheduledmachine":  {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+		"v0.1.8/sleeping-scheduledmachine": {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+		"v0.1.8/timed-out-scheduledpool":   {&v1alpha1.ScheduledPool{}, nil},
 	} {
 		t.Run(file, func(t *testing.T) {
 			const impact = "an upgrade or rollback would lose part of this object"

@@ -32,6 +32,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/record"
 	clocktesting "k8s.io/utils/clock/testing"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -368,4 +369,23 @@ func TestTimedOutDrainOfAReleaseStaysAWarningWhileThePoolSleeps(t *testing.T) {
 	asleep := s.statusAt(night)
 	g.Expect(asleep.PoolStatuses).To(ConsistOf(HaveField("LastFailedWindow", BeComparableTo(failed))))
 	g.Expect(asleep.Verdict).To(And(HaveField("Severity", v1alpha1.SeverityWarning), HaveField("Reason", "DrainTimedOut")))
+}
+
+// The release has ended the drain, and has not judged the shutdown yet.
+func TestTimedOutMachineOfAReleaseBecomesAWarningThatNamesItsPod(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		machine := readStored(t, "v0.1.8/timed-out-machine", &clusterv1.Machine{})
+		g.Expect(pool.ShutdownOf(machine).TimedOut).To(ContainSubstring("cannot evict pod"))
+		<-time.After(time.Until(machine.DeletionTimestamp.Add(time.Minute)))
+		s := loadPool(t, "v0.1.8/timed-out", machine)
+		night := s.schedule.Status.PoolStatuses[0].Outcome.UnwantedHosts.Since.Add(time.Minute)
+		g.Expect(s.sizeAt(night)).To(Equal("0"))
+		g.Expect(s.annotationsOf(machine)).To(Equal(machine.Annotations), "a rollback needs the report of the drain")
+
+		g.Expect(s.Patch(t.Context(), machine, client.RawPatch(types.MergePatchType, []byte(`{"metadata": {"finalizers": null}}`)))).To(Succeed())
+		g.Expect(s.sizeAt(night)).To(Equal("0"))
+		g.Expect(s.statusAt(night).Verdict).To(And(
+			HaveField("Severity", v1alpha1.SeverityWarning), HaveField("Reason", "DrainTimedOut"), HaveField("Message", ContainSubstring("Pod default/"+machine.Name))))
+	})
 }

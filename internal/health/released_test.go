@@ -46,6 +46,10 @@ func TestPublishedAcceptsTheVerdictsOfARelease(t *testing.T) {
 		"v0.1.7/timed-out-scheduledpool":    {&v1alpha1.ScheduledPool{}, "Warning LastWindowFailed"},
 		"v0.1.7/missed-booking":             {&v1alpha1.Booking{}, "Warning LastWindowFailed"},
 		"v0.1.7/contested-scheduledmachine": {&v1alpha1.ScheduledMachine{}, "Problem TaintOwnershipConflict"},
+
+		"v0.1.8/running-scheduledmachine":  {&v1alpha1.ScheduledMachine{}, "OK Ready"},
+		"v0.1.8/sleeping-scheduledmachine": {&v1alpha1.ScheduledMachine{}, "OK OutOfWindow"},
+		"v0.1.8/timed-out-scheduledpool":   {&v1alpha1.ScheduledPool{}, "Progressing ScalingDown"},
 	} {
 		t.Run(file, func(t *testing.T) {
 			g := NewWithT(t)

@@ -23,6 +23,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 	"sigs.k8s.io/yaml"
 
@@ -31,6 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -68,4 +70,37 @@ func TestMachineCreatedByAReleaseIsNotOutdated(t *testing.T) {
 	read("hostconfig", s.Children.Bootstrap)
 
 	g.Expect(desired.IsOutdated(s)).To(BeFalse())
+}
+
+// The pool has a label and a taint for its Nodes, which that release did not copy.
+func TestFollowerOfAReleaseKeepsItsMachineAndCreatesTheSameOneAgain(t *testing.T) {
+	g := NewWithT(t)
+	read := func(name string, into any) {
+		g.Expect(yaml.Unmarshal([]byte(Stored(t, "v0.1.8/"+name+".yaml")[0]), into)).To(Succeed())
+	}
+	cluster, pool, machine := &clusterv1.Cluster{}, &clusterv1.MachineDeployment{}, &clusterv1.Machine{}
+	read("cluster", cluster)
+	read("followed-pool", pool)
+	read("running-machine", machine)
+	pools := fake.NewClientBuilder().WithScheme(NewScheme()).WithObjects(pool).Build()
+	snapshotOf := func(name string) state.Snapshot {
+		sm := &v1alpha1.ScheduledMachine{}
+		read(name, sm)
+		return state.Evaluate(inputs.Objects{ScheduledMachine: sm, Cluster: cluster}, Noon).WithPool(templates.Read(t.Context(), pools, sm))
+	}
+
+	running := snapshotOf("running-scheduledmachine")
+	running.Machine = machine
+	running.Children = providers.Pair[*unstructured.Unstructured]{Infrastructure: &unstructured.Unstructured{}, Bootstrap: &unstructured.Unstructured{}}
+	read("running-hostmachine", running.Children.Infrastructure)
+	read("running-hostconfig", running.Children.Bootstrap)
+	g.Expect(desired.IsOutdated(running)).To(BeFalse())
+	g.Expect(desired.UpdatedMachine(running)).To(And(HaveField("Labels", machine.Labels), HaveField("Spec", machine.Spec)))
+
+	sleeping := snapshotOf("sleeping-scheduledmachine")
+	g.Expect(sleeping.FromPool.Version).To(Equal(machine.Spec.Version))
+	next := desired.NewMachine(sleeping)
+	g.Expect(providers.HashOf(next)).To(Equal(providers.HashOf(machine)))
+	g.Expect(next.Spec).To(And(HaveField("FailureDomain", "a"), HaveField("Taints", BeEmpty())))
+	g.Expect(next.Labels).NotTo(HaveKey("node.cluster.x-k8s.io/pool"))
 }
