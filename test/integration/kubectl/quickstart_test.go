@@ -94,7 +94,7 @@ var _ = Describe("In the Cluster of the demo,", Ordered, expectations.Periodic, 
 		apply, start, explain := page.Commands[0], page.Commands[1], page.Commands[2]
 		enter(apply.Line, folder, management, "created")
 		DeferCleanup(func() { mustKubectl("delete", "scheduledmachine", "night-worker") })
-		enter(start.Line, folder, management, "usable")
+		enter(start.Line, folder, management, "night-worker is Ready")
 		enter(explain.Line, folder, management, `^OK\.`)
 	})
 })
