@@ -23,6 +23,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
@@ -134,7 +135,9 @@ func JudgeReady(ready metav1.Condition, measured *v1alpha1.Outcome, now time.Tim
 	lostNode := measured != nil && measured.NodeLost && ready.Reason != v1alpha1.NodeCordonedReason
 	// An early start extends the deadline for Nodes, but not the time in which the manager must act.
 	starting := outcome.IsStarting(measured) && ready.Reason != v1alpha1.PoolScalingPendingReason
-	inTime := starting || rule.Delay == 0 || now.Sub(ready.LastTransitionTime.Time) < rule.Delay
+	isRemovingHost := ready.Reason == v1alpha1.MachineDeletingReason && ptr.Deref(measured, v1alpha1.Outcome{}).UnwantedHosts != nil
+	hasOwnDeadline := starting || isRemovingHost
+	inTime := hasOwnDeadline || rule.Delay == 0 || now.Sub(ready.LastTransitionTime.Time) < rule.Delay
 	switch {
 	case rule.DespiteReady:
 	case ready.Status == metav1.ConditionTrue:

@@ -24,6 +24,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
@@ -141,4 +142,12 @@ func judgeInstallation(i *v1alpha1.AetherInstallation, now time.Time) Finding {
 func WaitsToStart(i *v1alpha1.AetherInstallation, reason string) bool {
 	hasNoNode := ptr.Deref(i.Status.Agents.Desired, 1) == 0
 	return reason == v1alpha1.WaitingForRolloutReason || reason == v1alpha1.StartingReason && hasNoNode
+}
+
+// UsableNodes returns 1 if the status of a ScheduledMachine reports a wanted Node that accepts Pods, and otherwise 0.
+func UsableNodes(sm *v1alpha1.ScheduledMachine) int32 {
+	if conditions.IsTrue(sm, v1alpha1.NodeCordonedCondition) {
+		return 0
+	}
+	return outcome.ReadyNodes(sm.Status.Outcome)
 }

@@ -89,13 +89,13 @@ var Reasons = []struct {
 	{Rule{Health: Warning}, []string{"TooManyPools"}},
 	{Rule{Health: Warning}, []string{"DrainTimedOut", "LastWindowFailed", "VolumeDetachTimedOut"}},
 	{Rule{Health: Warning}, []string{"PodsBypassed"}},
-	// A pause raises an alert only while it delays something.
-	{Rule{Health: Warning}, []string{"Paused"}},
+	// A user has asked for these, so they raise no alert. A pause raises one while it delays something.
+	{Rule{Health: Warning}, []string{"Paused", "ScaledByOthers"}},
 	{Rule{Health: Warning, WhileDelaying: Problem}, []string{"SchedulePaused"}},
 	{Rule{Health: Unknown, Remote: true, Elsewhere: true}, []string{"ClusterUnreachable"}},
 
 	{Rule{Health: Problem}, []string{
-		"ClusterNotWatched", "DeletionDeferred", "PoolNotWatched", "RequestsBlocked", "ScaledByOthers", "ScalingBlocked",
+		"ClusterNotWatched", "DeletionDeferred", "PoolNotWatched", "RequestsBlocked", "ScalingBlocked",
 	}},
 	{Rule{Health: Problem, DespiteReady: true}, []string{"AboveScheduledSize"}},
 	// These do not stall, because the object itself is valid, and its size is applied.
