@@ -68,7 +68,7 @@ func readyOf(o conditions.Getter) metav1.Condition {
 
 func judgeScheduledMachine(sm *v1alpha1.ScheduledMachine, now time.Time) Finding {
 	f := Judge(sm.Status.Conditions, sm.Status.Outcome, now)
-	f = f.WithFailedWindow(FailedWindowOf(sm), readyOf(sm), sm.Status.Outcome)
+	f = f.WithFailedWindow(sm.Status.LastFailedWindow, readyOf(sm), sm.Status.Outcome)
 	tainted := ptr.Deref(conditions.Get(sm, v1alpha1.NodeTaintedCondition), metav1.Condition{})
 	hasOutlivedCluster := f.Reason == v1alpha1.ClusterNotFoundReason && sm.Status.LastScheduledTime != nil
 	isLeaving := sm.Status.Phase == v1alpha1.PhaseShuttingDown || !sm.DeletionTimestamp.IsZero()

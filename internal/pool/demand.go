@@ -100,5 +100,13 @@ func (d Decision) IsSwitchedOff() bool {
 	return len(d.in.Sources) > 0 && !slices.ContainsFunc(d.in.Sources, isEnabled)
 }
 
+// HasBegunToStop reports whether the pool is switched off with whenDisabled: Stop, and the manager has recorded the last
+// edit of its schedules. That edit has ended the earlier failures, and the shutdown can cause a new one.
+func (d Decision) HasBegunToStop() bool {
+	isRecorded := slices.EqualFunc(d.in.State.seen.Schedules, d.Target.schedules(), func(a, b seenSchedule) bool { return a.Revision == b.Revision })
+	stops := d.IsSwitchedOff() && len(d.Target.Sources) > 0
+	return stops && isRecorded
+}
+
 // Schedules returns all schedules of the pool, including disabled and invalid ones.
 func (d Decision) Schedules() []Source { return d.in.Sources }

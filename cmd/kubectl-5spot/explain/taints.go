@@ -22,6 +22,7 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/cluster-api/util"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
@@ -56,8 +57,12 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 		}
 		result = append(result, Taint{Text: "Conflict: " + c.String() + ". " + conflictRemedy(node.Name, declared, c), Conflict: true})
 	}
-	removed := "is not in " + declared.In + ": 5-Spot removes it once the Node is Ready"
-	added, updated := "will be added by 5-Spot once the Node is Ready", "will replace the value that 5-Spot applied earlier, once the Node is Ready"
+	var when string
+	if !util.IsNodeReady(node) {
+		when = " once the Node is Ready"
+	}
+	removed := "is not in " + declared.In + ": 5-Spot removes it" + when
+	added, updated := "will be added by 5-Spot"+when, "will replace the value that 5-Spot applied earlier"+when
 	if frozen {
 		added, updated, removed = "is missing", "differs from the value that 5-Spot applied earlier", "is present, but is not in "+declared.In
 	}

@@ -29,8 +29,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/version"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -188,8 +188,13 @@ func (r *Checker) restore(s Subject) *checkResult {
 // as soon as the creation succeeds or the window closes.
 func (r *Checker) ReportFailedCreation(s Subject, err error) {
 	r.restore(s)
-	if !providers.IsInconclusive(err) && conditions.IsTrue(s.ScheduledMachine, v1alpha1.ObjectsValidCondition) {
-		status.Set(s.ScheduledMachine, objectsValidCondition([]error{err}))
+	found := objectsValidCondition([]error{err})
+	stored := ptr.Deref(Current(s.ScheduledMachine), found)
+	differs := stored.Status != found.Status || stored.Reason != found.Reason
+	isRefuted := differs && !providers.IsInconclusive(err)
+	poolHasReturned := stored.Reason == v1alpha1.PoolNotFoundReason && s.FromPool.Problem == nil
+	if isRefuted || poolHasReturned {
+		status.Set(s.ScheduledMachine, found)
 		r.record(s, []error{err})
 	}
 }

@@ -85,7 +85,8 @@ func (o *observed) failure(d decision, realNow time.Time) *metav1.Condition {
 // its next start ends the condition. The status keeps its own record until that start is complete.
 func (o *observed) hasEnded(c *metav1.Condition) bool {
 	startsWithoutMachines := o.pool.IsMachinePool() && len(o.machines) == 0 && o.pool.ReadyReplicas() < o.pool.Replicas()
-	return !o.isScheduled() || startsWithoutMachines || !c.LastTransitionTime.After(pool.NewestReady(o.machines))
+	canFail := o.isScheduled() || o.scheduled.HasBegunToStop()
+	return !canFail || startsWithoutMachines || !c.LastTransitionTime.After(pool.NewestReady(o.machines))
 }
 
 // findFailure returns the condition for what the pool and its Machines show now, or nil. stored may be nil.
