@@ -44,7 +44,9 @@ func hosts(states string) string {
 // withOverviewPanels adds the rows that show what needs attention, what was left on, and what was saved.
 func withOverviewPanels(fleet *dashboard.DashboardBuilder) *dashboard.DashboardBuilder {
 	wastedNow := deduplicated(`rate(caap5spot_object_machine_seconds_total{`+selected+`, account="wasted"}[5m])`, "pod", objectLabels)
-	problems := `caap5spot_object_problem{` + selected + `}`
+	// The manager reports no problem for this alert, which only the rules can find.
+	unusable := `label_replace(ALERTS{` + selected + `, alertname="FiveSpotNodesUnusable"}, "problem", "NodesUnusable", "", "")`
+	problems := `caap5spot_object_problem{` + selected + `} or ` + unusable
 	// Warnings other than failed windows get a higher value, which sorts them below the failures. They often apply to all
 	// hosts of a fleet.
 	otherWarnings := `2 * caap5spot_object_problem{` + selected + `, problem="NeedsAttention", reason!~"LastWindowFailed|VolumeDetachTimedOut"}`
@@ -61,7 +63,7 @@ func withOverviewPanels(fleet *dashboard.DashboardBuilder) *dashboard.DashboardB
 			machineHours("saved", ""), "").Decimals(0)).
 		WithPanel(statPanel("Money saved", "The saved machine-hours times the price at the top of the dashboard, in the currency of that price.",
 			machineHours("saved", "")+" * "+enteredPrice, "").NoValue("Enter a price").Decimals(2).Span(sixth)).
-		WithPanel(tablePanel("Problems", "Current problems and failed windows, followed by other Warnings. Each raises an alert if it lasts, except for the reason Paused.",
+		WithPanel(tablePanel("Problems", "Current problems and failed windows, followed by other Warnings. Each raises an alert if it lasts, except for the reasons Paused and ScaledByOthers.",
 			`sort(`+deduplicated(otherWarnings+` or `+problems, objectLabels, "problem", "reason")+`)`, "", "problem", "kind", "object_namespace", "name", "cluster_name", "reason").
 			NoValue("None reported").Height(tall).Span(full)).
 		WithRow(dashboard.NewRowBuilder("Machine time")).

@@ -20,13 +20,13 @@ tests:
   - expr: &firing 'ALERTS{alertstate="firing"}'
     eval_time: 5m
     exp_samples:
-    - &late {labels: 'ALERTS{alertname="FiveSpotEdgeLate", alertstate="firing", severity="warning", edge="activation"}', value: 1}
+    - &late {labels: 'ALERTS{alertname="FiveSpotEdgeLate", alertstate="firing", severity="none", edge="activation"}', value: 1}
   - {expr: *firing, eval_time: 17m, exp_samples: [*late]}
   - {expr: *firing, eval_time: 20m}
   - expr: *firing
     eval_time: 36m
     exp_samples:
-    - {labels: 'ALERTS{alertname="FiveSpotEdgeLate", alertstate="firing", severity="warning", edge="cleanup"}', value: 1}
+    - {labels: 'ALERTS{alertname="FiveSpotEdgeLate", alertstate="firing", severity="none", edge="cleanup"}', value: 1}
   - {expr: *firing, eval_time: 52m}
 
 - name: late transitions from before a one-hour Prometheus outage do not alert
@@ -93,7 +93,7 @@ tests:
     eval_time: 18m
     exp_samples:
     - &leaderlessA {labels: 'ALERTS{alertname="FiveSpotWithoutLeader", alertstate="firing", severity="critical", cluster="a"}', value: 1}
-    - {labels: 'ALERTS{alertname="FiveSpotEdgeLate", alertstate="firing", severity="warning", edge="cleanup", cluster="b"}', value: 1}
+    - {labels: 'ALERTS{alertname="FiveSpotEdgeLate", alertstate="firing", severity="none", edge="cleanup", cluster="b"}', value: 1}
     - &errorB {labels: 'ALERTS{alertname="FiveSpotMachineMissing", alertstate="firing", severity="warning", cluster="b"}', value: 1}
   - {expr: *firing, eval_time: 1440m, exp_samples: [*leaderlessA, *errorB]}
   - {expr: *firing, eval_time: 1455m, exp_samples: [*errorB]}

@@ -55,8 +55,10 @@ var alertCases = map[string]alertCase{
 
 	"FiveSpotDrainTimedOut": {`caap5spot_object_problem{object_namespace="team",problem="NeedsAttention",reason="DrainTimedOut"}`,
 		"_x66 1x70", "_x65 1x70", `severity="none", namespace="team", object_namespace="team"`},
+	"FiveSpotNodesUnusable": {`caap5spot_object_machine_seconds_total{` + emptyPool + `, account="missed"}`,
+		"0+60x70", "0+120x70", `severity="warning", namespace="team", kind="MachineDeployment", object_namespace="team", name="p", cluster_name="w"`},
 	"FiveSpotAllObjectsFiltered":  {`caap5spot_watch_filter_objects{state="excluded"}`, "0x70", "3x70", `severity="warning"`},
-	"FiveSpotEdgeLate":            {`caap5spot_edge_lateness_seconds_count{edge="cleanup"}`, "0x70", "0x60 1x10", `severity="warning", edge="cleanup"`},
+	"FiveSpotEdgeLate":            {`caap5spot_edge_lateness_seconds_count{edge="cleanup"}`, "0x70", "0x60 1x10", `severity="none", edge="cleanup"`},
 	"FiveSpotNodeGated":           {`caap5spot_nodegate_longest_gated_seconds{nodegate="team/g",cluster_name="w"}`, "60x70", "700x70", `severity="warning", nodegate="team/g", namespace="team", object_namespace="team", cluster_name="w"`},
 	"FiveSpotWithoutLeader":       {`leader_election_master_status{name="controller-leader-election-caap5spot"}`, "1x70", "0x70", `severity="critical"`},
 	"AetherNodeGated":             {`aether_guard_longest_gated_seconds{}`, "0x70", "700x70", `severity="warning"`},
@@ -73,6 +75,9 @@ var alertCases = map[string]alertCase{
 	"AetherPluginFailing": {`aether_agent_cni_failures_total{command="ADD",cause="Timeout"}`, "0x70", "0+1x70",
 		`severity="warning", instance="node", command="ADD", cause="Timeout"`},
 }
+
+// emptyPool holds the labels of a pool that wants one Node, and has none.
+const emptyPool = `namespace="caap5spot-system", kind="MachineDeployment", object_namespace="team", name="p", cluster_name="w"`
 
 type alertCase struct{ metric, healthy, failing, labels string }
 
@@ -130,6 +135,8 @@ func alertsIn(g Gomega, path string) (names []string) {
 func (f *fleet) addFailingCluster(alert string) {
 	manager := podTargets(alert, "manager", "caap5spot-manager", "capi-providers")
 	f.export(manager, "0x70", `process_start_time_seconds{}`, `caap5spot_edge_lateness_seconds_bucket{edge="cleanup",le="30"}`)
+	f.export(manager, "1x70", `caap5spot_object_machines{`+emptyPool+`, state="wanted"}`)
+	f.export(manager, "0x70", `caap5spot_object_machines{`+emptyPool+`, state="ready"}`)
 	for name, alertCase := range alertCases {
 		values, targets := alertCase.healthy, manager
 		if name == alert {

@@ -36,6 +36,9 @@ import (
 
 const day = 24 * time.Hour
 
+// paging selects the alerts that page someone.
+const paging = `ALERTS{alertstate="firing", severity!="none"}`
+
 // recording holds the scrapes of the real collector, taken while a model of a fleet runs.
 type recording struct {
 	*fleetmodel.Model
@@ -44,11 +47,8 @@ type recording struct {
 	start    time.Time
 	interval time.Duration
 	scrapes  []map[string]float64
-	// rules is the file in templates/alerts that Prometheus loads.
+	// rules is the file that Prometheus loads.
 	rules string
-	// skipsSamples skips the sampling between scrapes, to speed up a long recording. The counters of machine time then do
-	// not advance.
-	skipsSamples bool
 }
 
 // record starts a recording at Monday 00:00 plus start, with one scrape per interval.
@@ -57,7 +57,7 @@ func record(t *testing.T, start, interval time.Duration) *recording {
 	g := NewWithT(t)
 	g.Expect(err).NotTo(HaveOccurred())
 	m.Clock.SetTime(fleetmodel.Monday.Add(start))
-	return &recording{Model: m, t: t, g: g, start: m.Clock.Now(), interval: interval, rules: "5spot.yaml"}
+	return &recording{Model: m, t: t, g: g, start: m.Clock.Now(), interval: interval, rules: "../../templates/alerts/5spot.yaml"}
 }
 
 // runUntil runs and scrapes the fleet until the recording has the length end.
@@ -68,7 +68,7 @@ func (r *recording) runUntil(end time.Duration) {
 		r.g.Expect(err).NotTo(HaveOccurred())
 		r.scrapes = append(r.scrapes, scraped)
 		next := r.Clock.Now().Add(r.interval)
-		for !r.skipsSamples && next.Sub(r.Clock.Now()) > 30*time.Second {
+		for next.Sub(r.Clock.Now()) > 30*time.Second {
 			r.Sample()
 		}
 		r.Clock.SetTime(next)
@@ -100,7 +100,7 @@ func (r *recording) expect(queries ...query) {
 		}
 		input = append(input, series{name, strings.Join(values, " ")})
 	}
-	rules, err := filepath.Abs("../../templates/alerts/" + r.rules)
+	rules, err := filepath.Abs(r.rules)
 	r.g.Expect(err).NotTo(HaveOccurred())
 	promtool(r.g, r.t, "test", "rules", writeYAML(r.g, r.t, map[string]any{
 		"rule_files": []string{rules}, "evaluation_interval": r.interval.String(),
@@ -121,4 +121,32 @@ func firedUntil(end string, alerts ...string) query {
 		q.Expected = append(q.Expected, sample{"{" + labels + "}", 1})
 	}
 	return q
+}
+
+// page is an alert that pages someone from one time of a recording until another.
+type page struct {
+	alert, cluster string
+	from, until    time.Duration
+}
+
+// pagedOnly returns queries that expect exactly the given pages, each with one start and one end. As for a pager, an alert
+// with other labels is another alert.
+func (r *recording) pagedOnly(pages ...page) []query {
+	var once, starts, ends []sample
+	for _, p := range pages {
+		labels := fmt.Sprintf("{alertname=%q, cluster_name=%q}", "FiveSpot"+p.alert, p.cluster)
+		once = append(once, sample{labels, 1})
+		starts = append(starts, sample{labels, p.from.Minutes()})
+		ends = append(ends, sample{labels, p.until.Minutes()})
+	}
+	end := (time.Duration(len(r.scrapes)-1) * r.interval).String()
+	earlier := paging + " offset " + r.interval.String()
+	count := func(changes string) string {
+		return fmt.Sprintf("sum by (alertname, cluster_name) (count_over_time((%s)[%s:%s]))", changes, end, r.interval)
+	}
+	minute := func(changes string) string {
+		return fmt.Sprintf("max by (alertname, cluster_name) (max_over_time(((%s) * time() / 60)[%s:%s]))", changes, end, r.interval)
+	}
+	started, ended := paging+" unless "+earlier, earlier+" unless "+paging
+	return []query{{count(started), end, once}, {count(ended), end, once}, {minute(started), end, starts}, {minute(ended), end, ends}}
 }

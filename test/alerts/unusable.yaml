@@ -1,0 +1,63 @@
+# Unit tests of FiveSpotNodesUnusable for the series that the model of a fleet does not produce, for `promtool test rules`.
+rule_files: [../../templates/alerts/5spot.yaml]
+evaluation_interval: 1m
+tests:
+- name: without object names, an alert explains the machine time of its kind and Cluster
+  interval: 1m
+  input_series:
+  - {series: 'caap5spot_object_machine_seconds_total{kind="ScheduledMachine", object_namespace="team", cluster_name="dead", account="missed"}', values: '0+60x130'}
+  - {series: 'caap5spot_object_machines{kind="ScheduledMachine", object_namespace="team", cluster_name="dead", state="wanted"}', values: '1x130'}
+  - {series: 'caap5spot_object_machines{kind="ScheduledMachine", object_namespace="team", cluster_name="dead", state="ready"}', values: '0x130'}
+  - {series: 'caap5spot_object_problem{kind="ScheduledMachine", object_namespace="team", cluster_name="dead", name="a", problem="NodeMissing"}', values: '1x130'}
+  - {series: 'caap5spot_object_machine_seconds_total{kind="ScheduledMachine", object_namespace="team", cluster_name="cordoned", account="missed"}', values: '0+60x130'}
+  - {series: 'caap5spot_object_machines{kind="ScheduledMachine", object_namespace="team", cluster_name="cordoned", state="wanted"}', values: '1x130'}
+  - {series: 'caap5spot_object_machines{kind="ScheduledMachine", object_namespace="team", cluster_name="cordoned", state="ready"}', values: '0x130'}
+  - {series: 'caap5spot_object_machine_seconds_total{kind="ScheduledMachine", object_namespace="team", cluster_name="failing", account="missed"}', values: '0+60x130'}
+  - {series: 'caap5spot_object_machines{kind="ScheduledMachine", object_namespace="team", cluster_name="failing", state="wanted"}', values: '1x130'}
+  - {series: 'caap5spot_object_machines{kind="ScheduledMachine", object_namespace="team", cluster_name="failing", state="ready"}', values: '0x130'}
+  - {series: 'caap5spot_object_problem{kind="ScheduledMachine", object_namespace="team", cluster_name="failing", name="b", problem="NotReady"}', values: '1x10 stale'}
+  promql_expr_test:
+  - expr: &unusable 'count by (cluster_name) (ALERTS{alertname="FiveSpotNodesUnusable"})'
+    eval_time: 90m
+    exp_samples: [{labels: '{cluster_name="failing"}', value: 1}]
+
+- name: an alert about a selector explains the pools of its namespace, and a holiday list or a gate explains nothing
+  interval: 1m
+  input_series:
+  - {series: 'caap5spot_object_machine_seconds_total{kind="MachineDeployment", object_namespace="team", cluster_name="selected", name="a", account="missed"}', values: '0+60x130'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="team", cluster_name="selected", name="a", state="wanted"}', values: '1x130'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="team", cluster_name="selected", name="a", state="ready"}', values: '0x130'}
+  - {series: 'caap5spot_object_problem{kind="ScheduledPool", object_namespace="team", name="all", problem="PoolScheduleNotApplied"}', values: '1x130'}
+  - {series: 'caap5spot_object_machine_seconds_total{kind="MachineDeployment", object_namespace="other", cluster_name="cordoned", name="b", account="missed"}', values: '0+60x130'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="other", cluster_name="cordoned", name="b", state="wanted"}', values: '1x130'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="other", cluster_name="cordoned", name="b", state="ready"}', values: '0x130'}
+  - {series: 'caap5spot_object_problem{kind="SharedSchedule", object_namespace="other", name="holidays", problem="HolidaysRunningOut"}', values: '1x130'}
+  - {series: 'caap5spot_object_problem{kind="NodeGate", object_namespace="other", cluster_name="cordoned", name="cni", problem="NodeGateNotReady"}', values: '1x130'}
+  promql_expr_test:
+  - {expr: *unusable, eval_time: 90m, exp_samples: [{labels: '{cluster_name="cordoned"}', value: 1}]}
+
+- name: two jobs that scrape the same manager do not double the missed time
+  interval: 1m
+  input_series:
+  - {series: 'caap5spot_object_machine_seconds_total{kind="MachineDeployment", object_namespace="team", cluster_name="dev", name="a", job="one", account="missed"}', values: '0+60x130'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="team", cluster_name="dev", name="a", job="one", state="wanted"}', values: '1x130'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="team", cluster_name="dev", name="a", job="one", state="ready"}', values: '0x130'}
+  - {series: 'caap5spot_object_machine_seconds_total{kind="MachineDeployment", object_namespace="team", cluster_name="dev", name="a", job="two", account="missed"}', values: '0+60x130'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="team", cluster_name="dev", name="a", job="two", state="wanted"}', values: '1x130'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="team", cluster_name="dev", name="a", job="two", state="ready"}', values: '0x130'}
+  promql_expr_test:
+  - {expr: *unusable, eval_time: 70m}
+  - {expr: *unusable, eval_time: 74m, exp_samples: [{labels: '{cluster_name="dev"}', value: 1}]}
+
+- name: a new manager that finds a flapping Node Ready does not end the alert
+  interval: 1m
+  input_series:
+  - {series: 'caap5spot_object_machine_seconds_total{kind="MachineDeployment", object_namespace="team", cluster_name="dev", name="a", pod="old", account="missed"}', values: '0+60x90 stale'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="team", cluster_name="dev", name="a", pod="old", state="wanted"}', values: '1x90 stale'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="team", cluster_name="dev", name="a", pod="old", state="ready"}', values: '0x90 stale'}
+  - {series: 'caap5spot_object_machine_seconds_total{kind="MachineDeployment", object_namespace="team", cluster_name="dev", name="a", pod="new", account="missed"}', values: '_x91 0x30'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="team", cluster_name="dev", name="a", pod="new", state="wanted"}', values: '_x91 1x30'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="team", cluster_name="dev", name="a", pod="new", state="ready"}', values: '_x91 1x30'}
+  promql_expr_test:
+  - {expr: *unusable, eval_time: 100m, exp_samples: [{labels: '{cluster_name="dev"}', value: 1}]}
+  - {expr: *unusable, eval_time: 110m}
