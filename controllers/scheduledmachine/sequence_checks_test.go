@@ -356,6 +356,10 @@ func (w *world) checkStatusIsTrue() {
 	case w.hours() == nil:
 		w.require(ready.Status == metav1.ConditionFalse || wanted == shouldStopNow || sm.Spec.Schedule.Enabled != nil, guarantee, "the missing SharedSchedule is not reported")
 	case wanted == shouldRun && w.node() != nil && w.editedNode == w.node().UID: // Ready may be False because of the taint conflict.
+	case wanted == shouldRun && w.isNodeReady() && w.isNodeManaged() && w.node().Spec.Unschedulable:
+		w.require(ready.Status == metav1.ConditionFalse, guarantee, "the cordon is not reported: %v", ready)
+		isMaintenance := w.node().UID == w.possibleFailures.usableNode
+		w.require(!isMaintenance || !conditions.Has(sm, v1alpha1.StalledCondition), guarantee, "maintenance stalls: %v", ready)
 	case wanted == shouldRun && w.isNodeReady() && w.isNodeManaged(), wanted == shouldStop && w.machine() == nil:
 		w.require(ready.Status == metav1.ConditionTrue && !conditions.Has(sm, v1alpha1.StalledCondition), guarantee, "nothing is wrong, but Ready is %v", ready)
 	case exceeds(w.refusedSince, 3*time.Minute):

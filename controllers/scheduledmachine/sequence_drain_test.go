@@ -67,6 +67,13 @@ func (w *world) hasDrainCordon() bool {
 	return metav1.HasAnnotation(w.node().ObjectMeta, "5spot.finos.org/drain-cordon")
 }
 
+func (w *world) hasVolume() bool { return w.node() != nil && len(w.node().Status.VolumesAttached) > 0 }
+
+func (w *world) toggleVolume() {
+	edit(w.workload, func(n *corev1.Node) { toggle(&n.Status.VolumesAttached, []corev1.AttachedVolume{{Name: "data"}}) })
+	w.log("a volume is attached: %t", w.hasVolume())
+}
+
 // observation records since when the wish and the generation of the ScheduledMachine have been unchanged.
 type observation struct {
 	wish       wish
@@ -84,7 +91,7 @@ func (w *world) trackDrain(wanted wish) {
 	case w.drainable.wish != wanted, w.drainable.generation != w.sm().Generation:
 		w.drainable = observation{wish: wanted, generation: w.sm().Generation, since: time.Now()}
 	}
-	if w.needsMoreTime() {
+	if w.needsMoreTime() || w.hasVolume() {
 		w.drainable.neededTime = time.Now()
 	}
 	switch {
@@ -146,10 +153,14 @@ func (w *world) checkEvictionIsDue() {
 }
 
 func (w *world) checkNodeWasDrained() {
-	if w.kind == withControlPlane || w.isReclaimed() || get[corev1.Pod](w.workload) == nil {
+	if w.kind == withControlPlane || w.isReclaimed() {
 		return
 	}
 	const guarantee = "Work is protected"
+	w.require(!w.hasVolume() || time.Since(w.leavingSeen) >= volumeTimeout, guarantee, "a volume is attached, and did not get its time to detach")
+	if get[corev1.Pod](w.workload) == nil {
+		return
+	}
 	timeout := duration(w.sm().Spec.NodeDrainTimeout)
 	waited := min(time.Since(w.leavingSeen)-w.gracePeriod(), time.Since(w.node().CreationTimestamp.Time))
 	w.require(waited >= timeout, guarantee, "the Node runs a Pod, and its drain lasted only %s", waited)
@@ -362,7 +373,7 @@ func TestReclaimEndsTheManagersDrain(t *testing.T) {
 
 func TestManagerWaitsForVolumesUntilTheirOwnTimeout(t *testing.T) {
 	runDrainExample(t, func(g Gomega, w *world) {
-		edit(w.workload, func(n *corev1.Node) { n.Status.VolumesAttached = []corev1.AttachedVolume{{Name: "data"}} })
+		w.toggleVolume()
 		w.closeWindow()
 		w.run(40*time.Minute - time.Second)
 		g.Expect(conditions.GetMessage(w.sm(), v1alpha1.MachineReadyCondition)).To(MatchRegexp(`(?s)times out \S+T01:40:00Z.*Still attached: data`))
@@ -380,7 +391,7 @@ func TestPodIsEvictedAndGetsItsGracePeriodAfterTheDrainTimeout(t *testing.T) {
 			w.workload.admit = w.admit
 		},
 		"a budget blocked it while a volume was attached": func(w *world) {
-			edit(w.workload, func(n *corev1.Node) { n.Status.VolumesAttached = []corev1.AttachedVolume{{Name: "data"}} })
+			w.toggleVolume()
 			w.closeWindow()
 			w.run(15 * time.Minute)
 		},

@@ -58,29 +58,44 @@ type witness struct {
 	wasOverdue bool
 	// sawBlockedDrain is true if the last drain was blocked while the manager ran, and nothing was paused since.
 	sawBlockedDrain bool
-	// isScheduledRemoval is true if the last Machine was deleted because its window had closed.
+	// isScheduledRemoval is true if the last Machine was deleted because its window had closed, or killSwitch was set.
 	isScheduledRemoval bool
+	// leftVolume is true if the manager has deleted the last Machine although it could see an attached volume.
+	leftVolume bool
 }
 
 // checkNoSilentLoss checks that the verdict reports a loss with its reason until the next usable Node, unless it reports
-// something worse. A loss is a window that ended with an overdue Node, or a Pod that a scheduled removal stopped without
-// an eviction. The exceptions are those under "Losses that status does not show" in docs/guarantees.md.
+// something worse. A loss is a window that ended with an overdue Node, a volume that was still attached, or a Pod that a
+// scheduled removal stopped without an eviction. The exceptions are those under "Losses that status does not show" in docs/guarantees.md.
 func (w *world) checkNoSilentLoss() {
 	const guarantee = "No silent loss"
 	lost := w.witness.loss
-	if lost == (loss{}) || w.managerDown || w.isOutOfService() {
+	if lost == (loss{}) || w.managerDown {
 		return
 	}
 	stored := w.reasonOfFailedWindow()
-	hasWorseLoss := stored == v1alpha1.LastWindowFailedReason && w.possibleFailures.reasons.Has(stored)
+	hasWorseLoss := stored != v1alpha1.DrainTimedOutReason && w.possibleFailures.reasons.Has(stored)
 	w.require(stored == lost.reason || hasWorseLoss, guarantee, "%s, but the failed window has the reason %q", lost.description, stored)
 	verdict := w.sm().Status.Verdict
 	isWorse := verdict.Severity == v1alpha1.SeverityProblem || verdict.Severity == v1alpha1.SeverityUnknown
 	w.require(verdict.Reason == stored || isWorse, guarantee, "%s, but the verdict is %s: %s", lost.description, verdict.Severity, verdict.Reason)
 }
 
-func (w *world) isOutOfService() bool {
-	return w.sm().Spec.KillSwitch || !ptr.Deref(w.sm().Spec.Schedule.Enabled, true)
+// seesSwitchOff reports whether the manager sees for the first time that killSwitch is set, or that the schedule is disabled.
+func (w *world) seesSwitchOff() bool {
+	if !w.canAct() {
+		return false
+	}
+	before := w.switchedOffBy
+	switch spec := w.sm().Spec; {
+	case spec.KillSwitch:
+		w.switchedOffBy = "killSwitch"
+	case w.isReclaimed(), ptr.Deref(spec.Schedule.Enabled, true):
+		w.switchedOffBy = ""
+	default:
+		w.switchedOffBy = "schedule.enabled"
+	}
+	return w.switchedOffBy != "" && w.switchedOffBy != before
 }
 
 // reasonOfFailedWindow returns the verdict reason that the documentation specifies for status.lastFailedWindow, or "" if
@@ -112,7 +127,7 @@ func (w *world) watchHostAt(t time.Time) {
 	wanted := w.wishAt(t)
 	isUsable := w.isNodeReady() && !w.isTerminating()
 	switch {
-	case isUsable, w.overrideAt(t) == "Reclaimed", w.isOutOfService() && w.canAct():
+	case w.seesSwitchOff(), isUsable, w.overrideAt(t) == "Reclaimed":
 		seen.loss = loss{}
 		seen.unseenLoss = loss{}
 	case w.isPaused(), w.isMachinePaused():
@@ -155,7 +170,7 @@ func (w *world) watchOutage(t time.Time) {
 	if !seen.isBlind {
 		seen.loss = cmp.Or(seen.unseenLoss, seen.loss)
 	}
-	*seen = witness{loss: seen.loss, isScheduledRemoval: seen.isScheduledRemoval}
+	*seen = witness{loss: seen.loss, isScheduledRemoval: seen.isScheduledRemoval, leftVolume: seen.leftVolume}
 }
 
 // reportNodeHealth copies the readiness of the Node to its Machine, which Cluster API does only with a control plane.
@@ -205,6 +220,8 @@ func (w *world) finishDrain() {
 	isReclaimed := metav1.HasAnnotation(drained.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation)
 	lost := loss{v1alpha1.DrainTimedOutReason, "a Pod was stopped without an eviction at " + time.Now().UTC().Format(time.TimeOnly)}
 	switch {
+	case w.witness.leftVolume && w.canAct() && !isReclaimed:
+		w.witness.loss = loss{v1alpha1.VolumeDetachTimedOutReason, "a host was deleted with its volume at " + time.Now().UTC().Format(time.TimeOnly)}
 	case !isRunning, isEvictedNow, !w.witness.isScheduledRemoval, isReclaimed, w.isPaused():
 	case !w.managerDown:
 		w.witness.loss = lost
@@ -248,6 +265,25 @@ func TestLossOfAPodToTheDrainTimeoutIsAWarningUntilTheNextNode(t *testing.T) {
 			w.budgetBlocks = false
 			g.Expect(w.verdictAfter(30*time.Minute)).To(MatchRegexp(isOK), "the next drain ends in time")
 		})
+	}
+}
+
+func TestLossAfterAUserSwitchedTheScheduleOffIsAWarningWithOneEvent(t *testing.T) {
+	for name, switchOff := range map[string]func(*v1alpha1.ScheduledMachine){"killSwitch": toggleKillSwitch, "whenDisabled is Stop": toggleStop} {
+		for reason, obstruct := range map[string]func(*world){
+			v1alpha1.VolumeDetachTimedOutReason: (*world).toggleVolume,
+			v1alpha1.DrainTimedOutReason:        func(w *world) { w.budgetBlocks = true },
+		} {
+			runLossExample(t, name+", "+reason, withoutControlPlane, func(g Gomega, w *world) {
+				w.run(40 * time.Minute)
+				obstruct(w)
+				edit(w.management, switchOff)
+				w.run(2 * time.Hour)
+				g.Expect(w.machine()).To(BeNil())
+				g.Expect(w.sm().Status.Verdict).To(And(HaveField("Severity", v1alpha1.SeverityWarning), HaveField("Reason", reason)))
+				g.Expect(w.eventReasons).To(And(ContainElement(reason), Not(ContainElement(v1alpha1.LastWindowFailedReason))))
+			})
+		}
 	}
 }
 

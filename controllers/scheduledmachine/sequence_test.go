@@ -272,6 +272,18 @@ func (w *world) actorSteps() map[string]func(*rapid.T) {
 			w.log("the Node reports Ready=%s", ready)
 			edit(w.workload, func(n *corev1.Node) { n.Status.Conditions[0].Status = ready })
 		},
+		"cordon or uncordon the Node": func(*rapid.T) {
+			if w.node() != nil && !w.hasDrainCordon() {
+				edit(w.workload, func(n *corev1.Node) {
+					w.log("an administrator cordons the Node: %t", toggle(&n.Spec.Unschedulable, true))
+				})
+			}
+		},
+		"attach or detach a volume": func(*rapid.T) {
+			if w.kind == withoutControlPlane { // The simulated Cluster API does not wait for volumes.
+				w.toggleVolume()
+			}
+		},
 		"edit the declared taint": func(*rapid.T) {
 			if w.node() == nil || !w.hasTaint(declaredTaint) {
 				return

@@ -108,8 +108,10 @@ type world struct {
 	// (offSince), the Node is idle (idleSince), its Pods cannot be listed (refusedSince), or it is missing (missingSince).
 	offSince, idleSince, refusedSince, missingSince time.Time
 	// pausedNode is a copy of the Node from the previous step. It is set only while the manager must not change the Node.
-	pausedNode       *corev1.Node
-	witness          witness
+	pausedNode *corev1.Node
+	witness    witness
+	// switchedOffBy is the field with which the manager last saw the schedule switched off, or "".
+	switchedOffBy    string
 	possibleFailures possibleFailures
 }
 
@@ -183,6 +185,9 @@ func (w *world) admit(verb, kind string) error {
 	if kind == "Machine" && verb == "delete" {
 		hasPod := get[corev1.Pod](w.workload) != nil
 		w.allowDrainFailure(w.mayHaveUnknownNode() || w.kind == withoutControlPlane && (hasPod || w.refusesPodList))
+		if w.hasVolume() {
+			w.possibleFailures.add(v1alpha1.VolumeDetachTimedOutReason)
+		}
 	}
 	switch {
 	case verb == "list" && w.refusesPodList, verb == "delete" && kind == "Machine" && w.rejectsDeletions:
@@ -200,7 +205,8 @@ func (w *world) admit(verb, kind string) error {
 		w.log("  the manager %ss the Machine", verb)
 	}
 	if kind == "Machine" && verb == "delete" {
-		w.witness.isScheduledRemoval = w.wish() == shouldStop
+		w.witness.isScheduledRemoval = w.wish() == shouldStop || w.sm().Spec.KillSwitch
+		w.witness.leftVolume = w.hasVolume() && !w.isReclaimed() && !w.refusesPodList
 	}
 	w.checkWrite(verb, kind)
 	return nil
@@ -424,6 +430,7 @@ func (w *world) restore(order []string, age time.Duration) {
 	time.Sleep(age)
 	w.restored = time.Now()
 	w.witness = witness{}
+	w.possibleFailures.usableNode = ""
 	w.startManager()
 	for _, kind := range order {
 		if backup[kind] == nil {

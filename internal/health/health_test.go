@@ -84,13 +84,13 @@ func TestJudgeReturnsTheWorstFinding(t *testing.T) {
 	}
 }
 
-func TestJudgeObjectWarnsAboutAFailedWindowUnlessSomethingIsMoreUrgentOrSuspended(t *testing.T) {
+func TestJudgeObjectWarnsAboutAFailedWindowUnlessSomethingIsMoreUrgent(t *testing.T) {
 	for conditions, want := range map[string]string{
 		"Ready/True/OutOfWindow":                                 "Warning LastWindowFailed",
 		"Ready/True/Starting":                                    "Warning LastWindowFailed",
 		"Ready/True/OutOfWindow ObjectsValid/True/NoHostCleanup": "Warning LastWindowFailed",
 		"Ready/False/NodeMissing":                                "Problem NodeMissing",
-		"Ready/True/KillSwitch ScheduleActive/False/KillSwitch":  "OK KillSwitch",
+		"Ready/True/KillSwitch ScheduleActive/False/KillSwitch":  "Warning LastWindowFailed",
 		"Ready/True/OutOfWindow Paused/True/Paused":              "Warning LastWindowFailed",
 		"Ready/True/OutOfWindow ObjectsValid/True/VersionSkew":   "Warning VersionSkew",
 	} {

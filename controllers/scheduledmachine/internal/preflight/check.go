@@ -184,8 +184,8 @@ func (r *Checker) restore(s Subject) *checkResult {
 	return nil
 }
 
-// ReportFailedCreation replaces a successful preflight result if the real creation was rejected. The check is repeated
-// as soon as the creation succeeds or the window closes.
+// ReportFailedCreation replaces a preflight result that the real creation has disproved. The check is repeated as
+// soon as the creation succeeds or the window closes.
 func (r *Checker) ReportFailedCreation(s Subject, err error) {
 	r.restore(s)
 	found := objectsValidCondition([]error{err})

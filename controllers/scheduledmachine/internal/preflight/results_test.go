@@ -17,6 +17,7 @@ limitations under the License.
 package preflight
 
 import (
+	"context"
 	"errors"
 	"testing"
 	"time"
@@ -61,6 +62,24 @@ func TestPreflightRepeatsSuccessfulCheck(t *testing.T) {
 	r.ReportFailedCreation(s, status.NewProblem(v1alpha1.TemplateNotFoundReason, "no template"))
 	g.Expect(Current(s.ScheduledMachine).Reason).To(Equal(v1alpha1.TemplateNotFoundReason))
 	g.Expect(r.restore(s).isDue(t.Context(), s, nil)).To(BeTrue(), "after a failed creation")
+}
+
+func TestReportFailedCreationReplacesAnEarlierFailureThatHasEnded(t *testing.T) {
+	rejected := errors.New("exceeded quota")
+	for name, row := range map[string]struct {
+		stored string
+		err    error
+		want   string
+	}{
+		"the pool has returned":                    {v1alpha1.PoolNotFoundReason, rejected, v1alpha1.CreateFailedReason},
+		"the pool has returned, and a write fails": {v1alpha1.PoolNotFoundReason, context.DeadlineExceeded, v1alpha1.ObjectsNotCheckedReason},
+		"the template has returned":                {v1alpha1.TemplateNotFoundReason, rejected, v1alpha1.CreateFailedReason},
+		"a timeout disproves nothing":              {v1alpha1.TemplateNotFoundReason, context.DeadlineExceeded, v1alpha1.TemplateNotFoundReason},
+	} {
+		s := newSubject(checked(status.NewProblem(row.stored, "missing")))
+		(&Checker{}).ReportFailedCreation(s, row.err)
+		NewWithT(t).Expect(Current(s.ScheduledMachine).Reason).To(Equal(row.want), name)
+	}
 }
 
 func TestPreflightRepeatsACheckWithATemplateWarningAtTheNextPoll(t *testing.T) {

@@ -164,6 +164,18 @@ func TestFailureJudgesATimedOutDrainWhenTheHostIsDeleted(t *testing.T) {
 	}
 }
 
+func TestFailureReportsALostVolumeBesideTheTimedOutDrainOfAnotherMachine(t *testing.T) {
+	for volume := range 2 {
+		f := drainingPool(new(10*time.Minute), clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
+		annotationsAfterUpdate(t, f.observe())
+		f.machines = append(f.machines, *f.machines[0].DeepCopy())
+		f.machines[1].Name = "other"
+		setDeleting(&f.machines[volume], clusterv1.MachineDeletingWaitingForVolumeDetachReason, time.Hour)
+		setDeleting(&f.machines[1-volume], clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason, 0)
+		NewWithT(t).Expect(f.storeFailure()).To(Equal("True" + v1alpha1.VolumeDetachTimedOutReason))
+	}
+}
+
 func TestFailureOfAMachinePoolWithoutMachinesEndsWithTheNextStart(t *testing.T) {
 	for replicas, stays := range map[int32]bool{0: true, 3: false} {
 		f := newFixture(0, closed(nil, pool.Exactly(0)))
