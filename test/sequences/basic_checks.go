@@ -86,5 +86,12 @@ func usableNodesStay(c change) string {
 	if c.onlyScheduleRemoved() && removedUsable && keptFailed {
 		return "a usable Node was removed, and a failed one stays"
 	}
+	removedSchedulable := slices.ContainsFunc(c.removed(), func(m machine) bool { return m.ready && !m.cordoned })
+	keptCordoned := slices.ContainsFunc(c.now.machines, func(m machine) bool { return m.cordoned && !m.terminating && !m.closed })
+	hadChosen := slices.ContainsFunc(c.before.machines, func(m machine) bool { return m.closed || m.notified })
+	passedOverCordon := removedSchedulable && keptCordoned && !hadChosen
+	if c.onlyScheduleRemoved() && passedOverCordon {
+		return "a usable Node was removed, and a cordoned one stays"
+	}
 	return ""
 }

@@ -127,7 +127,7 @@ func (g generator) actAroundTransition(t *rapid.T) {
 }
 
 func (g generator) actOnNodes(t *rapid.T) {
-	e := rapid.SampledFrom([]event{protectNode, removeNode, failNode, addNode, repairNodes, gateNode}).Draw(t, "event")
+	e := rapid.SampledFrom([]event{protectNode, removeNode, failNode, addNode, repairNodes, gateNode, cordonNode, attachVolume}).Draw(t, "event")
 	switch e {
 	case addNode:
 		g.do("the autoscaler adds a Node, if the bounds allow it").event = e

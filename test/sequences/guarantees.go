@@ -234,13 +234,18 @@ func statusIsTrue(h *history) string {
 		hibernationIsActive := h.wish.own && h.wish.active[slot] && !enabled[slot].inside.Set
 		hasNoNode := h.now.Replicas > 0 && h.now.ReadyNodes == 0
 		tooFew := h.now.ReadyNodes < max(h.wish.size.Min, h.fewestWhileHibernating()) || hibernationIsActive && hasNoNode && !h.now.Bounds.Set
-		healthy := h.now.ReadyNodes == h.now.Replicas && h.now.Replicas >= h.now.Bounds.Min
+		isScaledDown := h.scaledByHand && h.now.ReadyNodes >= h.now.Replicas && ready == "False/"+v1alpha1.PoolScaledByOthersReason
+		usable := h.now.ReadyNodes - h.now.cordonedNodes()
+		healthy := usable == h.now.Replicas && h.now.Replicas >= h.now.Bounds.Min
 		switch {
 		case enabled[slot].hours == hours{}, stuck && ready == "False/"+v1alpha1.HostNotDeletedReason:
+		case tooFew && isScaledDown:
 		case tooFew:
 			if ready != "False/"+v1alpha1.NodeMissingReason || !h.warned {
 				return "Nodes are missing without a Warning, and Ready is " + ready
 			}
+		case usable < h.wish.size.Min && strings.HasPrefix(ready, "True/"):
+			return "wanted Nodes are cordoned, but Ready is " + ready
 		case !h.wish.own && h.now.Replicas > h.wish.size.Max && ready == "True/"+v1alpha1.PoolAtSizeReason:
 			return "the pool is larger than scheduled, but Ready is " + ready
 		case h.scaledByHand && h.now.Replicas < h.wish.ceiling.Min: // A user may have scaled the pool below its hibernation size.

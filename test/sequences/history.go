@@ -48,7 +48,7 @@ type history struct {
 	hasCause bool
 	// predicted is the size that the last preview predicted. The next action or transition clears it.
 	predicted string
-	// warned is true once any Warning Event in the sequence has reported missing Nodes.
+	// warned is true if a Warning Event has reported missing Nodes since the pool last had all of them.
 	warned bool
 	// scaledByHand is true from manual scaling until a transition changes the scheduled size.
 	// wasScaledByHand is its value before the action.
@@ -185,6 +185,10 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 func (h *history) isSettled() bool { return h.now.Now.Sub(h.edited) >= SettlingTime }
 
 func (h *history) noteResult() {
+	hasAllNodes := !h.now.lacksNodes() && h.now.cordonedNodes() == 0
+	if hasAllNodes && h.now.isSeen() {
+		h.warned = false
+	}
 	h.warned = h.warned || slices.Contains(h.now.Warnings, v1alpha1.NodeMissingReason)
 	h.ownMax = max(h.ownMax, h.now.Replicas, h.now.Bounds.Min)
 	if h.now.Replicas < h.startingReplicas() {

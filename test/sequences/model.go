@@ -57,8 +57,9 @@ type model struct {
 	// true.
 	reported   int
 	statusLags bool
-	killedPod  bool
-	trace      Trace
+	// losses holds what the current action or timer has lost.
+	losses losses
+	trace  Trace
 }
 
 // Run runs a sequence on the model. It returns an error if a controller fails or never stops writing.
@@ -100,7 +101,9 @@ func (m *model) restartManager() {
 	m.scalerDue = true
 	m.reported = 0
 	c := managerClient{m.store, &m.setup.unreadable}
-	m.scaler = &scheduledpool.ScalingReconciler{Client: c, APIReader: c, Recorder: m.events, Clock: clock.RealClock{}, ScheduledPools: true, SettlingTime: SettlingTime}
+	m.scaler = &scheduledpool.ScalingReconciler{
+		Client: c, APIReader: c, Recorder: m.events, Clock: clock.RealClock{}, ScheduledPools: true, SettlingTime: SettlingTime, ReadNode: m.readNode,
+	}
 	m.reporter = &scheduledpool.StatusReconciler{
 		Client: c, Recorder: m.events, Clock: clock.RealClock{}, VariableEnabled: true,
 		WhyUnschedulable: m.whyUnschedulable,
@@ -145,8 +148,8 @@ func (m *model) perform(ctx context.Context, a Action) error {
 			seen.Warnings = append(seen.Warnings, words[1])
 		}
 	}
-	moment := Moment{Action: a, Snapshot: seen, Annotations: m.pool().Annotations, killedPod: m.killedPod, statusLags: m.isStatusDue()}
-	m.killedPod = false
+	moment := Moment{Action: a, Snapshot: seen, Annotations: m.pool().Annotations, losses: m.losses, statusLags: m.isStatusDue()}
+	m.losses = losses{}
 	if a.event == predict && err == nil {
 		moment.predicted, err = m.predictSize(ctx)
 	}
@@ -169,6 +172,7 @@ func (m *model) isStatusDue() bool {
 // change that it watches, or when its timer is due.
 func (m *model) converge(ctx context.Context) error {
 	delete(m.timers, nodeTimer)
+	delete(m.timers, volumeTimer)
 	for range 40 {
 		triggered := m.scalerDue
 		m.scalerDue = false

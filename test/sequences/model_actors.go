@@ -23,6 +23,7 @@ import (
 	"slices"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clocktesting "k8s.io/utils/clock/testing"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -33,6 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // inject performs an event that only the model supports. It returns the replicas that the action has set, or the zero
@@ -49,6 +51,10 @@ func (m *model) inject(a Action) Size {
 		m.editAll(m.pick(a.node, ""), annotate(protectedAnnotation))
 	case gateNode:
 		m.editAll(m.pick(a.node, ""), annotate(gatedAnnotation))
+	case cordonNode:
+		m.editAll(m.pick(a.node, ""), annotate(cordonedAnnotation))
+	case attachVolume:
+		m.editAll(m.pick(a.node, ""), withVolume)
 	case failNode:
 		m.editAll(m.pick(a.node, ""), fail(a.node%2 == 1))
 	case repairNodes:
@@ -94,6 +100,11 @@ func annotate(key string) func(*clusterv1.Machine) {
 	return func(o *clusterv1.Machine) { o.Annotations[key] = "true" }
 }
 
+func withVolume(o *clusterv1.Machine) {
+	o.Annotations[volumeAnnotation] = "true"
+	o.Spec.Deletion.NodeVolumeDetachTimeoutSeconds = new(int32(volumeTimeout.Seconds()))
+}
+
 func outdate(o *clusterv1.Machine) {
 	o.Annotations[outdatedAnnotation] = "true"
 	conditions.Set(o, metav1.Condition{Type: clusterv1.MachineUpToDateCondition, Status: metav1.ConditionFalse, Reason: clusterv1.MachineNotUpToDateReason})
@@ -120,6 +131,7 @@ func hasFailed(o *clusterv1.Machine) bool {
 
 func repair(o *clusterv1.Machine) {
 	delete(o.Annotations, gatedAnnotation)
+	delete(o.Annotations, cordonedAnnotation)
 	if hasFailed(o) {
 		conditions.Delete(o, clusterv1.MachineNodeReadyCondition)
 		conditions.Set(o, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionTrue})
@@ -127,12 +139,21 @@ func repair(o *clusterv1.Machine) {
 }
 
 func (m *model) whyUnschedulable(_ context.Context, _ client.ObjectKey, node string, _ []v1alpha1.NodeTaint) (string, bool) {
-	for _, o := range m.machines() {
-		if o.Name == node && o.Annotations[gatedAnnotation] != "" {
-			return "Node " + node + " is gated", true
-		}
+	switch {
+	case m.nodeHas(node, gatedAnnotation):
+		return "Node " + node + " is gated", true
+	case m.nodeHas(node, cordonedAnnotation):
+		return taints.DescribeCordon(node), true
 	}
 	return "", true
+}
+
+func (m *model) readNode(_ context.Context, _ client.ObjectKey, name string) (*corev1.Node, bool) {
+	return &corev1.Node{Spec: corev1.NodeSpec{Unschedulable: m.nodeHas(name, cordonedAnnotation)}}, true
+}
+
+func (m *model) nodeHas(node, annotation string) bool {
+	return slices.ContainsFunc(m.machines(), func(o *clusterv1.Machine) bool { return o.Name == node && o.Annotations[annotation] != "" })
 }
 
 // autoscale changes the replicas within the bounds, and marks the Machines to remove, as the cluster-autoscaler does.

@@ -34,6 +34,9 @@ import (
 // nodeTimer is the key of that wait in model.timers.
 const idleDelay, nodeTimer = 10 * time.Second, "nodes"
 
+// volumeTimeout is the nodeVolumeDetachTimeout of a Machine with a volume. volumeTimer is the key of that wait.
+const volumeTimeout, volumeTimer = 5 * time.Minute, "volumes"
+
 func (m *model) machines() []*clusterv1.Machine { return all[*clusterv1.Machine](m.store) }
 
 func (m *model) edit(stored *clusterv1.Machine, change func(*clusterv1.Machine)) {
@@ -124,12 +127,10 @@ func startDrain(o *clusterv1.Machine) {
 func (m *model) advance(o *clusterv1.Machine) {
 	hasNode := o.Status.NodeRef.IsDefined()
 	switch {
+	case isDetaching(o):
+		m.waitForVolume(o)
 	case o.DeletionTimestamp != nil:
-		blocked := m.setup.drainsBlocked || o.Annotations[protectedAnnotation] != ""
-		if !hasNode || !blocked || o.Annotations[clusterv1.ExcludeNodeDrainingAnnotation] != "" {
-			m.killedPod = m.killedPod || hasNode && blocked
-			m.remove(o)
-		}
+		m.drain(o)
 	case !hasNode && o.Spec.ProviderID != "" && m.setup.disconnected:
 	case !hasNode && (o.Spec.ProviderID != "" || !m.setup.noBoots):
 		m.edit(o, func(o *clusterv1.Machine) {
@@ -140,6 +141,48 @@ func (m *model) advance(o *clusterv1.Machine) {
 		})
 	case !m.setup.ManagerDown:
 		m.advanceShutdown(o)
+	}
+}
+
+func (m *model) drain(o *clusterv1.Machine) {
+	hasNode := o.Status.NodeRef.IsDefined()
+	hasBudget := m.setup.drainsBlocked || o.Annotations[protectedAnnotation] != ""
+	isBlocked := hasNode && hasBudget
+	switch {
+	case isBlocked && o.Annotations[clusterv1.ExcludeNodeDrainingAnnotation] == "":
+	case hasNode && o.Annotations[volumeAnnotation] != "":
+		m.edit(o, func(o *clusterv1.Machine) {
+			o.Status.Deletion.WaitForNodeVolumeDetachStartTime = metav1.Now()
+			conditions.Set(o, metav1.Condition{Type: clusterv1.MachineDeletingCondition, Status: metav1.ConditionTrue, Reason: clusterv1.MachineDeletingWaitingForVolumeDetachReason})
+		})
+	default:
+		m.losses.killedPod = m.losses.killedPod || isBlocked
+		m.remove(o)
+	}
+}
+
+func isDetaching(o *clusterv1.Machine) bool {
+	return conditions.GetReason(o, clusterv1.MachineDeletingCondition) == clusterv1.MachineDeletingWaitingForVolumeDetachReason
+}
+
+// waitForVolume deletes the host when the manager ends the wait, or else a second after the timeout.
+func (m *model) waitForVolume(o *clusterv1.Machine) {
+	isEnded := o.Annotations[clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation] != ""
+	due := o.Status.Deletion.WaitForNodeVolumeDetachStartTime.Add(volumeTimeout + time.Second)
+	if !isEnded && m.setup.Now.Before(due) {
+		m.wakeBy(volumeTimer, due)
+		return
+	}
+	m.losses.leftVolume = true
+	m.losses.endedVolumeWait = m.losses.endedVolumeWait || isEnded
+	m.losses.leftPodWithVolume = m.losses.leftPodWithVolume || o.Annotations[clusterv1.ExcludeNodeDrainingAnnotation] != ""
+	m.remove(o)
+}
+
+// wakeBy sets a timer, unless it is due earlier.
+func (m *model) wakeBy(timer string, due time.Time) {
+	if other, found := m.timers[timer]; !found || due.Before(other) {
+		m.timers[timer] = due
 	}
 }
 
@@ -155,9 +198,7 @@ func (m *model) advanceShutdown(o *clusterv1.Machine) {
 	case pool.Closing:
 		m.closedAt[o.Name] = cmp.Or(m.closedAt[o.Name], m.setup.Now)
 		if due := m.closedAt[o.Name].Add(idleDelay); m.setup.Now.Before(due) {
-			if other, found := m.timers[nodeTimer]; !found || due.Before(other) {
-				m.timers[nodeTimer] = due
-			}
+			m.wakeBy(nodeTimer, due)
 			return
 		}
 	case pool.Notified:

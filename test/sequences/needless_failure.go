@@ -31,26 +31,31 @@ import (
 const nodeDeadline = 20 * time.Minute
 
 // noNeedlessFailure checks that each failure in the status has a cause since the pool's last successful start (see
-// isGoodStart). DrainTimedOut needs a killed Pod or a skipped drain. LastWindowFailed needs a window that may have ended
-// without enough Nodes. It is the converse of [noSilentLoss].
+// isGoodStart). DrainTimedOut needs a killed Pod or a skipped drain, and VolumeDetachTimedOut an attached volume.
+// LastWindowFailed needs a window that may have ended without enough Nodes. It is the converse of [noSilentLoss].
 func noNeedlessFailure(trace Trace) error {
 	// causes holds the reasons for which the model has had a loss since the last good start.
 	causes := map[string]bool{}
 	var shortSince time.Time
+	var isMaintenance bool
 	for i := 1; i < len(trace); i++ {
 		c := change{trace[i-1], trace[i]}
 		if c.isGoodStart() {
 			clear(causes)
 		}
-		if c.now.killedPod || c.skippedDrain() {
+		if c.now.killedPod || c.now.leftPodWithVolume || c.skippedDrain() {
 			causes[v1alpha1.DrainTimedOutReason] = true
+		}
+		if c.now.leftVolume {
+			causes[v1alpha1.VolumeDetachTimedOutReason] = true
 		}
 		isOverdue := !shortSince.IsZero() && c.now.Now.Sub(shortSince) >= nodeDeadline
 		if isOverdue && c.mayEndWindow() || c.missedWindow() {
 			causes[v1alpha1.LastWindowFailedReason] = true
 		}
+		isMaintenance = c.isMaintenance(isMaintenance)
 		switch {
-		case c.now.lacksNodes():
+		case c.now.lacksNodes(), c.now.cordonedNodes() > 0 && !isMaintenance:
 			shortSince = cmp.Or(shortSince, c.now.Now)
 		case c.now.isSeen():
 			shortSince = time.Time{}
@@ -70,9 +75,19 @@ func noNeedlessFailure(trace Trace) error {
 // was updating the status.
 func (c change) isGoodStart() bool {
 	needed := c.now.neededNodes()
-	completes := c.before.ReadyNodes < needed && c.now.ReadyNodes >= max(needed, c.now.Replicas)
+	completes := c.before.ReadyNodes < needed && c.now.ReadyNodes-c.now.cordonedNodes() >= max(needed, c.now.Replicas)
 	hasNewMachine := slices.ContainsFunc(c.now.running(), func(uid types.UID) bool { return !slices.Contains(c.before.running(), uid) })
 	return c.before.isSeen() && c.now.isSeen() && completes && hasNewMachine
+}
+
+// isMaintenance reports whether the manager has seen all cordoned Nodes usable in this window. After another action or
+// a transition, the checks no longer know that.
+func (c change) isMaintenance(wasMaintenance bool) bool {
+	if c.now.event != cordonNode {
+		return wasMaintenance && c.now.Text == "" && c.now.wish() == c.before.wish()
+	}
+	wereUsable := !c.before.lacksNodes() && (wasMaintenance || c.before.cordonedNodes() == 0)
+	return wereUsable && c.before.isSeen() && c.now.wish() == c.before.wish()
 }
 
 // isSeen reports whether the status reflects the pool at this moment.
@@ -84,10 +99,14 @@ func (c change) skippedDrain() bool {
 	return c.shrank() && slices.ContainsFunc(c.before.machines, func(m machine) bool { return m.unknownNode })
 }
 
-// mayEndWindow reports whether the wish changed, or the replicas or the minimum dropped. That covers the end of a window,
-// but also other changes, such as an opening window, a pause or manual scaling.
+// mayEndWindow reports whether the schedules or a user may have asked for fewer Nodes. The checks do not know the pool's
+// own size, so any change from or to that size counts. An opening window and a pause do not.
 func (c change) mayEndWindow() bool {
-	return c.now.wish() != c.before.wish() || c.now.Replicas < c.before.Replicas || c.now.Bounds.Min < c.before.Bounds.Min
+	before, now := c.before.wish(), c.now.wish()
+	isLowered := now.size.Min < before.size.Min || now.size.Max < before.size.Max
+	changesKind := now.own != before.own || now.ceiling != before.ceiling || now.scheduled != before.scheduled
+	hasShrunk := c.now.Replicas < c.before.Replicas || c.now.Bounds.Min < c.before.Bounds.Min
+	return isLowered || changesKind || hasShrunk
 }
 
 // missedWindow reports whether a window may have ended while the manager was down and the pool lacked Nodes. Such a

@@ -181,8 +181,8 @@ func busyNodesHadTheirGracePeriod(h *history) string {
 
 func drainsAreNotCutShort(h *history) string {
 	for _, m := range h.before.machines {
-		gone := !slices.ContainsFunc(h.now.machines, func(other machine) bool { return other.uid == m.uid })
-		if !gone || h.now.event == dropStatus {
+		gone := !slices.ContainsFunc(h.now.machines, func(other machine) bool { return other.uid == m.uid && !other.detaching })
+		if !gone || m.detaching || h.now.event == dropStatus {
 			continue
 		}
 		if m.unknownNode && h.now.disconnected && h.shrank() && h.now.Now.Sub(h.restoredAt) < drainTimeout {
@@ -210,7 +210,8 @@ func removalsEnd(h *history, until time.Time) string {
 	for _, m := range h.now.machines {
 		d, bySchedule := h.drains[m.uid]
 		rollsOut := m.outdated && h.now.Replicas > 0
-		if !bySchedule || rollsOut || !h.isUndisturbedSince(d.start) {
+		isDraining := bySchedule && !m.detaching
+		if !isDraining || rollsOut || !h.isUndisturbedSince(d.start) {
 			continue
 		}
 		if until.Sub(d.start) > d.atMost {

@@ -30,8 +30,8 @@ import (
 const overdueAfter = 25 * time.Minute
 
 // noSilentLoss checks that status reports a loss with its reason until the next usable Node. A loss is a window that ended
-// with overdue Nodes, or a Pod that a scheduled removal stopped without an eviction. The exceptions are those under
-// "Losses that status does not show" in docs/guarantees.md.
+// with overdue Nodes, a volume that was still attached, or a Pod that a scheduled removal stopped without an eviction.
+// The exceptions are those under "Losses that status does not show" in docs/guarantees.md.
 func noSilentLoss(trace Trace) error {
 	var witnesses [variableSlot]witness
 	var changed time.Time
@@ -60,9 +60,9 @@ func noSilentLoss(trace Trace) error {
 	return nil
 }
 
-// compare describes how the verdict or the stored failure fails to report the loss, or returns "". LastWindowFailed is
-// accepted instead of DrainTimedOut, because it ranks higher; [noNeedlessFailure] checks that Nodes were really
-// missing. A current problem may replace both in the verdict.
+// compare describes how the verdict or the stored failure fails to report the loss, or returns "". DrainTimedOut ranks
+// lowest, and another failure can replace it; [noNeedlessFailure] checks that this one has really happened. A current
+// problem may replace any failure in the verdict.
 func (w *witness) compare(verdict v1alpha1.Verdict, stored string) string {
 	switch {
 	case verdict.Severity == v1alpha1.SeverityOK:
@@ -71,7 +71,7 @@ func (w *witness) compare(verdict v1alpha1.Verdict, stored string) string {
 		return ""
 	case w.loss.mayContinue && verdict.Severity == v1alpha1.SeverityProblem:
 		return ""
-	case stored != w.loss.reason && stored != v1alpha1.LastWindowFailedReason:
+	case stored == "", stored == v1alpha1.DrainTimedOutReason && stored != w.loss.reason:
 		return fmt.Sprintf("has stored the failure %q", stored)
 	case verdict.Reason != stored && verdict.Severity != v1alpha1.SeverityProblem && verdict.Severity != v1alpha1.SeverityUnknown:
 		return "has the reason " + verdict.Reason
@@ -115,9 +115,11 @@ func (w *witness) watch(before, now Moment, slot int, isUndated bool) {
 	switch {
 	case now.hasGainedNodeSince(before):
 		*w = witness{isBlind: w.isBlind}
+	case now.endedVolumeWait:
+		w.loss = loss{reason: v1alpha1.VolumeDetachTimedOutReason, text: "a host was deleted with its volume at " + at}
 	case now.killedPod:
 		w.loss = cmp.Or(w.loss, loss{reason: v1alpha1.DrainTimedOutReason, text: "a Pod was stopped without an eviction at " + at})
-	case !isOverdue, now.neededNodes() >= before.neededNodes(), now.isSuspended():
+	case !isOverdue, now.neededNodes() >= before.awaitedNodes(), now.isSuspended():
 	case now.ManagerDown:
 		w.unseenLoss = loss{v1alpha1.LastWindowFailedReason, "the manager missed the end of a window with overdue Nodes at " + at, mayContinue}
 	default:
@@ -125,7 +127,7 @@ func (w *witness) watch(before, now Moment, slot int, isUndated bool) {
 		w.wasReported = false
 	}
 	switch {
-	case now.ReadyNodes >= now.neededNodes(), now.isSuspended():
+	case now.ReadyNodes >= now.awaitedNodes(), now.isSuspended():
 		w.shortSince = time.Time{}
 	case w.shortSince.IsZero():
 		w.shortSince = now.Now
@@ -163,6 +165,15 @@ func (m Moment) neededNodes() int32 {
 		return max(w.size.Min, min(m.Replicas, 1))
 	}
 	return w.size.Min
+}
+
+// awaitedNodes is like neededNodes without the Nodes that a user has removed. Only a user keeps the replicas below the
+// needed Nodes while the manager can scale the pool.
+func (m Moment) awaitedNodes() int32 {
+	if m.wish().frozen {
+		return m.neededNodes()
+	}
+	return min(m.neededNodes(), m.Replicas)
 }
 
 // mayStillNeed reports whether the pool may need the given number of Nodes although its schedules specify a lower

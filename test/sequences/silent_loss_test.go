@@ -80,6 +80,26 @@ func TestLossOfAPodToTheDrainTimeoutIsAWarningUntilTheNextStart(t *testing.T) {
 	}
 }
 
+func TestLossOfAVolumeOutranksTheLossOfAPodOnAnotherHost(t *testing.T) {
+	s := settled(2, Size{}, spec{hours: byDay, inside: exactly(2), outside: exactly(0), drain: drainTimeout})
+	s.onNode(protectNode, 0)
+	s.onNode(attachVolume, 1)
+	expectVerdictAt(t, s, "19:00:00", "Warning/VolumeDetachTimedOut")
+	expectVerdictAt(t, s, "09:00:00", isOK)
+}
+
+func TestCordonOrScalingByAUserFailsNoWindow(t *testing.T) {
+	for want, act := range map[string]func(*Sequence){
+		"Progressing/NodeCordoned": func(s *Sequence) { s.onNode(cordonNode, 0) },
+		"Warning/ScaledByOthers":   func(s *Sequence) { s.scale(1) },
+	} {
+		s := settled(2, Size{}, sized(byDay, exactly(2)))
+		act(s)
+		expectVerdictAt(t, s, "17:00:00", want)
+		expectVerdictAt(t, s, "19:00:00", isOK)
+	}
+}
+
 func TestLossOfAPodIsReportedAtOnceWhileThePoolIsStillScaling(t *testing.T) {
 	s := settled(2, Size{}, spec{hours: byDay, inside: exactly(2), outside: exactly(1), drain: drainTimeout})
 	s.do("block drains").drainsBlocked = true

@@ -68,6 +68,8 @@ type machine struct {
 	uid                                           types.UID
 	terminating, outdated, idle, notified, gated  bool
 	closed, ready, failed, protected, unknownNode bool
+	// detaching is true if the drain has ended, and the Machine waits for a volume.
+	cordoned, detaching bool
 }
 
 // The model marks Machines with these annotations.
@@ -76,6 +78,8 @@ const (
 	outdatedAnnotation  = "model/outdated"
 	protectedAnnotation = "model/protected"
 	gatedAnnotation     = "model/gated"
+	cordonedAnnotation  = "model/cordoned"
+	volumeAnnotation    = "model/volume"
 )
 
 // running returns the Machines that are not terminating.
@@ -86,6 +90,17 @@ func (s Snapshot) running() (uids []types.UID) {
 		}
 	}
 	return uids
+}
+
+// cordonedNodes returns how many of the ReadyNodes are cordoned.
+func (s Snapshot) cordonedNodes() (count int32) {
+	for _, m := range s.machines {
+		isReady := m.ready && !m.gated && !m.terminating
+		if isReady && m.cordoned {
+			count++
+		}
+	}
+	return count
 }
 
 // Observe reads the pool, its Machines and its ScheduledPools.
@@ -117,6 +132,8 @@ func (u User) Observe(ctx context.Context) (s Snapshot, err error) {
 			ready:       conditions.IsTrue(m, clusterv1.MachineReadyCondition),
 			failed:      hasFailed(m),
 			gated:       has(gatedAnnotation),
+			cordoned:    has(cordonedAnnotation),
+			detaching:   isDetaching(m),
 			protected:   has(protectedAnnotation),
 			unknownNode: m.Spec.ProviderID != "" && !m.Status.NodeRef.IsDefined(),
 		})
@@ -150,8 +167,9 @@ func storedFailure(sp *v1alpha1.ScheduledPool) string {
 	if len(sp.Status.PoolStatuses) == 0 || sp.Status.PoolStatuses[0].LastFailedWindow == nil {
 		return ""
 	}
-	if sp.Status.PoolStatuses[0].LastFailedWindow.Reason == v1alpha1.DrainTimedOutReason {
-		return v1alpha1.DrainTimedOutReason
+	reason := sp.Status.PoolStatuses[0].LastFailedWindow.Reason
+	if reason == v1alpha1.DrainTimedOutReason || reason == v1alpha1.VolumeDetachTimedOutReason {
+		return reason
 	}
 	return v1alpha1.LastWindowFailedReason
 }
@@ -164,10 +182,18 @@ type Moment struct {
 	Annotations map[string]string
 	// predicted is the size that the kubectl plugin predicts, if the action asks for it.
 	predicted string
-	// killedPod is true if a drain was ended while a disruption budget protected a Pod.
-	killedPod bool
+	losses
 	// statusLags is true if the status of the ScheduledPools is from an earlier moment.
 	statusLags bool
+}
+
+// losses describes the hosts that were deleted at one moment.
+type losses struct {
+	// killedPod is true if the drain of a host without a volume was ended while a disruption budget protected a Pod.
+	killedPod bool
+	// leftVolume is true if a volume was still attached. endedVolumeWait is true if the manager ended that wait, and
+	// leftPodWithVolume if it had also ended the drain.
+	leftVolume, endedVolumeWait, leftPodWithVolume bool
 }
 
 // Trace is the record of a sequence. It has a moment for each action and for each timer of the manager.

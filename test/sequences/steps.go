@@ -52,6 +52,8 @@ const (
 	failNode
 	gateNode
 	protectNode
+	cordonNode
+	attachVolume
 	repairNodes
 	replacePool
 	copyPool
@@ -184,10 +186,12 @@ func (s *Sequence) restoreOldBackup(passTime func(), disconnected time.Duration)
 }
 
 var nodeEvents = map[event]string{
-	removeNode:  "the autoscaler removes Node %d, if the bounds allow it",
-	failNode:    "Node %d fails",
-	gateNode:    "Node %d is gated",
-	protectNode: "block the drain of Node %d with a disruption budget",
+	removeNode:   "the autoscaler removes Node %d, if the bounds allow it",
+	failNode:     "Node %d fails",
+	gateNode:     "Node %d is gated",
+	cordonNode:   "cordon Node %d",
+	attachVolume: "attach a volume that never detaches to Node %d",
+	protectNode:  "block the drain of Node %d with a disruption budget",
 }
 
 func (s *Sequence) onNode(e event, node int) {

@@ -92,22 +92,41 @@ func (trace Trace) differsWhenScaled(regular Trace) bool {
 	actions := trace.scalings()
 	for i, without := range regular.scalings() {
 		with := actions[i]
-		if with.isRaisedByBooking() || with.size() != without.size() || with.Scheduled != without.Scheduled {
+		differs := with.size() != without.size() || with.Scheduled != without.Scheduled
+		if differs || with.isRaisedByBooking() || trace.settlesRestoredBookings(with.Now) {
 			return true
 		}
 	}
 	return false
 }
 
-// scalings returns the moment before each attempt to scale the pool.
+// settlesRestoredBookings reports whether Bookings were restored within the settling time before now. They can decide
+// whether the end of that time undoes a user's scaling.
+func (trace Trace) settlesRestoredBookings(now time.Time) bool {
+	return slices.ContainsFunc(trace.until(now), func(m Moment) bool {
+		restoresBookings := m.event == restore && m.bookings != [bookers]booking{}
+		return restoresBookings && now.Sub(m.Now) < SettlingTime
+	})
+}
+
+// scalings returns the moment before each attempt to scale the pool. That includes the removal of the last schedule with
+// both sizes beside a peak: the replicas that it leaves become the pool's own only while the peak is inactive.
 func (trace Trace) scalings() (before Trace) {
 	for i, m := range trace {
 		byUser := m.scale.Set || m.maximum.Set || m.manifest.Set
-		if byUser || m.event == addNode || m.event == removeNode {
+		byAutoscaler := m.event == addNode || m.event == removeNode
+		losesBothSizes := i > 0 && trace[i-1].wish().explicit && !m.wish().explicit
+		leavesReplicas := losesBothSizes && m.hasPeak()
+		if byUser || byAutoscaler || leavesReplicas {
 			before = append(before, trace[i-1])
 		}
 	}
 	return before
+}
+
+func (s Setup) hasPeak() bool {
+	enabled := s.enabled()
+	return slices.ContainsFunc(enabled[:], func(one spec) bool { return one.exists() && !one.outside.Set })
 }
 
 // hadLongerGracePeriod reports whether an edit has shortened the grace period, even if it was reverted later. A
