@@ -22,14 +22,15 @@ import (
 
 // Outcome compares the Nodes and hosts that exist with those that the schedule requires.
 type Outcome struct {
-	// wantedNodes is the number of Ready, schedulable Nodes that the schedule requires now.
+	// wantedNodes is the number of Ready, schedulable Nodes that the schedule requires now. If a user has scaled a pool
+	// below that number, it is the pool's replicas.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	WantedNodes int32 `json:"wantedNodes,omitempty"`
 
 	// missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
 	// minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
-	// before the window closes.
+	// before the window closes. Nodes that were usable and are only cordoned are not missing.
 	// +optional
 	MissingNodes *Deviation `json:"missingNodes,omitempty"`
 
@@ -39,6 +40,7 @@ type Outcome struct {
 	UnwantedHosts *Deviation `json:"unwantedHosts,omitempty"`
 
 	// nodeLost is true if a missing Node was Ready and schedulable earlier, so that this is not a normal startup.
+	// It is false during a rollout.
 	// +optional
 	NodeLost bool `json:"nodeLost,omitempty"`
 
@@ -57,7 +59,7 @@ type Deviation struct {
 	Count int32 `json:"count,omitempty"`
 
 	// since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
-	// change it.
+	// change it. During a rollout, each new Ready Node restarts the time for missing Nodes.
 	// +required
 	Since metav1.Time `json:"since,omitzero"`
 

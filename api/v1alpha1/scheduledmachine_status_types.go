@@ -154,7 +154,7 @@ type ScheduledMachineStatus struct {
 
 	// lastFailedWindow has the time and the cause of the latest window that ended without a usable Node, or whose
 	// drain timed out. It is set before the end of the window if a Machine has already failed. It is removed when a Node is
-	// usable again, or when a reclaimed host is resumed.
+	// usable again, when a reclaimed host is resumed, or when a user sets killSwitch or disables the schedule.
 	// +optional
 	LastFailedWindow *FailedWindow `json:"lastFailedWindow,omitempty"`
 

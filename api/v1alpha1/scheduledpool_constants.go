@@ -34,8 +34,8 @@ const (
 	// PoolScalingDownReason: surplus Machines are in their grace period or are being deleted. Ready is True.
 	PoolScalingDownReason = "ScalingDown"
 	// PoolScaledByOthersReason: a user or another controller scaled a pool below its scheduled size. The pool
-	// keeps that size until the next schedule transition. Ready is False, and after 20 minutes the reason changes
-	// to NodeMissing.
+	// keeps that size until the next schedule transition. Ready is False, and the verdict is a Warning that raises no
+	// alert. The removed Nodes fail no window.
 	PoolScaledByOthersReason = "ScaledByOthers"
 	// PoolAboveSizeReason: a user or another controller scaled a pool above its scheduled size. The pool keeps
 	// that size until the next schedule transition. Ready is True.

@@ -44,8 +44,8 @@ export function viewMachine(machine: ScheduledMachine, context: Context): Machin
     return { ...view, state: 'Paused', size: machine.status?.machineRef ? '1' : '0' };
   }
   const wanted = outcome?.wantedNodes ?? 0;
-  const isReady =
-    wanted > 0 ? !outcome?.missingNodes : conditionOf(machine, 'MachineReady')?.status === 'True';
+  const isUsable = !outcome?.missingNodes && !conditionOf(machine, 'NodeCordoned');
+  const isReady = wanted > 0 ? isUsable : conditionOf(machine, 'MachineReady')?.status === 'True';
   const nodes = { wanted, ready: isReady ? 1 : 0 };
   return {
     ...view,
