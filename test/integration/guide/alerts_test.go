@@ -25,8 +25,8 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
+	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -38,8 +38,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/prometheus"
 )
 
-// chatMessage is a message that Alertmanager has delivered.
-type chatMessage struct{ Title, Text string }
+// chatMessage is a message that Alertmanager has delivered. Its color is "danger" while an alert fires, and then "good".
+type chatMessage struct{ Title, Text, Color string }
 
 // startChat returns the URL of a stand-in for Slack, and the messages that it receives.
 func startChat() (string, <-chan chatMessage) {
@@ -56,7 +56,7 @@ func startChat() (string, <-chan chatMessage) {
 	return server.URL, messages
 }
 
-// startAlertmanager starts Alertmanager with the documented configuration and short delays.
+// startAlertmanager starts Alertmanager with the documented configuration and short delays. It also reports resolved alerts.
 func startAlertmanager(address string) <-chan chatMessage {
 	GinkgoHelper()
 	documented, err := prometheus.DocumentedRouting()
@@ -64,6 +64,7 @@ func startAlertmanager(address string) <-chan chatMessage {
 	url, messages := startChat()
 	configuration := strings.NewReplacer(
 		"route:\n", "route:\n  group_wait: 1s\n  group_interval: 1s\n",
+		"api_url_file:", "send_resolved: true\n    api_url_file:",
 		"/etc/alertmanager/secrets/slack/url", writeTemporaryFile([]byte(url)),
 	).Replace(string(documented))
 	server, err := prometheus.StartAlertmanager(ctx, GinkgoWriter, GinkgoT().TempDir(), address, []byte(configuration))
@@ -80,8 +81,7 @@ func writeTemporaryFile(content []byte) string {
 	return path
 }
 
-// startMonitoredManager starts the manager, Alertmanager, and Prometheus with a file of templates/alerts. The rules fire
-// without their delays, which test/alerts covers.
+// startMonitoredManager starts the manager, Alertmanager, and Prometheus with a file of templates/alerts.
 func startMonitoredManager(ruleFile string) (*prometheus.Server, <-chan chatMessage) {
 	GinkgoHelper()
 	reserved, err := ports.ReserveN(2)
@@ -94,38 +94,48 @@ func startMonitoredManager(ruleFile string) (*prometheus.Server, <-chan chatMess
 	DeferCleanup(process.Stop)
 	messages := startAlertmanager(alertmanager)
 
-	rules, err := os.ReadFile(filepath.Join(root, "templates", "alerts", ruleFile))
-	Expect(err).NotTo(HaveOccurred())
-	rules = regexp.MustCompile(`(?m)^ +for: \w+\n`).ReplaceAll(rules, nil)
 	server, err := prometheus.Start(ctx, GinkgoWriter, fmt.Appendf(nil, `
 global: {scrape_interval: 1s, evaluation_interval: 1s}
 rule_files: [%q]
 scrape_configs: [{job_name: manager, static_configs: [{targets: [%q]}]}]
 alerting: {alertmanagers: [{static_configs: [{targets: [%q]}]}]}
-`, writeTemporaryFile(rules), manager, alertmanager))
+`, filepath.Join(root, "templates", "alerts", ruleFile), manager, alertmanager))
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(server.Stop)
 	return server, messages
 }
 
+// waitForProblem waits until the rules have seen a problem for three evaluations. A missing Node has no reason.
+func waitForProblem(server *prometheus.Server, name, reason string) {
+	GinkgoHelper()
+	Eventually(func(g Gomega) {
+		problem := fmt.Sprintf(`caap5spot:object_problem:max{name=%q, reason=%q}`, name, reason)
+		found, _, err := server.Query(ctx, problem+" and "+problem+" offset 3s", time.Now())
+		g.Expect(found, err).To(HaveLen(1))
+	}).Should(Succeed())
+}
+
 var _ = It("Alertmanager delivers one message that names both failed hosts after their window has closed", expectations.Periodic, func() {
-	_, messages := startMonitoredManager("5spot.yaml")
+	server, messages := startMonitoredManager("5spot.yaml")
 	for _, name := range []string{"broken-1", "broken-2"} {
 		sm := environment.ScheduledMachine("workload-1", name)
 		sm.Spec.InfrastructureSpec.Spec.Raw = []byte(`{"simulated":{"joinAfter":"100h"}}`)
 		sm.Spec.GracefulShutdownTimeout = "0s"
 		expectations.Create(ctx, env.Client, sm)
+		DeferCleanup(func() { admin.Runs("kubectl delete scheduledmachine " + name) })
 		expectations.MakeOverdue(ctx, env.Client, sm, v1alpha1.NodeMissingReason)
 		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() })
 		expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseInactive)
+		waitForProblem(server, name, v1alpha1.LastWindowFailedReason)
 	}
 
 	var message chatMessage
 	Eventually(messages).Should(Receive(&message, HaveField("Text", And(
-		ContainSubstring("default/broken-1 needs attention (LastWindowFailed).\n"),
-		ContainSubstring("default/broken-2 needs attention (LastWindowFailed).\n"),
+		ContainSubstring("default/broken-1 is missing a Ready, schedulable Node.\n"),
+		ContainSubstring("default/broken-2 is missing a Ready, schedulable Node.\n"),
 	))))
-	Expect(message.Title).To(HavePrefix("FiveSpotNeedsAttention"))
+	Expect(message.Title).To(HavePrefix("FiveSpotNodeMissing"))
+	Expect(message.Text).To(HaveSuffix("troubleshooting.md#a-node-is-missing"))
 
 	By("running the only command of the message")
 	parts := strings.Split(message.Text, "`")

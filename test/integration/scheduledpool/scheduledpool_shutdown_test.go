@@ -19,6 +19,7 @@ limitations under the License.
 package scheduledpool_test
 
 import (
+	"slices"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -146,6 +147,23 @@ var _ = Describe("Scale-down by a ScheduledPool", func() {
 		Eventually(autoscaler.run).Should(Equal(2))
 		Expect(history()).To(Equal([]int32{2, 1, 0, 2}))
 	})
+
+	DescribeTable("keeps the usable Node of two, and removes the cordoned one", func(name string, cordoned int) {
+		opening, closing := openWindow()
+		md := addDeployment(name, 2)
+		sp := addSchedule(md.Name, opening, closing, sizes(exactly(2), exactly(1)), func(sp *v1alpha1.ScheduledPool) { sp.Spec.GracefulShutdownTimeout = "0s" })
+		ready := expectations.Condition(ctx, env.Client, sp, v1alpha1.ReadyCondition)
+		Eventually(ready).Should(Equal("True/" + v1alpha1.PoolAtSizeReason))
+		nodes := slices.Sorted(slices.Values(waitForNodes(md, 2)))
+		expectations.Edit(ctx, workload.Client, expectations.NewNode(nodes[cordoned]), func(n *corev1.Node) { n.Spec.Unschedulable = true })
+		Eventually(ready).Should(Equal("False/" + v1alpha1.NodeCordonedReason))
+
+		now.Jump(closing)
+		Expect(waitForNodes(md, 1)).To(ConsistOf(nodes[1-cordoned]))
+	},
+		Entry("if the cordoned Node has the first name", "cordoned-first", 0),
+		Entry("if the cordoned Node has the last name", "cordoned-last", 1),
+	)
 
 	It("keeps idle Machines during a stuck rollout, and warns when the pool reaches zero", expectations.Periodic, func() {
 		opening, closing := openWindow()
