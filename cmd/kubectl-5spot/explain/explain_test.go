@@ -202,7 +202,7 @@ func TestNodeExplainsEachTaintState(t *testing.T) {
 				"node.kubernetes.io/memory-pressure:NoSchedule is also present: Kubernetes sets and removes it."}}},
 		{"rejects a write", Situation{ScheduledMachine: tainted(metav1.ConditionFalse, v1alpha1.PatchFailedReason, "The workload cluster refused: ask first"), Machine: machine(joined), Node: node("True", both, workload("batch"))},
 			Answer{"Node n has 1 of 2 declared taints.", []string{"The workload cluster refused: ask first.",
-				"workload=batch:NoSchedule is present, applied by 5-Spot.", "dedicated=ml:NoExecute will be added by 5-Spot once the Node is Ready, and will evict Pods that do not tolerate it."}}},
+				"workload=batch:NoSchedule is present, applied by 5-Spot.", "dedicated=ml:NoExecute will be added by 5-Spot, and will evict Pods that do not tolerate it."}}},
 		{"has an unreachable workload cluster", Situation{ScheduledMachine: scheduled(unreachable), Machine: machine(joined), Node: node("True", both, workload("batch"), dedicated)},
 			Answer{"Node n has 2 of 2 declared taints.", []string{
 				"The controller reports NodeTainted=Unknown (ClusterUnreachable). Workload cluster c cannot be reached: is its API server up?",
@@ -231,8 +231,8 @@ func TestTaintsDescribesPendingChanges(t *testing.T) {
 	g.Expect(Taints(n, declared)).To(Equal([]Taint{
 		{Text: `Taint kept:NoSchedule is no longer declared, but stays on the Node because another user or controller changed its value from "1" to "2".`},
 		{Text: `Conflict: Taint machine:NoSchedule should have the value "y", but the Machine's own spec.taints sets it to "x". Remove the taint from spec.nodeTaints or from the Machine's spec.taints.`, Conflict: true},
-		{Text: "workload=new:NoSchedule will replace the value that 5-Spot applied earlier, once the Node is Ready."},
-		{Text: "gone:NoSchedule is not in spec.nodeTaints: 5-Spot removes it once the Node is Ready."},
+		{Text: "workload=new:NoSchedule will replace the value that 5-Spot applied earlier."},
+		{Text: "gone:NoSchedule is not in spec.nodeTaints: 5-Spot removes it."},
 	}))
 	n.Annotations[v1alpha1.AppliedTaintsAnnotation] = "broken"
 	g.Expect(Taints(n, Declaration{})).To(ConsistOf(HaveField("Text", HavePrefix("The Node's taint ownership annotation is invalid. 5-Spot owns no taints until"))))

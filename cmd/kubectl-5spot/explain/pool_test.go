@@ -112,7 +112,7 @@ func TestMachineAndNodeExplainPoolMembers(t *testing.T) {
 				"No controller has processed the schedule variable yet. Check that the manager is running with the ScheduledPools feature gate enabled.", "The Machine is not Ready: * NodeHealthy: not yet."}},
 			Answer{"Node n has 0 of 1 declared taints.", []string{
 				"No controller has processed the nodeTaints variable yet. Check that the manager is running with the TopologyTaints feature gate enabled.",
-				"workload=batch:NoSchedule will be added by 5-Spot once the Node is Ready."}}},
+				"workload=batch:NoSchedule will be added by 5-Spot."}}},
 		{"being deleted, without declared taints",
 			Situation{Pool: &Pool{Pool: variables.Pool{Kind: "ControlPlane"}}, Machine: machine(joined, deleted, inControlPlane), Node: node("True", nodeTaints, batch)},
 			Answer{"Machine a is being deleted (since 2026-10-22T16:05:00Z).", []string{"The Machine belongs to the ControlPlane of Cluster office."}},

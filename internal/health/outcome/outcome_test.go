@@ -148,3 +148,29 @@ func TestMissedWindowIsOneThatHasEndedWithoutItsNodes(t *testing.T) {
 		NewWithT(t).Expect(row.MissedWindow(row.started, twoForAnHour, row.now)).To(Equal(row.want), name)
 	}
 }
+
+func TestMeasureCountsOnlyTheCordonOfAUsableNodeAsMaintenance(t *testing.T) {
+	usable := Observation{WantedNodes: 2, ReadyNodes: 2}
+	cordoned := Observation{WantedNodes: 2, ReadyNodes: 1, CordonedNodes: 1}
+	rebooting := Observation{WantedNodes: 2, ReadyNodes: 1}
+	inRollout := func(seen Observation) Observation {
+		seen.RollingOut = true
+		return seen
+	}
+	for name, row := range map[string]struct {
+		steps   []Observation
+		missing int32
+	}{
+		"a usable Node is cordoned":        {[]Observation{usable, cordoned, cordoned}, 0},
+		"it returns from a reboot":         {[]Observation{usable, cordoned, rebooting, cordoned}, 0},
+		"it does so during a rollout":      {[]Observation{usable, inRollout(rebooting), inRollout(cordoned)}, 0},
+		"the other Node is lost meanwhile": {[]Observation{usable, {WantedNodes: 2, CordonedNodes: 1}}, 2},
+		"a Node joins with a cordon":       {[]Observation{rebooting, cordoned}, 1},
+	} {
+		var o *v1alpha1.Outcome
+		for _, seen := range row.steps {
+			o = Measure(o, seen, start)
+		}
+		NewWithT(t).Expect(o.WantedNodes-ReadyNodes(o)).To(Equal(row.missing), name)
+	}
+}

@@ -104,6 +104,23 @@ func TestVerdictKeepsAFailedWindowThroughAPauseAndAnOutage(t *testing.T) {
 	f.g.Expect(f.sp.Status.Verdict.Message).To(ContainSubstring("connection refused. The last window failed"))
 }
 
+func TestVerdictForgetsAFailedWindowWhenAUserStopsThePoolButShowsALaterLoss(t *testing.T) {
+	f := newFixture(t)
+	f.missFirstWindow()
+	f.g.Expect(f.observeAt(11*time.Hour, 0, 0)).To(Equal("Warning/LastWindowFailed"))
+	f.sp.Spec.Schedule.Enabled = new(false)
+	f.sp.Spec.Schedule.WhenDisabled = v1alpha1.WhenDisabledStop
+	f.update()
+	f.g.Expect(f.verdict()).To(HavePrefix("OK"))
+
+	decided, err := (&pool.Evaluator{Reader: f.client(), Now: f.now}).Decide(context.Background(), pool.Of(f.md))
+	f.g.Expect(err).NotTo(HaveOccurred())
+	f.md.Annotations = decided.Annotations()
+	setCondition(f.md, pool.WindowFailedCondition, metav1.ConditionTrue, v1alpha1.VolumeDetachTimedOutReason, "")
+	f.update()
+	f.g.Expect(f.verdict()).To(Equal("Warning/VolumeDetachTimedOut"))
+}
+
 func TestEachFailedWindowEmitsOneWarning(t *testing.T) {
 	f := newFixture(t)
 	for _, opening := range []time.Duration{0, day} {
@@ -137,6 +154,11 @@ func TestStatusRemembersAWindowOnlyIfItEndsWithOverdueNodes(t *testing.T) {
 			f.missFirstWindow()
 			f.stop()
 			f.observeAt(2*time.Hour, 0, 0)
+		}, true},
+		"a user empties the pool after an overdue start": {func(f *fixture) {
+			f.missFirstWindow()
+			f.apply("2", 0)
+			f.update()
 		}, true},
 		"a pause skips the window": {func(f *fixture) {
 			f.pauseAnotherSchedule()

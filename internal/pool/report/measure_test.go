@@ -22,6 +22,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
@@ -84,4 +85,26 @@ func TestStatusKeepsItsDeadlineIfTheCRDPrunesTheListOfPools(t *testing.T) {
 		f.sp.Status.PoolStatuses = nil
 		f.now = f.now.Add(10 * time.Minute)
 	}
+}
+
+func TestStatusRestartsTheDeadlineOfARolloutWithEachNewNode(t *testing.T) {
+	f := newFixture(t)
+	f.observeAt(0, 2, 2)
+	// observe reports a pool with one Machine that has been Ready for a time, and its other one missing.
+	observe := func(elapsed, readySince time.Duration, isOutdated bool) string {
+		f.now = morning.Add(elapsed)
+		f.setReadyMachines(2)
+		f.machines[0].Status.Conditions[0].LastTransitionTime.Time = morning.Add(readySince)
+		f.machines[1].Status.Conditions = nil
+		setCondition(f.machines[1], clusterv1.MachineUpToDateCondition, metav1.ConditionFalse, clusterv1.MachineNotUpToDateReason, "")
+		if isOutdated {
+			setCondition(f.machines[0], clusterv1.MachineUpToDateCondition, metav1.ConditionFalse, clusterv1.MachineNotUpToDateReason, "")
+		}
+		f.update()
+		return f.verdict()
+	}
+	f.g.Expect(observe(60*time.Minute, 0, true)).To(Equal("Progressing/ScalingUp"))
+	f.g.Expect(observe(94*time.Minute, 75*time.Minute, false)).To(Equal("Progressing/ScalingUp"))
+	f.g.Expect(observe(95*time.Minute, 75*time.Minute, false)).To(Equal("Problem/NodeMissing"))
+	f.g.Expect(observe(99*time.Minute, 98*time.Minute, true)).To(Equal("Problem/NodeMissing"), "the reboot of an outdated Machine is no progress")
 }

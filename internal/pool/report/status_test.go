@@ -180,18 +180,27 @@ func TestRecordStartLearnsTheLeadTimeWhenTheWindowCloses(t *testing.T) {
 	}
 }
 
-func TestStatusWarnsAboutAWindowWithoutNodes(t *testing.T) {
-	for cause, change := range map[string]func(*fixture){
-		"is paused":             func(f *fixture) { f.apply("0", 0); f.md.Annotations[clusterv1.PausedAnnotation] = "" },
-		"set the replicas to 0": func(f *fixture) { f.apply("2", 0) },
-	} {
+func TestStatusWarnsAboutAPausedWindowWithoutNodes(t *testing.T) {
+	f := newFixture(t)
+	f.setReadyMachines(0)
+	f.apply("0", 0)
+	f.md.Annotations[clusterv1.PausedAnnotation] = ""
+	f.update()
+	f.now = f.now.Add(outcome.ProgressDeadline)
+	f.g.Expect(f.update()).To(MatchRegexp("^False/NodeMissing: .*is paused"))
+	f.g.Expect(f.warnings).To(ConsistOf(v1alpha1.NodeMissingReason))
+}
+
+func TestStatusMissesOnlyTheNodesThatAUsersScaleDownHasLeft(t *testing.T) {
+	for ready, want := range []string{"^False/NodeMissing: .*0 of 1 Nodes", "^False/ScaledByOthers: .*set the replicas to 1"} {
 		f := newFixture(t)
-		f.setReadyMachines(0)
-		change(f)
+		f.setReadyMachines(int32(ready))
+		f.apply("2", 1)
 		f.update()
 		f.now = f.now.Add(outcome.ProgressDeadline)
-		f.g.Expect(f.update()).To(MatchRegexp("^False/NodeMissing: .*" + cause))
-		f.g.Expect(f.warnings).To(ConsistOf(v1alpha1.NodeMissingReason))
+		f.g.Expect(f.update()).To(MatchRegexp(want))
+		f.observeAt(20*time.Hour, 0, 0)
+		f.g.Expect(f.sp.Status.PoolStatuses[0].LastFailedWindow != nil).To(Equal(ready == 0))
 	}
 }
 

@@ -176,6 +176,25 @@ func TestFailureReportsALostVolumeBesideTheTimedOutDrainOfAnotherMachine(t *test
 	}
 }
 
+func TestFailureEndsWhenAUserStopsThePoolButALaterOneIsStored(t *testing.T) {
+	g := NewWithT(t)
+	f := drainingPool(new(10*time.Minute), clusterv1.MachineDeletingWaitingForVolumeDetachReason, time.Hour)
+	const lostVolume = "True" + v1alpha1.VolumeDetachTimedOutReason
+	g.Expect(f.storeFailure()).To(Equal(lostVolume))
+
+	draining := f.machines
+	f.machines = nil
+	f.sources[0].State.Reason = v1alpha1.StoppedWhileDisabledReason
+	f.sources[0].Revision = "disabled"
+	g.Expect(f.storeFailure()).To(BeEmpty())
+
+	f.settle()
+	f.machines = draining
+	g.Expect(f.storeFailure()).To(Equal(lostVolume))
+	f.machines = nil
+	g.Expect(f.storeFailure()).To(Equal(lostVolume))
+}
+
 func TestFailureOfAMachinePoolWithoutMachinesEndsWithTheNextStart(t *testing.T) {
 	for replicas, stays := range map[int32]bool{0: true, 3: false} {
 		f := newFixture(0, closed(nil, pool.Exactly(0)))

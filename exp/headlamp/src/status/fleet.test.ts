@@ -380,8 +380,8 @@ describe('viewFleet with an earlier manager', () => {
   it.each<[string, Outcome, Condition[]]>([
     ['Awake, OK', {}, [running]],
     ['Starting, Progressing', { missingNodes: missing }, [condition('Ready', 'True', 'Starting')]],
-    ['Awake, Warning', {}, [running, cordoned]],
-    ['Awake, Problem', {}, [running, cordoned, conflict, { ...conflict, type: 'Stalled' }]],
+    ['Not ready, Warning', {}, [running, cordoned]],
+    ['Not ready, Problem', {}, [running, cordoned, conflict, { ...conflict, type: 'Stalled' }]],
   ])('shows a ScheduledMachine as %s', (expected, outcome, conditions) => {
     const status = { outcome: { wantedNodes: 1, ...outcome } };
     const ScheduledMachine = [object('gpu', { clusterName: 'dev' }, status, ...conditions)];
