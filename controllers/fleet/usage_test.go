@@ -163,7 +163,7 @@ var situations = map[string]struct {
 	"scale-down by day": {
 		at: "09:00", change: func(o *office) { o.ScaleByHand(o.workers, 0) },
 		until: "10:00", used: 1, missed: 3,
-		problems: []string{"NodeMissing ScheduledPool dev/workers"},
+		problems: []string{"NeedsAttention MachineDeployment dev/workers"},
 	},
 	"denied writes at a transition": {
 		at: "17:00", change: func(o *office) { o.desk.Frozen, o.workers.Frozen = true, true },

@@ -89,6 +89,8 @@ func (w *world) scheduledAt(t time.Time) wish {
 		return shouldStay
 	case sm.Spec.KillSwitch, override == "Reclaimed":
 		return shouldStopNow
+	case !ptr.Deref(sm.Spec.Schedule.Enabled, true) && sm.Spec.Schedule.WhenDisabled == v1alpha1.WhenDisabledStop:
+		return shouldStop
 	case w.restoring, !ptr.Deref(sm.Spec.Schedule.Enabled, true), override == "" && w.hours() == nil:
 		return shouldStay
 	case override == "Started", override == "" && slices.Contains(w.hours(), strconv.Itoa(t.UTC().Hour())), override == "" && w.isBookedAt(t):

@@ -88,7 +88,7 @@ func (r *recording) expect(queries ...query) {
 	r.t.Helper()
 	var input []series
 	for _, name := range r.seriesNames() {
-		values := slices.Repeat([]string{"stale"}, len(r.scrapes))
+		values := slices.Repeat([]string{"_"}, len(r.scrapes)+1)
 		var epoch float64
 		if strings.Contains(name, "_timestamp_seconds") {
 			epoch = float64(r.start.Unix()) // The clock of promtool starts at zero.
@@ -96,14 +96,15 @@ func (r *recording) expect(queries ...query) {
 		for i, scraped := range r.scrapes {
 			if value, found := scraped[name]; found {
 				values[i] = strconv.FormatFloat(value-epoch, 'f', -1, 64)
+				values[i+1] = "stale"
 			}
 		}
-		input = append(input, series{name, strings.Join(values, " ")})
+		input = append(input, series{name, strings.Join(values[:len(r.scrapes)], " ")})
 	}
 	rules, err := filepath.Abs(r.rules)
 	r.g.Expect(err).NotTo(HaveOccurred())
 	promtool(r.g, r.t, "test", "rules", writeYAML(r.g, r.t, map[string]any{
-		"rule_files": []string{rules}, "evaluation_interval": r.interval.String(),
+		"rule_files": []string{rules, r.writePagerRules()}, "group_eval_order": []string{"5spot", "pager"}, "evaluation_interval": r.interval.String(),
 		"tests": []any{map[string]any{"interval": r.interval.String(), "input_series": input, "promql_expr_test": queries}},
 	}))
 }
@@ -140,13 +141,17 @@ func (r *recording) pagedOnly(pages ...page) []query {
 		ends = append(ends, sample{labels, p.until.Minutes()})
 	}
 	end := (time.Duration(len(r.scrapes)-1) * r.interval).String()
+	over := func(function, changes string, want []sample) query {
+		return query{fmt.Sprintf("sum by (alertname, cluster_name) (%s_over_time(%s[%s]))", function, changes, end), end, want}
+	}
+	return []query{over("count", "page:start", once), over("count", "page:end", once), over("max", "page:start", starts), over("max", "page:end", ends)}
+}
+
+// writePagerRules returns a file whose rules record the minute in which a page starts or ends.
+func (r *recording) writePagerRules() string {
 	earlier := paging + " offset " + r.interval.String()
-	count := func(changes string) string {
-		return fmt.Sprintf("sum by (alertname, cluster_name) (count_over_time((%s)[%s:%s]))", changes, end, r.interval)
-	}
-	minute := func(changes string) string {
-		return fmt.Sprintf("max by (alertname, cluster_name) (max_over_time(((%s) * time() / 60)[%s:%s]))", changes, end, r.interval)
-	}
-	started, ended := paging+" unless "+earlier, earlier+" unless "+paging
-	return []query{{count(started), end, once}, {count(ended), end, once}, {minute(started), end, starts}, {minute(ended), end, ends}}
+	return writeYAML(r.g, r.t, map[string]any{"groups": []any{map[string]any{"name": "pager", "rules": []map[string]string{
+		{"record": "page:start", "expr": "(" + paging + " unless " + earlier + ") * time() / 60"},
+		{"record": "page:end", "expr": "(" + earlier + " unless " + paging + ") * time() / 60"},
+	}}}})
 }
