@@ -149,7 +149,7 @@ func (c *Collector) takeSample(ctx context.Context) *sample {
 	usages, demands := c.measure(ctx, s, previous.demands)
 	scheduled := scheduledObjects(s.ScheduledMachines, s.ScheduledPools)
 	addUptime(s.ScheduledMachines, elapsed)
-	addWantedNodeTime(scheduled, nodesOfPools(usages), elapsed)
+	addWantedNodeTime(usages, elapsed)
 	next := &sample{at: s.Now, demands: demands, ledger: previous.ledger.after(elapsed, usages, c.OmitObjectNames), gauges: slices.Concat(
 		scheduledMachineMetrics(s.ScheduledMachines, usages, s.Now), holdMetrics(s.ScheduledMachines, s.Machines, s.Now), outcomeMetrics(scheduled, s.Now),
 		scheduledPoolMetrics(s.ScheduledPools), poolReplicaMetrics(usages), sharedScheduleMetrics(s.SharedSchedules),

@@ -48,7 +48,6 @@ func objectsWithOutcomes() []scheduledObject {
 		{},
 		machine("ready", open, ready, time.Hour),
 		machine("starting", open, outcome.Observation{WantedNodes: 1}, time.Hour),
-		machine("in-maintenance", open, ready, time.Hour, condition(v1alpha1.NodeCordonedCondition, metav1.ConditionTrue, v1alpha1.NodeCordonedReason, time.Hour)),
 		machine("early", v1alpha1.StartingEarlyReason, outcome.Observation{WantedNodes: 1}, time.Hour),
 		machine("stuck", open, outcome.Observation{WantedNodes: 1, UnwantedHosts: 1, UnwantedSince: hourAgo}, time.Hour),
 		machine("briefly-late", open, ready, -time.Minute, paused),
@@ -69,12 +68,21 @@ func TestOutcomeMetricsNameOnlyOverdueObjects(t *testing.T) {
 func TestWantedNodeTimeExcludesEarlyStartsAndPauses(t *testing.T) {
 	g := NewWithT(t)
 	wantedNodeSeconds.Reset()
-	office := diagnosis.Hosts{Schedules: []*v1alpha1.ScheduledPool{{ObjectMeta: metav1.ObjectMeta{UID: "office"}}}}
-	bookedSoon := &usage{Hosts: office, demand: &demand{wanted: 2}, ready: 1}
-	cordoned := &usage{Hosts: office, demand: &demand{wanted: 2, due: 2}, ready: 1, cordoned: 1}
-	larger := &usage{Hosts: office, demand: &demand{wanted: 1, due: 1}, ready: 4}
-	addWantedNodeTime(objectsWithOutcomes(), nodesOfPools([]*usage{bookedSoon, cordoned, larger}), time.Second)
-	for labels, seconds := range map[[2]string]float64{{machineKind, "ready"}: 1, {machineKind, "missing"}: 3, {poolKind, "ready"}: 2, {poolKind, "missing"}: 1} {
+	machine := diagnosis.Hosts{Subject: diagnosis.Subject{Kind: machineKind}}
+	withVariable := diagnosis.Hosts{Subject: diagnosis.Subject{Kind: "MachineDeployment"}}
+	selected := diagnosis.Hosts{Subject: withVariable.Subject, Schedules: []*v1alpha1.ScheduledPool{{}}}
+	addWantedNodeTime([]*usage{
+		{Hosts: machine, demand: &demand{wanted: 1, due: 1}, ready: 1},
+		{Hosts: machine, demand: &demand{wanted: 1, due: 1}},
+		{Hosts: machine, demand: &demand{wanted: 1, due: 1}, cordoned: 1},
+		{Hosts: machine, demand: &demand{wanted: 1}},
+		{Hosts: machine, demand: &demand{wanted: 1, due: 1}, paused: true},
+		{Hosts: selected, demand: &demand{wanted: 2}, ready: 1},
+		{Hosts: selected, demand: &demand{wanted: 2, due: 2}, ready: 1, cordoned: 1},
+		{Hosts: selected, demand: &demand{wanted: 1, due: 1}, ready: 4},
+		{Hosts: withVariable, demand: &demand{wanted: 7, due: 7}},
+	}, time.Second)
+	for labels, seconds := range map[[2]string]float64{{machineKind, "ready"}: 1, {machineKind, "missing"}: 2, {poolKind, "ready"}: 2, {poolKind, "missing"}: 1} {
 		written := &dto.Metric{}
 		g.Expect(wantedNodeSeconds.WithLabelValues(labels[:]...).Write(written)).To(Succeed())
 		g.Expect(written.GetCounter().GetValue()).To(Equal(seconds), "%s", labels)

@@ -18,7 +18,6 @@ package pool
 
 import (
 	"slices"
-	"time"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -36,26 +35,4 @@ func (p Pool) IsRollingOut(machines []clusterv1.Machine) bool {
 func IsOutdated(m *clusterv1.Machine) bool {
 	isReplaced := conditions.GetReason(m, clusterv1.MachineUpToDateCondition) == clusterv1.MachineNotUpToDateReason
 	return isReplaced || conditions.IsTrue(m, clusterv1.MachineUpdatingCondition)
-}
-
-// Rollout describes the replacement of a pool's Machines.
-type Rollout struct {
-	// IsRunning is the result of [Pool.IsRollingOut].
-	IsRunning bool
-	// LastArrival is the latest time at which a Machine that is not outdated became Ready.
-	LastArrival time.Time
-	// LastCreation is the creation time of the newest Machine.
-	LastCreation time.Time
-}
-
-func (p Pool) rolloutOf(machines []clusterv1.Machine) Rollout {
-	r := Rollout{IsRunning: p.IsRollingOut(machines)}
-	for i := range machines {
-		m := &machines[i]
-		r.LastCreation = latest(r.LastCreation, m.CreationTimestamp.Time)
-		if conditions.IsTrue(m, clusterv1.MachineReadyCondition) && !IsOutdated(m) {
-			r.LastArrival = latest(r.LastArrival, conditions.GetLastTransitionTime(m, clusterv1.MachineReadyCondition).Time)
-		}
-	}
-	return r
 }

@@ -1518,7 +1518,7 @@ spec:
                 description: |-
                   lastFailedWindow has the time and the cause of the latest window that ended without a usable Node, or whose
                   drain timed out. It is set before the end of the window if a Machine has already failed. It is removed when a Node is
-                  usable again, or when a reclaimed host is resumed.
+                  usable again, when a reclaimed host is resumed, or when a user sets killSwitch or disables the schedule.
                 properties:
                   message:
                     description: message describes the last cause. It includes the
@@ -1741,7 +1741,7 @@ spec:
                     description: |-
                       missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
                       minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
-                      before the window closes.
+                      before the window closes. Nodes that were usable and are only cordoned are not missing.
                     properties:
                       count:
                         description: count is the number of affected Nodes or hosts.
@@ -1764,7 +1764,7 @@ spec:
                       since:
                         description: |-
                           since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
-                          change it.
+                          change it. During a rollout, each new Ready Node restarts the time for missing Nodes.
                         format: date-time
                         maxItems: 0
                         minItems: 1
@@ -1776,8 +1776,9 @@ spec:
                     - since
                     type: object
                   nodeLost:
-                    description: nodeLost is true if a missing Node was Ready and
-                      schedulable earlier, so that this is not a normal startup.
+                    description: |-
+                      nodeLost is true if a missing Node was Ready and schedulable earlier, so that this is not a normal startup.
+                      It is false during a rollout.
                     type: boolean
                   replacements:
                     description: |-
@@ -1813,7 +1814,7 @@ spec:
                       since:
                         description: |-
                           since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
-                          change it.
+                          change it. During a rollout, each new Ready Node restarts the time for missing Nodes.
                         format: date-time
                         maxItems: 0
                         minItems: 1
@@ -1825,8 +1826,9 @@ spec:
                     - since
                     type: object
                   wantedNodes:
-                    description: wantedNodes is the number of Ready, schedulable Nodes
-                      that the schedule requires now.
+                    description: |-
+                      wantedNodes is the number of Ready, schedulable Nodes that the schedule requires now. If a user has scaled a pool
+                      below that number, it is the pool's replicas.
                     format: int32
                     maximum: 2147483647
                     minimum: 0

@@ -1516,7 +1516,7 @@ spec:
                           description: |-
                             missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
                             minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
-                            before the window closes.
+                            before the window closes. Nodes that were usable and are only cordoned are not missing.
                           properties:
                             count:
                               description: count is the number of affected Nodes or
@@ -1540,7 +1540,7 @@ spec:
                             since:
                               description: |-
                                 since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
-                                change it.
+                                change it. During a rollout, each new Ready Node restarts the time for missing Nodes.
                               format: date-time
                               maxItems: 0
                               minItems: 1
@@ -1552,9 +1552,9 @@ spec:
                           - since
                           type: object
                         nodeLost:
-                          description: nodeLost is true if a missing Node was Ready
-                            and schedulable earlier, so that this is not a normal
-                            startup.
+                          description: |-
+                            nodeLost is true if a missing Node was Ready and schedulable earlier, so that this is not a normal startup.
+                            It is false during a rollout.
                           type: boolean
                         replacements:
                           description: |-
@@ -1591,7 +1591,7 @@ spec:
                             since:
                               description: |-
                                 since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
-                                change it.
+                                change it. During a rollout, each new Ready Node restarts the time for missing Nodes.
                               format: date-time
                               maxItems: 0
                               minItems: 1
@@ -1603,8 +1603,9 @@ spec:
                           - since
                           type: object
                         wantedNodes:
-                          description: wantedNodes is the number of Ready, schedulable
-                            Nodes that the schedule requires now.
+                          description: |-
+                            wantedNodes is the number of Ready, schedulable Nodes that the schedule requires now. If a user has scaled a pool
+                            below that number, it is the pool's replicas.
                           format: int32
                           maximum: 2147483647
                           minimum: 0
@@ -1699,7 +1700,7 @@ spec:
                     description: |-
                       missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
                       minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
-                      before the window closes.
+                      before the window closes. Nodes that were usable and are only cordoned are not missing.
                     properties:
                       count:
                         description: count is the number of affected Nodes or hosts.
@@ -1722,7 +1723,7 @@ spec:
                       since:
                         description: |-
                           since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
-                          change it.
+                          change it. During a rollout, each new Ready Node restarts the time for missing Nodes.
                         format: date-time
                         maxItems: 0
                         minItems: 1
@@ -1734,8 +1735,9 @@ spec:
                     - since
                     type: object
                   nodeLost:
-                    description: nodeLost is true if a missing Node was Ready and
-                      schedulable earlier, so that this is not a normal startup.
+                    description: |-
+                      nodeLost is true if a missing Node was Ready and schedulable earlier, so that this is not a normal startup.
+                      It is false during a rollout.
                     type: boolean
                   replacements:
                     description: |-
@@ -1771,7 +1773,7 @@ spec:
                       since:
                         description: |-
                           since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
-                          change it.
+                          change it. During a rollout, each new Ready Node restarts the time for missing Nodes.
                         format: date-time
                         maxItems: 0
                         minItems: 1
@@ -1783,8 +1785,9 @@ spec:
                     - since
                     type: object
                   wantedNodes:
-                    description: wantedNodes is the number of Ready, schedulable Nodes
-                      that the schedule requires now.
+                    description: |-
+                      wantedNodes is the number of Ready, schedulable Nodes that the schedule requires now. If a user has scaled a pool
+                      below that number, it is the pool's replicas.
                     format: int32
                     maximum: 2147483647
                     minimum: 0
@@ -1914,7 +1917,7 @@ spec:
                           description: |-
                             missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
                             minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
-                            before the window closes.
+                            before the window closes. Nodes that were usable and are only cordoned are not missing.
                           properties:
                             count:
                               description: count is the number of affected Nodes or
@@ -1938,7 +1941,7 @@ spec:
                             since:
                               description: |-
                                 since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
-                                change it.
+                                change it. During a rollout, each new Ready Node restarts the time for missing Nodes.
                               format: date-time
                               maxItems: 0
                               minItems: 1
@@ -1950,9 +1953,9 @@ spec:
                           - since
                           type: object
                         nodeLost:
-                          description: nodeLost is true if a missing Node was Ready
-                            and schedulable earlier, so that this is not a normal
-                            startup.
+                          description: |-
+                            nodeLost is true if a missing Node was Ready and schedulable earlier, so that this is not a normal startup.
+                            It is false during a rollout.
                           type: boolean
                         replacements:
                           description: |-
@@ -1989,7 +1992,7 @@ spec:
                             since:
                               description: |-
                                 since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
-                                change it.
+                                change it. During a rollout, each new Ready Node restarts the time for missing Nodes.
                               format: date-time
                               maxItems: 0
                               minItems: 1
@@ -2001,8 +2004,9 @@ spec:
                           - since
                           type: object
                         wantedNodes:
-                          description: wantedNodes is the number of Ready, schedulable
-                            Nodes that the schedule requires now.
+                          description: |-
+                            wantedNodes is the number of Ready, schedulable Nodes that the schedule requires now. If a user has scaled a pool
+                            below that number, it is the pool's replicas.
                           format: int32
                           maximum: 2147483647
                           minimum: 0
