@@ -1,5 +1,7 @@
 # Keeps at least five workers ready during office hours. At other times, Cluster Autoscaler removes the Nodes
 # that are not needed, down to one. The schedule itself never deletes a Machine, because max does not change.
+# The autoscaler can empty this pool by moving its Pods to the Node of a ScheduledMachine, which it never removes.
+# When that Machine shuts down, the Pods wait for a new Node.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledPool
 metadata:
