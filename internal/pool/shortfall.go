@@ -55,7 +55,8 @@ func (progress *Progress) findShortfall(ctx context.Context, c client.Reader, p 
 	progress.suspects.count = fmt.Sprintf("%d of %d Nodes are Ready", p.ReadyReplicas(), p.Replicas())
 	progress.suspects.cause = cmp.Or(obstacle, unreadyMachine(machines), unreadyMachinePool(p))
 	progress.Shortfall = progress.suspects.describe()
-	progress.Blocked = obstacle != ""
+	// Every new Cluster waits for its control plane. The deadline of the Nodes reports a wait that does not end.
+	progress.Blocked = obstacle != "" && !capi.AwaitsNewControlPlane(obstacle)
 	return nil
 }
 
@@ -88,7 +89,7 @@ func blockedScaleUp(ctx context.Context, c client.Reader, p Pool) (string, error
 		return "", nil
 	}
 	message := singleLine(slices.Min(messages)) // The order of the list is random.
-	if capi.HasFailedPreflightCheck(message) {
+	if capi.HasFailedPreflightCheck(message) && !capi.AwaitsNewControlPlane(message) {
 		message += ". Fix the cause, or list the check in the pool's annotation " + clusterv1.MachineSetSkipPreflightChecksAnnotation
 	}
 	return message, nil

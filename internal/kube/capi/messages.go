@@ -56,6 +56,12 @@ func HasFailedPreflightCheck(message string) bool {
 	return strings.Contains(message, "preflight check failed")
 }
 
+// AwaitsNewControlPlane reports whether the message of a ScalingUp condition names the preflight check that fails until the
+// control plane of a new Cluster has started.
+func AwaitsNewControlPlane(message string) bool {
+	return strings.Contains(message, " is provisioning (")
+}
+
 // WouldBlockScaleUp reports whether the message of a ScalingUp condition names a missing template of a pool that
 // needs no new Machine yet.
 func WouldBlockScaleUp(message string) bool { return strings.Contains(message, "would be blocked") }

@@ -77,6 +77,8 @@ func TestIsScaleUpBlockedMatchesObstaclesButNotProgress(t *testing.T) {
 	g.Expect(IsScaleUpBlocked(formatIn(g, file, "Scaling up from"))).To(BeFalse())
 	g.Expect(IsScaleUpBlocked(formatIn(g, file, "blocked because:"))).To(BeTrue())
 	g.Expect(HasFailedPreflightCheck(formatIn(g, "machineset/machineset_preflight.go", "pending version upgrade"))).To(BeTrue())
+	g.Expect(AwaitsNewControlPlane(formatIn(g, "machineset/machineset_preflight.go", `is provisioning \(`))).To(BeTrue())
+	g.Expect(AwaitsNewControlPlane(formatIn(g, "machineset/machineset_preflight.go", "pending version upgrade"))).To(BeFalse())
 }
 
 func TestHasOutdatedMachinesIgnoresAKubeletWithASuffix(t *testing.T) {

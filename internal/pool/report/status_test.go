@@ -204,6 +204,19 @@ func TestStatusMissesOnlyTheNodesThatAUsersScaleDownHasLeft(t *testing.T) {
 	}
 }
 
+func TestStatusWarnsAboutANewControlPlaneOnlyAfterTheDeadline(t *testing.T) {
+	f := newFixture(t)
+	f.setReadyMachines(0)
+	setCondition(f.md, clusterv1.ScalingUpCondition, metav1.ConditionTrue, "ScalingUp",
+		`Scaling up is blocked because: KubeadmControlPlane default/fleet is provisioning ("ControlPlaneIsStable" preflight check failed)`)
+	f.g.Expect(f.update()).To(And(MatchRegexp("^False/ScalingUp: .*is provisioning"), Not(ContainSubstring("skip-preflight-checks"))))
+	f.g.Expect(f.warnings).To(BeEmpty())
+
+	f.now = f.now.Add(outcome.ProgressDeadline)
+	f.g.Expect(f.update()).To(MatchRegexp("^False/NodeMissing: .*is provisioning"))
+	f.g.Expect(f.warnings).To(ConsistOf(v1alpha1.NodeMissingReason))
+}
+
 func TestStatusIgnoresABlockedDrainOfARollout(t *testing.T) {
 	f := newFixture(t)
 	f.sp.Spec.MachineDeployment, f.sp.Spec.Selector = "", &metav1.LabelSelector{}
