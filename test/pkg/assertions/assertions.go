@@ -1,0 +1,1 @@
+../../conformance/assertions/assertions.go
