@@ -142,14 +142,16 @@ func validationErrors(g Gomega, crd *apiextensionsv1.CustomResourceDefinition, a
 	return field.ErrorList{field.NotFound(field.NewPath("apiVersion"), apiVersion)}
 }
 
-func TestProviderPageShowsTheWholeSuiteThatCIRuns(t *testing.T) {
+func TestProviderPageShowsOnlyCodeThatTestsRun(t *testing.T) {
 	g := NewWithT(t)
 	page, err := os.ReadFile("../../docs/development/e2e-framework.md")
 	g.Expect(err).NotTo(HaveOccurred())
-	file, err := os.ReadFile("../conformance/example/schedule_test.go")
-	g.Expect(err).NotTo(HaveOccurred())
-	_, suite, _ := strings.Cut(string(file), "*/\n\n")
-	g.Expect(regexp.MustCompile("(?s)```go\n.*?```").FindAllString(string(page), -1)).To(ConsistOf("```go\n" + suite + "```"))
+	sources := []string{"../e2e/providers/specs_test.go", "../conformance/example/schedule_test.go"}
+	blocks := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(string(page), -1)
+	g.Expect(blocks).To(HaveLen(len(sources)))
+	for i, source := range sources {
+		g.Expect(os.ReadFile(source)).To(ContainSubstring("\n"+blocks[i][1]), source)
+	}
 }
 
 // A provider that imports the conformance spec would inherit the required versions of these modules.

@@ -17,8 +17,8 @@ limitations under the License.
 */
 
 // Package providers_test runs schedules with providers that this project did not write: Cluster API's in-memory
-// infrastructure provider, its kubeadm providers and its ClusterClass. The in-memory API server has no server-side
-// apply, scheduler or kubelet, so other suites cover taints and drains.
+// infrastructure provider, its kubeadm providers and its ClusterClass. It also runs two of Cluster API's own e2e specs.
+// The in-memory API server has no server-side apply, scheduler or kubelet, so other suites cover taints and drains.
 package providers_test
 
 import (
@@ -86,12 +86,14 @@ var _ = BeforeSuite(func() {
 	stopLater(capi.StartControlPlane(ctx, env.Management, options))
 	stopLater(capi.StartInMemory(ctx, env.Management, options))
 	run = expectations.Shell(ctx, env.Management, GinkgoT().TempDir())
-	run(`sed -E 's/startupDuration: .*/startupDuration: 1s/' "$` + moduleVariable + `/infrastructure/docker/templates/clusterclass-in-memory.yaml" | kubectl apply -f -`)
+	run("kubectl apply -f - <<'EOF'\n" + inMemoryClass() + "\nEOF")
+	// Cluster API's e2e framework sees only the kinds that have this label, which clusterctl init adds.
+	run("kubectl label customresourcedefinitions --all clusterctl.cluster.x-k8s.io=")
 	expectations.StartManager(env, environment.ManagerOptions{})
 })
 
 var _ = AfterEach(func() {
 	if CurrentSpecReport().Failed() {
-		run("kubectl get clusters,kubeadmcontrolplanes,machinedeployments,machines,scheduledmachines,scheduledpools -o wide")
+		run("kubectl get clusters,kubeadmcontrolplanes,machinedeployments,machines,scheduledmachines,scheduledpools --all-namespaces -o wide")
 	}
 })

@@ -32,6 +32,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/assertions"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
@@ -47,7 +48,7 @@ func inMemory(sm *v1alpha1.ScheduledMachine) {
 // machines describes all Machines by their owner and version, such as "workers v1.34.0".
 func machines(g Gomega) (all []string) {
 	list := &clusterv1.MachineList{}
-	g.Expect(env.Client.List(ctx, list)).To(Succeed())
+	g.Expect(env.Client.List(ctx, list, client.InNamespace(environment.Namespace))).To(Succeed())
 	for _, m := range list.Items {
 		owner := cmp.Or(m.Labels[clusterv1.ClusterTopologyMachineDeploymentNameLabel], m.Name)
 		if util.IsControlPlaneMachine(&m) {
@@ -97,6 +98,7 @@ var _ = Describe("A Cluster with a KubeadmControlPlane", Ordered, func() {
 			Expect(env.Client.Create(ctx, o)).To(Succeed())
 		}
 		expectReady("v1.34.0", "v1.34.0")
+		assertions.WaitForSchedules(ctx, env.Management.Config(), environment.Namespace)
 	})
 
 	It("is upgraded while its schedules are off, and they return at the new version", func() {

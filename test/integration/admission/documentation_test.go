@@ -43,7 +43,7 @@ var _ = It("The API server accepts all examples and documented manifests, except
 	for _, page := range all {
 		for name, text := range page.Manifests {
 			for manifest := range strings.SplitSeq(text, "\n---\n") {
-				object := parse(manifest)
+				object := parse(strings.ReplaceAll(manifest, "${CLUSTER_NAME}", "my-cluster"))
 				if !strings.HasPrefix(page.Name, "examples/") && object.GroupVersionKind().Group != v1alpha1.GroupVersion.Group {
 					continue
 				}
