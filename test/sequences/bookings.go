@@ -131,7 +131,8 @@ func (u User) writeBookings(ctx context.Context, before Setup, a Action) error {
 }
 
 // bookingsOnlyAdd checks that a change to the Bookings shrinks the pool only if it changes or cancels a running
-// Booking, and so lowers the scheduled size.
+// Booking, and so lowers the scheduled size. If a Booking cancels a scale-down, its end starts a new one, which can
+// finish sooner if a shorter grace period or drain timeout applies then.
 func bookingsOnlyAdd(h *history) string {
 	if h.now.bookings == h.before.bookings || !h.shrank() {
 		return ""
