@@ -50,6 +50,9 @@ func noSilentLoss(trace Trace) error {
 			if now.ManagerDown || now.statusLags || w.loss == (loss{}) {
 				continue
 			}
+			if w.loss.reason == v1alpha1.DrainTimedOutReason && now.awaitsVolume() { // The pool's drains are judged when that wait ends.
+				continue
+			}
 			w.wasReported = w.wasReported || !now.isSuspended()
 			violation := w.compare(now.verdicts[slot], now.failures[slot])
 			if violation != "" {
@@ -148,6 +151,10 @@ func (w *witness) watchOutage(before, now Moment, isOverdue, isUndated bool) {
 		}
 		*w = witness{loss: w.loss, wasReported: w.wasReported}
 	}
+}
+
+func (m Moment) awaitsVolume() bool {
+	return slices.ContainsFunc(m.machines, func(one machine) bool { return one.detaching })
 }
 
 func (m Moment) isChange() bool { return m.Text != "" && m.event != failNode }

@@ -73,7 +73,8 @@ func (trace Trace) checkAgainst(regular Trace) error {
 			continue
 		}
 		mayWaitLonger := with.hadLongerGracePeriod() && without.keptReplicasSince(hasSurplus) || without.keptReplicasSince(waitsForNodes)
-		if with.differsWhenScaled(without) || mayWaitLonger {
+		mayHaveOtherSize := with.differsWhenScaled(without) || with.changesOwnSizeWhileBooked()
+		if mayHaveOtherSize || mayWaitLonger {
 			if !without.growsAtTransition(now) {
 				continue
 			}
@@ -109,24 +110,28 @@ func (trace Trace) settlesRestoredBookings(now time.Time) bool {
 	})
 }
 
-// scalings returns the moment before each attempt to scale the pool. That includes the removal of the last schedule with
-// both sizes beside a peak: the replicas that it leaves become the pool's own only while the peak is inactive.
+// scalings returns the moment before each attempt to scale the pool.
 func (trace Trace) scalings() (before Trace) {
 	for i, m := range trace {
 		byUser := m.scale.Set || m.maximum.Set || m.manifest.Set
 		byAutoscaler := m.event == addNode || m.event == removeNode
-		losesBothSizes := i > 0 && trace[i-1].wish().explicit && !m.wish().explicit
-		leavesReplicas := losesBothSizes && m.hasPeak()
-		if byUser || byAutoscaler || leavesReplicas {
+		if byUser || byAutoscaler {
 			before = append(before, trace[i-1])
 		}
 	}
 	return before
 }
 
-func (s Setup) hasPeak() bool {
-	enabled := s.enabled()
-	return slices.ContainsFunc(enabled[:], func(one spec) bool { return one.exists() && !one.outside.Set })
+// changesOwnSizeWhileBooked reports whether the pool got its first schedule with both sizes during a Booking, or lost its
+// last one. That drops or sets the pool's own size, and the result depends on whether the pool is awake.
+func (trace Trace) changesOwnSizeWhileBooked() bool {
+	for i, m := range trace[1:] {
+		isBooked := slices.ContainsFunc(m.bookings[:], func(b booking) bool { return b.isRunning(m.Now) })
+		if isBooked && m.wish().explicit != trace[i].wish().explicit {
+			return true
+		}
+	}
+	return false
 }
 
 // hadLongerGracePeriod reports whether an edit has shortened the grace period, even if it was reverted later. A
