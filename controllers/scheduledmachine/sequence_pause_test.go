@@ -22,6 +22,8 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
@@ -120,6 +122,32 @@ func TestPauseReportsACancelledDrainOnceAndEndsItsDeadline(t *testing.T) {
 		w.toggleCommandPause()
 		w.run(time.Minute)
 		g.Expect(w.sm().Status.Outcome.UnwantedHosts.Overdue).To(BeFalse())
+	})
+}
+
+func TestFailedWriteDoesNotDateTheGracePeriodFromAnEarlierFault(t *testing.T) {
+	runLossExample(t, "the Node is not Ready, and the SharedSchedule is missing", withControlPlane, func(g Gomega, w *world) {
+		w.run(35 * time.Minute)
+		edit(w.management, func(sm *v1alpha1.ScheduledMachine) {
+			sm.Spec.GracefulShutdownTimeout = "5m"
+			sm.Spec.Schedule = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: "office"}}
+		})
+		edit(w.workload, func(n *corev1.Node) { n.Status.Conditions[0].Status = corev1.ConditionFalse })
+		w.run(10 * time.Minute)
+		hasFailed := false
+		w.management.admit = func(verb, kind string) error {
+			if kind == "Machine" && !hasFailed {
+				hasFailed = true
+				return apierrors.NewServiceUnavailable("overloaded")
+			}
+			return w.admit(verb, kind)
+		}
+		w.overrideForAnHour("worker.scheduledmachine", v1alpha1.OverrideStopped)
+		w.run(4 * time.Minute)
+		g.Expect(hasFailed).To(BeTrue())
+		g.Expect(w.machine()).NotTo(BeNil())
+		w.run(2 * time.Minute)
+		g.Expect(w.machine()).To(BeNil())
 	})
 }
 
