@@ -17,6 +17,7 @@ limitations under the License.
 package scheduledmachine_test
 
 import (
+	"cmp"
 	"encoding/json"
 	"maps"
 	"reflect"
@@ -322,6 +323,10 @@ func (w *world) faultSteps() map[string]func(*rapid.T) {
 			w.log("freeze the manager for %s, and take the next step before it continues", d)
 			w.freeze()
 			w.run(d)
+			if w.wish() == shouldStop && !w.isPaused() { // The manager's cache will show this wish before the next step.
+				w.stopSeen = cmp.Or(w.stopSeen, time.Now())
+				w.leavingSeen = cmp.Or(w.leavingSeen, time.Now())
+			}
 			operator := w.operatorSteps()
 			pick(t, operator["override"], operator["resume"], operator["SharedSchedule"], w.editSteps()["edit schedule"])(t)
 			w.thaw()
