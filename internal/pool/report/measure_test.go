@@ -108,3 +108,19 @@ func TestStatusRestartsTheDeadlineOfARolloutWithEachNewNode(t *testing.T) {
 	f.g.Expect(observe(95*time.Minute, 75*time.Minute, false)).To(Equal("Problem/NodeMissing"))
 	f.g.Expect(observe(99*time.Minute, 98*time.Minute, true)).To(Equal("Problem/NodeMissing"), "the reboot of an outdated Machine is no progress")
 }
+
+func TestStatusRestartsTheDeadlineWithoutAnOutdatedMachineOnlyIfAnotherOneThenStarts(t *testing.T) {
+	for created, want := range map[time.Duration]string{0: "Problem/NodeMissing", 15 * time.Minute: "Progressing/ScalingUp"} {
+		f := newFixture(t)
+		f.observeAt(0, 2, 0)
+		f.setReadyMachines(2)
+		arrival := morning.Add(15 * time.Minute)
+		f.machines[0].CreationTimestamp.Time = arrival
+		f.machines[0].Status.Conditions[0].LastTransitionTime.Time = arrival
+		f.machines[1].CreationTimestamp.Time = morning.Add(created)
+		f.machines[1].Status.Conditions = nil
+		f.now = morning.Add(20 * time.Minute)
+		f.update()
+		f.g.Expect(f.verdict()).To(Equal(want))
+	}
+}
