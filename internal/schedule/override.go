@@ -22,6 +22,8 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
@@ -181,8 +183,18 @@ func (p *Plan) previousTransition(unix int64) int64 {
 func ActiveOverride(t time.Time, byPrecedence ...*v1alpha1.ScheduleOverride) *v1alpha1.ActiveOverride {
 	for _, o := range byPrecedence {
 		if o != nil && (o.Spec.Until.After(t) || Reclaimed(o, t)) {
-			return &v1alpha1.ActiveOverride{State: o.Spec.State, Until: o.Spec.Until, By: o.Spec.By, Reason: o.Spec.Reason}
+			return &v1alpha1.ActiveOverride{State: o.Spec.State, Until: storable(o.Spec.Until), By: o.Spec.By, Reason: o.Spec.Reason}
 		}
 	}
 	return nil
+}
+
+// storable returns the nearest time that a status can hold. 9999-12-31T23:59:59-05:00 is in the year 10000 in UTC, which
+// the API server would reject together with the whole status.
+func storable(t metav1.Time) metav1.Time {
+	nearest := min(max(t.Unix(), firstUnix), lastUnix)
+	if nearest == t.Unix() {
+		return t
+	}
+	return metav1.Unix(nearest, 0)
 }

@@ -18,6 +18,7 @@ package schedule
 
 import (
 	"testing"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -61,5 +62,22 @@ func TestOverrideTakesPrecedenceUntilItExpires(t *testing.T) {
 			expectReasonAndMessage(t, plan, row.instant, row.reason, row.message)
 			expectEdges(t, plan, row.instant, row.activation, row.cleanup)
 		})
+	}
+}
+
+func TestActiveOverrideEndsAtATimeThatAStatusCanHold(t *testing.T) {
+	for until, want := range map[string]string{
+		"9999-12-31T23:59:59-05:00": "9999-12-31T23:59:59Z",
+		"2026-01-05T12:00:00-05:00": "2026-01-05T17:00:00Z",
+	} {
+		end, err := time.Parse(time.RFC3339, until)
+		if err != nil {
+			t.Fatal(err)
+		}
+		o := &v1alpha1.ScheduleOverride{Spec: v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideStopped, Until: metav1.NewTime(end)}}
+		got := ActiveOverride(end.AddDate(-1, 0, 0), o).Until.UTC().Format(time.RFC3339)
+		if got != want {
+			t.Errorf("%s: got %s, want %s", until, got, want)
+		}
 	}
 }
