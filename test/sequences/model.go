@@ -102,7 +102,7 @@ func (m *model) restartManager() {
 	m.reported = 0
 	c := managerClient{m.store, &m.setup.unreadable}
 	m.scaler = &scheduledpool.ScalingReconciler{
-		Client: c, APIReader: c, Recorder: m.events, Clock: clock.RealClock{}, ScheduledPools: true, SettlingTime: SettlingTime, ReadNode: m.readNode,
+		Client: c, APIReader: c, Recorder: m.events, Clock: clock.RealClock{}, ScheduledPools: true, SettlingTime: SettlingTime, Nodes: m,
 	}
 	m.reporter = &scheduledpool.StatusReconciler{
 		Client: c, Recorder: m.events, Clock: clock.RealClock{}, VariableEnabled: true,

@@ -148,7 +148,7 @@ func (m *model) whyUnschedulable(_ context.Context, _ client.ObjectKey, node str
 	return "", true
 }
 
-func (m *model) readNode(_ context.Context, _ client.ObjectKey, name string) (*corev1.Node, bool) {
+func (m *model) Cached(_ context.Context, _ client.ObjectKey, name string) (*corev1.Node, bool) {
 	return &corev1.Node{Spec: corev1.NodeSpec{Unschedulable: m.nodeHas(name, cordonedAnnotation)}}, true
 }
 
