@@ -107,10 +107,15 @@ func (n Node) Count(ctx context.Context, now time.Time) (work Work, result workl
 			return 0, err
 		}
 		work, err = n.count(ctx, now)
-		work.Protected = node != nil && node.Annotations[scaleDownDisabledAnnotation] == "true"
+		work.Protected = IsProtected(node)
 		return idlePollInterval, err
 	})
 	return work, result
+}
+
+// IsProtected reports whether a user has asked for a Node to be removed last. The Node may be nil.
+func IsProtected(node *corev1.Node) bool {
+	return node != nil && node.Annotations[scaleDownDisabledAnnotation] == "true"
 }
 
 // Reopen removes the closing taint. It reads the Node from the API server, because the cache may not show the

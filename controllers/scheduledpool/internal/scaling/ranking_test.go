@@ -32,6 +32,13 @@ func TestScaleDownRemovesCordonedNodesFirst(t *testing.T) {
 	}
 }
 
+func TestScaleDownDoesNotChooseACordonedNodeThatIsProtected(t *testing.T) {
+	f := newFixture(3, closed(new(pool.Exactly(3)), pool.Exactly(1))).withMachines("a", "b", "c")
+	f.cordoned = []string{"a", "b"}
+	f.protected = []string{"a"}
+	NewWithT(t).Expect(f.settle()).To(Equal("1 b:Removing"))
+}
+
 func TestIdleShutdownClosesACordonedNodeFirstUnlessItProtectsAJob(t *testing.T) {
 	for isProtected, want := range map[bool]string{false: "3 a:Reopening b:Reopening c:Closing", true: "3 a:Closing b:Reopening c:Reopening"} {
 		f := closingPool(2)
