@@ -17,10 +17,14 @@ limitations under the License.
 package pool
 
 import (
+	"cmp"
 	"slices"
+	"time"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 )
 
 // IsRollingOut reports whether Cluster API is replacing or updating any of the pool's Machines. The RollingOut condition
@@ -35,4 +39,15 @@ func (p Pool) IsRollingOut(machines []clusterv1.Machine) bool {
 func IsOutdated(m *clusterv1.Machine) bool {
 	isReplaced := conditions.GetReason(m, clusterv1.MachineUpToDateCondition) == clusterv1.MachineNotUpToDateReason
 	return isReplaced || conditions.IsTrue(m, clusterv1.MachineUpdatingCondition)
+}
+
+// arrivalOf returns the time at which a Ready Machine first became Ready. A change long after its Node joined is the end of a
+// reboot, which does not change the phase.
+func arrivalOf(m *clusterv1.Machine) time.Time {
+	ready := conditions.GetLastTransitionTime(m, clusterv1.MachineReadyCondition).Time
+	joined := cmp.Or(m.Status.LastUpdated.Time, ready) // This is the start of the phase Running.
+	if ready.Sub(joined) > outcome.ProgressDeadline {
+		return joined
+	}
+	return ready
 }

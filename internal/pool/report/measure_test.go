@@ -95,6 +95,7 @@ func TestStatusRestartsTheDeadlineOfARolloutWithEachNewNode(t *testing.T) {
 		f.now = morning.Add(elapsed)
 		f.setReadyMachines(2)
 		f.machines[0].Status.Conditions[0].LastTransitionTime.Time = morning.Add(readySince)
+		f.machines[0].Status.LastUpdated.Time = morning.Add(min(readySince, 65*time.Minute)) // Its Node joins ten minutes before it is first Ready.
 		f.machines[1].Status.Conditions = nil
 		setCondition(f.machines[1], clusterv1.MachineUpToDateCondition, metav1.ConditionFalse, clusterv1.MachineNotUpToDateReason, "")
 		if isOutdated {
@@ -107,6 +108,7 @@ func TestStatusRestartsTheDeadlineOfARolloutWithEachNewNode(t *testing.T) {
 	f.g.Expect(observe(94*time.Minute, 75*time.Minute, false)).To(Equal("Progressing/ScalingUp"))
 	f.g.Expect(observe(95*time.Minute, 75*time.Minute, false)).To(Equal("Problem/NodeMissing"))
 	f.g.Expect(observe(99*time.Minute, 98*time.Minute, true)).To(Equal("Problem/NodeMissing"), "the reboot of an outdated Machine is no progress")
+	f.g.Expect(observe(104*time.Minute, 103*time.Minute, false)).To(Equal("Problem/NodeMissing"), "neither is that of a new Machine")
 }
 
 func TestStatusRestartsTheDeadlineWithoutAnOutdatedMachineOnlyIfAnotherOneThenStarts(t *testing.T) {
