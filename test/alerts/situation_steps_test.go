@@ -19,8 +19,10 @@ limitations under the License.
 package alerts_test
 
 import (
+	"encoding/json"
 	"time"
 
+	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -56,6 +58,11 @@ func (s *subject) schedule(startEarly string, windows ...v1alpha1.Window) {
 	case s.now() != recordingStart:
 	case s.sm != nil:
 		s.sm.Spec.Schedule.Windows, s.sm.Spec.StartEarly, s.sm.Spec.GracefulShutdownTimeout = windows, startEarly, "0s"
+	case s.cluster.Spec.Topology.IsDefined():
+		value, err := json.Marshal(map[string]any{"windows": windows, "replicas": map[string]int32{"inside": s.size, "outside": 0}})
+		s.g.Expect(err).NotTo(HaveOccurred())
+		s.cluster.Spec.Topology.Variables[0].Value.Raw = value
+		s.Apply(s.cluster)
 	default:
 		spec := &s.pool.Schedule.Spec
 		spec.Schedule.Windows, spec.StartEarly, spec.GracefulShutdownTimeout = windows, startEarly, "0s"
