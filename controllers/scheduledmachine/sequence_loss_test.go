@@ -58,7 +58,7 @@ type witness struct {
 	wasOverdue bool
 	// sawBlockedDrain is true if the last drain was blocked while the manager ran, and nothing was paused since.
 	sawBlockedDrain bool
-	// isScheduledRemoval is true if the last Machine was deleted because its window had closed, or killSwitch was set.
+	// isScheduledRemoval is true if the last Machine was deleted because its window had closed, or with a drain under killSwitch.
 	isScheduledRemoval bool
 	// leftVolume is true if the manager has deleted the last Machine although it could see an attached volume.
 	leftVolume bool

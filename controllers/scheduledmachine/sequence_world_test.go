@@ -205,7 +205,8 @@ func (w *world) admit(verb, kind string) error {
 		w.log("  the manager %ss the Machine", verb)
 	}
 	if kind == "Machine" && verb == "delete" {
-		w.witness.isScheduledRemoval = w.wish() == shouldStop || w.sm().Spec.KillSwitch
+		skipsDrain := w.kind == withControlPlane && w.isNodeUnknown() // killSwitch does not wait for Cluster API to find a restored Node.
+		w.witness.isScheduledRemoval = w.wish() == shouldStop || w.sm().Spec.KillSwitch && !skipsDrain
 		w.witness.leftVolume = w.hasVolume() && !w.isReclaimed() && !w.refusesPodList
 	}
 	w.checkWrite(verb, kind)
