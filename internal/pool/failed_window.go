@@ -59,10 +59,13 @@ func NewestReady(machines []clusterv1.Machine) (created time.Time) {
 }
 
 // DemandAt returns the Nodes that the pool's current schedules want at another time, and their next transition.
+// A schedule wants nothing before its creation.
 func (d Decision) DemandAt(t time.Time) (nodes int32, until time.Time) {
 	var sources []Source
 	for _, s := range d.Target.Sources {
-		sources = append(sources, s.at(t))
+		if !s.created.After(t) {
+			sources = append(sources, s.at(t))
+		}
 	}
 	goal := wanted(d.Own, sources)
 	return max(goal.Wanted.Min, min(goal.fewestReplicas(), 1)), goal.Target.Until

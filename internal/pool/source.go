@@ -64,6 +64,8 @@ type Source struct {
 	Revision string
 	// versions holds the objects from which Revision is computed. It is empty for the variable.
 	versions []objectVersion
+	// created is the creation time of the ScheduledPool. It is zero for the variable.
+	created time.Time
 	// overrides holds the unexpired ScheduleOverrides.
 	overrides []seenOverride
 	// LearnsLeadTime is true if startEarly is auto and no start has been measured.
@@ -192,6 +194,7 @@ func sourceOf(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorL
 	s.frozen = pause.Freezes(nil, sp)
 	s.pauseCause = pause.Cause(nil, "ScheduledPool", sp)
 	s.TakeOver = sp.Spec.TakeOver
+	s.created = sp.CreationTimestamp.Time
 	if sp.Spec.Inside != nil {
 		s.Inside = ptr.To(SizeOf(*sp.Spec.Inside))
 	}

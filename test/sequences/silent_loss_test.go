@@ -170,6 +170,17 @@ func TestLossDuringAnOutageOfTheManagerIsAWarning(t *testing.T) {
 	}
 }
 
+func TestScheduleThatIsCreatedDuringAnOutageHasMissedNoEarlierWindow(t *testing.T) {
+	s := settled(2, between(2, 5), sized(byDay, between(2, 5)))
+	s.waitUntil("21:00:00")
+	s.book(0, 0, time.Hour)
+	s.toggleManager()
+	s.wait(25 * time.Hour)
+	s.apply(write{1, peak(byDay, 3)})
+	s.toggleManager()
+	expectVerdictAt(t, s, "23:00:00", isOK)
+}
+
 func TestDisablingTheScheduleEndsTheWarningPermanently(t *testing.T) {
 	for name, lose := range map[string]func(*Sequence){
 		"a failed start":    func(s *Sequence) { s.do("hosts fail").noBoots = true },
