@@ -72,7 +72,8 @@ func (trace Trace) checkAgainst(regular Trace) error {
 		if got >= want {
 			continue
 		}
-		mayWaitLonger := with.hadLongerGracePeriod() && without.keptReplicasSince(hasSurplus) || without.keptReplicasSince(waitsForNodes)
+		hasLongerGracePeriod := with.hadLongerGracePeriod() && without.keptReplicasSince(hasSurplus)
+		mayWaitLonger := hasLongerGracePeriod || without.keptReplicasSince(waitsForNodes) || without.waitsForMachineDeletedIn(with)
 		mayHaveOtherSize := with.differsWhenScaled(without) || with.changesOwnSizeWhileBooked()
 		if mayHaveOtherSize || mayWaitLonger {
 			if !without.growsAtTransition(now) {
@@ -94,11 +95,21 @@ func (trace Trace) differsWhenScaled(regular Trace) bool {
 	for i, without := range regular.scalings() {
 		with := actions[i]
 		differs := with.size() != without.size() || with.Scheduled != without.Scheduled
-		if differs || with.isRaisedByBooking() || trace.settlesRestoredBookings(with.Now) {
+		onlyOneHasNode := with.hasRemovableNode() != without.hasRemovableNode()
+		isAffected := with.isRaisedByBooking() || trace.settlesRestoredBookings(with.Now)
+		if differs || onlyOneHasNode || isAffected {
 			return true
 		}
 	}
 	return false
+}
+
+// hasRemovableNode reports whether the autoscaler finds a Node to remove.
+func (m Moment) hasRemovableNode() bool {
+	return slices.ContainsFunc(m.machines, func(one machine) bool {
+		hasNode := one.ready || one.failed || one.gated
+		return hasNode && !one.terminating && !one.protected
+	})
 }
 
 // settlesRestoredBookings reports whether Bookings were restored within the settling time before now. They can decide
@@ -153,6 +164,19 @@ func hasSurplus(m Moment) bool { return m.Replicas > m.wish().size.Max }
 func waitsForNodes(m Moment) bool {
 	hasUnknownNode := slices.ContainsFunc(m.machines, func(one machine) bool { return one.unknownNode })
 	return m.disconnected && hasUnknownNode && hasSurplus(m) && m.Scheduled == pool.GracePeriodReason
+}
+
+// waitsForMachineDeletedIn reports whether an idle wait keeps a Machine whose deletion the other run has begun in an earlier
+// scale-down. The end of a Booking is such a scale-down.
+func (trace Trace) waitsForMachineDeletedIn(other Trace) bool {
+	for i, m := range slices.Backward(trace) {
+		if i == 0 || trace[i-1].ClosedNodes == 0 {
+			before := other.until(m.Now.Add(-time.Second))
+			isDeleted := func(one machine) bool { return one.closed && !slices.Contains(before.last().running(), one.uid) }
+			return len(before) > 0 && hasSurplus(trace.last()) && slices.ContainsFunc(trace.last().machines, isDeleted)
+		}
+	}
+	return false
 }
 
 // keptReplicasSince reports whether the replicas have not changed since a moment that matches. This also holds if a
