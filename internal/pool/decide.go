@@ -195,7 +195,9 @@ func (c situation) growEarly(s State, size Size, replicas int32) State {
 	}
 	grown.Applied.Mode = Sized
 	grown.Applied.Size = Largest(s.Applied.Size, size)
-	grown.seen.RaisedTo = max(s.seen.RaisedTo, c.Target.Raise.Max)
+	if c.Target.Raise.Max > s.Replicas { // A peak that only raises the bounds must not claim the replicas that exist.
+		grown.seen.RaisedTo = max(s.seen.RaisedTo, c.Target.Raise.Max)
+	}
 	grown.seen.Settling.Due = true
 	if s.Applied.Mode != Sized { // The first scheduled size overrides earlier scaling.
 		grown.seen.Settling.Transition = true

@@ -87,17 +87,17 @@ func withoutBounds(result string, trace Trace) string {
 	return strings.Replace(result, fmt.Sprintf(" in %s ", trace.last().Bounds), " ", 1)
 }
 
-func TestOrderDecidesTheBoundsAndTheLaterSizeIfAPeakReplacesASchedule(t *testing.T) {
+func TestManualScalingOutlastsAPeakThatReplacesAScheduleInAnyOrder(t *testing.T) {
 	create := write{2, peak(byDay, 4)}
 	remove := write{0, gone}
-	for batch, want := range map[[2]write][]string{{create, remove}: {"5 in 4-4", "1"}, {remove, create}: {"5", "5"}} {
+	for _, batch := range [][]write{{create, remove}, {remove, create}} {
 		s := settled(1, Size{}, spec{hours: byDay, inside: between(0, 3), outside: between(0, 2)}, peak(hours{20, 21}, 1))
 		s.scale(5)
-		s.apply(batch[:]...)
+		s.apply(batch...)
 		s.waitUntil("19:00:00")
 		trace := verify(t, t, s)
 		duringPeak := trace.until(Start.Add(2 * time.Hour))
-		NewWithT(t).Expect([]string{duringPeak.last().size(), trace.last().size()}).To(Equal(want), trace.String())
+		NewWithT(t).Expect([]string{duringPeak.last().size(), trace.last().size()}).To(HaveEach("5"), trace.String())
 	}
 }
 
@@ -118,6 +118,17 @@ func TestManualScalingStaysInAnyOrderIfALargerScheduleReplacesARaisingOne(t *tes
 	for _, batch := range [][]write{{create, remove}, {remove, create}} {
 		result, _ := resultOf(t, t, *s, batch)
 		NewWithT(t).Expect(result).To(HavePrefix("size 5 in 3-3 "))
+	}
+}
+
+func TestManualScalingStaysInAnyOrderIfASmallerPeakIsTheOnlyScheduleLeft(t *testing.T) {
+	evening := spec{hours: inTheEvening, inside: between(2, 5), outside: exactly(1)}.withGrace(4 * time.Hour)
+	s := settled(2, between(1, 3), evening, spec{hours: hours{19, 21}, outside: between(0, 2)})
+	s.scale(5)
+	edit, remove := write{0, peak(byDay, 4)}, write{1, gone}
+	for _, batch := range [][]write{{edit, remove}, {remove, edit}} {
+		result, trace := resultOf(t, t, *s, batch)
+		NewWithT(t).Expect(result).To(HavePrefix("size 5 "), trace.String())
 	}
 }
 
