@@ -100,6 +100,16 @@ func TestCordonOrScalingByAUserFailsNoWindow(t *testing.T) {
 	}
 }
 
+func TestRepairOfAScheduleFailsNoWindowIfOnlyAddedNodesWereMissing(t *testing.T) {
+	s := settled(3, Size{}, sized(byDay, exactly(3)))
+	s.scale(5)
+	s.onNode(failNode, 0)
+	s.toggleOverridePermission()
+	s.wait(time.Hour)
+	s.toggleOverridePermission()
+	expectVerdictAt(t, s, "19:00:00", isOK)
+}
+
 func TestLossOfAPodIsReportedAtOnceWhileThePoolIsStillScaling(t *testing.T) {
 	s := settled(2, Size{}, spec{hours: byDay, inside: exactly(2), outside: exactly(1), drain: drainTimeout})
 	s.do("block drains").drainsBlocked = true
