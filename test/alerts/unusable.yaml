@@ -61,3 +61,42 @@ tests:
   promql_expr_test:
   - {expr: *unusable, eval_time: 100m, exp_samples: [{labels: '{cluster_name="dev"}', value: 1}]}
   - {expr: *unusable, eval_time: 110m}
+
+- name: a user's scaling does not explain that the remaining Nodes are unusable
+  interval: 1m
+  input_series:
+  - {series: 'caap5spot_object_machine_seconds_total{kind="MachineDeployment", object_namespace="scaled", cluster_name="scaled", name="a", account="missed"}', values: '0+120x100'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="scaled", cluster_name="scaled", name="a", state="wanted"}', values: '3x100'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="scaled", cluster_name="scaled", name="a", state="existing"}', values: '1x100'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="scaled", cluster_name="scaled", name="a", state="ready"}', values: '1x100'}
+  - {series: 'caap5spot_object_problem{kind="MachineDeployment", object_namespace="scaled", cluster_name="scaled", name="a", problem="NeedsAttention", reason="ScaledByOthers"}', values: '1x100'}
+  - {series: 'caap5spot_object_machine_seconds_total{kind="MachineDeployment", object_namespace="cordoned", cluster_name="cordoned", name="a", account="missed"}', values: '0+180x100'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="cordoned", cluster_name="cordoned", name="a", state="wanted"}', values: '3x100'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="cordoned", cluster_name="cordoned", name="a", state="existing"}', values: '2x100'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="cordoned", cluster_name="cordoned", name="a", state="ready"}', values: '0x100'}
+  - {series: 'caap5spot_object_problem{kind="MachineDeployment", object_namespace="cordoned", cluster_name="cordoned", name="a", problem="NeedsAttention", reason="ScaledByOthers"}', values: '1x100'}
+  promql_expr_test:
+  - {expr: *unusable, eval_time: 100m, exp_samples: [{labels: '{cluster_name="cordoned"}', value: 1}]}
+
+- name: between two windows, only switching the schedule off ends the alert, and a pause does not
+  interval: 1m
+  input_series:
+  - {series: 'caap5spot_object_machine_seconds_total{kind="MachineDeployment", object_namespace="off", cluster_name="off", name="a", account="missed"}', values: '0+60x80 4800x40'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="off", cluster_name="off", name="a", state="wanted"}', values: '1x80 0x40'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="off", cluster_name="off", name="a", state="ready"}', values: '0x120'}
+  - {series: 'caap5spot_object_machine_seconds_total{kind="MachineDeployment", object_namespace="pool", cluster_name="pool", name="a", account="missed"}', values: '0+60x80 4800x40'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="pool", cluster_name="pool", name="a", state="wanted"}', values: '1x80 0x40'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="pool", cluster_name="pool", name="a", state="ready"}', values: '0x120'}
+  - {series: 'caap5spot_object_machine_seconds_total{kind="MachineDeployment", object_namespace="cluster", cluster_name="cluster", name="a", account="missed"}', values: '0+60x80 4800x40'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="cluster", cluster_name="cluster", name="a", state="wanted"}', values: '1x80 0x40'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="cluster", cluster_name="cluster", name="a", state="ready"}', values: '0x120'}
+  - {series: 'caap5spot_object_machine_seconds_total{kind="MachineDeployment", object_namespace="selector", cluster_name="selector", name="a", account="missed"}', values: '0+60x80 4800x40'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="selector", cluster_name="selector", name="a", state="wanted"}', values: '1x80 0x40'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="selector", cluster_name="selector", name="a", state="ready"}', values: '0x120'}
+  - {series: 'caap5spot_object_problem{kind="MachineDeployment", object_namespace="pool", cluster_name="pool", name="a", problem="NeedsAttention", reason="Paused"}', values: '_x85 1x35'}
+  - {series: 'caap5spot_object_problem{kind="Cluster", object_namespace="cluster", cluster_name="cluster", name="cluster", problem="NeedsAttention", reason="Paused"}', values: '_x85 1x35'}
+  - {series: 'caap5spot_object_problem{kind="ScheduledPool", object_namespace="selector", name="all", problem="PausedTooLong"}', values: '_x85 1x35'}
+  promql_expr_test:
+  - expr: *unusable
+    eval_time: 115m
+    exp_samples: [{labels: '{cluster_name="pool"}', value: 1}, {labels: '{cluster_name="cluster"}', value: 1}, {labels: '{cluster_name="selector"}', value: 1}]
