@@ -94,11 +94,7 @@ func findCountLag(h *Hosts, sp *v1alpha1.ScheduledPool, reported int32) lag {
 	if h.ReadyReplicas == nil || reported <= *h.ReadyReplicas {
 		return lag{}
 	}
-	since := fields.WrittenAt(h.Object)
-	statusWritten := fields.WrittenAt(sp)
-	if statusWritten.After(since) {
-		since = statusWritten
-	}
+	since := requeue.Latest(fields.WrittenAt(h.Object), fields.WrittenAt(sp))
 	return lag{since, fmt.Sprintf("ScheduledPool %s reports %d Ready Nodes, but Cluster API reports %d", sp.Name, reported, *h.ReadyReplicas)}
 }
 

@@ -24,6 +24,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 )
 
 // Input holds everything that [Decide] needs to evaluate one Node.
@@ -169,7 +171,7 @@ func (in Input) collectEvidence(agents []Agent) (d Decision) {
 func (in Input) failedSinceInstallation(down []Agent) bool {
 	for _, agent := range down {
 		// The first Pods of a DaemonSet start as unready.
-		installed := maxTime(in.Since, agent.DaemonSet.CreationTimestamp.Add(startupWindow))
+		installed := requeue.Latest(in.Since, agent.DaemonSet.CreationTimestamp.Add(startupWindow))
 		if !slices.ContainsFunc(agent.Pods, func(pod Pod) bool { return pod.since.After(installed) }) {
 			return false
 		}
@@ -207,10 +209,10 @@ func (s Startup) untilCounts(agent Agent, pod Pod, now time.Time) time.Duration 
 	from := now
 	isLeftOver := !pod.since.After(s.staleReadyAt) || pod.since.Before(s.firstHeartbeat)
 	if isLeftOver {
-		from = maxTime(from, s.At.Add(startupWindow))
+		from = requeue.Latest(from, s.At.Add(startupWindow))
 	}
 	if agent.MinReady > 0 {
-		from = maxTime(from, pod.since.Add(agent.MinReady))
+		from = requeue.Latest(from, pod.since.Add(agent.MinReady))
 	}
 	return from.Sub(now)
 }
@@ -223,7 +225,7 @@ func (in Input) lastStaleReadyTime() (latest time.Time) {
 			// A Pod created after the Node joined was started by the current kubelet, so its status is fresh.
 			fresh := in.State.Startup.Reason == ReasonNewNode && !pod.created.Before(in.Node.CreationTimestamp.Time)
 			if pod.Ready && !fresh {
-				latest = maxTime(latest, pod.since)
+				latest = requeue.Latest(latest, pod.since)
 			}
 		}
 	}
@@ -246,18 +248,11 @@ func (in Input) missingSince(down []Agent) time.Time {
 			return in.Now
 		}
 		for _, pod := range agent.Pods {
-			since = maxTime(since, pod.since)
+			since = requeue.Latest(since, pod.since)
 		}
 	}
 	if since.After(in.Now) {
 		return in.Now // Clock skew can put the timestamp in the future.
 	}
 	return since
-}
-
-func maxTime(a, b time.Time) time.Time {
-	if a.After(b) {
-		return a
-	}
-	return b
 }

@@ -27,6 +27,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/resourceversion"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 )
 
 // NodeState holds what this replica has observed about a Node and cannot read back from the Node object.
@@ -265,7 +267,7 @@ func (s NodeState) WaitingSince() time.Time {
 	if s.off || s.GatedSince.IsZero() {
 		return time.Time{}
 	}
-	return maxTime(s.GatedSince, s.onSince)
+	return requeue.Latest(s.GatedSince, s.onSince)
 }
 
 // GatedFor returns the time that has passed since [NodeState.WaitingSince], or zero.

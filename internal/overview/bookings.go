@@ -18,13 +18,13 @@ package overview
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/lateness"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 )
@@ -80,7 +80,7 @@ func lastActivation(d pool.Decision) time.Time {
 	if !d.Target.IsBooked() || len(booked) == 0 {
 		return d.Target.Since
 	}
-	return slices.MaxFunc([]time.Time{d.Target.Since, booked[0].Spec.From.Time, booked[0].CreationTimestamp.Time}, time.Time.Compare)
+	return requeue.Latest(d.Target.Since, booked[0].Spec.From.Time, booked[0].CreationTimestamp.Time)
 }
 
 // maxListedBookings keeps the Bookings of CI jobs from filling a row.

@@ -18,7 +18,6 @@ package overview
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -26,6 +25,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/fields"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -36,7 +36,7 @@ import (
 // changes collects times.
 type changes []time.Time
 
-func (c changes) latest() time.Time { return slices.MaxFunc(c, time.Time.Compare) }
+func (c changes) latest() time.Time { return requeue.Latest(c...) }
 
 func (c *changes) addEdit(o metav1.Object) { *c = append(*c, fields.EditedAt(o)) }
 

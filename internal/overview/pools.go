@@ -21,7 +21,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"time"
 
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -150,7 +149,7 @@ func (b *builder) compare(h *diagnosis.Hosts, p pool.Pool, d pool.Decision) {
 		h.HasSurplus = ptr.Deref(mp.Status.Replicas, 0) > p.Replicas()
 	case p.Replicas() > 0 && capi.HasOutdatedMachines(p):
 	case conditions.IsTrue(p, clusterv1.ScalingDownCondition):
-		drain := time.Duration(ptr.Deref(p.MachineSpec().Deletion.NodeDrainTimeoutSeconds, 0)) * time.Second
+		drain := shutdown.OwnDrainTimeout(p.MachineSpec())
 		h.HasSurplus = true
 		h.DeletionOverdue = b.Now.Sub(conditions.GetLastTransitionTime(p, clusterv1.ScalingDownCondition).Time) > drain+outcome.ProgressDeadline
 	}

@@ -105,7 +105,7 @@ func (t Target) with(s Source) Target {
 	if s.OnlyRaises {
 		t.Raise = Largest(t.Raise, s.size())
 	} else {
-		t.Since = latest(t.Since, s.lastTransition())
+		t.Since = requeue.Latest(t.Since, s.lastTransition())
 	}
 	return t
 }

@@ -17,9 +17,9 @@ limitations under the License.
 package pool
 
 import (
-	"time"
-
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 )
 
 // This file decides the size of a pool. Read it from top to bottom:
@@ -152,7 +152,7 @@ func (c situation) onlyAdd(s State) State {
 	}
 	if c.transition {
 		s.seen.Settling.Transition = true
-		s.Applied.Since = latest(s.Applied.Since, c.Target.Since)
+		s.Applied.Since = requeue.Latest(s.Applied.Since, c.Target.Since)
 	}
 	if c.lostLeadingSchedule(s) {
 		return c.growEarly(s, c.Target.Raise, c.Target.Raise.Min)
@@ -274,11 +274,4 @@ func (c situation) recordAsApplied(s State) State {
 		s.seen.Next = nextTransition{}
 	}
 	return s
-}
-
-func latest(a, b time.Time) time.Time {
-	if b.After(a) {
-		return b
-	}
-	return a
 }

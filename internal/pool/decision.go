@@ -24,6 +24,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // Input holds everything that the size of a pool depends on.
@@ -62,7 +63,7 @@ func (p Pool) Input(sources []Source, now time.Time) Input {
 		Now:             now,
 		ReadyNodes:      p.ReadyReplicas(),
 		name:            p.GetName(),
-		ownDrainTimeout: ownDrainTimeout(p.MachineSpec()),
+		ownDrainTimeout: shutdown.OwnDrainTimeout(p.MachineSpec()),
 		stateLost:       !p.WasScheduled() && conditions.IsTrue(p, ReplicasScheduledCondition),
 	}
 }

@@ -57,7 +57,7 @@ func (l DrainLimit) RemainsOf(m *clusterv1.Machine, now time.Time) shutdown.Rema
 
 // deletionTimeout returns how long the drain of a Machine and the wait for its volumes may take.
 func (l DrainLimit) deletionTimeout(m *clusterv1.Machine) time.Duration {
-	return shutdown.ShorterTimeout(l.Timeout.Duration, ownDrainTimeout(&m.Spec)) + l.Policy().VolumeTimeout(m)
+	return shutdown.ShorterTimeout(l.Timeout.Duration, shutdown.OwnDrainTimeout(&m.Spec)) + l.Policy().VolumeTimeout(m)
 }
 
 // drainLimitFor returns the limit for a scale-down to the given replicas: the longest timeout of any schedule. There is no
@@ -123,11 +123,6 @@ func (s State) withEditedTimeout(limit DrainLimit) DrainLimit {
 		limit.Timeout = current.Timeout
 	}
 	return limit
-}
-
-// ownDrainTimeout returns the timeout that Cluster API enforces, or zero.
-func ownDrainTimeout(spec *clusterv1.MachineSpec) time.Duration {
-	return time.Duration(ptr.Deref(spec.Deletion.NodeDrainTimeoutSeconds, 0)) * time.Second
 }
 
 // longerTimeout returns the longer of two timeouts, for which zero means no limit.

@@ -28,6 +28,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
@@ -52,7 +53,7 @@ func FailureCondition(failed v1alpha1.FailedWindow) metav1.Condition {
 func NewestReady(machines []clusterv1.Machine) (created time.Time) {
 	for i := range machines {
 		if conditions.IsTrue(&machines[i], clusterv1.MachineReadyCondition) {
-			created = latest(created, machines[i].CreationTimestamp.Time)
+			created = requeue.Latest(created, machines[i].CreationTimestamp.Time)
 		}
 	}
 	return created
@@ -76,7 +77,7 @@ func (d Decision) DemandAt(t time.Time) (nodes int32, until time.Time) {
 func (p Pool) UnseenFailure(d Decision, machines []clusterv1.Machine, since time.Time) string {
 	stored := d.in.State
 	next := stored.seen.Next
-	announced := outcome.Announcement{Time: next.At.Time, Min: next.Min, Max: next.Max, Since: latest(since, stored.Applied.Since)}
+	announced := outcome.Announcement{Time: next.At.Time, Min: next.Min, Max: next.Max, Since: requeue.Latest(since, stored.Applied.Since)}
 	if !announced.WasMissed(d.in.Now) || stored.seen.Settling.inProgress() || !d.isScheduled() {
 		return ""
 	}

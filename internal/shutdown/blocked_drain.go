@@ -27,6 +27,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 )
 
 // Owner is a ScheduledMachine or a pool.
@@ -41,7 +42,7 @@ func ResumedAt(o Owner, now time.Time) time.Time {
 	if paused.Status == metav1.ConditionTrue {
 		return now
 	}
-	return slices.MaxFunc([]time.Time{o.GetCreationTimestamp().Time, paused.LastTransitionTime.Time}, time.Time.Compare)
+	return requeue.Latest(o.GetCreationTimestamp().Time, paused.LastTransitionTime.Time)
 }
 
 // BlockedDrain returns the new DrainBlocked condition, or nil. The condition of an earlier drain is first removed,

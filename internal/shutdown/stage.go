@@ -112,8 +112,12 @@ func (p Policy) deletionAt(machine *clusterv1.Machine, now time.Time) (Stage, ti
 
 // drainTimeout returns the timeout of the policy or that of the Machine, whichever ends a drain first. Zero means no limit.
 func (p Policy) drainTimeout(machine *clusterv1.Machine) time.Duration {
-	own := time.Duration(ptr.Deref(machine.Spec.Deletion.NodeDrainTimeoutSeconds, 0)) * time.Second
-	return ShorterTimeout(ptr.Deref(p.DrainTimeout, 0), own)
+	return ShorterTimeout(ptr.Deref(p.DrainTimeout, 0), OwnDrainTimeout(&machine.Spec))
+}
+
+// OwnDrainTimeout returns the timeout that Cluster API enforces, or zero.
+func OwnDrainTimeout(spec *clusterv1.MachineSpec) time.Duration {
+	return time.Duration(ptr.Deref(spec.Deletion.NodeDrainTimeoutSeconds, 0)) * time.Second
 }
 
 // ShorterTimeout returns the shorter of two timeouts, for which zero means no limit.

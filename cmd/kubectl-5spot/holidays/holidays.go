@@ -32,6 +32,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 )
 
 const (
@@ -164,7 +165,7 @@ func (h *Holidays) Summary() []string {
 	}
 	last, weekdaysOff := h.today, map[time.Time]bool{}
 	for _, s := range mergeSpans(h.spans, false) {
-		last = later(last, s.lastDay())
+		last = requeue.Latest(last, s.lastDay())
 		for date := s.from.Truncate(day); !date.Add(day).After(s.end); date = date.Add(day) {
 			if !date.Before(s.from) && date.Weekday() != time.Saturday && date.Weekday() != time.Sunday {
 				weekdaysOff[date] = !s.active

@@ -21,6 +21,8 @@ import (
 	"sort"
 	"strings"
 	"time"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 )
 
 // span is a range of local times, [from, end), that becomes one exception.
@@ -36,8 +38,6 @@ func (s span) isWholeDays() bool { return isMidnight(s.from) && isMidnight(s.end
 func (s span) lastDay() time.Time { return s.end.Add(-time.Second).Truncate(day) }
 
 func earlier(a, b time.Time) time.Time { return slices.MinFunc([]time.Time{a, b}, time.Time.Compare) }
-
-func later(a, b time.Time) time.Time { return slices.MaxFunc([]time.Time{a, b}, time.Time.Compare) }
 
 // mergeSpans merges spans of the same kind that overlap or are adjacent. If keepNames is true, they must also have
 // the same name. The result is sorted by date, but the active spans are last, so that they take precedence.
@@ -69,7 +69,7 @@ func mergeSpans(all []span, keepNames bool) []span {
 			continue
 		}
 		last := &merged[i]
-		last.end = later(last.end, next.end)
+		last.end = requeue.Latest(last.end, next.end)
 		if !strings.Contains(", "+last.name+", ", ", "+next.name+", ") {
 			last.name = shorten(last.name+", "+next.name, maxNameLength)
 		}

@@ -18,6 +18,7 @@ limitations under the License.
 package requeue
 
 import (
+	"slices"
 	"time"
 )
 
@@ -26,6 +27,9 @@ const immediately = time.Millisecond
 
 // Earliest returns the earliest non-zero time, or the zero time if there is none.
 func Earliest(times ...time.Time) time.Time { return Next(time.Time{}, times...) }
+
+// Latest returns the latest of one or more times.
+func Latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
 
 // Next returns the earliest time that is after now, or the zero time if there is none.
 func Next(now time.Time, times ...time.Time) (next time.Time) {

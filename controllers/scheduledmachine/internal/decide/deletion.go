@@ -18,7 +18,6 @@ package decide
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -28,6 +27,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -88,7 +88,7 @@ func deleteAfterNodeLookup(s state.Snapshot) Step {
 	if state.IsDeleting(s.ScheduledMachine) {
 		due = s.ScheduledMachine.DeletionTimestamp.Time
 	}
-	deadline := slices.MaxFunc([]time.Time{due, s.ResumedAt()}, time.Time.Compare).Add(drainTimeout(s))
+	deadline := requeue.Latest(due, s.ResumedAt()).Add(drainTimeout(s))
 	if !s.RealNow.Before(deadline) {
 		return deleteBecause(s, s.Message)
 	}

@@ -23,6 +23,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 )
 
 // restoreTime is how long a restore may take between a bootstrap or infrastructure object and its Machine.
@@ -34,9 +35,8 @@ func restoreDeadline(s state.Snapshot, objects []*unstructured.Unstructured) (de
 		return time.Time{}
 	}
 	for _, obj := range objects {
-		end := obj.GetCreationTimestamp().Add(restoreTime)
-		if s.IsRestored(obj) && end.After(deadline) {
-			deadline = end
+		if s.IsRestored(obj) {
+			deadline = requeue.Latest(deadline, obj.GetCreationTimestamp().Add(restoreTime))
 		}
 	}
 	return deadline

@@ -18,7 +18,6 @@ package observe
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -27,6 +26,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
@@ -57,7 +57,7 @@ func (o *Observer) Shutdown(ctx context.Context, s state.Snapshot) shutdown.Loss
 	if failed == nil || !failed.Time.After(judgedUntil) || failed.Time.Equal(&stored.Time) {
 		return shutdown.Loss{}
 	}
-	o.judgedUntil.Set(sm.UID, slices.MaxFunc([]time.Time{s.RealNow, failed.Time.Time}, time.Time.Compare), LossTTL)
+	o.judgedUntil.Set(sm.UID, requeue.Latest(s.RealNow, failed.Time.Time), LossTTL)
 
 	hasHost := release != nil && s.Machine != nil && s.Machine.UID == release.Machine.UID
 	if hasHost && release.Pods && o.Drainer != nil && s.ClusterStays() {

@@ -18,11 +18,11 @@ package state
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
@@ -50,7 +50,7 @@ func ReleaseOf(previous, machine *clusterv1.Machine, realNow time.Time) *Release
 	}
 	waited := DeletionStageOf(previous)
 	if waited.Reason == clusterv1.MachineDeletingDrainingNodeReason { // Cluster API writes the next step before the time at which the drain ended.
-		remains.ReleasedAt = slices.MaxFunc([]time.Time{remains.ReleasedAt, waited.TimesOut}, time.Time.Compare)
+		remains.ReleasedAt = requeue.Latest(remains.ReleasedAt, waited.TimesOut)
 	}
 	return &Release{Machine: machine, Remains: remains}
 }

@@ -22,7 +22,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -107,7 +106,7 @@ func (o *observed) findFailure(d decision, stored *metav1.Condition, realNow tim
 	if stored != nil { // The Machines are gone, and nothing has shown that their Pods stopped first.
 		return windowFailed(status.NewFailedWindow(stored.LastTransitionTime.Time, stored.Reason, stored.Message))
 	}
-	ownTimeout := time.Duration(ptr.Deref(o.pool.MachineSpec().Deletion.NodeDrainTimeoutSeconds, 0)) * time.Second
+	ownTimeout := shutdown.OwnDrainTimeout(o.pool.MachineSpec())
 	at, message := shutdown.UnseenTimeout(o.pool, removed, ownTimeout, realNow)
 	if at.IsZero() {
 		return nil

@@ -25,6 +25,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -98,9 +99,7 @@ func lastDrain(t *targets.Target, policy shutdown.Policy, start time.Time) time.
 		if drain.IsZero() {
 			return drain
 		}
-		if drain.After(last) {
-			last = drain
-		}
+		last = requeue.Latest(last, drain)
 	}
 	return last
 }
