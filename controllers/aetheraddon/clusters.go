@@ -96,7 +96,7 @@ func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon
 	f, claims := &fleet{addon: addon, patchErr: patchErr}, r.buildClaims(addons.Items)
 	if !addon.DeletionTimestamp.IsZero() {
 		f.handoverDeadline = r.handoverDeadline(addon)
-		r.releaseAllClusters(f, claims, installations.Items, byName(clusters.Items))
+		r.releaseAllClusters(f, claims, installations.Items, index.ByKey(clusters.Items))
 		return f, nil
 	}
 	selector, err := metav1.LabelSelectorAsSelector(&addon.Spec.ClusterSelector)
@@ -104,13 +104,13 @@ func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon
 		f.selectorErr = err
 		return f, nil
 	}
-	installed := byName(installations.Items)
+	installed := index.ByKey(installations.Items)
 	for i := range clusters.Items {
 		cluster := &clusters.Items[i]
 		if !cluster.DeletionTimestamp.IsZero() || !index.Ours(cluster, r.WatchFilterValue) {
 			continue // A deleted Cluster's AetherInstallation is garbage collected.
 		}
-		installation := installed[cluster.Name]
+		installation := installed[client.ObjectKeyFromObject(cluster)]
 		owner := claims.owner(cluster, installation)
 		selected := selector.Matches(labels.Set(cluster.Labels))
 		switch {
@@ -134,13 +134,13 @@ func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon
 
 // releaseAllClusters decides for each Cluster of a deleted AetherAddon whether Aether is removed or
 // another AetherAddon takes the Cluster over.
-func (r *Reconciler) releaseAllClusters(f *fleet, claims claims, installations []v1alpha1.AetherInstallation, clusters map[string]*clusterv1.Cluster) {
+func (r *Reconciler) releaseAllClusters(f *fleet, claims claims, installations []v1alpha1.AetherInstallation, clusters map[client.ObjectKey]*clusterv1.Cluster) {
 	for i := range installations {
 		installation := &installations[i]
 		if installation.Spec.AddonName != f.addon.Name {
 			continue
 		}
-		cluster, owner := clusters[installation.Name], f.addon.Name
+		cluster, owner := clusters[client.ObjectKeyFromObject(installation)], f.addon.Name
 		switch {
 		case cluster == nil: // The Cluster was deleted, and its AetherInstallation will be garbage collected.
 			cluster = &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: installation.Name, DeletionTimestamp: f.addon.DeletionTimestamp}}
@@ -168,17 +168,6 @@ func (f *fleet) releaseCluster(cluster *clusterv1.Cluster, installation *v1alpha
 	} else {
 		f.handovers = append(f.handovers, fmt.Sprintf("%s (by AetherAddon %s)", cluster.Name, owner))
 	}
-}
-
-func byName[T any, P interface {
-	*T
-	GetName() string
-}](all []T) map[string]P {
-	named := make(map[string]P, len(all))
-	for i := range all {
-		named[P(&all[i]).GetName()] = &all[i]
-	}
-	return named
 }
 
 // claim is an AetherAddon together with its parsed clusterSelector.

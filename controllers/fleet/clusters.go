@@ -49,7 +49,7 @@ func (c cluster) isUnreachable() bool { return c.connection == connectionDown }
 
 func (c *Collector) probe(ctx context.Context, all []clusterv1.Cluster) map[client.ObjectKey]cluster {
 	states := make(map[client.ObjectKey]cluster, len(all))
-	for key, object := range byName(all) {
+	for key, object := range index.ByKey(all) {
 		state := cluster{object: object}
 		if !state.isDeleting() && index.Ours(object, c.WatchFilterValue) {
 			state.connection = c.connectionState(ctx, object)

@@ -104,9 +104,9 @@ func (c *Collector) read(ctx context.Context) (*snapshot, error) {
 	s.revision = revisionOf(schedules.Items) + revisionOf(shared.Items) + revisionOf(overrides.Items) + revisionOf(clusterList.Items)
 	s.bookingRevisions = revisionsByCluster(bookingList.Items)
 	s.clusters, s.machineByOwner = c.probe(ctx, clusterList.Items), byOwner(machines.Items)
-	s.scheduledPoolByName = byName(schedules.Items)
+	s.scheduledPoolByName = index.ByKey(schedules.Items)
 	s.reportsOf = readReports(schedules.Items)
-	sharedByName := byName(shared.Items)
+	sharedByName := index.ByKey(shared.Items)
 	s.SharedSchedule = func(key client.ObjectKey) *v1alpha1.SharedSchedule { return sharedByName[key] }
 	s.Cluster = func(key client.ObjectKey) *clusterv1.Cluster { return s.clusters[key].object }
 	s.Unreachable = sets.New[client.ObjectKey]()
@@ -160,14 +160,6 @@ func watched[T any, P pointerTo[T]](all []T, filter string) (matching []T) {
 		}
 	}
 	return matching
-}
-
-func byName[T any, P pointerTo[T]](all []T) map[client.ObjectKey]*T {
-	found := make(map[client.ObjectKey]*T, len(all))
-	for i := range all {
-		found[client.ObjectKeyFromObject(P(&all[i]))] = &all[i]
-	}
-	return found
 }
 
 func byOwner(all []clusterv1.Machine) map[types.UID]*clusterv1.Machine {

@@ -178,3 +178,15 @@ func MayHaveTopology(ctx context.Context, c client.Reader, namespace, name strin
 	err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, cluster, client.UnsafeDisableDeepCopy)
 	return client.IgnoreNotFound(err) != nil || cluster.Spec.Topology.IsDefined()
 }
+
+// ByKey indexes the items of a list by their namespace and name.
+func ByKey[T any, P interface {
+	*T
+	client.Object
+}](items []T) map[client.ObjectKey]*T {
+	found := make(map[client.ObjectKey]*T, len(items))
+	for i := range items {
+		found[client.ObjectKeyFromObject(P(&items[i]))] = &items[i]
+	}
+	return found
+}

@@ -35,6 +35,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 )
 
 // A Machine is not examined during the first seconds of its start or deletion, so most Machines cost no request.
@@ -55,7 +56,7 @@ type Explainer struct {
 
 // NewExplainer returns an Explainer that reads the metadata of CRDs from cached, and infrastructure objects from live.
 func NewExplainer(cached, live client.Reader) *Explainer {
-	return &Explainer{reader: providerReader{Reader: live, cached: cached}, clock: clock.RealClock{}}
+	return &Explainer{reader: capi.ProviderReader{Reader: live, CRDs: cached}, clock: clock.RealClock{}}
 }
 
 // Explanation describes why a Machine is stuck. It is empty if the Machine is not.

@@ -30,7 +30,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/external"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 const (
@@ -170,18 +169,4 @@ func (m *memory) storeFailure(kind schema.GroupKind, failed failure) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.failures[kind] = failed
-}
-
-// providerReader reads the metadata of CRDs from a cache, and all other objects from the API server.
-type providerReader struct {
-	client.Reader
-	cached client.Reader
-}
-
-func (r providerReader) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
-	_, isMetadata := o.(*metav1.PartialObjectMetadata)
-	if isMetadata {
-		return r.cached.Get(ctx, key, o, options...)
-	}
-	return r.Reader.Get(ctx, key, o, options...)
 }

@@ -21,7 +21,6 @@ import (
 	"sync"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -30,6 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 )
 
@@ -57,7 +57,7 @@ type templateKey struct {
 func (r Client) readTemplate(ctx context.Context, ref *v1alpha1.TemplateReference, namespace string) (*unstructured.Unstructured, error) {
 	key := templateKey{schema.GroupKind{Group: ref.APIGroup, Kind: ref.Kind}, client.ObjectKey{Namespace: namespace, Name: ref.Name}}
 	return r.shared().templates.Get(ctx, key, r.Freshness, func() (*unstructured.Unstructured, error) {
-		return external.GetObjectFromContractVersionedRef(ctx, templateReader{Reader: r.APIReader, crds: r.Client},
+		return external.GetObjectFromContractVersionedRef(ctx, capi.ProviderReader{Reader: r.APIReader, CRDs: r.Client},
 			clusterv1.ContractVersionedObjectReference{APIGroup: ref.APIGroup, Kind: ref.Kind, Name: ref.Name}, namespace)
 	})
 }
@@ -80,17 +80,4 @@ func (r Client) shared() *SharedReads {
 		return &SharedReads{}
 	}
 	return r.Shared
-}
-
-// templateReader reads a template from the API server, and the metadata of its CRD from the cache.
-type templateReader struct {
-	client.Reader
-	crds client.Reader
-}
-
-func (r templateReader) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
-	if _, isCRD := o.(*metav1.PartialObjectMetadata); isCRD {
-		return r.crds.Get(ctx, key, o, options...)
-	}
-	return r.Reader.Get(ctx, key, o, options...)
 }
