@@ -20,7 +20,6 @@ import (
 	"context"
 	"time"
 
-	"k8s.io/client-go/util/workqueue"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/predicates"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -28,12 +27,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/event"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/queue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -47,46 +46,18 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	r.Renderer = r.renderer() // Keep one Renderer, so that its cache is reused across reconciles.
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
 	filter := predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue)
+	inNamespace := queue.EnqueueAfter(debounceDelay, r.addonsInNamespace)
+	owners := queue.EnqueueAfter(debounceDelay, owningAddon)
+	owners.DeleteFunc = inNamespace.DeleteFunc // Another AetherAddon may be waiting to install Aether in this Cluster.
 	return ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(options).
 		For(&v1alpha1.AetherAddon{}, builder.WithPredicates(filter)).
 		// Deleting an AetherAddon or changing its selector can release Clusters to other AetherAddons.
-		Watches(&v1alpha1.AetherAddon{}, debouncedHandler(r.addonsInNamespace), builder.WithPredicates(filter, predicate.GenerationChangedPredicate{})).
-		Watches(&clusterv1.Cluster{}, debouncedHandler(r.addonsInNamespace), builder.WithPredicates(filter, clusterChanged())).
-		Watches(&v1alpha1.AetherInstallation{}, handler.Funcs{
-			CreateFunc: func(ctx context.Context, e event.CreateEvent, q queue) {
-				enqueueDebounced(q, owningAddon(ctx, e.Object))
-			},
-			UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) {
-				enqueueDebounced(q, owningAddon(ctx, e.ObjectNew))
-				enqueueDebounced(q, owningAddon(ctx, e.ObjectOld)) // If spec.addonName changed, reconcile the previous AetherAddon too.
-			},
-			// Another AetherAddon may be waiting to install Aether in this Cluster.
-			DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) {
-				enqueueDebounced(q, r.addonsInNamespace(ctx, e.Object))
-			},
-		}).
+		Watches(&v1alpha1.AetherAddon{}, inNamespace, builder.WithPredicates(filter, predicate.GenerationChangedPredicate{})).
+		Watches(&clusterv1.Cluster{}, inNamespace, builder.WithPredicates(filter, clusterChanged())).
+		Watches(&v1alpha1.AetherInstallation{}, owners).
 		Complete(r)
-}
-
-type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
-
-func enqueueDebounced(q queue, requests []reconcile.Request) {
-	for _, request := range requests {
-		q.AddAfter(request, debounceDelay)
-	}
-}
-
-// debouncedHandler returns an event handler that enqueues the requests from mapFunc after debounceDelay.
-func debouncedHandler(mapFunc handler.MapFunc) handler.EventHandler {
-	return handler.Funcs{
-		CreateFunc: func(ctx context.Context, e event.CreateEvent, q queue) { enqueueDebounced(q, mapFunc(ctx, e.Object)) },
-		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) {
-			enqueueDebounced(q, mapFunc(ctx, e.ObjectNew))
-		},
-		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) { enqueueDebounced(q, mapFunc(ctx, e.Object)) },
-	}
 }
 
 // owningAddon maps an AetherInstallation to the AetherAddon that manages it.

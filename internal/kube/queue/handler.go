@@ -28,7 +28,7 @@ import (
 
 // EnqueueAfter is like handler.EnqueueRequestsFromMapFunc, but delays each request. A burst of events then causes
 // one reconcile for each delay.
-func EnqueueAfter(delay time.Duration, requestsFor handler.MapFunc) handler.EventHandler {
+func EnqueueAfter(delay time.Duration, requestsFor handler.MapFunc) handler.Funcs {
 	type workQueue = workqueue.TypedRateLimitingInterface[request]
 	enqueue := func(ctx context.Context, q workQueue, changed ...client.Object) {
 		for _, o := range changed {

@@ -30,7 +30,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -39,6 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/queue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
@@ -91,17 +91,13 @@ func (r *Reconciler) setupVariables(mgr ctrl.Manager, options controller.Options
 
 // enqueueTopologyOfMember enqueues the Cluster of a pool or a Machine after batchDelay, unless it has no topology.
 func enqueueTopologyOfMember(c client.Reader) handler.EventHandler {
-	enqueue := func(ctx context.Context, member client.Object, q queue) {
+	return queue.EnqueueAfter(batchDelay, func(ctx context.Context, member client.Object) []reconcile.Request {
 		cluster := client.ObjectKey{Namespace: member.GetNamespace(), Name: member.GetLabels()[clusterv1.ClusterNameLabel]}
-		if cluster.Name != "" && index.MayHaveTopology(ctx, c, cluster.Namespace, cluster.Name) {
-			q.AddAfter(reconcile.Request{NamespacedName: cluster}, batchDelay)
+		if cluster.Name == "" || !index.MayHaveTopology(ctx, c, cluster.Namespace, cluster.Name) {
+			return nil
 		}
-	}
-	return handler.Funcs{
-		CreateFunc: func(ctx context.Context, e event.CreateEvent, q queue) { enqueue(ctx, e.Object, q) },
-		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) { enqueue(ctx, e.ObjectNew, q) },
-		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) { enqueue(ctx, e.Object, q) },
-	}
+		return []reconcile.Request{{NamespacedName: cluster}}
+	})
 }
 
 // Reconcile updates the condition of each pool in the topology of one Cluster.

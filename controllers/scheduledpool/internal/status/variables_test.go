@@ -23,6 +23,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	"k8s.io/client-go/tools/record"
+	"k8s.io/client-go/util/workqueue"
 	clocktesting "k8s.io/utils/clock/testing"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -80,7 +81,7 @@ func TestVariablesReconcilerRemembersTheLastFailedWindowAcrossARestart(t *testin
 
 // delayedRequests records the calls of AddAfter.
 type delayedRequests struct {
-	queue
+	workqueue.TypedRateLimitingInterface[ctrl.Request]
 	names []string
 }
 

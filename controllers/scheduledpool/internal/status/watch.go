@@ -18,11 +18,9 @@ package status
 
 import (
 	"context"
-	"maps"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -35,6 +33,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/queue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
@@ -70,30 +69,18 @@ var machineOfNodeChanged predicate.Predicate = predicate.Funcs{UpdateFunc: func(
 	return leftbehind.Changed(e.ObjectOld.(*corev1.Node), e.ObjectNew.(*corev1.Node))
 }}
 
-type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
-
 // enqueueBatched enqueues the ScheduledPools that a changed object affects, after batchDelay.
 func enqueueBatched(find func(context.Context, client.Object) ([]*v1alpha1.ScheduledPool, error)) handler.EventHandler {
-	enqueue := func(ctx context.Context, q queue, changed ...client.Object) {
-		for _, o := range changed {
-			affected, err := find(ctx, o)
-			if availability.Ignore(err) != nil {
-				ctrl.LoggerFrom(ctx).Error(err, "Failed to find the ScheduledPools of a changed object", "object", client.ObjectKeyFromObject(o))
-			}
-			for _, sp := range affected {
-				q.AddAfter(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(sp)}, batchDelay)
-			}
+	return queue.EnqueueAfter(batchDelay, func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+		affected, err := find(ctx, o)
+		if availability.Ignore(err) != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to find the ScheduledPools of a changed object", "object", client.ObjectKeyFromObject(o))
 		}
-	}
-	return handler.Funcs{
-		CreateFunc: func(ctx context.Context, e event.CreateEvent, q queue) { enqueue(ctx, q, e.Object) },
-		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) {
-			if enqueue(ctx, q, e.ObjectNew); !maps.Equal(e.ObjectOld.GetLabels(), e.ObjectNew.GetLabels()) {
-				enqueue(ctx, q, e.ObjectOld)
-			}
-		},
-		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) { enqueue(ctx, q, e.Object) },
-	}
+		for _, sp := range affected {
+			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(sp)})
+		}
+		return requests
+	})
 }
 
 // requestsForCluster maps a Cluster to the ScheduledPools that name it or can select its pools.
