@@ -57,16 +57,13 @@ func StartInformer[Object, Cached any, List runtime.Object](
 ) *Informer {
 	i := newInformer(w)
 	setSynced := sync.OnceFunc(i.setSynced)
-	store := notifyingStore{
-		objects: toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, indexers),
-		handler: handlerOf(i, onChange),
-		onReplace: func() {
-			i.setErr(nil)
-			setSynced()
-		},
+	i.Store = toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, indexers)
+	source := typedSource[Object, Cached, List]{objects: objects, selector: selector, trim: trim}
+	source.store = watchloop.Store{Objects: i.Store, Handlers: []toolscache.ResourceEventHandler{handlerOf(i, onChange)}}
+	source.onList = func() {
+		i.setErr(nil)
+		setSynced()
 	}
-	i.Store = store.objects
-	source := typedSource[Object, Cached, List]{objects: objects, selector: selector, trim: trim, store: store}
 	go watchloop.Run(i.lifetime, source, func(err error) {
 		watchloop.LogFailure(i.lifetime, err, reflect.TypeFor[Object]().Name())
 		i.setErr(err)

@@ -40,7 +40,9 @@ type typedSource[Object, Cached any, List runtime.Object] struct {
 	objects  resourceClient[List]
 	selector string
 	trim     func(*Object) *Cached
-	store    notifyingStore
+	store    watchloop.Store
+	// onList is called when the handlers have received a complete list.
+	onList func()
 }
 
 // List trims each page before it reads the next, so that a large list needs little memory.
@@ -64,7 +66,9 @@ func (s typedSource[Object, Cached, List]) List(ctx context.Context) (version st
 		}
 		next = metadata.GetContinue()
 		if next == "" {
-			return metadata.GetResourceVersion(), s.store.replace(all)
+			s.store.Replace(all)
+			s.onList()
+			return metadata.GetResourceVersion(), nil
 		}
 	}
 }
@@ -100,10 +104,10 @@ func (s typedSource[Object, Cached, List]) apply(event watch.Event) error {
 	case !isExpected:
 		return fmt.Errorf("the watch delivered a %T instead of a %T", event.Object, object)
 	case event.Type == watch.Bookmark:
-		return nil
 	case event.Type == watch.Deleted:
-		return s.store.remove(s.trim(object))
+		s.store.Delete(s.trim(object))
 	default:
-		return s.store.set(s.trim(object))
+		s.store.Set(s.trim(object))
 	}
+	return nil
 }

@@ -31,7 +31,7 @@ func TestLookupFindsNodesByNameProviderIDAndMachine(t *testing.T) {
 	for _, host := range [][3]string{{"desk", "host://1", "desk"}, {"a", "host://1", ""}, {"b", "host://2", "desk"}, {"c", "", ""}} {
 		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: host[0], Annotations: map[string]string{clusterv1.MachineAnnotation: host[2]}}}
 		node.Spec.ProviderID = host[1]
-		nodes.set(node)
+		g.Expect(nodes.Store.Add(node)).To(Succeed())
 	}
 	keys := []string{"desk", "host://1", ""}
 	_, err := nodes.Lookup(keys)
@@ -42,7 +42,7 @@ func TestLookupFindsNodesByNameProviderIDAndMachine(t *testing.T) {
 
 func TestPeekDoesNotUseACluster(t *testing.T) {
 	g, nodes := NewWithT(t), newNodes()
-	nodes.set(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "desk"}})
+	g.Expect(nodes.Store.Add(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "desk"}})).To(Succeed())
 	key := client.ObjectKey{Name: "connected"}
 	cache := &Cache{clusters: map[client.ObjectKey]*cluster{key: {connection: &connection{nodes: nodes}}}}
 	g.Expect(cache.Peek(key, "desk")).NotTo(BeNil())

@@ -26,11 +26,11 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/sets"
 	toolscache "k8s.io/client-go/tools/cache"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/fields"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
 )
 
 // ErrStale is the result of reading a cached Node while the Node watch is failing.
@@ -108,42 +108,15 @@ func (n *Nodes) get(name string) *corev1.Node {
 	return node
 }
 
-func (n *Nodes) set(node *corev1.Node) {
+// change calls one of the methods of a Store that notifies the current subscribers.
+func (n *Nodes) change(apply func(watchloop.Store)) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	previous := n.get(node.Name)
-	_ = n.Store.Update(node)
+	store := watchloop.Store{Objects: n.Store}
 	for _, s := range n.subscribers {
-		if previous == nil {
-			s.Handler.OnAdd(node, false)
-		} else {
-			s.Handler.OnUpdate(previous, node)
-		}
+		store.Handlers = append(store.Handlers, s.Handler)
 	}
-}
-
-func (n *Nodes) delete(name string) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	previous := n.get(name)
-	if previous == nil {
-		return
-	}
-	_ = n.Store.Delete(previous)
-	for _, s := range n.subscribers {
-		s.Handler.OnDelete(previous)
-	}
-}
-
-func (n *Nodes) replace(all []*corev1.Node) {
-	deleted := sets.New(n.Store.ListKeys()...)
-	for _, node := range all {
-		deleted.Delete(node.Name)
-		n.set(node)
-	}
-	for name := range deleted {
-		n.delete(name)
-	}
+	apply(store)
 }
 
 // trim returns the part of a Node that controllers read. Most of its size is in the list of images and in managedFields.

@@ -127,7 +127,7 @@ func (w *nodeWatch) List(ctx context.Context) (version string, err error) {
 		}
 	}
 	w.patience = RequestTimeout
-	var all []*corev1.Node
+	var all []any
 	for next := ""; ; {
 		page := &corev1.NodeList{}
 		if err := w.live.List(ctx, page, client.Limit(pageSize), client.Continue(next)); err != nil {
@@ -138,7 +138,7 @@ func (w *nodeWatch) List(ctx context.Context) (version string, err error) {
 		}
 		next = page.Continue
 		if next == "" {
-			w.nodes.replace(all)
+			w.nodes.change(func(s watchloop.Store) { s.Replace(all) })
 			return page.ResourceVersion, nil
 		}
 	}
@@ -243,9 +243,9 @@ func (w *nodeWatch) follow(events *restwatch.Decoder, onEvent func(version strin
 			return false
 		case change == watch.Bookmark: // Cluster API's in-memory API server sends bookmarks without a request.
 		case change == watch.Deleted:
-			w.nodes.delete(node.Name)
+			w.nodes.change(func(s watchloop.Store) { s.Delete(node) })
 		default:
-			w.nodes.set(trim(node))
+			w.nodes.change(func(s watchloop.Store) { s.Set(trim(node)) })
 		}
 		onEvent(node.ResourceVersion)
 	}

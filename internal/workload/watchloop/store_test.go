@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package workload
+package watchloop
 
 import (
 	"testing"
@@ -25,28 +25,28 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 )
 
-func TestNotifyingStoreReportsWhatChangedBetweenTwoLists(t *testing.T) {
+func TestStoreReportsWhatChangedBetweenTwoLists(t *testing.T) {
 	g := NewWithT(t)
 	node := func(name string) any {
 		return &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}}
 	}
 	var calls []string
 	record := func(change string, object any) { calls = append(calls, change+" "+object.(*corev1.Node).Name) }
-	s := notifyingStore{
-		objects: toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, nil),
-		handler: toolscache.ResourceEventHandlerFuncs{
+	s := Store{
+		Objects: toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, nil),
+		Handlers: []toolscache.ResourceEventHandler{toolscache.ResourceEventHandlerFuncs{
 			AddFunc:    func(object any) { record("add", object) },
 			UpdateFunc: func(_, object any) { record("update", object) },
 			DeleteFunc: func(object any) { record("delete", object) },
-		},
-		onReplace: func() { calls = append(calls, "listed") },
+		}},
 	}
 
-	g.Expect(s.replace([]any{node("a"), node("b")})).To(Succeed())
-	g.Expect(s.set(node("c"))).To(Succeed())
-	g.Expect(s.remove(node("a"))).To(Succeed())
-	g.Expect(s.replace([]any{node("c")})).To(Succeed())
+	s.Replace([]any{node("a"), node("b")})
+	s.Set(node("c"))
+	s.Delete(node("a"))
+	s.Delete(node("unknown"))
+	s.Replace([]any{node("c")})
 
-	g.Expect(calls).To(Equal([]string{"add a", "add b", "listed", "add c", "delete a", "update c", "delete b", "listed"}))
-	g.Expect(s.objects.List()).To(Equal([]any{&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "c"}}}))
+	g.Expect(calls).To(Equal([]string{"add a", "add b", "add c", "delete a", "update c", "delete b"}))
+	g.Expect(s.Objects.List()).To(Equal([]any{&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "c"}}}))
 }
