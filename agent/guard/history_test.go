@@ -23,7 +23,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	. "github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/gatetest"
 )
 
 func TestSyncHistoryMergesReplicasAndDropsDeletedNodes(t *testing.T) {

@@ -24,7 +24,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
-	. "github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/gatetest"
 )
 
 func TestExplain(t *testing.T) {

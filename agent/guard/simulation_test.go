@@ -36,7 +36,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
-	. "github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/gatetest"
 )
 
 // Agents fail and recover, and Nodes join, leave and reboot, in a seeded random order. Watch events

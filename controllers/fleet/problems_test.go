@@ -43,7 +43,7 @@ func TestCollectorReportsOneProblemForEachStalledObject(t *testing.T) {
 	for _, object := range others {
 		o.Apply(object)
 	}
-	for _, reason := range status.UserActionReasons() {
+	for _, reason := range fleetmodel.UserActionReasons() {
 		var want []any
 		for _, object := range append(others, o.desk.Object, o.workers.Schedule) {
 			stall(object, reason)

@@ -26,8 +26,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/gatetest"
 )
 
 func TestGateEndsADeadlockOfWorkersAndNamesTheBlockedPod(t *testing.T) {

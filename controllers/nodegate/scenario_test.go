@@ -31,7 +31,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/gatetest"
 )
 
 const scenarioKey gate.Key = "example.com/cni-not-ready"

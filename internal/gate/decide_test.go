@@ -27,7 +27,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
 
-	. "github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/gatetest"
 )
 
 // calm describes a cluster that is below its limit of gated Nodes.

@@ -26,7 +26,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	. "github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/gatetest"
 )
 
 const testKey Key = "example.com/not-ready"

@@ -28,11 +28,11 @@ import (
 // The annotations of a [State]: the autoscaler's, this provider's, and both.
 var (
 	BoundKeys = []string{clusterv1.AutoscalerMinSizeAnnotation, clusterv1.AutoscalerMaxSizeAnnotation}
-	ownKeys   = []string{
+	OwnKeys   = []string{
 		RecordAnnotation, SavedReplicasAnnotation, SavedBoundsAnnotation, GracePeriodAnnotation, ScaleDownAnnotation, ScaleDownExcludesAnnotation,
 		SchedulesAnnotation, OpeningAnnotation, NoticeAnnotation, TakeOverAnnotation,
 	}
-	stateKeys = slices.Concat(BoundKeys, ownKeys)
+	stateKeys = slices.Concat(BoundKeys, OwnKeys)
 )
 
 // State holds the fields of a pool that the manager writes together in one request. Copies share their
@@ -135,7 +135,7 @@ var invalidReplicas, invalidBounds = new(int32(-1)), &Bounds{Min: "-1"}
 func (p Pool) State() State {
 	all := p.GetAnnotations()
 	s := State{Replicas: p.Replicas(), Bounds: BoundsOf(all)}
-	for _, key := range ownKeys {
+	for _, key := range OwnKeys {
 		if text, found := all[key]; found {
 			s.parse(key, text)
 		}
@@ -194,7 +194,7 @@ func (p Pool) DroppedAnnotations(s State) (keys []string) {
 
 // WasScheduled reports whether the pool has stored state from a schedule.
 func (p Pool) WasScheduled() bool {
-	return slices.ContainsFunc(ownKeys, func(key string) bool { return p.GetAnnotations()[key] != "" })
+	return slices.ContainsFunc(OwnKeys, func(key string) bool { return p.GetAnnotations()[key] != "" })
 }
 
 // Size returns the autoscaler bounds, or the replicas if there are no valid bounds.

@@ -54,11 +54,11 @@ func (s *State) parse(key, text string) {
 		if remaining, until, valid := parseCountSince(text); valid {
 			s.ScaleDown = &ScaleDown{Remaining: remaining, CreatedUntil: until}
 		}
-	case ScaleDownExcludesAnnotation: // It follows ScaleDownAnnotation in ownKeys.
+	case ScaleDownExcludesAnnotation: // It follows ScaleDownAnnotation in OwnKeys.
 		if s.ScaleDown != nil {
 			s.ScaleDown.Excluded = strings.Split(text, ",")
 		}
-	case SchedulesAnnotation: // It follows GracePeriodAnnotation in ownKeys.
+	case SchedulesAnnotation: // It follows GracePeriodAnnotation in OwnKeys.
 		s.seen = s.parseSeen(text)
 	case OpeningAnnotation, NoticeAnnotation:
 		s.hold = decodeOrZero[hold](text)

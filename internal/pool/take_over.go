@@ -78,6 +78,3 @@ func (d Decision) HandedBack() State {
 	s.TakenOver = false
 	return s.Pin()
 }
-
-// StoredKeys returns the annotations in which the manager stores its state. The admission policy must keep all of them.
-func StoredKeys() []string { return slices.Clone(ownKeys) }

@@ -82,13 +82,3 @@ func stallsForPool(o Object) bool {
 
 // NeedsUserAction reports whether a reason describes a problem that a user must fix.
 func NeedsUserAction(reason string) bool { return health.RuleOf(reason).Stalls }
-
-// UserActionReasons returns all reasons for which [NeedsUserAction] is true.
-func UserActionReasons() (reasons []string) {
-	for _, row := range health.Reasons {
-		if row.Stalls {
-			reasons = append(reasons, row.Names...)
-		}
-	}
-	return reasons
-}

@@ -34,6 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetmodel"
 )
 
 func TestArgoCDHealthCheck(t *testing.T) {
@@ -61,7 +62,7 @@ func TestArgoCDHealthCheck(t *testing.T) {
 			g.Expect(health(g, script, fmt.Sprintf("{metadata = {generation = 2}, status = {conditions = {%s}}}", row.conditions))).To(Equal(row.health), row.conditions)
 		}
 		g.Expect(health(g, script, "{metadata = {generation = 1}}")).To(Equal("Progressing: Waiting for the manager"))
-		for _, reason := range status.UserActionReasons() {
+		for _, reason := range fleetmodel.UserActionReasons() {
 			object := "{metadata = {generation = 2}, status = {conditions = {%s}}}"
 			g.Expect(health(g, script, fmt.Sprintf(object, stalled(reason, 2)))).To(Equal("Degraded: why"), reason)
 			g.Expect(health(g, script, fmt.Sprintf(object, stalled(reason, 1)))).To(Equal("Progressing: Waiting for the manager"), reason)

@@ -23,7 +23,7 @@ import (
 	"sigs.k8s.io/cluster-api/cmd/clusterctl/client/yamlprocessor"
 	"sigs.k8s.io/yaml"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/policies"
+	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/policyfiles"
 )
 
 // withDefaults replaces each clusterctl variable with its default, in the same way as clusterctl.
@@ -36,7 +36,7 @@ func withDefaults(components []byte) ([]byte, error) {
 // retainedPolicies returns the manifest of the authorization policies that clusterctl does not delete.
 func retainedPolicies() ([]byte, error) {
 	var documents [][]byte
-	for _, object := range policies.Copies() {
+	for _, object := range policyfiles.Copies() {
 		document, err := yaml.Marshal(object)
 		if err != nil {
 			return nil, fmt.Errorf("encoding %s: %w", object.GetName(), err)

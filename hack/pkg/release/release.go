@@ -30,7 +30,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/image"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/policies"
+	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/policyfiles"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
 )
@@ -115,11 +115,11 @@ func Files(o Options) (map[string][]byte, error) {
 		return nil, err
 	}
 	files := map[string][]byte{ComponentsFile: components, InstallFile: install, PoliciesFile: retained, metadataFile: metadata}
-	takeOver, err := os.ReadFile(filepath.Join(o.Root, policies.TakeOverSource))
+	takeOver, err := os.ReadFile(filepath.Join(o.Root, policyfiles.TakeOverSource))
 	switch {
 	case err == nil:
 		files[TakeOverFile] = takeOver
-		files[TakeOverBetaFile] = policies.ForBetaAPI(takeOver)
+		files[TakeOverBetaFile] = policyfiles.ForBetaAPI(takeOver)
 	case !errors.Is(err, os.ErrNotExist): // The upgrade tests also build releases that have no takeOver.
 		return nil, fmt.Errorf("reading the policies for takeOver: %w", err)
 	}

@@ -72,15 +72,15 @@ var unretained = prometheus.NewGauge(prometheus.GaugeOpts{
 
 func init() { metrics.Registry.MustRegister(unretained) }
 
-// pair is an admission policy with the binding of the same name.
-type pair struct {
+// Pair is an admission policy with the binding of the same name.
+type Pair struct {
 	policy  *admissionregistrationv1.ValidatingAdmissionPolicy
 	binding *admissionregistrationv1.ValidatingAdmissionPolicyBinding
 }
 
-// authorizationPolicies returns the policies of this build that check the user's permissions, and the one without
+// AuthorizationPolicies returns the policies of this build that check the user's permissions, and the one without
 // which `kubectl delete --cascade=orphan` could lose a Machine.
-func authorizationPolicies() []pair {
+func Authorization() []Pair {
 	objects := config.AdmissionPolicy()
 	bindings := map[string]*admissionregistrationv1.ValidatingAdmissionPolicyBinding{}
 	for _, object := range objects {
@@ -88,10 +88,10 @@ func authorizationPolicies() []pair {
 			bindings[binding.Name] = binding
 		}
 	}
-	var pairs []pair
+	var pairs []Pair
 	for _, object := range objects {
 		if policy, ok := object.(*admissionregistrationv1.ValidatingAdmissionPolicy); ok && (usesAuthorizer(policy.Spec) || strings.HasSuffix(policy.Name, "-orphaning")) {
-			pairs = append(pairs, pair{policy, bindings[policy.Name]})
+			pairs = append(pairs, Pair{policy, bindings[policy.Name]})
 		}
 	}
 	return pairs
@@ -103,8 +103,8 @@ func usesAuthorizer(spec admissionregistrationv1.ValidatingAdmissionPolicySpec) 
 		slices.ContainsFunc(spec.Validations, func(v admissionregistrationv1.Validation) bool { return strings.Contains(v.Expression, call) })
 }
 
-// copies returns the retained copies of the policy and its binding.
-func (p pair) copies(owners ...metav1.OwnerReference) []client.Object {
+// Copies returns the retained copies of the policy and its binding.
+func (p Pair) Copies(owners ...metav1.OwnerReference) []client.Object {
 	version := admissionregistrationv1.SchemeGroupVersion.String()
 	metadata := metav1.ObjectMeta{
 		Name:            p.policy.Name + copySuffix,
@@ -123,16 +123,6 @@ func (p pair) copies(owners ...metav1.OwnerReference) []client.Object {
 	}
 }
 
-// Copies returns the retained copies of this build's policies and bindings. An administrator can apply them before
-// any manager has created them. The manager adds their owner later.
-func Copies() []client.Object {
-	var objects []client.Object
-	for _, p := range authorizationPolicies() {
-		objects = append(objects, p.copies()...)
-	}
-	return objects
-}
-
 // Retainer maintains the copies. It implements manager.Runnable.
 type Retainer struct {
 	// Reader reads from the management cluster without a cache.
@@ -145,7 +135,7 @@ type Retainer struct {
 
 // Start keeps the copies up to date until ctx is done.
 func (r Retainer) Start(ctx context.Context) error {
-	pairs, retryDelay := authorizationPolicies(), retryInterval
+	pairs, retryDelay := Authorization(), retryInterval
 	var failingFor time.Duration
 	for {
 		err := r.retainAll(ctx, pairs, failingFor >= warnAfter)
@@ -166,7 +156,7 @@ func (r Retainer) Start(ctx context.Context) error {
 }
 
 // retainAll copies each policy and counts the failures. If warn is true, it also emits an Event for each failure.
-func (r Retainer) retainAll(ctx context.Context, pairs []pair, warn bool) error {
+func (r Retainer) retainAll(ctx context.Context, pairs []Pair, warn bool) error {
 	var errs []error
 	for _, p := range pairs {
 		err := r.retain(ctx, p)
@@ -184,9 +174,9 @@ func (r Retainer) retainAll(ctx context.Context, pairs []pair, warn bool) error 
 
 // retain copies the installed version of a policy, so that the copy includes an administrator's changes. If the
 // policy is not installed, an existing copy stays as it is.
-func (r Retainer) retain(ctx context.Context, built pair) error {
+func (r Retainer) retain(ctx context.Context, built Pair) error {
 	key := client.ObjectKeyFromObject(built.policy)
-	installed := pair{&admissionregistrationv1.ValidatingAdmissionPolicy{}, &admissionregistrationv1.ValidatingAdmissionPolicyBinding{}}
+	installed := Pair{&admissionregistrationv1.ValidatingAdmissionPolicy{}, &admissionregistrationv1.ValidatingAdmissionPolicyBinding{}}
 	crd := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{
 		APIVersion: apiextensionsv1.SchemeGroupVersion.String(), Kind: "CustomResourceDefinition",
 	}}
@@ -198,7 +188,7 @@ func (r Retainer) retain(ctx context.Context, built pair) error {
 	); err != nil {
 		return fmt.Errorf("reading policy %s, its binding and its CRD: %w", key.Name, err)
 	}
-	for _, object := range installed.copies(metav1.OwnerReference{APIVersion: crd.APIVersion, Kind: crd.Kind, Name: crd.Name, UID: crd.UID}) {
+	for _, object := range installed.Copies(metav1.OwnerReference{APIVersion: crd.APIVersion, Kind: crd.Kind, Name: crd.Name, UID: crd.UID}) {
 		if err := r.write(ctx, object); err != nil {
 			return fmt.Errorf("writing %s: %w", object.GetName(), err)
 		}

@@ -65,5 +65,9 @@ func TestRetainerReportsOnlyALastingFailure(t *testing.T) {
 }
 
 func TestCopiesIncludeTheOrphaningPolicy(t *testing.T) {
-	NewWithT(t).Expect(Copies()).To(ContainElement(HaveField("Name", HaveSuffix("-orphaning-retained"))))
+	var copies []client.Object
+	for _, p := range Authorization() {
+		copies = append(copies, p.Copies()...)
+	}
+	NewWithT(t).Expect(copies).To(ContainElement(HaveField("Name", HaveSuffix("-orphaning-retained"))))
 }

@@ -225,18 +225,6 @@ func (r Reader) measureAlone(ctx context.Context, observed observedPool) (observ
 	return seen.pools[0], seen.pools[0].report(readyCondition(seen))
 }
 
-// SetStatus computes the status of a ScheduledPool without writing it. It does not look for Nodes without a Machine.
-func (r Reader) SetStatus(ctx context.Context, sp *v1alpha1.ScheduledPool) error {
-	observer := Observer{VariableEnabled: r.VariableEnabled}
-	seen, err := observer.Observe(ctx, r.Evaluator.Reader, sp, r.Evaluator.Now)
-	if err != nil {
-		return err
-	}
-	seen.ExcludeUnschedulable(ctx, r.WhyUnschedulable)
-	ComputeStatus(seen, r.Evaluator.Now)
-	return nil
-}
-
 func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluster) (observedPool, error) {
 	observed := observedPool{Pool: p, paused: annotations.IsPaused(cluster, p), unreachable: capi.IsUnreachable(cluster)}
 	observed.connectionFailure = r.KnownOutage.describe(ctx, cluster)

@@ -27,8 +27,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/policyfiles"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/policies"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
@@ -61,10 +61,10 @@ var _ = It("The manager loses write access to admission policies, and the retain
 	cfg, err := env.ManagerConfig()
 	Expect(err).NotTo(HaveOccurred())
 	asManager := expectations.Client(cfg)
-	Expect(asManager.Delete(ctx, policies.Copies()[0], client.DryRunAll)).To(expectations.BeNotFound)
+	Expect(asManager.Delete(ctx, policyfiles.Copies()[0], client.DryRunAll)).To(expectations.BeNotFound)
 
 	run(scripts("security.md", "Write access to admission policies")[0])
-	for _, retained := range policies.Copies() {
+	for _, retained := range policyfiles.Copies() {
 		Expect(env.Client.Get(ctx, client.ObjectKeyFromObject(retained), retained)).To(Succeed())
 		Eventually(func() error {
 			return asManager.Patch(ctx, retained, client.RawPatch(types.MergePatchType, []byte("{}")), client.DryRunAll)

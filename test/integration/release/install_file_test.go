@@ -31,8 +31,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
+	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/policyfiles"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/policies"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
@@ -79,7 +79,7 @@ func TestInstallFileKeepsAuthorizationAfterRemoval(t *testing.T) {
 	manager, err := process.Start(ctx, process.Spec{Name: "manager", Path: bin.Path(binaries.Manager), LogDir: dir, Args: append(pod.Containers[0].Args,
 		"--kubeconfig="+accountFile, "--leader-elect-namespace="+config.Namespace, "--health-addr=0", "--diagnostics-address=0")})
 	g.Expect(err).NotTo(HaveOccurred())
-	for _, retained := range policies.Copies() {
+	for _, retained := range policyfiles.Copies() {
 		g.Eventually(func() (client.Object, error) {
 			return retained, admin.Get(ctx, client.ObjectKeyFromObject(retained), retained)
 		}).

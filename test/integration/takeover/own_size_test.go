@@ -28,7 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/policies"
+	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/policyfiles"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
@@ -61,7 +61,7 @@ func useFirstPolicy() {
 	sources := filepath.Join(GinkgoT().TempDir(), "sources")
 	Expect(released.Unpack(ctx, firstPolicyRelease, sources)).To(Succeed())
 	DeferCleanup(replacePolicy, func() { Expect(env.InstallTakeOverPolicy(ctx)).To(Succeed()) })
-	replacePolicy(func() { kubectl("create", "-f", filepath.Join(sources, policies.TakeOverSource)) })
+	replacePolicy(func() { kubectl("create", "-f", filepath.Join(sources, policyfiles.TakeOverSource)) })
 }
 
 // limitReplicas installs a platform's own policy, which allows at most 2 replicas, for one spec.

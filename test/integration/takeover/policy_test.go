@@ -77,7 +77,7 @@ var _ = Describe("The admission policy for takeOver", Ordered, ContinueOnFailure
 	BeforeAll(func() {
 		paused = environment.MachineDeployment(cluster, "paused", cluster, 0)
 		paused.Annotations = expectations.AutoscalerBounds(0, 0)
-		for _, key := range pool.StoredKeys() {
+		for _, key := range pool.OwnKeys {
 			paused.Annotations[key] = "stored"
 		}
 		paused.Annotations[clusterv1.PausedAnnotation] = ""
@@ -145,7 +145,7 @@ var _ = Describe("The admission policy for takeOver", Ordered, ContinueOnFailure
 		md, warnings := update(pool.HoldsSize, "kubectl-replace", setReplicas(new(int32(3))), func(md *clusterv1.MachineDeployment) { md.Annotations = nil })
 		Expect(md.Spec.Replicas).To(HaveValue(BeZero()))
 		Expect(md.Annotations).To(HaveKeyWithValue(pool.SavedReplicasAnnotation, "3"))
-		for _, key := range pool.StoredKeys() {
+		for _, key := range pool.OwnKeys {
 			Expect(md.Annotations).To(HaveKey(key))
 		}
 		Expect(warnings).To(BeEmpty())

@@ -30,7 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/policies"
+	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/policyfiles"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 )
 
@@ -51,9 +51,9 @@ func (e *Environment) TakeOverManifest() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	manifest, err := os.ReadFile(filepath.Join(root, policies.TakeOverSource))
+	manifest, err := os.ReadFile(filepath.Join(root, policyfiles.TakeOverSource))
 	if mapping.GroupVersionKind.Version != "v1" {
-		manifest = policies.ForBetaAPI(manifest)
+		manifest = policyfiles.ForBetaAPI(manifest)
 	}
 	return manifest, err
 }
@@ -76,7 +76,7 @@ func (e *Environment) forEachTakeOverObject(do func(client.Object) error) error 
 	for document := range bytes.SplitSeq(manifest, []byte("\n---\n")) {
 		o := &unstructured.Unstructured{}
 		if err := yaml.Unmarshal(document, o); err != nil {
-			return fmt.Errorf("decoding %s: %w", policies.TakeOverSource, err)
+			return fmt.Errorf("decoding %s: %w", policyfiles.TakeOverSource, err)
 		}
 		if err := do(o); err != nil {
 			return fmt.Errorf("%s %s: %w", o.GetKind(), o.GetName(), err)

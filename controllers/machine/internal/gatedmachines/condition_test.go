@@ -31,7 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate/gatetest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/gatetest"
 )
 
 func machineWith(value metav1.ConditionStatus) *clusterv1.Machine {

@@ -40,7 +40,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/workloadtest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 // fixture uses one fake client for the management and the workload cluster. Evictions are recorded, but delete no Pod.
