@@ -54,7 +54,7 @@ func nextChangeOfMachine(state schedule.State) *sizeChange {
 // nextChangeOfPool returns nil if no change is in sight. It does not read the status of ScheduledPools, because a pool
 // with only the ClusterClass variable has none.
 func nextChangeOfPool(decision pool.Decision, p pool.Pool, owner *clusterv1.Cluster) *sizeChange {
-	if decision.ObstacleOf(p, owner).KeepsSize() {
+	if p.ObstacleTo(decision, owner).KeepsSize() {
 		return nil
 	}
 	size, at := decision.NextSize()

@@ -106,7 +106,7 @@ func (b *builder) addPool(ctx context.Context, evaluator *pool.Evaluator, p pool
 	} else {
 		item.zone = zoneOfPool(d)
 		item.addBookings(b.Now, d.Bookings())
-		b.forecastPool(&item, d, d.ObstacleOf(p, cluster))
+		b.forecastPool(&item, d, p.ObstacleTo(d, cluster))
 	}
 	staying := cluster != nil && cluster.DeletionTimestamp.IsZero() && p.GetDeletionTimestamp().IsZero()
 	if err == nil && staying && len(d.Target.Sources) > 0 {

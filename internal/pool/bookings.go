@@ -68,13 +68,13 @@ func (e *Evaluator) readBookings(ctx context.Context, cluster client.ObjectKey) 
 	return e.booked[cluster], nil
 }
 
-// addTo returns the schedule with its Bookings as additional windows.
-func (c clusterBookings) addTo(s Source, now time.Time) Source {
+// WithBookings returns the schedule with those of its Cluster's Bookings that apply to it, as additional windows.
+func (s Source) WithBookings(all []*v1alpha1.Booking, now time.Time) Source {
 	if !s.counts() {
 		return s
 	}
 	var windows []*v1alpha1.Booking
-	for _, b := range c.Accepted {
+	for _, b := range all {
 		if s.IsBookedBy(b.Spec) {
 			windows = append(windows, b)
 		}
@@ -85,11 +85,6 @@ func (c clusterBookings) addTo(s Source, now time.Time) Source {
 	s.regular = s.plan
 	s.plan = s.plan.WithBookings(windows)
 	return s.at(now)
-}
-
-// WithBookings returns the schedule with those of its Cluster's Bookings that apply to it.
-func (s Source) WithBookings(all []*v1alpha1.Booking, now time.Time) Source {
-	return clusterBookings{Set: bookings.Set{Accepted: all}}.addTo(s, now)
 }
 
 // IsBookedBy reports whether a Booking of the pool's Cluster is a window of the schedule.
@@ -134,7 +129,7 @@ func (t Target) hasJustBridged(now time.Time) bool {
 
 // hasBegunBooking reports whether an active schedule of the pool has a Booking that is running or has just ended.
 func (t Target) hasBegunBooking(now time.Time) bool {
-	return slices.ContainsFunc(t.Sources, func(s Source) bool { return s.regular != nil && s.isActive() && s.plan.IsBookedBefore(now) })
+	return slices.ContainsFunc(t.Sources, func(s Source) bool { return s.regular != nil && s.IsActive() && s.plan.IsBookedBefore(now) })
 }
 
 // Bookings returns the running and upcoming Bookings of the pool, sorted by their start.
@@ -165,7 +160,7 @@ func (d Decision) IsRaisedBy(name string) bool {
 	raisedTo := d.in.State.seen.RaisedTo
 	return slices.ContainsFunc(d.Target.Sources, func(s Source) bool {
 		isEnding := raisedTo > d.Target.Raise.Max && raisedTo == s.withActive(true).size().Max
-		return s.Name == name && s.OnlyRaises && (s.isActive() || isEnding)
+		return s.Name == name && s.OnlyRaises && (s.IsActive() || isEnding)
 	})
 }
 
@@ -200,7 +195,7 @@ func (s Source) withActive(active bool) Source {
 // lostLeadTimeOfBooking reports whether a longer lead time, which the schedule has lost, had already started the pool
 // for a Booking. The stored next transition is then not the start of that Booking, but a later one or one that adds nothing.
 func (s Source) lostLeadTimeOfBooking(stored State, now time.Time) bool {
-	if s.regular == nil || !s.LearnsLeadTime || s.isActive() || schedule.Overridden(s.State.Reason) {
+	if s.regular == nil || !s.LearnsLeadTime || s.IsActive() || schedule.Overridden(s.State.Reason) {
 		return false
 	}
 	starts := s.State.Until

@@ -82,7 +82,7 @@ func TestEvaluatorAddsABookingOnlyToTheSchedulesThatItSelects(t *testing.T) {
 		var active []string
 		for _, s := range evaluator.WithVariable(sources, cluster, Of(md)) {
 			g.Expect(s.Problem).To(BeEmpty())
-			if s.isActive() {
+			if s.IsActive() {
 				active = append(active, cmp.Or(s.Name, "variable"))
 			}
 		}

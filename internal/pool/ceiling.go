@@ -36,7 +36,7 @@ func (t Target) sizeFor(s State) Size {
 	if !t.isCeiling() {
 		return t.Size
 	}
-	before := s.beforeHibernation()
+	before := beforeHibernation(s)
 	own := before.Size()
 	lowered := t.Outside
 	lowered.Min = min(lowered.Min, own.Min, before.Replicas)
@@ -52,7 +52,7 @@ func (t Target) sizeFor(s State) Size {
 }
 
 // beforeHibernation returns the saved replicas and bounds, or the current ones if none are saved or they are invalid.
-func (s State) beforeHibernation() State {
+func beforeHibernation(s State) State {
 	before := State{Replicas: s.Replicas, Bounds: s.Bounds}
 	if s.Saved.Replicas != invalidReplicas {
 		before.Replicas = ptr.Deref(s.Saved.Replicas, s.Replicas)

@@ -94,13 +94,13 @@ func combine(sources []Source) (t Target) {
 // with adds a schedule that contributes to the target.
 func (t Target) with(s Source) Target {
 	t.Sources = append(t.Sources, s)
-	t.Active = t.Active || s.isActive()
+	t.Active = t.Active || s.IsActive()
 	t.Until = requeue.Earliest(t.Until, s.State.Until)
 	t.Size = Largest(t.Size, s.size())
 	t.Outside = Largest(t.Outside, s.Outside)
 	if s.Inside == nil {
 		t.Hibernates = true
-		t.Own = t.Own || s.isActive()
+		t.Own = t.Own || s.IsActive()
 	}
 	if s.OnlyRaises {
 		t.Raise = Largest(t.Raise, s.size())
@@ -112,7 +112,7 @@ func (t Target) with(s Source) Target {
 
 func (t Target) largestSource() Source {
 	weight := func(s Source) Size {
-		if !s.isActive() && (t.Own || s.OnlyRaises) {
+		if !s.IsActive() && (t.Own || s.OnlyRaises) {
 			return Exactly(-1)
 		}
 		return s.size()
@@ -128,7 +128,7 @@ func (t Target) afterTransition(at time.Time) Target {
 	for i, s := range sources {
 		switch {
 		case !s.State.Until.Equal(at):
-		case s.isActive():
+		case s.IsActive():
 			sources[i].State.Wants = schedule.Off
 		default:
 			sources[i].State.Wants = schedule.On

@@ -85,13 +85,12 @@ func DescribeControlPlanes(pools ...Pool) string {
 	return message + ". The same applies to " + status.JoinTruncated(others)
 }
 
-// restoreControlPlane returns the schedules that keep a control plane below their inside size, changed so that they ask
+// RestoreControlPlane returns the schedules that keep a control plane below their inside size, changed so that they ask
 // for that size at all times. The result is empty unless the pool was scaled down by an earlier release, or before it got
-// its label. It is empty again once the pool has grown, and the manager then releases the pool.
+// its label. It is empty again once the pool has grown, and the manager then unschedules the pool.
 //
-// A hibernated pool needs no schedule for this, because the release restores its saved size.
-func (p Pool) restoreControlPlane(sources []Source) (restoring []Source) {
-	state := p.State()
+// A hibernated pool needs no schedule for this, because unscheduling restores its saved size.
+func RestoreControlPlane(state State, sources []Source) (restoring []Source) {
 	if state.Applied.Mode != Sized {
 		return nil
 	}

@@ -46,7 +46,7 @@ func (g Goal) daytimeSize(s State) State {
 	if g.Target.precedence != bothSizes {
 		return day
 	}
-	baseline := Decision{Goal: g}.Baseline()
+	baseline := g.Baseline()
 	day.Replicas = baseline.Hosts
 	if s.TakenOver { // Only a tool would bring the own size back.
 		day.Replicas = max(day.Replicas, g.Own.Replicas)

@@ -36,10 +36,10 @@ import (
 // Status, metrics and the kubectl plugin compare the pool with it.
 func Decide(in Input) Decision {
 	d := decideSize(in)
-	if d.Released || d.IsPaused() {
+	if d.Unscheduled || d.IsPaused() {
 		return d
 	}
-	return d.withNotices().withHolds()
+	return withHolds(withNotices(d))
 }
 
 // situation holds the facts of one decision. Its methods compute the next state from them.
@@ -66,15 +66,15 @@ func decideSize(in Input) Decision {
 	case d.IsFrozen():
 		d.State = in.State
 	case d.IsPaused(): // The Nodes accept Pods again, so they need a new grace period afterwards.
-		d.State = in.withMaximumRestored().withGracePeriodReset().withBoundsReleased()
+		d.State = in.withMaximumRestored().withGracePeriodReset().withBoundsRestored()
 	case d.Obstacle != nil: // Edits are not recorded, so they settle when the obstacle has ended.
-		d.State = c.onlyAdd(stored).suspended(in)
+		d.State = suspended(c.onlyAdd(stored), in)
 	case !c.mayRemove():
 		d.State = c.onlyAdd(current)
 		d.Waiting = !c.isPureGrowth(current)
 	case !goal.isScheduled():
-		d.State = goal.release(current)
-		d.Released = true
+		d.State = goal.unscheduled(current)
+		d.Unscheduled = true
 	case c.unsettled:
 		d.State = c.follow(current)
 	default:

@@ -35,11 +35,11 @@ type Input struct {
 	// ReadyNodes ends the hold on the autoscaler maximum after a start from zero.
 	ReadyNodes int32
 
-	// name is the name of the pool, and ownDrainTimeout the drain timeout in its Machine template.
-	name            string
-	ownDrainTimeout time.Duration
-	// stateLost is true if another user or controller has removed the stored state.
-	stateLost bool
+	// PoolName is the name of the pool, and OwnDrainTimeout the drain timeout in its Machine template.
+	PoolName        string
+	OwnDrainTimeout time.Duration
+	// StateLost is true if another user or controller has removed the stored state.
+	StateLost bool
 
 	// Only the controller that scales pools sets the remaining fields.
 
@@ -62,9 +62,9 @@ func (p Pool) Input(sources []Source, now time.Time) Input {
 		Sources:         sources,
 		Now:             now,
 		ReadyNodes:      p.ReadyReplicas(),
-		name:            p.GetName(),
-		ownDrainTimeout: shutdown.OwnDrainTimeout(p.MachineSpec()),
-		stateLost:       !p.WasScheduled() && conditions.IsTrue(p, ReplicasScheduledCondition),
+		PoolName:        p.GetName(),
+		OwnDrainTimeout: shutdown.OwnDrainTimeout(p.MachineSpec()),
+		StateLost:       !p.WasScheduled() && conditions.IsTrue(p, ReplicasScheduledCondition),
 	}
 }
 
@@ -90,8 +90,8 @@ type Decision struct {
 	Due bool
 	// Waiting is true if Wanted, or the release of the pool, waits for the schedules to settle.
 	Waiting bool
-	// Released is true if the pool has no enabled schedule, and State has no stored state left.
-	Released bool
+	// Unscheduled is true if the pool has no enabled schedule, and State has no stored state left.
+	Unscheduled bool
 	// Removals holds the coming scale-downs whose shutdown notice has begun, earliest first. It is empty while
 	// [Decision.KeepsNotices] is true.
 	Removals []Removal
@@ -112,6 +112,9 @@ func (d Decision) IsFrozen() bool {
 	return d.IsPaused() && slices.ContainsFunc(d.in.Sources, func(s Source) bool { return s.frozen })
 }
 
+// WasPinned reports whether the manager's last write left the size to another controller.
+func (d Decision) WasPinned() bool { return d.in.State.Applied.Mode == Pinned && !d.in.State.TakenOver }
+
 // IsSettling reports whether the schedules were changed less than the settling time ago.
 func (d Decision) IsSettling() bool { return d.in.Now.Before(d.seen.Settling.Until.Time) }
 
@@ -126,7 +129,7 @@ func (d Decision) Until() time.Time {
 
 // Result returns the state after the settling time and the grace period, if nothing else happens meanwhile.
 func (d Decision) Result() State {
-	if d.Obstacle != nil || d.Released {
+	if d.Obstacle != nil || d.Unscheduled {
 		return d.State
 	}
 	settled := d.withoutHold()

@@ -65,11 +65,11 @@ type Baseline struct {
 
 // Baseline returns the largest size of the schedules, or the pool's own size if it returns to that. A schedule without
 // an outside size only adds Machines, and hibernation only removes them, so their sizes do not count.
-func (d Decision) Baseline() (b Baseline) {
-	if d.Target.precedence != bothSizes {
-		b = Baseline{Size: d.Own.Size(), Hosts: d.Own.Replicas}
+func (g Goal) Baseline() (b Baseline) {
+	if g.Target.precedence != bothSizes {
+		b = Baseline{Size: g.Own.Size(), Hosts: g.Own.Replicas}
 	}
-	for _, s := range d.Target.Sources {
+	for _, s := range g.Target.Sources {
 		if !s.usesOwnSize() {
 			scheduled := Largest(s.Outside, *s.Inside)
 			b = Baseline{Size: Largest(b.Size, scheduled), Hosts: max(b.Hosts, scheduled.Min)}

@@ -42,7 +42,7 @@ func (l DrainLimit) Policy() shutdown.Policy {
 }
 
 // RemainsOf returns what the timeouts have left on the host of a terminating Machine. now must be the real time.
-func (l DrainLimit) RemainsOf(m *clusterv1.Machine, now time.Time) shutdown.Remains {
+func RemainsOf(l DrainLimit, m *clusterv1.Machine, now time.Time) shutdown.Remains {
 	remains := l.Policy().RemainsOf(m, now)
 	recorded := ShutdownOf(m)
 	if recorded.TimedOut == "" {
@@ -55,8 +55,8 @@ func (l DrainLimit) RemainsOf(m *clusterv1.Machine, now time.Time) shutdown.Rema
 	return remains
 }
 
-// deletionTimeout returns how long the drain of a Machine and the wait for its volumes may take.
-func (l DrainLimit) deletionTimeout(m *clusterv1.Machine) time.Duration {
+// DeletionTimeout returns how long the drain of a Machine and the wait for its volumes may take.
+func DeletionTimeout(l DrainLimit, m *clusterv1.Machine) time.Duration {
 	return shutdown.ShorterTimeout(l.Timeout.Duration, shutdown.OwnDrainTimeout(&m.Spec)) + l.Policy().VolumeTimeout(m)
 }
 
@@ -88,15 +88,19 @@ func longestDrain(schedules []seenSchedule) (limit DrainLimit) {
 	return limit
 }
 
-// DrainLimitOf returns the limit for one of the Machines from [State.ScaledAway]. A Machine keeps the limit of the
-// scale-down that removed it. If that has none, a later scale-down to zero sets one.
-func (s State) DrainLimitOf(m *clusterv1.Machine) DrainLimit {
-	recorded := ShutdownOf(m).DrainLimit
+// DrainLimitOf returns the limit for one of the Machines from [ScaledAway].
+func DrainLimitOf(s State, m *clusterv1.Machine) DrainLimit {
+	return s.DrainLimit(ShutdownOf(m).DrainLimit)
+}
+
+// DrainLimit returns the limit for a removed Machine, given the one that is recorded on it, which may be nil. A Machine
+// keeps the limit of the scale-down that removed it. If that has none, a later scale-down to zero sets one.
+func (s State) DrainLimit(recorded *DrainLimit) DrainLimit {
 	if recorded == nil {
 		return s.latestDrainLimit()
 	}
 	limit := s.withEditedTimeout(*recorded)
-	if limit.Timeout.Duration == 0 && s.isScaledToZero() {
+	if limit.Timeout.Duration == 0 && s.IsScaledToZero() {
 		return s.latestDrainLimit()
 	}
 	return limit

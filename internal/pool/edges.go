@@ -21,18 +21,7 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/lateness"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 )
-
-// Edges returns the next time at which a schedule becomes active, and the next time at which one becomes inactive.
-// Each is zero if there is none.
-func (d Decision) Edges() (activation, cleanup time.Time) {
-	for _, s := range d.Target.Sources {
-		on, off := s.plan.Edges(d.in.Now)
-		activation, cleanup = requeue.Earliest(activation, on), requeue.Earliest(cleanup, off)
-	}
-	return activation, cleanup
-}
 
 // PendingEdge returns the direction of the change that the pool waits for, or "" if there is none. It also reports
 // a change that a paused ScheduledPool delays.

@@ -73,8 +73,9 @@ func (d Decision) DemandAt(t time.Time) (nodes int32, until time.Time) {
 }
 
 // UnseenFailure describes a window that ended without its Nodes while the manager was down, or returns "". The next write
-// of the pool destroys the evidence. since is the time since which the pool has followed its schedules.
-func (p Pool) UnseenFailure(d Decision, machines []clusterv1.Machine, since time.Time) string {
+// of the pool destroys the evidence. since is the time since which the pool has followed its schedules. nodesAt
+// returns the number of its Nodes that were not overdue at a time.
+func UnseenFailure(d Decision, since time.Time, nodesAt func(time.Time) int32) string {
 	stored := d.in.State
 	next := stored.seen.Next
 	announced := outcome.Announcement{Time: next.At.Time, Min: next.Min, Max: next.Max, Since: requeue.Latest(since, stored.Applied.Since)}
@@ -86,18 +87,18 @@ func (p Pool) UnseenFailure(d Decision, machines []clusterv1.Machine, since time
 	}
 	before := max(stored.appliedSize().Min, 1)
 	after, _ := d.DemandAt(announced.Time)
-	if after < before && p.nodesAt(announced.Time, machines) < min(before, stored.Replicas) {
+	if after < before && nodesAt(announced.Time) < min(before, stored.Replicas) {
 		return outcome.LostNodeMessage
 	}
-	opened := announced.MissedWindow(p.nodesAt(d.in.Now, machines), d.DemandAt, d.in.Now)
+	opened := announced.MissedWindow(nodesAt(d.in.Now), d.DemandAt, d.in.Now)
 	if opened.IsZero() {
 		return ""
 	}
 	return outcome.MissedWindowMessage + ". The window opened at " + opened.UTC().Format(time.RFC3339)
 }
 
-// nodesAt returns the number of replicas whose Machines do not show that their Node was overdue at a time.
-func (p Pool) nodesAt(t time.Time, machines []clusterv1.Machine) (count int32) {
+// CountNodesAt returns the number of replicas whose Machines do not show that their Node was overdue at a time.
+func CountNodesAt(p Pool, t time.Time, machines []clusterv1.Machine) (count int32) {
 	if p.IsMachinePool() && len(machines) == 0 {
 		return p.Replicas()
 	}

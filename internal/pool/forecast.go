@@ -34,14 +34,14 @@ func (d Decision) Time() time.Time { return d.in.Now }
 // Next returns the decision at [Decision.Until] for a pool that has the state of d. It returns false if there is no
 // such time. The result omits shutdown notices and holds on the autoscaler maximum.
 func (d Decision) Next() (Decision, bool) {
-	in := d.nextInput()
+	in := nextInput(d)
 	if in.Now.IsZero() {
 		return d, false
 	}
 	return decideLater(in), true
 }
 
-func (d Decision) nextInput() Input {
+func nextInput(d Decision) Input {
 	return Input{State: d.State, Sources: d.in.Sources, Now: d.Until()}
 }
 
@@ -71,19 +71,19 @@ const (
 // MachineHours returns the running time of the pool's Machines between two times, if only its schedules and the
 // autoscaler scale it.
 func (d Decision) MachineHours(from, to time.Time, load Load) float64 {
-	return d.hoursWithAtLeast(0, from, to, load)
+	return hoursWithAtLeast(d, 0, from, to, load)
 }
 
 // BaselineHours is like [Decision.MachineHours] for a pool that never falls below its [Baseline]. A peak above the
 // baseline counts in both, so it neither adds to the savings nor reduces them.
 func (d Decision) BaselineHours(from, to time.Time, load Load) float64 {
 	if load == AtMaximum {
-		return d.hoursWithAtLeast(d.Baseline().Size.Max, from, to, load)
+		return hoursWithAtLeast(d, d.Baseline().Size.Max, from, to, load)
 	}
-	return d.hoursWithAtLeast(d.Baseline().Size.Min, from, to, load)
+	return hoursWithAtLeast(d, d.Baseline().Size.Min, from, to, load)
 }
 
-func (d Decision) hoursWithAtLeast(hosts int32, from, to time.Time, load Load) (hours float64) {
+func hoursWithAtLeast(d Decision, hosts int32, from, to time.Time, load Load) (hours float64) {
 	// A grace period can reach into the range. The one that this artificial start causes must not.
 	in := Input{State: d.Own, Sources: slices.Concat(d.Target.Sources, d.Target.Superseded), Now: from.Add(-inputs.MaxTimeout)}
 	for i, s := range in.Sources {
@@ -105,16 +105,16 @@ func (d Decision) hoursWithAtLeast(hosts int32, from, to time.Time, load Load) (
 	return hours
 }
 
-// ObstacleOf explains why the manager does not apply the decision to a pool, or returns nil. In addition to
+// ObstacleTo explains why the manager does not apply a decision to the pool, or returns nil. In addition to
 // [Decision.Obstacle], it covers the checks of the controller that scales pools. cluster may be nil.
-func (d Decision) ObstacleOf(p Pool, cluster *clusterv1.Cluster) *Obstacle {
+func (p Pool) ObstacleTo(d Decision, cluster *clusterv1.Cluster) *Obstacle {
 	paused := pause.Cause(cluster, p.Kind(), p)
 	switch {
 	case paused != "" && d.IsPaused():
 		return &Obstacle{SchedulePausedReason, pause.Join(paused, d.Obstacle.Message)}
 	case paused != "":
 		return &Obstacle{SchedulePausedReason, paused}
-	case d.Obstacle == nil && d.in.State.Applied.Mode == Pinned && !d.in.State.TakenOver:
+	case d.Obstacle == nil && d.WasPinned():
 		return &Obstacle{ReplicasPinnedReason, conditions.GetMessage(p, ReplicasScheduledCondition)}
 	}
 	return d.Obstacle

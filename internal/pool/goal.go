@@ -110,7 +110,7 @@ func (g Goal) raise(s State, size Size, replicas int32) State {
 	return s
 }
 
-// release returns the pool to its own size, without shrinking it, and drops the stored state.
-func (g Goal) release(s State) State {
+// unscheduled returns the pool to its own size, without shrinking it, and drops the stored state.
+func (g Goal) unscheduled(s State) State {
 	return State{Replicas: max(s.Replicas, g.Own.Replicas), Bounds: g.Own.Bounds}
 }

@@ -91,7 +91,7 @@ func (c situation) lower(s State, replicas int32) State {
 	limit := s.drainLimitFor(replicas)
 	if c.in.UnknownNodes {
 		wait := nodeLookup{Since: requeue.Earliest(earlier.Since, c.in.Now.UTC().Truncate(time.Second))}
-		timeout := shutdown.ShorterTimeout(limit.Timeout.Duration, c.in.ownDrainTimeout)
+		timeout := shutdown.ShorterTimeout(limit.Timeout.Duration, c.in.OwnDrainTimeout)
 		if timeout > 0 {
 			wait.Until = wait.Since.Add(timeout)
 		}

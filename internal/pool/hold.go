@@ -83,7 +83,7 @@ func (s State) withoutHold() State {
 	}
 	if !s.hold.Until.IsZero() && s.Applied.Mode == Awake && s.GracePeriod == nil {
 		if s.TakenOver && wasHeld { // The admission policy saves the bounds that a tool writes during the hold.
-			s.Bounds = s.savedBoundsOrCurrent()
+			s.Bounds = savedBoundsOrCurrent(s)
 		}
 		s.Saved.Bounds = nil
 	}
@@ -91,15 +91,15 @@ func (s State) withoutHold() State {
 	return s
 }
 
-// withBoundsReleased ends a hold, so that the autoscaler can work during a pause. A lifted hold stays, or it would start again.
-func (s State) withBoundsReleased() State {
+// withBoundsRestored ends a hold, so that the autoscaler can work during a pause. A lifted hold stays, or it would start again.
+func (s State) withBoundsRestored() State {
 	if s.hold.Lifted {
 		return s
 	}
 	return s.withoutHold()
 }
 
-func (s State) savedBoundsOrCurrent() Bounds {
+func savedBoundsOrCurrent(s State) Bounds {
 	if s.Saved.Bounds == nil || s.Saved.Bounds == invalidBounds {
 		return s.Bounds
 	}
@@ -125,16 +125,16 @@ func (s State) heldAt(lower, upper int32, until time.Time, annotation string) St
 }
 
 // withHolds adds the hold that applies, if any.
-func (d Decision) withHolds() Decision {
-	d.State = d.heldWhileOpening()
+func withHolds(d Decision) Decision {
+	d.State = heldWhileOpening(d)
 	if !d.isOpening() {
-		d.State = d.heldDuringNotice()
+		d.State = heldDuringNotice(d)
 	}
 	return d
 }
 
 // heldWhileOpening holds the maximum at the replicas after a start from zero.
-func (d Decision) heldWhileOpening() State {
+func heldWhileOpening(d Decision) State {
 	before := d.in.State
 	until := d.in.Now.Add(outcome.ProgressDeadline).Truncate(time.Second)
 	continues := before.isOpening() && d.Replicas == before.hold.HeldAt && d.in.Now.Before(before.hold.Until.Time)
@@ -152,7 +152,7 @@ func (d Decision) heldWhileOpening() State {
 
 // heldDuringNotice keeps the autoscaler from adding or removing surplus Nodes. It may still add the first Node, because
 // short jobs would otherwise wait for the next window.
-func (d Decision) heldDuringNotice() State {
+func heldDuringNotice(d Decision) State {
 	s := d.State
 	before := d.in.State
 	continues := before.hasNoticeHold(d.in.Now)
@@ -171,7 +171,7 @@ func (d Decision) heldDuringNotice() State {
 	}
 	last := slices.MinFunc(removals, func(a, b Removal) int { return cmp.Compare(a.Remaining, b.Remaining) })
 	upper := max(s.Replicas, s.Size().Min, last.Remaining, 1)
-	if d.wakesFrom(last.Remaining) {
+	if wakesFrom(d, last.Remaining) {
 		s.hold = hold{HeldAt: upper, Max: s.Size().Max, Until: metav1.NewTime(last.Drain), Lifted: true, annotation: NoticeAnnotation}
 		return s
 	}
@@ -185,7 +185,7 @@ func (d Decision) heldDuringNotice() State {
 
 // wakesFrom reports whether the first Nodes of the pool have just started, or its maximum rises while it has at most the
 // given replicas.
-func (d Decision) wakesFrom(replicas int32) bool {
+func wakesFrom(d Decision, replicas int32) bool {
 	before := d.in.State
 	maximumRises := d.Size().Max > before.withoutHold().Size().Max
 	return before.isOpening() || maximumRises && before.Replicas <= replicas

@@ -21,6 +21,7 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -35,7 +36,7 @@ func (p Pool) LastStarts() []v1alpha1.MachineStart {
 		return nil
 	}
 	var history []v1alpha1.MachineStart
-	for _, start := range decodeOrZero[[]v1alpha1.MachineStart](text) {
+	for _, start := range annotation.DecodeOrZero[[]v1alpha1.MachineStart](text) {
 		if !start.Created.IsZero() && !start.Ready.IsZero() {
 			history = inputs.AppendStart(history, start)
 		}
@@ -52,30 +53,16 @@ func (p Pool) LastStartsWith(start v1alpha1.MachineStart, sp *v1alpha1.Scheduled
 	}
 	// Another ScheduledPool of the pool may have measured the same scale-up.
 	history = slices.DeleteFunc(history, func(earlier v1alpha1.MachineStart) bool { return !earlier.Ready.Before(&start.Created) })
-	return encodeJSON(inputs.AppendStart(history, start))
+	return annotation.Encode(inputs.AppendStart(history, start))
 }
 
-// withLeadTimeOf returns the schedule of sp with the lead time that the pool has learned, if it has one.
-func (s Source) withLeadTimeOf(p Pool, sp *v1alpha1.ScheduledPool, now time.Time) Source {
-	if sp.Spec.StartEarly != v1alpha1.StartEarlyAuto || !s.counts() {
-		return s
-	}
-	history := p.LastStarts()
-	if len(history) == 0 {
+// WithLeadTime returns the schedule of sp with the lead time that the pool has learned from its starts, if it has any.
+func (s Source) WithLeadTime(sp *v1alpha1.ScheduledPool, history []v1alpha1.MachineStart, now time.Time) Source {
+	learnsFromPool := sp.Spec.StartEarly == v1alpha1.StartEarlyAuto && len(history) > 0
+	if !learnsFromPool || !s.counts() {
 		return s
 	}
 	s.LearnsLeadTime = false
 	s.plan = s.plan.WithEarlyStart(inputs.EarlyStart(sp.Spec.StartEarly, history))
 	return s.at(now)
-}
-
-// DependsOnLeadTime reports whether an early start of the pool is running or begins within a minute. A shorter lead
-// time would then remove the Machines that are starting.
-func (d Decision) DependsOnLeadTime() bool {
-	return slices.ContainsFunc(d.Target.Sources, func(s Source) bool {
-		if s.isActive() {
-			return !s.State.Opens.IsZero()
-		}
-		return !s.State.Until.IsZero() && s.State.Until.Sub(d.Time()) <= time.Minute
-	})
 }

@@ -25,6 +25,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
 )
 
 // ShutdownAnnotation holds the [Shutdown] of a Machine as JSON.
@@ -92,5 +93,5 @@ func (s Shutdown) SetOn(machine *metav1.ObjectMeta) {
 		delete(machine.Annotations, ShutdownAnnotation)
 		return
 	}
-	metav1.SetMetaDataAnnotation(machine, ShutdownAnnotation, encodeJSON(s))
+	metav1.SetMetaDataAnnotation(machine, ShutdownAnnotation, annotation.Encode(s))
 }

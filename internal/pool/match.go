@@ -63,7 +63,7 @@ func selectorScope(cluster string) string { return cluster + "/*" }
 func clusterNameKey(cluster string) string { return cluster + "/" }
 
 // scopes returns the keys of all scopes that contain the pool.
-func (p Pool) scopes() []string {
+func scopes(p Pool) []string {
 	scopes := []string{selectorScope(""), selectorScope(p.ClusterName()), namedScope(p.ClusterName(), p.Kind(), p.GetName())}
 	if name := p.TopologyName(); name != "" && name != p.GetName() {
 		scopes = append(scopes, namedScope(p.ClusterName(), p.Kind(), name))
@@ -72,7 +72,7 @@ func (p Pool) scopes() []string {
 }
 
 func isInScope(sp *v1alpha1.ScheduledPool, p Pool) bool {
-	return sp.Namespace == p.GetNamespace() && slices.Contains(p.scopes(), scopeOf(sp))
+	return sp.Namespace == p.GetNamespace() && slices.Contains(scopes(p), scopeOf(sp))
 }
 
 // AddIndexes registers the indexes that [Indexed] needs with the manager's cache.
@@ -95,7 +95,7 @@ func IndexKeys(o client.Object) (keys []string) {
 	case *v1alpha1.Booking:
 		return bookings.IndexKeys(o)
 	case *clusterv1.MachineDeployment, *clusterv1.MachinePool:
-		return Of(o).scopes()
+		return scopes(Of(o))
 	}
 	for _, label := range []string{clusterv1.MachineDeploymentNameLabel, clusterv1.MachinePoolNameLabel} {
 		if name := o.GetLabels()[label]; name != "" {
@@ -114,9 +114,15 @@ func (indexedReader) HasIndex(_ client.Object, name string) bool { return name =
 // this package list a whole namespace.
 func Indexed(c client.Reader) client.Reader { return indexedReader{c} }
 
-// listByKey lists at least the objects of a namespace that have the index key.
-func listByKey(ctx context.Context, c client.Reader, list client.ObjectList, namespace, key string, options ...client.ListOption) error {
-	if _, indexed := c.(indexedReader); indexed {
+// IsIndexed reports whether a reader comes from [Indexed].
+func IsIndexed(c client.Reader) bool {
+	_, is := c.(indexedReader)
+	return is
+}
+
+// ListByKey lists at least the objects of a namespace that have the index key.
+func ListByKey(ctx context.Context, c client.Reader, list client.ObjectList, namespace, key string, options ...client.ListOption) error {
+	if IsIndexed(c) {
 		options = append(options, client.MatchingFields{IndexName: key})
 	}
 	return c.List(ctx, list, append(options, client.InNamespace(namespace), client.UnsafeDisableDeepCopy)...)
@@ -161,7 +167,7 @@ func selects(selector *metav1.LabelSelector, o metav1.Object) bool {
 	return err == nil && parsed.Matches(labels.Set(o.GetLabels()))
 }
 
-func hasInvalidSelector(sp *v1alpha1.ScheduledPool) bool {
+func HasInvalidSelector(sp *v1alpha1.ScheduledPool) bool {
 	for _, selector := range []*metav1.LabelSelector{sp.Spec.Selector, sp.Spec.ClusterSelector, sp.Spec.PoolSelector} {
 		if _, err := metav1.LabelSelectorAsSelector(selector); err != nil {
 			return true
@@ -209,14 +215,14 @@ func OfCluster(ctx context.Context, c client.Reader, cluster client.ObjectKey) (
 
 // ListInCluster lists the MachineDeployments or the MachinePools of a Cluster, including control planes.
 func ListInCluster(ctx context.Context, c client.Reader, list client.ObjectList, cluster client.ObjectKey) error {
-	return listByKey(ctx, c, list, cluster.Namespace, selectorScope(cluster.Name), client.MatchingLabels{clusterv1.ClusterNameLabel: cluster.Name})
+	return ListByKey(ctx, c, list, cluster.Namespace, selectorScope(cluster.Name), client.MatchingLabels{clusterv1.ClusterNameLabel: cluster.Name})
 }
 
 // SchedulesForCluster returns the keys of the ScheduledPools that name a Cluster or can select its pools.
 func SchedulesForCluster(ctx context.Context, c client.Reader, cluster client.ObjectKey) (keys []client.ObjectKey, err error) {
 	for _, name := range []string{cluster.Name, ""} {
 		list := &v1alpha1.ScheduledPoolList{}
-		if err := listByKey(ctx, c, list, cluster.Namespace, clusterNameKey(name)); err != nil {
+		if err := ListByKey(ctx, c, list, cluster.Namespace, clusterNameKey(name)); err != nil {
 			return nil, fmt.Errorf("listing ScheduledPools: %w", err)
 		}
 		for i := range list.Items {
@@ -232,12 +238,12 @@ func SchedulesForCluster(ctx context.Context, c client.Reader, cluster client.Ob
 func Candidates(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool) ([]Pool, error) {
 	deployments, machinePools := &clusterv1.MachineDeploymentList{}, &clusterv1.MachinePoolList{}
 	if sp.Spec.MachinePool == "" {
-		if err := listByKey(ctx, c, deployments, sp.Namespace, scopeOf(sp)); err != nil {
+		if err := ListByKey(ctx, c, deployments, sp.Namespace, scopeOf(sp)); err != nil {
 			return nil, fmt.Errorf("listing MachineDeployments: %w", err)
 		}
 	}
 	if sp.Spec.MachineDeployment == "" {
-		if err := listByKey(ctx, c, machinePools, sp.Namespace, scopeOf(sp)); err != nil {
+		if err := ListByKey(ctx, c, machinePools, sp.Namespace, scopeOf(sp)); err != nil {
 			return nil, fmt.Errorf("listing MachinePools: %w", err)
 		}
 	}
@@ -277,7 +283,7 @@ func (known scopeLists) list(ctx context.Context, c client.Reader, namespace, sc
 		return items, nil
 	}
 	list := &v1alpha1.ScheduledPoolList{}
-	if err := listByKey(ctx, c, list, namespace, scope); err != nil {
+	if err := ListByKey(ctx, c, list, namespace, scope); err != nil {
 		return nil, fmt.Errorf("listing ScheduledPools: %w", err)
 	}
 	known[key] = list.Items
@@ -285,8 +291,8 @@ func (known scopeLists) list(ctx context.Context, c client.Reader, namespace, sc
 }
 
 func (known scopeLists) selecting(ctx context.Context, c client.Reader, p Pool) ([]*v1alpha1.ScheduledPool, error) {
-	scopes := p.scopes()
-	if _, indexed := c.(indexedReader); !indexed {
+	scopes := scopes(p)
+	if !IsIndexed(c) {
 		scopes = scopes[:1] // Without the index, one list returns the objects of all scopes.
 	}
 	var matching, invalid []*v1alpha1.ScheduledPool
@@ -303,14 +309,14 @@ func (known scopeLists) selecting(ctx context.Context, c client.Reader, p Pool) 
 				return nil, err
 			case matches:
 				matching = append(matching, sp)
-			case isInScope(sp, p) && hasInvalidSelector(sp):
+			case isInScope(sp, p) && HasInvalidSelector(sp):
 				invalid = append(invalid, sp)
 			}
 		}
 	}
 	if len(matching) > 0 || !p.WasScheduled() {
 		invalid = slices.DeleteFunc(invalid, func(sp *v1alpha1.ScheduledPool) bool {
-			_, matchedBefore := findSchedule(p.State().seen.Schedules, sp.Name)
+			matchedBefore := p.State().HasSchedule(sp.Name)
 			stored, _ := p.Taints()
 			return !matchedBefore && (stored == nil || !slices.Contains(stored.From, sp.Name))
 		})
@@ -342,5 +348,5 @@ func (p Pool) MemberLabel() (key, value string) {
 // listMembers lists the pool's Machines or MachineSets.
 func (p Pool) listMembers(ctx context.Context, c client.Reader, list client.ObjectList) error {
 	label, name := p.MemberLabel()
-	return listByKey(ctx, c, list, p.GetNamespace(), name, client.MatchingLabels{label: name})
+	return ListByKey(ctx, c, list, p.GetNamespace(), name, client.MatchingLabels{label: name})
 }

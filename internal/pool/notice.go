@@ -53,13 +53,13 @@ func (d Decision) KeepsNotices() bool {
 }
 
 // withNotices adds the removals whose notice has begun, and the time at which the next taint is due.
-func (d Decision) withNotices() Decision {
+func withNotices(d Decision) Decision {
 	if d.KeepsNotices() || len(d.Target.Notices()) == 0 {
 		return d
 	}
-	d.Removals, d.nextNotice = d.findRemovals(d.Replicas)
+	d.Removals, d.nextNotice = findRemovals(d, d.Replicas)
 	if d.Size().Bounds {
-		removals, next := d.findRemovals(d.Size().Max)
+		removals, next := findRemovals(d, d.Size().Max)
 		d.removalsAtMaximum = removals
 		d.nextNotice = requeue.Earliest(d.nextNotice, next)
 	}
@@ -68,7 +68,7 @@ func (d Decision) withNotices() Decision {
 
 // findRemovals returns the removals for a pool with the given replicas, earliest first, and when the next taint
 // is due. It repeats the decision for future times, so that the notice and the scale-down cannot disagree.
-func (d Decision) findRemovals(replicas int32) (removals []Removal, nextNotice time.Time) {
+func findRemovals(d Decision, replicas int32) (removals []Removal, nextNotice time.Time) {
 	notices := d.Target.Notices()
 	nextDecision := cmp.Or(d.Until(), d.in.Now)
 	in := Input{State: d.State, Sources: d.in.Sources, Now: d.in.Now}
@@ -86,7 +86,7 @@ func (d Decision) findRemovals(replicas int32) (removals []Removal, nextNotice t
 				removals = append(removals, Removal{Drain: in.Now, Remaining: replicas, Notices: keys})
 			}
 		}
-		in = then.nextInput()
+		in = nextInput(then)
 	}
 	return removals, nextNotice
 }
@@ -106,14 +106,4 @@ func (d Decision) DescribeNotice() string {
 		return ""
 	}
 	return "The shutdown notice has begun: " + strings.Join(parts, ", and ")
-}
-
-// WholeWindowWarning returns a warning if the notice of a schedule covers one of its own windows, or "".
-func (d Decision) WholeWindowWarning() string {
-	for _, s := range d.Target.Sources {
-		if warning := s.Notices.WholeWindowWarning(d.Policy(), s.plan, d.in.Now); warning != "" {
-			return s.String() + ": " + warning
-		}
-	}
-	return ""
 }

@@ -65,14 +65,14 @@ func (d Decision) NextSize() (Size, time.Time) {
 
 // BookedSize returns the size of the pool during a Booking of the named ScheduledPool. It returns false if such a
 // Booking has no effect.
-func (d Decision) BookedSize(name string) (Size, bool) {
-	i := slices.IndexFunc(d.Target.Sources, func(s Source) bool { return s.IsBookedBy(v1alpha1.BookingSpec{ScheduledPool: name}) })
+func (g Goal) BookedSize(name string) (Size, bool) {
+	i := slices.IndexFunc(g.Target.Sources, func(s Source) bool { return s.IsBookedBy(v1alpha1.BookingSpec{ScheduledPool: name}) })
 	if i < 0 {
 		return Size{}, false
 	}
-	sources := slices.Clone(d.Target.Sources)
+	sources := slices.Clone(g.Target.Sources)
 	sources[i] = sources[i].withActive(true)
-	goal := wanted(d.Own, sources)
+	goal := wanted(g.Own, sources)
 	return Range(goal.fewestReplicas(), max(goal.fewestReplicas(), goal.Wanted.Max)), true
 }
 

@@ -121,7 +121,7 @@ func (g Goal) trackLostSize(in Input) *int32 {
 	switch {
 	case g.Target.precedence == bothSizes:
 		return nil
-	case in.stateLost && in.State.Replicas <= max(bounds.Min, 1):
+	case in.StateLost && in.State.Replicas <= max(bounds.Min, 1):
 		return new(in.State.Replicas)
 	case sleepsUnsaved && max(g.Own.Replicas, g.Own.Size().Max) == 0:
 		return new(int32(0))

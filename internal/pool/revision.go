@@ -22,8 +22,8 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -48,7 +48,7 @@ func versionsOf(objects inputs.PoolObjects) []objectVersion {
 		}
 		name := shared.Name
 		if shared.Namespace != sp.Namespace {
-			name = client.ObjectKeyFromObject(shared).String()
+			name = shared.Namespace + "/" + name
 		}
 		all = append(all, objectVersion{kind: "SharedSchedule", name: name, uid: shared.UID, generation: shared.Generation})
 	}
@@ -62,7 +62,7 @@ func revisionOf(versions []objectVersion) string {
 		texts[i] = string(v.uid) + "/" + strconv.FormatInt(v.generation, 10)
 	}
 	slices.Sort(texts)
-	return shortHash(strings.Join(texts, " "))
+	return annotation.Hash(strings.Join(texts, " "))
 }
 
 // editedSince names the object that was edited since the schedule had an earlier revision. A pool stores only that hash,

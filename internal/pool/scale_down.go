@@ -35,9 +35,9 @@ import (
 // creationLag is how long Cluster API may still create Machines for the replicas from before a scale-down.
 const creationLag = 5 * time.Second
 
-// TrackScaleDown returns the record to store when the manager sets the replicas. now must be the real time.
-func (s State) TrackScaleDown(replicas int32, machines []clusterv1.Machine, now time.Time) *ScaleDown {
-	draining := s.ScaledAway(machines)
+// Track returns the record to store when the manager sets the replicas. now must be the real time.
+func Track(s State, replicas int32, machines []clusterv1.Machine, now time.Time) *ScaleDown {
+	draining := ScaledAway(s, machines)
 	outdated := s.ScaleDown != nil && replicas > s.ScaleDown.Remaining && len(draining) == 0
 	switch {
 	case replicas == s.Replicas && !outdated:
@@ -62,7 +62,7 @@ func (s State) TrackScaleDown(replicas int32, machines []clusterv1.Machine, now 
 }
 
 // ScaledAway returns the terminating Machines that scheduled scale-downs removed.
-func (s State) ScaledAway(machines []clusterv1.Machine) []*clusterv1.Machine {
+func ScaledAway(s State, machines []clusterv1.Machine) []*clusterv1.Machine {
 	var recorded, candidates []*clusterv1.Machine
 	unassigned := -int(ptr.Deref(s.ScaleDown, ScaleDown{}).Remaining)
 	for i := range machines {
@@ -71,7 +71,7 @@ func (s State) ScaledAway(machines []clusterv1.Machine) []*clusterv1.Machine {
 		switch {
 		case terminating && ShutdownOf(m).DrainLimit != nil:
 			recorded = append(recorded, m)
-		case s.existedAtScaleDown(m):
+		case existedAtScaleDown(s, m):
 			unassigned++
 			if terminating {
 				candidates = append(candidates, m)
@@ -82,17 +82,17 @@ func (s State) ScaledAway(machines []clusterv1.Machine) []*clusterv1.Machine {
 	return append(recorded, candidates[:min(max(unassigned, 0), len(candidates))]...)
 }
 
-func (s State) existedAtScaleDown(m *clusterv1.Machine) bool {
+func existedAtScaleDown(s State, m *clusterv1.Machine) bool {
 	if s.ScaleDown == nil {
 		return false
 	}
-	if s.isScaledToZero() {
+	if s.IsScaledToZero() {
 		return !m.CreationTimestamp.After(s.ScaleDown.CreatedUntil.Add(creationLag))
 	}
 	return !m.CreationTimestamp.After(s.ScaleDown.CreatedUntil) && !slices.Contains(s.ScaleDown.Excluded, m.Name)
 }
 
-// isScaledToZero reports whether the pool is empty after a scheduled scale-down to zero.
-func (s State) isScaledToZero() bool {
+// IsScaledToZero reports whether the pool is empty after a scheduled scale-down to zero.
+func (s State) IsScaledToZero() bool {
 	return s.ScaleDown != nil && s.ScaleDown.Remaining == 0 && s.Replicas == 0
 }

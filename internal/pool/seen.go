@@ -220,6 +220,12 @@ func longestPolicy(schedules []seenSchedule) (longest storedPolicy) {
 	return longest
 }
 
+// HasSchedule reports whether the manager has recorded a schedule on the pool. The name of the variable is empty.
+func (s State) HasSchedule(name string) bool {
+	_, found := findSchedule(s.seen.Schedules, name)
+	return found
+}
+
 // Policy returns the longest grace period of the pool's schedules, and the drain timeout of a scale-down to zero.
 func (s State) Policy() shutdown.Policy {
 	longest := longestPolicy(s.seen.Schedules).orLonger(longestPolicy(s.seen.Gone))
@@ -234,7 +240,7 @@ func (s State) Policy() shutdown.Policy {
 func (t Target) schedules() (all []seenSchedule) {
 	for _, s := range t.Sources {
 		asks := s.size().Max
-		if s.isActive() && s.Inside == nil {
+		if s.IsActive() && s.Inside == nil {
 			asks = anyReplicas
 		}
 		all = append(all, seenSchedule{Name: s.Name, Revision: s.Revision, storedPolicy: storePolicy(s.Policy), Asks: asks})

@@ -62,7 +62,7 @@ func readNews(stored State, goal Goal, in Input) (State, news) {
 	target := goal.Target
 	known := stored.seen.exists()
 	n := news{
-		transition:   stored.hasNewTransition(target),
+		transition:   hasNewTransition(stored, target),
 		expected:     stored.seen.Next.isNow(in.Now) && stored.seen.Next.allows(target),
 		missedWindow: stored.seen.Next.hasPassed(in.Now) && !stored.seen.Next.isLatest(target),
 	}
@@ -73,7 +73,7 @@ func readNews(stored State, goal Goal, in Input) (State, news) {
 		edits = findEdits(stored.seen.Schedules, target)
 	}
 	s := stored
-	s.seen.Pool = cmp.Or(in.name, s.seen.Pool)
+	s.seen.Pool = cmp.Or(in.PoolName, s.seen.Pool)
 	s.seen.LostSize = goal.trackLostSize(in)
 	s.seen.Settling = nextSettling(stored, edits, target, in)
 	n.unsettled = in.Now.Before(s.seen.Settling.Until.Time)
@@ -95,7 +95,7 @@ func readNews(stored State, goal Goal, in Input) (State, news) {
 
 // hasNewTransition reports whether the clock has passed a transition. An edit can move the previous transition, which
 // is no new one. Earlier releases do not store the next one.
-func (s State) hasNewTransition(t Target) bool {
+func hasNewTransition(s State, t Target) bool {
 	var since time.Time
 	for _, source := range t.Sources {
 		if !source.OnlyRaises && !source.isBridged() {
@@ -224,8 +224,8 @@ func findOverrideChanges(stored []seenOverride, t Target, now time.Time, unsettl
 			switch {
 			case slices.Contains(stored, o):
 			case o.Started:
-				changes.started = changes.started || s.isActive()
-			case !s.isActive():
+				changes.started = changes.started || s.IsActive()
+			case !s.IsActive():
 				changes.stopped = append(changes.stopped, s.Name)
 			}
 		}
@@ -281,10 +281,10 @@ func (c situation) settle(s State) State {
 
 // suspended returns the state of a pool with an invalid input. When that is repaired, the grace period starts again,
 // because the Nodes accept Pods meanwhile. So does the settling time.
-func (s State) suspended(in Input) State {
+func suspended(s State, in Input) State {
 	s.seen.Next = in.State.seen.Next // All later transitions of the valid schedules count as new.
 	if !s.hasSizeOf(in.State) {
-		s.seen.Pool = in.name
+		s.seen.Pool = in.PoolName
 	}
 	if s.seen.Settling.inProgress() {
 		s.seen.Schedules = slices.Clone(s.seen.Schedules)

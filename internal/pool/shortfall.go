@@ -76,13 +76,13 @@ func blockedScaleUp(ctx context.Context, c client.Reader, p Pool) (string, error
 	if p.IsMachinePool() {
 		return "", nil
 	}
-	sets := &clusterv1.MachineSetList{}
-	if err := p.listMembers(ctx, c, sets); err != nil {
-		return "", fmt.Errorf("listing the MachineSets of %s: %w", p, err)
+	sets, err := p.MachineSets(ctx, c)
+	if err != nil {
+		return "", err
 	}
 	messages := []string{conditions.GetMessage(p, clusterv1.ScalingUpCondition)}
-	for i := range sets.Items {
-		messages = append(messages, conditions.GetMessage(&sets.Items[i], clusterv1.ScalingUpCondition))
+	for i := range sets {
+		messages = append(messages, conditions.GetMessage(&sets[i], clusterv1.ScalingUpCondition))
 	}
 	messages = slices.DeleteFunc(messages, func(message string) bool { return !capi.IsScaleUpBlocked(message) })
 	if len(messages) == 0 {

@@ -19,9 +19,7 @@ package pool
 import (
 	"context"
 	"fmt"
-	"hash/fnv"
 	"slices"
-	"strconv"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
@@ -31,6 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/feature"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -93,14 +92,15 @@ func (s Source) IsDisabled() bool { return s.State.Reason == v1alpha1.DisabledRe
 // counts reports whether the schedule is valid and enabled.
 func (s Source) counts() bool { return !s.IsDisabled() && s.Problem == "" }
 
-func (s Source) isActive() bool { return s.State.Wants == schedule.On }
+// IsActive reports whether the schedule asks for its inside size now.
+func (s Source) IsActive() bool { return s.State.Wants == schedule.On }
 
 // usesOwnSize reports whether the schedule omits a size, for which the pool's own size stands in.
 func (s Source) usesOwnSize() bool { return s.Inside == nil || s.OnlyRaises }
 
 // size returns the size that the schedule specifies now. An omitted size is zero.
 func (s Source) size() Size {
-	if s.isActive() {
+	if s.IsActive() {
 		return ptr.Deref(s.Inside, Size{})
 	}
 	return s.Outside
@@ -122,7 +122,7 @@ func (e *Evaluator) Add(objects inputs.PoolObjects, plan *schedule.Plan, errs fi
 	if e.known == nil {
 		e.known = map[client.ObjectKey]Source{}
 	}
-	s := sourceOf(objects, plan, errs, e.Now)
+	s := SourceOf(objects, plan, errs, e.Now)
 	e.known[client.ObjectKeyFromObject(objects.ScheduledPool)] = s
 	return s
 }
@@ -131,7 +131,7 @@ func (e *Evaluator) Add(objects inputs.PoolObjects, plan *schedule.Plan, errs fi
 func (e *Evaluator) Sources(ctx context.Context, p Pool) ([]Source, error) {
 	sources, err := e.evaluateSelecting(ctx, p)
 	if p.IsControlPlane() {
-		return p.restoreControlPlane(sources), err
+		return RestoreControlPlane(p.State(), sources), err
 	}
 	return sources, err
 }
@@ -161,7 +161,7 @@ func (e *Evaluator) evaluateSelecting(ctx context.Context, p Pool) (sources []So
 			plan, errs := objects.Plan()
 			s = e.Add(objects, plan, errs)
 		}
-		sources = append(sources, booked.addTo(s.withLeadTimeOf(p, sp, e.Now), e.Now))
+		sources = append(sources, s.WithLeadTime(sp, p.LastStarts(), e.Now).WithBookings(booked.Accepted, e.Now))
 	}
 	if booked.unreadable != "" && (len(sources) > 0 || p.WasScheduled()) {
 		sources = append(sources, Source{Problem: booked.unreadable}) // A Booking may be the reason why the pool runs.
@@ -174,7 +174,7 @@ func (e *Evaluator) evaluateSelecting(ctx context.Context, p Pool) (sources []So
 func (e *Evaluator) Decide(ctx context.Context, p Pool) (Decision, error) {
 	sources, err := e.Sources(ctx, p)
 	in := p.Input(sources, e.Now)
-	if _, found := findSchedule(in.State.seen.Schedules, ""); found && err == nil {
+	if err == nil && in.State.HasSchedule("") {
 		var cluster *clusterv1.Cluster
 		if cluster, err = inputs.ReadCluster(ctx, e.Reader, p.GetNamespace(), p.ClusterName()); cluster != nil {
 			in.Sources = e.WithVariable(sources, cluster, p)
@@ -183,7 +183,8 @@ func (e *Evaluator) Decide(ctx context.Context, p Pool) (Decision, error) {
 	return Decide(in), err
 }
 
-func sourceOf(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorList, now time.Time) Source {
+// SourceOf evaluates a ScheduledPool that the caller has read and compiled.
+func SourceOf(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorList, now time.Time) Source {
 	sp := objects.ScheduledPool
 	versions := versionsOf(objects)
 	s := Source{
@@ -204,7 +205,7 @@ func sourceOf(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorL
 	for _, o := range []*v1alpha1.ScheduleOverride{objects.Override, objects.SharedOverride} {
 		if o != nil && o.Spec.Until.After(now) {
 			s.overrides = append(s.overrides, seenOverride{
-				ID: shortHash(o.Name + o.Annotations[RequestedAnnotation]), Started: o.Spec.State == v1alpha1.OverrideStarted, Until: o.Spec.Until.Unix(),
+				ID: annotation.Hash(o.Name + o.Annotations[RequestedAnnotation]), Started: o.Spec.State == v1alpha1.OverrideStarted, Until: o.Spec.Until.Unix(),
 			})
 		}
 	}
@@ -222,7 +223,7 @@ func (s Source) at(t time.Time) Source {
 	if s.regular != nil {
 		s.regularSince, _ = s.regular.Previous(t)
 		s.regularUntil, _ = s.regular.Next(t)
-		s.isBooked = s.isActive() && !s.regular.Active(t)
+		s.isBooked = s.IsActive() && !s.regular.Active(t)
 	}
 	return s
 }
@@ -238,7 +239,7 @@ func (e *Evaluator) WithVariable(sources []Source, cluster *clusterv1.Cluster, p
 	if !p.IsControlPlane() {
 		return append(sources, s)
 	}
-	restoring := p.restoreControlPlane([]Source{s})
+	restoring := RestoreControlPlane(p.State(), []Source{s})
 	if len(restoring) > 0 {
 		return append(sources, restoring...)
 	}
@@ -270,8 +271,13 @@ func (e *Evaluator) evaluateVariable(cluster *clusterv1.Cluster, p Pool) (Source
 		return Source{}, false
 	}
 	root := field.NewPath("variable " + variables.Schedule + " of " + ref.String())
+	return SourceOfVariable(spec, root, e.Now).WithBookings(e.booked[p.ClusterKey()].Accepted, e.Now), true
+}
+
+// SourceOfVariable evaluates the ClusterClass variable. root names it in errors.
+func SourceOfVariable(spec *variables.PoolSchedule, root *field.Path, now time.Time) Source {
 	plan, errs := schedule.NewPlan(schedule.Inputs{Own: spec.Schedule}, root)
-	s := Source{State: plan.At(e.Now), plan: plan, Revision: shortHash(encodeJSON(spec))}
+	s := Source{State: plan.At(now), plan: plan, Revision: annotation.Hash(annotation.Encode(spec))}
 	switch errs = slices.Concat(errs, spec.Validate(root)); {
 	case s.IsDisabled():
 	case len(errs) > 0:
@@ -279,11 +285,5 @@ func (e *Evaluator) evaluateVariable(cluster *clusterv1.Cluster, p Pool) (Source
 	default:
 		s.Inside, s.Outside = ptr.To(Exactly(*spec.Replicas.Inside)), Exactly(*spec.Replicas.Outside)
 	}
-	return e.booked[p.ClusterKey()].addTo(s, e.Now), true
-}
-
-func shortHash(text string) string {
-	hash := fnv.New64a()
-	hash.Write([]byte(text))
-	return strconv.FormatUint(hash.Sum64(), 36)
+	return s
 }

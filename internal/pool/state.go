@@ -32,7 +32,7 @@ var (
 		RecordAnnotation, SavedReplicasAnnotation, SavedBoundsAnnotation, GracePeriodAnnotation, ScaleDownAnnotation, ScaleDownExcludesAnnotation,
 		SchedulesAnnotation, OpeningAnnotation, NoticeAnnotation, TakeOverAnnotation,
 	}
-	stateKeys = slices.Concat(BoundKeys, OwnKeys)
+	Keys = slices.Concat(BoundKeys, OwnKeys)
 )
 
 // State holds the fields of a pool that the manager writes together in one request. Copies share their
@@ -131,19 +131,21 @@ type Saved struct {
 // Unreadable annotations are represented by these values, which are never overwritten or restored.
 var invalidReplicas, invalidBounds = new(int32(-1)), &Bounds{Min: "-1"}
 
-// State reads the size and the stored state of the pool. It ignores state that was copied from another pool.
-func (p Pool) State() State {
-	all := p.GetAnnotations()
-	s := State{Replicas: p.Replicas(), Bounds: BoundsOf(all)}
+// State reads the size and the stored state of the pool.
+func (p Pool) State() State { return ParseState(p.GetName(), p.Replicas(), p.GetAnnotations()) }
+
+// ParseState reads the annotations of a pool. It ignores state that was copied from a pool with another name.
+func ParseState(name string, replicas int32, all map[string]string) State {
+	s := State{Replicas: replicas, Bounds: BoundsOf(all)}
 	for _, key := range OwnKeys {
 		if text, found := all[key]; found {
 			s.parse(key, text)
 		}
 	}
-	if s.seen.Pool != "" && s.seen.Pool != p.GetName() {
+	if s.seen.Pool != "" && s.seen.Pool != name {
 		return State{Replicas: s.Replicas, Bounds: s.Bounds}
 	}
-	for _, key := range stateKeys {
+	for _, key := range Keys {
 		text, found := all[key]
 		onlyManagerWrites := key == TakeOverAnnotation || key == SchedulesAnnotation && s.seen.exists()
 		if !found || onlyManagerWrites {
@@ -162,7 +164,7 @@ func (p Pool) State() State {
 // Annotations encodes the state. The annotation of an unchanged field keeps its text.
 func (s State) Annotations() map[string]string {
 	all := map[string]string{}
-	for _, key := range stateKeys {
+	for _, key := range Keys {
 		encoding := s.encode(key)
 		if stored, found := s.verbatim[key]; found && stored.encoding == encoding {
 			all[key] = stored.text
@@ -176,13 +178,13 @@ func (s State) Annotations() map[string]string {
 // Has reports whether the pool already has the given state.
 func (p Pool) Has(s State) bool {
 	current, desired := p.GetAnnotations(), s.Annotations()
-	return p.Replicas() == s.Replicas && !slices.ContainsFunc(stateKeys, func(key string) bool { return current[key] != desired[key] })
+	return p.Replicas() == s.Replicas && !slices.ContainsFunc(Keys, func(key string) bool { return current[key] != desired[key] })
 }
 
 // DroppedAnnotations returns the keys that must be removed from the pool to store the given state.
 func (p Pool) DroppedAnnotations(s State) (keys []string) {
 	desired := s.Annotations()
-	for _, key := range stateKeys {
+	for _, key := range Keys {
 		_, exists := p.GetAnnotations()[key]
 		_, stays := desired[key]
 		if exists && !stays {

@@ -23,8 +23,9 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
 )
 
 // Earlier releases read these formats after a rollback, so they must not change.
@@ -59,9 +60,9 @@ func (s *State) parse(key, text string) {
 			s.ScaleDown.Excluded = strings.Split(text, ",")
 		}
 	case SchedulesAnnotation: // It follows GracePeriodAnnotation in OwnKeys.
-		s.seen = s.parseSeen(text)
+		s.seen = parseSeen(s, text)
 	case OpeningAnnotation, NoticeAnnotation:
-		s.hold = decodeOrZero[hold](text)
+		s.hold = annotation.DecodeOrZero[hold](text)
 		s.hold.annotation = key
 	case TakeOverAnnotation:
 		s.TakenOver = true
@@ -80,7 +81,7 @@ func (s *State) encode(key string) string {
 	case SavedReplicasAnnotation:
 		return encodeIfSet(s.Saved.Replicas, func(n int32) string { return fmt.Sprint(n) })
 	case SavedBoundsAnnotation:
-		return encodeIfSet(s.Saved.Bounds, func(b Bounds) string { return encodeJSON(b) })
+		return encodeIfSet(s.Saved.Bounds, func(b Bounds) string { return annotation.Encode(b) })
 	case GracePeriodAnnotation:
 		return encodeIfSet(s.GracePeriod, func(g GracePeriod) string { return withSince(fmt.Sprint(g.Replicas), g.Start) })
 	case ScaleDownAnnotation:
@@ -88,14 +89,14 @@ func (s *State) encode(key string) string {
 	case ScaleDownExcludesAnnotation:
 		return encodeIfSet(s.ScaleDown, func(d ScaleDown) string { return strings.Join(d.Excluded, ",") })
 	case SchedulesAnnotation:
-		return s.encodeSeen()
+		return encodeSeen(s)
 	case TakeOverAnnotation:
 		if s.TakenOver {
 			return s.held()
 		}
 	}
 	if key == s.hold.annotation && !s.hold.Until.IsZero() {
-		return encodeJSON(s.hold)
+		return annotation.Encode(s.hold)
 	}
 	return ""
 }
@@ -114,8 +115,8 @@ type storedSeen struct {
 	Removed storedPolicy `json:"removed,omitzero"`
 }
 
-func (s *State) parseSeen(text string) seen {
-	stored := decodeOrZero[storedSeen](text)
+func parseSeen(s *State, text string) seen {
+	stored := annotation.DecodeOrZero[storedSeen](text)
 	if stored.Removed == (storedPolicy{}) || stored.Gone != nil || stored.Drain != nil {
 		return stored.seen
 	}
@@ -127,7 +128,7 @@ func (s *State) parseSeen(text string) seen {
 	return stored.seen
 }
 
-func (s *State) encodeSeen() string {
+func encodeSeen(s *State) string {
 	if !s.seen.exists() && s.seen.Pool == "" {
 		return ""
 	}
@@ -138,7 +139,7 @@ func (s *State) encodeSeen() string {
 	if stored.Drain != nil && stored.Drain.Timeout.Duration != longestPolicy(stored.Schedules).drainTimeout() {
 		stored.Removed = stored.Removed.orLonger(storedPolicy{DrainTimeout: &stored.Drain.Timeout})
 	}
-	return encodeJSON(stored)
+	return annotation.Encode(stored)
 }
 
 // String formats the value as "3 pinned", "awake" or "2-20 since 2026-12-17T08:00:00Z".
@@ -190,17 +191,4 @@ func withSince(value string, since time.Time) string {
 		return value
 	}
 	return value + sinceSeparator + since.UTC().Format(time.RFC3339)
-}
-
-func decodeOrZero[T any](text string) (value T) {
-	if json.Unmarshal([]byte(text), &value) != nil {
-		return *new(T)
-	}
-	return value
-}
-
-func encodeJSON(value any) string {
-	text, err := json.Marshal(value)
-	utilruntime.Must(err) // Strings, numbers and metav1 times can always be encoded.
-	return string(text)
 }

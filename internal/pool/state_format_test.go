@@ -42,7 +42,7 @@ func TestUpgradeKeepsTheTimeoutsOfADeletedSchedule(t *testing.T) {
 	d, _ = d.Next()
 	d.ScaleDown = &ScaleDown{}
 	g.Expect(d.Replicas).To(BeZero())
-	g.Expect(d.DrainLimitOf(&clusterv1.Machine{}).Timeout.Duration).To(Equal(time.Hour))
+	g.Expect(DrainLimitOf(d.State, &clusterv1.Machine{}).Timeout.Duration).To(Equal(time.Hour))
 	g.Expect(d.Annotations()[SchedulesAnnotation]).To(ContainSubstring(`"removed":{"drainTimeout":"1h0m0s"}`), "a rollback reads this field")
 }
 

@@ -36,7 +36,7 @@ func FuzzStateKeepsTheTextOfUnchangedAnnotations(f *testing.F) {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		for _, key := range stateKeys {
+		for _, key := range Keys {
 			p := officePool()
 			p.GetAnnotations()[key] = text
 			if key == SchedulesAnnotation || key == TakeOverAnnotation { // The manager rewrites these in its own format.

@@ -83,9 +83,9 @@ func NewPoolChange(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) Poo
 	}
 }
 
-// lastingObstacle is like [pool.Decision.ObstacleOf], but ignores a reported pin that takeOver will end.
+// lastingObstacle is like [pool.Pool.ObstacleTo], but ignores a reported pin that takeOver will end.
 func lastingObstacle(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) *pool.Obstacle {
-	obstacle := d.ObstacleOf(p, cluster)
+	obstacle := p.ObstacleTo(d, cluster)
 	if d.TakesOver() && obstacle != nil && obstacle.Reason == pool.ReplicasPinnedReason {
 		return d.Obstacle
 	}

@@ -192,7 +192,7 @@ func findPools(ctx context.Context, evaluator *pool.Evaluator, cluster *clusterv
 
 // poolTarget returns nil if the Booking applies to no schedule of the pool.
 func poolTarget(p pool.Pool, cluster *clusterv1.Cluster, decision pool.Decision, spec v1alpha1.BookingSpec) *Target {
-	target := &Target{Pool: p, Decision: decision, Suspension: decision.ObstacleOf(p, cluster)}
+	target := &Target{Pool: p, Decision: decision, Suspension: p.ObstacleTo(decision, cluster)}
 	for _, s := range decision.Target.Sources {
 		if s.IsBookedBy(spec) {
 			target.plans = append(target.plans, s.Plan())

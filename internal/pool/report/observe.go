@@ -241,7 +241,7 @@ func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Clu
 		observed.ignoredVariable = warnAboutIgnoredVariable(r.Evaluator, cluster, p)
 	}
 	observed.decided = r.memory.decide(p, sources, r.Evaluator.Now)
-	obstacle := observed.decision.ObstacleOf(p, cluster)
+	obstacle := p.ObstacleTo(observed.decision, cluster)
 	observed.keepsSize = obstacle.KeepsSize()
 	if observed.isPaused() {
 		observed.pause = obstacle.Message

@@ -90,7 +90,8 @@ func (o *observed) hasEnded(c *metav1.Condition) bool {
 
 // findFailure returns the condition for what the pool and its Machines show now, or nil. stored may be nil.
 func (o *observed) findFailure(d decision, stored *metav1.Condition, realNow time.Time) *metav1.Condition {
-	unseen := o.pool.UnseenFailure(o.scheduled, o.machines, o.now.Add(-o.scheduledFor(realNow)))
+	nodesAt := func(t time.Time) int32 { return pool.CountNodesAt(o.pool, t, o.machines) }
+	unseen := pool.UnseenFailure(o.scheduled, o.now.Add(-o.scheduledFor(realNow)), nodesAt)
 	if unseen != "" {
 		return windowFailed(status.NewFailedWindow(realNow, v1alpha1.NodeMissingReason, unseen))
 	}
@@ -98,7 +99,7 @@ func (o *observed) findFailure(d decision, stored *metav1.Condition, realNow tim
 	if skipped != "" {
 		return windowFailed(status.NewFailedWindow(realNow, v1alpha1.DrainTimedOutReason, skipped))
 	}
-	removed := o.current.ScaledAway(o.machines)
+	removed := pool.ScaledAway(o.current, o.machines)
 	c, hasEvidence := o.judgeShutdowns(d, removed, realNow)
 	if hasEvidence {
 		return c
@@ -120,7 +121,7 @@ func (o *observed) judgeShutdowns(d decision, removed []*clusterv1.Machine, real
 	var lostPods, pending *metav1.Condition
 	for _, m := range removed {
 		limit := o.drainLimit(d, m)
-		remains := limit.RemainsOf(m, realNow)
+		remains := pool.RemainsOf(limit, m, realNow)
 		waits := remains.ReleasedAt.IsZero()
 		remains.ReleasedAt = cmp.Or(remains.ReleasedAt, realNow)
 		failed := windowFailed(limit.Policy().Judge(m, remains).Failure)

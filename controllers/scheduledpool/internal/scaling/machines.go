@@ -57,7 +57,7 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *observed, d decision
 		setShutdown(&desired, d.shutdowns[m.machine.Name])
 		errs = append(errs, r.annotate(ctx, m.machine, desired.Annotations))
 	}
-	for _, m := range o.current.ScaledAway(o.machines) {
+	for _, m := range pool.ScaledAway(o.current, o.machines) {
 		deadline, err := r.limitDeletion(ctx, o, d, m, now)
 		deadlines = append(deadlines, deadline)
 		errs = append(errs, err)
@@ -73,7 +73,7 @@ func (o *observed) drainLimit(d decision, m *clusterv1.Machine) pool.DrainLimit 
 	if d.IsPaused() {
 		return pool.DrainLimit{}
 	}
-	return o.current.DrainLimitOf(m)
+	return pool.DrainLimitOf(o.current, m)
 }
 
 // limitDeletion records the drain limit on a Machine that the schedule removed, and ends an overdue step of its
@@ -124,7 +124,7 @@ func removalOf(m *clusterv1.Machine, limit pool.DrainLimit, now time.Time) pool.
 	removal := pool.ShutdownOf(m)
 	if removal.TimedOut == "" {
 		removal = pool.Shutdown{Stage: pool.Removing}
-		remains := limit.RemainsOf(m, now)
+		remains := pool.RemainsOf(limit, m, now)
 		if remains.Pods {
 			removal.TimedOut = cmp.Or(status.Message(remains.Report), "none")
 		}

@@ -83,7 +83,7 @@ func TestUpdateMachinesSkipsOnlyTheOverdueStep(t *testing.T) {
 }
 
 func (f *fixture) scaledAway() []*clusterv1.Machine {
-	return f.observe().current.ScaledAway(f.machines)
+	return pool.ScaledAway(f.observe().current, f.machines)
 }
 
 func TestScaledAwayExcludesTheMachinesOfARollout(t *testing.T) {

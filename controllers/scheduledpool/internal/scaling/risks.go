@@ -63,7 +63,7 @@ func (o *observed) riskCondition(ctx context.Context, l *lookups, rolloutWarning
 		{pool.AutoscalerConflictReason, o.autoscalerRisk()},
 		{pool.NoDrainTimeoutReason, o.drainRisk()},
 		{pool.NoticeIncompleteReason, o.noticeRisk()},
-		{pool.NoticeTooLongReason, o.scheduled.WholeWindowWarning()},
+		{pool.NoticeTooLongReason, wholeWindowWarning(o.scheduled)},
 		{pool.CapacityUnknownReason, unknownCapacity},
 
 		{pool.ControlPlaneNotStableReason, passingSkew},

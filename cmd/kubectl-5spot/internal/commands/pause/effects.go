@@ -156,7 +156,7 @@ func predictPool(ctx context.Context, evaluator *pool.Evaluator, p pool.Pool) (u
 	if err != nil {
 		return unpauseEffect{}, err
 	}
-	d.Obstacle = d.ObstacleOf(p, cluster)
+	d.Obstacle = p.ObstacleTo(d, cluster)
 	change := preview.NewPoolChange(p, cluster, d)
 	if d.Obstacle == nil && equality.Semantic.DeepEqual(change.Current, change.Resulting) {
 		return unpauseEffect{}, nil
