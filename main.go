@@ -51,7 +51,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/policies"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/prerequisites"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/memlimit"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -106,7 +106,7 @@ func (c *config) addFlags(fs *pflag.FlagSet) {
 	fs.DurationVar(&c.leaderRenewDeadline, "leader-elect-renew-deadline", 10*time.Second, "How long the leader keeps trying to renew its Lease before it gives up leadership.")
 	fs.DurationVar(&c.leaderRetryPeriod, "leader-elect-retry-period", 2*time.Second, "Interval between attempts to acquire or renew the leader election Lease.")
 	fs.StringVar(&c.leaderNamespace, "leader-elect-namespace", "", "Namespace of the leader election Lease. Defaults to the namespace of the manager's Pod.")
-	c.controllers.PoolSettlingTime = fs.Duration("pool-settling-time", pool.DefaultSettlingTime,
+	c.controllers.PoolSettlingTime = fs.Duration("pool-settling-time", sizing.DefaultSettlingTime,
 		"How long the schedules of a pool must be unchanged before their creation, edit or removal shrinks it. With 0s, it shrinks at once.")
 	fs.BoolVar(&c.controllers.MetricsOmitObjectNames, "metrics-omit-object-names", false,
 		"Export machine time and the next size by kind and Cluster, instead of nine series per object. Alerts still name their objects.")

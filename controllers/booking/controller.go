@@ -40,6 +40,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -64,7 +65,7 @@ const maxWrites = 100
 // +kubebuilder:rbac:groups="",resources=events,verbs=create;patch
 
 // Reconciler writes the status of Bookings. A request names a Cluster, so that its pools are read once for all its
-// Bookings. The manager's cache must have the indexes of [pool.AddIndexes].
+// Bookings. The manager's cache must have the indexes of [schedules.AddIndexes].
 type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client client.Client
@@ -98,7 +99,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	evaluator := &pool.Evaluator{Reader: pool.Indexed(r.Client), Now: r.Clock.Now()}
+	evaluator := &schedules.Evaluator{Reader: pool.Indexed(r.Client), Now: r.Clock.Now()}
 	set, err := evaluator.Bookings(ctx, req.NamespacedName)
 	if err != nil {
 		return ctrl.Result{}, err

@@ -29,8 +29,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 )
 
@@ -38,7 +39,7 @@ func TestReconcilerReportsWhetherTheBookedNodesAreUsable(t *testing.T) {
 	type changes = []func(*fixture)
 	asleep := func(f *fixture) {
 		f.workers.Spec.Replicas = new(int32(0))
-		f.workers.Annotations = pool.State{Applied: pool.Applied{Mode: pool.Sized, Since: evening}}.Annotations()
+		f.workers.Annotations = sizing.State{Applied: sizing.Applied{Mode: sizing.Sized, Since: evening}}.Annotations()
 		f.workers.Status.ReadyReplicas = nil
 		f.machine.Labels = nil
 	}
@@ -180,7 +181,7 @@ func TestReconcilerDoesNotCountBookingsThatMatchNothingTowardTheLimit(t *testing
 	set, err := bookings.Read(f.ctx, f.Client, client.ObjectKeyFromObject(f.cluster))
 	f.g.Expect(err).NotTo(HaveOccurred())
 	f.g.Expect(set.BeyondLimit).To(HaveLen(1))
-	observer := newObserver(report.Reader{Evaluator: &pool.Evaluator{Reader: f.Client, Now: evening}})
+	observer := newObserver(report.Reader{Evaluator: &schedules.Evaluator{Reader: f.Client, Now: evening}})
 	f.g.Expect(observer.readyCondition(f.ctx, set.BeyondLimit[0], false)).
 		To(HaveField("Reason", v1alpha1.BookingNothingMatchesReason), "with another reason, it would count again")
 }

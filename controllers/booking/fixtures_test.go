@@ -38,6 +38,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // evening is outside the office hours of the fixture.
@@ -86,7 +88,7 @@ func newFixture(t *testing.T) *fixture {
 			Inside:   &v1alpha1.PoolSize{Replicas: new(int32(1))}, Outside: v1alpha1.PoolSize{Replicas: new(int32(0))},
 		}},
 	}
-	f.workers.Annotations = pool.State{Applied: pool.Applied{Mode: pool.Sized, Size: pool.Exactly(1), Since: evening}}.Annotations()
+	f.workers.Annotations = sizing.State{Applied: sizing.Applied{Mode: sizing.Sized, Size: sizing.Exactly(1), Since: evening}}.Annotations()
 	f.workers.Status.ReadyReplicas = new(int32(1))
 	f.machine.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: "workers"}
 	f.machine.Status.NodeRef.Name = "a"
@@ -101,7 +103,7 @@ func (f *fixture) start() {
 	b := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(f.booking).
 		WithObjects(f.cluster, f.workers, f.machine, f.office, f.booking).WithObjects(f.others...)
 	for _, kind := range []client.Object{f.workers, f.machine, f.office, f.booking, &clusterv1.MachinePool{}, &clusterv1.MachineSet{}} {
-		b.WithIndex(kind, pool.IndexName, pool.IndexKeys)
+		b.WithIndex(kind, pool.IndexName, schedules.IndexKeys)
 	}
 	f.Client = b.Build()
 }

@@ -30,16 +30,18 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 // sized stores applied as the size that the manager has applied, and sets the actual replicas of the pool.
-func sized(mode pool.Mode, applied, replicas int32) func(*fixture) {
+func sized(mode sizing.Mode, applied, replicas int32) func(*fixture) {
 	return func(f *fixture) {
 		f.office.Spec.Inside.Replicas = &applied
 		f.workers.Spec.Replicas = &replicas
-		f.workers.Annotations = pool.State{Applied: pool.Applied{Mode: mode, Size: pool.Exactly(applied), Since: evening}}.Annotations()
-		if mode == pool.Pinned {
+		f.workers.Annotations = sizing.State{Applied: sizing.Applied{Mode: mode, Size: sizing.Exactly(applied), Since: evening}}.Annotations()
+		if mode == sizing.Pinned {
 			conditions.Set(f.workers, metav1.Condition{Type: pool.ReplicasScheduledCondition, Status: metav1.ConditionFalse, Message: "Helm sets the replicas"})
 		}
 	}
@@ -50,9 +52,9 @@ func autoscaled(lower, upper, replicas int32) func(*fixture) {
 	return func(f *fixture) {
 		f.office.Spec.Inside = &v1alpha1.PoolSize{Min: &lower, Max: &upper}
 		f.workers.Spec.Replicas = &replicas
-		f.workers.Annotations = pool.State{
-			Applied: pool.Applied{Mode: pool.Sized, Size: pool.SizeOf(*f.office.Spec.Inside), Since: evening},
-			Bounds:  pool.Bounds{Min: fmt.Sprint(lower), Max: fmt.Sprint(upper)},
+		f.workers.Annotations = sizing.State{
+			Applied: sizing.Applied{Mode: sizing.Sized, Size: sizing.SizeOf(*f.office.Spec.Inside), Since: evening},
+			Bounds:  sizing.Bounds{Min: fmt.Sprint(lower), Max: fmt.Sprint(upper)},
 		}.Annotations()
 	}
 }
@@ -66,9 +68,9 @@ func withoutNodes(f *fixture) {
 func withSparePool(saved string) func(*fixture) {
 	return func(f *fixture) {
 		spare := &clusterv1.MachineDeployment{ObjectMeta: named("spare"), Spec: clusterv1.MachineDeploymentSpec{ClusterName: "dev-1", Replicas: new(int32(0))}}
-		spare.Annotations = pool.State{Applied: pool.Applied{Mode: pool.Sized, Since: evening}}.Annotations()
+		spare.Annotations = sizing.State{Applied: sizing.Applied{Mode: sizing.Sized, Since: evening}}.Annotations()
 		if saved != "" {
-			spare.Annotations[pool.SavedReplicasAnnotation] = saved
+			spare.Annotations[sizing.SavedReplicasAnnotation] = saved
 		}
 		hibernation := f.office.DeepCopy()
 		hibernation.Name = "nightly"
@@ -100,12 +102,12 @@ func TestReconcilerJudgesOnlyThePoolsThatABookingRaises(t *testing.T) {
 		other := newBooking("load-test")
 		other.Spec.ScheduledPool = "peak"
 		f.others = append(f.others, peak, other)
-		sized(pool.Sized, 9, 9)(f)
+		sized(sizing.Sized, 9, 9)(f)
 		f.office.Spec.Inside.Replicas = new(int32(1))
 	}
 	paused := func(f *fixture) { f.cluster.Spec.Paused = new(true) }
 	asleep := func(f *fixture) {
-		sized(pool.Sized, 0, 0)(f)
+		sized(sizing.Sized, 0, 0)(f)
 		f.office.Spec.Inside.Replicas = new(int32(1))
 	}
 	wasStopped := func(f *fixture) { conditions.Set(f.booking, notReady(v1alpha1.OverriddenOffReason, "")) }
@@ -124,18 +126,18 @@ func TestReconcilerJudgesOnlyThePoolsThatABookingRaises(t *testing.T) {
 		"a pool that has lost its size":      {changes{withSparePool("")}, "False/NoSizeToRestore: MachineDeployment spare", true},
 		"a pool with an invalid saved size":  {changes{withSparePool("many")}, "False/ScaleFailed: MachineDeployment spare", true},
 		"a cordoned Node in office hours":    {changes{officeHours, cordoned}, nothingToWaitFor, false},
-		"a lowered pool in office hours":     {changes{officeHours, sized(pool.Sized, 2, 1)}, nothingToWaitFor, false},
-		"an emptied pool in office hours":    {changes{officeHours, sized(pool.Sized, 2, 0), withoutNodes}, nothingToWaitFor, false},
+		"a lowered pool in office hours":     {changes{officeHours, sized(sizing.Sized, 2, 1)}, nothingToWaitFor, false},
+		"an emptied pool in office hours":    {changes{officeHours, sized(sizing.Sized, 2, 0), withoutNodes}, nothingToWaitFor, false},
 		"a pool that is about to wake":       {changes{officeHours, asleep, withoutNodes}, "False/Starting", false},
 		"a pool that a pause keeps asleep":   {changes{officeHours, asleep, withoutNodes, paused}, "False/SchedulePaused", false},
 		"Nodes that boot after a stop":       {changes{officeHours, wasStopped, withoutNodes}, "False/Starting", false},
-		"a lowered pool at night":            {changes{sized(pool.Sized, 2, 1)}, usable, false},
-		"an emptied pool at night":           {changes{sized(pool.Sized, 2, 0), withoutNodes}, "False/ScaledByOthers: .*scale it up", false},
+		"a lowered pool at night":            {changes{sized(sizing.Sized, 2, 1)}, usable, false},
+		"an emptied pool at night":           {changes{sized(sizing.Sized, 2, 0), withoutNodes}, "False/ScaledByOthers: .*scale it up", false},
 		"Nodes that boot for the window":     {changes{startingEarly, withoutNodes}, "False/Starting", false},
 		"a peak that another user booked":    {changes{peakBookedByOthers}, usable, false},
-		"a running pinned pool":              {changes{sized(pool.Pinned, 3, 3)}, "True/ReplicasPinned", false},
-		"a pinned pool without its Nodes":    {changes{sized(pool.Pinned, 3, 3), withoutNodes}, "False/Starting", false},
-		"an empty pinned pool":               {changes{sized(pool.Pinned, 3, 0), withoutNodes}, "False/ReplicasPinned", true},
+		"a running pinned pool":              {changes{sized(sizing.Pinned, 3, 3)}, "True/ReplicasPinned", false},
+		"a pinned pool without its Nodes":    {changes{sized(sizing.Pinned, 3, 3), withoutNodes}, "False/Starting", false},
+		"an empty pinned pool":               {changes{sized(sizing.Pinned, 3, 0), withoutNodes}, "False/ReplicasPinned", true},
 		"a Cluster without a schedule":       {changes{unscheduled}, "True/NothingMatches: .*no schedule scales the pools of Cluster dev-1 down", false},
 		"that Cluster before the start":      {changes{unscheduled, later}, "False/Upcoming: .*no schedule", false},
 		"a notice for the whole Booking":     {changes{notices}, "True/NodesReady: .*do not tolerate .*within-2h cannot start.*more than 2h$", false},
@@ -168,7 +170,7 @@ func TestReconcilerWaitsForWokenNodesWithoutADeadlineEvenIfTheirWindowOpens(t *t
 	f.office.Spec.Schedule.HoursOfDay = []string{"21-22"}
 	f.office.Status.Pools = new(int32(1))
 	f.office.Status.Outcome = &v1alpha1.Outcome{WantedNodes: 1, MissingNodes: &v1alpha1.Deviation{Count: 1, Since: after(0), Deadline: after(20 * time.Minute)}}
-	f.workers.Annotations = pool.State{Applied: pool.Applied{Mode: pool.Sized, Size: pool.Exactly(1), Since: after(time.Hour).Time}}.Annotations()
+	f.workers.Annotations = sizing.State{Applied: sizing.Applied{Mode: sizing.Sized, Size: sizing.Exactly(1), Since: after(time.Hour).Time}}.Annotations()
 	conditions.Set(f.machine, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionFalse})
 	f.start()
 	for _, elapsed := range []time.Duration{0, 25 * time.Minute, 65 * time.Minute} {
@@ -194,7 +196,7 @@ func TestReconcilerReportsTheNoticeOfABookedScheduledMachine(t *testing.T) {
 	desk.Spec.ShutdownNotice = []string{"3h"}
 	desk.Spec.GracefulShutdownTimeout = "30m"
 	plan, _ := schedule.NewPlan(schedule.Inputs{Own: desk.Spec.Schedule, Bookings: []*v1alpha1.Booking{f.booking}}, field.NewPath("spec"))
-	o := newObserver(report.Reader{Evaluator: &pool.Evaluator{Now: evening}})
+	o := newObserver(report.Reader{Evaluator: &schedules.Evaluator{Now: evening}})
 	f.g.Expect(o.describeMachineNotice(desk, plan)).To(MatchRegexp("do not tolerate .*within-3h .*book for more than 2h30m$"))
 	o.evaluator.Now = evening.Add(-time.Hour)
 	f.g.Expect(o.describeMachineNotice(desk, plan)).To(BeEmpty())

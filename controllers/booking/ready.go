@@ -28,15 +28,16 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 )
 
 // observer computes the Ready conditions of the Bookings of one Cluster. It reads the targets once for all Bookings
 // that select the same schedules.
 type observer struct {
-	evaluator *pool.Evaluator
+	evaluator *schedules.Evaluator
 	pools     report.Reader
 
 	found   map[targets.Selection]targets.Result
@@ -137,7 +138,7 @@ func (o *observer) findTargets(ctx context.Context, b *v1alpha1.Booking) (target
 	found, err := targets.Find(ctx, o.evaluator, b)
 	unreadable, err := availability.Split(err)
 	if unreadable != "" {
-		found.Mismatch = &pool.Obstacle{Reason: v1alpha1.ScheduleNotFoundReason, Message: unreadable}
+		found.Mismatch = &sizing.Obstacle{Reason: v1alpha1.ScheduleNotFoundReason, Message: unreadable}
 	}
 	o.found[selection] = found
 	return found, err

@@ -29,6 +29,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
@@ -122,7 +124,7 @@ func machineDemand(ctx context.Context, c client.Reader, s *snapshot, sm *v1alph
 	return d, nil
 }
 
-func poolDemand(ctx context.Context, evaluator *pool.Evaluator, s *snapshot, p pool.Pool) (*demand, error) {
+func poolDemand(ctx context.Context, evaluator *schedules.Evaluator, s *snapshot, p pool.Pool) (*demand, error) {
 	decision, err := evaluator.Decide(ctx, p)
 	if err != nil {
 		return nil, err
@@ -142,7 +144,7 @@ func poolDemand(ctx context.Context, evaluator *pool.Evaluator, s *snapshot, p p
 	if len(decision.Target.Sources) == 0 {
 		return d, nil
 	}
-	d.suspended = decision.Obstacle != nil && decision.Obstacle.Reason != pool.SchedulePausedReason
+	d.suspended = decision.Obstacle != nil && decision.Obstacle.Reason != sizing.SchedulePausedReason
 	d.wanted, d.due, d.excess, d.pendingEdge = decision.WantedNodes(), decision.DueNodes(), decision.Excess(), decision.PendingEdge()
 	d.excessMessage = decision.DescribeExcess()
 	d.activation, d.cleanup = edgesOf(decision)
@@ -160,7 +162,7 @@ func poolDemand(ctx context.Context, evaluator *pool.Evaluator, s *snapshot, p p
 
 // edgesOf returns the next time at which a schedule becomes active, and the next time at which one becomes inactive.
 // Each is zero if there is none.
-func edgesOf(d pool.Decision) (activation, cleanup time.Time) {
+func edgesOf(d sizing.Decision) (activation, cleanup time.Time) {
 	for _, s := range d.Target.Sources {
 		on, off := s.Plan().Edges(d.Time())
 		activation, cleanup = requeue.Earliest(activation, on), requeue.Earliest(cleanup, off)

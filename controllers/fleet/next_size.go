@@ -24,6 +24,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -33,7 +34,7 @@ var objectNextSize = prometheus.NewDesc("caap5spot_object_next_size_timestamp_se
 
 // sizeChange is the next change of the size of a ScheduledMachine or a pool.
 type sizeChange struct {
-	from, to pool.Size
+	from, to sizing.Size
 	at       time.Time
 	// metric is built by the first sample that needs it. Later samples reuse it with the demand.
 	metric prometheus.Metric
@@ -45,15 +46,15 @@ func nextChangeOfMachine(state schedule.State) *sizeChange {
 	case !schedule.IsScheduleReason(state.Reason), state.Until.IsZero():
 		return nil
 	case state.Wants == schedule.On:
-		return &sizeChange{from: pool.Exactly(1), to: pool.Exactly(0), at: state.Until}
+		return &sizeChange{from: sizing.Exactly(1), to: sizing.Exactly(0), at: state.Until}
 	default:
-		return &sizeChange{from: pool.Exactly(0), to: pool.Exactly(1), at: state.Until}
+		return &sizeChange{from: sizing.Exactly(0), to: sizing.Exactly(1), at: state.Until}
 	}
 }
 
 // nextChangeOfPool returns nil if no change is in sight. It does not read the status of ScheduledPools, because a pool
 // with only the ClusterClass variable has none.
-func nextChangeOfPool(decision pool.Decision, p pool.Pool, owner *clusterv1.Cluster) *sizeChange {
+func nextChangeOfPool(decision sizing.Decision, p pool.Pool, owner *clusterv1.Cluster) *sizeChange {
 	if p.ObstacleTo(decision, owner).KeepsSize() {
 		return nil
 	}
@@ -76,7 +77,7 @@ func (c *sizeChange) direction() string {
 func nextSizeMetrics(all []*usage, omitNames bool) []prometheus.Metric {
 	type labels struct {
 		diagnosis.Subject
-		size      pool.Size
+		size      sizing.Size
 		direction string
 	}
 	metrics := make([]prometheus.Metric, 0, len(all))

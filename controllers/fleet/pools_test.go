@@ -23,7 +23,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 func TestScheduledPoolMetricsSeparateUnappliedSchedulesFromMissingNodes(t *testing.T) {
@@ -31,7 +31,7 @@ func TestScheduledPoolMetricsSeparateUnappliedSchedulesFromMissingNodes(t *testi
 		return v1alpha1.ScheduledPool{Status: v1alpha1.ScheduledPoolStatus{Conditions: append(more, condition(v1alpha1.ReadyCondition, is, reason, 0))}}
 	}
 	NewWithT(t).Expect(read(t, scheduledPoolMetrics([]v1alpha1.ScheduledPool{
-		{}, scheduled(metav1.ConditionUnknown, v1alpha1.PoolScalingPendingReason), scheduled(metav1.ConditionFalse, pool.ReplicasPinnedReason),
+		{}, scheduled(metav1.ConditionUnknown, v1alpha1.PoolScalingPendingReason), scheduled(metav1.ConditionFalse, sizing.ReplicasPinnedReason),
 		scheduled(metav1.ConditionFalse, v1alpha1.PoolScalingUpReason), scheduled(metav1.ConditionFalse, v1alpha1.NodeMissingReason),
 		scheduled(metav1.ConditionTrue, v1alpha1.PoolAtSizeReason), scheduled(metav1.ConditionUnknown, v1alpha1.ClusterUnreachableReason),
 		scheduled(metav1.ConditionFalse, v1alpha1.PoolNotFoundReason, condition(v1alpha1.PausedCondition, metav1.ConditionTrue, "", 0)),

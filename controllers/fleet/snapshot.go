@@ -37,6 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/feature"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
@@ -55,7 +56,7 @@ type snapshot struct {
 
 	clusters            map[client.ObjectKey]cluster
 	scheduledPoolByName map[client.ObjectKey]*v1alpha1.ScheduledPool
-	reportsOf           map[*v1alpha1.ScheduledPool]pool.Reports
+	reportsOf           map[*v1alpha1.ScheduledPool]report.Reports
 	machineByOwner      map[types.UID]*clusterv1.Machine
 
 	filter string
@@ -172,10 +173,10 @@ func byOwner(all []clusterv1.Machine) map[types.UID]*clusterv1.Machine {
 	return found
 }
 
-func readReports(all []v1alpha1.ScheduledPool) map[*v1alpha1.ScheduledPool]pool.Reports {
-	reports := make(map[*v1alpha1.ScheduledPool]pool.Reports, len(all))
+func readReports(all []v1alpha1.ScheduledPool) map[*v1alpha1.ScheduledPool]report.Reports {
+	reports := make(map[*v1alpha1.ScheduledPool]report.Reports, len(all))
 	for i := range all {
-		reports[&all[i]] = pool.ReportsOf(&all[i])
+		reports[&all[i]] = report.ReportsOf(&all[i])
 	}
 	return reports
 }

@@ -23,6 +23,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // Reconciler scales pools according to their schedules. By default, it follows only the schedule variable.
@@ -31,7 +32,7 @@ type Reconciler = scheduledpool.ScalingReconciler
 const (
 	// RecordAnnotation records on a pool the last scaling decision that was applied, such as "5 since
 	// 2026-12-17T08:00:00Z". It is written in the same request as the replicas.
-	RecordAnnotation = pool.RecordAnnotation
+	RecordAnnotation = sizing.RecordAnnotation
 
 	// FieldManager is the server-side apply field manager that writes replicas and RecordAnnotation.
 	FieldManager = ownership.FieldManager
@@ -40,8 +41,8 @@ const (
 // The condition type, reasons and Event of a scheduled pool. docs/reference/conditions.md describes them.
 const (
 	ReplicasScheduledCondition = pool.ReplicasScheduledCondition
-	ReplicasPinnedReason       = pool.ReplicasPinnedReason
-	InvalidScheduleReason      = pool.InvalidScheduleReason
-	ScaleFailedReason          = pool.ScaleFailedReason
+	ReplicasPinnedReason       = sizing.ReplicasPinnedReason
+	InvalidScheduleReason      = sizing.InvalidScheduleReason
+	ScaleFailedReason          = sizing.ScaleFailedReason
 	ScaledEvent                = pool.ScaledEvent
 )

@@ -47,6 +47,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/pools"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
@@ -90,7 +93,7 @@ func loadPool(t *testing.T, name string, others ...client.Object) storedPool {
 	s := storedPool{t: t, pool: readStored(t, name+"-pool", &clusterv1.MachineDeployment{}), schedule: readStored(t, name+"-scheduledpool", &v1alpha1.ScheduledPool{})}
 	b := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(s.pool, s.schedule).WithReturnManagedFields().
 		WithObjects(readStored(t, filepath.Dir(name)+"/cluster", &clusterv1.Cluster{}), s.pool, s.schedule).WithObjects(others...)
-	g.Expect(pool.AddIndexes(t.Context(), indexingManager{builder: b})).To(Succeed())
+	g.Expect(schedules.AddIndexes(t.Context(), indexingManager{builder: b})).To(Succeed())
 	s.Client = b.Build()
 	return s
 }
@@ -152,7 +155,7 @@ var (
 func loadRunningPool(t *testing.T, name string, others ...client.Object) (storedPool, *clusterv1.Machine) {
 	first := readStored(t, name+"-machine-1", &clusterv1.Machine{})
 	s := loadPool(t, name, append(others, first, readStored(t, name+"-machine-2", &clusterv1.Machine{}))...)
-	s.settlingTime = pool.DefaultSettlingTime
+	s.settlingTime = sizing.DefaultSettlingTime
 	return s, first
 }
 
@@ -220,7 +223,7 @@ func TestReconcilerFollowsTheBookingsOfARelease(t *testing.T) {
 	running := readStored(t, "v0.1.4/running-booking", &v1alpha1.Booking{})
 	upcoming := readStored(t, "v0.1.4/upcoming-booking", &v1alpha1.Booking{})
 	s := loadPool(t, "v0.1.4/booked", running, upcoming)
-	s.settlingTime = pool.DefaultSettlingTime
+	s.settlingTime = sizing.DefaultSettlingTime
 	g.Expect(s.sizeAt(running.Spec.Until.Add(-time.Second))).To(Equal("3"))
 	g.Expect(s.sizeAt(running.Spec.Until.Time)).To(Equal("1"))
 	g.Expect(s.sizeAt(upcoming.Spec.From.Add(-time.Second))).To(Equal("1"))
@@ -254,13 +257,13 @@ func TestReconcilerRestoresTheBoundsThatAReleaseHeldForANotice(t *testing.T) {
 // the take-over admission policy does.
 func loadTakenOverPool(t *testing.T, name string) storedPool {
 	s := loadPool(t, "v0.1.5/"+name)
-	s.settlingTime = pool.DefaultSettlingTime
+	s.settlingTime = sizing.DefaultSettlingTime
 	s.Client = interceptor.NewClient(s.Client.(client.WithWatch), interceptor.Funcs{
 		Patch: func(ctx context.Context, c client.WithWatch, o client.Object, patch client.Patch, options ...client.PatchOption) error {
 			if !slices.Contains(options, client.PatchOption(client.DryRunAll)) {
 				return c.Patch(ctx, o, patch, options...)
 			}
-			o.GetAnnotations()[pool.TakeOverAnnotation] = ownership.PolicyAnswer
+			o.GetAnnotations()[sizing.TakeOverAnnotation] = ownership.PolicyAnswer
 			return nil
 		},
 	})
@@ -376,7 +379,7 @@ func TestTimedOutMachineOfAReleaseBecomesAWarningThatNamesItsPod(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		machine := readStored(t, "v0.1.8/timed-out-machine", &clusterv1.Machine{})
-		g.Expect(pool.ShutdownOf(machine).TimedOut).To(ContainSubstring("cannot evict pod"))
+		g.Expect(scaledown.ShutdownOf(machine).TimedOut).To(ContainSubstring("cannot evict pod"))
 		<-time.After(time.Until(machine.DeletionTimestamp.Add(time.Minute)))
 		s := loadPool(t, "v0.1.8/timed-out", machine)
 		night := s.schedule.Status.PoolStatuses[0].Outcome.UnwantedHosts.Since.Add(time.Minute)

@@ -43,7 +43,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
@@ -145,7 +145,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		before = machine.DeepCopy()
 	}
 	d := &nodes.Declaration{
-		Object: machine, Cluster: cluster, Machine: machine, Taints: list, Retained: retained, Invalid: invalid, HoldUntilTainted: expectHold, Notices: pool.ShutdownOf(machine).Notices,
+		Object: machine, Cluster: cluster, Machine: machine, Taints: list, Retained: retained, Invalid: invalid, HoldUntilTainted: expectHold, Notices: scaledown.ShutdownOf(machine).Notices,
 		Outdated: func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, cluster, machine) },
 	}
 	ofPool.addTo(d)

@@ -37,6 +37,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
@@ -124,7 +126,7 @@ func newMember(t *testing.T, tainted metav1.Condition, variables ...clusterv1.Cl
 
 	g.Expect(v1alpha1.AddToScheme(scheme)).To(Succeed())
 	management := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(machine).WithObjects(cluster, machine).
-		WithIndex(&v1alpha1.ScheduledPool{}, pool.IndexName, pool.IndexKeys).Build()
+		WithIndex(&v1alpha1.ScheduledPool{}, pool.IndexName, schedules.IndexKeys).Build()
 	m := &member{t: t, machine: machine, workload: fake.NewClientBuilder().WithObjects(node).Build(), Reconciler: &Reconciler{
 		Client: management, ScheduledPools: true, Nodes: &nodes.Keeper{APIReader: management, Recorder: &record.FakeRecorder{}},
 	}}
@@ -152,11 +154,11 @@ func TestReconcileRemovesANoticeThatItRestoredAfterTheScheduledPoolWasDeleted(t 
 	const notice = v1alpha1.NoticeTaintPrefix + "2h"
 	g, m := NewWithT(t), newMember(t, metav1.Condition{Status: metav1.ConditionTrue, Reason: v1alpha1.TaintsAppliedReason})
 	m.createPool()
-	pool.Shutdown{Stage: pool.Notified, Notices: []string{notice}}.SetOn(&m.machine.ObjectMeta)
+	scaledown.Shutdown{Stage: scaledown.Notified, Notices: []string{notice}}.SetOn(&m.machine.ObjectMeta)
 	g.Expect(m.Client.Update(t.Context(), m.machine)).To(Succeed())
 	g.Expect(m.reconcileTaints()).To(ConsistOf(notice + ":NoSchedule"))
 
-	pool.Shutdown{}.SetOn(&m.machine.ObjectMeta)
+	scaledown.Shutdown{}.SetOn(&m.machine.ObjectMeta)
 	g.Expect(m.Client.Update(t.Context(), m.machine)).To(Succeed())
 	g.Expect(m.reconcileTaints()).To(BeEmpty())
 	g.Expect(m.machine.Status.Conditions).To(BeEmpty())

@@ -28,6 +28,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -60,7 +62,7 @@ func (r *Reconciler) readPoolTaints(ctx context.Context, machine *clusterv1.Mach
 }
 
 func (r *Reconciler) unstoredTaints(ctx context.Context, p pool.Pool, stored []v1alpha1.NodeTaint) (missing []v1alpha1.NodeTaint, err error) {
-	schedules, err := pool.Schedules(ctx, pool.Indexed(r.Client), p)
+	schedules, err := schedules.Schedules(ctx, pool.Indexed(r.Client), p)
 	for _, sp := range schedules {
 		for _, taint := range sp.Spec.NodeTaints {
 			if sp.DeletionTimestamp.IsZero() && taints.Index(stored, taint) < 0 {
@@ -74,7 +76,7 @@ func (r *Reconciler) unstoredTaints(ctx context.Context, p pool.Pool, stored []v
 // withRecheck requeues a Machine while taints are unstored. The deletion of their ScheduledPool would not change the pool.
 func (t poolTaints) withRecheck(result ctrl.Result) ctrl.Result {
 	if len(t.unstored) > 0 && result.RequeueAfter == 0 {
-		result.RequeueAfter = pool.DefaultSettlingTime
+		result.RequeueAfter = sizing.DefaultSettlingTime
 	}
 	return result
 }

@@ -238,7 +238,7 @@ var conditionSections = []section{{
 }, {
 	text:  "### ReplicasScheduled",
 	id:    "Reasons of ReplicasScheduled and of Events on a MachineDeployment",
-	block: "pool.ReplicasPinnedReason",
+	block: "sizing.ReplicasPinnedReason",
 }, {
 	text:  "### ScheduleAtRisk",
 	id:    "Reasons of ScheduleAtRisk",

@@ -25,7 +25,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/lateness"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 )
 
@@ -75,7 +75,7 @@ func (b *builder) allowForHiddenBooking(item *Item, h *diagnosis.Hosts, reason s
 }
 
 // lastActivation returns the last transition of a pool, or the start of the Booking that has woken it since.
-func lastActivation(d pool.Decision) time.Time {
+func lastActivation(d sizing.Decision) time.Time {
 	booked := d.Bookings()
 	if !d.Target.IsBooked() || len(booked) == 0 {
 		return d.Target.Since

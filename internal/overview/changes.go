@@ -27,6 +27,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/fields"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -63,7 +64,7 @@ func lastChangeOfMachine(objects inputs.Objects, state schedule.State) time.Time
 	return all.latest()
 }
 
-func (b *builder) lastChangeOfPool(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision, schedules []*v1alpha1.ScheduledPool) time.Time {
+func (b *builder) lastChangeOfPool(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision, schedules []*v1alpha1.ScheduledPool) time.Time {
 	all := changes{d.LastChange()}
 	all.addEdit(p)
 	all.addEdit(cluster)

@@ -27,7 +27,7 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview/webpage"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 //go:embed page.html
@@ -146,7 +146,7 @@ func (r *Report) chart(item Item) (c chart) {
 	var lower, upper, sizes []string
 	for _, s := range item.week {
 		lower, upper = append(lower, fmt.Sprintf("H%.2fV%d", r.percent(s.from), -s.min)), append(upper, fmt.Sprintf("H%.2fV%d", r.percent(s.from), -s.max))
-		sizes, c.Peak = append(sizes, pool.Range(s.min, s.max).String()+" from "+r.when(item, s.from)), max(c.Peak, s.max)
+		sizes, c.Peak = append(sizes, sizing.Range(s.min, s.max).String()+" from "+r.when(item, s.from)), max(c.Peak, s.max)
 	}
 	path := func(parts []string) string { return "M0 0" + strings.Join(parts, "") + "H100V0Z" }
 	c.Min, c.Max, c.Label = path(lower), path(upper), "Nodes: "+strings.Join(sizes, ", ")

@@ -33,6 +33,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
@@ -50,9 +52,9 @@ type office struct {
 
 // reconcile computes the manager's decision for the pool, and stores it in the pool's annotations.
 func (f *office) reconcile(t *testing.T, settlingTime time.Duration) {
-	sources, err := (&pool.Evaluator{Reader: f.Client(), Now: f.Now}).Sources(t.Context(), pool.Of(f.md))
+	sources, err := (&schedules.Evaluator{Reader: f.Client(), Now: f.Now}).Sources(t.Context(), pool.Of(f.md))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	d := pool.Decide(pool.Input{State: pool.Of(f.md).State(), Sources: (&pool.Evaluator{Now: f.Now}).WithVariable(sources, f.cluster, pool.Of(f.md)), Now: f.Now, SettlingTime: settlingTime})
+	d := sizing.Decide(sizing.Input{State: pool.Of(f.md).State(), Sources: (&schedules.Evaluator{Now: f.Now}).WithVariable(sources, f.cluster, pool.Of(f.md)), Now: f.Now, SettlingTime: settlingTime})
 	f.md.Annotations, f.md.Spec.Replicas = d.Annotations(), &d.Replicas
 }
 

@@ -35,6 +35,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
@@ -42,7 +44,7 @@ import (
 
 // addPools adds each pool and each ScheduledPool.
 func (b *builder) addPools(ctx context.Context) {
-	evaluator := &pool.Evaluator{Reader: b.reader, Now: b.Now}
+	evaluator := &schedules.Evaluator{Reader: b.reader, Now: b.Now}
 	matched := map[client.ObjectKey]inputs.PoolObjects{}
 	for i := range b.deployments.Items {
 		b.addPool(ctx, evaluator, pool.Of(&b.deployments.Items[i]), matched)
@@ -87,8 +89,8 @@ func (b *builder) addPools(ctx context.Context) {
 }
 
 // addPool adds a pool as an item or as an unscheduled pool, and stores its ScheduledPools in matched.
-func (b *builder) addPool(ctx context.Context, evaluator *pool.Evaluator, p pool.Pool, matched map[client.ObjectKey]inputs.PoolObjects) {
-	matching, matchErr := pool.Schedules(ctx, b.reader, p) // Decide returns the same error.
+func (b *builder) addPool(ctx context.Context, evaluator *schedules.Evaluator, p pool.Pool, matched map[client.ObjectKey]inputs.PoolObjects) {
+	matching, matchErr := schedules.Schedules(ctx, b.reader, p) // Decide returns the same error.
 	if len(matching) == 0 && !p.WasScheduled() && !conditions.Has(p, pool.ReplicasScheduledCondition) {
 		if matchErr == nil {
 			b.addUnscheduledPool(p)
@@ -122,7 +124,7 @@ func (b *builder) addPool(ctx context.Context, evaluator *pool.Evaluator, p pool
 		if matched[key].ScheduledPool == nil {
 			matched[key], _ = inputs.ReadPool(ctx, b.reader, sp) // Decide returns the same error.
 		}
-		if !slices.ContainsFunc(d.Schedules(), func(s pool.Source) bool { return s.Name == sp.Name && s.IsDisabled() }) {
+		if !slices.ContainsFunc(d.Schedules(), func(s sizing.Source) bool { return s.Name == sp.Name && s.IsDisabled() }) {
 			hosts.Schedules = append(hosts.Schedules, sp)
 		}
 		item.addOverride(b.Now, matched[key].Override, matched[key].SharedOverride)
@@ -137,7 +139,7 @@ func (b *builder) addPool(ctx context.Context, evaluator *pool.Evaluator, p pool
 }
 
 // compare fills in the hosts from Cluster API's status of the pool, because the plugin reads no Machines.
-func (b *builder) compare(h *diagnosis.Hosts, p pool.Pool, d pool.Decision) {
+func (b *builder) compare(h *diagnosis.Hosts, p pool.Pool, d sizing.Decision) {
 	h.LateEdge = d.PendingEdge()
 	h.LastTransition = lastActivation(d)
 	h.Excess = d.DescribeExcess()
@@ -166,13 +168,13 @@ func countedReplicas(p pool.Pool) *int32 {
 }
 
 // forecastPool adds the wanted size and the coming week to the item.
-func (b *builder) forecastPool(item *Item, d pool.Decision, obstacle *pool.Obstacle) {
+func (b *builder) forecastPool(item *Item, d sizing.Decision, obstacle *sizing.Obstacle) {
 	current := step{from: b.Now, min: item.Nodes.Wanted, max: item.Nodes.Max}
 	item.Nodes.Baseline = d.Baseline().Hosts
 	if !d.Waiting {
 		item.Nodes.Wanted, item.Nodes.Max = d.Wanted.Min, d.Wanted.Max
 	}
-	onlyGrows := obstacle != nil && obstacle.Reason == pool.InvalidScheduleReason
+	onlyGrows := obstacle != nil && obstacle.Reason == sizing.InvalidScheduleReason
 	if obstacle != nil && !onlyGrows {
 		item.addStep(current, false)
 		item.Finding = health.Warning.Because(obstacle.Reason, "The pool keeps its size: "+obstacle.Message)

@@ -29,7 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/money"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
@@ -171,7 +171,7 @@ func (i *Item) addStep(s step, edit bool) {
 		}
 		now := i.week[0].from
 		if i.NextChange == nil {
-			i.NextChange = &Change{At: s.from.In(now.Location()), To: pool.Range(s.min, s.max).String(), Edit: edit}
+			i.NextChange = &Change{At: s.from.In(now.Location()), To: sizing.Range(s.min, s.max).String(), Edit: edit}
 		}
 		if s.from.Sub(now) >= week {
 			return

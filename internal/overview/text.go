@@ -27,7 +27,7 @@ import (
 	"unicode"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -97,7 +97,7 @@ func (i Item) State() string {
 }
 
 // Size formats the wanted Nodes, such as "3" or "2-20".
-func (n Nodes) Size() string { return pool.Range(n.Wanted, n.Max).String() }
+func (n Nodes) Size() string { return sizing.Range(n.Wanted, n.Max).String() }
 
 // DescribeChange formats the next change of an item, or returns "".
 func (r *Report) DescribeChange(i Item) string {

@@ -20,14 +20,14 @@ import (
 	"cmp"
 	"time"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
 
 // This file chooses the time zones of the text and the page. As in all commands, a time is in the zone of its schedule.
 
 // zoneOfPool returns the time zone of the first valid schedule of a pool, or nil.
-func zoneOfPool(d pool.Decision) *time.Location {
+func zoneOfPool(d sizing.Decision) *time.Location {
 	for _, s := range d.Schedules() {
 		if s.Plan() != nil && s.Problem == "" {
 			return s.Plan().Zone()

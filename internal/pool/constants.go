@@ -41,32 +41,6 @@ const (
 	WindowFailedCondition = "WindowFailed"
 )
 
-// Reasons of ReplicasScheduled.
-const (
-	// SettlingReason: the schedules have changed, and the new size waits for the settling time. The message
-	// gives the size, the time and the cause, and is also emitted as an Event.
-	SettlingReason = "Settling"
-	// GracePeriodReason: the pool is larger than its scheduled size, and gracefulShutdownTimeout has not
-	// expired yet.
-	GracePeriodReason = "GracePeriod"
-	// ReplicasPinnedReason: the Cluster's topology, a GitOps tool or an external autoscaler sets the size of
-	// the pool, so the schedule is not applied. The message names the remedies, such as the admission policy for takeOver.
-	ReplicasPinnedReason = "ReplicasPinned"
-	// InvalidScheduleReason: a schedule of the pool is invalid or refers to a missing SharedSchedule, so the
-	// pool does not shrink. It still grows for its other schedules.
-	InvalidScheduleReason = "InvalidSchedule"
-	// SchedulePausedReason: the pool or one of its ScheduledPools is paused, so the size is left unchanged.
-	SchedulePausedReason = "SchedulePaused"
-	// ControlPlanePoolReason: the schedule variable is set for a pool whose Machines run the control plane or etcd.
-	// Only workers are scheduled.
-	ControlPlanePoolReason = "ControlPlanePool"
-	// ScaleFailedReason: the pool could not be scaled. The message contains the error.
-	ScaleFailedReason = "ScaleFailed"
-	// ScalingBlockedReason: the schedule variable has set the replicas, but Cluster API cannot create or drain
-	// a Machine. A ScheduledPool reports such problems in its own Ready condition.
-	ScalingBlockedReason = "ScalingBlocked"
-)
-
 // Reasons of ScheduleAtRisk. Each is also emitted as a Warning Event.
 const (
 	// ClientSideApplyReason: the size of the pool is set in a manifest that kubectl or Argo CD applies on the
@@ -140,36 +114,3 @@ const (
 	// VolumeDetachTimedOutEvent: a Machine that the schedule removed is deleted although volumes are still attached.
 	VolumeDetachTimedOutEvent = "VolumeDetachTimedOut"
 )
-
-// Annotations in which the manager keeps the state of a pool. They are written in the same request as the
-// size, so they survive a crash, and `clusterctl move` copies them.
-const (
-	// RecordAnnotation holds the last scheduled size that was applied and the time of its transition, such as
-	// "2-20 since 2026-12-17T08:00:00Z".
-	RecordAnnotation = "5spot.finos.org/scheduled-replicas"
-	// SavedReplicasAnnotation holds the replicas to which a hibernated or raised pool returns.
-	SavedReplicasAnnotation = "5spot.finos.org/saved-replicas"
-	// SavedBoundsAnnotation holds the autoscaler bounds from before a schedule changed them, such as
-	// {"min":"1","max":"4"}. It is {} if there were none.
-	SavedBoundsAnnotation = "5spot.finos.org/saved-bounds"
-	// GracePeriodAnnotation is present during the grace period. It holds a [GracePeriod].
-	GracePeriodAnnotation = "5spot.finos.org/grace-period"
-	// ScaleDownAnnotation identifies the Machines to which nodeDrainTimeout applies. It holds a [ScaleDown].
-	ScaleDownAnnotation = "5spot.finos.org/scale-down"
-	// ScaleDownExcludesAnnotation holds [ScaleDown.Excluded], separated by commas. It is a separate annotation because
-	// earlier releases reject any addition to ScaleDownAnnotation.
-	ScaleDownExcludesAnnotation = "5spot.finos.org/scale-down-excludes"
-	// SchedulesAnnotation describes the schedules that the manager last saw, and when they will have settled.
-	SchedulesAnnotation = "5spot.finos.org/schedules"
-	// OpeningAnnotation is present while the autoscaler maximum is held for starting Nodes.
-	OpeningAnnotation = "5spot.finos.org/opening"
-	// NoticeAnnotation is present while the autoscaler bounds are held for a shutdown notice.
-	NoticeAnnotation = "5spot.finos.org/notice"
-	// TakeOverAnnotation is present while the pool is taken over. It tells the admission policy what to keep, for
-	// example [HoldsSize].
-	TakeOverAnnotation = "5spot.finos.org/take-over"
-)
-
-// RequestedAnnotation holds the time at which a user repeated a ScheduleOverride without changing its spec. The
-// size is then applied again.
-const RequestedAnnotation = "5spot.finos.org/requested"

@@ -84,27 +84,3 @@ func DescribeControlPlanes(pools ...Pool) string {
 	}
 	return message + ". The same applies to " + status.JoinTruncated(others)
 }
-
-// RestoreControlPlane returns the schedules that keep a control plane below their inside size, changed so that they ask
-// for that size at all times. The result is empty unless the pool was scaled down by an earlier release, or before it got
-// its label. It is empty again once the pool has grown, and the manager then unschedules the pool.
-//
-// A hibernated pool needs no schedule for this, because unscheduling restores its saved size.
-func RestoreControlPlane(state State, sources []Source) (restoring []Source) {
-	if state.Applied.Mode != Sized {
-		return nil
-	}
-	for _, s := range sources {
-		if !s.counts() || s.usesOwnSize() {
-			continue
-		}
-		if max(state.Replicas, state.Applied.Size.Min) >= s.Inside.Min {
-			continue
-		}
-		s.Outside = Largest(*s.Inside, state.Size())
-		s.Inside = new(s.Outside)
-		s.Notices = nil
-		restoring = append(restoring, s)
-	}
-	return restoring
-}

@@ -14,10 +14,6 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package pool provides a common view of MachineDeployments and MachinePools. It matches them to their
-// schedules, computes their scheduled size, and explains missing Nodes. It never writes to the API server.
-//
-// The examples for its decisions are tests in test/sequences, starting with examples_test.go. Run them after a change.
 package pool
 
 import (
@@ -25,6 +21,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
@@ -96,8 +93,8 @@ func (p Pool) ReadyReplicas() int32 {
 }
 
 // Size returns the pool's autoscaler bounds, or its replicas if it has no valid bounds.
-func (p Pool) Size() Size {
-	return State{Replicas: p.Replicas(), Bounds: BoundsOf(p.GetAnnotations())}.Size()
+func (p Pool) Size() sizing.Size {
+	return sizing.State{Replicas: p.Replicas(), Bounds: sizing.BoundsOf(p.GetAnnotations())}.Size()
 }
 
 // MachineSpec returns the template for the pool's Machines. It must not be modified.

@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 )
 
 // stillCounts starts the cause of a scale-up that waits for a deletion.
@@ -43,7 +44,7 @@ func (progress *Progress) findShortfall(ctx context.Context, c client.Reader, p 
 	if err != nil {
 		return err
 	}
-	if obstacle == "" && countRemaining(machines) < p.Replicas() {
+	if obstacle == "" && scaledown.CountRemaining(machines) < p.Replicas() {
 		drain := BlockedDrain(machines)
 		if drain != "" {
 			obstacle = stillCounts + drain
@@ -58,16 +59,6 @@ func (progress *Progress) findShortfall(ctx context.Context, c client.Reader, p 
 	// Every new Cluster waits for its control plane. The deadline of the Nodes reports a wait that does not end.
 	progress.Blocked = obstacle != "" && !capi.AwaitsNewControlPlane(obstacle)
 	return nil
-}
-
-// countRemaining returns the number of Machines that are not terminating.
-func countRemaining(machines []clusterv1.Machine) (count int32) {
-	for i := range machines {
-		if machines[i].DeletionTimestamp.IsZero() {
-			count++
-		}
-	}
-	return count
 }
 
 // blockedScaleUp returns the reason for which Cluster API creates no Machines, or "". Only MachineSets report

@@ -29,6 +29,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
@@ -85,10 +87,10 @@ type TaintDecision struct {
 	// Conflict describes a taint for which the ScheduledPools have different values.
 	Conflict string
 	// Blocked explains why a taint keeps its stored value instead of the declared one. It is nil if none does.
-	Blocked *Obstacle
+	Blocked *sizing.Obstacle
 }
 
-// DecideTaints merges the taints of the ScheduledPools from [Schedules]. New taints and values apply at once. A taint
+// DecideTaints merges the taints of the pool's ScheduledPools. New taints and values apply at once. A taint
 // is removed only when these objects have been unchanged for the settling time. While one of them is paused or invalid,
 // taints are only added.
 func (p Pool) DecideTaints(schedules []*v1alpha1.ScheduledPool, now time.Time, settlingTime time.Duration) TaintDecision {
@@ -109,18 +111,18 @@ func (p Pool) DecideTaints(schedules []*v1alpha1.ScheduledPool, now time.Time, s
 }
 
 // taintSources returns the ScheduledPools whose taints apply, and an obstacle if any one is paused or invalid.
-func taintSources(schedules []*v1alpha1.ScheduledPool) (valid []*v1alpha1.ScheduledPool, obstacle *Obstacle) {
+func taintSources(schedules []*v1alpha1.ScheduledPool) (valid []*v1alpha1.ScheduledPool, obstacle *sizing.Obstacle) {
 	for _, sp := range schedules {
 		if !sp.DeletionTimestamp.IsZero() {
 			continue
 		}
 		if annotations.HasPaused(sp) {
-			obstacle = &Obstacle{SchedulePausedReason, "ScheduledPool " + sp.Name + " is paused: unpause it"}
+			obstacle = &sizing.Obstacle{sizing.SchedulePausedReason, "ScheduledPool " + sp.Name + " is paused: unpause it"}
 		}
 		switch {
 		case pause.Freezes(nil, sp):
-		case HasInvalidSelector(sp), len(taints.Validate(sp.Spec.NodeTaints, nil)) > 0:
-			obstacle = &Obstacle{v1alpha1.InvalidTaintsReason, "ScheduledPool " + sp.Name + " is invalid: fix it"}
+		case inputs.HasInvalidSelector(sp), len(taints.Validate(sp.Spec.NodeTaints, nil)) > 0:
+			obstacle = &sizing.Obstacle{v1alpha1.InvalidTaintsReason, "ScheduledPool " + sp.Name + " is invalid: fix it"}
 		default:
 			valid = append(valid, sp)
 		}
@@ -195,10 +197,10 @@ func mergeTaints(first, second *Taints) *Taints {
 }
 
 // blockedValue explains the first declared value that an obstacle keeps from being applied, or returns nil.
-func blockedValue(declared, kept *Taints, obstacle *Obstacle) *Obstacle {
+func blockedValue(declared, kept *Taints, obstacle *sizing.Obstacle) *sizing.Obstacle {
 	for _, taint := range declared.All() {
 		if !slices.Contains(kept.List, taint) {
-			return &Obstacle{obstacle.Reason, fmt.Sprintf("taint %s:%s keeps its previous value because %s", taint.Key, taint.Effect, obstacle.Message)}
+			return &sizing.Obstacle{obstacle.Reason, fmt.Sprintf("taint %s:%s keeps its previous value because %s", taint.Key, taint.Effect, obstacle.Message)}
 		}
 	}
 	return nil

@@ -22,7 +22,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 func TestControlPlaneKeepsItsReplicasAndBounds(t *testing.T) {
@@ -34,7 +34,7 @@ func TestControlPlaneKeepsItsReplicasAndBounds(t *testing.T) {
 	expectSizes(t, s)
 	last := expectHosts(t, s)
 	g.Expect(last.Ready[0]).To(Equal("False/" + v1alpha1.PoolNotFoundReason))
-	g.Expect(last.Scheduled).To(Equal(pool.ControlPlanePoolReason))
+	g.Expect(last.Scheduled).To(Equal(sizing.ControlPlanePoolReason))
 	g.Expect(last.Annotations).To(Equal(between(1, 3).Annotations()))
 }
 

@@ -24,6 +24,7 @@ import (
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // The schedules of the examples. Every sequence starts at noon.
@@ -328,7 +329,7 @@ func TestPoolGrowsButDoesNotShrinkWhileAnotherScheduleIsInvalid(t *testing.T) {
 		s.do("delete the SharedSchedule").sharedHours = hours{}
 		s.waitUntil("19:00:00")
 		trace := verify(t, t, s)
-		NewWithT(t).Expect(trace[len(trace)-1].Scheduled).To(Equal(pool.InvalidScheduleReason))
+		NewWithT(t).Expect(trace[len(trace)-1].Scheduled).To(Equal(sizing.InvalidScheduleReason))
 		s.do("apply the SharedSchedule").sharedHours = byDay
 		expectSizes(t, s, "18:00:00 0", "08:00:00 10", "19:01:00 0")
 	}

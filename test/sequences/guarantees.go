@@ -23,7 +23,7 @@ import (
 	"strings"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // check looks for a violation of one guarantee in docs/guarantees.md. find describes the violation, or returns "".
@@ -99,7 +99,7 @@ func noAccidentalRemoval(h *history) string {
 		return "the pool shrank below its scheduled size"
 	case !h.hasCause:
 		return "the pool shrank without a transition, an override or an edit that lowers its size"
-	case h.before.Scheduled == pool.GracePeriodReason && h.now.Text == "" && !h.mayHideTransition(): // A timer ended a grace period that the unsettled edits did not affect.
+	case h.before.Scheduled == sizing.GracePeriodReason && h.now.Text == "" && !h.mayHideTransition(): // A timer ended a grace period that the unsettled edits did not affect.
 		return ""
 	case !h.isSettled() && !wasIntended:
 		return "the pool shrank before its schedules had settled"
@@ -146,7 +146,7 @@ func noOutdatedSize(h *history) string {
 }
 
 func transitionsDoNotWait(h *history) string {
-	hasGrace := h.now.longest().grace > 0 || h.now.Scheduled == pool.GracePeriodReason
+	hasGrace := h.now.longest().grace > 0 || h.now.Scheduled == sizing.GracePeriodReason
 	switch {
 	case h.wish.frozen || h.scaledByHand:
 	case !h.wish.explicit && slices.ContainsFunc(h.intended, func(s Setup) bool { return s.wish().explicit }):

@@ -37,6 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 )
 
 // modelName is the name of the model's Cluster and pool.
@@ -218,7 +219,7 @@ func (m *model) reconcile(ctx context.Context, r reconcile.Reconciler, name stri
 
 // predictSize computes the resulting size in the same way as the kubectl plugin.
 func (m *model) predictSize(ctx context.Context) (string, error) {
-	d, err := (&pool.Evaluator{Reader: m.store, Now: m.setup.Now}).Decide(ctx, pool.Of(m.pool()))
+	d, err := (&schedules.Evaluator{Reader: m.store, Now: m.setup.Now}).Decide(ctx, pool.Of(m.pool()))
 	result := d.Result()
 	bounds, valid := result.Bounds.Size()
 	return Summary{Replicas: result.Replicas, Bounds: Size{Min: bounds.Min, Max: bounds.Max, Set: valid, Bounds: true}}.size(), err

@@ -27,7 +27,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 )
 
 // idleDelay is how long the model waits after a Node gets the closing taint, before it counts the Node's Pods.
@@ -187,24 +187,24 @@ func (m *model) wakeBy(timer string, due time.Time) {
 }
 
 func (m *model) advanceShutdown(o *clusterv1.Machine) {
-	state, pods := pool.ShutdownOf(o), int32(0)
+	state, pods := scaledown.ShutdownOf(o), int32(0)
 	if m.setup.Busy && o.Annotations[idleAnnotation] == "" {
 		pods = 1
 	}
 	switch state.Stage {
-	case pool.Reopening:
+	case scaledown.Reopening:
 		delete(m.closedAt, o.Name)
-		state = pool.Shutdown{}
-	case pool.Closing:
+		state = scaledown.Shutdown{}
+	case scaledown.Closing:
 		m.closedAt[o.Name] = cmp.Or(m.closedAt[o.Name], m.setup.Now)
 		if due := m.closedAt[o.Name].Add(idleDelay); m.setup.Now.Before(due) {
 			m.wakeBy(nodeTimer, due)
 			return
 		}
-	case pool.Notified:
+	case scaledown.Notified:
 		delete(m.closedAt, o.Name)
 		return
-	case pool.Counting:
+	case scaledown.Counting:
 	default:
 		return
 	}

@@ -24,7 +24,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // removals is the part of the history that tracks the grace periods and drains of a pool.
@@ -103,7 +103,7 @@ func (s Setup) drainTimeoutAbove(replicas int32, w wish) (longest time.Duration)
 }
 
 func (h *history) trackGracePeriod(previous wish) {
-	wasAwake := previous.own && h.before.Scheduled != pool.GracePeriodReason && h.isUndisturbedSince(h.now.Now)
+	wasAwake := previous.own && h.before.Scheduled != sizing.GracePeriodReason && h.isUndisturbedSince(h.now.Now)
 	if wasAwake && !h.wish.own { // Waking ended the earlier scale-down, so deleted schedules no longer add a grace period.
 		h.tooLargeSince = time.Time{}
 	}

@@ -23,7 +23,7 @@ import (
 	"time"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // overdueAfter is the documented deadline of a Node, plus the time for which the model lets the status lag.
@@ -168,7 +168,7 @@ func (m Moment) hasUndatedShortfall() bool {
 // Node, unless it is empty or about to be scaled down.
 func (m Moment) neededNodes() int32 {
 	w := m.wish()
-	if w.own && w.scheduled && m.Scheduled != pool.GracePeriodReason {
+	if w.own && w.scheduled && m.Scheduled != sizing.GracePeriodReason {
 		return max(w.size.Min, min(m.Replicas, 1))
 	}
 	return w.size.Min

@@ -31,6 +31,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 )
 
 // Snapshot is what a user sees of the pool after the controllers have finished their work.
@@ -121,14 +122,14 @@ func (u User) Observe(ctx context.Context) (s Snapshot, err error) {
 	for i := range machines.Items {
 		m := &machines.Items[i]
 		has := func(key string) bool { return metav1.HasAnnotation(m.ObjectMeta, key) }
-		progress := pool.ShutdownOf(m)
+		progress := scaledown.ShutdownOf(m)
 		s.machines = append(s.machines, machine{
 			uid:         m.UID,
 			terminating: m.DeletionTimestamp != nil,
 			outdated:    has(outdatedAnnotation),
 			idle:        has(idleAnnotation),
 			notified:    len(progress.Notices) > 0,
-			closed:      progress.Stage == pool.Closing,
+			closed:      progress.Stage == scaledown.Closing,
 			ready:       conditions.IsTrue(m, clusterv1.MachineReadyCondition),
 			failed:      hasFailed(m),
 			gated:       has(gatedAnnotation),
@@ -143,7 +144,7 @@ func (u User) Observe(ctx context.Context) (s Snapshot, err error) {
 		if m.DeletionTimestamp == nil && len(progress.Notices) > 0 {
 			s.NotifiedNodes++
 		}
-		if m.DeletionTimestamp == nil && has(pool.ShutdownAnnotation) && progress.Stage != pool.Notified {
+		if m.DeletionTimestamp == nil && has(scaledown.ShutdownAnnotation) && progress.Stage != scaledown.Notified {
 			s.ClosedNodes++
 		}
 	}

@@ -37,8 +37,9 @@ import (
 	ctrlevent "sigs.k8s.io/controller-runtime/pkg/event"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // store is the model's API server. It implements only the requests that the pool controllers and User send.
@@ -165,7 +166,7 @@ func isMachine(o client.Object) bool {
 func wakesScaler(before, after client.Object) bool {
 	switch after.(type) {
 	case *clusterv1.Machine:
-		return pool.MachineChanged().Update(ctrlevent.UpdateEvent{ObjectOld: before, ObjectNew: after})
+		return scaledown.MachineChanged().Update(ctrlevent.UpdateEvent{ObjectOld: before, ObjectNew: after})
 	case *v1alpha1.ScheduledPool:
 		return before.GetGeneration() != after.GetGeneration() || !maps.Equal(before.GetAnnotations(), after.GetAnnotations())
 	default:
@@ -204,7 +205,7 @@ func (s *store) Delete(_ context.Context, o client.Object, _ ...client.DeleteOpt
 func (s *store) Patch(_ context.Context, o client.Object, _ client.Patch, options ...client.PatchOption) error {
 	if slices.Contains(options, client.PatchOption(client.DryRunAll)) { // The manager detects the takeOver policy with a dry run.
 		if !s.policyMissing {
-			o.SetAnnotations(map[string]string{pool.TakeOverAnnotation: ownership.PolicyAnswer})
+			o.SetAnnotations(map[string]string{sizing.TakeOverAnnotation: ownership.PolicyAnswer})
 		}
 		return nil
 	}

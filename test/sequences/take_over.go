@@ -24,7 +24,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // In these sequences, all ScheduledPools have takeOver, and a tool applies the pool's manifest at any time. The model
@@ -100,16 +100,16 @@ func (g generator) applyAroundTransition(t *rapid.T) {
 func (m *model) admit(size Size) Size {
 	md := m.pool().DeepCopy()
 	defer m.put(md)
-	held := md.Annotations[pool.TakeOverAnnotation]
-	holdsBounds := held == pool.HoldsSize || held == pool.HoldsBounds
+	held := md.Annotations[sizing.TakeOverAnnotation]
+	holdsBounds := held == sizing.HoldsSize || held == sizing.HoldsBounds
 	switch {
 	case size.Bounds && !holdsBounds:
 		maps.Copy(md.Annotations, size.Annotations())
-	case size.Bounds && pool.BoundsOf(md.Annotations) != pool.BoundsOf(size.Annotations()):
-		md.Annotations[pool.SavedBoundsAnnotation] = fmt.Sprintf(`{"min":"%d","max":"%d"}`, size.Min, size.Max)
+	case size.Bounds && sizing.BoundsOf(md.Annotations) != sizing.BoundsOf(size.Annotations()):
+		md.Annotations[sizing.SavedBoundsAnnotation] = fmt.Sprintf(`{"min":"%d","max":"%d"}`, size.Min, size.Max)
 	case size.Bounds, size.Min == *md.Spec.Replicas:
-	case held == pool.HoldsSize:
-		md.Annotations[pool.SavedReplicasAnnotation] = size.String()
+	case held == sizing.HoldsSize:
+		md.Annotations[sizing.SavedReplicasAnnotation] = size.String()
 	default:
 		*md.Spec.Replicas = size.Min
 		return size

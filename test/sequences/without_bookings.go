@@ -21,7 +21,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // Bookings must never make a pool smaller. One run cannot show that, so each sequence with Bookings runs again without them.
@@ -163,7 +163,7 @@ func hasSurplus(m Moment) bool { return m.Replicas > m.wish().size.Max }
 // wait, and can differ between the end of a Booking and the scale-down in the run without Bookings.
 func waitsForNodes(m Moment) bool {
 	hasUnknownNode := slices.ContainsFunc(m.machines, func(one machine) bool { return one.unknownNode })
-	return m.disconnected && hasUnknownNode && hasSurplus(m) && m.Scheduled == pool.GracePeriodReason
+	return m.disconnected && hasUnknownNode && hasSurplus(m) && m.Scheduled == sizing.GracePeriodReason
 }
 
 // waitsForMachineDeletedIn reports whether an idle wait keeps a Machine whose deletion the other run has begun in an earlier

@@ -25,6 +25,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 func TestPoolSizeNamesTheFieldManagerThatScaledThePool(t *testing.T) {
@@ -42,9 +43,9 @@ func TestPoolSizeNamesTheFieldManagerThatScaledThePool(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			md := &clusterv1.MachineDeployment{Spec: clusterv1.MachineDeploymentSpec{Replicas: &row.replicas}}
-			md.Annotations = map[string]string{pool.RecordAnnotation: "3 since 2026-12-17T08:00:00Z"}
+			md.Annotations = map[string]string{sizing.RecordAnnotation: "3 since 2026-12-17T08:00:00Z"}
 			if row.takenOver {
-				md.Annotations[pool.TakeOverAnnotation] = pool.HoldsSize
+				md.Annotations[sizing.TakeOverAnnotation] = sizing.HoldsSize
 			}
 			md.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: row.manager, FieldsV1: &metav1.FieldsV1{Raw: []byte(`{"f:spec":{"f:replicas":{}}}`)}}}
 			NewWithT(t).Expect(PoolSize(pool.Of(md), pool.Progress{}, Answer{}).Because).To(Equal(row.facts))

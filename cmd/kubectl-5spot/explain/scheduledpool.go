@@ -31,7 +31,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	poolreport "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
@@ -65,13 +67,13 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 	}
 	inside := "its previous size"
 	if sp.Spec.Inside != nil {
-		inside = "size " + pool.SizeOf(*sp.Spec.Inside).String()
+		inside = "size " + sizing.SizeOf(*sp.Spec.Inside).String()
 	}
 	if sp.Spec.Outside == (v1alpha1.PoolSize{}) {
 		a.addReason(fmt.Sprintf("Each pool should have at least %s inside the schedule.", inside))
 	} else {
 		a.addReason(fmt.Sprintf("Each pool should have %s inside the schedule and size %s outside it%s.",
-			inside, pool.SizeOf(sp.Spec.Outside), pool.CeilingSuffix(sp.Spec.Inside, sp.Spec.Outside)))
+			inside, sizing.SizeOf(sp.Spec.Outside), sizing.CeilingSuffix(sp.Spec.Inside, sp.Spec.Outside)))
 	}
 	for _, taint := range sp.Spec.NodeTaints {
 		a.addReason("Each Node should have the taint " + taints.Format(taint) + ".")
@@ -128,7 +130,7 @@ func ReportedPoolSize(p pool.Pool, progress pool.Progress, earlier Answer, sched
 // describeReports returns the messages and the deadlines that the status of each schedule lists for a pool.
 func describeReports(p pool.Pool, schedules []*v1alpha1.ScheduledPool) (facts []string) {
 	for _, sp := range schedules {
-		report, found := pool.ReportsOf(sp).Of(p)
+		report, found := report.ReportsOf(sp).Of(p)
 		if !found {
 			continue
 		}
@@ -159,7 +161,7 @@ func describeSavedSize(p pool.Pool, replicas int32, schedules []*v1alpha1.Schedu
 func describeFailedWindow(p pool.Pool, schedules []*v1alpha1.ScheduledPool) string {
 	failed := p.FailureIn(pool.LastWindowFailedCondition)
 	for _, sp := range schedules {
-		report, _ := pool.ReportsOf(sp).Of(p)
+		report, _ := report.ReportsOf(sp).Of(p)
 		failed = cmp.Or(failed, report.LastFailedWindow)
 	}
 	if failed == nil {
@@ -174,7 +176,7 @@ func countReadyNodes(p pool.Pool, progress pool.Progress, schedules []*v1alpha1.
 	const caveat = "That count can include cordoned and gated Nodes, which accept no Pods."
 	subject := fmt.Sprintf("%s of Cluster %s", p, p.ClusterName())
 	for _, sp := range schedules {
-		report, found := pool.ReportsOf(sp).Of(p)
+		report, found := report.ReportsOf(sp).Of(p)
 		isCounting := sp.Status.ReadyNodes != nil && !conditions.IsTrue(sp, v1alpha1.PausedCondition)
 		if !found || !isCounting {
 			continue

@@ -29,6 +29,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/retry"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -47,13 +49,13 @@ func (r Reader) TargetsWith(ctx context.Context, b *v1alpha1.Booking, now time.T
 		return targets.Result{}, wrapReadError("Bookings", err)
 	}
 	if slices.ContainsFunc(set.BeyondLimit, func(other *v1alpha1.Booking) bool { return other.Name == b.Name }) {
-		return targets.Result{Mismatch: &pool.Obstacle{Reason: v1alpha1.BookingLimitExceededReason, Message: bookings.DescribeLimit(b.Spec.ClusterName)}}, nil
+		return targets.Result{Mismatch: &sizing.Obstacle{Reason: v1alpha1.BookingLimitExceededReason, Message: bookings.DescribeLimit(b.Spec.ClusterName)}}, nil
 	}
 	return findTargets(ctx, c, b, now)
 }
 
 func findTargets(ctx context.Context, c client.Reader, b *v1alpha1.Booking, now time.Time) (targets.Result, error) {
-	found, err := targets.Find(ctx, &pool.Evaluator{Reader: pool.Indexed(c), Now: now}, b)
+	found, err := targets.Find(ctx, &schedules.Evaluator{Reader: pool.Indexed(c), Now: now}, b)
 	if err != nil {
 		return found, wrapReadError("the schedules of Cluster "+b.Spec.ClusterName, err)
 	}
@@ -134,17 +136,17 @@ func (r Reader) BookingsOf(ctx context.Context, o client.Object, now time.Time) 
 	case *v1alpha1.ScheduledPool:
 		return bookingsOfScheduledPool(ctx, pool.Indexed(afterApply{r.management, Pending{ScheduledPools: []*v1alpha1.ScheduledPool{o}}}), o, now)
 	default:
-		decision, err := (&pool.Evaluator{Reader: c, Now: now}).Decide(ctx, pool.Of(o))
+		decision, err := (&schedules.Evaluator{Reader: c, Now: now}).Decide(ctx, pool.Of(o))
 		return decision.Bookings(), err
 	}
 }
 
 func bookingsOfScheduledPool(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, now time.Time) ([]*v1alpha1.Booking, error) {
-	pools, err := pool.List(ctx, c, sp)
+	pools, err := schedules.List(ctx, c, sp)
 	if err != nil {
 		return nil, err
 	}
-	evaluator := &pool.Evaluator{Reader: c, Now: now}
+	evaluator := &schedules.Evaluator{Reader: c, Now: now}
 	var all []*v1alpha1.Booking
 	for _, p := range pools {
 		sources, err := evaluator.Sources(ctx, p)

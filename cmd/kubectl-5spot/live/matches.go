@@ -21,11 +21,12 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 )
 
 // PoolsOf returns the pools that a ScheduledPool matches.
 func (r Reader) PoolsOf(ctx context.Context, sp *v1alpha1.ScheduledPool) ([]pool.Pool, error) {
-	pools, err := pool.List(ctx, pool.Indexed(r.Snapshot(false).management), sp)
+	pools, err := schedules.List(ctx, pool.Indexed(r.Snapshot(false).management), sp)
 	if err != nil {
 		return nil, wrapReadError("the pools of ScheduledPool "+sp.Name, err)
 	}
@@ -34,7 +35,7 @@ func (r Reader) PoolsOf(ctx context.Context, sp *v1alpha1.ScheduledPool) ([]pool
 
 // SchedulesOf returns the ScheduledPools that match a pool.
 func (r Reader) SchedulesOf(ctx context.Context, p pool.Pool) ([]*v1alpha1.ScheduledPool, error) {
-	schedules, err := pool.Schedules(ctx, pool.Indexed(r.Snapshot(false).management), p)
+	schedules, err := schedules.Schedules(ctx, pool.Indexed(r.Snapshot(false).management), p)
 	if err != nil {
 		return nil, wrapReadError("the schedules of "+p.String(), err)
 	}

@@ -33,7 +33,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/retry"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -177,7 +177,7 @@ func (r Reader) ReplaceOverride(ctx context.Context, target client.Object, seen 
 	_, isMachine := target.(*v1alpha1.ScheduledMachine)
 	isRepeated := override.Spec.State == spec.State && override.Spec.Until.Equal(&spec.Until)
 	if isRepeated && !isMachine {
-		metav1.SetMetaDataAnnotation(&override.ObjectMeta, pool.RequestedAnnotation, time.Now().UTC().Format(time.RFC3339))
+		metav1.SetMetaDataAnnotation(&override.ObjectMeta, sizing.RequestedAnnotation, time.Now().UTC().Format(time.RFC3339))
 	}
 	override.Spec = desired.Spec
 	if err := controllerutil.SetOwnerReference(target, override, r.management.Scheme()); err != nil {

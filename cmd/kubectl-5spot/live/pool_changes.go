@@ -30,6 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -47,15 +48,15 @@ type Pending struct {
 func (r Reader) PoolChanges(ctx context.Context, sp *v1alpha1.ScheduledPool, pending Pending, now time.Time) ([]preview.PoolChange, error) {
 	stored := r.Snapshot(false).management
 	c := pool.Indexed(afterApply{stored, pending})
-	matching, controlPlanes, err := pool.Selected(ctx, c, sp)
+	matching, controlPlanes, err := schedules.Selected(ctx, c, sp)
 	if err != nil {
 		return nil, wrapReadError("the pools of ScheduledPool "+sp.Name, err)
 	}
 	if len(controlPlanes) > 0 {
 		r.warn(pool.DescribeControlPlanes(controlPlanes...))
 	}
-	evaluator := pool.Evaluator{Reader: c, Now: now}
-	policy := policyCheck{reader: r, stored: &pool.Evaluator{Reader: pool.Indexed(stored), Now: now}}
+	evaluator := schedules.Evaluator{Reader: c, Now: now}
+	policy := policyCheck{reader: r, stored: &schedules.Evaluator{Reader: pool.Indexed(stored), Now: now}}
 	changes := make([]preview.PoolChange, len(matching))
 	for i, p := range matching {
 		d, err := evaluator.Decide(ctx, p)
@@ -127,7 +128,7 @@ func (c afterApply) List(ctx context.Context, list client.ObjectList, options ..
 		pools.Items = slices.DeleteFunc(pools.Items, func(stored v1alpha1.ScheduledPool) bool {
 			return stored.Namespace == key.Namespace && stored.Name == key.Name
 		})
-		if slices.Contains(pool.IndexKeys(sp), scope) {
+		if slices.Contains(schedules.IndexKeys(sp), scope) {
 			applied := *sp
 			if err := c.Get(ctx, key, &applied); client.IgnoreNotFound(err) != nil {
 				return err

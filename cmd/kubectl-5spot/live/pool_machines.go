@@ -30,6 +30,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
@@ -107,7 +108,7 @@ func (r Reader) listScheduledPoolMachines(ctx context.Context, namespace string)
 func matchingSchedules(ctx context.Context, clusters client.Reader, list *v1alpha1.ScheduledPoolList, p pool.Pool) ([]*v1alpha1.ScheduledPool, error) {
 	var matching []*v1alpha1.ScheduledPool
 	for i := range list.Items {
-		matches, err := pool.Matches(ctx, clusters, &list.Items[i], p)
+		matches, err := schedules.Matches(ctx, clusters, &list.Items[i], p)
 		if err != nil && !apierrors.IsForbidden(err) {
 			return nil, err
 		}

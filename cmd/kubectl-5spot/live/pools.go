@@ -32,6 +32,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
@@ -118,14 +120,14 @@ func (r Reader) ExplainOutages(ctx context.Context, namespace string, clusters .
 
 // explainPoolSizes describes the pools of a ScheduledPool, the least healthy first, and returns their Clusters.
 func (r Reader) explainPoolSizes(ctx context.Context, sp *v1alpha1.ScheduledPool, summary explain.Answer) (answers []explain.Answer, clusters []string, err error) {
-	matching, controlPlanes, err := pool.Selected(ctx, r.management, sp)
+	matching, controlPlanes, err := schedules.Selected(ctx, r.management, sp)
 	if err != nil {
 		return nil, nil, err
 	}
 	for _, p := range matching {
 		clusters = append(clusters, p.ClusterName())
 	}
-	verdicts := pool.VerdictsOf(sp)
+	verdicts := report.VerdictsOf(sp)
 	slices.SortStableFunc(matching, func(a, b pool.Pool) int { return cmp.Compare(verdicts[b.String()].Health, verdicts[a.String()].Health) })
 	for _, p := range matching {
 		progress, err := r.readProgress(ctx, p, sp)
@@ -154,7 +156,7 @@ func (r Reader) readProgress(ctx context.Context, p pool.Pool, schedules ...*v1a
 	}
 	progress, err := p.ProgressOf(ctx, r.management, machines)
 	lacksMessage := slices.ContainsFunc(schedules, func(sp *v1alpha1.ScheduledPool) bool {
-		report, _ := pool.ReportsOf(sp).Of(p)
+		report, _ := report.ReportsOf(sp).Of(p)
 		return sp.Status.OmittedPools > 0 && report.Message == ""
 	})
 	if progress.Shortfall != "" && lacksMessage && !progress.Blocked {
@@ -166,7 +168,7 @@ func (r Reader) readProgress(ctx context.Context, p pool.Pool, schedules ...*v1a
 // ExplainSchedulesOf describes a MachineDeployment or MachinePool and its ScheduledPools, which it also returns.
 func (r Reader) ExplainSchedulesOf(ctx context.Context, o client.Object) ([]explain.Answer, []*v1alpha1.ScheduledPool, error) {
 	p := pool.Of(o)
-	schedules, err := pool.Schedules(ctx, r.management, p)
+	schedules, err := schedules.Schedules(ctx, r.management, p)
 	if err != nil {
 		return nil, nil, wrapReadError("the schedules of "+p.String(), err)
 	}

@@ -39,6 +39,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -50,7 +51,7 @@ func TestExplainPoolNamesThePodThatBlocksADrain(t *testing.T) {
 		ClusterName: "dev", MachineDeployment: "office", Schedule: v1alpha1.Schedule{Timezone: "Europe/Berlin"}, Outside: v1alpha1.PoolSize{Replicas: new(int32)},
 	}}
 	md := &clusterv1.MachineDeployment{ObjectMeta: meta, Spec: clusterv1.MachineDeploymentSpec{ClusterName: "dev"}}
-	md.Annotations = map[string]string{pool.SavedReplicasAnnotation: "3"}
+	md.Annotations = map[string]string{sizing.SavedReplicasAnnotation: "3"}
 	machine := &clusterv1.Machine{ObjectMeta: meta}
 	machine.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: md.Name}
 	machine.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineDeletingCondition, Message: "* Pod default/db: cannot evict pod"}}
@@ -89,7 +90,7 @@ func TestExplainPoolPromisesTheSavedSizeOnlyIfThePoolNeedNotShrink(t *testing.T)
 		"3": "Without a schedule, it returns to 3 Machines.",
 	} {
 		md := &clusterv1.MachineDeployment{ObjectMeta: meta, Spec: clusterv1.MachineDeploymentSpec{ClusterName: "dev", Replicas: new(int32(2))}}
-		md.Annotations = map[string]string{pool.SavedReplicasAnnotation: saved}
+		md.Annotations = map[string]string{sizing.SavedReplicasAnnotation: saved}
 		r := Reader{management: fake.NewClientBuilder().WithScheme(scheme).WithObjects(md).Build()}
 		g.Expect(r.ExplainPool(t.Context(), sp)).To(ContainElement(HaveField("Because", ContainElement(fact))))
 	}
@@ -172,7 +173,7 @@ func TestPoolChangesChecksThePolicyForTakeOver(t *testing.T) {
 			c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(md, stored).WithReturnManagedFields().WithInterceptorFuncs(interceptor.Funcs{
 				Patch: func(_ context.Context, _ client.WithWatch, o client.Object, _ client.Patch, options ...client.PatchOption) error {
 					g.Expect(options).To(ContainElement(client.DryRunAll))
-					o.SetAnnotations(map[string]string{pool.TakeOverAnnotation: row.answer})
+					o.SetAnnotations(map[string]string{sizing.TakeOverAnnotation: row.answer})
 					return row.err
 				},
 			}).Build()

@@ -24,6 +24,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // policyCheck finds out whether the admission policy for takeOver is in effect in one namespace. It sends at most one
@@ -31,7 +33,7 @@ import (
 type policyCheck struct {
 	reader Reader
 	// stored evaluates the schedules in the cluster, without the pending ones.
-	stored  *pool.Evaluator
+	stored  *schedules.Evaluator
 	done    bool
 	applies bool
 	err     error
@@ -39,7 +41,7 @@ type policyCheck struct {
 
 // obstacle returns nil unless a tool pins a pool because takeOver lacks its policy. It warns if a tool will reset
 // the size for that reason. cluster may be nil.
-func (c *policyCheck) obstacle(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) *pool.Obstacle {
+func (c *policyCheck) obstacle(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) *sizing.Obstacle {
 	if !d.TakesOver() || ownership.HasExternalAutoscaler(p) {
 		return nil
 	}

@@ -26,7 +26,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
@@ -105,8 +105,8 @@ func hasSwappedSizes(spec v1alpha1.ScheduledPoolSpec) bool {
 	if spec.Inside == nil {
 		return false
 	}
-	inside := pool.SizeOf(*spec.Inside)
-	outside := pool.SizeOf(spec.Outside)
+	inside := sizing.SizeOf(*spec.Inside)
+	outside := sizing.SizeOf(spec.Outside)
 	lowers := inside.Min < outside.Min || inside.Max < outside.Max
 	raises := inside.Min > outside.Min || inside.Max > outside.Max
 	return lowers && !raises
@@ -143,7 +143,7 @@ func FormatSize(size *v1alpha1.PoolSize) string {
 	if size == nil {
 		return "the size that it had before the scale-down"
 	}
-	switch s := pool.SizeOf(*size); {
+	switch s := sizing.SizeOf(*size); {
 	case *size == v1alpha1.PoolSize{}:
 		return "the size that it has without this schedule"
 	case s.Min != s.Max:
@@ -157,7 +157,7 @@ func FormatSize(size *v1alpha1.PoolSize) string {
 
 // Lines returns the sizes and machine-hours as lines of text.
 func (s *PoolSizes) Lines() []string {
-	lines := []string{"On: " + FormatSize(s.Inside), "Off: " + FormatSize(&s.Outside) + pool.CeilingSuffix(s.Inside, s.Outside)}
+	lines := []string{"On: " + FormatSize(s.Inside), "Off: " + FormatSize(&s.Outside) + sizing.CeilingSuffix(s.Inside, s.Outside)}
 	basis := s.hoursBasis()
 	if len(basis.schedules) > 1 {
 		lines = append(lines, "The machine-hours result from "+strings.Join(basis.schedules, " and ")+" together")

@@ -26,6 +26,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -45,20 +46,20 @@ type PoolChange struct {
 	Paused bool `json:"paused,omitempty"`
 	Hours
 
-	decision   pool.Decision
+	decision   sizing.Decision
 	readyNodes int32
 	// warning describes a tool that will reset the size, or is empty.
 	warning string
 }
 
 // NewPoolChange describes the manager's decision for a pool. cluster may be nil.
-func NewPoolChange(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) PoolChange {
+func NewPoolChange(p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) PoolChange {
 	conflict := ownership.PredictConflict(p, cluster, d)
 	d.Obstacle = cmp.Or(lastingObstacle(p, cluster, d), conflict.Obstacle)
 	current, result := p.State(), d.Result()
 	message := fmt.Sprintf("changes from %s to %s", current.Describe(), result.Describe())
 	switch period := result.Policy().GracePeriod; {
-	case d.Obstacle != nil && d.Obstacle.Reason == pool.InvalidScheduleReason && current.Describe() != result.Describe():
+	case d.Obstacle != nil && d.Obstacle.Reason == sizing.InvalidScheduleReason && current.Describe() != result.Describe():
 		message += ", and cannot shrink: " + d.Obstacle.Message
 	case isHandedBack(current, d):
 		result = d.HandedBack()
@@ -78,28 +79,28 @@ func NewPoolChange(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) Poo
 	}
 	return PoolChange{
 		Kind: p.Kind(), Name: p.GetName(), Cluster: p.ClusterName(), Current: sizeOf(current), Resulting: sizeOf(result), Message: message,
-		Paused: d.Obstacle != nil && d.Obstacle.Reason == pool.SchedulePausedReason, decision: d, readyNodes: p.ReadyReplicas(),
+		Paused: d.Obstacle != nil && d.Obstacle.Reason == sizing.SchedulePausedReason, decision: d, readyNodes: p.ReadyReplicas(),
 		warning: conflict.Warning,
 	}
 }
 
 // lastingObstacle is like [pool.Pool.ObstacleTo], but ignores a reported pin that takeOver will end.
-func lastingObstacle(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) *pool.Obstacle {
+func lastingObstacle(p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) *sizing.Obstacle {
 	obstacle := p.ObstacleTo(d, cluster)
-	if d.TakesOver() && obstacle != nil && obstacle.Reason == pool.ReplicasPinnedReason {
+	if d.TakesOver() && obstacle != nil && obstacle.Reason == sizing.ReplicasPinnedReason {
 		return d.Obstacle
 	}
 	return obstacle
 }
 
 // isHandedBack reports whether a pool will leave its scheduled size, because takeOver ends or lacks its policy.
-func isHandedBack(current pool.State, d pool.Decision) bool {
+func isHandedBack(current sizing.State, d sizing.Decision) bool {
 	return isPinned(d) && current.TakenOver && current.HasScheduledSize()
 }
 
 // isPinned reports whether the manager would leave the size of a pool to another tool.
-func isPinned(d pool.Decision) bool {
-	return d.Obstacle != nil && d.Obstacle.Reason == pool.ReplicasPinnedReason
+func isPinned(d sizing.Decision) bool {
+	return d.Obstacle != nil && d.Obstacle.Reason == sizing.ReplicasPinnedReason
 }
 
 // MissingNodes returns the number of wanted Nodes that Cluster API does not report as Ready.
@@ -115,7 +116,7 @@ func (c PoolChange) KeptOnBy() (names []string) {
 	return names
 }
 
-func sizeOf(state pool.State) v1alpha1.PoolSize {
+func sizeOf(state sizing.State) v1alpha1.PoolSize {
 	size := v1alpha1.PoolSize{Replicas: &state.Replicas}
 	if bounds, valid := state.Bounds.Size(); valid {
 		size.Min, size.Max = &bounds.Min, &bounds.Max

@@ -28,6 +28,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 )
@@ -39,7 +41,7 @@ func TestPreviewOfHibernationSavesNothingOnAPoolBelowTheOutsideSize(t *testing.T
 	sp := f.Schedule(md, "office", fleetfixture.Weekdays("08:00", "18:00"), 0)
 	sp.Spec.Inside = nil
 	sp.Spec.Outside.Replicas = new(int32(2))
-	decision, err := (&pool.Evaluator{Reader: f.Client(), Now: f.Now}).Decide(t.Context(), pool.Of(md))
+	decision, err := (&schedules.Evaluator{Reader: f.Client(), Now: f.Now}).Decide(t.Context(), pool.Of(md))
 	g.Expect(err).NotTo(HaveOccurred())
 	p, err := Pool(inputs.PoolObjects{ScheduledPool: sp}, nil, f.Now, "", 1)
 	g.Expect(err).NotTo(HaveOccurred())
@@ -67,11 +69,11 @@ func TestPreviewOfANewScheduledPoolNamesAnotherOwnerOfTheSize(t *testing.T) {
 		"no owner": {metav1.ObjectMeta{}, false, "changes from 1 to 0", 118},
 		"Flux":     {metav1.ObjectMeta{ManagedFields: flux}, false, "stays at 1: .*kustomize-controller.*takeOver.*remove spec.replicas" + order, 0},
 		"Flux with takeOver": {
-			metav1.ObjectMeta{ManagedFields: flux, Annotations: map[string]string{pool.RecordAnnotation: "1 pinned"}}, true, "changes from 1 to 0", 118,
+			metav1.ObjectMeta{ManagedFields: flux, Annotations: map[string]string{sizing.RecordAnnotation: "1 pinned"}}, true, "changes from 1 to 0", 118,
 		},
 		"Flux when takeOver ends": {
 			metav1.ObjectMeta{ManagedFields: flux, Annotations: map[string]string{
-				pool.RecordAnnotation: "1", pool.SavedReplicasAnnotation: "3", pool.TakeOverAnnotation: pool.HoldsSize,
+				sizing.RecordAnnotation: "1", sizing.SavedReplicasAnnotation: "3", sizing.TakeOverAnnotation: sizing.HoldsSize,
 			}},
 			false, "returns from 1 to its own size of 3: .*kustomize-controller", 0,
 		},
@@ -97,7 +99,7 @@ func TestPreviewOfANewScheduledPoolNamesAnotherOwnerOfTheSize(t *testing.T) {
 			sp := f.Schedule(md, "office", fleetfixture.Weekdays("08:00", "18:00"), 0)
 			sp.Spec.Inside = nil
 			sp.Spec.TakeOver = row.takeOver
-			evaluator := pool.Evaluator{Reader: f.Client(), Now: f.Now}
+			evaluator := schedules.Evaluator{Reader: f.Client(), Now: f.Now}
 			md.Labels = row.metadata.Labels
 			md.Annotations = row.metadata.Annotations
 			md.ManagedFields = row.metadata.ManagedFields

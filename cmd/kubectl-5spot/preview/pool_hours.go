@@ -24,7 +24,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -53,7 +54,7 @@ func sumHours(all []Hours, divisor float64) Hours {
 	return newHours(used, alwaysOn)
 }
 
-func (p *Preview) constantHours(size pool.Size) HourRange {
+func (p *Preview) constantHours(size sizing.Size) HourRange {
 	length := p.To.Sub(p.From).Hours()
 	return HourRange{Min: float64(size.Min) * length, Max: float64(size.Max) * length}
 }
@@ -61,11 +62,11 @@ func (p *Preview) constantHours(size pool.Size) HourRange {
 func (p *Preview) hoursOf(c PoolChange) Hours {
 	d := c.decision
 	if d.Obstacle != nil {
-		kept := p.constantHours(pool.SizeOf(c.keptSize()))
+		kept := p.constantHours(sizing.SizeOf(c.keptSize()))
 		return newHours(kept, kept)
 	}
-	used := HourRange{Min: d.MachineHours(p.From, p.To, c.lowestLoad()), Max: d.MachineHours(p.From, p.To, pool.AtMaximum)}
-	baseline := HourRange{Min: d.BaselineHours(p.From, p.To, c.lowestLoad()), Max: d.BaselineHours(p.From, p.To, pool.AtMaximum)}
+	used := HourRange{Min: d.MachineHours(p.From, p.To, c.lowestLoad()), Max: d.MachineHours(p.From, p.To, sizing.AtMaximum)}
+	baseline := HourRange{Min: d.BaselineHours(p.From, p.To, c.lowestLoad()), Max: d.BaselineHours(p.From, p.To, sizing.AtMaximum)}
 	return newHours(used, baseline)
 }
 
@@ -79,11 +80,11 @@ func (c PoolChange) keptSize() v1alpha1.PoolSize {
 
 const machinePoolKind = "MachinePool"
 
-func (c PoolChange) lowestLoad() pool.Load {
+func (c PoolChange) lowestLoad() sizing.Load {
 	if c.Kind == machinePoolKind { // shutdownWhenIdle has no effect on it.
-		return pool.AtMinimum
+		return sizing.AtMinimum
 	}
-	return pool.Idle
+	return sizing.Idle
 }
 
 // combineHibernationSavings recomputes the time saved for each Machine if a pool has several schedules or Bookings.
@@ -98,8 +99,8 @@ func (p *Preview) combineHibernationSavings(pools []PoolChange) {
 	var all []Hours
 	for _, c := range pools {
 		if c.decision.Target.Hibernates {
-			used := HourRange{Min: p.hoursOfLastMachine(c.decision, c.lowestLoad()), Max: p.hoursOfLastMachine(c.decision, pool.AtMinimum)}
-			all = append(all, newHours(used, p.constantHours(pool.Exactly(1))))
+			used := HourRange{Min: p.hoursOfLastMachine(c.decision, c.lowestLoad()), Max: p.hoursOfLastMachine(c.decision, sizing.AtMinimum)}
+			all = append(all, newHours(used, p.constantHours(sizing.Exactly(1))))
 		}
 	}
 	if p.Pool.SavedHoursPerMachine = nil; len(all) > 0 {
@@ -109,9 +110,9 @@ func (p *Preview) combineHibernationSavings(pools []PoolChange) {
 
 // hoursOfLastMachine returns the running time that one more Machine adds to a hibernating pool that is larger than
 // every scheduled size.
-func (p *Preview) hoursOfLastMachine(d pool.Decision, load pool.Load) float64 {
+func (p *Preview) hoursOfLastMachine(d sizing.Decision, load sizing.Load) float64 {
 	const large = 1 << 20
-	d.Own = pool.State{Replicas: large}
+	d.Own = sizing.State{Replicas: large}
 	without := d.MachineHours(p.From, p.To, load)
 	d.Own.Replicas++
 	return d.MachineHours(p.From, p.To, load) - without
@@ -120,9 +121,9 @@ func (p *Preview) hoursOfLastMachine(d pool.Decision, load pool.Load) float64 {
 // SeeManifests computes the machine-hours without a cluster. It includes those of the other ScheduledPools that name
 // their pools in the same way. If the result depends on the pool's own size, it computes only the time saved for each Machine.
 func (p *Preview) SeeManifests(objects inputs.PoolObjects, others []*v1alpha1.ScheduledPool) {
-	sp, evaluator := objects.ScheduledPool, pool.Evaluator{Now: p.planInputs.Since}
+	sp, evaluator := objects.ScheduledPool, schedules.Evaluator{Now: p.planInputs.Since}
 	plan, _ := schedule.NewPlan(p.planInputs, nil) // The schedule has already been validated.
-	sources := []pool.Source{evaluator.Add(objects, plan, nil)}
+	sources := []sizing.Source{evaluator.Add(objects, plan, nil)}
 	for _, other := range others {
 		if other.Namespace == sp.Namespace && other.Name != sp.Name && other.Spec.ClusterName == sp.Spec.ClusterName && poolTarget(other.Spec) == p.Pool.Target {
 			objects := inputs.PoolObjects{ScheduledPool: other, Shared: objects.Shared}
@@ -133,7 +134,7 @@ func (p *Preview) SeeManifests(objects inputs.PoolObjects, others []*v1alpha1.Sc
 	for i, s := range sources {
 		sources[i] = s.WithBookings(objects.ClusterBookings, evaluator.Now)
 	}
-	c := PoolChange{decision: pool.Decide(pool.Input{Sources: sources, Now: evaluator.Now})}
+	c := PoolChange{decision: sizing.Decide(sizing.Input{Sources: sources, Now: evaluator.Now})}
 	c.decision.Obstacle = nil // Like the calendar, the result shows the schedule as if it were in effect.
 	if sp.Spec.MachinePool != "" {
 		c.Kind = machinePoolKind
@@ -226,7 +227,7 @@ func distinctHours(previews []*Preview) (all []Hours, results int) {
 			if p.WhenIdle {
 				used.Min -= p.Totals.GraceHours
 			}
-			all, results = append(all, newHours(used, p.constantHours(pool.Exactly(1)))), results+1
+			all, results = append(all, newHours(used, p.constantHours(sizing.Exactly(1)))), results+1
 		}
 		for _, c := range p.Pool.hoursBasis().pools {
 			results++

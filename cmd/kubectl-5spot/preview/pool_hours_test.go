@@ -26,6 +26,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -58,14 +60,14 @@ func TestPoolKeepsSavedHoursPerMachineWhileItHibernates(t *testing.T) {
 			offline.SeeManifests(inputs.PoolObjects{ScheduledPool: weekdays}, []*v1alpha1.ScheduledPool{row.other})
 			g.Expect(offline.Pool.SavedHoursPerMachine).To(Equal(row.want))
 
-			evaluator, workers := pool.Evaluator{Now: monday}, pool.Of(&clusterv1.MachineDeployment{Spec: clusterv1.MachineDeploymentSpec{Replicas: new(int32(5))}})
-			var sources []pool.Source
+			evaluator, workers := schedules.Evaluator{Now: monday}, pool.Of(&clusterv1.MachineDeployment{Spec: clusterv1.MachineDeploymentSpec{Replicas: new(int32(5))}})
+			var sources []sizing.Source
 			for _, objects := range []inputs.PoolObjects{{ScheduledPool: weekdays}, {ScheduledPool: row.other}} {
 				plan, errs := objects.Plan()
 				sources = append(sources, evaluator.Add(objects, plan, errs))
 			}
 			live := see(g)
-			live.SeePools([]PoolChange{NewPoolChange(workers, nil, pool.Decide(workers.Input(sources, monday)))}, nil, nil)
+			live.SeePools([]PoolChange{NewPoolChange(workers, nil, sizing.Decide(workers.Input(sources, monday)))}, nil, nil)
 			g.Expect(live.Pool.SavedHoursPerMachine).To(Equal(row.want))
 		})
 	}
@@ -86,8 +88,8 @@ func TestScheduleThatOnlyRaisesDoesNotChangeTheSavings(t *testing.T) {
 		}}
 	}
 	saved := func(all ...*v1alpha1.ScheduledPool) float64 {
-		evaluator := pool.Evaluator{Now: monday}
-		var sources []pool.Source
+		evaluator := schedules.Evaluator{Now: monday}
+		var sources []sizing.Source
 		for _, sp := range all {
 			objects := inputs.PoolObjects{ScheduledPool: sp}
 			plan, errs := objects.Plan()
@@ -95,7 +97,7 @@ func TestScheduleThatOnlyRaisesDoesNotChangeTheSavings(t *testing.T) {
 		}
 		p, err := Pool(inputs.PoolObjects{ScheduledPool: all[0]}, nil, monday, "", 1)
 		g.Expect(err).NotTo(HaveOccurred())
-		return p.hoursOf(PoolChange{decision: pool.Decide(pool.Input{State: pool.State{Replicas: 1}, Sources: sources, Now: monday})}).Saved.Min
+		return p.hoursOf(PoolChange{decision: sizing.Decide(sizing.Input{State: sizing.State{Replicas: 1}, Sources: sources, Now: monday})}).Saved.Min
 	}
 	weekdays := v1alpha1.Schedule{Windows: []v1alpha1.Window{{Days: []string{"mon-fri"}, Start: "08:00", End: "18:00"}}}
 	office := scheduled("office", weekdays, 3, new(int32))
@@ -115,13 +117,13 @@ func TestTotalCountsThePoolsThatAnotherToolKeepsRunning(t *testing.T) {
 		Schedule: v1alpha1.Schedule{Windows: []v1alpha1.Window{{Days: []string{"mon-fri"}, Start: "08:00", End: "18:00"}}},
 	}}}
 	plan, errs := objects.Plan()
-	sources := []pool.Source{(&pool.Evaluator{Now: monday}).Add(objects, plan, errs)}
+	sources := []sizing.Source{(&schedules.Evaluator{Now: monday}).Add(objects, plan, errs)}
 	changeOf := func(name string, managedFields ...metav1.ManagedFieldsEntry) PoolChange {
 		p := pool.Of(&clusterv1.MachineDeployment{
 			ObjectMeta: metav1.ObjectMeta{Name: name, ManagedFields: managedFields},
 			Spec:       clusterv1.MachineDeploymentSpec{Replicas: new(int32(1))},
 		})
-		return NewPoolChange(p, nil, pool.Decide(p.Input(sources, monday)))
+		return NewPoolChange(p, nil, sizing.Decide(p.Input(sources, monday)))
 	}
 	helm := metav1.ManagedFieldsEntry{Manager: "helm", Operation: metav1.ManagedFieldsOperationApply, FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`)}
 	p, err := Pool(objects, nil, monday, "", 1)
@@ -133,8 +135,8 @@ func TestTotalCountsThePoolsThatAnotherToolKeepsRunning(t *testing.T) {
 	g.Expect(Total([]*Preview{p})).To(MatchRegexp(`^Total .* Saved: 118\nPools that save nothing, because another tool sets their size: 1\. .*takeOver: true.*$`))
 
 	sources[0].TakeOver = true
-	withoutPolicy := pool.Decide(pool.Input{Sources: sources, Now: monday})
-	withoutPolicy.Obstacle = &pool.Obstacle{Reason: pool.ReplicasPinnedReason}
+	withoutPolicy := sizing.Decide(sizing.Input{Sources: sources, Now: monday})
+	withoutPolicy.Obstacle = &sizing.Obstacle{Reason: sizing.ReplicasPinnedReason}
 	p.SeePools([]PoolChange{changeOf("by-hand"), NewPoolChange(pool.Of(&clusterv1.MachineDeployment{}), nil, withoutPolicy)}, nil, nil)
 	g.Expect(Total([]*Preview{p})).To(And(ContainSubstring("another tool sets their size: 1."), Not(ContainSubstring("set takeOver"))))
 }

@@ -30,6 +30,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
@@ -40,10 +42,10 @@ import (
 type Target struct {
 	// Pool and Decision are set for a pool, and Machine for a ScheduledMachine.
 	Pool     pool.Pool
-	Decision pool.Decision
+	Decision sizing.Decision
 	Machine  *v1alpha1.ScheduledMachine
 	// Suspension explains why the target does not follow its booked schedules at any time. It is usually nil.
-	Suspension *pool.Obstacle
+	Suspension *sizing.Obstacle
 
 	// plans holds the booked schedules.
 	plans []*schedule.Plan
@@ -61,7 +63,7 @@ func (t *Target) String() string {
 func (t *Target) Plans() []*schedule.Plan { return t.plans }
 
 // ObstacleAt returns what outranks a Booking at a time within its period, or nil.
-func (t *Target) ObstacleAt(at time.Time) *pool.Obstacle {
+func (t *Target) ObstacleAt(at time.Time) *sizing.Obstacle {
 	isActive := slices.ContainsFunc(t.plans, func(p *schedule.Plan) bool { return p.Active(at) })
 	if t.Suspension != nil || isActive {
 		return t.Suspension
@@ -69,8 +71,8 @@ func (t *Target) ObstacleAt(at time.Time) *pool.Obstacle {
 	return obstacleOf(t.plans[0].At(at))
 }
 
-func obstacleOf(state schedule.State) *pool.Obstacle {
-	return &pool.Obstacle{Reason: state.Reason, Message: state.Message}
+func obstacleOf(state schedule.State) *sizing.Obstacle {
+	return &sizing.Obstacle{Reason: state.Reason, Message: state.Message}
 }
 
 // Selection is the part of a Booking's spec that chooses its targets within the Cluster.
@@ -85,7 +87,7 @@ func SelectionOf(b *v1alpha1.Booking) Selection {
 type Result struct {
 	Cluster  *clusterv1.Cluster
 	Targets  []*Target
-	Mismatch *pool.Obstacle
+	Mismatch *sizing.Obstacle
 	// ShrinksInWindow is true if the Mismatch is a named schedule that removes Nodes, but that no Booking can hold up.
 	ShrinksInWindow bool
 }
@@ -107,11 +109,11 @@ func (r Result) IsUnscheduled(b *v1alpha1.Booking) bool {
 }
 
 func mismatch(reason, format string, args ...any) Result {
-	return Result{Mismatch: &pool.Obstacle{Reason: reason, Message: fmt.Sprintf(format, args...)}}
+	return Result{Mismatch: &sizing.Obstacle{Reason: reason, Message: fmt.Sprintf(format, args...)}}
 }
 
 // Find returns the targets of a Booking. Their schedules have the Bookings that the evaluator reads.
-func Find(ctx context.Context, evaluator *pool.Evaluator, b *v1alpha1.Booking) (Result, error) {
+func Find(ctx context.Context, evaluator *schedules.Evaluator, b *v1alpha1.Booking) (Result, error) {
 	cluster, err := inputs.ReadCluster(ctx, evaluator.Reader, b.Namespace, b.Spec.ClusterName)
 	switch {
 	case err != nil:
@@ -128,7 +130,7 @@ func Find(ctx context.Context, evaluator *pool.Evaluator, b *v1alpha1.Booking) (
 	}
 }
 
-func findMachine(ctx context.Context, evaluator *pool.Evaluator, cluster *clusterv1.Cluster, name string) (Result, error) {
+func findMachine(ctx context.Context, evaluator *schedules.Evaluator, cluster *clusterv1.Cluster, name string) (Result, error) {
 	sm := &v1alpha1.ScheduledMachine{}
 	err := evaluator.Reader.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: name}, sm)
 	if client.IgnoreNotFound(err) != nil {
@@ -148,20 +150,20 @@ func findMachine(ctx context.Context, evaluator *pool.Evaluator, cluster *cluste
 	target := &Target{Machine: sm, plans: []*schedule.Plan{plan}}
 	switch {
 	case annotations.IsPaused(cluster, sm):
-		target.Suspension = &pool.Obstacle{Reason: pool.SchedulePausedReason, Message: pause.Cause(cluster, "ScheduledMachine", sm)}
+		target.Suspension = &sizing.Obstacle{Reason: sizing.SchedulePausedReason, Message: pause.Cause(cluster, "ScheduledMachine", sm)}
 	case !schedule.IsScheduleReason(state.Reason):
 		target.Suspension = obstacleOf(state)
 	}
 	return Result{Cluster: cluster, Targets: []*Target{target}}, nil
 }
 
-func findPools(ctx context.Context, evaluator *pool.Evaluator, cluster *clusterv1.Cluster, spec v1alpha1.BookingSpec) (Result, error) {
-	pools, err := pool.OfCluster(ctx, evaluator.Reader, client.ObjectKeyFromObject(cluster))
+func findPools(ctx context.Context, evaluator *schedules.Evaluator, cluster *clusterv1.Cluster, spec v1alpha1.BookingSpec) (Result, error) {
+	pools, err := schedules.OfCluster(ctx, evaluator.Reader, client.ObjectKeyFromObject(cluster))
 	if err != nil {
 		return Result{}, err
 	}
 	var enabled, disabled []*Target
-	var schedules []pool.Source
+	var schedules []sizing.Source
 	for _, p := range pools {
 		if !p.GetDeletionTimestamp().IsZero() {
 			continue
@@ -191,7 +193,7 @@ func findPools(ctx context.Context, evaluator *pool.Evaluator, cluster *clusterv
 }
 
 // poolTarget returns nil if the Booking applies to no schedule of the pool.
-func poolTarget(p pool.Pool, cluster *clusterv1.Cluster, decision pool.Decision, spec v1alpha1.BookingSpec) *Target {
+func poolTarget(p pool.Pool, cluster *clusterv1.Cluster, decision sizing.Decision, spec v1alpha1.BookingSpec) *Target {
 	target := &Target{Pool: p, Decision: decision, Suspension: p.ObstacleTo(decision, cluster)}
 	for _, s := range decision.Target.Sources {
 		if s.IsBookedBy(spec) {
@@ -205,10 +207,10 @@ func poolTarget(p pool.Pool, cluster *clusterv1.Cluster, decision pool.Decision,
 		switch {
 		case !s.IsBookedBy(spec):
 		case s.Problem != "":
-			target.Suspension = &pool.Obstacle{Reason: pool.InvalidScheduleReason, Message: s.Problem}
+			target.Suspension = &sizing.Obstacle{Reason: sizing.InvalidScheduleReason, Message: s.Problem}
 			return target
 		case s.IsDisabled():
-			target.Suspension = &pool.Obstacle{Reason: v1alpha1.DisabledReason, Message: s.String() + " is disabled, so a Booking does not change the pool"}
+			target.Suspension = &sizing.Obstacle{Reason: v1alpha1.DisabledReason, Message: s.String() + " is disabled, so a Booking does not change the pool"}
 			return target
 		}
 	}
@@ -216,9 +218,9 @@ func poolTarget(p pool.Pool, cluster *clusterv1.Cluster, decision pool.Decision,
 }
 
 // explainNoPools explains why a Booking applies to none of the schedules of its Cluster's pools.
-func explainNoPools(spec v1alpha1.BookingSpec, schedules []pool.Source) Result {
+func explainNoPools(spec v1alpha1.BookingSpec, schedules []sizing.Source) Result {
 	const reason = v1alpha1.BookingNothingMatchesReason
-	named := slices.IndexFunc(schedules, func(s pool.Source) bool { return s.Name == spec.ScheduledPool })
+	named := slices.IndexFunc(schedules, func(s sizing.Source) bool { return s.Name == spec.ScheduledPool })
 	switch {
 	case spec.ScheduledPool == "":
 		return mismatch(reason, "no schedule scales the pools of Cluster %s down, so the Booking changes nothing. "+

@@ -25,7 +25,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 )
 
@@ -60,7 +61,7 @@ func (s *scene) addPool(name string) *v1alpha1.ScheduledPool {
 
 func (s *scene) find(t *testing.T) targets.Result {
 	t.Helper()
-	result, err := targets.Find(t.Context(), &pool.Evaluator{Reader: s.Client(), Now: s.Now}, s.booking)
+	result, err := targets.Find(t.Context(), &schedules.Evaluator{Reader: s.Client(), Now: s.Now}, s.booking)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	return result
 }
@@ -155,12 +156,12 @@ func TestObstacleAtNamesWhatOutranksABooking(t *testing.T) {
 		// now and later are the reasons at the start of the Booking and 90 minutes later.
 		now, later string
 	}{
-		"the Cluster of a pool is paused": {"", pause, pool.SchedulePausedReason, pool.SchedulePausedReason},
+		"the Cluster of a pool is paused": {"", pause, sizing.SchedulePausedReason, sizing.SchedulePausedReason},
 		"the only schedule is disabled":   {"", func(s *scene) { s.days.Spec.Schedule.Enabled = new(false) }, v1alpha1.DisabledReason, v1alpha1.DisabledReason},
-		"the schedule is invalid":         {"", func(s *scene) { s.days.Spec.Schedule.Timezone = "Mars" }, pool.InvalidScheduleReason, pool.InvalidScheduleReason},
+		"the schedule is invalid":         {"", func(s *scene) { s.days.Spec.Schedule.Timezone = "Mars" }, sizing.InvalidScheduleReason, sizing.InvalidScheduleReason},
 		"the pool is stopped for an hour": {"", func(s *scene) { s.Start(s.days, time.Hour).Spec.State = v1alpha1.OverrideStopped }, v1alpha1.OverriddenOffReason, ""},
 
-		"the Cluster of a ScheduledMachine is paused": {"gpu", pause, pool.SchedulePausedReason, pool.SchedulePausedReason},
+		"the Cluster of a ScheduledMachine is paused": {"gpu", pause, sizing.SchedulePausedReason, sizing.SchedulePausedReason},
 		"killSwitch is set":                           {"gpu", func(s *scene) { s.gpu.Spec.KillSwitch = true }, v1alpha1.KillSwitchReason, v1alpha1.KillSwitchReason},
 		"the Machine is stopped for an hour":          {"gpu", func(s *scene) { s.Start(s.gpu, time.Hour).Spec.State = v1alpha1.OverrideStopped }, v1alpha1.OverriddenOffReason, ""},
 	} {
@@ -177,7 +178,7 @@ func TestObstacleAtNamesWhatOutranksABooking(t *testing.T) {
 	}
 }
 
-func reasonOf(obstacle *pool.Obstacle) string {
+func reasonOf(obstacle *sizing.Obstacle) string {
 	if obstacle == nil {
 		return ""
 	}

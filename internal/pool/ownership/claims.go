@@ -28,6 +28,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 const minSizeKey, maxSizeKey = clusterv1.AutoscalerMinSizeAnnotation, clusterv1.AutoscalerMaxSizeAnnotation
@@ -36,7 +37,7 @@ const minSizeKey, maxSizeKey = clusterv1.AutoscalerMinSizeAnnotation, clusterv1.
 type Claims struct {
 	Cluster *clusterv1.Cluster
 	Pool    pool.Pool
-	Target  pool.Target
+	Target  sizing.Target
 	// Topology is nil if the pool is not part of its Cluster's topology.
 	Topology *TopologyEntry
 	Owners   Owners
@@ -106,7 +107,7 @@ func (c Claims) BoundsPin() *Pin {
 	if c.TakenOver {
 		return nil
 	}
-	owners, entry := c.Owners.OfAnnotations(pool.BoundKeys...), c.Topology
+	owners, entry := c.Owners.OfAnnotations(sizing.BoundKeys...), c.Topology
 	if entry == nil || !owners.Has(TopologyManager) {
 		return c.applierPin(owners)
 	}
@@ -131,7 +132,7 @@ func (c Claims) applierPin(ofField Owners) *Pin {
 		return nil
 	}
 	hasReplicas := len(c.toolsOf(c.Owners.OfReplicas())) > 0
-	hasBounds := c.Target.HasScheduledPool() && len(c.toolsOf(c.Owners.OfAnnotations(pool.BoundKeys...))) > 0
+	hasBounds := c.Target.HasScheduledPool() && len(c.toolsOf(c.Owners.OfAnnotations(sizing.BoundKeys...))) > 0
 	return &Pin{
 		Cause: fmt.Sprintf("because field manager %s applies the size of the pool", tools),
 		Remedy: fmt.Sprintf("in the manifest of %s, remove %s, and add the annotation %s: %s",
@@ -142,7 +143,7 @@ func (c Claims) applierPin(ofField Owners) *Pin {
 // toolsOf returns the tools that apply a field. Without the admission policy, the write that hands a pool back takes
 // the field from its tool, which may not apply it again for months. The tools that apply the rest of the pool then count.
 func (c Claims) toolsOf(ofField Owners) Owners {
-	wasHandedBack := ofField.Has(TakeOverManager) && c.Pool.State().Applied.Mode == pool.Pinned
+	wasHandedBack := ofField.Has(TakeOverManager) && c.Pool.State().Applied.Mode == sizing.Pinned
 	if wasHandedBack && c.Topology == nil { // Cluster API applies a topology again at once.
 		return c.Owners.where(Owner.isTool)
 	}
@@ -152,7 +153,7 @@ func (c Claims) toolsOf(ofField Owners) Owners {
 // DescribeRevert names a tool that has overwritten the scheduled size although the pool is handed over, or
 // returns "". Only the sole owner of a field has changed it. A tool that ignores the field applies its current
 // value, and so shares it with the last writer.
-func (c Claims) DescribeRevert(scheduled pool.Decision, current pool.State) string {
+func (c Claims) DescribeRevert(scheduled sizing.Decision, current sizing.State) string {
 	if scheduled.IsAwake || c.TakenOver {
 		return ""
 	}
@@ -191,7 +192,7 @@ func (c Claims) ClientSideApplyRisk() string {
 	if json.Unmarshal([]byte(c.Pool.GetAnnotations()[corev1.LastAppliedConfigAnnotation]), &applied) != nil || c.IsHandedOver() {
 		return ""
 	}
-	_, hasBounds := pool.BoundsOf(applied.Metadata.Annotations).Size()
+	_, hasBounds := sizing.BoundsOf(applied.Metadata.Annotations).Size()
 	lines := describeFields(applied.Spec.Replicas != nil, hasBounds && c.Target.HasScheduledPool())
 	if lines == "" {
 		return ""

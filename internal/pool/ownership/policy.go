@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // These values must match config/take-over/policy.yaml.
@@ -35,7 +36,7 @@ const (
 	// TakeOverManager is the field manager that writes a pool that is taken over. The policy keeps it from owning fields.
 	TakeOverManager = "5spot-take-over"
 
-	// PolicyProbe is a value of [pool.TakeOverAnnotation] that the policy replaces with PolicyAnswer.
+	// PolicyProbe is a value of [sizing.TakeOverAnnotation] that the policy replaces with PolicyAnswer.
 	PolicyProbe  = "probe"
 	PolicyAnswer = "policy-in-effect"
 )
@@ -46,19 +47,19 @@ const PolicyFile = "take-over-policy.yaml"
 // PolicyApplies finds out with a dry run whether the policy is in effect for a pool. That the policy exists would not
 // prove this: its binding can be missing, or its admission plugin turned off.
 func PolicyApplies(ctx context.Context, c client.Writer, p pool.Pool) (bool, error) {
-	probe := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, pool.TakeOverAnnotation, PolicyProbe)
+	probe := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, sizing.TakeOverAnnotation, PolicyProbe)
 	result, err := dryRun(ctx, c, p, probe)
 	if err != nil {
 		return false, fmt.Errorf("checking the admission policy %s with a dry run: %w", PolicyName, err)
 	}
-	return result.GetAnnotations()[pool.TakeOverAnnotation] == PolicyAnswer, nil
+	return result.GetAnnotations()[sizing.TakeOverAnnotation] == PolicyAnswer, nil
 }
 
 // CheckSize finds out with a dry run whether the manager could give a pool that is taken over a size. It returns the
 // message with which validation rejects the size, or "".
-func CheckSize(ctx context.Context, c client.Writer, p pool.Pool, size pool.State) (rejection string, err error) {
+func CheckSize(ctx context.Context, c client.Writer, p pool.Pool, size sizing.State) (rejection string, err error) {
 	annotations := map[string]any{minSizeKey: nil, maxSizeKey: nil}
-	for key, value := range (pool.State{Bounds: size.Bounds}).Annotations() {
+	for key, value := range (sizing.State{Bounds: size.Bounds}).Annotations() {
 		annotations[key] = value
 	}
 	patch, err := json.Marshal(map[string]any{
@@ -98,7 +99,7 @@ func (c Claims) takeOverAlternative() string {
 // helmHint returns a sentence about the conflicts that Helm gets while the manager co-owns the size, or "".
 func (c Claims) helmHint() string {
 	ofReplicas := c.toolsOf(c.Owners.OfReplicas())
-	ofBounds := c.toolsOf(c.Owners.OfAnnotations(pool.BoundKeys...))
+	ofBounds := c.toolsOf(c.Owners.OfAnnotations(sizing.BoundKeys...))
 	if !ofReplicas.Has(helmManager) && !ofBounds.Has(helmManager) {
 		return ""
 	}

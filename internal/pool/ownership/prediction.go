@@ -22,6 +22,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // handoverOrder follows a remedy that is safe only after the controller co-owns the size.
@@ -31,27 +32,27 @@ const handoverOrder = ". Do this only after you have applied the schedule and th
 // Conflict describes another owner of a pool's size, and how to hand the size over.
 type Conflict struct {
 	// Obstacle is set if the controller will leave the size to that owner.
-	Obstacle *pool.Obstacle
+	Obstacle *sizing.Obstacle
 	// Warning is set if the controller will scale the pool, but the next client-side apply will reset it.
 	Warning string
 }
 
 // PredictConflict returns what the controller will report about other owners once the pool has the schedules
 // of the decision. It assumes that takeOver has its admission policy. cluster may be nil.
-func PredictConflict(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) Conflict {
+func PredictConflict(p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) Conflict {
 	claims := claimsOf(p, cluster, d)
 	claims.TakenOver = d.TakesOver()
 	return claims.conflict()
 }
 
 // PredictConflictWithoutPolicy is like [PredictConflict] for a pool on which the admission policy has no effect.
-func PredictConflictWithoutPolicy(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) Conflict {
+func PredictConflictWithoutPolicy(p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) Conflict {
 	claims := claimsOf(p, cluster, d)
 	claims.PolicyMissing = d.TakesOver()
 	return claims.conflict()
 }
 
-func claimsOf(p pool.Pool, cluster *clusterv1.Cluster, d pool.Decision) Claims {
+func claimsOf(p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) Claims {
 	cluster = cmp.Or(cluster, &clusterv1.Cluster{})
 	return Claims{Cluster: cluster, Pool: p, Target: d.Target, Topology: TopologyOf(cluster, p), Owners: Of(p)}
 }
@@ -66,7 +67,7 @@ func (c Claims) conflict() Conflict {
 	}
 	for _, pin := range []*Pin{c.ReplicasPin(), c.BoundsPin()} {
 		if pin != nil && !pin.Temporary {
-			return Conflict{Obstacle: &pool.Obstacle{Reason: pool.ReplicasPinnedReason, Message: c.Explain(pin, order)}}
+			return Conflict{Obstacle: &sizing.Obstacle{Reason: sizing.ReplicasPinnedReason, Message: c.Explain(pin, order)}}
 		}
 	}
 	risk := c.ClientSideApplyRisk()

@@ -20,6 +20,7 @@ import (
 	"fmt"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // DescribeManualScaling names the field managers that set the replicas of a pool outside its scheduled size. It returns ""
@@ -27,7 +28,7 @@ import (
 func DescribeManualScaling(p pool.Pool) string {
 	state := p.State()
 	deviates := state.Replicas < state.Applied.Size.Min || state.Replicas > state.Applied.Size.Max
-	if state.Applied.Mode != pool.Sized || !deviates {
+	if state.Applied.Mode != sizing.Sized || !deviates {
 		return ""
 	}
 	others := Of(p).OfReplicas().where(func(o Owner) bool {

@@ -30,6 +30,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
@@ -113,7 +114,7 @@ func TestVerdictForgetsAFailedWindowWhenAUserStopsThePoolButShowsALaterLoss(t *t
 	f.update()
 	f.g.Expect(f.verdict()).To(HavePrefix("OK"))
 
-	decided, err := (&pool.Evaluator{Reader: f.client(), Now: f.now}).Decide(context.Background(), pool.Of(f.md))
+	decided, err := (&schedules.Evaluator{Reader: f.client(), Now: f.now}).Decide(context.Background(), pool.Of(f.md))
 	f.g.Expect(err).NotTo(HaveOccurred())
 	f.md.Annotations = decided.Annotations()
 	setCondition(f.md, pool.WindowFailedCondition, metav1.ConditionTrue, v1alpha1.VolumeDetachTimedOutReason, "")
@@ -328,7 +329,7 @@ func TestStatusRemembersTheFailedWindowOfEachPoolInALargeFleet(t *testing.T) {
 	f.keptObserver = nil
 	f.now = morning.Add(23 * time.Hour)
 	f.g.Expect(f.verdicts()).To(And(HaveKeyWithValue("Warning/LastWindowFailed", HaveLen(200)), HaveKeyWithValue("OK/AtDesiredSize", HaveLen(100))))
-	f.g.Expect(pool.VerdictsOf(f.sp)).To(And(
+	f.g.Expect(VerdictsOf(f.sp)).To(And(
 		HaveKeyWithValue("MachinePool p297", HaveField("Message", ContainSubstring("08:00:00Z: 0 of 2 Nodes are Ready"))),
 		HaveKeyWithValue("MachinePool p298", HaveField("Message", ContainSubstring("08:00:00Z: 1 of 2 Nodes are Ready"))),
 	))

@@ -36,7 +36,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // The window of the fixture's ScheduledPool is open daily from 08:00 to 18:00.
@@ -89,7 +89,7 @@ func newFixture(t *testing.T) *fixture {
 // apply changes the MachineDeployment as the pool controller does at a transition.
 func (f *fixture) apply(size string, replicas int32) {
 	f.md.Spec.Replicas = &replicas
-	f.md.Annotations = map[string]string{pool.RecordAnnotation: size + " since " + f.now.Format(time.RFC3339)}
+	f.md.Annotations = map[string]string{sizing.RecordAnnotation: size + " since " + f.now.Format(time.RFC3339)}
 }
 
 func (f *fixture) setReadyMachines(n int32) {

@@ -30,6 +30,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -62,7 +63,7 @@ func newFleet(t *testing.T, size int) *fleet {
 func (f *fleet) set(i int, replicas, ready int32) {
 	mp := f.pools[i]
 	mp.Spec.Replicas = &replicas
-	mp.Annotations = map[string]string{pool.RecordAnnotation: fmt.Sprint(replicas, " since ", f.now.Format(time.RFC3339))}
+	mp.Annotations = map[string]string{sizing.RecordAnnotation: fmt.Sprint(replicas, " since ", f.now.Format(time.RFC3339))}
 	mp.Status.Replicas = &ready
 	mp.Status.ReadyReplicas = &ready
 	mp.Status.NodeRefs = make([]corev1.ObjectReference, ready)
@@ -93,7 +94,7 @@ func (f *fleet) verdicts() map[string][]string {
 	f.g.Expect(err).NotTo(HaveOccurred())
 	f.sp.Status = v1alpha1.ScheduledPoolStatus{}
 	f.g.Expect(json.Unmarshal(stored, &f.sp.Status)).To(Succeed())
-	published := pool.VerdictsOf(f.sp)
+	published := VerdictsOf(f.sp)
 	names := map[string][]string{}
 	for _, mp := range f.pools {
 		found := published[pool.Of(mp).String()]

@@ -21,7 +21,6 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
 // maxGroupedPools limits the names in status.omittedPoolGroups.
@@ -136,7 +135,7 @@ func inUTC(original *v1alpha1.Deviation) v1alpha1.Deviation {
 func ungroupPools(groups []v1alpha1.PoolGroup) (all []v1alpha1.PoolStatus) {
 	for _, g := range groups {
 		for _, name := range g.Names {
-			all = append(all, pool.ReportInGroup(g, name))
+			all = append(all, ReportInGroup(g, name))
 		}
 	}
 	return all

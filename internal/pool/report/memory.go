@@ -23,12 +23,13 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // decided is the decision about one version of a pool, with the facts that follow from it alone.
 type decided struct {
 	resourceVersion string
-	decision        pool.Decision
+	decision        sizing.Decision
 	// scheduledSizes is nil until they are first needed. They take several more decisions.
 	scheduledSizes *v1alpha1.PoolSizes
 }
@@ -46,9 +47,9 @@ func (m *memory) nextStatus() {
 }
 
 // decide returns the earlier decision about a pool if that still holds, and otherwise a new one.
-func (m *memory) decide(p pool.Pool, sources []pool.Source, now time.Time) *decided {
+func (m *memory) decide(p pool.Pool, sources []sizing.Source, now time.Time) *decided {
 	if m == nil {
-		return &decided{decision: pool.Decide(p.Input(sources, now))}
+		return &decided{decision: sizing.Decide(p.Input(sources, now))}
 	}
 	known := m.previous[p.GetUID()]
 	if known != nil && known.resourceVersion == p.GetResourceVersion() {
@@ -59,7 +60,7 @@ func (m *memory) decide(p pool.Pool, sources []pool.Source, now time.Time) *deci
 			return known
 		}
 	}
-	fresh := &decided{resourceVersion: p.GetResourceVersion(), decision: pool.Decide(p.Input(sources, now))}
+	fresh := &decided{resourceVersion: p.GetResourceVersion(), decision: sizing.Decide(p.Input(sources, now))}
 	if p.GetUID() != "" && p.Has(fresh.decision.State) {
 		m.current[p.GetUID()] = fresh
 	}

@@ -27,6 +27,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 )
 
 func TestObserverDecidesAPoolAgainOnlyIfAnInputHasChanged(t *testing.T) {
@@ -89,7 +90,7 @@ func TestObserverDoesNotRememberADecisionThatIsStillToBeApplied(t *testing.T) {
 // storeDecision stores the decision on the pool, as the pool controller does.
 func (f *fixture) storeDecision() {
 	for version := range 2 {
-		evaluator := pool.Evaluator{Reader: f.client(), Now: f.now}
+		evaluator := schedules.Evaluator{Reader: f.client(), Now: f.now}
 		d, err := evaluator.Decide(context.Background(), pool.Of(f.md))
 		f.g.Expect(err).NotTo(HaveOccurred())
 		f.md.Annotations = d.Annotations()

@@ -24,7 +24,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // setNextSize sets the first time at which any of the pools changes its size, and the sum of their sizes from then on.
@@ -37,14 +37,14 @@ func setNextSize(st *v1alpha1.ScheduledPoolStatus, listed, omitted []v1alpha1.Po
 	if first.IsZero() {
 		return
 	}
-	var total pool.Size
+	var total sizing.Size
 	for i := range all {
 		text := all[i].Size
 		if all[i].NextSizeTime.Time.Equal(first) {
 			text = all[i].NextSize
 		}
-		size, _ := pool.ParseSize(text) // The text comes from pool.Size.String.
-		total = pool.Sum(total, size)
+		size, _ := sizing.ParseSize(text) // The text comes from sizing.Size.String.
+		total = sizing.Sum(total, size)
 	}
 	st.NextSizeTime = metav1.NewTime(first)
 	st.NextSize = total.String()

@@ -34,6 +34,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
@@ -139,7 +141,7 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 	seen.waits = &o.waits
 	seen.causes = o.causes
 	seen.stopping = &o.stopping
-	evaluator := pool.Evaluator{Reader: c, Now: now}
+	evaluator := schedules.Evaluator{Reader: c, Now: now}
 	seen.plan, seen.errs = seen.Plan()
 	seen.state = evaluator.Add(seen.PoolObjects, seen.plan, seen.errs).State
 	if seen.state.Wants != schedule.Keep {
@@ -150,14 +152,14 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 			return seen, err
 		}
 	}
-	matching, controlPlanes, err := pool.Selected(ctx, c, sp)
+	matching, controlPlanes, err := schedules.Selected(ctx, c, sp)
 	if err != nil {
 		return seen, err
 	}
 	seen.controlPlanes = pool.DescribeControlPlanes(controlPlanes...)
 	o.memory.nextStatus()
 	reader := Reader{Evaluator: &evaluator, VariableEnabled: o.VariableEnabled, KnownOutage: o.KnownOutage, memory: &o.memory}
-	reports := pool.ReportsOf(sp)
+	reports := ReportsOf(sp)
 	clusters := map[string]*clusterv1.Cluster{sp.Spec.ClusterName: seen.Cluster}
 	seen.pools = make([]observedPool, 0, len(matching))
 	for _, p := range matching {
@@ -193,7 +195,7 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 // Reader measures pools for callers that store no status of a ScheduledPool.
 type Reader struct {
 	memory    *memory
-	Evaluator *pool.Evaluator
+	Evaluator *schedules.Evaluator
 	// VariableEnabled is true if the ClusterClass variable named schedule also affects the size of pools.
 	VariableEnabled  bool
 	WhyUnschedulable WhyUnschedulableFunc
@@ -319,4 +321,6 @@ func (p observedPool) obstacle(reason string) string {
 }
 
 // isPaused reports whether the pool, its Cluster or one of its ScheduledPools is paused.
-func (p observedPool) isPaused() bool { return p.paused || p.obstacle(pool.SchedulePausedReason) != "" }
+func (p observedPool) isPaused() bool {
+	return p.paused || p.obstacle(sizing.SchedulePausedReason) != ""
+}

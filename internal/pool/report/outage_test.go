@@ -24,6 +24,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
@@ -51,7 +52,7 @@ func TestStatusNamesTheFailureOfTheManagersOwnConnection(t *testing.T) {
 			f.sp.Spec.MachineDeployment = "other"
 			f.setVariable(variables.Schedule, `{"daysOfWeek": ["mon-sun"], "hoursOfDay": ["8-17"], "replicas": {"inside": 2, "outside": 0}}`)
 			reader := Reader{
-				Evaluator: &pool.Evaluator{Reader: f.client(), Now: f.now}, VariableEnabled: true, WhyUnschedulable: f.whyUnschedulable, KnownOutage: f.knownOutage,
+				Evaluator: &schedules.Evaluator{Reader: f.client(), Now: f.now}, VariableEnabled: true, WhyUnschedulable: f.whyUnschedulable, KnownOutage: f.knownOutage,
 			}
 			found, err := reader.ReadVariables(t.Context(), pool.Of(f.md), f.cluster, History{})
 			f.g.Expect(err).NotTo(HaveOccurred())

@@ -25,6 +25,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -106,7 +107,7 @@ func (p observedPool) canBeTimed() bool {
 
 // isActiveFor reports whether a ScheduledPool is active for this pool, with its lead time and its Bookings.
 func (p observedPool) isActiveFor(sp *v1alpha1.ScheduledPool) bool {
-	return slices.ContainsFunc(p.decision.Target.Sources, func(s pool.Source) bool {
+	return slices.ContainsFunc(p.decision.Target.Sources, func(s sizing.Source) bool {
 		return s.Name == sp.Name && s.State.Wants == schedule.On
 	})
 }
@@ -131,8 +132,8 @@ func adoptSlowestStarts(sp *v1alpha1.ScheduledPool, all []observedPool) {
 
 // dependsOnLeadTime reports whether an early start of the pool is running or begins within a minute. A shorter lead
 // time would then remove the Machines that are starting.
-func dependsOnLeadTime(d pool.Decision) bool {
-	return slices.ContainsFunc(d.Target.Sources, func(s pool.Source) bool {
+func dependsOnLeadTime(d sizing.Decision) bool {
+	return slices.ContainsFunc(d.Target.Sources, func(s sizing.Source) bool {
 		if s.IsActive() {
 			return !s.State.Opens.IsZero()
 		}

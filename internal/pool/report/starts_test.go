@@ -30,6 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 )
 
 const never = 1000 * time.Hour
@@ -90,7 +91,7 @@ func (f *bootingFleet) runUntil(end time.Time) {
 
 // scale applies the decision to a pool, boots its Nodes, and returns the time of the next decision.
 func (f *bootingFleet) scale(p *bootingPool) time.Time {
-	evaluator := pool.Evaluator{Reader: f.client(), Now: f.now}
+	evaluator := schedules.Evaluator{Reader: f.client(), Now: f.now}
 	d, err := evaluator.Decide(f.t.Context(), pool.Of(p.MachinePool))
 	f.g.Expect(err).NotTo(HaveOccurred())
 	if d.Replicas > *p.Spec.Replicas {

@@ -29,6 +29,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
@@ -66,19 +68,19 @@ func TestReadyCondition(t *testing.T) {
 		{"the grace period has started", func(f *fixture) {
 			f.now = evening
 			f.apply("0", 2)
-			f.md.Annotations[pool.GracePeriodAnnotation] = "2"
+			f.md.Annotations[sizing.GracePeriodAnnotation] = "2"
 		}, "True/ScalingDown: .*grace period", false},
 		{"a hibernated pool is waking up", func(f *fixture) { f.sp.Spec.Inside = nil; f.apply("awake", 5) }, "False/ScalingUp: .*2 of 5", false},
 		{"the pool's own size is 0", func(f *fixture) { f.sp.Spec.Inside = nil; f.apply("awake", 0); f.setReadyMachines(0) }, "True/AtDesiredSize", false},
 		{"a closing taint cannot be removed", func(f *fixture) {
-			pool.Shutdown{Stage: pool.Reopening, Problem: "rejected"}.SetOn(&f.machines[0].ObjectMeta)
+			scaledown.Shutdown{Stage: scaledown.Reopening, Problem: "rejected"}.SetOn(&f.machines[0].ObjectMeta)
 		}, "False/ScalingUp: .*shutdown taints .* office-0: rejected", false},
 		{"a preflight check fails", func(f *fixture) {
 			f.setReadyMachines(0)
 			setCondition(f.md, clusterv1.ScalingUpCondition, metav1.ConditionTrue, "ScalingUp", "Scaling up is blocked because: preflight check failed")
 		}, "False/ScalingBlocked: .*skip-preflight-checks", true},
 		{"Flux owns the replicas", func(f *fixture) {
-			setCondition(f.md, pool.ReplicasScheduledCondition, metav1.ConditionFalse, pool.ReplicasPinnedReason, "kustomize-controller sets spec.replicas")
+			setCondition(f.md, pool.ReplicasScheduledCondition, metav1.ConditionFalse, sizing.ReplicasPinnedReason, "kustomize-controller sets spec.replicas")
 		}, "False/ReplicasPinned: MachineDeployment office: kustomize-controller", true},
 		{"another schedule of the pool is invalid", func(f *fixture) {
 			other := f.sp.DeepCopy()
@@ -130,7 +132,7 @@ func TestStatusReportsABlockedDrainAfterItsDeadline(t *testing.T) {
 	f := newFixture(t)
 	f.now = evening
 	f.apply("0", 0)
-	f.md.Annotations[pool.SchedulesAnnotation] = `{"schedules":[{"name":"office","drainTimeout":"10m"}]}`
+	f.md.Annotations[sizing.SchedulesAnnotation] = `{"schedules":[{"name":"office","drainTimeout":"10m"}]}`
 	f.blockDrain(f.machines[0])
 	f.g.Expect(f.update()).To(MatchRegexp("^True/ScalingDown: .*default/db"))
 

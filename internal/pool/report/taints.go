@@ -31,7 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
@@ -43,7 +43,7 @@ const taintsRetry = 5 * time.Second
 
 // observeTaints reads what the pool and its Machines report about the taints of its ScheduledPools.
 func (p *observedPool) observeTaints(ctx context.Context, c client.Reader, now time.Time) error {
-	schedules, err := pool.Schedules(ctx, c, p.Pool)
+	schedules, err := schedules.Schedules(ctx, c, p.Pool)
 	machines, machinesErr := p.Machines(ctx, c)
 	stored, _ := p.Taints()
 	d := p.DecideTaints(schedules, now, 0)

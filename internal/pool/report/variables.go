@@ -31,6 +31,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
@@ -65,7 +67,7 @@ func (p *observedPool) observeTaintVariable(ctx context.Context, c client.Reader
 
 // warnAboutIgnoredVariable returns a Warning if only the feature gate disables the schedule variable of a pool. Unlike
 // enabled: false, that is often a mistake, because an upgrade drops the gates unless the user sets them again.
-func warnAboutIgnoredVariable(e *pool.Evaluator, cluster *clusterv1.Cluster, p pool.Pool) health.Finding {
+func warnAboutIgnoredVariable(e *schedules.Evaluator, cluster *clusterv1.Cluster, p pool.Pool) health.Finding {
 	message := e.DescribeIgnoredVariable(cluster, p)
 	if message == "" {
 		return health.Finding{}
@@ -96,8 +98,8 @@ func (r Reader) ReadVariables(ctx context.Context, p pool.Pool, cluster *cluster
 		return VariableReport{}, err
 	}
 	schedules := observed.decision.Schedules()
-	hasScheduledPool := slices.ContainsFunc(schedules, func(s pool.Source) bool { return s.Name != "" && !s.IsDisabled() })
-	hasVariable := slices.ContainsFunc(schedules, func(s pool.Source) bool { return s.Name == "" })
+	hasScheduledPool := slices.ContainsFunc(schedules, func(s sizing.Source) bool { return s.Name != "" && !s.IsDisabled() })
+	hasVariable := slices.ContainsFunc(schedules, func(s sizing.Source) bool { return s.Name == "" })
 	fault := health.JudgeFaults(p.GetConditions())
 	switch {
 	case hasScheduledPool:

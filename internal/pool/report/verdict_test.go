@@ -27,6 +27,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -124,12 +126,12 @@ func TestVerdictTimesAPendingPoolWhileAnotherPoolSetsTheReasonOfReady(t *testing
 	f.setReadyMachines(0)
 	failing := f.md.DeepCopy()
 	failing.Name = "failing"
-	setCondition(failing, pool.ReplicasScheduledCondition, metav1.ConditionFalse, pool.ScaleFailedReason, "a webhook rejects the size")
+	setCondition(failing, pool.ReplicasScheduledCondition, metav1.ConditionFalse, sizing.ScaleFailedReason, "a webhook rejects the size")
 	f.others = append(f.others, failing)
 	verdictOfOffice := func() string {
 		f.g.Expect(f.update()).To(HavePrefix("False/ScaleFailed"))
 		status.Publish(f.sp, time.Now())
-		found := pool.VerdictsOf(f.sp)["MachineDeployment office"]
+		found := VerdictsOf(f.sp)["MachineDeployment office"]
 		return found.Health.String() + "/" + found.Reason
 	}
 
@@ -192,7 +194,7 @@ func TestStatusHasTheCurrentTheNextAndTheBookedSize(t *testing.T) {
 		{"a hibernated pool", func(f *fixture) {
 			f.sleep()
 			f.sp.Spec.Inside = nil
-			f.md.Annotations[pool.SavedReplicasAnnotation] = "5"
+			f.md.Annotations[sizing.SavedReplicasAnnotation] = "5"
 		}, "0, 5 at Tue 08:00, booked 5"},
 		{"a transition that changes nothing", func(f *fixture) {
 			late := f.sp.DeepCopy()
@@ -252,7 +254,7 @@ func TestReadVariablesJudgesAPoolWithoutAScheduledPool(t *testing.T) {
 			f := newFixture(t)
 			f.sp.Spec.MachineDeployment = "other"
 			test.change(f)
-			reader := Reader{Evaluator: &pool.Evaluator{Reader: f.client(), Now: f.now}, VariableEnabled: true, WhyUnschedulable: f.whyUnschedulable}
+			reader := Reader{Evaluator: &schedules.Evaluator{Reader: f.client(), Now: f.now}, VariableEnabled: true, WhyUnschedulable: f.whyUnschedulable}
 			found, err := reader.ReadVariables(t.Context(), pool.Of(f.md), f.cluster, History{Last: v1alpha1.PoolStatus{Outcome: &v1alpha1.Outcome{WantedNodes: 2}}})
 			f.g.Expect(err).NotTo(HaveOccurred())
 			f.g.Expect(found.Health.String() + "/" + found.Reason).To(Equal(test.want))
@@ -273,7 +275,7 @@ func TestVerdictWarnsAboutAScheduleVariableWhoseFeatureGateIsOff(t *testing.T) {
 		f.g.Expect(string(verdict.Severity)+"/"+verdict.Reason+": "+verdict.Message).To(MatchRegexp(want), "with a ScheduledPool")
 
 		f.sp.Spec.MachineDeployment = "other"
-		reader := Reader{Evaluator: &pool.Evaluator{Reader: f.client(), Now: f.now}}
+		reader := Reader{Evaluator: &schedules.Evaluator{Reader: f.client(), Now: f.now}}
 		found, err := reader.ReadVariables(t.Context(), pool.Of(f.md), f.cluster, History{})
 		f.g.Expect(found.Health.String()+"/"+found.Reason+": "+found.Message, err).To(MatchRegexp(want), "without a ScheduledPool")
 	}

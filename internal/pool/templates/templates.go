@@ -32,6 +32,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -87,7 +88,7 @@ func Read(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine) S
 	sameTarget.Namespace = sm.Namespace
 	sameTarget.Spec.ClusterName = sm.Spec.ClusterName
 	sameTarget.Spec.MachineDeployment = sm.Spec.TemplatesFrom.MachineDeployment
-	candidates, err := pool.Candidates(ctx, c, sameTarget)
+	candidates, err := schedules.Candidates(ctx, c, sameTarget)
 	if err != nil {
 		return problem(v1alpha1.PoolNotFoundReason, "%v", err)
 	}

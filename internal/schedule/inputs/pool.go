@@ -171,3 +171,13 @@ func validatePoolSize(path *field.Path, size *v1alpha1.PoolSize) field.ErrorList
 	}
 	return nil
 }
+
+// HasInvalidSelector reports whether one of the selectors of a ScheduledPool is invalid.
+func HasInvalidSelector(sp *v1alpha1.ScheduledPool) bool {
+	for _, selector := range []*metav1.LabelSelector{sp.Spec.Selector, sp.Spec.ClusterSelector, sp.Spec.PoolSelector} {
+		if _, err := metav1.LabelSelectorAsSelector(selector); err != nil {
+			return true
+		}
+	}
+	return sp.Spec.ClusterSelector != nil && IsEmptySelector(sp.Spec.ClusterSelector)
+}

@@ -37,7 +37,7 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
@@ -166,7 +166,7 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	managerExited := make(chan error, 1)
 	clock := &environment.Clock{}
 	if _, err := e.StartManager(environment.ManagerOptions{
-		Clock: clock, PoolSettlingTime: pool.DefaultSettlingTime, MetricsAddress: metrics.Address(), LeaderElection: true,
+		Clock: clock, PoolSettlingTime: sizing.DefaultSettlingTime, MetricsAddress: metrics.Address(), LeaderElection: true,
 		OnUnexpectedExit: func(err error) { managerExited <- err },
 	}); err != nil {
 		return err

@@ -34,7 +34,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
@@ -116,7 +116,7 @@ func (s *scenario) showSyncAtNight(ctx context.Context) error {
 	if *md.Spec.Replicas != 0 {
 		return fmt.Errorf("the apply scaled the sleeping pool to %d", *md.Spec.Replicas)
 	}
-	s.printf("the pool stays at 0, and will wake with %s", md.Annotations[pool.SavedReplicasAnnotation])
+	s.printf("the pool stays at 0, and will wake with %s", md.Annotations[sizing.SavedReplicasAnnotation])
 	return nil
 }
 

@@ -31,7 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/assertions"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
@@ -122,7 +122,7 @@ var _ = Describe("A Cluster with a KubeadmControlPlane", Ordered, func() {
 		Eventually(machines).Should(ContainElement("warns v1.35.0"))
 		Eventually(expectations.Get(ctx, env.Client, warns)).Should(HaveField("Status.ProviderID", Not(BeEmpty())), "without a host, the upgrade would replace it")
 		Eventually(condition(waits, v1alpha1.MachineReadyCondition)).Should(HaveSuffix(v1alpha1.ControlPlaneNotStableReason))
-		Eventually(condition(sp, v1alpha1.ReadyCondition)).Should(Equal("False/" + pool.ScalingBlockedReason))
+		Eventually(condition(sp, v1alpha1.ReadyCondition)).Should(Equal("False/" + sizing.ScalingBlockedReason))
 
 		run("kubectl annotate machines --all " + hook + "-")
 		expectReady("v1.36.0", "v1.35.0")

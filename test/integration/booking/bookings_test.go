@@ -34,6 +34,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/parent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
@@ -111,7 +112,7 @@ var _ = Describe("Development clusters", Ordered, func() {
 
 		now.Jump(booking("late").Spec.Until.Time)
 		Eventually(sizes).Should(Equal(asleep))
-		Expect(workers["dev-1"].Annotations).To(HaveKeyWithValue(pool.SavedReplicasAnnotation, "2"))
+		Expect(workers["dev-1"].Annotations).To(HaveKeyWithValue(sizing.SavedReplicasAnnotation, "2"))
 		expectations.WaitForMachines(ctx, env.Client, workers["dev-1"], 0)
 	})
 

@@ -32,6 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
@@ -59,7 +60,7 @@ var _ = Describe("The guide to putting pools to sleep", Ordered, func() {
 
 	BeforeAll(func() {
 		now = environment.NewClockAt(winterInBerlin("2025-12-31 10:00"))
-		expectations.StartManager(env, environment.ManagerOptions{Clock: now, PoolSettlingTime: pool.DefaultSettlingTime})
+		expectations.StartManager(env, environment.ManagerOptions{Clock: now, PoolSettlingTime: sizing.DefaultSettlingTime})
 		developer = terminal.LogIn(ctx, env.Management, directory, "developer", "team-1")
 		saveManifests(guide)
 		admin.Follows(guide, "Before you begin")
@@ -191,7 +192,7 @@ var _ = Describe("The guide to putting pools to sleep", Ordered, func() {
 		Eventually(expectations.Get(ctx, env.Client, office)).Should(HaveField("Status.PoolStatuses", HaveLen(len(pools))))
 
 		By("ending the settling of the new pools, and then the Booking of the first")
-		now.Jump(now.Now().Add(pool.DefaultSettlingTime))
+		now.Jump(now.Now().Add(sizing.DefaultSettlingTime))
 		waitForGracePeriod(pools[1:]...)
 		saturday := expectations.Get(ctx, env.Client, &v1alpha1.Booking{ObjectMeta: named("load-test")})(Default)
 		now.Jump(saturday.Spec.Until.Time)
@@ -206,7 +207,7 @@ var _ = Describe("The guide to putting pools to sleep", Ordered, func() {
 func waitForGracePeriod(pools ...*clusterv1.MachineDeployment) {
 	GinkgoHelper()
 	for _, md := range pools {
-		Eventually(expectations.Condition(ctx, env.Client, md, pool.ReplicasScheduledCondition)).Should(HaveSuffix(pool.GracePeriodReason), md.Name)
+		Eventually(expectations.Condition(ctx, env.Client, md, pool.ReplicasScheduledCondition)).Should(HaveSuffix(sizing.GracePeriodReason), md.Name)
 	}
 }
 

@@ -38,6 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
@@ -159,7 +160,7 @@ func (f *fleet) describe() (lines []string) {
 	for _, md := range []*clusterv1.MachineDeployment{f.awake, f.paused, f.hibernated} {
 		waitUntilSettled(md)
 		size := expectations.PoolSize(ctx, env.Client, md)(Default)
-		lines = append(lines, fmt.Sprintf("%s: %s, saved %q", md.Name, size, md.Annotations[pool.SavedReplicasAnnotation]))
+		lines = append(lines, fmt.Sprintf("%s: %s, saved %q", md.Name, size, md.Annotations[sizing.SavedReplicasAnnotation]))
 	}
 	for _, node := range nodes() {
 		lines = append(lines, fmt.Sprint(node.Name, " ", node.UID, expectations.TaintsOf(&node)))

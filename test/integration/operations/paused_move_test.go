@@ -27,6 +27,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
@@ -50,7 +51,7 @@ var _ = It("A move of a paused fleet keeps its hosts and its pauses", expectatio
 	before := nodes()
 
 	moveTo(target)
-	Eventually(condition(p.md, pool.ReplicasScheduledCondition)).Should(Equal("False/" + pool.SchedulePausedReason))
+	Eventually(condition(p.md, pool.ReplicasScheduledCondition)).Should(Equal("False/" + sizing.SchedulePausedReason))
 	Eventually(condition(p.sm, v1alpha1.PausedCondition)).Should(HavePrefix("True/"))
 	Eventually(condition(p.sm, v1alpha1.NodeTaintedCondition)).Should(HavePrefix("True/"))
 	Consistently(nodes).Should(haveNotices(0))

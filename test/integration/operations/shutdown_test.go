@@ -32,7 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
@@ -102,7 +102,7 @@ func beginShutdowns(prefix string) []*pair {
 		Eventually(expectations.Get(ctx, workload.Client, expectations.NewNode(name))).Should(WithTransform(noticesOf, HaveLen(1)))
 	}
 	Eventually(expectations.Get(ctx, env.Client, machineNamed(closing.sm.Name))).Should(HaveField("Annotations", HaveKey(v1alpha1.ShutdownSinceAnnotation)))
-	Eventually(expectations.Get(ctx, env.Client, closing.md)).Should(HaveField("Annotations", HaveKey(pool.GracePeriodAnnotation)))
+	Eventually(expectations.Get(ctx, env.Client, closing.md)).Should(HaveField("Annotations", HaveKey(sizing.GracePeriodAnnotation)))
 	for _, name := range draining.machines {
 		waitForBlockedDrain(name)
 	}
@@ -123,7 +123,7 @@ func describeShutdowns(pairs []*pair) (lines []string) {
 	Eventually(condition(pairs[0].sm, v1alpha1.NodeTaintedCondition)).Should(HavePrefix("True/"), "the manager has reached the Nodes")
 	for _, p := range pairs {
 		size := expectations.PoolSize(ctx, env.Client, p.md)(Default)
-		lines = append(lines, fmt.Sprintf("%s: %s, grace period %q", p.md.Name, size, p.md.Annotations[pool.GracePeriodAnnotation]))
+		lines = append(lines, fmt.Sprintf("%s: %s, grace period %q", p.md.Name, size, p.md.Annotations[sizing.GracePeriodAnnotation]))
 	}
 	for _, m := range machines() {
 		node := expectations.Get(ctx, workload.Client, expectations.NewNode(m.Name))(Default)
@@ -164,7 +164,7 @@ var _ = It("An upgrade and a rollback during a notice, a grace period and a drai
 	now := &environment.Clock{}
 	now.Jump(began.Add(50 * time.Minute))
 	expectUnchangedBy(func() {
-		expectations.StartManager(env, environment.ManagerOptions{Clock: now, PoolSettlingTime: pool.DefaultSettlingTime})
+		expectations.StartManager(env, environment.ManagerOptions{Clock: now, PoolSettlingTime: sizing.DefaultSettlingTime})
 	})
 
 	By("reaching the announced time")

@@ -30,6 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
@@ -50,7 +51,7 @@ func addChartedPool() chartedPool {
 		sp.Spec.Inside = nil
 		sp.Spec.TakeOver = true
 	}))
-	Eventually(expectations.Get(ctx, env.Client, p.md)).Should(HaveField("Annotations", HaveKeyWithValue(pool.TakeOverAnnotation, pool.HoldsSize)))
+	Eventually(expectations.Get(ctx, env.Client, p.md)).Should(HaveField("Annotations", HaveKeyWithValue(sizing.TakeOverAnnotation, sizing.HoldsSize)))
 	p.apply()
 	p.expectAsleep()
 	return p
@@ -66,7 +67,7 @@ func (p chartedPool) apply() {
 func (p chartedPool) expectAsleep() {
 	GinkgoHelper()
 	waitUntilSettled(p.md)
-	Expect(p.md.Annotations).To(HaveKeyWithValue(pool.SavedReplicasAnnotation, "1"))
+	Expect(p.md.Annotations).To(HaveKeyWithValue(sizing.SavedReplicasAnnotation, "1"))
 	p.apply()
 	Expect(p.md.Spec.Replicas).To(HaveValue(BeZero()))
 }

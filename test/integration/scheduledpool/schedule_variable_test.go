@@ -25,13 +25,14 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
 var _ = Describe("The schedule variable", expectations.Periodic, func() {
-	const blocked = "False/" + pool.ScalingBlockedReason
+	const blocked = "False/" + sizing.ScalingBlockedReason
 
 	It("warns about a missing drain timeout, and names the Pod that keeps the next Node from starting", func() {
 		opening, closing := openWindow()
@@ -115,6 +116,6 @@ var _ = Describe("The schedule variable", expectations.Periodic, func() {
 		Eventually(expectations.Events(ctx, env.Client, md, pool.AutoscalerConflictReason)).Should(HaveLen(1))
 		Expect(size(md)(Default)).To(Equal("1 in 0-4"))
 		Expect(md.Generation).To(Equal(before.Generation))
-		Expect(md.Annotations).To(HaveKeyWithValue(pool.RecordAnnotation, before.Annotations[pool.RecordAnnotation]))
+		Expect(md.Annotations).To(HaveKeyWithValue(sizing.RecordAnnotation, before.Annotations[sizing.RecordAnnotation]))
 	})
 })

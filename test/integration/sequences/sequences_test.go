@@ -40,6 +40,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
@@ -134,7 +136,7 @@ func replay(name string, model sequences.Trace) (trace sequences.Trace) {
 var varying = regexp.MustCompile(`"(pool|name|revision|cause)":"[^"]*"|"(?:overrides|changed|of)":\[[^]]*]`)
 
 func storedState(all map[string]string) (values []string) {
-	for _, key := range []string{pool.RecordAnnotation, pool.SavedReplicasAnnotation, pool.SavedBoundsAnnotation, pool.GracePeriodAnnotation, pool.SchedulesAnnotation} {
+	for _, key := range []string{sizing.RecordAnnotation, sizing.SavedReplicasAnnotation, sizing.SavedBoundsAnnotation, sizing.GracePeriodAnnotation, sizing.SchedulesAnnotation} {
 		values = append(values, varying.ReplaceAllString(all[key], "$1"))
 	}
 	return values
@@ -161,7 +163,7 @@ func fireTimers(md *clusterv1.MachineDeployment, step int) {
 	machines, err := pool.Of(md).Machines(ctx, env.Client)
 	Expect(err).NotTo(HaveOccurred())
 	for _, m := range machines {
-		if pool.ShutdownOf(&m).Stage != "" {
+		if scaledown.ShutdownOf(&m).Stage != "" {
 			Expect(client.IgnoreNotFound(env.Client.Patch(ctx, &m, touch))).To(Succeed())
 		}
 	}

@@ -27,7 +27,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 )
@@ -121,7 +121,7 @@ func describeChart(h helm) {
 		Eventually(func(g Gomega) {
 			f.haveOwnSize(g)
 			for _, s := range f.pools {
-				g.Expect(s.live(g).GetAnnotations()).To(HaveKeyWithValue(pool.TakeOverAnnotation, pool.HoldsNothing))
+				g.Expect(s.live(g).GetAnnotations()).To(HaveKeyWithValue(sizing.TakeOverAnnotation, sizing.HoldsNothing))
 			}
 		}).Should(Succeed())
 

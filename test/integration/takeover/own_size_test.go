@@ -31,6 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/policyfiles"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
@@ -121,12 +122,12 @@ var _ = Describe("A saved size that cannot work", func() {
 
 		By("storing the bounds that an earlier policy saved for an upgrade of Helm 3")
 		for _, s := range f.pools {
-			annotatePool(s, pool.SavedBoundsAnnotation, `{"min":"1","max":"0"}`)
+			annotatePool(s, sizing.SavedBoundsAnnotation, `{"min":"1","max":"0"}`)
 		}
-		Eventually(f.risk()).Should(And(ContainSubstring(byNight.name), ContainSubstring(pool.SavedBoundsAnnotation)))
+		Eventually(f.risk()).Should(And(ContainSubstring(byNight.name), ContainSubstring(sizing.SavedBoundsAnnotation)))
 
 		By("correcting one pool at night")
-		annotatePool(byNight, pool.SavedBoundsAnnotation, `{"min":"1","max":"2"}`)
+		annotatePool(byNight, sizing.SavedBoundsAnnotation, `{"min":"1","max":"2"}`)
 		Eventually(f.risk()).ShouldNot(ContainSubstring(byNight.name))
 
 		By("correcting the other pool after it has woken")

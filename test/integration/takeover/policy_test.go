@@ -30,6 +30,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
@@ -60,7 +61,7 @@ var _ = Describe("The admission policy for takeOver", Ordered, ContinueOnFailure
 
 	hold := func(held string) {
 		GinkgoHelper()
-		expectations.Edit(ctx, client.WithFieldOwner(env.Client, ownership.TakeOverManager), paused, annotate(pool.TakeOverAnnotation, held))
+		expectations.Edit(ctx, client.WithFieldOwner(env.Client, ownership.TakeOverManager), paused, annotate(sizing.TakeOverAnnotation, held))
 	}
 
 	// update edits a pool with 3 replicas and the bounds 1-4 in a dry run, and returns the result and its warnings. held
@@ -77,45 +78,45 @@ var _ = Describe("The admission policy for takeOver", Ordered, ContinueOnFailure
 	BeforeAll(func() {
 		paused = environment.MachineDeployment(cluster, "paused", cluster, 0)
 		paused.Annotations = expectations.AutoscalerBounds(0, 0)
-		for _, key := range pool.OwnKeys {
+		for _, key := range sizing.OwnKeys {
 			paused.Annotations[key] = "stored"
 		}
 		paused.Annotations[clusterv1.PausedAnnotation] = ""
-		paused.Annotations[pool.SavedReplicasAnnotation] = "3"
-		paused.Annotations[pool.SavedBoundsAnnotation] = ownBounds
+		paused.Annotations[sizing.SavedReplicasAnnotation] = "3"
+		paused.Annotations[sizing.SavedBoundsAnnotation] = ownBounds
 		expectations.Create(ctx, env.Client, paused)
 		Eventually(func() (bool, error) { return ownership.PolicyApplies(ctx, env.Client, pool.Of(paused)) }).Should(BeTrue())
 	})
 
 	DescribeTable("decides what an update changes", func(held, writer string, change edit, want string) {
 		md, _ := update(held, writer, change)
-		saved := md.Annotations[pool.SavedReplicasAnnotation] + " " + md.Annotations[pool.SavedBoundsAnnotation]
+		saved := md.Annotations[sizing.SavedReplicasAnnotation] + " " + md.Annotations[sizing.SavedBoundsAnnotation]
 		Expect(pool.Of(md).State().Describe() + ", saved " + saved).To(Equal(want))
 	},
-		Entry("omitted replicas change nothing", pool.HoldsSize, "tool", setReplicas(nil), "0 (autoscaler bounds 0-0), saved 3 "+ownBounds),
-		Entry("omitted replicas do not fall back to 1 by day", pool.HoldsNothing, "tool", func(md *clusterv1.MachineDeployment) {
+		Entry("omitted replicas change nothing", sizing.HoldsSize, "tool", setReplicas(nil), "0 (autoscaler bounds 0-0), saved 3 "+ownBounds),
+		Entry("omitted replicas do not fall back to 1 by day", sizing.HoldsNothing, "tool", func(md *clusterv1.MachineDeployment) {
 			md.Spec.Replicas = nil
 			removeBounds(md)
 		}, "0, saved 3 "+ownBounds),
-		Entry("omitted replicas move into the bounds by day", pool.HoldsNothing, "tool", func(md *clusterv1.MachineDeployment) {
+		Entry("omitted replicas move into the bounds by day", sizing.HoldsNothing, "tool", func(md *clusterv1.MachineDeployment) {
 			md.Spec.Replicas = nil
 			setBounds(2, 4)(md)
 		}, "2 (autoscaler bounds 2-4), saved 3 "+ownBounds),
-		Entry("a new minimum keeps the saved maximum", pool.HoldsSize, "helm", annotate(clusterv1.AutoscalerMinSizeAnnotation, "2"),
+		Entry("a new minimum keeps the saved maximum", sizing.HoldsSize, "helm", annotate(clusterv1.AutoscalerMinSizeAnnotation, "2"),
 			`0 (autoscaler bounds 0-0), saved 3 {"min":"2","max":"4"}`),
-		Entry("a new maximum keeps the saved minimum", pool.HoldsSize, "helm", annotate(clusterv1.AutoscalerMaxSizeAnnotation, "6"),
+		Entry("a new maximum keeps the saved minimum", sizing.HoldsSize, "helm", annotate(clusterv1.AutoscalerMaxSizeAnnotation, "6"),
 			`0 (autoscaler bounds 0-0), saved 3 {"min":"1","max":"6"}`),
-		Entry("removed bounds are saved as none", pool.HoldsSize, "tool", removeBounds, "0 (autoscaler bounds 0-0), saved 3 {}"),
-		Entry("an invalid bound is quoted", pool.HoldsSize, "tool", annotate(clusterv1.AutoscalerMaxSizeAnnotation, `"6"`),
+		Entry("removed bounds are saved as none", sizing.HoldsSize, "tool", removeBounds, "0 (autoscaler bounds 0-0), saved 3 {}"),
+		Entry("an invalid bound is quoted", sizing.HoldsSize, "tool", annotate(clusterv1.AutoscalerMaxSizeAnnotation, `"6"`),
 			`0 (autoscaler bounds 0-0), saved 3 {"min":"1","max":"\"6\""}`),
-		Entry("replicas pass while only the bounds are held", pool.HoldsBounds, "tool", func(md *clusterv1.MachineDeployment) {
+		Entry("replicas pass while only the bounds are held", sizing.HoldsBounds, "tool", func(md *clusterv1.MachineDeployment) {
 			md.Spec.Replicas = new(int32(2))
 			setBounds(2, 5)(md)
 		}, `2 (autoscaler bounds 0-0), saved 3 {"min":"2","max":"5"}`),
-		Entry("a user may edit the saved size", pool.HoldsSize, "kubectl-annotate", annotate(pool.SavedReplicasAnnotation, "7"), "0 (autoscaler bounds 0-0), saved 7 "+ownBounds),
-		Entry("the scheduled size in an earlier copy is not saved", pool.HoldsSize, "tool", func(md *clusterv1.MachineDeployment) {
+		Entry("a user may edit the saved size", sizing.HoldsSize, "kubectl-annotate", annotate(sizing.SavedReplicasAnnotation, "7"), "0 (autoscaler bounds 0-0), saved 7 "+ownBounds),
+		Entry("the scheduled size in an earlier copy is not saved", sizing.HoldsSize, "tool", func(md *clusterv1.MachineDeployment) {
 			md.Spec.Replicas = new(int32(1))
-			md.Annotations[pool.SchedulesAnnotation] = "earlier"
+			md.Annotations[sizing.SchedulesAnnotation] = "earlier"
 		}, "1 (autoscaler bounds 0-0), saved 3 "+ownBounds),
 	)
 
@@ -129,23 +130,23 @@ var _ = Describe("The admission policy for takeOver", Ordered, ContinueOnFailure
 			manifest.SetAnnotations(annotations)
 			options = append(options, client.FieldOwner("applier"), client.ForceOwnership)
 			Expect(env.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(manifest), options...)).To(Succeed())
-			return manifest.GetAnnotations()[pool.SavedBoundsAnnotation]
+			return manifest.GetAnnotations()[sizing.SavedBoundsAnnotation]
 		}
-		hold(pool.HoldsSize)
+		hold(sizing.HoldsSize)
 		Expect(savedAfterApply(expectations.AutoscalerBounds(0, 6), client.DryRunAll)).To(Equal(`{"min":"0","max":"6"}`))
 		Expect(savedAfterApply(map[string]string{clusterv1.AutoscalerMaxSizeAnnotation: "6"}, client.DryRunAll)).To(Equal(`{"min":"1","max":"6"}`))
 
 		By("updating one bound with a field manager that has applied both")
 		Expect(savedAfterApply(expectations.AutoscalerBounds(1, 4))).To(Equal(ownBounds))
-		md, _ := update(pool.HoldsSize, "applier", annotate(clusterv1.AutoscalerMinSizeAnnotation, "2"))
-		Expect(md.Annotations).To(HaveKeyWithValue(pool.SavedBoundsAnnotation, `{"min":"2","max":"4"}`))
+		md, _ := update(sizing.HoldsSize, "applier", annotate(clusterv1.AutoscalerMinSizeAnnotation, "2"))
+		Expect(md.Annotations).To(HaveKeyWithValue(sizing.SavedBoundsAnnotation, `{"min":"2","max":"4"}`))
 	})
 
 	It("keeps all stored state if the pool is replaced", func() {
-		md, warnings := update(pool.HoldsSize, "kubectl-replace", setReplicas(new(int32(3))), func(md *clusterv1.MachineDeployment) { md.Annotations = nil })
+		md, warnings := update(sizing.HoldsSize, "kubectl-replace", setReplicas(new(int32(3))), func(md *clusterv1.MachineDeployment) { md.Annotations = nil })
 		Expect(md.Spec.Replicas).To(HaveValue(BeZero()))
-		Expect(md.Annotations).To(HaveKeyWithValue(pool.SavedReplicasAnnotation, "3"))
-		for _, key := range pool.OwnKeys {
+		Expect(md.Annotations).To(HaveKeyWithValue(sizing.SavedReplicasAnnotation, "3"))
+		for _, key := range sizing.OwnKeys {
 			Expect(md.Annotations).To(HaveKey(key))
 		}
 		Expect(warnings).To(BeEmpty())
@@ -153,10 +154,10 @@ var _ = Describe("The admission policy for takeOver", Ordered, ContinueOnFailure
 
 	It("warns about an edit of the size by hand, and lets kubectl scale through", func() {
 		for _, replicas := range []int32{3, 5} {
-			_, warnings := update(pool.HoldsSize, "kubectl-edit", setReplicas(&replicas))
+			_, warnings := update(sizing.HoldsSize, "kubectl-edit", setReplicas(&replicas))
 			Expect(warnings).To(ContainElement(ContainSubstring("use kubectl scale")))
 		}
-		_, warnings := update(pool.HoldsSize, "kubectl-edit", annotate("team", "ci"))
+		_, warnings := update(sizing.HoldsSize, "kubectl-edit", annotate("team", "ci"))
 		Expect(warnings).To(BeEmpty())
 
 		kubectl("scale", "machinedeployment/paused", "--replicas=1")
@@ -164,7 +165,7 @@ var _ = Describe("The admission policy for takeOver", Ordered, ContinueOnFailure
 	})
 
 	It("releases a pool that a manager without takeOver writes", func() {
-		md, _ := update(pool.HoldsSize, ownership.FieldManager, annotate(pool.RecordAnnotation, "0 pinned"))
-		Expect(md.Annotations).NotTo(HaveKey(pool.TakeOverAnnotation))
+		md, _ := update(sizing.HoldsSize, ownership.FieldManager, annotate(sizing.RecordAnnotation, "0 pinned"))
+		Expect(md.Annotations).NotTo(HaveKey(sizing.TakeOverAnnotation))
 	})
 })

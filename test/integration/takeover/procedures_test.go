@@ -31,6 +31,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
@@ -84,7 +85,7 @@ var _ = It("A rollback at night wakes only the pools that a tool pins, and leave
 		pinned.haveOwnSize(Default)
 
 		By("handing over the size of a pinned pool")
-		Expect(conditions.GetReason(helm.live(Default), pool.ReplicasScheduledCondition)).To(Equal(pool.ReplicasPinnedReason))
+		Expect(conditions.GetReason(helm.live(Default), pool.ReplicasScheduledCondition)).To(Equal(sizing.ReplicasPinnedReason))
 		manifest := helm.manifest()
 		unstructured.RemoveNestedField(manifest.Object, "spec", "replicas")
 		manifest.SetAnnotations(map[string]string{v1alpha1.ReplicasOwnerAnnotation: v1alpha1.ReplicasOwnerSchedule})

@@ -38,6 +38,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
@@ -254,7 +255,7 @@ func (f *fleet) haveSaved(g Gomega) {
 	for _, s := range f.pools {
 		saved := s.live(g).State().Saved
 		if s.bounds {
-			g.Expect(saved.Bounds).To(Equal(&pool.Bounds{Min: fmt.Sprint(s.size), Max: fmt.Sprint(s.upperBound())}), s.name)
+			g.Expect(saved.Bounds).To(Equal(&sizing.Bounds{Min: fmt.Sprint(s.size), Max: fmt.Sprint(s.upperBound())}), s.name)
 		} else {
 			g.Expect(saved.Replicas).To(HaveValue(BeEquivalentTo(s.size)), s.name)
 		}

@@ -35,7 +35,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 )
 
 // filledInformer is an informer that connects to nothing. The model writes to its store.
@@ -75,7 +75,7 @@ func startCache(ctx context.Context) (cache.Cache, error) {
 	if !c.WaitForCacheSync(ctx) {
 		return nil, ctx.Err()
 	}
-	return c, pool.AddIndexes(ctx, indexingManager{indexer: c})
+	return c, schedules.AddIndexes(ctx, indexingManager{indexer: c})
 }
 
 func (m *Model) storeOf(o client.Object) toolscache.Store {

@@ -33,6 +33,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 )
 
 // listingClient answers reads from one list of each kind. Unlike an informer cache, it needs no watch permission,
@@ -156,7 +157,7 @@ func (c *listingClient) listOnce(ctx context.Context, kind schema.GroupVersionKi
 		listed := listedObjects{ordered: objects, byKey: make(map[client.ObjectKey]client.Object, len(objects)), byPool: map[string][]client.Object{}}
 		for _, o := range objects {
 			listed.byKey[client.ObjectKeyFromObject(o)] = o
-			for _, key := range pool.IndexKeys(o) {
+			for _, key := range schedules.IndexKeys(o) {
 				listed.byPool[key] = append(listed.byPool[key], o)
 			}
 		}

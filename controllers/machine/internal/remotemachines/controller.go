@@ -43,6 +43,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
@@ -170,7 +171,7 @@ func (r *Reconciler) scheduledOwner(ctx context.Context, machine *clusterv1.Mach
 		return sm, r.Client.Get(ctx, client.ObjectKeyFromObject(machine), sm)
 	}
 	p, found, err := pool.OfMember(ctx, r.Client, machine)
-	if !found || p.GetAnnotations()[pool.RecordAnnotation] == "" {
+	if !found || p.GetAnnotations()[sizing.RecordAnnotation] == "" {
 		return nil, err
 	}
 	return p.Object, nil

@@ -38,7 +38,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/k0smotron"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // fixture is a scheduled pool with a terminating Machine that never got a host.
@@ -67,7 +67,7 @@ func newFixture() *fixture {
 		host:       object("PooledRemoteMachine", "desk", map[string]any{"status": map[string]any{"machineRef": map[string]any{"name": "day-1"}}}),
 		beforeList: func(context.Context, client.Client) error { return nil },
 	}
-	f.md.Annotations = map[string]string{pool.RecordAnnotation: "0 since 2026-12-17T08:00:00Z"}
+	f.md.Annotations = map[string]string{sizing.RecordAnnotation: "0 since 2026-12-17T08:00:00Z"}
 	f.machine.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: f.md.Name}
 	f.machine.Spec.ClusterName = f.cluster.Name
 	f.machine.Spec.InfrastructureRef = clusterv1.ContractVersionedObjectReference{APIGroup: k0smotron.RemoteMachine.Group, Kind: "RemoteMachine", Name: "night-1"}

@@ -43,7 +43,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -91,9 +91,9 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 }
 
 func hasPendingStep(machine client.Object) bool {
-	state := pool.ShutdownOf(machine)
+	state := scaledown.ShutdownOf(machine)
 	if machine.GetDeletionTimestamp().IsZero() {
-		return state.Stage != "" && state.Stage != pool.Removing
+		return state.Stage != "" && state.Stage != scaledown.Removing
 	}
 	// The Pods that have outlasted a drain can finish while a volume keeps their host.
 	step := conditions.GetReason(machine.(*clusterv1.Machine), clusterv1.MachineDeletingCondition)
@@ -120,29 +120,29 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 }
 
 // advance performs the current stage on the Node, and returns the state to store on the Machine.
-func (r *Reconciler) advance(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) (state pool.Shutdown, result workload.Result) {
-	state = pool.ShutdownOf(machine)
+func (r *Reconciler) advance(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) (state scaledown.Shutdown, result workload.Result) {
+	state = scaledown.ShutdownOf(machine)
 	node := shutdown.Node{
 		Nodes: r.Nodes, APIReader: r.APIReader, Lists: &r.lists, Recorder: r.Recorder,
 		Object: machine, Cluster: cluster, Machine: machine, Taint: v1alpha1.PoolClosingTaint, Notices: state.Notices,
 	}
 	var work shutdown.Work
 	switch {
-	case state.Stage == pool.Reopening && capi.HasNoNode(machine):
+	case state.Stage == scaledown.Reopening && capi.HasNoNode(machine):
 		state.Stage = ""
 	case !machine.Status.NodeRef.IsDefined():
-	case state.Stage == pool.Counting:
+	case state.Stage == scaledown.Counting:
 		work, result = node.Count(ctx, r.Clock.Now())
-	case state.Stage == pool.Removing:
+	case state.Stage == scaledown.Removing:
 		work, result = node.Count(ctx, r.Clock.Now())
 		if result.Outcome == workload.Done {
 			result.RetryAfter = lastPodsInterval
 		}
-	case state.Stage == pool.Notified:
+	case state.Stage == scaledown.Notified:
 		result = node.Reopen(ctx)
-	case state.Stage == pool.Closing:
+	case state.Stage == scaledown.Closing:
 		work, result = node.Close(ctx, r.Clock.Now())
-	case state.Stage == pool.Reopening:
+	case state.Stage == scaledown.Reopening:
 		if result = node.Reopen(ctx); result.Outcome == workload.Done {
 			state.Stage = ""
 		}

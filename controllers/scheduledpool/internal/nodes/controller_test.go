@@ -30,7 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
@@ -38,11 +38,11 @@ import (
 func TestAdvanceKeepsTheProblemUntilTheNextAttempt(t *testing.T) {
 	g, cluster, machine := NewWithT(t), &clusterv1.Cluster{}, &clusterv1.Machine{}
 	cluster.Status.Initialization.InfrastructureProvisioned, machine.Status.NodeRef.Name = ptr.To(true), "node"
-	pool.Shutdown{Stage: pool.Closing, Problem: "rejected"}.SetOn(&machine.ObjectMeta)
+	scaledown.Shutdown{Stage: scaledown.Closing, Problem: "rejected"}.SetOn(&machine.ObjectMeta)
 	remote := fake.NewClientBuilder().WithObjects(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node", UID: "1"}}).Build()
 	r := &Reconciler{Nodes: workloadtest.Connect(&workload.Nodes{}, client.ObjectKey{}, remote), Recorder: &record.FakeRecorder{}, Clock: clock.RealClock{}}
 	state, _ := r.advance(t.Context(), cluster, machine)
-	g.Expect(state).To(Equal(pool.Shutdown{Stage: pool.Closing}))
+	g.Expect(state).To(Equal(scaledown.Shutdown{Stage: scaledown.Closing}))
 
 	r.Nodes.Clusters.ClusterCache = clustercache.NewFakeEmptyClusterCache()
 	state, _ = r.advance(t.Context(), cluster, machine)
@@ -52,18 +52,18 @@ func TestAdvanceKeepsTheProblemUntilTheNextAttempt(t *testing.T) {
 func TestHasPendingStepOnlyWhileAVolumeKeepsPodsThatOutlastedTheDrain(t *testing.T) {
 	const waiting = clusterv1.MachineDeletingWaitingForVolumeDetachReason
 	for name, row := range map[string]struct {
-		state pool.Shutdown
+		state scaledown.Shutdown
 		step  string
 		want  bool
 	}{
-		"Pods may remain":           {pool.Shutdown{TimedOut: "Pod jobs/build"}, waiting, true},
-		"the Pods have stopped":     {pool.Shutdown{TimedOut: "Pod jobs/build", Pods: new(int32(0))}, waiting, false},
-		"the drain ended in time":   {pool.Shutdown{}, waiting, false},
-		"the host is being deleted": {pool.Shutdown{TimedOut: "Pod jobs/build"}, clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason, false},
+		"Pods may remain":           {scaledown.Shutdown{TimedOut: "Pod jobs/build"}, waiting, true},
+		"the Pods have stopped":     {scaledown.Shutdown{TimedOut: "Pod jobs/build", Pods: new(int32(0))}, waiting, false},
+		"the drain ended in time":   {scaledown.Shutdown{}, waiting, false},
+		"the host is being deleted": {scaledown.Shutdown{TimedOut: "Pod jobs/build"}, clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason, false},
 	} {
 		machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: new(metav1.Unix(1, 0))}}
 		machine.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineDeletingCondition, Reason: row.step}}
-		row.state.Stage = pool.Removing
+		row.state.Stage = scaledown.Removing
 		row.state.SetOn(&machine.ObjectMeta)
 		NewWithT(t).Expect(hasPendingStep(machine)).To(Equal(row.want), name)
 	}

@@ -48,6 +48,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
@@ -86,7 +87,7 @@ type Reconciler struct {
 	IgnoreVariable bool
 }
 
-// SetupWithManager registers the controller with the manager, whose cache must have the indexes of [pool.AddIndexes].
+// SetupWithManager registers the controller with the manager, whose cache must have the indexes of [schedules.AddIndexes].
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
 	changed := builder.WithPredicates(predicate.Or[client.Object](
 		predicate.GenerationChangedPredicate{}, predicate.LabelChangedPredicate{}, predicate.AnnotationChangedPredicate{}))
@@ -107,7 +108,7 @@ func (r *Reconciler) poolsOf(ctx context.Context, o client.Object) (requests []c
 	if !ok {
 		sp = &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Namespace: o.GetNamespace()}, Spec: v1alpha1.ScheduledPoolSpec{ClusterName: o.GetName()}}
 	}
-	candidates, err := pool.Candidates(ctx, pool.Indexed(r.Client), sp)
+	candidates, err := schedules.Candidates(ctx, pool.Indexed(r.Client), sp)
 	if availability.Ignore(err) != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the pools of a changed object", "object", client.ObjectKeyFromObject(o))
 	}
@@ -140,7 +141,7 @@ func (r *Reconciler) reconcilePool(ctx context.Context, req ctrl.Request, p pool
 	stored, _ := p.Taints()
 	scheduled, desired := stored, map[string]string{}
 	maps.Copy(desired, p.GetAnnotations())
-	if schedules, err := pool.Schedules(ctx, pool.Indexed(r.Client), p); err == nil {
+	if schedules, err := schedules.Schedules(ctx, pool.Indexed(r.Client), p); err == nil {
 		scheduled = p.DecideTaints(schedules, r.Clock.Now(), r.SettlingTime).Taints
 		scheduled.SetOn(desired)
 		next = ptr.Deref(scheduled, pool.Taints{}).Until

@@ -27,6 +27,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -75,7 +76,7 @@ func (o *observed) logWrite(ctx context.Context, d decision) {
 	ctrl.LoggerFrom(ctx).Info(message, append(values, "annotations", d.Annotations())...)
 }
 
-func startsGracePeriod(before, after pool.State) bool {
+func startsGracePeriod(before, after sizing.State) bool {
 	if after.GracePeriod == nil || after.GracePeriod.Start.IsZero() {
 		return false
 	}

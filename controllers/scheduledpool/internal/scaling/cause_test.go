@@ -36,6 +36,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
@@ -55,7 +56,7 @@ func newLoggedPool(t *testing.T) *loggedPool {
 	p.g.Expect(errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme))).To(Succeed())
 	objects := newClientBuilder(p.g).WithScheme(scheme).WithObjects(f.md, f.cluster, p.hours).WithStatusSubresource(f.md)
 	for _, kind := range []client.Object{&v1alpha1.Booking{}, &v1alpha1.ScheduledPool{}, &clusterv1.Machine{}} {
-		objects.WithIndex(kind, pool.IndexName, pool.IndexKeys)
+		objects.WithIndex(kind, pool.IndexName, schedules.IndexKeys)
 	}
 	p.Reconciler = Reconciler{Client: objects.Build(), Recorder: p.events, ScheduledPools: true, SettlingTime: time.Minute}
 	p.queryAt(0)

@@ -22,7 +22,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -59,6 +59,6 @@ func (r *Reconciler) confirmInputs(ctx context.Context, o *observed) error {
 	return nil
 }
 
-func isSameSource(a, b pool.Source) bool {
+func isSameSource(a, b sizing.Source) bool {
 	return a.Revision == b.Revision && a.Paused == b.Paused && a.State.Wants == b.State.Wants
 }

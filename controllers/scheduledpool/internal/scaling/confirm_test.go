@@ -33,6 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 )
 
 func TestReconcileLowersTheReplicasOnlyIfTheLiveSchedulesAgree(t *testing.T) {
@@ -63,8 +64,8 @@ func TestReconcileLowersTheReplicasOnlyIfTheLiveSchedulesAgree(t *testing.T) {
 			g.Expect(errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme))).To(Succeed())
 			newClient := func(more ...client.Object) client.Client {
 				return newClientBuilder(g).WithScheme(scheme).WithObjects(f.md, f.cluster, newSchedule("morning", "12:00")).WithObjects(more...).
-					WithIndex(booking, pool.IndexName, pool.IndexKeys).
-					WithIndex(&v1alpha1.ScheduledPool{}, pool.IndexName, pool.IndexKeys).WithIndex(&clusterv1.Machine{}, pool.IndexName, pool.IndexKeys).Build()
+					WithIndex(booking, pool.IndexName, schedules.IndexKeys).
+					WithIndex(&v1alpha1.ScheduledPool{}, pool.IndexName, schedules.IndexKeys).WithIndex(&clusterv1.Machine{}, pool.IndexName, schedules.IndexKeys).Build()
 			}
 			r := Reconciler{
 				Client: newClient(), APIReader: newClient(row.uncached...), confirmations: &memo.Requests{},

@@ -36,6 +36,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // alwaysFive is a schedule variable that is always active.
@@ -58,15 +60,15 @@ func TestReconcileReportsAndReturnsAFailedWrite(t *testing.T) {
 
 	g.Expect(err).To(MatchError(ContainSubstring("the webhook is down")))
 	condition := conditions.Get(md, pool.ReplicasScheduledCondition)
-	g.Expect(condition).To(HaveField("Reason", pool.ScaleFailedReason))
+	g.Expect(condition).To(HaveField("Reason", sizing.ScaleFailedReason))
 	g.Expect(condition.Message).To(Equal("scaling the MachineDeployment to 5 replicas: the webhook is down"))
-	g.Expect(events.Events).To(Receive(ContainSubstring(pool.ScaleFailedReason)))
+	g.Expect(events.Events).To(Receive(ContainSubstring(sizing.ScaleFailedReason)))
 }
 
 func TestReconcileReportsAScaleDownThatWaitsForARejectedMark(t *testing.T) {
 	g, f, events := NewWithT(t), newFixture(6).withMachines("a", "b", "c", "d", "e", "f"), record.NewFakeRecorder(10)
 	f.inTopology(alwaysFive)
-	pool.Shutdown{Stage: pool.Notified, Notices: []string{v1alpha1.NoticeTaintPrefix + "2h"}}.SetOn(&f.machines[0].ObjectMeta)
+	scaledown.Shutdown{Stage: scaledown.Notified, Notices: []string{v1alpha1.NoticeTaintPrefix + "2h"}}.SetOn(&f.machines[0].ObjectMeta)
 	objects := newClientBuilder(g).WithObjects(f.md, f.cluster).WithStatusSubresource(f.md)
 	for i := range f.machines {
 		f.machines[i].Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: f.md.Name}
@@ -84,8 +86,8 @@ func TestReconcileReportsAScaleDownThatWaitsForARejectedMark(t *testing.T) {
 	g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(f.md), f.md)).To(Succeed())
 	g.Expect(f.md.Spec.Replicas).To(HaveValue(BeEquivalentTo(6)))
 	g.Expect(conditions.Get(f.md, pool.ReplicasScheduledCondition)).To(And(
-		HaveField("Reason", pool.ScaleFailedReason), HaveField("Message", MatchRegexp("Machine a: .*denied by a policy"))))
-	g.Expect(events.Events).To(Receive(ContainSubstring(pool.ScaleFailedReason)))
+		HaveField("Reason", sizing.ScaleFailedReason), HaveField("Message", MatchRegexp("Machine a: .*denied by a policy"))))
+	g.Expect(events.Events).To(Receive(ContainSubstring(sizing.ScaleFailedReason)))
 }
 
 func TestReconcileHonorsTheWatchFilterAndTheFeatureGate(t *testing.T) {

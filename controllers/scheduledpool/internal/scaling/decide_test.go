@@ -30,6 +30,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -74,11 +75,11 @@ func TestDecideFollowsTheVariable(t *testing.T) {
 		},
 		{
 			name: "pinned, and Cluster API has written the replicas", variable: `{` + officeHours + `,"replicas":{"inside":5,"outside":0}}`, pinned: ptr.To[int32](3), before: since, now: noon,
-			record: "3 pinned", replicas: 3, reason: pool.ReplicasPinnedReason, message: "remove spec.topology.workers.machineDeployments[workers].replicas from Cluster office", next: evening,
+			record: "3 pinned", replicas: 3, reason: sizing.ReplicasPinnedReason, message: "remove spec.topology.workers.machineDeployments[workers].replicas from Cluster office", next: evening,
 		},
 		{
 			name: "pinned, and Cluster API has yet to write the replicas", variable: `{` + officeHours + `,"replicas":{"inside":5,"outside":0}}`, pinned: ptr.To[int32](4), before: since, now: noon,
-			record: since, replicas: 3, reason: pool.ReplicasPinnedReason, message: "remove spec.topology", next: evening,
+			record: since, replicas: 3, reason: sizing.ReplicasPinnedReason, message: "remove spec.topology", next: evening,
 		},
 		{
 			name: "disabled with whenDisabled Stop", variable: `{"enabled":false,"whenDisabled":"Stop",` + officeHours + `,"replicas":{"inside":5,"outside":1}}`, before: since, now: noon,
@@ -86,38 +87,38 @@ func TestDecideFollowsTheVariable(t *testing.T) {
 		},
 		{
 			name: "not a schedule", variable: `"always"`, before: since, now: noon,
-			record: since, replicas: 3, reason: pool.InvalidScheduleReason, message: "variable schedule of MachineDeployment workers",
+			record: since, replicas: 3, reason: sizing.InvalidScheduleReason, message: "variable schedule of MachineDeployment workers",
 		},
 		{
 			name: "unknown time zone", variable: `{"timezone":"Mars/Base",` + officeHours + `,"replicas":{"inside":5,"outside":0}}`, before: since, now: noon,
-			record: since, replicas: 3, reason: pool.InvalidScheduleReason, message: "variable schedule of MachineDeployment workers.timezone",
+			record: since, replicas: 3, reason: sizing.InvalidScheduleReason, message: "variable schedule of MachineDeployment workers.timezone",
 		},
 		{
 			name: "a reference to a SharedSchedule", variable: `{"ref":{"name":"office-hours"},"replicas":{"inside":5,"outside":0}}`, before: since, now: noon,
-			record: since, replicas: 3, reason: pool.InvalidScheduleReason, message: "a pool's schedule cannot refer to SharedSchedules",
+			record: since, replicas: 3, reason: sizing.InvalidScheduleReason, message: "a pool's schedule cannot refer to SharedSchedules",
 		},
 		{
 			name: "no replicas at all", variable: `{` + officeHours + `}`, before: since, now: noon,
-			record: since, replicas: 3, reason: pool.InvalidScheduleReason, message: "workers.replicas.inside: Required value",
+			record: since, replicas: 3, reason: sizing.InvalidScheduleReason, message: "workers.replicas.inside: Required value",
 		},
 		{
 			name: "a misspelt size is an error, not zero", variable: `{` + officeHours + `,"replicas":{"insde":5,"outside":0}}`, before: since, now: noon,
-			record: since, replicas: 3, reason: pool.InvalidScheduleReason, message: "workers.replicas.inside: Required value",
+			record: since, replicas: 3, reason: sizing.InvalidScheduleReason, message: "workers.replicas.inside: Required value",
 		},
 		{
 			name: "negative replicas", variable: `{` + officeHours + `,"replicas":{"inside":5,"outside":-1}}`, before: since, now: noon,
-			record: since, replicas: 3, reason: pool.InvalidScheduleReason, message: "variable schedule of MachineDeployment workers.replicas.outside",
+			record: since, replicas: 3, reason: sizing.InvalidScheduleReason, message: "variable schedule of MachineDeployment workers.replicas.outside",
 		},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
 			f := newFixture(3)
 			f.inTopology(row.variable).Replicas = row.pinned
-			f.md.Annotations[pool.RecordAnnotation], f.now = row.before, row.now
+			f.md.Annotations[sizing.RecordAnnotation], f.now = row.before, row.now
 
 			d := decide(f.observe(), f.now)
 
-			g.Expect(d.Annotations()[pool.RecordAnnotation]).To(Equal(row.record))
+			g.Expect(d.Annotations()[sizing.RecordAnnotation]).To(Equal(row.record))
 			g.Expect(d.Replicas).To(Equal(row.replicas))
 			g.Expect(f.observe().target.Until).To(BeTemporally("==", row.next))
 			if row.reason == "" {
@@ -163,7 +164,7 @@ func TestDecideDependsOnTheOwnersOfReplicas(t *testing.T) {
 			if entry := f.inTopology(variable); row.pinned {
 				entry.Replicas = &row.replicas
 			}
-			f.md.Annotations[pool.RecordAnnotation], f.cluster.Generation = "5", row.seen
+			f.md.Annotations[sizing.RecordAnnotation], f.cluster.Generation = "5", row.seen
 			conditions.Set(f.cluster, metav1.Condition{Type: clusterv1.ClusterTopologyReconciledCondition, Status: metav1.ConditionFalse})
 			f.cluster.Generation = 2
 			if !row.unknown {
@@ -179,7 +180,7 @@ func TestDecideDependsOnTheOwnersOfReplicas(t *testing.T) {
 			d := decide(f.observe(), f.now)
 
 			g.Expect(d.Replicas).To(Equal(cmp.Or(row.scaledTo, row.replicas)))
-			g.Expect(d.Annotations()[pool.RecordAnnotation]).To(Equal(row.record))
+			g.Expect(d.Annotations()[sizing.RecordAnnotation]).To(Equal(row.record))
 			g.Expect(d.condition.Message).To(ContainSubstring(row.message))
 			g.Expect(d.claim).To(Equal(row.claim))
 		})
@@ -189,18 +190,18 @@ func TestDecideDependsOnTheOwnersOfReplicas(t *testing.T) {
 func TestDecideWritesAndRestoresBounds(t *testing.T) {
 	for name, row := range map[string]struct {
 		f                *fixture
-		outside          pool.Size
+		outside          sizing.Size
 		scaled, released string
 	}{
-		"replicas":                       {newFixture(3), pool.Exactly(1), "1", "1"},
-		"replicas of an autoscaled pool": {newFixture(3).withBounds("2", "9"), pool.Exactly(0), "0 in 0-0", "2 in 2-9"},
+		"replicas":                       {newFixture(3), sizing.Exactly(1), "1", "1"},
+		"replicas of an autoscaled pool": {newFixture(3).withBounds("2", "9"), sizing.Exactly(0), "0 in 0-0", "2 in 2-9"},
 		"bounds that fit":                {newFixture(3), bounds(0, 4), "3 in 0-4", "3"},
 		"a lower maximum":                {newFixture(4).withBounds("1", "9"), bounds(0, 2), "2 in 0-2", "2 in 1-9"},
 		"a higher minimum":               {newFixture(0), bounds(3, 4), "3 in 3-4", "3"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, f := NewWithT(t), row.f
-			f.sources = []pool.Source{closed(ptr.To(pool.Exactly(9)), row.outside)}
+			f.sources = []sizing.Source{closed(ptr.To(sizing.Exactly(9)), row.outside)}
 			g.Expect(f.settle()).To(Equal(row.scaled))
 			f.sources = nil
 			g.Expect(f.settle()).To(Equal(row.released))
@@ -210,16 +211,16 @@ func TestDecideWritesAndRestoresBounds(t *testing.T) {
 }
 
 func TestDecideKeepsTheSavedSizeUntilThePoolWakes(t *testing.T) {
-	g, f := NewWithT(t), newFixture(3, closed(nil, pool.Exactly(0))).withBounds("1", "5")
+	g, f := NewWithT(t), newFixture(3, closed(nil, sizing.Exactly(0))).withBounds("1", "5")
 	g.Expect(f.settle()).To(Equal("0 in 0-0"))
 	f.transition(schedule.Off)
 	g.Expect(f.settle()).To(Equal("0 in 0-0"), "after a missed window")
 
 	f.transition(schedule.On)
 	f.sources[0].Problem = "no such SharedSchedule"
-	g.Expect(f.step().condition.Reason).To(Equal(pool.InvalidScheduleReason))
+	g.Expect(f.step().condition.Reason).To(Equal(sizing.InvalidScheduleReason))
 	f.sources[0].Problem, f.sources[0].Paused = "", true
-	g.Expect(f.step().condition.Reason).To(Equal(pool.SchedulePausedReason))
+	g.Expect(f.step().condition.Reason).To(Equal(sizing.SchedulePausedReason))
 	g.Expect(f.String()).To(Equal("0 in 0-0"))
 	f.sources[0].Paused = false
 	g.Expect(f.settle()).To(Equal("3 in 1-5"))
@@ -232,9 +233,9 @@ func TestDecideKeepsTheSavedSizeUntilThePoolWakes(t *testing.T) {
 }
 
 func TestDecideForgetsTheSavedSizeOnceTheScheduleHasAnInsideSize(t *testing.T) {
-	f := newFixture(3, closed(nil, pool.Exactly(0)))
+	f := newFixture(3, closed(nil, sizing.Exactly(0)))
 	f.settle()
-	f.sources[0].Inside = ptr.To(pool.Exactly(10))
+	f.sources[0].Inside = ptr.To(sizing.Exactly(10))
 	f.transition(schedule.On)
 	f.settle()
 	f.sources = nil
@@ -242,7 +243,7 @@ func TestDecideForgetsTheSavedSizeOnceTheScheduleHasAnInsideSize(t *testing.T) {
 }
 
 func TestDecideReportsAnInvalidSavedSize(t *testing.T) {
-	for _, key := range []string{pool.SavedReplicasAnnotation, pool.SavedBoundsAnnotation} {
+	for _, key := range []string{sizing.SavedReplicasAnnotation, sizing.SavedBoundsAnnotation} {
 		g, f := NewWithT(t), newFixture(0)
 		f.md.Annotations[key] = "many"
 		g.Expect(f.step().condition.Message).To(ContainSubstring(key + ` has the invalid value "many": set it to`))
@@ -269,7 +270,7 @@ func TestDecideNamesTheOwnerOfTheSize(t *testing.T) {
 		}, "from spec.workers.machineDeployments[worker].metadata of ClusterClass standard"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g, f := NewWithT(t), newFixture(3, closed(nil, pool.Exactly(0))).withBounds("1", "5")
+			g, f := NewWithT(t), newFixture(3, closed(nil, sizing.Exactly(0))).withBounds("1", "5")
 			row.setUp(f)
 			d := f.step()
 			if row.message == "" {
@@ -277,7 +278,7 @@ func TestDecideNamesTheOwnerOfTheSize(t *testing.T) {
 				return
 			}
 			g.Expect(f.String()).To(Equal("3 in 1-5"))
-			g.Expect(d.condition).To(And(HaveField("Reason", pool.ReplicasPinnedReason), HaveField("Message", ContainSubstring(row.message))))
+			g.Expect(d.condition).To(And(HaveField("Reason", sizing.ReplicasPinnedReason), HaveField("Message", ContainSubstring(row.message))))
 			g.Expect(d.claim).To(BeTrue())
 		})
 	}
@@ -285,7 +286,7 @@ func TestDecideNamesTheOwnerOfTheSize(t *testing.T) {
 
 func TestDecideNamesAToolThatRevertsTheSizeAfterTheHandover(t *testing.T) {
 	for fields, lines := range map[string]string{replicasField: "spec.replicas", boundsFields: "the annotations"} {
-		g, f := NewWithT(t), newFixture(3, closed(nil, pool.Exactly(0))).withBounds("1", "5")
+		g, f := NewWithT(t), newFixture(3, closed(nil, sizing.Exactly(0))).withBounds("1", "5")
 		f.md.Annotations[v1alpha1.ReplicasOwnerAnnotation] = v1alpha1.ReplicasOwnerSchedule
 		f.own("flux", fields)
 		g.Expect(f.settle()).To(Equal("0 in 0-0"))
@@ -293,7 +294,7 @@ func TestDecideNamesAToolThatRevertsTheSizeAfterTheHandover(t *testing.T) {
 
 		*f.withBounds("1", "5").md.Spec.Replicas = 3
 		g.Expect(f.settle()).To(Equal("3 in 1-5"), "the size is not written again")
-		g.Expect(f.step().condition).To(And(HaveField("Reason", pool.ReplicasPinnedReason), HaveField("Message", MatchRegexp("flux overwrote .* remove "+lines))))
+		g.Expect(f.step().condition).To(And(HaveField("Reason", sizing.ReplicasPinnedReason), HaveField("Message", MatchRegexp("flux overwrote .* remove "+lines))))
 		g.Expect(f.observe().wouldHideRevert(f.step())).To(BeTrue())
 
 		f.own("kubectl", fields)
@@ -302,7 +303,7 @@ func TestDecideNamesAToolThatRevertsTheSizeAfterTheHandover(t *testing.T) {
 }
 
 func TestDecideDoesNotRestoreASizeThatAnotherOwnerHasSet(t *testing.T) {
-	f := newFixture(3, closed(nil, pool.Exactly(0))).withBounds("1", "5")
+	f := newFixture(3, closed(nil, sizing.Exactly(0))).withBounds("1", "5")
 	f.settle()
 	*f.withBounds("6", "8").md.Spec.Replicas = 7
 	f.own("flux", replicasField)
@@ -314,7 +315,7 @@ func TestDecideDoesNotRestoreASizeThatAnotherOwnerHasSet(t *testing.T) {
 func TestDecideNeverWritesAnExternallyManagedMachinePool(t *testing.T) {
 	g, mp := NewWithT(t), &clusterv1.MachinePool{Spec: clusterv1.MachinePoolSpec{Replicas: ptr.To[int32](2)}}
 	mp.Annotations = map[string]string{clusterv1.ReplicasManagedByAnnotation: "external-autoscaler"}
-	o := newObserved(&clusterv1.Cluster{}, pool.Of(mp), nil, pool.Of(mp).Input([]pool.Source{closed(nil, pool.Exactly(0))}, noon))
+	o := newObserved(&clusterv1.Cluster{}, pool.Of(mp), nil, pool.Of(mp).Input([]sizing.Source{closed(nil, sizing.Exactly(0))}, noon))
 	d := decide(o, noon)
 	g.Expect(d.State).To(Equal(o.current))
 	g.Expect(d.claim).To(BeFalse())
@@ -322,7 +323,7 @@ func TestDecideNeverWritesAnExternallyManagedMachinePool(t *testing.T) {
 }
 
 func TestDecideSavesTheSizeThatAnotherOwnerLeaves(t *testing.T) {
-	f := newFixture(3, closed(nil, pool.Exactly(0))).withBounds("1", "4")
+	f := newFixture(3, closed(nil, sizing.Exactly(0))).withBounds("1", "4")
 	f.settle()
 	*f.withBounds("2", "20").md.Spec.Replicas = 7
 	f.own("flux", replicasField)

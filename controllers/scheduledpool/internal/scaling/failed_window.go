@@ -22,12 +22,16 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -90,8 +94,8 @@ func (o *observed) hasEnded(c *metav1.Condition) bool {
 
 // findFailure returns the condition for what the pool and its Machines show now, or nil. stored may be nil.
 func (o *observed) findFailure(d decision, stored *metav1.Condition, realNow time.Time) *metav1.Condition {
-	nodesAt := func(t time.Time) int32 { return pool.CountNodesAt(o.pool, t, o.machines) }
-	unseen := pool.UnseenFailure(o.scheduled, o.now.Add(-o.scheduledFor(realNow)), nodesAt)
+	nodesAt := func(t time.Time) int32 { return countNodesAt(o.pool, t, o.machines) }
+	unseen := sizing.UnseenFailure(o.scheduled, o.now.Add(-o.scheduledFor(realNow)), nodesAt)
 	if unseen != "" {
 		return windowFailed(status.NewFailedWindow(realNow, v1alpha1.NodeMissingReason, unseen))
 	}
@@ -99,7 +103,7 @@ func (o *observed) findFailure(d decision, stored *metav1.Condition, realNow tim
 	if skipped != "" {
 		return windowFailed(status.NewFailedWindow(realNow, v1alpha1.DrainTimedOutReason, skipped))
 	}
-	removed := pool.ScaledAway(o.current, o.machines)
+	removed := scaledown.ScaledAway(o.current, o.machines)
 	c, hasEvidence := o.judgeShutdowns(d, removed, realNow)
 	if hasEvidence {
 		return c
@@ -121,13 +125,13 @@ func (o *observed) judgeShutdowns(d decision, removed []*clusterv1.Machine, real
 	var lostPods, pending *metav1.Condition
 	for _, m := range removed {
 		limit := o.drainLimit(d, m)
-		remains := pool.RemainsOf(limit, m, realNow)
+		remains := scaledown.RemainsOf(limit, m, realNow)
 		waits := remains.ReleasedAt.IsZero()
 		remains.ReleasedAt = cmp.Or(remains.ReleasedAt, realNow)
 		failed := windowFailed(limit.Policy().Judge(m, remains).Failure)
 		switch {
 		case failed == nil, o.hasEnded(failed):
-			hasEvidence = hasEvidence || pool.ShutdownOf(m).OutlivedItsPods()
+			hasEvidence = hasEvidence || scaledown.ShutdownOf(m).OutlivedItsPods()
 		case waits:
 			failed.Status = metav1.ConditionUnknown
 			pending = failed
@@ -154,7 +158,7 @@ func windowFailed(failed *v1alpha1.FailedWindow) *metav1.Condition {
 // scheduledFor returns how long the pool has followed its schedules without a pause, a restore or another obstacle.
 func (o *observed) scheduledFor(realNow time.Time) time.Duration {
 	c := conditions.Get(o.pool, pool.ReplicasScheduledCondition)
-	if c == nil || o.scheduled.Obstacle != nil || c.Status != metav1.ConditionTrue && c.Reason != pool.ScalingBlockedReason {
+	if c == nil || o.scheduled.Obstacle != nil || c.Status != metav1.ConditionTrue && c.Reason != sizing.ScalingBlockedReason {
 		return 0
 	}
 	return min(realNow.Sub(c.LastTransitionTime.Time), realNow.Sub(shutdown.ResumedAt(o.pool, realNow)))
@@ -167,4 +171,30 @@ func (o *observed) describeSkippedDrain(d decision) string {
 		return ""
 	}
 	return "Cluster API did not find the Node of Machine " + unknown + " in time, so hosts may be deleted without a drain. To wait longer, increase nodeDrainTimeout"
+}
+
+// countNodesAt returns the number of replicas whose Machines do not show that their Node was overdue at a time.
+func countNodesAt(p pool.Pool, t time.Time, machines []clusterv1.Machine) (count int32) {
+	if p.IsMachinePool() && len(machines) == 0 {
+		return p.Replicas()
+	}
+	for i := range machines {
+		since := unreadySince(&machines[i])
+		if since.IsZero() || t.Sub(since) < outcome.ProgressDeadline {
+			count++
+		}
+	}
+	return min(count, p.Replicas())
+}
+
+// unreadySince returns the zero time for a Machine that is Ready.
+func unreadySince(m *clusterv1.Machine) time.Time {
+	ready := conditions.Get(m, clusterv1.MachineReadyCondition)
+	switch {
+	case ready == nil, !m.Status.NodeRef.IsDefined():
+		return m.CreationTimestamp.Time
+	case ready.Status != metav1.ConditionTrue:
+		return ready.LastTransitionTime.Time
+	}
+	return ptr.Deref(m.DeletionTimestamp, metav1.Time{}).Time
 }

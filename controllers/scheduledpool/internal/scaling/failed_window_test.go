@@ -28,6 +28,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
@@ -148,7 +150,7 @@ func TestFailureJudgesATimedOutDrainWhenTheHostIsDeleted(t *testing.T) {
 			annotationsAfterUpdate(t, f.observe())
 			for _, s := range row.states {
 				setDeleting(m, s.step, s.ago)
-				counted := pool.ShutdownOf(m)
+				counted := scaledown.ShutdownOf(m)
 				counted.Pods = s.pods
 				counted.SetOn(&m.ObjectMeta)
 				m.ResourceVersion = ""
@@ -197,7 +199,7 @@ func TestFailureEndsWhenAUserStopsThePoolButALaterOneIsStored(t *testing.T) {
 
 func TestFailureOfAMachinePoolWithoutMachinesEndsWithTheNextStart(t *testing.T) {
 	for replicas, stays := range map[int32]bool{0: true, 3: false} {
-		f := newFixture(0, closed(nil, pool.Exactly(0)))
+		f := newFixture(0, closed(nil, sizing.Exactly(0)))
 		mp := &clusterv1.MachinePool{ObjectMeta: f.md.ObjectMeta, Spec: clusterv1.MachinePoolSpec{Replicas: &replicas}}
 		conditions.Set(mp, trueSince(pool.WindowFailedCondition, noon))
 		p := pool.Of(mp)

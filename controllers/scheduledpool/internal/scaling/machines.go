@@ -35,6 +35,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -57,7 +59,7 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *observed, d decision
 		setShutdown(&desired, d.shutdowns[m.machine.Name])
 		errs = append(errs, r.annotate(ctx, m.machine, desired.Annotations))
 	}
-	for _, m := range pool.ScaledAway(o.current, o.machines) {
+	for _, m := range scaledown.ScaledAway(o.current, o.machines) {
 		deadline, err := r.limitDeletion(ctx, o, d, m, now)
 		deadlines = append(deadlines, deadline)
 		errs = append(errs, err)
@@ -69,11 +71,11 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *observed, d decision
 }
 
 // drainLimit returns no limit during a pause. Cluster API still enforces the Machine's own timeout then.
-func (o *observed) drainLimit(d decision, m *clusterv1.Machine) pool.DrainLimit {
+func (o *observed) drainLimit(d decision, m *clusterv1.Machine) sizing.DrainLimit {
 	if d.IsPaused() {
-		return pool.DrainLimit{}
+		return sizing.DrainLimit{}
 	}
-	return pool.DrainLimitOf(o.current, m)
+	return scaledown.DrainLimitOf(o.current, m)
 }
 
 // limitDeletion records the drain limit on a Machine that the schedule removed, and ends an overdue step of its
@@ -120,11 +122,11 @@ func (r *Reconciler) limitDeletion(ctx context.Context, o *observed, d decision,
 
 // removalOf returns the annotation for a Machine that the schedule removed. It keeps the report about a drain that has
 // timed out, because Cluster API overwrites that.
-func removalOf(m *clusterv1.Machine, limit pool.DrainLimit, now time.Time) pool.Shutdown {
-	removal := pool.ShutdownOf(m)
+func removalOf(m *clusterv1.Machine, limit sizing.DrainLimit, now time.Time) scaledown.Shutdown {
+	removal := scaledown.ShutdownOf(m)
 	if removal.TimedOut == "" {
-		removal = pool.Shutdown{Stage: pool.Removing}
-		remains := pool.RemainsOf(limit, m, now)
+		removal = scaledown.Shutdown{Stage: scaledown.Removing}
+		remains := scaledown.RemainsOf(limit, m, now)
 		if remains.Pods {
 			removal.TimedOut = cmp.Or(status.Message(remains.Report), "none")
 		}
@@ -150,19 +152,19 @@ func (r *Reconciler) annotate(ctx context.Context, m *clusterv1.Machine, desired
 
 // setShutdown moves a Machine to another stage, which discards its Pod count. Without a stage, a Machine that
 // took part in a shutdown is reopened. It changes the delete-machine annotation only if this controller set it.
-func setShutdown(machine *metav1.ObjectMeta, desired pool.Shutdown) {
-	current := pool.ShutdownOf(machine)
+func setShutdown(machine *metav1.ObjectMeta, desired scaledown.Shutdown) {
+	current := scaledown.ShutdownOf(machine)
 	if desired.Stage == "" && current.Stage != "" {
-		desired.Stage = pool.Reopening
+		desired.Stage = scaledown.Reopening
 	}
 	if desired.Stage != current.Stage || desired.Since != current.Since || !desired.Drain.Equal(current.Drain) || !slices.Equal(desired.Notices, current.Notices) {
 		desired.SetOn(machine)
 	}
 	markedBy, isMarked := machine.Annotations[clusterv1.DeleteMachineAnnotation]
 	switch {
-	case desired.Stage == pool.Removing && !isMarked:
+	case desired.Stage == scaledown.Removing && !isMarked:
 		metav1.SetMetaDataAnnotation(machine, clusterv1.DeleteMachineAnnotation, ownership.FieldManager)
-	case desired.Stage != pool.Removing && markedBy == ownership.FieldManager:
+	case desired.Stage != scaledown.Removing && markedBy == ownership.FieldManager:
 		delete(machine.Annotations, clusterv1.DeleteMachineAnnotation)
 	}
 }

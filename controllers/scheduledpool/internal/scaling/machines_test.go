@@ -34,6 +34,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
@@ -64,7 +66,7 @@ func TestUpdateMachinesSkipsOnlyTheOverdueStep(t *testing.T) {
 		"volumes get the timeout of the pool":           {volumes, 59 * time.Minute, ptr.To[int32](3600), nil},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g, f := NewWithT(t), newFixture(1, closed(nil, pool.Exactly(0))).withMachines("a")
+			g, f := NewWithT(t), newFixture(1, closed(nil, sizing.Exactly(0))).withMachines("a")
 			m := &f.machines[0]
 			f.sources[0].DrainTimeout, m.Spec.Deletion.NodeVolumeDetachTimeoutSeconds = ptr.To(10*time.Minute), row.volumeSeconds
 			f.settle()
@@ -75,7 +77,7 @@ func TestUpdateMachinesSkipsOnlyTheOverdueStep(t *testing.T) {
 			result, err := r.updateMachines(t.Context(), f.observe(), f.step())
 
 			g.Expect(errors.Join(err, r.Client.Get(t.Context(), client.ObjectKeyFromObject(m), m))).To(Succeed())
-			g.Expect(slices.Collect(maps.Keys(m.Annotations))).To(ConsistOf(append(row.skips, pool.ShutdownAnnotation)))
+			g.Expect(slices.Collect(maps.Keys(m.Annotations))).To(ConsistOf(append(row.skips, scaledown.ShutdownAnnotation)))
 			g.Expect(events.Events).To(HaveLen(len(row.skips)))
 			g.Expect(result.RequeueAfter > 0).To(Equal(row.skips == nil))
 		})
@@ -83,11 +85,11 @@ func TestUpdateMachinesSkipsOnlyTheOverdueStep(t *testing.T) {
 }
 
 func (f *fixture) scaledAway() []*clusterv1.Machine {
-	return pool.ScaledAway(f.observe().current, f.machines)
+	return scaledown.ScaledAway(f.observe().current, f.machines)
 }
 
 func TestScaledAwayExcludesTheMachinesOfARollout(t *testing.T) {
-	g, f := NewWithT(t), newFixture(2, closed(ptr.To(pool.Exactly(2)), pool.Exactly(1))).withMachines("kept", "surplus")
+	g, f := NewWithT(t), newFixture(2, closed(ptr.To(sizing.Exactly(2)), sizing.Exactly(1))).withMachines("kept", "surplus")
 	onlySurplus := HaveExactElements(HaveField("Name", "surplus"))
 	f.settle()
 	setDeleting(&f.machines[1], clusterv1.MachineDeletingDrainingNodeReason, time.Minute)
@@ -106,7 +108,7 @@ func TestScaledAwayExcludesTheMachinesOfARollout(t *testing.T) {
 
 func TestScaledAwayExcludesAMachineThatWasAlreadyTerminatingUnlessNoneRemain(t *testing.T) {
 	for remaining, removed := range [][]string{{"a", "b", "c"}, {"b"}, nil} {
-		g, f := NewWithT(t), newFixture(3, closed(ptr.To(pool.Exactly(3)), pool.Exactly(int32(remaining)))).withMachines("a", "b", "c")
+		g, f := NewWithT(t), newFixture(3, closed(ptr.To(sizing.Exactly(3)), sizing.Exactly(int32(remaining)))).withMachines("a", "b", "c")
 		names := func() (all []string) {
 			for _, m := range f.scaledAway() {
 				all = append(all, m.Name)
@@ -119,7 +121,7 @@ func TestScaledAwayExcludesAMachineThatWasAlreadyTerminatingUnlessNoneRemain(t *
 			setDeleting(&f.machines[i+1], clusterv1.MachineDeletingDrainingNodeReason, 0)
 		}
 		g.Expect(names()).To(Equal(removed))
-		g.Expect(f.md.Annotations).To(HaveKeyWithValue(pool.ScaleDownAnnotation, fmt.Sprint(remaining, " since 2026-12-17T12:00:00Z")), "the released format")
+		g.Expect(f.md.Annotations).To(HaveKeyWithValue(sizing.ScaleDownAnnotation, fmt.Sprint(remaining, " since 2026-12-17T12:00:00Z")), "the released format")
 
 		f.transition(schedule.On)
 		f.settle()
@@ -132,7 +134,7 @@ func TestScaledAwayExcludesAMachineThatWasAlreadyTerminatingUnlessNoneRemain(t *
 
 func TestScaledAwayExcludesAMachineThatWasCreatedLongAfterAScaleDownToZero(t *testing.T) {
 	for later, count := range map[time.Duration]int{time.Second: 1, 3 * time.Hour: 0} {
-		f := newFixture(1, closed(nil, pool.Exactly(0))).withMachines("old")
+		f := newFixture(1, closed(nil, sizing.Exactly(0))).withMachines("old")
 		f.settle()
 		f.now, f.machines = noon.Add(later), nil
 		setDeleting(&f.withMachines("new").machines[0], clusterv1.MachineDeletingDrainingNodeReason, 0)
@@ -142,7 +144,7 @@ func TestScaledAwayExcludesAMachineThatWasCreatedLongAfterAScaleDownToZero(t *te
 
 // drainingPool returns a pool whose only Machine has been in a step of its deletion for some time.
 func drainingPool(timeout *time.Duration, step string, ago time.Duration) *fixture {
-	f := newFixture(1, closed(nil, pool.Exactly(0))).withMachines("a")
+	f := newFixture(1, closed(nil, sizing.Exactly(0))).withMachines("a")
 	f.sources[0].DrainTimeout = timeout
 	f.settle()
 	setDeleting(&f.machines[0], step, ago)

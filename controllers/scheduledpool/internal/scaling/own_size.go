@@ -26,8 +26,8 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // The admission policy for takeOver saves a tool's size before any validation sees it. This file checks that size, so
@@ -57,7 +57,7 @@ func (o *observed) returnsToOwnSize() bool { return o.target.Hibernates || o.tar
 // howToSetOwnBounds names annotations, and not the manifest, because Helm 3 does not send an unchanged bound again.
 func (o *observed) howToSetOwnBounds() string {
 	if o.current.Saved.Bounds != nil {
-		return fmt.Sprintf(`set the annotation %s to the bounds that the pool should have, such as {"min":"1","max":"4"}`, pool.SavedBoundsAnnotation)
+		return fmt.Sprintf(`set the annotation %s to the bounds that the pool should have, such as {"min":"1","max":"4"}`, sizing.SavedBoundsAnnotation)
 	}
 	return fmt.Sprintf("correct the annotations %s and %s on the pool", clusterv1.AutoscalerMinSizeAnnotation, clusterv1.AutoscalerMaxSizeAnnotation)
 }
@@ -72,13 +72,13 @@ func (o *observed) hasUnvalidatedSize() bool {
 // sizeCheck is the result of [ownership.CheckSize] for a size.
 type sizeCheck struct {
 	replicas  int32
-	bounds    pool.Bounds
+	bounds    sizing.Bounds
 	rejection string
 	// repeatAt is zero if the API server has accepted the size.
 	repeatAt time.Time
 }
 
-func (c sizeCheck) isOf(size pool.State) bool {
+func (c sizeCheck) isOf(size sizing.State) bool {
 	return c.replicas == size.Replicas && c.bounds == size.Bounds
 }
 

@@ -29,7 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -42,9 +42,9 @@ func TestRiskConditionReportsInvalidOwnBoundsAtNightAndByDay(t *testing.T) {
 		g.Expect(health.RuleOf(risk.Reason).Health).To(Equal(health.Problem))
 	}
 	f.settle()
-	f.md.Annotations[pool.SavedBoundsAnnotation] = `{"min":"2","max":"0"}`
+	f.md.Annotations[sizing.SavedBoundsAnnotation] = `{"min":"2","max":"0"}`
 	f.settle()
-	expectRisk("set the annotation " + pool.SavedBoundsAnnotation)
+	expectRisk("set the annotation " + sizing.SavedBoundsAnnotation)
 
 	f.transition(schedule.On)
 	g.Expect(f.settle()).To(Equal("3"))
@@ -52,9 +52,9 @@ func TestRiskConditionReportsInvalidOwnBoundsAtNightAndByDay(t *testing.T) {
 
 	f.transition(schedule.Off)
 	g.Expect(f.settle()).To(Equal("0 in 0-0"))
-	expectRisk("set the annotation " + pool.SavedBoundsAnnotation)
+	expectRisk("set the annotation " + sizing.SavedBoundsAnnotation)
 
-	f.md.Annotations[pool.SavedBoundsAnnotation] = `{"min":"2","max":"4"}`
+	f.md.Annotations[sizing.SavedBoundsAnnotation] = `{"min":"2","max":"4"}`
 	g.Expect(f.observe().riskCondition(t.Context(), nil, "")).To(BeNil())
 	f.transition(schedule.On)
 	g.Expect(f.settle()).To(Equal("3 in 2-4"))
@@ -85,7 +85,7 @@ func TestSizeChecksSendOneDryRunForEachSavedSize(t *testing.T) {
 	g.Expect(requests).To(HaveExactElements(
 		MatchJSON(`{"metadata":{"annotations":{"` + minSizeKey + `":"1","` + maxSizeKey + `":"4"}},"spec":{"replicas":3}}`)))
 
-	f.md.Annotations[pool.SavedReplicasAnnotation] = "4"
+	f.md.Annotations[sizing.SavedReplicasAnnotation] = "4"
 	failure = apierrors.NewForbidden(schema.GroupResource{}, "workers", errors.New("at most 3 replicas"))
 	g.Expect(rejectionAfter(0)).To(ContainSubstring("at most 3 replicas"))
 	g.Expect(rejectionAfter(policyInterval)).To(ContainSubstring("at most 3 replicas"))

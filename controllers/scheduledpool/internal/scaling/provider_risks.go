@@ -27,20 +27,20 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // This file contains what is known about the providers of MachinePools and control planes. The fields of the AWS provider
 // are in its exp/api/v1beta2/awsmachinepool_types.go and awsmanagedmachinepool_types.go.
 
 // scheduledSizes returns the sizes that the pool's schedules specify.
-func (o *observed) scheduledSizes() (sizes []pool.Size) {
+func (o *observed) scheduledSizes() (sizes []sizing.Size) {
 	for _, source := range o.target.Sources {
 		if !source.OnlyRaises {
 			sizes = append(sizes, o.target.Outside)
 		}
 		if source.Inside != nil {
-			sizes = append(sizes, pool.Largest(*source.Inside, o.target.Outside))
+			sizes = append(sizes, sizing.Largest(*source.Inside, o.target.Outside))
 		}
 	}
 	return sizes
@@ -99,7 +99,7 @@ func (o *observed) providerDrainRisk(infrastructure map[string]any) string {
 		return hook["lifecycleTransition"] == "autoscaling:EC2_INSTANCE_TERMINATING"
 	})
 	// A selector can require nodeDrainTimeout, so the hook must be enough to end that warning.
-	if !slices.ContainsFunc(o.target.Sources, func(s pool.Source) bool { return s.WhenIdle || s.DrainTimeout != nil && !hasHook }) {
+	if !slices.ContainsFunc(o.target.Sources, func(s sizing.Source) bool { return s.WhenIdle || s.DrainTimeout != nil && !hasHook }) {
 		return ""
 	}
 	return fmt.Sprintf("AWS terminates the instances of AWSMachinePool %s without a drain, regardless of nodeDrainTimeout and shutdownWhenIdle: "+

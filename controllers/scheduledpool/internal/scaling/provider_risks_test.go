@@ -25,7 +25,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
@@ -48,7 +48,7 @@ func TestProviderRisks(t *testing.T) {
 		"an idle wait with a hook":    {aws, hook, idle, "without a drain"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g, f := NewWithT(t), newFixture(1, closed(new(bounds(1, 4)), pool.Exactly(0)))
+			g, f := NewWithT(t), newFixture(1, closed(new(bounds(1, 4)), sizing.Exactly(0)))
 			f.md.Spec.Template.Spec.InfrastructureRef.Kind, f.sources[0].Policy = row.kind, row.policy
 			var infrastructure map[string]any
 			g.Expect(yaml.Unmarshal([]byte("spec: "+row.spec), &infrastructure)).To(Succeed())
@@ -85,7 +85,7 @@ func TestPoolIsAtRiskIfClusterAPISkipsTheDrain(t *testing.T) {
 		"an unreadable control plane":        {ref: unreadable, machines: none, initialized: "True", want: noWarning},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := newFixture(1, closed(nil, pool.Exactly(0)))
+			f := newFixture(1, closed(nil, sizing.Exactly(0)))
 			f.cluster.Spec.ControlPlaneRef = row.ref
 			f.cluster.Status.Conditions = controlPlaneConditions(row.machines, row.initialized)
 			controlPlane := objectOf(hosted)
@@ -98,7 +98,7 @@ func TestPoolIsAtRiskIfClusterAPISkipsTheDrain(t *testing.T) {
 func TestClusterDrainRiskIgnoresAReadOfTheControlPlaneFromBeforeItsStart(t *testing.T) {
 	g := NewWithT(t)
 	hosted := clusterv1.ContractVersionedObjectReference{APIGroup: "controlplane.cluster.x-k8s.io", Kind: "HostControlPlane", Name: "office"}
-	f := newFixture(1, closed(nil, pool.Exactly(0)))
+	f := newFixture(1, closed(nil, sizing.Exactly(0)))
 	f.cluster.Spec.ControlPlaneRef = hosted
 	controlPlane := objectOf(hosted)
 	l := lookupsOf(controlPlane)
@@ -112,7 +112,7 @@ func TestClusterDrainRiskIgnoresAReadOfTheControlPlaneFromBeforeItsStart(t *test
 
 func TestPoolWithoutAControlPlaneDoesNotWaitForANodeLookup(t *testing.T) {
 	g := NewWithT(t)
-	o := newFixture(1, closed(nil, pool.Exactly(0))).observe()
+	o := newFixture(1, closed(nil, sizing.Exactly(0))).observe()
 	o.machines = []clusterv1.Machine{{ObjectMeta: metav1.ObjectMeta{Name: "never-joined"}, Spec: clusterv1.MachineSpec{ProviderID: "host://1"}}}
 	g.Expect(o.machineWithUnknownNode()).To(Equal("never-joined"))
 	o.cluster.Status.Conditions = controlPlaneConditions(clusterv1.NoReplicasReason, metav1.ConditionFalse)

@@ -21,19 +21,20 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 func TestScaleDownRemovesCordonedNodesFirst(t *testing.T) {
 	for want, cordoned := range map[string][]string{"1 a:Removing b:Removing": {"a", "b"}, "1 b:Removing c:Removing": {"b", "c"}, "1 c:Removing": {"c"}} {
-		f := newFixture(3, closed(new(pool.Exactly(3)), pool.Exactly(1))).withMachines("a", "b", "c")
+		f := newFixture(3, closed(new(sizing.Exactly(3)), sizing.Exactly(1))).withMachines("a", "b", "c")
 		f.cordoned = cordoned
 		NewWithT(t).Expect(f.settle()).To(Equal(want))
 	}
 }
 
 func TestScaleDownDoesNotChooseACordonedNodeThatIsProtected(t *testing.T) {
-	f := newFixture(3, closed(new(pool.Exactly(3)), pool.Exactly(1))).withMachines("a", "b", "c")
+	f := newFixture(3, closed(new(sizing.Exactly(3)), sizing.Exactly(1))).withMachines("a", "b", "c")
 	f.cordoned = []string{"a", "b"}
 	f.protected = []string{"a"}
 	NewWithT(t).Expect(f.settle()).To(Equal("1 b:Removing"))
@@ -45,7 +46,7 @@ func TestIdleShutdownClosesACordonedNodeFirstUnlessItProtectsAJob(t *testing.T) 
 		f.cordoned = []string{"c"}
 		f.settle()
 		f.countPods(1, 2, 9)
-		counted := pool.ShutdownOf(&f.machines[2])
+		counted := scaledown.ShutdownOf(&f.machines[2])
 		counted.Protected = isProtected
 		counted.SetOn(&f.machines[2].ObjectMeta)
 		NewWithT(t).Expect(f.settle()).To(Equal(want))

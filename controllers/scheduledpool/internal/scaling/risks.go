@@ -28,6 +28,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // capacityPrefix starts the annotations that describe a new Node of an empty pool to the cluster-autoscaler.
@@ -116,7 +117,7 @@ func (o *observed) drainRisk() string {
 
 // closesCompletely reports whether the pool has no replicas while all its schedules are inactive.
 func (o *observed) closesCompletely() bool {
-	return o.target.Outside.Max == 0 && slices.ContainsFunc(o.target.Sources, func(s pool.Source) bool { return !s.OnlyRaises })
+	return o.target.Outside.Max == 0 && slices.ContainsFunc(o.target.Sources, func(s sizing.Source) bool { return !s.OnlyRaises })
 }
 
 func (o *observed) managerRisk(ctx context.Context, l *lookups) string {
@@ -139,7 +140,7 @@ func (o *observed) supersededRisk() string {
 	if len(o.target.Superseded) == 0 {
 		return ""
 	}
-	explicit := o.target.Sources[slices.IndexFunc(o.target.Sources, func(s pool.Source) bool { return !s.OnlyRaises })]
+	explicit := o.target.Sources[slices.IndexFunc(o.target.Sources, func(s sizing.Source) bool { return !s.OnlyRaises })]
 	remedy := "to only raise the pool during its window, remove spec.outside from " + explicit.String()
 	if explicit.Name == "" {
 		remedy = "remove the variable"
@@ -166,13 +167,13 @@ func (o *observed) templateRisk() string {
 // needsCapacity reports whether only the autoscaler creates the first Node of a window, and the pool has no
 // capacity annotations for it.
 func (o *observed) needsCapacity() bool {
-	var inside pool.Size
+	var inside sizing.Size
 	for _, source := range o.target.Sources {
 		switch own := o.scheduled.Own; {
 		case source.Inside == nil:
-			inside = pool.Largest(inside, pool.Size{Min: own.Replicas, Max: own.Size().Max})
+			inside = sizing.Largest(inside, sizing.Size{Min: own.Replicas, Max: own.Size().Max})
 		case !source.OnlyRaises:
-			inside = pool.Largest(inside, pool.Largest(*source.Inside, source.Outside))
+			inside = sizing.Largest(inside, sizing.Largest(*source.Inside, source.Outside))
 		}
 	}
 	all := o.pool.GetAnnotations()

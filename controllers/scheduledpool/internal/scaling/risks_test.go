@@ -32,6 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -59,7 +60,7 @@ func TestRiskConditionWarnsUntilTheRemedyIsApplied(t *testing.T) {
 		pool.AutoscalerConflictReason: {
 			func(f *fixture) { f.withBounds("0", "4") },
 			"a ScheduledPool that sets min and max",
-			func(f *fixture) { f.sources = []pool.Source{closed(ptr.To(bounds(1, 4)), pool.Exactly(0))} },
+			func(f *fixture) { f.sources = []sizing.Source{closed(ptr.To(bounds(1, 4)), sizing.Exactly(0))} },
 		},
 		pool.NoDrainTimeoutReason: {
 			func(f *fixture) { f.md.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds = nil },
@@ -68,7 +69,7 @@ func TestRiskConditionWarnsUntilTheRemedyIsApplied(t *testing.T) {
 		},
 		pool.HibernationSupersededReason: {
 			func(f *fixture) {
-				f.cluster.Spec.Topology.Variables, f.sources = nil, []pool.Source{closed(nil, pool.Exactly(0)), closed(ptr.To(pool.Exactly(6)), pool.Exactly(0))}
+				f.cluster.Spec.Topology.Variables, f.sources = nil, []sizing.Source{closed(nil, sizing.Exactly(0)), closed(ptr.To(sizing.Exactly(6)), sizing.Exactly(0))}
 				f.sources[1].Name = "month-end"
 			},
 			"remove spec.outside from ScheduledPool month-end",
@@ -76,9 +77,9 @@ func TestRiskConditionWarnsUntilTheRemedyIsApplied(t *testing.T) {
 		},
 		pool.NoSizeToRestoreReason: {
 			func(f *fixture) {
-				f.cluster.Spec.Topology.Variables, f.sources = nil, []pool.Source{closed(nil, pool.Exactly(0))}
+				f.cluster.Spec.Topology.Variables, f.sources = nil, []sizing.Source{closed(nil, sizing.Exactly(0))}
 				f.settle()
-				delete(f.md.Annotations, pool.SavedReplicasAnnotation)
+				delete(f.md.Annotations, sizing.SavedReplicasAnnotation)
 			},
 			"no size to return to",
 			func(f *fixture) { *f.md.Spec.Replicas = 2 },
@@ -92,7 +93,7 @@ func TestRiskConditionWarnsUntilTheRemedyIsApplied(t *testing.T) {
 		},
 		pool.ScaleFromZeroReason: {
 			func(f *fixture) {
-				f.cluster.Spec.Topology.Variables, f.sources = nil, []pool.Source{closed(ptr.To(bounds(0, 4)), pool.Exactly(0))}
+				f.cluster.Spec.Topology.Variables, f.sources = nil, []sizing.Source{closed(ptr.To(bounds(0, 4)), sizing.Exactly(0))}
 			},
 			"must not run on this pool",
 			func(f *fixture) {
@@ -122,7 +123,7 @@ func lookupsOf(o client.Object) *lookups {
 }
 
 func TestRiskConditionWarnsAboutAnEmptyHibernatingPoolUnlessItsTemplateReportsCapacity(t *testing.T) {
-	g, f := NewWithT(t), newFixture(0, closed(nil, pool.Exactly(0))).withBounds("0", "5")
+	g, f := NewWithT(t), newFixture(0, closed(nil, sizing.Exactly(0))).withBounds("0", "5")
 	f.md.Spec.Template.Spec.InfrastructureRef = clusterv1.ContractVersionedObjectReference{APIGroup: templateKind.Group, Kind: templateKind.Kind, Name: "large"}
 	template := &unstructured.Unstructured{}
 	template.SetGroupVersionKind(templateKind)
@@ -137,7 +138,7 @@ func TestRiskConditionWarnsAboutAnEmptyHibernatingPoolUnlessItsTemplateReportsCa
 func TestRiskConditionWarnsBeforeTheManagerRemovesItsOwnNode(t *testing.T) {
 	t.Setenv("POD_NAMESPACE", "system")
 	t.Setenv("POD_NAME", "manager")
-	g, f := NewWithT(t), newFixture(1, closed(nil, pool.Exactly(0))).withMachines("a")
+	g, f := NewWithT(t), newFixture(1, closed(nil, sizing.Exactly(0))).withMachines("a")
 	l := lookupsOf(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "manager"}, Spec: corev1.PodSpec{NodeName: "b"}})
 	f.transition(schedule.On)
 	g.Expect(f.observe().riskCondition(t.Context(), l, "")).To(BeNil())
@@ -150,7 +151,7 @@ func TestRiskConditionPutsARiskThatPreventsTheStartBeforeLesserOnes(t *testing.T
 	l := lookupsOf(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "manager"}, Spec: corev1.PodSpec{NodeName: "a"}})
 	for reason, cause := range map[string]func(*fixture){
 		pool.PoolVersionSkewReason: func(f *fixture) { f.md.Spec.Template.Spec.Version = "v1.35.0" },
-		pool.NoSizeToRestoreReason: func(f *fixture) { f.md.Annotations[pool.SavedReplicasAnnotation] = "many" },
+		pool.NoSizeToRestoreReason: func(f *fixture) { f.md.Annotations[sizing.SavedReplicasAnnotation] = "many" },
 		pool.PoolTemplateMissingReason: func(f *fixture) {
 			conditions.Set(f.md, metav1.Condition{Type: clusterv1.ScalingUpCondition, Message: "Scaling up would be blocked because HostMachineTemplate does not exist"})
 		},

@@ -39,6 +39,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 const gateMessage = "NodeGate cni keeps new Pods off the Node"
@@ -154,7 +155,7 @@ func TestCheckRolloutWarnsOnceANewNodeHasBeenGatedForLongerThanAStart(t *testing
 		"the schedule allows more time for a start": {func(f *rolloutFixture) {
 			sp := dayShift("hours")
 			sp.Spec.StartEarly = "30m"
-			f.sources = []pool.Source{evaluate(sp, f.now)}
+			f.sources = []sizing.Source{evaluate(sp, f.now)}
 		}, 30 * time.Minute},
 		"rollout.after replaces the Machines of the same template": {func(f *rolloutFixture) {
 			f.addMachine("v2", gatedSinceNoon(metav1.ConditionFalse),

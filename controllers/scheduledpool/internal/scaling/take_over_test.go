@@ -33,12 +33,13 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 // takenOver returns a pool of three that Helm applies, and whose window has closed.
-func takenOver(inside *pool.Size) *fixture {
-	f := newFixture(3, closed(inside, pool.Exactly(0)))
+func takenOver(inside *sizing.Size) *fixture {
+	f := newFixture(3, closed(inside, sizing.Exactly(0)))
 	f.sources[0].TakeOver = true
 	f.own("helm", replicasField)
 	return f
@@ -51,7 +52,7 @@ func TestDecideTakesOverFromEveryOwner(t *testing.T) {
 		"a client-side apply": func(f *fixture) {
 			f.md.Annotations[corev1.LastAppliedConfigAnnotation] = `{"spec":{"replicas":3}}`
 		},
-		"a tool that had pinned the pool": func(f *fixture) { f.md.Annotations[pool.RecordAnnotation] = "3 pinned" },
+		"a tool that had pinned the pool": func(f *fixture) { f.md.Annotations[sizing.RecordAnnotation] = "3 pinned" },
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, f := NewWithT(t), takenOver(nil)
@@ -59,10 +60,10 @@ func TestDecideTakesOverFromEveryOwner(t *testing.T) {
 			g.Expect(f.settle()).To(Equal("0"))
 			g.Expect(f.step().condition.Reason).To(Equal("OutOfWindow"))
 			g.Expect(f.observe().claims().ClientSideApplyRisk()).To(BeEmpty())
-			g.Expect(f.md.Annotations).To(HaveKeyWithValue(pool.TakeOverAnnotation, pool.HoldsSize))
+			g.Expect(f.md.Annotations).To(HaveKeyWithValue(sizing.TakeOverAnnotation, sizing.HoldsSize))
 			f.transition(schedule.On)
 			g.Expect(f.settle()).To(Equal("3"))
-			g.Expect(f.md.Annotations).To(HaveKeyWithValue(pool.TakeOverAnnotation, pool.HoldsNothing))
+			g.Expect(f.md.Annotations).To(HaveKeyWithValue(sizing.TakeOverAnnotation, sizing.HoldsNothing))
 		})
 	}
 }
@@ -88,15 +89,15 @@ func TestDecideReturnsAPoolToItsOwnSizeWhenTakeOverEnds(t *testing.T) {
 		},
 		"the schedule is deleted": {end: func(f *fixture) { f.sources = nil }},
 	} {
-		for form, inside := range map[string]*pool.Size{"hibernation": nil, "both sizes": new(pool.Exactly(5))} {
+		for form, inside := range map[string]*sizing.Size{"hibernation": nil, "both sizes": new(sizing.Exactly(5))} {
 			t.Run(name+", "+form, func(t *testing.T) {
 				g, f := NewWithT(t), takenOver(inside).withBounds("1", "6")
 				g.Expect(f.settle()).To(Equal("0 in 0-0"))
 				row.end(f)
 				g.Expect(f.settle()).To(Equal("3 in 1-6"))
-				g.Expect(f.md.Annotations).NotTo(Or(HaveKey(pool.TakeOverAnnotation), HaveKey(pool.SavedReplicasAnnotation)))
+				g.Expect(f.md.Annotations).NotTo(Or(HaveKey(sizing.TakeOverAnnotation), HaveKey(sizing.SavedReplicasAnnotation)))
 				if row.message != "" {
-					g.Expect(f.step().condition).To(And(HaveField("Reason", pool.ReplicasPinnedReason), HaveField("Message", MatchRegexp(row.message))))
+					g.Expect(f.step().condition).To(And(HaveField("Reason", sizing.ReplicasPinnedReason), HaveField("Message", MatchRegexp(row.message))))
 				}
 			})
 		}
@@ -129,7 +130,7 @@ func TestDecideKeepsAPoolWithoutAnotherOwnerAsleepWhenTakeOverEnds(t *testing.T)
 			f.settle()
 			end(f)
 			g.Expect(f.settle()).To(Equal("0"))
-			g.Expect(f.md.Annotations).NotTo(HaveKey(pool.TakeOverAnnotation))
+			g.Expect(f.md.Annotations).NotTo(HaveKey(sizing.TakeOverAnnotation))
 			f.transition(schedule.On)
 			g.Expect(f.settle()).To(Equal("3"))
 		})
@@ -144,16 +145,16 @@ func TestDecideSchedulesAPoolThatNoToolPinsWithoutThePolicy(t *testing.T) {
 			f.own(ownership.FieldManager, replicasField)
 			f.md.Annotations[v1alpha1.ReplicasOwnerAnnotation] = v1alpha1.ReplicasOwnerSchedule
 		},
-		"left alone by an earlier release": func(f *fixture) { f.md.Annotations[pool.RecordAnnotation] = "3 pinned" },
+		"left alone by an earlier release": func(f *fixture) { f.md.Annotations[sizing.RecordAnnotation] = "3 pinned" },
 	} {
 		t.Run(name, func(t *testing.T) {
-			g, f := NewWithT(t), newFixture(3, closed(nil, pool.Exactly(0)))
+			g, f := NewWithT(t), newFixture(3, closed(nil, sizing.Exactly(0)))
 			f.sources[0].TakeOver = true
 			f.policyMissing = true
 			prepare(f)
 			g.Expect(f.settle()).To(Equal("0"))
 			g.Expect(f.step().condition).To(And(HaveField("Reason", "OutOfWindow"), HaveField("Message", Not(ContainSubstring("policy")))))
-			g.Expect(f.md.Annotations).NotTo(HaveKey(pool.TakeOverAnnotation))
+			g.Expect(f.md.Annotations).NotTo(HaveKey(sizing.TakeOverAnnotation))
 			f.transition(schedule.On)
 			g.Expect(f.settle()).To(Equal("3"))
 		})
@@ -176,8 +177,8 @@ func TestDecideKeepsTheBoundsThatAToolWritesWhileNodesStart(t *testing.T) {
 	f.transition(schedule.On)
 	f.step()
 	g.Expect(f.String()).To(Equal("3 in 1-3"))
-	g.Expect(f.md.Annotations).To(HaveKeyWithValue(pool.TakeOverAnnotation, pool.HoldsBounds))
-	f.md.Annotations[pool.SavedBoundsAnnotation] = `{"min":"2","max":"9"}`
+	g.Expect(f.md.Annotations).To(HaveKeyWithValue(sizing.TakeOverAnnotation, sizing.HoldsBounds))
+	f.md.Annotations[sizing.SavedBoundsAnnotation] = `{"min":"2","max":"9"}`
 	g.Expect(f.settle()).To(Equal("3 in 2-9"))
 }
 
@@ -191,7 +192,7 @@ func TestPolicyChecksShareOnlyResultsThatChangeNothing(t *testing.T) {
 		Patch: func(_ context.Context, _ client.WithWatch, o client.Object, _ client.Patch, options ...client.PatchOption) error {
 			g.Expect(options).To(ContainElement(client.DryRunAll))
 			probes++
-			o.SetAnnotations(map[string]string{pool.TakeOverAnnotation: answer})
+			o.SetAnnotations(map[string]string{sizing.TakeOverAnnotation: answer})
 			return failure
 		},
 	}).Build()}

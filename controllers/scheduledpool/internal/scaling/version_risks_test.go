@@ -24,13 +24,14 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 const kubeadmTemplate, talosTemplate = "KubeadmConfigTemplate", "TalosConfigTemplate"
 
 // newVersionFixture returns a pool of version v1.36.3, whose Cluster reports the given control plane versions.
 func newVersionFixture(bootstrap string, running ...string) *fixture {
-	f := newFixture(2, closed(nil, pool.Exactly(0)))
+	f := newFixture(2, closed(nil, sizing.Exactly(0)))
 	f.md.Spec.Template.Spec.Version = "v1.36.3"
 	f.md.Spec.Template.Spec.Bootstrap.ConfigRef = clusterv1.ContractVersionedObjectReference{APIGroup: "bootstrap.cluster.x-k8s.io", Kind: bootstrap, Name: "workers"}
 	f.cluster.Spec.ControlPlaneRef = clusterv1.ContractVersionedObjectReference{APIGroup: "controlplane.cluster.x-k8s.io", Kind: "HostControlPlane", Name: "office"}

@@ -35,6 +35,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
@@ -50,7 +52,7 @@ func withRunningPool(g Gomega, others ...client.Object) client.Client {
 	workers.Labels = map[string]string{
 		clusterv1.ClusterNameLabel: "dev", clusterv1.ClusterTopologyOwnedLabel: "", clusterv1.ClusterTopologyMachineDeploymentNameLabel: "workers",
 	}
-	workers.Annotations = pool.State{Applied: pool.Applied{Mode: pool.Sized, Size: pool.Exactly(1), Since: noon}}.Annotations()
+	workers.Annotations = sizing.State{Applied: sizing.Applied{Mode: sizing.Sized, Size: sizing.Exactly(1), Since: noon}}.Annotations()
 	workers.Status.ReadyReplicas = new(int32(1))
 	machine := &clusterv1.Machine{ObjectMeta: inDefault("workers-a")}
 	machine.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: "workers"}
@@ -60,7 +62,7 @@ func withRunningPool(g Gomega, others ...client.Object) client.Client {
 	g.Expect(errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme))).To(Succeed())
 	b := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(workers, &v1alpha1.ScheduledPool{}).WithObjects(workers, machine).WithObjects(others...)
 	for _, kind := range []client.Object{workers, machine, &v1alpha1.ScheduledPool{}, &v1alpha1.Booking{}, &clusterv1.MachinePool{}, &clusterv1.MachineSet{}} {
-		b.WithIndex(kind, pool.IndexName, pool.IndexKeys)
+		b.WithIndex(kind, pool.IndexName, schedules.IndexKeys)
 	}
 	return b.Build()
 }

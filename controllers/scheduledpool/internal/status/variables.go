@@ -42,6 +42,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -117,7 +118,7 @@ func (r *variablesReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 	}
 	now := r.parent.Clock.Now()
 	reader := report.Reader{
-		Evaluator: &pool.Evaluator{Reader: pool.Indexed(c), Now: now}, VariableEnabled: r.parent.VariableEnabled, Explainer: r.parent.explainer,
+		Evaluator: &schedules.Evaluator{Reader: pool.Indexed(c), Now: now}, VariableEnabled: r.parent.VariableEnabled, Explainer: r.parent.explainer,
 		KnownOutage: r.parent.knownOutage,
 	}
 	stored, _ := r.histories.Load(req.NamespacedName)
@@ -158,7 +159,7 @@ func (r *variablesReconciler) poolsOf(ctx context.Context, cluster *clusterv1.Cl
 	deployments := &clusterv1.MachineDeploymentList{}
 	machinePools := &clusterv1.MachinePoolList{}
 	for _, list := range []client.ObjectList{deployments, machinePools} {
-		err := pool.ListInCluster(ctx, pool.Indexed(r.parent.Client), list, client.ObjectKeyFromObject(cluster))
+		err := schedules.ListInCluster(ctx, pool.Indexed(r.parent.Client), list, client.ObjectKeyFromObject(cluster))
 		if availability.Ignore(err) != nil {
 			return nil, err
 		}

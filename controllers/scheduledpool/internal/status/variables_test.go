@@ -33,6 +33,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
@@ -72,7 +73,7 @@ func TestVariablesReconcilerRemembersTheLastFailedWindowAcrossARestart(t *testin
 	restart()
 	g.Expect(verdictAfter(day + 20*time.Hour)).To(MatchRegexp("^Warning: The last window failed at 2026-12-22T12:00:00Z: .*the Node is cordoned$"))
 	unschedulable = ""
-	workers.Annotations = pool.State{Applied: pool.Applied{Mode: pool.Sized, Size: pool.Exactly(1), Since: noon.Add(2 * day)}}.Annotations()
+	workers.Annotations = sizing.State{Applied: sizing.Applied{Mode: sizing.Sized, Size: sizing.Exactly(1), Since: noon.Add(2 * day)}}.Annotations()
 	g.Expect(c.Update(t.Context(), workers)).To(Succeed())
 	g.Expect(verdictAfter(2 * day)).To(HavePrefix("OK: "))
 	g.Expect(conditions.Has(workers, pool.LastWindowFailedCondition)).To(BeFalse())

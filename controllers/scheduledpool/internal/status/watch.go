@@ -36,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/queue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 )
 
 // batchDelay is how long changes to pools and Machines are collected before the status is updated. A selector
@@ -92,7 +93,7 @@ func (r *Reconciler) requestsForCluster(ctx context.Context, cluster client.Obje
 func (r *Reconciler) requestsForNodesOf(cluster client.ObjectKey) handler.MapFunc {
 	return func(ctx context.Context, _ client.Object) (requests []reconcile.Request) {
 		r.nodeIndexes.Forget(cluster)
-		keys, err := pool.SchedulesForCluster(ctx, pool.Indexed(r.Client), cluster)
+		keys, err := schedules.SchedulesForCluster(ctx, pool.Indexed(r.Client), cluster)
 		if availability.Ignore(err) != nil {
 			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the ScheduledPools of a Cluster", "Cluster", cluster)
 		}
@@ -104,7 +105,7 @@ func (r *Reconciler) requestsForNodesOf(cluster client.ObjectKey) handler.MapFun
 }
 
 func (r *Reconciler) schedulesOfPool(ctx context.Context, o client.Object) ([]*v1alpha1.ScheduledPool, error) {
-	return pool.Selecting(ctx, pool.Indexed(r.Client), pool.Of(o))
+	return schedules.Selecting(ctx, pool.Indexed(r.Client), pool.Of(o))
 }
 
 // schedulesOfMember returns the ScheduledPools that match the pool of a Machine or MachineSet.

@@ -26,7 +26,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
@@ -55,10 +55,10 @@ func describeBookingEffects(b *v1alpha1.Booking, before, after targets.Result, n
 			warnings = append(warnings, fmt.Sprintf("the Booking does not start %s: %s", t, timezone.ConvertTimestamps(obstacle.Message, zone)))
 			continue
 		}
-		extraAt := func(load pool.Load) float64 {
+		extraAt := func(load sizing.Load) float64 {
 			return max(machineHours(t, from, to, load)-machineHours(before.Targets[i], from, to, load), 0)
 		}
-		extra := formatHourRange(extraAt(pool.AtMinimum), extraAt(pool.AtMaximum))
+		extra := formatHourRange(extraAt(sizing.AtMinimum), extraAt(sizing.AtMaximum))
 		effects = append(effects, fmt.Sprintf("%s: %s extra machine-hours", t, extra))
 	}
 	return effects, warnings
@@ -110,8 +110,8 @@ func givesNoticeAt(t *targets.Target, drain time.Time) bool {
 	if t.Machine != nil {
 		return true
 	}
-	before := t.Decision.MachineHours(drain.Add(-time.Second), drain, pool.AtMaximum)
-	after := t.Decision.MachineHours(drain, drain.Add(time.Second), pool.AtMaximum)
+	before := t.Decision.MachineHours(drain.Add(-time.Second), drain, sizing.AtMaximum)
+	after := t.Decision.MachineHours(drain, drain.Add(time.Second), sizing.AtMaximum)
 	if t.Pool.Kind() == kinds.MachinePool.Kind && after > 0 {
 		return false
 	}
@@ -119,7 +119,7 @@ func givesNoticeAt(t *targets.Target, drain time.Time) bool {
 }
 
 // machineHours returns the running time of a target's Machines between two times.
-func machineHours(t *targets.Target, from, to time.Time, load pool.Load) float64 {
+func machineHours(t *targets.Target, from, to time.Time, load sizing.Load) float64 {
 	if t.Machine == nil {
 		return t.Decision.MachineHours(from, to, load)
 	}

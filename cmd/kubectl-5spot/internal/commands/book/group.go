@@ -35,6 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
@@ -174,7 +175,7 @@ func (r *bookRun) needsBookingOfAllPools(ctx context.Context, b *v1alpha1.Bookin
 		if runsBy(t, "") {
 			unnamed.Targets = append(unnamed.Targets, t)
 		}
-		wouldStart := func(s pool.Source) bool { return s.IsBookedBy(b.Spec) && !runsBy(t, s.Name) }
+		wouldStart := func(s sizing.Source) bool { return s.IsBookedBy(b.Spec) && !runsBy(t, s.Name) }
 		if slices.ContainsFunc(t.Decision.Target.Sources, wouldStart) {
 			asleep.Targets = append(asleep.Targets, t)
 		}
@@ -192,8 +193,8 @@ func runsBy(t *targets.Target, name string) bool {
 	d := t.Decision
 	hasSurplus := t.Pool.State().Replicas > d.Remaining()
 	willShrink := d.GracePeriod != nil || hasSurplus && (d.Due || d.Waiting)
-	return d.IsRaisedBy(name) || slices.ContainsFunc(d.Target.Sources, func(s pool.Source) bool {
-		endedLater := func(other pool.Source) bool {
+	return d.IsRaisedBy(name) || slices.ContainsFunc(d.Target.Sources, func(s sizing.Source) bool {
+		endedLater := func(other sizing.Source) bool {
 			return other.State.Wants != schedule.On && other.State.Since.After(s.State.Since)
 		}
 		isEnding := willShrink && !s.OnlyRaises && !slices.ContainsFunc(d.Target.Sources, endedLater)

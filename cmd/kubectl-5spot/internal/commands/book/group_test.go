@@ -33,6 +33,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
@@ -141,8 +143,8 @@ func TestBookAddsTheRunningPeaksToTheGroup(t *testing.T) {
 	}
 	running := addPeak(f.Deployment("dev", "running", 3), "running", environment.AlwaysOpen(), 3)
 	raised := f.Deployment("dev", "raised", 1)
-	open := pool.Source{Name: "ending", OnlyRaises: true, Inside: new(pool.Exactly(3)), State: schedule.State{Wants: schedule.On}}
-	applied := pool.Decide(pool.Of(raised).Input([]pool.Source{open}, f.Now))
+	open := sizing.Source{Name: "ending", OnlyRaises: true, Inside: new(sizing.Exactly(3)), State: schedule.State{Wants: schedule.On}}
+	applied := sizing.Decide(pool.Of(raised).Input([]sizing.Source{open}, f.Now))
 	raised.Annotations = applied.Annotations()
 	raised.Spec.Replicas = &applied.Replicas
 	addPeak(raised, "ending", environment.NeverOpen(), 3)
@@ -183,12 +185,12 @@ func TestBookOnlyRunningKeepsBothKindsAndWakesNothing(t *testing.T) {
 // reconcilePool stores the decision that the manager makes for a pool at the given time.
 func reconcilePool(t *testing.T, f *fleetfixture.Fleet, md *clusterv1.MachineDeployment, now time.Time, settlingTime time.Duration) {
 	t.Helper()
-	evaluator := &pool.Evaluator{Reader: f.Client(), Now: now}
+	evaluator := &schedules.Evaluator{Reader: f.Client(), Now: now}
 	sources, err := evaluator.Sources(t.Context(), pool.Of(md))
 	NewWithT(t).Expect(sources, err).NotTo(BeEmpty())
 	in := pool.Of(md).Input(sources, now)
 	in.SettlingTime = settlingTime
-	d := pool.Decide(in)
+	d := sizing.Decide(in)
 	md.Annotations = d.Annotations()
 	md.Spec.Replicas = &d.Replicas
 }
@@ -283,8 +285,8 @@ func TestBookOnlyRunningKeepsAPoolWithTheVariableUnlessAnotherWouldWake(t *testi
 		topology.Workers.MachineDeployments = []clusterv1.MachineDeploymentTopology{{Name: "workers"}}
 		md := f.Deployment(name, name, 2)
 		md.Labels = map[string]string{clusterv1.ClusterTopologyOwnedLabel: "", clusterv1.ClusterTopologyMachineDeploymentNameLabel: "workers"}
-		sources := (&pool.Evaluator{Now: f.Now}).WithVariable(nil, cluster, pool.Of(md))
-		md.Annotations = pool.Decide(pool.Of(md).Input(sources, f.Now)).Annotations()
+		sources := (&schedules.Evaluator{Now: f.Now}).WithVariable(nil, cluster, pool.Of(md))
+		md.Annotations = sizing.Decide(pool.Of(md).Input(sources, f.Now)).Annotations()
 	}
 	f.Schedule(f.Deployment("mixed", "gpu", 0), "gpu", v1alpha1.Schedule{OnDemand: true}, 2)
 	server := plugintest.LogInToFleet(t, f)

@@ -30,7 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
@@ -190,7 +190,7 @@ func poolEffect(sp *v1alpha1.ScheduledPool, on bool) []string {
 	if on {
 		return []string{"The scheduled size of each pool is " + preview.FormatSize(sp.Spec.Inside) + "."}
 	}
-	effect := "The scheduled size of each pool is " + preview.FormatSize(&sp.Spec.Outside) + pool.CeilingSuffix(sp.Spec.Inside, sp.Spec.Outside) + "."
+	effect := "The scheduled size of each pool is " + preview.FormatSize(&sp.Spec.Outside) + sizing.CeilingSuffix(sp.Spec.Inside, sp.Spec.Outside) + "."
 	if shutdown.ForPool(sp.Spec).GracePeriod > 0 {
 		effect += fmt.Sprintf(" Surplus Machines have a grace period of %s.", sp.Spec.GracefulShutdownTimeout)
 	}

@@ -27,7 +27,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
@@ -60,7 +60,7 @@ func (t overrideTarget) pausedPools() (paused []string) {
 func (t overrideTarget) goalFor(state schedule.State) goal {
 	g := goal{ref: t.Ref, on: state.Wants == schedule.On, overridden: schedule.Overridden(state.Reason)}
 	if sp, ok := t.Object.(*v1alpha1.ScheduledPool); ok && t.poolsErr != nil {
-		g.replicaLimit = pool.SizeOf(sp.Spec.Outside).Max * ptr.Deref(sp.Status.Pools, 0)
+		g.replicaLimit = sizing.SizeOf(sp.Spec.Outside).Max * ptr.Deref(sp.Status.Pools, 0)
 	}
 	for _, c := range t.pools {
 		if c.Paused {

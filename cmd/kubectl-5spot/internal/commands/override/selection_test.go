@@ -24,7 +24,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
@@ -89,7 +89,7 @@ func TestStopDoesNotWarnIfTheClusterFlagCoversOnlyThatCluster(t *testing.T) {
 
 func TestStopNamesThePoolsThatItLeavesOut(t *testing.T) {
 	f := plugintest.ThreeClusters()
-	f.Deployment("ci", "by-variable", 1).Annotations = map[string]string{pool.RecordAnnotation: "1"}
+	f.Deployment("ci", "by-variable", 1).Annotations = map[string]string{sizing.RecordAnnotation: "1"}
 	plugintest.LogInToFleet(t, f)
 	for args, want := range map[string]OmegaMatcher{
 		"--all":                 ContainSubstring("leaves out ScheduledPool office, ScheduledPool gpu, ScheduledPool development. "),
@@ -107,7 +107,7 @@ func TestStopNamesThePoolsThatItLeavesOut(t *testing.T) {
 
 func TestStopNamesNoPoolsToAUserWhoMayNotListScheduledPools(t *testing.T) {
 	f := plugintest.ThreeClusters()
-	f.Deployment("ci", "scheduled", 1).Annotations = map[string]string{pool.RecordAnnotation: "1"}
+	f.Deployment("ci", "scheduled", 1).Annotations = map[string]string{sizing.RecordAnnotation: "1"}
 	plugintest.LogInToFleet(t, f).Unreadable = "scheduledpools"
 	_, warnings, err := plugin.ExecuteLine(t, "stop --all --for 1h")
 	NewWithT(t).Expect(warnings, err).To(BeEmpty())

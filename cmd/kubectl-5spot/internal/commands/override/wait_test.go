@@ -31,6 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
@@ -56,7 +57,7 @@ func TestGoalLeavesOutPausedPools(t *testing.T) {
 			}
 			paused := &clusterv1.Cluster{Spec: clusterv1.ClusterSpec{Paused: new(true)}}
 			target := overrideTarget{pools: []preview.PoolChange{
-				preview.NewPoolChange(pool.Of(f.Deployment("dev", "paused", row.from)), paused, pool.Decision{Goal: pool.Goal{Wanted: pool.Exactly(row.to)}}),
+				preview.NewPoolChange(pool.Of(f.Deployment("dev", "paused", row.from)), paused, sizing.Decision{Goal: sizing.Goal{Wanted: sizing.Exactly(row.to)}}),
 				{Resulting: v1alpha1.PoolSize{Replicas: &row.to}},
 			}}
 			sp := &v1alpha1.ScheduledPool{Status: v1alpha1.ScheduledPoolStatus{

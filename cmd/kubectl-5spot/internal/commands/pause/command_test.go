@@ -35,6 +35,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
@@ -55,8 +57,8 @@ func addVariablePool(f *fleetfixture.Fleet) *clusterv1.MachineDeployment {
 	md := f.Deployment(cluster.Name, "variable", 3)
 	md.Labels = map[string]string{clusterv1.ClusterTopologyOwnedLabel: "", clusterv1.ClusterTopologyMachineDeploymentNameLabel: "workers"}
 
-	evaluator := &pool.Evaluator{Now: time.Date(2000, 1, 1, 12, 0, 0, 0, time.UTC)}
-	md.Annotations = pool.Decide(pool.Of(md).Input(evaluator.WithVariable(nil, cluster, pool.Of(md)), evaluator.Now)).Annotations()
+	evaluator := &schedules.Evaluator{Now: time.Date(2000, 1, 1, 12, 0, 0, 0, time.UTC)}
+	md.Annotations = sizing.Decide(pool.Of(md).Input(evaluator.WithVariable(nil, cluster, pool.Of(md)), evaluator.Now)).Annotations()
 	return md
 }
 
@@ -245,7 +247,7 @@ func TestUnpausePromisesAGracePeriodOnlyIfItStartsAgain(t *testing.T) {
 	}
 	for name, stored := range map[string]string{"held": "3", "frozen": "3 since " + since} {
 		md := f.Deployment("dev", name, 3)
-		md.Annotations = map[string]string{pool.GracePeriodAnnotation: stored}
+		md.Annotations = map[string]string{sizing.GracePeriodAnnotation: stored}
 		sp := f.Schedule(md, name, environment.NeverOpen(), 3)
 		sp.Spec.GracefulShutdownTimeout = "20m"
 		plugintest.PauseAs("ben", sp)

@@ -33,6 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
@@ -48,7 +49,7 @@ type unpauseEffect struct {
 // predictUnpause returns an effect for each ScheduledMachine and pool that changes when the given objects are unpaused, or
 // that still cannot follow its schedules. c must support the index of [pool.Indexed].
 func predictUnpause(ctx context.Context, c client.Reader, ending []pausable, now time.Time) ([]unpauseEffect, error) {
-	evaluator := &pool.Evaluator{Reader: pool.Indexed(c), Now: now}
+	evaluator := &schedules.Evaluator{Reader: pool.Indexed(c), Now: now}
 	var effects []unpauseEffect
 	// ownPools precede matchedPools, so that the unpaused copy counts if a pool is in both.
 	var ownPools, matchedPools []pool.Pool
@@ -86,14 +87,14 @@ func predictUnpause(ctx context.Context, c client.Reader, ending []pausable, now
 }
 
 // addSchedule makes the evaluator use a ScheduledPool in place of the stored one, and returns its pools.
-func addSchedule(ctx context.Context, evaluator *pool.Evaluator, sp *v1alpha1.ScheduledPool) ([]pool.Pool, error) {
+func addSchedule(ctx context.Context, evaluator *schedules.Evaluator, sp *v1alpha1.ScheduledPool) ([]pool.Pool, error) {
 	objects, err := inputs.ReadPool(ctx, evaluator.Reader, sp)
 	if err != nil {
 		return nil, err
 	}
 	plan, errs := objects.Plan()
 	evaluator.Add(objects, plan, errs)
-	return pool.List(ctx, evaluator.Reader, sp)
+	return schedules.List(ctx, evaluator.Reader, sp)
 }
 
 // readMachine returns the Machine of a ScheduledMachine, or nil if it has none that runs. The status may not show that,
@@ -147,7 +148,7 @@ func predictMachine(objects inputs.Objects, machine *clusterv1.Machine, now time
 }
 
 // predictPool returns an effect without a message if the pool has its scheduled size.
-func predictPool(ctx context.Context, evaluator *pool.Evaluator, p pool.Pool) (unpauseEffect, error) {
+func predictPool(ctx context.Context, evaluator *schedules.Evaluator, p pool.Pool) (unpauseEffect, error) {
 	d, err := evaluator.Decide(ctx, p)
 	if err != nil {
 		return unpauseEffect{}, err

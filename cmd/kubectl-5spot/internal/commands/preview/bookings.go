@@ -27,7 +27,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -49,7 +49,7 @@ func (r *previewRun) fileBookingsOfMachine(sm *v1alpha1.ScheduledMachine, from t
 func (r *previewRun) fileBookingsOfPool(objects inputs.PoolObjects, from time.Time) []*v1alpha1.Booking {
 	sp := objects.ScheduledPool
 	plan, errs := objects.Plan()
-	source := (&pool.Evaluator{Now: from}).Add(objects, plan, errs)
+	source := (&schedules.Evaluator{Now: from}).Add(objects, plan, errs)
 	return bookings.Remaining(r.fileBookings(sp.Namespace, func(spec v1alpha1.BookingSpec) bool {
 		hasCluster := sp.Spec.ClusterName == "" || sp.Spec.ClusterName == spec.ClusterName
 		return hasCluster && source.IsBookedBy(spec)

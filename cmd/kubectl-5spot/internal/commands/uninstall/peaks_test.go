@@ -26,6 +26,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 func TestUninstallKeepsTheMachinesOfARunningPeak(t *testing.T) {
@@ -54,7 +55,7 @@ func TestUninstallKeepsTheMachinesOfARunningPeak(t *testing.T) {
 			change(w, open("peak", "", ""), func(sp *v1alpha1.ScheduledPool) { sp.Spec.Schedule.Enabled = new(false) })
 		}},
 		"without a saved size": {peak: peakOfSix, want: "6",
-			then: editPool(func(md *clusterv1.MachineDeployment) { delete(md.Annotations, pool.SavedReplicasAnnotation) })},
+			then: editPool(func(md *clusterv1.MachineDeployment) { delete(md.Annotations, sizing.SavedReplicasAnnotation) })},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

@@ -31,6 +31,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
@@ -40,12 +42,12 @@ const finalSizeAnnotation = keyPrefix + "final-size"
 
 // finalSize is the size at which the uninstall leaves a pool. A pool that has more replicas keeps them.
 type finalSize struct {
-	Replicas int32       `json:"replicas"`
-	Bounds   pool.Bounds `json:"bounds,omitzero"`
+	Replicas int32         `json:"replicas"`
+	Bounds   sizing.Bounds `json:"bounds,omitzero"`
 }
 
 func (s finalSize) String() string {
-	return pool.State{Replicas: s.Replicas, Bounds: s.Bounds}.Describe()
+	return sizing.State{Replicas: s.Replicas, Bounds: s.Bounds}.Describe()
 }
 
 // poolPlan is the plan for a pool that has or had a schedule.
@@ -58,9 +60,9 @@ type poolPlan struct {
 
 // planPools returns the plans for all pools that have a schedule or its stored state.
 func planPools(ctx context.Context, c client.Client, f *fleet) (plans []poolPlan, err error) {
-	evaluator := &pool.Evaluator{Reader: pool.Indexed(listing.NewClient(c, true)), Now: time.Now()}
+	evaluator := &schedules.Evaluator{Reader: pool.Indexed(listing.NewClient(c, true)), Now: time.Now()}
 	for _, p := range f.pools {
-		var sources []pool.Source
+		var sources []sizing.Source
 		if len(f.scheduledPools) > 0 {
 			sources, err = evaluator.Sources(ctx, p)
 			if err != nil {
@@ -92,16 +94,16 @@ func (f *fleet) clusterOfPool(p pool.Pool) *clusterv1.Cluster {
 
 // planPool computes the final size of a pool. The size that an earlier run has recorded holds, unless a schedule has
 // been running since.
-func planPool(cluster *clusterv1.Cluster, p pool.Pool, sources []pool.Source) poolPlan {
+func planPool(cluster *clusterv1.Cluster, p pool.Pool, sources []sizing.Source) poolPlan {
 	recorded, isRecorded := recordedSize(p)
-	isRunning := slices.ContainsFunc(sources, func(s pool.Source) bool { return !s.Paused })
+	isRunning := slices.ContainsFunc(sources, func(s sizing.Source) bool { return !s.Paused })
 	if isRecorded && !isRunning {
 		recorded.Replicas = max(recorded.Replicas, p.Replicas())
 		return poolPlan{pool: p, final: recorded, note: "An earlier run has recorded this size"}
 	}
 
 	in := p.Input(sources, time.Now())
-	decision := pool.Decide(in)
+	decision := sizing.Decide(in)
 	claims := ownership.Claims{
 		Cluster: cluster, Pool: p, Target: decision.Target,
 		Topology: ownership.TopologyOf(cluster, p), Owners: ownership.Of(p), TakenOver: in.State.TakenOver,
@@ -141,7 +143,7 @@ func planPool(cluster *clusterv1.Cluster, p pool.Pool, sources []pool.Source) po
 func isLasting(pin *ownership.Pin) bool { return pin != nil && !pin.Temporary }
 
 // whyUnknown explains why the daytime size of a pool cannot be computed, or returns "".
-func whyUnknown(in pool.Input) string {
+func whyUnknown(in sizing.Input) string {
 	for _, s := range in.Sources {
 		if s.Name == "" && s.Problem != "" {
 			return s.Problem + ": fix it"
@@ -151,8 +153,8 @@ func whyUnknown(in pool.Input) string {
 }
 
 // noteOnSize returns advice for a pool that ends without Machines or with more than it usually has, or "".
-func noteOnSize(in pool.Input, d pool.Decision, day pool.State) string {
-	hasInvalidSchedule := slices.ContainsFunc(in.Sources, func(s pool.Source) bool { return s.Problem != "" })
+func noteOnSize(in sizing.Input, d sizing.Decision, day sizing.State) string {
+	hasInvalidSchedule := slices.ContainsFunc(in.Sources, func(s sizing.Source) bool { return s.Problem != "" })
 	usual := d.Baseline().Hosts
 	if day.Bounds.Exist() { // Below the maximum, the autoscaler removes a surplus.
 		usual = day.Size().Max
@@ -189,15 +191,15 @@ func setReplicas(p pool.Pool, replicas int32) {
 // resize gives a pool its final bounds, and adds missing replicas.
 func resize(p pool.Pool, size finalSize) {
 	setReplicas(p, max(p.Replicas(), size.Replicas))
-	if pool.BoundsOf(p.GetAnnotations()) == size.Bounds {
+	if sizing.BoundsOf(p.GetAnnotations()) == size.Bounds {
 		return
 	}
 	all := maps.Clone(p.GetAnnotations())
-	for _, key := range pool.BoundKeys {
+	for _, key := range sizing.BoundKeys {
 		delete(all, key)
 	}
 	p.SetAnnotations(all)
-	annotations.AddAnnotations(p, pool.State{Bounds: size.Bounds}.Annotations())
+	annotations.AddAnnotations(p, sizing.State{Bounds: size.Bounds}.Annotations())
 }
 
 // resizeAndRecord makes the final size the pool's own. The saved size is dropped, because the manager would restore it
@@ -207,8 +209,8 @@ func (planned poolPlan) resizeAndRecord() {
 	resize(p, planned.final)
 	text, _ := json.Marshal(planned.final) // Numbers and strings can always be encoded.
 	annotations.AddAnnotations(p, map[string]string{finalSizeAnnotation: string(text)})
-	delete(p.GetAnnotations(), pool.SavedReplicasAnnotation)
-	delete(p.GetAnnotations(), pool.SavedBoundsAnnotation)
+	delete(p.GetAnnotations(), sizing.SavedReplicasAnnotation)
+	delete(p.GetAnnotations(), sizing.SavedBoundsAnnotation)
 }
 
 // fieldManagerFor returns the field manager for a write of a pool. The policy for takeOver lets only its own change a held

@@ -28,6 +28,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 )
 
@@ -100,7 +101,7 @@ func TestPlanPoolLeavesTheSizeToAnotherOwner(t *testing.T) {
 		{Manager: "kustomize-controller", Operation: metav1.ManagedFieldsOperationApply, FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`)},
 	}
 	w := newWorld(t, closed("a", "a", `inside: {min: 3, max: 5}, outside: {replicas: 0}`))
-	sources, err := (&pool.Evaluator{Reader: w.management, Now: time.Now()}).Sources(w.ctx, pool.Of(md))
+	sources, err := (&schedules.Evaluator{Reader: w.management, Now: time.Now()}).Sources(w.ctx, pool.Of(md))
 	w.Expect(err).NotTo(HaveOccurred())
 	planned := planPool(cluster(reachable), pool.Of(md), sources)
 	w.Expect(planned.final).To(Equal(finalSize{Replicas: 1}))

@@ -59,6 +59,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 )
@@ -125,7 +127,7 @@ func newWorld(t *testing.T, objects ...client.Object) *world {
 	}
 	builder := newBuilder(others).WithRESTMapper(mapper).WithStatusSubresource(&clusterv1.MachineDeployment{}, &clusterv1.MachinePool{}, &clusterv1.Machine{})
 	for _, kind := range []client.Object{&v1alpha1.ScheduledPool{}, &v1alpha1.Booking{}, &clusterv1.MachineSet{}, &clusterv1.Machine{}} {
-		builder = builder.WithIndex(kind, pool.IndexName, pool.IndexKeys)
+		builder = builder.WithIndex(kind, pool.IndexName, schedules.IndexKeys)
 	}
 	builder = builder.WithIndex(&corev1.Event{}, "reason", func(o client.Object) []string { return []string{o.(*corev1.Event).Reason} })
 	w.management = builder.WithIndex(&coordinationv1.Lease{}, "metadata.name", func(o client.Object) []string { return []string{o.GetName()} }).Build()
@@ -307,7 +309,7 @@ func (w *world) runManager() {
 			if !slices.Contains(options, client.PatchOption(client.DryRunAll)) {
 				return c.Patch(ctx, o, patch, options...)
 			}
-			o.SetAnnotations(map[string]string{pool.TakeOverAnnotation: ownership.PolicyAnswer})
+			o.SetAnnotations(map[string]string{sizing.TakeOverAnnotation: ownership.PolicyAnswer})
 			return nil
 		},
 	})

@@ -1,0 +1,205 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package pool
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+)
+
+// Progress describes how far Cluster API has brought a pool toward its spec.replicas.
+type Progress struct {
+	// Hosts includes starting and terminating hosts.
+	Hosts int32
+	// ReadyNodes excludes the Nodes of terminating Machines, and those whose closing taint cannot be removed.
+	ReadyNodes int32
+	// Shortfall explains why Nodes are missing. Blocked is true if Cluster API cannot create their Machines.
+	Shortfall string
+	Blocked   bool
+	// QuotesProvider is true if [Progress.Explain] has added the provider's words about a start to Shortfall.
+	QuotesProvider bool
+	// ProviderFails is true if [Progress.Explain] has found that the provider reports an error about a start.
+	ProviderFails bool
+	// NewestReady is the result of [NewestReady].
+	NewestReady time.Time
+	// RollingOut is the result of [Pool.IsRollingOut].
+	RollingOut bool
+	// LastCreation is the creation time of the newest Machine that is not Ready. LastArrival is the latest time at which a
+	// Machine that is not outdated first became Ready.
+	LastCreation, LastArrival time.Time
+	// Unschedulable describes the first Node that [Progress.ExcludeUnschedulable] excluded.
+	Unschedulable string
+	// Cordoned is the number of excluded Nodes that are Ready, but cordoned.
+	Cordoned int32
+	// UnreadNodes is true if [Progress.ExcludeUnschedulable] could not read all Nodes.
+	UnreadNodes bool
+	// WithoutMachines is true for a MachinePool that has no Machines. Only its Nodes show whether they are still Ready.
+	WithoutMachines bool
+	// Surplus is the number of hosts that the schedule has removed or that exceed the replicas, and Removal describes their state.
+	Surplus int32
+	Removal string
+	// DeletingSince is the time at which the deletion of the first surplus Machine began, if there is one.
+	DeletingSince time.Time
+	// DeletionTimeout is how long the drain of such a Machine and the wait for its volumes may take.
+	DeletionTimeout time.Duration
+	// RecheckAfter is the time after which [Progress.Explain] can give another result without an event, or zero.
+	RecheckAfter time.Duration
+
+	suspects suspects
+	// nodeNames holds the names of the Ready Nodes. For a MachinePool without Machines, it holds all Node names.
+	nodeNames []string
+}
+
+// ExcludeUnschedulable stops counting the Nodes for which why returns a reason, such as a cordon.
+func (progress *Progress) ExcludeUnschedulable(why func(node string) (reason string, known bool)) {
+	schedulable := int32(len(progress.nodeNames))
+	for _, name := range progress.nodeNames {
+		reason, known := why(name)
+		if !known {
+			progress.UnreadNodes = true
+			continue
+		}
+		if reason != "" {
+			schedulable--
+			progress.Unschedulable = cmp.Or(progress.Unschedulable, reason)
+		}
+		if reason == taints.DescribeCordon(name) {
+			progress.Cordoned++
+		}
+	}
+	progress.ReadyNodes = min(progress.ReadyNodes, schedulable)
+}
+
+// ReadProgress reads the Machines of the pool and compares them with its spec.replicas.
+func (p Pool) ReadProgress(ctx context.Context, c client.Reader) (Progress, error) {
+	machines, err := p.Machines(ctx, c)
+	if err != nil {
+		return Progress{}, err
+	}
+	return p.ProgressOf(ctx, c, machines)
+}
+
+// ProgressOf is like [Pool.ReadProgress] for a caller that has read the Machines.
+func (p Pool) ProgressOf(ctx context.Context, c client.Reader, machines []clusterv1.Machine) (Progress, error) {
+	removed, deletionTimeout := p.removedMachines(machines)
+	progress := Progress{Hosts: int32(len(machines)), Surplus: p.surplus(machines, int32(len(removed))), DeletionTimeout: deletionTimeout}
+	progress.NewestReady = NewestReady(machines)
+	progress.RollingOut = p.IsRollingOut(machines)
+	var deleting, stillClosed string
+	for i := range removed {
+		m := &removed[i]
+		if progress.DeletingSince.IsZero() || m.DeletionTimestamp.Time.Before(progress.DeletingSince) {
+			progress.DeletingSince, deleting = m.DeletionTimestamp.Time, describeDeletion(m)
+			progress.suspects.removed = m
+		}
+	}
+	for i := range machines {
+		switch m, closing := &machines[i], scaledown.ShutdownOf(&machines[i]); {
+		case !m.DeletionTimestamp.IsZero():
+		case closing.Stage == scaledown.Reopening && closing.Problem != "":
+			stillClosed = cmp.Or(stillClosed, fmt.Sprintf("the shutdown taints cannot be removed from the Node of Machine %s: %s", m.Name, closing.Problem))
+		case conditions.IsTrue(m, clusterv1.MachineReadyCondition):
+			progress.ReadyNodes++
+			progress.nodeNames = append(progress.nodeNames, m.Status.NodeRef.Name)
+			if !IsOutdated(m) {
+				progress.LastArrival = requeue.Latest(progress.LastArrival, arrivalOf(m))
+			}
+		default:
+			progress.LastCreation = requeue.Latest(progress.LastCreation, m.CreationTimestamp.Time)
+		}
+	}
+	if mp, ok := p.Object.(*clusterv1.MachinePool); ok && len(machines) == 0 {
+		progress.ReadyNodes, progress.WithoutMachines = p.ReadyReplicas(), true
+		progress.Hosts = ptr.Deref(mp.Status.Replicas, 0)
+		for _, node := range mp.Status.NodeRefs {
+			progress.nodeNames = append(progress.nodeNames, node.Name)
+		}
+	}
+	if progress.Surplus > 0 {
+		progress.Removal = cmp.Or(BlockedDrain(removed), deleting, BlockedDrain(machines), fmt.Sprintf("scaling down from %d to %d", p.Replicas()+progress.Surplus, p.Replicas()))
+	}
+	if progress.ReadyNodes < p.Replicas() {
+		if err := progress.findShortfall(ctx, c, p, machines); err != nil {
+			return Progress{}, err
+		}
+		progress.Shortfall = cmp.Or(progress.Shortfall, stillClosed, fmt.Sprintf("%d of %d Nodes are Ready", progress.ReadyNodes, p.Replicas()))
+	}
+	return progress, nil
+}
+
+// removedMachines returns the terminating Machines that the schedule does not want, and the longest time that one may
+// take. A Machine that a rollout or remediation replaces may wait for a disruption budget as long as it takes.
+func (p Pool) removedMachines(machines []clusterv1.Machine) (removed []clusterv1.Machine, timeout time.Duration) {
+	if scaledown.CountRemaining(machines) == int32(len(machines)) {
+		return nil, 0
+	}
+	state := p.State()
+	scaledAway := scaledown.ScaledAway(state, machines)
+	wantsNone := state.Replicas == 0 && state.Applied.Mode == sizing.Sized && state.Applied.Size.Max == 0
+	for i := range machines {
+		m := &machines[i]
+		if !m.DeletionTimestamp.IsZero() && (wantsNone || slices.Contains(scaledAway, m)) {
+			removed = append(removed, *m)
+			timeout = max(timeout, scaledown.DeletionTimeout(scaledown.DrainLimitOf(state, m), m))
+		}
+	}
+	return removed, timeout
+}
+
+// surplus adds the hosts that exceed spec.replicas to the removed ones. It does not count the additional Machines
+// that a rollout creates.
+func (p Pool) surplus(machines []clusterv1.Machine, removed int32) int32 {
+	if p.Replicas() > 0 && p.IsRollingOut(machines) {
+		return removed
+	}
+	if mp, ok := p.Object.(*clusterv1.MachinePool); ok && len(machines) == 0 {
+		return max(ptr.Deref(mp.Status.Replicas, 0)-p.Replicas(), 0)
+	}
+	return removed + max(scaledown.CountRemaining(machines)-p.Replicas(), 0)
+}
+
+func describeDeletion(m *clusterv1.Machine) string {
+	if conditions.IsTrue(m, clusterv1.MachineDeletingCondition) {
+		return describeMachine(m, clusterv1.MachineDeletingCondition)
+	}
+	return "Machine " + m.Name + " is being deleted"
+}
+
+// arrivalOf returns the time at which a Ready Machine first became Ready. A change long after its Node joined is the end of a
+// reboot, which does not change the phase.
+func arrivalOf(m *clusterv1.Machine) time.Time {
+	ready := conditions.GetLastTransitionTime(m, clusterv1.MachineReadyCondition).Time
+	joined := cmp.Or(m.Status.LastUpdated.Time, ready) // This is the start of the phase Running.
+	if ready.Sub(joined) > outcome.ProgressDeadline {
+		return joined
+	}
+	return ready
+}

@@ -1,0 +1,100 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package scaledown follows the Machines that a scheduled scale-down removes: their stage before the removal, which
+// terminating Machines they are, and the limit of their drain. It sends no requests.
+package scaledown
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+)
+
+// ShutdownAnnotation holds the [Shutdown] of a Machine as JSON.
+const ShutdownAnnotation = "5spot.finos.org/pool-shutdown"
+
+// Stage is a step of shutdownNotice or shutdownWhenIdle for one Machine of a pool.
+type Stage string
+
+const (
+	// Counting means that the Pods on the Node are counted, to find the least busy Nodes of the pool.
+	Counting Stage = "Counting"
+	// Notified means that the Node has only the taints of shutdownNotice.
+	Notified Stage = "Notified"
+	// Closing means that the Node is tainted against new Pods, and its remaining Pods are counted.
+	Closing Stage = "Closing"
+	// Removing means that the Machine is marked for deletion at the next scale-down.
+	Removing Stage = "Removing"
+	// Reopening means that the Machine stays. First the taints are removed, and then the annotation.
+	Reopening Stage = "Reopening"
+)
+
+// Shutdown is the progress of one Machine toward its removal. The controller that scales pools sets Stage, Since, Drain, Notices,
+// DrainLimit and TimedOut. The controller that accesses Nodes sets the other fields, so that an unreachable workload cluster
+// cannot delay the scaling of other pools. The zero value means that the Machine is not being shut down.
+type Shutdown struct {
+	Stage Stage `json:"stage"`
+	// Since is the start of the Machine's grace period, in RFC 3339 format. Counts of another period are ignored.
+	Since string `json:"since,omitempty"`
+	// Notices holds the keys of the Node's shutdownNotice taints, and Drain is the time that they announce.
+	Notices []string  `json:"notices,omitempty"`
+	Drain   time.Time `json:"drain,omitzero"`
+	// DrainLimit is set on a terminating Machine that a schedule removed.
+	DrainLimit *sizing.DrainLimit `json:"drainLimit,omitempty"`
+	// TimedOut is set once the drain has timed out, and holds Cluster API's last report. Pods is then counted during the
+	// wait for volumes.
+	TimedOut string `json:"timedOut,omitempty"`
+	// Protected is true if the Node is annotated against a scale-down by the cluster-autoscaler.
+	Protected bool `json:"protected,omitempty"`
+	// Pods is the number of Pods that keep the Node from being idle. It is nil if the number is unknown.
+	Pods *int32 `json:"pods,omitempty"`
+	// Example names one of these Pods.
+	Example string `json:"example,omitempty"`
+	// Problem explains why the Node could not be checked or updated.
+	Problem string `json:"problem,omitempty"`
+}
+
+// ShutdownOf reads the annotation of a Machine. An invalid value counts as Reopening, so that no taint is left
+// on the Node.
+func ShutdownOf(machine metav1.Object) Shutdown {
+	var s Shutdown
+	text, found := machine.GetAnnotations()[ShutdownAnnotation]
+	if found && (json.Unmarshal([]byte(text), &s) != nil || s.Stage == "" ||
+		slices.ContainsFunc(s.Notices, func(key string) bool { return !strings.HasPrefix(key, v1alpha1.NoticeTaintPrefix) })) {
+		return Shutdown{Stage: Reopening}
+	}
+	return s
+}
+
+// OutlivedItsPods reports whether all Pods have stopped after the drain timed out.
+func (s Shutdown) OutlivedItsPods() bool { return s.TimedOut != "" && s.Pods != nil && *s.Pods == 0 }
+
+// SetOn writes the annotation to a Machine's metadata, or removes it if s has no stage.
+func (s Shutdown) SetOn(machine *metav1.ObjectMeta) {
+	if s.Stage == "" {
+		delete(machine.Annotations, ShutdownAnnotation)
+		return
+	}
+	metav1.SetMetaDataAnnotation(machine, ShutdownAnnotation, annotation.Encode(s))
+}

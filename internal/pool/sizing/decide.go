@@ -1,0 +1,281 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package sizing decides the size of a pool from its schedules, its stored state and the time. It has no client, and
+// keeps nothing in memory.
+//
+// The examples for its decisions are tests in test/sequences, starting with examples_test.go. Run them after a change.
+package sizing
+
+import (
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+)
+
+// This file decides the size of a pool. Read it from top to bottom:
+//
+//  1. wanted computes the size that the valid schedules ask for.
+//  2. readNews, in settling.go, finds the edits, transitions and overrides since the manager's last write.
+//  3. mayRemove reports whether these inputs can be trusted to remove capacity.
+//  4. If so, follow gives the pool that size, after the grace period of grace_period.go. If not, onlyAdd raises it.
+//  5. Decide adds the shutdown notices of notice.go, and the holds on the autoscaler of hold.go.
+//
+// No function modifies the values of its caller. decision.go has the input and the result.
+
+// Decide computes what a pool should be from all its schedules. The controller that scales pools stores the result.
+// Status, metrics and the kubectl plugin compare the pool with it.
+func Decide(in Input) Decision {
+	d := decideSize(in)
+	if d.Unscheduled || d.IsPaused() {
+		return d
+	}
+	return withHolds(withNotices(d))
+}
+
+// situation holds the facts of one decision. Its methods compute the next state from them.
+type situation struct {
+	Goal
+	news
+	in Input
+}
+
+// decideSize is the part of [Decide] that does not look ahead or hold the autoscaler.
+func decideSize(in Input) Decision {
+	stored := in.State.withoutHold()
+	goal := wanted(stored, in.Sources)
+	current, happened := readNews(stored, goal, in)
+	c := situation{Goal: goal, news: happened, in: in}
+
+	// The end of a Booking does not undo earlier manual scaling.
+	stored.seen.Manual = c.trackManualSize(stored)
+	current.seen.Manual = stored.seen.Manual
+	c.manualReplicas = stored.seen.Manual.replicasUnder(goal.Target)
+
+	d := Decision{Goal: c.Goal, Obstacle: c.findObstacle(), in: in}
+	switch {
+	case d.IsFrozen():
+		d.State = in.State
+	case d.IsPaused(): // The Nodes accept Pods again, so they need a new grace period afterwards.
+		d.State = in.withMaximumRestored().withGracePeriodReset().withBoundsRestored()
+	case d.Obstacle != nil: // Edits are not recorded, so they settle when the obstacle has ended.
+		d.State = suspended(c.onlyAdd(stored), in)
+	case !c.mayRemove():
+		d.State = c.onlyAdd(current)
+		d.Waiting = !c.isPureGrowth(current)
+	case !goal.isScheduled():
+		d.State = goal.unscheduled(current)
+		d.Unscheduled = true
+	case c.unsettled:
+		d.State = c.follow(current)
+	default:
+		d.State = c.settle(c.follow(current))
+	}
+	d.Due = goal.isScheduled() && !d.Waiting && (c.due || c.isStartedBelowMinimum(stored))
+	return d
+}
+
+// wanted returns the size that the valid and enabled schedules ask for now.
+func wanted(s State, sources []Source) Goal {
+	goal := Goal{Target: combine(sources), Own: s.ownSize()}
+	if goal.Target.isCeiling() && s.wasResizedBelowHeldSize() {
+		goal.Own.Replicas = *s.Saved.Replicas
+	}
+	switch {
+	case !goal.needsOwnSize():
+		goal.Wanted = goal.Target.sizeFor(s)
+	case goal.Own.Size().Covers(goal.Target.Size):
+		goal.Wanted = goal.Own.Size()
+		goal.IsAwake = true
+	default:
+		goal.Wanted = Largest(goal.Own.Size(), goal.Target.Size)
+	}
+	return goal
+}
+
+// findObstacle returns nil if the pool can follow its schedules.
+func (c situation) findObstacle() *Obstacle {
+	if c.in.Paused {
+		return &Obstacle{SchedulePausedReason, "the pool has the annotation " + clusterv1.PausedAnnotation}
+	}
+	for _, s := range c.in.Sources {
+		if s.Paused {
+			return &Obstacle{SchedulePausedReason, s.pauseCause}
+		}
+	}
+	for _, s := range c.in.Sources {
+		if s.Problem != "" {
+			return &Obstacle{InvalidScheduleReason, s.Problem}
+		}
+	}
+	if c.lacksOwnSize() {
+		return &Obstacle{ScaleFailedReason, c.in.State.InvalidSavedSize()}
+	}
+	return nil
+}
+
+func (c situation) lacksOwnSize() bool {
+	return c.needsOwnSize() && c.in.State.InvalidSavedSize() != ""
+}
+
+// mayRemove reports whether valid schedules may lower the replicas or the bounds. While an edit is unsettled, they may
+// do so only if the edit is not the cause.
+func (c situation) mayRemove() bool {
+	switch {
+	case !c.unsettled:
+		return true
+	case !c.isScheduled(): // The last schedule may be about to return under another name.
+		return !c.in.State.isControlled()
+	case !c.due: // The size is unchanged, so a running grace period continues, unless the edit hides a window.
+		return !c.missedWindow
+	default:
+		return c.expected || c.requested
+	}
+}
+
+// onlyAdd follows unsettled or incomplete schedules as far as that lowers nothing. The rest stays due.
+func (c situation) onlyAdd(s State) State {
+	if c.lacksOwnSize() {
+		return s
+	}
+	if c.isPureGrowth(s) {
+		return c.follow(s)
+	}
+	if c.transition {
+		s.seen.Settling.Transition = true
+		s.Applied.Since = requeue.Latest(s.Applied.Since, c.Target.Since)
+	}
+	if c.lostLeadingSchedule(s) {
+		return c.growEarly(s, c.Target.Raise, c.Target.Raise.Min)
+	}
+	return c.growEarly(s, c.Wanted, c.fewestReplicas())
+}
+
+// isPureGrowth reports whether the wanted size is a step up that lowers neither the replicas nor a bound. A new size that
+// would add nothing waits, so that reverting the edit leaves manual scaling alone.
+func (c situation) isPureGrowth(s State) bool {
+	if c.lostLeadingSchedule(s) || s.Replicas > c.Limit() || !c.Wanted.Covers(s.appliedSize()) {
+		return false
+	}
+	isFirstSize := s.Applied.Mode != Sized
+	if s.GracePeriod != nil { // Its bounds do not count, because they only hold the autoscaler.
+		return isFirstSize || c.asksForMore(s, c.Wanted)
+	}
+	result := c.withWantedSize(s)
+	grows := c.asksForMore(s, c.Wanted) && !result.hasSizeOf(s)
+	return result.Size().Covers(s.Size()) && (isFirstSize || grows)
+}
+
+// asksForMore reports whether a size exceeds the applied one, or a user has asked for it again.
+func (c situation) asksForMore(s State, size Size) bool {
+	return c.started || !s.appliedSize().Covers(size)
+}
+
+// lostLeadingSchedule reports whether the schedule that set the size is gone or invalid, and no other one has its form.
+// It may return, so the pool does not go back to its own size yet, unless a user starts it.
+func (c situation) lostLeadingSchedule(s State) bool {
+	return !c.isScheduled() || c.Target.precedence < s.seen.Precedence && !c.started
+}
+
+// growEarly applies the part of a new size that is larger than the pool.
+func (c situation) growEarly(s State, size Size, replicas int32) State {
+	isNew := c.transition || c.asksForMore(s, size)
+	grown := c.raise(c.saveOwnSize(s), size, replicas)
+	if !isNew || grown.hasSizeOf(s) {
+		return s
+	}
+	grown.Applied.Mode = Sized
+	grown.Applied.Size = Largest(s.Applied.Size, size)
+	if c.Target.Raise.Max > s.Replicas { // A peak that only raises the bounds must not claim the replicas that exist.
+		grown.seen.RaisedTo = max(s.seen.RaisedTo, c.Target.Raise.Max)
+	}
+	grown.seen.Settling.Due = true
+	if s.Applied.Mode != Sized { // The first scheduled size overrides earlier scaling.
+		grown.seen.Settling.Transition = true
+	}
+	return grown
+}
+
+// follow changes the size when a new one is due, and during a grace period. At other times, others may scale the pool.
+func (c situation) follow(s State) State {
+	switch {
+	case c.due:
+		s = c.apply(s)
+	case s.GracePeriod != nil, c.in.Reset:
+		s = c.resize(s)
+	}
+	if c.isStartedBelowMinimum(s) {
+		s.Replicas = c.startedReplicas()
+	}
+	return s
+}
+
+func (c situation) isStartedBelowMinimum(s State) bool {
+	return c.started && s.Replicas < c.startedReplicas()
+}
+
+// startedReplicas returns the minimum that a start restores. It includes the pool's own replicas if a schedule only raises them.
+func (c situation) startedReplicas() int32 { return max(c.Wanted.Min, c.fewestReplicas()) }
+
+// apply starts to give the pool a new size. That overrides manual scaling, unless the pool wakes or its size is raised.
+func (c situation) apply(s State) State {
+	next := c.recordAsApplied(c.saveOwnSize(s))
+	scaledUpByOthers := s.Replicas > c.Limit() && s.GracePeriod == nil
+	wakes := c.Target.Own && !c.raiseEnds(s)
+	isBookingOrPeak := c.Target.IsBooked() || c.Target.Raise.Max >= max(c.Wanted.Max, 1)
+	switch {
+	case !scaledUpByOthers, !wakes && !c.keepsMaximum(s):
+		return c.resize(next)
+	case !wakes && isBookingOrPeak && c.Wanted.Covers(s.Applied.Size): // These lower no bound that a user has raised.
+		return c.raise(next, c.Wanted, c.Wanted.Min)
+	default:
+		return c.withWantedSize(next)
+	}
+}
+
+// keepsMaximum reports whether one scheduled size replaces another between two transitions, and allows at least as many
+// replicas. The cause can be an edit, a Booking, a peak, or a tool that changes the own size of a hibernating pool.
+func (c situation) keepsMaximum(s State) bool {
+	isTransition := c.transition || s.seen.Settling.Transition
+	staysScheduled := s.Applied.Mode == Sized && !s.seen.Own && !c.Target.Own
+	if isTransition || !staysScheduled || s.wasResizedBelowHeldSize() {
+		return false
+	}
+	if c.raiseEnds(s) {
+		return c.Wanted.Covers(s.Applied.Size)
+	}
+	return c.Target.Size.Max >= s.Applied.Size.Max
+}
+
+// raiseEnds reports whether the schedules without an outside size ask for less than before.
+func (c situation) raiseEnds(s State) bool { return c.Target.Raise.Max < s.seen.RaisedTo }
+
+// recordAsApplied notes that the wanted size is no longer due.
+func (c situation) recordAsApplied(s State) State {
+	s.seen.Surplus = s.surplus()
+	if c.missedWindow { // That window would have cancelled the grace period.
+		s = s.withGracePeriodReset()
+	}
+	s.Applied = c.record()
+	s.seen.Own = c.Target.Own
+	s.seen.RaisedTo = max(s.seen.RaisedTo, c.Target.Raise.Max)
+	s.seen.Settling.Due = false
+	s.seen.Settling.Transition = false
+	if s.seen.Next.hasPassed(c.in.Now) {
+		s.seen.Next = nextTransition{}
+	}
+	return s
+}

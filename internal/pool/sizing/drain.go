@@ -1,0 +1,118 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sizing
+
+import (
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+)
+
+// DrainLimit is the nodeDrainTimeout of one scale-down. It is recorded on each Machine whose deletion takes a while, so
+// that later scaling, transitions and deleted schedules cannot change it.
+type DrainLimit struct {
+	// Timeout counts from the start of the drain. It is zero if the drain has no limit.
+	Timeout metav1.Duration `json:"timeout"`
+	// Schedules names the schedules from which the timeout was taken. Only an edit of these changes it.
+	Schedules []string `json:"of,omitempty"`
+}
+
+// Policy returns the policy for the steps of a terminating Machine.
+func (l DrainLimit) Policy() shutdown.Policy {
+	return shutdown.Policy{DrainTimeout: &l.Timeout.Duration}
+}
+
+// drainLimitFor returns the limit for a scale-down to the given replicas: the longest timeout of any schedule. There is no
+// limit if a schedule that had asked for the removed replicas sets none. A scale-down to zero is the exception, because
+// the API requires a timeout for it.
+func (s State) drainLimitFor(remaining int32) DrainLimit {
+	all := schedulesWith(slices.Concat(s.seen.Schedules, s.seen.Gone), func(one seenSchedule) bool { return !one.Superseded })
+	hasTimeout := func(one seenSchedule) bool { return one.DrainTimeout != nil }
+	hadAsked := func(one seenSchedule) bool { return one.Asked > remaining }
+	switch {
+	case remaining == 0 && slices.ContainsFunc(all, hasTimeout):
+		return longestDrain(schedulesWith(all, hasTimeout))
+	case slices.ContainsFunc(all, hadAsked):
+		return longestDrain(schedulesWith(all, func(one seenSchedule) bool { return hasTimeout(one) || hadAsked(one) }))
+	default: // For example, a user had added the replicas.
+		return longestDrain(all)
+	}
+}
+
+func longestDrain(schedules []seenSchedule) (limit DrainLimit) {
+	for i, one := range schedules {
+		if i == 0 {
+			limit.Timeout.Duration = one.drainTimeout()
+		}
+		limit.Timeout.Duration = longerTimeout(limit.Timeout.Duration, one.drainTimeout())
+		limit.Schedules = append(limit.Schedules, one.Name)
+	}
+	return limit
+}
+
+// DrainLimit returns the limit for a removed Machine, given the one that is recorded on it, which may be nil. A Machine
+// keeps the limit of the scale-down that removed it. If that has none, a later scale-down to zero sets one.
+func (s State) DrainLimit(recorded *DrainLimit) DrainLimit {
+	if recorded == nil {
+		return s.latestDrainLimit()
+	}
+	limit := s.withEditedTimeout(*recorded)
+	if limit.Timeout.Duration == 0 && s.IsScaledToZero() {
+		return s.latestDrainLimit()
+	}
+	return limit
+}
+
+// latestDrainLimit returns the limit of the pool's latest scale-down.
+func (s State) latestDrainLimit() DrainLimit {
+	if s.seen.Drain == nil { // An earlier release lowered the replicas.
+		return s.drainLimitFor(ptr.Deref(s.ScaleDown, ScaleDown{}).Remaining)
+	}
+	return s.withEditedTimeout(*s.seen.Drain)
+}
+
+// withEditedTimeout returns the limit with the timeouts that [seen.withSchedules] has recorded for its schedules.
+func (s State) withEditedTimeout(limit DrainLimit) DrainLimit {
+	current := longestDrain(schedulesWith(s.seen.Schedules, func(one seenSchedule) bool {
+		return !one.Superseded && slices.Contains(limit.Schedules, one.Name)
+	}))
+	switch {
+	case len(current.Schedules) == 0:
+	case len(current.Schedules) < len(limit.Schedules):
+		limit.Timeout.Duration = longerTimeout(limit.Timeout.Duration, current.Timeout.Duration)
+	default:
+		limit.Timeout = current.Timeout
+	}
+	return limit
+}
+
+// longerTimeout returns the longer of two timeouts, for which zero means no limit.
+func longerTimeout(a, b time.Duration) time.Duration {
+	if a == 0 || b == 0 {
+		return 0
+	}
+	return max(a, b)
+}
+
+// IsScaledToZero reports whether the pool is empty after a scheduled scale-down to zero.
+func (s State) IsScaledToZero() bool {
+	return s.ScaleDown != nil && s.ScaleDown.Remaining == 0 && s.Replicas == 0
+}

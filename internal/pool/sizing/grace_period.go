@@ -1,0 +1,205 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sizing
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+)
+
+// Each replica gets one grace period, from the time at which the manager first sees that it is surplus. A later
+// transition starts a period for further replicas, or cancels it for those that are wanted again. It never moves one.
+//
+// For example, with a grace period of 4h, a pool of 10 should have 0 replicas from 18:00, and 2 from 20:00 to 21:00.
+// It shrinks to 2 at 22:00, and to 0 at 01:00.
+
+// surplus records that the replicas above Remaining have been in their grace period since Start.
+type surplus struct {
+	Remaining int32     `json:"remaining"`
+	Start     time.Time `json:"start"`
+}
+
+// resize gives the pool its wanted size, except for the surplus replicas that must still wait.
+func (c situation) resize(s State) State {
+	periods := planSurplus(s.surplus(), s.Replicas, c.Remaining(), c.in.Now)
+	replicas := s.Replicas - c.in.idleReplicas
+	for _, period := range periods {
+		if !c.in.Now.Before(s.endOf(period)) {
+			replicas = min(replicas, period.Remaining)
+		}
+	}
+	next := c.lower(s, replicas)
+	if next.Replicas <= c.Remaining() {
+		return c.withWantedSize(next)
+	}
+	next.seen.Surplus = planSurplus(periods, next.Replicas, c.Remaining(), c.in.Now)
+	start := periods[len(periods)-1].Start
+	continues := s.GracePeriod != nil && s.GracePeriod.Start.Equal(start)
+	if continues && !c.due && next.Replicas == s.Replicas {
+		return next
+	}
+	next.GracePeriod = &GracePeriod{Replicas: next.Replicas, Start: start}
+	if next.Bounds.Exist() { // The autoscaler would otherwise replace the Nodes that accept no new Pods.
+		return next.withBounds(Exactly(next.Replicas))
+	}
+	return next
+}
+
+// planSurplus returns the grace periods that take a pool from its replicas to a limit, earliest first.
+func planSurplus(running []surplus, replicas, limit int32, now time.Time) (periods []surplus) {
+	now = now.UTC().Truncate(time.Second)
+	for _, period := range running {
+		remaining := max(period.Remaining, limit)
+		if remaining < replicas {
+			// Setting the clock back must not extend the period.
+			periods = append(periods, surplus{Remaining: remaining, Start: requeue.Earliest(period.Start, now)})
+			replicas = remaining
+		}
+	}
+	if limit < replicas {
+		periods = append(periods, surplus{Remaining: limit, Start: now})
+	}
+	return periods
+}
+
+// lower lowers the replicas, and records the drain timeout for the Machines that this removes. While Cluster API would
+// skip a drain, it waits instead, for at most that timeout.
+func (c situation) lower(s State, replicas int32) State {
+	earlier := s.seen.NodeLookup
+	s.seen.NodeLookup = nodeLookup{}
+	if replicas >= s.Replicas {
+		return s
+	}
+	limit := s.drainLimitFor(replicas)
+	if c.in.UnknownNodes {
+		wait := nodeLookup{Since: requeue.Earliest(earlier.Since, c.in.Now.UTC().Truncate(time.Second))}
+		timeout := shutdown.ShorterTimeout(limit.Timeout.Duration, c.in.OwnDrainTimeout)
+		if timeout > 0 {
+			wait.Until = wait.Since.Add(timeout)
+		}
+		if timeout == 0 || c.in.Now.Before(wait.Until) {
+			s.seen.NodeLookup = wait
+			return s
+		}
+	}
+	s.Replicas = replicas
+	s.seen.Drain = &limit
+	return s
+}
+
+// nodeLookup is the wait of a scale-down for Cluster API to look up Nodes. Until is zero if it has no limit.
+type nodeLookup struct {
+	Since time.Time `json:"since"`
+	Until time.Time `json:"until,omitzero"`
+}
+
+// WaitsForNodeLookup reports whether a scale-down waits because of [Input.UnknownNodes].
+func (s State) WaitsForNodeLookup() bool { return !s.seen.NodeLookup.Since.IsZero() }
+
+// NodeLookupEnd returns the time at which that wait ends, or zero if it has no limit.
+func (s State) NodeLookupEnd() time.Time { return s.seen.NodeLookup.Until }
+
+// surplus returns the running grace periods, earliest first. Earlier releases store only one, without its size.
+func (s State) surplus() []surplus {
+	if s.GracePeriod == nil || s.GracePeriod.Start.IsZero() {
+		return nil
+	}
+	stored := s.seen.Surplus
+	if len(stored) > 0 && stored[len(stored)-1].Start.Equal(s.GracePeriod.Start) {
+		return stored
+	}
+	remaining := s.Applied.Size.Max
+	if s.seen.Own {
+		own := s.ownSize()
+		remaining = max(remaining, own.Replicas, own.Size().Max)
+	}
+	return []surplus{{Remaining: remaining, Start: s.GracePeriod.Start}}
+}
+
+// endOf returns the end of a grace period. It is not stored, so that a user can still change the timeout.
+func (s State) endOf(period surplus) time.Time { return period.Start.Add(s.Policy().GracePeriod) }
+
+// withGracePeriodReset makes the running grace periods start again at the next resize.
+func (s State) withGracePeriodReset() State {
+	if s.GracePeriod != nil {
+		s.GracePeriod = &GracePeriod{Replicas: s.GracePeriod.Replicas}
+	}
+	s.seen.Surplus = nil
+	s.seen.NodeLookup = nodeLookup{}
+	return s
+}
+
+// withMaximumRestored lets the autoscaler add Nodes when a pause cancels a grace period. The minimum stays, so that the
+// pause keeps the Machines. Bounds that a user has edited stay too.
+func (in Input) withMaximumRestored() State {
+	s := in.State
+	isHeld := len(s.surplus()) > 0 && s.Bounds == boundsFor(Exactly(s.GracePeriod.Replicas))
+	daytime := in.Daytime()
+	if isHeld && daytime.Size().Max > s.Size().Max && daytime.Bounds.Exist() {
+		s.Bounds.Max = daytime.Bounds.Max
+	}
+	return s
+}
+
+// GraceStarts returns the starts of the running grace periods in the format of scaledown.Shutdown.Since, earliest first.
+func (s State) GraceStarts() (starts []string) {
+	for _, period := range s.surplus() {
+		starts = append(starts, period.Start.UTC().Format(time.RFC3339))
+	}
+	return starts
+}
+
+// GraceEnd returns the next end of a grace period, or zero if there is none.
+func (d Decision) GraceEnd() (end time.Time) {
+	for _, period := range d.surplus() {
+		end = requeue.Next(d.in.Now, end, d.endOf(period))
+	}
+	return end
+}
+
+// DescribeGracePeriod returns a sentence about the ends of the running grace periods.
+func (s State) DescribeGracePeriod() string {
+	var ends []string
+	periods := s.surplus()
+	for _, period := range periods {
+		end := "at " + s.endOf(period).UTC().Format(time.RFC3339)
+		if len(periods) > 1 {
+			end += fmt.Sprintf(" for the replicas above %d", period.Remaining)
+		}
+		ends = append(ends, end)
+	}
+	return "The grace period ends " + strings.Join(ends, ", and ")
+}
+
+// WithoutIdleReplicas returns the decision if only the given number of replicas are busy or wanted.
+func (d Decision) WithoutIdleReplicas(remaining int32) Decision {
+	in := d.in
+	in.idleReplicas = in.State.Replicas - max(remaining, d.Remaining())
+	return Decide(in)
+}
+
+// EndGracePeriod gives the pool its wanted size, if it is in its grace period. It is meant for forecasts.
+func (d *Decision) EndGracePeriod() {
+	if d.GracePeriod != nil {
+		d.Replicas = min(d.Replicas, d.Remaining())
+		d.State = d.withWantedSize(d.State)
+	}
+}

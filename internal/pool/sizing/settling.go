@@ -1,0 +1,296 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sizing
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+)
+
+// kubectl, Flux, Helm and Velero write one object at a time, so the manager sees sets of schedules that nobody
+// intended. After a change, a pool therefore only grows until its schedules have been unchanged for the settling
+// time. The stored state keeps describing the earlier schedules, so the result does not depend on the order of
+// the writes.
+//
+// While an edit settles, a transition, an override or a cancelled Booking may also have to wait before it shrinks the
+// pool. A new notice and the removal of a taint wait too.
+
+// DefaultSettlingTime is the default of the manager's flag --pool-settling-time.
+const DefaultSettlingTime = time.Minute
+
+// news is what has happened since the manager last wrote the pool.
+type news struct {
+	// unsettled is true if a schedule was added, edited or removed less than the settling time ago.
+	unsettled bool
+	// due is true if the wanted size has yet to be applied.
+	due bool
+	// transition is true if a schedule with an outside size has opened or closed, or a user has stopped the pool.
+	transition bool
+	// started is true if a user has started a schedule, or a regular window may have opened or closed during a Booking.
+	started bool
+	// expected is true if the settled schedules would have asked for this size, or a smaller one, from this minute on.
+	expected bool
+	// requested is true if a user has stopped or resumed a schedule, and no other schedule has an unsettled edit.
+	requested bool
+	// missedWindow is true if the settled schedules may have asked for a larger size since the manager last acted.
+	missedWindow bool
+}
+
+// readNews compares the schedules with the stored ones. It returns the state with the current ones recorded.
+func readNews(stored State, goal Goal, in Input) (State, news) {
+	target := goal.Target
+	known := stored.seen.exists()
+	n := news{
+		transition:   hasNewTransition(stored, target),
+		expected:     stored.seen.Next.isNow(in.Now) && stored.seen.Next.allows(target),
+		missedWindow: stored.seen.Next.hasPassed(in.Now) && !stored.seen.Next.isLatest(target),
+	}
+
+	// A pool that already has its size from a release without settling has nothing to settle.
+	var edits []edit
+	if known || goal.isDue(stored, n.transition) {
+		edits = findEdits(stored.seen.Schedules, target)
+	}
+	s := stored
+	s.seen.Pool = cmp.Or(in.PoolName, s.seen.Pool)
+	s.seen.LostSize = goal.trackLostSize(in)
+	s.seen.Settling = nextSettling(stored, edits, target, in)
+	n.unsettled = in.Now.Before(s.seen.Settling.Until.Time)
+	s.seen = s.seen.withSchedules(target, n.unsettled)
+
+	overrides := findOverrideChanges(stored.seen.Overrides, target, in.Now, n.unsettled)
+	s.seen.Overrides = overrides.current
+	n.requested = len(edits) == 0 && overrides.confirm(s.seen.Settling.Changed, target)
+	if known {
+		settles := s.seen.Settling.inProgress() && !n.unsettled
+		passedTransition := stored.seen.Next.hasPassed(in.Now) || n.unsettled && target.hasJustBridged(in.Now)
+		regularMayHaveChanged := passedTransition || overrides.resumed || settles
+		n.started = overrides.started || regularMayHaveChanged && target.hasBegunBooking(in.Now)
+		n.transition = n.transition || overrides.stopPool(s, target)
+	}
+	n.due = goal.isDue(s, n.transition)
+	return s, n
+}
+
+// hasNewTransition reports whether the clock has passed a transition. An edit can move the previous transition, which
+// is no new one. Earlier releases do not store the next one.
+func hasNewTransition(s State, t Target) bool {
+	var since time.Time
+	for _, source := range t.Sources {
+		if !source.OnlyRaises && !source.isBridged() {
+			since = requeue.Latest(since, source.lastTransition())
+		}
+	}
+	return since.After(s.Applied.Since) && (!s.seen.exists() || s.seen.Next.hasPassed(since))
+}
+
+// isDue reports whether the wanted size has yet to be applied.
+func (g Goal) isDue(s State, transition bool) bool {
+	record := g.record()
+	switch {
+	case transition, s.seen.Settling.Transition, s.seen.Settling.Due:
+		return true
+	case s.Applied.Mode != record.Mode:
+		return true
+	case s.Applied.Size != record.Size && !g.Target.hasWholeCeiling(s):
+		return true
+	case g.IsAwake:
+		return false
+	}
+	// The same size means something else if it begins or ceases to include the pool's own replicas, or if the first
+	// ScheduledPool joins the variable, which has left the bounds alone.
+	takesOverBounds := s.seen.Settling.inProgress() && g.writesBounds(s) && s.Saved.Bounds == nil
+	return g.Target.Own != s.seen.Own || takesOverBounds
+}
+
+// edit is a change to the schedule of a name. Its description names the object that a user has changed.
+type edit struct{ name, description string }
+
+func findEdits(stored []seenSchedule, t Target) (edits []edit) {
+	for _, sources := range [][]Source{t.Sources, t.Superseded} {
+		for _, s := range sources {
+			before, found := findSchedule(stored, s.Name)
+			if !found {
+				edits = append(edits, edit{s.Name, s.String() + " now applies"})
+			} else if before.Revision != s.Revision {
+				edits = append(edits, edit{s.Name, s.editedSince(before.Revision) + " changed"})
+			}
+		}
+	}
+	for _, one := range missingFrom(t.schedules(), stored) {
+		edits = append(edits, edit{one.Name, Source{Name: one.Name}.String() + " no longer applies"})
+	}
+	return edits
+}
+
+// NewEdit describes a change to the schedules that is not yet stored on the pool, such as "SharedSchedule office
+// changed". It returns "" if there is none.
+func (d Decision) NewEdit() string {
+	stored := d.in.State.seen
+	if d.Obstacle != nil || !stored.exists() {
+		return ""
+	}
+	edits := findEdits(stored.Schedules, d.Target)
+	if len(edits) == 0 {
+		return ""
+	}
+	return edits[len(edits)-1].description
+}
+
+// LastEdit is like [Decision.NewEdit], but also describes a stored change, unless that had settled before this decision.
+func (d Decision) LastEdit() string {
+	if d.Obstacle != nil {
+		return ""
+	}
+	return cmp.Or(d.NewEdit(), d.in.State.seen.Settling.Cause)
+}
+
+// nextSettling starts the settling time again if there are edits.
+func nextSettling(s State, edits []edit, t Target, in Input) settling {
+	next := s.seen.Settling
+	end := metav1.NewTime(settlingEnd(s, t, in))
+	for _, e := range edits {
+		next.Until = end
+		next.Cause = e.description
+		if !slices.Contains(next.Changed, e.name) {
+			next.Changed = append(slices.Clip(next.Changed), e.name)
+		}
+	}
+	if !s.seen.exists() && len(t.Sources) == 0 {
+		next.Until = end
+		next.Cause = "the pool has no enabled schedule"
+	}
+	if in.SettlingTime > 0 && next.Until.After(end.Time) { // The clock was set back.
+		next.Until = end
+	}
+	return next
+}
+
+// settlingEnd returns the end of a settling time that starts now.
+//
+// With startEarly set to auto, a ScheduledPool that was renamed, moved or restored has lost its lead time. If it had
+// already started the pool, the wait lasts until it starts again.
+func settlingEnd(s State, t Target, in Input) time.Time {
+	if in.SettlingTime == 0 {
+		return in.Now
+	}
+	end := in.Now.Add(in.SettlingTime + time.Second - 1).Truncate(time.Second)
+	for _, source := range t.Sources {
+		state := source.State
+		lostLeadTime := source.LearnsLeadTime && state.Reason == v1alpha1.OutOfWindowReason
+		hadStarted := state.Since.Before(s.Applied.Since) && state.Until.Sub(s.Applied.Since) <= inputs.MaxAutoEarlyStart
+		if lostLeadTime && hadStarted || source.lostLeadTimeOfBooking(s, in.Now) {
+			end = requeue.Latest(end, state.Until)
+		}
+	}
+	return end
+}
+
+// overrideChanges describes the overrides that users have created or removed. An expiry is a transition of the clock.
+type overrideChanges struct {
+	current          []seenOverride
+	started, resumed bool
+	// stopped names the schedules with a new stop.
+	stopped []string
+}
+
+func findOverrideChanges(stored []seenOverride, t Target, now time.Time, unsettled bool) (changes overrideChanges) {
+	for _, s := range t.Sources {
+		for _, o := range s.overrides {
+			if !slices.Contains(changes.current, o) {
+				changes.current = append(changes.current, o)
+			}
+			switch {
+			case slices.Contains(stored, o):
+			case o.Started:
+				changes.started = changes.started || s.IsActive()
+			case !s.IsActive():
+				changes.stopped = append(changes.stopped, s.Name)
+			}
+		}
+	}
+	for _, o := range stored {
+		switch {
+		case slices.Contains(changes.current, o), o.Until <= now.Unix():
+		case o.Started:
+			changes.resumed = true
+		case unsettled: // The stop of a schedule that is being renamed must not count as new afterwards.
+			changes.current = append(changes.current, o)
+		}
+	}
+	return changes
+}
+
+// confirm reports whether a user has stopped or resumed a schedule, and thereby accepted all unsettled edits. An override
+// accepts only the edits of its own schedule.
+func (o overrideChanges) confirm(edited []string, t Target) bool {
+	for _, name := range edited {
+		isOnlySchedule := len(t.Sources) == 1 && t.Sources[0].Name == name
+		if !isOnlySchedule && !slices.Contains(o.stopped, name) {
+			return false
+		}
+	}
+	return len(o.stopped) > 0 || o.resumed
+}
+
+// stopPool reports whether a new stop leaves no schedule active, in a pool that is not shrinking yet.
+func (o overrideChanges) stopPool(s State, t Target) bool {
+	return len(o.stopped) > 0 && !t.Active && s.GracePeriod == nil
+}
+
+// settle records the current schedules as the settled ones, and forgets what only earlier ones needed.
+func (c situation) settle(s State) State {
+	s.Applied.Since = requeue.Latest(s.Applied.Since, c.Target.Since) // After a rollback, an earlier release would see a transition.
+	s.seen.Settling = settling{}
+	s.seen.Next = c.Target.nextTransition()
+	s.seen.Precedence = c.Target.precedence
+	if s.GracePeriod == nil {
+		s.seen.Schedules = c.Target.schedules()
+		s.seen.Gone = nil
+		s.seen.RaisedTo = c.Target.Raise.Max
+	}
+	if s.GracePeriod == nil && !c.Target.IsBooked() {
+		s.seen.Manual = manualSize{}
+	}
+	if (c.due || c.Target.Active) && !slices.ContainsFunc(c.in.Sources, Source.needsSavedSize) {
+		s.Saved.Replicas = nil // It would become outdated.
+	}
+	return c.withoutUnusedBounds(s)
+}
+
+// suspended returns the state of a pool with an invalid input. When that is repaired, the grace period starts again,
+// because the Nodes accept Pods meanwhile. So does the settling time.
+func suspended(s State, in Input) State {
+	s.seen.Next = in.State.seen.Next // All later transitions of the valid schedules count as new.
+	if !s.hasSizeOf(in.State) {
+		s.seen.Pool = in.PoolName
+	}
+	if s.seen.Settling.inProgress() {
+		s.seen.Schedules = slices.Clone(s.seen.Schedules)
+		for i := range s.seen.Schedules {
+			s.seen.Schedules[i].Revision = ""
+		}
+	}
+	return s.withGracePeriodReset()
+}

@@ -1,0 +1,66 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sizing
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+)
+
+func TestUpgradeKeepsTheTimeoutsOfADeletedSchedule(t *testing.T) {
+	g := NewWithT(t)
+	state := ParseState("workers", 3, map[string]string{
+		RecordAnnotation:      "0",
+		GracePeriodAnnotation: "3 since 2026-12-17T08:00:00Z",
+		SchedulesAnnotation:   `{"schedules":[{"name":"off","drainTimeout":"1m0s"}],"precedence":2,"removed":{"gracePeriod":"4h0m0s","drainTimeout":"1h0m0s"}}`,
+	})
+	in := Input{State: state, Sources: []Source{off(new(Exactly(3)))}, Now: morning.Add(time.Hour)}
+	in.Sources[0].DrainTimeout = new(time.Minute)
+	d := Decide(in)
+	g.Expect(d.GraceEnd()).To(BeTemporally("==", morning.Add(4*time.Hour)))
+	g.Expect(d.Annotations()[SchedulesAnnotation]).To(ContainSubstring(`"removed":{"gracePeriod":"4h0m0s","drainTimeout":"1h0m0s"}`), "a rollback reads this field")
+
+	d, _ = d.Next()
+	d.ScaleDown = &ScaleDown{}
+	g.Expect(d.Replicas).To(BeZero())
+	g.Expect(d.DrainLimit(nil).Timeout.Duration).To(Equal(time.Hour))
+	g.Expect(d.Annotations()[SchedulesAnnotation]).To(ContainSubstring(`"removed":{"drainTimeout":"1h0m0s"}`), "a rollback reads this field")
+}
+
+func TestRollbackReadsTheLatestOfSeveralGracePeriods(t *testing.T) {
+	d := Decision{State: State{Replicas: 3}}
+	for i, replicas := range []int32{2, 1} {
+		source := on(new(Exactly(replicas)))
+		source.GracePeriod = 4 * time.Hour
+		d = Decide(Input{State: d.State, Sources: []Source{source}, Now: morning.Add(time.Duration(i) * time.Hour)})
+	}
+	g := NewWithT(t)
+	g.Expect(d.DescribeGracePeriod()).To(HaveSuffix("12:00:00Z for the replicas above 2, and at 2026-12-17T13:00:00Z for the replicas above 1"))
+	g.Expect(d.Annotations()).To(HaveKeyWithValue(GracePeriodAnnotation, "3 since 2026-12-17T09:00:00Z"))
+}
+
+func TestRollbackDoesNotReadAHeldMinimumAsThePoolsOwn(t *testing.T) {
+	g := NewWithT(t)
+	awake := State{Replicas: 3, Bounds: Bounds{"1", "4"}, Applied: Applied{Mode: Awake}}
+	held := awake.heldAt(3, 3, morning, NoticeAnnotation)
+	g.Expect(held.withoutHold()).To(Equal(awake))
+
+	held.hold.Minimum = nil // Simulate a rollback to a release that does not know this field.
+	g.Expect(Decide(Input{State: held, Sources: []Source{on(nil)}, Now: morning}).Bounds).To(Equal(awake.Bounds))
+}
