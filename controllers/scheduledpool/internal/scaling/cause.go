@@ -35,24 +35,24 @@ import (
 // Events expire and Bookings are deleted, so only the log can explain an earlier size. docs/monitoring.md has the query.
 
 // causeOf completes the cause of a decision with the stops, the edit and the ended request that led to it.
-func (o *observed) causeOf(d decision) schedule.Cause {
-	cause := schedule.Cause{Text: d.cause}
-	deciding := o.target.Deciding
-	if strings.Contains(d.cause, deciding.State.Message) {
-		cause.Request = deciding.Plan().RequestAt(o.now, deciding.State)
+func causeOf(o *Observed, d Step) schedule.Cause {
+	cause := schedule.Cause{Text: d.Cause}
+	deciding := o.Target.Deciding
+	if strings.Contains(d.Cause, deciding.State.Message) {
+		cause.Request = deciding.Plan().RequestAt(o.Now, deciding.State)
 	}
-	for _, s := range o.target.Sources {
+	for _, s := range o.Target.Sources {
 		isOtherStop := s.Name != deciding.Name && s.State.Reason == v1alpha1.OverriddenOffReason
-		if isOtherStop && d.Replicas <= o.current.Replicas {
+		if isOtherStop && d.Replicas <= o.Current.Replicas {
 			cause = cause.And(s.String() + ": " + s.State.Message)
-			cause.Request = cmp.Or(cause.Request, s.Plan().RequestAt(o.now, s.State))
+			cause.Request = cmp.Or(cause.Request, s.Plan().RequestAt(o.Now, s.State))
 		}
 	}
 	edit := d.LastEdit()
 	if edit != "" {
 		cause = cause.And("Last edit: " + edit)
 	}
-	previous := conditions.Get(o.pool, pool.ReplicasScheduledCondition)
+	previous := conditions.Get(o.Pool, pool.ReplicasScheduledCondition)
 	if previous == nil {
 		return cause
 	}
@@ -62,16 +62,16 @@ func (o *observed) causeOf(d decision) schedule.Cause {
 
 // logWrite logs a write to the pool. It adds the cause if the size changes. It also does so after an edit and when a
 // grace period begins, because an edit or a cancelled Booking is no longer known when the pool shrinks later.
-func (o *observed) logWrite(ctx context.Context, d decision) {
-	values := []any{"before", o.current.Replicas, "now", d.Replicas}
-	resizes := d.Replicas != o.current.Replicas || d.Bounds != o.current.Bounds
+func logWrite(ctx context.Context, o *Observed, d Step) {
+	values := []any{"before", o.Current.Replicas, "now", d.Replicas}
+	resizes := d.Replicas != o.Current.Replicas || d.Bounds != o.Current.Bounds
 	message := "Updated the pool"
 	switch {
-	case startsGracePeriod(o.current, d.State):
+	case startsGracePeriod(o.Current, d.State):
 		message = "Started the grace period of the pool"
-		values = append(values, o.causeOf(d).LogValues()...)
+		values = append(values, causeOf(o, d).LogValues()...)
 	case resizes, d.NewEdit() != "":
-		values = append(values, o.causeOf(d).LogValues()...)
+		values = append(values, causeOf(o, d).LogValues()...)
 	}
 	ctrl.LoggerFrom(ctx).Info(message, append(values, "annotations", d.Annotations())...)
 }
@@ -85,14 +85,14 @@ func startsGracePeriod(before, after sizing.State) bool {
 
 // logRequestChange logs the start, the change and the end of a Booking or override that decides the size. It names the
 // user who keeps a pool up after its window, for which nothing is written.
-func (o *observed) logRequestChange(ctx context.Context, d decision, next *metav1.Condition) {
+func logRequestChange(ctx context.Context, o *Observed, d Step, next *metav1.Condition) {
 	if next == nil {
 		return
 	}
-	previousReason := conditions.GetReason(o.pool, pool.ReplicasScheduledCondition)
+	previousReason := conditions.GetReason(o.Pool, pool.ReplicasScheduledCondition)
 	involvesRequest := schedule.IsRequested(previousReason) || schedule.IsRequested(next.Reason)
-	changes := previousReason != next.Reason || conditions.GetMessage(o.pool, pool.ReplicasScheduledCondition) != status.Message(next.Message)
+	changes := previousReason != next.Reason || conditions.GetMessage(o.Pool, pool.ReplicasScheduledCondition) != status.Message(next.Message)
 	if involvesRequest && changes {
-		ctrl.LoggerFrom(ctx).Info("A Booking or override of the pool began, changed or ended", append([]any{"now", d.Replicas}, o.causeOf(d).LogValues()...)...)
+		ctrl.LoggerFrom(ctx).Info("A Booking or override of the pool began, changed or ended", append([]any{"now", d.Replicas}, causeOf(o, d).LogValues()...)...)
 	}
 }

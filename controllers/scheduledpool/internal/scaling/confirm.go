@@ -37,23 +37,23 @@ const staleRetry = time.Second
 // confirmInputs reads the Cluster and the schedules of a pool from the API server, and returns errStale if they differ
 // from the cached ones. It precedes each removal, because the timers of a manager that was frozen or has lost its
 // connection fire before its cache catches up. The resourceVersion of each write protects the pool and its Machines.
-func (r *Reconciler) confirmInputs(ctx context.Context, o *observed) error {
+func (r *Reconciler) confirmInputs(ctx context.Context, o *Observed) error {
 	if r.APIReader == nil {
 		return nil
 	}
 	live := inputs.Live(r.Client, r.confirmations.Reader(r.APIReader))
-	cluster, err := inputs.ReadCluster(ctx, live, o.cluster.Namespace, o.cluster.Name)
+	cluster, err := inputs.ReadCluster(ctx, live, o.Cluster.Namespace, o.Cluster.Name)
 	if err != nil {
 		return err
 	}
-	if cluster == nil || cluster.Generation != o.cluster.Generation {
+	if cluster == nil || cluster.Generation != o.Cluster.Generation {
 		return errStale
 	}
-	sources, err := r.readSources(ctx, live, cluster, o.pool, o.now)
+	sources, err := r.readSources(ctx, live, cluster, o.Pool, o.Now)
 	if err != nil {
 		return err
 	}
-	if !slices.EqualFunc(sources, o.sources, isSameSource) {
+	if !slices.EqualFunc(sources, o.Sources, isSameSource) {
 		return errStale
 	}
 	return nil

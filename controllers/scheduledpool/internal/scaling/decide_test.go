@@ -116,17 +116,17 @@ func TestDecideFollowsTheVariable(t *testing.T) {
 			f.inTopology(row.variable).Replicas = row.pinned
 			f.md.Annotations[sizing.RecordAnnotation], f.now = row.before, row.now
 
-			d := decide(f.observe(), f.now)
+			d := Next(f.observe(), f.now)
 
 			g.Expect(d.Annotations()[sizing.RecordAnnotation]).To(Equal(row.record))
 			g.Expect(d.Replicas).To(Equal(row.replicas))
-			g.Expect(f.observe().target.Until).To(BeTemporally("==", row.next))
+			g.Expect(f.observe().Target.Until).To(BeTemporally("==", row.next))
 			if row.reason == "" {
-				g.Expect(d.condition).To(BeNil())
+				g.Expect(d.Condition).To(BeNil())
 				return
 			}
-			g.Expect(d.condition.Reason).To(Equal(row.reason))
-			g.Expect(d.condition.Message).To(ContainSubstring(row.message))
+			g.Expect(d.Condition.Reason).To(Equal(row.reason))
+			g.Expect(d.Condition.Message).To(ContainSubstring(row.message))
 		})
 	}
 }
@@ -177,12 +177,12 @@ func TestDecideDependsOnTheOwnersOfReplicas(t *testing.T) {
 				f.own(owner, replicasField)
 			}
 
-			d := decide(f.observe(), f.now)
+			d := Next(f.observe(), f.now)
 
 			g.Expect(d.Replicas).To(Equal(cmp.Or(row.scaledTo, row.replicas)))
 			g.Expect(d.Annotations()[sizing.RecordAnnotation]).To(Equal(row.record))
-			g.Expect(d.condition.Message).To(ContainSubstring(row.message))
-			g.Expect(d.claim).To(Equal(row.claim))
+			g.Expect(d.Condition.Message).To(ContainSubstring(row.message))
+			g.Expect(d.Claim).To(Equal(row.claim))
 		})
 	}
 }
@@ -218,9 +218,9 @@ func TestDecideKeepsTheSavedSizeUntilThePoolWakes(t *testing.T) {
 
 	f.transition(schedule.On)
 	f.sources[0].Problem = "no such SharedSchedule"
-	g.Expect(f.step().condition.Reason).To(Equal(sizing.InvalidScheduleReason))
+	g.Expect(f.step().Condition.Reason).To(Equal(sizing.InvalidScheduleReason))
 	f.sources[0].Problem, f.sources[0].Paused = "", true
-	g.Expect(f.step().condition.Reason).To(Equal(sizing.SchedulePausedReason))
+	g.Expect(f.step().Condition.Reason).To(Equal(sizing.SchedulePausedReason))
 	g.Expect(f.String()).To(Equal("0 in 0-0"))
 	f.sources[0].Paused = false
 	g.Expect(f.settle()).To(Equal("3 in 1-5"))
@@ -246,7 +246,7 @@ func TestDecideReportsAnInvalidSavedSize(t *testing.T) {
 	for _, key := range []string{sizing.SavedReplicasAnnotation, sizing.SavedBoundsAnnotation} {
 		g, f := NewWithT(t), newFixture(0)
 		f.md.Annotations[key] = "many"
-		g.Expect(f.step().condition.Message).To(ContainSubstring(key + ` has the invalid value "many": set it to`))
+		g.Expect(f.step().Condition.Message).To(ContainSubstring(key + ` has the invalid value "many": set it to`))
 		g.Expect(f.md.Annotations).To(HaveKey(key))
 	}
 }
@@ -278,8 +278,8 @@ func TestDecideNamesTheOwnerOfTheSize(t *testing.T) {
 				return
 			}
 			g.Expect(f.String()).To(Equal("3 in 1-5"))
-			g.Expect(d.condition).To(And(HaveField("Reason", sizing.ReplicasPinnedReason), HaveField("Message", ContainSubstring(row.message))))
-			g.Expect(d.claim).To(BeTrue())
+			g.Expect(d.Condition).To(And(HaveField("Reason", sizing.ReplicasPinnedReason), HaveField("Message", ContainSubstring(row.message))))
+			g.Expect(d.Claim).To(BeTrue())
 		})
 	}
 }
@@ -290,15 +290,15 @@ func TestDecideNamesAToolThatRevertsTheSizeAfterTheHandover(t *testing.T) {
 		f.md.Annotations[v1alpha1.ReplicasOwnerAnnotation] = v1alpha1.ReplicasOwnerSchedule
 		f.own("flux", fields)
 		g.Expect(f.settle()).To(Equal("0 in 0-0"))
-		g.Expect(f.step().condition.Status).To(Equal(metav1.ConditionTrue))
+		g.Expect(f.step().Condition.Status).To(Equal(metav1.ConditionTrue))
 
 		*f.withBounds("1", "5").md.Spec.Replicas = 3
 		g.Expect(f.settle()).To(Equal("3 in 1-5"), "the size is not written again")
-		g.Expect(f.step().condition).To(And(HaveField("Reason", sizing.ReplicasPinnedReason), HaveField("Message", MatchRegexp("flux overwrote .* remove "+lines))))
-		g.Expect(f.observe().wouldHideRevert(f.step())).To(BeTrue())
+		g.Expect(f.step().Condition).To(And(HaveField("Reason", sizing.ReplicasPinnedReason), HaveField("Message", MatchRegexp("flux overwrote .* remove "+lines))))
+		g.Expect(wouldHideRevert(f.observe(), f.step())).To(BeTrue())
 
 		f.own("kubectl", fields)
-		g.Expect(f.step().condition.Status).To(Equal(metav1.ConditionTrue), "the tool only repeats what a user set")
+		g.Expect(f.step().Condition.Status).To(Equal(metav1.ConditionTrue), "the tool only repeats what a user set")
 	}
 }
 
@@ -315,11 +315,11 @@ func TestDecideDoesNotRestoreASizeThatAnotherOwnerHasSet(t *testing.T) {
 func TestDecideNeverWritesAnExternallyManagedMachinePool(t *testing.T) {
 	g, mp := NewWithT(t), &clusterv1.MachinePool{Spec: clusterv1.MachinePoolSpec{Replicas: ptr.To[int32](2)}}
 	mp.Annotations = map[string]string{clusterv1.ReplicasManagedByAnnotation: "external-autoscaler"}
-	o := newObserved(&clusterv1.Cluster{}, pool.Of(mp), nil, pool.Of(mp).Input([]sizing.Source{closed(nil, sizing.Exactly(0))}, noon))
-	d := decide(o, noon)
-	g.Expect(d.State).To(Equal(o.current))
-	g.Expect(d.claim).To(BeFalse())
-	g.Expect(d.condition.Message).To(ContainSubstring(clusterv1.ReplicasManagedByAnnotation))
+	o := Observe(&clusterv1.Cluster{}, pool.Of(mp), nil, pool.Of(mp).Input([]sizing.Source{closed(nil, sizing.Exactly(0))}, noon))
+	d := Next(o, noon)
+	g.Expect(d.State).To(Equal(o.Current))
+	g.Expect(d.Claim).To(BeFalse())
+	g.Expect(d.Condition.Message).To(ContainSubstring(clusterv1.ReplicasManagedByAnnotation))
 }
 
 func TestDecideSavesTheSizeThatAnotherOwnerLeaves(t *testing.T) {

@@ -41,26 +41,26 @@ import (
 
 // recordFailure stores the condition before the write that scales the pool or gives up on a drain. It returns false if the
 // pool was stale, or if the condition of an earlier failure had to be removed first. An error must not delay the schedule.
-func (r *Reconciler) recordFailure(ctx context.Context, o *observed, d decision) (proceed bool) {
-	c := o.failure(d, time.Now())
+func (r *Reconciler) recordFailure(ctx context.Context, o *Observed, d Step) (proceed bool) {
+	c := o.Failure(d, time.Now())
 	hasFailed := c != nil
-	stored := conditions.Get(o.pool, pool.WindowFailedCondition)
+	stored := conditions.Get(o.Pool, pool.WindowFailedCondition)
 	if c == stored || hasFailed && stored != nil && c.Status == stored.Status {
 		return true
 	}
-	version := o.pool.GetResourceVersion()
+	version := o.Pool.GetResourceVersion()
 	err := r.recordCondition(ctx, o, pool.WindowFailedCondition, c)
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to update the pool's condition WindowFailed")
 		return true
 	}
-	return hasFailed && o.pool.GetResourceVersion() != version
+	return hasFailed && o.Pool.GetResourceVersion() != version
 }
 
-// failure returns the WindowFailed condition, or nil. It describes the first failure since a Machine was started, unless
+// Failure returns the WindowFailed condition, or nil. It describes the first failure since a Machine was started, unless
 // that is a timed-out drain, which must not hide a failure that needs a person.
-func (o *observed) failure(d decision, realNow time.Time) *metav1.Condition {
-	stored := conditions.Get(o.pool, pool.WindowFailedCondition)
+func (o *Observed) Failure(d Step, realNow time.Time) *metav1.Condition {
+	stored := conditions.Get(o.Pool, pool.WindowFailedCondition)
 	isPending := stored != nil && stored.Status == metav1.ConditionUnknown
 	switch {
 	case stored != nil && o.hasEnded(stored):
@@ -86,24 +86,24 @@ func (o *observed) failure(d decision, realNow time.Time) *metav1.Condition {
 
 // hasEnded reports whether the pool no longer needs a WindowFailed condition. A MachinePool may never get a Machine, so
 // its next start ends the condition. The status keeps its own record until that start is complete.
-func (o *observed) hasEnded(c *metav1.Condition) bool {
-	startsWithoutMachines := o.pool.IsMachinePool() && len(o.machines) == 0 && o.pool.ReadyReplicas() < o.pool.Replicas()
-	canFail := o.isScheduled() || o.scheduled.HasBegunToStop()
-	return !canFail || startsWithoutMachines || !c.LastTransitionTime.After(pool.NewestReady(o.machines))
+func (o *Observed) hasEnded(c *metav1.Condition) bool {
+	startsWithoutMachines := o.Pool.IsMachinePool() && len(o.Machines) == 0 && o.Pool.ReadyReplicas() < o.Pool.Replicas()
+	canFail := o.IsScheduled() || o.Scheduled.HasBegunToStop()
+	return !canFail || startsWithoutMachines || !c.LastTransitionTime.After(pool.NewestReady(o.Machines))
 }
 
 // findFailure returns the condition for what the pool and its Machines show now, or nil. stored may be nil.
-func (o *observed) findFailure(d decision, stored *metav1.Condition, realNow time.Time) *metav1.Condition {
-	nodesAt := func(t time.Time) int32 { return countNodesAt(o.pool, t, o.machines) }
-	unseen := sizing.UnseenFailure(o.scheduled, o.now.Add(-o.scheduledFor(realNow)), nodesAt)
+func (o *Observed) findFailure(d Step, stored *metav1.Condition, realNow time.Time) *metav1.Condition {
+	nodesAt := func(t time.Time) int32 { return countNodesAt(o.Pool, t, o.Machines) }
+	unseen := sizing.UnseenFailure(o.Scheduled, o.Now.Add(-o.scheduledFor(realNow)), nodesAt)
 	if unseen != "" {
 		return windowFailed(status.NewFailedWindow(realNow, v1alpha1.NodeMissingReason, unseen))
 	}
-	skipped := o.describeSkippedDrain(d)
+	skipped := o.DescribeSkippedDrain(d)
 	if skipped != "" {
 		return windowFailed(status.NewFailedWindow(realNow, v1alpha1.DrainTimedOutReason, skipped))
 	}
-	removed := scaledown.ScaledAway(o.current, o.machines)
+	removed := scaledown.ScaledAway(o.Current, o.Machines)
 	c, hasEvidence := o.judgeShutdowns(d, removed, realNow)
 	if hasEvidence {
 		return c
@@ -111,8 +111,8 @@ func (o *observed) findFailure(d decision, stored *metav1.Condition, realNow tim
 	if stored != nil { // The Machines are gone, and nothing has shown that their Pods stopped first.
 		return windowFailed(status.NewFailedWindow(stored.LastTransitionTime.Time, stored.Reason, stored.Message))
 	}
-	ownTimeout := shutdown.OwnDrainTimeout(o.pool.MachineSpec())
-	at, message := shutdown.UnseenTimeout(o.pool, removed, ownTimeout, realNow)
+	ownTimeout := shutdown.OwnDrainTimeout(o.Pool.MachineSpec())
+	at, message := shutdown.UnseenTimeout(o.Pool, removed, ownTimeout, realNow)
 	if at.IsZero() {
 		return nil
 	}
@@ -121,10 +121,10 @@ func (o *observed) findFailure(d decision, stored *metav1.Condition, realNow tim
 
 // judgeShutdowns returns the condition for the worst shutdown, or nil. hasEvidence is false if no Machine shows a timeout.
 // While a host still waits, an Unknown condition holds the failure that its deletion would be.
-func (o *observed) judgeShutdowns(d decision, removed []*clusterv1.Machine, realNow time.Time) (c *metav1.Condition, hasEvidence bool) {
+func (o *Observed) judgeShutdowns(d Step, removed []*clusterv1.Machine, realNow time.Time) (c *metav1.Condition, hasEvidence bool) {
 	var lostPods, pending *metav1.Condition
 	for _, m := range removed {
-		limit := o.drainLimit(d, m)
+		limit := o.DrainLimit(d, m)
 		remains := scaledown.RemainsOf(limit, m, realNow)
 		waits := remains.ReleasedAt.IsZero()
 		remains.ReleasedAt = cmp.Or(remains.ReleasedAt, realNow)
@@ -156,18 +156,18 @@ func windowFailed(failed *v1alpha1.FailedWindow) *metav1.Condition {
 }
 
 // scheduledFor returns how long the pool has followed its schedules without a pause, a restore or another obstacle.
-func (o *observed) scheduledFor(realNow time.Time) time.Duration {
-	c := conditions.Get(o.pool, pool.ReplicasScheduledCondition)
-	if c == nil || o.scheduled.Obstacle != nil || c.Status != metav1.ConditionTrue && c.Reason != sizing.ScalingBlockedReason {
+func (o *Observed) scheduledFor(realNow time.Time) time.Duration {
+	c := conditions.Get(o.Pool, pool.ReplicasScheduledCondition)
+	if c == nil || o.Scheduled.Obstacle != nil || c.Status != metav1.ConditionTrue && c.Reason != sizing.ScalingBlockedReason {
 		return 0
 	}
-	return min(realNow.Sub(c.LastTransitionTime.Time), realNow.Sub(shutdown.ResumedAt(o.pool, realNow)))
+	return min(realNow.Sub(c.LastTransitionTime.Time), realNow.Sub(shutdown.ResumedAt(o.Pool, realNow)))
 }
 
-// describeSkippedDrain returns a message if a scale-down has waited for a Node in vain, and "" otherwise.
-func (o *observed) describeSkippedDrain(d decision) string {
+// DescribeSkippedDrain returns a message if a scale-down has waited for a Node in vain, and "" otherwise.
+func (o *Observed) DescribeSkippedDrain(d Step) string {
 	unknown := o.machineWithUnknownNode()
-	if d.Replicas >= o.current.Replicas || unknown == "" {
+	if d.Replicas >= o.Current.Replicas || unknown == "" {
 		return ""
 	}
 	return "Cluster API did not find the Node of Machine " + unknown + " in time, so hosts may be deleted without a drain. To wait longer, increase nodeDrainTimeout"

@@ -69,7 +69,7 @@ func TestFailureOfAPoolWithOnlyTheVariableIsFoundAfterAnOutage(t *testing.T) {
 			f.now = noon.Add(31 * time.Hour)
 			row.change(f)
 			o := f.observe()
-			failed := ptr.Deref(o.failure(decide(o, f.now), f.now), metav1.Condition{})
+			failed := ptr.Deref(o.Failure(Next(o, f.now), f.now), metav1.Condition{})
 			NewWithT(t).Expect(failed.Message).To(MatchRegexp(row.want))
 		})
 	}
@@ -83,11 +83,11 @@ func TestFailureIncludesABlockedDrainWhoseMachineIsGoneAfterItsDeadline(t *testi
 	f.md.Spec.Template.Spec.Deletion = m.Spec.Deletion
 	failureAfter := func(d time.Duration) *metav1.Condition {
 		o := f.observe()
-		return o.failure(decide(o, noon), m.DeletionTimestamp.Add(d))
+		return o.Failure(Next(o, noon), m.DeletionTimestamp.Add(d))
 	}
-	g.Expect(shutdown.BlockedDrain(f.md, f.scaledAway())).To(BeNil())
+	g.Expect(shutdown.BlockedDrain(f.md, scaledAway(f))).To(BeNil())
 	m.Status.Conditions[0].Message = "Pod jobs/build: cannot evict pod"
-	conditions.Set(f.md, *shutdown.BlockedDrain(f.md, f.scaledAway()))
+	conditions.Set(f.md, *shutdown.BlockedDrain(f.md, scaledAway(f)))
 
 	m.Status.Conditions[0].Reason = clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason
 	m.Status.Deletion.WaitForNodeVolumeDetachStartTime.Time = m.DeletionTimestamp.Add(time.Minute)
@@ -99,10 +99,10 @@ func TestFailureIncludesABlockedDrainWhoseMachineIsGoneAfterItsDeadline(t *testi
 
 // storeFailure updates the WindowFailed condition twice, as two reconciles would. It returns the status followed by the
 // reason, or "" if the condition is absent.
-func (f *fixture) storeFailure() string {
+func storeFailure(f *fixture) string {
 	for range 2 {
 		o := f.observe()
-		c := o.failure(decide(o, f.now), time.Now())
+		c := o.Failure(Next(o, f.now), time.Now())
 		if c == nil {
 			conditions.Delete(f.md, pool.WindowFailedCondition)
 		} else {
@@ -146,7 +146,7 @@ func TestFailureJudgesATimedOutDrainWhenTheHostIsDeleted(t *testing.T) {
 			f := drainingPool(new(10*time.Minute), clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
 			m := &f.machines[0]
 			m.Status.Conditions[0].Message = "Pod jobs/build: cannot evict pod"
-			g.Expect(f.storeFailure()).To(Equal(pending))
+			g.Expect(storeFailure(f)).To(Equal(pending))
 			annotationsAfterUpdate(t, f.observe())
 			for _, s := range row.states {
 				setDeleting(m, s.step, s.ago)
@@ -155,10 +155,10 @@ func TestFailureJudgesATimedOutDrainWhenTheHostIsDeleted(t *testing.T) {
 				counted.SetOn(&m.ObjectMeta)
 				m.ResourceVersion = ""
 				annotationsAfterUpdate(t, f.observe())
-				g.Expect(f.storeFailure()).To(Equal(s.want), "in the step %s", s.step)
+				g.Expect(storeFailure(f)).To(Equal(s.want), "in the step %s", s.step)
 			}
 			f.machines = nil
-			g.Expect(f.storeFailure()).To(Equal(row.want))
+			g.Expect(storeFailure(f)).To(Equal(row.want))
 			if row.want == lostPods {
 				g.Expect(conditions.GetMessage(f.md, pool.WindowFailedCondition)).To(ContainSubstring("Pod jobs/build"))
 			}
@@ -174,7 +174,7 @@ func TestFailureReportsALostVolumeBesideTheTimedOutDrainOfAnotherMachine(t *test
 		f.machines[1].Name = "other"
 		setDeleting(&f.machines[volume], clusterv1.MachineDeletingWaitingForVolumeDetachReason, time.Hour)
 		setDeleting(&f.machines[1-volume], clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason, 0)
-		NewWithT(t).Expect(f.storeFailure()).To(Equal("True" + v1alpha1.VolumeDetachTimedOutReason))
+		NewWithT(t).Expect(storeFailure(f)).To(Equal("True" + v1alpha1.VolumeDetachTimedOutReason))
 	}
 }
 
@@ -182,19 +182,19 @@ func TestFailureEndsWhenAUserStopsThePoolButALaterOneIsStored(t *testing.T) {
 	g := NewWithT(t)
 	f := drainingPool(new(10*time.Minute), clusterv1.MachineDeletingWaitingForVolumeDetachReason, time.Hour)
 	const lostVolume = "True" + v1alpha1.VolumeDetachTimedOutReason
-	g.Expect(f.storeFailure()).To(Equal(lostVolume))
+	g.Expect(storeFailure(f)).To(Equal(lostVolume))
 
 	draining := f.machines
 	f.machines = nil
 	f.sources[0].State.Reason = v1alpha1.StoppedWhileDisabledReason
 	f.sources[0].Revision = "disabled"
-	g.Expect(f.storeFailure()).To(BeEmpty())
+	g.Expect(storeFailure(f)).To(BeEmpty())
 
 	f.settle()
 	f.machines = draining
-	g.Expect(f.storeFailure()).To(Equal(lostVolume))
+	g.Expect(storeFailure(f)).To(Equal(lostVolume))
 	f.machines = nil
-	g.Expect(f.storeFailure()).To(Equal(lostVolume))
+	g.Expect(storeFailure(f)).To(Equal(lostVolume))
 }
 
 func TestFailureOfAMachinePoolWithoutMachinesEndsWithTheNextStart(t *testing.T) {
@@ -203,7 +203,7 @@ func TestFailureOfAMachinePoolWithoutMachinesEndsWithTheNextStart(t *testing.T) 
 		mp := &clusterv1.MachinePool{ObjectMeta: f.md.ObjectMeta, Spec: clusterv1.MachinePoolSpec{Replicas: &replicas}}
 		conditions.Set(mp, trueSince(pool.WindowFailedCondition, noon))
 		p := pool.Of(mp)
-		o := newObserved(f.cluster, p, nil, p.Input(f.sources, f.now))
-		NewWithT(t).Expect(o.failure(decide(o, noon), noon) != nil).To(Equal(stays), "with %d replicas", replicas)
+		o := Observe(f.cluster, p, nil, p.Input(f.sources, f.now))
+		NewWithT(t).Expect(o.Failure(Next(o, noon), noon) != nil).To(Equal(stays), "with %d replicas", replicas)
 	}
 }

@@ -34,25 +34,25 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
-// lookupInterval is the longest time for which the result of a lookup is reused.
-const lookupInterval = 5 * time.Minute
+// LookupInterval is the longest time for which the result of a lookup is reused.
+const LookupInterval = 5 * time.Minute
 
 // lookupTimeout limits the read of a provider's object, so that a hanging conversion webhook does not block a worker.
 const lookupTimeout = 3 * time.Second
 
-// lookups reads the facts for warnings that the manager may not watch. A failed read counts as a negative
+// Lookups reads the facts for warnings that the manager may not watch. A failed read counts as a negative
 // answer until the next lookup. A nil value gives only negative answers.
-type lookups struct {
-	live    client.Reader
-	mapper  meta.RESTMapper
+type Lookups struct {
+	Live    client.Reader
+	Mapper  meta.RESTMapper
 	results memo.Cache[string, any]
 }
 
-func lookUp[T any](ctx context.Context, l *lookups, subject string, read func() (T, error)) (result T) {
+func lookUp[T any](ctx context.Context, l *Lookups, subject string, read func() (T, error)) (result T) {
 	if l == nil {
 		return result
 	}
-	l.results.Expire(time.Now(), lookupInterval)
+	l.results.Expire(time.Now(), LookupInterval)
 	found, _ := l.results.Get(subject, func() (any, error) {
 		value, err := read()
 		if err != nil {
@@ -65,19 +65,19 @@ func lookUp[T any](ctx context.Context, l *lookups, subject string, read func() 
 
 // infrastructure returns the content of a MachineDeployment's infrastructure template or of a MachinePool's
 // infrastructure object, or nil. It must not be modified.
-func (l *lookups) infrastructure(ctx context.Context, p pool.Pool) map[string]any {
+func (l *Lookups) infrastructure(ctx context.Context, p pool.Pool) map[string]any {
 	return l.object(ctx, p.GetNamespace(), p.MachineSpec().InfrastructureRef)
 }
 
 // object returns the content of a provider's object, or nil. It must not be modified.
-func (l *lookups) object(ctx context.Context, namespace string, ref clusterv1.ContractVersionedObjectReference) map[string]any {
+func (l *Lookups) object(ctx context.Context, namespace string, ref clusterv1.ContractVersionedObjectReference) map[string]any {
 	key := client.ObjectKey{Namespace: namespace, Name: ref.Name}
 	return lookUp(ctx, l, fmt.Sprint(ref.Kind, " ", key), func() (map[string]any, error) { return l.read(ctx, key, ref) })
 }
 
 // isUnmanagedControlPlane reports whether an initialized control plane is known to lack status.externalManagedControlPlane.
 // It does not reuse the result of [lookups.object], which can be from before the provider wrote that status.
-func (l *lookups) isUnmanagedControlPlane(ctx context.Context, namespace string, ref clusterv1.ContractVersionedObjectReference) bool {
+func (l *Lookups) isUnmanagedControlPlane(ctx context.Context, namespace string, ref clusterv1.ContractVersionedObjectReference) bool {
 	key := client.ObjectKey{Namespace: namespace, Name: ref.Name}
 	return lookUp(ctx, l, fmt.Sprint("the status of ", ref.Kind, " ", key), func() (bool, error) {
 		controlPlane, err := l.read(ctx, key, ref)
@@ -85,8 +85,8 @@ func (l *lookups) isUnmanagedControlPlane(ctx context.Context, namespace string,
 	})
 }
 
-func (l *lookups) read(ctx context.Context, key client.ObjectKey, ref clusterv1.ContractVersionedObjectReference) (map[string]any, error) {
-	mapping, err := l.mapper.RESTMapping(ref.GroupKind())
+func (l *Lookups) read(ctx context.Context, key client.ObjectKey, ref clusterv1.ContractVersionedObjectReference) (map[string]any, error) {
+	mapping, err := l.Mapper.RESTMapping(ref.GroupKind())
 	if err != nil {
 		return nil, err
 	}
@@ -94,7 +94,7 @@ func (l *lookups) read(ctx context.Context, key client.ObjectKey, ref clusterv1.
 	defer cancel()
 	obj := &unstructured.Unstructured{}
 	obj.SetGroupVersionKind(mapping.GroupVersionKind)
-	if err := l.live.Get(ctx, key, obj); err != nil {
+	if err := l.Live.Get(ctx, key, obj); err != nil {
 		return nil, err
 	}
 	obj.SetManagedFields(nil)
@@ -102,20 +102,20 @@ func (l *lookups) read(ctx context.Context, key client.ObjectKey, ref clusterv1.
 }
 
 // reportsCapacity reports whether the pool's infrastructure template describes a Node to the cluster-autoscaler.
-func (l *lookups) reportsCapacity(ctx context.Context, p pool.Pool) bool {
+func (l *Lookups) reportsCapacity(ctx context.Context, p pool.Pool) bool {
 	capacity, _, _ := unstructured.NestedMap(l.infrastructure(ctx, p), "status", "capacity")
 	return capacity["cpu"] != nil && capacity["memory"] != nil
 }
 
 // managerNode returns the name of the Node on which the manager runs, or "" if it does not run in a Pod. The
 // manager's Deployment sets the environment variables.
-func (l *lookups) managerNode(ctx context.Context) string {
+func (l *Lookups) managerNode(ctx context.Context) string {
 	return lookUp(ctx, l, "the manager's Pod", func() (string, error) {
 		pod, key := &corev1.Pod{}, client.ObjectKey{Namespace: os.Getenv("POD_NAMESPACE"), Name: os.Getenv("POD_NAME")}
 		if key.Name == "" {
 			return "", nil
 		}
-		err := l.live.Get(ctx, key, pod)
+		err := l.Live.Get(ctx, key, pod)
 		return pod.Spec.NodeName, err
 	})
 }

@@ -47,19 +47,19 @@ const quickDeletion = 10 * time.Second
 
 // updateMachines writes the stages of a shutdown to the pool's Machines, and ends overdue drains and waits
 // for volumes.
-func (r *Reconciler) updateMachines(ctx context.Context, o *observed, d decision) (ctrl.Result, error) {
+func (r *Reconciler) updateMachines(ctx context.Context, o *Observed, d Step) (ctrl.Result, error) {
 	if d.IsFrozen() {
 		return ctrl.Result{}, nil
 	}
 	now := time.Now() // Cluster API records the steps of a deletion in real time.
 	var deadlines []time.Time
 	var errs []error
-	for _, m := range o.members() {
-		desired := metav1.ObjectMeta{Annotations: maps.Clone(m.machine.Annotations)}
-		setShutdown(&desired, d.shutdowns[m.machine.Name])
-		errs = append(errs, r.annotate(ctx, m.machine, desired.Annotations))
+	for _, m := range o.Members() {
+		desired := metav1.ObjectMeta{Annotations: maps.Clone(m.Machine.Annotations)}
+		SetShutdown(&desired, d.Shutdowns[m.Machine.Name])
+		errs = append(errs, r.annotate(ctx, m.Machine, desired.Annotations))
 	}
-	for _, m := range scaledown.ScaledAway(o.current, o.machines) {
+	for _, m := range scaledown.ScaledAway(o.Current, o.Machines) {
 		deadline, err := r.limitDeletion(ctx, o, d, m, now)
 		deadlines = append(deadlines, deadline)
 		errs = append(errs, err)
@@ -70,18 +70,18 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *observed, d decision
 	return ctrl.Result{RequeueAfter: requeue.After(now, deadlines...)}, errors.Join(slices.DeleteFunc(errs, isStale)...)
 }
 
-// drainLimit returns no limit during a pause. Cluster API still enforces the Machine's own timeout then.
-func (o *observed) drainLimit(d decision, m *clusterv1.Machine) sizing.DrainLimit {
+// DrainLimit returns no limit during a pause. Cluster API still enforces the Machine's own timeout then.
+func (o *Observed) DrainLimit(d Step, m *clusterv1.Machine) sizing.DrainLimit {
 	if d.IsPaused() {
 		return sizing.DrainLimit{}
 	}
-	return scaledown.DrainLimitOf(o.current, m)
+	return scaledown.DrainLimitOf(o.Current, m)
 }
 
 // limitDeletion records the drain limit on a Machine that the schedule removed, and ends an overdue step of its
 // deletion. It returns when to check the Machine again.
-func (r *Reconciler) limitDeletion(ctx context.Context, o *observed, d decision, m *clusterv1.Machine, now time.Time) (time.Time, error) {
-	limit := o.drainLimit(d, m)
+func (r *Reconciler) limitDeletion(ctx context.Context, o *Observed, d Step, m *clusterv1.Machine, now time.Time) (time.Time, error) {
+	limit := o.DrainLimit(d, m)
 	stage, deadline := limit.Policy().At(shutdown.Progress{Machine: m}, now)
 	if d.IsPaused() { // Ending a drain would delete its remaining Pods.
 		return deadline, nil
@@ -116,7 +116,7 @@ func (r *Reconciler) limitDeletion(ctx context.Context, o *observed, d decision,
 	if err := r.annotate(ctx, m, desired.Annotations); err != nil {
 		return time.Time{}, err
 	}
-	r.Recorder.Event(o.pool.Object, corev1.EventTypeWarning, reason, message+". "+conditions.GetMessage(m, clusterv1.MachineDeletingCondition))
+	r.Recorder.Event(o.Pool.Object, corev1.EventTypeWarning, reason, message+". "+conditions.GetMessage(m, clusterv1.MachineDeletingCondition))
 	return time.Time{}, nil
 }
 
@@ -150,9 +150,9 @@ func (r *Reconciler) annotate(ctx context.Context, m *clusterv1.Machine, desired
 	return nil
 }
 
-// setShutdown moves a Machine to another stage, which discards its Pod count. Without a stage, a Machine that
+// SetShutdown moves a Machine to another stage, which discards its Pod count. Without a stage, a Machine that
 // took part in a shutdown is reopened. It changes the delete-machine annotation only if this controller set it.
-func setShutdown(machine *metav1.ObjectMeta, desired scaledown.Shutdown) {
+func SetShutdown(machine *metav1.ObjectMeta, desired scaledown.Shutdown) {
 	current := scaledown.ShutdownOf(machine)
 	if desired.Stage == "" && current.Stage != "" {
 		desired.Stage = scaledown.Reopening

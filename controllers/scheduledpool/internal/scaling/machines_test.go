@@ -84,8 +84,8 @@ func TestUpdateMachinesSkipsOnlyTheOverdueStep(t *testing.T) {
 	}
 }
 
-func (f *fixture) scaledAway() []*clusterv1.Machine {
-	return scaledown.ScaledAway(f.observe().current, f.machines)
+func scaledAway(f *fixture) []*clusterv1.Machine {
+	return scaledown.ScaledAway(f.observe().Current, f.machines)
 }
 
 func TestScaledAwayExcludesTheMachinesOfARollout(t *testing.T) {
@@ -96,21 +96,21 @@ func TestScaledAwayExcludesTheMachinesOfARollout(t *testing.T) {
 
 	f.now = noon.Add(time.Minute)
 	setDeleting(&f.withMachines("replacement").machines[0], clusterv1.MachineDeletingDrainingNodeReason, 0)
-	g.Expect(f.scaledAway()).To(onlySurplus, "a rollout replaces the other Machine")
+	g.Expect(scaledAway(f)).To(onlySurplus, "a rollout replaces the other Machine")
 
 	f.transition(schedule.On)
 	f.settle()
-	g.Expect(f.scaledAway()).To(onlySurplus, "the window opens during the drain")
+	g.Expect(scaledAway(f)).To(onlySurplus, "the window opens during the drain")
 
 	f.machines = []clusterv1.Machine{f.machines[0], f.machines[2]}
-	g.Expect(f.scaledAway()).To(BeEmpty(), "only the rollout remains")
+	g.Expect(scaledAway(f)).To(BeEmpty(), "only the rollout remains")
 }
 
 func TestScaledAwayExcludesAMachineThatWasAlreadyTerminatingUnlessNoneRemain(t *testing.T) {
 	for remaining, removed := range [][]string{{"a", "b", "c"}, {"b"}, nil} {
 		g, f := NewWithT(t), newFixture(3, closed(ptr.To(sizing.Exactly(3)), sizing.Exactly(int32(remaining)))).withMachines("a", "b", "c")
 		names := func() (all []string) {
-			for _, m := range f.scaledAway() {
+			for _, m := range scaledAway(f) {
 				all = append(all, m.Name)
 			}
 			return all
@@ -138,7 +138,7 @@ func TestScaledAwayExcludesAMachineThatWasCreatedLongAfterAScaleDownToZero(t *te
 		f.settle()
 		f.now, f.machines = noon.Add(later), nil
 		setDeleting(&f.withMachines("new").machines[0], clusterv1.MachineDeletingDrainingNodeReason, 0)
-		NewWithT(t).Expect(f.scaledAway()).To(HaveLen(count))
+		NewWithT(t).Expect(scaledAway(f)).To(HaveLen(count))
 	}
 }
 
@@ -151,11 +151,11 @@ func drainingPool(timeout *time.Duration, step string, ago time.Duration) *fixtu
 	return f
 }
 
-func annotationsAfterUpdate(t *testing.T, o *observed) map[string]string {
+func annotationsAfterUpdate(t *testing.T, o *Observed) map[string]string {
 	g := NewWithT(t)
-	m := &o.machines[0]
+	m := &o.Machines[0]
 	r := Reconciler{Client: newClientBuilder(g).WithObjects(m).Build(), Recorder: &record.FakeRecorder{}}
-	g.Expect(r.updateMachines(t.Context(), o, decide(o, noon))).Error().NotTo(HaveOccurred())
+	g.Expect(r.updateMachines(t.Context(), o, Next(o, noon))).Error().NotTo(HaveOccurred())
 	g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(m), m)).To(Succeed())
 	return m.Annotations
 }
@@ -163,7 +163,7 @@ func annotationsAfterUpdate(t *testing.T, o *observed) map[string]string {
 func TestUpdateMachinesEndsAnOverdueDrainInAMachinePool(t *testing.T) {
 	f := drainingPool(new(time.Minute), clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
 	p := pool.Of(&clusterv1.MachinePool{ObjectMeta: f.md.ObjectMeta})
-	o := newObserved(f.cluster, p, f.machines, p.Input(f.sources, f.now))
+	o := Observe(f.cluster, p, f.machines, p.Input(f.sources, f.now))
 	NewWithT(t).Expect(annotationsAfterUpdate(t, o)).To(HaveKey(clusterv1.ExcludeNodeDrainingAnnotation))
 }
 
@@ -193,7 +193,7 @@ func TestDrainTimeoutIncludesTheTimeoutOfTheMachineTemplate(t *testing.T) {
 			f := drainingPool(nil, step, time.Hour)
 			f.machines[0].Spec.Deletion.NodeDrainTimeoutSeconds = &seconds
 			o := f.observe()
-			NewWithT(t).Expect(o.failure(decide(o, noon), time.Now()) != nil).To(Equal(timedOut), "%s with a timeout of %d seconds", step, seconds)
+			NewWithT(t).Expect(o.Failure(Next(o, noon), time.Now()) != nil).To(Equal(timedOut), "%s with a timeout of %d seconds", step, seconds)
 		}
 	}
 }
@@ -213,9 +213,9 @@ func TestDrainTimeoutDuringAPauseIsOnlyThatOfTheMachineTemplate(t *testing.T) {
 			f.machines[0].Spec.Deletion.NodeDrainTimeoutSeconds = &row.seconds
 			f.sources[0].Paused = true
 			o := f.observe()
-			d := decide(o, noon)
+			d := Next(o, noon)
 
-			g.Expect(o.failure(d, time.Now()) != nil).To(Equal(row.timedOut))
+			g.Expect(o.Failure(d, time.Now()) != nil).To(Equal(row.timedOut))
 			g.Expect(annotationsAfterUpdate(t, o)).To(BeEmpty())
 			result, err := (&Reconciler{}).updateMachines(t.Context(), o, d)
 			g.Expect(err).NotTo(HaveOccurred())

@@ -34,39 +34,39 @@ import (
 // that a pool reports in the evening that it cannot wake with it.
 
 // ownSizeRisk explains why the pool's own size cannot work, or returns "".
-func (o *observed) ownSizeRisk() string {
-	own := o.scheduled.Own
+func ownSizeRisk(o *Observed) string {
+	own := o.Scheduled.Own
 	_, hasValidBounds := own.Bounds.Size()
 	switch {
-	case !o.returnsToOwnSize():
+	case !returnsToOwnSize(o):
 		return ""
 	case own.Bounds.Exist() && !hasValidBounds:
 		return fmt.Sprintf("The pool's own autoscaler bounds have the minimum %q and the maximum %q, which the cluster-autoscaler rejects: %s",
-			own.Bounds.Min, own.Bounds.Max, o.howToSetOwnBounds())
-	case o.rejection != "":
+			own.Bounds.Min, own.Bounds.Max, howToSetOwnBounds(o))
+	case o.Rejection != "":
 		return fmt.Sprintf("The pool cannot return to its own size of %s: change that size in the pool's manifest, or allow it. "+
-			"The API server rejects it with this error: %s", own.Describe(), o.rejection)
+			"The API server rejects it with this error: %s", own.Describe(), o.Rejection)
 	default:
 		return ""
 	}
 }
 
 // returnsToOwnSize reports whether the schedules give the pool its own size at some times.
-func (o *observed) returnsToOwnSize() bool { return o.target.Hibernates || o.target.Own }
+func returnsToOwnSize(o *Observed) bool { return o.Target.Hibernates || o.Target.Own }
 
 // howToSetOwnBounds names annotations, and not the manifest, because Helm 3 does not send an unchanged bound again.
-func (o *observed) howToSetOwnBounds() string {
-	if o.current.Saved.Bounds != nil {
+func howToSetOwnBounds(o *Observed) string {
+	if o.Current.Saved.Bounds != nil {
 		return fmt.Sprintf(`set the annotation %s to the bounds that the pool should have, such as {"min":"1","max":"4"}`, sizing.SavedBoundsAnnotation)
 	}
 	return fmt.Sprintf("correct the annotations %s and %s on the pool", clusterv1.AutoscalerMinSizeAnnotation, clusterv1.AutoscalerMaxSizeAnnotation)
 }
 
 // hasUnvalidatedSize reports whether the policy may have saved a size that the pool will return to.
-func (o *observed) hasUnvalidatedSize() bool {
-	own := o.scheduled.Own
-	isHeld := own.Replicas != o.current.Replicas || own.Bounds != o.current.Bounds
-	return o.current.TakenOver && o.returnsToOwnSize() && isHeld
+func hasUnvalidatedSize(o *Observed) bool {
+	own := o.Scheduled.Own
+	isHeld := own.Replicas != o.Current.Replicas || own.Bounds != o.Current.Bounds
+	return o.Current.TakenOver && returnsToOwnSize(o) && isHeld
 }
 
 // sizeCheck is the result of [ownership.CheckSize] for a size.
@@ -82,32 +82,32 @@ func (c sizeCheck) isOf(size sizing.State) bool {
 	return c.replicas == size.Replicas && c.bounds == size.Bounds
 }
 
-type poolKey struct {
-	kind string
+type PoolKey struct {
+	Kind string
 	client.ObjectKey
 }
 
-// sizeChecks holds the latest check of each pool that a schedule holds at another size. A nil value checks nothing.
-type sizeChecks struct {
-	client client.Writer
+// SizeChecks holds the latest check of each pool that a schedule holds at another size. A nil value checks nothing.
+type SizeChecks struct {
+	Client client.Writer
 	latest sync.Map // From poolKey to sizeCheck.
 }
 
-// rejection returns the error with which the API server would reject the pool's own size, or "". It sends one dry run
+// Rejection returns the error with which the API server would reject the pool's own size, or "". It sends one dry run
 // for each size, and repeats it every lookupInterval until the size is accepted.
-func (s *sizeChecks) rejection(ctx context.Context, o *observed) string {
-	key := poolKey{o.pool.Kind(), client.ObjectKeyFromObject(o.pool)}
-	if s == nil || !o.hasUnvalidatedSize() {
-		s.forget(key)
+func (s *SizeChecks) Rejection(ctx context.Context, o *Observed) string {
+	key := PoolKey{o.Pool.Kind(), client.ObjectKeyFromObject(o.Pool)}
+	if s == nil || !hasUnvalidatedSize(o) {
+		s.Forget(key)
 		return ""
 	}
-	own := o.scheduled.Own
+	own := o.Scheduled.Own
 	stored, _ := s.latest.Load(key)
 	check, found := stored.(sizeCheck)
 	if !found || !check.isOf(own) {
-		check = sizeCheck{replicas: own.Replicas, bounds: own.Bounds, repeatAt: o.now}
+		check = sizeCheck{replicas: own.Replicas, bounds: own.Bounds, repeatAt: o.Now}
 	}
-	if check.repeatAt.IsZero() || o.now.Before(check.repeatAt) {
+	if check.repeatAt.IsZero() || o.Now.Before(check.repeatAt) {
 		return check.rejection
 	}
 	check = s.repeat(ctx, o, check)
@@ -116,9 +116,9 @@ func (s *sizeChecks) rejection(ctx context.Context, o *observed) string {
 }
 
 // repeat sends the dry run. If that fails for another reason than the size, the previous result stays.
-func (s *sizeChecks) repeat(ctx context.Context, o *observed, check sizeCheck) sizeCheck {
-	rejection, err := ownership.CheckSize(ctx, s.client, o.pool, o.scheduled.Own)
-	check.repeatAt = o.now.Add(lookupInterval)
+func (s *SizeChecks) repeat(ctx context.Context, o *Observed, check sizeCheck) sizeCheck {
+	rejection, err := ownership.CheckSize(ctx, s.Client, o.Pool, o.Scheduled.Own)
+	check.repeatAt = o.Now.Add(LookupInterval)
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Info("Could not check the size to which the pool returns", "error", err.Error())
 		return check
@@ -130,7 +130,7 @@ func (s *sizeChecks) repeat(ctx context.Context, o *observed, check sizeCheck) s
 	return check
 }
 
-func (s *sizeChecks) forget(key poolKey) {
+func (s *SizeChecks) Forget(key PoolKey) {
 	if s != nil {
 		s.latest.Delete(key)
 	}

@@ -37,7 +37,7 @@ func TestRiskConditionReportsInvalidOwnBoundsAtNightAndByDay(t *testing.T) {
 	g, f := NewWithT(t), takenOver(nil).withBounds("1", "4")
 	expectRisk := func(remedy string) {
 		t.Helper()
-		risk := f.observe().riskCondition(t.Context(), nil, "")
+		risk := Condition(t.Context(), f.observe(), nil, "")
 		g.Expect(risk).To(HaveField("Message", MatchRegexp(`minimum "2" and the maximum "0".*`+remedy)))
 		g.Expect(health.RuleOf(risk.Reason).Health).To(Equal(health.Problem))
 	}
@@ -55,7 +55,7 @@ func TestRiskConditionReportsInvalidOwnBoundsAtNightAndByDay(t *testing.T) {
 	expectRisk("set the annotation " + sizing.SavedBoundsAnnotation)
 
 	f.md.Annotations[sizing.SavedBoundsAnnotation] = `{"min":"2","max":"4"}`
-	g.Expect(f.observe().riskCondition(t.Context(), nil, "")).To(BeNil())
+	g.Expect(Condition(t.Context(), f.observe(), nil, "")).To(BeNil())
 	f.transition(schedule.On)
 	g.Expect(f.settle()).To(Equal("3 in 2-4"))
 }
@@ -64,7 +64,7 @@ func TestSizeChecksSendOneDryRunForEachSavedSize(t *testing.T) {
 	g, f := NewWithT(t), takenOver(nil).withBounds("1", "4")
 	var requests []string
 	var failure error
-	checks := &sizeChecks{client: newClientBuilder(g).WithInterceptorFuncs(interceptor.Funcs{
+	checks := &SizeChecks{Client: newClientBuilder(g).WithInterceptorFuncs(interceptor.Funcs{
 		Patch: func(_ context.Context, _ client.WithWatch, o client.Object, patch client.Patch, options ...client.PatchOption) error {
 			g.Expect(options).To(ContainElement(client.DryRunAll))
 			data, err := patch.Data(o)
@@ -74,7 +74,7 @@ func TestSizeChecksSendOneDryRunForEachSavedSize(t *testing.T) {
 	}).Build()}
 	rejectionAfter := func(wait time.Duration) string {
 		f.now = f.now.Add(wait)
-		return checks.rejection(t.Context(), f.observe())
+		return checks.Rejection(t.Context(), f.observe())
 	}
 
 	g.Expect(rejectionAfter(0)).To(BeEmpty())
@@ -92,9 +92,9 @@ func TestSizeChecksSendOneDryRunForEachSavedSize(t *testing.T) {
 	g.Expect(requests).To(HaveLen(2))
 
 	failure = apierrors.NewInternalError(errors.New("the webhook is down"))
-	g.Expect(rejectionAfter(lookupInterval)).To(ContainSubstring("at most 3 replicas"), "an outage changes nothing")
+	g.Expect(rejectionAfter(LookupInterval)).To(ContainSubstring("at most 3 replicas"), "an outage changes nothing")
 	failure = nil
-	g.Expect(rejectionAfter(lookupInterval)).To(BeEmpty(), "the limit was raised")
+	g.Expect(rejectionAfter(LookupInterval)).To(BeEmpty(), "the limit was raised")
 	g.Expect(requests).To(HaveLen(4))
 
 	f.transition(schedule.On)

@@ -34,13 +34,13 @@ import (
 // are in its exp/api/v1beta2/awsmachinepool_types.go and awsmanagedmachinepool_types.go.
 
 // scheduledSizes returns the sizes that the pool's schedules specify.
-func (o *observed) scheduledSizes() (sizes []sizing.Size) {
-	for _, source := range o.target.Sources {
+func scheduledSizes(o *Observed) (sizes []sizing.Size) {
+	for _, source := range o.Target.Sources {
 		if !source.OnlyRaises {
-			sizes = append(sizes, o.target.Outside)
+			sizes = append(sizes, o.Target.Outside)
 		}
 		if source.Inside != nil {
-			sizes = append(sizes, sizing.Largest(*source.Inside, o.target.Outside))
+			sizes = append(sizes, sizing.Largest(*source.Inside, o.Target.Outside))
 		}
 	}
 	return sizes
@@ -48,15 +48,15 @@ func (o *observed) scheduledSizes() (sizes []sizing.Size) {
 
 // providerLimitRisk compares the scheduled sizes with the limits of the infrastructure object. The Cluster API
 // contract defines none, so it reads the usual field names in any kind.
-func (o *observed) providerLimitRisk(infrastructure map[string]any) string {
-	ref := o.pool.MachineSpec().InfrastructureRef
-	if mode, _, _ := unstructured.NestedString(infrastructure, "spec", "mode"); mode == "System" && o.closesCompletely() {
+func providerLimitRisk(o *Observed, infrastructure map[string]any) string {
+	ref := o.Pool.MachineSpec().InfrastructureRef
+	if mode, _, _ := unstructured.NestedString(infrastructure, "spec", "mode"); mode == "System" && closesCompletely(o) {
 		return fmt.Sprintf("spec.mode of %s %s is System, and such a pool cannot be scaled to 0: exclude it from the schedule, or set outside to at least 1", ref.Kind, ref.Name)
 	}
 	for _, field := range []string{"spec.minSize", "spec.maxSize", "spec.scaling.minSize", "spec.scaling.maxSize"} {
 		limit, found, _ := unstructured.NestedInt64(infrastructure, strings.Split(field, ".")...)
 		isMinimum := strings.HasSuffix(field, "minSize")
-		for _, size := range o.scheduledSizes() {
+		for _, size := range scheduledSizes(o) {
 			if found && (isMinimum && int64(size.Min) < limit || !isMinimum && int64(size.Max) > limit) {
 				return fmt.Sprintf("%s of %s %s is %d, which does not allow the scheduled size of %s: change that field or the schedule", field, ref.Kind, ref.Name, limit, size)
 			}
@@ -67,29 +67,29 @@ func (o *observed) providerLimitRisk(infrastructure map[string]any) string {
 
 // clusterDrainRisk warns if Cluster API deletes the Machines of the pool's Cluster without a drain. A control plane that is
 // still starting or cannot be read causes no warning.
-func (o *observed) clusterDrainRisk(ctx context.Context, l *lookups) string {
-	if capi.HasNoControlPlane(o.cluster) {
+func clusterDrainRisk(ctx context.Context, o *Observed, l *Lookups) string {
+	if capi.HasNoControlPlane(o.Cluster) {
 		return fmt.Sprintf("Cluster %s has no control plane, so Cluster API removes Machines without a drain, and never reports them as Ready: "+
-			"use ScheduledMachines, which the manager drains itself, or add a control plane that reports status.externalManagedControlPlane", o.cluster.Name)
+			"use ScheduledMachines, which the manager drains itself, or add a control plane that reports status.externalManagedControlPlane", o.Cluster.Name)
 	}
-	ref := o.cluster.Spec.ControlPlaneRef
-	if !ref.IsDefined() || !runsWithoutControlPlaneMachines(o.cluster) {
+	ref := o.Cluster.Spec.ControlPlaneRef
+	if !ref.IsDefined() || !RunsWithoutControlPlaneMachines(o.Cluster) {
 		return ""
 	}
-	if !l.isUnmanagedControlPlane(ctx, o.cluster.Namespace, ref) {
+	if !l.isUnmanagedControlPlane(ctx, o.Cluster.Namespace, ref) {
 		return ""
 	}
 	return fmt.Sprintf("%s %s has no Machines and does not report status.externalManagedControlPlane, so Cluster API removes Machines without a drain: "+
 		"use ScheduledMachines, which the manager drains itself, or ask its provider to report that field", ref.Kind, ref.Name)
 }
 
-func runsWithoutControlPlaneMachines(cluster *clusterv1.Cluster) bool {
+func RunsWithoutControlPlaneMachines(cluster *clusterv1.Cluster) bool {
 	return capi.HasNoControlPlaneMachines(cluster) && conditions.IsTrue(cluster, clusterv1.ClusterControlPlaneInitializedCondition)
 }
 
 // providerDrainRisk warns if the schedule asks to protect Pods, but the provider terminates instances without a drain.
-func (o *observed) providerDrainRisk(infrastructure map[string]any) string {
-	ref := o.pool.MachineSpec().InfrastructureRef
+func providerDrainRisk(o *Observed, infrastructure map[string]any) string {
+	ref := o.Pool.MachineSpec().InfrastructureRef
 	if ref.Kind != "AWSMachinePool" {
 		return ""
 	}
@@ -99,7 +99,7 @@ func (o *observed) providerDrainRisk(infrastructure map[string]any) string {
 		return hook["lifecycleTransition"] == "autoscaling:EC2_INSTANCE_TERMINATING"
 	})
 	// A selector can require nodeDrainTimeout, so the hook must be enough to end that warning.
-	if !slices.ContainsFunc(o.target.Sources, func(s sizing.Source) bool { return s.WhenIdle || s.DrainTimeout != nil && !hasHook }) {
+	if !slices.ContainsFunc(o.Target.Sources, func(s sizing.Source) bool { return s.WhenIdle || s.DrainTimeout != nil && !hasHook }) {
 		return ""
 	}
 	return fmt.Sprintf("AWS terminates the instances of AWSMachinePool %s without a drain, regardless of nodeDrainTimeout and shutdownWhenIdle: "+

@@ -52,7 +52,7 @@ func TestProviderRisks(t *testing.T) {
 			f.md.Spec.Template.Spec.InfrastructureRef.Kind, f.sources[0].Policy = row.kind, row.policy
 			var infrastructure map[string]any
 			g.Expect(yaml.Unmarshal([]byte("spec: "+row.spec), &infrastructure)).To(Succeed())
-			g.Expect(f.observe().providerLimitRisk(infrastructure) + f.observe().providerDrainRisk(infrastructure)).To(MatchRegexp(row.want))
+			g.Expect(providerLimitRisk(f.observe(), infrastructure) + providerDrainRisk(f.observe(), infrastructure)).To(MatchRegexp(row.want))
 		})
 	}
 }
@@ -90,7 +90,7 @@ func TestPoolIsAtRiskIfClusterAPISkipsTheDrain(t *testing.T) {
 			f.cluster.Status.Conditions = controlPlaneConditions(row.machines, row.initialized)
 			controlPlane := objectOf(hosted)
 			controlPlane.Object["status"] = map[string]any{"externalManagedControlPlane": row.external}
-			NewWithT(t).Expect(f.observe().clusterDrainRisk(t.Context(), lookupsOf(controlPlane))).To(MatchRegexp(row.want))
+			NewWithT(t).Expect(clusterDrainRisk(t.Context(), f.observe(), lookupsOf(controlPlane))).To(MatchRegexp(row.want))
 		})
 	}
 }
@@ -105,16 +105,16 @@ func TestClusterDrainRiskIgnoresAReadOfTheControlPlaneFromBeforeItsStart(t *test
 	g.Expect(l.object(t.Context(), f.cluster.Namespace, hosted)).NotTo(BeNil(), "the check of the version reads it")
 
 	controlPlane.Object["status"] = map[string]any{"externalManagedControlPlane": true}
-	l.live = lookupsOf(controlPlane).live
+	l.Live = lookupsOf(controlPlane).Live
 	f.cluster.Status.Conditions = controlPlaneConditions(clusterv1.NoReplicasReason, metav1.ConditionTrue)
-	g.Expect(f.observe().clusterDrainRisk(t.Context(), l)).To(BeEmpty())
+	g.Expect(clusterDrainRisk(t.Context(), f.observe(), l)).To(BeEmpty())
 }
 
 func TestPoolWithoutAControlPlaneDoesNotWaitForANodeLookup(t *testing.T) {
 	g := NewWithT(t)
 	o := newFixture(1, closed(nil, sizing.Exactly(0))).observe()
-	o.machines = []clusterv1.Machine{{ObjectMeta: metav1.ObjectMeta{Name: "never-joined"}, Spec: clusterv1.MachineSpec{ProviderID: "host://1"}}}
+	o.Machines = []clusterv1.Machine{{ObjectMeta: metav1.ObjectMeta{Name: "never-joined"}, Spec: clusterv1.MachineSpec{ProviderID: "host://1"}}}
 	g.Expect(o.machineWithUnknownNode()).To(Equal("never-joined"))
-	o.cluster.Status.Conditions = controlPlaneConditions(clusterv1.NoReplicasReason, metav1.ConditionFalse)
+	o.Cluster.Status.Conditions = controlPlaneConditions(clusterv1.NoReplicasReason, metav1.ConditionFalse)
 	g.Expect(o.machineWithUnknownNode()).To(BeEmpty())
 }

@@ -45,7 +45,7 @@ func TestIdleShutdownClosesACordonedNodeFirstUnlessItProtectsAJob(t *testing.T) 
 		f := closingPool(2)
 		f.cordoned = []string{"c"}
 		f.settle()
-		f.countPods(1, 2, 9)
+		countPods(f, 1, 2, 9)
 		counted := scaledown.ShutdownOf(&f.machines[2])
 		counted.Protected = isProtected
 		counted.SetOn(&f.machines[2].ObjectMeta)
@@ -56,7 +56,7 @@ func TestIdleShutdownClosesACordonedNodeFirstUnlessItProtectsAJob(t *testing.T) 
 func TestIdleShutdownKeepsItsChoiceIfAnotherNodeIsCordoned(t *testing.T) {
 	f := closingPool(2)
 	f.settle()
-	f.countPods(1, 2, 9)
+	countPods(f, 1, 2, 9)
 	f.settle()
 	f.cordoned = []string{"c"}
 	NewWithT(t).Expect(f.settle()).To(Equal("3 a:Closing b:Reopening c:Reopening"))

@@ -34,37 +34,37 @@ import (
 // capacityPrefix starts the annotations that describe a new Node of an empty pool to the cluster-autoscaler.
 const capacityPrefix = "capacity.cluster-autoscaler.kubernetes.io/"
 
-// riskCondition returns the ScheduleAtRisk condition, or nil if there is nothing to warn about. The first
+// Condition returns the ScheduleAtRisk condition, or nil if there is nothing to warn about. The first
 // problem determines the reason, so the problems that prevent the next start come first. rolloutWarning is the
 // result of [rollout.gateRisk].
-func (o *observed) riskCondition(ctx context.Context, l *lookups, rolloutWarning string) *metav1.Condition {
-	if len(o.target.Sources) == 0 {
+func Condition(ctx context.Context, o *Observed, l *Lookups, rolloutWarning string) *metav1.Condition {
+	if len(o.Target.Sources) == 0 {
 		return combineRisks([]risk{{pool.RolloutGatedReason, rolloutWarning}})
 	}
 	var infrastructure map[string]any
-	if o.pool.IsMachinePool() {
-		infrastructure = l.infrastructure(ctx, o.pool)
+	if o.Pool.IsMachinePool() {
+		infrastructure = l.infrastructure(ctx, o.Pool)
 	}
-	lastingSkew, passingSkew := o.versionRisks(ctx, l)
-	noCapacity, unknownCapacity := o.capacityRisks(ctx, l)
+	lastingSkew, passingSkew := versionRisks(ctx, o, l)
+	noCapacity, unknownCapacity := capacityRisks(ctx, o, l)
 	return combineRisks([]risk{
-		{pool.NoSizeToRestoreReason, o.savedSizeRisk()},
-		{pool.NoSizeToRestoreReason, o.ownSizeRisk()},
-		{pool.PoolTemplateMissingReason, o.templateRisk()},
+		{pool.NoSizeToRestoreReason, savedSizeRisk(o)},
+		{pool.NoSizeToRestoreReason, ownSizeRisk(o)},
+		{pool.PoolTemplateMissingReason, templateRisk(o)},
 		{pool.ScaleFromZeroReason, noCapacity},
 		{pool.PoolVersionSkewReason, lastingSkew},
 		{pool.RolloutGatedReason, rolloutWarning},
 
-		{pool.ManagerOnPoolReason, o.managerRisk(ctx, l)},
-		{pool.HibernationSupersededReason, o.supersededRisk()},
-		{pool.ProviderLimitReason, o.providerLimitRisk(infrastructure)},
-		{pool.ProviderSkipsDrainReason, o.clusterDrainRisk(ctx, l)},
-		{pool.ProviderSkipsDrainReason, o.providerDrainRisk(infrastructure)},
-		{pool.ClientSideApplyReason, o.claims().ClientSideApplyRisk()},
-		{pool.AutoscalerConflictReason, o.autoscalerRisk()},
-		{pool.NoDrainTimeoutReason, o.drainRisk()},
-		{pool.NoticeIncompleteReason, o.noticeRisk()},
-		{pool.NoticeTooLongReason, wholeWindowWarning(o.scheduled)},
+		{pool.ManagerOnPoolReason, managerRisk(ctx, o, l)},
+		{pool.HibernationSupersededReason, supersededRisk(o)},
+		{pool.ProviderLimitReason, providerLimitRisk(o, infrastructure)},
+		{pool.ProviderSkipsDrainReason, clusterDrainRisk(ctx, o, l)},
+		{pool.ProviderSkipsDrainReason, providerDrainRisk(o, infrastructure)},
+		{pool.ClientSideApplyReason, o.Claims().ClientSideApplyRisk()},
+		{pool.AutoscalerConflictReason, autoscalerRisk(o)},
+		{pool.NoDrainTimeoutReason, drainRisk(o)},
+		{pool.NoticeIncompleteReason, noticeRisk(o)},
+		{pool.NoticeTooLongReason, wholeWindowWarning(o.Scheduled)},
 		{pool.CapacityUnknownReason, unknownCapacity},
 
 		{pool.ControlPlaneNotStableReason, passingSkew},
@@ -87,46 +87,46 @@ func combineRisks(all []risk) (c *metav1.Condition) {
 	return c
 }
 
-// needsPolling reports whether the ScheduleAtRisk condition depends on objects of providers, which are not watched.
-func (o *observed) needsPolling(risk *metav1.Condition) bool {
-	if len(o.target.Sources) == 0 {
+// NeedsPolling reports whether the ScheduleAtRisk condition depends on objects of providers, which are not watched.
+func NeedsPolling(o *Observed, risk *metav1.Condition) bool {
+	if len(o.Target.Sources) == 0 {
 		return false
 	}
 	if risk != nil && risk.Reason == pool.PoolVersionSkewReason { // An annotation on the bootstrap template can end it.
 		return true
 	}
-	return o.pool.IsMachinePool() || o.needsCapacity() || o.needsControlPlaneLookup()
+	return o.Pool.IsMachinePool() || needsCapacity(o) || needsControlPlaneLookup(o)
 }
 
-func (o *observed) autoscalerRisk() string {
-	if o.target.HasScheduledPool() || !o.current.Bounds.Exist() {
+func autoscalerRisk(o *Observed) string {
+	if o.Target.HasScheduledPool() || !o.Current.Bounds.Exist() {
 		return ""
 	}
 	return "The cluster-autoscaler can undo the scheduled replicas, because the schedule variable does not change its bounds: " +
 		"replace the variable with a ScheduledPool that sets min and max"
 }
 
-func (o *observed) drainRisk() string {
-	md, ok := o.pool.Object.(*clusterv1.MachineDeployment)
-	if !ok || o.topology == nil || o.scheduled.Policy().DrainTimeout != nil || !o.closesCompletely() || md.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds != nil {
+func drainRisk(o *Observed) string {
+	md, ok := o.Pool.Object.(*clusterv1.MachineDeployment)
+	if !ok || o.Topology == nil || o.Scheduled.Policy().DrainTimeout != nil || !closesCompletely(o) || md.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds != nil {
 		return ""
 	}
 	return fmt.Sprintf("The pool is scaled to 0 without a drain timeout, so a PodDisruptionBudget can keep a terminating Machine until the next window, "+
-		"where it takes the place of a new one: set %s.deletion.nodeDrainTimeoutSeconds in Cluster %s", o.topology.Path(), o.cluster.Name)
+		"where it takes the place of a new one: set %s.deletion.nodeDrainTimeoutSeconds in Cluster %s", o.Topology.Path(), o.Cluster.Name)
 }
 
 // closesCompletely reports whether the pool has no replicas while all its schedules are inactive.
-func (o *observed) closesCompletely() bool {
-	return o.target.Outside.Max == 0 && slices.ContainsFunc(o.target.Sources, func(s sizing.Source) bool { return !s.OnlyRaises })
+func closesCompletely(o *Observed) bool {
+	return o.Target.Outside.Max == 0 && slices.ContainsFunc(o.Target.Sources, func(s sizing.Source) bool { return !s.OnlyRaises })
 }
 
-func (o *observed) managerRisk(ctx context.Context, l *lookups) string {
-	if !o.closesCompletely() {
+func managerRisk(ctx context.Context, o *Observed, l *Lookups) string {
+	if !closesCompletely(o) {
 		return ""
 	}
 	node := l.managerNode(ctx)
-	found := slices.ContainsFunc(o.machines, func(m clusterv1.Machine) bool { return m.Status.NodeRef.Name == node })
-	if mp, ok := o.pool.Object.(*clusterv1.MachinePool); ok {
+	found := slices.ContainsFunc(o.Machines, func(m clusterv1.Machine) bool { return m.Status.NodeRef.Name == node })
+	if mp, ok := o.Pool.Object.(*clusterv1.MachinePool); ok {
 		found = slices.ContainsFunc(mp.Status.NodeRefs, func(ref corev1.ObjectReference) bool { return ref.Name == node })
 	}
 	if node == "" || !found {
@@ -136,29 +136,29 @@ func (o *observed) managerRisk(ctx context.Context, l *lookups) string {
 		"run the manager and Cluster API on other Nodes, or set outside to at least 1", node)
 }
 
-func (o *observed) supersededRisk() string {
-	if len(o.target.Superseded) == 0 {
+func supersededRisk(o *Observed) string {
+	if len(o.Target.Superseded) == 0 {
 		return ""
 	}
-	explicit := o.target.Sources[slices.IndexFunc(o.target.Sources, func(s sizing.Source) bool { return !s.OnlyRaises })]
+	explicit := o.Target.Sources[slices.IndexFunc(o.Target.Sources, func(s sizing.Source) bool { return !s.OnlyRaises })]
 	remedy := "to only raise the pool during its window, remove spec.outside from " + explicit.String()
 	if explicit.Name == "" {
 		remedy = "remove the variable"
 	}
-	return fmt.Sprintf("%s does not wake or hibernate the pool, because %s sets its size at all times: %s", o.target.Superseded[0], explicit, remedy)
+	return fmt.Sprintf("%s does not wake or hibernate the pool, because %s sets its size at all times: %s", o.Target.Superseded[0], explicit, remedy)
 }
 
-func (o *observed) savedSizeRisk() string {
-	invalid := o.current.InvalidSavedSize()
-	if o.target.Hibernates && invalid != "" {
+func savedSizeRisk(o *Observed) string {
+	invalid := o.Current.InvalidSavedSize()
+	if o.Target.Hibernates && invalid != "" {
 		return "The pool cannot wake, because the " + invalid
 	}
-	return o.scheduled.LostSizeWarning()
+	return o.Scheduled.LostSizeWarning()
 }
 
 // templateRisk describes a missing template. Cluster API can take 10 minutes to notice that a template was deleted.
-func (o *observed) templateRisk() string {
-	if message := conditions.GetMessage(o.pool, clusterv1.ScalingUpCondition); capi.WouldBlockScaleUp(message) {
+func templateRisk(o *Observed) string {
+	if message := conditions.GetMessage(o.Pool, clusterv1.ScalingUpCondition); capi.WouldBlockScaleUp(message) {
 		return message + ": create the template, or correct the reference in the pool"
 	}
 	return ""
@@ -166,28 +166,28 @@ func (o *observed) templateRisk() string {
 
 // needsCapacity reports whether only the autoscaler creates the first Node of a window, and the pool has no
 // capacity annotations for it.
-func (o *observed) needsCapacity() bool {
+func needsCapacity(o *Observed) bool {
 	var inside sizing.Size
-	for _, source := range o.target.Sources {
-		switch own := o.scheduled.Own; {
+	for _, source := range o.Target.Sources {
+		switch own := o.Scheduled.Own; {
 		case source.Inside == nil:
 			inside = sizing.Largest(inside, sizing.Size{Min: own.Replicas, Max: own.Size().Max})
 		case !source.OnlyRaises:
 			inside = sizing.Largest(inside, sizing.Largest(*source.Inside, source.Outside))
 		}
 	}
-	all := o.pool.GetAnnotations()
+	all := o.Pool.GetAnnotations()
 	return inside.Min == 0 && inside.Max > 0 && (all[capacityPrefix+"cpu"] == "" || all[capacityPrefix+"memory"] == "")
 }
 
 // capacityRisks describes capacity data that the autoscaler lacks, or may lack because the template cannot be read.
-func (o *observed) capacityRisks(ctx context.Context, l *lookups) (missing, unknown string) {
-	if !o.needsCapacity() || l.reportsCapacity(ctx, o.pool) {
+func capacityRisks(ctx context.Context, o *Observed, l *Lookups) (missing, unknown string) {
+	if !needsCapacity(o) || l.reportsCapacity(ctx, o.Pool) {
 		return "", ""
 	}
 	message := fmt.Sprintf("The window opens with 0 replicas, so the cluster-autoscaler creates the first Node and must not run on this pool. "+
 		"It also needs the capacity of a Node: add the annotations %[1]scpu and %[1]smemory", capacityPrefix)
-	readFailed := l != nil && l.infrastructure(ctx, o.pool) == nil
+	readFailed := l != nil && l.infrastructure(ctx, o.Pool) == nil
 	if readFailed {
 		return "", message + ", unless the infrastructure template reports it. The manager cannot read that template"
 	}

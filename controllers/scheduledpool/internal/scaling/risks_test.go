@@ -106,20 +106,20 @@ func TestRiskConditionWarnsUntilTheRemedyIsApplied(t *testing.T) {
 			f.inTopology(alwaysFive)
 			f.md.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds = ptr.To[int32](600)
 			row.cause(f)
-			g.Expect(f.observe().riskCondition(t.Context(), nil, "")).To(And(HaveField("Reason", reason), HaveField("Message", ContainSubstring(row.message))))
+			g.Expect(Condition(t.Context(), f.observe(), nil, "")).To(And(HaveField("Reason", reason), HaveField("Message", ContainSubstring(row.message))))
 			row.remedy(f)
-			g.Expect(f.observe().riskCondition(t.Context(), nil, "")).To(BeNil())
+			g.Expect(Condition(t.Context(), f.observe(), nil, "")).To(BeNil())
 		})
 	}
 }
 
 var templateKind = schema.GroupVersionKind{Group: "infrastructure.cluster.x-k8s.io", Version: "v1", Kind: "HostMachineTemplate"}
 
-func lookupsOf(o client.Object) *lookups {
+func lookupsOf(o client.Object) *Lookups {
 	kind := o.GetObjectKind().GroupVersionKind()
 	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{kind.GroupVersion()})
 	mapper.Add(kind, meta.RESTScopeNamespace)
-	return &lookups{live: fake.NewClientBuilder().WithObjects(o).Build(), mapper: mapper}
+	return &Lookups{Live: fake.NewClientBuilder().WithObjects(o).Build(), Mapper: mapper}
 }
 
 func TestRiskConditionWarnsAboutAnEmptyHibernatingPoolUnlessItsTemplateReportsCapacity(t *testing.T) {
@@ -129,10 +129,10 @@ func TestRiskConditionWarnsAboutAnEmptyHibernatingPoolUnlessItsTemplateReportsCa
 	template.SetGroupVersionKind(templateKind)
 	template.SetName("large")
 	f.settle()
-	g.Expect(f.observe().riskCondition(t.Context(), lookupsOf(template), "")).To(HaveField("Reason", pool.ScaleFromZeroReason))
-	g.Expect(f.observe().riskCondition(t.Context(), lookupsOf(&corev1.Pod{}), "")).To(HaveField("Reason", pool.CapacityUnknownReason), "the template cannot be read")
+	g.Expect(Condition(t.Context(), f.observe(), lookupsOf(template), "")).To(HaveField("Reason", pool.ScaleFromZeroReason))
+	g.Expect(Condition(t.Context(), f.observe(), lookupsOf(&corev1.Pod{}), "")).To(HaveField("Reason", pool.CapacityUnknownReason), "the template cannot be read")
 	template.Object["status"] = map[string]any{"capacity": map[string]any{"cpu": "4", "memory": "8Gi"}}
-	g.Expect(f.observe().riskCondition(t.Context(), lookupsOf(template), "")).To(BeNil())
+	g.Expect(Condition(t.Context(), f.observe(), lookupsOf(template), "")).To(BeNil())
 }
 
 func TestRiskConditionWarnsBeforeTheManagerRemovesItsOwnNode(t *testing.T) {
@@ -141,8 +141,8 @@ func TestRiskConditionWarnsBeforeTheManagerRemovesItsOwnNode(t *testing.T) {
 	g, f := NewWithT(t), newFixture(1, closed(nil, sizing.Exactly(0))).withMachines("a")
 	l := lookupsOf(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "manager"}, Spec: corev1.PodSpec{NodeName: "b"}})
 	f.transition(schedule.On)
-	g.Expect(f.observe().riskCondition(t.Context(), l, "")).To(BeNil())
-	g.Expect(f.withMachines("b").observe().riskCondition(t.Context(), l, "")).To(HaveField("Reason", pool.ManagerOnPoolReason))
+	g.Expect(Condition(t.Context(), f.observe(), l, "")).To(BeNil())
+	g.Expect(Condition(t.Context(), f.withMachines("b").observe(), l, "")).To(HaveField("Reason", pool.ManagerOnPoolReason))
 }
 
 func TestRiskConditionPutsARiskThatPreventsTheStartBeforeLesserOnes(t *testing.T) {
@@ -160,7 +160,7 @@ func TestRiskConditionPutsARiskThatPreventsTheStartBeforeLesserOnes(t *testing.T
 			f := newVersionFixture(kubeadmTemplate, "v1.36.3").withMachines("a")
 			f.md.Annotations[corev1.LastAppliedConfigAnnotation] = `{"spec":{"replicas":2}}`
 			cause(f)
-			NewWithT(t).Expect(f.observe().riskCondition(t.Context(), l, "")).To(And(
+			NewWithT(t).Expect(Condition(t.Context(), f.observe(), l, "")).To(And(
 				HaveField("Reason", reason), HaveField("Message", MatchRegexp(`\. The manager runs on Node a .*\. The next apply`))))
 		})
 	}

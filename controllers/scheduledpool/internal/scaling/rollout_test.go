@@ -107,7 +107,7 @@ func (f *rolloutFixture) check(after time.Duration) rollout {
 	o := f.observe()
 	found, err := (&Reconciler{Client: f.newClient()}).checkRollout(f.t.Context(), o, noon.Add(after))
 	NewWithT(f.t).Expect(errors.Is(err, f.listErr)).To(BeTrue(), "unexpected error: %v", err)
-	risk := o.riskCondition(f.t.Context(), nil, found.gateRisk(o.pool))
+	risk := Condition(f.t.Context(), o, nil, found.gateRisk(o.Pool))
 	conditions.Delete(f.md, pool.ScheduleAtRiskCondition)
 	conditions.Delete(f.md, pool.RolloutInterruptedCondition)
 	for _, c := range []*metav1.Condition{risk, found.condition} {

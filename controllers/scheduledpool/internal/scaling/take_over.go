@@ -35,28 +35,28 @@ const policyInterval = 30 * time.Second
 
 // wantsTakeOver reports whether the pool should be taken over. It stays so until its schedules are valid and have
 // settled, so that renaming a ScheduledPool does not wake it.
-func (o *observed) wantsTakeOver() bool {
-	if ownership.HasExternalAutoscaler(o.pool) {
+func (o *Observed) wantsTakeOver() bool {
+	if ownership.HasExternalAutoscaler(o.Pool) {
 		return false
 	}
-	undecided := o.scheduled.IsSettling() || o.scheduled.Obstacle != nil || len(o.target.Sources) == 0
-	return o.scheduled.TakesOver() || o.current.TakenOver && undecided
+	undecided := o.Scheduled.IsSettling() || o.Scheduled.Obstacle != nil || len(o.Target.Sources) == 0
+	return o.Scheduled.TakesOver() || o.Current.TakenOver && undecided
 }
 
-func (o *observed) isTakenOver() bool { return o.wantsTakeOver() && !o.policyMissing }
+func (o *Observed) isTakenOver() bool { return o.wantsTakeOver() && !o.PolicyMissing }
 
-// dependsOnPolicy reports whether the decision differs with and without the policy.
-func (o *observed) dependsOnPolicy() bool {
-	hasSchedule := len(o.target.Sources) > 0 || o.scheduled.Obstacle != nil
-	return o.wantsTakeOver() && hasSchedule && !o.scheduled.IsPaused()
+// DependsOnPolicy reports whether the decision differs with and without the policy.
+func (o *Observed) DependsOnPolicy() bool {
+	hasSchedule := len(o.Target.Sources) > 0 || o.Scheduled.Obstacle != nil
+	return o.wantsTakeOver() && hasSchedule && !o.Scheduled.IsPaused()
 }
 
 // writesThroughPolicy reports whether a write must leave the fields to their owners. That includes the last write.
-func (o *observed) writesThroughPolicy(d decision) bool { return d.TakenOver || o.current.TakenOver }
+func writesThroughPolicy(o *Observed, d Step) bool { return d.TakenOver || o.Current.TakenOver }
 
 // ownsFields reports whether the manager is among the pool's field managers. The next write through the policy ends that.
-func (o *observed) ownsFields() bool {
-	return o.owners.Has(ownership.FieldManager) || o.owners.Has(ownership.TakeOverManager)
+func (o *Observed) ownsFields() bool {
+	return o.Owners.Has(ownership.FieldManager) || o.Owners.Has(ownership.TakeOverManager)
 }
 
 // lastProbe holds the latest result of [ownership.PolicyApplies] for any pool. A nil value holds none.
@@ -87,15 +87,15 @@ func (l *lastProbe) record(applies bool, now time.Time) {
 
 // isPolicyMissing reports whether the policy has no effect on a pool that needs it. Pools share a recent result, but only
 // if it leaves them as they are, because a binding may cover only some of them. A failed check also leaves them as they are.
-func (r *Reconciler) isPolicyMissing(ctx context.Context, o *observed) bool {
-	if !o.dependsOnPolicy() {
+func (r *Reconciler) isPolicyMissing(ctx context.Context, o *Observed) bool {
+	if !o.DependsOnPolicy() {
 		return false
 	}
-	expected := o.current.TakenOver || !o.pool.WasScheduled()
+	expected := o.Current.TakenOver || !o.Pool.WasScheduled()
 	if r.lastProbe.confirms(expected, r.Clock.Now()) {
 		return !expected
 	}
-	applies, err := r.probePolicy(ctx, o.pool)
+	applies, err := r.probePolicy(ctx, o.Pool)
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Info("Could not check the admission policy for takeOver", "error", err.Error())
 		return !expected
@@ -104,13 +104,13 @@ func (r *Reconciler) isPolicyMissing(ctx context.Context, o *observed) bool {
 }
 
 // confirmPolicy precedes the writes that a tool would undo without the policy. It returns errStale if that is missing.
-func (r *Reconciler) confirmPolicy(ctx context.Context, o *observed, d decision) error {
-	begins := d.TakenOver && !o.current.TakenOver
-	shrinks := d.TakenOver && (d.Replicas < o.current.Replicas || !d.Size().Covers(o.current.Size()))
+func (r *Reconciler) confirmPolicy(ctx context.Context, o *Observed, d Step) error {
+	begins := d.TakenOver && !o.Current.TakenOver
+	shrinks := d.TakenOver && (d.Replicas < o.Current.Replicas || !d.Size().Covers(o.Current.Size()))
 	if !begins && !shrinks {
 		return nil
 	}
-	applies, err := r.probePolicy(ctx, o.pool)
+	applies, err := r.probePolicy(ctx, o.Pool)
 	if err == nil && !applies {
 		return errStale
 	}

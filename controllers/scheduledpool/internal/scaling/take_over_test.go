@@ -58,8 +58,8 @@ func TestDecideTakesOverFromEveryOwner(t *testing.T) {
 			g, f := NewWithT(t), takenOver(nil)
 			own(f)
 			g.Expect(f.settle()).To(Equal("0"))
-			g.Expect(f.step().condition.Reason).To(Equal("OutOfWindow"))
-			g.Expect(f.observe().claims().ClientSideApplyRisk()).To(BeEmpty())
+			g.Expect(f.step().Condition.Reason).To(Equal("OutOfWindow"))
+			g.Expect(f.observe().Claims().ClientSideApplyRisk()).To(BeEmpty())
 			g.Expect(f.md.Annotations).To(HaveKeyWithValue(sizing.TakeOverAnnotation, sizing.HoldsSize))
 			f.transition(schedule.On)
 			g.Expect(f.settle()).To(Equal("3"))
@@ -72,9 +72,9 @@ func TestDecideLeavesAMachinePoolToAnExternalAutoscalerDespiteTakeOver(t *testin
 	g, f := NewWithT(t), takenOver(nil)
 	mp := &clusterv1.MachinePool{Spec: clusterv1.MachinePoolSpec{Replicas: new(int32(3))}}
 	mp.Annotations = map[string]string{clusterv1.ReplicasManagedByAnnotation: "aks"}
-	d := decide(newObserved(f.cluster, pool.Of(mp), nil, pool.Of(mp).Input(f.sources, f.now)), f.now)
+	d := Next(Observe(f.cluster, pool.Of(mp), nil, pool.Of(mp).Input(f.sources, f.now)), f.now)
 	g.Expect(pool.Of(mp).Has(d.State)).To(BeTrue())
-	g.Expect(d.condition.Message).To(And(ContainSubstring("external autoscaler"), Not(ContainSubstring("takeOver"))))
+	g.Expect(d.Condition.Message).To(And(ContainSubstring("external autoscaler"), Not(ContainSubstring("takeOver"))))
 }
 
 func TestDecideReturnsAPoolToItsOwnSizeWhenTakeOverEnds(t *testing.T) {
@@ -97,7 +97,7 @@ func TestDecideReturnsAPoolToItsOwnSizeWhenTakeOverEnds(t *testing.T) {
 				g.Expect(f.settle()).To(Equal("3 in 1-6"))
 				g.Expect(f.md.Annotations).NotTo(Or(HaveKey(sizing.TakeOverAnnotation), HaveKey(sizing.SavedReplicasAnnotation)))
 				if row.message != "" {
-					g.Expect(f.step().condition).To(And(HaveField("Reason", sizing.ReplicasPinnedReason), HaveField("Message", MatchRegexp(row.message))))
+					g.Expect(f.step().Condition).To(And(HaveField("Reason", sizing.ReplicasPinnedReason), HaveField("Message", MatchRegexp(row.message))))
 				}
 			})
 		}
@@ -113,7 +113,7 @@ func TestDecideLeavesAPoolToItsToolAfterHandingItBackWithoutThePolicy(t *testing
 	f.own("helm", otherField)
 	f.own(ownership.TakeOverManager, replicasField).Operation = metav1.ManagedFieldsOperationUpdate
 	g.Expect(f.settle()).To(Equal("3"))
-	g.Expect(f.step().condition.Message).To(MatchRegexp("helm applies the size.*take-over-policy.yaml.*remove spec.replicas.*--force-conflicts"))
+	g.Expect(f.step().Condition.Message).To(MatchRegexp("helm applies the size.*take-over-policy.yaml.*remove spec.replicas.*--force-conflicts"))
 
 	f.md.Annotations[v1alpha1.ReplicasOwnerAnnotation] = v1alpha1.ReplicasOwnerSchedule
 	g.Expect(f.settle()).To(Equal("0"))
@@ -153,7 +153,7 @@ func TestDecideSchedulesAPoolThatNoToolPinsWithoutThePolicy(t *testing.T) {
 			f.policyMissing = true
 			prepare(f)
 			g.Expect(f.settle()).To(Equal("0"))
-			g.Expect(f.step().condition).To(And(HaveField("Reason", "OutOfWindow"), HaveField("Message", Not(ContainSubstring("policy")))))
+			g.Expect(f.step().Condition).To(And(HaveField("Reason", "OutOfWindow"), HaveField("Message", Not(ContainSubstring("policy")))))
 			g.Expect(f.md.Annotations).NotTo(HaveKey(sizing.TakeOverAnnotation))
 			f.transition(schedule.On)
 			g.Expect(f.settle()).To(Equal("3"))
@@ -167,7 +167,7 @@ func TestDecideNamesTheMissingPolicyIfAToolOverwritesTheSize(t *testing.T) {
 	f.md.Annotations[v1alpha1.ReplicasOwnerAnnotation] = v1alpha1.ReplicasOwnerSchedule
 	g.Expect(f.settle()).To(Equal("0"))
 	*f.md.Spec.Replicas = 3
-	g.Expect(f.step().condition.Message).To(And(
+	g.Expect(f.step().Condition.Message).To(And(
 		MatchRegexp("helm overwrote.*apply the release file take-over-policy.yaml"), Not(ContainSubstring("set takeOver"))))
 }
 
@@ -202,13 +202,13 @@ func TestPolicyChecksShareOnlyResultsThatChangeNothing(t *testing.T) {
 	answer = ownership.PolicyProbe
 	g.Expect(r.isPolicyMissing(t.Context(), f.observe())).To(BeFalse())
 	g.Expect(probes).To(Equal(1))
-	g.Expect(r.confirmPolicy(t.Context(), f.observe(), decide(f.observe(), f.now))).To(MatchError(errStale), "before a scale-down")
+	g.Expect(r.confirmPolicy(t.Context(), f.observe(), Next(f.observe(), f.now))).To(MatchError(errStale), "before a scale-down")
 	g.Expect(r.isPolicyMissing(t.Context(), f.observe())).To(BeTrue())
 
 	now.SetTime(noon.Add(time.Minute))
 	failure = errors.New("the webhook is down")
 	g.Expect(r.isPolicyMissing(t.Context(), f.observe())).To(BeFalse(), "an outage must not wake the pools")
-	g.Expect(r.confirmPolicy(t.Context(), f.observe(), decide(f.observe(), f.now))).To(MatchError(failure))
+	g.Expect(r.confirmPolicy(t.Context(), f.observe(), Next(f.observe(), f.now))).To(MatchError(failure))
 
 	f.md.ManagedFields = nil
 	f.policyMissing = true

@@ -40,35 +40,35 @@ var sameVersionRule = capi.SkewRule{
 }
 
 // versionRisks tells a version skew that a user must end from one that ends with the running upgrade.
-func (o *observed) versionRisks(ctx context.Context, l *lookups) (lasting, passing string) {
-	skew := o.versionSkewRisk(ctx, l)
-	if skew == "" || !slices.Contains(capi.UpgradeSequence(o.cluster), o.pool.TopologyName()) {
+func versionRisks(ctx context.Context, o *Observed, l *Lookups) (lasting, passing string) {
+	skew := versionSkewRisk(ctx, o, l)
+	if skew == "" || !slices.Contains(capi.UpgradeSequence(o.Cluster), o.Pool.TopologyName()) {
 		return skew, ""
 	}
-	return "", fmt.Sprintf("The Cluster is being upgraded to %s. A window that opens before Cluster API has upgraded the pool gets its Machines late", o.cluster.Spec.Topology.Version)
+	return "", fmt.Sprintf("The Cluster is being upgraded to %s. A window that opens before Cluster API has upgraded the pool gets its Machines late", o.Cluster.Spec.Topology.Version)
 }
 
 // versionSkewRisk reports the first version check that will keep Cluster API from creating Machines.
-func (o *observed) versionSkewRisk(ctx context.Context, l *lookups) string {
-	if !o.hasVersionChecks() {
+func versionSkewRisk(ctx context.Context, o *Observed, l *Lookups) string {
+	if !hasVersionChecks(o) {
 		return ""
 	}
-	machine := o.pool.MachineSpec()
-	controlPlane := o.controlPlaneVersion(ctx, l)
+	machine := o.Pool.MachineSpec()
+	controlPlane := controlPlaneVersion(ctx, o, l)
 	rules := capi.ViolatedSkewRules(machine.Version, controlPlane, machine.Bootstrap.ConfigRef.GroupKind())
-	if o.cluster.Spec.Topology.Version != "" && machine.Version != controlPlane {
+	if o.Cluster.Spec.Topology.Version != "" && machine.Version != controlPlane {
 		rules = append(rules, sameVersionRule)
 	}
 	if len(rules) == 0 {
 		return ""
 	}
-	skipped := o.skippedChecks(ctx, l)
+	skipped := skippedChecks(ctx, o, l)
 	rules = capi.WithoutSkipped(rules, skipped)
 	if len(rules) == 0 {
 		return ""
 	}
 	remedy := "set spec.template.spec.version of the pool to " + controlPlane
-	if o.topology != nil {
+	if o.Topology != nil {
 		remedy = "finish the upgrade of the pool"
 	}
 	if slices.Equal(rules, []capi.SkewRule{sameVersionRule}) {
@@ -80,28 +80,28 @@ func (o *observed) versionSkewRisk(ctx context.Context, l *lookups) string {
 }
 
 // hasVersionChecks reports whether Cluster API compares the version of the pool with a control plane.
-func (o *observed) hasVersionChecks() bool {
-	hasControlPlane := o.cluster.Spec.ControlPlaneRef.IsDefined() || o.cluster.Spec.Topology.IsDefined()
-	return hasControlPlane && !o.pool.IsMachinePool() && o.pool.MachineSpec().Version != ""
+func hasVersionChecks(o *Observed) bool {
+	hasControlPlane := o.Cluster.Spec.ControlPlaneRef.IsDefined() || o.Cluster.Spec.Topology.IsDefined()
+	return hasControlPlane && !o.Pool.IsMachinePool() && o.Pool.MachineSpec().Version != ""
 }
 
-func (o *observed) needsControlPlaneLookup() bool {
-	return o.hasVersionChecks() && versionOf(o.cluster) == ""
+func needsControlPlaneLookup(o *Observed) bool {
+	return hasVersionChecks(o) && VersionOf(o.Cluster) == ""
 }
 
 // controlPlaneVersion returns the version that the control plane has or is being upgraded to, or "" if it is unknown.
-func (o *observed) controlPlaneVersion(ctx context.Context, l *lookups) string {
-	if !o.needsControlPlaneLookup() {
-		return versionOf(o.cluster)
+func controlPlaneVersion(ctx context.Context, o *Observed, l *Lookups) string {
+	if !needsControlPlaneLookup(o) {
+		return VersionOf(o.Cluster)
 	}
-	controlPlane := l.object(ctx, o.cluster.Namespace, o.cluster.Spec.ControlPlaneRef)
+	controlPlane := l.object(ctx, o.Cluster.Namespace, o.Cluster.Spec.ControlPlaneRef)
 	version, _, _ := unstructured.NestedString(controlPlane, "spec", "version")
 	return version
 }
 
-// versionOf returns the version of a Cluster's topology, or else the highest version of its control plane. It returns
+// VersionOf returns the version of a Cluster's topology, or else the highest version of its control plane. It returns
 // "" if the release of Cluster API or of the control plane provider does not report versions in the Cluster's status.
-func versionOf(cluster *clusterv1.Cluster) string {
+func VersionOf(cluster *clusterv1.Cluster) string {
 	reported := cluster.Status.ControlPlane
 	if cluster.Spec.Topology.Version != "" || reported == nil || len(reported.Versions) == 0 {
 		return cluster.Spec.Topology.Version
@@ -110,12 +110,12 @@ func versionOf(cluster *clusterv1.Cluster) string {
 }
 
 // skippedChecks returns the preflight checks that the pool turns off, or else those that its bootstrap template does.
-func (o *observed) skippedChecks(ctx context.Context, l *lookups) []string {
-	return capi.SkippedChecks(o.pool.GetAnnotations()[skipChecksKey], func() map[string]any {
-		bootstrap := o.pool.MachineSpec().Bootstrap.ConfigRef
+func skippedChecks(ctx context.Context, o *Observed, l *Lookups) []string {
+	return capi.SkippedChecks(o.Pool.GetAnnotations()[skipChecksKey], func() map[string]any {
+		bootstrap := o.Pool.MachineSpec().Bootstrap.ConfigRef
 		if !bootstrap.IsDefined() {
 			return nil
 		}
-		return l.object(ctx, o.pool.GetNamespace(), bootstrap)
+		return l.object(ctx, o.Pool.GetNamespace(), bootstrap)
 	})
 }

@@ -73,26 +73,26 @@ func TestVersionSkewRiskAppearsIfACheckOfClusterAPIWouldFail(t *testing.T) {
 				f.inTopology("")
 				f.cluster.Spec.Topology.Version = row.topology
 			}
-			NewWithT(t).Expect(f.observe().versionSkewRisk(t.Context(), nil)).To(MatchRegexp(row.want))
+			NewWithT(t).Expect(versionSkewRisk(t.Context(), f.observe(), nil)).To(MatchRegexp(row.want))
 		})
 	}
 }
 
 func TestVersionSkewRiskAppearsWithTheFirstUpgradedControlPlaneMachine(t *testing.T) {
 	f := newVersionFixture(kubeadmTemplate, "v1.36.3", "v1.37.0")
-	NewWithT(t).Expect(f.observe().versionSkewRisk(t.Context(), nil)).To(ContainSubstring("its Cluster has v1.37.0"))
+	NewWithT(t).Expect(versionSkewRisk(t.Context(), f.observe(), nil)).To(ContainSubstring("its Cluster has v1.37.0"))
 }
 
 func TestVersionSkewRiskPollsTheControlPlaneOnlyIfTheClusterReportsNoVersion(t *testing.T) {
 	g := NewWithT(t)
-	g.Expect(newVersionFixture(kubeadmTemplate, "v1.36.3").observe().needsPolling(nil)).To(BeFalse())
+	g.Expect(NeedsPolling(newVersionFixture(kubeadmTemplate, "v1.36.3").observe(), nil)).To(BeFalse())
 
 	o := newVersionFixture(kubeadmTemplate).observe()
-	g.Expect(o.needsPolling(nil)).To(BeTrue())
-	controlPlane := objectOf(o.cluster.Spec.ControlPlaneRef)
-	g.Expect(o.versionSkewRisk(t.Context(), lookupsOf(controlPlane))).To(BeEmpty())
+	g.Expect(NeedsPolling(o, nil)).To(BeTrue())
+	controlPlane := objectOf(o.Cluster.Spec.ControlPlaneRef)
+	g.Expect(versionSkewRisk(t.Context(), o, lookupsOf(controlPlane))).To(BeEmpty())
 	controlPlane.Object["spec"] = map[string]any{"version": "v1.37.0"}
-	g.Expect(o.versionSkewRisk(t.Context(), lookupsOf(controlPlane))).To(ContainSubstring("its Cluster has v1.37.0"))
+	g.Expect(versionSkewRisk(t.Context(), o, lookupsOf(controlPlane))).To(ContainSubstring("its Cluster has v1.37.0"))
 }
 
 func TestVersionSkewRiskUsesTheAnnotationOfTheBootstrapTemplateUnlessThePoolHasOne(t *testing.T) {
@@ -100,9 +100,9 @@ func TestVersionSkewRiskUsesTheAnnotationOfTheBootstrapTemplateUnlessThePoolHasO
 	f := newVersionFixture(kubeadmTemplate, "v1.37.0")
 	template := objectOf(f.md.Spec.Template.Spec.Bootstrap.ConfigRef)
 	template.SetAnnotations(map[string]string{skipChecksKey: "KubeadmVersionSkew"})
-	g.Expect(f.observe().versionSkewRisk(t.Context(), lookupsOf(template))).To(BeEmpty())
+	g.Expect(versionSkewRisk(t.Context(), f.observe(), lookupsOf(template))).To(BeEmpty())
 	f.md.Annotations[skipChecksKey] = "ControlPlaneIsStable"
-	g.Expect(f.observe().versionSkewRisk(t.Context(), lookupsOf(template))).To(ContainSubstring("same minor version"))
+	g.Expect(versionSkewRisk(t.Context(), f.observe(), lookupsOf(template))).To(ContainSubstring("same minor version"))
 }
 
 func TestUpgradeOfATopologyIsAVersionSkewOnlyIfItLeavesThePoolBehind(t *testing.T) {
@@ -126,6 +126,6 @@ func TestUpgradeOfATopologyIsAVersionSkewOnlyIfItLeavesThePoolBehind(t *testing.
 		}
 		f.cluster.Spec.Topology.Version = "v1.37.0"
 		f.cluster.Spec.Topology.Workers.MachineDeployments = entries
-		NewWithT(t).Expect(f.observe().riskCondition(t.Context(), nil, "")).To(HaveField("Reason", row.want), "%v", row)
+		NewWithT(t).Expect(Condition(t.Context(), f.observe(), nil, "")).To(HaveField("Reason", row.want), "%v", row)
 	}
 }
