@@ -37,7 +37,7 @@ type layer struct{ name, pattern string }
 // layers is ordered from bottom to top. A package belongs to the first layer that matches it, and may import only
 // that layer and those below it. docs/development/code-layout.md has the diagram.
 var layers = []layer{
-	{"API and basics", `api/.*|config|internal/(aether(/names)?|health/lateness|kube/(capi|fields|memo|onepass|parent|queue|requeue|retry)|money|overview/webpage|printable|process/.*|schedule/timezone|version)`},
+	{"API and basics", `api/.*|config|internal/(aether(/names)?|health/lateness|kube/(annotation|capi|fields|memo|onepass|parent|queue|requeue|retry)|money|overview/webpage|printable|process/.*|schedule/timezone|version)`},
 	{"rules", `internal/(gate(/.*)?|health(/outcome)?|schedule(/pause)?|taints|variables(/definitions)?)`},
 	{"cluster access", `internal/(access|install/.*|kube/availability|overrides|schedule/(bookings|inputs)|status|stuck|workload(/.*)?)`},
 	{"shared features", `internal/(bookings/targets|diagnosis|index|leftbehind|nodes|overview|pool(/.*)?|shutdown)`},
@@ -136,10 +136,29 @@ var parts = map[string]struct {
 	"act":     {imports: []string{"state", "desired", "decide", "observe"}, hasClient: true},
 }
 
-// Packages without hasClient must not import context either. That keeps them from sending requests through another
-// package.
+// isClient includes context. That keeps a package without a client from sending requests through another package.
+var isClient = regexp.MustCompile(`^(context|k8s.io/client-go/.*|sigs.k8s.io/controller-runtime(/pkg/(client|cache|manager).*)?)$`).MatchString
+
+func TestDecisionsAboutPoolsHaveNoClient(t *testing.T) {
+	found := map[string]bool{"internal/pool/sizing": false, "controllers/scheduledpool/internal/scaling/decide": false}
+	forEachImportPath(t, func(file, imported string) {
+		_, isDecision := found[path.Dir(file)]
+		if !isDecision {
+			return
+		}
+		found[path.Dir(file)] = true
+		if isClient(imported) {
+			t.Errorf("%s imports %s, but a decision sends no requests: read the value in its caller, and pass it in", file, imported)
+		}
+	})
+	for dir, exists := range found {
+		if !exists {
+			t.Errorf("%s does not exist", dir)
+		}
+	}
+}
+
 func TestPartsOfTheScheduledMachineControllerStayApart(t *testing.T) {
-	isClient := regexp.MustCompile(`^(context|k8s.io/client-go/.*|sigs.k8s.io/controller-runtime(/pkg/(client|cache|manager).*)?)$`).MatchString
 	found := map[string]bool{}
 	forEachImportPath(t, func(file, imported string) {
 		name := strings.TrimPrefix(path.Dir(file), partsOfScheduledMachine)

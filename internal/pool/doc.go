@@ -17,7 +17,7 @@ limitations under the License.
 // Package pool provides a common view of MachineDeployments and MachinePools. It reads a pool's annotations, taints and
 // Machines, and explains missing Nodes. It writes nothing.
 //
-// The other parts are packages in its directory. The first two have no client:
+// The other parts are packages in its directory. The first two send no requests:
 //
 //   - sizing decides the size from the schedules and the stored state, which it parses and encodes.
 //   - scaledown follows the Machines that a scale-down removes.

@@ -26,6 +26,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -35,7 +36,7 @@ import (
 // Events expire and Bookings are deleted, so only the log can explain an earlier size. docs/monitoring.md has the query.
 
 // causeOf completes the cause of a decision with the stops, the edit and the ended request that led to it.
-func causeOf(o *Observed, d Step) schedule.Cause {
+func causeOf(o *decide.Observed, d decide.Step) schedule.Cause {
 	cause := schedule.Cause{Text: d.Cause}
 	deciding := o.Target.Deciding
 	if strings.Contains(d.Cause, deciding.State.Message) {
@@ -62,7 +63,7 @@ func causeOf(o *Observed, d Step) schedule.Cause {
 
 // logWrite logs a write to the pool. It adds the cause if the size changes. It also does so after an edit and when a
 // grace period begins, because an edit or a cancelled Booking is no longer known when the pool shrinks later.
-func logWrite(ctx context.Context, o *Observed, d Step) {
+func logWrite(ctx context.Context, o *decide.Observed, d decide.Step) {
 	values := []any{"before", o.Current.Replicas, "now", d.Replicas}
 	resizes := d.Replicas != o.Current.Replicas || d.Bounds != o.Current.Bounds
 	message := "Updated the pool"
@@ -85,7 +86,7 @@ func startsGracePeriod(before, after sizing.State) bool {
 
 // logRequestChange logs the start, the change and the end of a Booking or override that decides the size. It names the
 // user who keeps a pool up after its window, for which nothing is written.
-func logRequestChange(ctx context.Context, o *Observed, d Step, next *metav1.Condition) {
+func logRequestChange(ctx context.Context, o *decide.Observed, d decide.Step, next *metav1.Condition) {
 	if next == nil {
 		return
 	}

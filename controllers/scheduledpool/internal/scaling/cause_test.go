@@ -35,6 +35,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
@@ -50,11 +51,11 @@ type loggedPool struct {
 }
 
 func newLoggedPool(t *testing.T) *loggedPool {
-	p := &loggedPool{t: t, g: NewWithT(t), events: record.NewFakeRecorder(100), hours: dayShift("hours")}
-	f := newFixture(3)
+	p := &loggedPool{t: t, g: NewWithT(t), events: record.NewFakeRecorder(100), hours: DayShift("hours")}
+	f := NewFixture(3)
 	scheme := runtime.NewScheme()
 	p.g.Expect(errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme))).To(Succeed())
-	objects := newClientBuilder(p.g).WithScheme(scheme).WithObjects(f.md, f.cluster, p.hours).WithStatusSubresource(f.md)
+	objects := NewClientBuilder(p.g).WithScheme(scheme).WithObjects(f.MD, f.Cluster, p.hours).WithStatusSubresource(f.MD)
 	for _, kind := range []client.Object{&v1alpha1.Booking{}, &v1alpha1.ScheduledPool{}, &clusterv1.Machine{}} {
 		objects.WithIndex(kind, pool.IndexName, schedules.IndexKeys)
 	}
@@ -106,7 +107,7 @@ func (p *loggedPool) closeAt(s *v1alpha1.SharedSchedule, end string) {
 func (p *loggedPool) queryAt(after time.Duration) []string {
 	var log bytes.Buffer
 	ctx := ctrl.LoggerInto(p.t.Context(), textlogger.NewLogger(textlogger.NewConfig(textlogger.Output(&log))))
-	p.Clock = clocktesting.NewFakePassiveClock(noon.Add(after))
+	p.Clock = clocktesting.NewFakePassiveClock(Noon.Add(after))
 	for range 3 {
 		p.g.Expect(p.Reconcile(ctx, ctrl.Request{NamespacedName: client.ObjectKey{Name: "workers"}})).Error().NotTo(HaveOccurred())
 	}
@@ -122,7 +123,7 @@ func (p *loggedPool) queryAt(after time.Duration) []string {
 func nightBooking() *v1alpha1.Booking {
 	return &v1alpha1.Booking{
 		ObjectMeta: metav1.ObjectMeta{Name: "tests"},
-		Spec:       v1alpha1.BookingSpec{ClusterName: "office", Until: metav1.NewTime(noon.Add(15 * time.Hour)), By: "anna", Reason: "release"},
+		Spec:       v1alpha1.BookingSpec{ClusterName: "office", Until: metav1.NewTime(Noon.Add(15 * time.Hour)), By: "anna", Reason: "release"},
 	}
 }
 
@@ -154,14 +155,14 @@ func TestLogNamesTheUserWhoKeepsAPoolUp(t *testing.T) {
 func TestLogNamesTheUserWhoStopsAnyOfThePoolsSchedules(t *testing.T) {
 	for _, other := range []string{"earlier", "later"} {
 		p := newLoggedPool(t)
-		onDemand := dayShift(other)
+		onDemand := DayShift(other)
 		onDemand.Spec.Schedule = v1alpha1.Schedule{OnDemand: true}
 		p.create(onDemand)
 		p.queryAt(time.Hour)
 		p.queryAt(2 * time.Hour)
 		p.create(&v1alpha1.ScheduleOverride{
 			ObjectMeta: metav1.ObjectMeta{Name: "hours" + v1alpha1.ScheduledPoolOverrideSuffix},
-			Spec:       v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideStopped, Until: metav1.NewTime(noon.Add(9 * time.Hour)), By: "bob", Reason: "repair"},
+			Spec:       v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideStopped, Until: metav1.NewTime(Noon.Add(9 * time.Hour)), By: "bob", Reason: "repair"},
 		})
 		p.g.Expect(p.queryAt(3 * time.Hour)).To(ContainElement(MatchRegexp(`before=3 now=0 cause=".*stopped by bob.*" user="bob" userReason="repair"`)))
 	}

@@ -22,6 +22,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -37,7 +38,7 @@ const staleRetry = time.Second
 // confirmInputs reads the Cluster and the schedules of a pool from the API server, and returns errStale if they differ
 // from the cached ones. It precedes each removal, because the timers of a manager that was frozen or has lost its
 // connection fire before its cache catches up. The resourceVersion of each write protects the pool and its Machines.
-func (r *Reconciler) confirmInputs(ctx context.Context, o *Observed) error {
+func (r *Reconciler) confirmInputs(ctx context.Context, o *decide.Observed) error {
 	if r.APIReader == nil {
 		return nil
 	}

@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
@@ -45,7 +46,7 @@ func TestReconcileLowersTheReplicasOnlyIfTheLiveSchedulesAgree(t *testing.T) {
 	}
 	extension := &v1alpha1.ScheduleOverride{
 		ObjectMeta: metav1.ObjectMeta{Name: "morning" + v1alpha1.ScheduledPoolOverrideSuffix},
-		Spec:       v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideStarted, Until: metav1.NewTime(noon.Add(time.Hour))},
+		Spec:       v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideStarted, Until: metav1.NewTime(Noon.Add(time.Hour))},
 	}
 	booking := &v1alpha1.Booking{ObjectMeta: metav1.ObjectMeta{Name: "lunch"}, Spec: v1alpha1.BookingSpec{ClusterName: "office", Until: extension.Spec.Until}}
 	for name, row := range map[string]struct {
@@ -59,24 +60,24 @@ func TestReconcileLowersTheReplicasOnlyIfTheLiveSchedulesAgree(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			f := newFixture(3)
+			f := NewFixture(3)
 			scheme := runtime.NewScheme()
 			g.Expect(errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme))).To(Succeed())
 			newClient := func(more ...client.Object) client.Client {
-				return newClientBuilder(g).WithScheme(scheme).WithObjects(f.md, f.cluster, newSchedule("morning", "12:00")).WithObjects(more...).
+				return NewClientBuilder(g).WithScheme(scheme).WithObjects(f.MD, f.Cluster, newSchedule("morning", "12:00")).WithObjects(more...).
 					WithIndex(booking, pool.IndexName, schedules.IndexKeys).
 					WithIndex(&v1alpha1.ScheduledPool{}, pool.IndexName, schedules.IndexKeys).WithIndex(&clusterv1.Machine{}, pool.IndexName, schedules.IndexKeys).Build()
 			}
 			r := Reconciler{
 				Client: newClient(), APIReader: newClient(row.uncached...), confirmations: &memo.Requests{},
-				Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(noon), ScheduledPools: true,
+				Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(Noon), ScheduledPools: true,
 			}
-			key := client.ObjectKeyFromObject(f.md)
+			key := client.ObjectKeyFromObject(f.MD)
 
 			result, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: key})
 
-			g.Expect(errors.Join(err, r.Client.Get(t.Context(), key, f.md))).To(Succeed())
-			g.Expect(*f.md.Spec.Replicas).To(Equal(row.replicas))
+			g.Expect(errors.Join(err, r.Client.Get(t.Context(), key, f.MD))).To(Succeed())
+			g.Expect(*f.MD.Spec.Replicas).To(Equal(row.replicas))
 			g.Expect(result.RequeueAfter == staleRetry).To(Equal(row.uncached != nil))
 		})
 	}

@@ -31,26 +31,23 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
-// alwaysFive is a schedule variable that is always active.
-const alwaysFive = `{"windows":[{"days":["mon-sun"],"start":"00:00","end":"00:00"}],"replicas":{"inside":5,"outside":0}}`
-
 // reconcileWithBrokenWebhook reconciles a pool that should be scaled, while every attempt to scale it fails.
 func reconcileWithBrokenWebhook(t *testing.T, r Reconciler) (*clusterv1.MachineDeployment, error) {
-	g, f := NewWithT(t), newFixture(1)
-	f.inTopology(alwaysFive)
+	g, f := NewWithT(t), NewFixture(1)
+	f.InTopology(AlwaysFive)
 	r.Clock, r.Client = clock.RealClock{}, clientWithBrokenWebhook(g, f)
-	_, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.md)})
-	g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(f.md), f.md)).To(Succeed())
-	return f.md, err
+	_, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.MD)})
+	g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(f.MD), f.MD)).To(Succeed())
+	return f.MD, err
 }
 
 func TestReconcileReportsAndReturnsAFailedWrite(t *testing.T) {
@@ -66,13 +63,13 @@ func TestReconcileReportsAndReturnsAFailedWrite(t *testing.T) {
 }
 
 func TestReconcileReportsAScaleDownThatWaitsForARejectedMark(t *testing.T) {
-	g, f, events := NewWithT(t), newFixture(6).withMachines("a", "b", "c", "d", "e", "f"), record.NewFakeRecorder(10)
-	f.inTopology(alwaysFive)
-	scaledown.Shutdown{Stage: scaledown.Notified, Notices: []string{v1alpha1.NoticeTaintPrefix + "2h"}}.SetOn(&f.machines[0].ObjectMeta)
-	objects := newClientBuilder(g).WithObjects(f.md, f.cluster).WithStatusSubresource(f.md)
-	for i := range f.machines {
-		f.machines[i].Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: f.md.Name}
-		objects.WithObjects(&f.machines[i])
+	g, f, events := NewWithT(t), NewFixture(6).WithMachines("a", "b", "c", "d", "e", "f"), record.NewFakeRecorder(10)
+	f.InTopology(AlwaysFive)
+	scaledown.Shutdown{Stage: scaledown.Notified, Notices: []string{v1alpha1.NoticeTaintPrefix + "2h"}}.SetOn(&f.Machines[0].ObjectMeta)
+	objects := NewClientBuilder(g).WithObjects(f.MD, f.Cluster).WithStatusSubresource(f.MD)
+	for i := range f.Machines {
+		f.Machines[i].Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: f.MD.Name}
+		objects.WithObjects(&f.Machines[i])
 	}
 	r := Reconciler{Recorder: events, Clock: clock.RealClock{}, Client: objects.WithInterceptorFuncs(interceptor.Funcs{
 		Patch: func(context.Context, client.WithWatch, client.Object, client.Patch, ...client.PatchOption) error {
@@ -80,12 +77,12 @@ func TestReconcileReportsAScaleDownThatWaitsForARejectedMark(t *testing.T) {
 		},
 	}).Build()}
 
-	_, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.md)})
+	_, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.MD)})
 
 	g.Expect(err).To(HaveOccurred())
-	g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(f.md), f.md)).To(Succeed())
-	g.Expect(f.md.Spec.Replicas).To(HaveValue(BeEquivalentTo(6)))
-	g.Expect(conditions.Get(f.md, pool.ReplicasScheduledCondition)).To(And(
+	g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(f.MD), f.MD)).To(Succeed())
+	g.Expect(f.MD.Spec.Replicas).To(HaveValue(BeEquivalentTo(6)))
+	g.Expect(conditions.Get(f.MD, pool.ReplicasScheduledCondition)).To(And(
 		HaveField("Reason", sizing.ScaleFailedReason), HaveField("Message", MatchRegexp("Machine a: .*denied by a policy"))))
 	g.Expect(events.Events).To(Receive(ContainSubstring(sizing.ScaleFailedReason)))
 }
@@ -97,24 +94,18 @@ func TestReconcileHonorsTheWatchFilterAndTheFeatureGate(t *testing.T) {
 }
 
 func TestReconcileRequeuesAtTheTransitionAfterAFailedWrite(t *testing.T) {
-	g, f := NewWithT(t), newFixture(1)
-	f.inTopology(`{` + officeHours + `,"replicas":{"inside":5,"outside":0}}`)
-	r := Reconciler{Client: clientWithBrokenWebhook(g, f), Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(noon)}
-	result, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.md)})
+	g, f := NewWithT(t), NewFixture(1)
+	f.InTopology(`{` + OfficeHours + `,"replicas":{"inside":5,"outside":0}}`)
+	r := Reconciler{Client: clientWithBrokenWebhook(g, f), Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(Noon)}
+	result, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.MD)})
 	g.Expect(err).To(HaveOccurred())
 	g.Expect(result.RequeueAfter).To(Equal(6 * time.Hour))
 }
 
-func clientWithBrokenWebhook(g Gomega, f *fixture) client.Client {
-	return newClientBuilder(g).WithObjects(f.md, f.cluster).WithStatusSubresource(f.md).WithInterceptorFuncs(interceptor.Funcs{
+func clientWithBrokenWebhook(g Gomega, f *Fixture) client.Client {
+	return NewClientBuilder(g).WithObjects(f.MD, f.Cluster).WithStatusSubresource(f.MD).WithInterceptorFuncs(interceptor.Funcs{
 		Apply: func(context.Context, client.WithWatch, runtime.ApplyConfiguration, ...client.ApplyOption) error {
 			return errors.New("the webhook is down")
 		},
 	}).Build()
-}
-
-func newClientBuilder(g Gomega) *fake.ClientBuilder {
-	scheme := runtime.NewScheme()
-	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
-	return fake.NewClientBuilder().WithScheme(scheme)
 }

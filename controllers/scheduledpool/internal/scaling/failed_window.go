@@ -17,31 +17,19 @@ limitations under the License.
 package scaling
 
 import (
-	"cmp"
 	"context"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
-
-// A Machine can be gone a moment after its drain has ended or its pool has shrunk, so the pool's WindowFailed condition
-// is the only evidence. The status reports it as a failed window.
 
 // recordFailure stores the condition before the write that scales the pool or gives up on a drain. It returns false if the
 // pool was stale, or if the condition of an earlier failure had to be removed first. An error must not delay the schedule.
-func (r *Reconciler) recordFailure(ctx context.Context, o *Observed, d Step) (proceed bool) {
+func (r *Reconciler) recordFailure(ctx context.Context, o *decide.Observed, d decide.Step) (proceed bool) {
 	c := o.Failure(d, time.Now())
 	hasFailed := c != nil
 	stored := conditions.Get(o.Pool, pool.WindowFailedCondition)
@@ -55,146 +43,4 @@ func (r *Reconciler) recordFailure(ctx context.Context, o *Observed, d Step) (pr
 		return true
 	}
 	return hasFailed && o.Pool.GetResourceVersion() != version
-}
-
-// Failure returns the WindowFailed condition, or nil. It describes the first failure since a Machine was started, unless
-// that is a timed-out drain, which must not hide a failure that needs a person.
-func (o *Observed) Failure(d Step, realNow time.Time) *metav1.Condition {
-	stored := conditions.Get(o.Pool, pool.WindowFailedCondition)
-	isPending := stored != nil && stored.Status == metav1.ConditionUnknown
-	switch {
-	case stored != nil && o.hasEnded(stored):
-		return nil
-	case d.IsFrozen(), stored != nil && stored.Reason != v1alpha1.DrainTimedOutReason:
-		return stored
-	}
-	found := o.findFailure(d, stored, realNow)
-	if found != nil && o.hasEnded(found) {
-		found = nil
-	}
-	switch {
-	case found != nil && isPending && found.Status == stored.Status: // The order of the Machines varies, and the message must not.
-		return stored
-	case stored == nil, isPending:
-		return found
-	case found != nil && found.Reason != stored.Reason: // An update would keep the time of the stored condition.
-		return nil
-	default:
-		return stored
-	}
-}
-
-// hasEnded reports whether the pool no longer needs a WindowFailed condition. A MachinePool may never get a Machine, so
-// its next start ends the condition. The status keeps its own record until that start is complete.
-func (o *Observed) hasEnded(c *metav1.Condition) bool {
-	startsWithoutMachines := o.Pool.IsMachinePool() && len(o.Machines) == 0 && o.Pool.ReadyReplicas() < o.Pool.Replicas()
-	canFail := o.IsScheduled() || o.Scheduled.HasBegunToStop()
-	return !canFail || startsWithoutMachines || !c.LastTransitionTime.After(pool.NewestReady(o.Machines))
-}
-
-// findFailure returns the condition for what the pool and its Machines show now, or nil. stored may be nil.
-func (o *Observed) findFailure(d Step, stored *metav1.Condition, realNow time.Time) *metav1.Condition {
-	nodesAt := func(t time.Time) int32 { return countNodesAt(o.Pool, t, o.Machines) }
-	unseen := sizing.UnseenFailure(o.Scheduled, o.Now.Add(-o.scheduledFor(realNow)), nodesAt)
-	if unseen != "" {
-		return windowFailed(status.NewFailedWindow(realNow, v1alpha1.NodeMissingReason, unseen))
-	}
-	skipped := o.DescribeSkippedDrain(d)
-	if skipped != "" {
-		return windowFailed(status.NewFailedWindow(realNow, v1alpha1.DrainTimedOutReason, skipped))
-	}
-	removed := scaledown.ScaledAway(o.Current, o.Machines)
-	c, hasEvidence := o.judgeShutdowns(d, removed, realNow)
-	if hasEvidence {
-		return c
-	}
-	if stored != nil { // The Machines are gone, and nothing has shown that their Pods stopped first.
-		return windowFailed(status.NewFailedWindow(stored.LastTransitionTime.Time, stored.Reason, stored.Message))
-	}
-	ownTimeout := shutdown.OwnDrainTimeout(o.Pool.MachineSpec())
-	at, message := shutdown.UnseenTimeout(o.Pool, removed, ownTimeout, realNow)
-	if at.IsZero() {
-		return nil
-	}
-	return windowFailed(status.NewFailedWindow(at, v1alpha1.DrainTimedOutReason, message))
-}
-
-// judgeShutdowns returns the condition for the worst shutdown, or nil. hasEvidence is false if no Machine shows a timeout.
-// While a host still waits, an Unknown condition holds the failure that its deletion would be.
-func (o *Observed) judgeShutdowns(d Step, removed []*clusterv1.Machine, realNow time.Time) (c *metav1.Condition, hasEvidence bool) {
-	var lostPods, pending *metav1.Condition
-	for _, m := range removed {
-		limit := o.DrainLimit(d, m)
-		remains := scaledown.RemainsOf(limit, m, realNow)
-		waits := remains.ReleasedAt.IsZero()
-		remains.ReleasedAt = cmp.Or(remains.ReleasedAt, realNow)
-		failed := windowFailed(limit.Policy().Judge(m, remains).Failure)
-		switch {
-		case failed == nil, o.hasEnded(failed):
-			hasEvidence = hasEvidence || scaledown.ShutdownOf(m).OutlivedItsPods()
-		case waits:
-			failed.Status = metav1.ConditionUnknown
-			pending = failed
-		case failed.Reason == v1alpha1.VolumeDetachTimedOutReason:
-			return failed, true
-		default:
-			lostPods = failed
-		}
-	}
-	c = cmp.Or(lostPods, pending)
-	return c, hasEvidence || c != nil
-}
-
-// windowFailed returns nil if failed is nil.
-func windowFailed(failed *v1alpha1.FailedWindow) *metav1.Condition {
-	if failed == nil {
-		return nil
-	}
-	c := pool.FailureCondition(*failed)
-	c.Type = pool.WindowFailedCondition
-	return &c
-}
-
-// scheduledFor returns how long the pool has followed its schedules without a pause, a restore or another obstacle.
-func (o *Observed) scheduledFor(realNow time.Time) time.Duration {
-	c := conditions.Get(o.Pool, pool.ReplicasScheduledCondition)
-	if c == nil || o.Scheduled.Obstacle != nil || c.Status != metav1.ConditionTrue && c.Reason != sizing.ScalingBlockedReason {
-		return 0
-	}
-	return min(realNow.Sub(c.LastTransitionTime.Time), realNow.Sub(shutdown.ResumedAt(o.Pool, realNow)))
-}
-
-// DescribeSkippedDrain returns a message if a scale-down has waited for a Node in vain, and "" otherwise.
-func (o *Observed) DescribeSkippedDrain(d Step) string {
-	unknown := o.machineWithUnknownNode()
-	if d.Replicas >= o.Current.Replicas || unknown == "" {
-		return ""
-	}
-	return "Cluster API did not find the Node of Machine " + unknown + " in time, so hosts may be deleted without a drain. To wait longer, increase nodeDrainTimeout"
-}
-
-// countNodesAt returns the number of replicas whose Machines do not show that their Node was overdue at a time.
-func countNodesAt(p pool.Pool, t time.Time, machines []clusterv1.Machine) (count int32) {
-	if p.IsMachinePool() && len(machines) == 0 {
-		return p.Replicas()
-	}
-	for i := range machines {
-		since := unreadySince(&machines[i])
-		if since.IsZero() || t.Sub(since) < outcome.ProgressDeadline {
-			count++
-		}
-	}
-	return min(count, p.Replicas())
-}
-
-// unreadySince returns the zero time for a Machine that is Ready.
-func unreadySince(m *clusterv1.Machine) time.Time {
-	ready := conditions.Get(m, clusterv1.MachineReadyCondition)
-	switch {
-	case ready == nil, !m.Status.NodeRef.IsDefined():
-		return m.CreationTimestamp.Time
-	case ready.Status != metav1.ConditionTrue:
-		return ready.LastTransitionTime.Time
-	}
-	return ptr.Deref(m.DeletionTimestamp, metav1.Time{}).Time
 }

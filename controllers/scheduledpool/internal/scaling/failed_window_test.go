@@ -27,6 +27,8 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/decide"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
@@ -37,39 +39,39 @@ func TestFailureOfAPoolWithOnlyTheVariableIsFoundAfterAnOutage(t *testing.T) {
 	const lost, missed = "^A Node was overdue", "^The manager did not run.*2026-12-18T08:00:00Z"
 	const midday, evening = 0, 7 * time.Hour
 	condition := func(conditionType string, is metav1.ConditionStatus, since time.Duration) metav1.Condition {
-		return metav1.Condition{Type: conditionType, Status: is, LastTransitionTime: metav1.NewTime(noon.Add(since))}
+		return metav1.Condition{Type: conditionType, Status: is, LastTransitionTime: metav1.NewTime(Noon.Add(since))}
 	}
-	failsAt := func(since time.Duration) func(*fixture) {
-		return func(f *fixture) {
-			conditions.Set(&f.machines[0], condition(clusterv1.MachineReadyCondition, metav1.ConditionFalse, since))
+	failsAt := func(since time.Duration) func(*Fixture) {
+		return func(f *Fixture) {
+			conditions.Set(&f.Machines[0], condition(clusterv1.MachineReadyCondition, metav1.ConditionFalse, since))
 		}
 	}
 	for name, row := range map[string]struct {
 		down   time.Duration
-		change func(*fixture)
+		change func(*Fixture)
 		want   string
 	}{
-		"the Node keeps running":      {midday, func(*fixture) {}, "^$"},
+		"the Node keeps running":      {midday, func(*Fixture) {}, "^$"},
 		"the Node is lost":            {midday, failsAt(time.Hour), lost},
 		"the Node has only just died": {midday, failsAt(31 * time.Hour), "^$"},
-		"the pool sleeps":             {evening, func(*fixture) {}, missed},
-		"the pool is restored":        {evening, func(f *fixture) { f.md.CreationTimestamp.Time = f.now }, "^$"},
-		"the Cluster was paused": {evening, func(f *fixture) {
-			conditions.Set(f.md, condition(clusterv1.PausedCondition, metav1.ConditionFalse, 30*time.Hour))
+		"the pool sleeps":             {evening, func(*Fixture) {}, missed},
+		"the pool is restored":        {evening, func(f *Fixture) { f.MD.CreationTimestamp.Time = f.Now }, "^$"},
+		"the Cluster was paused": {evening, func(f *Fixture) {
+			conditions.Set(f.MD, condition(clusterv1.PausedCondition, metav1.ConditionFalse, 30*time.Hour))
 		}, "^$"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := newFixture(1).withMachines("a")
-			f.inTopology(`{"daysOfWeek": ["mon-sun"], "hoursOfDay": ["8-17"], "replicas": {"inside": 1, "outside": 0}}`)
-			conditions.Set(&f.machines[0], condition(clusterv1.MachineReadyCondition, metav1.ConditionTrue, 0))
-			f.now = noon.Add(row.down)
-			f.settle()
-			conditions.Set(f.md, condition(pool.ReplicasScheduledCondition, metav1.ConditionTrue, 0))
+			f := NewFixture(1).WithMachines("a")
+			f.InTopology(`{"daysOfWeek": ["mon-sun"], "hoursOfDay": ["8-17"], "replicas": {"inside": 1, "outside": 0}}`)
+			conditions.Set(&f.Machines[0], condition(clusterv1.MachineReadyCondition, metav1.ConditionTrue, 0))
+			f.Now = Noon.Add(row.down)
+			f.Settle()
+			conditions.Set(f.MD, condition(pool.ReplicasScheduledCondition, metav1.ConditionTrue, 0))
 
-			f.now = noon.Add(31 * time.Hour)
+			f.Now = Noon.Add(31 * time.Hour)
 			row.change(f)
-			o := f.observe()
-			failed := ptr.Deref(o.Failure(Next(o, f.now), f.now), metav1.Condition{})
+			o := f.Observe()
+			failed := ptr.Deref(o.Failure(decide.Next(o, f.Now), f.Now), metav1.Condition{})
 			NewWithT(t).Expect(failed.Message).To(MatchRegexp(row.want))
 		})
 	}
@@ -77,39 +79,39 @@ func TestFailureOfAPoolWithOnlyTheVariableIsFoundAfterAnOutage(t *testing.T) {
 
 func TestFailureIncludesABlockedDrainWhoseMachineIsGoneAfterItsDeadline(t *testing.T) {
 	g := NewWithT(t)
-	f := drainingPool(nil, clusterv1.MachineDeletingDrainingNodeReason, 0)
-	m := &f.machines[0]
+	f := DrainingPool(nil, clusterv1.MachineDeletingDrainingNodeReason, 0)
+	m := &f.Machines[0]
 	m.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(600))
-	f.md.Spec.Template.Spec.Deletion = m.Spec.Deletion
+	f.MD.Spec.Template.Spec.Deletion = m.Spec.Deletion
 	failureAfter := func(d time.Duration) *metav1.Condition {
-		o := f.observe()
-		return o.Failure(Next(o, noon), m.DeletionTimestamp.Add(d))
+		o := f.Observe()
+		return o.Failure(decide.Next(o, Noon), m.DeletionTimestamp.Add(d))
 	}
-	g.Expect(shutdown.BlockedDrain(f.md, scaledAway(f))).To(BeNil())
+	g.Expect(shutdown.BlockedDrain(f.MD, scaledAway(f))).To(BeNil())
 	m.Status.Conditions[0].Message = "Pod jobs/build: cannot evict pod"
-	conditions.Set(f.md, *shutdown.BlockedDrain(f.md, scaledAway(f)))
+	conditions.Set(f.MD, *shutdown.BlockedDrain(f.MD, scaledAway(f)))
 
 	m.Status.Conditions[0].Reason = clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason
 	m.Status.Deletion.WaitForNodeVolumeDetachStartTime.Time = m.DeletionTimestamp.Add(time.Minute)
 	g.Expect(failureAfter(time.Hour)).To(BeNil(), "the Machine shows that its drain ended in time")
-	f.machines = nil
+	f.Machines = nil
 	g.Expect(failureAfter(9 * time.Minute)).To(BeNil())
 	g.Expect(failureAfter(time.Hour)).To(HaveField("Message", MatchRegexp("may have stopped.*Machine a: Pod jobs/build")))
 }
 
 // storeFailure updates the WindowFailed condition twice, as two reconciles would. It returns the status followed by the
 // reason, or "" if the condition is absent.
-func storeFailure(f *fixture) string {
+func storeFailure(f *Fixture) string {
 	for range 2 {
-		o := f.observe()
-		c := o.Failure(Next(o, f.now), time.Now())
+		o := f.Observe()
+		c := o.Failure(decide.Next(o, f.Now), time.Now())
 		if c == nil {
-			conditions.Delete(f.md, pool.WindowFailedCondition)
+			conditions.Delete(f.MD, pool.WindowFailedCondition)
 		} else {
-			conditions.Set(f.md, *c)
+			conditions.Set(f.MD, *c)
 		}
 	}
-	c := ptr.Deref(conditions.Get(f.md, pool.WindowFailedCondition), metav1.Condition{})
+	c := ptr.Deref(conditions.Get(f.MD, pool.WindowFailedCondition), metav1.Condition{})
 	return string(c.Status) + c.Reason
 }
 
@@ -143,24 +145,24 @@ func TestFailureJudgesATimedOutDrainWhenTheHostIsDeleted(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			f := drainingPool(new(10*time.Minute), clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
-			m := &f.machines[0]
+			f := DrainingPool(new(10*time.Minute), clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
+			m := &f.Machines[0]
 			m.Status.Conditions[0].Message = "Pod jobs/build: cannot evict pod"
 			g.Expect(storeFailure(f)).To(Equal(pending))
-			annotationsAfterUpdate(t, f.observe())
+			annotationsAfterUpdate(t, f.Observe())
 			for _, s := range row.states {
-				setDeleting(m, s.step, s.ago)
+				SetDeleting(m, s.step, s.ago)
 				counted := scaledown.ShutdownOf(m)
 				counted.Pods = s.pods
 				counted.SetOn(&m.ObjectMeta)
 				m.ResourceVersion = ""
-				annotationsAfterUpdate(t, f.observe())
+				annotationsAfterUpdate(t, f.Observe())
 				g.Expect(storeFailure(f)).To(Equal(s.want), "in the step %s", s.step)
 			}
-			f.machines = nil
+			f.Machines = nil
 			g.Expect(storeFailure(f)).To(Equal(row.want))
 			if row.want == lostPods {
-				g.Expect(conditions.GetMessage(f.md, pool.WindowFailedCondition)).To(ContainSubstring("Pod jobs/build"))
+				g.Expect(conditions.GetMessage(f.MD, pool.WindowFailedCondition)).To(ContainSubstring("Pod jobs/build"))
 			}
 		})
 	}
@@ -168,42 +170,42 @@ func TestFailureJudgesATimedOutDrainWhenTheHostIsDeleted(t *testing.T) {
 
 func TestFailureReportsALostVolumeBesideTheTimedOutDrainOfAnotherMachine(t *testing.T) {
 	for volume := range 2 {
-		f := drainingPool(new(10*time.Minute), clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
-		annotationsAfterUpdate(t, f.observe())
-		f.machines = append(f.machines, *f.machines[0].DeepCopy())
-		f.machines[1].Name = "other"
-		setDeleting(&f.machines[volume], clusterv1.MachineDeletingWaitingForVolumeDetachReason, time.Hour)
-		setDeleting(&f.machines[1-volume], clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason, 0)
+		f := DrainingPool(new(10*time.Minute), clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
+		annotationsAfterUpdate(t, f.Observe())
+		f.Machines = append(f.Machines, *f.Machines[0].DeepCopy())
+		f.Machines[1].Name = "other"
+		SetDeleting(&f.Machines[volume], clusterv1.MachineDeletingWaitingForVolumeDetachReason, time.Hour)
+		SetDeleting(&f.Machines[1-volume], clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason, 0)
 		NewWithT(t).Expect(storeFailure(f)).To(Equal("True" + v1alpha1.VolumeDetachTimedOutReason))
 	}
 }
 
 func TestFailureEndsWhenAUserStopsThePoolButALaterOneIsStored(t *testing.T) {
 	g := NewWithT(t)
-	f := drainingPool(new(10*time.Minute), clusterv1.MachineDeletingWaitingForVolumeDetachReason, time.Hour)
+	f := DrainingPool(new(10*time.Minute), clusterv1.MachineDeletingWaitingForVolumeDetachReason, time.Hour)
 	const lostVolume = "True" + v1alpha1.VolumeDetachTimedOutReason
 	g.Expect(storeFailure(f)).To(Equal(lostVolume))
 
-	draining := f.machines
-	f.machines = nil
-	f.sources[0].State.Reason = v1alpha1.StoppedWhileDisabledReason
-	f.sources[0].Revision = "disabled"
+	draining := f.Machines
+	f.Machines = nil
+	f.Sources[0].State.Reason = v1alpha1.StoppedWhileDisabledReason
+	f.Sources[0].Revision = "disabled"
 	g.Expect(storeFailure(f)).To(BeEmpty())
 
-	f.settle()
-	f.machines = draining
+	f.Settle()
+	f.Machines = draining
 	g.Expect(storeFailure(f)).To(Equal(lostVolume))
-	f.machines = nil
+	f.Machines = nil
 	g.Expect(storeFailure(f)).To(Equal(lostVolume))
 }
 
 func TestFailureOfAMachinePoolWithoutMachinesEndsWithTheNextStart(t *testing.T) {
 	for replicas, stays := range map[int32]bool{0: true, 3: false} {
-		f := newFixture(0, closed(nil, sizing.Exactly(0)))
-		mp := &clusterv1.MachinePool{ObjectMeta: f.md.ObjectMeta, Spec: clusterv1.MachinePoolSpec{Replicas: &replicas}}
-		conditions.Set(mp, trueSince(pool.WindowFailedCondition, noon))
+		f := NewFixture(0, Closed(nil, sizing.Exactly(0)))
+		mp := &clusterv1.MachinePool{ObjectMeta: f.MD.ObjectMeta, Spec: clusterv1.MachinePoolSpec{Replicas: &replicas}}
+		conditions.Set(mp, trueSince(pool.WindowFailedCondition, Noon))
 		p := pool.Of(mp)
-		o := Observe(f.cluster, p, nil, p.Input(f.sources, f.now))
-		NewWithT(t).Expect(o.Failure(Next(o, noon), noon) != nil).To(Equal(stays), "with %d replicas", replicas)
+		o := decide.Observe(f.Cluster, p, nil, p.Input(f.Sources, f.Now))
+		NewWithT(t).Expect(o.Failure(decide.Next(o, Noon), Noon) != nil).To(Equal(stays), "with %d replicas", replicas)
 	}
 }

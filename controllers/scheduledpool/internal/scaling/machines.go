@@ -32,6 +32,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
@@ -47,7 +48,7 @@ const quickDeletion = 10 * time.Second
 
 // updateMachines writes the stages of a shutdown to the pool's Machines, and ends overdue drains and waits
 // for volumes.
-func (r *Reconciler) updateMachines(ctx context.Context, o *Observed, d Step) (ctrl.Result, error) {
+func (r *Reconciler) updateMachines(ctx context.Context, o *decide.Observed, d decide.Step) (ctrl.Result, error) {
 	if d.IsFrozen() {
 		return ctrl.Result{}, nil
 	}
@@ -56,7 +57,7 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *Observed, d Step) (c
 	var errs []error
 	for _, m := range o.Members() {
 		desired := metav1.ObjectMeta{Annotations: maps.Clone(m.Machine.Annotations)}
-		SetShutdown(&desired, d.Shutdowns[m.Machine.Name])
+		decide.SetShutdown(&desired, d.Shutdowns[m.Machine.Name])
 		errs = append(errs, r.annotate(ctx, m.Machine, desired.Annotations))
 	}
 	for _, m := range scaledown.ScaledAway(o.Current, o.Machines) {
@@ -70,17 +71,9 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *Observed, d Step) (c
 	return ctrl.Result{RequeueAfter: requeue.After(now, deadlines...)}, errors.Join(slices.DeleteFunc(errs, isStale)...)
 }
 
-// DrainLimit returns no limit during a pause. Cluster API still enforces the Machine's own timeout then.
-func (o *Observed) DrainLimit(d Step, m *clusterv1.Machine) sizing.DrainLimit {
-	if d.IsPaused() {
-		return sizing.DrainLimit{}
-	}
-	return scaledown.DrainLimitOf(o.Current, m)
-}
-
 // limitDeletion records the drain limit on a Machine that the schedule removed, and ends an overdue step of its
 // deletion. It returns when to check the Machine again.
-func (r *Reconciler) limitDeletion(ctx context.Context, o *Observed, d Step, m *clusterv1.Machine, now time.Time) (time.Time, error) {
+func (r *Reconciler) limitDeletion(ctx context.Context, o *decide.Observed, d decide.Step, m *clusterv1.Machine, now time.Time) (time.Time, error) {
 	limit := o.DrainLimit(d, m)
 	stage, deadline := limit.Policy().At(shutdown.Progress{Machine: m}, now)
 	if d.IsPaused() { // Ending a drain would delete its remaining Pods.
@@ -148,23 +141,4 @@ func (r *Reconciler) annotate(ctx context.Context, m *clusterv1.Machine, desired
 		return errStale
 	}
 	return nil
-}
-
-// SetShutdown moves a Machine to another stage, which discards its Pod count. Without a stage, a Machine that
-// took part in a shutdown is reopened. It changes the delete-machine annotation only if this controller set it.
-func SetShutdown(machine *metav1.ObjectMeta, desired scaledown.Shutdown) {
-	current := scaledown.ShutdownOf(machine)
-	if desired.Stage == "" && current.Stage != "" {
-		desired.Stage = scaledown.Reopening
-	}
-	if desired.Stage != current.Stage || desired.Since != current.Since || !desired.Drain.Equal(current.Drain) || !slices.Equal(desired.Notices, current.Notices) {
-		desired.SetOn(machine)
-	}
-	markedBy, isMarked := machine.Annotations[clusterv1.DeleteMachineAnnotation]
-	switch {
-	case desired.Stage == scaledown.Removing && !isMarked:
-		metav1.SetMetaDataAnnotation(machine, clusterv1.DeleteMachineAnnotation, ownership.FieldManager)
-	case desired.Stage != scaledown.Removing && markedBy == ownership.FieldManager:
-		delete(machine.Annotations, clusterv1.DeleteMachineAnnotation)
-	}
 }

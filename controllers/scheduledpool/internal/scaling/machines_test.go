@@ -26,30 +26,19 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/decide"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
-
-// setDeleting puts a Machine into a step of its deletion that began some time ago.
-func setDeleting(m *clusterv1.Machine, reason string, ago time.Duration) {
-	since := metav1.NewTime(time.Now().Add(-ago))
-	m.DeletionTimestamp, m.Finalizers = &since, []string{clusterv1.MachineFinalizer}
-	m.Status.Deletion = &clusterv1.MachineDeletionStatus{NodeDrainStartTime: since}
-	if reason == clusterv1.MachineDeletingWaitingForVolumeDetachReason {
-		m.Status.Deletion = &clusterv1.MachineDeletionStatus{NodeDrainStartTime: metav1.NewTime(since.Add(-time.Hour)), WaitForNodeVolumeDetachStartTime: since}
-	}
-	conditions.Set(m, metav1.Condition{Type: clusterv1.MachineDeletingCondition, Status: metav1.ConditionTrue, Reason: reason})
-}
 
 func TestUpdateMachinesSkipsOnlyTheOverdueStep(t *testing.T) {
 	const drain, volumes = clusterv1.MachineDeletingDrainingNodeReason, clusterv1.MachineDeletingWaitingForVolumeDetachReason
@@ -66,15 +55,15 @@ func TestUpdateMachinesSkipsOnlyTheOverdueStep(t *testing.T) {
 		"volumes get the timeout of the pool":           {volumes, 59 * time.Minute, ptr.To[int32](3600), nil},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g, f := NewWithT(t), newFixture(1, closed(nil, sizing.Exactly(0))).withMachines("a")
-			m := &f.machines[0]
-			f.sources[0].DrainTimeout, m.Spec.Deletion.NodeVolumeDetachTimeoutSeconds = ptr.To(10*time.Minute), row.volumeSeconds
-			f.settle()
-			setDeleting(m, row.step, row.ago)
+			g, f := NewWithT(t), NewFixture(1, Closed(nil, sizing.Exactly(0))).WithMachines("a")
+			m := &f.Machines[0]
+			f.Sources[0].DrainTimeout, m.Spec.Deletion.NodeVolumeDetachTimeoutSeconds = ptr.To(10*time.Minute), row.volumeSeconds
+			f.Settle()
+			SetDeleting(m, row.step, row.ago)
 			events := record.NewFakeRecorder(2)
-			r := Reconciler{Client: newClientBuilder(g).WithObjects(m).Build(), Recorder: events}
+			r := Reconciler{Client: NewClientBuilder(g).WithObjects(m).Build(), Recorder: events}
 
-			result, err := r.updateMachines(t.Context(), f.observe(), f.step())
+			result, err := r.updateMachines(t.Context(), f.Observe(), f.Step())
 
 			g.Expect(errors.Join(err, r.Client.Get(t.Context(), client.ObjectKeyFromObject(m), m))).To(Succeed())
 			g.Expect(slices.Collect(maps.Keys(m.Annotations))).To(ConsistOf(append(row.skips, scaledown.ShutdownAnnotation)))
@@ -84,94 +73,85 @@ func TestUpdateMachinesSkipsOnlyTheOverdueStep(t *testing.T) {
 	}
 }
 
-func scaledAway(f *fixture) []*clusterv1.Machine {
-	return scaledown.ScaledAway(f.observe().Current, f.machines)
+func scaledAway(f *Fixture) []*clusterv1.Machine {
+	return scaledown.ScaledAway(f.Observe().Current, f.Machines)
 }
 
 func TestScaledAwayExcludesTheMachinesOfARollout(t *testing.T) {
-	g, f := NewWithT(t), newFixture(2, closed(ptr.To(sizing.Exactly(2)), sizing.Exactly(1))).withMachines("kept", "surplus")
+	g, f := NewWithT(t), NewFixture(2, Closed(ptr.To(sizing.Exactly(2)), sizing.Exactly(1))).WithMachines("kept", "surplus")
 	onlySurplus := HaveExactElements(HaveField("Name", "surplus"))
-	f.settle()
-	setDeleting(&f.machines[1], clusterv1.MachineDeletingDrainingNodeReason, time.Minute)
+	f.Settle()
+	SetDeleting(&f.Machines[1], clusterv1.MachineDeletingDrainingNodeReason, time.Minute)
 
-	f.now = noon.Add(time.Minute)
-	setDeleting(&f.withMachines("replacement").machines[0], clusterv1.MachineDeletingDrainingNodeReason, 0)
+	f.Now = Noon.Add(time.Minute)
+	SetDeleting(&f.WithMachines("replacement").Machines[0], clusterv1.MachineDeletingDrainingNodeReason, 0)
 	g.Expect(scaledAway(f)).To(onlySurplus, "a rollout replaces the other Machine")
 
-	f.transition(schedule.On)
-	f.settle()
+	f.Transition(schedule.On)
+	f.Settle()
 	g.Expect(scaledAway(f)).To(onlySurplus, "the window opens during the drain")
 
-	f.machines = []clusterv1.Machine{f.machines[0], f.machines[2]}
+	f.Machines = []clusterv1.Machine{f.Machines[0], f.Machines[2]}
 	g.Expect(scaledAway(f)).To(BeEmpty(), "only the rollout remains")
 }
 
 func TestScaledAwayExcludesAMachineThatWasAlreadyTerminatingUnlessNoneRemain(t *testing.T) {
 	for remaining, removed := range [][]string{{"a", "b", "c"}, {"b"}, nil} {
-		g, f := NewWithT(t), newFixture(3, closed(ptr.To(sizing.Exactly(3)), sizing.Exactly(int32(remaining)))).withMachines("a", "b", "c")
+		g, f := NewWithT(t), NewFixture(3, Closed(ptr.To(sizing.Exactly(3)), sizing.Exactly(int32(remaining)))).WithMachines("a", "b", "c")
 		names := func() (all []string) {
 			for _, m := range scaledAway(f) {
 				all = append(all, m.Name)
 			}
 			return all
 		}
-		setDeleting(&f.machines[0], clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
-		f.settle()
+		SetDeleting(&f.Machines[0], clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
+		f.Settle()
 		for i := range 2 - remaining {
-			setDeleting(&f.machines[i+1], clusterv1.MachineDeletingDrainingNodeReason, 0)
+			SetDeleting(&f.Machines[i+1], clusterv1.MachineDeletingDrainingNodeReason, 0)
 		}
 		g.Expect(names()).To(Equal(removed))
-		g.Expect(f.md.Annotations).To(HaveKeyWithValue(sizing.ScaleDownAnnotation, fmt.Sprint(remaining, " since 2026-12-17T12:00:00Z")), "the released format")
+		g.Expect(f.MD.Annotations).To(HaveKeyWithValue(sizing.ScaleDownAnnotation, fmt.Sprint(remaining, " since 2026-12-17T12:00:00Z")), "the released format")
 
-		f.transition(schedule.On)
-		f.settle()
+		f.Transition(schedule.On)
+		f.Settle()
 		g.Expect(names()).To(Equal(removed), "the window opens during the drains")
 
-		f.machines = f.machines[1:]
+		f.Machines = f.Machines[1:]
 		g.Expect(names()).To(ConsistOf(slices.DeleteFunc(removed, func(name string) bool { return name == "a" })), "the other deletion finishes")
 	}
 }
 
 func TestScaledAwayExcludesAMachineThatWasCreatedLongAfterAScaleDownToZero(t *testing.T) {
 	for later, count := range map[time.Duration]int{time.Second: 1, 3 * time.Hour: 0} {
-		f := newFixture(1, closed(nil, sizing.Exactly(0))).withMachines("old")
-		f.settle()
-		f.now, f.machines = noon.Add(later), nil
-		setDeleting(&f.withMachines("new").machines[0], clusterv1.MachineDeletingDrainingNodeReason, 0)
+		f := NewFixture(1, Closed(nil, sizing.Exactly(0))).WithMachines("old")
+		f.Settle()
+		f.Now, f.Machines = Noon.Add(later), nil
+		SetDeleting(&f.WithMachines("new").Machines[0], clusterv1.MachineDeletingDrainingNodeReason, 0)
 		NewWithT(t).Expect(scaledAway(f)).To(HaveLen(count))
 	}
 }
 
-// drainingPool returns a pool whose only Machine has been in a step of its deletion for some time.
-func drainingPool(timeout *time.Duration, step string, ago time.Duration) *fixture {
-	f := newFixture(1, closed(nil, sizing.Exactly(0))).withMachines("a")
-	f.sources[0].DrainTimeout = timeout
-	f.settle()
-	setDeleting(&f.machines[0], step, ago)
-	return f
-}
-
-func annotationsAfterUpdate(t *testing.T, o *Observed) map[string]string {
+func annotationsAfterUpdate(t *testing.T, o *decide.Observed) map[string]string {
 	g := NewWithT(t)
 	m := &o.Machines[0]
-	r := Reconciler{Client: newClientBuilder(g).WithObjects(m).Build(), Recorder: &record.FakeRecorder{}}
-	g.Expect(r.updateMachines(t.Context(), o, Next(o, noon))).Error().NotTo(HaveOccurred())
+	r := Reconciler{Client: NewClientBuilder(g).WithObjects(m).Build(), Recorder: &record.FakeRecorder{}}
+	g.Expect(r.updateMachines(t.Context(), o, decide.Next(o, Noon))).Error().NotTo(HaveOccurred())
 	g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(m), m)).To(Succeed())
 	return m.Annotations
 }
 
 func TestUpdateMachinesEndsAnOverdueDrainInAMachinePool(t *testing.T) {
-	f := drainingPool(new(time.Minute), clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
-	p := pool.Of(&clusterv1.MachinePool{ObjectMeta: f.md.ObjectMeta})
-	o := Observe(f.cluster, p, f.machines, p.Input(f.sources, f.now))
+	f := DrainingPool(new(time.Minute), clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
+	p := pool.Of(&clusterv1.MachinePool{ObjectMeta: f.MD.ObjectMeta})
+	o := decide.Observe(f.Cluster, p, f.Machines, p.Input(f.Sources, f.Now))
 	NewWithT(t).Expect(annotationsAfterUpdate(t, o)).To(HaveKey(clusterv1.ExcludeNodeDrainingAnnotation))
 }
 
 func TestUpdateMachinesRecordsTheLimitOnlyOnASlowDeletion(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		for ago, count := range map[time.Duration]int{0: 0, quickDeletion: 1} {
-			f := drainingPool(nil, clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason, ago)
-			NewWithT(t).Expect(annotationsAfterUpdate(t, f.observe())).To(HaveLen(count))
+			f := DrainingPool(nil, clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason, ago)
+			NewWithT(t).Expect(annotationsAfterUpdate(t, f.Observe())).To(HaveLen(count))
 		}
 	})
 }
@@ -179,21 +159,21 @@ func TestUpdateMachinesRecordsTheLimitOnlyOnASlowDeletion(t *testing.T) {
 func TestDeletionTimeoutIncludesTheDrainTimeoutThatEndsFirst(t *testing.T) {
 	for scheduled, want := range map[*time.Duration]time.Duration{nil: 2 * time.Hour, new(time.Hour): time.Hour + shutdown.DefaultVolumeTimeout} {
 		g := NewWithT(t)
-		f := drainingPool(scheduled, clusterv1.MachineDeletingDrainingNodeReason, time.Minute)
-		m := &f.machines[0]
-		m.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: f.md.Name}
+		f := DrainingPool(scheduled, clusterv1.MachineDeletingDrainingNodeReason, time.Minute)
+		m := &f.Machines[0]
+		m.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: f.MD.Name}
 		m.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(7200))
-		g.Expect(pool.Of(f.md).ReadProgress(t.Context(), newClientBuilder(g).WithObjects(m).Build())).To(HaveField("DeletionTimeout", want))
+		g.Expect(pool.Of(f.MD).ReadProgress(t.Context(), NewClientBuilder(g).WithObjects(m).Build())).To(HaveField("DeletionTimeout", want))
 	}
 }
 
 func TestDrainTimeoutIncludesTheTimeoutOfTheMachineTemplate(t *testing.T) {
 	for _, step := range []string{clusterv1.MachineDeletingDrainingNodeReason, clusterv1.MachineDeletingWaitingForVolumeDetachReason} {
 		for seconds, timedOut := range map[int32]bool{0: false, 3600: true, 7200: false} {
-			f := drainingPool(nil, step, time.Hour)
-			f.machines[0].Spec.Deletion.NodeDrainTimeoutSeconds = &seconds
-			o := f.observe()
-			NewWithT(t).Expect(o.Failure(Next(o, noon), time.Now()) != nil).To(Equal(timedOut), "%s with a timeout of %d seconds", step, seconds)
+			f := DrainingPool(nil, step, time.Hour)
+			f.Machines[0].Spec.Deletion.NodeDrainTimeoutSeconds = &seconds
+			o := f.Observe()
+			NewWithT(t).Expect(o.Failure(decide.Next(o, Noon), time.Now()) != nil).To(Equal(timedOut), "%s with a timeout of %d seconds", step, seconds)
 		}
 	}
 }
@@ -209,11 +189,11 @@ func TestDrainTimeoutDuringAPauseIsOnlyThatOfTheMachineTemplate(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			f := drainingPool(new(time.Minute), clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
-			f.machines[0].Spec.Deletion.NodeDrainTimeoutSeconds = &row.seconds
-			f.sources[0].Paused = true
-			o := f.observe()
-			d := Next(o, noon)
+			f := DrainingPool(new(time.Minute), clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
+			f.Machines[0].Spec.Deletion.NodeDrainTimeoutSeconds = &row.seconds
+			f.Sources[0].Paused = true
+			o := f.Observe()
+			d := decide.Next(o, Noon)
 
 			g.Expect(o.Failure(d, time.Now()) != nil).To(Equal(row.timedOut))
 			g.Expect(annotationsAfterUpdate(t, o)).To(BeEmpty())

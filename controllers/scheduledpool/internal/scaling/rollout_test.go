@@ -37,6 +37,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/event"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/risks"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
@@ -44,21 +46,21 @@ import (
 
 const gateMessage = "NodeGate cni keeps new Pods off the Node"
 
-var available = trueSince(clusterv1.MachineAvailableCondition, noon)
+var available = trueSince(clusterv1.MachineAvailableCondition, Noon)
 
 // rolloutFixture is a pool that has only the schedule variable. At noon, its rollout from v1 to v2 stopped at a gated Node.
 type rolloutFixture struct {
-	*fixture
+	*Fixture
 	t       *testing.T
 	listErr error
 }
 
 func newRolloutFixture(t *testing.T) *rolloutFixture {
-	f := &rolloutFixture{fixture: newFixture(5), t: t}
-	f.inTopology(alwaysFive)
-	f.md.Spec.Template.Spec = templateSpec("v2")
-	f.md.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(600))
-	f.settle()
+	f := &rolloutFixture{Fixture: NewFixture(5), t: t}
+	f.InTopology(AlwaysFive)
+	f.MD.Spec.Template.Spec = templateSpec("v2")
+	f.MD.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(600))
+	f.Settle()
 	f.addMachine("v1", available)
 	f.addMachine("v2", gatedSinceNoon(metav1.ConditionTrue))
 	return f
@@ -69,7 +71,7 @@ func templateSpec(name string) clusterv1.MachineSpec {
 }
 
 func gatedSinceNoon(status metav1.ConditionStatus) metav1.Condition {
-	return metav1.Condition{Type: v1alpha1.NodeGatedCondition, Status: status, Message: gateMessage, LastTransitionTime: metav1.NewTime(noon)}
+	return metav1.Condition{Type: v1alpha1.NodeGatedCondition, Status: status, Message: gateMessage, LastTransitionTime: metav1.NewTime(Noon)}
 }
 
 func trueSince(conditionType string, since time.Time) metav1.Condition {
@@ -77,18 +79,18 @@ func trueSince(conditionType string, since time.Time) metav1.Condition {
 }
 
 func (f *rolloutFixture) addMachine(template string, all ...metav1.Condition) {
-	f.withMachines(template)
-	m := &f.machines[len(f.machines)-1]
+	f.WithMachines(template)
+	m := &f.Machines[len(f.Machines)-1]
 	m.OwnerReferences = []metav1.OwnerReference{{UID: types.UID(template), Controller: new(true)}}
-	m.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: f.md.Name}
+	m.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: f.MD.Name}
 	m.Status.Conditions = all
 }
 
 // newClient returns a client with the pool and the MachineSets of both templates.
 func (f *rolloutFixture) newClient() client.WithWatch {
-	objects := newClientBuilder(NewWithT(f.t)).WithObjects(f.md, f.cluster).WithStatusSubresource(f.md)
+	objects := NewClientBuilder(NewWithT(f.t)).WithObjects(f.MD, f.Cluster).WithStatusSubresource(f.MD)
 	for _, name := range []string{"v1", "v2"} {
-		set := &clusterv1.MachineSet{ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(name), Labels: map[string]string{clusterv1.MachineDeploymentNameLabel: f.md.Name}}}
+		set := &clusterv1.MachineSet{ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(name), Labels: map[string]string{clusterv1.MachineDeploymentNameLabel: f.MD.Name}}}
 		set.Spec.Template.Spec = templateSpec(name)
 		objects.WithObjects(set)
 	}
@@ -104,15 +106,15 @@ func (f *rolloutFixture) newClient() client.WithWatch {
 
 // check computes and stores the conditions with a new reconciler, at a time after noon.
 func (f *rolloutFixture) check(after time.Duration) rollout {
-	o := f.observe()
-	found, err := (&Reconciler{Client: f.newClient()}).checkRollout(f.t.Context(), o, noon.Add(after))
+	o := f.Observe()
+	found, err := (&Reconciler{Client: f.newClient()}).checkRollout(f.t.Context(), o, Noon.Add(after))
 	NewWithT(f.t).Expect(errors.Is(err, f.listErr)).To(BeTrue(), "unexpected error: %v", err)
-	risk := Condition(f.t.Context(), o, nil, found.gateRisk(o.Pool))
-	conditions.Delete(f.md, pool.ScheduleAtRiskCondition)
-	conditions.Delete(f.md, pool.RolloutInterruptedCondition)
+	risk := risks.Condition(f.t.Context(), o, nil, found.gateRisk(o.Pool))
+	conditions.Delete(f.MD, pool.ScheduleAtRiskCondition)
+	conditions.Delete(f.MD, pool.RolloutInterruptedCondition)
 	for _, c := range []*metav1.Condition{risk, found.condition} {
 		if c != nil {
-			conditions.Set(f.md, *c)
+			conditions.Set(f.MD, *c)
 		}
 	}
 	return found
@@ -121,23 +123,23 @@ func (f *rolloutFixture) check(after time.Duration) rollout {
 // sleep lets the schedule scale the pool to 0. The Machines are gone before the manager reconciles the pool again.
 func (f *rolloutFixture) sleep() {
 	g := NewWithT(f.t)
-	f.inTopology(strings.Replace(alwaysFive, `"inside":5`, `"inside":0`, 1))
+	f.InTopology(strings.Replace(AlwaysFive, `"inside":5`, `"inside":0`, 1))
 	c := f.newClient()
-	for i := range f.machines {
-		f.machines[i].Name = fmt.Sprint("m", i)
-		g.Expect(c.Create(f.t.Context(), &f.machines[i])).To(Succeed())
+	for i := range f.Machines {
+		f.Machines[i].Name = fmt.Sprint("m", i)
+		g.Expect(c.Create(f.t.Context(), &f.Machines[i])).To(Succeed())
 	}
-	f.machines = nil
-	r := Reconciler{Client: c, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(f.now)}
-	request := ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.md)}
+	f.Machines = nil
+	r := Reconciler{Client: c, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(f.Now)}
+	request := ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.MD)}
 	g.Expect(r.Reconcile(f.t.Context(), request)).Error().NotTo(HaveOccurred())
-	g.Expect(c.Get(f.t.Context(), request.NamespacedName, f.md)).To(Succeed())
-	g.Expect(f.md.Spec.Replicas).To(HaveValue(BeZero()))
+	g.Expect(c.Get(f.t.Context(), request.NamespacedName, f.MD)).To(Succeed())
+	g.Expect(f.MD.Spec.Replicas).To(HaveValue(BeZero()))
 	f.check(0)
 }
 
 func (f *rolloutFixture) failure() *v1alpha1.FailedWindow {
-	return pool.Of(f.md).FailureIn(pool.RolloutInterruptedCondition)
+	return pool.Of(f.MD).FailureIn(pool.RolloutInterruptedCondition)
 }
 
 func TestCheckRolloutWarnsOnceANewNodeHasBeenGatedForLongerThanAStart(t *testing.T) {
@@ -149,13 +151,13 @@ func TestCheckRolloutWarnsOnceANewNodeHasBeenGatedForLongerThanAStart(t *testing
 		"the Node is gated": {func(*rolloutFixture) {}, limit},
 		"the gate has timed out": {func(f *rolloutFixture) {
 			timedOut := gatedSinceNoon(metav1.ConditionUnknown)
-			timedOut.LastTransitionTime.Time = noon.Add(5 * time.Minute)
-			f.machines[1].Status.Conditions = []metav1.Condition{timedOut, trueSince(clusterv1.MachineNodeReadyCondition, noon)}
+			timedOut.LastTransitionTime.Time = Noon.Add(5 * time.Minute)
+			f.Machines[1].Status.Conditions = []metav1.Condition{timedOut, trueSince(clusterv1.MachineNodeReadyCondition, Noon)}
 		}, limit},
 		"the schedule allows more time for a start": {func(f *rolloutFixture) {
-			sp := dayShift("hours")
+			sp := DayShift("hours")
 			sp.Spec.StartEarly = "30m"
-			f.sources = []sizing.Source{evaluate(sp, f.now)}
+			f.Sources = []sizing.Source{Evaluate(sp, f.Now)}
 		}, 30 * time.Minute},
 		"rollout.after replaces the Machines of the same template": {func(f *rolloutFixture) {
 			f.addMachine("v2", gatedSinceNoon(metav1.ConditionFalse),
@@ -165,10 +167,10 @@ func TestCheckRolloutWarnsOnceANewNodeHasBeenGatedForLongerThanAStart(t *testing
 		t.Run(name, func(t *testing.T) {
 			g, f := NewWithT(t), newRolloutFixture(t)
 			row.change(f)
-			g.Expect(f.check(row.after - time.Second)).To(WithTransform(func(r rollout) time.Time { return r.recheckAt }, Equal(noon.Add(row.after))))
-			g.Expect(conditions.Has(f.md, pool.ScheduleAtRiskCondition)).To(BeFalse())
+			g.Expect(f.check(row.after - time.Second)).To(WithTransform(func(r rollout) time.Time { return r.recheckAt }, Equal(Noon.Add(row.after))))
+			g.Expect(conditions.Has(f.MD, pool.ScheduleAtRiskCondition)).To(BeFalse())
 			f.check(row.after)
-			g.Expect(pool.Of(f.md).Risk()).To(Equal(health.Problem.Because(pool.RolloutGatedReason,
+			g.Expect(pool.Of(f.MD).Risk()).To(Equal(health.Problem.Because(pool.RolloutGatedReason,
 				"In the rollout to HostMachineTemplate v2, version v1.36.3, a new Node is still gated and none has passed ("+gateMessage+"). "+
 					"A scale-down can delete the working Machines, and all new Machines use this template: revert or fix the template, or fix the agent that the gate waits for")))
 		})
@@ -178,12 +180,12 @@ func TestCheckRolloutWarnsOnceANewNodeHasBeenGatedForLongerThanAStart(t *testing
 func TestCheckRolloutIgnoresGatedNodesThatAreUnrelatedToANewTemplate(t *testing.T) {
 	for name, change := range map[string]func(*rolloutFixture){
 		"no rollout is running": func(f *rolloutFixture) {
-			f.md.Status.Conditions = nil
-			f.machines = f.machines[1:]
+			f.MD.Status.Conditions = nil
+			f.Machines = f.Machines[1:]
 		},
 		"another new Node has passed": func(f *rolloutFixture) { f.addMachine("v2", gatedSinceNoon(metav1.ConditionFalse)) },
-		"the template changed again":  func(f *rolloutFixture) { f.md.Spec.Template.Spec.InfrastructureRef.Name = "v3" },
-		"the pool has no schedule":    func(f *rolloutFixture) { f.cluster.Spec.Topology.Variables, f.md.Annotations = nil, nil },
+		"the template changed again":  func(f *rolloutFixture) { f.MD.Spec.Template.Spec.InfrastructureRef.Name = "v3" },
+		"the pool has no schedule":    func(f *rolloutFixture) { f.Cluster.Spec.Topology.Variables, f.MD.Annotations = nil, nil },
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newRolloutFixture(t)
@@ -200,43 +202,43 @@ func TestReconcileRecordsAFailureIfThePoolSleepsBeforeANewMachineIsAvailable(t *
 		want   string
 	}{
 		"the host cannot start": {func(f *rolloutFixture) {
-			f.machines[1].CreationTimestamp.Time = time.Now().Add(-time.Hour)
-			f.machines[1].Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionFalse, Message: "no such image"}}
+			f.Machines[1].CreationTimestamp.Time = time.Now().Add(-time.Hour)
+			f.Machines[1].Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionFalse, Message: "no such image"}}
 		}, interrupted + ": Machine m1: no such image"},
 		"the template has only just changed": {func(f *rolloutFixture) {
-			f.md.Status.Conditions = nil
-			f.machines = f.machines[:1]
+			f.MD.Status.Conditions = nil
+			f.Machines = f.Machines[:1]
 		}, ""},
 		"the new Machine has only just been created": {func(f *rolloutFixture) {
-			f.machines[1].CreationTimestamp = metav1.Now()
-			f.machines[1].Status.Conditions = nil
+			f.Machines[1].CreationTimestamp = metav1.Now()
+			f.Machines[1].Status.Conditions = nil
 			f.check(0)
 		}, ""},
 		"no new Machine was created in time": {func(f *rolloutFixture) {
 			running := runningRollout("")
 			running.LastTransitionTime.Time = time.Now().Add(-time.Hour)
-			conditions.Set(f.md, *running)
-			f.machines = f.machines[:1]
+			conditions.Set(f.MD, *running)
+			f.Machines = f.Machines[:1]
 		}, interrupted},
 		"the old Machine was deleted first": {func(f *rolloutFixture) {
-			f.machines[1].CreationTimestamp.Time = time.Now().Add(-time.Hour)
-			f.machines[1].Status.Conditions = nil
+			f.Machines[1].CreationTimestamp.Time = time.Now().Add(-time.Hour)
+			f.Machines[1].Status.Conditions = nil
 			f.check(0)
-			f.machines = f.machines[1:]
+			f.Machines = f.Machines[1:]
 		}, interrupted},
 		"the new Node is available but gated": {func(f *rolloutFixture) {
 			gated := gatedSinceNoon(metav1.ConditionTrue)
 			gated.LastTransitionTime.Time = time.Now().Add(-time.Hour)
-			f.machines[1].CreationTimestamp = gated.LastTransitionTime
-			f.machines[1].Status.Conditions = []metav1.Condition{available, gated}
+			f.Machines[1].CreationTimestamp = gated.LastTransitionTime
+			f.Machines[1].Status.Conditions = []metav1.Condition{available, gated}
 		}, "RolloutGated: .*" + gateMessage},
 		"a new Machine has just become available": {func(f *rolloutFixture) {
 			f.check(0)
 			f.addMachine("v2", available)
 		}, ""},
 		"the pool is starting without a rollout": {func(f *rolloutFixture) {
-			f.md.Status.Conditions = nil
-			f.machines = f.machines[1:]
+			f.MD.Status.Conditions = nil
+			f.Machines = f.Machines[1:]
 		}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -245,10 +247,10 @@ func TestReconcileRecordsAFailureIfThePoolSleepsBeforeANewMachineIsAvailable(t *
 			g.Expect(f.failure()).To(BeNil())
 			f.sleep()
 			if row.want == "" {
-				g.Expect(conditions.Has(f.md, pool.RolloutInterruptedCondition)).To(BeFalse())
+				g.Expect(conditions.Has(f.MD, pool.RolloutInterruptedCondition)).To(BeFalse())
 				return
 			}
-			g.Expect(f.failure()).To(HaveField("Time.Time", BeTemporally("==", noon)))
+			g.Expect(f.failure()).To(HaveField("Time.Time", BeTemporally("==", Noon)))
 			g.Expect(f.failure().Reason + ": " + f.failure().Message).To(MatchRegexp("^" + row.want + "$"))
 		})
 	}
@@ -262,29 +264,29 @@ func TestCheckRolloutKeepsAFailureUntilANewMachineIsAvailable(t *testing.T) {
 		"the pool is empty":       {func(*rolloutFixture) {}, true},
 		"an old Machine remains":  {func(f *rolloutFixture) { f.addMachine("v1", available) }, true},
 		"a new Machine starts":    {func(f *rolloutFixture) { f.addMachine("v2") }, true},
-		"the schedule is invalid": {func(f *rolloutFixture) { f.inTopology(`{"timezone":"Nowhere"}`) }, true},
-		"the template changes":    {func(f *rolloutFixture) { f.md.Spec.Template.Spec.InfrastructureRef.Name = "v1" }, true},
+		"the schedule is invalid": {func(f *rolloutFixture) { f.InTopology(`{"timezone":"Nowhere"}`) }, true},
+		"the template changes":    {func(f *rolloutFixture) { f.MD.Spec.Template.Spec.InfrastructureRef.Name = "v1" }, true},
 		"the MachineSets are unreadable": {func(f *rolloutFixture) {
 			f.addMachine("v2", available)
 			f.listErr = errors.New("forbidden")
 		}, true},
 		"a new Machine is available": {func(f *rolloutFixture) { f.addMachine("v2", available) }, false},
 		"the reverted template works": {func(f *rolloutFixture) {
-			f.md.Spec.Template.Spec.InfrastructureRef.Name = "v1"
+			f.MD.Spec.Template.Spec.InfrastructureRef.Name = "v1"
 			f.addMachine("v1", available)
 		}, false},
 		"the pool has no schedule": {func(f *rolloutFixture) {
-			f.cluster.Spec.Topology.Variables = nil
-			f.md.Annotations = nil
+			f.Cluster.Spec.Topology.Variables = nil
+			f.MD.Annotations = nil
 		}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, f := NewWithT(t), newRolloutFixture(t)
-			f.machines[1].CreationTimestamp.Time = time.Now().Add(-time.Hour)
+			f.Machines[1].CreationTimestamp.Time = time.Now().Add(-time.Hour)
 			f.sleep()
 			want := f.failure()
 			g.Expect(want).NotTo(BeNil())
-			f.md.Spec.Replicas = new(int32(5))
+			f.MD.Spec.Replicas = new(int32(5))
 			row.change(f)
 			if !row.stays {
 				want = nil
@@ -299,15 +301,15 @@ func TestCheckRolloutConvertsTheWarningThatAnEarlierReleaseStored(t *testing.T) 
 	const warning = "In the rollout to HostMachineTemplate v2, version v1.36.3, a new Node stayed gated and none has passed (" + gateMessage + "). " +
 		"A scale-down can delete the working Machines, and all new Machines use this template: revert or fix the template, or fix the agent that the gate waits for"
 	g, f := NewWithT(t), newRolloutFixture(t)
-	f.md.Spec.Replicas = new(int32(0))
-	f.machines = nil
-	risk := trueSince(pool.ScheduleAtRiskCondition, noon)
+	f.MD.Spec.Replicas = new(int32(0))
+	f.Machines = nil
+	risk := trueSince(pool.ScheduleAtRiskCondition, Noon)
 	risk.Reason = pool.PoolVersionSkewReason
 	risk.Message = "The version is too old. " + warning + ". The pool has no drain timeout"
-	f.md.Status.Conditions = []metav1.Condition{risk}
+	f.MD.Status.Conditions = []metav1.Condition{risk}
 	for range 2 {
 		f.check(8 * time.Hour)
-		g.Expect(f.failure()).To(Equal(&v1alpha1.FailedWindow{Time: metav1.NewTime(noon), Reason: pool.RolloutGatedReason, Message: warning}))
+		g.Expect(f.failure()).To(Equal(&v1alpha1.FailedWindow{Time: metav1.NewTime(Noon), Reason: pool.RolloutGatedReason, Message: warning}))
 	}
 }
 
@@ -320,10 +322,10 @@ func TestRolloutChangedAcceptsOnlyGatedAvailableOrOutdatedMachines(t *testing.T)
 	g.Expect(rolloutChanged().Update(event.UpdateEvent{ObjectOld: with(), ObjectNew: gated})).To(BeTrue())
 	g.Expect(rolloutChanged().Update(event.UpdateEvent{ObjectOld: gated, ObjectNew: with(gatedSinceNoon(metav1.ConditionFalse))})).To(BeTrue())
 	g.Expect(rolloutChanged().Update(event.UpdateEvent{ObjectOld: with(), ObjectNew: with(available)})).To(BeTrue())
-	g.Expect(rolloutChanged().Update(event.UpdateEvent{ObjectOld: with(), ObjectNew: with(trueSince(clusterv1.MachineReadyCondition, noon))})).To(BeFalse())
+	g.Expect(rolloutChanged().Update(event.UpdateEvent{ObjectOld: with(), ObjectNew: with(trueSince(clusterv1.MachineReadyCondition, Noon))})).To(BeFalse())
 	g.Expect(rolloutChanged().Create(event.CreateEvent{Object: with()})).To(BeFalse())
 	outdated := with()
-	outdate(outdated)
+	Outdate(outdated)
 	g.Expect(rolloutChanged().Update(event.UpdateEvent{ObjectOld: with(), ObjectNew: outdated})).To(BeTrue())
 	g.Expect(rolloutChanged().Delete(event.DeleteEvent{Object: outdated})).To(BeTrue(), "the rollout ends with its last outdated Machine")
 }

@@ -23,6 +23,7 @@ import (
 
 	ctrl "sigs.k8s.io/controller-runtime"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 )
@@ -33,30 +34,9 @@ import (
 // policyInterval is the time between the checks of the policy, which the manager may not watch.
 const policyInterval = 30 * time.Second
 
-// wantsTakeOver reports whether the pool should be taken over. It stays so until its schedules are valid and have
-// settled, so that renaming a ScheduledPool does not wake it.
-func (o *Observed) wantsTakeOver() bool {
-	if ownership.HasExternalAutoscaler(o.Pool) {
-		return false
-	}
-	undecided := o.Scheduled.IsSettling() || o.Scheduled.Obstacle != nil || len(o.Target.Sources) == 0
-	return o.Scheduled.TakesOver() || o.Current.TakenOver && undecided
-}
-
-func (o *Observed) isTakenOver() bool { return o.wantsTakeOver() && !o.PolicyMissing }
-
-// DependsOnPolicy reports whether the decision differs with and without the policy.
-func (o *Observed) DependsOnPolicy() bool {
-	hasSchedule := len(o.Target.Sources) > 0 || o.Scheduled.Obstacle != nil
-	return o.wantsTakeOver() && hasSchedule && !o.Scheduled.IsPaused()
-}
-
 // writesThroughPolicy reports whether a write must leave the fields to their owners. That includes the last write.
-func writesThroughPolicy(o *Observed, d Step) bool { return d.TakenOver || o.Current.TakenOver }
-
-// ownsFields reports whether the manager is among the pool's field managers. The next write through the policy ends that.
-func (o *Observed) ownsFields() bool {
-	return o.Owners.Has(ownership.FieldManager) || o.Owners.Has(ownership.TakeOverManager)
+func writesThroughPolicy(o *decide.Observed, d decide.Step) bool {
+	return d.TakenOver || o.Current.TakenOver
 }
 
 // lastProbe holds the latest result of [ownership.PolicyApplies] for any pool. A nil value holds none.
@@ -87,7 +67,7 @@ func (l *lastProbe) record(applies bool, now time.Time) {
 
 // isPolicyMissing reports whether the policy has no effect on a pool that needs it. Pools share a recent result, but only
 // if it leaves them as they are, because a binding may cover only some of them. A failed check also leaves them as they are.
-func (r *Reconciler) isPolicyMissing(ctx context.Context, o *Observed) bool {
+func (r *Reconciler) isPolicyMissing(ctx context.Context, o *decide.Observed) bool {
 	if !o.DependsOnPolicy() {
 		return false
 	}
@@ -104,7 +84,7 @@ func (r *Reconciler) isPolicyMissing(ctx context.Context, o *Observed) bool {
 }
 
 // confirmPolicy precedes the writes that a tool would undo without the policy. It returns errStale if that is missing.
-func (r *Reconciler) confirmPolicy(ctx context.Context, o *Observed, d Step) error {
+func (r *Reconciler) confirmPolicy(ctx context.Context, o *decide.Observed, d decide.Step) error {
 	begins := d.TakenOver && !o.Current.TakenOver
 	shrinks := d.TakenOver && (d.Replicas < o.Current.Replicas || !d.Size().Covers(o.Current.Size()))
 	if !begins && !shrinks {

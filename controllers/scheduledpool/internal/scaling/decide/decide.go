@@ -14,13 +14,14 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scaling
+// Package decide chooses the scaler's next step for one pool: the state to store, the stages of its Machines, and the
+// conditions that explain them. It has no client.
+package decide
 
 import (
 	"cmp"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
@@ -29,59 +30,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
-
-// Observed holds all inputs of a decision. The Machines are shared with the cache.
-type Observed struct {
-	Cluster  *clusterv1.Cluster
-	Pool     pool.Pool
-	Machines []clusterv1.Machine
-	Sources  []sizing.Source
-	Now      time.Time
-	// CachedNode returns a Node of the workload cluster if it is known. The function may be nil.
-	CachedNode func(name string) (node *corev1.Node, known bool)
-
-	// The remaining fields are derived from the ones above. scheduled is the decision without regard to other
-	// owners of the size and to idle Machines, and target is its Target.
-	Current   sizing.State
-	Scheduled sizing.Decision
-	Target    sizing.Target
-	Topology  *ownership.TopologyEntry
-	Owners    ownership.Owners
-
-	// PolicyMissing is true if the pool should be taken over, but the admission policy has no effect on it.
-	PolicyMissing bool
-	// Rejection is the error with which the API server would reject the pool's own size. Only the conditions depend on it.
-	Rejection string
-}
-
-func Observe(cluster *clusterv1.Cluster, p pool.Pool, machines []clusterv1.Machine, in sizing.Input) *Observed {
-	o := &Observed{Cluster: cluster, Pool: p, Machines: machines, Sources: in.Sources, Now: in.Now, Current: in.State, Topology: ownership.TopologyOf(cluster, p)}
-	if len(in.Sources) > 0 || p.WasScheduled() { // Most pools have no schedule, and parsing managedFields is slow.
-		o.Owners = ownership.Of(p)
-	}
-	in.Paused = pause.Of(p) != nil
-	in.Reset = o.wasResetToDefault()
-	in.UnknownNodes = o.machineWithUnknownNode() != ""
-	o.Scheduled = sizing.Decide(in)
-	o.Target = o.Scheduled.Target
-	return o
-}
-
-func (o *Observed) Claims() ownership.Claims {
-	return ownership.Claims{
-		Cluster: o.Cluster, Pool: o.Pool, Target: o.Target, Topology: o.Topology, Owners: o.Owners,
-		TakenOver: o.isTakenOver(), PolicyMissing: o.PolicyMissing,
-	}
-}
 
 // Step is the desired state of a pool and its Machines.
 type Step struct {
 	sizing.Decision
 	// Claim forces a write even if no value changes, to become a field manager of the size, or to cease to be one.
 	Claim bool
-	// Cause explains a change of size. [observed.causeOf] completes it for the Event and the log.
+	// Cause explains a change of size. The controller completes it for the Event and the log.
 	Cause string
 	// Shutdowns has an entry for each Machine that takes part in shutdownNotice or shutdownWhenIdle, by name.
 	Shutdowns map[string]scaledown.Shutdown
@@ -146,6 +102,7 @@ func notScaling(reason, message string) *metav1.Condition {
 	return ReplicasScheduled(metav1.ConditionFalse, reason, "Not scaling on schedule: "+message)
 }
 
+// ReplicasScheduled returns the condition of that type.
 func ReplicasScheduled(status metav1.ConditionStatus, reason, message string) *metav1.Condition {
 	return &metav1.Condition{Type: pool.ReplicasScheduledCondition, Status: status, Reason: reason, Message: message}
 }
@@ -228,36 +185,4 @@ func (o *Observed) followSchedule(d Step) Step {
 		d.Condition.Message = o.DescribeTarget() + ". " + notice
 	}
 	return d
-}
-
-// hasUnownedReplicas reports whether spec.replicas has no field manager on a pool whose default size is 1.
-// Scaling to 0 through the scale subresource has this effect, and later scaling then records no owner either.
-// The controller claims the field, so that it can tell such scaling from a reset to the default.
-//
-// A pool without any managedFields does not count: the API server drops them from objects near the size limit.
-func (o *Observed) hasUnownedReplicas() bool {
-	return len(o.Owners) > 0 && len(o.Owners.OfReplicas()) == 0 && !o.Current.Bounds.Exist()
-}
-
-// wasResetToDefault reports whether the last owner of replicas stopped applying the field, so that Cluster
-// API's webhook defaulted it to 1.
-func (o *Observed) wasResetToDefault() bool {
-	if o.Current.TakenOver { // The admission policy prevents this.
-		return false
-	}
-	return o.Current.Replicas == 1 && o.hasUnownedReplicas() && o.Owners.OthersAppliedLast()
-}
-
-func (o *Observed) DescribeTarget() string {
-	text := "Scheduled replicas: " + o.Scheduled.Wanted.String()
-	switch {
-	case o.Scheduled.IsAwake && o.Target.Hibernates:
-		text = "Not hibernating"
-	case o.Scheduled.IsAwake:
-		text = "The pool keeps its own size"
-	}
-	if o.Target.HasScheduledPool() {
-		text += " (" + o.Target.Deciding.String() + ")"
-	}
-	return text
 }

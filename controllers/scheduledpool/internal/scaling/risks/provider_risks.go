@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scaling
+package risks
 
 import (
 	"context"
@@ -26,6 +26,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
@@ -34,7 +35,7 @@ import (
 // are in its exp/api/v1beta2/awsmachinepool_types.go and awsmanagedmachinepool_types.go.
 
 // scheduledSizes returns the sizes that the pool's schedules specify.
-func scheduledSizes(o *Observed) (sizes []sizing.Size) {
+func scheduledSizes(o *decide.Observed) (sizes []sizing.Size) {
 	for _, source := range o.Target.Sources {
 		if !source.OnlyRaises {
 			sizes = append(sizes, o.Target.Outside)
@@ -48,7 +49,7 @@ func scheduledSizes(o *Observed) (sizes []sizing.Size) {
 
 // providerLimitRisk compares the scheduled sizes with the limits of the infrastructure object. The Cluster API
 // contract defines none, so it reads the usual field names in any kind.
-func providerLimitRisk(o *Observed, infrastructure map[string]any) string {
+func providerLimitRisk(o *decide.Observed, infrastructure map[string]any) string {
 	ref := o.Pool.MachineSpec().InfrastructureRef
 	if mode, _, _ := unstructured.NestedString(infrastructure, "spec", "mode"); mode == "System" && closesCompletely(o) {
 		return fmt.Sprintf("spec.mode of %s %s is System, and such a pool cannot be scaled to 0: exclude it from the schedule, or set outside to at least 1", ref.Kind, ref.Name)
@@ -67,7 +68,7 @@ func providerLimitRisk(o *Observed, infrastructure map[string]any) string {
 
 // clusterDrainRisk warns if Cluster API deletes the Machines of the pool's Cluster without a drain. A control plane that is
 // still starting or cannot be read causes no warning.
-func clusterDrainRisk(ctx context.Context, o *Observed, l *Lookups) string {
+func clusterDrainRisk(ctx context.Context, o *decide.Observed, l *Lookups) string {
 	if capi.HasNoControlPlane(o.Cluster) {
 		return fmt.Sprintf("Cluster %s has no control plane, so Cluster API removes Machines without a drain, and never reports them as Ready: "+
 			"use ScheduledMachines, which the manager drains itself, or add a control plane that reports status.externalManagedControlPlane", o.Cluster.Name)
@@ -83,12 +84,13 @@ func clusterDrainRisk(ctx context.Context, o *Observed, l *Lookups) string {
 		"use ScheduledMachines, which the manager drains itself, or ask its provider to report that field", ref.Kind, ref.Name)
 }
 
+// RunsWithoutControlPlaneMachines reports whether a Cluster has an initialized control plane, but no Machines for it.
 func RunsWithoutControlPlaneMachines(cluster *clusterv1.Cluster) bool {
 	return capi.HasNoControlPlaneMachines(cluster) && conditions.IsTrue(cluster, clusterv1.ClusterControlPlaneInitializedCondition)
 }
 
 // providerDrainRisk warns if the schedule asks to protect Pods, but the provider terminates instances without a drain.
-func providerDrainRisk(o *Observed, infrastructure map[string]any) string {
+func providerDrainRisk(o *decide.Observed, infrastructure map[string]any) string {
 	ref := o.Pool.MachineSpec().InfrastructureRef
 	if ref.Kind != "AWSMachinePool" {
 		return ""

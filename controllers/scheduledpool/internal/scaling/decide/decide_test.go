@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scaling
+package decide_test
 
 import (
 	"cmp"
@@ -28,13 +28,13 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/decide"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
-
-const officeHours = `"windows":[{"days":["mon-fri"],"start":"08:00","end":"18:00"}]`
 
 func TestDecideFollowsTheVariable(t *testing.T) {
 	const since = "5 since 2026-12-17T08:00:00Z"
@@ -52,75 +52,75 @@ func TestDecideFollowsTheVariable(t *testing.T) {
 		message  string
 		next     time.Time
 	}{
-		{name: "no variable: the annotation and condition are removed", before: since, now: noon, replicas: 3},
+		{name: "no variable: the annotation and condition are removed", before: since, now: Noon, replicas: 3},
 		{
-			name: "inside", variable: `{` + officeHours + `,"replicas":{"inside":5,"outside":1}}`, now: noon,
+			name: "inside", variable: `{` + OfficeHours + `,"replicas":{"inside":5,"outside":1}}`, now: Noon,
 			record: since, replicas: 5, reason: v1alpha1.InWindowReason, message: "Scheduled replicas: 5. Active until Thu 2026-12-17 18:00 UTC", next: evening,
 		},
 		{
-			name: "outside, exactly at the transition", variable: `{` + officeHours + `,"replicas":{"inside":5,"outside":0}}`, before: since, now: evening,
+			name: "outside, exactly at the transition", variable: `{` + OfficeHours + `,"replicas":{"inside":5,"outside":0}}`, before: since, now: evening,
 			record: "0 since 2026-12-17T18:00:00Z", reason: v1alpha1.OutOfWindowReason, message: "Scheduled replicas: 0. Inactive until Fri", next: evening.Add(14 * time.Hour),
 		},
 		{
-			name: "a schedule without transitions", variable: `{"windows":[{"days":["mon-sun"],"start":"00:00","end":"00:00"}],"replicas":{"inside":2,"outside":0}}`, now: noon,
+			name: "a schedule without transitions", variable: `{"windows":[{"days":["mon-sun"],"start":"00:00","end":"00:00"}],"replicas":{"inside":2,"outside":0}}`, now: Noon,
 			record: "2", replicas: 2, reason: v1alpha1.InWindowReason, message: "Active indefinitely",
 		},
 		{
-			name: "zero replicas inside and outside", variable: `{` + officeHours + `,"replicas":{"inside":0,"outside":0}}`, before: since, now: noon,
+			name: "zero replicas inside and outside", variable: `{` + OfficeHours + `,"replicas":{"inside":0,"outside":0}}`, before: since, now: Noon,
 			record: "0 since 2026-12-17T08:00:00Z", reason: v1alpha1.InWindowReason, message: "Scheduled replicas: 0. Active until", next: evening,
 		},
 		{
-			name: "disabled and invalid: the annotation is cleared", variable: `{"enabled":false,` + officeHours + `}`, before: since, now: noon,
+			name: "disabled and invalid: the annotation is cleared", variable: `{"enabled":false,` + OfficeHours + `}`, before: since, now: Noon,
 			replicas: 3, reason: v1alpha1.DisabledReason, message: "enabled is false",
 		},
 		{
-			name: "pinned, and Cluster API has written the replicas", variable: `{` + officeHours + `,"replicas":{"inside":5,"outside":0}}`, pinned: ptr.To[int32](3), before: since, now: noon,
+			name: "pinned, and Cluster API has written the replicas", variable: `{` + OfficeHours + `,"replicas":{"inside":5,"outside":0}}`, pinned: ptr.To[int32](3), before: since, now: Noon,
 			record: "3 pinned", replicas: 3, reason: sizing.ReplicasPinnedReason, message: "remove spec.topology.workers.machineDeployments[workers].replicas from Cluster office", next: evening,
 		},
 		{
-			name: "pinned, and Cluster API has yet to write the replicas", variable: `{` + officeHours + `,"replicas":{"inside":5,"outside":0}}`, pinned: ptr.To[int32](4), before: since, now: noon,
+			name: "pinned, and Cluster API has yet to write the replicas", variable: `{` + OfficeHours + `,"replicas":{"inside":5,"outside":0}}`, pinned: ptr.To[int32](4), before: since, now: Noon,
 			record: since, replicas: 3, reason: sizing.ReplicasPinnedReason, message: "remove spec.topology", next: evening,
 		},
 		{
-			name: "disabled with whenDisabled Stop", variable: `{"enabled":false,"whenDisabled":"Stop",` + officeHours + `,"replicas":{"inside":5,"outside":1}}`, before: since, now: noon,
+			name: "disabled with whenDisabled Stop", variable: `{"enabled":false,"whenDisabled":"Stop",` + OfficeHours + `,"replicas":{"inside":5,"outside":1}}`, before: since, now: Noon,
 			record: "1", replicas: 1, reason: v1alpha1.StoppedWhileDisabledReason, message: "Scheduled replicas: 1",
 		},
 		{
-			name: "not a schedule", variable: `"always"`, before: since, now: noon,
+			name: "not a schedule", variable: `"always"`, before: since, now: Noon,
 			record: since, replicas: 3, reason: sizing.InvalidScheduleReason, message: "variable schedule of MachineDeployment workers",
 		},
 		{
-			name: "unknown time zone", variable: `{"timezone":"Mars/Base",` + officeHours + `,"replicas":{"inside":5,"outside":0}}`, before: since, now: noon,
+			name: "unknown time zone", variable: `{"timezone":"Mars/Base",` + OfficeHours + `,"replicas":{"inside":5,"outside":0}}`, before: since, now: Noon,
 			record: since, replicas: 3, reason: sizing.InvalidScheduleReason, message: "variable schedule of MachineDeployment workers.timezone",
 		},
 		{
-			name: "a reference to a SharedSchedule", variable: `{"ref":{"name":"office-hours"},"replicas":{"inside":5,"outside":0}}`, before: since, now: noon,
+			name: "a reference to a SharedSchedule", variable: `{"ref":{"name":"office-hours"},"replicas":{"inside":5,"outside":0}}`, before: since, now: Noon,
 			record: since, replicas: 3, reason: sizing.InvalidScheduleReason, message: "a pool's schedule cannot refer to SharedSchedules",
 		},
 		{
-			name: "no replicas at all", variable: `{` + officeHours + `}`, before: since, now: noon,
+			name: "no replicas at all", variable: `{` + OfficeHours + `}`, before: since, now: Noon,
 			record: since, replicas: 3, reason: sizing.InvalidScheduleReason, message: "workers.replicas.inside: Required value",
 		},
 		{
-			name: "a misspelt size is an error, not zero", variable: `{` + officeHours + `,"replicas":{"insde":5,"outside":0}}`, before: since, now: noon,
+			name: "a misspelt size is an error, not zero", variable: `{` + OfficeHours + `,"replicas":{"insde":5,"outside":0}}`, before: since, now: Noon,
 			record: since, replicas: 3, reason: sizing.InvalidScheduleReason, message: "workers.replicas.inside: Required value",
 		},
 		{
-			name: "negative replicas", variable: `{` + officeHours + `,"replicas":{"inside":5,"outside":-1}}`, before: since, now: noon,
+			name: "negative replicas", variable: `{` + OfficeHours + `,"replicas":{"inside":5,"outside":-1}}`, before: since, now: Noon,
 			record: since, replicas: 3, reason: sizing.InvalidScheduleReason, message: "variable schedule of MachineDeployment workers.replicas.outside",
 		},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
-			f := newFixture(3)
-			f.inTopology(row.variable).Replicas = row.pinned
-			f.md.Annotations[sizing.RecordAnnotation], f.now = row.before, row.now
+			f := NewFixture(3)
+			f.InTopology(row.variable).Replicas = row.pinned
+			f.MD.Annotations[sizing.RecordAnnotation], f.Now = row.before, row.now
 
-			d := Next(f.observe(), f.now)
+			d := decide.Next(f.Observe(), f.Now)
 
 			g.Expect(d.Annotations()[sizing.RecordAnnotation]).To(Equal(row.record))
 			g.Expect(d.Replicas).To(Equal(row.replicas))
-			g.Expect(f.observe().Target.Until).To(BeTemporally("==", row.next))
+			g.Expect(f.Observe().Target.Until).To(BeTemporally("==", row.next))
 			if row.reason == "" {
 				g.Expect(d.Condition).To(BeNil())
 				return
@@ -160,24 +160,24 @@ func TestDecideDependsOnTheOwnersOfReplicas(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
-			f := newFixture(row.replicas)
-			if entry := f.inTopology(variable); row.pinned {
+			f := NewFixture(row.replicas)
+			if entry := f.InTopology(variable); row.pinned {
 				entry.Replicas = &row.replicas
 			}
-			f.md.Annotations[sizing.RecordAnnotation], f.cluster.Generation = "5", row.seen
-			conditions.Set(f.cluster, metav1.Condition{Type: clusterv1.ClusterTopologyReconciledCondition, Status: metav1.ConditionFalse})
-			f.cluster.Generation = 2
+			f.MD.Annotations[sizing.RecordAnnotation], f.Cluster.Generation = "5", row.seen
+			conditions.Set(f.Cluster, metav1.Condition{Type: clusterv1.ClusterTopologyReconciledCondition, Status: metav1.ConditionFalse})
+			f.Cluster.Generation = 2
 			if !row.unknown {
-				f.own(ownership.TopologyManager, otherField)
+				f.Own(ownership.TopologyManager, OtherField)
 			}
 			if row.appliedLast {
-				f.own(ownership.FieldManager, otherField).Time.Time = noon.Add(time.Hour)
+				f.Own(ownership.FieldManager, OtherField).Time.Time = Noon.Add(time.Hour)
 			}
 			for _, owner := range row.owners {
-				f.own(owner, replicasField)
+				f.Own(owner, ReplicasField)
 			}
 
-			d := Next(f.observe(), f.now)
+			d := decide.Next(f.Observe(), f.Now)
 
 			g.Expect(d.Replicas).To(Equal(cmp.Or(row.scaledTo, row.replicas)))
 			g.Expect(d.Annotations()[sizing.RecordAnnotation]).To(Equal(row.record))
@@ -189,90 +189,90 @@ func TestDecideDependsOnTheOwnersOfReplicas(t *testing.T) {
 
 func TestDecideWritesAndRestoresBounds(t *testing.T) {
 	for name, row := range map[string]struct {
-		f                *fixture
+		f                *Fixture
 		outside          sizing.Size
 		scaled, released string
 	}{
-		"replicas":                       {newFixture(3), sizing.Exactly(1), "1", "1"},
-		"replicas of an autoscaled pool": {newFixture(3).withBounds("2", "9"), sizing.Exactly(0), "0 in 0-0", "2 in 2-9"},
-		"bounds that fit":                {newFixture(3), bounds(0, 4), "3 in 0-4", "3"},
-		"a lower maximum":                {newFixture(4).withBounds("1", "9"), bounds(0, 2), "2 in 0-2", "2 in 1-9"},
-		"a higher minimum":               {newFixture(0), bounds(3, 4), "3 in 3-4", "3"},
+		"replicas":                       {NewFixture(3), sizing.Exactly(1), "1", "1"},
+		"replicas of an autoscaled pool": {NewFixture(3).WithBounds("2", "9"), sizing.Exactly(0), "0 in 0-0", "2 in 2-9"},
+		"bounds that fit":                {NewFixture(3), Bounds(0, 4), "3 in 0-4", "3"},
+		"a lower maximum":                {NewFixture(4).WithBounds("1", "9"), Bounds(0, 2), "2 in 0-2", "2 in 1-9"},
+		"a higher minimum":               {NewFixture(0), Bounds(3, 4), "3 in 3-4", "3"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, f := NewWithT(t), row.f
-			f.sources = []sizing.Source{closed(ptr.To(sizing.Exactly(9)), row.outside)}
-			g.Expect(f.settle()).To(Equal(row.scaled))
-			f.sources = nil
-			g.Expect(f.settle()).To(Equal(row.released))
-			g.Expect(f.md.Annotations).NotTo(HaveKey(HavePrefix("5spot")))
+			f.Sources = []sizing.Source{Closed(ptr.To(sizing.Exactly(9)), row.outside)}
+			g.Expect(f.Settle()).To(Equal(row.scaled))
+			f.Sources = nil
+			g.Expect(f.Settle()).To(Equal(row.released))
+			g.Expect(f.MD.Annotations).NotTo(HaveKey(HavePrefix("5spot")))
 		})
 	}
 }
 
 func TestDecideKeepsTheSavedSizeUntilThePoolWakes(t *testing.T) {
-	g, f := NewWithT(t), newFixture(3, closed(nil, sizing.Exactly(0))).withBounds("1", "5")
-	g.Expect(f.settle()).To(Equal("0 in 0-0"))
-	f.transition(schedule.Off)
-	g.Expect(f.settle()).To(Equal("0 in 0-0"), "after a missed window")
+	g, f := NewWithT(t), NewFixture(3, Closed(nil, sizing.Exactly(0))).WithBounds("1", "5")
+	g.Expect(f.Settle()).To(Equal("0 in 0-0"))
+	f.Transition(schedule.Off)
+	g.Expect(f.Settle()).To(Equal("0 in 0-0"), "after a missed window")
 
-	f.transition(schedule.On)
-	f.sources[0].Problem = "no such SharedSchedule"
-	g.Expect(f.step().Condition.Reason).To(Equal(sizing.InvalidScheduleReason))
-	f.sources[0].Problem, f.sources[0].Paused = "", true
-	g.Expect(f.step().Condition.Reason).To(Equal(sizing.SchedulePausedReason))
+	f.Transition(schedule.On)
+	f.Sources[0].Problem = "no such SharedSchedule"
+	g.Expect(f.Step().Condition.Reason).To(Equal(sizing.InvalidScheduleReason))
+	f.Sources[0].Problem, f.Sources[0].Paused = "", true
+	g.Expect(f.Step().Condition.Reason).To(Equal(sizing.SchedulePausedReason))
 	g.Expect(f.String()).To(Equal("0 in 0-0"))
-	f.sources[0].Paused = false
-	g.Expect(f.settle()).To(Equal("3 in 1-5"))
+	f.Sources[0].Paused = false
+	g.Expect(f.Settle()).To(Equal("3 in 1-5"))
 
-	*f.withBounds("2", "8").md.Spec.Replicas = 7
-	f.transition(schedule.Off)
-	f.settle()
-	f.sources[0].State.Reason = v1alpha1.DisabledReason
-	g.Expect(f.settle()).To(Equal("7 in 2-8"), "the size of the last window returns")
+	*f.WithBounds("2", "8").MD.Spec.Replicas = 7
+	f.Transition(schedule.Off)
+	f.Settle()
+	f.Sources[0].State.Reason = v1alpha1.DisabledReason
+	g.Expect(f.Settle()).To(Equal("7 in 2-8"), "the size of the last window returns")
 }
 
 func TestDecideForgetsTheSavedSizeOnceTheScheduleHasAnInsideSize(t *testing.T) {
-	f := newFixture(3, closed(nil, sizing.Exactly(0)))
-	f.settle()
-	f.sources[0].Inside = ptr.To(sizing.Exactly(10))
-	f.transition(schedule.On)
-	f.settle()
-	f.sources = nil
-	NewWithT(t).Expect(f.settle()).To(Equal("10"))
+	f := NewFixture(3, Closed(nil, sizing.Exactly(0)))
+	f.Settle()
+	f.Sources[0].Inside = ptr.To(sizing.Exactly(10))
+	f.Transition(schedule.On)
+	f.Settle()
+	f.Sources = nil
+	NewWithT(t).Expect(f.Settle()).To(Equal("10"))
 }
 
 func TestDecideReportsAnInvalidSavedSize(t *testing.T) {
 	for _, key := range []string{sizing.SavedReplicasAnnotation, sizing.SavedBoundsAnnotation} {
-		g, f := NewWithT(t), newFixture(0)
-		f.md.Annotations[key] = "many"
-		g.Expect(f.step().Condition.Message).To(ContainSubstring(key + ` has the invalid value "many": set it to`))
-		g.Expect(f.md.Annotations).To(HaveKey(key))
+		g, f := NewWithT(t), NewFixture(0)
+		f.MD.Annotations[key] = "many"
+		g.Expect(f.Step().Condition.Message).To(ContainSubstring(key + ` has the invalid value "many": set it to`))
+		g.Expect(f.MD.Annotations).To(HaveKey(key))
 	}
 }
 
 func TestDecideNamesTheOwnerOfTheSize(t *testing.T) {
 	for name, row := range map[string]struct {
-		setUp   func(*fixture)
+		setUp   func(*Fixture)
 		message string // Empty if the pool is not pinned.
 	}{
-		"kubectl":            {func(f *fixture) { f.own("kubectl", boundsFields) }, ""},
-		"an apply to /scale": {func(f *fixture) { f.own("scaler", replicasField).Subresource = "scale" }, ""},
-		"replicas in Git":    {func(f *fixture) { f.own("flux", replicasField) }, "remove spec.replicas, and add the annotation 5spot.finos.org/replicas: scheduled"},
-		"bounds in Git":      {func(f *fixture) { f.own("flux", boundsFields) }, "field manager flux applies the size of the pool: set takeOver: true in the ScheduledPool. Alternatively, in the manifest of MachineDeployment workers, remove the annotations"},
-		"handed over in Git": {func(f *fixture) {
-			f.own("flux", replicasField)
-			f.md.Annotations[v1alpha1.ReplicasOwnerAnnotation] = v1alpha1.ReplicasOwnerSchedule
+		"kubectl":            {func(f *Fixture) { f.Own("kubectl", BoundsFields) }, ""},
+		"an apply to /scale": {func(f *Fixture) { f.Own("scaler", ReplicasField).Subresource = "scale" }, ""},
+		"replicas in Git":    {func(f *Fixture) { f.Own("flux", ReplicasField) }, "remove spec.replicas, and add the annotation 5spot.finos.org/replicas: scheduled"},
+		"bounds in Git":      {func(f *Fixture) { f.Own("flux", BoundsFields) }, "field manager flux applies the size of the pool: set takeOver: true in the ScheduledPool. Alternatively, in the manifest of MachineDeployment workers, remove the annotations"},
+		"handed over in Git": {func(f *Fixture) {
+			f.Own("flux", ReplicasField)
+			f.MD.Annotations[v1alpha1.ReplicasOwnerAnnotation] = v1alpha1.ReplicasOwnerSchedule
 		}, ""},
-		"bounds in the ClusterClass": {func(f *fixture) {
-			f.inTopology("")
-			f.own(ownership.TopologyManager, boundsFields)
+		"bounds in the ClusterClass": {func(f *Fixture) {
+			f.InTopology("")
+			f.Own(ownership.TopologyManager, BoundsFields)
 		}, "from spec.workers.machineDeployments[worker].metadata of ClusterClass standard"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g, f := NewWithT(t), newFixture(3, closed(nil, sizing.Exactly(0))).withBounds("1", "5")
+			g, f := NewWithT(t), NewFixture(3, Closed(nil, sizing.Exactly(0))).WithBounds("1", "5")
 			row.setUp(f)
-			d := f.step()
+			d := f.Step()
 			if row.message == "" {
 				g.Expect(f.String()).To(Equal("0 in 0-0"))
 				return
@@ -284,53 +284,35 @@ func TestDecideNamesTheOwnerOfTheSize(t *testing.T) {
 	}
 }
 
-func TestDecideNamesAToolThatRevertsTheSizeAfterTheHandover(t *testing.T) {
-	for fields, lines := range map[string]string{replicasField: "spec.replicas", boundsFields: "the annotations"} {
-		g, f := NewWithT(t), newFixture(3, closed(nil, sizing.Exactly(0))).withBounds("1", "5")
-		f.md.Annotations[v1alpha1.ReplicasOwnerAnnotation] = v1alpha1.ReplicasOwnerSchedule
-		f.own("flux", fields)
-		g.Expect(f.settle()).To(Equal("0 in 0-0"))
-		g.Expect(f.step().Condition.Status).To(Equal(metav1.ConditionTrue))
-
-		*f.withBounds("1", "5").md.Spec.Replicas = 3
-		g.Expect(f.settle()).To(Equal("3 in 1-5"), "the size is not written again")
-		g.Expect(f.step().Condition).To(And(HaveField("Reason", sizing.ReplicasPinnedReason), HaveField("Message", MatchRegexp("flux overwrote .* remove "+lines))))
-		g.Expect(wouldHideRevert(f.observe(), f.step())).To(BeTrue())
-
-		f.own("kubectl", fields)
-		g.Expect(f.step().Condition.Status).To(Equal(metav1.ConditionTrue), "the tool only repeats what a user set")
-	}
-}
-
 func TestDecideDoesNotRestoreASizeThatAnotherOwnerHasSet(t *testing.T) {
-	f := newFixture(3, closed(nil, sizing.Exactly(0))).withBounds("1", "5")
-	f.settle()
-	*f.withBounds("6", "8").md.Spec.Replicas = 7
-	f.own("flux", replicasField)
-	f.own("flux", boundsFields)
-	f.sources = nil
-	NewWithT(t).Expect(f.settle()).To(Equal("7 in 6-8"))
+	f := NewFixture(3, Closed(nil, sizing.Exactly(0))).WithBounds("1", "5")
+	f.Settle()
+	*f.WithBounds("6", "8").MD.Spec.Replicas = 7
+	f.Own("flux", ReplicasField)
+	f.Own("flux", BoundsFields)
+	f.Sources = nil
+	NewWithT(t).Expect(f.Settle()).To(Equal("7 in 6-8"))
 }
 
 func TestDecideNeverWritesAnExternallyManagedMachinePool(t *testing.T) {
 	g, mp := NewWithT(t), &clusterv1.MachinePool{Spec: clusterv1.MachinePoolSpec{Replicas: ptr.To[int32](2)}}
 	mp.Annotations = map[string]string{clusterv1.ReplicasManagedByAnnotation: "external-autoscaler"}
-	o := Observe(&clusterv1.Cluster{}, pool.Of(mp), nil, pool.Of(mp).Input([]sizing.Source{closed(nil, sizing.Exactly(0))}, noon))
-	d := Next(o, noon)
+	o := decide.Observe(&clusterv1.Cluster{}, pool.Of(mp), nil, pool.Of(mp).Input([]sizing.Source{Closed(nil, sizing.Exactly(0))}, Noon))
+	d := decide.Next(o, Noon)
 	g.Expect(d.State).To(Equal(o.Current))
 	g.Expect(d.Claim).To(BeFalse())
 	g.Expect(d.Condition.Message).To(ContainSubstring(clusterv1.ReplicasManagedByAnnotation))
 }
 
 func TestDecideSavesTheSizeThatAnotherOwnerLeaves(t *testing.T) {
-	f := newFixture(3, closed(nil, sizing.Exactly(0))).withBounds("1", "4")
-	f.settle()
-	*f.withBounds("2", "20").md.Spec.Replicas = 7
-	f.own("flux", replicasField)
-	f.own("flux", boundsFields)
-	f.settle()
-	f.md.ManagedFields = nil
-	NewWithT(t).Expect(f.settle()).To(Equal("0 in 0-0"))
-	f.transition(schedule.On)
-	NewWithT(t).Expect(f.settle()).To(Equal("7 in 2-20"))
+	f := NewFixture(3, Closed(nil, sizing.Exactly(0))).WithBounds("1", "4")
+	f.Settle()
+	*f.WithBounds("2", "20").MD.Spec.Replicas = 7
+	f.Own("flux", ReplicasField)
+	f.Own("flux", BoundsFields)
+	f.Settle()
+	f.MD.ManagedFields = nil
+	NewWithT(t).Expect(f.Settle()).To(Equal("0 in 0-0"))
+	f.Transition(schedule.On)
+	NewWithT(t).Expect(f.Settle()).To(Equal("7 in 2-20"))
 }

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scaling
+package decide
 
 import (
 	"cmp"
@@ -37,10 +37,11 @@ import (
 type Member struct {
 	Machine *clusterv1.Machine
 	scaledown.Shutdown
-	// isCordoned is set by [observed.sortByRank].
+	// isCordoned is set by [Observed.sortByRank].
 	isCordoned bool
 }
 
+// Members returns the Machines that are not terminating.
 func (o *Observed) Members() (members []Member) {
 	for i := range o.Machines {
 		m := &o.Machines[i]

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scaling
+package risks
 
 import (
 	"context"
@@ -26,6 +26,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
@@ -34,7 +35,7 @@ import (
 // that a pool reports in the evening that it cannot wake with it.
 
 // ownSizeRisk explains why the pool's own size cannot work, or returns "".
-func ownSizeRisk(o *Observed) string {
+func ownSizeRisk(o *decide.Observed) string {
 	own := o.Scheduled.Own
 	_, hasValidBounds := own.Bounds.Size()
 	switch {
@@ -52,10 +53,10 @@ func ownSizeRisk(o *Observed) string {
 }
 
 // returnsToOwnSize reports whether the schedules give the pool its own size at some times.
-func returnsToOwnSize(o *Observed) bool { return o.Target.Hibernates || o.Target.Own }
+func returnsToOwnSize(o *decide.Observed) bool { return o.Target.Hibernates || o.Target.Own }
 
 // howToSetOwnBounds names annotations, and not the manifest, because Helm 3 does not send an unchanged bound again.
-func howToSetOwnBounds(o *Observed) string {
+func howToSetOwnBounds(o *decide.Observed) string {
 	if o.Current.Saved.Bounds != nil {
 		return fmt.Sprintf(`set the annotation %s to the bounds that the pool should have, such as {"min":"1","max":"4"}`, sizing.SavedBoundsAnnotation)
 	}
@@ -63,7 +64,7 @@ func howToSetOwnBounds(o *Observed) string {
 }
 
 // hasUnvalidatedSize reports whether the policy may have saved a size that the pool will return to.
-func hasUnvalidatedSize(o *Observed) bool {
+func hasUnvalidatedSize(o *decide.Observed) bool {
 	own := o.Scheduled.Own
 	isHeld := own.Replicas != o.Current.Replicas || own.Bounds != o.Current.Bounds
 	return o.Current.TakenOver && returnsToOwnSize(o) && isHeld
@@ -82,6 +83,7 @@ func (c sizeCheck) isOf(size sizing.State) bool {
 	return c.replicas == size.Replicas && c.bounds == size.Bounds
 }
 
+// PoolKey identifies a pool of either kind.
 type PoolKey struct {
 	Kind string
 	client.ObjectKey
@@ -95,7 +97,7 @@ type SizeChecks struct {
 
 // Rejection returns the error with which the API server would reject the pool's own size, or "". It sends one dry run
 // for each size, and repeats it every lookupInterval until the size is accepted.
-func (s *SizeChecks) Rejection(ctx context.Context, o *Observed) string {
+func (s *SizeChecks) Rejection(ctx context.Context, o *decide.Observed) string {
 	key := PoolKey{o.Pool.Kind(), client.ObjectKeyFromObject(o.Pool)}
 	if s == nil || !hasUnvalidatedSize(o) {
 		s.Forget(key)
@@ -116,7 +118,7 @@ func (s *SizeChecks) Rejection(ctx context.Context, o *Observed) string {
 }
 
 // repeat sends the dry run. If that fails for another reason than the size, the previous result stays.
-func (s *SizeChecks) repeat(ctx context.Context, o *Observed, check sizeCheck) sizeCheck {
+func (s *SizeChecks) repeat(ctx context.Context, o *decide.Observed, check sizeCheck) sizeCheck {
 	rejection, err := ownership.CheckSize(ctx, s.Client, o.Pool, o.Scheduled.Own)
 	check.repeatAt = o.Now.Add(LookupInterval)
 	if err != nil {
@@ -130,6 +132,7 @@ func (s *SizeChecks) repeat(ctx context.Context, o *Observed, check sizeCheck) s
 	return check
 }
 
+// Forget drops the check of a pool.
 func (s *SizeChecks) Forget(key PoolKey) {
 	if s != nil {
 		s.latest.Delete(key)

@@ -14,7 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scaling
+// Package risks computes the ScheduleAtRisk condition of a pool. It reads the objects of providers and sends dry runs.
+package risks
 
 import (
 	"context"
@@ -26,6 +27,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
@@ -36,8 +38,8 @@ const capacityPrefix = "capacity.cluster-autoscaler.kubernetes.io/"
 
 // Condition returns the ScheduleAtRisk condition, or nil if there is nothing to warn about. The first
 // problem determines the reason, so the problems that prevent the next start come first. rolloutWarning is the
-// result of [rollout.gateRisk].
-func Condition(ctx context.Context, o *Observed, l *Lookups, rolloutWarning string) *metav1.Condition {
+// message for RolloutGated, or empty.
+func Condition(ctx context.Context, o *decide.Observed, l *Lookups, rolloutWarning string) *metav1.Condition {
 	if len(o.Target.Sources) == 0 {
 		return combineRisks([]risk{{pool.RolloutGatedReason, rolloutWarning}})
 	}
@@ -88,7 +90,7 @@ func combineRisks(all []risk) (c *metav1.Condition) {
 }
 
 // NeedsPolling reports whether the ScheduleAtRisk condition depends on objects of providers, which are not watched.
-func NeedsPolling(o *Observed, risk *metav1.Condition) bool {
+func NeedsPolling(o *decide.Observed, risk *metav1.Condition) bool {
 	if len(o.Target.Sources) == 0 {
 		return false
 	}
@@ -98,7 +100,7 @@ func NeedsPolling(o *Observed, risk *metav1.Condition) bool {
 	return o.Pool.IsMachinePool() || needsCapacity(o) || needsControlPlaneLookup(o)
 }
 
-func autoscalerRisk(o *Observed) string {
+func autoscalerRisk(o *decide.Observed) string {
 	if o.Target.HasScheduledPool() || !o.Current.Bounds.Exist() {
 		return ""
 	}
@@ -106,7 +108,7 @@ func autoscalerRisk(o *Observed) string {
 		"replace the variable with a ScheduledPool that sets min and max"
 }
 
-func drainRisk(o *Observed) string {
+func drainRisk(o *decide.Observed) string {
 	md, ok := o.Pool.Object.(*clusterv1.MachineDeployment)
 	if !ok || o.Topology == nil || o.Scheduled.Policy().DrainTimeout != nil || !closesCompletely(o) || md.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds != nil {
 		return ""
@@ -116,11 +118,11 @@ func drainRisk(o *Observed) string {
 }
 
 // closesCompletely reports whether the pool has no replicas while all its schedules are inactive.
-func closesCompletely(o *Observed) bool {
+func closesCompletely(o *decide.Observed) bool {
 	return o.Target.Outside.Max == 0 && slices.ContainsFunc(o.Target.Sources, func(s sizing.Source) bool { return !s.OnlyRaises })
 }
 
-func managerRisk(ctx context.Context, o *Observed, l *Lookups) string {
+func managerRisk(ctx context.Context, o *decide.Observed, l *Lookups) string {
 	if !closesCompletely(o) {
 		return ""
 	}
@@ -136,7 +138,7 @@ func managerRisk(ctx context.Context, o *Observed, l *Lookups) string {
 		"run the manager and Cluster API on other Nodes, or set outside to at least 1", node)
 }
 
-func supersededRisk(o *Observed) string {
+func supersededRisk(o *decide.Observed) string {
 	if len(o.Target.Superseded) == 0 {
 		return ""
 	}
@@ -148,7 +150,7 @@ func supersededRisk(o *Observed) string {
 	return fmt.Sprintf("%s does not wake or hibernate the pool, because %s sets its size at all times: %s", o.Target.Superseded[0], explicit, remedy)
 }
 
-func savedSizeRisk(o *Observed) string {
+func savedSizeRisk(o *decide.Observed) string {
 	invalid := o.Current.InvalidSavedSize()
 	if o.Target.Hibernates && invalid != "" {
 		return "The pool cannot wake, because the " + invalid
@@ -157,7 +159,7 @@ func savedSizeRisk(o *Observed) string {
 }
 
 // templateRisk describes a missing template. Cluster API can take 10 minutes to notice that a template was deleted.
-func templateRisk(o *Observed) string {
+func templateRisk(o *decide.Observed) string {
 	if message := conditions.GetMessage(o.Pool, clusterv1.ScalingUpCondition); capi.WouldBlockScaleUp(message) {
 		return message + ": create the template, or correct the reference in the pool"
 	}
@@ -166,7 +168,7 @@ func templateRisk(o *Observed) string {
 
 // needsCapacity reports whether only the autoscaler creates the first Node of a window, and the pool has no
 // capacity annotations for it.
-func needsCapacity(o *Observed) bool {
+func needsCapacity(o *decide.Observed) bool {
 	var inside sizing.Size
 	for _, source := range o.Target.Sources {
 		switch own := o.Scheduled.Own; {
@@ -181,7 +183,7 @@ func needsCapacity(o *Observed) bool {
 }
 
 // capacityRisks describes capacity data that the autoscaler lacks, or may lack because the template cannot be read.
-func capacityRisks(ctx context.Context, o *Observed, l *Lookups) (missing, unknown string) {
+func capacityRisks(ctx context.Context, o *decide.Observed, l *Lookups) (missing, unknown string) {
 	if !needsCapacity(o) || l.reportsCapacity(ctx, o.Pool) {
 		return "", ""
 	}

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scaling
+package risks
 
 import (
 	"testing"
@@ -25,6 +25,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
@@ -48,11 +49,11 @@ func TestProviderRisks(t *testing.T) {
 		"an idle wait with a hook":    {aws, hook, idle, "without a drain"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g, f := NewWithT(t), newFixture(1, closed(new(bounds(1, 4)), sizing.Exactly(0)))
-			f.md.Spec.Template.Spec.InfrastructureRef.Kind, f.sources[0].Policy = row.kind, row.policy
+			g, f := NewWithT(t), NewFixture(1, Closed(new(Bounds(1, 4)), sizing.Exactly(0)))
+			f.MD.Spec.Template.Spec.InfrastructureRef.Kind, f.Sources[0].Policy = row.kind, row.policy
 			var infrastructure map[string]any
 			g.Expect(yaml.Unmarshal([]byte("spec: "+row.spec), &infrastructure)).To(Succeed())
-			g.Expect(providerLimitRisk(f.observe(), infrastructure) + providerDrainRisk(f.observe(), infrastructure)).To(MatchRegexp(row.want))
+			g.Expect(providerLimitRisk(f.Observe(), infrastructure) + providerDrainRisk(f.Observe(), infrastructure)).To(MatchRegexp(row.want))
 		})
 	}
 }
@@ -85,12 +86,12 @@ func TestPoolIsAtRiskIfClusterAPISkipsTheDrain(t *testing.T) {
 		"an unreadable control plane":        {ref: unreadable, machines: none, initialized: "True", want: noWarning},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := newFixture(1, closed(nil, sizing.Exactly(0)))
-			f.cluster.Spec.ControlPlaneRef = row.ref
-			f.cluster.Status.Conditions = controlPlaneConditions(row.machines, row.initialized)
+			f := NewFixture(1, Closed(nil, sizing.Exactly(0)))
+			f.Cluster.Spec.ControlPlaneRef = row.ref
+			f.Cluster.Status.Conditions = controlPlaneConditions(row.machines, row.initialized)
 			controlPlane := objectOf(hosted)
 			controlPlane.Object["status"] = map[string]any{"externalManagedControlPlane": row.external}
-			NewWithT(t).Expect(clusterDrainRisk(t.Context(), f.observe(), lookupsOf(controlPlane))).To(MatchRegexp(row.want))
+			NewWithT(t).Expect(clusterDrainRisk(t.Context(), f.Observe(), lookupsOf(controlPlane))).To(MatchRegexp(row.want))
 		})
 	}
 }
@@ -98,23 +99,14 @@ func TestPoolIsAtRiskIfClusterAPISkipsTheDrain(t *testing.T) {
 func TestClusterDrainRiskIgnoresAReadOfTheControlPlaneFromBeforeItsStart(t *testing.T) {
 	g := NewWithT(t)
 	hosted := clusterv1.ContractVersionedObjectReference{APIGroup: "controlplane.cluster.x-k8s.io", Kind: "HostControlPlane", Name: "office"}
-	f := newFixture(1, closed(nil, sizing.Exactly(0)))
-	f.cluster.Spec.ControlPlaneRef = hosted
+	f := NewFixture(1, Closed(nil, sizing.Exactly(0)))
+	f.Cluster.Spec.ControlPlaneRef = hosted
 	controlPlane := objectOf(hosted)
 	l := lookupsOf(controlPlane)
-	g.Expect(l.object(t.Context(), f.cluster.Namespace, hosted)).NotTo(BeNil(), "the check of the version reads it")
+	g.Expect(l.object(t.Context(), f.Cluster.Namespace, hosted)).NotTo(BeNil(), "the check of the version reads it")
 
 	controlPlane.Object["status"] = map[string]any{"externalManagedControlPlane": true}
 	l.Live = lookupsOf(controlPlane).Live
-	f.cluster.Status.Conditions = controlPlaneConditions(clusterv1.NoReplicasReason, metav1.ConditionTrue)
-	g.Expect(clusterDrainRisk(t.Context(), f.observe(), l)).To(BeEmpty())
-}
-
-func TestPoolWithoutAControlPlaneDoesNotWaitForANodeLookup(t *testing.T) {
-	g := NewWithT(t)
-	o := newFixture(1, closed(nil, sizing.Exactly(0))).observe()
-	o.Machines = []clusterv1.Machine{{ObjectMeta: metav1.ObjectMeta{Name: "never-joined"}, Spec: clusterv1.MachineSpec{ProviderID: "host://1"}}}
-	g.Expect(o.machineWithUnknownNode()).To(Equal("never-joined"))
-	o.Cluster.Status.Conditions = controlPlaneConditions(clusterv1.NoReplicasReason, metav1.ConditionFalse)
-	g.Expect(o.machineWithUnknownNode()).To(BeEmpty())
+	f.Cluster.Status.Conditions = controlPlaneConditions(clusterv1.NoReplicasReason, metav1.ConditionTrue)
+	g.Expect(clusterDrainRisk(t.Context(), f.Observe(), l)).To(BeEmpty())
 }

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scaling
+package risks
 
 import (
 	"context"
@@ -25,6 +25,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 )
 
@@ -40,7 +41,7 @@ var sameVersionRule = capi.SkewRule{
 }
 
 // versionRisks tells a version skew that a user must end from one that ends with the running upgrade.
-func versionRisks(ctx context.Context, o *Observed, l *Lookups) (lasting, passing string) {
+func versionRisks(ctx context.Context, o *decide.Observed, l *Lookups) (lasting, passing string) {
 	skew := versionSkewRisk(ctx, o, l)
 	if skew == "" || !slices.Contains(capi.UpgradeSequence(o.Cluster), o.Pool.TopologyName()) {
 		return skew, ""
@@ -49,7 +50,7 @@ func versionRisks(ctx context.Context, o *Observed, l *Lookups) (lasting, passin
 }
 
 // versionSkewRisk reports the first version check that will keep Cluster API from creating Machines.
-func versionSkewRisk(ctx context.Context, o *Observed, l *Lookups) string {
+func versionSkewRisk(ctx context.Context, o *decide.Observed, l *Lookups) string {
 	if !hasVersionChecks(o) {
 		return ""
 	}
@@ -80,17 +81,17 @@ func versionSkewRisk(ctx context.Context, o *Observed, l *Lookups) string {
 }
 
 // hasVersionChecks reports whether Cluster API compares the version of the pool with a control plane.
-func hasVersionChecks(o *Observed) bool {
+func hasVersionChecks(o *decide.Observed) bool {
 	hasControlPlane := o.Cluster.Spec.ControlPlaneRef.IsDefined() || o.Cluster.Spec.Topology.IsDefined()
 	return hasControlPlane && !o.Pool.IsMachinePool() && o.Pool.MachineSpec().Version != ""
 }
 
-func needsControlPlaneLookup(o *Observed) bool {
+func needsControlPlaneLookup(o *decide.Observed) bool {
 	return hasVersionChecks(o) && VersionOf(o.Cluster) == ""
 }
 
 // controlPlaneVersion returns the version that the control plane has or is being upgraded to, or "" if it is unknown.
-func controlPlaneVersion(ctx context.Context, o *Observed, l *Lookups) string {
+func controlPlaneVersion(ctx context.Context, o *decide.Observed, l *Lookups) string {
 	if !needsControlPlaneLookup(o) {
 		return VersionOf(o.Cluster)
 	}
@@ -110,7 +111,7 @@ func VersionOf(cluster *clusterv1.Cluster) string {
 }
 
 // skippedChecks returns the preflight checks that the pool turns off, or else those that its bootstrap template does.
-func skippedChecks(ctx context.Context, o *Observed, l *Lookups) []string {
+func skippedChecks(ctx context.Context, o *decide.Observed, l *Lookups) []string {
 	return capi.SkippedChecks(o.Pool.GetAnnotations()[skipChecksKey], func() map[string]any {
 		bootstrap := o.Pool.MachineSpec().Bootstrap.ConfigRef
 		if !bootstrap.IsDefined() {

@@ -14,50 +14,51 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scaling
+package decide_test
 
 import (
 	"testing"
 
 	. "github.com/onsi/gomega"
 
+	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 func TestScaleDownRemovesCordonedNodesFirst(t *testing.T) {
 	for want, cordoned := range map[string][]string{"1 a:Removing b:Removing": {"a", "b"}, "1 b:Removing c:Removing": {"b", "c"}, "1 c:Removing": {"c"}} {
-		f := newFixture(3, closed(new(sizing.Exactly(3)), sizing.Exactly(1))).withMachines("a", "b", "c")
-		f.cordoned = cordoned
-		NewWithT(t).Expect(f.settle()).To(Equal(want))
+		f := NewFixture(3, Closed(new(sizing.Exactly(3)), sizing.Exactly(1))).WithMachines("a", "b", "c")
+		f.Cordoned = cordoned
+		NewWithT(t).Expect(f.Settle()).To(Equal(want))
 	}
 }
 
 func TestScaleDownDoesNotChooseACordonedNodeThatIsProtected(t *testing.T) {
-	f := newFixture(3, closed(new(sizing.Exactly(3)), sizing.Exactly(1))).withMachines("a", "b", "c")
-	f.cordoned = []string{"a", "b"}
-	f.protected = []string{"a"}
-	NewWithT(t).Expect(f.settle()).To(Equal("1 b:Removing"))
+	f := NewFixture(3, Closed(new(sizing.Exactly(3)), sizing.Exactly(1))).WithMachines("a", "b", "c")
+	f.Cordoned = []string{"a", "b"}
+	f.Protected = []string{"a"}
+	NewWithT(t).Expect(f.Settle()).To(Equal("1 b:Removing"))
 }
 
 func TestIdleShutdownClosesACordonedNodeFirstUnlessItProtectsAJob(t *testing.T) {
 	for isProtected, want := range map[bool]string{false: "3 a:Reopening b:Reopening c:Closing", true: "3 a:Closing b:Reopening c:Reopening"} {
-		f := closingPool(2)
-		f.cordoned = []string{"c"}
-		f.settle()
+		f := ClosingPool(2)
+		f.Cordoned = []string{"c"}
+		f.Settle()
 		countPods(f, 1, 2, 9)
-		counted := scaledown.ShutdownOf(&f.machines[2])
+		counted := scaledown.ShutdownOf(&f.Machines[2])
 		counted.Protected = isProtected
-		counted.SetOn(&f.machines[2].ObjectMeta)
-		NewWithT(t).Expect(f.settle()).To(Equal(want))
+		counted.SetOn(&f.Machines[2].ObjectMeta)
+		NewWithT(t).Expect(f.Settle()).To(Equal(want))
 	}
 }
 
 func TestIdleShutdownKeepsItsChoiceIfAnotherNodeIsCordoned(t *testing.T) {
-	f := closingPool(2)
-	f.settle()
+	f := ClosingPool(2)
+	f.Settle()
 	countPods(f, 1, 2, 9)
-	f.settle()
-	f.cordoned = []string{"c"}
-	NewWithT(t).Expect(f.settle()).To(Equal("3 a:Closing b:Reopening c:Reopening"))
+	f.Settle()
+	f.Cordoned = []string{"c"}
+	NewWithT(t).Expect(f.Settle()).To(Equal("3 a:Closing b:Reopening c:Reopening"))
 }

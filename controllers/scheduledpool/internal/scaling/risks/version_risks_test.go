@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scaling
+package risks
 
 import (
 	"testing"
@@ -23,6 +23,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
@@ -30,14 +31,14 @@ import (
 const kubeadmTemplate, talosTemplate = "KubeadmConfigTemplate", "TalosConfigTemplate"
 
 // newVersionFixture returns a pool of version v1.36.3, whose Cluster reports the given control plane versions.
-func newVersionFixture(bootstrap string, running ...string) *fixture {
-	f := newFixture(2, closed(nil, sizing.Exactly(0)))
-	f.md.Spec.Template.Spec.Version = "v1.36.3"
-	f.md.Spec.Template.Spec.Bootstrap.ConfigRef = clusterv1.ContractVersionedObjectReference{APIGroup: "bootstrap.cluster.x-k8s.io", Kind: bootstrap, Name: "workers"}
-	f.cluster.Spec.ControlPlaneRef = clusterv1.ContractVersionedObjectReference{APIGroup: "controlplane.cluster.x-k8s.io", Kind: "HostControlPlane", Name: "office"}
-	f.cluster.Status.ControlPlane = &clusterv1.ClusterControlPlaneStatus{}
+func newVersionFixture(bootstrap string, running ...string) *Fixture {
+	f := NewFixture(2, Closed(nil, sizing.Exactly(0)))
+	f.MD.Spec.Template.Spec.Version = "v1.36.3"
+	f.MD.Spec.Template.Spec.Bootstrap.ConfigRef = clusterv1.ContractVersionedObjectReference{APIGroup: "bootstrap.cluster.x-k8s.io", Kind: bootstrap, Name: "workers"}
+	f.Cluster.Spec.ControlPlaneRef = clusterv1.ContractVersionedObjectReference{APIGroup: "controlplane.cluster.x-k8s.io", Kind: "HostControlPlane", Name: "office"}
+	f.Cluster.Status.ControlPlane = &clusterv1.ClusterControlPlaneStatus{}
 	for _, version := range running {
-		f.cluster.Status.ControlPlane.Versions = append(f.cluster.Status.ControlPlane.Versions, clusterv1.StatusVersion{Version: version})
+		f.Cluster.Status.ControlPlane.Versions = append(f.Cluster.Status.ControlPlane.Versions, clusterv1.StatusVersion{Version: version})
 	}
 	return f
 }
@@ -68,26 +69,26 @@ func TestVersionSkewRiskAppearsIfACheckOfClusterAPIWouldFail(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newVersionFixture(row.bootstrap, row.running)
-			f.md.Annotations[skipChecksKey] = row.skipped
+			f.MD.Annotations[skipChecksKey] = row.skipped
 			if row.topology != "" {
-				f.inTopology("")
-				f.cluster.Spec.Topology.Version = row.topology
+				f.InTopology("")
+				f.Cluster.Spec.Topology.Version = row.topology
 			}
-			NewWithT(t).Expect(versionSkewRisk(t.Context(), f.observe(), nil)).To(MatchRegexp(row.want))
+			NewWithT(t).Expect(versionSkewRisk(t.Context(), f.Observe(), nil)).To(MatchRegexp(row.want))
 		})
 	}
 }
 
 func TestVersionSkewRiskAppearsWithTheFirstUpgradedControlPlaneMachine(t *testing.T) {
 	f := newVersionFixture(kubeadmTemplate, "v1.36.3", "v1.37.0")
-	NewWithT(t).Expect(versionSkewRisk(t.Context(), f.observe(), nil)).To(ContainSubstring("its Cluster has v1.37.0"))
+	NewWithT(t).Expect(versionSkewRisk(t.Context(), f.Observe(), nil)).To(ContainSubstring("its Cluster has v1.37.0"))
 }
 
 func TestVersionSkewRiskPollsTheControlPlaneOnlyIfTheClusterReportsNoVersion(t *testing.T) {
 	g := NewWithT(t)
-	g.Expect(NeedsPolling(newVersionFixture(kubeadmTemplate, "v1.36.3").observe(), nil)).To(BeFalse())
+	g.Expect(NeedsPolling(newVersionFixture(kubeadmTemplate, "v1.36.3").Observe(), nil)).To(BeFalse())
 
-	o := newVersionFixture(kubeadmTemplate).observe()
+	o := newVersionFixture(kubeadmTemplate).Observe()
 	g.Expect(NeedsPolling(o, nil)).To(BeTrue())
 	controlPlane := objectOf(o.Cluster.Spec.ControlPlaneRef)
 	g.Expect(versionSkewRisk(t.Context(), o, lookupsOf(controlPlane))).To(BeEmpty())
@@ -98,11 +99,11 @@ func TestVersionSkewRiskPollsTheControlPlaneOnlyIfTheClusterReportsNoVersion(t *
 func TestVersionSkewRiskUsesTheAnnotationOfTheBootstrapTemplateUnlessThePoolHasOne(t *testing.T) {
 	g := NewWithT(t)
 	f := newVersionFixture(kubeadmTemplate, "v1.37.0")
-	template := objectOf(f.md.Spec.Template.Spec.Bootstrap.ConfigRef)
+	template := objectOf(f.MD.Spec.Template.Spec.Bootstrap.ConfigRef)
 	template.SetAnnotations(map[string]string{skipChecksKey: "KubeadmVersionSkew"})
-	g.Expect(versionSkewRisk(t.Context(), f.observe(), lookupsOf(template))).To(BeEmpty())
-	f.md.Annotations[skipChecksKey] = "ControlPlaneIsStable"
-	g.Expect(versionSkewRisk(t.Context(), f.observe(), lookupsOf(template))).To(ContainSubstring("same minor version"))
+	g.Expect(versionSkewRisk(t.Context(), f.Observe(), lookupsOf(template))).To(BeEmpty())
+	f.MD.Annotations[skipChecksKey] = "ControlPlaneIsStable"
+	g.Expect(versionSkewRisk(t.Context(), f.Observe(), lookupsOf(template))).To(ContainSubstring("same minor version"))
 }
 
 func TestUpgradeOfATopologyIsAVersionSkewOnlyIfItLeavesThePoolBehind(t *testing.T) {
@@ -116,16 +117,16 @@ func TestUpgradeOfATopologyIsAVersionSkewOnlyIfItLeavesThePoolBehind(t *testing.
 		{"earlier", held, pool.PoolVersionSkewReason},
 	} {
 		f := newVersionFixture(kubeadmTemplate, "v1.37.0")
-		f.inTopology("")
-		f.md.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(60)) // Without a drain timeout, a Warning would hide the upgrade.
+		f.InTopology("")
+		f.MD.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(60)) // Without a drain timeout, a Warning would hide the upgrade.
 		entries := []clusterv1.MachineDeploymentTopology{{Name: "earlier"}, {Name: "workers"}, {Name: "later"}}
 		for i := range entries {
 			if entries[i].Name == row.annotated {
 				entries[i].Metadata.Annotations = map[string]string{row.annotation: ""}
 			}
 		}
-		f.cluster.Spec.Topology.Version = "v1.37.0"
-		f.cluster.Spec.Topology.Workers.MachineDeployments = entries
-		NewWithT(t).Expect(Condition(t.Context(), f.observe(), nil, "")).To(HaveField("Reason", row.want), "%v", row)
+		f.Cluster.Spec.Topology.Version = "v1.37.0"
+		f.Cluster.Spec.Topology.Workers.MachineDeployments = entries
+		NewWithT(t).Expect(Condition(t.Context(), f.Observe(), nil, "")).To(HaveField("Reason", row.want), "%v", row)
 	}
 }

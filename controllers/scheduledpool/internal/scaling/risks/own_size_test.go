@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scaling
+package risks
 
 import (
 	"context"
@@ -28,43 +28,44 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 func TestRiskConditionReportsInvalidOwnBoundsAtNightAndByDay(t *testing.T) {
-	g, f := NewWithT(t), takenOver(nil).withBounds("1", "4")
+	g, f := NewWithT(t), TakenOver(nil).WithBounds("1", "4")
 	expectRisk := func(remedy string) {
 		t.Helper()
-		risk := Condition(t.Context(), f.observe(), nil, "")
+		risk := Condition(t.Context(), f.Observe(), nil, "")
 		g.Expect(risk).To(HaveField("Message", MatchRegexp(`minimum "2" and the maximum "0".*`+remedy)))
 		g.Expect(health.RuleOf(risk.Reason).Health).To(Equal(health.Problem))
 	}
-	f.settle()
-	f.md.Annotations[sizing.SavedBoundsAnnotation] = `{"min":"2","max":"0"}`
-	f.settle()
+	f.Settle()
+	f.MD.Annotations[sizing.SavedBoundsAnnotation] = `{"min":"2","max":"0"}`
+	f.Settle()
 	expectRisk("set the annotation " + sizing.SavedBoundsAnnotation)
 
-	f.transition(schedule.On)
-	g.Expect(f.settle()).To(Equal("3"))
-	expectRisk("correct the annotations " + minSizeKey)
+	f.Transition(schedule.On)
+	g.Expect(f.Settle()).To(Equal("3"))
+	expectRisk("correct the annotations " + MinSizeKey)
 
-	f.transition(schedule.Off)
-	g.Expect(f.settle()).To(Equal("0 in 0-0"))
+	f.Transition(schedule.Off)
+	g.Expect(f.Settle()).To(Equal("0 in 0-0"))
 	expectRisk("set the annotation " + sizing.SavedBoundsAnnotation)
 
-	f.md.Annotations[sizing.SavedBoundsAnnotation] = `{"min":"2","max":"4"}`
-	g.Expect(Condition(t.Context(), f.observe(), nil, "")).To(BeNil())
-	f.transition(schedule.On)
-	g.Expect(f.settle()).To(Equal("3 in 2-4"))
+	f.MD.Annotations[sizing.SavedBoundsAnnotation] = `{"min":"2","max":"4"}`
+	g.Expect(Condition(t.Context(), f.Observe(), nil, "")).To(BeNil())
+	f.Transition(schedule.On)
+	g.Expect(f.Settle()).To(Equal("3 in 2-4"))
 }
 
 func TestSizeChecksSendOneDryRunForEachSavedSize(t *testing.T) {
-	g, f := NewWithT(t), takenOver(nil).withBounds("1", "4")
+	g, f := NewWithT(t), TakenOver(nil).WithBounds("1", "4")
 	var requests []string
 	var failure error
-	checks := &SizeChecks{Client: newClientBuilder(g).WithInterceptorFuncs(interceptor.Funcs{
+	checks := &SizeChecks{Client: NewClientBuilder(g).WithInterceptorFuncs(interceptor.Funcs{
 		Patch: func(_ context.Context, _ client.WithWatch, o client.Object, patch client.Patch, options ...client.PatchOption) error {
 			g.Expect(options).To(ContainElement(client.DryRunAll))
 			data, err := patch.Data(o)
@@ -73,22 +74,22 @@ func TestSizeChecksSendOneDryRunForEachSavedSize(t *testing.T) {
 		},
 	}).Build()}
 	rejectionAfter := func(wait time.Duration) string {
-		f.now = f.now.Add(wait)
-		return checks.Rejection(t.Context(), f.observe())
+		f.Now = f.Now.Add(wait)
+		return checks.Rejection(t.Context(), f.Observe())
 	}
 
 	g.Expect(rejectionAfter(0)).To(BeEmpty())
 	g.Expect(requests).To(BeEmpty(), "the pool has its own size")
-	f.settle()
+	f.Settle()
 	g.Expect(rejectionAfter(0)).To(BeEmpty())
 	g.Expect(rejectionAfter(time.Hour)).To(BeEmpty())
 	g.Expect(requests).To(HaveExactElements(
-		MatchJSON(`{"metadata":{"annotations":{"` + minSizeKey + `":"1","` + maxSizeKey + `":"4"}},"spec":{"replicas":3}}`)))
+		MatchJSON(`{"metadata":{"annotations":{"` + MinSizeKey + `":"1","` + MaxSizeKey + `":"4"}},"spec":{"replicas":3}}`)))
 
-	f.md.Annotations[sizing.SavedReplicasAnnotation] = "4"
+	f.MD.Annotations[sizing.SavedReplicasAnnotation] = "4"
 	failure = apierrors.NewForbidden(schema.GroupResource{}, "workers", errors.New("at most 3 replicas"))
 	g.Expect(rejectionAfter(0)).To(ContainSubstring("at most 3 replicas"))
-	g.Expect(rejectionAfter(policyInterval)).To(ContainSubstring("at most 3 replicas"))
+	g.Expect(rejectionAfter(30 * time.Second)).To(ContainSubstring("at most 3 replicas"))
 	g.Expect(requests).To(HaveLen(2))
 
 	failure = apierrors.NewInternalError(errors.New("the webhook is down"))
@@ -97,11 +98,11 @@ func TestSizeChecksSendOneDryRunForEachSavedSize(t *testing.T) {
 	g.Expect(rejectionAfter(LookupInterval)).To(BeEmpty(), "the limit was raised")
 	g.Expect(requests).To(HaveLen(4))
 
-	f.transition(schedule.On)
-	f.settle()
+	f.Transition(schedule.On)
+	f.Settle()
 	g.Expect(rejectionAfter(0)).To(BeEmpty())
-	f.transition(schedule.Off)
-	f.settle()
+	f.Transition(schedule.Off)
+	f.Settle()
 	g.Expect(rejectionAfter(0)).To(BeEmpty())
 	g.Expect(requests).To(HaveLen(5), "the same size is checked again in the next night")
 }

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scaling
+package risks
 
 import (
 	"context"
@@ -76,7 +76,7 @@ func (l *Lookups) object(ctx context.Context, namespace string, ref clusterv1.Co
 }
 
 // isUnmanagedControlPlane reports whether an initialized control plane is known to lack status.externalManagedControlPlane.
-// It does not reuse the result of [lookups.object], which can be from before the provider wrote that status.
+// It does not reuse the result of [Lookups.object], which can be from before the provider wrote that status.
 func (l *Lookups) isUnmanagedControlPlane(ctx context.Context, namespace string, ref clusterv1.ContractVersionedObjectReference) bool {
 	key := client.ObjectKey{Namespace: namespace, Name: ref.Name}
 	return lookUp(ctx, l, fmt.Sprint("the status of ", ref.Kind, " ", key), func() (bool, error) {

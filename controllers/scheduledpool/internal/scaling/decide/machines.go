@@ -1,0 +1,55 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package decide
+
+import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+)
+
+// DrainLimit returns no limit during a pause. Cluster API still enforces the Machine's own timeout then.
+func (o *Observed) DrainLimit(d Step, m *clusterv1.Machine) sizing.DrainLimit {
+	if d.IsPaused() {
+		return sizing.DrainLimit{}
+	}
+	return scaledown.DrainLimitOf(o.Current, m)
+}
+
+// SetShutdown moves a Machine to another stage, which discards its Pod count. Without a stage, a Machine that
+// took part in a shutdown is reopened. It changes the delete-machine annotation only if this controller set it.
+func SetShutdown(machine *metav1.ObjectMeta, desired scaledown.Shutdown) {
+	current := scaledown.ShutdownOf(machine)
+	if desired.Stage == "" && current.Stage != "" {
+		desired.Stage = scaledown.Reopening
+	}
+	if desired.Stage != current.Stage || desired.Since != current.Since || !desired.Drain.Equal(current.Drain) || !slices.Equal(desired.Notices, current.Notices) {
+		desired.SetOn(machine)
+	}
+	markedBy, isMarked := machine.Annotations[clusterv1.DeleteMachineAnnotation]
+	switch {
+	case desired.Stage == scaledown.Removing && !isMarked:
+		metav1.SetMetaDataAnnotation(machine, clusterv1.DeleteMachineAnnotation, ownership.FieldManager)
+	case desired.Stage != scaledown.Removing && markedBy == ownership.FieldManager:
+		delete(machine.Annotations, clusterv1.DeleteMachineAnnotation)
+	}
+}
