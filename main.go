@@ -48,12 +48,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/policies"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/prerequisites"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/memlimit"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/policies"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/prerequisites"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/version"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 

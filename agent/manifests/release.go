@@ -25,7 +25,7 @@ import (
 	"io/fs"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether/names"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/version"
 )
 
 const (

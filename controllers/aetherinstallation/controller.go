@@ -48,10 +48,9 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/prerequisites"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/prerequisites"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
@@ -73,7 +72,7 @@ type Reconciler struct {
 	// Client accesses the management cluster. It reads from the manager's cache.
 	Client client.Client
 	// Clusters connects to workload clusters.
-	Clusters access.Clusters
+	Clusters workload.Clusters
 	// Recorder emits Events on AetherInstallations.
 	Recorder record.EventRecorder
 	// Renderer renders Aether's manifests. It defaults to a renderer for this build's images.

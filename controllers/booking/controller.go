@@ -38,13 +38,13 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 

@@ -25,12 +25,12 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/targets"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 )
 

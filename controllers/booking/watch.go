@@ -30,8 +30,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/queue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 

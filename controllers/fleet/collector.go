@@ -33,7 +33,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/access"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 const (
@@ -57,7 +57,7 @@ type Collector struct {
 	// sums across replicas are correct and absent metrics reveal a missing leader.
 	Elected <-chan struct{}
 	// Clusters reports whether workload clusters are reachable.
-	Clusters access.Clusters
+	Clusters workload.Clusters
 	// WatchFilterValue limits the metrics to objects with this watch filter label. It must match the value that
 	// the controllers use.
 	WatchFilterValue string

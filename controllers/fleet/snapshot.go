@@ -33,13 +33,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/feature"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/diagnosis"
 )
 
 // cacheSyncTimeout limits how long a sample waits for the cache to sync.

@@ -34,10 +34,10 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetmodel"
 )
 

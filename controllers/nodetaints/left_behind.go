@@ -32,7 +32,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"

@@ -29,10 +29,10 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )

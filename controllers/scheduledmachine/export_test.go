@@ -26,7 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 )
 
 // WithoutManager prepares a Reconciler for a test that calls Reconcile itself.

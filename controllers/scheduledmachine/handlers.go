@@ -42,8 +42,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
 const (

@@ -41,10 +41,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
 const controllerName = "scheduledmachine"

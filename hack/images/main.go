@@ -35,7 +35,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/image"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/version"
 )
 
 type options struct {

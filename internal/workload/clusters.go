@@ -43,7 +43,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/secret"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/version"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/failure"
 )

@@ -33,8 +33,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 )
 

@@ -35,7 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/cmd/aether-agent/app"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/conflist"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/install"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/version"
 )
 
 type options struct {

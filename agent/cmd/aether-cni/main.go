@@ -24,7 +24,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/plugin"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/version"
 )
 
 // socket is the path of the agent's socket. It is a variable so that tests can override it at link

@@ -34,7 +34,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/guard"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/version"
 )
 
 type options struct {

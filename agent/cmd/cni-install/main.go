@@ -36,7 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/conflist"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/install"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/plugin"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/version"
 )
 
 const usage = `Usage: cni-install [install|uninstall|--version]

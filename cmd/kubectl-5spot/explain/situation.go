@@ -33,10 +33,10 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 

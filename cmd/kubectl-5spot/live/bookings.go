@@ -26,11 +26,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/retry"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/targets"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )

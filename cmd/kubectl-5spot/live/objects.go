@@ -27,8 +27,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
 )
 
 // Get reads one object from the management cluster. If the object does not exist, the error explains how to find it.

@@ -49,7 +49,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/prerequisites"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/prerequisites"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"

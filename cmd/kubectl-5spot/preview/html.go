@@ -20,7 +20,7 @@ import (
 	_ "embed"
 	"io"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview/webpage"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview/webpage"
 )
 
 //go:embed page.html

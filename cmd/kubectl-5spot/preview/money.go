@@ -17,7 +17,7 @@ limitations under the License.
 package preview
 
 import (
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/money"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/money"
 )
 
 // SeePrice adds the money that the machine-hours cost and save, in all pools together. Call it last. It has no effect

@@ -37,11 +37,11 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/topology"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/money"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/money"
 )
 
 // MaxWeeks is the maximum length of a calendar, which covers one year.

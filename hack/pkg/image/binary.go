@@ -30,7 +30,7 @@ import (
 )
 
 // versionVariable is the Go variable that the linker sets to the version, which is also the image tag.
-const versionVariable = "github.com/5spot/cluster-api-addon-provider-5spot/internal/version.released"
+const versionVariable = "github.com/5spot/cluster-api-addon-provider-5spot/internal/process/version.released"
 
 // compile builds a static, reproducible binary. The binary contains no local paths and no VCS
 // information, and has a build ID only on macOS.

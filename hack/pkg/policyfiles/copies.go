@@ -20,7 +20,7 @@ package policyfiles
 import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/policies"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/policies"
 )
 
 // Copies returns the retained copies of this build's policies and bindings. An administrator can apply them before

@@ -32,7 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/image"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/policyfiles"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/version"
 )
 
 const (

@@ -36,7 +36,7 @@ var copies = []struct {
 	{"controllers/scheduledmachine/internal/observe/drain.go and internal/kube/capi/control_plane.go", "machine/machine_controller.go", map[string]string{
 		"isDeleteNodeAllowed": "7abd3e100974",
 	}},
-	{"controllers/scheduledmachine/internal/state/drain.go and internal/shutdown", "machine/machine_controller.go", map[string]string{
+	{"controllers/scheduledmachine/internal/state/drain.go and internal/machine/shutdown", "machine/machine_controller.go", map[string]string{
 		"isNodeDrainAllowed":              "e276fee2367b",
 		"isNodeVolumeDetachingAllowed":    "9e777b17b3ce",
 		"nodeDrainTimeoutExceeded":        "b27a9b6cd352",
@@ -46,25 +46,25 @@ var copies = []struct {
 		"drainNode":                "40970ae78f45",
 		"shouldWaitForNodeVolumes": "d1d96fea8e82",
 	}},
-	{"internal/shutdown/blocking_pods.go", "machine/drain/filters.go", map[string]string{
+	{"internal/machine/shutdown/blocking_pods.go", "machine/drain/filters.go", map[string]string{
 		"daemonSetFilter":              "97ff23eb1bdb",
 		"mirrorPodFilter":              "359392e92455",
 		"drainLabelFilter":             "11c91cef457d",
 		"machineDrainRulesFilter":      "45be22e9ff8e",
 		"machineDrainRuleAppliesToPod": "3685f91f2484",
 	}},
-	{"internal/kube/capi/version_skew.go and controllers/scheduledpool/internal/scaling/version_risks.go", "machineset/machineset_preflight.go", map[string]string{
+	{"internal/kube/capi/version_skew.go and controllers/scheduledpool/internal/scaling/risks/version_risks.go", "machineset/machineset_preflight.go", map[string]string{
 		"runPreflightChecks":                "6d5d992cee93",
 		"kubernetesVersionPreflightCheck":   "88a67715d055",
 		"kubeadmVersionPreflightCheck":      "a8ea3da1ddde",
 		"controlPlaneVersionPreflightCheck": "65c22bbfaa56",
 	}},
-	{"controllers/scheduledpool/internal/scaling/ranking.go", "machineset/machineset_deletion_order.go", map[string]string{
+	{"controllers/scheduledpool/internal/scaling/decide/ranking.go", "machineset/machineset_deletion_order.go", map[string]string{
 		"oldestDeletionOrder": "b3a08c82cc1c",
 		"newestDeletionOrder": "d4a707c23bb4",
 		"randomDeletionOrder": "ee31b3c99998",
 	}},
-	{"internal/pool/rollout.go", "machine/machine_controller_status.go", map[string]string{
+	{"internal/pool/members.go", "machine/machine_controller_status.go", map[string]string{
 		"setUpToDateCondition": "01689fa3ac6b",
 	}},
 	{"internal/taints/rules.go", "machine/machine_controller_noderef.go", map[string]string{

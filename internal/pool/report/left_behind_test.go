@@ -27,7 +27,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 

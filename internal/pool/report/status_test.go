@@ -28,10 +28,10 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 func TestReadyCondition(t *testing.T) {

@@ -23,7 +23,7 @@ import (
 	"sigs.k8s.io/cluster-api/util"
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 )
 
 // ExplainMachines asks the providers about Machines that do not start or do not go away. It returns the time after

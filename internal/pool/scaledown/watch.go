@@ -26,7 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
 // MachineChanged accepts the events of Machines on which a shutdown depends. It ignores most updates of a terminating

@@ -24,8 +24,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 var morning = time.Date(2026, 12, 17, 8, 0, 0, 0, time.UTC)

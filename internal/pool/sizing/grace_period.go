@@ -22,7 +22,7 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
 // Each replica gets one grace period, from the time at which the manager first sees that it is surplus. A later

@@ -27,7 +27,7 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 )
 
 // FieldManager writes the annotation. Its name must not start with "kubectl", because Flux removes the fields of those

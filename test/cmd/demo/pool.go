@@ -33,8 +33,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )

@@ -30,7 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"

@@ -22,7 +22,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
 )
 
 // WarnIfManagerIsDown runs the check of status for a command whose effect needs the manager. It prints nothing if the

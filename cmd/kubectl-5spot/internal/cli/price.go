@@ -19,7 +19,7 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/money"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/money"
 )
 
 // AddPriceFlag adds --price to a command that prints machine-hours.

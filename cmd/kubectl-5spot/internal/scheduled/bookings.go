@@ -20,7 +20,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/targets"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 

@@ -35,10 +35,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
 )
 
 // groupResolver finds the schedules of groups: Clusters, MachineDeployments and MachinePools.

@@ -33,8 +33,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
 )
 
 // This file warns if a selector means something else to a command than to `kubectl 5spot status`. The selection itself

@@ -25,7 +25,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
 )
 
 // ContainsNode reports whether the reference is to the Node's Cluster, its pool or one of its ScheduledPools.

@@ -35,7 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 )
 
 // Flags are the flags with which a command selects objects: -l, --all and -A.

@@ -32,8 +32,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )

@@ -30,8 +30,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/lateness"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // The time taken to create the bootstrap and infrastructure objects counts as lateness.

@@ -27,8 +27,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // NewMachine builds the next Machine.

@@ -25,7 +25,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 )
 
 // Findings reads what only the status depends on, for the snapshot and the result with which the steps have ended.

@@ -27,7 +27,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
 // LossTTL is how long the evidence of a loss is kept in memory. A pause or an outage can delay its report.

@@ -30,9 +30,9 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
 // bootstrapHintDelay is how long bootstrap data may be missing before status suggests checking the

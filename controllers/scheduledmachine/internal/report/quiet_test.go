@@ -28,8 +28,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // In these snapshots, the last schedule transition was at 11:59, and any deletion began at 12:00.

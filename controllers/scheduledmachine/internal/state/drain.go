@@ -26,8 +26,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // HasNoNode reports whether the Machine's host is known not to have joined the cluster.

@@ -22,8 +22,8 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // GracePeriodEnd returns the time at which gracefulShutdownTimeout expires.

@@ -29,9 +29,9 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 )
 
 // Snapshot is a ScheduledMachine with its related objects. It is immutable: a write returns a copy that includes the

@@ -34,11 +34,11 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 

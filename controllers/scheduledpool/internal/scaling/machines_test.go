@@ -33,11 +33,11 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/decide"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/testdata/fixtures"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 func TestUpdateMachinesSkipsOnlyTheOverdueStep(t *testing.T) {

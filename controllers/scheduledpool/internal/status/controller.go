@@ -44,13 +44,13 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 

@@ -34,7 +34,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/event"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )

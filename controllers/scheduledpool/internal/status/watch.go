@@ -34,7 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/queue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/leftbehind"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 )

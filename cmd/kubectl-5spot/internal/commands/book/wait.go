@@ -33,11 +33,11 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/targets"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/diagnosis"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
 )
 
 var (

@@ -31,7 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/manifest"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 )
 
 // NewCommand returns the convert command.

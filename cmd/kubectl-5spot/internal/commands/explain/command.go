@@ -41,7 +41,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 )
 
 // NewCommand returns the explain command.

@@ -34,9 +34,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // explainScheduledPool describes a ScheduledPool and its pools. Unless cluster is empty, it omits the other Clusters.

@@ -33,9 +33,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/sentences"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
 	poolreport "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
 )
 
 // explainRun is one execution of the explain command.

@@ -29,12 +29,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/diagnosis"
 )
 
 // overrideEffects describes what happens to Machines after start, stop or resume.

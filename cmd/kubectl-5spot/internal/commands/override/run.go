@@ -34,7 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/retry"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/printable"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )

@@ -32,11 +32,11 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 // unpauseEffect is what the schedules do to a ScheduledMachine or a pool when a pause ends.

@@ -37,7 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/manifest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
 )
 
 // placeInAllNamespaces replaces each ScheduledPool manifest that has no namespace with one copy for each namespace in

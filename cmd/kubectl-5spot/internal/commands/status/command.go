@@ -32,7 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
 )
 
 var statusKinds = slices.Concat(kinds.Schedules, kinds.Groups, []schema.GroupVersionKind{kinds.NodeGate, kinds.Booking})

@@ -32,10 +32,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/distinct"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
 )
 
 // findBlockers returns everything that would strand Nodes, lose a size or make the uninstall hang, each with its remedy.

@@ -35,8 +35,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/install/prerequisites"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/prerequisites"
 )
 
 // fleet holds the objects of all namespaces of the management cluster.

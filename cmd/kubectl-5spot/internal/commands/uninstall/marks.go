@@ -27,11 +27,11 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 

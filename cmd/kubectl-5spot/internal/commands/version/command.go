@@ -23,8 +23,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/version"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version"
 )
 
 // NewCommand returns the version command.

@@ -26,8 +26,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/testdata/fixtures"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
 )
 
 func TestProviderRisks(t *testing.T) {

@@ -28,8 +28,8 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/diagnosis"
 )
 
 // managerNamespace is the namespace of a default installation.

@@ -21,7 +21,7 @@ import (
 	"io"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/stuck"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 )
 
 // maxWaiting keeps the list short while a whole fleet starts.

@@ -24,13 +24,13 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/lateness"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/diagnosis"
 )
 
 func (b *builder) addMachine(ctx context.Context, sm *v1alpha1.ScheduledMachine) {

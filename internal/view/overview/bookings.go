@@ -21,12 +21,12 @@ import (
 	"time"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/lateness"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/diagnosis"
 )
 
 // Booking is a running or upcoming Booking of an item.

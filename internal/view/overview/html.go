@@ -26,8 +26,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overview/webpage"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview/webpage"
 )
 
 //go:embed page.html

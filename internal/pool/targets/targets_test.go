@@ -24,9 +24,9 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/bookings/targets"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/targets"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 )
 

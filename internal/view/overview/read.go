@@ -34,11 +34,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/diagnosis"
 )
 
 // Options selects a part of the fleet.

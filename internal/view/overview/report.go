@@ -28,10 +28,10 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/money"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/money"
 )
 
 // Report describes the fleet at one time. The times in its fields are in the zone of At.

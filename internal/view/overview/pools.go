@@ -30,16 +30,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/diagnosis"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/diagnosis"
 )
 
 // addPools adds each pool and each ScheduledPool.
