@@ -33,6 +33,8 @@ import (
 type api struct {
 	// others imports the packages that the declarations depend on.
 	others types.Importer
+	// moved is like [movedPackages].
+	moved map[string][]string
 }
 
 // declarations returns the exported declarations of the public packages, without function bodies, as a txtar
@@ -72,7 +74,8 @@ func declareAll(all []*types.Package) (string, error) {
 // breaks returns the incompatible changes between two archives of declarations. These include references from the
 // old API to types that no longer exist. A new name in the plugin is an error, which intended.txt cannot accept.
 func (a *api) breaks(was, is string) ([]string, error) {
-	before, now := newSource(was, a.others), newSource(is, a.others)
+	before := newSource(was, movedImporter{current: a.others, moved: a.moved})
+	now := newSource(is, a.others)
 	for _, file := range txtar.Parse([]byte(was)).Files {
 		if now.texts[file.Name] == nil {
 			before.problems = append(before.problems, short(file.Name)+": the package was removed")

@@ -50,7 +50,7 @@ type kind struct {
 }
 
 func kinds() []kind {
-	a := &api{}
+	a := &api{moved: movedPackages}
 	return []kind{
 		{"api.txtar", "Go code that imports the package fails to compile or behaves differently", a.declarations, a.breaks},
 		{"crds.yaml", "existing objects and manifests are rejected or change their meaning", readCRDs, crdBreaks},

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package user is sample client code for the API of the first release. A test compiles it as a separate module.
+// Package user is sample client code for the released API. A test compiles it as a separate module.
 // Only change it for an intended breaking change.
 package user
 
@@ -30,6 +30,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers"
 )
@@ -93,6 +95,19 @@ func Calendar(w io.Writer, sm *v1alpha1.ScheduledMachine) error {
 	}
 	p.Text(w, false)
 	return p.HTML(w)
+}
+
+// Explain describes the pools of a ScheduledPool. It needs methods of a type that only a signature exposes.
+func Explain(ctx context.Context, c client.Client, reader live.Reader, sp *v1alpha1.ScheduledPool) (answers []explain.Answer, err error) {
+	pools, err := reader.PoolsOf(ctx, sp)
+	for _, p := range pools {
+		progress, err := p.ReadProgress(ctx, c)
+		if err != nil {
+			return nil, err
+		}
+		answers = append(answers, explain.PoolSize(p, progress, explain.Answer{}))
+	}
+	return answers, err
 }
 
 // Run runs the controllers in the user's own manager.
