@@ -21,7 +21,6 @@ import (
 	"errors"
 	"time"
 
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -75,8 +74,6 @@ type Reconciler struct {
 	progress status.Combiner
 	// computed holds the status that the latest reconcile has sent.
 	computed memo.Expiring[client.ObjectKey, *v1alpha1.ScheduledMachine]
-	// failures holds the failed windows that only a deleted Machine showed, by the UID of their ScheduledMachine.
-	failures memo.Expiring[types.UID, *v1alpha1.FailedWindow]
 }
 
 // Reconcile creates, updates or deletes the Machine of one ScheduledMachine to match its schedule, and

@@ -34,8 +34,6 @@ limitations under the License.
 //
 // The [Reconciler] owns what belongs to the status:
 //
-//   - failures keeps a failed window that only a deleted Machine showed, until it ends or seven days have
-//     passed. Each status write includes it, because a pause or an outage can prevent the first one.
 //   - status.Combiner holds the time at which each delayed progress report is due.
 //   - computed keeps the status that the latest reconcile has sent, so that its watch event causes no reconcile.
 //   - status.WriteCache keeps the objects returned by status writes for ten seconds, so that the next
@@ -53,8 +51,9 @@ limitations under the License.
 //     deletion. Only a preflight check reuses a read that started before it asked.
 //   - providers.Watcher tracks the API version in which each bootstrap and infrastructure kind is watched.
 //   - drain.Drainer shares its reads of MachineDrainRules, Namespaces, DaemonSets and VolumeAttachments for ten seconds.
-//   - releases keeps a Machine whose host was deleted with Pods or volumes until the next reconcile, and judgedUntil keeps
-//     that shutdown from being judged twice.
+//   - Losses keeps a Machine whose host was deleted with Pods or volumes until the next reconcile, and the failed window
+//     until it ends or seven days have passed. Each status write includes that failure, because a pause or an outage can
+//     prevent the first one.
 //   - stuck.Explainer keeps the latest error of each Machine's provider between its polls.
 //
 // The [act.Actor] owns what belongs to writes:

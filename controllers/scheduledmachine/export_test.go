@@ -44,7 +44,7 @@ func AskProviders(r *Reconciler) { r.observer.Explainer = stuck.NewExplainer(r.C
 func WatchDrain(r *Reconciler, before, after client.Object) {
 	q := workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedItemBasedRateLimiter[reconcile.Request]())
 	defer q.ShutDown()
-	r.watchReleases().Update(context.Background(), event.UpdateEvent{ObjectOld: before, ObjectNew: after}, q)
+	r.watchHostDeletions().Update(context.Background(), event.UpdateEvent{ObjectOld: before, ObjectNew: after}, q)
 }
 
 // IsNews passes a change of a cached object to the predicates of a Reconciler, and reports whether it causes a reconcile.

@@ -28,7 +28,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/observe"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
@@ -38,10 +37,9 @@ import (
 // recallFailure returns the failure of a ScheduledMachine until it has ended, and otherwise nil.
 func (r *Reconciler) recallFailure(s state.Snapshot) *v1alpha1.FailedWindow {
 	if report.EndsFailure(s) {
-		r.failures.Delete(s.ScheduledMachine.UID)
+		r.observer.Losses.End(s.ScheduledMachine.UID)
 	}
-	failed, _ := r.failures.Get(s.ScheduledMachine.UID)
-	return failed
+	return r.observer.Losses.Failure(s.ScheduledMachine.UID)
 }
 
 // storeFailure writes a failure, which may be nil, whose evidence the deletion of the Machine would destroy. It returns
@@ -51,7 +49,7 @@ func (r *Reconciler) storeFailure(ctx context.Context, s state.Snapshot, failed 
 		return s
 	}
 	before := s.ScheduledMachine
-	r.failures.Set(before.UID, failed, observe.LossTTL)
+	r.observer.Losses.Keep(before.UID, failed)
 	s.ScheduledMachine = before.DeepCopy()
 	if err := status.Write(ctx, r.statusWriter(), report.FailureFields(failed), before, s.ScheduledMachine); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to store the failed window")
@@ -59,24 +57,24 @@ func (r *Reconciler) storeFailure(ctx context.Context, s state.Snapshot, failed 
 	return s
 }
 
-// reportShutdown emits and stores the failure of a shutdown whose host Cluster API has released, if there is one.
+// reportShutdown emits and stores the failure of a shutdown whose host Cluster API is deleting, if there is one.
 func (r *Reconciler) reportShutdown(ctx context.Context, s state.Snapshot) state.Snapshot {
 	loss := r.observer.Shutdown(ctx, s)
 	loss.Emit(r.Recorder, s.ScheduledMachine)
 	return r.storeFailure(ctx, s, loss.Failure)
 }
 
-// watchReleases returns a handler for Machines that notices a host that is deleted with Pods or volumes. A reconcile
+// watchHostDeletions returns a handler for Machines that notices a host that is deleted with Pods or volumes. A reconcile
 // could miss that moment: Cluster API overwrites their list, and may remove the Machine immediately afterwards.
-func (r *Reconciler) watchReleases() handler.EventHandler {
+func (r *Reconciler) watchHostDeletions() handler.EventHandler {
 	return handler.Funcs{UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) {
-		release := state.ReleaseOf(e.ObjectOld.(*clusterv1.Machine), e.ObjectNew.(*clusterv1.Machine), time.Now())
-		if release == nil {
+		deletion := state.HostDeletionOf(e.ObjectOld.(*clusterv1.Machine), e.ObjectNew.(*clusterv1.Machine), time.Now())
+		if deletion == nil {
 			return
 		}
 		sm := &v1alpha1.ScheduledMachine{}
 		if r.Client.Get(ctx, client.ObjectKeyFromObject(e.ObjectOld), sm) == nil && metav1.IsControlledBy(e.ObjectOld, sm) && index.Ours(sm, r.WatchFilterValue) {
-			r.observer.NoteRelease(sm.UID, release)
+			r.observer.Losses.Note(sm.UID, deletion)
 			enqueueScheduledMachine(q, sm)
 		}
 	}}

@@ -102,7 +102,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Watches(&v1alpha1.ScheduledMachine{}, handler.EnqueueRequestsFromMapFunc(preflight.SameHostName(r.Client)),
 			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&clusterv1.Machine{}, r.enqueueOwner(), builder.WithPredicates(r.observer.Expectations.ClearOnMachineEvents(), ignoreResync)).
-		Watches(&clusterv1.Machine{}, r.watchReleases()).
+		Watches(&clusterv1.Machine{}, r.watchHostDeletions()).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(index.ScheduledMachinesOf(r.Client)),
 			builder.WithPredicates(filter, predicate.Or[client.Object](index.ClusterLifecycle(), preflight.ClusterChanged))).
 		Watches(&clusterv1.MachineDeployment{}, handler.EnqueueRequestsFromMapFunc(index.PoolFollowers(r.Client)), builder.WithPredicates(templates.PoolChanged)).

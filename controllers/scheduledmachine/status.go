@@ -99,7 +99,7 @@ func (r *Reconciler) reportPause(ctx context.Context, s state.Snapshot) error {
 	}
 	updated, endsFailure := report.Paused(s)
 	if endsFailure {
-		r.failures.Delete(s.ScheduledMachine.UID)
+		r.observer.Losses.End(s.ScheduledMachine.UID)
 	}
 	return status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, report.PausedFields, s.ScheduledMachine, updated)
 }

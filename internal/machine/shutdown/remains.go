@@ -45,8 +45,8 @@ type Remains struct {
 	Volumes bool
 	// Report is the last message of the drain or of the wait, which names the Pods or the volumes. It may be empty.
 	Report string
-	// ReleasedAt is the time at which the waits for the host ended, or zero while one continues.
-	ReleasedAt time.Time
+	// WaitsEndedAt is the time at which the waits for the host ended, or zero while one continues.
+	WaitsEndedAt time.Time
 }
 
 // Loss is the result of a shutdown. It is zero if nothing was lost.
@@ -71,7 +71,7 @@ func (l Loss) Emit(recorder record.EventRecorder, o runtime.Object) {
 
 // Judge returns the loss of a shutdown. It is zero if the host still waits, or if nothing remains on it.
 func (p Policy) Judge(m *clusterv1.Machine, r Remains) Loss {
-	if r.ReleasedAt.IsZero() {
+	if r.WaitsEndedAt.IsZero() {
 		return Loss{}
 	}
 	var reasons, sentences []string
@@ -91,7 +91,7 @@ func (p Policy) Judge(m *clusterv1.Machine, r Remains) Loss {
 	if r.Report != "" {
 		sentences = append(sentences, "Last report: "+r.Report)
 	}
-	return NewLoss(r.ReleasedAt, strings.Join(sentences, " "), reasons...)
+	return NewLoss(r.WaitsEndedAt, strings.Join(sentences, " "), reasons...)
 }
 
 // skipsWait reports whether a user has chosen not to wait. One second is the shortest timeout that Cluster API accepts.
@@ -116,9 +116,9 @@ func (p Policy) RemainsOf(m *clusterv1.Machine, now time.Time) Remains {
 	}
 	switch {
 	case r.Volumes:
-		r.ReleasedAt = volumeDeadline
+		r.WaitsEndedAt = volumeDeadline
 	case stage == Terminating && !steps.NodeDrainStartTime.IsZero(): // The Machine does not record when its volumes detached.
-		r.ReleasedAt = cmp.Or(drainEnd, steps.NodeDrainStartTime.Time)
+		r.WaitsEndedAt = cmp.Or(drainEnd, steps.NodeDrainStartTime.Time)
 	}
 	return r
 }

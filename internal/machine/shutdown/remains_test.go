@@ -67,6 +67,6 @@ func TestJudgeFailsAShutdownOnlyIfItsHostIsDeletedWithPodsOrVolumes(t *testing.T
 }
 
 func TestJudgeNamesTheRemainingPodsAndTheRuleThatSkipsThem(t *testing.T) {
-	failed := Policy{}.Judge(&clusterv1.Machine{}, Remains{Pods: true, Report: "Pod jobs/build: cannot evict pod", ReleasedAt: noon}).Failure
+	failed := Policy{}.Judge(&clusterv1.Machine{}, Remains{Pods: true, Report: "Pod jobs/build: cannot evict pod", WaitsEndedAt: noon}).Failure
 	NewWithT(t).Expect(failed.Message).To(MatchRegexp("MachineDrainRule with the behavior Skip.*Pod jobs/build"))
 }

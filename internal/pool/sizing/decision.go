@@ -72,7 +72,7 @@ type Decision struct {
 	Obstacle *Obstacle
 	// Due is true if Wanted has not been applied yet, and does not wait for the schedules to settle.
 	Due bool
-	// Waiting is true if Wanted, or the release of the pool, waits for the schedules to settle.
+	// Waiting is true if Wanted, or the end of the pool's last schedule, waits for the schedules to settle.
 	Waiting bool
 	// Unscheduled is true if the pool has no enabled schedule, and State has no stored state left.
 	Unscheduled bool

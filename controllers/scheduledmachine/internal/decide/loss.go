@@ -33,7 +33,7 @@ import (
 func LossOfDeletion(s state.Snapshot, attempt *drain.Report) shutdown.Loss {
 	switch {
 	case attempt != nil:
-		remains := shutdown.Remains{Pods: !attempt.PodsAreGone, Volumes: attempt.HasVolumes, Report: attempt.Obstacle, ReleasedAt: s.RealNow}
+		remains := shutdown.Remains{Pods: !attempt.PodsAreGone, Volumes: attempt.HasVolumes, Report: attempt.Obstacle, WaitsEndedAt: s.RealNow}
 		return shutdown.ForMachine(s.ScheduledMachine.Spec).Judge(s.Machine, remains)
 	case needsNodeLookup(s) && !s.Node.NeedsDrain:
 		return shutdown.NewLoss(s.RealNow, "Cluster API did not find the Node of Machine "+s.Machine.Name+
@@ -42,12 +42,12 @@ func LossOfDeletion(s state.Snapshot, attempt *drain.Report) shutdown.Loss {
 	return shutdown.Loss{}
 }
 
-// LossOfShutdown returns the loss of a shutdown that Cluster API has performed. If release is nil, only the
+// LossOfShutdown returns the loss of a shutdown that Cluster API has performed. If deletion is nil, only the
 // DrainBlocked condition can show a loss, for a Machine that disappeared while the manager was down.
-func LossOfShutdown(s state.Snapshot, release *state.Release) shutdown.Loss {
+func LossOfShutdown(s state.Snapshot, deletion *state.HostDeletion) shutdown.Loss {
 	sm := s.ScheduledMachine
-	if release != nil {
-		remains := release.Remains
+	if deletion != nil {
+		remains := deletion.Remains
 		pods := conditions.GetMessage(sm, v1alpha1.DrainBlockedCondition)
 		switch {
 		case !remains.Volumes: // The last report can be about volumes that have detached since.
@@ -55,7 +55,7 @@ func LossOfShutdown(s state.Snapshot, release *state.Release) shutdown.Loss {
 		case remains.Pods:
 			remains.Report = strings.TrimSpace(pods + "\n" + remains.Report)
 		}
-		return shutdown.Policy{}.Judge(release.Machine, remains)
+		return shutdown.Policy{}.Judge(deletion.Machine, remains)
 	}
 	wasDeleting := sm.Status.Outcome != nil && sm.Status.Outcome.UnwantedHosts != nil // An earlier release does not remove the condition.
 	isGone := s.Machine == nil || !state.IsDeleting(s.Machine)

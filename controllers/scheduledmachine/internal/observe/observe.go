@@ -21,11 +21,9 @@ package observe
 import (
 	"context"
 	"fmt"
-	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -52,6 +50,8 @@ type Observer struct {
 	Objects providers.Client
 	// Expectations has the writes that the cache does not show yet.
 	Expectations Expectations
+	// Losses has the lost shutdowns that the status may not show yet.
+	Losses Losses
 	// Drainer is nil if the manager has no access to workload clusters.
 	Drainer *drain.Drainer
 	// Explainer is optional.
@@ -61,10 +61,6 @@ type Observer struct {
 
 	preflight     preflight.Checker
 	confirmations memo.Requests
-	// releases holds the releases that have yet to be judged, and judgedUntil the time of the last judgment. The key is
-	// the UID of the ScheduledMachine.
-	releases    memo.Expiring[types.UID, *state.Release]
-	judgedUntil memo.Expiring[types.UID, time.Time]
 }
 
 // Forget drops what is remembered about a ScheduledMachine that this controller no longer reconciles.

@@ -145,7 +145,7 @@ func (p *pass) unmark(ctx context.Context, o client.Object, manager string, chan
 
 func (p *pass) releasePools(ctx context.Context) error {
 	for _, pool := range p.pools {
-		err := p.unmark(ctx, pool.Object, fieldManagerFor(pool), func() { releasePool(p.clusterOfPool(pool), pool) }, poolConditions)
+		err := p.unmark(ctx, pool.Object, fieldManagerFor(pool), func() { unschedulePool(p.clusterOfPool(pool), pool) }, poolConditions)
 		if err != nil {
 			return err
 		}

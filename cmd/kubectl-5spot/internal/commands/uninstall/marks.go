@@ -93,8 +93,8 @@ func removeConditions(o conditions.Setter, types []string) {
 	}
 }
 
-// releasePool gives a pool without schedules its final size, and removes the stored state in the same write.
-func releasePool(cluster *clusterv1.Cluster, p pool.Pool) {
+// unschedulePool gives a pool without schedules its final size, and removes the stored state in the same write.
+func unschedulePool(cluster *clusterv1.Cluster, p pool.Pool) {
 	_, isRecorded := recordedSize(p)
 	if isRecorded || p.WasScheduled() {
 		resize(p, planPool(cluster, p, nil).final)

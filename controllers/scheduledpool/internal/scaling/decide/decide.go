@@ -73,7 +73,7 @@ func Next(o *Observed, realNow time.Time) Step {
 			return o.withNotices(d)
 		}
 	case len(o.Target.Sources) == 0:
-		return o.withNotices(o.release(d, replicasPin))
+		return o.withNotices(o.unschedule(d, replicasPin))
 	case pinned:
 		return o.leaveToOwner(d, replicasPin, boundsPin)
 	default:
@@ -107,8 +107,8 @@ func ReplicasScheduled(status metav1.ConditionStatus, reason, message string) *m
 	return &metav1.Condition{Type: pool.ReplicasScheduledCondition, Status: status, Reason: reason, Message: message}
 }
 
-// release completes the decision for a pool without an enabled schedule.
-func (o *Observed) release(d Step, replicasPin *ownership.Pin) Step {
+// unschedule completes the decision for a pool without an enabled schedule.
+func (o *Observed) unschedule(d Step, replicasPin *ownership.Pin) Step {
 	d.Cause = "the pool no longer has an enabled schedule"
 	announcement := d.Announcement()
 	switch {

@@ -106,8 +106,8 @@ func (o *Observed) judgeShutdowns(d Step, removed []*clusterv1.Machine, realNow 
 	for _, m := range removed {
 		limit := o.DrainLimit(d, m)
 		remains := scaledown.RemainsOf(limit, m, realNow)
-		waits := remains.ReleasedAt.IsZero()
-		remains.ReleasedAt = cmp.Or(remains.ReleasedAt, realNow)
+		waits := remains.WaitsEndedAt.IsZero()
+		remains.WaitsEndedAt = cmp.Or(remains.WaitsEndedAt, realNow)
 		failed := windowFailed(limit.Policy().Judge(m, remains).Failure)
 		switch {
 		case failed == nil, o.hasEnded(failed):

@@ -48,7 +48,7 @@ func waitingForVolumes(stage string, detached corev1.ConditionStatus) Change {
 	}
 }
 
-func TestShutdownIsJudgedOnceWhenTheHostIsReleased(t *testing.T) {
+func TestShutdownIsJudgedOnceWhenTheHostIsDeleted(t *testing.T) {
 	waits := waitingForVolumes(clusterv1.MachineDeletingWaitingForVolumeDetachReason, corev1.ConditionFalse)
 	detached := waitingForVolumes(clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason, corev1.ConditionTrue)
 	attached := waitingForVolumes(clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason, corev1.ConditionFalse)

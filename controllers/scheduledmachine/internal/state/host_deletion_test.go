@@ -28,7 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-func TestReleaseOfAnUpdateNeedsADrainThatTimedOut(t *testing.T) {
+func TestHostDeletionOfAnUpdateNeedsADrainThatTimedOut(t *testing.T) {
 	const draining, drained = clusterv1.MachineDeletingDrainingNodeReason, clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason
 	for name, row := range map[string]struct {
 		before, after  string
@@ -47,6 +47,6 @@ func TestReleaseOfAnUpdateNeedsADrainThatTimedOut(t *testing.T) {
 			m.Spec.Deletion.NodeDrainTimeoutSeconds = &row.timeoutSeconds
 			return m
 		}
-		NewWithT(t).Expect(state.ReleaseOf(machine(row.before), machine(row.after), Noon.Add(time.Minute)) != nil).To(Equal(row.warns), name)
+		NewWithT(t).Expect(state.HostDeletionOf(machine(row.before), machine(row.after), Noon.Add(time.Minute)) != nil).To(Equal(row.warns), name)
 	}
 }

@@ -26,16 +26,16 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
-// Release is the moment at which Cluster API stops waiting for the Pods and the volumes of a terminating Machine, and
+// HostDeletion is the moment at which Cluster API stops waiting for the Pods and the volumes of a terminating Machine, and
 // lets its provider delete the host.
-type Release struct {
+type HostDeletion struct {
 	Machine *clusterv1.Machine
 	shutdown.Remains
 }
 
-// ReleaseOf returns the release of a Machine if a timeout has left Pods or volumes on its host, and otherwise nil. previous
+// HostDeletionOf returns that moment for a Machine if a timeout has left Pods or volumes on its host, and otherwise nil. previous
 // is the same Machine or an earlier version, which still shows what Cluster API waited for.
-func ReleaseOf(previous, machine *clusterv1.Machine, realNow time.Time) *Release {
+func HostDeletionOf(previous, machine *clusterv1.Machine, realNow time.Time) *HostDeletion {
 	if machine == nil || !IsDeleting(machine) {
 		return nil
 	}
@@ -50,7 +50,7 @@ func ReleaseOf(previous, machine *clusterv1.Machine, realNow time.Time) *Release
 	}
 	waited := DeletionStageOf(previous)
 	if waited.Reason == clusterv1.MachineDeletingDrainingNodeReason { // Cluster API writes the next step before the time at which the drain ended.
-		remains.ReleasedAt = requeue.Latest(remains.ReleasedAt, waited.TimesOut)
+		remains.WaitsEndedAt = requeue.Latest(remains.WaitsEndedAt, waited.TimesOut)
 	}
-	return &Release{Machine: machine, Remains: remains}
+	return &HostDeletion{Machine: machine, Remains: remains}
 }
