@@ -18,7 +18,7 @@ limitations under the License.
 //
 // A reconcile has four parts. Each is a package in the directory internal:
 //
-//  1. observe reads the objects into a snapshot.
+//  1. observe reads the objects into a snapshot. It writes nothing: its only other requests are dry runs.
 //  2. decide chooses the next step from that snapshot and the attempts so far. It has no client.
 //  3. act performs the step and calls decide again, until there is nothing left to write. Before a deletion, it has
 //     observe repeat the reads without the cache.

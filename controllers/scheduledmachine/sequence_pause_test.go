@@ -216,31 +216,59 @@ func TestPauseDuringADrainReportsTheLossAndNoMachine(t *testing.T) {
 	})
 }
 
+var ownTemplateKind = providerKinds[1].GroupVersion().WithKind("HostMachineTemplate")
+
+// useUnownedTemplate stores an infrastructure template without owners, and makes the ScheduledMachine refer to it.
+func (w *world) useUnownedTemplate() {
+	template := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"template": map[string]any{}}}}
+	template.SetGroupVersionKind(ownTemplateKind)
+	template.SetNamespace(worker.Namespace)
+	template.SetName("own")
+	w.management.put(template)
+	if w.sm().Spec.InfrastructureRef != nil {
+		return
+	}
+	edit(w.management, func(sm *v1alpha1.ScheduledMachine) {
+		sm.Spec.InfrastructureSpec = nil
+		sm.Spec.InfrastructureRef = &v1alpha1.TemplateReference{APIGroup: ownTemplateKind.Group, Kind: ownTemplateKind.Kind, Name: "own"}
+	})
+}
+
 func TestOwnTemplateGetsItsOwnerBackAfterAPause(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(v1alpha1.ScheduledMachineSpec{Schedule: everyOtherHour("even")})
-		kind := providerKinds[1].GroupVersion().WithKind("HostMachineTemplate")
-		putWithoutOwner := func() {
-			template := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"template": map[string]any{}}}}
-			template.SetGroupVersionKind(kind)
-			template.SetNamespace(worker.Namespace)
-			template.SetName("own")
-			w.management.put(template)
-		}
 		setPaused := func(paused bool) {
 			edit(w.management, func(c *clusterv1.Cluster) { c.Spec.Paused = &paused })
 			w.run(5 * time.Second)
 		}
-		putWithoutOwner()
-		edit(w.management, func(sm *v1alpha1.ScheduledMachine) {
-			sm.Spec.InfrastructureSpec = nil
-			sm.Spec.InfrastructureRef = &v1alpha1.TemplateReference{APIGroup: kind.Group, Kind: kind.Kind, Name: "own"}
-		})
+		w.useUnownedTemplate()
 		w.run(10 * time.Minute)
 
 		setPaused(true)
-		putWithoutOwner()
+		w.useUnownedTemplate()
 		setPaused(false)
-		NewWithT(t).Expect(w.management.objects[kind.Kind].GetOwnerReferences()).To(ConsistOf(HaveField("Kind", "Cluster")))
+		NewWithT(t).Expect(w.management.objects[ownTemplateKind.Kind].GetOwnerReferences()).To(ConsistOf(HaveField("Kind", "Cluster")))
+	})
+}
+
+func TestRejectedOwnerOfATemplateFailsThePreflightCheckUntilItIsAccepted(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g, w := NewWithT(t), newWorld(v1alpha1.ScheduledMachineSpec{Schedule: everyOtherHour("odd")})
+		admit := w.management.admit
+		w.management.admit = func(verb, kind string) error {
+			if verb == "update" && kind == ownTemplateKind.Kind {
+				return apierrors.NewBadRequest("the template is immutable")
+			}
+			return admit(verb, kind)
+		}
+		w.useUnownedTemplate()
+		w.run(5 * time.Minute)
+		g.Expect(conditions.Get(w.sm(), v1alpha1.ObjectsValidCondition)).To(And(
+			HaveField("Status", metav1.ConditionFalse), HaveField("Message", ContainSubstring("adding the Cluster as an owner"))))
+
+		w.management.admit = admit
+		w.run(10 * time.Minute)
+		g.Expect(conditions.IsTrue(w.sm(), v1alpha1.ObjectsValidCondition)).To(BeTrue())
+		g.Expect(w.management.objects[ownTemplateKind.Kind].GetOwnerReferences()).To(ConsistOf(HaveField("Kind", "Cluster")))
 	})
 }

@@ -54,6 +54,9 @@ func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.
 	}
 
 	findings := r.observer.Findings(ctx, s, result)
+	if errs := r.actor.OwnTemplates(ctx, s, findings.UnownedTemplates); len(errs) > 0 {
+		findings = r.observer.WithOwnerErrors(s, findings, errs)
+	}
 	if report.NamesFinalizers(s) {
 		findings.Undeleted = r.observer.Undeleted(ctx, s)
 	}

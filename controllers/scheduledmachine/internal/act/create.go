@@ -25,6 +25,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/keymutex"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -164,4 +165,15 @@ func (a *Actor) createMachine(ctx context.Context, s state.Snapshot, machine *cl
 	a.Recorder.Eventf(s.ScheduledMachine, corev1.EventTypeNormal, v1alpha1.MachineCreatedEvent, "Created Machine %s: %s", machine.Name, cause.Text)
 	logCause(ctx, "Created Machine", machine.Name, cause, "reason", s.Reason)
 	return s, nil
+}
+
+// OwnTemplates makes the Cluster an owner of the templates that the preflight check has found, because the Cluster may be
+// moved before the first window opens. It returns an error for each one that it could not patch.
+func (a *Actor) OwnTemplates(ctx context.Context, s state.Snapshot, templates []*unstructured.Unstructured) (errs []error) {
+	for _, template := range templates {
+		if err := a.Observer.Objects.EnsureTemplateOwner(ctx, s.Cluster, template); err != nil {
+			errs = append(errs, err)
+		}
+	}
+	return errs
 }

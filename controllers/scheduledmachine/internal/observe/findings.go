@@ -30,7 +30,7 @@ import (
 
 // Findings reads what only the status depends on, for the snapshot and the result with which the steps have ended.
 func (o *Observer) Findings(ctx context.Context, s state.Snapshot, result decide.Result) (found state.Findings) {
-	found.ObjectsValid, found.RecheckAt = o.checkNextMachine(ctx, s, result)
+	found = o.checkNextMachine(ctx, s, result)
 	if s.Machine == nil {
 		return found
 	}

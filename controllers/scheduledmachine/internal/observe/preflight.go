@@ -18,7 +18,6 @@ package observe
 
 import (
 	"context"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -29,6 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/preflight"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
@@ -39,14 +39,20 @@ func (o *Observer) subject(s state.Snapshot) preflight.Subject {
 	}
 }
 
-// checkNextMachine returns the ObjectsValid condition for the current spec or nil, and the time of the next check.
-func (o *Observer) checkNextMachine(ctx context.Context, s state.Snapshot, result decide.Result) (_ *metav1.Condition, retryAt time.Time) {
+// subjectOfCheck returns a subject with its own copy of ObjectsValid, because the check sets that condition on it.
+func (o *Observer) subjectOfCheck(s state.Snapshot) preflight.Subject {
 	subject := o.subject(s)
-	subject.ScheduledMachine = new(*s.ScheduledMachine) // The check sets the condition on its subject.
+	subject.ScheduledMachine = new(*s.ScheduledMachine)
 	subject.ScheduledMachine.Status.Conditions = nil
 	if stored := preflight.Current(s.ScheduledMachine); stored != nil {
 		subject.ScheduledMachine.Status.Conditions = []metav1.Condition{*stored}
 	}
+	return subject
+}
+
+// checkNextMachine returns the findings of the preflight check.
+func (o *Observer) checkNextMachine(ctx context.Context, s state.Snapshot, result decide.Result) (found state.Findings) {
+	subject := o.subjectOfCheck(s)
 	problem := result.Step.Problem
 	hasOtherProblem := problem != nil && problem != s.Creation.VersionBlocker && problem != s.FromPool.Problem
 	switch {
@@ -57,9 +63,18 @@ func (o *Observer) checkNextMachine(ctx context.Context, s state.Snapshot, resul
 		o.preflight.Restore(subject)
 	default:
 		subject.NoticeWarning = noticeWarning(s)
-		retryAt = o.preflight.Run(ctx, subject, o.NextMachine(s))
+		found.RecheckAt, found.UnownedTemplates = o.preflight.Run(ctx, subject, o.NextMachine(s))
 	}
-	return preflight.Current(subject.ScheduledMachine), retryAt
+	found.ObjectsValid = preflight.Current(subject.ScheduledMachine)
+	return found
+}
+
+// WithOwnerErrors returns findings whose preflight check has failed, because its templates did not get their owner.
+func (o *Observer) WithOwnerErrors(s state.Snapshot, found state.Findings, errs []error) state.Findings {
+	subject := o.subjectOfCheck(s)
+	found.RecheckAt = requeue.Earliest(found.RecheckAt, o.preflight.AddErrors(subject, errs))
+	found.ObjectsValid = preflight.Current(subject.ScheduledMachine)
+	return found
 }
 
 // noticeWarning returns a warning if a shutdown notice covers a whole window.

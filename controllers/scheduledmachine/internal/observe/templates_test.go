@@ -66,7 +66,7 @@ func TestNoChangeReplacesAMachineWhoseInfrastructureObjectHasAHost(t *testing.T)
 				observer := newObserver(c, c)
 				o.Freshness = state.Live
 				o = observer.readForMachine(t.Context(), o)
-				valid, _ := observer.checkNextMachine(t.Context(), o, decide.Result{})
+				valid := observer.checkNextMachine(t.Context(), o, decide.Result{}).ObjectsValid
 				g.Expect(valid).To(HaveField("Status", metav1.ConditionTrue), "%v", valid)
 				Checked()(&o)
 

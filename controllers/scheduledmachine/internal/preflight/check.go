@@ -105,13 +105,14 @@ type Builder interface {
 
 // Run creates the next Machine and its objects in a dry run, compares the spec with the Cluster, and reports
 // the result in the ObjectsValid condition. The dry run happens after a spec change, when the result of the
-// comparison, the pool or a template changes, and before each window. Run returns the time at which to call it again.
-func (r *Checker) Run(ctx context.Context, s Subject, next Builder) (retryAt time.Time) {
+// comparison, the pool or a template changes, and before each window. Run returns the time at which to call it again,
+// and the templates that the Cluster should own but does not.
+func (r *Checker) Run(ctx context.Context, s Subject, next Builder) (retryAt time.Time, unowned []*unstructured.Unstructured) {
 	if s.FromPool.Problem != nil {
 		findings := []error{s.FromPool.Problem}
 		status.Set(s.ScheduledMachine, objectsValidCondition(findings))
 		r.record(s, findings)
-		return time.Time{} // Pools are watched.
+		return time.Time{}, nil // Pools are watched.
 	}
 	last := r.restore(s)
 	if last != nil && last.isExpired {
@@ -129,8 +130,11 @@ func (r *Checker) Run(ctx context.Context, s Subject, next Builder) (retryAt tim
 		retryAt = s.Now.Add(minPreflightRetry) // This applies if too many other checks are in progress.
 		r.runIfBelowLimit(func() {
 			run := r.newDryRuns(s, next, last)
-			status.Set(s.ScheduledMachine, objectsValidCondition(append(findings, run.all(ctx)...)))
+			errs := append(findings, run.all(ctx)...)
+			status.Set(s.ScheduledMachine, objectsValidCondition(errs))
 			last = r.record(s, findings)
+			last.errs = errs
+			unowned = run.unowned
 			last.templates = run.templates
 			retryAt = time.Time{}
 		})
@@ -138,8 +142,7 @@ func (r *Checker) Run(ctx context.Context, s Subject, next Builder) (retryAt tim
 	c := Current(s.ScheduledMachine)
 	switch {
 	case c != nil && c.Status != metav1.ConditionTrue:
-		// LastTransitionTime is in real time, so it cannot be compared with the injected clock.
-		retryAt = s.Now.Add(preflightRetryDelay(c.Reason, time.Since(c.LastTransitionTime.Time)))
+		retryAt = s.retryTime(*c)
 	case retryAt.IsZero():
 		retryAt = last.pollAt
 	}
@@ -149,7 +152,21 @@ func (r *Checker) Run(ctx context.Context, s Subject, next Builder) (retryAt tim
 		c.Message = outdatedVersionWarnings(ctx, s)
 		status.Set(s.ScheduledMachine, *c)
 	}
-	return retryAt
+	return retryAt, unowned
+}
+
+// AddErrors adds errors to the result of the check that has just run. It returns the time at which to call Run again.
+func (r *Checker) AddErrors(s Subject, errs []error) time.Time {
+	last := r.lastResult(s.ScheduledMachine)
+	status.Set(s.ScheduledMachine, objectsValidCondition(slices.Concat(last.errs, errs)))
+	last.condition = *Current(s.ScheduledMachine)
+	return s.retryTime(last.condition)
+}
+
+// retryTime returns when to repeat a check that has not succeeded. LastTransitionTime is in real time, so it cannot be
+// compared with the injected clock.
+func (s Subject) retryTime(c metav1.Condition) time.Time {
+	return s.Now.Add(preflightRetryDelay(c.Reason, time.Since(c.LastTransitionTime.Time)))
 }
 
 // preflightRetryDelay returns the delay before the next attempt of a check that has been failing for some time. An

@@ -46,6 +46,8 @@ type dryRuns struct {
 	isRepeated bool
 	// templates receives the versions of the templates that were used.
 	templates templateVersions
+	// unowned receives the templates that the Cluster should own, but does not.
+	unowned []*unstructured.Unstructured
 }
 
 func (r *Checker) newDryRuns(s Subject, next Builder, last *checkResult) *dryRuns {
@@ -104,9 +106,9 @@ func (d *dryRuns) child(ctx context.Context, c providers.Source) (bool, []error)
 	for _, p := range providers.HostWarnings(s.spec(), obj) {
 		errs = append(errs, warning{p})
 	}
-	// Add the owner now, because the Cluster may be moved before the first window opens.
-	if template != nil && !c.IsFromPool {
-		errs = append(errs, s.Objects.EnsureTemplateOwner(ctx, s.Cluster, template))
+	needsOwner := template != nil && !c.IsFromPool
+	if needsOwner && !util.HasExactOwnerRef(template.GetOwnerReferences(), providers.ClusterOwner(s.Cluster)) {
+		d.unowned = append(d.unowned, template)
 	}
 	if d.isAcceptedForAll(ctx, obj, metav1.FieldValidationStrict) {
 		return true, append(errs, d.next.CheckOwner(ctx, c, false))

@@ -63,6 +63,8 @@ type checkResult struct {
 	poolHash string
 	// findings describes the errors and warnings in the condition that did not come from the dry run.
 	findings string
+	// errs holds all errors and warnings of the dry run and of those findings.
+	errs []error
 	// templates are those that the dry run has used.
 	templates templateVersions
 	// realTime is the real time of the check.

@@ -142,6 +142,8 @@ const (
 
 // Findings holds the reads that only the status depends on. They follow the writes, so that they delay none of them.
 type Findings struct {
+	// UnownedTemplates are the templates that the Cluster should own, but does not. They must not be modified.
+	UnownedTemplates []*unstructured.Unstructured
 	// ObjectsValid is the result of the preflight check for the current spec, or nil if there is none.
 	ObjectsValid *metav1.Condition
 	// Comparison is nil if there is no running Machine, or if the next Machine cannot be determined.
