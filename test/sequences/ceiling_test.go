@@ -139,3 +139,10 @@ func TestTakenOverPoolGetsAnOwnSizeBelowItsCeilingAtNight(t *testing.T) {
 	trace := verify(t, t, s)
 	NewWithT(t).Expect(trace.last().Replicas).To(Equal(int32(1)), trace.String())
 }
+
+func TestOwnSizeBelowTheCeilingAppliesAfterTheGracePeriod(t *testing.T) {
+	s := takenOverAtNight(2, Size{}, hibernationTo(exactly(2)).withGrace(time.Hour))
+	s.applySize(exactly(1))
+	s.waitUntil("09:00:00")
+	expectSizes(t, s, "21:00:00 1")
+}

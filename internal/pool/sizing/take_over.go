@@ -50,7 +50,8 @@ func (s State) wasResizedBelowHeldSize() bool {
 	if !s.TakenOver || s.Saved.Replicas == nil || s.Saved.Replicas == invalidReplicas {
 		return false
 	}
-	hasHeldReplicas := s.Applied.Mode == Sized && s.Applied.Size == Exactly(s.Replicas)
+	awaitsRemoval := s.GracePeriod != nil && s.GracePeriod.Replicas == s.Replicas
+	hasHeldReplicas := s.Applied.Mode == Sized && (s.Applied.Size == Exactly(s.Replicas) || awaitsRemoval)
 	return hasHeldReplicas && *s.Saved.Replicas < s.Replicas && !s.Bounds.Exist()
 }
 
