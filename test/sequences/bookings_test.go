@@ -19,6 +19,8 @@ package sequences
 import (
 	"testing"
 	"time"
+
+	. "github.com/onsi/gomega"
 )
 
 func TestPoolRunsUntilTheLastBookingEnds(t *testing.T) {
@@ -66,6 +68,16 @@ func TestOpeningDuringABookingRestoresTheSizeBeforeTheScheduleHasSettled(t *test
 	s.book(0, 0, time.Hour)
 	s.scale(0)
 	expectSizes(t, s, "17:59:58 4", "17:59:58 0", "18:00:00 4")
+}
+
+func TestEndOfAPeakDuringABookingKeepsTheReplicasThatTheNightAllows(t *testing.T) {
+	s := settled(1, Size{}, hibernationTo(between(0, 2)))
+	s.waitUntil("19:00:00")
+	s.apply(write{1, peak(hours{19, 20}, 2)})
+	s.book(0, 0, 7*time.Hour)
+	s.waitUntil("23:00:00")
+	trace := verify(t, t, s)
+	NewWithT(t).Expect(trace.last().Replicas).To(Equal(int32(2)), trace.String())
 }
 
 func TestBookingInsideAWindowKeepsManualScaling(t *testing.T) {

@@ -64,6 +64,9 @@ func decideSize(in Input) Decision {
 	stored.seen.Manual = c.trackManualSize(stored)
 	current.seen.Manual = stored.seen.Manual
 	c.manualReplicas = stored.seen.Manual.replicasUnder(goal.Target)
+	if goal.Target.IsBooked() { // The bounds of the night can allow more replicas than the pool's own size.
+		c.manualReplicas = max(c.manualReplicas, wanted(stored, goal.Target.withoutBookings().Sources).Limit())
+	}
 
 	d := Decision{Goal: c.Goal, Obstacle: c.findObstacle(), in: in}
 	switch {

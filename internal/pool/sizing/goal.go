@@ -26,8 +26,8 @@ package sizing
 //	Remaining       The replicas that a scale-down leaves                     5
 //	fewestReplicas  The replicas to which a smaller pool grows                4
 //
-// Limit exceeds the maximum of Wanted if the pool's own replicas do. Remaining exceeds Limit only after a Booking, if a
-// user had scaled the pool up before it. ceiling.go has the rule for Wanted while the pool hibernates.
+// Limit exceeds the maximum of Wanted if the pool's own replicas do. Remaining exceeds Limit only during or after a Booking,
+// if the pool would have more replicas without it. ceiling.go has the rule for Wanted while the pool hibernates.
 
 // Goal is the size that the valid and enabled schedules of a pool ask for at one time.
 type Goal struct {
@@ -37,7 +37,7 @@ type Goal struct {
 	// Wanted is the size that the schedules ask for. IsAwake is true if that is the pool's own size.
 	Wanted  Size
 	IsAwake bool
-	// manualReplicas is the number of replicas that a user had set before a Booking, or zero.
+	// manualReplicas is the number of replicas that the pool would keep without its Bookings, or zero.
 	manualReplicas int32
 }
 
