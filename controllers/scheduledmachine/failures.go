@@ -73,7 +73,8 @@ func (r *Reconciler) watchHostDeletions() handler.EventHandler {
 			return
 		}
 		sm := &v1alpha1.ScheduledMachine{}
-		if r.Client.Get(ctx, client.ObjectKeyFromObject(e.ObjectOld), sm) == nil && metav1.IsControlledBy(e.ObjectOld, sm) && index.Ours(sm, r.WatchFilterValue) {
+		hasOwner := r.Client.Get(ctx, client.ObjectKeyFromObject(e.ObjectOld), sm) == nil && metav1.IsControlledBy(e.ObjectOld, sm)
+		if hasOwner && index.Ours(sm, r.WatchFilterValue) {
 			r.observer.Losses.Note(sm.UID, deletion)
 			enqueueScheduledMachine(q, sm)
 		}

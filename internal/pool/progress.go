@@ -166,7 +166,8 @@ func (p Pool) removedMachines(machines []clusterv1.Machine) (removed []clusterv1
 	wantsNone := state.Replicas == 0 && state.Applied.Mode == sizing.Sized && state.Applied.Size.Max == 0
 	for i := range machines {
 		m := &machines[i]
-		if !m.DeletionTimestamp.IsZero() && (wantsNone || slices.Contains(scaledAway, m)) {
+		isUnwanted := wantsNone || slices.Contains(scaledAway, m)
+		if !m.DeletionTimestamp.IsZero() && isUnwanted {
 			removed = append(removed, *m)
 			timeout = max(timeout, scaledown.DeletionTimeout(scaledown.DrainLimitOf(state, m), m))
 		}

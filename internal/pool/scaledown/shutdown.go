@@ -80,8 +80,12 @@ type Shutdown struct {
 func ShutdownOf(machine metav1.Object) Shutdown {
 	var s Shutdown
 	text, found := machine.GetAnnotations()[ShutdownAnnotation]
-	if found && (json.Unmarshal([]byte(text), &s) != nil || s.Stage == "" ||
-		slices.ContainsFunc(s.Notices, func(key string) bool { return !strings.HasPrefix(key, v1alpha1.NoticeTaintPrefix) })) {
+	if !found {
+		return s
+	}
+	isReadable := json.Unmarshal([]byte(text), &s) == nil && s.Stage != ""
+	isForeignKey := func(key string) bool { return !strings.HasPrefix(key, v1alpha1.NoticeTaintPrefix) }
+	if !isReadable || slices.ContainsFunc(s.Notices, isForeignKey) {
 		return Shutdown{Stage: Reopening}
 	}
 	return s

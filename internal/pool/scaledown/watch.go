@@ -42,7 +42,8 @@ func MachineChanged() predicate.Predicate {
 			stage, _ := shutdown.Policy{}.At(shutdown.Progress{Machine: after}, time.Time{})
 			nodeLookupEnded := capi.IsNodeUnknown(before) && !capi.IsNodeUnknown(after)
 			awaitsJudgment := capi.IsDrainBlocked(before) || ShutdownOf(after).TimedOut != ""
-			return nodeLookupEnded || awaitsJudgment || isShuttingDown(after) && stage != shutdown.Terminating
+			hasDeadline := isShuttingDown(after) && stage != shutdown.Terminating
+			return nodeLookupEnded || awaitsJudgment || hasDeadline
 		},
 	}
 }

@@ -93,7 +93,8 @@ func (e *Evaluator) evaluateSelecting(ctx context.Context, p pool.Pool) (sources
 		}
 		sources = append(sources, s.WithLeadTime(sp, p.LastStarts(), e.Now).WithBookings(booked.Accepted, e.Now))
 	}
-	if booked.unreadable != "" && (len(sources) > 0 || p.WasScheduled()) {
+	isScheduled := len(sources) > 0 || p.WasScheduled()
+	if booked.unreadable != "" && isScheduled {
 		sources = append(sources, sizing.Source{Problem: booked.unreadable}) // A Booking may be the reason why the pool runs.
 	}
 	return sources, nil
@@ -136,7 +137,8 @@ func (e *Evaluator) WithVariable(sources []sizing.Source, cluster *clusterv1.Clu
 // would not scale the pool anyway.
 func (e *Evaluator) DescribeIgnoredVariable(cluster *clusterv1.Cluster, p pool.Pool) string {
 	s, found := e.evaluateVariable(cluster, p)
-	if !found || s.IsDisabled() || p.IsControlPlane() {
+	isEnabled := found && !s.IsDisabled()
+	if !isEnabled || p.IsControlPlane() {
 		return ""
 	}
 	return fmt.Sprintf("The manager ignores %[1]s, because the feature gate %[2]s is off: add %[2]s=true to its --feature-gates, or remove the variable",

@@ -161,7 +161,8 @@ func (s Source) withActive(active bool) Source {
 // lostLeadTimeOfBooking reports whether a longer lead time, which the schedule has lost, had already started the pool
 // for a Booking. The stored next transition is then not the start of that Booking, but a later one or one that adds nothing.
 func (s Source) lostLeadTimeOfBooking(stored State, now time.Time) bool {
-	if s.regular == nil || !s.LearnsLeadTime || s.IsActive() || schedule.Overridden(s.State.Reason) {
+	awaitsBooking := s.regular != nil && !s.IsActive() && !schedule.Overridden(s.State.Reason)
+	if !awaitsBooking || !s.LearnsLeadTime {
 		return false
 	}
 	starts := s.State.Until

@@ -17,8 +17,6 @@ limitations under the License.
 package sizing
 
 import (
-	"k8s.io/utils/ptr"
-
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
@@ -53,12 +51,9 @@ func (t Target) sizeFor(s State) Size {
 
 // beforeHibernation returns the saved replicas and bounds, or the current ones if none are saved or they are invalid.
 func beforeHibernation(s State) State {
-	before := State{Replicas: s.Replicas, Bounds: s.Bounds}
-	if s.Saved.Replicas != invalidReplicas {
-		before.Replicas = ptr.Deref(s.Saved.Replicas, s.Replicas)
-	}
-	if s.Saved.Bounds != invalidBounds {
-		before.Bounds = ptr.Deref(s.Saved.Bounds, s.Bounds)
+	before := State{Replicas: s.Replicas, Bounds: savedBoundsOrCurrent(s)}
+	if s.Saved.hasReplicas() {
+		before.Replicas = *s.Saved.Replicas
 	}
 	return before
 }

@@ -112,7 +112,8 @@ func (t Target) with(s Source) Target {
 
 func (t Target) largestSource() Source {
 	weight := func(s Source) Size {
-		if !s.IsActive() && (t.Own || s.OnlyRaises) {
+		hasNoOutsideSize := t.Own || s.OnlyRaises
+		if !s.IsActive() && hasNoOutsideSize {
 			return Exactly(-1)
 		}
 		return s.size()

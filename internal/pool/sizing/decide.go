@@ -170,7 +170,8 @@ func (c situation) onlyAdd(s State) State {
 // isPureGrowth reports whether the wanted size is a step up that lowers neither the replicas nor a bound. A new size that
 // would add nothing waits, so that reverting the edit leaves manual scaling alone.
 func (c situation) isPureGrowth(s State) bool {
-	if c.lostLeadingSchedule(s) || s.Replicas > c.Limit() || !c.Wanted.Covers(s.appliedSize()) {
+	wouldLower := s.Replicas > c.Limit() || !c.Wanted.Covers(s.appliedSize())
+	if c.lostLeadingSchedule(s) || wouldLower {
 		return false
 	}
 	isFirstSize := s.Applied.Mode != Sized
@@ -239,10 +240,11 @@ func (c situation) apply(s State) State {
 	scaledUpByOthers := s.Replicas > c.Limit() && s.GracePeriod == nil
 	wakes := c.Target.Own && !c.raiseEnds(s)
 	isBookingOrPeak := c.Target.IsBooked() || c.Target.Raise.Max >= max(c.Wanted.Max, 1)
+	onlyRaises := isBookingOrPeak && c.Wanted.Covers(s.Applied.Size)
 	switch {
 	case !scaledUpByOthers, !wakes && !c.keepsMaximum(s):
 		return c.resize(next)
-	case !wakes && isBookingOrPeak && c.Wanted.Covers(s.Applied.Size): // These lower no bound that a user has raised.
+	case !wakes && onlyRaises: // These lower no bound that a user has raised.
 		return c.raise(next, c.Wanted, c.Wanted.Min)
 	default:
 		return c.withWantedSize(next)

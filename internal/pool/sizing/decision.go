@@ -127,8 +127,9 @@ func (d Decision) Result() State {
 
 // Announcement describes the change that waits for the schedules to settle, or returns "" if there is none.
 func (d Decision) Announcement() string {
+	willSettle := d.Obstacle == nil && d.IsSettling()
 	continuesGracePeriod := d.GracePeriod != nil && !d.Waiting
-	if d.Obstacle != nil || !d.IsSettling() || continuesGracePeriod {
+	if !willSettle || continuesGracePeriod {
 		return ""
 	}
 	current := d.withoutHold()

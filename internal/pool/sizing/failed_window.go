@@ -43,7 +43,8 @@ func UnseenFailure(d Decision, since time.Time, nodesAt func(time.Time) int32) s
 	stored := d.in.State
 	next := stored.seen.Next
 	announced := outcome.Announcement{Time: next.At.Time, Min: next.Min, Max: next.Max, Since: requeue.Latest(since, stored.Applied.Since)}
-	if !announced.WasMissed(d.in.Now) || stored.seen.Settling.inProgress() || !d.isScheduled() {
+	hasSettledSchedules := d.isScheduled() && !stored.seen.Settling.inProgress()
+	if !announced.WasMissed(d.in.Now) || !hasSettledSchedules {
 		return ""
 	}
 	if next.Own {

@@ -53,7 +53,8 @@ func (c situation) resize(s State) State {
 	next.seen.Surplus = planSurplus(periods, next.Replicas, c.Remaining(), c.in.Now)
 	start := periods[len(periods)-1].Start
 	continues := s.GracePeriod != nil && s.GracePeriod.Start.Equal(start)
-	if continues && !c.due && next.Replicas == s.Replicas {
+	keepsSize := !c.due && next.Replicas == s.Replicas
+	if continues && keepsSize {
 		return next
 	}
 	next.GracePeriod = &GracePeriod{Replicas: next.Replicas, Start: start}
@@ -153,7 +154,8 @@ func (in Input) withMaximumRestored() State {
 	s := in.State
 	isHeld := len(s.surplus()) > 0 && s.Bounds == boundsFor(Exactly(s.GracePeriod.Replicas))
 	daytime := in.Daytime()
-	if isHeld && daytime.Size().Max > s.Size().Max && daytime.Bounds.Exist() {
+	hasHigherMaximum := daytime.Bounds.Exist() && daytime.Size().Max > s.Size().Max
+	if isHeld && hasHigherMaximum {
 		s.Bounds.Max = daytime.Bounds.Max
 	}
 	return s

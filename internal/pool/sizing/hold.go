@@ -81,7 +81,8 @@ func (s State) withoutHold() State {
 			s.Bounds.Min = fmt.Sprint(s.hold.Minimum.Min)
 		}
 	}
-	if !s.hold.Until.IsZero() && s.Applied.Mode == Awake && s.GracePeriod == nil {
+	hasOwnBounds := s.Applied.Mode == Awake && s.GracePeriod == nil
+	if !s.hold.Until.IsZero() && hasOwnBounds {
 		if s.TakenOver && wasHeld { // The admission policy saves the bounds that a tool writes during the hold.
 			s.Bounds = savedBoundsOrCurrent(s)
 		}
@@ -100,7 +101,7 @@ func (s State) withBoundsRestored() State {
 }
 
 func savedBoundsOrCurrent(s State) Bounds {
-	if s.Saved.Bounds == nil || s.Saved.Bounds == invalidBounds {
+	if !s.Saved.hasBounds() {
 		return s.Bounds
 	}
 	return *s.Saved.Bounds
@@ -112,7 +113,8 @@ func savedBoundsOrCurrent(s State) Bounds {
 func (s State) heldAt(lower, upper int32, until time.Time, annotation string) State {
 	size := s.Size()
 	held := Size{Min: max(lower, size.Min), Max: upper, Bounds: true}
-	if !size.Bounds || held == size || size.Clamp(upper) != upper {
+	narrows := held != size && size.Clamp(upper) == upper
+	if !size.Bounds || !narrows {
 		return s
 	}
 	s.hold = hold{HeldAt: upper, Max: size.Max, Until: metav1.NewTime(until), annotation: annotation}

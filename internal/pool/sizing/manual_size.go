@@ -34,11 +34,13 @@ type manualSize struct {
 
 // trackManualSize returns the value for [seen.Manual].
 func (c situation) trackManualSize(s State) manualSize {
-	if c.transition || c.requested || s.seen.Settling.Transition {
+	isTransition := c.transition || s.seen.Settling.Transition
+	if isTransition || c.requested {
 		return manualSize{}
 	}
 	scaledUpByOthers := s.Applied.Mode == Sized && s.Replicas > s.Applied.Size.Max && s.GracePeriod == nil
-	if !c.due || !c.Target.IsBooked() || !scaledUpByOthers {
+	bookingBegins := c.due && c.Target.IsBooked()
+	if !bookingBegins || !scaledUpByOthers {
 		return s.seen.Manual
 	}
 	regular := c.Target.withoutBookings()

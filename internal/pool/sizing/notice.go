@@ -74,7 +74,8 @@ func findRemovals(d Decision, replicas int32) (removals []Removal, nextNotice ti
 	in := Input{State: d.State, Sources: d.in.Sources, Now: d.in.Now}
 	in.State.Replicas = replicas
 	for range shutdown.MaxTransitions {
-		if replicas == 0 || in.Now.IsZero() || notices[0].Start(in.Now).After(nextDecision) {
+		canShrinkLater := replicas > 0 && !in.Now.IsZero()
+		if !canShrinkLater || notices[0].Start(in.Now).After(nextDecision) {
 			break
 		}
 		then := decideLater(in)

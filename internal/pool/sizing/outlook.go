@@ -88,7 +88,8 @@ func (d Decision) IsBehind(readyNodes int32, hasSurplus bool) bool {
 
 // PauseEffect returns the change that a pause delays for hosts that are behind. pendingEdge may be empty.
 func PauseEffect(pendingEdge string, lacksNodes bool) pause.Effect {
-	if pendingEdge == lateness.Activation || pendingEdge == "" && lacksNodes {
+	awaitsNodes := pendingEdge == "" && lacksNodes
+	if pendingEdge == lateness.Activation || awaitsNodes {
 		return pause.DelaysStart
 	}
 	return pause.DelaysStop

@@ -30,7 +30,7 @@ func (s State) ownSize() State {
 	own := State{Replicas: s.Replicas, Bounds: s.ownBounds()}
 	saved := s.Saved.Replicas
 	switch {
-	case saved == nil, saved == invalidReplicas:
+	case !s.Saved.hasReplicas():
 	case s.seen.RaisedTo > *saved:
 		own.Replicas = *saved
 	default:
@@ -44,7 +44,7 @@ func (s State) ownSize() State {
 
 // ownBounds returns the saved bounds, or those that a user has raised above them since the manager's last write.
 func (s State) ownBounds() Bounds {
-	if s.Saved.Bounds == nil || s.Saved.Bounds == invalidBounds {
+	if !s.Saved.hasBounds() {
 		return s.Bounds
 	}
 	written := s.Applied.Size
@@ -53,7 +53,8 @@ func (s State) ownBounds() Bounds {
 		written = Largest(written, Exactly(s.GracePeriod.Replicas))
 	}
 	current, valid := s.Bounds.Size()
-	if !known || !valid || written.Covers(current) {
+	wasRaised := valid && !written.Covers(current)
+	if !known || !wasRaised {
 		return *s.Saved.Bounds
 	}
 	saved, valid := s.Saved.Bounds.Size()
@@ -68,7 +69,7 @@ func (s State) ownBounds() Bounds {
 
 // AdoptBounds raises the saved bounds to the current ones, which another owner has set.
 func (s *State) AdoptBounds() {
-	if s.Saved.Bounds != nil && s.Saved.Bounds != invalidBounds {
+	if s.Saved.hasBounds() {
 		s.Saved.Bounds = new(State{Bounds: s.Bounds, Saved: s.Saved, Applied: Applied{Mode: Sized}}.ownBounds())
 	}
 }
@@ -96,7 +97,7 @@ func (g Goal) saveOwnSize(s State) State {
 	case s.Saved.Replicas == nil && !emptiedBySchedule:
 		s.Saved.Replicas = new(s.Replicas)
 	}
-	if s.Saved.Bounds != nil && s.Saved.Bounds != invalidBounds && g.Target.Own {
+	if s.Saved.hasBounds() && g.Target.Own {
 		s.Saved.Bounds = new(g.Own.Bounds)
 	}
 	return s
@@ -105,7 +106,8 @@ func (g Goal) saveOwnSize(s State) State {
 // withoutUnusedBounds gives a pool its own bounds back when it has lost its last ScheduledPool, because the variable
 // sets no bounds.
 func (g Goal) withoutUnusedBounds(s State) State {
-	if !g.Target.HasScheduledPool() && s.GracePeriod == nil && s.Saved.Bounds != invalidBounds {
+	setsBounds := g.Target.HasScheduledPool() || s.GracePeriod != nil
+	if !setsBounds && s.Saved.Bounds != invalidBounds {
 		s.Bounds = s.ownBounds()
 		s.Saved.Bounds = nil
 	}

@@ -29,7 +29,8 @@ import (
 func (d Decision) Reuse(sources []Source, now time.Time) (Decision, bool) {
 	until := d.Until()
 	hasExpired := !until.IsZero() && !now.Before(until)
-	if hasExpired || now.Before(d.in.Now) || !slices.EqualFunc(d.in.Sources, sources, Source.isKnownToEqual) {
+	isCurrent := !hasExpired && !now.Before(d.in.Now)
+	if !isCurrent || !slices.EqualFunc(d.in.Sources, sources, Source.isKnownToEqual) {
 		return Decision{}, false
 	}
 	d.in.Now = now
@@ -39,7 +40,8 @@ func (d Decision) Reuse(sources []Source, now time.Time) (Decision, bool) {
 // isKnownToEqual compares two evaluations of a schedule. Bookings are not part of the revision, so a schedule that has
 // one equals no other.
 func (s Source) isKnownToEqual(other Source) bool {
-	if s.plan == nil || other.plan == nil || s.regular != nil || other.regular != nil {
+	isComparable := func(s Source) bool { return s.plan != nil && s.regular == nil }
+	if !isComparable(s) || !isComparable(other) {
 		return false
 	}
 	sameSpec := s.Name == other.Name && s.Revision == other.Revision

@@ -196,7 +196,8 @@ func storePolicy(p shutdown.Policy) storedPolicy {
 // orLonger returns the longer grace period, and the longer of the drain timeouts that are set. Of two
 // equal grace periods, the one that does not end for idle Nodes is longer.
 func (p storedPolicy) orLonger(other storedPolicy) storedPolicy {
-	if other.GracePeriod.Duration > p.GracePeriod.Duration || other.GracePeriod == p.GracePeriod && !other.WhenIdle {
+	winsTie := other.GracePeriod == p.GracePeriod && !other.WhenIdle
+	if other.GracePeriod.Duration > p.GracePeriod.Duration || winsTie {
 		p.GracePeriod = other.GracePeriod
 		p.WhenIdle = other.WhenIdle
 	}

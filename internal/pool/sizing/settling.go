@@ -200,7 +200,8 @@ func settlingEnd(s State, t Target, in Input) time.Time {
 		state := source.State
 		lostLeadTime := source.LearnsLeadTime && state.Reason == v1alpha1.OutOfWindowReason
 		hadStarted := state.Since.Before(s.Applied.Since) && state.Until.Sub(s.Applied.Since) <= inputs.MaxAutoEarlyStart
-		if lostLeadTime && hadStarted || source.lostLeadTimeOfBooking(s, in.Now) {
+		lostEarlyStart := lostLeadTime && hadStarted
+		if lostEarlyStart || source.lostLeadTimeOfBooking(s, in.Now) {
 			end = requeue.Latest(end, state.Until)
 		}
 	}
@@ -273,7 +274,8 @@ func (c situation) settle(s State) State {
 	if s.GracePeriod == nil && !c.Target.IsBooked() {
 		s.seen.Manual = manualSize{}
 	}
-	if (c.due || c.Target.Active) && !slices.ContainsFunc(c.in.Sources, Source.needsSavedSize) {
+	replacesOwnSize := c.due || c.Target.Active
+	if replacesOwnSize && !slices.ContainsFunc(c.in.Sources, Source.needsSavedSize) {
 		s.Saved.Replicas = nil // It would become outdated.
 	}
 	return c.withoutUnusedBounds(s)

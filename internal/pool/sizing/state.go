@@ -117,6 +117,10 @@ type Saved struct {
 	Bounds   *Bounds
 }
 
+func (s Saved) hasReplicas() bool { return s.Replicas != nil && s.Replicas != invalidReplicas }
+
+func (s Saved) hasBounds() bool { return s.Bounds != nil && s.Bounds != invalidBounds }
+
 // Unreadable annotations are represented by these values, which are never overwritten or restored.
 var invalidReplicas, invalidBounds = new(int32(-1)), &Bounds{Min: "-1"}
 

@@ -117,7 +117,8 @@ type storedSeen struct {
 
 func parseSeen(s *State, text string) seen {
 	stored := annotation.DecodeOrZero[storedSeen](text)
-	if stored.Removed == (storedPolicy{}) || stored.Gone != nil || stored.Drain != nil {
+	hasCurrentFormat := stored.Gone != nil || stored.Drain != nil
+	if stored.Removed == (storedPolicy{}) || hasCurrentFormat {
 		return stored.seen
 	}
 	if stored.Settling.inProgress() || s.GracePeriod != nil {

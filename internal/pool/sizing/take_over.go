@@ -47,7 +47,7 @@ func (s State) held() string {
 // wasResizedBelowHeldSize reports whether a tool has asked for fewer replicas than the schedule has left the pool with. Those
 // replicas then do not count as the pool's own, unlike ones that a user has added.
 func (s State) wasResizedBelowHeldSize() bool {
-	if !s.TakenOver || s.Saved.Replicas == nil || s.Saved.Replicas == invalidReplicas {
+	if !s.TakenOver || !s.Saved.hasReplicas() {
 		return false
 	}
 	awaitsRemoval := s.GracePeriod != nil && s.GracePeriod.Replicas == s.Replicas

@@ -34,7 +34,9 @@ func (o *Observer) Findings(ctx context.Context, s state.Snapshot, result decide
 	if s.Machine == nil {
 		return found
 	}
-	if !state.IsDeleting(s.Machine) && len(s.SpecErrors) == 0 && s.Cluster != nil && s.FromPool.Problem == nil {
+	hasValidSpec := len(s.SpecErrors) == 0 && s.FromPool.Problem == nil
+	isRunning := !state.IsDeleting(s.Machine) && s.Cluster != nil
+	if isRunning && hasValidSpec {
 		found.Comparison = o.compare(ctx, s)
 		if awaitsHostFromTemplate(s) {
 			found.RecheckAt = requeue.Earliest(found.RecheckAt, s.Now.Add(templatePollInterval))

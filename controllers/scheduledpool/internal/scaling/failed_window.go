@@ -33,7 +33,8 @@ func (r *Reconciler) recordFailure(ctx context.Context, o *decide.Observed, d de
 	c := o.Failure(d, time.Now())
 	hasFailed := c != nil
 	stored := conditions.Get(o.Pool, pool.WindowFailedCondition)
-	if c == stored || hasFailed && stored != nil && c.Status == stored.Status {
+	isStored := hasFailed && stored != nil && c.Status == stored.Status
+	if c == stored || isStored {
 		return true
 	}
 	version := o.Pool.GetResourceVersion()

@@ -20,10 +20,10 @@ package decide
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -147,9 +147,10 @@ func (o *Observed) leaveToOwner(d Step, replicasPin, boundsPin *ownership.Pin) S
 	if first.NoWrite {
 		return d
 	}
-	d.Claim = replicasPin != nil && o.Owners.OfReplicas().AreOthers() ||
-		boundsPin != nil && (o.Owners.OfAnnotations(clusterv1.AutoscalerMinSizeAnnotation).AreOthers() ||
-			o.Owners.OfAnnotations(clusterv1.AutoscalerMaxSizeAnnotation).AreOthers())
+	isOwnedByOthers := func(key string) bool { return o.Owners.OfAnnotations(key).AreOthers() }
+	claimsReplicas := replicasPin != nil && o.Owners.OfReplicas().AreOthers()
+	claimsBounds := boundsPin != nil && slices.ContainsFunc(sizing.BoundKeys, isOwnedByOthers)
+	d.Claim = claimsReplicas || claimsBounds
 	if d.Claim || d.Applied.Mode != sizing.Pinned {
 		d.State = o.Current.Pin()
 	}

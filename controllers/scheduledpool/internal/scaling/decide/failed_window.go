@@ -52,8 +52,9 @@ func (o *Observed) Failure(d Step, realNow time.Time) *metav1.Condition {
 	if found != nil && o.hasEnded(found) {
 		found = nil
 	}
+	staysPending := isPending && found != nil && found.Status == stored.Status
 	switch {
-	case found != nil && isPending && found.Status == stored.Status: // The order of the Machines varies, and the message must not.
+	case staysPending: // The order of the Machines varies, and the message must not.
 		return stored
 	case stored == nil, isPending:
 		return found
@@ -138,7 +139,8 @@ func windowFailed(failed *v1alpha1.FailedWindow) *metav1.Condition {
 // scheduledFor returns how long the pool has followed its schedules without a pause, a restore or another obstacle.
 func (o *Observed) scheduledFor(realNow time.Time) time.Duration {
 	c := conditions.Get(o.Pool, pool.ReplicasScheduledCondition)
-	if c == nil || o.Scheduled.Obstacle != nil || c.Status != metav1.ConditionTrue && c.Reason != sizing.ScalingBlockedReason {
+	wasFollowing := c != nil && (c.Status == metav1.ConditionTrue || c.Reason == sizing.ScalingBlockedReason)
+	if !wasFollowing || o.Scheduled.Obstacle != nil {
 		return 0
 	}
 	return min(realNow.Sub(c.LastTransitionTime.Time), realNow.Sub(shutdown.ResumedAt(o.Pool, realNow)))

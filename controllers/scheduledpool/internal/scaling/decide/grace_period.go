@@ -56,7 +56,8 @@ func (o *Observed) continueGracePeriod(d Step) Step {
 	if detail != "" {
 		d.Condition.Message += ". " + detail
 	}
-	if obstacle == "" && !idle.marking && idle.unmarked < d.Replicas {
+	hasMarkedMachines := !idle.marking && idle.unmarked < d.Replicas
+	if obstacle == "" && hasMarkedMachines {
 		d.Cause = "the surplus Machines are idle. " + d.Cause
 		d.Decision = d.WithoutIdleReplicas(idle.unmarked)
 	}

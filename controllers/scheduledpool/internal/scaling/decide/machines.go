@@ -42,7 +42,9 @@ func SetShutdown(machine *metav1.ObjectMeta, desired scaledown.Shutdown) {
 	if desired.Stage == "" && current.Stage != "" {
 		desired.Stage = scaledown.Reopening
 	}
-	if desired.Stage != current.Stage || desired.Since != current.Since || !desired.Drain.Equal(current.Drain) || !slices.Equal(desired.Notices, current.Notices) {
+	keepsStage := desired.Stage == current.Stage && desired.Since == current.Since
+	keepsNotice := desired.Drain.Equal(current.Drain) && slices.Equal(desired.Notices, current.Notices)
+	if !keepsStage || !keepsNotice {
 		desired.SetOn(machine)
 	}
 	markedBy, isMarked := machine.Annotations[clusterv1.DeleteMachineAnnotation]

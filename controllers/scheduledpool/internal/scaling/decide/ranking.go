@@ -155,7 +155,8 @@ func (m Member) ranksByPods() bool { return m.rank(forTaints) >= counted }
 // needsCounting reports whether Pods that have not been counted decide which of the sorted Machines stay. A Machine
 // that cannot be counted is taken for the busiest, so it delays the choice only if no other one has been counted.
 func needsCounting(members []Member, surplus int) bool {
-	if surplus <= 0 || surplus >= len(members) || !members[surplus-1].ranksByPods() {
+	keepsSome := surplus > 0 && surplus < len(members)
+	if !keepsSome || !members[surplus-1].ranksByPods() {
 		return false
 	}
 	isKnown := func(m Member) bool { return m.rank(forTaints) != uncounted }
@@ -179,9 +180,10 @@ func (o *Observed) planMarks(replicas int32) map[string]scaledown.Shutdown {
 		isSurplus := i < len(members)-int(replicas)
 		isChosen := m.Stage != "" && m.Stage != scaledown.Reopening
 		acceptsPods := !m.isCordoned && !isUnusable(m.Machine)
+		goesFirst := isChosen || !acceptsPods
 		next := m.Shutdown
 		switch {
-		case isSurplus && (isChosen || !acceptsPods):
+		case isSurplus && goesFirst:
 			next.Stage = scaledown.Removing
 		case m.Stage == scaledown.Removing:
 			next = scaledown.Shutdown{}

@@ -33,16 +33,21 @@ func noticeRisk(o *decide.Observed) string {
 		return ""
 	}
 	partial := slices.ContainsFunc(o.Scheduled.Removals, func(r sizing.Removal) bool { return r.Remaining > 0 })
-	switch mp, isMachinePool := o.Pool.Object.(*clusterv1.MachinePool); {
-	case isMachinePool && (partial || !closesCompletely(o)):
+	keepsNodes := partial || !closesCompletely(o)
+	mp, isMachinePool := o.Pool.Object.(*clusterv1.MachinePool)
+	lacksMachines := isMachinePool && len(o.Machines) == 0
+	switch {
+	case isMachinePool && keepsNodes:
 		return "The provider chooses which instances of a MachinePool to remove, so shutdownNotice applies only to a scale-down to 0: use a separate pool for the Nodes that stay"
-	case isMachinePool && len(o.Machines) == 0 && len(mp.Status.NodeRefs) > 0:
+	case lacksMachines && len(mp.Status.NodeRefs) > 0:
 		return "The MachinePool has no Machines, so its Nodes get no shutdown notice: enable MachinePool Machines in the provider, or remove shutdownNotice"
 	case partial && o.Pool.IsRollingOut(o.Machines):
 		return "During the rollout, Cluster API may remove Nodes that have no shutdown notice: finish the rollout first, or extend the window"
 	}
 	for _, m := range o.Members() {
-		if len(o.Scheduled.Removals) > 0 && m.Problem != "" && (len(m.Notices) > 0 || m.Stage == scaledown.Counting) {
+		isChosen := len(m.Notices) > 0 || m.Stage == scaledown.Counting
+		needsNotice := len(o.Scheduled.Removals) > 0 && isChosen
+		if needsNotice && m.Problem != "" {
 			return fmt.Sprintf("The Node of Machine %s cannot be given its shutdown notice: %s", m.Machine.Name, m.Problem)
 		}
 	}

@@ -58,7 +58,9 @@ func providerLimitRisk(o *decide.Observed, infrastructure map[string]any) string
 		limit, found, _ := unstructured.NestedInt64(infrastructure, strings.Split(field, ".")...)
 		isMinimum := strings.HasSuffix(field, "minSize")
 		for _, size := range scheduledSizes(o) {
-			if found && (isMinimum && int64(size.Min) < limit || !isMinimum && int64(size.Max) > limit) {
+			isTooSmall := isMinimum && int64(size.Min) < limit
+			isTooLarge := !isMinimum && int64(size.Max) > limit
+			if found && (isTooSmall || isTooLarge) {
 				return fmt.Sprintf("%s of %s %s is %d, which does not allow the scheduled size of %s: change that field or the schedule", field, ref.Kind, ref.Name, limit, size)
 			}
 		}
@@ -101,7 +103,8 @@ func providerDrainRisk(o *decide.Observed, infrastructure map[string]any) string
 		return hook["lifecycleTransition"] == "autoscaling:EC2_INSTANCE_TERMINATING"
 	})
 	// A selector can require nodeDrainTimeout, so the hook must be enough to end that warning.
-	if !slices.ContainsFunc(o.Target.Sources, func(s sizing.Source) bool { return s.WhenIdle || s.DrainTimeout != nil && !hasHook }) {
+	expectsDrain := func(s sizing.Source) bool { return s.WhenIdle || s.DrainTimeout != nil && !hasHook }
+	if !slices.ContainsFunc(o.Target.Sources, expectsDrain) {
 		return ""
 	}
 	return fmt.Sprintf("AWS terminates the instances of AWSMachinePool %s without a drain, regardless of nodeDrainTimeout and shutdownWhenIdle: "+

@@ -109,8 +109,9 @@ func autoscalerRisk(o *decide.Observed) string {
 }
 
 func drainRisk(o *decide.Observed) string {
-	md, ok := o.Pool.Object.(*clusterv1.MachineDeployment)
-	if !ok || o.Topology == nil || o.Scheduled.Policy().DrainTimeout != nil || !closesCompletely(o) || md.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds != nil {
+	isOfTopology := !o.Pool.IsMachinePool() && o.Topology != nil
+	hasTimeout := o.Scheduled.Policy().DrainTimeout != nil || o.Pool.MachineSpec().Deletion.NodeDrainTimeoutSeconds != nil
+	if !isOfTopology || hasTimeout || !closesCompletely(o) {
 		return ""
 	}
 	return fmt.Sprintf("The pool is scaled to 0 without a drain timeout, so a PodDisruptionBudget can keep a terminating Machine until the next window, "+
@@ -179,7 +180,9 @@ func needsCapacity(o *decide.Observed) bool {
 		}
 	}
 	all := o.Pool.GetAnnotations()
-	return inside.Min == 0 && inside.Max > 0 && (all[capacityPrefix+"cpu"] == "" || all[capacityPrefix+"memory"] == "")
+	opensEmpty := inside.Min == 0 && inside.Max > 0
+	hasCapacity := all[capacityPrefix+"cpu"] != "" && all[capacityPrefix+"memory"] != ""
+	return opensEmpty && !hasCapacity
 }
 
 // capacityRisks describes capacity data that the autoscaler lacks, or may lack because the template cannot be read.

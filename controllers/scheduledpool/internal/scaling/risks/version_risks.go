@@ -104,7 +104,8 @@ func controlPlaneVersion(ctx context.Context, o *decide.Observed, l *Lookups) st
 // "" if the release of Cluster API or of the control plane provider does not report versions in the Cluster's status.
 func VersionOf(cluster *clusterv1.Cluster) string {
 	reported := cluster.Status.ControlPlane
-	if cluster.Spec.Topology.Version != "" || reported == nil || len(reported.Versions) == 0 {
+	isReported := reported != nil && len(reported.Versions) > 0
+	if cluster.Spec.Topology.Version != "" || !isReported {
 		return cluster.Spec.Topology.Version
 	}
 	return reported.Versions[len(reported.Versions)-1].Version
