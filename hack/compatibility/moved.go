@@ -22,7 +22,7 @@ import (
 )
 
 // movedPackages maps each internal package that a released signature mentions to the packages that have its types now.
-// No program can import an internal package, so a move breaks none. Empty this table after a release.
+// No program can import an internal package, so a move breaks none.
 var movedPackages = map[string][]string{
 	"internal/access":           {"internal/workload"},
 	"internal/bookings/targets": {"internal/pool/targets"},
