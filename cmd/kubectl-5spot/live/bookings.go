@@ -56,10 +56,7 @@ func (r Reader) TargetsWith(ctx context.Context, b *v1alpha1.Booking, now time.T
 
 func findTargets(ctx context.Context, c client.Reader, b *v1alpha1.Booking, now time.Time) (targets.Result, error) {
 	found, err := targets.Find(ctx, &schedules.Evaluator{Reader: pool.Indexed(c), Now: now}, b)
-	if err != nil {
-		return found, wrapReadError("the schedules of Cluster "+b.Spec.ClusterName, err)
-	}
-	return found, nil
+	return found, wrapReadError("the schedules of Cluster "+b.Spec.ClusterName, err)
 }
 
 // replacedBooking reads a namespace as if the Booking of one name were replaced or, without a replacement, deleted.

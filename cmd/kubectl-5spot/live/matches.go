@@ -27,17 +27,11 @@ import (
 // PoolsOf returns the pools that a ScheduledPool matches.
 func (r Reader) PoolsOf(ctx context.Context, sp *v1alpha1.ScheduledPool) ([]pool.Pool, error) {
 	pools, err := schedules.List(ctx, pool.Indexed(r.Snapshot(false).management), sp)
-	if err != nil {
-		return nil, wrapReadError("the pools of ScheduledPool "+sp.Name, err)
-	}
-	return pools, nil
+	return pools, wrapReadError("the pools of ScheduledPool "+sp.Name, err)
 }
 
 // SchedulesOf returns the ScheduledPools that match a pool.
 func (r Reader) SchedulesOf(ctx context.Context, p pool.Pool) ([]*v1alpha1.ScheduledPool, error) {
 	schedules, err := schedules.Schedules(ctx, pool.Indexed(r.Snapshot(false).management), p)
-	if err != nil {
-		return nil, wrapReadError("the schedules of "+p.String(), err)
-	}
-	return schedules, nil
+	return schedules, wrapReadError("the schedules of "+p.String(), err)
 }

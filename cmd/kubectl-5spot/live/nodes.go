@@ -28,6 +28,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 )
 
 // maxConcurrentClusters limits how many workload clusters are queried in parallel.
@@ -82,10 +83,7 @@ func (r Reader) listScheduledMachines(ctx context.Context, namespace string) ([]
 	if err := r.management.List(ctx, machines, client.InNamespace(namespace), client.HasLabels{v1alpha1.ScheduledMachineLabel}); err != nil {
 		return nil, wrapReadError("Machines", err)
 	}
-	machinesByKey := map[client.ObjectKey]*clusterv1.Machine{}
-	for i := range machines.Items {
-		machinesByKey[client.ObjectKeyFromObject(&machines.Items[i])] = &machines.Items[i]
-	}
+	machinesByKey := index.ByKey(machines.Items)
 	var situations []explain.Situation
 	for i := range sms.Items {
 		if machine := machinesByKey[client.ObjectKeyFromObject(&sms.Items[i])]; machine != nil {
@@ -113,12 +111,9 @@ func (r Reader) readNodes(ctx context.Context, situations []explain.Situation) {
 			if err == nil {
 				err = workload.List(ctx, nodes)
 			}
-			byName := map[string]*corev1.Node{}
-			for i := range nodes.Items {
-				byName[nodes.Items[i].Name] = &nodes.Items[i]
-			}
+			byKey := index.ByKey(nodes.Items)
 			for _, s := range members {
-				s.Node, s.NodeProblem = byName[s.NodeName()], err
+				s.Node, s.NodeProblem = byKey[client.ObjectKey{Name: s.NodeName()}], err
 			}
 			return nil
 		})

@@ -61,10 +61,7 @@ func NotFound(kind string, key client.ObjectKey) error {
 // List reads the objects of a kind from the management cluster. An empty namespace means all namespaces.
 func (r Reader) List(ctx context.Context, kind schema.GroupVersionKind, namespace string, selector labels.Selector) ([]client.Object, error) {
 	objects, err := listing.Objects(ctx, r.management, kind, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector})
-	if err != nil {
-		return nil, wrapReadError(kind.Kind+"s", err)
-	}
-	return objects, nil
+	return objects, wrapReadError(kind.Kind+"s", err)
 }
 
 // Overview reads the state of the fleet. It lists each kind once.

@@ -57,14 +57,10 @@ func (r Reader) Inputs(ctx context.Context, key client.ObjectKey) (inputs.Object
 // wrapInputsError adds context to an error from reading the objects that a schedule depends on. It returns nil if
 // err is nil.
 func wrapInputsError(subject string, err error) error {
-	switch {
-	case err == nil:
-		return nil
-	case meta.IsNoMatchError(err) && !isClusterAPIMissing(err):
+	if meta.IsNoMatchError(err) && !isClusterAPIMissing(err) {
 		return fmt.Errorf("the installed provider version does not support overrides: upgrade it with `clusterctl upgrade apply`: %w", err)
-	default:
-		return wrapReadError("the objects related to "+subject, err)
 	}
+	return wrapReadError("the objects related to "+subject, err)
 }
 
 // SharedInputs reads a SharedSchedule, the SharedSchedules that it references, and its ScheduleOverride.

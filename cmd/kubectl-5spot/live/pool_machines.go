@@ -19,16 +19,18 @@ package live
 import (
 	"cmp"
 	"context"
-	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -60,14 +62,15 @@ func (r Reader) addScheduledPoolMachines(ctx context.Context, namespace string, 
 
 // listScheduledPoolMachines lists each kind once, however many ScheduledPools there are.
 func (r Reader) listScheduledPoolMachines(ctx context.Context, namespace string) ([]explain.Situation, error) {
-	list, machines := &v1alpha1.ScheduledPoolList{}, &clusterv1.MachineList{}
-	if err := r.listOrWarn(ctx, list, namespace); err != nil || len(list.Items) == 0 {
+	candidates, err := r.listOrWarn(ctx, kinds.ScheduledPool, namespace)
+	if err != nil || len(candidates) == 0 {
 		return nil, err
 	}
 	pools, err := r.listPools(ctx, namespace)
 	if err != nil {
 		return nil, err
 	}
+	machines := &clusterv1.MachineList{}
 	if err := r.management.List(ctx, machines, client.InNamespace(namespace)); err != nil {
 		return nil, err
 	}
@@ -75,7 +78,7 @@ func (r Reader) listScheduledPoolMachines(ctx context.Context, namespace string)
 	zoneOf := r.cachedTimezones(ctx)
 	clusters := r.Snapshot(namespace == "").management
 	for _, p := range pools {
-		schedules, err := matchingSchedules(ctx, clusters, list, p)
+		schedules, err := matchingSchedules(ctx, clusters, candidates, p)
 		if err != nil {
 			return nil, err
 		}
@@ -105,15 +108,16 @@ func (r Reader) listScheduledPoolMachines(ctx context.Context, namespace string)
 
 // matchingSchedules returns the ScheduledPools that select a pool. A clusterSelector does not match a Cluster that the
 // user may not read.
-func matchingSchedules(ctx context.Context, clusters client.Reader, list *v1alpha1.ScheduledPoolList, p pool.Pool) ([]*v1alpha1.ScheduledPool, error) {
+func matchingSchedules(ctx context.Context, clusters client.Reader, candidates []client.Object, p pool.Pool) ([]*v1alpha1.ScheduledPool, error) {
 	var matching []*v1alpha1.ScheduledPool
-	for i := range list.Items {
-		matches, err := schedules.Matches(ctx, clusters, &list.Items[i], p)
+	for _, o := range candidates {
+		sp := o.(*v1alpha1.ScheduledPool)
+		matches, err := schedules.Matches(ctx, clusters, sp, p)
 		if err != nil && !apierrors.IsForbidden(err) {
 			return nil, err
 		}
 		if matches {
-			matching = append(matching, &list.Items[i])
+			matching = append(matching, sp)
 		}
 	}
 	return matching, nil
@@ -121,33 +125,27 @@ func matchingSchedules(ctx context.Context, clusters client.Reader, list *v1alph
 
 // listPools returns the MachineDeployments and MachinePools. It omits a kind that the user may not list.
 func (r Reader) listPools(ctx context.Context, namespace string) (pools []pool.Pool, err error) {
-	for _, list := range []client.ObjectList{&clusterv1.MachineDeploymentList{}, &clusterv1.MachinePoolList{}} {
-		if err := r.listOrWarn(ctx, list, namespace); err != nil {
-			return nil, err
-		}
-		items, err := meta.ExtractList(list)
+	for _, kind := range []schema.GroupVersionKind{kinds.MachineDeployment, kinds.MachinePool} {
+		objects, err := r.listOrWarn(ctx, kind, namespace)
 		if err != nil {
 			return nil, err
 		}
-		for _, item := range items {
-			pools = append(pools, pool.Of(item.(client.Object)))
+		for _, o := range objects {
+			pools = append(pools, pool.Of(o))
 		}
 	}
 	return pools, nil
 }
 
 // listOrWarn lists a kind that is needed to find the Machines of pools. If the user may not list it, listOrWarn warns
-// and leaves the list empty.
-func (r Reader) listOrWarn(ctx context.Context, list client.ObjectList, namespace string) error {
-	if err := r.management.List(ctx, list, client.InNamespace(namespace)); !apierrors.IsForbidden(err) {
-		return err
+// and returns no objects.
+func (r Reader) listOrWarn(ctx context.Context, kind schema.GroupVersionKind, namespace string) ([]client.Object, error) {
+	objects, err := listing.Objects(ctx, r.management, kind, client.InNamespace(namespace))
+	if !apierrors.IsForbidden(err) {
+		return objects, err
 	}
-	kind, err := r.management.GroupVersionKindFor(list)
-	if err == nil {
-		r.warn("you may not list " + strings.TrimSuffix(kind.Kind, "List") +
-			"s, so Machines and Nodes of scheduled pools may be missing: ask for that RBAC permission")
-	}
-	return err
+	r.warn("you may not list " + kind.Kind + "s, so Machines and Nodes of scheduled pools may be missing: ask for that RBAC permission")
+	return nil, nil
 }
 
 // cachedTimezones returns a function that finds the time zone of a ScheduledPool. It reads each SharedSchedule once.

@@ -29,6 +29,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -72,10 +73,7 @@ func (r Reader) listPoolMachines(ctx context.Context, namespace string) ([]expla
 	if err := r.management.List(ctx, machines, client.InNamespace(namespace), client.HasLabels{clusterv1.ClusterTopologyOwnedLabel}); err != nil {
 		return nil, wrapReadError("Machines", err)
 	}
-	byKey := map[client.ObjectKey]*clusterv1.Cluster{}
-	for i := range clusters.Items {
-		byKey[client.ObjectKeyFromObject(&clusters.Items[i])] = &clusters.Items[i]
-	}
+	byKey := index.ByKey(clusters.Items)
 	var situations []explain.Situation
 	for i := range machines.Items {
 		machine := &machines.Items[i]

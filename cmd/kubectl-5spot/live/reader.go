@@ -42,6 +42,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/client-go/rest"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -72,9 +73,7 @@ func NewReader(management *rest.Config) (Reader, error) {
 	scheme := runtime.NewScheme()
 	kinds := runtime.NewSchemeBuilder(corev1.AddToScheme, appsv1.AddToScheme, storagev1.AddToScheme, authenticationv1.AddToScheme, coordinationv1.AddToScheme,
 		clusterv1.AddToScheme, v1alpha1.AddToScheme)
-	if err := kinds.AddToScheme(scheme); err != nil {
-		return Reader{}, err
-	}
+	utilruntime.Must(kinds.AddToScheme(scheme))
 	c, err := client.New(management, client.Options{Scheme: scheme})
 	return Reader{management: c}, err
 }
@@ -172,26 +171,25 @@ func (r Reader) workloadClient(ctx context.Context, cluster client.ObjectKey) (c
 }
 
 // wrapReadError adds context to an error from the management cluster. It includes a remedy if the cluster is
-// unreachable or lacks the CRDs.
+// unreachable or lacks the CRDs. It returns nil if err is nil.
 func wrapReadError(subject string, err error) error {
-	if isClusterAPIMissing(err) {
+	switch {
+	case err == nil:
+		return nil
+	case isClusterAPIMissing(err):
 		return fmt.Errorf("this cluster does not serve %s: the provider requires Cluster API %s or later on Kubernetes %s or later; "+
 			"upgrade Cluster API with `clusterctl upgrade apply`, or select the management cluster with --context or --kubeconfig: %w",
 			clusterv1.GroupVersion, prerequisites.MinClusterAPI, prerequisites.MinKubernetes, err)
-	}
-	if meta.IsNoMatchError(err) {
+	case meta.IsNoMatchError(err):
 		return fmt.Errorf("this cluster has no %s CRD: select the management cluster with --context or --kubeconfig, "+
 			"or install the provider there with `clusterctl init --addon 5spot`, or upgrade it: %w", cmp.Or(missingKind(err).Kind, "ScheduledMachine"), err)
-	}
-	if workload.TimedOut(err) {
+	case workload.TimedOut(err):
 		return fmt.Errorf("the request to the management cluster timed out: check its API server, increase --request-timeout, "+
 			"or select another cluster with --context or --kubeconfig: %w", err)
-	}
-	if isDecodingError(err) {
+	case isDecodingError(err):
 		return fmt.Errorf("reading %s: an object has a value that cannot be decoded, which can also stop the manager; "+
 			"correct or delete that object with kubectl: %w", subject, err)
-	}
-	if isConnectionError(err) {
+	case isConnectionError(err):
 		return fmt.Errorf("the management cluster cannot be reached; check --context and --kubeconfig: %w", err)
 	}
 	return fmt.Errorf("reading %s: %w", subject, err)
