@@ -17,6 +17,7 @@ limitations under the License.
 package cli
 
 import (
+	"context"
 	"maps"
 	"slices"
 	"strings"
@@ -24,6 +25,7 @@ import (
 	"github.com/spf13/cobra"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
 // completeGlobalFlags enables completion for the values of --context and --namespace.
@@ -33,15 +35,20 @@ func (f Factory) completeGlobalFlags(root *cobra.Command) {
 		return MatchingCompletions(slices.Sorted(maps.Keys(config.Contexts)), typed)
 	}))
 	cobra.CheckErr(root.RegisterFlagCompletionFunc("namespace", func(cmd *cobra.Command, _ []string, typed string) ([]string, cobra.ShellCompDirective) {
-		var names []string
-		if management, _, err := f.ManagementReader(); err == nil {
-			namespaces, _ := management.List(cmd.Context(), corev1.SchemeGroupVersion.WithKind("Namespace"), "", labels.Everything())
-			for _, namespace := range namespaces {
-				names = append(names, namespace.GetName())
-			}
-		}
-		return MatchingCompletions(names, typed)
+		return f.CompleteName(cmd.Context(), corev1.SchemeGroupVersion.WithKind("Namespace"), typed)
 	}))
+}
+
+// CompleteName completes the name of an object in the current namespace, or of a cluster-scoped object.
+func (f Factory) CompleteName(ctx context.Context, kind schema.GroupVersionKind, typed string) ([]string, cobra.ShellCompDirective) {
+	var names []string
+	if management, namespace, err := f.ManagementReader(); err == nil {
+		objects, _ := management.List(ctx, kind, namespace, labels.Everything()) // A shell cannot show errors during completion.
+		for _, o := range objects {
+			names = append(names, o.GetName())
+		}
+	}
+	return MatchingCompletions(names, typed)
 }
 
 // MatchingCompletions returns the candidates that start with the typed text.

@@ -25,6 +25,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
@@ -78,9 +79,7 @@ func (f Factory) ManagementClient(dryRun string) (client.Client, error) {
 	}
 	scheme := runtime.NewScheme()
 	kinds := runtime.NewSchemeBuilder(appsv1.AddToScheme, coordinationv1.AddToScheme, clusterv1.AddToScheme, v1alpha1.AddToScheme)
-	if err := kinds.AddToScheme(scheme); err != nil {
-		return nil, err
-	}
+	utilruntime.Must(kinds.AddToScheme(scheme))
 	return client.New(cfg, client.Options{Scheme: scheme, DryRun: new(dryRun == DryRunServer)})
 }
 

@@ -80,6 +80,14 @@ func (o *OutputFlag) Set(format string) (err error) {
 // Structured reports whether the command must write its output with [OutputFlag.Print] or [PrintItems].
 func (o *OutputFlag) Structured() bool { return o.printer != nil }
 
+// Messages returns the writer for text that is meant for people. With -o, standard output is reserved for objects.
+func (o *OutputFlag) Messages(cmd *cobra.Command) io.Writer {
+	if o.Format != "" {
+		return cmd.ErrOrStderr()
+	}
+	return cmd.OutOrStdout()
+}
+
 // Print writes a value that can be encoded as a JSON object.
 func (o *OutputFlag) Print(w io.Writer, value any) error {
 	data, err := json.Marshal(value)

@@ -26,6 +26,7 @@ import (
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel"
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	celconfig "k8s.io/apiserver/pkg/apis/cel"
 	"k8s.io/kube-openapi/pkg/validation/spec"
@@ -43,28 +44,24 @@ type crdSchema struct {
 
 // crdSchemas returns the schemas of the CRDs that are embedded in the binary, by kind. Each schema is compiled once,
 // when it is first used.
-var crdSchemas = sync.OnceValue(func() map[string]func() (crdSchema, error) {
-	schemas := map[string]func() (crdSchema, error){}
+var crdSchemas = sync.OnceValue(func() map[string]func() crdSchema {
+	schemas := map[string]func() crdSchema{}
 	for _, crd := range config.CRDs() {
 		for _, version := range crd.Spec.Versions {
 			if version.Name == v1alpha1.GroupVersion.Version {
-				schemas[crd.Spec.Names.Kind] = sync.OnceValues(func() (crdSchema, error) { return compileSchema(version.Schema.OpenAPIV3Schema) })
+				schemas[crd.Spec.Names.Kind] = sync.OnceValue(func() crdSchema { return compileSchema(version.Schema.OpenAPIV3Schema) })
 			}
 		}
 	}
 	return schemas
 })
 
-func compileSchema(versioned *apiextensionsv1.JSONSchemaProps) (crdSchema, error) {
+func compileSchema(versioned *apiextensionsv1.JSONSchemaProps) crdSchema {
 	props := &apiextensions.JSONSchemaProps{}
-	if err := apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(versioned, props, nil); err != nil {
-		return crdSchema{}, err
-	}
+	utilruntime.Must(apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(versioned, props, nil))
 	structural, err := structuralschema.NewStructural(props)
-	if err != nil {
-		return crdSchema{}, err
-	}
-	return crdSchema{structural: structural, openAPI: structural.ToKubeOpenAPI(), rules: cel.NewValidator(structural, true, celconfig.PerCallLimit)}, nil
+	utilruntime.Must(err) // The CRDs are generated and embedded.
+	return crdSchema{structural: structural, openAPI: structural.ToKubeOpenAPI(), rules: cel.NewValidator(structural, true, celconfig.PerCallLimit)}
 }
 
 // validateRules evaluates the CEL rules of the CRD as the API server does when the object is created.

@@ -26,7 +26,7 @@ import (
 
 func TestCRDSchemasAreCompiledOnce(t *testing.T) {
 	g := NewWithT(t)
-	first, err := crdSchemas()[kinds.SharedSchedule.Kind]()
-	g.Expect(err).NotTo(HaveOccurred())
+	var first crdSchema
+	g.Expect(func() { first = crdSchemas()[kinds.SharedSchedule.Kind]() }).NotTo(Panic())
 	g.Expect(crdSchemas()[kinds.SharedSchedule.Kind]()).To(BeIdenticalTo(first))
 }

@@ -32,6 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/distinct"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -135,11 +136,10 @@ func (m *Set) Find(s selection.Selection, enforceNamespace bool) ([]*unstructure
 	byName := map[selection.Ref][]*unstructured.Unstructured{}
 	for _, object := range matches {
 		ref := selection.Ref{Kind: KindOf(object), Name: object.GetName()}
-		if byName[ref] = append(byName[ref], object); len(byName[ref]) == 1 {
-			order = append(order, ref)
-		}
+		byName[ref] = append(byName[ref], object)
+		order = append(order, ref)
 	}
-	for _, ref := range order {
+	for _, ref := range distinct.Values(order) {
 		objects, n := byName[ref], len(byName[ref])
 		if n > 1 { // The same name can occur in several namespaces.
 			objects = slices.DeleteFunc(objects, func(o *unstructured.Unstructured) bool { return o.GetNamespace() != m.Namespace })

@@ -86,10 +86,7 @@ func decodeAndValidate(object *unstructured.Unstructured, into client.Object, va
 		}
 		return err
 	}
-	crd, err := crdSchemas()[object.GetKind()]()
-	if err != nil {
-		return err
-	}
+	crd := crdSchemas()[object.GetKind()]()
 	if errs := validateLengths(object.Object, crd.openAPI, nil); len(errs) > 0 {
 		return errs.ToAggregate()
 	}

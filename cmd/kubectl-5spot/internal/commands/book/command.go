@@ -24,7 +24,6 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -99,14 +98,11 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		found, err := selection.Resolve(f, cmd, &run.clusters)
+		run.Resolved, err = selection.Resolve(f, cmd, &run.clusters)
 		if err != nil {
 			return err
 		}
-		run.management = found.Management
-		run.namespace = found.Namespace
-		run.selected = found.Refs
-		run.spec.By, err = run.management.UserName(cmd.Context())
+		run.spec.By, err = run.Management.UserName(cmd.Context())
 		if err != nil {
 			return err
 		}
@@ -137,7 +133,7 @@ func (o *bookOptions) newRun(cmd *cobra.Command, args []string) (*bookRun, error
 	clusters.Books = true
 	clusters.DryRun = o.dryRun != cli.DryRunNone
 	now := time.Now().Truncate(time.Second) // Bookings store whole seconds.
-	return &bookRun{bookOptions: o, cmd: cmd, clusters: clusters, spec: spec, now: now}, nil
+	return &bookRun{bookOptions: o, cmd: cmd, messages: o.output.Messages(cmd), clusters: clusters, spec: spec, now: now}, nil
 }
 
 // parseClusters returns a selection of one named Cluster, or a selector.
@@ -197,15 +193,9 @@ func (o *bookOptions) parseSchedule() (v1alpha1.BookingSpec, error) {
 // completeCluster returns a function that completes the name of one Cluster.
 func completeCluster(f cli.Factory) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
-		management, namespace, err := f.ManagementReader()
-		if err != nil || len(args) > 0 {
+		if len(args) > 0 {
 			return nil, cobra.ShellCompDirectiveNoFileComp
 		}
-		clusters, _ := management.List(cmd.Context(), kinds.Cluster, namespace, labels.Everything())
-		var names []string
-		for _, cluster := range clusters {
-			names = append(names, cluster.GetName())
-		}
-		return cli.MatchingCompletions(names, typed)
+		return f.CompleteName(cmd.Context(), kinds.Cluster, typed)
 	}
 }

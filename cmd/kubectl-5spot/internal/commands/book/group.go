@@ -54,8 +54,8 @@ var errNotAttempted = errors.New("not attempted, because the management cluster 
 
 // bookGroup books each selected Cluster. The error names each Cluster that it could not book.
 func (r *bookRun) bookGroup(ctx context.Context) error {
-	namespace, scope := r.clusters.Scope(r.namespace)
-	clusters := r.selected
+	namespace, scope := r.clusters.Scope(r.Namespace)
+	clusters := r.Refs
 	if len(clusters) == 0 {
 		return fmt.Errorf("no Cluster%s is selected, so nothing was booked: list them with `kubectl get clusters --all-namespaces --show-labels`", scope)
 	}
@@ -289,10 +289,10 @@ func (r *bookRun) checkGroupIsOwn(ctx context.Context, namespace string) error {
 }
 
 func (r *bookRun) printUndo() {
-	scope := "-n " + r.namespace
+	scope := "-n " + r.Namespace
 	if r.clusters.AllNamespaces {
 		scope = "-A"
 	}
-	fmt.Fprintf(r.messages(), "To extend these Bookings, repeat the command with --name %s. To cancel them, run:\n", r.group)
-	fmt.Fprintf(r.messages(), "  kubectl delete bookings %s -l %s=%s\n", scope, groupLabel, r.group)
+	fmt.Fprintf(r.messages, "To extend these Bookings, repeat the command with --name %s. To cancel them, run:\n", r.group)
+	fmt.Fprintf(r.messages, "  kubectl delete bookings %s -l %s=%s\n", scope, groupLabel, r.group)
 }

@@ -45,15 +45,14 @@ import (
 type bookRun struct {
 	*bookOptions
 	cmd      *cobra.Command
+	messages io.Writer
 	clusters selection.Selection
 	// spec holds the fields that all Bookings of the run share.
 	spec v1alpha1.BookingSpec
 	now  time.Time
 
-	management live.Reader
-	namespace  string
-	// selected holds the Clusters to book.
-	selected []selection.Ref
+	// Resolved holds the Clusters to book.
+	selection.Resolved
 	// snapshot reads the objects as they were before the run.
 	snapshot live.Reader
 	// group is the value of [groupLabel]. It is empty if the run creates only one Booking.
@@ -74,11 +73,11 @@ type bookingRequest struct {
 }
 
 func (r *bookRun) execute(ctx context.Context) (err error) {
-	r.snapshot = r.management.Snapshot(r.clusters.AllNamespaces)
+	r.snapshot = r.Management.Snapshot(r.clusters.AllNamespaces)
 	if r.isGroup(r.clusters) {
 		err = r.bookGroup(ctx)
 	} else {
-		err = r.book(ctx, r.newBooking(r.selected[0].Key()))
+		err = r.book(ctx, r.newBooking(r.Refs[0].Key()))
 	}
 	err = r.printBookings(err)
 	if r.wait && r.dryRun == cli.DryRunNone {
@@ -96,9 +95,9 @@ func (r *bookRun) book(ctx context.Context, requested *v1alpha1.Booking) error {
 	b := request.expected
 	switch r.dryRun {
 	case cli.DryRunServer:
-		b, err = r.management.DryRun().Book(ctx, request.requested)
+		b, err = r.Management.DryRun().Book(ctx, request.requested)
 	case cli.DryRunNone:
-		b, err = r.management.Book(ctx, request.requested)
+		b, err = r.Management.Book(ctx, request.requested)
 	}
 	if err != nil {
 		return err
@@ -199,10 +198,10 @@ func applyRequest(existing, requested *v1alpha1.Booking, now time.Time) (*v1alph
 func (r *bookRun) report(ctx context.Context, request bookingRequest, b *v1alpha1.Booking) {
 	after, unreadable := r.snapshot.TargetsWith(ctx, b, r.now)
 	r.warn(b, describeCoveringNotices(after, bookings.StartAfter(b, r.now))...)
-	fmt.Fprintln(r.messages(), r.prefix(b)+describeBookedPeriod(b, request.plan, r.now)+cli.DryRunSuffixes[r.dryRun])
+	fmt.Fprintln(r.messages, r.prefix(b)+describeBookedPeriod(b, request.plan, r.now)+cli.DryRunSuffixes[r.dryRun])
 	excludedDay := r.period.describeExcludedDay(request.plan, request.requested.Spec.Until.Time)
 	if excludedDay != "" && b.Spec.Until.Equal(&request.requested.Spec.Until) {
-		fmt.Fprintln(r.messages(), "  "+excludedDay)
+		fmt.Fprintln(r.messages, "  "+excludedDay)
 	}
 	r.warn(b, describeKeptPeriod(request.requested, b, r.now)...)
 	if unreadable != nil {
@@ -211,17 +210,9 @@ func (r *bookRun) report(ctx context.Context, request bookingRequest, b *v1alpha
 	}
 	effects, warnings := describeBookingEffects(b, request.before, after, r.now)
 	for _, line := range effects {
-		fmt.Fprintln(r.messages(), "  "+line)
+		fmt.Fprintln(r.messages, "  "+line)
 	}
 	r.warn(b, warnings...)
-}
-
-// messages returns the writer for text that is meant for people. With -o, standard output is reserved for objects.
-func (r *bookRun) messages() io.Writer {
-	if r.output.Format != "" {
-		return r.cmd.ErrOrStderr()
-	}
-	return r.cmd.OutOrStdout()
 }
 
 // prefix returns the start of a line that names a Booking. It has the namespace if names can be ambiguous.

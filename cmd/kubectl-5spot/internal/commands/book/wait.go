@@ -56,12 +56,12 @@ func (r *bookRun) waitForBookings(ctx context.Context) error {
 	defer cancel()
 	var errs []error
 	for _, b := range r.awaited {
-		w := &bookingWait{management: r.management, key: client.ObjectKeyFromObject(b), deadline: deadline, progress: "the manager has not reported on the Booking"}
+		w := &bookingWait{management: r.Management, key: client.ObjectKeyFromObject(b), deadline: deadline, progress: "the manager has not reported on the Booking"}
 		// Read with ctx, so that each Booking is checked at least once, even after the deadline.
 		err := wait.PollUntilContextCancel(limited, time.Second, true, func(context.Context) (bool, error) { return w.poll(ctx) })
 		switch {
 		case err == nil:
-			fmt.Fprintln(r.messages(), r.subject(b)+printable.Text(w.progress))
+			fmt.Fprintln(r.messages, r.subject(b)+printable.Text(w.progress))
 		case wait.Interrupted(err):
 			errs = append(errs, fmt.Errorf("%stimed out after %s waiting until Booking %s is Ready; it remains in effect. Last status: %s", r.prefix(b), r.timeout, b.Name, w.progress))
 		default:
@@ -78,8 +78,8 @@ func (r *bookRun) waitForBookings(ctx context.Context) error {
 // hasCurrentStatus reports whether the status of the booked objects has caught up with their Bookings, which count the
 // Nodes directly.
 func (r *bookRun) hasCurrentStatus(ctx context.Context) (bool, error) {
-	namespace, _ := r.clusters.Scope(r.namespace)
-	report, err := r.management.Overview(ctx, overview.Options{Namespace: namespace, Includes: r.awaits, Now: time.Now()})
+	namespace, _ := r.clusters.Scope(r.Namespace)
+	report, err := r.Management.Overview(ctx, overview.Options{Namespace: namespace, Includes: r.awaits, Now: time.Now()})
 	if err != nil {
 		return false, err
 	}

@@ -28,6 +28,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
@@ -122,7 +123,7 @@ func TestBookWaitsOnlyForAPendingStatusOfTheBookedPools(t *testing.T) {
 		plugintest.LogInToFleet(t, f)
 		management, namespace, err := cli.NewFactory(&pflag.FlagSet{}).ManagementReader()
 		g.Expect(err).NotTo(HaveOccurred())
-		r := &bookRun{management: management, namespace: namespace, awaited: []*v1alpha1.Booking{b}}
+		r := &bookRun{Resolved: selection.Resolved{Management: management, Namespace: namespace}, awaited: []*v1alpha1.Booking{b}}
 		g.Expect(r.hasCurrentStatus(t.Context())).To(Equal(!waits), booked)
 
 		_, _, err = plugin.ExecuteLine(t, "book dev --name ci --for 30m --wait --timeout 100ms")

@@ -23,6 +23,7 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -135,10 +136,7 @@ func (r *explainRun) addVerdict(ctx context.Context, management live.Reader, e *
 
 // severity returns the health in the verdict, or OK if there is none.
 func (e explanation) severity() health.Health {
-	if e.Verdict == nil {
-		return health.OK
-	}
-	return e.Verdict.Health
+	return ptr.Deref(e.Verdict, health.Finding{Health: health.OK}).Health
 }
 
 // sectionsForPeople returns the sections with the verdict and its causes first, and without repetitions of these.

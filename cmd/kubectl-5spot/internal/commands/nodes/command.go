@@ -35,6 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/clustertaints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/distinct"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
@@ -234,30 +235,27 @@ func taintCells(reports []taintReport, wide bool) []string {
 		if taint.Conflict {
 			text += " (conflict)"
 		}
-		if !slices.Contains(texts[taint.Owner], text) { // List a key only once, even if it has several effects.
-			texts[taint.Owner] = append(texts[taint.Owner], text)
-		}
+		texts[taint.Owner] = append(texts[taint.Owner], text)
 	}
 	row := make([]string, 0, len(ownerColumns))
 	for _, owner := range ownerColumns {
-		row = append(row, cmp.Or(strings.Join(texts[owner], ", "), "-"))
+		listed := distinct.Values(texts[owner]) // List a key only once, even if it has several effects.
+		row = append(row, cmp.Or(strings.Join(listed, ", "), "-"))
 	}
 	return row
 }
 
 // nodeReadErrors joins the errors from reading Nodes, without repeating an error for the same Cluster.
 func nodeReadErrors(found []explain.Situation) error {
-	var errs []error
-	seen := map[string]bool{}
+	var texts []string
 	for _, s := range found {
-		if s.NodeProblem == nil {
-			continue
+		if s.NodeProblem != nil {
+			texts = append(texts, fmt.Sprintf("Cluster %s/%s: %v", s.Machine.Namespace, s.Machine.Spec.ClusterName, s.NodeProblem))
 		}
-		text := fmt.Sprintf("Cluster %s/%s: %v", s.Machine.Namespace, s.Machine.Spec.ClusterName, s.NodeProblem)
-		if !seen[text] {
-			seen[text] = true
-			errs = append(errs, errors.New(text))
-		}
+	}
+	var errs []error
+	for _, text := range distinct.Values(texts) {
+		errs = append(errs, errors.New(text))
 	}
 	return errors.Join(errs...)
 }

@@ -129,6 +129,7 @@ func overrideCommand(f cli.Factory, decide decideFunc, cmd *cobra.Command) *cobr
 		if err := cli.CheckDryRunAndTimeout(run.dryRun, *timeout); err != nil {
 			return err
 		}
+		run.messages = run.output.Messages(cmd)
 		run.selection.Starts = cmd.Name() == "start"
 		run.selection.DryRun = run.dryRun != cli.DryRunNone
 		err = selection.ForEach(f, cmd, &run.selection, run.apply)
@@ -140,7 +141,7 @@ func overrideCommand(f cli.Factory, decide decideFunc, cmd *cobra.Command) *cobr
 			err = cli.PrintResults(run.output, cmd.OutOrStdout(), run.overrides, run.selection.Single(), err)
 		}
 		if *shouldWait && run.dryRun == cli.DryRunNone && len(run.goals) > 0 {
-			err = errors.Join(err, waitForGoals(cmd.Context(), f, run.messages(), run.goals, *timeout))
+			err = errors.Join(err, waitForGoals(cmd.Context(), f, run.messages, run.goals, *timeout))
 		}
 		return err
 	}

@@ -45,6 +45,7 @@ type overrideRun struct {
 	decide    decideFunc
 	selection selection.Selection
 	output    *cli.OutputFlag
+	messages  io.Writer
 	dryRun    string
 
 	// overrides collects the objects for -o, and goals collects the states that --wait waits for.
@@ -62,14 +63,6 @@ type appliedChange struct {
 	target overrideTarget
 	change overrideChange
 	at     time.Time
-}
-
-// messages returns the writer for text that is meant for people. With -o, standard output is reserved for objects.
-func (r *overrideRun) messages() io.Writer {
-	if r.output.Format != "" {
-		return r.cmd.ErrOrStderr()
-	}
-	return r.cmd.OutOrStdout()
 }
 
 // apply changes the override of one object. The caller must call [overrideRun.report] after the last one.
@@ -142,9 +135,9 @@ func (r *overrideRun) report() {
 		a.target.readPools(r.cmd.Context(), *r.before, r.pending, a.at)
 		label, effects := r.label(a.target.Ref), a.target.effectsOf(a.change, a.at)
 		r.goals = append(r.goals, effects.goals...)
-		fmt.Fprintf(r.messages(), "%s: %s%s\n", label, printable.Text(a.change.summary), suffix)
+		fmt.Fprintf(r.messages, "%s: %s%s\n", label, printable.Text(a.change.summary), suffix)
 		for _, line := range slices.Concat(effects.details, a.change.details) {
-			fmt.Fprintf(r.messages(), "  %s\n", printable.Text(line))
+			fmt.Fprintf(r.messages, "  %s\n", printable.Text(line))
 		}
 		for _, warning := range slices.Concat(effects.warnings, a.change.warnings) {
 			fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: %s: %s\n", label, printable.Text(warning))

@@ -59,7 +59,7 @@ type overrideTarget struct {
 
 // hasOwnOverride reports whether the object's own override is in effect.
 func (t overrideTarget) hasOwnOverride(now time.Time) bool {
-	return t.Override != nil && t.Override.Spec.Until.After(now) || schedule.Reclaimed(t.Override, now)
+	return schedule.ActiveOverride(now, t.Override) != nil
 }
 
 // isShuttingDown reports whether the schedule is off, but Machines of the last window still exist. It uses the status,

@@ -101,13 +101,11 @@ func withPauseFlags(f cli.Factory, cmd *cobra.Command, act func(*pauseRun) error
 }
 
 // connectAndAct gives a run its clients, and calls act.
-func connectAndAct(f cli.Factory, run *pauseRun, act func(*pauseRun) error) error {
-	management, namespace, err := f.ManagementReader()
+func connectAndAct(f cli.Factory, run *pauseRun, act func(*pauseRun) error) (err error) {
+	run.management, run.namespace, err = f.ManagementReader()
 	if err != nil {
 		return err
 	}
-	run.management = management
-	run.namespace = namespace
 	run.client, err = f.ManagementClient(run.dryRun)
 	if err != nil {
 		return err

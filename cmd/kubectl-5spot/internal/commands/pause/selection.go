@@ -17,6 +17,7 @@ limitations under the License.
 package pause
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -65,9 +66,7 @@ type pausableCollector struct {
 
 // add reads an object, and adds it if it can be paused. If ref has no kind, it reads a ScheduledMachine.
 func (c *pausableCollector) add(ctx context.Context, ref selection.Ref) error {
-	if ref.Kind.Empty() {
-		ref.Kind = kinds.ScheduledMachine
-	}
+	ref.Kind = cmp.Or(ref.Kind, kinds.ScheduledMachine)
 	o, err := c.snapshot.Get(ctx, ref.Kind, ref.Key())
 	if err != nil || c.seen.Has(ref) {
 		return err

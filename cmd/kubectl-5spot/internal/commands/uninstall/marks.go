@@ -86,11 +86,8 @@ func unmark(o metav1.Object) {
 }
 
 func removeConditions(o conditions.Setter, types []string) {
-	for _, conditionType := range types {
-		if conditions.Has(o, conditionType) {
-			conditions.Delete(o, conditionType)
-		}
-	}
+	isRemoved := func(c metav1.Condition) bool { return slices.Contains(types, c.Type) }
+	o.SetConditions(slices.DeleteFunc(o.GetConditions(), isRemoved))
 }
 
 // unschedulePool gives a pool without schedules its final size, and removes the stored state in the same write.

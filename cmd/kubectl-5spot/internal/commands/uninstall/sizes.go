@@ -17,10 +17,10 @@ limitations under the License.
 package uninstall
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
@@ -29,6 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
@@ -85,11 +86,7 @@ func isPausedByOthers(p pool.Pool) bool { return annotations.HasPaused(p) && pau
 
 // clusterOfPool returns an empty Cluster if the pool has none.
 func (f *fleet) clusterOfPool(p pool.Pool) *clusterv1.Cluster {
-	cluster, found := f.clusters[p.ClusterKey()]
-	if !found {
-		return &clusterv1.Cluster{}
-	}
-	return cluster
+	return cmp.Or(f.clusters[p.ClusterKey()], &clusterv1.Cluster{})
 }
 
 // planPool computes the final size of a pool. The size that an earlier run has recorded holds, unless a schedule has
@@ -194,11 +191,9 @@ func resize(p pool.Pool, size finalSize) {
 	if sizing.BoundsOf(p.GetAnnotations()) == size.Bounds {
 		return
 	}
-	all := maps.Clone(p.GetAnnotations())
 	for _, key := range sizing.BoundKeys {
-		delete(all, key)
+		delete(p.GetAnnotations(), key)
 	}
-	p.SetAnnotations(all)
 	annotations.AddAnnotations(p, sizing.State{Bounds: size.Bounds}.Annotations())
 }
 
@@ -207,8 +202,7 @@ func resize(p pool.Pool, size finalSize) {
 func (planned poolPlan) resizeAndRecord() {
 	p := planned.pool
 	resize(p, planned.final)
-	text, _ := json.Marshal(planned.final) // Numbers and strings can always be encoded.
-	annotations.AddAnnotations(p, map[string]string{finalSizeAnnotation: string(text)})
+	annotations.AddAnnotations(p, map[string]string{finalSizeAnnotation: annotation.Encode(planned.final)})
 	delete(p.GetAnnotations(), sizing.SavedReplicasAnnotation)
 	delete(p.GetAnnotations(), sizing.SavedBoundsAnnotation)
 }
