@@ -170,8 +170,6 @@ var ownerDescriptions = map[taints.Owner]string{
 // unrelatedTaints returns the taints on the Node that are neither declared nor owned by this provider.
 func unrelatedTaints(node *corev1.Node, declared []v1alpha1.NodeTaint) []taints.Owned {
 	return slices.DeleteFunc(taints.Owners(node), func(t taints.Owned) bool {
-		return t.Owner == taints.Ours || slices.ContainsFunc(declared, func(d v1alpha1.NodeTaint) bool {
-			return d.Key == t.Key && d.Effect == t.Effect
-		})
+		return t.Owner == taints.Ours || taints.Index(declared, t.NodeTaint) >= 0
 	})
 }

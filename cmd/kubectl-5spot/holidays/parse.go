@@ -103,9 +103,7 @@ func unfoldLines(data []byte) iter.Seq2[int, []byte] {
 // parseProperty parses a content line. A line that is not valid UTF-8 is decoded as Windows-1252.
 func parseProperty(line []byte) (p property, err error) {
 	if !utf8.Valid(line) {
-		if line, err = charmap.Windows1252.NewDecoder().Bytes(line); err != nil {
-			return p, err
-		}
+		line, _ = charmap.Windows1252.NewDecoder().Bytes(line) // Every byte can be decoded.
 	}
 	parsed, err := ics.FallbackParser(ics.LooseParser)(ics.ContentLine(line))
 	if err != nil {

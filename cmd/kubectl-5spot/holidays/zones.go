@@ -26,6 +26,7 @@ import (
 
 	ics "github.com/arran4/golang-ical"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
 
@@ -75,7 +76,7 @@ func loadZone(name string) (*zone, error) {
 type zoneTable struct {
 	expander    *expander
 	definitions map[string]*component
-	loaded      map[string]func() (*zone, error)
+	loaded      memo.Cache[string, *zone]
 	// fallback is the zone of the calendar, to which UTC times are converted.
 	fallback *zone
 	// declared is the zone that the calendar states for itself, or nil. UTC does not count, because many
@@ -86,7 +87,7 @@ type zoneTable struct {
 // newZoneTable indexes the VTIMEZONE components of a calendar. preferred, if not empty, replaces the calendar's own
 // time zone.
 func newZoneTable(calendar *component, preferred string, x *expander) *zoneTable {
-	t := &zoneTable{expander: x, definitions: map[string]*component{}, loaded: map[string]func() (*zone, error){}, fallback: utc}
+	t := &zoneTable{expander: x, definitions: map[string]*component{}, fallback: utc}
 	candidates := []string{preferred, calendar.first("X-WR-TIMEZONE").value, calendar.first("TZID").value}
 	explicit := len(candidates)
 	for _, child := range calendar.children {
@@ -113,16 +114,15 @@ func newZoneTable(calendar *component, preferred string, x *expander) *zoneTable
 // lookup returns the zone for a TZID. It prefers the time zone database to the file's definition, which is often
 // incomplete or out of date.
 func (t *zoneTable) lookup(tzid string) (*zone, error) {
-	if t.loaded[tzid] == nil {
+	return t.loaded.Get(tzid, func() (*zone, error) {
 		z, err := loadZone(strings.TrimPrefix(tzid, "/"))
 		if definition := t.definitions[tzid]; err != nil && definition != nil {
 			if z, err = defineZone(definition, t.expander); err != nil {
 				err = fmt.Errorf("the VTIMEZONE in line %d is invalid: %w", definition.line, err)
 			}
 		}
-		t.loaded[tzid] = func() (*zone, error) { return z, err }
-	}
-	return t.loaded[tzid]()
+		return z, err
+	})
 }
 
 // offsetChange is an instant at which a zone's UTC offset changes.

@@ -120,15 +120,11 @@ func (p *Preview) writeCalendar(w io.Writer, color bool) {
 	}
 	fmt.Fprintln(w)
 
-	if len(p.Exceptions) > 0 {
-		writeSection(w, "Exceptions", p.Exceptions...)
-	}
+	writeSection(w, "Exceptions", p.Exceptions...)
 }
 
 func (p *Preview) writeDetails(w io.Writer, color bool) {
-	if len(p.Bookings) > 0 {
-		writeSection(w, p.BookingsTitle(), p.Bookings...)
-	}
+	writeSection(w, p.BookingsTitle(), p.Bookings...)
 	if p.Pool != nil {
 		writeSection(w, "Size of "+p.Pool.Target, p.Pool.Lines()...)
 	}
@@ -152,9 +148,7 @@ func (p *Preview) writeDetails(w io.Writer, color bool) {
 		}
 		fmt.Fprintf(w, "  %s\n", colorize(color, taint.Text, code))
 	}
-	if len(p.Notices) > 0 {
-		writeSection(w, "Shutdown notice", p.Notices...)
-	}
+	writeSection(w, "Shutdown notice", p.Notices...)
 	if p.Unseen != "" {
 		writeSection(w, "Not checked", p.Unseen)
 	}
@@ -164,6 +158,10 @@ func (p *Preview) writeDetails(w io.Writer, color bool) {
 	}
 }
 
+// writeSection writes nothing if there are no lines.
 func writeSection(w io.Writer, title string, lines ...string) {
+	if len(lines) == 0 {
+		return
+	}
 	fmt.Fprintln(w, printable.Text("\n"+title+"\n  "+strings.Join(lines, "\n  ")))
 }

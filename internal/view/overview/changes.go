@@ -37,8 +37,6 @@ import (
 // changes collects times.
 type changes []time.Time
 
-func (c changes) latest() time.Time { return requeue.Latest(c...) }
-
 func (c *changes) addEdit(o metav1.Object) { *c = append(*c, fields.EditedAt(o)) }
 
 func (c *changes) addInputs(shared schedule.Shared, bookings []*v1alpha1.Booking, overrides ...*v1alpha1.ScheduleOverride) {
@@ -61,7 +59,7 @@ func lastChangeOfMachine(objects inputs.Objects, state schedule.State) time.Time
 	all := changes{state.Since}
 	all.addEdit(objects.ScheduledMachine)
 	all.addInputs(objects.Shared, objects.Bookings, objects.Override, objects.SharedOverride)
-	return all.latest()
+	return requeue.Latest(all...)
 }
 
 func (b *builder) lastChangeOfPool(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision, schedules []*v1alpha1.ScheduledPool) time.Time {
@@ -74,5 +72,5 @@ func (b *builder) lastChangeOfPool(ctx context.Context, p pool.Pool, cluster *cl
 		all.addEdit(sp)
 		all.addInputs(objects.Shared, nil, objects.Override, objects.SharedOverride)
 	}
-	return all.latest()
+	return requeue.Latest(all...)
 }

@@ -24,7 +24,9 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -55,10 +57,7 @@ func (r *Report) describeManager(ctx context.Context, c client.Reader) string {
 		return ""
 	}
 	for _, lease := range leases {
-		renewed := lease.CreationTimestamp.Time
-		if lease.Spec.RenewTime != nil {
-			renewed = lease.Spec.RenewTime.Time
-		}
+		renewed := ptr.Deref(lease.Spec.RenewTime, metav1.MicroTime(lease.CreationTimestamp)).Time
 		duration := time.Duration(ptr.Deref(lease.Spec.LeaseDurationSeconds, 0)) * time.Second
 		if r.At.Sub(renewed) > duration+diagnosis.Allowance {
 			return fmt.Sprintf("%sLease %s was last renewed at %s. Check the Pods in that namespace, or delete the Lease if no manager uses it",
@@ -92,10 +91,8 @@ func (r *Report) expectsLease(ctx context.Context, c client.Reader) bool {
 	if err := c.Get(ctx, deploymentKey, deployment); err != nil {
 		return false
 	}
-	elects := false
-	for _, container := range deployment.Spec.Template.Spec.Containers {
-		elects = elects || slices.Contains(container.Args, "--leader-elect")
-	}
+	usesElection := func(c corev1.Container) bool { return slices.Contains(c.Args, "--leader-elect") }
+	elects := slices.ContainsFunc(deployment.Spec.Template.Spec.Containers, usesElection)
 	// Without a status, nothing runs Deployments in this cluster, and the manager runs outside it.
 	isManaged := deployment.Status.ObservedGeneration > 0
 	return elects && isManaged && r.At.Sub(deployment.CreationTimestamp.Time) > diagnosis.Allowance

@@ -36,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/diagnosis"
@@ -136,11 +137,10 @@ func (b *builder) list(ctx context.Context) error {
 			return err
 		}
 	}
-	b.clusters = map[client.ObjectKey]*clusterv1.Cluster{}
-	for i := range clusters.Items {
-		b.clusters[client.ObjectKeyFromObject(&clusters.Items[i])] = &clusters.Items[i]
-		if capi.IsUnreachable(&clusters.Items[i]) {
-			b.unreachable.Insert(client.ObjectKeyFromObject(&clusters.Items[i]))
+	b.clusters = index.ByKey(clusters.Items)
+	for key, cluster := range b.clusters {
+		if capi.IsUnreachable(cluster) {
+			b.unreachable.Insert(key)
 		}
 	}
 	return nil

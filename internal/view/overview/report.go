@@ -182,7 +182,7 @@ func (i *Item) addStep(s step, edit bool) {
 
 func (i *Item) addOverride(now time.Time, candidates ...*v1alpha1.ScheduleOverride) {
 	first := slices.IndexFunc(candidates, func(o *v1alpha1.ScheduleOverride) bool {
-		return o != nil && o.Spec.Until.After(now) || schedule.Reclaimed(o, now)
+		return schedule.ActiveOverride(now, o) != nil
 	})
 	if first < 0 {
 		return

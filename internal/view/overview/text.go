@@ -227,17 +227,22 @@ func (r *Report) Text(w io.Writer, options TextOptions) error {
 }
 
 func (r *Report) writeProblems(out io.Writer, options TextOptions) {
-	lines := r.Attention()
-	if len(lines) > 0 {
-		fmt.Fprintln(out, "Needs attention")
-		for _, line := range lines {
-			fmt.Fprintln(out, "  "+singleLine(line.Text))
-		}
-		fmt.Fprintln(out)
-	}
+	writeSection(out, "Needs attention", r.Attention())
 	if !options.Wide {
 		r.writeWaiting(out)
 	}
+}
+
+// writeSection writes nothing if there are no lines.
+func writeSection(out io.Writer, title string, lines []Line) {
+	if len(lines) == 0 {
+		return
+	}
+	fmt.Fprintln(out, title)
+	for _, line := range lines {
+		fmt.Fprintln(out, "  "+singleLine(line.Text))
+	}
+	fmt.Fprintln(out)
 }
 
 func (r *Report) itemRows(wide bool) [][]string {

@@ -40,15 +40,9 @@ func (r *Report) waiting() (lines []Line) {
 
 func (r *Report) writeWaiting(out io.Writer) {
 	lines := r.waiting()
-	if len(lines) == 0 {
-		return
-	}
-	fmt.Fprintln(out, "Waiting for a provider")
-	for _, line := range lines[:min(len(lines), maxWaiting)] {
-		fmt.Fprintln(out, "  "+singleLine(line.Text))
-	}
 	if len(lines) > maxWaiting {
-		fmt.Fprintf(out, "  And %d more. For all messages, add -o wide.\n", len(lines)-maxWaiting)
+		more := fmt.Sprintf("And %d more. For all messages, add -o wide.", len(lines)-maxWaiting)
+		lines = append(lines[:maxWaiting], Line{Text: more})
 	}
-	fmt.Fprintln(out)
+	writeSection(out, "Waiting for a provider", lines)
 }
