@@ -18,7 +18,6 @@ package aether
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"strconv"
 
@@ -28,6 +27,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether/names"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
 )
 
 // Container and volume names in the agent DaemonSet. Only WithCleanupDirs adds rootVolume.
@@ -50,13 +50,10 @@ func (r *Renderer) fieldPatches(spec v1alpha1.AetherSpec) []v1alpha1.Patch {
 }
 
 func workloadPatch(kind, name string, spec jsonObject) v1alpha1.Patch {
-	text, err := json.Marshal(jsonObject{
+	text := annotation.Encode(jsonObject{
 		"apiVersion": "apps/v1", "kind": kind, "metadata": jsonObject{"namespace": names.Namespace, "name": name}, "spec": spec,
 	})
-	if err != nil {
-		panic(err) // Unreachable: the patch holds only maps, strings and API types.
-	}
-	return v1alpha1.Patch{Patch: string(text)}
+	return v1alpha1.Patch{Patch: text}
 }
 
 func (r *Renderer) agentSpecPatch(spec v1alpha1.AetherSpec) jsonObject {

@@ -27,6 +27,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether/names"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
 )
 
 // WithCleanupDirs returns the rendered agent DaemonSet, changed so that its installer also removes
@@ -36,10 +37,7 @@ func WithCleanupDirs(ds *unstructured.Unstructured, previous []names.Folders) *u
 	if len(previous) == 0 {
 		return ds
 	}
-	list, err := json.Marshal(previous)
-	if err != nil {
-		panic(err) // Unreachable: the list holds only strings.
-	}
+	list := annotation.Encode(previous)
 	ds = ds.DeepCopy()
 	found, _, _ := unstructured.NestedFieldNoCopy(ds.Object, "spec", "template", "spec")
 	pod, ok := found.(jsonObject)
@@ -51,10 +49,10 @@ func WithCleanupDirs(ds *unstructured.Unstructured, previous []names.Folders) *u
 	for _, c := range containers {
 		if container, ok := c.(jsonObject); ok && container["name"] == installerName {
 			appendToList(container, "volumeMounts", jsonObject{"name": rootVolume, "mountPath": names.NodeRoot})
-			appendToList(container, "env", jsonObject{"name": names.PreviousDirsVariable, "value": string(list)})
+			appendToList(container, "env", jsonObject{"name": names.PreviousDirsVariable, "value": list})
 		}
 	}
-	hash := sha256.Sum256(append([]byte(ds.GetAnnotations()[v1alpha1.SourceHashAnnotation]), list...))
+	hash := sha256.Sum256([]byte(ds.GetAnnotations()[v1alpha1.SourceHashAnnotation] + list))
 	annotations.AddAnnotations(ds, map[string]string{v1alpha1.SourceHashAnnotation: hex.EncodeToString(hash[:8])})
 	return ds
 }

@@ -21,7 +21,6 @@ package aether
 import (
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -45,6 +44,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether/names"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
 )
 
 // cacheSize is the number of rendered specs that a Renderer keeps.
@@ -115,18 +115,15 @@ type renderResult struct {
 
 func (r *Renderer) renderCached(dir string, spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
 	spec.DeletionPolicy = "" // The policy does not affect the manifests, so keep it out of the cache key.
-	key, err := json.Marshal([]any{dir, spec})
-	if err != nil {
-		return nil, err
-	}
+	key := annotation.Encode([]any{dir, spec})
 	kustomizeMu.Lock()
 	defer kustomizeMu.Unlock()
-	if cached, ok := r.cache.Get(string(key)); ok {
+	if cached, ok := r.cache.Get(key); ok {
 		result := cached.(renderResult)
 		return result.objects, result.err
 	}
 	objects, err := r.render(dir, spec)
-	r.cache.Add(string(key), renderResult{objects, err})
+	r.cache.Add(key, renderResult{objects, err})
 	return objects, err
 }
 
@@ -288,9 +285,6 @@ func (r *Renderer) build(dir string, spec v1alpha1.AetherSpec) (resmap.ResMap, e
 
 // writeLayer writes a kustomization that applies patches to the one in baseDir.
 func writeLayer(files filesys.FileSystem, name, baseDir string, patches []v1alpha1.Patch) error {
-	layer, err := json.Marshal(map[string]any{"resources": []string{"../" + baseDir}, "patches": patches})
-	if err != nil {
-		return fmt.Errorf("writing a kustomization: %w", err)
-	}
-	return files.WriteFile(path.Join(name, "kustomization.yaml"), layer)
+	layer := annotation.Encode(jsonObject{"resources": []string{"../" + baseDir}, "patches": patches})
+	return files.WriteFile(path.Join(name, "kustomization.yaml"), []byte(layer))
 }

@@ -56,7 +56,7 @@ func Format(t v1alpha1.NodeTaint) string {
 // SortAsDeclared sorts list in place into the order of declared. Taints that are not declared come last.
 func SortAsDeclared(list, declared []v1alpha1.NodeTaint) {
 	position := func(taint v1alpha1.NodeTaint) int {
-		if i := slices.IndexFunc(declared, func(t v1alpha1.NodeTaint) bool { return identityOf(t) == identityOf(taint) }); i >= 0 {
+		if i := Index(declared, taint); i >= 0 {
 			return i
 		}
 		return len(declared)

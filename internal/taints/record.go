@@ -25,6 +25,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
 )
 
 // recordEntry is one entry of the applied-taints annotation. Unlike v1alpha1.NodeTaint, it distinguishes an
@@ -44,18 +45,18 @@ type recordEntry struct {
 // matching any value could overwrite or remove a value that a user has set since. With the empty value, the
 // worst case is that a taint is kept and reported although it could have been removed. [For] fills in the
 // missing value if the Node has the declared value.
-func DecodeRecord(annotation string) ([]v1alpha1.NodeTaint, error) {
-	record, _, err := decodeRecord(annotation)
+func DecodeRecord(text string) ([]v1alpha1.NodeTaint, error) {
+	record, _, err := decodeRecord(text)
 	return record, err
 }
 
 // decodeRecord implements [DecodeRecord]. It also returns the entries that have no value field.
-func decodeRecord(annotation string) (record []v1alpha1.NodeTaint, valueless sets.Set[identity], _ error) {
-	if annotation == "" {
+func decodeRecord(text string) (record []v1alpha1.NodeTaint, valueless sets.Set[identity], _ error) {
+	if text == "" {
 		return nil, nil, nil
 	}
 	var entries []recordEntry
-	if err := json.Unmarshal([]byte(annotation), &entries); err != nil {
+	if err := json.Unmarshal([]byte(text), &entries); err != nil {
 		return nil, nil, fmt.Errorf("reading annotation %s as a JSON array of taints: %w", v1alpha1.AppliedTaintsAnnotation, err)
 	}
 
@@ -99,10 +100,5 @@ func encodeRecord(list []v1alpha1.NodeTaint, valueless []identity) string {
 		}
 		entries = append(entries, entry)
 	}
-	text, err := json.Marshal(entries)
-	if err != nil {
-		// Marshaling strings cannot fail, because encoding/json replaces invalid UTF-8.
-		panic(err)
-	}
-	return string(text)
+	return annotation.Encode(entries)
 }

@@ -61,7 +61,7 @@ func Validate(list []v1alpha1.NodeTaint, path *field.Path) field.ErrorList {
 			errs = append(errs, field.NotSupported(itemPath.Child("effect"), taint.Effect, validEffects))
 		}
 
-		if j := slices.IndexFunc(list[:i], func(t v1alpha1.NodeTaint) bool { return identityOf(t) == identityOf(taint) }); j >= 0 {
+		if j := Index(list[:i], taint); j >= 0 {
 			duplicate := field.Duplicate(itemPath, Format(taint))
 			duplicate.Detail = fmt.Sprintf("a Node has at most one taint for each key and effect, and %s has the same key and effect: "+
 				"remove the duplicate entry or change its effect", path.Index(j))

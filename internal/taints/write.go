@@ -30,6 +30,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -63,11 +64,8 @@ func Apply(ctx context.Context, c client.Client, node *corev1.Node, p Plan) (*co
 			node.Name, node.UID, node.ResourceVersion)
 	}
 
-	request, err := applyConfiguration(node, p)
-	if err != nil {
-		return nil, fmt.Errorf("applying taints to Node %s: %w", node.Name, err)
-	}
-	err = c.Apply(ctx, client.ApplyConfigurationFromUnstructured(request),
+	request := applyConfiguration(node, p)
+	err := c.Apply(ctx, client.ApplyConfigurationFromUnstructured(request),
 		client.ForceOwnership, client.FieldOwner(v1alpha1.NodeFieldManager))
 	if err != nil {
 		return nil, fmt.Errorf("applying taints to Node %s: %w", node.Name, classifyWriteError(err))
@@ -88,13 +86,11 @@ func Apply(ctx context.Context, c client.Client, node *corev1.Node, p Plan) (*co
 // For the same reason, the request always includes the applied-taints annotation, as "[]" if no taints are
 // owned. If a user had edited the annotation, omitting it would leave the old value in place and cause
 // endless retries.
-func applyConfiguration(node *corev1.Node, p Plan) (*unstructured.Unstructured, error) {
+func applyConfiguration(node *corev1.Node, p Plan) *unstructured.Unstructured {
 	spec, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&struct {
 		Taints []corev1.Taint `json:"taints"`
 	}{append([]corev1.Taint{}, p.Taints...)}) // Encode an empty list as [] instead of null.
-	if err != nil {
-		return nil, err
-	}
+	utilruntime.Must(err) // Taints can always be converted.
 	return &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "v1",
 		"kind":       "Node",
@@ -107,7 +103,7 @@ func applyConfiguration(node *corev1.Node, p Plan) (*unstructured.Unstructured, 
 			},
 		},
 		"spec": spec,
-	}}, nil
+	}}
 }
 
 // Write calls change on a copy of the Node, patches the difference, and returns the updated Node. It sends
