@@ -171,11 +171,18 @@ func (n *nodeSnapshot) hasPlugin(node *corev1.Node) bool { return n.installed.Ha
 // nodesThatLostAgent returns the Nodes that have the CNI plugin but no agent, and that the DaemonSet
 // no longer targets. The plugin blocks all new Pods on these Nodes.
 func (n *nodeSnapshot) nodesThatLostAgent(ds *appsv1.DaemonSet) []string {
-	var names []string
 	hasAgent := nodesWithPod(n.pods, func(pod *corev1.Pod) bool { return pod.DeletionTimestamp.IsZero() })
-	for i := range n.nodes {
-		if node := &n.nodes[i]; n.hasPlugin(node) && !hasAgent.Has(node.Name) && isExcluded(ds, node) {
-			names = append(names, node.Name)
+	return nodeNames(n.nodes, func(node *corev1.Node) bool {
+		lacksAgent := n.hasPlugin(node) && !hasAgent.Has(node.Name)
+		return lacksAgent && isExcluded(ds, node)
+	})
+}
+
+// nodeNames returns the names of the matching Nodes, in order.
+func nodeNames(nodes []corev1.Node, matches func(*corev1.Node) bool) (names []string) {
+	for i := range nodes {
+		if matches(&nodes[i]) {
+			names = append(names, nodes[i].Name)
 		}
 	}
 	return names

@@ -49,14 +49,8 @@ func isExcluded(ds *appsv1.DaemonSet, node *corev1.Node) bool {
 // nodesLosingAgent returns the Nodes that have an agent now and that the next DaemonSet excludes.
 // Agents that never started do not count, so that users can exclude Nodes that cannot run one.
 func nodesLosingAgent(next *appsv1.DaemonSet, nodes []corev1.Node, agents []corev1.Pod) []string {
-	var names []string
 	started := nodesWithPod(agents, installerStarted)
-	for i := range nodes {
-		if node := &nodes[i]; started.Has(node.Name) && isExcluded(next, node) {
-			names = append(names, node.Name)
-		}
-	}
-	return names
+	return nodeNames(nodes, func(node *corev1.Node) bool { return started.Has(node.Name) && isExcluded(next, node) })
 }
 
 // withUninstallPlacement returns a copy of the uninstall DaemonSet that tolerates all taints, so that no
@@ -67,13 +61,8 @@ func withUninstallPlacement(ds *unstructured.Unstructured, snapshot *nodeSnapsho
 	if err := tolerateAllTaints(ds); err != nil {
 		return nil, err
 	}
-	var excluded []string
 	typed := asTyped[appsv1.DaemonSet](ds)
-	for i := range snapshot.nodes {
-		if node := &snapshot.nodes[i]; snapshot.hasPlugin(node) && isExcluded(typed, node) {
-			excluded = append(excluded, node.Name)
-		}
-	}
+	excluded := nodeNames(snapshot.nodes, func(node *corev1.Node) bool { return snapshot.hasPlugin(node) && isExcluded(typed, node) })
 	extendSourceHash(ds, hashNames(excluded))
 	if len(excluded) == 0 {
 		return ds, nil

@@ -156,13 +156,7 @@ func nodesPossiblyMissed(inv *inventory, unpatched *appsv1.DaemonSet, snapshot *
 	if ds == nil || parseParent(inv.parent).nodeRecordComplete {
 		return nil
 	}
-	var names []string
-	for i := range snapshot.nodes {
-		if node := &snapshot.nodes[i]; isExcluded(ds, node) && !isExcluded(unpatched, node) {
-			names = append(names, node.Name)
-		}
-	}
-	return names
+	return nodeNames(snapshot.nodes, func(node *corev1.Node) bool { return isExcluded(ds, node) && !isExcluded(unpatched, node) })
 }
 
 // nodesAwaitingUninstall returns the Nodes that the uninstall must still wait for.
@@ -175,15 +169,13 @@ func nodesAwaitingUninstall(inv *inventory, rendered *appsv1.DaemonSet, snapshot
 	timedOut := inv.observedAt.Sub(lastApplied(ds)) >= unrecordedNodeTimeout
 	cleaned := nodesWithPod(snapshot.pods, func(pod *corev1.Pod) bool { return isUninstaller(pod) && gate.IsAgentReady(pod) })
 	failed := nodesWithPod(snapshot.pods, func(pod *corev1.Pod) bool { return isUninstaller(pod) && gate.PodFailure(pod) != "" })
-	var pending []string
-	for i := range snapshot.nodes {
-		node := &snapshot.nodes[i]
+	return nodeNames(snapshot.nodes, func(node *corev1.Node) bool {
 		required := snapshot.hasPlugin(node) || !recordComplete && (rendered == nil || !isExcluded(rendered, node))
-		if gate.ShouldRunAgent(ds, node) && !cleaned.Has(node.Name) && (required || !timedOut && !failed.Has(node.Name)) {
-			pending = append(pending, node.Name)
-		}
-	}
-	return pending
+		needsCleanup := gate.ShouldRunAgent(ds, node) && !cleaned.Has(node.Name)
+		mayStillFinish := !timedOut && !failed.Has(node.Name)
+		isAwaited := required || mayStillFinish
+		return needsCleanup && isAwaited
+	})
 }
 
 // withSafeUninstallRollout limits the damage if the uninstall Pods cannot start, which is likely after a
@@ -216,11 +208,10 @@ func withSafeUninstallRollout(ds *unstructured.Unstructured, current *appsv1.Dae
 	// block the uninstall on healthy Nodes.
 	st := current.Status
 	maxUnavailable := st.DesiredNumberScheduled - st.NumberAvailable + max(st.DesiredNumberScheduled/10, 1)
-	for i := range snapshot.nodes {
-		if node := &snapshot.nodes[i]; gate.ShouldRunAgent(next, node) && !gate.ShouldRunAgent(current, node) {
-			maxUnavailable++
-		}
+	isNewlyTargeted := func(node *corev1.Node) bool {
+		return gate.ShouldRunAgent(next, node) && !gate.ShouldRunAgent(current, node)
 	}
+	maxUnavailable += int32(len(nodeNames(snapshot.nodes, isNewlyTargeted)))
 	return ds, unstructured.SetNestedField(ds.Object, int64(maxUnavailable), "spec", "updateStrategy", "rollingUpdate", "maxUnavailable")
 }
 
