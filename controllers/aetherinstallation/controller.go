@@ -44,7 +44,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -159,14 +158,10 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		For(&v1alpha1.AetherInstallation{}, builder.WithPredicates(filter)).
 		// An AetherInstallation has the same name as its Cluster.
 		Watches(&clusterv1.Cluster{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(filter, index.ClusterLifecycle())).
-		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(workload.OfKubeconfig(clusterToInstallation)), builder.WithPredicates(workload.KubeconfigChanged())).
-		WatchesRawSource(r.Clusters.Source(clusterToInstallation)).
+		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(workload.OfKubeconfig(workload.SameName)), builder.WithPredicates(workload.KubeconfigChanged())).
+		WatchesRawSource(r.Clusters.Source(workload.SameName)).
 		Build(r)
 	return err
-}
-
-func clusterToInstallation(_ context.Context, cluster client.Object) []reconcile.Request {
-	return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(cluster)}}
 }
 
 // Reconcile makes Aether in one workload cluster match its AetherInstallation.

@@ -117,9 +117,7 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 		// An AetherInstallation has the same name as its Cluster. Only its existence matters.
 		Watches(&v1alpha1.AetherInstallation{}, &handler.EnqueueRequestForObject{},
 			builder.WithPredicates(predicate.Funcs{UpdateFunc: func(event.UpdateEvent) bool { return false }})).
-		WatchesRawSource(r.Clusters.Source(func(_ context.Context, cluster client.Object) []reconcile.Request {
-			return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(cluster)}}
-		})).
+		WatchesRawSource(r.Clusters.Source(workload.SameName)).
 		WatchesRawSource(source.Func(func(ctx context.Context, _ workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 			r.lifetime = ctx
 			return nil

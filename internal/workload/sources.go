@@ -34,6 +34,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 )
 
+// SameName is a MapFunc for a controller that reconciles Clusters, or objects that have the name of their Cluster.
+func SameName(_ context.Context, cluster client.Object) []reconcile.Request {
+	return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(cluster)}}
+}
+
 // OfKubeconfig turns a MapFunc for Clusters into a MapFunc for their kubeconfig Secrets. The Cluster passed to
 // ofCluster has only its name and namespace set.
 func OfKubeconfig(ofCluster handler.MapFunc) handler.MapFunc {

@@ -68,9 +68,7 @@ type Reconciler struct {
 
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
-	connected := workload.Clusters{ClusterCache: r.Clusters, Controller: controllerName}.Source(func(_ context.Context, cluster client.Object) []ctrl.Request {
-		return []ctrl.Request{{NamespacedName: client.ObjectKeyFromObject(cluster)}}
-	})
+	connected := workload.Clusters{ClusterCache: r.Clusters, Controller: controllerName}.Source(workload.SameName)
 	return ctrl.NewControllerManagedBy(mgr).Named(controllerName).WithOptions(options).WatchesRawSource(connected).
 		For(&clusterv1.Cluster{}, builder.WithPredicates(predicate.LabelChangedPredicate{})).Complete(r)
 }
