@@ -25,8 +25,10 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
+	"sigs.k8s.io/cluster-api/controllers/noderefutil"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
@@ -37,6 +39,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
@@ -60,9 +63,10 @@ type Nodes struct {
 	// NodeChanged selects the Node events that trigger a reconcile. It defaults to those that affect taints.
 	NodeChanged predicate.Predicate
 
-	controller     controller.Controller
-	limiter        *clusterLimiter
-	searchTimeouts searchTimeouts
+	controller controller.Controller
+	limiter    *clusterLimiter
+	// searchTimeouts holds the workload clusters in which a search has recently timed out.
+	searchTimeouts memo.Expiring[client.ObjectKey, struct{}]
 }
 
 // Build adds watches for kubeconfig Secrets and workload cluster connections to b, and calls [requeue.Build].
@@ -138,12 +142,7 @@ func (n *Nodes) watchNodes(ctx context.Context, cluster client.ObjectKey) error 
 
 // Readiness returns the status of a Node's Ready condition, or "" if there is none.
 func Readiness(node *corev1.Node) corev1.ConditionStatus {
-	for _, c := range node.Status.Conditions {
-		if c.Type == corev1.NodeReady {
-			return c.Status
-		}
-	}
-	return ""
+	return ptr.Deref(noderefutil.GetReadyCondition(&node.Status), corev1.NodeCondition{}).Status
 }
 
 // nodeChanged accepts Node updates that change the Node's identity, readiness, cordon, deletion state, taints or taint

@@ -18,8 +18,6 @@ package workload
 
 import (
 	"context"
-	"maps"
-	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -40,13 +38,14 @@ const (
 // [Nodes.Do], it sends no request and explains no failure.
 func (n *Nodes) Search(ctx context.Context, cluster client.ObjectKey, read func(context.Context, client.Reader) error) bool {
 	cached, err := n.Clusters.GetClient(ctx, cluster)
-	if err != nil || n.searchTimeouts.isRecent(cluster) {
+	_, isBackingOff := n.searchTimeouts.Get(cluster)
+	if err != nil || isBackingOff {
 		return false
 	}
 	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
 	defer cancel()
 	if err = read(ctx, cached); err != nil && ctx.Err() != nil {
-		n.searchTimeouts.record(cluster)
+		n.searchTimeouts.Set(cluster, struct{}{}, searchBackoff)
 	}
 	return err == nil
 }
@@ -82,27 +81,4 @@ func (n *Nodes) Cached(ctx context.Context, cluster client.ObjectKey, name strin
 		return client.IgnoreNotFound(cached.Get(ctx, client.ObjectKey{Name: name}, node, client.UnsafeDisableDeepCopy))
 	})
 	return node, known
-}
-
-// searchTimeouts holds the time at which a search last timed out in each workload cluster. The zero value is
-// ready to use.
-type searchTimeouts struct {
-	mu sync.Mutex
-	at map[client.ObjectKey]time.Time
-}
-
-func (s *searchTimeouts) record(cluster client.ObjectKey) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.at == nil {
-		s.at = map[client.ObjectKey]time.Time{}
-	}
-	maps.DeleteFunc(s.at, func(_ client.ObjectKey, t time.Time) bool { return time.Since(t) >= searchBackoff })
-	s.at[cluster] = time.Now()
-}
-
-func (s *searchTimeouts) isRecent(cluster client.ObjectKey) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return time.Since(s.at[cluster]) < searchBackoff
 }
