@@ -22,7 +22,6 @@ import (
 	"sync"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -52,7 +51,7 @@ type Informer struct {
 
 // StartInformer starts an informer that caches the results of trim. onChange is called with the lock held. Its first
 // argument is nil for a new object, and its second for a deleted one. The caller must hold the lock.
-func StartInformer[Object, Cached any, List runtime.Object](
+func StartInformer[Object, Cached any, List client.ObjectList](
 	w Watches, objects resourceClient[List], selector string, trim func(*Object) *Cached, indexers toolscache.Indexers, onChange func(before, after *Cached),
 ) *Informer {
 	i := newInformer(w)

@@ -25,18 +25,19 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/watch"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
 )
 
 // resourceClient is the part of a typed client-go client that an informer uses.
-type resourceClient[List runtime.Object] interface {
+type resourceClient[List client.ObjectList] interface {
 	List(context.Context, metav1.ListOptions) (List, error)
 	Watch(context.Context, metav1.ListOptions) (watch.Interface, error)
 }
 
 // typedSource is the [watchloop.Source] of an informer. It fills a store with the objects that match a label selector.
-type typedSource[Object, Cached any, List runtime.Object] struct {
+type typedSource[Object, Cached any, List client.ObjectList] struct {
 	objects  resourceClient[List]
 	selector string
 	trim     func(*Object) *Cached
@@ -60,15 +61,11 @@ func (s typedSource[Object, Cached, List]) List(ctx context.Context) (version st
 		if err != nil {
 			return "", err
 		}
-		metadata, err := meta.ListAccessor(page)
-		if err != nil {
-			return "", err
-		}
-		next = metadata.GetContinue()
+		next = page.GetContinue()
 		if next == "" {
 			s.store.Replace(all)
 			s.onList()
-			return metadata.GetResourceVersion(), nil
+			return page.GetResourceVersion(), nil
 		}
 	}
 }

@@ -36,10 +36,7 @@ func hostKeys(o any) ([]string, error) {
 // Lookup returns the Nodes whose name, provider ID or Machine is one of the keys. They must not be modified.
 func (n *Nodes) Lookup(keys []string) (found []corev1.Node, err error) {
 	for _, key := range keys {
-		items, err := n.Store.ByIndex(hostIndex, key)
-		if err != nil {
-			return nil, err
-		}
+		items, _ := n.Store.ByIndex(hostIndex, key) // This fails only for an unknown index.
 		if named := n.get(key); named != nil {
 			items = append(items, named)
 		}

@@ -58,7 +58,7 @@ type Subscriber struct {
 
 func newNodes() *Nodes {
 	n := &Nodes{Store: toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, toolscache.Indexers{hostIndex: hostKeys})}
-	n.setProblem(ErrStale)
+	n.failure.Store(new(ErrStale))
 	return n
 }
 
@@ -82,10 +82,7 @@ func (n *Nodes) Subscribe(s Subscriber) (unsubscribe func()) {
 
 // problem returns why the Nodes may be outdated, or nil.
 func (n *Nodes) problem() error {
-	if failure := n.failure.Load(); failure != nil {
-		return *failure
-	}
-	return nil
+	return *n.failure.Load()
 }
 
 func (n *Nodes) setProblem(problem error) {
