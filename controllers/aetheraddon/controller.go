@@ -50,6 +50,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -120,10 +121,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	writeErr := r.applyChanges(ctx, f)
 	f.setStatus(writeErr)
-	result := ctrl.Result{}
-	if !f.handoverDeadline.IsZero() {
-		result.RequeueAfter = max(time.Until(f.handoverDeadline), time.Millisecond)
-	}
+	result := ctrl.Result{RequeueAfter: requeue.After(time.Now(), f.handoverDeadline)}
 	result = status.Stall(addon, result)
 	result, statusErr := status.WriteCombined(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, r.progress, ownedStatus, original, addon, result)
 	return result, errors.Join(writeErr, statusErr)

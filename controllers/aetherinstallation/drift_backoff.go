@@ -27,6 +27,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
 const (
@@ -113,9 +115,7 @@ func (b *driftBackoff) report() (message string, nextCorrection time.Duration) {
 		if remaining <= 0 {
 			continue
 		}
-		if nextCorrection == 0 || remaining < nextCorrection {
-			nextCorrection = remaining
-		}
+		nextCorrection = gate.Sooner(nextCorrection, remaining)
 		if history.corrections >= reportDriftAfter {
 			conflicts = append(conflicts, fmt.Sprintf("%s keeps changing %s of %s",
 				cmp.Or(history.drift.managers, "Another user or controller"), history.drift.fields, history.displayName))

@@ -90,9 +90,6 @@ func idleShutdownSince(objects inputs.Objects, now time.Time) time.Time {
 }
 
 func (r *Reconciler) requeueAt(result ctrl.Result, at time.Time) ctrl.Result {
-	if at.IsZero() {
-		return result
-	}
 	return util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: requeue.After(r.Clock.Now(), at)})
 }
 

@@ -41,6 +41,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
@@ -158,8 +159,8 @@ func (k *Keeper) Keep(ctx context.Context, req reconcile.Request, d *Declaration
 	if err == nil && d.waitsForGates() {
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: gateRetry})
 	}
-	if err == nil && !d.contest.changesAt.IsZero() {
-		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: max(time.Until(d.contest.changesAt), time.Millisecond)})
+	if err == nil {
+		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: requeue.After(time.Now(), d.contest.changesAt)})
 	}
 	if d.awaitsHeldNode() {
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: heldNodeSearchInterval})
