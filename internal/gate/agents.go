@@ -133,22 +133,17 @@ func withoutTaints(node *corev1.Node, temporary func(corev1.Taint) bool) *corev1
 // TaintAnnotations returns the annotations that a cache must keep for [WithoutTemporaryTaints]. It returns nil for
 // most Nodes.
 func TaintAnnotations(node *corev1.Node) map[string]string {
-	kept := metav1.ObjectMeta{Annotations: declaredAnnotations(node)}
+	var kept metav1.ObjectMeta
+	// This annotation tells a Node's declared taints from those of gates.
+	if owned := node.Annotations[v1alpha1.AppliedTaintsAnnotation]; strings.Contains(owned, KeySuffix) {
+		metav1.SetMetaDataAnnotation(&kept, v1alpha1.AppliedTaintsAnnotation, owned)
+	}
 	for _, t := range node.Spec.Taints {
 		if name := Key(t.Key).Annotation(); node.Annotations[name] != "" {
 			metav1.SetMetaDataAnnotation(&kept, name, node.Annotations[name])
 		}
 	}
 	return kept.Annotations
-}
-
-// declaredAnnotations returns the annotations that a cache must keep to tell a Node's declared taints from those of
-// gates. It returns nil for most Nodes.
-func declaredAnnotations(node *corev1.Node) map[string]string {
-	if owned := node.Annotations[v1alpha1.AppliedTaintsAnnotation]; strings.Contains(owned, KeySuffix) {
-		return map[string]string{v1alpha1.AppliedTaintsAnnotation: owned}
-	}
-	return nil
 }
 
 // isDeclared reports whether a taint comes from nodeTaints, and so is meant to stay.

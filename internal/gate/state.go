@@ -191,17 +191,12 @@ func IsOlder(version, than string) bool {
 // RecordTaint records that this replica added the startup taint. The Node counts toward the MaxGated
 // limit immediately, because other Nodes may be tainted before the watch event arrives.
 func (store *Store) RecordTaint(key Key, node *corev1.Node, now time.Time) {
-	store.mu.Lock()
-	defer store.mu.Unlock()
-	s := store.nodes[node.Name]
-	if s.UID != node.UID {
-		return
-	}
-	s.Startup.tainted, s.WrittenVersion = true, node.ResourceVersion
-	if s.GatedSince.IsZero() {
-		s.GatedSince = cmp.Or(key.TaintedSince(node, true, now), now) // Use the same timestamp as the watch handler, which may run first.
-	}
-	store.set(node.Name, s)
+	store.Update(node, func(s *NodeState) {
+		s.Startup.tainted, s.WrittenVersion = true, node.ResourceVersion
+		if s.GatedSince.IsZero() {
+			s.GatedSince = cmp.Or(key.TaintedSince(node, true, now), now) // Use the same timestamp as the watch handler, which may run first.
+		}
+	})
 }
 
 // set replaces a Node's state and updates the counts. The caller must hold the lock.
