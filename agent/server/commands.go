@@ -22,6 +22,7 @@ import (
 	"fmt"
 
 	"github.com/containernetworking/cni/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 )
@@ -96,13 +97,10 @@ func (s *Server) del(ctx context.Context, a socket.Attachment, reason string) er
 // gc handles CNI GC: it detaches every attachment of the given network that is not listed in valid.
 // Other networks are unaffected, because container runtimes send a separate GC for each network.
 func (s *Server) gc(ctx context.Context, network string, valid []types.GCAttachment) error {
-	keep := make(map[types.GCAttachment]bool, len(valid))
-	for _, v := range valid {
-		keep[v] = true
-	}
+	keep := sets.New(valid...)
 	var errs []error
 	for _, a := range s.store.all() {
-		if a.Network == network && !keep[types.GCAttachment{ContainerID: a.ContainerID, IfName: a.IfName}] {
+		if a.Network == network && !keep.Has(types.GCAttachment{ContainerID: a.ContainerID, IfName: a.IfName}) {
 			errs = append(errs, s.del(ctx, a, "the container runtime's GC request does not list the attachment"))
 		}
 	}

@@ -17,6 +17,7 @@ limitations under the License.
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -85,8 +86,6 @@ func listen(ctx context.Context, path string) (*net.UnixListener, error) {
 // mode, so other users never have a chance to connect.
 func ownerOnly(_, _ string, conn syscall.RawConn) error {
 	var chmodErr error
-	if err := conn.Control(func(fd uintptr) { chmodErr = syscall.Fchmod(int(fd), 0o600) }); err != nil {
-		return err
-	}
-	return chmodErr
+	err := conn.Control(func(fd uintptr) { chmodErr = syscall.Fchmod(int(fd), 0o600) })
+	return cmp.Or(err, chmodErr)
 }

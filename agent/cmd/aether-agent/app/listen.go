@@ -17,6 +17,7 @@ limitations under the License.
 package app
 
 import (
+	"cmp"
 	"context"
 	"net"
 	"syscall"
@@ -28,12 +29,10 @@ import (
 // during a rolling update. Either of them may receive a request.
 var reusePort = net.ListenConfig{Control: func(_, _ string, conn syscall.RawConn) error {
 	var optErr error
-	if err := conn.Control(func(fd uintptr) {
+	err := conn.Control(func(fd uintptr) {
 		optErr = unix.SetsockoptInt(int(fd), unix.SOL_SOCKET, unix.SO_REUSEPORT, 1)
-	}); err != nil {
-		return err
-	}
-	return optErr
+	})
+	return cmp.Or(err, optErr)
 }}
 
 // metricsAddress returns a.MetricsAddress, or "0" to disable metrics if that address is unavailable. A
