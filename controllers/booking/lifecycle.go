@@ -35,6 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/parent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -84,13 +85,7 @@ func (r *LifecycleReconciler) bookingsOf(ctx context.Context, cluster client.Obj
 	if availability.Ignore(err) != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the Bookings of a Cluster", "Cluster", client.ObjectKeyFromObject(cluster))
 	}
-	var requests []reconcile.Request
-	for i := range list.Items {
-		if list.Items[i].Spec.ClusterName == cluster.GetName() {
-			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])})
-		}
-	}
-	return requests
+	return index.Requests(list.Items, func(b *v1alpha1.Booking) bool { return b.Spec.ClusterName == cluster.GetName() })
 }
 
 // Reconcile records the Cluster of one Booking, or deletes the Booking.
@@ -131,10 +126,7 @@ func expiryOf(b *v1alpha1.Booking) time.Time {
 	if missed := schedule.MissedBooking(b); missed != nil && missed.LastTransitionTime.After(b.Spec.Until.Time) {
 		return missed.LastTransitionTime.Add(retention)
 	}
-	if b.CreationTimestamp.After(b.Spec.Until.Time) {
-		return b.CreationTimestamp.Add(retention)
-	}
-	return b.Spec.Until.Add(retention)
+	return requeue.Latest(b.Spec.Until.Time, b.CreationTimestamp.Time).Add(retention)
 }
 
 // delete deletes a Booking, unless a user has changed it since it was read.

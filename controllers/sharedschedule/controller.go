@@ -42,6 +42,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/queue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -79,15 +80,16 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		return err
 	}
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
+	recount := queue.EnqueueAfter(recountDelay, referencedSchedules)
 	return ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(options).
 		For(&v1alpha1.SharedSchedule{}, builder.WithPredicates(predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue))).
 		Watches(&v1alpha1.ScheduleOverride{}, handler.EnqueueRequestsFromMapFunc(overrides.MapToTarget(v1alpha1.SharedScheduleOverrideSuffix))).
 		Watches(&v1alpha1.SharedSchedule{}, handler.EnqueueRequestsFromMapFunc(r.dependentSchedules), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&v1alpha1.SharedSchedule{}, enqueueReferenced()).
-		Watches(&v1alpha1.ScheduledMachine{}, enqueueReferenced()).
-		Watches(&v1alpha1.ScheduledPool{}, enqueueReferenced()).
+		Watches(&v1alpha1.SharedSchedule{}, recount, builder.WithPredicates(referencesChanged)).
+		Watches(&v1alpha1.ScheduledMachine{}, recount, builder.WithPredicates(referencesChanged)).
+		Watches(&v1alpha1.ScheduledPool{}, recount, builder.WithPredicates(referencesChanged)).
 		Complete(overrides.DeletingOrphans(r, r.Client, mgr.GetAPIReader(), &v1alpha1.SharedSchedule{}))
 }
 
@@ -97,11 +99,7 @@ func (r *Reconciler) dependentSchedules(ctx context.Context, o client.Object) []
 	if err := index.TakingFrom(ctx, r.Client, client.ObjectKeyFromObject(o), list); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the SharedSchedules that import exceptions from a changed SharedSchedule")
 	}
-	var requests []reconcile.Request
-	for i := range list.Items {
-		requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])})
-	}
-	return requests
+	return index.Requests(list.Items, nil)
 }
 
 // Reconcile updates the status of one SharedSchedule, and requeues at its next transition.

@@ -22,10 +22,9 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -52,24 +51,19 @@ func (r *Reconciler) countUsers(ctx context.Context, shared client.ObjectKey) (u
 	return users, nil
 }
 
-// enqueueReferenced returns a handler that enqueues the SharedSchedules that an object starts or stops using.
-func enqueueReferenced() handler.EventHandler {
-	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
-	references := func(o client.Object) []client.ObjectKey {
-		return schedule.References(inputs.ScheduleOf(o), o.GetNamespace())
+// referencedSchedules maps an object to the SharedSchedules that it uses.
+func referencedSchedules(_ context.Context, o client.Object) (requests []reconcile.Request) {
+	for _, key := range referencesOf(o) {
+		requests = append(requests, reconcile.Request{NamespacedName: key})
 	}
-	enqueue := func(q queue, keys []client.ObjectKey) {
-		for _, key := range keys {
-			q.AddAfter(reconcile.Request{NamespacedName: key}, recountDelay)
-		}
-	}
-	return handler.Funcs{
-		CreateFunc: func(_ context.Context, e event.CreateEvent, q queue) { enqueue(q, references(e.Object)) },
-		DeleteFunc: func(_ context.Context, e event.DeleteEvent, q queue) { enqueue(q, references(e.Object)) },
-		UpdateFunc: func(_ context.Context, e event.UpdateEvent, q queue) {
-			if before, after := references(e.ObjectOld), references(e.ObjectNew); !slices.Equal(before, after) {
-				enqueue(q, slices.Concat(before, after))
-			}
-		},
-	}
+	return requests
+}
+
+// referencesChanged passes the events in which an object starts or stops using a SharedSchedule.
+var referencesChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+	return !slices.Equal(referencesOf(e.ObjectOld), referencesOf(e.ObjectNew))
+}}
+
+func referencesOf(o client.Object) []client.ObjectKey {
+	return schedule.References(inputs.ScheduleOf(o), o.GetNamespace())
 }

@@ -108,9 +108,7 @@ func FormerOwnersOf(ctx context.Context, c client.Reader, cluster client.ObjectK
 			ctrl.LoggerFrom(ctx).Error(err, "Failed to look up the ScheduledMachine of a Node", "Cluster", cluster, "Node", node.Name)
 			return nil
 		}
-		for i := range list.Items {
-			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])})
-		}
+		requests = append(requests, Requests(list.Items, nil)...)
 	}
 	return requests
 }
@@ -124,7 +122,7 @@ func Ours(o metav1.Object, filter string) bool {
 // ScheduledMachinesOf maps a Cluster to its ScheduledMachines.
 func ScheduledMachinesOf(c client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		return requestsInCluster(ctx, c, client.ObjectKeyFromObject(o), func(*v1alpha1.ScheduledMachine) bool { return true })
+		return requestsInCluster(ctx, c, client.ObjectKeyFromObject(o), nil)
 	}
 }
 
@@ -142,13 +140,7 @@ func requestsInCluster(ctx context.Context, c client.Reader, cluster client.Obje
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the ScheduledMachines of a Cluster", "Cluster", cluster)
 		return nil
 	}
-	requests := make([]reconcile.Request, 0, len(list.Items))
-	for i := range list.Items {
-		if matches(&list.Items[i]) {
-			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])})
-		}
-	}
-	return requests
+	return Requests(list.Items, matches)
 }
 
 // TakingFrom lists the objects whose schedule refers to the given SharedSchedule. The items are shared with
@@ -179,11 +171,23 @@ func MayHaveTopology(ctx context.Context, c client.Reader, namespace, name strin
 	return client.IgnoreNotFound(err) != nil || cluster.Spec.Topology.IsDefined()
 }
 
-// ByKey indexes the items of a list by their namespace and name.
-func ByKey[T any, P interface {
+type pointerTo[T any] interface {
 	*T
 	client.Object
-}](items []T) map[client.ObjectKey]*T {
+}
+
+// Requests returns a request for each item of a list that matches. If matches is nil, all items do.
+func Requests[T any, P pointerTo[T]](items []T, matches func(*T) bool) (requests []reconcile.Request) {
+	for i := range items {
+		if matches == nil || matches(&items[i]) {
+			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(P(&items[i]))})
+		}
+	}
+	return requests
+}
+
+// ByKey indexes the items of a list by their namespace and name.
+func ByKey[T any, P pointerTo[T]](items []T) map[client.ObjectKey]*T {
 	found := make(map[client.ObjectKey]*T, len(items))
 	for i := range items {
 		found[client.ObjectKeyFromObject(P(&items[i]))] = &items[i]

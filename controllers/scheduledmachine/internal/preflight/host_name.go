@@ -46,14 +46,9 @@ func SameHostName(c client.Reader) handler.MapFunc {
 			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the ScheduledMachines of the same name", "ScheduledMachine", client.ObjectKeyFromObject(o))
 			return nil
 		}
-		var requests []reconcile.Request
-		for i := range list.Items {
-			other := &list.Items[i]
-			if other.Namespace != o.GetNamespace() && infrastructureKind(ctx, c, other) == kind {
-				requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(other)})
-			}
-		}
-		return requests
+		return index.Requests(list.Items, func(other *v1alpha1.ScheduledMachine) bool {
+			return other.Namespace != o.GetNamespace() && infrastructureKind(ctx, c, other) == kind
+		})
 	}
 }
 
