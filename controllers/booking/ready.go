@@ -26,6 +26,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
@@ -40,10 +41,10 @@ type observer struct {
 	evaluator *schedules.Evaluator
 	pools     report.Reader
 
-	found   map[targets.Selection]targets.Result
-	running map[request]metav1.Condition
+	found   memo.Cache[targets.Selection, targets.Result]
+	running memo.Cache[request, metav1.Condition]
 	// measured holds the Nodes of each pool, by its kind and name.
-	measured map[string]poolNodes
+	measured memo.Cache[string, poolNodes]
 	// nextChange is the next time at which a condition can change without an event.
 	nextChange time.Time
 }
@@ -71,13 +72,7 @@ func requestOf(b *v1alpha1.Booking, now time.Time) request {
 }
 
 func newObserver(pools report.Reader) *observer {
-	return &observer{
-		evaluator: pools.Evaluator,
-		pools:     pools,
-		found:     map[targets.Selection]targets.Result{},
-		running:   map[request]metav1.Condition{},
-		measured:  map[string]poolNodes{},
-	}
+	return &observer{evaluator: pools.Evaluator, pools: pools}
 }
 
 func (o *observer) changesAt(t time.Time) {
@@ -106,7 +101,7 @@ func (o *observer) readyCondition(ctx context.Context, b *v1alpha1.Booking, isAc
 		return notReady(v1alpha1.BookingEndedReason, "spec.until, "+formatTime(b.Spec.Until)+", is in the past. To book the Cluster again, set a later time"), nil
 	}
 
-	found, err := o.findTargets(ctx, b)
+	found, err := o.found.Get(targets.SelectionOf(b), func() (targets.Result, error) { return o.findTargets(ctx, b) })
 	switch {
 	case err != nil:
 		return metav1.Condition{}, err
@@ -121,26 +116,15 @@ func (o *observer) readyCondition(ctx context.Context, b *v1alpha1.Booking, isAc
 	}
 
 	asked := requestOf(b, o.evaluator.Now)
-	ready, isKnown := o.running[asked]
-	if !isKnown {
-		ready, err = o.summarize(ctx, found, asked)
-		o.running[asked] = ready
-	}
-	return ready, err
+	return o.running.Get(asked, func() (metav1.Condition, error) { return o.summarize(ctx, found, asked) })
 }
 
 func (o *observer) findTargets(ctx context.Context, b *v1alpha1.Booking) (targets.Result, error) {
-	selection := targets.SelectionOf(b)
-	found, isKnown := o.found[selection]
-	if isKnown {
-		return found, nil
-	}
 	found, err := targets.Find(ctx, o.evaluator, b)
 	unreadable, err := availability.Split(err)
 	if unreadable != "" {
 		found.Mismatch = &sizing.Obstacle{Reason: v1alpha1.ScheduleNotFoundReason, Message: unreadable}
 	}
-	o.found[selection] = found
 	return found, err
 }
 
