@@ -45,10 +45,7 @@ func resolveCached(in Inputs, path *field.Path) compiledSchedule {
 	if countRecurringRules(specs) < minRulesToCache {
 		return resolve(in, path)
 	}
-	encoded, err := json.Marshal([]any{specs, in.Namespace, path.String()})
-	if err != nil {
-		return resolve(in, path)
-	}
+	encoded, _ := json.Marshal([]any{specs, in.Namespace, path.String()}) // Strings, numbers and Booleans can always be encoded.
 	key := sha256.Sum256(encoded)
 	if cached, found := compiledSchedules.Get(key); found {
 		return cached.(compiledSchedule)

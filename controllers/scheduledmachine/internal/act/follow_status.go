@@ -75,15 +75,13 @@ func (a *Actor) writeUpToDateCondition(ctx context.Context, s state.Snapshot) er
 		return nil
 	}
 	// Server-side apply changes one condition without a lock, so it does not conflict with Cluster API's frequent writes.
-	body, err := json.Marshal(map[string]any{
+	body, _ := json.Marshal(map[string]any{ // Strings and a condition can always be encoded.
 		"apiVersion": clusterv1.GroupVersion.String(), "kind": "Machine",
 		"metadata": map[string]any{"name": s.Machine.Name},
 		"status":   map[string]any{"conditions": []metav1.Condition{upToDate}},
 	})
 	written := s.Machine.DeepCopy()
-	if err == nil {
-		err = a.Client.Status().Patch(ctx, written, client.RawPatch(types.ApplyPatchType, body), client.FieldOwner(v1alpha1.FieldManager), client.ForceOwnership)
-	}
+	err := a.Client.Status().Patch(ctx, written, client.RawPatch(types.ApplyPatchType, body), client.FieldOwner(v1alpha1.FieldManager), client.ForceOwnership)
 	switch {
 	case err == nil:
 		a.upToDateWrites.Set(written.UID, writtenCondition{upToDate, written.ResourceVersion}, time.Minute)
