@@ -81,7 +81,7 @@ func (e exceptionSpan) String() string {
 
 // startOfDay returns the last midnight at or before a local time. It is also correct for times before 1970, which
 // are negative.
-func startOfDay(wall int64) int64 { return wall - (wall%secondsInDay+secondsInDay)%secondsInDay }
+func startOfDay(wall int64) int64 { return wall - floorMod(wall, secondsInDay) }
 
 // overlay inserts span into spans, and trims or drops the existing spans that it overlaps. Both the input and the
 // result are sorted and free of overlaps. It modifies the input.

@@ -84,8 +84,11 @@ func newWeek(active []minuteRange) week {
 // secondOfWeek returns the seconds since Monday 00:00. It is also correct for times before 1970, which are
 // negative.
 func secondOfWeek(wall int64) int64 {
-	return ((wall+epochSecondOfWeek)%secondsInWeek + secondsInWeek) % secondsInWeek
+	return floorMod(wall+epochSecondOfWeek, secondsInWeek)
 }
+
+// floorMod returns the seconds since the start of a period. Unlike the % operator, it never returns a negative number.
+func floorMod(seconds, period int64) int64 { return (seconds%period + period) % period }
 
 // interval is a range [start, end) of wall-clock seconds in which the schedule stays active or stays inactive. An
 // unbounded interval starts at -forever or ends at forever.

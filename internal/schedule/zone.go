@@ -165,9 +165,5 @@ func (c *zoneConverter) lookUp(wall int64) int64 {
 		target = target[1:]
 	}
 	wall = unix + target[0].offset
-	seconds := wall % secondsInMinute
-	if seconds < 0 {
-		seconds += secondsInMinute
-	}
-	return wall - seconds
+	return wall - floorMod(wall, secondsInMinute)
 }
