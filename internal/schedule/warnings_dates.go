@@ -55,11 +55,10 @@ func (r *rules) inactiveByDesign() bool {
 // in a different time zone than their list has, and days off that cut a window at midnight.
 func (p *Plan) ExceptionWarnings(t time.Time) []string {
 	var warnings []string
-	x, seen := p.expand(t, t.AddDate(1, 0, 0)), map[string]bool{}
+	x := p.expand(t, t.AddDate(1, 0, 0))
 	for _, s := range p.rules.sources {
 		for _, warning := range []string{s.coverageWarning(t), s.zoneWarning(x)} {
-			if warning != "" && !seen[warning] { // A list can be imported both directly and through ref.
-				seen[warning] = true
+			if warning != "" && !slices.Contains(warnings, warning) { // A list can be imported both directly and through ref.
 				warnings = append(warnings, warning)
 			}
 		}

@@ -21,6 +21,7 @@ package k0smotron
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -48,12 +49,9 @@ func HasReservedHost(ctx context.Context, live client.Reader, remote *unstructur
 	if err := live.List(ctx, hosts, client.InNamespace(remote.GetNamespace())); err != nil {
 		return false, fmt.Errorf("listing PooledRemoteMachines: %w", err)
 	}
-	for i := range hosts.Items {
-		if field(&hosts.Items[i], "status", "machineRef", "name") == remote.GetName() {
-			return true, nil
-		}
-	}
-	return false, nil
+	return slices.ContainsFunc(hosts.Items, func(host unstructured.Unstructured) bool {
+		return field(&host, "status", "machineRef", "name") == remote.GetName()
+	}), nil
 }
 
 type removalKey struct{}

@@ -18,6 +18,7 @@ package memo
 
 import (
 	"context"
+	"maps"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -120,9 +121,5 @@ func (r *Reads[K, V]) release(key K, e *entry[V], fresh Freshness) {
 // sweep drops the results that nobody has used for their MaxAge.
 func (r *Reads[K, V]) sweep(now time.Time) {
 	r.sweptAt = now
-	for key, e := range r.entries {
-		if e.users == 0 && !e.keptFor.Accepts(now) {
-			delete(r.entries, key)
-		}
-	}
+	maps.DeleteFunc(r.entries, func(_ K, e *entry[V]) bool { return e.users == 0 && !e.keptFor.Accepts(now) })
 }

@@ -28,6 +28,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -66,12 +67,7 @@ func ShouldRecord(o, parent metav1.Object) bool {
 
 // Record sets the annotation, and removes an owner reference to the parent.
 func Record(o, parent metav1.Object) {
-	annotations := o.GetAnnotations()
-	if annotations == nil {
-		annotations = map[string]string{}
-	}
-	annotations[Annotation] = fmt.Sprintf("%s/%s", o.GetUID(), parent.GetUID())
-	o.SetAnnotations(annotations)
+	annotations.AddAnnotations(o, map[string]string{Annotation: fmt.Sprintf("%s/%s", o.GetUID(), parent.GetUID())})
 	o.SetOwnerReferences(slices.DeleteFunc(o.GetOwnerReferences(), refersTo(parent)))
 }
 

@@ -26,6 +26,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 )
@@ -65,7 +66,7 @@ func Of(o metav1.Object) *Record {
 // Freezes reports whether a pause forbids all changes for an object, as a move or a restore needs. A pause with a record
 // does not: it only holds Machines and sizes, and their Nodes keep working. cluster may be nil.
 func Freezes(cluster *clusterv1.Cluster, o metav1.Object) bool {
-	_, isPaused := o.GetAnnotations()[clusterv1.PausedAnnotation]
+	isPaused := annotations.HasPaused(o)
 	isClusterPaused := cluster != nil && ptr.Deref(cluster.Spec.Paused, false)
 	return isClusterPaused || isPaused && Of(o) == nil
 }
@@ -73,17 +74,12 @@ func Freezes(cluster *clusterv1.Cluster, o metav1.Object) bool {
 // Set pauses an object in memory.
 func Set(o metav1.Object, r Record) {
 	value, _ := json.Marshal(stored{Origin: origin, Record: r}) // Strings and a metav1.Time can always be encoded.
-	annotations := o.GetAnnotations()
-	if annotations == nil {
-		annotations = map[string]string{}
-	}
-	annotations[clusterv1.PausedAnnotation] = string(value)
-	o.SetAnnotations(annotations)
+	annotations.AddAnnotations(o, map[string]string{clusterv1.PausedAnnotation: string(value)})
 }
 
 // Clear unpauses an object in memory.
 func Clear(o metav1.Object) {
-	annotations := o.GetAnnotations()
-	delete(annotations, clusterv1.PausedAnnotation)
-	o.SetAnnotations(annotations)
+	remaining := o.GetAnnotations()
+	delete(remaining, clusterv1.PausedAnnotation)
+	o.SetAnnotations(remaining)
 }

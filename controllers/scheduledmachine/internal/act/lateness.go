@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 )
 
 // unhandledWindowEnd returns the end of the last window, if status.nextCleanup predicted it and the grace period has
@@ -29,8 +30,6 @@ func unhandledWindowEnd(s state.Snapshot) time.Time {
 	if !s.AwaitsShutdownRecord() || !s.HasArrived(announced) {
 		return time.Time{}
 	}
-	if announced.After(s.LastTransition) {
-		return announced.Time // An override has expired and was deleted.
-	}
-	return s.LastTransition
+	// The announced time is later if an override has expired and was deleted.
+	return requeue.Latest(s.LastTransition, announced.Time)
 }

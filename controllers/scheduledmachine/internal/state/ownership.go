@@ -29,6 +29,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/parent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -51,11 +52,7 @@ func (s Snapshot) OwnsChild(obj metav1.Object) bool {
 	if s.Machine != nil && metav1.IsControlledBy(obj, s.Machine) {
 		return true // The objects of a Machine that was adopted from 5-Spot have no other sign of ownership.
 	}
-	return s.isOwnerOf(obj) || providers.HashOf(obj).IsKnown() && isAdoptable(s.ScheduledMachine, obj, s.Machine)
-}
-
-func (s Snapshot) isOwnerOf(obj metav1.Object) bool {
-	return slices.ContainsFunc(obj.GetOwnerReferences(), func(ref metav1.OwnerReference) bool { return ref.UID == s.ScheduledMachine.UID })
+	return parent.Owns(s.ScheduledMachine, obj) || providers.HashOf(obj).IsKnown() && isAdoptable(s.ScheduledMachine, obj, s.Machine)
 }
 
 // isAdoptable reports whether an object has this ScheduledMachine's labels, is not owned by any

@@ -19,6 +19,7 @@ package state
 import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/parent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -31,7 +32,7 @@ type RestoredHost struct {
 
 // IsRestored reports whether a bootstrap or infrastructure object comes from a backup, which drops owner references.
 func (s Snapshot) IsRestored(obj *unstructured.Unstructured) bool {
-	return obj != nil && !s.isOwnerOf(obj) && !IsDeleting(obj)
+	return obj != nil && !parent.Owns(s.ScheduledMachine, obj) && !IsDeleting(obj)
 }
 
 // KeepsRestoredHost reports whether a restored host is left alone. Deleting its objects could stop the host without a
