@@ -28,7 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 )
 
 const (
@@ -48,7 +48,7 @@ func (inv *inventory) recordCNIDirs(ctx context.Context, live client.Client, des
 	if len(used) == len(inv.recordedCNIDirs()) {
 		return nil
 	}
-	return inv.updateParent(ctx, live, parentData(cniDirsKey, annotation.Encode(used)), cniDirsManager)
+	return inv.updateParent(ctx, live, parentData(cniDirsKey, codec.Encode(used)), cniDirsManager)
 }
 
 // usedCNIDirs returns the recorded CNI directories plus those of the current and the desired DaemonSet.

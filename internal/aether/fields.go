@@ -27,7 +27,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether/names"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 )
 
 // Container and volume names in the agent DaemonSet. Only WithCleanupDirs adds rootVolume.
@@ -50,7 +50,7 @@ func (r *Renderer) fieldPatches(spec v1alpha1.AetherSpec) []v1alpha1.Patch {
 }
 
 func workloadPatch(kind, name string, spec jsonObject) v1alpha1.Patch {
-	text := annotation.Encode(jsonObject{
+	text := codec.Encode(jsonObject{
 		"apiVersion": "apps/v1", "kind": kind, "metadata": jsonObject{"namespace": names.Namespace, "name": name}, "spec": spec,
 	})
 	return v1alpha1.Patch{Patch: text}

@@ -27,7 +27,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether/names"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 )
 
 // WithCleanupDirs returns the rendered agent DaemonSet, changed so that its installer also removes
@@ -37,7 +37,7 @@ func WithCleanupDirs(ds *unstructured.Unstructured, previous []names.Folders) *u
 	if len(previous) == 0 {
 		return ds
 	}
-	list := annotation.Encode(previous)
+	list := codec.Encode(previous)
 	ds = ds.DeepCopy()
 	found, _, _ := unstructured.NestedFieldNoCopy(ds.Object, "spec", "template", "spec")
 	pod, ok := found.(jsonObject)

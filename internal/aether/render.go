@@ -44,7 +44,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether/names"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 )
 
 // cacheSize is the number of rendered specs that a Renderer keeps.
@@ -115,7 +115,7 @@ type renderResult struct {
 
 func (r *Renderer) renderCached(dir string, spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
 	spec.DeletionPolicy = "" // The policy does not affect the manifests, so keep it out of the cache key.
-	key := annotation.Encode([]any{dir, spec})
+	key := codec.Encode([]any{dir, spec})
 	kustomizeMu.Lock()
 	defer kustomizeMu.Unlock()
 	if cached, ok := r.cache.Get(key); ok {
@@ -285,6 +285,6 @@ func (r *Renderer) build(dir string, spec v1alpha1.AetherSpec) (resmap.ResMap, e
 
 // writeLayer writes a kustomization that applies patches to the one in baseDir.
 func writeLayer(files filesys.FileSystem, name, baseDir string, patches []v1alpha1.Patch) error {
-	layer := annotation.Encode(jsonObject{"resources": []string{"../" + baseDir}, "patches": patches})
+	layer := codec.Encode(jsonObject{"resources": []string{"../" + baseDir}, "patches": patches})
 	return files.WriteFile(path.Join(name, "kustomization.yaml"), []byte(layer))
 }

@@ -23,7 +23,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -82,7 +82,7 @@ func (p Pool) LastStarts() []v1alpha1.MachineStart {
 		return nil
 	}
 	var history []v1alpha1.MachineStart
-	for _, start := range annotation.DecodeOrZero[[]v1alpha1.MachineStart](text) {
+	for _, start := range codec.DecodeOrZero[[]v1alpha1.MachineStart](text) {
 		if !start.Created.IsZero() && !start.Ready.IsZero() {
 			history = inputs.AppendStart(history, start)
 		}
@@ -99,5 +99,5 @@ func (p Pool) LastStartsWith(start v1alpha1.MachineStart, sp *v1alpha1.Scheduled
 	}
 	// Another ScheduledPool of the pool may have measured the same scale-up.
 	history = slices.DeleteFunc(history, func(earlier v1alpha1.MachineStart) bool { return !earlier.Ready.Before(&start.Created) })
-	return annotation.Encode(inputs.AppendStart(history, start))
+	return codec.Encode(inputs.AppendStart(history, start))
 }

@@ -27,7 +27,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/annotations"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -67,7 +67,7 @@ func (p Pool) Taints() (*Taints, error) {
 // SetOn writes the annotation, or removes it if t is nil.
 func (t *Taints) SetOn(all map[string]string) {
 	if delete(all, TaintsAnnotation); t != nil {
-		all[TaintsAnnotation] = annotation.Encode(t)
+		all[TaintsAnnotation] = codec.Encode(t)
 	}
 }
 
@@ -77,7 +77,7 @@ func (t *Taints) All() []v1alpha1.NodeTaint { return ptr.Deref(t, Taints{}).List
 // Applied returns the start of the NodeTainted message of a Machine whose Node has these taints. It changes with
 // them, so that the update of the Machine triggers a new status of its ScheduledPools.
 func (t *Taints) Applied() string {
-	return "The Node has the taints of its ScheduledPools (revision " + annotation.Hash(annotation.Encode(t.All())) + ")"
+	return "The Node has the taints of its ScheduledPools (revision " + codec.Hash(codec.Encode(t.All())) + ")"
 }
 
 // TaintDecision is the result of [Pool.DecideTaints].
@@ -132,7 +132,7 @@ func taintSources(schedules []*v1alpha1.ScheduledPool) (valid []*v1alpha1.Schedu
 
 func taintRevision(schedules []*v1alpha1.ScheduledPool) (revision string) {
 	for _, sp := range schedules {
-		revision = annotation.Hash(fmt.Sprint(revision, sp.UID, sp.Generation))
+		revision = codec.Hash(fmt.Sprint(revision, sp.UID, sp.Generation))
 	}
 	return revision
 }

@@ -25,7 +25,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 )
 
 // recordEntry is one entry of the applied-taints annotation. Unlike v1alpha1.NodeTaint, it distinguishes an
@@ -100,5 +100,5 @@ func encodeRecord(list []v1alpha1.NodeTaint, valueless []identity) string {
 		}
 		entries = append(entries, entry)
 	}
-	return annotation.Encode(entries)
+	return codec.Encode(entries)
 }

@@ -27,7 +27,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
@@ -100,5 +100,5 @@ func (s Shutdown) SetOn(machine *metav1.ObjectMeta) {
 		delete(machine.Annotations, ShutdownAnnotation)
 		return
 	}
-	metav1.SetMetaDataAnnotation(machine, ShutdownAnnotation, annotation.Encode(s))
+	metav1.SetMetaDataAnnotation(machine, ShutdownAnnotation, codec.Encode(s))
 }

@@ -23,7 +23,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -62,7 +62,7 @@ func revisionOf(versions []objectVersion) string {
 		texts[i] = string(v.uid) + "/" + strconv.FormatInt(v.generation, 10)
 	}
 	slices.Sort(texts)
-	return annotation.Hash(strings.Join(texts, " "))
+	return codec.Hash(strings.Join(texts, " "))
 }
 
 // editedSince names the object that was edited since the schedule had an earlier revision. A pool stores only that hash,

@@ -26,7 +26,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/annotations"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -124,7 +124,7 @@ func SourceOf(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorL
 	for _, o := range []*v1alpha1.ScheduleOverride{objects.Override, objects.SharedOverride} {
 		if o != nil && o.Spec.Until.After(now) {
 			s.overrides = append(s.overrides, seenOverride{
-				ID: annotation.Hash(o.Name + o.Annotations[RequestedAnnotation]), Started: o.Spec.State == v1alpha1.OverrideStarted, Until: o.Spec.Until.Unix(),
+				ID: codec.Hash(o.Name + o.Annotations[RequestedAnnotation]), Started: o.Spec.State == v1alpha1.OverrideStarted, Until: o.Spec.Until.Unix(),
 			})
 		}
 	}
@@ -150,7 +150,7 @@ func (s Source) at(t time.Time) Source {
 // SourceOfVariable evaluates the ClusterClass variable. root names it in errors.
 func SourceOfVariable(spec *variables.PoolSchedule, root *field.Path, now time.Time) Source {
 	plan, errs := schedule.NewPlan(schedule.Inputs{Own: spec.Schedule}, root)
-	s := Source{State: plan.At(now), plan: plan, Revision: annotation.Hash(annotation.Encode(spec))}
+	s := Source{State: plan.At(now), plan: plan, Revision: codec.Hash(codec.Encode(spec))}
 	switch errs = slices.Concat(errs, spec.Validate(root)); {
 	case s.IsDisabled():
 	case len(errs) > 0:

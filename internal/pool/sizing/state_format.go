@@ -25,7 +25,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 )
 
 // Earlier releases read these formats after a rollback, so they must not change.
@@ -62,7 +62,7 @@ func (s *State) parse(key, text string) {
 	case SchedulesAnnotation: // It follows GracePeriodAnnotation in OwnKeys.
 		s.seen = parseSeen(s, text)
 	case OpeningAnnotation, NoticeAnnotation:
-		s.hold = annotation.DecodeOrZero[hold](text)
+		s.hold = codec.DecodeOrZero[hold](text)
 		s.hold.annotation = key
 	case TakeOverAnnotation:
 		s.TakenOver = true
@@ -81,7 +81,7 @@ func (s *State) encode(key string) string {
 	case SavedReplicasAnnotation:
 		return encodeIfSet(s.Saved.Replicas, func(n int32) string { return fmt.Sprint(n) })
 	case SavedBoundsAnnotation:
-		return encodeIfSet(s.Saved.Bounds, func(b Bounds) string { return annotation.Encode(b) })
+		return encodeIfSet(s.Saved.Bounds, func(b Bounds) string { return codec.Encode(b) })
 	case GracePeriodAnnotation:
 		return encodeIfSet(s.GracePeriod, func(g GracePeriod) string { return withSince(fmt.Sprint(g.Replicas), g.Start) })
 	case ScaleDownAnnotation:
@@ -96,7 +96,7 @@ func (s *State) encode(key string) string {
 		}
 	}
 	if key == s.hold.annotation && !s.hold.Until.IsZero() {
-		return annotation.Encode(s.hold)
+		return codec.Encode(s.hold)
 	}
 	return ""
 }
@@ -116,7 +116,7 @@ type storedSeen struct {
 }
 
 func parseSeen(s *State, text string) seen {
-	stored := annotation.DecodeOrZero[storedSeen](text)
+	stored := codec.DecodeOrZero[storedSeen](text)
 	hasCurrentFormat := stored.Gone != nil || stored.Drain != nil
 	if stored.Removed == (storedPolicy{}) || hasCurrentFormat {
 		return stored.seen
@@ -140,7 +140,7 @@ func encodeSeen(s *State) string {
 	if stored.Drain != nil && stored.Drain.Timeout.Duration != longestPolicy(stored.Schedules).drainTimeout() {
 		stored.Removed = stored.Removed.orLonger(storedPolicy{DrainTimeout: &stored.Drain.Timeout})
 	}
-	return annotation.Encode(stored)
+	return codec.Encode(stored)
 }
 
 // String formats the value as "3 pinned", "awake" or "2-20 since 2026-12-17T08:00:00Z".

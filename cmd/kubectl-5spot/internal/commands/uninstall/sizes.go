@@ -29,7 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/annotation"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
@@ -202,7 +202,7 @@ func resize(p pool.Pool, size finalSize) {
 func (planned poolPlan) resizeAndRecord() {
 	p := planned.pool
 	resize(p, planned.final)
-	annotations.AddAnnotations(p, map[string]string{finalSizeAnnotation: annotation.Encode(planned.final)})
+	annotations.AddAnnotations(p, map[string]string{finalSizeAnnotation: codec.Encode(planned.final)})
 	delete(p.GetAnnotations(), sizing.SavedReplicasAnnotation)
 	delete(p.GetAnnotations(), sizing.SavedBoundsAnnotation)
 }

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package annotation encodes the values that the manager stores in annotations.
-package annotation
+// Package codec turns our own values into text, such as that of an annotation, without errors that cannot occur.
+package codec
 
 import (
 	"encoding/json"
