@@ -76,7 +76,7 @@ lint: $(TOOLS)/golangci-lint ## Run gofmt and golangci-lint, which includes go v
 	@env $(BUILD_ENV) hack/scripts/lint.sh
 
 .PHONY: verify
-verify: generate ## Check that generated files are up to date and that no released interface is broken
+verify: generate ## Check generated files, the size of the product, and that no released interface is broken
 	@$(COMPILE) hack/scripts/verify.sh $(LINK_ONCE)
 
 .PHONY: docs
