@@ -171,7 +171,13 @@ func (a *Actor) createMachine(ctx context.Context, s state.Snapshot, machine *cl
 // moved before the first window opens. It returns an error for each one that it could not patch.
 func (a *Actor) OwnTemplates(ctx context.Context, s state.Snapshot, templates []*unstructured.Unstructured) (errs []error) {
 	for _, template := range templates {
-		if err := a.Observer.Objects.EnsureTemplateOwner(ctx, s.Cluster, template); err != nil {
+		postponed, err := a.Writes.Run(client.ObjectKeyFromObject(s.ScheduledMachine), template.GroupVersionKind(), func() error {
+			return a.Observer.Objects.EnsureTemplateOwner(ctx, s.Cluster, template)
+		})
+		if postponed != nil { // Patches of this kind hang, so the check is inconclusive.
+			err = context.DeadlineExceeded
+		}
+		if err != nil {
 			errs = append(errs, err)
 		}
 	}
