@@ -18,6 +18,7 @@ package queue
 
 import (
 	"context"
+	"maps"
 	"time"
 
 	"k8s.io/client-go/util/workqueue"
@@ -27,19 +28,28 @@ import (
 )
 
 // EnqueueAfter is like handler.EnqueueRequestsFromMapFunc, but delays each request. A burst of events then causes
-// one reconcile for each delay.
+// one reconcile for each delay. requestsFor may depend only on the identity, the labels and the spec of an object.
 func EnqueueAfter(delay time.Duration, requestsFor handler.MapFunc) handler.Funcs {
 	type workQueue = workqueue.TypedRateLimitingInterface[request]
-	enqueue := func(ctx context.Context, q workQueue, changed ...client.Object) {
-		for _, o := range changed {
-			for _, req := range requestsFor(ctx, o) {
-				q.AddAfter(req, delay)
-			}
+	enqueue := func(ctx context.Context, q workQueue, o client.Object) {
+		for _, req := range requestsFor(ctx, o) {
+			q.AddAfter(req, delay)
 		}
 	}
 	return handler.Funcs{
 		CreateFunc: func(ctx context.Context, e event.CreateEvent, q workQueue) { enqueue(ctx, q, e.Object) },
-		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q workQueue) { enqueue(ctx, q, e.ObjectOld, e.ObjectNew) },
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q workQueue) {
+			if mayMapDifferently(e.ObjectOld, e.ObjectNew) {
+				enqueue(ctx, q, e.ObjectOld)
+			}
+			enqueue(ctx, q, e.ObjectNew)
+		},
 		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q workQueue) { enqueue(ctx, q, e.Object) },
 	}
+}
+
+// mayMapDifferently is false for an update of the status, which most updates are.
+func mayMapDifferently(before, after client.Object) bool {
+	hasSameSpec := before.GetUID() == after.GetUID() && before.GetGeneration() == after.GetGeneration()
+	return !hasSameSpec || !maps.Equal(before.GetLabels(), after.GetLabels())
 }

@@ -78,6 +78,7 @@ func (e *Evaluator) evaluateSelecting(ctx context.Context, p pool.Pool) (sources
 	if err != nil {
 		return nil, err
 	}
+	lastStarts := p.LastStarts()
 	for _, sp := range matching {
 		if !sp.DeletionTimestamp.IsZero() {
 			continue
@@ -91,7 +92,7 @@ func (e *Evaluator) evaluateSelecting(ctx context.Context, p pool.Pool) (sources
 			plan, errs := objects.Plan()
 			s = e.Add(objects, plan, errs)
 		}
-		sources = append(sources, s.WithLeadTime(sp, p.LastStarts(), e.Now).WithBookings(booked.Accepted, e.Now))
+		sources = append(sources, s.WithLeadTime(sp, lastStarts, e.Now).WithBookings(booked.Accepted, e.Now))
 	}
 	isScheduled := len(sources) > 0 || p.WasScheduled()
 	if booked.unreadable != "" && isScheduled {
