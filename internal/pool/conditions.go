@@ -83,7 +83,7 @@ func (p Pool) Risk() health.Finding {
 }
 
 // ObstacleTo explains why the manager does not apply a decision to the pool, or returns nil. In addition to
-// [Decision.Obstacle], it covers the checks of the controller that scales pools. cluster may be nil.
+// [sizing.Decision.Obstacle], it covers the checks of the controller that scales pools. cluster may be nil.
 func (p Pool) ObstacleTo(d sizing.Decision, cluster *clusterv1.Cluster) *sizing.Obstacle {
 	paused := pause.Cause(cluster, p.Kind(), p)
 	switch {

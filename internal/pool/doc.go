@@ -26,14 +26,18 @@ limitations under the License.
 //   - report computes the status of a ScheduledPool from the decision and the Nodes.
 //   - targets finds what a Booking applies to, and templates what a ScheduledMachine takes from a pool.
 //
-// The controllers in controllers/scheduledpool do all writes. Only its package scaling writes the size.
+// The controllers in controllers/scheduledpool/internal do all writes. Only scaling writes the size, and its package
+// risks has the warnings about a pool's configuration.
 //
 // # In-memory state
 //
-// Everything that the size depends on is stored on the pool, in the same request as the size. A restart loses only this:
+// Everything that the size depends on is stored on the pool, in the same request as the size. The parts keep only this:
 //
 //   - schedules.Evaluator keeps the schedules and Bookings that it has read. It serves one instant, and is then dropped.
 //   - report.Observer keeps the decisions of unchanged pools, the start of each pool's current wait, the Nodes that are
-//     stopping, and the last cause of missing Nodes. The status controller has one for each ScheduledPool.
-//   - The documentation of package scaling lists what that controller keeps.
+//     stopping, and the last cause of missing Nodes.
+//   - report.StartTimer keeps the scale-ups that it is measuring for startEarly. A restart loses these measurements.
+//
+// The status controller has one Observer and one StartTimer for each ScheduledPool. The fields of its Reconciler list
+// what else it keeps, and the documentation of package scaling does so for that controller.
 package pool

@@ -78,7 +78,7 @@ type Pair struct {
 	binding *admissionregistrationv1.ValidatingAdmissionPolicyBinding
 }
 
-// AuthorizationPolicies returns the policies of this build that check the user's permissions, and the one without
+// Authorization returns the policies of this build that check the user's permissions, and the one without
 // which `kubectl delete --cascade=orphan` could lose a Machine.
 func Authorization() []Pair {
 	objects := config.AdmissionPolicy()

@@ -35,8 +35,8 @@ func (o *Observer) Findings(ctx context.Context, s state.Snapshot, result decide
 		return found
 	}
 	hasValidSpec := len(s.SpecErrors) == 0 && s.FromPool.Problem == nil
-	isRunning := !state.IsDeleting(s.Machine) && s.Cluster != nil
-	if isRunning && hasValidSpec {
+	stays := !state.IsDeleting(s.Machine) && s.Cluster != nil
+	if stays && hasValidSpec {
 		found.Comparison = o.compare(ctx, s)
 		if awaitsHostFromTemplate(s) {
 			found.RecheckAt = requeue.Earliest(found.RecheckAt, s.Now.Add(templatePollInterval))

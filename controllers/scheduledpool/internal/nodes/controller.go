@@ -59,7 +59,7 @@ const lastPodsInterval = 3 * time.Second
 // Record on the surplus Machines of a pool how many Pods keep their Nodes from being idle.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines,verbs=get;list;watch;patch
 
-// Reconciler acts on the Nodes of Machines that have pool.ShutdownAnnotation.
+// Reconciler acts on the Nodes of Machines that have scaledown.ShutdownAnnotation.
 type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client client.Client

@@ -57,7 +57,7 @@ func causeOf(o *decide.Observed, d decide.Step) schedule.Cause {
 	if previous == nil {
 		return cause
 	}
-	_, state, _ := strings.Cut(previous.Message, ". ") // The first sentence is that of describeTarget.
+	_, state, _ := strings.Cut(previous.Message, ". ") // The first sentence is that of DescribeTarget.
 	return cause.After(previous.Reason, state)
 }
 

@@ -68,7 +68,7 @@ const controllerName = "scheduledpool"
 // +kubebuilder:rbac:groups="",resources=events,verbs=create;patch
 
 // Reconciler writes the status of ScheduledPools. The manager's cache must have the indexes of [index.Add] and
-// [pool.AddIndexes].
+// [schedules.AddIndexes].
 type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client client.Client

@@ -80,14 +80,14 @@ func (r *run) keepPoolTaints(ctx context.Context) error {
 	})
 }
 
-func (r *run) releasePools(ctx context.Context) error {
-	return r.repeatPass(ctx, (*fleet).poolSchedules, func(ctx context.Context, p *pass) error { return p.releasePools(ctx) })
+func (r *run) unschedulePools(ctx context.Context) error {
+	return r.repeatPass(ctx, (*fleet).poolSchedules, func(ctx context.Context, p *pass) error { return p.unschedulePools(ctx) })
 }
 
 func (r *run) cleanUp(ctx context.Context) error {
 	remaining := func(f *fleet) []client.Object { return slices.Concat(f.poolSchedules(), f.ownObjects(), f.aether) }
 	err := r.repeatPass(ctx, remaining, func(ctx context.Context, p *pass) error {
-		if err := p.releasePools(ctx); err != nil {
+		if err := p.unschedulePools(ctx); err != nil {
 			return err
 		}
 		for _, w := range r.readWorkloads(ctx, p.fleet, r.plan.skipped()) {
@@ -143,7 +143,7 @@ func (p *pass) unmark(ctx context.Context, o client.Object, manager string, chan
 	return nil
 }
 
-func (p *pass) releasePools(ctx context.Context) error {
+func (p *pass) unschedulePools(ctx context.Context) error {
 	for _, pool := range p.pools {
 		err := p.unmark(ctx, pool.Object, fieldManagerFor(pool), func() { unschedulePool(p.clusterOfPool(pool), pool) }, poolConditions)
 		if err != nil {

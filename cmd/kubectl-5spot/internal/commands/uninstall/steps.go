@@ -61,7 +61,7 @@ func (c *Command) execute(ctx context.Context, p *plan) error {
 		{"Removing the variable schedule", r.removeVariables},
 		{"Keeping the taints of the pools on their Nodes", r.keepPoolTaints},
 		{"Deleting the ScheduledPools", r.deleteScheduledPools},
-		{"Releasing the pools", r.releasePools},
+		{"Releasing the pools", r.unschedulePools},
 		{"Deleting the ScheduledMachines", r.deleteScheduledMachines},
 		{"Deleting the NodeGates", r.deleteGates},
 		// Until now, these objects could be the reason why a Machine runs.

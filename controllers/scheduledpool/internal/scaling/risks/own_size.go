@@ -92,11 +92,11 @@ type PoolKey struct {
 // SizeChecks holds the latest check of each pool that a schedule holds at another size. A nil value checks nothing.
 type SizeChecks struct {
 	Client client.Writer
-	latest sync.Map // From poolKey to sizeCheck.
+	latest sync.Map // From PoolKey to sizeCheck.
 }
 
 // Rejection returns the error with which the API server would reject the pool's own size, or "". It sends one dry run
-// for each size, and repeats it every lookupInterval until the size is accepted.
+// for each size, and repeats it every LookupInterval until the size is accepted.
 func (s *SizeChecks) Rejection(ctx context.Context, o *decide.Observed) string {
 	key := PoolKey{o.Pool.Kind(), client.ObjectKeyFromObject(o.Pool)}
 	if s == nil || !hasUnvalidatedSize(o) {
