@@ -28,7 +28,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -106,7 +105,13 @@ func (o *Observer) findLeftover(ctx context.Context, s state.Snapshot) (string, 
 
 // isBooting reports whether the Machine's infrastructure object has a provider ID, which the Machine shows only once it is
 // provisioned. It follows the Machine's reference, because the spec may now specify another kind.
-func (o *Observer) isBooting(ctx context.Context, machine *clusterv1.Machine) (bool, error) {
+//
+// Some providers set that ID before a start that then fails. A new spec or pool replaces such a Machine.
+func (o *Observer) isBooting(ctx context.Context, s state.Snapshot) (bool, error) {
+	if !s.Templates.HasCorrection && o.Explain(ctx, s).IsError {
+		return false, nil
+	}
+	machine := s.Machine
 	ref := machine.Spec.InfrastructureRef
 	gvk, err := o.Objects.ServedVersion(ctx, ref.GroupKind())
 	if meta.IsNoMatchError(err) { // A kind that is not served has no objects.

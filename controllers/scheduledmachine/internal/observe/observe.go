@@ -149,7 +149,7 @@ func (o *Observer) readForMachine(ctx context.Context, s state.Snapshot) state.S
 	}
 	isWanted := s.Want == schedule.On && !state.IsDeleting(machine)
 	if isWanted && s.ReadErr == nil && decide.IsOutdatedAndUnprovisioned(s) {
-		s.Host.IsBooting, s.ReadErr = o.isBooting(ctx, machine)
+		s.Host.IsBooting, s.ReadErr = o.isBooting(ctx, s)
 	}
 	s.Node.IsMissing = o.Drainer != nil && s.SearchesForNode() && o.Drainer.FindsNoNode(ctx, machine)
 	s.Node.NeedsDrain = o.mustDrain(ctx, s)

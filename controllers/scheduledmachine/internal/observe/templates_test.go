@@ -79,6 +79,23 @@ func TestNoChangeReplacesAMachineWhoseInfrastructureObjectHasAHost(t *testing.T)
 	}
 }
 
+func TestHostWithAProviderIDIsNotBootingIfItsProviderReportsAFailure(t *testing.T) {
+	g := NewWithT(t)
+	o := NewSnapshot(schedule.On, Provisioning)
+	host := o.Children.Infrastructure
+	host.SetNamespace(o.Machine.Namespace)
+	g.Expect(unstructured.SetNestedField(host.Object, "host://1", "spec", "providerID")).To(Succeed())
+	c := serveProviders(host)
+	observer := newObserver(c, c)
+	g.Expect(observer.isBooting(t.Context(), o)).To(BeTrue())
+
+	o.Machine.Status.Deprecated = &clusterv1.MachineDeprecatedStatus{V1Beta1: &clusterv1.MachineV1Beta1DeprecatedStatus{FailureMessage: new("no such image")}}
+	g.Expect(observer.isBooting(t.Context(), o)).To(BeFalse())
+
+	o.Templates.HasCorrection = true
+	g.Expect(observer.isBooting(t.Context(), o)).To(BeTrue(), "an edit of a shared template replaces no Machine with a provider ID")
+}
+
 // serveProviders returns a client with the given objects. It serves the kinds of ValidSpec, and accepts every creation.
 func serveProviders(objects ...client.Object) client.Client {
 	spec := ValidSpec()
