@@ -80,6 +80,19 @@ func TestEndOfAPeakDuringABookingKeepsTheReplicasThatTheNightAllows(t *testing.T
 	NewWithT(t).Expect(trace.last().Replicas).To(Equal(int32(2)), trace.String())
 }
 
+func TestBookingKeepsManualScalingIfALargerOutsideSizeArrivesWithIt(t *testing.T) {
+	s := settled(3, Size{}, spec{hours: byDay, inside: between(2, 5), outside: exactly(0), drain: drainTimeout})
+	s.waitUntil("21:00:00")
+	s.scale(5)
+	s.do("stop the manager").ManagerDown = true
+	s.book(0, 0, 3*time.Hour)
+	s.apply(write{0, spec{hours: byDay, inside: between(0, 3), outside: between(0, 2)}})
+	s.do("start the manager").ManagerDown = false
+	s.waitUntil("07:00:00")
+	trace := verify(t, t, s)
+	NewWithT(t).Expect(trace.last().Replicas).To(Equal(int32(5)), trace.String())
+}
+
 func TestBookingInsideAWindowKeepsManualScaling(t *testing.T) {
 	s := settled(3, Size{}, sized(byDay, exactly(3)), sized(inTheEvening, exactly(1)))
 	s.scale(5)

@@ -44,8 +44,8 @@ func (c situation) trackManualSize(s State) manualSize {
 		return s.seen.Manual
 	}
 	regular := c.Target.withoutBookings()
-	hasRegularSize := s.Applied.Size == regular.sizeFor(s) || regular.hasWholeCeiling(s)
-	if s.seen.Own || !hasRegularSize {
+	regularKeepsThem := regular.sizeFor(s).Max >= s.Applied.Size.Max || regular.hasWholeCeiling(s)
+	if s.seen.Own || !regularKeepsThem {
 		return s.seen.Manual
 	}
 	return manualSize{Replicas: s.Replicas, Scheduled: regular.Size.Max, Since: regular.Since}
