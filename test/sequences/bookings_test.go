@@ -93,6 +93,15 @@ func TestBookingKeepsManualScalingIfALargerOutsideSizeArrivesWithIt(t *testing.T
 	NewWithT(t).Expect(trace.last().Replicas).To(Equal(int32(5)), trace.String())
 }
 
+func TestStartKeepsManualScalingLikeABooking(t *testing.T) {
+	s := settled(1, Size{}, spec{hours: inTheEvening, inside: exactly(3), outside: exactly(1)})
+	s.scale(4)
+	s.waitUntil("15:00:00")
+	s.override(0, true, 2*time.Hour)
+	s.waitUntil("16:30:00")
+	expectSizes(t, s, "13:00:00 4", "17:00:00 1")
+}
+
 func TestBookingInsideAWindowKeepsManualScaling(t *testing.T) {
 	s := settled(3, Size{}, sized(byDay, exactly(3)), sized(inTheEvening, exactly(1)))
 	s.scale(5)

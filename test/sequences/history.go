@@ -166,6 +166,7 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 	}
 	h.raised = h.raised || h.wish.raised
 	involvesBooking := h.now.isRaisedByBooking() || h.before.isRaisedByBooking()
+	isStart := overridden && h.wish.allowsAsMuchAs(previous)
 	switch {
 	case next.scale.Set:
 		if h.scaledByHand, h.ownMax = true, max(h.ownMax, next.scale.Min); h.wish.own || !wasAtRest {
@@ -174,6 +175,7 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 	case next.maximum.Set:
 		h.scaledByHand = true
 	case involvesBooking: // The pool returns to its manually set size after the Booking.
+	case isStart: // A user's start is no transition, and removes no Machine.
 	case wasAtRest && !edited && !h.wish.frozen && !h.wish.raised && !h.wish.own && (previous.own && !previous.raised || !previous.own && h.wish.size != previous.size):
 		h.scaledByHand = false
 	}
