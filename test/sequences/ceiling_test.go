@@ -146,3 +146,13 @@ func TestOwnSizeBelowTheCeilingAppliesAfterTheGracePeriod(t *testing.T) {
 	s.waitUntil("09:00:00")
 	expectSizes(t, s, "21:00:00 1")
 }
+
+func TestGracePeriodKeepsTheReplicasThatAUserAddedUpToTheCeiling(t *testing.T) {
+	schedule := hibernationTo(exactly(2)).withGrace(time.Hour)
+	s := takenOverAtNight(1, Size{}, schedule)
+	s.scale(3)
+	s.override(0, false, 4*time.Hour)
+	s.waitUntil("23:00:00")
+	trace := verify(t, t, s)
+	NewWithT(t).Expect(trace.last().Replicas).To(Equal(int32(2)), trace.String())
+}

@@ -50,9 +50,18 @@ func (s State) wasResizedBelowHeldSize() bool {
 	if !s.TakenOver || !s.Saved.hasReplicas() {
 		return false
 	}
-	awaitsRemoval := s.GracePeriod != nil && s.GracePeriod.Replicas == s.Replicas
-	hasHeldReplicas := s.Applied.Mode == Sized && (s.Applied.Size == Exactly(s.Replicas) || awaitsRemoval)
-	return hasHeldReplicas && *s.Saved.Replicas < s.Replicas && !s.Bounds.Exist()
+	saved := *s.Saved.Replicas
+	hasHeldReplicas := s.Applied.Mode == Sized && (s.Applied.Size == Exactly(s.Replicas) || s.isShrinkingTo(saved))
+	return hasHeldReplicas && saved < s.Replicas && !s.Bounds.Exist()
+}
+
+// isShrinkingTo reports whether a running grace period ends at the saved replicas, or began before a tool lowered them.
+func (s State) isShrinkingTo(saved int32) bool {
+	if s.GracePeriod == nil || s.GracePeriod.Replicas != s.Replicas {
+		return false
+	}
+	endsAtSaved := slices.ContainsFunc(s.surplus(), func(period surplus) bool { return period.Remaining <= saved })
+	return endsAtSaved || saved < s.Applied.Size.Max
 }
 
 // HasScheduledSize reports whether a schedule has replaced the pool's own replicas or bounds.
