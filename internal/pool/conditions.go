@@ -88,11 +88,11 @@ func (p Pool) ObstacleTo(d sizing.Decision, cluster *clusterv1.Cluster) *sizing.
 	paused := pause.Cause(cluster, p.Kind(), p)
 	switch {
 	case paused != "" && d.IsPaused():
-		return &sizing.Obstacle{sizing.SchedulePausedReason, pause.Join(paused, d.Obstacle.Message)}
+		return &sizing.Obstacle{Reason: sizing.SchedulePausedReason, Message: pause.Join(paused, d.Obstacle.Message)}
 	case paused != "":
-		return &sizing.Obstacle{sizing.SchedulePausedReason, paused}
+		return &sizing.Obstacle{Reason: sizing.SchedulePausedReason, Message: paused}
 	case d.Obstacle == nil && d.WasPinned():
-		return &sizing.Obstacle{sizing.ReplicasPinnedReason, conditions.GetMessage(p, ReplicasScheduledCondition)}
+		return &sizing.Obstacle{Reason: sizing.ReplicasPinnedReason, Message: conditions.GetMessage(p, ReplicasScheduledCondition)}
 	}
 	return d.Obstacle
 }

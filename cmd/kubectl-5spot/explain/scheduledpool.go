@@ -31,7 +31,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	poolreport "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -130,7 +129,7 @@ func ReportedPoolSize(p pool.Pool, progress pool.Progress, earlier Answer, sched
 // describeReports returns the messages and the deadlines that the status of each schedule lists for a pool.
 func describeReports(p pool.Pool, schedules []*v1alpha1.ScheduledPool) (facts []string) {
 	for _, sp := range schedules {
-		report, found := report.ReportsOf(sp).Of(p)
+		report, found := poolreport.ReportsOf(sp).Of(p)
 		if !found {
 			continue
 		}
@@ -161,7 +160,7 @@ func describeSavedSize(p pool.Pool, replicas int32, schedules []*v1alpha1.Schedu
 func describeFailedWindow(p pool.Pool, schedules []*v1alpha1.ScheduledPool) string {
 	failed := p.FailureIn(pool.LastWindowFailedCondition)
 	for _, sp := range schedules {
-		report, _ := report.ReportsOf(sp).Of(p)
+		report, _ := poolreport.ReportsOf(sp).Of(p)
 		failed = cmp.Or(failed, report.LastFailedWindow)
 	}
 	if failed == nil {
@@ -176,7 +175,7 @@ func countReadyNodes(p pool.Pool, progress pool.Progress, schedules []*v1alpha1.
 	const caveat = "That count can include cordoned and gated Nodes, which accept no Pods."
 	subject := fmt.Sprintf("%s of Cluster %s", p, p.ClusterName())
 	for _, sp := range schedules {
-		report, found := report.ReportsOf(sp).Of(p)
+		report, found := poolreport.ReportsOf(sp).Of(p)
 		isCounting := sp.Status.ReadyNodes != nil && !conditions.IsTrue(sp, v1alpha1.PausedCondition)
 		if !found || !isCounting {
 			continue

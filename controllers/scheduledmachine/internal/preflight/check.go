@@ -130,7 +130,7 @@ func (r *Checker) Run(ctx context.Context, s Subject, next Builder) (retryAt tim
 		retryAt = s.Now.Add(minPreflightRetry) // This applies if too many other checks are in progress.
 		r.runIfBelowLimit(func() {
 			run := r.newDryRuns(s, next, last)
-			errs := append(findings, run.all(ctx)...)
+			errs := slices.Concat(findings, run.all(ctx))
 			status.Set(s.ScheduledMachine, objectsValidCondition(errs))
 			last = r.record(s, findings)
 			last.errs = errs
