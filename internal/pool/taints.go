@@ -117,12 +117,12 @@ func taintSources(schedules []*v1alpha1.ScheduledPool) (valid []*v1alpha1.Schedu
 			continue
 		}
 		if annotations.HasPaused(sp) {
-			obstacle = &sizing.Obstacle{sizing.SchedulePausedReason, "ScheduledPool " + sp.Name + " is paused: unpause it"}
+			obstacle = &sizing.Obstacle{Reason: sizing.SchedulePausedReason, Message: "ScheduledPool " + sp.Name + " is paused: unpause it"}
 		}
 		switch {
 		case pause.Freezes(nil, sp):
 		case inputs.HasInvalidSelector(sp), len(taints.Validate(sp.Spec.NodeTaints, nil)) > 0:
-			obstacle = &sizing.Obstacle{v1alpha1.InvalidTaintsReason, "ScheduledPool " + sp.Name + " is invalid: fix it"}
+			obstacle = &sizing.Obstacle{Reason: v1alpha1.InvalidTaintsReason, Message: "ScheduledPool " + sp.Name + " is invalid: fix it"}
 		default:
 			valid = append(valid, sp)
 		}
@@ -200,7 +200,7 @@ func mergeTaints(first, second *Taints) *Taints {
 func blockedValue(declared, kept *Taints, obstacle *sizing.Obstacle) *sizing.Obstacle {
 	for _, taint := range declared.All() {
 		if !slices.Contains(kept.List, taint) {
-			return &sizing.Obstacle{obstacle.Reason, fmt.Sprintf("taint %s:%s keeps its previous value because %s", taint.Key, taint.Effect, obstacle.Message)}
+			return &sizing.Obstacle{Reason: obstacle.Reason, Message: fmt.Sprintf("taint %s:%s keeps its previous value because %s", taint.Key, taint.Effect, obstacle.Message)}
 		}
 	}
 	return nil
