@@ -36,7 +36,7 @@ func TestReasonsHasExactlyOneRuleForEachDeclaredReason(t *testing.T) {
 	g := NewWithT(t)
 	declaration := regexp.MustCompile(`\b[A-Z]\w*Reason += "(\w+)"`)
 	declared := sets.New[string]()
-	for _, pattern := range []string{"../../api/v1alpha1/*.go", "../aether/*.go", "../pool/*.go"} {
+	for _, pattern := range []string{"../../api/v1alpha1/*.go", "../aether/*.go", "../pool/*.go", "../pool/sizing/*.go"} {
 		files, err := filepath.Glob(pattern)
 		g.Expect(err).NotTo(HaveOccurred())
 		for _, file := range files {
