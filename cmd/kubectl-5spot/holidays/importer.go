@@ -159,7 +159,9 @@ func (im *importer) addOccurrences(e *event, occurrences []span, mapping *filter
 				return err
 			}
 		}
-		if s.from, s.end = requeue.Latest(s.from, im.today), earlier(s.end, im.horizon); s.from.Before(s.end) {
+		s.from = requeue.Latest(s.from, im.today)
+		s.end = earlier(s.end, im.horizon)
+		if s.from.Before(s.end) {
 			spans = append(spans, s)
 		}
 	}

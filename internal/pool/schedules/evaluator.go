@@ -108,7 +108,8 @@ func (e *Evaluator) Decide(ctx context.Context, p pool.Pool) (sizing.Decision, e
 	in := p.Input(sources, e.Now)
 	if err == nil && in.State.HasSchedule("") {
 		var cluster *clusterv1.Cluster
-		if cluster, err = inputs.ReadCluster(ctx, e.Reader, p.GetNamespace(), p.ClusterName()); cluster != nil {
+		cluster, err = inputs.ReadCluster(ctx, e.Reader, p.GetNamespace(), p.ClusterName())
+		if cluster != nil {
 			in.Sources = e.WithVariable(sources, cluster, p)
 		}
 	}
