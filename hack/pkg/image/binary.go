@@ -29,13 +29,21 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/compiler"
 )
 
-// versionVariable is the Go variable that the linker sets to the version, which is also the image tag.
-const versionVariable = "github.com/5spot/cluster-api-addon-provider-5spot/internal/process/version.released"
+// versionVariables are the Go variables that the linker sets to the version, which is also the image tag.
+// The linker ignores a variable that a binary does not have.
+var versionVariables = []string{
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/version.released",
+	// The upgrade tests build earlier releases. Up to v0.1.8, the variable has this name.
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/version.released",
+}
 
 // compile builds a static, reproducible binary. The binary contains no local paths and no VCS
 // information, and has a build ID only on macOS.
 func compile(ctx context.Context, binary Binary, out string, source Source, platform v1.Platform) error {
-	ldflags := fmt.Sprintf("-s -w -X %s=%s", versionVariable, source.Version)
+	ldflags := "-s -w"
+	for _, variable := range versionVariables {
+		ldflags += fmt.Sprintf(" -X %s=%s", variable, source.Version)
+	}
 	// macOS denies local network access to a binary without a UUID, and the linker derives the UUID
 	// from the build ID.
 	if platform.OS != "darwin" {
