@@ -100,3 +100,14 @@ tests:
   - expr: *unusable
     eval_time: 115m
     exp_samples: [{labels: '{cluster_name="pool"}', value: 1}, {labels: '{cluster_name="cluster"}', value: 1}, {labels: '{cluster_name="selector"}', value: 1}]
+
+- name: the alert stays while no manager runs, until a new manager reports the repair
+  interval: 1m
+  input_series:
+  - {series: 'leader_election_master_status{name="controller-leader-election-caap5spot"}', values: '1x80 stale _x58 1x20'}
+  - {series: 'caap5spot_object_machine_seconds_total{kind="MachineDeployment", object_namespace="team", cluster_name="dev", name="a", account="missed"}', values: '0+60x80 stale'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="team", cluster_name="dev", name="a", state="wanted"}', values: '1x80 stale _x60 1x18'}
+  - {series: 'caap5spot_object_machines{kind="MachineDeployment", object_namespace="team", cluster_name="dev", name="a", state="ready"}', values: '0x80 stale _x60 1x18'}
+  promql_expr_test:
+  - {expr: *unusable, eval_time: 141m, exp_samples: [{labels: '{cluster_name="dev"}', value: 1}]}
+  - {expr: *unusable, eval_time: 142m}
