@@ -272,6 +272,28 @@ func TestDiagnoseReportsAFailedWindowBesideAnyOtherProblem(t *testing.T) {
 	}
 }
 
+func TestDiagnoseReportsOneProblemIfAPoolStillLacksNodesAfterAFailedWindow(t *testing.T) {
+	for isOverdue, want := range map[bool]string{
+		false: "ScheduledPool days: NeedsAttention LastWindowFailed",
+		true:  "ScheduledPool days: NodeMissing",
+	} {
+		f := newFleet()
+		missing := &v1alpha1.Deviation{Count: 1, Since: anHourAgo, Deadline: metav1.NewTime(noon.Add(time.Hour))}
+		if isOverdue {
+			missing = overdue()
+		}
+		notReady(f.sp, v1alpha1.PoolScaledByOthersReason)
+		f.sp.Status.PoolStatuses = []v1alpha1.PoolStatus{{
+			Kind: "MachineDeployment", Name: "workers", ClusterName: "dev", WantedNodes: 2, Reason: v1alpha1.PoolScaledByOthersReason,
+			Verdict:          v1alpha1.Verdict{Severity: v1alpha1.SeverityWarning, Reason: v1alpha1.LastWindowFailedReason},
+			Outcome:          &v1alpha1.Outcome{WantedNodes: 1, MissingNodes: missing},
+			LastFailedWindow: &v1alpha1.FailedWindow{Time: anHourAgo, Reason: v1alpha1.NodeMissingReason},
+		}}
+		status.Publish(f.sp, noon)
+		NewWithT(t).Expect(f.problems()).To(ConsistOf(want))
+	}
+}
+
 func TestVerdictRanksAScheduledMachineAndNamesTheCause(t *testing.T) {
 	for name, row := range map[string]struct {
 		change         func(*fleet)

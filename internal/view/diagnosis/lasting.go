@@ -53,12 +53,14 @@ func (e *examiner) noteFailedWindow(who, owner Subject, failed *v1alpha1.FailedW
 		return
 	}
 	isOpen := measured != nil && measured.MissingNodes != nil && failed.Time.Equal(&measured.MissingNodes.Since)
+	isMachine := who.Kind == "ScheduledMachine"
+	hasOwnAlert := isOpen && (isMachine || measured.MissingNodes.Overdue) // A pool that shrinks can fail before the deadline of its Nodes.
 	cause := health.RuleOf(failed.Reason)
 	hadNoMachine := cause.Stalls && !cause.Remote
 	switch reason := health.OfFailedWindow(*failed).Reason; {
-	case who.Kind == "ScheduledMachine" && hadNoMachine:
+	case isMachine && hadNoMachine:
 		e.Problems.Insert(Problem{who, machineMissing, failed.Reason})
-	case isOpen:
+	case hasOwnAlert:
 	case reason == v1alpha1.LastWindowFailedReason:
 		e.lasting = append(e.lasting, Problem{owner, needsAttention, reason})
 	default:
