@@ -37,6 +37,11 @@ func HasFailed(last *v1alpha1.Outcome, scheduledEnd time.Time, providerFails boo
 	return missedDeadline || last.Replacements > 0 || providerFails
 }
 
+// DescribesMissingNodes reports whether a failed window is about the Nodes that an outcome lacks. Both may be nil.
+func DescribesMissingNodes(failed *v1alpha1.FailedWindow, o *v1alpha1.Outcome) bool {
+	return failed != nil && o != nil && o.MissingNodes != nil && failed.Time.Equal(&o.MissingNodes.Since)
+}
+
 // MissedWindowMessage is the cause of a failure that [Announcement.MissedWindow] has found.
 const MissedWindowMessage = "The manager did not run during the window, so its Nodes were missing: check the manager's Pod and its log"
 

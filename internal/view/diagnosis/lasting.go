@@ -22,6 +22,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -52,7 +53,7 @@ func (e *examiner) noteFailedWindow(who, owner Subject, failed *v1alpha1.FailedW
 	if failed == nil {
 		return
 	}
-	isOpen := measured != nil && measured.MissingNodes != nil && failed.Time.Equal(&measured.MissingNodes.Since)
+	isOpen := outcome.DescribesMissingNodes(failed, measured)
 	isMachine := who.Kind == "ScheduledMachine"
 	hasOwnAlert := isOpen && (isMachine || measured.MissingNodes.Overdue) // A pool that shrinks can fail before the deadline of its Nodes.
 	cause := health.RuleOf(failed.Reason)
