@@ -48,6 +48,19 @@ func TestStatusEmitsOneEventPerProblem(t *testing.T) {
 	NewWithT(t).Expect(events).To(Equal([]string{"InvalidSpec: spec.schedule: Required value", "DeleteFailed: A webhook keeps Machine worker"}))
 }
 
+func TestControlPlaneNotStableIsAWarningEventUnlessAPoolIsFollowed(t *testing.T) {
+	for want, followed := range map[string]*v1alpha1.PoolReference{
+		"Warning ControlPlaneNotStable": nil,
+		"Normal ControlPlaneNotStable":  {MachineDeployment: "workers"},
+	} {
+		sm := &v1alpha1.ScheduledMachine{Spec: v1alpha1.ScheduledMachineSpec{TemplatesFrom: followed}}
+		conditions.Set(sm, newCondition(v1alpha1.ObjectsValidCondition, metav1.ConditionTrue, v1alpha1.ControlPlaneNotStableReason, ""))
+		var events []string
+		OwnedFields.Events(&v1alpha1.ScheduledMachine{}, sm, func(eventType, reason, _ string) { events = append(events, eventType+" "+reason) })
+		NewWithT(t).Expect(events).To(ConsistOf(want))
+	}
+}
+
 func TestPhaseFollowsTheScheduleAndTheMachine(t *testing.T) {
 	machine := &clusterv1.Machine{}
 	deleting := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: ptr.To(metav1.NewTime(Noon))}}
