@@ -23,13 +23,7 @@ import (
 
 // movedPackages maps each internal package that a released signature mentions to the packages that have its types now.
 // No program can import an internal package, so a move breaks none.
-var movedPackages = map[string][]string{
-	"internal/access":           {"internal/workload"},
-	"internal/bookings/targets": {"internal/pool/targets"},
-	"internal/money":            {"internal/view/money"},
-	"internal/overview":         {"internal/view/overview"},
-	"internal/pool":             {"internal/pool", "internal/pool/sizing"},
-}
+var movedPackages = map[string][]string{}
 
 // movedImporter resolves the imports of a released API in the working tree.
 type movedImporter struct {

@@ -161,7 +161,7 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,3}))?$
                           x-kubernetes-int-or-string: true
                         description: |-
                           Limits describes the maximum amount of compute resources allowed.
@@ -172,7 +172,7 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,3}))?$
                           x-kubernetes-int-or-string: true
                         description: |-
                           Requests describes the minimum amount of compute resources required.
@@ -360,7 +360,7 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,3}))?$
                           x-kubernetes-int-or-string: true
                         description: |-
                           Limits describes the maximum amount of compute resources allowed.
@@ -371,7 +371,7 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,3}))?$
                           x-kubernetes-int-or-string: true
                         description: |-
                           Requests describes the minimum amount of compute resources required.
@@ -538,6 +538,8 @@ spec:
                   clusters is the number of selected Clusters. While the AetherAddon is being deleted, it is
                   the number of Clusters that the AetherAddon still manages.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               conditions:
                 description: |-
@@ -553,6 +555,9 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     message:
                       description: |-
@@ -614,11 +619,15 @@ spec:
                 description: readyClusters is the number of selected Clusters in which
                   Aether is Ready.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               updatedClusters:
                 description: updatedClusters is the number of selected Clusters whose
                   AetherInstallation has the current spec.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               verdict:
                 description: verdict is the most important fact about the AetherAddon.
@@ -834,7 +843,7 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,3}))?$
                           x-kubernetes-int-or-string: true
                         description: |-
                           Limits describes the maximum amount of compute resources allowed.
@@ -845,7 +854,7 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,3}))?$
                           x-kubernetes-int-or-string: true
                         description: |-
                           Requests describes the minimum amount of compute resources required.
@@ -987,7 +996,7 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,3}))?$
                           x-kubernetes-int-or-string: true
                         description: |-
                           Limits describes the maximum amount of compute resources allowed.
@@ -998,7 +1007,7 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,3}))?$
                           x-kubernetes-int-or-string: true
                         description: |-
                           Requests describes the minimum amount of compute resources required.
@@ -1160,10 +1169,14 @@ spec:
                     description: desired is the number of Nodes that should run an
                       agent.
                     format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
                     type: integer
                   ready:
                     description: ready is the number of Nodes that have a Ready agent.
                     format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
                     type: integer
                 type: object
               conditions:
@@ -1179,6 +1192,9 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     message:
                       description: |-
@@ -1468,6 +1484,9 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     message:
                       description: |-
@@ -1998,6 +2017,8 @@ spec:
                         taint, or would have it in a dry run. It is absent if it is
                         0.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                     name:
                       description: name is the name of the Cluster.
@@ -2013,6 +2034,9 @@ spec:
                       description: since is the start of the longest wait among the
                         Cluster's gated Nodes.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     verdict:
                       description: verdict is the most important fact about the NodeGate
@@ -2056,6 +2080,8 @@ spec:
               clusters:
                 description: clusters is the number of selected Clusters.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               conditions:
                 description: |-
@@ -2070,6 +2096,9 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     message:
                       description: |-
@@ -2125,11 +2154,15 @@ spec:
                   gatedNodes is the number of Nodes that have the taint. In a dry run, it is the number of Nodes
                   that would have it.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               nodes:
                 description: nodes is the number of Nodes that the gate applies to
                   or that have the taint.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               observedGeneration:
                 description: |-
@@ -2174,6 +2207,9 @@ spec:
                         since is the time from which a gated Node has waited. It is absent for other problems, in a dry run, and
                         while the Node is unreachable, for example because its host is off.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                   required:
                   - cluster
@@ -2187,6 +2223,8 @@ spec:
                   unprotectedNodes is the number of Nodes that are not tainted although a DaemonSet has been unready
                   on them for longer than the grace period, for example because maxGated is reached.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               verdict:
                 description: verdict is the most important fact about the NodeGate
@@ -2488,7 +2526,7 @@ spec:
                   taint startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending:NoSchedule. When the Node is Ready, a
                   single write adds the nodeTaints and removes this startup taint. The startup taint is added to a
                   KubeadmConfig automatically. For other bootstrap providers, add it to the bootstrap configuration
-                  yourself. A change applies to the next Machine. Defaults to false.
+                  yourself, but not to the template of a pool. A change applies to the next Machine. Defaults to false.
                 type: boolean
               infrastructureRef:
                 description: infrastructureRef refers to an infrastructure template
@@ -2652,6 +2690,7 @@ spec:
                   minReadySeconds is how long the Machine must be Ready before Cluster API reports it as Available. A change
                   also applies to an existing Machine. Defaults to 0.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               nodeDrainTimeout:
@@ -3498,8 +3537,15 @@ spec:
                 description: |-
                   templatesFrom names a pool of the same Cluster. The pool supplies the bootstrap template, the infrastructure
                   template, the version and the failure domain, except those that this spec sets. A change of the pool applies to
-                  the next Machine. The pool's taints, labels and timeouts are not copied, and the Machine does not belong to the pool.
+                  the next Machine. The Machine does not belong to the pool, and gets its labels and taints only with labelsAndTaints.
                 properties:
+                  labelsAndTaints:
+                    description: |-
+                      labelsAndTaints gives the Machine the taints in the pool's spec.template.spec.taints, and the labels of that
+                      template that Cluster API copies to Nodes by default. The values in nodeTaints and machineTemplate.labels take
+                      precedence. Labels that would make the pool's selector match the Machine are left out. A change of this field or
+                      of the pool applies to the next Machine. Defaults to false.
+                    type: boolean
                   machineDeployment:
                     description: |-
                       machineDeployment is either the name of a MachineDeployment or its name in the Cluster's topology. It can have 0
@@ -3525,7 +3571,7 @@ spec:
               versionSkewPolicy:
                 description: |-
                   versionSkewPolicy specifies what happens if a Machine is due while the control plane does not support its
-                  version, or while the control plane is being upgraded. Warn reports the problem and creates the Machine.
+                  version, or while the Cluster is being upgraded. Warn reports the problem and creates the Machine.
                   Wait creates no Machine until the problem is resolved, as a MachineSet does. Defaults to Warn.
                 enum:
                 - Warn
@@ -3652,6 +3698,9 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     message:
                       description: |-
@@ -3738,7 +3787,7 @@ spec:
                 description: |-
                   lastFailedWindow has the time and the cause of the latest window that ended without a usable Node, or whose
                   drain timed out. It is set before the end of the window if a Machine has already failed. It is removed when a Node is
-                  usable again, or when a reclaimed host is resumed.
+                  usable again, when a reclaimed host is resumed, or when a user sets killSwitch or disables the schedule.
                 properties:
                   message:
                     description: message describes the last cause. It includes the
@@ -3754,6 +3803,9 @@ spec:
                   time:
                     description: time is the time at which the failure began.
                     format: date-time
+                    maxItems: 0
+                    minItems: 1
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                 required:
                 - reason
@@ -3775,6 +3827,9 @@ spec:
                 description: lastScheduledTime is the creation time of the most recent
                   Machine.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               lastStarts:
                 description: |-
@@ -3787,11 +3842,17 @@ spec:
                     created:
                       description: created is the creation time of the Machine.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     ready:
                       description: ready is the time at which the Machine was Ready
                         and its Node accepted Pods.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                   required:
                   - created
@@ -3832,15 +3893,24 @@ spec:
                 description: nextActivation is the next time at which the schedule
                   becomes active.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               nextChange:
                 description: nextChange is the earlier of nextActivation and nextCleanup.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               nextCleanup:
                 description: nextCleanup is the next time at which the schedule becomes
                   inactive.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               nextSize:
                 description: nextSize is the number of Machines from nextChange on,
@@ -3852,6 +3922,9 @@ spec:
                   nextSizeTime is the time at which nextSize applies. A grace period starts then. Unlike nextChange, it is absent if
                   the schedule is not in effect, for example while killSwitch is set.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               nodeRef:
                 description: nodeRef refers to the Machine's Node once it has registered.
@@ -3886,6 +3959,9 @@ spec:
                   nodeUsableTime is the time at which the Node of the latest Machine first accepted Pods. It is set only
                   with startEarly: auto, and is added to lastStarts when the window opens.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               nodeWork:
                 description: |-
@@ -3902,6 +3978,7 @@ spec:
                       pods is the number of Pods that delay the shutdown. The Machine is deleted when this number reaches
                       zero.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   shutdownSince:
@@ -3909,6 +3986,9 @@ spec:
                       shutdownSince is the time at which the Machine's shutdown began. It ties the Pod count to that shutdown,
                       so that a later shutdown does not use a stale count.
                     format: date-time
+                    maxItems: 0
+                    minItems: 1
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                 required:
                 - pods
@@ -3930,17 +4010,21 @@ spec:
                     description: |-
                       missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
                       minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
-                      before the window closes.
+                      before the window closes. Nodes that were usable and are only cordoned are not missing.
                     properties:
                       count:
                         description: count is the number of affected Nodes or hosts.
                         format: int32
+                        maximum: 2147483647
                         minimum: 1
                         type: integer
                       deadline:
                         description: deadline is the time by which a normal startup
                           or deletion has finished.
                         format: date-time
+                        maxItems: 0
+                        minItems: 1
+                        pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                         type: string
                       overdue:
                         description: overdue is true after the deadline. The Ready
@@ -3949,8 +4033,11 @@ spec:
                       since:
                         description: |-
                           since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
-                          change it.
+                          change it. During a rollout, each new Ready Node restarts the time for missing Nodes.
                         format: date-time
+                        maxItems: 0
+                        minItems: 1
+                        pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                         type: string
                     required:
                     - count
@@ -3958,14 +4045,16 @@ spec:
                     - since
                     type: object
                   nodeLost:
-                    description: nodeLost is true if a missing Node was Ready and
-                      schedulable earlier, so that this is not a normal startup.
+                    description: |-
+                      nodeLost is true if a missing Node was Ready and schedulable earlier, so that this is not a normal startup.
+                      It is false during a rollout.
                     type: boolean
                   replacements:
                     description: |-
                       replacements is the number of Machines that were replaced because they had failed to start.
                       It is reset when no Node is missing.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   unwantedHosts:
@@ -3976,12 +4065,16 @@ spec:
                       count:
                         description: count is the number of affected Nodes or hosts.
                         format: int32
+                        maximum: 2147483647
                         minimum: 1
                         type: integer
                       deadline:
                         description: deadline is the time by which a normal startup
                           or deletion has finished.
                         format: date-time
+                        maxItems: 0
+                        minItems: 1
+                        pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                         type: string
                       overdue:
                         description: overdue is true after the deadline. The Ready
@@ -3990,8 +4083,11 @@ spec:
                       since:
                         description: |-
                           since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
-                          change it.
+                          change it. During a rollout, each new Ready Node restarts the time for missing Nodes.
                         format: date-time
+                        maxItems: 0
+                        minItems: 1
+                        pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                         type: string
                     required:
                     - count
@@ -3999,9 +4095,11 @@ spec:
                     - since
                     type: object
                   wantedNodes:
-                    description: wantedNodes is the number of Ready, schedulable Nodes
-                      that the schedule requires now.
+                    description: |-
+                      wantedNodes is the number of Ready, schedulable Nodes that the schedule requires now. If a user has scaled a pool
+                      below that number, it is the pool's replicas.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                 type: object
@@ -4028,6 +4126,9 @@ spec:
                     description: until is the time at which the schedule applies again.
                       It can be absent if state is Reclaimed.
                     format: date-time
+                    maxItems: 0
+                    minItems: 1
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                 required:
                 - state
@@ -4283,6 +4384,7 @@ spec:
                     description: max is the upper bound for the cluster-autoscaler.
                       A larger pool is scaled down to it. It requires min.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   min:
@@ -4290,6 +4392,7 @@ spec:
                       min is the lower bound for the cluster-autoscaler. A smaller pool is scaled up to it, unless it hibernates.
                       It requires max.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   replicas:
@@ -4297,6 +4400,7 @@ spec:
                       replicas is the number of Machines. If the pool has cluster-autoscaler annotations, both bounds are set
                       to this number, except that hibernation raises neither. It cannot be combined with min or max.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                 type: object
@@ -4413,6 +4517,7 @@ spec:
                     description: max is the upper bound for the cluster-autoscaler.
                       A larger pool is scaled down to it. It requires min.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   min:
@@ -4420,6 +4525,7 @@ spec:
                       min is the lower bound for the cluster-autoscaler. A smaller pool is scaled up to it, unless it hibernates.
                       It requires max.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   replicas:
@@ -4427,6 +4533,7 @@ spec:
                       replicas is the number of Machines. If the pool has cluster-autoscaler annotations, both bounds are set
                       to this number, except that hibernation raises neither. It cannot be combined with min or max.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                 type: object
@@ -5318,6 +5425,9 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     message:
                       description: |-
@@ -5372,10 +5482,16 @@ spec:
                     description: ready is the time at which all Nodes were Ready.
                       It is absent until then.
                     format: date-time
+                    maxItems: 0
+                    minItems: 1
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                   started:
                     description: started is the time at which the scale-up began.
                     format: date-time
+                    maxItems: 0
+                    minItems: 1
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                 required:
                 - started
@@ -5384,6 +5500,8 @@ spec:
                 description: desiredReplicas is the sum of spec.replicas of these
                   pools.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               inSchedule:
                 description: |-
@@ -5436,11 +5554,17 @@ spec:
                     created:
                       description: created is the creation time of the Machine.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     ready:
                       description: ready is the time at which the Machine was Ready
                         and its Node accepted Pods.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                   required:
                   - created
@@ -5453,17 +5577,26 @@ spec:
                 description: nextActivation is the next time at which the schedule
                   becomes active.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               nextChange:
                 description: |-
                   nextChange is the earlier of nextActivation and nextCleanup. It ignores Bookings and the other schedules of
                   a pool, so the size can change at another time. See nextSizeTime.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               nextCleanup:
                 description: nextCleanup is the next time at which the schedule becomes
                   inactive.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               nextSize:
                 description: nextSize is the sum of the sizes of all pools from nextSizeTime
@@ -5475,6 +5608,9 @@ spec:
                   nextSizeTime is the next time at which the size of any pool changes, with all schedules, Bookings and overrides.
                   A grace period starts then. It is absent if no change is in sight, or if the schedule is paused or disabled.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               observedGeneration:
                 description: |-
@@ -5518,6 +5654,9 @@ spec:
                         time:
                           description: time is the time at which the failure began.
                           format: date-time
+                          maxItems: 0
+                          minItems: 1
+                          pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                           type: string
                       required:
                       - reason
@@ -5535,6 +5674,9 @@ spec:
                       description: nextChange is the next transition of any schedule
                         of each pool.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     nextSize:
                       description: nextSize is the next different size. It is absent
@@ -5545,11 +5687,16 @@ spec:
                       description: nextSizeTime is the time at which nextSize applies.
                         A grace period starts then.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     nodesWithoutMachine:
                       description: nodesWithoutMachine is the number of Ready Nodes
                         in each pool whose Machine does not exist.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                     outcome:
                       description: |-
@@ -5560,18 +5707,22 @@ spec:
                           description: |-
                             missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
                             minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
-                            before the window closes.
+                            before the window closes. Nodes that were usable and are only cordoned are not missing.
                           properties:
                             count:
                               description: count is the number of affected Nodes or
                                 hosts.
                               format: int32
+                              maximum: 2147483647
                               minimum: 1
                               type: integer
                             deadline:
                               description: deadline is the time by which a normal
                                 startup or deletion has finished.
                               format: date-time
+                              maxItems: 0
+                              minItems: 1
+                              pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                               type: string
                             overdue:
                               description: overdue is true after the deadline. The
@@ -5580,8 +5731,11 @@ spec:
                             since:
                               description: |-
                                 since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
-                                change it.
+                                change it. During a rollout, each new Ready Node restarts the time for missing Nodes.
                               format: date-time
+                              maxItems: 0
+                              minItems: 1
+                              pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                               type: string
                           required:
                           - count
@@ -5589,15 +5743,16 @@ spec:
                           - since
                           type: object
                         nodeLost:
-                          description: nodeLost is true if a missing Node was Ready
-                            and schedulable earlier, so that this is not a normal
-                            startup.
+                          description: |-
+                            nodeLost is true if a missing Node was Ready and schedulable earlier, so that this is not a normal startup.
+                            It is false during a rollout.
                           type: boolean
                         replacements:
                           description: |-
                             replacements is the number of Machines that were replaced because they had failed to start.
                             It is reset when no Node is missing.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                         unwantedHosts:
@@ -5609,12 +5764,16 @@ spec:
                               description: count is the number of affected Nodes or
                                 hosts.
                               format: int32
+                              maximum: 2147483647
                               minimum: 1
                               type: integer
                             deadline:
                               description: deadline is the time by which a normal
                                 startup or deletion has finished.
                               format: date-time
+                              maxItems: 0
+                              minItems: 1
+                              pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                               type: string
                             overdue:
                               description: overdue is true after the deadline. The
@@ -5623,8 +5782,11 @@ spec:
                             since:
                               description: |-
                                 since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
-                                change it.
+                                change it. During a rollout, each new Ready Node restarts the time for missing Nodes.
                               format: date-time
+                              maxItems: 0
+                              minItems: 1
+                              pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                               type: string
                           required:
                           - count
@@ -5632,9 +5794,11 @@ spec:
                           - since
                           type: object
                         wantedNodes:
-                          description: wantedNodes is the number of Ready, schedulable
-                            Nodes that the schedule requires now.
+                          description: |-
+                            wantedNodes is the number of Ready, schedulable Nodes that the schedule requires now. If a user has scaled a pool
+                            below that number, it is the pool's replicas.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                       type: object
@@ -5650,6 +5814,8 @@ spec:
                       description: readyNodes is the number of Ready, schedulable
                         Nodes in each pool.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                     reason:
                       description: reason is the reason that the Ready condition would
@@ -5697,6 +5863,8 @@ spec:
                       description: wantedNodes is the number of Ready, schedulable
                         Nodes that the schedules require now in each pool.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                   required:
                   - kind
@@ -5711,6 +5879,7 @@ spec:
                 description: omittedPools is the number of pools that poolStatuses
                   does not list.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               outcome:
@@ -5722,17 +5891,21 @@ spec:
                     description: |-
                       missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
                       minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
-                      before the window closes.
+                      before the window closes. Nodes that were usable and are only cordoned are not missing.
                     properties:
                       count:
                         description: count is the number of affected Nodes or hosts.
                         format: int32
+                        maximum: 2147483647
                         minimum: 1
                         type: integer
                       deadline:
                         description: deadline is the time by which a normal startup
                           or deletion has finished.
                         format: date-time
+                        maxItems: 0
+                        minItems: 1
+                        pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                         type: string
                       overdue:
                         description: overdue is true after the deadline. The Ready
@@ -5741,8 +5914,11 @@ spec:
                       since:
                         description: |-
                           since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
-                          change it.
+                          change it. During a rollout, each new Ready Node restarts the time for missing Nodes.
                         format: date-time
+                        maxItems: 0
+                        minItems: 1
+                        pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                         type: string
                     required:
                     - count
@@ -5750,14 +5926,16 @@ spec:
                     - since
                     type: object
                   nodeLost:
-                    description: nodeLost is true if a missing Node was Ready and
-                      schedulable earlier, so that this is not a normal startup.
+                    description: |-
+                      nodeLost is true if a missing Node was Ready and schedulable earlier, so that this is not a normal startup.
+                      It is false during a rollout.
                     type: boolean
                   replacements:
                     description: |-
                       replacements is the number of Machines that were replaced because they had failed to start.
                       It is reset when no Node is missing.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   unwantedHosts:
@@ -5768,12 +5946,16 @@ spec:
                       count:
                         description: count is the number of affected Nodes or hosts.
                         format: int32
+                        maximum: 2147483647
                         minimum: 1
                         type: integer
                       deadline:
                         description: deadline is the time by which a normal startup
                           or deletion has finished.
                         format: date-time
+                        maxItems: 0
+                        minItems: 1
+                        pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                         type: string
                       overdue:
                         description: overdue is true after the deadline. The Ready
@@ -5782,8 +5964,11 @@ spec:
                       since:
                         description: |-
                           since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
-                          change it.
+                          change it. During a rollout, each new Ready Node restarts the time for missing Nodes.
                         format: date-time
+                        maxItems: 0
+                        minItems: 1
+                        pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                         type: string
                     required:
                     - count
@@ -5791,9 +5976,11 @@ spec:
                     - since
                     type: object
                   wantedNodes:
-                    description: wantedNodes is the number of Ready, schedulable Nodes
-                      that the schedule requires now.
+                    description: |-
+                      wantedNodes is the number of Ready, schedulable Nodes that the schedule requires now. If a user has scaled a pool
+                      below that number, it is the pool's replicas.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                 type: object
@@ -5820,6 +6007,9 @@ spec:
                     description: until is the time at which the schedule applies again.
                       It can be absent if state is Reclaimed.
                     format: date-time
+                    maxItems: 0
+                    minItems: 1
+                    pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                     type: string
                 required:
                 - state
@@ -5865,6 +6055,9 @@ spec:
                         time:
                           description: time is the time at which the failure began.
                           format: date-time
+                          maxItems: 0
+                          minItems: 1
+                          pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                           type: string
                       required:
                       - reason
@@ -5883,6 +6076,9 @@ spec:
                       description: nextChange is the next transition of any schedule
                         of the pool.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     nextSize:
                       description: nextSize is the next different size. It is absent
@@ -5893,11 +6089,16 @@ spec:
                       description: nextSizeTime is the time at which nextSize applies.
                         A grace period starts then.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     nodesWithoutMachine:
                       description: nodesWithoutMachine is the number of Ready Nodes
                         of the pool whose Machine does not exist.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                     outcome:
                       description: outcome reports the missing Nodes and surplus hosts
@@ -5907,18 +6108,22 @@ spec:
                           description: |-
                             missingNodes is set while fewer than wantedNodes Nodes are Ready and schedulable. Its deadline is after 20
                             minutes. A start gets startEarly if that is longer. In a window of 2 to 20 minutes, the deadline is one minute
-                            before the window closes.
+                            before the window closes. Nodes that were usable and are only cordoned are not missing.
                           properties:
                             count:
                               description: count is the number of affected Nodes or
                                 hosts.
                               format: int32
+                              maximum: 2147483647
                               minimum: 1
                               type: integer
                             deadline:
                               description: deadline is the time by which a normal
                                 startup or deletion has finished.
                               format: date-time
+                              maxItems: 0
+                              minItems: 1
+                              pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                               type: string
                             overdue:
                               description: overdue is true after the deadline. The
@@ -5927,8 +6132,11 @@ spec:
                             since:
                               description: |-
                                 since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
-                                change it.
+                                change it. During a rollout, each new Ready Node restarts the time for missing Nodes.
                               format: date-time
+                              maxItems: 0
+                              minItems: 1
+                              pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                               type: string
                           required:
                           - count
@@ -5936,15 +6144,16 @@ spec:
                           - since
                           type: object
                         nodeLost:
-                          description: nodeLost is true if a missing Node was Ready
-                            and schedulable earlier, so that this is not a normal
-                            startup.
+                          description: |-
+                            nodeLost is true if a missing Node was Ready and schedulable earlier, so that this is not a normal startup.
+                            It is false during a rollout.
                           type: boolean
                         replacements:
                           description: |-
                             replacements is the number of Machines that were replaced because they had failed to start.
                             It is reset when no Node is missing.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                         unwantedHosts:
@@ -5956,12 +6165,16 @@ spec:
                               description: count is the number of affected Nodes or
                                 hosts.
                               format: int32
+                              maximum: 2147483647
                               minimum: 1
                               type: integer
                             deadline:
                               description: deadline is the time by which a normal
                                 startup or deletion has finished.
                               format: date-time
+                              maxItems: 0
+                              minItems: 1
+                              pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                               type: string
                             overdue:
                               description: overdue is true after the deadline. The
@@ -5970,8 +6183,11 @@ spec:
                             since:
                               description: |-
                                 since is the time at which the deviation began. Replacing a Machine or restarting the manager does not
-                                change it.
+                                change it. During a rollout, each new Ready Node restarts the time for missing Nodes.
                               format: date-time
+                              maxItems: 0
+                              minItems: 1
+                              pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                               type: string
                           required:
                           - count
@@ -5979,9 +6195,11 @@ spec:
                           - since
                           type: object
                         wantedNodes:
-                          description: wantedNodes is the number of Ready, schedulable
-                            Nodes that the schedule requires now.
+                          description: |-
+                            wantedNodes is the number of Ready, schedulable Nodes that the schedule requires now. If a user has scaled a pool
+                            below that number, it is the pool's replicas.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                       type: object
@@ -5997,6 +6215,8 @@ spec:
                       description: readyNodes is the number of Ready, schedulable
                         Nodes. It is 0 while the Cluster is unreachable.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                     reason:
                       description: reason is the reason that the Ready condition would
@@ -6044,6 +6264,8 @@ spec:
                       description: wantedNodes is the number of Ready, schedulable
                         Nodes that the schedules require now.
                       format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
                       type: integer
                   required:
                   - clusterName
@@ -6059,12 +6281,16 @@ spec:
                 description: pools is the number of MachineDeployments and MachinePools
                   that match.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               readyNodes:
                 description: |-
                   readyNodes is the number of Ready Nodes in these pools. Nodes of Machines that are being deleted are not
                   counted.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               verdict:
                 description: verdict is the most important fact about the ScheduledPool
@@ -6200,6 +6426,9 @@ spec:
                   until is the time at which the override expires and the schedule applies again. This field is required
                   unless state is Reclaimed. Expired overrides are deleted.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
             required:
             - state
@@ -6984,6 +7213,9 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      maxItems: 0
+                      minItems: 1
+                      pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                       type: string
                     message:
                       description: |-
@@ -7044,16 +7276,25 @@ spec:
                 description: nextActivation is the next time at which the schedule
                   becomes active.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               nextCleanup:
                 description: nextCleanup is the next time at which the schedule becomes
                   inactive.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               nextTransitionTime:
                 description: nextTransitionTime is the earlier of nextActivation and
                   nextCleanup.
                 format: date-time
+                maxItems: 0
+                minItems: 1
+                pattern: ^[0-9-]{10}T[0-9:]{8}([.,][0-9]+)?(Z|[+-]([01][0-9]|2[0-4]):([0-5][0-9]|60))$
                 type: string
               observedGeneration:
                 description: |-
@@ -7067,6 +7308,7 @@ spec:
                   users is the number of ScheduledMachines, ScheduledPools and other SharedSchedules that name this
                   SharedSchedule in ref or exceptionsFrom.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               verdict:
