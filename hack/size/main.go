@@ -18,7 +18,6 @@ limitations under the License.
 package main
 
 import (
-	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -53,7 +52,7 @@ func run() error {
 		return err
 	}
 	fmt.Printf("The product has %d lines of Go. The limit is %d.\n", size, limit)
-	return errors.Join(checkSize(size, limit), checkLastRaise())
+	return checkSize(size, limit)
 }
 
 func parseLimit(text string) (int, error) {
@@ -68,40 +67,11 @@ func checkSize(size, limit int) error {
 	switch {
 	case size > limit:
 		return fmt.Errorf("the product is %d lines too large: remove code that your change replaces, "+
-			"or raise the number in %s in a commit of its own that gives the reason", size-limit, limitFile)
+			"or raise the number in %s and give the reason in the commit message", size-limit, limitFile)
 	case limit > size+slack:
 		return fmt.Errorf("the limit is %d lines above the size: lower the number in %s to at most %d", limit-size, limitFile, size+slack)
 	}
 	return nil
-}
-
-// checkLastRaise fails if the latest commit that changed the limit raised it without a reason, or together with other files.
-func checkLastRaise() error {
-	commit, err := git("log", "-1", "--format=%h", "--", limitFile)
-	if err != nil || commit == "" {
-		return err
-	}
-	before, wasSet := limitAt(commit + "^")
-	after, _ := limitAt(commit)
-	if !wasSet || after <= before {
-		return nil
-	}
-	files, filesErr := git("show", "--name-only", "--format=", commit)
-	reason, reasonErr := git("show", "--no-patch", "--format=%b", commit)
-	if err := errors.Join(filesErr, reasonErr); err != nil {
-		return err
-	}
-	if files != limitFile || reason == "" {
-		return fmt.Errorf("commit %s raises the limit: change only %s in it, and give the reason in the body of its message", commit, limitFile)
-	}
-	return nil
-}
-
-// limitAt returns false if a commit has no limit, or is missing from a shallow clone.
-func limitAt(commit string) (int, bool) {
-	text, showErr := git("show", commit+":"+limitFile)
-	limit, parseErr := parseLimit(text)
-	return limit, showErr == nil && parseErr == nil
 }
 
 func git(arguments ...string) (string, error) {

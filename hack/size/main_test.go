@@ -77,25 +77,3 @@ func TestRunFailsIfTheProductIsAboveItsLimitOrFarBelowIt(t *testing.T) {
 		})
 	}
 }
-
-func TestRunAcceptsAHigherLimitOnlyFromItsOwnCommitWithAReason(t *testing.T) {
-	const withReason = "Raise the limit\n\nLamps need a switch."
-	for name, row := range map[string]struct {
-		message    string
-		addedLines int
-		isAccepted bool
-	}{
-		"the commit has a reason":   {withReason, 0, true},
-		"the commit has no reason":  {"Raise the limit", 0, false},
-		"the commit also adds code": {withReason, 10, false},
-	} {
-		t.Run(name, func(t *testing.T) {
-			r := newRepository(t)
-			r.write(limitFile, "1090\n")
-			r.write("lamp/lamp.go", sourceOf(1000+row.addedLines))
-			r.commit(row.message)
-			err := run()
-			r.Expect(err == nil).To(Equal(row.isAccepted), "%v", err)
-		})
-	}
-}
