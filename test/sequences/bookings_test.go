@@ -93,7 +93,7 @@ func TestBookingKeepsManualScalingIfALargerOutsideSizeArrivesWithIt(t *testing.T
 	NewWithT(t).Expect(trace.last().Replicas).To(Equal(int32(5)), trace.String())
 }
 
-func TestStartKeepsManualScalingLikeABooking(t *testing.T) {
+func TestStartKeepsManualScalingOnlyUntilItEnds(t *testing.T) {
 	s := settled(1, Size{}, spec{hours: inTheEvening, inside: exactly(3), outside: exactly(1)})
 	s.scale(4)
 	s.waitUntil("15:00:00")
