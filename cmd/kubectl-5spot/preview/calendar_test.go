@@ -96,8 +96,8 @@ func TestDayDisambiguatesRepeatedTimes(t *testing.T) {
 	sm.Spec.Schedule = v1alpha1.Schedule{Timezone: "Europe/Berlin", Windows: []v1alpha1.Window{{Days: []string{"sun"}, Start: "01:45", End: "02:15"}}}
 	p := previewed(g, sm, "2026-10-25", 1)
 	const times = "01:35-02:15 CEST, 02:50 CEST-02:15 CET"
-	g.Expect(text(p, false)).To(ContainSubstring("  " + times + "  Sat 23:35-00:15, 00:50-01:15\n"))
-	g.Expect(asHTML(g, p)).To(ContainSubstring("<td>" + times + "</td>"))
+	g.Expect(text(p, false)).To(ContainSubstring("  " + times + "\n"))
+	g.Expect(asHTML(g, p)).To(And(ContainSubstring("<td>"+times+"</td>"), ContainSubstring("<td>Sat 23:35-00:15, 00:50-01:15</td>")))
 	g.Expect(json.Marshal(p)).To(ContainSubstring(`{"from":"2026-10-25T02:50:00+02:00","to":"2026-10-25T02:15:00+01:00"}`))
 }
 

@@ -32,6 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 )
 
 var now = time.Date(2026, 10, 22, 8, 0, 0, 0, time.UTC)
@@ -139,6 +140,17 @@ func TestPreviewOmitsUTCColumnForUTCSchedule(t *testing.T) {
 	}
 }
 
+func TestTextOmitsUTCColumnThatExceeds80Columns(t *testing.T) {
+	g := NewWithT(t)
+	sm := officeHours()
+	sm.Spec.Schedule.DaysOfWeek = nil
+	sm.Spec.Schedule.HoursOfDay = nil
+	sm.Spec.Schedule.Windows = fleetfixture.Weekdays("20:00", "06:00").Windows
+	p := previewed(g, sm, "", 1)
+	g.Expect(text(p, false)).To(MatchRegexp(`Thu 2026-10-22  \S{24}  00:00-06:00, 20:00-24:00\n`))
+	g.Expect(asHTML(g, p)).To(ContainSubstring("<td>Wed 22:00-04:00, 18:00-22:00</td>"))
+}
+
 // The preview shows the override only from now on, because a different override may have applied earlier.
 func TestPreviewShowsOverrideFromNowOn(t *testing.T) {
 	for _, row := range []struct {
@@ -203,7 +215,7 @@ func TestSharedShowsOnlyCalendar(t *testing.T) {
 	stopped := &v1alpha1.ScheduleOverride{Spec: v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideStopped, Until: metav1.NewTime(now.Add(2 * time.Hour)), By: "anna"}}
 	p, err := Shared(inputs.SharedObjects{SharedSchedule: shared, Override: stopped}, nil, now, "", 1)
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(text(p, false)).To(And(HavePrefix("team/office, SharedSchedule\n"), ContainSubstring("  09:00-10:00, 12:00-18:00  "), Not(ContainSubstring("Objects created"))))
+	g.Expect(text(p, false)).To(And(HavePrefix("team/office, SharedSchedule\n"), ContainSubstring("  09:00-10:00, 12:00-18:00\n"), Not(ContainSubstring("Objects created"))))
 	g.Expect(asHTML(g, p)).To(And(ContainSubstring("<p>SharedSchedule in namespace team.<br>"), Not(ContainSubstring("reated"))))
 	g.Expect(json.Marshal(p)).NotTo(ContainSubstring("creates"))
 

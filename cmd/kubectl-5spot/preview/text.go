@@ -37,6 +37,9 @@ const (
 	clockChangeColor = "35"
 )
 
+// roomForTimes is the width that a terminal of 80 columns leaves beside the date, the 24 hours and three gaps.
+const roomForTimes = 36
+
 // colorize makes a text printable, and wraps it in an ANSI color, if color is true and there is a code.
 func colorize(color bool, text, code string) string {
 	text = printable.Text(text)
@@ -74,12 +77,15 @@ func (p *Preview) writeState(w io.Writer, color bool) {
 
 func (p *Preview) writeCalendar(w io.Writer, color bool) {
 	width := utf8.RuneCountInString(p.Timezone)
+	utcWidth := 0
 	for _, day := range p.Days {
 		width = max(width, len(day.Local()))
+		utcWidth = max(utcWidth, len(day.UTC()))
 	}
-	// Omit the separate UTC column if the schedule is already in UTC.
+
+	// Omit the separate UTC column if the schedule is already in UTC, or if the column would wrap the lines.
 	times := func(local, utc string) string {
-		if p.InUTC() {
+		if p.InUTC() || width+utcWidth > roomForTimes {
 			return local
 		}
 		return fmt.Sprintf("%-*s  %s", width, local, utc)

@@ -18,6 +18,7 @@ package overview
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -86,8 +87,13 @@ func lastActivation(d sizing.Decision) time.Time {
 // maxListedBookings keeps the Bookings of CI jobs from filling a row.
 const maxListedBookings = 3
 
-// describeBookings says who has booked an item, and for which period.
-func (r *Report) describeBookings(i Item, withReason bool) []string {
+// describeBookings says who has booked an item, and for which period. Without details, it only counts several Bookings.
+func (r *Report) describeBookings(i Item, withDetails bool) []string {
+	if !withDetails && len(i.Bookings) > 1 {
+		last := slices.MaxFunc(i.Bookings, func(a, b Booking) int { return a.Until.Compare(b.Until.Time) })
+		return []string{fmt.Sprintf("%d Bookings, last ends %s", len(i.Bookings), r.when(i, last.Until.Time))}
+	}
+
 	var all []string
 	for n, b := range i.Bookings {
 		if n == maxListedBookings {
@@ -98,7 +104,7 @@ func (r *Report) describeBookings(i Item, withReason bool) []string {
 			text += " from " + r.when(i, b.From.Time)
 		}
 		text += " until " + r.when(i, b.Until.Time)
-		if withReason && b.Reason != "" {
+		if withDetails && b.Reason != "" {
 			text += " (" + b.Reason + ")"
 		}
 		all = append(all, text)

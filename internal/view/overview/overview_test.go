@@ -135,6 +135,11 @@ func TestReportShowsTheHealthAndPlanOfEachObject(t *testing.T) {
 			f.Book("dev", "late", 0, 10*time.Hour)
 			f.Book("dev", "saturday", 117*time.Hour, 8*time.Hour).Spec.ScheduledMachine = "batch"
 		}, true, `(?s)0 at Mon 23:00 CET booked by anna until Mon 23:00 CET\n.* booked by anna from Sat 10:00 CET until Sat 18:00 CET\n.* 223 machine-hours scheduled, 449 saved`},
+		{"several Bookings of one pool", func(f *office) {
+			f.Book("dev", "late", 0, 10*time.Hour)
+			f.Book("dev", "short", time.Hour, time.Hour)
+		}, true, `md/workers OK 3 3 0 at Mon 23:00 CET 2 Bookings, last ends Mon 23:00 CET\n`},
+		{"an empty pool without a schedule", func(f *office) { f.Deployment("dev", "other", 0) }, true, `always on.\n$`},
 		{"a Booking that matches nothing", func(f *office) {
 			f.Book("prod", "typo", 0, time.Hour).Status.Conditions = f.Ready(isFalse, v1alpha1.ClusterNotFoundReason, "")
 		}, true, `prod booking/typo Warning: ClusterNotFound`},

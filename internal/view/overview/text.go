@@ -112,19 +112,19 @@ func (r *Report) DescribeChange(i Item) string {
 }
 
 // DescribeOverrides says who has overridden or booked the schedules of an item, and until when.
-func (r *Report) DescribeOverrides(i Item, withReason bool) string {
+func (r *Report) DescribeOverrides(i Item, withDetails bool) string {
 	var all []string
 	for _, o := range i.Overrides {
 		text := strings.ToLower(string(o.State)) + " by " + o.By
 		if !o.Until.IsZero() {
 			text += " until " + r.when(i, o.Until.Time)
 		}
-		if withReason && o.Reason != "" {
+		if withDetails && o.Reason != "" {
 			text += " (" + o.Reason + ")"
 		}
 		all = append(all, text)
 	}
-	return strings.Join(append(all, r.describeBookings(i, withReason)...), ", ")
+	return strings.Join(append(all, r.describeBookings(i, withDetails)...), ", ")
 }
 
 // Line describes one thing that needs attention.
@@ -153,10 +153,17 @@ func (r *Report) Summary() (lines []string) {
 	if !r.IsEmpty() || len(r.UnscheduledPools) == 0 {
 		lines = r.summarizeSchedules()
 	}
-	if len(r.UnscheduledPools) > 0 {
+	if r.mentionsUnscheduled() {
 		lines = append(lines, r.describeUnscheduled())
 	}
 	return lines
+}
+
+// mentionsUnscheduled reports whether the summary counts the pools without a schedule. Empty pools cost nothing, so they
+// get that line only if the report has nothing else.
+func (r *Report) mentionsUnscheduled() bool {
+	hasOnlyUnscheduled := r.IsEmpty() && len(r.UnscheduledPools) > 0
+	return hasOnlyUnscheduled || r.Totals.UnscheduledMachines > 0
 }
 
 // summarizeSchedules returns one line about the present, one about the coming week, and one about its cost.
@@ -219,7 +226,7 @@ func (r *Report) Text(w io.Writer, options TextOptions) error {
 	case len(r.UnscheduledPools) == 0:
 	case options.UnscheduledPools:
 		writeTable(out, r.unscheduledRows(), options.Namespaces)
-	default:
+	case r.mentionsUnscheduled():
 		summary += " For a list, add -o wide."
 	}
 	fmt.Fprintln(out, summary)
