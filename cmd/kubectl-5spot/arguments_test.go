@@ -182,3 +182,15 @@ func TestReadOnlyCommandsAcceptTheNamesThatStatusPrints(t *testing.T) {
 		})
 	}
 }
+
+func TestCommandsSuggestTheCommandThatFitsTheArgument(t *testing.T) {
+	plugintest.LogInToFleet(t, plugintest.ThreeClusters())
+	for line, want := range map[string]string{
+		"preview night.yaml":          "`kubectl 5spot preview -f night.yaml`",
+		"preview examples/night.yaml": "`kubectl 5spot preview -f examples/night.yaml`",
+		"book gpu --for 1h":           "`kubectl 5spot start sm/gpu -n default --for 1h`",
+	} {
+		_, err := plugin.Execute(t, strings.Fields(line)...)
+		NewWithT(t).Expect(err).To(MatchError(ContainSubstring(want)), line)
+	}
+}

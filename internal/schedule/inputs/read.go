@@ -205,7 +205,7 @@ func (o Objects) haltState(invalid bool) *schedule.State {
 		return schedule.Invalid()
 	case o.Cluster == nil:
 		return &schedule.State{Reason: v1alpha1.ClusterNotFoundReason, Message: fmt.Sprintf("There is no Cluster %s in namespace %s: create it, "+
-			"or recreate this ScheduledMachine for another Cluster, because spec.clusterName cannot be changed", spec.ClusterName, o.ScheduledMachine.Namespace)}
+			"or recreate this ScheduledMachine in the Cluster's namespace. To correct spec.clusterName, you must also recreate it", spec.ClusterName, o.ScheduledMachine.Namespace)}
 	default:
 		return unreadableState(o.unreadable)
 	}

@@ -143,7 +143,7 @@ func (r *bookRun) prepare(ctx context.Context, requested *v1alpha1.Booking) (boo
 		return bookingRequest{}, unreadable
 	}
 	if before.Mismatch != nil && !before.IsUnscheduled(expected) {
-		return bookingRequest{}, errors.New(before.Mismatch.Message)
+		return bookingRequest{}, r.explainMismatch(ctx, expected, before)
 	}
 
 	plan := scheduled.PlanForTimes(before)
@@ -166,6 +166,18 @@ func (r *bookRun) prepare(ctx context.Context, requested *v1alpha1.Booking) (boo
 		return bookingRequest{}, fmt.Errorf("--wait would time out before the Booking starts %s: omit --wait, or increase --timeout", plan.When(start))
 	}
 	return bookingRequest{requested: requested, expected: expected, before: before, plan: plan}, nil
+}
+
+// explainMismatch returns the error for a Booking that matches nothing, for example because it names a ScheduledMachine
+// in place of a Cluster.
+func (r *bookRun) explainMismatch(ctx context.Context, b *v1alpha1.Booking, found targets.Result) error {
+	key := client.ObjectKey{Namespace: b.Namespace, Name: b.Spec.ClusterName}
+	_, err := r.snapshot.Get(ctx, kinds.ScheduledMachine, key)
+	if err == nil && found.Mismatch.Reason == v1alpha1.ClusterNotFoundReason {
+		return fmt.Errorf("%s is a ScheduledMachine, not a Cluster: run `kubectl 5spot start sm/%[1]s -n %s --for 1h`, "+
+			"or book its Cluster with --schedule sm/%[1]s", key.Name, key.Namespace)
+	}
+	return errors.New(found.Mismatch.Message)
 }
 
 // readExisting returns the stored Booking that has the requested name, or nil.

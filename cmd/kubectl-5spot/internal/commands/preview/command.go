@@ -24,6 +24,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"slices"
 	"time"
 
@@ -56,7 +57,8 @@ func NewCommand(f cli.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "preview [-f FILE] [NAME... | TYPE/NAME... | [TYPE] -l SELECTOR | [TYPE] --all]",
 		Short: "Show the calendar, sizes and savings of a schedule, even before you apply it",
-		Long: "Show a calendar of when a Cluster, a pool or a ScheduledMachine will run, in the schedule's time zone and in UTC.\n\n" +
+		Long: "Show a calendar of when a Cluster, a pool or a ScheduledMachine will run, in the schedule's time zone.\n" +
+			"The calendar adds the times in UTC if they fit in 80 columns, and always with -o html.\n\n" +
 			"NAME is a ScheduledMachine, or else a ScheduledPool, or else a Cluster. cluster/NAME, md/NAME and mp/NAME select\n" +
 			"all schedules of a Cluster or pool. For a ScheduledPool, the preview adds sizes and machine-hours. For a\n" +
 			"ScheduledMachine, it adds the objects that it creates, its taints, and any conflicts with those on its Node.\n\n" +
@@ -102,7 +104,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		s, err := flags.Parse(args)
 		switch {
 		case err != nil:
-			return err
+			return suggestFilenameFlag(err, args)
 		case len(files) > 0:
 			err = previewFiles(f, cmd, run, files, s)
 		case run.onlyUnscheduled:
@@ -110,7 +112,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		case s.Empty():
 			return errors.New("specify a Cluster or a schedule, or a manifest file with -f")
 		default:
-			err = previewLive(f, cmd, run, &s)
+			err = suggestFilenameFlag(previewLive(f, cmd, run, &s), args)
 		}
 		for _, result := range run.results {
 			result.SeePrice(*price)
@@ -121,6 +123,17 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		return errors.Join(err, printPreviews(cmd.OutOrStdout(), run.results, output.Format == "html"))
 	}
 	return cmd
+}
+
+// suggestFilenameFlag adds the remedy to an error if an argument is named like a manifest.
+func suggestFilenameFlag(err error, args []string) error {
+	for _, arg := range args {
+		isManifest := slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(arg))
+		if err != nil && isManifest {
+			return fmt.Errorf("%w\nTo preview a file, run `kubectl 5spot preview -f %s`", err, arg)
+		}
+	}
+	return err
 }
 
 func printPreviews(w io.Writer, results []*preview.Preview, html bool) error {

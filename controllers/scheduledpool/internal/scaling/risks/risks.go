@@ -136,7 +136,7 @@ func managerRisk(ctx context.Context, o *decide.Observed, l *Lookups) string {
 		return ""
 	}
 	return fmt.Sprintf("The manager runs on Node %s of this pool, which is scaled to 0. If it cannot move, nothing scales the pool up again: "+
-		"run the manager and Cluster API on other Nodes, or set outside to at least 1", node)
+		"keep one worker pool of the management cluster without a schedule, for the manager, Cluster API, its providers, cert-manager and hosted control planes", node)
 }
 
 func supersededRisk(o *decide.Observed) string {
