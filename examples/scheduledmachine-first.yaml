@@ -1,4 +1,4 @@
-# A ScheduledMachine for make demo, used in docs/quick-start.md. Its schedule is always active, so it starts immediately.
+# A ScheduledMachine for make demo. Its schedule is always active, so it starts immediately.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledMachine
 metadata:

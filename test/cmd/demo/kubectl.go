@@ -88,9 +88,9 @@ export KUBECONFIG=%[1]s WORKLOAD=%[2]s METRICS=%[5]s LOG=%[6]s PATH=%[3]s:$PATH
           grep ' cause=' "$LOG"    # why the manager scaled each pool
 
           Continue with docs/quick-start.md to schedule a tainted Machine and a pool,
-          with docs/how-to/lend-hosts.md to lend hosts from a spreadsheet,
+          with docs/how-to/clusterclasses.md to taint the pools of a ClusterClass,
           with docs/how-to/sleep.md to put a pool of a chart to sleep,
-          or with docs/how-to/clusterclasses.md to try a ClusterClass.
+          or with docs/how-to/lend-hosts.md to lend hosts from a spreadsheet.
           Press Ctrl-C to stop the demo.
 `, s.management, s.cluster, s.path, name, s.metricsURL, s.log.file.Name())
 }

@@ -66,6 +66,10 @@ func TestReadmeInstallsOnClusterWithAnotherCoreVersion(t *testing.T) {
 	g.Expect(install.Commands).To(HaveExactElements(
 		HaveField("Line", ContainSubstring("local-repository REGISTRY=%s TAG=%s ", options.Registry, options.Tag)),
 		HaveField("Line", HavePrefix("clusterctl init ")),
+	))
+	policy, err := doctest.ReadSection("docs/installation.md", "Add the policy for takeOver")
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(policy.Commands).To(HaveExactElements(
 		HaveField("Line", And(HavePrefix("kubectl apply "), HaveSuffix("/"+release.TakeOverFile))),
 	))
 	_, err = release.WriteRepository(ctx, filepath.Join(checkout, "bin", "repository"), options)
@@ -83,7 +87,7 @@ func TestReadmeInstallsOnClusterWithAnotherCoreVersion(t *testing.T) {
 	}, site.Env...)
 	out, err := cmd.CombinedOutput()
 	g.Expect(err).NotTo(HaveOccurred(), string(out))
-	apply := exec.CommandContext(ctx, bin.Path(binaries.Kubectl), strings.Fields(install.Commands[2].Line)[1:]...)
+	apply := exec.CommandContext(ctx, bin.Path(binaries.Kubectl), strings.Fields(policy.Commands[0].Line)[1:]...)
 	apply.Dir, apply.Env = cmd.Dir, cmd.Env
 	out, err = apply.CombinedOutput()
 	g.Expect(err).NotTo(HaveOccurred(), string(out))
