@@ -1,6 +1,7 @@
 # Puts development clusters to sleep at night and on weekends. In the morning, each pool returns to the size in its chart
 # or manifest. Data on the workers' local disks is lost, so first follow docs/how-to/sleep.md.
 # To exclude pools that must stay, such as the system pool of AKS, see docs/how-to/fleet.md.
+# If the selector matches the management cluster itself, exclude one of its worker pools, or no Cluster may wake.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledPool
 metadata:

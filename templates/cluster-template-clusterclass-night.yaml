@@ -39,6 +39,8 @@ spec:
     labelsAndTaints: true
   schedule:
     timezone: "${SCHEDULE_TIMEZONE:=UTC}"
+    # Days and hours match independently: with mon-fri and 22-5, Friday's shift ends at midnight.
+    # For such a shift, use windows instead. See docs/api/schedules.md.
     daysOfWeek: ["${SCHEDULE_DAYS:=mon-sun}"]
     hoursOfDay: ["${SCHEDULE_HOURS:=22-5}"]
   # Keep Pods off the new Node until its taints are applied.

@@ -43,6 +43,8 @@ spec:
           - name: schedule
             value:
               timezone: "${SCHEDULE_TIMEZONE:=UTC}"
+              # Days and hours match independently: with mon-fri and 22-5, Friday's shift ends at midnight.
+              # For such a shift, use windows instead. See docs/api/schedules.md.
               daysOfWeek: ["${SCHEDULE_DAYS:=mon-fri}"]
               hoursOfDay: ["${SCHEDULE_HOURS:=9-17}"]
               replicas:

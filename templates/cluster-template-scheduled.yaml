@@ -117,6 +117,8 @@ spec:
   clusterName: "${CLUSTER_NAME}"
   schedule:
     timezone: "${SCHEDULE_TIMEZONE:=UTC}"
+    # Days and hours match independently: with mon-fri and 22-5, Friday's shift ends at midnight.
+    # For such a shift, use windows instead. See docs/api/schedules.md.
     daysOfWeek: ["${SCHEDULE_DAYS:=mon-fri}"]
     hoursOfDay: ["${SCHEDULE_HOURS:=9-17}"]
   # Use the current templates and version of the MachineDeployment.
