@@ -43,6 +43,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
@@ -83,7 +84,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	b := ctrl.NewControllerManagedBy(mgr)
 	if r.ScheduledPools {
 		for _, kind := range []client.Object{&clusterv1.MachineDeployment{}, &clusterv1.MachinePool{}} {
-			b = b.Watches(kind, handler.EnqueueRequestsFromMapFunc(r.machinesOf), builder.WithPredicates(poolTaintsChanged()))
+			b = b.Watches(kind, handler.EnqueueRequestsFromMapFunc(r.machinesOf), builder.WithPredicates(declared.PoolChanged))
 		}
 	}
 	return r.Nodes.Build(b.
@@ -103,36 +104,47 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := r.Client.Get(ctx, req.NamespacedName, machine); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	ofPool, err := r.readPoolTaints(ctx, machine)
-	hasPool := ofPool.pool.Object != nil
-	if err != nil || !index.Ours(machine, r.WatchFilterValue) && (!hasPool || !index.Ours(ofPool.pool, r.WatchFilterValue)) {
+
+	sources, err := r.readSources(ctx, machine)
+	hasPool := sources.Pool.Object != nil
+	isWatched := index.Ours(machine, r.WatchFilterValue) || (hasPool && index.Ours(sources.Pool, r.WatchFilterValue))
+	if err != nil || !isWatched {
 		return ctrl.Result{}, err
 	}
-	if err := r.Client.Get(ctx, client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}, cluster); err != nil {
+
+	err = r.Client.Get(ctx, client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}, cluster)
+	if err != nil || isPausedOrDeleting(cluster, machine) {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	ref, inTopology := variables.PoolOf(machine) // The Machine of a ScheduledMachine gets the Cluster-wide taints.
-	list, declared, invalid := declaredTaints(cluster, ref)
-	if inTopology = cluster.Spec.Topology.IsDefined() && (inTopology || nodes.OfScheduledMachine(machine)); !inTopology {
-		list, declared, invalid = nil, false, nil
-	}
-	var retained []v1alpha1.NodeTaint
-	if r.IgnoreVariable {
-		retained, list, declared, invalid = list, nil, false, nil
-	}
-	hasCondition := conditions.Has(machine, v1alpha1.NodeTaintedCondition)
-	switch declared = declared || ofPool.Taints != nil; {
-	case isPausedOrDeleting(cluster, machine), !declared && !hasCondition, !hasPool && (!inTopology || r.IgnoreVariable):
-		return ctrl.Result{}, nil
-	}
+	sources.Cluster = cluster
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues("cluster", cluster.Name))
 
-	before := machine.DeepCopy()
-	if nodes.OfScheduledMachine(machine) {
-		return ctrl.Result{}, errors.Join(r.mirrorConditions(ctx, machine, declared), r.writeStatus(ctx, before, machine))
+	_, inTopology := variables.PoolOf(machine)
+	usesVariables := cluster.Spec.Topology.IsDefined() && !r.IgnoreVariable
+	switch {
+	case usesVariables && nodes.OfScheduledMachine(machine):
+		before := machine.DeepCopy()
+		return ctrl.Result{}, errors.Join(r.mirrorConditions(ctx, cluster, machine), r.writeStatus(ctx, before, machine))
+	case hasPool || (usesVariables && inTopology):
+		return r.reconcileMember(ctx, req, machine, sources)
 	}
-	expectHold := inTopology && expectsHold(cluster, ref, machine)
-	poolNeedsHold := ofPool.Taints != nil && !expectHold && hasNewNode(machine) // With expectHold, the Machine gets the warning.
+	return ctrl.Result{}, nil
+}
+
+// reconcileMember applies the taints of a pool to the Node of one of its Machines.
+func (r *Reconciler) reconcileMember(ctx context.Context, req ctrl.Request, machine *clusterv1.Machine, sources declared.Sources) (ctrl.Result, error) {
+	ofPool := declared.TaintsOf(sources)
+	isManaged := ofPool.HasVariable || ofPool.Scheduled != nil
+	hasCondition := conditions.Has(machine, v1alpha1.NodeTaintedCondition)
+	if !isManaged && !hasCondition {
+		return ctrl.Result{}, nil
+	}
+
+	ref, inTopology := variables.PoolOf(machine)
+	expectHold := inTopology && expectsHold(sources.Cluster, ref, machine)
+	poolNeedsHold := ofPool.Scheduled != nil && !expectHold && hasNewNode(machine) // With expectHold, the Machine gets the warning.
+
+	before := machine.DeepCopy()
 	if !hasCondition {
 		// Set NodeTainted on the Machine before applying any taint to its Node. A Machine without the condition is
 		// then known to have no taints to clean up, even after a crash.
@@ -144,20 +156,25 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		}
 		before = machine.DeepCopy()
 	}
+
 	d := &nodes.Declaration{
-		Object: machine, Cluster: cluster, Machine: machine, Taints: list, Retained: retained, Invalid: invalid, HoldUntilTainted: expectHold, Notices: scaledown.ShutdownOf(machine).Notices,
-		Outdated: func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, cluster, machine) },
+		Object: machine, Cluster: sources.Cluster, Machine: machine, Clashes: ofPool.Clashes, HoldUntilTainted: expectHold, Notices: scaledown.ShutdownOf(machine).Notices,
+		Outdated: func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, sources.Cluster, machine) },
 	}
-	ofPool.addTo(d)
+	if ofPool.Scheduled != nil {
+		d.AppliedMessage = ofPool.Scheduled.Applied()
+	}
+	ofPool.AddTo(d)
 	d.ProtectControlPlane(machine.Labels)
+
 	result, err := r.Nodes.Keep(ctx, req, d)
 	if poolNeedsHold && d.NeverHeld {
-		r.holdWarnings.emitOnce(r.Nodes.Recorder, ofPool.pool, machine)
+		r.holdWarnings.emitOnce(r.Nodes.Recorder, sources.Pool, machine)
 	}
-	if !declared && err == nil && d.Seen && isCleanedUp(d) {
+	if !isManaged && err == nil && d.Seen && isCleanedUp(d) {
 		removeConditions(machine)
 	}
-	return ofPool.withRecheck(result), errors.Join(err, r.writeStatus(ctx, before, machine))
+	return result, errors.Join(err, r.writeStatus(ctx, before, machine))
 }
 
 // ownedStatus lists the Machine conditions that this controller writes. It emits no Events for the Machine of a
@@ -200,8 +217,9 @@ func removeConditions(machine *clusterv1.Machine) {
 
 // mirrorConditions copies the taint conditions of a ScheduledMachine to its Machine. The nodetaints controller
 // applies both the ScheduledMachine's and the Cluster's taints, so that only one controller writes the Node.
-func (r *Reconciler) mirrorConditions(ctx context.Context, machine *clusterv1.Machine, declared bool) error {
-	if !declared {
+func (r *Reconciler) mirrorConditions(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) error {
+	_, hasVariable, _ := variables.NodeTaintsOf(cluster, variables.Pool{})
+	if !hasVariable {
 		removeConditions(machine)
 		return nil
 	}

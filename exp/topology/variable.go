@@ -21,24 +21,13 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
-// declaredTaints returns the taints of a pool, whether the Cluster's variables enable taint management for the
-// pool, and any validation errors.
-func declaredTaints(cluster *clusterv1.Cluster, ref variables.Pool) (list []v1alpha1.NodeTaint, declared bool, invalid field.ErrorList) {
-	path := field.NewPath("variable " + variables.NodeTaints + " of " + ref.String())
-	list, declared, err := variables.NodeTaintsOf(cluster, ref)
-	if err != nil {
-		return nil, true, field.ErrorList{field.Invalid(path, field.OmitValueType{}, "must be a list of taints, each with a key, an effect and an optional value: "+err.Error())}
-	}
-	return list, declared, taints.Validate(list, path)
-}
-
 // Inherited returns the taints that a Cluster declares for all its Nodes, including the Nodes of
-// ScheduledMachines, and any validation errors.
+// ScheduledMachines that do not get the taints of a pool, and any validation errors.
 func Inherited(cluster *clusterv1.Cluster) ([]v1alpha1.NodeTaint, field.ErrorList) {
-	list, _, invalid := declaredTaints(cluster, variables.Pool{})
+	list, _, invalid := declared.Variable(cluster, variables.Pool{})
 	return list, invalid
 }

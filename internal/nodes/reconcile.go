@@ -91,6 +91,8 @@ type Declaration struct {
 	Retained []v1alpha1.NodeTaint
 	// OnlyAdd is true if Taints may be incomplete. All taints that were applied earlier then stay, with their values.
 	OnlyAdd bool
+	// RecheckAfter is the requeue delay if the declaration can change without a watch event, or 0.
+	RecheckAfter time.Duration
 	// Clashes lists the taints that the ScheduledMachine and its Cluster declare with different values.
 	Clashes []taints.Conflict
 	// AppliedMessage starts the message of NodeTainted if that is True.
@@ -162,6 +164,7 @@ func (k *Keeper) Keep(ctx context.Context, req reconcile.Request, d *Declaration
 	if err == nil {
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: requeue.After(time.Now(), d.contest.changesAt)})
 	}
+	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: d.RecheckAfter})
 	if d.awaitsHeldNode() {
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: heldNodeSearchInterval})
 	}
