@@ -48,6 +48,7 @@ func TestReconcileRemovesUndeclaredTaintsAfterWaitingForLimiter(t *testing.T) {
 	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
 	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "workload"}}
 	cluster.Spec.Topology.ClassRef.Name = "class"
+	cluster.Spec.Topology.Workers.MachineDeployments = []clusterv1.MachineDeploymentTopology{{Name: "workers"}}
 	objects, joined, foreign := []client.Object{cluster}, []client.Object{}, corev1.Taint{Key: "other", Effect: corev1.TaintEffectNoSchedule}
 	for _, name := range []string{"first", "second"} {
 		machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: name, Labels: map[string]string{
@@ -244,4 +245,19 @@ func TestReconcileKeepsNoExecuteTaintsOffAControlPlaneNode(t *testing.T) {
 			g.Expect(conditions.GetMessage(m.machine, v1alpha1.NodeTaintedCondition)).To(HaveSuffix("Skipped: tier:NoExecute"))
 		})
 	}
+}
+
+// The Cluster's NoExecute taint would evict the Pods before the drain, despite their disruption budgets.
+func TestReconcileKeepsTheTaintsOfAPoolThatHasLeftTheTopology(t *testing.T) {
+	g := NewWithT(t)
+	variable := clusterv1.ClusterVariable{Name: "nodeTaints", Value: apiextensionsv1.JSON{Raw: []byte(`[{"key":"general","effect":"NoExecute"}]`)}}
+	m := newMember(t, metav1.Condition{Status: metav1.ConditionTrue, Reason: v1alpha1.TaintsAppliedReason}, variable)
+	m.createPool()
+
+	cluster := &clusterv1.Cluster{}
+	g.Expect(m.Client.Get(t.Context(), client.ObjectKey{Namespace: "team", Name: "workload"}, cluster)).To(Succeed())
+	cluster.Spec.Topology.Workers.MachineDeployments = nil
+	g.Expect(m.Client.Update(t.Context(), cluster)).To(Succeed())
+
+	g.Expect(m.reconcileTaints()).To(ConsistOf("team=ml:NoSchedule"))
 }

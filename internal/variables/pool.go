@@ -68,23 +68,29 @@ func (p Pool) String() string {
 	return p.Kind + " " + p.Name
 }
 
-func (p Pool) overrides(cluster *clusterv1.Cluster) []clusterv1.ClusterVariable {
+// IsIn reports whether the Cluster's topology lists the pool. Cluster API deletes a pool only after it has left that list.
+func (p Pool) IsIn(cluster *clusterv1.Cluster) bool {
+	_, found := p.overrides(cluster)
+	return found
+}
+
+func (p Pool) overrides(cluster *clusterv1.Cluster) (overrides []clusterv1.ClusterVariable, found bool) {
 	topology := cluster.Spec.Topology
 	switch p.Kind {
 	case ControlPlane:
-		return topology.ControlPlane.Variables.Overrides
+		return topology.ControlPlane.Variables.Overrides, true
 	case MachineDeployment:
 		for i := range topology.Workers.MachineDeployments {
 			if md := &topology.Workers.MachineDeployments[i]; md.Name == p.Name {
-				return md.Variables.Overrides
+				return md.Variables.Overrides, true
 			}
 		}
 	case MachinePool:
 		for i := range topology.Workers.MachinePools {
 			if mp := &topology.Workers.MachinePools[i]; mp.Name == p.Name {
-				return mp.Variables.Overrides
+				return mp.Variables.Overrides, true
 			}
 		}
 	}
-	return nil
+	return nil, false
 }

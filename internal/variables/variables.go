@@ -114,7 +114,8 @@ func ScheduleOf(cluster *clusterv1.Cluster, pool Pool) (*PoolSchedule, error) {
 }
 
 func decodeVariable(cluster *clusterv1.Cluster, pool Pool, name string, into any) (declared bool, err error) {
-	all := slices.Concat(pool.overrides(cluster), cluster.Spec.Topology.Variables)
+	overrides, _ := pool.overrides(cluster)
+	all := slices.Concat(overrides, cluster.Spec.Topology.Variables)
 	first := slices.IndexFunc(all, func(v clusterv1.ClusterVariable) bool { return v.Name == name })
 	if first < 0 {
 		return false, nil
