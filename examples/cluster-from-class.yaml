@@ -9,7 +9,7 @@ spec:
       name: example
     version: v1.36.4
     variables:
-    - name: nodeTaints # Applies to each ScheduledMachine, and to each pool that does not override it.
+    - name: nodeTaints # Applies to each Node, unless its pool overrides it. A ScheduledMachine with labelsAndTaints gets the value of its pool.
       value: [{key: tier, value: standard, effect: PreferNoSchedule}]
     - name: holdUntilTainted # Keep Pods off the new Nodes of the pools until they have their taints.
       value: true

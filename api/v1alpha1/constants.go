@@ -41,8 +41,8 @@ const (
 	// was last applied.
 	SourceHashAnnotation = "5spot.finos.org/source-hash"
 
-	// FromPoolAnnotation is set on a Machine that was created with templatesFrom.labelsAndTaints. It records the labels
-	// and taints that the pool had then, as JSON.
+	// FromPoolAnnotation is set on a Machine that was created with templatesFrom.labelsAndTaints. It records the name of
+	// the pool, and the labels and taints that its Machine template had then, as JSON.
 	FromPoolAnnotation = "5spot.finos.org/from-pool"
 
 	// BoundPassedAnnotation is set on a terminating Machine when a deletion stage, such as the drain, has

@@ -44,6 +44,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
@@ -83,7 +85,7 @@ type Reconciler struct {
 	// it is empty, all objects are reconciled.
 	WatchFilterValue string
 	// Inherited returns the taints that a Cluster declares for all its Nodes, and their validation errors. If it is
-	// nil, no taints are inherited.
+	// nil, the variable nodeTaints is ignored, also in a pool that a ScheduledMachine follows.
 	Inherited func(*clusterv1.Cluster) ([]v1alpha1.NodeTaint, field.ErrorList)
 
 	lists shutdown.Lists
@@ -109,6 +111,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Watches(&clusterv1.Machine{},
 			handler.EnqueueRequestForOwner(mgr.GetScheme(), mgr.GetRESTMapper(), &v1alpha1.ScheduledMachine{}, handler.OnlyControllerOwner()),
 			builder.WithPredicates(r.Nodes.Deletions.Watch(), nodes.MachineChanged())).
+		Watches(&clusterv1.MachineDeployment{}, handler.EnqueueRequestsFromMapFunc(r.requestsForPool), builder.WithPredicates(declared.PoolChanged)).
 		Watches(&v1alpha1.Booking{}, bookings.EnqueueMachine()).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(index.ScheduledMachinesOf(r.Client)),
 			builder.WithPredicates(filter, predicate.GenerationChangedPredicate{})),
@@ -154,7 +157,7 @@ func (r *Reconciler) reconcileTaints(ctx context.Context, req ctrl.Request, obje
 
 	sm := objects.ScheduledMachine
 	original := sm.DeepCopy()
-	d := r.newDeclaration(objects, running, notices)
+	d := r.newDeclaration(ctx, objects, running, notices)
 	result, err := r.reconcileNode(ctx, req, objects, d)
 	setNode(sm, d)
 	clearIdleCheck(sm)
@@ -185,9 +188,9 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 	Events: emitWarnings,
 }
 
-// newDeclaration builds the desired state of the Node from the ScheduledMachine's taints and the taints that its
-// Cluster declares for every Node.
-func (r *Reconciler) newDeclaration(objects inputs.Objects, stage machineStage, notices []string) *nodes.Declaration {
+// newDeclaration builds the desired state of the Node from the ScheduledMachine's taints, and from those of the pool
+// that its Machine follows. Without such a pool, it adds the taints that the Cluster declares for every Node.
+func (r *Reconciler) newDeclaration(ctx context.Context, objects inputs.Objects, stage machineStage, notices []string) *nodes.Declaration {
 	sm := objects.ScheduledMachine
 	d := &nodes.Declaration{
 		Object: sm, Cluster: objects.Cluster, Machine: objects.Machine, Taints: sm.Spec.NodeTaints,
@@ -201,11 +204,18 @@ func (r *Reconciler) newDeclaration(objects inputs.Objects, stage machineStage, 
 		Closing:          stage == inGracePeriod && sm.Spec.ShutdownWhenIdle,
 	}
 	d.BootstrapFromPool = sm.Spec.BootstrapSpec == nil && sm.Spec.BootstrapRef == nil
-	if r.Inherited != nil && objects.Cluster != nil && objects.Cluster.Spec.Topology.IsDefined() {
+
+	followed := templates.RecordedOn(objects.Machine).Pool
+	hasTopology := objects.Cluster != nil && objects.Cluster.Spec.Topology.IsDefined()
+	switch {
+	case followed != "":
+		r.addPoolTaints(ctx, objects, followed, d)
+	case hasTopology && r.Inherited != nil:
 		inherited, invalid := r.Inherited(objects.Cluster)
 		d.Taints, d.Clashes = taints.Merge(d.Taints, inherited)
 		d.Invalid = append(d.Invalid, invalid...)
 	}
+
 	d.ProtectControlPlane(nodes.MachineLabels(sm, objects.Machine))
 	return d
 }

@@ -98,7 +98,7 @@ func (r *Reconciler) reconcileShutdown(ctx context.Context, req ctrl.Request, ob
 	sm, original := objects.ScheduledMachine, objects.ScheduledMachine.DeepCopy()
 	conditions.Delete(sm, v1alpha1.NodeCordonedCondition) // A cordon is expected during a shutdown.
 	conditions.Delete(sm, v1alpha1.NodeGatedCondition)
-	d := r.newDeclaration(objects, stage, notices)
+	d := r.newDeclaration(ctx, objects, stage, notices)
 	left, leftErr := r.reconcileLeftNodes(ctx, sm, d)
 	if stage == terminating {
 		keepUnreportedName(sm, d)

@@ -103,6 +103,7 @@ func (d *Declaration) observeNode(node *corev1.Node, plan taints.Plan) {
 	d.Applied, d.Seen, d.held = recordedTaints(node), true, taints.IsHeld(node)
 	d.Cordoned, d.StartupTaint = node.Spec.Unschedulable, workload.StartupTaint(node, d.Taints)
 	taints.SortAsDeclared(d.Applied, d.Taints)
+	d.Applied = d.Applied[:min(len(d.Applied), taints.MaxTaints)] // The status holds no more.
 	if conflicts := d.conflicts(plan); len(conflicts) == 0 {
 		d.setCondition(v1alpha1.TaintOwnershipConflictCondition, metav1.ConditionFalse, v1alpha1.NoConflictReason, "")
 	} else {
@@ -119,10 +120,9 @@ func (d *Declaration) conflicts(plan taints.Plan) []taints.Conflict {
 // status that contains them.
 func recordedTaints(node *corev1.Node) []v1alpha1.NodeTaint {
 	record, _ := taints.DecodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation])
-	valid := slices.DeleteFunc(record, func(taint v1alpha1.NodeTaint) bool {
+	return slices.DeleteFunc(record, func(taint v1alpha1.NodeTaint) bool {
 		return len(taints.Validate([]v1alpha1.NodeTaint{taint}, nil)) > 0
 	})
-	return valid[:min(len(valid), taints.MaxTaints)]
 }
 
 // reportNode updates the status, including NodeTainted, after the Node's taints were updated or the update

@@ -17,6 +17,7 @@ limitations under the License.
 package nodes
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -135,8 +136,8 @@ func (d *Declaration) holdCause() string {
 		if d.Closing {
 			return "The Machine is shutting down, and its Node accepts no new Pods"
 		}
-		if d.gatesProblem != "" {
-			return "It also stays because " + d.gatesProblem
+		if d.HoldBecause != "" || d.gatesProblem != "" {
+			return "It also stays because " + cmp.Or(d.HoldBecause, d.gatesProblem)
 		}
 		if len(d.pendingGates) > 0 {
 			return fmt.Sprintf("It also stays until NodeGate %s has tainted the Node or is satisfied. Check the status of the NodeGate", strings.Join(d.pendingGates, ", "))

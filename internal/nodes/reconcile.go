@@ -102,6 +102,8 @@ type Declaration struct {
 	Outdated func(context.Context) (bool, error)
 	// HoldUntilTainted is true if the Node is expected to register with the holdUntilTainted startup taint.
 	HoldUntilTainted bool
+	// HoldBecause is the reason why that taint must stay although the Node has all of Taints, or "".
+	HoldBecause string
 	// BootstrapFromPool is true if a ScheduledMachine shares the bootstrap template of a pool.
 	BootstrapFromPool bool
 	// InGracePeriod is true while the Machine waits to be deleted. During that time, the declared taints are
@@ -218,8 +220,13 @@ func (d *Declaration) plan(node *corev1.Node) taints.Plan {
 	case len(d.Retained) > 0:
 		desired, _ = taints.Merge(desired, slices.DeleteFunc(recordedTaints(node), func(t v1alpha1.NodeTaint) bool { return taints.Index(d.Retained, t) < 0 }))
 	}
+
 	_, closed := taints.Closed(node, v1alpha1.ClosingTaint)
-	plan := taints.ForWithOptions(node, desired, taints.Options{KeepPending: invalid || d.waitsForGates() || d.Closing && !closed, KeepClosing: d.InGracePeriod})
+	awaitsClosingTaint := d.Closing && !closed
+	awaitsDeclaredTaints := invalid || d.HoldBecause != ""
+	staysHeld := awaitsDeclaredTaints || d.waitsForGates() || awaitsClosingTaint
+
+	plan := taints.ForWithOptions(node, desired, taints.Options{KeepPending: staysHeld, KeepClosing: d.InGracePeriod})
 	plan.Include(taints.Notify(d.Notices))
 	return plan
 }

@@ -50,6 +50,14 @@ type Sources struct {
 	IgnoreVariable bool
 }
 
+// Followed returns the sources of the pool that a ScheduledMachine follows. md is nil if it is missing or unreadable.
+func Followed(cluster *clusterv1.Cluster, md *clusterv1.MachineDeployment) Sources {
+	if md == nil {
+		return Sources{IsPoolUnknown: true}
+	}
+	return Sources{Cluster: cluster, Member: md, Pool: pool.Of(md)}
+}
+
 // Taints holds the declared taints of a pool. Shutdown notices and the closing taint are not among them.
 type Taints struct {
 	// List holds the merged taints. If a ScheduledPool and the variable disagree, the ScheduledPool wins, and Clashes

@@ -18,6 +18,7 @@ package templates
 
 import (
 	"encoding/json"
+	"reflect"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -35,6 +36,9 @@ import (
 type LabelsAndTaints struct {
 	Labels map[string]string        `json:"labels,omitempty"`
 	Taints []clusterv1.MachineTaint `json:"taints,omitempty"`
+	// Pool is the name in templatesFrom. The Node gets the declared taints of that pool, instead of those of the Cluster.
+	// It is empty for a Machine that v0.1.9 has created.
+	Pool string `json:"pool,omitempty"`
 }
 
 // LabelsAndTaintsOf returns the labels and taints that Cluster API passes to the Nodes of a pool. If the pool's selector
@@ -57,15 +61,17 @@ func LabelsAndTaintsOf(sm *v1alpha1.ScheduledMachine, md *clusterv1.MachineDeplo
 
 // RecordOn stores the labels and taints on a new Machine, so that it keeps them if the pool changes.
 func (c LabelsAndTaints) RecordOn(machine *metav1.ObjectMeta) {
-	if len(c.Labels) > 0 || len(c.Taints) > 0 {
+	if !reflect.ValueOf(c).IsZero() {
 		record, _ := json.Marshal(c) // Strings can always be marshalled.
 		metav1.SetMetaDataAnnotation(machine, v1alpha1.FromPoolAnnotation, string(record))
 	}
 }
 
-// RecordedOn returns the labels and taints that [LabelsAndTaints.RecordOn] has stored.
+// RecordedOn returns the labels and taints that [LabelsAndTaints.RecordOn] has stored. The Machine may be nil.
 func RecordedOn(machine *clusterv1.Machine) (c LabelsAndTaints) {
-	_ = json.Unmarshal([]byte(machine.Annotations[v1alpha1.FromPoolAnnotation]), &c) // Most Machines have no record.
+	if machine != nil {
+		_ = json.Unmarshal([]byte(machine.Annotations[v1alpha1.FromPoolAnnotation]), &c) // Most Machines have no record.
+	}
 	return c
 }
 

@@ -44,7 +44,7 @@ func TestResolveCopiesNodeLabelsAndTaintsOnlyWithTheField(t *testing.T) {
 	g.Expect(Resolve(sm, md).Copied).To(BeZero())
 
 	sm.Spec.TemplatesFrom.LabelsAndTaints = true
-	g.Expect(Resolve(sm, md).Copied).To(Equal(LabelsAndTaints{Labels: map[string]string{poolLabel: "gpu", roleLabel: ""}, Taints: md.Spec.Template.Spec.Taints}))
+	g.Expect(Resolve(sm, md).Copied).To(Equal(LabelsAndTaints{Labels: map[string]string{poolLabel: "gpu", roleLabel: ""}, Taints: md.Spec.Template.Spec.Taints, Pool: "gpu"}))
 }
 
 func TestLabelsAndTaintsOfLeavesOutLabelsOnlyIfThePoolWouldSelectTheMachine(t *testing.T) {

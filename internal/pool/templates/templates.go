@@ -81,24 +81,30 @@ func Read(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine) S
 	if sm.Spec.TemplatesFrom == nil {
 		return Supplied{}
 	}
+
+	md, err := ReadPool(ctx, c, sm, sm.Spec.TemplatesFrom.MachineDeployment)
+	if err != nil {
+		return problem(v1alpha1.PoolNotFoundReason, "%v", err)
+	}
+	return Resolve(sm, md)
+}
+
+// ReadPool returns the named MachineDeployment of a ScheduledMachine's Cluster, or nil.
+func ReadPool(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine, name string) (*clusterv1.MachineDeployment, error) {
 	if availability.HasIndex(c, &clusterv1.MachineDeployment{}, pool.IndexName) {
 		c = pool.Indexed(c)
 	}
 	sameTarget := &v1alpha1.ScheduledPool{}
 	sameTarget.Namespace = sm.Namespace
 	sameTarget.Spec.ClusterName = sm.Spec.ClusterName
-	sameTarget.Spec.MachineDeployment = sm.Spec.TemplatesFrom.MachineDeployment
+	sameTarget.Spec.MachineDeployment = name
 	candidates, err := schedules.Candidates(ctx, c, sameTarget)
-	if err != nil {
-		return problem(v1alpha1.PoolNotFoundReason, "%v", err)
-	}
-	return Resolve(sm, Find(sm, candidates))
+	return Find(sm, name, candidates), err
 }
 
-// Find returns the MachineDeployment that templatesFrom names, or nil. Its own name takes precedence over a name in
-// the topology. A terminating pool does not count, because its templates are deleted with it.
-func Find(sm *v1alpha1.ScheduledMachine, candidates []pool.Pool) *clusterv1.MachineDeployment {
-	name := sm.Spec.TemplatesFrom.MachineDeployment
+// Find returns the named MachineDeployment of a ScheduledMachine's Cluster, or nil. Its own name takes precedence over a
+// name in the topology. A terminating pool does not count, because its templates are deleted with it.
+func Find(sm *v1alpha1.ScheduledMachine, name string, candidates []pool.Pool) *clusterv1.MachineDeployment {
 	var inTopology *clusterv1.MachineDeployment
 	for _, p := range candidates {
 		md, isDeployment := p.Object.(*clusterv1.MachineDeployment)
@@ -141,6 +147,7 @@ func Resolve(sm *v1alpha1.ScheduledMachine, md *clusterv1.MachineDeployment) Sup
 	}
 	if spec.TemplatesFrom.LabelsAndTaints {
 		s.Copied = LabelsAndTaintsOf(sm, md)
+		s.Copied.Pool = spec.TemplatesFrom.MachineDeployment
 	}
 	// Admission has not seen these references.
 	errs := inputs.ValidateSources(s.Fill(v1alpha1.ScheduledMachineSpec{TemplatesFrom: spec.TemplatesFrom}))

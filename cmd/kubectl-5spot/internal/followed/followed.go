@@ -47,7 +47,7 @@ func ReadPool(ctx context.Context, management live.Reader, sm *v1alpha1.Schedule
 	for _, o := range objects {
 		candidates = append(candidates, pool.Of(o))
 	}
-	return templates.Find(sm, candidates), err
+	return templates.Find(sm, sm.Spec.TemplatesFrom.MachineDeployment, candidates), err
 }
 
 // Compare returns a sentence about the labels and taints of the pool that a new Node gets, or "", and warnings about

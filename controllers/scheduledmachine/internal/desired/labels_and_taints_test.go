@@ -130,3 +130,14 @@ func TestUpdatedMachineKeepsTheTaintsThatAUserHasAddedOrRemoved(t *testing.T) {
 	s.Machine.Spec.Taints = []clusterv1.MachineTaint{{Key: "tenant", Value: "theirs", Effect: "NoExecute"}}
 	NewWithT(t).Expect(desired.UpdatedMachine(s).Spec.Taints).To(Equal(s.Machine.Spec.Taints))
 }
+
+func TestMachineIsOutdatedIfItGetsTheDeclaredTaintsOfAnotherPool(t *testing.T) {
+	g := NewWithT(t)
+	follows := func(pool string) Change {
+		return func(s *state.Snapshot) { s.FromPool.Copied.Pool = pool }
+	}
+
+	g.Expect(desired.IsOutdated(NewSnapshot(schedule.On, follows("gpu"), created))).To(BeFalse())
+	g.Expect(desired.IsOutdated(NewSnapshot(schedule.On, follows("gpu"), created, follows("batch")))).To(BeTrue())
+	g.Expect(desired.IsOutdated(NewSnapshot(schedule.On, follows("gpu"), created, copiesNothing))).To(BeTrue())
+}

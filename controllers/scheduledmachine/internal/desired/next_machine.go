@@ -17,6 +17,7 @@ limitations under the License.
 package desired
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -44,7 +45,9 @@ func ChangedFields(s state.Snapshot) []string {
 		}
 	}
 	isAdopted := !providers.HashOf(s.Machine).IsKnown()
-	if !isAdopted && !equality.Semantic.DeepEqual(templates.RecordedOn(s.Machine), s.FromPool.Copied) {
+	recorded := templates.RecordedOn(s.Machine)
+	recorded.Pool = cmp.Or(recorded.Pool, s.FromPool.Copied.Pool) // An upgrade from v0.1.9 makes no Machine outdated.
+	if !isAdopted && !equality.Semantic.DeepEqual(recorded, s.FromPool.Copied) {
 		changed = append(changed, "the labels and taints from spec.templatesFrom")
 	}
 	for _, c := range s.Sources.All() {

@@ -1,0 +1,85 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodetaints
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+)
+
+// Read the declared taints of the pool that a ScheduledMachine follows.
+// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machinedeployments,verbs=list;watch
+
+// addPoolTaints adds the declared taints of the named pool. A held Node stays held until all of them are known.
+func (r *Reconciler) addPoolTaints(ctx context.Context, objects inputs.Objects, name string, d *nodes.Declaration) {
+	sources, err := r.readPool(ctx, objects, name)
+	if availability.Ignore(err) != nil { // The error must not delay a shutdown.
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to read the taints of a pool", "MachineDeployment", name)
+		sources.IsPoolUnknown = true
+		d.RecheckAfter = time.Minute
+	}
+	sources.IgnoreVariable = r.Inherited == nil
+
+	ofPool := declared.TaintsOf(sources)
+	ofPool.AddTo(d)
+	switch {
+	case len(ofPool.Unstored) > 0:
+		d.HoldBecause = fmt.Sprintf("MachineDeployment %s lacks the taint %s of a ScheduledPool. Check the status of that ScheduledPool", name, taints.Format(ofPool.Unstored[0]))
+	case ofPool.Incomplete != "":
+		d.HoldBecause = fmt.Sprintf("%s. Restore MachineDeployment %s, or correct spec.templatesFrom and replace the Machine", ofPool.Incomplete, name)
+	}
+}
+
+func (r *Reconciler) readPool(ctx context.Context, objects inputs.Objects, name string) (declared.Sources, error) {
+	md, err := templates.ReadPool(ctx, r.Client, objects.ScheduledMachine, name)
+	sources := declared.Followed(objects.Cluster, md)
+	if md == nil {
+		return sources, err
+	}
+
+	var reader client.Reader = r.Client
+	if availability.HasIndex(reader, &v1alpha1.ScheduledPool{}, pool.IndexName) {
+		reader = pool.Indexed(reader)
+	}
+	sources.Schedules, err = schedules.Schedules(ctx, reader, sources.Pool)
+	return sources, err
+}
+
+// requestsForPool maps a MachineDeployment to all ScheduledMachines of its Cluster, because a running Machine keeps its
+// pool after spec.templatesFrom is removed.
+func (r *Reconciler) requestsForPool(ctx context.Context, o client.Object) []reconcile.Request {
+	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: o.GetNamespace(), Name: pool.Of(o).ClusterName()}}
+	return index.ScheduledMachinesOf(r.Client)(ctx, cluster)
+}
