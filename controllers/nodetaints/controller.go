@@ -198,6 +198,7 @@ func (r *Reconciler) newDeclaration(ctx context.Context, objects inputs.Objects,
 		Outdated: func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, objects, stage) },
 		NodeRef:  sm.Status.NodeRef, Applied: sm.Status.AppliedNodeTaints,
 
+		Copied:           templates.CopiedTaints(sm, objects.Machine),
 		Notices:          notices,
 		HoldUntilTainted: sm.Spec.HoldUntilTainted,
 		InGracePeriod:    stage == inGracePeriod,

@@ -202,3 +202,24 @@ func TestReconcileKeepsMoreTaintsThanTheStatusCanListWhileThePoolIsMissing(t *te
 	g.Expect(f.reconcileTaints()).To(ContainElements(ofScheduledPool, ofOverride))
 	g.Expect(f.sm.Status.AppliedNodeTaints).To(HaveLen(taints.MaxTaints))
 }
+
+func TestReconcileWaitsWithoutAConflictUntilClusterAPIHasOverriddenACopiedTaint(t *testing.T) {
+	g := NewWithT(t)
+	f := newFollower(t)
+	f.machine.Spec.Taints = []clusterv1.MachineTaint{{Key: "tenant", Value: "pool", Effect: "NoSchedule"}}
+	f.update(f.machine)
+	f.node.Annotations = map[string]string{taints.MachineTaintsAnnotation: "tenant:NoSchedule"}
+	f.node.Spec.Taints = []corev1.Taint{{Key: "tenant", Value: "pool", Effect: "NoSchedule"}}
+	g.Expect(f.remote.Update(t.Context(), f.node)).To(Succeed())
+	f.sm.Spec.NodeTaints = []v1alpha1.NodeTaint{{Key: "tenant", Value: "own", Effect: "NoSchedule"}}
+	f.update(f.sm)
+
+	f.reconcile()
+	g.Expect(conditions.IsTrue(f.sm, v1alpha1.TaintOwnershipConflictCondition)).To(BeTrue(), "a user has added the taint to the Machine")
+
+	templates.LabelsAndTaints{Taints: f.machine.Spec.Taints}.RecordOn(&f.machine.ObjectMeta)
+	f.update(f.machine)
+	g.Expect(f.reconcileTaints()).To(ContainElement("tenant=pool:NoSchedule"))
+	g.Expect(conditions.IsFalse(f.sm, v1alpha1.TaintOwnershipConflictCondition)).To(BeTrue())
+	g.Expect(conditions.GetReason(f.sm, v1alpha1.NodeTaintedCondition)).To(Equal(v1alpha1.TaintsNotObservedReason))
+}

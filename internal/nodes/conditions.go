@@ -112,7 +112,8 @@ func (d *Declaration) observeNode(node *corev1.Node, plan taints.Plan) {
 }
 
 func (d *Declaration) conflicts(plan taints.Plan) []taints.Conflict {
-	return slices.Concat(plan.Conflicts, d.Clashes, d.contest.conflicts)
+	all := slices.Concat(plan.Conflicts, d.Clashes, d.contest.conflicts)
+	return slices.DeleteFunc(all, func(c taints.Conflict) bool { return c.EndsWith(d.Copied) })
 }
 
 // recordedTaints returns the taints that the Node's applied-taints annotation lists, without invalid
@@ -139,6 +140,9 @@ func (d *Declaration) reportNode(node *corev1.Node, plan taints.Plan) {
 			fmt.Sprintf("Node %s is not Ready; the declared taints will be applied when it becomes Ready", node.Name))
 	case plan.Complete() && len(d.Clashes) == 0 && len(d.contest.conflicts) == 0:
 		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, strings.Trim(d.AppliedMessage+". "+annotationProblem(node), ". "))
+	case len(d.conflicts(plan)) == 0:
+		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionUnknown, v1alpha1.TaintsNotObservedReason,
+			fmt.Sprintf("Cluster API has not updated the taints of Node %s from the Machine's spec.taints yet", node.Name))
 	default:
 		message := joinConflicts(d.conflicts(plan))
 		if !plan.Complete() {

@@ -95,6 +95,8 @@ type Declaration struct {
 	RecheckAfter time.Duration
 	// Clashes lists the taints that the ScheduledMachine and its Cluster declare with different values.
 	Clashes []taints.Conflict
+	// Copied holds the taints of the Machine that Cluster API propagates. Another value on the Node is no conflict.
+	Copied []v1alpha1.NodeTaint
 	// AppliedMessage starts the message of NodeTainted if that is True.
 	AppliedMessage string
 	// Outdated reports whether the cached objects that declare the taints are stale. If so, the Node is not

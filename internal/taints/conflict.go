@@ -18,6 +18,7 @@ package taints
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -70,6 +71,12 @@ type Conflict struct {
 // declared taint is missing from the Node.
 func (c Conflict) Undeclared() bool {
 	return c.Reason == ChangedUndeclared
+}
+
+// EndsWith reports whether the conflict ends once Cluster API has propagated the given taints of the Machine.
+func (c Conflict) EndsWith(ofMachine []v1alpha1.NodeTaint) bool {
+	isOfMachine := c.Reason == HeldByMachine || c.Reason == ClaimedByMachine
+	return isOfMachine && slices.Contains(ofMachine, v1alpha1.NodeTaint{Key: c.Key, Value: c.Declared, Effect: c.Effect})
 }
 
 // String describes the taint and its conflicting values, for use in a condition message.

@@ -97,6 +97,16 @@ func (c LabelsAndTaints) WithValues(ofMachine []clusterv1.MachineTaint, declared
 	return updated
 }
 
+// CopiedTaints returns the taints of a Machine that has copied those of a pool, with the values that the Machine has or
+// is about to get. The Machine may be nil.
+func CopiedTaints(sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) []v1alpha1.NodeTaint {
+	copied := RecordedOn(machine)
+	if len(copied.Taints) > 0 {
+		copied.Taints = copied.WithValues(machine.Spec.Taints, sm.Spec.NodeTaints)
+	}
+	return copied.NodeTaints()
+}
+
 func nodeTaint(taint clusterv1.MachineTaint) v1alpha1.NodeTaint {
 	return v1alpha1.NodeTaint{Key: taint.Key, Value: taint.Value, Effect: v1alpha1.TaintEffect(taint.Effect)}
 }

@@ -103,6 +103,7 @@ var _ = Describe("A ScheduledMachine with labelsAndTaints", Ordered, expectation
 		expectations.Edit(ctx, env.Client, sm, environment.Taints("tenant=b:NoSchedule"))
 		Eventually(expectations.NodeTaints(ctx, workload.Client, sm.Name)).Should(ConsistOf("tenant=b:NoSchedule"))
 		Eventually(condition(sm, v1alpha1.NodeTaintedCondition)).Should(HavePrefix("True/"))
+		Expect(warningsAbout(sm)).To(BeEmpty())
 		Expect(nodeNamed(sm.Name)(Default)).To(hasLabels)
 	})
 
