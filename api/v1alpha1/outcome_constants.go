@@ -52,7 +52,8 @@ const (
 	VolumeDetachTimedOutReason = "VolumeDetachTimedOut"
 	// NodeCordonedReason: the Node is cordoned, so it accepts no new Pods.
 	NodeCordonedReason = "NodeCordoned"
-	// NodeHasStartupTaintReason: a taint whose key ends in not-ready keeps new Pods off the Node.
+	// NodeHasStartupTaintReason: a taint whose key ends in not-ready, or the uninitialized taint of the cloud
+	// controller manager, keeps new Pods off the Node.
 	NodeHasStartupTaintReason = "StartupTaint"
 	// NodeWithoutProviderIDReason: Cluster API did not delete a stopped Node with its Machine, usually because it has no providerID.
 	// The manager's deletion has failed, or the Node may be in use for something else. Delete it if its host was reset or deleted.

@@ -37,6 +37,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
@@ -135,4 +136,19 @@ func TestReconcileKeepsNoExecuteTaintsOffAControlPlaneNode(t *testing.T) {
 			g.Expect(conditions.GetMessage(sm, v1alpha1.NodeTaintedCondition)).To(HaveSuffix("Skipped: evicts:NoExecute"))
 		})
 	}
+}
+
+func TestReconcileReportsANodeThatTheCloudHasNotInitialized(t *testing.T) {
+	g, sm := NewWithT(t), onSundays()
+	sm.Spec.Schedule.DaysOfWeek = []string{"tue"}
+	s := newSite(t, sm, machineOf(sm, "node"))
+	node := s.register("node", corev1.ConditionTrue)
+	node.Spec.Taints = []corev1.Taint{{Key: taints.CloudTaint, Value: "true", Effect: corev1.TaintEffectNoSchedule}}
+	g.Expect(s.remote.Update(t.Context(), node)).To(Succeed())
+
+	s.reconcile()
+	g.Expect(conditions.GetMessage(sm, v1alpha1.NodeGatedCondition)).To(HaveSuffix("check the cloud controller manager"))
+
+	why, _ := s.reconciler.Nodes.WhyUnschedulable(t.Context(), client.ObjectKey{Namespace: sm.Namespace, Name: sm.Spec.ClusterName}, node.Name, nil)
+	g.Expect(why).To(HaveSuffix("/uninitialized"), "a pool does not count the Node either")
 }

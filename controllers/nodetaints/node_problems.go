@@ -26,6 +26,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // reportCordon updates the NodeCordoned condition, unless the state of the Node is unknown.
@@ -45,9 +46,13 @@ func reportCordon(sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) {
 func reportGate(sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) {
 	switch {
 	case d.StartupTaint != "" && d.NodeRef != nil:
+		suspect := "the conditions and DaemonSet Pods of that Node"
+		if d.StartupTaint == taints.CloudTaint {
+			suspect = "the cloud controller manager"
+		}
 		status.Set(sm, metav1.Condition{
 			Type: v1alpha1.NodeGatedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.NodeHasStartupTaintReason,
-			Message: fmt.Sprintf("The startup taint %s keeps new Pods off Node %s. If the taint stays, check the conditions and DaemonSet Pods of that Node", d.StartupTaint, d.NodeRef.Name),
+			Message: fmt.Sprintf("The startup taint %s keeps new Pods off Node %s. If the taint stays, check %s", d.StartupTaint, d.NodeRef.Name, suspect),
 		})
 	case d.Seen:
 		conditions.Delete(sm, v1alpha1.NodeGatedCondition)

@@ -172,7 +172,7 @@ func isTransient(t corev1.Taint) bool {
 }
 
 func isUninitialized(t corev1.Taint) bool {
-	return t.Key == "node.cloudprovider.kubernetes.io/uninitialized" || t.Key == "node.cluster.x-k8s.io/uninitialized"
+	return t.Key == taints.CloudTaint || t.Key == "node.cluster.x-k8s.io/uninitialized"
 }
 
 func blocksScheduling(t *corev1.Taint) bool {

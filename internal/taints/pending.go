@@ -24,6 +24,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
+// CloudTaint keeps Pods off a Node until a cloud controller manager has initialized it.
+const CloudTaint = "node.cloudprovider.kubernetes.io/uninitialized"
+
 // IsHeld reports whether the Node still has [v1alpha1.PendingTaint], the startup taint that keeps Pods off
 // it until its declared taints are applied.
 func IsHeld(node *corev1.Node) bool {

@@ -60,15 +60,17 @@ func whyUnschedulable(node *corev1.Node, declared []v1alpha1.NodeTaint) string {
 	}
 }
 
-// StartupTaint returns the key of a taint that keeps Pods off a Node until an agent is ready, or "". The keys of
-// Aether's taint and of all NodeGate taints end in not-ready. Kubernetes' own not-ready taint only mirrors the Ready
-// condition, and a taint from nodeTaints is meant to stay, even if the Node registered with it.
+// StartupTaint returns the key of a taint that keeps Pods off a Node until an agent or the cloud controller manager is
+// ready, or "". The keys of Aether's taint and of all NodeGate taints end in not-ready. Kubernetes' own not-ready taint
+// only mirrors the Ready condition, and a taint from nodeTaints is meant to stay, even if the Node registered with it.
 func StartupTaint(node *corev1.Node, declared []v1alpha1.NodeTaint) string {
 	applied, _ := taints.DecodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation])
 	permanent := slices.Concat(declared, applied)
 	for _, t := range node.Spec.Taints {
-		if taints.IsStartupKey(t.Key) && t.Key != corev1.TaintNodeNotReady && t.Effect != corev1.TaintEffectPreferNoSchedule &&
-			!slices.ContainsFunc(permanent, func(p v1alpha1.NodeTaint) bool { return p.Key == t.Key }) {
+		awaitsAgent := taints.IsStartupKey(t.Key) && t.Key != corev1.TaintNodeNotReady
+		isTemporary := awaitsAgent || t.Key == taints.CloudTaint
+		isDeclared := slices.ContainsFunc(permanent, func(p v1alpha1.NodeTaint) bool { return p.Key == t.Key })
+		if isTemporary && !isDeclared && t.Effect != corev1.TaintEffectPreferNoSchedule {
 			return t.Key
 		}
 	}

@@ -72,3 +72,13 @@ func TestGateNamesTheDaemonSetsThatLackAToleration(t *testing.T) {
 	batch := corev1.Taint{Key: "workload", Value: "batch", Effect: corev1.TaintEffectNoSchedule}
 	g.Expect(reasonsWith(batch)).To(HaveExactElements(HavePrefix("None of its"), ContainSubstring("does not tolerate the Node's taint workload=batch")))
 }
+
+func TestGateNamesThePendingTaintOfAHeldNode(t *testing.T) {
+	g := NewWithT(t)
+	nodeGate := &v1alpha1.NodeGate{}
+	nodeGate.Spec.Taint.Key = "example.com/not-ready"
+	namesTaint := ContainElement(ContainSubstring(v1alpha1.PendingTaint + " keeps Pods off the Node"))
+
+	g.Expect(Gate(nodeGate, "ci", node("True", "", pendingTaint), nil).Because).To(namesTaint)
+	g.Expect(Gate(nodeGate, "ci", node("True", ""), nil).Because).NotTo(namesTaint)
+}

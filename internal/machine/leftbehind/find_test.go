@@ -85,7 +85,7 @@ func annotated(machine, kind, owner string) func(*corev1.Node) {
 }
 
 func ofCloud(node *corev1.Node) {
-	node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{Key: cloudTaint, Effect: corev1.TaintEffectNoSchedule})
+	node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{Key: taints.CloudTaint, Effect: corev1.TaintEffectNoSchedule})
 }
 
 func noHosts() Hosts { return new(HostMemory).Of(clusterKey) }

@@ -35,9 +35,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
-// cloudTaint keeps Pods off a Node until a cloud controller manager has set its provider ID.
-const cloudTaint = "node.cloudprovider.kubernetes.io/uninitialized"
-
 // controlPlaneRoles are the Node roles with which kubeadm, k0s, k3s and Rancher mark a control plane or etcd.
 var controlPlaneRoles = []string{"control-plane", "controlplane", "master", "etcd"}
 
@@ -184,7 +181,7 @@ func registeredSinceLastMachine(node *corev1.Node, sm *v1alpha1.ScheduledMachine
 // awaitsCloud reports whether a Node is about to get its provider ID. Until then its name proves nothing, because clouds
 // derive names from addresses that they reuse.
 func awaitsCloud(node *corev1.Node) bool {
-	return slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == cloudTaint })
+	return slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == taints.CloudTaint })
 }
 
 // isOtherHost reports whether the provider ID of a Node shows that another host has taken the name of the last one.

@@ -54,12 +54,14 @@ const controllerName = "heldnodes"
 // readTimeout limits the wait for the Node cache of a workload cluster.
 const readTimeout = 5 * time.Second
 
-// Reconciler checks the cached Nodes of each Cluster that uses holdUntilTainted every five minutes.
+// Reconciler checks the cached Nodes of each Cluster that uses holdUntilTainted, or is connected anyway, every five minutes.
 type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client   client.Reader
 	Clusters clustercache.ClusterCache
 	Recorder record.EventRecorder
+	// Peek returns a cached Node or nil, and never connects to a Cluster. It is optional.
+	Peek func(cluster client.ObjectKey, name string) *corev1.Node
 	// TopologyTaints is the state of the feature gate of that name.
 	TopologyTaints bool
 	// WatchFilterValue limits the controller to Clusters whose cluster.x-k8s.io/watch-filter label has this value.
@@ -79,23 +81,27 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := r.Client.Get(ctx, req.NamespacedName, cluster); err != nil || !index.Ours(cluster, r.WatchFilterValue) || !cluster.DeletionTimestamp.IsZero() {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	owners, usesHold, err := r.readOwners(ctx, cluster)
+
+	machines, err := nodes.ListMachines(ctx, r.Client, req.NamespacedName)
+	if err != nil {
+		return ctrl.Result{}, fmt.Errorf("listing Machines: %w", err)
+	}
+	owners, usesHold, err := r.readOwners(ctx, cluster, machines)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	if usesHold { // Other Clusters need no connection.
+
+	if usesHold {
 		r.warn(cluster, owners, r.listNodes(ctx, req.NamespacedName))
+	} else if r.Peek != nil { // A user can add the taint to any template, but that is no reason to open a connection.
+		r.warn(cluster, owners, r.peekNodes(req.NamespacedName, machines))
 	}
 	return ctrl.Result{RequeueAfter: nodes.HoldWarningAfter}, nil
 }
 
 // readOwners returns the ScheduledMachine or Machine that reports on each providerID, and whether any of them uses
 // holdUntilTainted. The objects are shared with the cache.
-func (r *Reconciler) readOwners(ctx context.Context, cluster *clusterv1.Cluster) (owners map[string]status.Object, usesHold bool, err error) {
-	machines, err := nodes.ListMachines(ctx, r.Client, client.ObjectKeyFromObject(cluster))
-	if err != nil {
-		return nil, false, fmt.Errorf("listing Machines: %w", err)
-	}
+func (r *Reconciler) readOwners(ctx context.Context, cluster *clusterv1.Cluster, machines []clusterv1.Machine) (owners map[string]status.Object, usesHold bool, err error) {
 	owners = map[string]status.Object{}
 	for i := range machines {
 		machine := &machines[i]
@@ -132,6 +138,17 @@ func (r *Reconciler) listNodes(ctx context.Context, cluster client.ObjectKey) []
 	return list.Items
 }
 
+// peekNodes returns the Nodes of the Machines if their Cluster is connected.
+func (r *Reconciler) peekNodes(cluster client.ObjectKey, machines []clusterv1.Machine) (found []corev1.Node) {
+	for i := range machines {
+		node := r.Peek(cluster, machines[i].Status.NodeRef.Name)
+		if node != nil {
+			found = append(found, *node)
+		}
+	}
+	return found
+}
+
 // warn emits one Warning, because the Event recorder limits the rate of Events for each object.
 func (r *Reconciler) warn(cluster *clusterv1.Cluster, owners map[string]status.Object, all []corev1.Node) {
 	byRemedy := map[string][]string{}
@@ -155,12 +172,15 @@ func (r *Reconciler) warn(cluster *clusterv1.Cluster, owners map[string]status.O
 
 // remedy explains why a Node is held and how to release it. It returns "" if the owner, which may be nil, reports that.
 func (r *Reconciler) remedy(cluster *clusterv1.Cluster, node *corev1.Node, owner status.Object) string {
-	switch _, isMachine := owner.(*clusterv1.Machine); {
+	_, isMachine := owner.(*clusterv1.Machine)
+	ignoresVariables := isMachine && !r.TopologyTaints && cluster.Spec.Topology.IsDefined()
+
+	switch {
 	case node.Spec.ProviderID == "":
 		return "the Node has no providerID. Check that the cloud controller manager tolerates the taint"
 	case owner != nil && pause.Freezes(cluster, owner):
 		return "the Cluster, the ScheduledMachine or the Machine is paused. End the pause, or remove the taint with kubectl taint"
-	case isMachine && !r.TopologyTaints && !conditions.IsTrue(owner, v1alpha1.NodeHeldCondition):
+	case ignoresVariables && !conditions.IsTrue(owner, v1alpha1.NodeHeldCondition):
 		return "the feature gate TopologyTaints is off. Turn it on, or set the variable holdUntilTainted to false"
 	case owner != nil && conditions.IsTrue(owner, v1alpha1.NodeHeldCondition) && index.Ours(owner, r.WatchFilterValue):
 		return ""

@@ -85,3 +85,24 @@ func TestReconcileWarnsAboutHeldNodesThatNoConditionReports(t *testing.T) {
 		})
 	}
 }
+
+func TestReconcileWarnsAboutTheHeldNodeOfAnOrdinaryPoolOnlyIfItsClusterIsConnected(t *testing.T) {
+	g, o, scheme, events := NewWithT(t), heldNode(), runtime.NewScheme(), record.NewFakeRecorder(1)
+	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
+	o.machine.OwnerReferences = nil
+	o.machine.Status.NodeRef.Name = o.node.Name
+	cached := map[string]*corev1.Node{}
+	r := &Reconciler{ // Without Clusters, it cannot open a connection.
+		Client:   fake.NewClientBuilder().WithScheme(scheme).WithObjects(&o.cluster, &o.machine).Build(),
+		Peek:     func(_ client.ObjectKey, name string) *corev1.Node { return cached[name] },
+		Recorder: events,
+	}
+	request := ctrl.Request{NamespacedName: client.ObjectKeyFromObject(&o.cluster)}
+
+	g.Expect(r.Reconcile(t.Context(), request)).Error().NotTo(HaveOccurred())
+	g.Expect(events.Events).To(BeEmpty())
+
+	cached[o.node.Name] = &o.node
+	g.Expect(r.Reconcile(t.Context(), request)).Error().NotTo(HaveOccurred())
+	g.Expect(events.Events).To(Receive(HaveSuffix("Remove the taint from the Node and from its bootstrap configuration")))
+}
