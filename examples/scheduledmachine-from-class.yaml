@@ -18,4 +18,4 @@ spec:
   # Keep Pods off the new Node until its taints are applied. Without kubeadm, this needs the Cluster's variable holdUntilTainted.
   holdUntilTainted: true
   nodeTaints:
-  - {key: workload, value: night, effect: NoSchedule}
+  - {key: shift, value: night, effect: NoSchedule}

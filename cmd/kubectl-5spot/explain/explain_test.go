@@ -258,3 +258,10 @@ func TestMachineShowsTheTimeAndCauseOfAFailedWindow(t *testing.T) {
 	NewWithT(t).Expect(Machine(Situation{ScheduledMachine: sm}).Because).To(HaveExactElements(
 		isShut, "The last window failed at 2026-10-22T07:00:00Z: The host has not joined."))
 }
+
+func TestMachineSaysThatItMayNotJoinDuringAnUpgrade(t *testing.T) {
+	sm := scheduled(
+		condition(v1alpha1.ScheduleActiveCondition, metav1.ConditionTrue, "InWindow", ""),
+		condition(v1alpha1.ObjectsValidCondition, metav1.ConditionTrue, v1alpha1.ControlPlaneNotStableReason, "A new Machine may fail to join"))
+	NewWithT(t).Expect(Machine(Situation{ScheduledMachine: sm}).Because).To(ContainElement("A new Machine may fail to join."))
+}

@@ -89,6 +89,9 @@ func Machine(s Situation) Answer {
 		supplied, _ := templates.Describe(sm.Spec)
 		a.addReason(supplied)
 	}
+	if conditions.GetReason(sm, v1alpha1.ObjectsValidCondition) == v1alpha1.ControlPlaneNotStableReason {
+		a.addFact(conditions.GetMessage(sm, v1alpha1.ObjectsValidCondition))
+	}
 	a.addFailedWindow(sm.Status.LastFailedWindow)
 	a.addFaults(sm, v1alpha1.PausedCondition)
 	a.addFact(conditions.GetMessage(sm, v1alpha1.NodeGatedCondition))

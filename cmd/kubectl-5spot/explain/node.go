@@ -103,7 +103,7 @@ func explainNodeTaints(s Situation) Answer {
 		a.addReason(taint.Text)
 	}
 	for _, taint := range unrelatedTaints(s.Node, declared.Taints) {
-		a.addReason(fmt.Sprintf("%s is also present: %s.", taints.Format(taint.NodeTaint), describeOwner(taint)))
+		a.addReason(fmt.Sprintf("%s is also present: %s.", taints.Format(taint.NodeTaint), describeOwner(taint, declared.copied)))
 	}
 	return a
 }
@@ -113,7 +113,9 @@ func (s Situation) isVariableUnprocessed(tainted *metav1.Condition, declared Dec
 	if tainted == nil {
 		return s.Pool != nil && len(s.Pool.Taints) > 0
 	}
-	lacksInherited := slices.ContainsFunc(taints.For(s.Node, declared.Taints).Added, declared.inherits)
+	lacksInherited := slices.ContainsFunc(taints.For(s.Node, declared.Taints).Added, func(taint v1alpha1.NodeTaint) bool {
+		return declared.inherits(taint) && slices.Contains(declared.from.Taints, taint)
+	})
 	return tainted.Status == metav1.ConditionTrue && lacksInherited
 }
 
@@ -150,9 +152,12 @@ func taintSummary(node *corev1.Node, declared Declaration) string {
 	return fmt.Sprintf("Node %s has %d of %d declared taints.", node.Name, len(plan.Unchanged)+len(plan.Satisfied), len(declared.Taints))
 }
 
-func describeOwner(taint taints.Owned) string {
+func describeOwner(taint taints.Owned, copied []v1alpha1.NodeTaint) string {
 	if taint.Key == corev1.TaintNodeUnschedulable {
 		return "the Node is cordoned. Unless it is being drained or is under maintenance, run `kubectl uncordon` in the workload cluster"
+	}
+	if taint.Owner == taints.Admin && slices.Contains(copied, taint.NodeTaint) {
+		return "Cluster API added it once, from the Machine template of the pool"
 	}
 	if taint.Owner != taints.Aether && taint.Key != corev1.TaintNodeNotReady && strings.HasSuffix(taint.Key, gate.KeySuffix) {
 		return "it looks like a startup taint, which a NodeGate or an agent removes when the agent is ready"

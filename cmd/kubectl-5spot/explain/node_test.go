@@ -25,9 +25,13 @@ import (
 	"github.com/onsi/gomega/types"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
 var pendingTaint = corev1.Taint{Key: v1alpha1.PendingTaint, Effect: corev1.TaintEffectNoSchedule}
@@ -114,4 +118,32 @@ func TestNodeAnnouncesNoTaintIfTheClusterIsPausedToo(t *testing.T) {
 	pause.Set(s.ScheduledMachine, pause.Record{By: "anna"})
 	s.Machine.Status.Conditions = []metav1.Condition{isPaused}
 	NewWithT(t).Expect(Node(s).Because).To(ContainElement("workload=batch:NoSchedule is missing."))
+}
+
+func TestNodeNamesTheSourceOfEachTaintOfAFollower(t *testing.T) {
+	g := NewWithT(t)
+	s := Situation{
+		ScheduledMachine: scheduled(condition(v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, "Applied", "")),
+		Machine:          machine(joined),
+		Pool: &Pool{
+			Pool:            variables.Pool{Kind: variables.MachineDeployment, Name: "gpu"},
+			Taints:          []v1alpha1.NodeTaint{{Key: "tier", Effect: "NoSchedule"}, {Key: "workload", Value: "pool", Effect: "NoSchedule"}},
+			ScheduledTaints: []v1alpha1.NodeTaint{{Key: "team", Effect: "NoSchedule"}},
+			TaintedBy:       []string{"office"},
+		},
+		Node: node("True", "[]", corev1.Taint{Key: "workload", Value: "batch", Effect: "NoSchedule"}, corev1.Taint{Key: "tier", Effect: "NoSchedule"}, corev1.Taint{Key: "once", Effect: "NoSchedule"}),
+	}
+	s.Node.Annotations[taints.MachineTaintsAnnotation] = "workload:NoSchedule"
+	s.Machine.Spec.Taints = []clusterv1.MachineTaint{{Key: "workload", Value: "pool", Effect: "NoSchedule"}, {Key: "once", Effect: "NoSchedule"}}
+	templates.LabelsAndTaints{Taints: s.Machine.Spec.Taints}.RecordOn(&s.Machine.ObjectMeta)
+	noFault := Not(ContainElement(MatchRegexp("Conflict|feature gate")))
+
+	g.Expect(Node(s).Because).To(And(noFault, ContainElements(
+		"workload=batch:NoSchedule is present, applied by Cluster API.",
+		MatchRegexp("^tier:.* It comes from the nodeTaints variable of MachineDeployment gpu"),
+		MatchRegexp("^team:.* It comes from ScheduledPool office"),
+		MatchRegexp("^once:.* Cluster API added it once"))))
+
+	s.Node.Spec.Taints[0].Value = "pool"
+	g.Expect(Node(s).Because).To(And(noFault, ContainElement(`Cluster API will give workload:NoSchedule the value "batch".`)))
 }

@@ -36,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
@@ -52,7 +53,7 @@ type Situation struct {
 	// has the same name as the ScheduledMachine.
 	Machine *clusterv1.Machine
 	// Pool is set instead of ScheduledMachine if the Machine belongs to a pool in a Cluster's topology. If both are set,
-	// Pool stands for the whole Cluster, and holds only the Taints that the ScheduledMachine inherits.
+	// Pool holds only the taints that the ScheduledMachine inherits. Without a Kind, it stands for the whole Cluster.
 	Pool *Pool
 	// Node is the Node of the Machine. It is nil if the Node does not exist or could not be read. It is also
 	// nil if the Machine has the ScheduledMachine's name but is not owned by it.
@@ -97,8 +98,11 @@ type Declaration struct {
 	In     string
 	// cluster and namespace identify the Node's Cluster, if it is known.
 	cluster, namespace string
-	// inherited holds the taints that only the Cluster of a ScheduledMachine declares.
+	// inherited holds the taints that only the Cluster or the pool of a ScheduledMachine declares, and from has their sources.
 	inherited []v1alpha1.NodeTaint
+	from      Pool
+	// copied holds the taints that the Machine of a ScheduledMachine has from the Machine template of a pool.
+	copied []v1alpha1.NodeTaint
 	// clashes holds the taints to which the object and the variable give different values.
 	clashes []taints.Conflict
 }
@@ -107,8 +111,20 @@ func (d Declaration) inherits(taint v1alpha1.NodeTaint) bool {
 	return taints.Index(d.inherited, taint) >= 0
 }
 
-// clusterVariable is the place from which a ScheduledMachine inherits taints.
-const clusterVariable = "the Cluster's nodeTaints variable"
+// sourceOf returns the place that declares a taint.
+func (d Declaration) sourceOf(taint v1alpha1.NodeTaint) string {
+	switch {
+	case !d.inherits(taint):
+		return d.In
+	case d.from.Kind == "":
+		return "the Cluster's nodeTaints variable"
+	case taints.Index(d.from.ScheduledTaints, taint) < 0:
+		return "the nodeTaints variable of " + d.from.String()
+	case len(d.from.TaintedBy) > 0:
+		return "ScheduledPool " + strings.Join(d.from.TaintedBy, " or ")
+	}
+	return d.from.String()
+}
 
 // specNodeTaintsPath is the field in which a ScheduledMachine declares taints.
 const specNodeTaintsPath = "spec.nodeTaints"
@@ -123,11 +139,16 @@ func (s Situation) Declared() Declaration {
 		return d
 	}
 	sm := s.ScheduledMachine
-	merged, clashes := taints.Merge(sm.Spec.NodeTaints, ptr.Deref(s.Pool, Pool{}).Taints)
+	from := ptr.Deref(s.Pool, Pool{})
+	merged, clashes := taints.Merge(sm.Spec.NodeTaints, from.declaration().Taints)
+	if from.Kind != "" {
+		clashes = nil // The spec may override the taints of a pool.
+	}
+
 	allowed, _ := pool.TaintsAllowedOn(nodes.MachineLabels(sm, s.Machine), merged) // NodeTainted names the others.
 	return Declaration{
 		Taints: allowed, In: specNodeTaintsPath, cluster: sm.Spec.ClusterName, namespace: sm.Namespace,
-		inherited: merged[len(sm.Spec.NodeTaints):], clashes: clashes,
+		inherited: merged[len(sm.Spec.NodeTaints):], from: from, copied: templates.CopiedTaints(sm, s.Machine), clashes: clashes,
 	}
 }
 

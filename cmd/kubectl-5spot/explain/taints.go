@@ -51,11 +51,14 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 		result = append(result, Taint{Text: fmt.Sprintf("The Node's taint ownership annotation is invalid. 5-Spot owns no taints until you fix the annotation or the next taint change replaces it: %v.", plan.RecordError)})
 	}
 	for _, c := range slices.Concat(plan.Conflicts, declared.clashes) {
-		if c.Undeclared() {
+		switch {
+		case c.Undeclared():
 			result = append(result, Taint{Text: c.String() + "."})
-			continue
+		case c.EndsWith(declared.copied):
+			result = append(result, Taint{Text: fmt.Sprintf("Cluster API will give %s:%s the value %q.", c.Key, c.Effect, c.Declared)})
+		default:
+			result = append(result, Taint{Text: "Conflict: " + c.String() + ". " + conflictRemedy(node.Name, declared, c), Conflict: true})
 		}
-		result = append(result, Taint{Text: "Conflict: " + c.String() + ". " + conflictRemedy(node.Name, declared, c), Conflict: true})
 	}
 	var when string
 	if !util.IsNodeReady(node) {
@@ -82,6 +85,9 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 				continue // The holdUntilTainted taint gets its own message after this loop.
 			}
 			text := taints.Format(taint) + " " + group.description
+			if slices.Contains(taints.Owners(node), taints.Owned{NodeTaint: taint, Owner: taints.ClusterAPI}) {
+				text = taints.Format(taint) + " is present, applied by Cluster API"
+			}
 			if taint.Key == v1alpha1.ClosingTaint || taint.Key == v1alpha1.PoolClosingTaint {
 				text = taints.Format(taint) + " keeps new Pods off the Node because the window has closed: 5-Spot removes the taint if the window opens again"
 			}
@@ -92,7 +98,7 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 				text += ", and will evict Pods that do not tolerate it"
 			}
 			if declared.inherits(taint) {
-				text += ". It comes from " + clusterVariable
+				text += ". It comes from " + declared.sourceOf(taint)
 			}
 			result = append(result, Taint{Text: text + "."})
 		}
@@ -127,9 +133,7 @@ func conflictRemedy(node string, declared Declaration, c taints.Conflict) string
 	if c.Reason == taints.DeclaredTwice {
 		return "Give both the same value, or remove one of them."
 	}
-	if declared.inherits(v1alpha1.NodeTaint{Key: c.Key, Effect: c.Effect}) {
-		declared.In = clusterVariable
-	}
+	declared.In = declared.sourceOf(v1alpha1.NodeTaint{Key: c.Key, Effect: c.Effect})
 	if c.Reason == taints.HeldByMachine || c.Reason == taints.ClaimedByMachine {
 		return fmt.Sprintf("Remove the taint from %s or from the Machine's spec.taints.", declared.In)
 	}

@@ -108,7 +108,7 @@ type Preview struct {
 	// Money is nil unless the user gave a price.
 	Money *money.Estimate `json:"money,omitempty"`
 
-	declared explain.Declaration
+	declared explain.Situation
 	// planInputs holds the inputs from which the calendar is computed.
 	planInputs schedule.Inputs
 	// startEarly is the value of spec.startEarly.
@@ -171,13 +171,17 @@ func With(objects inputs.Objects, readErr error, now time.Time, at string, weeks
 	if len(invalid) > 0 {
 		p.Notes = append(p.Notes, fmt.Sprintf("No taints are applied until you fix Cluster %s: %v.", p.Cluster, invalid.ToAggregate()))
 	}
-	p.declared = explain.Situation{ScheduledMachine: sm, Pool: &explain.Pool{Taints: inherited}}.Declared()
-	p.Taints = explain.Taints(&corev1.Node{}, p.declared)
-	if sm.Spec.HoldUntilTainted {
-		p.Taints = append(p.Taints, explain.Taint{Text: describeHold(p.Creates)})
-	}
+	p.declared = explain.Situation{ScheduledMachine: sm, Pool: &explain.Pool{Taints: inherited}}
+	p.listTaintsOfNewNode()
 	p.addNotice(sm.Spec.ShutdownNotice, shutdown.ForMachine(sm.Spec))
 	return p, nil
+}
+
+func (p *Preview) listTaintsOfNewNode() {
+	p.Taints = explain.Taints(&corev1.Node{}, p.declared.Declared())
+	if p.declared.ScheduledMachine.Spec.HoldUntilTainted {
+		p.Taints = append(p.Taints, explain.Taint{Text: describeHold(p.Creates)})
+	}
 }
 
 // describeHold returns the sentence about holdUntilTainted. The manager adds the taint only to a KubeadmConfig.
@@ -315,10 +319,18 @@ func (p *Preview) See(s explain.Situation, missing []string) {
 	if s.Foreign() {
 		p.Notes = append(p.Notes, fmt.Sprintf("Machine %s already exists and is not owned by this ScheduledMachine. Nothing is created until that Machine is deleted or you choose another name.", p.Name))
 	}
+
+	p.declared.Pool = cmp.Or(s.Pool, p.declared.Pool)
 	switch {
+	case p.declared.ScheduledMachine == nil: // The preview is of another kind.
 	case s.Node != nil:
-		p.Node, p.Taints = s.Node.Name, explain.Taints(s.Node, p.declared)
-	case s.NodeProblem != nil:
+		p.declared.Machine = s.Machine
+		p.Node = s.Node.Name
+		p.Taints = explain.Taints(s.Node, p.declared.Declared())
+	case s.Pool != nil:
+		p.listTaintsOfNewNode()
+	}
+	if s.NodeProblem != nil {
 		p.Unseen = fmt.Sprintf("Node %s: %v", s.NodeName(), s.NodeProblem)
 	}
 }

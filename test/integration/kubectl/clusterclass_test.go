@@ -61,12 +61,12 @@ var _ = Describe("The example ClusterClass", Ordered, func() {
 		}
 	})
 
-	It("gives a ScheduledMachine the patches of the class, the taints of the Cluster and its own label", func() {
+	It("gives a ScheduledMachine the patches of the class, the taints of its pool and its own label", func() {
 		folder := GinkgoT().TempDir()
 		Expect(os.CopyFS(filepath.Join(folder, "examples"), os.DirFS(filepath.Join(root, "examples")))).To(Succeed())
 		Expect(os.Mkdir(filepath.Join(folder, "bin"), 0o700)).To(Succeed())
 		enter("kubectl 5spot preview -f examples/scheduledmachine-from-class.yaml", folder, management,
-			`(?s)workload=night:NoSchedule will be added.*tier=standard:PreferNoSchedule will be added.* It comes from the Cluster's nodeTaints variable`)
+			`(?s)shift=night:NoSchedule will be added.*workload=batch:NoSchedule will be added.* It comes from the nodeTaints variable of MachineDeployment batch`)
 		for _, command := range commandsOf("Add a ScheduledMachine") {
 			enter(command.Line, folder, management, command.Pattern())
 		}
@@ -79,11 +79,11 @@ var _ = Describe("The example ClusterClass", Ordered, func() {
 		Expect(mustKubectl("get", "hostconfig", sm.Name, "-o", "jsonpath={.spec.nodeTaints[*].key}")).To(Equal(v1alpha1.PendingTaint))
 
 		By("changing the inherited taint on the Node")
-		enter("kubectl taint node night tier=gold:PreferNoSchedule --overwrite", folder, "bin/workload-2.kubeconfig", "modified")
+		enter("kubectl taint node night workload=gold:NoSchedule --overwrite", folder, "bin/workload-2.kubeconfig", "modified")
 		Expect(cells(mustKubectl("5spot", "nodes", sm.Name), sm.Name)).To(
-			Equal([]string{"default", sm.Name, example.Name, "-", sm.Name, "true", "workload", "tier (conflict)", "-", "-", "-"}))
+			Equal([]string{"default", sm.Name, example.Name, "-", sm.Name, "true", "shift", "workload (conflict)", "-", "-", "-"}))
 		Expect(mustKubectl("5spot", "explain", "cluster/"+example.Name)).To(And(
-			ContainSubstring("In the Cluster's nodeTaints variable, set the taint"), Not(ContainSubstring("no longer declared"))))
+			ContainSubstring("In the nodeTaints variable of MachineDeployment batch, set the taint"), Not(ContainSubstring("no longer declared"))))
 
 		By("referring to a template of the class")
 		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) {

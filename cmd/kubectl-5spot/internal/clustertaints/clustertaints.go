@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package clustertaints reads the taints that the Node of a ScheduledMachine inherits from its Cluster.
+// Package clustertaints reads the taints that the Node of a ScheduledMachine inherits from its Cluster or its pool.
 package clustertaints
 
 import (
@@ -27,9 +27,11 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/followed"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/topology"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 )
 
 // ReadCluster returns the Cluster from which a ScheduledMachine inherits taints, or nil if it does not exist.
@@ -42,13 +44,17 @@ func ReadCluster(ctx context.Context, management live.Reader, sm *v1alpha1.Sched
 	return cluster, nil
 }
 
-// Add adds the taints that the Node of a ScheduledMachine gets from its Cluster.
+// Add adds the taints that the Node of a ScheduledMachine gets from its pool, or else from its Cluster.
 func Add(ctx context.Context, management live.Reader, s *explain.Situation) error {
 	if s.ScheduledMachine == nil || s.Node == nil {
 		return nil
 	}
 	cluster, err := ReadCluster(ctx, management, s.ScheduledMachine)
-	if cluster != nil {
+	name := templates.RecordedOn(s.Machine).Pool
+	if name != "" {
+		md, _ := followed.ReadPool(ctx, management, s.ScheduledMachine, name) // The status serves a user who may not read the pool.
+		s.Pool = followed.Taints(name, md, cluster, s.ScheduledMachine.Status.AppliedNodeTaints)
+	} else if cluster != nil {
 		inherited, _ := topology.Inherited(cluster) // NodeTainted reports an invalid variable.
 		s.Pool = &explain.Pool{Taints: inherited}
 	}

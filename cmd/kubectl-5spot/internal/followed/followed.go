@@ -31,53 +31,72 @@ import (
 	capilabels "sigs.k8s.io/cluster-api/util/labels"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/topology"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
-// ReadPool returns the MachineDeployment that templatesFrom names, or nil if it does not exist.
-func ReadPool(ctx context.Context, management live.Reader, sm *v1alpha1.ScheduledMachine) (*clusterv1.MachineDeployment, error) {
+// ReadPool returns the named MachineDeployment of a ScheduledMachine's Cluster, or nil if it does not exist.
+func ReadPool(ctx context.Context, management live.Reader, sm *v1alpha1.ScheduledMachine, name string) (*clusterv1.MachineDeployment, error) {
 	objects, err := management.List(ctx, kinds.MachineDeployment, sm.Namespace, labels.Everything())
 	var candidates []pool.Pool
 	for _, o := range objects {
 		candidates = append(candidates, pool.Of(o))
 	}
-	return templates.Find(sm, sm.Spec.TemplatesFrom.MachineDeployment, candidates), err
+	return templates.Find(sm, name, candidates), err
+}
+
+// Taints returns the declared taints that a Node gets from the named pool. md and cluster may be nil. If the taints are
+// unknown or invalid, it returns those that the Node keeps instead.
+func Taints(name string, md *clusterv1.MachineDeployment, cluster *clusterv1.Cluster, applied []v1alpha1.NodeTaint) *explain.Pool {
+	ofPool := declared.TaintsOf(declared.Followed(cmp.Or(cluster, &clusterv1.Cluster{}), md))
+	ref := variables.Pool{Kind: variables.MachineDeployment, Name: name}
+	if ofPool.Incomplete != "" || len(ofPool.Invalid) > 0 {
+		return &explain.Pool{Pool: ref, ScheduledTaints: applied}
+	}
+
+	scheduled := ptr.Deref(ofPool.Scheduled, pool.Taints{})
+	return &explain.Pool{Pool: ref, Taints: ofPool.OfVariable, ScheduledTaints: scheduled.List, TaintedBy: scheduled.From}
 }
 
 // Compare returns a sentence about the labels and taints of the pool that a new Node gets, or "", and warnings about
-// those that it lacks. It skips invalid declarations, which the status of their own objects reports. The Cluster may be nil.
-func Compare(sm *v1alpha1.ScheduledMachine, md *clusterv1.MachineDeployment, cluster *clusterv1.Cluster) (copied string, warnings []string) {
+// those that it lacks. The Cluster and the current Machine may be nil.
+func Compare(sm *v1alpha1.ScheduledMachine, md *clusterv1.MachineDeployment, cluster *clusterv1.Cluster, machine *clusterv1.Machine) (copied string, warnings []string) {
 	cluster = cmp.Or(cluster, &clusterv1.Cluster{})
 	inherited, _ := topology.Inherited(cluster)
-	ownTaints := slices.Concat(sm.Spec.NodeTaints, inherited)
 	ownLabels := ptr.Deref(sm.Spec.MachineTemplate, v1alpha1.MachineTemplate{}).Labels
-	scheduled, _ := pool.Of(md).Taints()
-	topologyPool, _ := variables.PoolOf(md)
-	ofVariable, _, _ := variables.NodeTaintsOf(cluster, topologyPool)
-	ofPool := templates.LabelsAndTaintsOf(sm, md)
+	ofTemplate := templates.LabelsAndTaintsOf(sm, md)
+	ofPool := declared.TaintsOf(declared.Followed(cluster, md))
 	warn := func(format string, lacking []string) {
 		if len(lacking) > 0 {
 			warnings = append(warnings, fmt.Sprintf(format, md.Name, strings.Join(lacking, ", ")))
 		}
 	}
 
-	copyable := slices.Concat(labelsExcept(ofPool.Labels, ownLabels), taintsExcept(ofPool.NodeTaints(), ownTaints))
+	labels := labelsExcept(ofTemplate.Labels, ownLabels)
+	copyable := slices.Concat(labels, taintsExcept(ofTemplate.NodeTaints(), sm.Spec.NodeTaints, nil))
 	switch {
 	case !sm.Spec.TemplatesFrom.LabelsAndTaints:
-		warn("The Node does not get these labels and taints of MachineDeployment %s unless you set spec.templatesFrom.labelsAndTaints: %s.", copyable)
-	case len(copyable) > 0:
-		copied = fmt.Sprintf("Cluster API adds these labels and taints of MachineDeployment %s: %s.", md.Name, strings.Join(copyable, ", "))
+		copyable = nil
+		warn("The Node does not get these labels and taints of MachineDeployment %s unless you set spec.templatesFrom.labelsAndTaints: %s.",
+			slices.Concat(labels, taintsExcept(slices.Concat(ofTemplate.NodeTaints(), ofPool.List), sm.Spec.NodeTaints, inherited)))
+	case len(ofPool.Invalid) > 0:
+		warn("No taints are applied until you fix those of MachineDeployment %s: %s.", []string{ofPool.Invalid.ToAggregate().Error()})
+	case machine != nil && templates.RecordedOn(machine).Pool == "":
+		warn("These taints of MachineDeployment %s apply only from the next Machine on: %s.", taintsExcept(ofPool.List, sm.Spec.NodeTaints, inherited))
 	}
 	warn("The Node cannot get these labels of MachineDeployment %s, because that pool would then select the Machine: %s.",
-		labelsExcept(capilabels.GetManagedLabels(md.Spec.Template.Labels), util.MergeMap(ofPool.Labels, ownLabels)))
-	warn("The Node does not get these taints of MachineDeployment %s unless you add them to spec.nodeTaints: %s.",
-		taintsExcept(slices.Concat(scheduled.All(), ofVariable), slices.Concat(ownTaints, ofPool.NodeTaints())))
+		labelsExcept(capilabels.GetManagedLabels(md.Spec.Template.Labels), util.MergeMap(ofTemplate.Labels, ownLabels)))
+
+	if len(copyable) > 0 {
+		copied = fmt.Sprintf("Cluster API adds these labels and taints of MachineDeployment %s: %s.", md.Name, strings.Join(copyable, ", "))
+	}
 	return copied, warnings
 }
 
@@ -92,10 +111,10 @@ func labelsExcept(all, known map[string]string) (texts []string) {
 	return texts
 }
 
-// taintsExcept formats and sorts the taints whose key and effect are not in known.
-func taintsExcept(all, known []v1alpha1.NodeTaint) (texts []string) {
+// taintsExcept formats and sorts the taints that the spec does not override, and that the Node does not inherit anyway.
+func taintsExcept(all, own, inherited []v1alpha1.NodeTaint) (texts []string) {
 	for _, taint := range all {
-		if taints.Index(known, taint) < 0 {
+		if taints.Index(own, taint) < 0 && !slices.Contains(inherited, taint) {
 			texts = append(texts, taints.Format(taint))
 		}
 	}

@@ -49,14 +49,19 @@ func TestCompareGivesEachLabelAndTaintTheRemedyThatWorksForIt(t *testing.T) {
 		NodeTaints:      []v1alpha1.NodeTaint{{Key: "own", Effect: "NoSchedule"}},
 	}}
 	selected := HaveSuffix("would then select the Machine: node.cluster.x-k8s.io/pool=gpu.")
-	ofVariable := HaveSuffix("unless you add them to spec.nodeTaints: batch:NoSchedule.")
 
-	copied, warnings := Compare(sm, md, cluster)
+	copied, warnings := Compare(sm, md, cluster, nil)
 	g.Expect(copied).To(BeEmpty())
-	g.Expect(warnings).To(HaveExactElements(HaveSuffix("unless you set spec.templatesFrom.labelsAndTaints: node-role.kubernetes.io/ml=, driver:NoSchedule."), selected, ofVariable))
+	g.Expect(warnings).To(HaveExactElements(HaveSuffix("unless you set spec.templatesFrom.labelsAndTaints: node-role.kubernetes.io/ml=, batch:NoSchedule, driver:NoSchedule."), selected))
 
 	sm.Spec.TemplatesFrom.LabelsAndTaints = true
-	copied, warnings = Compare(sm, md, cluster)
+	copied, warnings = Compare(sm, md, cluster, nil)
 	g.Expect(copied).To(HaveSuffix(": node-role.kubernetes.io/ml=, driver:NoSchedule."))
-	g.Expect(warnings).To(HaveExactElements(selected, ofVariable))
+	g.Expect(warnings).To(HaveExactElements(selected))
+
+	cluster.Spec.Topology.Variables = []clusterv1.ClusterVariable{{
+		Name: "nodeTaints", Value: apiextensionsv1.JSON{Raw: []byte(`[{"key": "batch", "value": "other", "effect": "NoSchedule"}, {"key": "driver", "effect": "NoSchedule"}]`)},
+	}}
+	_, warnings = Compare(sm, md, cluster, &clusterv1.Machine{})
+	g.Expect(warnings).To(HaveExactElements(HaveSuffix("apply only from the next Machine on: batch:NoSchedule."), selected))
 }

@@ -27,8 +27,10 @@ import (
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -36,6 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
 // Set holds the objects in the files of -f that have a schedule.
@@ -47,6 +50,8 @@ type Set struct {
 	Shared schedule.Shared
 	// bookings holds all Bookings, which add hours to the selected objects.
 	bookings []*unstructured.Unstructured
+	// all also holds the objects of other kinds.
+	all []*unstructured.Unstructured
 	// Namespace is the current namespace.
 	Namespace string
 	// WithoutNamespace holds the objects whose manifests name no namespace.
@@ -69,6 +74,7 @@ func Read(cmd *cobra.Command, files []string, namespace string) (*Set, error) {
 			m.WithoutNamespace.Insert(object)
 			object.SetNamespace(namespace)
 		}
+		m.all = append(m.all, object)
 		kind := KindOf(object)
 		m.needsConversion = m.needsConversion || strings.HasSuffix(kind.Group, "."+v1alpha1.GroupVersion.Group)
 		if kind.Group == v1alpha1.GroupVersion.Group && crdSchemas()[kind.Kind] == nil {
@@ -102,6 +108,18 @@ func (m *Set) CopyTo(namespace string, manifest *unstructured.Unstructured) *uns
 	copied := manifest.DeepCopy()
 	copied.SetNamespace(namespace)
 	return copied
+}
+
+// AddsPool reports whether the files have the pool in templatesFrom, as an object or in the Cluster's topology. m may be nil.
+func (m *Set) AddsPool(sm *v1alpha1.ScheduledMachine) bool {
+	name := sm.Spec.TemplatesFrom.MachineDeployment
+	return m != nil && slices.ContainsFunc(m.all, func(o *unstructured.Unstructured) bool {
+		cluster := &clusterv1.Cluster{}
+		_ = runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, cluster) // Other kinds have no topology.
+		isInTopology := o.GetName() == sm.Spec.ClusterName && variables.Pool{Kind: variables.MachineDeployment, Name: name}.IsIn(cluster)
+		isPool := o.GetKind() == variables.MachineDeployment && o.GetName() == name
+		return o.GetNamespace() == sm.Namespace && (isPool || isInTopology)
+	})
 }
 
 // KindOf returns the kind of a manifest regardless of its API version, which is validated later.

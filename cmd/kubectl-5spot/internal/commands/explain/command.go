@@ -30,6 +30,7 @@ import (
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/util/wait"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -205,7 +206,7 @@ func explainMachines(ctx context.Context, management live.Reader, ref selection.
 			all = append(all, e)
 			continue
 		}
-		answers = append(answers, explainLabelsAndTaints(ctx, management, s.ScheduledMachine)...)
+		answers = append(answers, explainLabelsAndTaints(ctx, management, s.ScheduledMachine, s.Machine)...)
 		answers = append(answers, explainBookingsOf(ctx, management, s.ScheduledMachine, s.ScheduledMachine)...)
 		ref := selection.RefTo(kinds.ScheduledMachine, s.ScheduledMachine)
 		all = append(all, newExplanation(ref, append(answers, explainNoticeAndExceptions(ctx, management, ref)...)))
@@ -215,16 +216,16 @@ func explainMachines(ctx context.Context, management live.Reader, ref selection.
 
 // explainLabelsAndTaints names the labels and taints of the pool in templatesFrom that a new Node lacks. This is only advice,
 // so it is left out for a user who may not read the pool.
-func explainLabelsAndTaints(ctx context.Context, management live.Reader, sm *v1alpha1.ScheduledMachine) (answers []explain.Answer) {
+func explainLabelsAndTaints(ctx context.Context, management live.Reader, sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) (answers []explain.Answer) {
 	if sm.Spec.TemplatesFrom == nil {
 		return nil
 	}
-	md, _ := followed.ReadPool(ctx, management, sm)
+	md, _ := followed.ReadPool(ctx, management, sm, sm.Spec.TemplatesFrom.MachineDeployment)
 	if md == nil {
 		return nil
 	}
 	cluster, _ := clustertaints.ReadCluster(ctx, management, sm)
-	_, warnings := followed.Compare(sm, md, cluster)
+	_, warnings := followed.Compare(sm, md, cluster, machine)
 	for _, warning := range warnings {
 		answers = append(answers, explain.Answer{Says: warning})
 	}

@@ -39,6 +39,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -184,8 +185,11 @@ func nodeReports(found []explain.Situation) []nodeReport {
 func taintReports(s explain.Situation) []taintReport {
 	var reports []taintReport
 	declared := s.Declared().Taints
-	_, clashes := taints.Merge(declared, ptr.Deref(s.Pool, explain.Pool{}).Taints)
-	conflicts := slices.Concat(taints.For(s.Node, declared).Conflicts, clashes)
+	conflicts := taints.For(s.Node, declared).Conflicts
+	if templates.RecordedOn(s.Machine).Pool == "" { // A ScheduledMachine may override the taints of its pool.
+		_, clashes := taints.Merge(declared, ptr.Deref(s.Pool, explain.Pool{}).Taints)
+		conflicts = append(conflicts, clashes...)
+	}
 	for _, taint := range taints.Owners(s.Node) {
 		conflict := slices.ContainsFunc(conflicts, func(c taints.Conflict) bool {
 			return !c.Undeclared() && c.Key == taint.Key && c.Effect == taint.Effect

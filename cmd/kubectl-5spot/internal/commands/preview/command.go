@@ -179,7 +179,7 @@ func previewFiles(f cli.Factory, cmd *cobra.Command, run *previewRun, files []st
 	if err != nil {
 		return err
 	}
-	run.fromFiles = true
+	run.files = m
 	run.shared = m.Shared
 	var invalidBookings error
 	run.bookings, invalidBookings = m.DecodeBookings()
@@ -232,8 +232,8 @@ type previewRun struct {
 	weeks int
 	// started is the present for all ScheduledMachines, so that their previews can be equal.
 	started time.Time
-	// fromFiles is true if the previewed objects are manifests.
-	fromFiles bool
+	// files is nil unless the previewed objects are manifests.
+	files *manifest.Set
 	// onlyUnscheduled limits the previews to the pools in unscheduled.
 	onlyUnscheduled bool
 	unscheduled     []overview.UnscheduledPool
@@ -292,7 +292,11 @@ func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledM
 		objects.Cluster, err = clustertaints.ReadCluster(ctx, r.management, sm)
 		return err
 	})
-	pool, poolErr := r.readPool(ctx, sm, objects.Cluster)
+	pool, poolErr := r.readPool(ctx, sm, objects.Cluster, current.Machine)
+	current.Pool = r.readPoolTaints(ctx, sm, objects.Cluster, current)
+	if current.Pool != nil {
+		objects.Cluster = nil // The taints of the pool replace those of the Cluster.
+	}
 	filled := sm.DeepCopy()
 	filled.Spec = pool.Fill(filled.Spec)
 	objects.ScheduledMachine = filled
@@ -300,7 +304,6 @@ func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledM
 	if err != nil {
 		return nil, err
 	}
-	pool.addTo(result)
 	booked := r.fileBookingsOfMachine(sm, result.From)
 	// A user who may not read Machines can often read the overrides.
 	if r.clusterErr == nil && (currentErr == nil || apierrors.IsForbidden(currentErr)) {
@@ -311,6 +314,7 @@ func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledM
 		result.See(current, notes)
 		booked = r.readBookings(ctx, result, sm, booked)
 	}
+	pool.addTo(result)
 	r.showBookings(result, booked)
 	if err := cmp.Or(currentErr, inheritErr, poolErr); err != nil {
 		result.Unseen = fmt.Sprintf("current cluster state: %v", err)

@@ -53,7 +53,7 @@ func (r *previewRun) previewShared(ctx context.Context, shared *v1alpha1.SharedS
 		return err
 	})
 	result, err := preview.Shared(objects, readErr, time.Now(), r.at, r.weeks)
-	if err != nil || !r.fromFiles {
+	if err != nil || r.files == nil {
 		return result, err
 	}
 	readErr = r.read(func() (err error) {

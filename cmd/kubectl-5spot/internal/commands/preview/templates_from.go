@@ -18,13 +18,18 @@ package preview
 
 import (
 	"context"
+	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/followed"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 )
 
@@ -36,32 +41,81 @@ type fromPool struct {
 	notes      []string
 }
 
-// readPool returns the values that the pool supplies, and the warnings about that pool. The Cluster may be nil.
-func (r *previewRun) readPool(ctx context.Context, sm *v1alpha1.ScheduledMachine, cluster *clusterv1.Cluster) (p fromPool, err error) {
+// readPool returns the values that the pool supplies, and the warnings about that pool. The Cluster and the
+// current Machine may be nil.
+func (r *previewRun) readPool(ctx context.Context, sm *v1alpha1.ScheduledMachine, cluster *clusterv1.Cluster, machine *clusterv1.Machine) (p fromPool, err error) {
 	if sm.Spec.TemplatesFrom == nil {
 		return p, nil
 	}
 	if sentence, isWarning := templates.Describe(sm.Spec); isWarning {
 		p.notes = append(p.notes, sentence)
 	}
-	var md *clusterv1.MachineDeployment
-	err = r.read(func() (err error) {
-		md, err = followed.ReadPool(ctx, r.management, sm)
-		return err
-	})
-	comesWithCluster := md == nil && cluster == nil // Another note reports the missing Cluster.
-	if err != nil || comesWithCluster {
+
+	name := sm.Spec.TemplatesFrom.MachineDeployment
+	md, err := r.readPoolAfterApply(ctx, sm, name)
+	mayBeCreated := cluster == nil || r.files.AddsPool(sm) // Another note reports the missing Cluster.
+	if err != nil || (md == nil && mayBeCreated) {
+		if sm.Spec.TemplatesFrom.LabelsAndTaints {
+			p.copiedText = "The labels and taints of MachineDeployment " + name + " also apply. This preview could not read them."
+		}
 		return p, err
 	}
+
 	p.Supplied = templates.Resolve(sm, md)
 	if p.Problem != nil {
 		p.notes = append(p.notes, p.Problem.Message+". Until then, no Machine is created.")
 		return p, nil
 	}
-	copied, lacking := followed.Compare(sm, md, cluster)
+	copied, lacking := followed.Compare(sm, md, cluster, machine)
 	p.copiedText = copied
 	p.notes = append(p.notes, lacking...)
 	return p, nil
+}
+
+// readPoolAfterApply returns the named pool or nil, with the taints that it has after the files are applied.
+func (r *previewRun) readPoolAfterApply(ctx context.Context, sm *v1alpha1.ScheduledMachine, name string) (md *clusterv1.MachineDeployment, err error) {
+	err = r.read(func() (err error) {
+		md, err = followed.ReadPool(ctx, r.management, sm, name)
+		return err
+	})
+	if md == nil || len(r.unapplied) == 0 {
+		return md, err
+	}
+
+	p := pool.Of(md)
+	matching, err := r.management.SchedulesOf(ctx, p)
+	for _, sp := range r.unapplied {
+		matching = slices.DeleteFunc(matching, func(stored *v1alpha1.ScheduledPool) bool {
+			return stored.Namespace == sp.Namespace && stored.Name == sp.Name
+		})
+		pools, _ := r.management.PoolsOf(ctx, sp) // The preview of the ScheduledPool reports the error.
+		if slices.ContainsFunc(pools, func(other pool.Pool) bool { return selection.PoolRef(other) == selection.PoolRef(p) }) {
+			matching = append(matching, sp)
+		}
+	}
+
+	md = md.DeepCopy()
+	metav1.SetMetaDataAnnotation(&md.ObjectMeta, pool.TaintsAnnotation, codec.Encode(p.DecideTaints(matching, r.started, 0).Taints))
+	return md, err
+}
+
+// readPoolTaints returns the declared taints that the current Node, or else a new Node, gets from its pool. It returns
+// nil if that Node gets the taints of the Cluster.
+func (r *previewRun) readPoolTaints(ctx context.Context, sm *v1alpha1.ScheduledMachine, cluster *clusterv1.Cluster, current explain.Situation) *explain.Pool {
+	var name string
+	var applied []v1alpha1.NodeTaint
+	if current.Node != nil {
+		name = templates.RecordedOn(current.Machine).Pool
+		applied = current.ScheduledMachine.Status.AppliedNodeTaints
+	} else if sm.Spec.TemplatesFrom != nil && sm.Spec.TemplatesFrom.LabelsAndTaints {
+		name = sm.Spec.TemplatesFrom.MachineDeployment
+	}
+	if name == "" {
+		return nil
+	}
+
+	md, _ := r.readPoolAfterApply(ctx, sm, name) // readPool returns the error.
+	return followed.Taints(name, md, cluster, applied)
 }
 
 // addTo marks the values that come from the pool, and adds the warnings.

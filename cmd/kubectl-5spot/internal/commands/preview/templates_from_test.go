@@ -92,3 +92,44 @@ func TestPreviewOfAClusterTemplateReportsTheMissingClusterButNotItsPool(t *testi
 	NewWithT(t).Expect(plugin.Execute(t, "preview", "-f", plugintest.WriteFile(t, followerManifest))).To(And(
 		ContainSubstring("There is no Cluster ci"), Not(ContainSubstring("create the pool"))))
 }
+
+var withLabelsAndTaints = strings.Replace(followerManifest, "gpu}", "gpu, labelsAndTaints: true}", 1) + "---\n"
+
+func TestPreviewDoesNotAskForAPoolThatTheSameFileAdds(t *testing.T) {
+	f := &fleetfixture.Fleet{}
+	f.Cluster("ci")
+	plugintest.LogInToFleet(t, f)
+	asksForPool := ContainSubstring("create the pool")
+	awaitsPool := And(Not(asksForPool), ContainSubstring("The labels and taints of MachineDeployment gpu also apply"))
+
+	for object, want := range map[string]OmegaMatcher{
+		"MachineDeployment\nmetadata: {name: gpu}":                                                        awaitsPool,
+		"MachineDeployment\nmetadata: {name: cpu}":                                                        asksForPool,
+		"Cluster\nmetadata: {name: ci}\nspec: {topology: {workers: {machineDeployments: [{name: gpu}]}}}": awaitsPool,
+		"Cluster\nmetadata: {name: ci}\nspec: {topology: {workers: {machineDeployments: [{name: cpu}]}}}": asksForPool,
+	} {
+		file := plugintest.WriteFile(t, withLabelsAndTaints+"apiVersion: cluster.x-k8s.io/v1beta2\nkind: "+object)
+		NewWithT(t).Expect(plugin.Execute(t, "preview", "-f", file)).To(want, object)
+	}
+}
+
+func TestPreviewListsTheTaintsOfAScheduledPoolInTheSameFile(t *testing.T) {
+	f := &fleetfixture.Fleet{}
+	f.Cluster("ci")
+	f.Deployment("ci", "gpu", 0)
+	plugintest.LogInToFleet(t, f)
+	file := plugintest.WriteFile(t, withLabelsAndTaints+`
+apiVersion: 5spot.finos.org/v1alpha1
+kind: ScheduledPool
+metadata: {name: office}
+spec:
+  clusterName: ci
+  machineDeployment: gpu
+  schedule: {onDemand: true}
+  inside: {replicas: 1}
+  nodeTaints: [{key: team, effect: NoSchedule}, {key: workload, value: overridden, effect: NoSchedule}]
+`)
+
+	NewWithT(t).Expect(plugin.Execute(t, "preview", "-f", file, "night")).To(And(
+		MatchRegexp("team:NoSchedule will be added .* It comes from ScheduledPool office"), Not(ContainSubstring("overridden"))))
+}
