@@ -53,7 +53,7 @@ func (r *Reconciler) addPoolTaints(ctx context.Context, objects inputs.Objects, 
 	sources.IgnoreVariable = r.Inherited == nil
 
 	ofPool := declared.TaintsOf(sources)
-	ofPool.AddTo(d)
+	d.AddPoolTaints(ofPool)
 	switch {
 	case len(ofPool.Unstored) > 0:
 		d.HoldBecause = fmt.Sprintf("MachineDeployment %s lacks the taint %s of a ScheduledPool. Check the status of that ScheduledPool", name, taints.Format(ofPool.Unstored[0]))

@@ -164,7 +164,7 @@ func (r *Reconciler) reconcileMember(ctx context.Context, req ctrl.Request, mach
 	if ofPool.Scheduled != nil {
 		d.AppliedMessage = ofPool.Scheduled.Applied()
 	}
-	ofPool.AddTo(d)
+	d.AddPoolTaints(ofPool)
 	d.ProtectControlPlane(machine.Labels)
 
 	result, err := r.Nodes.Keep(ctx, req, d)

@@ -19,8 +19,6 @@ limitations under the License.
 package declared
 
 import (
-	"slices"
-
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -28,9 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
@@ -74,9 +70,8 @@ type Taints struct {
 	HasVariable bool
 	// Incomplete is the reason why List may lack any of the taints that a Node already has, or "".
 	Incomplete string
-
-	// ignored holds the taints of an ignored variable.
-	ignored []v1alpha1.NodeTaint
+	// Ignored holds the taints of an ignored variable.
+	Ignored []v1alpha1.NodeTaint
 }
 
 // TaintsOf returns the taints that the Nodes of a pool should have.
@@ -103,7 +98,7 @@ func (t *Taints) readVariable(s Sources) {
 	case !ref.IsIn(s.Cluster): // Its override is gone, and the Cluster's taints could evict its Pods.
 		t.Incomplete = "the Machine's pool is missing from the Cluster's topology"
 	case s.IgnoreVariable:
-		t.ignored, _, _ = Variable(s.Cluster, ref)
+		t.Ignored, _, _ = Variable(s.Cluster, ref)
 	default:
 		t.OfVariable, t.HasVariable, t.Invalid = Variable(s.Cluster, ref)
 	}
@@ -141,21 +136,6 @@ func Variable(cluster *clusterv1.Cluster, ref variables.Pool) (list []v1alpha1.N
 		return nil, true, field.ErrorList{field.Invalid(path, field.OmitValueType{}, "must be a list of taints, each with a key, an effect and an optional value: "+err.Error())}
 	}
 	return list, isSet, taints.Validate(list, path)
-}
-
-// AddTo adds the taints to the declaration of a Node. The values that the declaration already has take precedence.
-func (t Taints) AddTo(d *nodes.Declaration) {
-	d.Taints, _ = taints.Merge(d.Taints, t.List)
-	d.Invalid = append(d.Invalid, t.Invalid...)
-	d.Retained = slices.Concat(t.ignored, t.Unstored)
-
-	if len(t.Unstored) > 0 { // The deletion of their ScheduledPool would not change the pool.
-		d.RecheckAfter = sizing.DefaultSettlingTime
-	}
-	if t.Incomplete != "" {
-		d.OnlyAdd = true
-		d.AppliedMessage = "No taint is changed or removed while " + t.Incomplete
-	}
 }
 
 // PoolChanged accepts the events of a pool that can change its declared taints, or the manager that applies them.
