@@ -33,6 +33,8 @@ import (
 type api struct {
 	// others imports the packages that the declarations depend on.
 	others types.Importer
+	// libraries holds the public packages of the working tree.
+	libraries []*types.Package
 	// moved is like [movedPackages].
 	moved map[string][]string
 }
@@ -47,16 +49,18 @@ func (a *api) declarations() (string, error) {
 	if a.others, err = compiled(libraries); err != nil {
 		return "", err
 	}
-	var all []*types.Package
 	for _, path := range libraries {
 		p, err := a.others.Import(path)
 		if err != nil {
 			return "", err
 		}
-		all = append(all, p)
+		a.libraries = append(a.libraries, p)
 	}
-	return declareAll(all)
+	return declareAll(a.libraries)
 }
+
+// exposed returns the result of [listExposed] for the packages that [api.declarations] has loaded.
+func (a *api) exposed() (string, error) { return listExposed(a.libraries), nil }
 
 // declareAll returns an archive with the exported declarations of each package.
 func declareAll(all []*types.Package) (string, error) {

@@ -41,11 +41,7 @@ const valueSeparator = " = "
 
 // listBreaks returns the entries of a list that were removed or changed. New entries are compatible.
 func listBreaks(before, now string) ([]string, error) {
-	values := map[string]string{}
-	for line := range strings.Lines(now) {
-		name, value, _ := strings.Cut(strings.TrimSpace(line), valueSeparator)
-		values[name] = value
-	}
+	values := parseList(now)
 	var breaks []string
 	for line := range strings.Lines(before) {
 		name, value, _ := strings.Cut(strings.TrimSpace(line), valueSeparator)
@@ -56,6 +52,16 @@ func listBreaks(before, now string) ([]string, error) {
 		}
 	}
 	return breaks, nil
+}
+
+// parseList is the inverse of [lines].
+func parseList(list string) map[string]string {
+	values := map[string]string{}
+	for line := range strings.Lines(list) {
+		name, value, _ := strings.Cut(strings.TrimSpace(line), valueSeparator)
+		values[name] = value
+	}
+	return values
 }
 
 // lines formats a map as sorted "name = value" lines.

@@ -53,6 +53,7 @@ func kinds() []kind {
 	a := &api{moved: movedPackages}
 	return []kind{
 		{"api.txtar", "Go code that imports the package fails to compile or behaves differently", a.declarations, a.breaks},
+		{"exposed.txt", "Go code can use the members of each internal type that a public signature leads to", a.exposed, exposedBreaks},
 		{"crds.yaml", "existing objects and manifests are rejected or change their meaning", readCRDs, crdBreaks},
 		{"flags.txt", "existing command lines fail or behave differently", table("flags.md", 2), listBreaks},
 		{"gates.txt", "installations that set the feature gate or rely on its default break", gates, listBreaks},
