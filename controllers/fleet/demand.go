@@ -147,7 +147,7 @@ func poolDemand(ctx context.Context, evaluator *schedules.Evaluator, s *snapshot
 	d.suspended = decision.Obstacle != nil && decision.Obstacle.Reason != sizing.SchedulePausedReason
 	d.wanted, d.due, d.excess, d.pendingEdge = decision.WantedNodes(), decision.DueNodes(), decision.Excess(), decision.PendingEdge()
 	d.excessMessage = decision.DescribeExcess()
-	d.activation, d.cleanup = edgesOf(decision)
+	d.activation, d.cleanup = decision.Edges()
 	d.nextSize = nextChangeOfPool(decision, p, owner.object)
 	if !d.suspended && !decision.AllowsSurplus() {
 		d.limit = decision.Limit()
@@ -158,14 +158,4 @@ func poolDemand(ctx context.Context, evaluator *schedules.Evaluator, s *snapshot
 	stored, _ := p.Taints() // An invalid annotation declares no taints.
 	d.taints = slices.Concat(d.taints, stored.All())
 	return d, nil
-}
-
-// edgesOf returns the next time at which a schedule becomes active, and the next time at which one becomes inactive.
-// Each is zero if there is none.
-func edgesOf(d sizing.Decision) (activation, cleanup time.Time) {
-	for _, s := range d.Target.Sources {
-		on, off := s.Plan().Edges(d.Time())
-		activation, cleanup = requeue.Earliest(activation, on), requeue.Earliest(cleanup, off)
-	}
-	return activation, cleanup
 }

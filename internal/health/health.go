@@ -152,3 +152,14 @@ func JudgeReady(ready metav1.Condition, measured *v1alpha1.Outcome, now time.Tim
 	}
 	return f
 }
+
+// State returns the health, and the reason unless it adds nothing.
+func (f Finding) State() string {
+	switch {
+	case f.NeedsAttention(), RuleOf(f.Reason).Suspended:
+		return f.Health.String() + ": " + f.Reason
+	case f.Health == Progressing:
+		return f.Reason
+	}
+	return f.Health.String()
+}

@@ -162,14 +162,14 @@ func (p Pool) removedMachines(machines []clusterv1.Machine) (removed []clusterv1
 		return nil, 0
 	}
 	state := p.State()
-	scaledAway := scaledown.ScaledAway(state, machines)
+	scaledAway := state.ScaledAway(machines)
 	wantsNone := state.Replicas == 0 && state.Applied.Mode == sizing.Sized && state.Applied.Size.Max == 0
 	for i := range machines {
 		m := &machines[i]
 		isUnwanted := wantsNone || slices.Contains(scaledAway, m)
 		if !m.DeletionTimestamp.IsZero() && isUnwanted {
 			removed = append(removed, *m)
-			timeout = max(timeout, scaledown.DeletionTimeout(scaledown.DrainLimitOf(state, m), m))
+			timeout = max(timeout, scaledown.DeletionTimeout(state.DrainLimitOf(m), m))
 		}
 	}
 	return removed, timeout

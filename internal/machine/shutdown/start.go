@@ -21,9 +21,9 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
 // Start is the stored start of a ScheduledMachine's grace period. It is kept in an annotation on the Machine. There
@@ -37,16 +37,8 @@ type Start struct {
 
 // StartOf reads the start of the grace period. machine may be nil.
 func StartOf(sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) Start {
-	start := Start{Legacy: hasLegacyStart(sm, machine)}
-	if machine == nil {
-		return start
-	}
-	stored := machine.Annotations
-	if start.Legacy {
-		stored = sm.Annotations
-	}
-	start.Time, _ = time.Parse(time.RFC3339Nano, stored[v1alpha1.ShutdownSinceAnnotation])
-	return start
+	o := inputs.Objects{ScheduledMachine: sm, Machine: machine}
+	return Start{Time: o.ShutdownSince(), Legacy: o.HasLegacyShutdown()}
 }
 
 // SetOn writes the annotation, or removes it if the time is zero.
@@ -62,25 +54,9 @@ func setTime(o *metav1.ObjectMeta, annotation string, t time.Time) {
 	}
 }
 
-// hasLegacyStart reports whether an earlier release started the shutdown, and stored its start on the
-// ScheduledMachine. That annotation can also come from an exported manifest, so it only counts if the status confirms
-// the shutdown or was lost in a move.
-func hasLegacyStart(sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) bool {
-	if !metav1.HasAnnotation(sm.ObjectMeta, v1alpha1.ShutdownSinceAnnotation) ||
-		machine != nil && metav1.HasAnnotation(machine.ObjectMeta, v1alpha1.ShutdownSinceAnnotation) {
-		return false
-	}
-	switch conditions.GetReason(sm, v1alpha1.MachineReadyCondition) {
-	case "", v1alpha1.WaitingForShutdownGraceReason, v1alpha1.MachineDeletingReason:
-		return !conditions.IsTrue(sm, v1alpha1.ScheduleActiveCondition)
-	default:
-		return false
-	}
-}
-
 // HasBegun reports whether shutdown has already begun: the Machine or its ScheduledMachine is being deleted, or the
 // grace period or the drain has started.
 func HasBegun(sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) bool {
-	isDeleting := !machine.DeletionTimestamp.IsZero() || !sm.DeletionTimestamp.IsZero()
-	return isDeleting || !StartOf(sm, machine).Time.IsZero() || !DrainOf(machine).Started.IsZero()
+	o := inputs.Objects{ScheduledMachine: sm, Machine: machine}
+	return o.Going() || !DrainOf(machine).Started.IsZero()
 }

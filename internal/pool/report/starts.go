@@ -65,7 +65,7 @@ func (t *StartTimer) Update(seen Observation, now time.Time) (finished []Finishe
 		}
 		start := previous[p.String()].next(p, p.isActiveFor(sp), now)
 		t.pools[p.String()] = start
-		canBeStored := p.WasScheduled() && !dependsOnLeadTime(p.decision)
+		canBeStored := p.WasScheduled() && !p.decision.DependsOnLeadTime()
 		if canBeStored && !start.Ready.IsZero() {
 			finished = append(finished, FinishedStart{Pool: p.Pool, LastStarts: p.LastStartsWith(start.MachineStart, sp)})
 		}
@@ -115,7 +115,7 @@ func (p observedPool) isActiveFor(sp *v1alpha1.ScheduledPool) bool {
 // adoptSlowestStarts gives an inactive ScheduledPool the history of its slowest pool, so that it becomes active with the
 // first of its pools. That history also applies to pools without their own, and to all pools after a rollback.
 func adoptSlowestStarts(sp *v1alpha1.ScheduledPool, all []observedPool) {
-	startsEarly := func(p observedPool) bool { return dependsOnLeadTime(p.decision) }
+	startsEarly := func(p observedPool) bool { return p.decision.DependsOnLeadTime() }
 	if ptr.Deref(sp.Status.InSchedule, true) || slices.ContainsFunc(all, startsEarly) {
 		return
 	}
@@ -128,15 +128,4 @@ func adoptSlowestStarts(sp *v1alpha1.ScheduledPool, all []observedPool) {
 			sp.Status.LastStarts = history
 		}
 	}
-}
-
-// dependsOnLeadTime reports whether an early start of the pool is running or begins within a minute. A shorter lead
-// time would then remove the Machines that are starting.
-func dependsOnLeadTime(d sizing.Decision) bool {
-	return slices.ContainsFunc(d.Target.Sources, func(s sizing.Source) bool {
-		if s.IsActive() {
-			return !s.State.Opens.IsZero()
-		}
-		return !s.State.Until.IsZero() && s.State.Until.Sub(d.Time()) <= time.Minute
-	})
 }

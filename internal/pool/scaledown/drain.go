@@ -19,19 +19,28 @@ package scaledown
 import (
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
-// DrainLimitOf returns the limit for one of the Machines from [ScaledAway].
-func DrainLimitOf(s sizing.State, m *clusterv1.Machine) sizing.DrainLimit {
-	return s.DrainLimit(ShutdownOf(m).DrainLimit)
+// DrainLimit is the nodeDrainTimeout of one scale-down. It is recorded on each Machine whose deletion takes a while, so
+// that later scaling, transitions and deleted schedules cannot change it.
+type DrainLimit struct {
+	// Timeout counts from the start of the drain. It is zero if the drain has no limit.
+	Timeout metav1.Duration `json:"timeout"`
+	// Schedules names the schedules from which the timeout was taken. Only an edit of these changes it.
+	Schedules []string `json:"of,omitempty"`
+}
+
+// Policy returns the policy for the steps of a terminating Machine.
+func (l DrainLimit) Policy() shutdown.Policy {
+	return shutdown.Policy{DrainTimeout: &l.Timeout.Duration}
 }
 
 // RemainsOf returns what the timeouts have left on the host of a terminating Machine. now must be the real time.
-func RemainsOf(l sizing.DrainLimit, m *clusterv1.Machine, now time.Time) shutdown.Remains {
+func RemainsOf(l DrainLimit, m *clusterv1.Machine, now time.Time) shutdown.Remains {
 	remains := l.Policy().RemainsOf(m, now)
 	recorded := ShutdownOf(m)
 	if recorded.TimedOut == "" {
@@ -45,6 +54,16 @@ func RemainsOf(l sizing.DrainLimit, m *clusterv1.Machine, now time.Time) shutdow
 }
 
 // DeletionTimeout returns how long the drain of a Machine and the wait for its volumes may take.
-func DeletionTimeout(l sizing.DrainLimit, m *clusterv1.Machine) time.Duration {
+func DeletionTimeout(l DrainLimit, m *clusterv1.Machine) time.Duration {
 	return shutdown.ShorterTimeout(l.Timeout.Duration, shutdown.OwnDrainTimeout(&m.Spec)) + l.Policy().VolumeTimeout(m)
+}
+
+// CountRemaining returns the number of Machines that are not terminating.
+func CountRemaining(machines []clusterv1.Machine) (count int32) {
+	for i := range machines {
+		if machines[i].DeletionTimestamp.IsZero() {
+			count++
+		}
+	}
+	return count
 }

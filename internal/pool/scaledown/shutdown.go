@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package scaledown follows the Machines that a scheduled scale-down removes: their stage before the removal, which
-// terminating Machines they are, and the limit of their drain. It sends no requests.
+// Package scaledown follows the Machines that a scheduled scale-down removes: their stage before the removal, and
+// the limit of their drain. It sends no requests.
 package scaledown
 
 import (
@@ -28,7 +28,6 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // ShutdownAnnotation holds the [Shutdown] of a Machine as JSON.
@@ -61,7 +60,7 @@ type Shutdown struct {
 	Notices []string  `json:"notices,omitempty"`
 	Drain   time.Time `json:"drain,omitzero"`
 	// DrainLimit is set on a terminating Machine that a schedule removed.
-	DrainLimit *sizing.DrainLimit `json:"drainLimit,omitempty"`
+	DrainLimit *DrainLimit `json:"drainLimit,omitempty"`
 	// TimedOut is set once the drain has timed out, and holds Cluster API's last report. Pods is then counted during the
 	// wait for volumes.
 	TimedOut string `json:"timedOut,omitempty"`

@@ -20,30 +20,16 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 )
-
-// DrainLimit is the nodeDrainTimeout of one scale-down. It is recorded on each Machine whose deletion takes a while, so
-// that later scaling, transitions and deleted schedules cannot change it.
-type DrainLimit struct {
-	// Timeout counts from the start of the drain. It is zero if the drain has no limit.
-	Timeout metav1.Duration `json:"timeout"`
-	// Schedules names the schedules from which the timeout was taken. Only an edit of these changes it.
-	Schedules []string `json:"of,omitempty"`
-}
-
-// Policy returns the policy for the steps of a terminating Machine.
-func (l DrainLimit) Policy() shutdown.Policy {
-	return shutdown.Policy{DrainTimeout: &l.Timeout.Duration}
-}
 
 // drainLimitFor returns the limit for a scale-down to the given replicas: the longest timeout of any schedule. There is no
 // limit if a schedule that had asked for the removed replicas sets none. A scale-down to zero is the exception, because
 // the API requires a timeout for it.
-func (s State) drainLimitFor(remaining int32) DrainLimit {
+func (s State) drainLimitFor(remaining int32) scaledown.DrainLimit {
 	all := schedulesWith(slices.Concat(s.seen.Schedules, s.seen.Gone), func(one seenSchedule) bool { return !one.Superseded })
 	hasTimeout := func(one seenSchedule) bool { return one.DrainTimeout != nil }
 	hadAsked := func(one seenSchedule) bool { return one.Asked > remaining }
@@ -57,7 +43,7 @@ func (s State) drainLimitFor(remaining int32) DrainLimit {
 	}
 }
 
-func longestDrain(schedules []seenSchedule) (limit DrainLimit) {
+func longestDrain(schedules []seenSchedule) (limit scaledown.DrainLimit) {
 	for i, one := range schedules {
 		if i == 0 {
 			limit.Timeout.Duration = one.drainTimeout()
@@ -68,9 +54,14 @@ func longestDrain(schedules []seenSchedule) (limit DrainLimit) {
 	return limit
 }
 
+// DrainLimitOf returns the limit for one of the Machines from [State.ScaledAway].
+func (s State) DrainLimitOf(m *clusterv1.Machine) scaledown.DrainLimit {
+	return s.DrainLimit(scaledown.ShutdownOf(m).DrainLimit)
+}
+
 // DrainLimit returns the limit for a removed Machine, given the one that is recorded on it, which may be nil. A Machine
 // keeps the limit of the scale-down that removed it. If that has none, a later scale-down to zero sets one.
-func (s State) DrainLimit(recorded *DrainLimit) DrainLimit {
+func (s State) DrainLimit(recorded *scaledown.DrainLimit) scaledown.DrainLimit {
 	if recorded == nil {
 		return s.latestDrainLimit()
 	}
@@ -82,7 +73,7 @@ func (s State) DrainLimit(recorded *DrainLimit) DrainLimit {
 }
 
 // latestDrainLimit returns the limit of the pool's latest scale-down.
-func (s State) latestDrainLimit() DrainLimit {
+func (s State) latestDrainLimit() scaledown.DrainLimit {
 	if s.seen.Drain == nil { // An earlier release lowered the replicas.
 		return s.drainLimitFor(ptr.Deref(s.ScaleDown, ScaleDown{}).Remaining)
 	}
@@ -90,7 +81,7 @@ func (s State) latestDrainLimit() DrainLimit {
 }
 
 // withEditedTimeout returns the limit with the timeouts that [seen.withSchedules] has recorded for its schedules.
-func (s State) withEditedTimeout(limit DrainLimit) DrainLimit {
+func (s State) withEditedTimeout(limit scaledown.DrainLimit) scaledown.DrainLimit {
 	current := longestDrain(schedulesWith(s.seen.Schedules, func(one seenSchedule) bool {
 		return !one.Superseded && slices.Contains(limit.Schedules, one.Name)
 	}))

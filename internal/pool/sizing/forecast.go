@@ -100,3 +100,13 @@ func hoursWithAtLeast(d Decision, hosts int32, from, to time.Time, load Load) (h
 	}
 	return hours
 }
+
+// Edges returns the next time at which a schedule becomes active, and the next time at which one becomes inactive.
+// Each is zero if there is none.
+func (d Decision) Edges() (activation, cleanup time.Time) {
+	for _, s := range d.Target.Sources {
+		on, off := s.Plan().Edges(d.Time())
+		activation, cleanup = requeue.Earliest(activation, on), requeue.Earliest(cleanup, off)
+	}
+	return activation, cleanup
+}

@@ -17,6 +17,7 @@ limitations under the License.
 package sizing
 
 import (
+	"slices"
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -32,4 +33,15 @@ func (s Source) WithLeadTime(sp *v1alpha1.ScheduledPool, history []v1alpha1.Mach
 	s.LearnsLeadTime = false
 	s.plan = s.plan.WithEarlyStart(inputs.EarlyStart(sp.Spec.StartEarly, history))
 	return s.at(now)
+}
+
+// DependsOnLeadTime reports whether an early start of the pool is running or begins within a minute. A shorter lead
+// time would then remove the Machines that are starting.
+func (d Decision) DependsOnLeadTime() bool {
+	return slices.ContainsFunc(d.Target.Sources, func(s Source) bool {
+		if s.IsActive() {
+			return !s.State.Opens.IsZero()
+		}
+		return !s.State.Until.IsZero() && s.State.Until.Sub(d.Time()) <= time.Minute
+	})
 }

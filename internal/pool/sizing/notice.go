@@ -108,3 +108,13 @@ func (d Decision) DescribeNotice() string {
 	}
 	return "The shutdown notice has begun: " + strings.Join(parts, ", and ")
 }
+
+// WholeWindowWarning returns a warning if the notice of a schedule covers one of its own windows, or "".
+func (d Decision) WholeWindowWarning() string {
+	for _, s := range d.Target.Sources {
+		if warning := s.Notices.WholeWindowWarning(d.Policy(), s.Plan(), d.Time()); warning != "" {
+			return s.String() + ": " + warning
+		}
+	}
+	return ""
+}

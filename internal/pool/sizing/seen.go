@@ -26,6 +26,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 )
 
 // seen is the value of [SchedulesAnnotation]: what the manager knew about the schedules at its last write.
@@ -55,7 +56,7 @@ type seen struct {
 	Surplus    []surplus  `json:"surplus,omitempty"`
 	NodeLookup nodeLookup `json:"nodeLookup,omitzero"`
 	// Drain applies to the Machines of [State.ScaleDown], until it is recorded on each of them.
-	Drain *DrainLimit `json:"drain,omitempty"`
+	Drain *scaledown.DrainLimit `json:"drain,omitempty"`
 }
 
 func (s seen) exists() bool { return len(s.Schedules) > 0 || s.Settling.inProgress() }

@@ -26,6 +26,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 )
 
 // Earlier releases read these formats after a rollback, so they must not change.
@@ -125,7 +126,7 @@ func parseSeen(s *State, text string) seen {
 		stored.Gone = []seenSchedule{{storedPolicy: stored.Removed}}
 	}
 	timeout := longestPolicy(stored.Schedules).orLonger(stored.Removed).drainTimeout()
-	stored.Drain = &DrainLimit{Timeout: metav1.Duration{Duration: timeout}}
+	stored.Drain = &scaledown.DrainLimit{Timeout: metav1.Duration{Duration: timeout}}
 	return stored.seen
 }
 

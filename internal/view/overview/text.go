@@ -85,17 +85,6 @@ func linesOf(items []Item) (lines []Line) {
 	return lines
 }
 
-// State returns the health, and the reason unless it adds nothing.
-func (i Item) State() string {
-	switch {
-	case i.NeedsAttention(), health.RuleOf(i.Reason).Suspended:
-		return i.Health.String() + ": " + i.Reason
-	case i.Health == health.Progressing:
-		return i.Reason
-	}
-	return i.Health.String()
-}
-
 // Size formats the wanted Nodes, such as "3" or "2-20".
 func (n Nodes) Size() string { return sizing.Range(n.Wanted, n.Max).String() }
 

@@ -38,7 +38,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -60,7 +59,7 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *decide.Observed, d d
 		decide.SetShutdown(&desired, d.Shutdowns[m.Machine.Name])
 		errs = append(errs, r.annotate(ctx, m.Machine, desired.Annotations))
 	}
-	for _, m := range scaledown.ScaledAway(o.Current, o.Machines) {
+	for _, m := range o.Current.ScaledAway(o.Machines) {
 		deadline, err := r.limitDeletion(ctx, o, d, m, now)
 		deadlines = append(deadlines, deadline)
 		errs = append(errs, err)
@@ -115,7 +114,7 @@ func (r *Reconciler) limitDeletion(ctx context.Context, o *decide.Observed, d de
 
 // removalOf returns the annotation for a Machine that the schedule removed. It keeps the report about a drain that has
 // timed out, because Cluster API overwrites that.
-func removalOf(m *clusterv1.Machine, limit sizing.DrainLimit, now time.Time) scaledown.Shutdown {
+func removalOf(m *clusterv1.Machine, limit scaledown.DrainLimit, now time.Time) scaledown.Shutdown {
 	removal := scaledown.ShutdownOf(m)
 	if removal.TimedOut == "" {
 		removal = scaledown.Shutdown{Stage: scaledown.Removing}

@@ -74,7 +74,7 @@ func TestUpdateMachinesSkipsOnlyTheOverdueStep(t *testing.T) {
 }
 
 func scaledAway(f *Fixture) []*clusterv1.Machine {
-	return scaledown.ScaledAway(f.Observe().Current, f.Machines)
+	return f.Observe().Current.ScaledAway(f.Machines)
 }
 
 func TestScaledAwayExcludesTheMachinesOfARollout(t *testing.T) {

@@ -80,7 +80,7 @@ func Next(o *Observed, realNow time.Time) Step {
 		d = o.followSchedule(d)
 	}
 	d.TakenOver = o.isTakenOver()
-	d.ScaleDown = scaledown.Track(o.Current, d.Replicas, o.Machines, realNow)
+	d.ScaleDown = o.Current.TrackScaleDown(d.Replicas, o.Machines, realNow)
 	if d.Replicas < o.Current.Replicas {
 		return o.markFirst(d)
 	}

@@ -21,12 +21,10 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
@@ -75,8 +73,7 @@ func (o *Observed) hasEnded(c *metav1.Condition) bool {
 
 // findFailure returns the condition for what the pool and its Machines show now, or nil. stored may be nil.
 func (o *Observed) findFailure(d Step, stored *metav1.Condition, realNow time.Time) *metav1.Condition {
-	nodesAt := func(t time.Time) int32 { return countNodesAt(o.Pool, t, o.Machines) }
-	unseen := sizing.UnseenFailure(o.Scheduled, o.Now.Add(-o.scheduledFor(realNow)), nodesAt)
+	unseen := o.Pool.UnseenFailure(o.Scheduled, o.Machines, o.Now.Add(-o.scheduledFor(realNow)))
 	if unseen != "" {
 		return windowFailed(status.NewFailedWindow(realNow, v1alpha1.NodeMissingReason, unseen))
 	}
@@ -84,7 +81,7 @@ func (o *Observed) findFailure(d Step, stored *metav1.Condition, realNow time.Ti
 	if skipped != "" {
 		return windowFailed(status.NewFailedWindow(realNow, v1alpha1.DrainTimedOutReason, skipped))
 	}
-	removed := scaledown.ScaledAway(o.Current, o.Machines)
+	removed := o.Current.ScaledAway(o.Machines)
 	c, hasEvidence := o.judgeShutdowns(d, removed, realNow)
 	if hasEvidence {
 		return c
@@ -153,30 +150,4 @@ func (o *Observed) DescribeSkippedDrain(d Step) string {
 		return ""
 	}
 	return "Cluster API did not find the Node of Machine " + unknown + " in time, so hosts may be deleted without a drain. To wait longer, increase nodeDrainTimeout"
-}
-
-// countNodesAt returns the number of replicas whose Machines do not show that their Node was overdue at a time.
-func countNodesAt(p pool.Pool, t time.Time, machines []clusterv1.Machine) (count int32) {
-	if p.IsMachinePool() && len(machines) == 0 {
-		return p.Replicas()
-	}
-	for i := range machines {
-		since := unreadySince(&machines[i])
-		if since.IsZero() || t.Sub(since) < outcome.ProgressDeadline {
-			count++
-		}
-	}
-	return min(count, p.Replicas())
-}
-
-// unreadySince returns the zero time for a Machine that is Ready.
-func unreadySince(m *clusterv1.Machine) time.Time {
-	ready := conditions.Get(m, clusterv1.MachineReadyCondition)
-	switch {
-	case ready == nil, !m.Status.NodeRef.IsDefined():
-		return m.CreationTimestamp.Time
-	case ready.Status != metav1.ConditionTrue:
-		return ready.LastTransitionTime.Time
-	}
-	return ptr.Deref(m.DeletionTimestamp, metav1.Time{}).Time
 }

@@ -24,15 +24,14 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // DrainLimit returns no limit during a pause. Cluster API still enforces the Machine's own timeout then.
-func (o *Observed) DrainLimit(d Step, m *clusterv1.Machine) sizing.DrainLimit {
+func (o *Observed) DrainLimit(d Step, m *clusterv1.Machine) scaledown.DrainLimit {
 	if d.IsPaused() {
-		return sizing.DrainLimit{}
+		return scaledown.DrainLimit{}
 	}
-	return scaledown.DrainLimitOf(o.Current, m)
+	return o.Current.DrainLimitOf(m)
 }
 
 // SetShutdown moves a Machine to another stage, which discards its Pod count. Without a stage, a Machine that

@@ -53,13 +53,3 @@ func noticeRisk(o *decide.Observed) string {
 	}
 	return ""
 }
-
-// wholeWindowWarning returns a warning if the notice of a schedule covers one of its own windows, or "".
-func wholeWindowWarning(d sizing.Decision) string {
-	for _, s := range d.Target.Sources {
-		if warning := s.Notices.WholeWindowWarning(d.Policy(), s.Plan(), d.Time()); warning != "" {
-			return s.String() + ": " + warning
-		}
-	}
-	return ""
-}

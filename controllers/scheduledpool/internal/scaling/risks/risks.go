@@ -66,7 +66,7 @@ func Condition(ctx context.Context, o *decide.Observed, l *Lookups, rolloutWarni
 		{pool.AutoscalerConflictReason, autoscalerRisk(o)},
 		{pool.NoDrainTimeoutReason, drainRisk(o)},
 		{pool.NoticeIncompleteReason, noticeRisk(o)},
-		{pool.NoticeTooLongReason, wholeWindowWarning(o.Scheduled)},
+		{pool.NoticeTooLongReason, o.Scheduled.WholeWindowWarning()},
 		{pool.CapacityUnknownReason, unknownCapacity},
 
 		{pool.ControlPlaneNotStableReason, passingSkew},

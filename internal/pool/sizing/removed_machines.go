@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scaledown
+package sizing
 
 import (
 	"slices"
@@ -23,7 +23,7 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 )
 
 // nodeDrainTimeout applies only to Machines that the schedule removed, so that rollouts and remediation still
@@ -32,14 +32,14 @@ import (
 // are the ones that are deleted first. Machines that were already terminating for another cause are excluded by name.
 // A scale-down to zero excludes none, because no Node will come for their Pods.
 //
-// Later scaling makes that count too low, so it only serves until a Machine has its own [sizing.DrainLimit].
+// Later scaling makes that count too low, so it only serves until a Machine has its own [scaledown.DrainLimit].
 
 // creationLag is how long Cluster API may still create Machines for the replicas from before a scale-down.
 const creationLag = 5 * time.Second
 
-// Track returns the record to store when the manager sets the replicas. now must be the real time.
-func Track(s sizing.State, replicas int32, machines []clusterv1.Machine, now time.Time) *sizing.ScaleDown {
-	draining := ScaledAway(s, machines)
+// TrackScaleDown returns the record to store when the manager sets the replicas. now must be the real time.
+func (s State) TrackScaleDown(replicas int32, machines []clusterv1.Machine, now time.Time) *ScaleDown {
+	draining := s.ScaledAway(machines)
 	outdated := s.ScaleDown != nil && replicas > s.ScaleDown.Remaining && len(draining) == 0
 	switch {
 	case replicas == s.Replicas && !outdated:
@@ -48,12 +48,12 @@ func Track(s sizing.State, replicas int32, machines []clusterv1.Machine, now tim
 		return nil
 	}
 	newest := slices.MaxFunc(machines, func(a, b clusterv1.Machine) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
-	next := &sizing.ScaleDown{Remaining: replicas, CreatedUntil: newest.CreationTimestamp.Time}
+	next := &ScaleDown{Remaining: replicas, CreatedUntil: newest.CreationTimestamp.Time}
 	switch {
 	case replicas == 0: // This also removes Machines that are too new to be in the cache.
 		next.CreatedUntil = now.Truncate(time.Second)
 	case replicas > s.Replicas: // A Machine from the last window is still draining, and takes the place of a new one.
-		next.Remaining = CountRemaining(machines)
+		next.Remaining = scaledown.CountRemaining(machines)
 	}
 	for i := range machines {
 		if m := &machines[i]; !m.DeletionTimestamp.IsZero() && !slices.Contains(draining, m) {
@@ -64,16 +64,16 @@ func Track(s sizing.State, replicas int32, machines []clusterv1.Machine, now tim
 }
 
 // ScaledAway returns the terminating Machines that scheduled scale-downs removed.
-func ScaledAway(s sizing.State, machines []clusterv1.Machine) []*clusterv1.Machine {
+func (s State) ScaledAway(machines []clusterv1.Machine) []*clusterv1.Machine {
 	var recorded, candidates []*clusterv1.Machine
-	unassigned := -int(ptr.Deref(s.ScaleDown, sizing.ScaleDown{}).Remaining)
+	unassigned := -int(ptr.Deref(s.ScaleDown, ScaleDown{}).Remaining)
 	for i := range machines {
 		m := &machines[i]
 		terminating := !m.DeletionTimestamp.IsZero()
 		switch {
-		case terminating && ShutdownOf(m).DrainLimit != nil:
+		case terminating && scaledown.ShutdownOf(m).DrainLimit != nil:
 			recorded = append(recorded, m)
-		case existedAtScaleDown(s, m):
+		case s.existedAtScaleDown(m):
 			unassigned++
 			if terminating {
 				candidates = append(candidates, m)
@@ -84,7 +84,7 @@ func ScaledAway(s sizing.State, machines []clusterv1.Machine) []*clusterv1.Machi
 	return append(recorded, candidates[:min(max(unassigned, 0), len(candidates))]...)
 }
 
-func existedAtScaleDown(s sizing.State, m *clusterv1.Machine) bool {
+func (s State) existedAtScaleDown(m *clusterv1.Machine) bool {
 	if s.ScaleDown == nil {
 		return false
 	}
@@ -92,14 +92,4 @@ func existedAtScaleDown(s sizing.State, m *clusterv1.Machine) bool {
 		return !m.CreationTimestamp.After(s.ScaleDown.CreatedUntil.Add(creationLag))
 	}
 	return !m.CreationTimestamp.After(s.ScaleDown.CreatedUntil) && !slices.Contains(s.ScaleDown.Excluded, m.Name)
-}
-
-// CountRemaining returns the number of Machines that are not terminating.
-func CountRemaining(machines []clusterv1.Machine) (count int32) {
-	for i := range machines {
-		if machines[i].DeletionTimestamp.IsZero() {
-			count++
-		}
-	}
-	return count
 }
