@@ -135,6 +135,10 @@ type Declaration struct {
 	NeverHeld bool
 	// StartupTaint is the key of another controller's startup taint that this reconcile saw on the Node, or "".
 	StartupTaint string
+	// Work is the result of [Keeper.Close]. It is nil if the Pods are unknown.
+	//
+	// Deprecated: Read status.nodeWork of the ScheduledMachine.
+	Work *v1alpha1.NodeWork
 
 	// held is true if this reconcile saw the holdUntilTainted startup taint on the Node and did not remove it.
 	held bool

@@ -34,12 +34,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 )
 
-// blockingPods returns the Pods that keep a Machine's Node from being idle, as namespace/name. These are the
+// BlockingPods returns the Pods that keep a Machine's Node from being idle, as namespace/name. These are the
 // unfinished Pods that Cluster API's drain would not skip. The Machine must have a nodeRef.
 //
 // Cluster API's drain package is not used, because it reads complete Pods, their DaemonSets and all Namespaces on
 // every call. This check is repeated for hours, and only needs metadata.
-func (n Node) blockingPods(ctx context.Context, now time.Time) ([]string, error) {
+func (n Node) BlockingPods(ctx context.Context, now time.Time) ([]string, error) {
 	pods, err := n.listMetadata(ctx, "PodList", client.MatchingFieldsSelector{Selector: fields.AndSelectors(
 		fields.OneTermEqualSelector("spec.nodeName", n.Machine.Status.NodeRef.Name),
 		fields.OneTermNotEqualSelector("status.phase", string(corev1.PodSucceeded)),

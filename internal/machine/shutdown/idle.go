@@ -162,7 +162,7 @@ func (n Node) withClient(ctx context.Context, do func(client.Client) error) erro
 }
 
 func (n Node) count(ctx context.Context, now time.Time) (Work, error) {
-	pods, err := n.blockingPods(ctx, now)
+	pods, err := n.BlockingPods(ctx, now)
 	if err != nil {
 		return Work{}, fmt.Errorf("listing the Pods of Node %s: %w", n.Machine.Status.NodeRef.Name, err)
 	}

@@ -40,7 +40,7 @@ func (l DrainLimit) Policy() shutdown.Policy {
 }
 
 // RemainsOf returns what the timeouts have left on the host of a terminating Machine. now must be the real time.
-func RemainsOf(l DrainLimit, m *clusterv1.Machine, now time.Time) shutdown.Remains {
+func (l DrainLimit) RemainsOf(m *clusterv1.Machine, now time.Time) shutdown.Remains {
 	remains := l.Policy().RemainsOf(m, now)
 	recorded := ShutdownOf(m)
 	if recorded.TimedOut == "" {

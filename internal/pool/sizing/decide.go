@@ -82,6 +82,7 @@ func decideSize(in Input) Decision {
 	case !goal.isScheduled():
 		d.State = goal.unscheduled(current)
 		d.Unscheduled = true
+		d.Released = true
 	case c.unsettled:
 		d.State = c.follow(current)
 	default:

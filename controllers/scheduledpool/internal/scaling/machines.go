@@ -118,7 +118,7 @@ func removalOf(m *clusterv1.Machine, limit scaledown.DrainLimit, now time.Time) 
 	removal := scaledown.ShutdownOf(m)
 	if removal.TimedOut == "" {
 		removal = scaledown.Shutdown{Stage: scaledown.Removing}
-		remains := scaledown.RemainsOf(limit, m, now)
+		remains := limit.RemainsOf(m, now)
 		if remains.Pods {
 			removal.TimedOut = cmp.Or(status.Message(remains.Report), "none")
 		}

@@ -103,7 +103,7 @@ func (o *Observed) judgeShutdowns(d Step, removed []*clusterv1.Machine, realNow 
 	var lostPods, pending *metav1.Condition
 	for _, m := range removed {
 		limit := o.DrainLimit(d, m)
-		remains := scaledown.RemainsOf(limit, m, realNow)
+		remains := limit.RemainsOf(m, realNow)
 		waits := remains.WaitsEndedAt.IsZero()
 		remains.WaitsEndedAt = cmp.Or(remains.WaitsEndedAt, realNow)
 		failed := windowFailed(limit.Policy().Judge(m, remains).Failure)
