@@ -268,7 +268,7 @@ func TestLossOfAPodToTheDrainTimeoutIsAWarningUntilTheNextNode(t *testing.T) {
 	}
 }
 
-func TestLossAfterAUserSwitchedTheScheduleOffIsAWarningWithOneEvent(t *testing.T) {
+func TestLossAfterAUserSwitchedTheScheduleOffIsAWarningWithBothEvents(t *testing.T) {
 	for name, switchOff := range map[string]func(*v1alpha1.ScheduledMachine){"killSwitch": toggleKillSwitch, "whenDisabled is Stop": toggleStop} {
 		for reason, obstruct := range map[string]func(*world){
 			v1alpha1.VolumeDetachTimedOutReason: (*world).toggleVolume,
@@ -281,7 +281,7 @@ func TestLossAfterAUserSwitchedTheScheduleOffIsAWarningWithOneEvent(t *testing.T
 				w.run(2 * time.Hour)
 				g.Expect(w.machine()).To(BeNil())
 				g.Expect(w.sm().Status.Verdict).To(And(HaveField("Severity", v1alpha1.SeverityWarning), HaveField("Reason", reason)))
-				g.Expect(w.eventReasons).To(And(ContainElement(reason), Not(ContainElement(v1alpha1.LastWindowFailedReason))))
+				g.Expect(w.eventReasons).To(ContainElements(reason, v1alpha1.LastWindowFailedReason))
 			})
 		}
 	}
