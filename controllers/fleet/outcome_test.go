@@ -88,3 +88,15 @@ func TestWantedNodeTimeExcludesEarlyStartsAndPauses(t *testing.T) {
 		g.Expect(written.GetCounter().GetValue()).To(Equal(seconds), "%s", labels)
 	}
 }
+
+func TestWantedNodeTimeCountsHugeSizesAndIgnoresNegativeOnes(t *testing.T) {
+	g := NewWithT(t)
+	wantedNodeSeconds.Reset()
+	selected := diagnosis.Hosts{Schedules: []*v1alpha1.ScheduledPool{{}}}
+	huge := &usage{Hosts: selected, demand: &demand{due: 2e9}}
+	addWantedNodeTime([]*usage{huge, huge, {Hosts: selected, demand: &demand{due: -1}}}, time.Second)
+
+	written := &dto.Metric{}
+	g.Expect(wantedNodeSeconds.WithLabelValues(poolKind, "missing").Write(written)).To(Succeed())
+	g.Expect(written.GetCounter().GetValue()).To(Equal(4e9))
+}

@@ -25,6 +25,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 )
 
 // record is the part of a [NodeState] that a NodeGate stores on the Node, so that it survives a restart of the
@@ -43,6 +44,11 @@ type record struct {
 	PausedAt     time.Time `json:"pausedAt,omitzero"`
 	Expired      bool      `json:"expired,omitempty"`
 	BlockedPods  string    `json:"blockedPods,omitempty"`
+}
+
+// canBeStored reports whether RFC 3339 can express the times in UTC.
+func (r record) canBeStored() bool {
+	return codec.Encode([]time.Time{r.StartedAt.UTC(), r.StaleReadyAt.UTC(), r.FirstHeartbeat.UTC(), r.WaitingSince.UTC(), r.PausedAt.UTC()}) != ""
 }
 
 // Annotation returns the name of the Node annotation that holds the record of a NodeGate with this key. It contains
@@ -83,14 +89,13 @@ func (s NodeState) encode(tainted bool) string {
 	if (tainted || !start.finished) && !start.expired {
 		r.WaitingSince, r.PausedAt = stored(start.since), stored(start.pausedAt)
 	}
-	text, _ := json.Marshal(r) // This fails only for a year outside 0 to 9999. An empty record is ignored.
-	return string(text)
+	return codec.Encode(r)
 }
 
 // restore sets the state of a newly observed Node from its record. It ignores a missing or invalid record.
 func (s *NodeState) restore(text string) {
 	var r record
-	if text == "" || json.Unmarshal([]byte(text), &r) != nil {
+	if text == "" || json.Unmarshal([]byte(text), &r) != nil || !r.canBeStored() {
 		return
 	}
 	s.bootID, s.readyWith, s.EverReady = r.BootID, r.ReadyWith, r.ReadyWith != ""

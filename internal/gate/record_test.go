@@ -22,6 +22,9 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	"pgregory.net/rapid"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 const storedRecord = `{"bootID":"b","readyWith":"kube-system/cni","startedAt":"2026-12-24T08:00:00Z","rebooted":true,"staleReadyAt":"2026-12-23T08:00:00Z",` +
@@ -63,5 +66,11 @@ func FuzzRecord(f *testing.F) {
 		normalize := func(text string) string { return restored(text).encode(true) }
 		written := normalize(normalize(text))
 		NewWithT(t).Expect(normalize(written)).To(Equal(written))
+	})
+}
+
+func TestDecodedRecordCanBeEncodedAgain(t *testing.T) {
+	property.CheckN(t, 1000, func(t *rapid.T) {
+		NewWithT(t).Expect(restored(property.JSON[record](t, "a")).encode(true)).NotTo(BeEmpty())
 	})
 }

@@ -17,7 +17,6 @@ limitations under the License.
 package pool
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -58,7 +57,7 @@ func (p Pool) Taints() (*Taints, error) {
 		return nil, nil
 	}
 	t := &Taints{}
-	if err := json.Unmarshal([]byte(text), t); err != nil {
+	if err := codec.Decode(text, t); err != nil {
 		return &Taints{}, fmt.Errorf("annotation %s of %s: %w", TaintsAnnotation, p, err)
 	}
 	return t, nil

@@ -18,12 +18,12 @@ package schedule
 
 import (
 	"crypto/sha256"
-	"encoding/json"
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/lru"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 )
 
 const (
@@ -45,8 +45,7 @@ func resolveCached(in Inputs, path *field.Path) compiledSchedule {
 	if countRecurringRules(specs) < minRulesToCache {
 		return resolve(in, path)
 	}
-	encoded, _ := json.Marshal([]any{specs, in.Namespace, path.String()}) // Strings, numbers and Booleans can always be encoded.
-	key := sha256.Sum256(encoded)
+	key := sha256.Sum256([]byte(codec.Encode([]any{specs, in.Namespace, path.String()})))
 	if cached, found := compiledSchedules.Get(key); found {
 		return cached.(compiledSchedule)
 	}

@@ -14,27 +14,35 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package codec turns our own values into text, such as that of an annotation, without errors that cannot occur.
+// Package codec turns our own values into text, such as that of an annotation, and back.
 package codec
 
 import (
 	"encoding/json"
 	"hash/fnv"
 	"strconv"
-
-	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 )
 
-// Encode returns a value as JSON. It panics if the type cannot be encoded.
+// Encode returns a value as JSON. It returns "" if the value has a time that RFC 3339 cannot express, such as one
+// after the year 9999. A user can cause that, so it must not panic.
 func Encode(value any) string {
-	text, err := json.Marshal(value)
-	utilruntime.Must(err) // Strings, numbers and metav1 times can always be encoded.
+	text, _ := json.Marshal(value)
 	return string(text)
 }
 
-// DecodeOrZero returns the zero value if the text is not valid JSON for the type.
+// Decode parses JSON, and rejects a value that [Encode] could not write back. For example, Go reads a time with the
+// offset +24:00, but does not write it.
+func Decode(text string, into any) error {
+	if err := json.Unmarshal([]byte(text), into); err != nil {
+		return err
+	}
+	_, err := json.Marshal(into)
+	return err
+}
+
+// DecodeOrZero returns the zero value if [Decode] fails.
 func DecodeOrZero[T any](text string) (value T) {
-	if json.Unmarshal([]byte(text), &value) != nil {
+	if Decode(text, &value) != nil {
 		return *new(T)
 	}
 	return value

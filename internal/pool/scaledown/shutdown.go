@@ -19,7 +19,6 @@ limitations under the License.
 package scaledown
 
 import (
-	"encoding/json"
 	"slices"
 	"strings"
 	"time"
@@ -82,7 +81,7 @@ func ShutdownOf(machine metav1.Object) Shutdown {
 	if !found {
 		return s
 	}
-	isReadable := json.Unmarshal([]byte(text), &s) == nil && s.Stage != ""
+	isReadable := codec.Decode(text, &s) == nil && s.Stage != ""
 	isForeignKey := func(key string) bool { return !strings.HasPrefix(key, v1alpha1.NoticeTaintPrefix) }
 	if !isReadable || slices.ContainsFunc(s.Notices, isForeignKey) {
 		return Shutdown{Stage: Reopening}

@@ -17,10 +17,14 @@ limitations under the License.
 package sizing
 
 import (
+	"strings"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
+	"pgregory.net/rapid"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 )
 
 func TestUpgradeKeepsTheTimeoutsOfADeletedSchedule(t *testing.T) {
@@ -63,4 +67,44 @@ func TestRollbackDoesNotReadAHeldMinimumAsThePoolsOwn(t *testing.T) {
 
 	held.hold.Minimum = nil // Simulate a rollback to a release that does not know this field.
 	g.Expect(Decide(Input{State: held, Sources: []Source{on(nil)}, Now: morning}).Bounds).To(Equal(awake.Bounds))
+}
+
+func TestStateIgnoresSchedulesWithATimeThatCannotBeEncoded(t *testing.T) {
+	s := ParseState("p", 2, map[string]string{SchedulesAnnotation: `{"pool":"p","surplus":[{"start":"2027-01-01T00:00:00+24:00"}]}`})
+	NewWithT(t).Expect(s.seen).To(BeZero())
+}
+
+func TestDecodedStateCanBeEncodedAgain(t *testing.T) {
+	property.CheckN(t, 1000, func(t *rapid.T) {
+		g := NewWithT(t)
+		countSince := func() string {
+			return property.JSON[int32](t) + sinceSeparator + strings.Trim(property.JSON[time.Time](t), `"`)
+		}
+		holdKey := rapid.SampledFrom([]string{OpeningAnnotation, NoticeAnnotation}).Draw(t, "hold")
+		s := ParseState("on", 2, map[string]string{
+			RecordAnnotation:        countSince(),
+			GracePeriodAnnotation:   countSince(),
+			ScaleDownAnnotation:     countSince(),
+			SavedReplicasAnnotation: property.JSON[int32](t),
+			SavedBoundsAnnotation:   property.JSON[Bounds](t, "1", "-1"),
+			SchedulesAnnotation:     property.JSON[storedSeen](t, "on"),
+			holdKey:                 property.JSON[hold](t),
+		})
+
+		for key, isDecoded := range map[string]bool{
+			RecordAnnotation:        s.Applied != Applied{},
+			GracePeriodAnnotation:   s.GracePeriod != nil,
+			ScaleDownAnnotation:     s.ScaleDown != nil,
+			SavedReplicasAnnotation: s.Saved.Replicas != nil,
+			SavedBoundsAnnotation:   s.Saved.Bounds != nil,
+			SchedulesAnnotation:     s.seen.exists() || s.seen.Pool != "",
+			holdKey:                 !s.hold.Until.IsZero(),
+		} {
+			g.Expect(s.encode(key) != "").To(Equal(isDecoded), key)
+		}
+
+		for _, sources := range [][]Source{nil, {on(nil)}, {off(nil)}, {off(new(Exactly(3)))}} {
+			g.Expect(func() { Decide(Input{State: s, Sources: sources, Now: morning}).Annotations() }).NotTo(Panic())
+		}
+	})
 }

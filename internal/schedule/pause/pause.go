@@ -28,6 +28,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 )
 
@@ -73,8 +74,7 @@ func Freezes(cluster *clusterv1.Cluster, o metav1.Object) bool {
 
 // Set pauses an object in memory.
 func Set(o metav1.Object, r Record) {
-	value, _ := json.Marshal(stored{Origin: origin, Record: r}) // Strings and a metav1.Time can always be encoded.
-	annotations.AddAnnotations(o, map[string]string{clusterv1.PausedAnnotation: string(value)})
+	annotations.AddAnnotations(o, map[string]string{clusterv1.PausedAnnotation: codec.Encode(stored{Origin: origin, Record: r})})
 }
 
 // Clear unpauses an object in memory.

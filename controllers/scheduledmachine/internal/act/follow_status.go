@@ -18,7 +18,6 @@ package act
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"time"
@@ -32,6 +31,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -75,13 +75,13 @@ func (a *Actor) writeUpToDateCondition(ctx context.Context, s state.Snapshot) er
 		return nil
 	}
 	// Server-side apply changes one condition without a lock, so it does not conflict with Cluster API's frequent writes.
-	body, _ := json.Marshal(map[string]any{ // Strings and a condition can always be encoded.
+	body := codec.Encode(map[string]any{
 		"apiVersion": clusterv1.GroupVersion.String(), "kind": "Machine",
 		"metadata": map[string]any{"name": s.Machine.Name},
 		"status":   map[string]any{"conditions": []metav1.Condition{upToDate}},
 	})
 	written := s.Machine.DeepCopy()
-	err := a.Client.Status().Patch(ctx, written, client.RawPatch(types.ApplyPatchType, body), client.FieldOwner(v1alpha1.FieldManager), client.ForceOwnership)
+	err := a.Client.Status().Patch(ctx, written, client.RawPatch(types.ApplyPatchType, []byte(body)), client.FieldOwner(v1alpha1.FieldManager), client.ForceOwnership)
 	switch {
 	case err == nil:
 		a.upToDateWrites.Set(written.UID, writtenCondition{upToDate, written.ResourceVersion}, time.Minute)

@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/annotations"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 )
 
 // templateAnnotation holds the origin of a cloned object. It is separate from the source hash, because earlier releases
@@ -55,8 +56,7 @@ func TemplateVersion(template *unstructured.Unstructured) string {
 
 // RecordTemplate stores the state of a template on its clone.
 func RecordTemplate(sm *v1alpha1.ScheduledMachine, clone, template *unstructured.Unstructured) {
-	encoded, _ := json.Marshal(originOf(sm, template)) // Strings can always be marshalled.
-	annotations.AddAnnotations(clone, map[string]string{templateAnnotation: string(encoded)})
+	annotations.AddAnnotations(clone, map[string]string{templateAnnotation: codec.Encode(originOf(sm, template))})
 }
 
 // EditedTemplate returns the [TemplateVersion] of a source's template if that has been edited since it was cloned. In

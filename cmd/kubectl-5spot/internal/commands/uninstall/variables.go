@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
@@ -142,8 +143,7 @@ func scheduleRemoval(cluster *clusterv1.Cluster) client.Patch {
 			operations = append(operations, map[string]string{"op": "remove", "path": fmt.Sprintf("%s/%d", list.path, i)})
 		}
 	}
-	data, _ := json.Marshal(operations) // Strings can always be encoded.
-	return client.RawPatch(types.JSONPatchType, data)
+	return client.RawPatch(types.JSONPatchType, []byte(codec.Encode(operations)))
 }
 
 // enforcesSchedule reports whether a class would reject or undo the removal of the variable schedule.
