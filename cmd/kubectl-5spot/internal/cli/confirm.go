@@ -24,6 +24,7 @@ import (
 	"os"
 	"strings"
 
+	"github.com/spf13/cobra"
 	"golang.org/x/term"
 )
 
@@ -54,6 +55,18 @@ func Confirm(in io.Reader, prompt io.Writer, question string) error {
 	answer, _ := bufio.NewReader(in).ReadString('\n') // After an error, the answer is incomplete.
 	if !strings.EqualFold(strings.TrimSpace(answer), "yes") {
 		return errors.New("the answer was not yes")
+	}
+	return nil
+}
+
+// ConfirmChange asks a user at a terminal before a command changes anything. A script continues without the question.
+func ConfirmChange(cmd *cobra.Command, question string) error {
+	answers := AnswersTo(cmd.ErrOrStderr(), cmd.InOrStdin())
+	if answers == nil {
+		return nil
+	}
+	if err := Confirm(answers, cmd.ErrOrStderr(), question); err != nil {
+		return fmt.Errorf("nothing was changed, because %w", err)
 	}
 	return nil
 }

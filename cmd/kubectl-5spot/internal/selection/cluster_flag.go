@@ -135,14 +135,7 @@ func (s Selection) confirmOtherClusters(cmd *cobra.Command, flag ClusterFlag, sn
 	if !coversOthers || s.ReadOnly || s.DryRun {
 		return nil
 	}
-	answers := cli.AnswersTo(cmd.ErrOrStderr(), cmd.InOrStdin())
-	if answers == nil {
-		return nil
-	}
-	if err := cli.Confirm(answers, cmd.ErrOrStderr(), "Change those Clusters?"); err != nil {
-		return fmt.Errorf("nothing was changed, because %w", err)
-	}
-	return nil
+	return cli.ConfirmChange(cmd, "Change those Clusters?")
 }
 
 // clustersOf names the Clusters that a change of an object affects. If they are unknown, it returns a description.
