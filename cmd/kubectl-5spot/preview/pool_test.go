@@ -56,3 +56,12 @@ func TestPoolWarnsIfTheSizesAreSwapped(t *testing.T) {
 		})
 	}
 }
+
+func TestPoolSizesSayThatInsideAloneOnlyRaisesAPool(t *testing.T) {
+	g := NewWithT(t)
+	sizes := PoolSizes{Inside: &v1alpha1.PoolSize{Replicas: new(int32(0))}}
+	g.Expect(sizes.Lines()[0]).To(Equal("On: 0 Machines, or more if the pool is larger: inside alone only raises a pool"))
+
+	sizes.Outside = *sizes.Inside
+	g.Expect(sizes.Lines()[0]).To(Equal("On: 0 Machines"))
+}

@@ -27,9 +27,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
 
-var _ = It("A ScheduledPool gets one admission warning if inside is smaller than outside", func(ctx context.Context) {
+var _ = It("A ScheduledPool gets one admission warning if inside is smaller than outside, or is 0 without outside", func(ctx context.Context) {
 	c, warned := expectations.ClientWithWarnings(cluster.Config())
 	warning := ConsistOf(ContainSubstring("list the hours in which the pool runs"))
+	onlyRaises := ConsistOf(ContainSubstring("spec.inside alone only raises a pool"))
 	for _, row := range []struct {
 		sizes string
 		want  OmegaMatcher
@@ -41,6 +42,9 @@ var _ = It("A ScheduledPool gets one admission warning if inside is smaller than
 		{"inside: {replicas: 3}, outside: {replicas: 3}", BeEmpty()},
 		{"inside: {replicas: 5}, outside: {min: 0, max: 20}", BeEmpty()},
 		{"inside: {min: 0, max: 20}, outside: {replicas: 1}", BeEmpty()},
+		{"inside: {replicas: 0}", onlyRaises},
+		{"inside: {min: 0, max: 0}", onlyRaises},
+		{"inside: {min: 0, max: 5}", BeEmpty()},
 		{"inside: {replicas: 1}", BeEmpty()},
 		{"outside: {replicas: 3}", BeEmpty()},
 	} {
