@@ -148,6 +148,8 @@ func validateAgainstSchema(object *unstructured.Unstructured, schema *spec.Schem
 		switch value := valueAt(object.Object, path); {
 		case violation.Code() == openapierrors.RequiredFailCode:
 			schemaErrs = append(schemaErrs, field.Required(field.NewPath(path), ""))
+		case violation.Code() != openapierrors.InvalidTypeCode && overflowsInt32(value): // Decoding would give another number.
+			typeErrs = append(typeErrs, field.Invalid(field.NewPath(path), value, detail))
 		case violation.Code() != openapierrors.InvalidTypeCode: // Omit the value, which may be very long.
 			schemaErrs = append(schemaErrs, field.Invalid(field.NewPath(path), field.OmitValueType{}, detail))
 		case value != nil: // The API server drops null values, so they are not errors.
@@ -155,6 +157,11 @@ func validateAgainstSchema(object *unstructured.Unstructured, schema *spec.Schem
 		}
 	}
 	return typeErrs, schemaErrs
+}
+
+func overflowsInt32(value any) bool {
+	number, _ := value.(int64)
+	return number != int64(int32(number))
 }
 
 // valueAt returns the value at a path such as spec.schedule.hoursOfDay[0], or nil if there is none. It cannot
