@@ -38,6 +38,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 )
 
 const (
@@ -172,9 +173,5 @@ func (r *Reconciler) allNodeRequests(ctx context.Context) []reconcile.Request {
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list Nodes")
 		return nil
 	}
-	requests := make([]reconcile.Request, 0, len(nodes.Items))
-	for i := range nodes.Items {
-		requests = append(requests, requestFor(nodes.Items[i].Name))
-	}
-	return requests
+	return object.RequestsForItems(nodes.Items, nil)
 }

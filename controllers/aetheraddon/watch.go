@@ -32,6 +32,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/queue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -75,11 +76,7 @@ func (r *Reconciler) addonsInNamespace(ctx context.Context, o client.Object) []r
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list AetherAddons", "namespace", o.GetNamespace())
 		return nil
 	}
-	requests := make([]reconcile.Request, 0, len(list.Items))
-	for i := range list.Items {
-		requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])})
-	}
-	return requests
+	return object.RequestsForItems(list.Items, nil)
 }
 
 // clusterChanged accepts changes to a Cluster's lifecycle, labels or connection status.

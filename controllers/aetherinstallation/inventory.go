@@ -37,6 +37,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 )
 
 // memberKinds lists the kinds that occur in Aether's manifests.
@@ -107,13 +108,9 @@ func readInventory(ctx context.Context, live client.Client, includeObsoleteKinds
 		if err != nil {
 			return nil, fmt.Errorf("listing %s objects: %w", kind.Kind, err)
 		}
-		if err := meta.EachListItem(list, func(item runtime.Object) error {
-			o := item.(client.Object)
+		for _, o := range object.ItemsOf(list) {
 			o.GetObjectKind().SetGroupVersionKind(kind)
 			inv.members[memberID(o)] = o
-			return nil
-		}); err != nil {
-			return nil, err
 		}
 	}
 	return inv, nil

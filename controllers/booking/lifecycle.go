@@ -34,6 +34,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/parent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -85,7 +86,7 @@ func (r *LifecycleReconciler) bookingsOf(ctx context.Context, cluster client.Obj
 	if availability.Ignore(err) != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the Bookings of a Cluster", "Cluster", client.ObjectKeyFromObject(cluster))
 	}
-	return index.Requests(list.Items, func(b *v1alpha1.Booking) bool { return b.Spec.ClusterName == cluster.GetName() })
+	return object.RequestsForItems(list.Items, func(b *v1alpha1.Booking) bool { return b.Spec.ClusterName == cluster.GetName() })
 }
 
 // Reconcile records the Cluster of one Booking, or deletes the Booking.

@@ -35,6 +35,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/feature"
@@ -120,7 +121,7 @@ func (c *Collector) read(ctx context.Context) (*snapshot, error) {
 	s.Gates, s.Addons, s.Installations = watched(gates.Items, s.filter), watched(addons.Items, s.filter), watched(installed.Items, s.filter)
 	s.Machines = watched(machines.Items, s.filter)
 	s.Bookings = s.failedBookings(bookingList.Items)
-	s.pools = append(asPools(watched(deployments.Items, s.filter)), asPools(watched(machinePools.Items, s.filter))...)
+	s.pools = append(pool.OfItems(watched(deployments.Items, s.filter)), pool.OfItems(watched(machinePools.Items, s.filter))...)
 	return s, nil
 }
 
@@ -145,13 +146,7 @@ func (s *snapshot) filterMetrics() []prometheus.Metric {
 	return []prometheus.Metric{gauge(filteredObjects, float64(included), "included"), gauge(filteredObjects, float64(s.total-included), "excluded")}
 }
 
-// pointerTo is the pointer type of a list item.
-type pointerTo[T any] interface {
-	*T
-	client.Object
-}
-
-func watched[T any, P pointerTo[T]](all []T, filter string) (matching []T) {
+func watched[T any, P object.PointerTo[T]](all []T, filter string) (matching []T) {
 	if filter == "" {
 		return all
 	}
@@ -181,18 +176,10 @@ func readReports(all []v1alpha1.ScheduledPool) map[*v1alpha1.ScheduledPool]repor
 	return reports
 }
 
-func asPools[T any, P pointerTo[T]](all []T) []pool.Pool {
-	pools := make([]pool.Pool, len(all))
-	for i := range all {
-		pools[i] = pool.Of(P(&all[i]))
-	}
-	return pools
-}
-
 var revisionSeed = maphash.MakeSeed()
 
 // revisionOf returns a hash that ignores the order and the status of the objects.
-func revisionOf[T any, P pointerTo[T]](all []T) (sum uint64) {
+func revisionOf[T any, P object.PointerTo[T]](all []T) (sum uint64) {
 	type version struct {
 		uid        types.UID
 		generation int64

@@ -31,13 +31,10 @@ package nodegate
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"sync"
 
-	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/record"
 	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/clock"
@@ -55,6 +52,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
@@ -127,15 +125,12 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 
 // enqueueNamespace returns a handler that enqueues all objects of a kind in the namespace of the event's object.
 func (r *Reconciler) enqueueNamespace(kind client.ObjectList) handler.EventHandler {
-	return handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+	return handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
 		list := kind.DeepCopyObject().(client.ObjectList)
-		if err := errors.Join(r.list(ctx, o.GetNamespace(), list), meta.EachListItem(list, func(item runtime.Object) error {
-			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(item.(client.Object))})
-			return nil
-		})); availability.Ignore(err) != nil {
+		if err := r.list(ctx, o.GetNamespace(), list); availability.Ignore(err) != nil {
 			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the objects to reconcile", "namespace", o.GetNamespace())
 		}
-		return requests
+		return object.Requests(object.ItemsOf(list))
 	})
 }
 

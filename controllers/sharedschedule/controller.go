@@ -42,6 +42,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/queue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -99,7 +100,7 @@ func (r *Reconciler) dependentSchedules(ctx context.Context, o client.Object) []
 	if err := index.TakingFrom(ctx, r.Client, client.ObjectKeyFromObject(o), list); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the SharedSchedules that import exceptions from a changed SharedSchedule")
 	}
-	return index.Requests(list.Items, nil)
+	return object.RequestsForItems(list.Items, nil)
 }
 
 // Reconcile updates the status of one SharedSchedule, and requeues at its next transition.

@@ -26,6 +26,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
@@ -59,13 +60,10 @@ func isPoolMember(machine *clusterv1.Machine) bool {
 	return machine.Labels[clusterv1.MachineDeploymentNameLabel] != "" || machine.Labels[clusterv1.MachinePoolNameLabel] != ""
 }
 
-func (r *Reconciler) machinesOf(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+func (r *Reconciler) machinesOf(ctx context.Context, o client.Object) []reconcile.Request {
 	machines, err := pool.Of(o).Machines(ctx, pool.Indexed(r.Client))
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the Machines of a pool")
 	}
-	for i := range machines {
-		requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&machines[i])})
-	}
-	return requests
+	return object.RequestsForItems(machines, nil)
 }

@@ -24,11 +24,11 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
 	scheduling "k8s.io/component-helpers/scheduling/corev1"
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -74,19 +74,14 @@ func lastingTaints(node *corev1.Node) []corev1.Taint {
 // MatchesDaemonSet reports whether an entry of a NodeGate's spec.daemonSets selects the DaemonSet. An invalid
 // selector matches nothing.
 func MatchesDaemonSet(entry v1alpha1.NodeGateDaemonSet, ds *appsv1.DaemonSet) bool {
-	return entry.Namespace == ds.Namespace && (entry.Name == ds.Name || selects(entry.Selector, ds))
+	return entry.Namespace == ds.Namespace && (entry.Name == ds.Name || object.Selects(entry.Selector, ds))
 }
 
 // AffectsCluster reports whether a NodeGate selects the Cluster or reports a problem in it. A Cluster that is not
 // selected can still have the taint, for example while it is paused or while the selector is invalid.
 func AffectsCluster(g *v1alpha1.NodeGate, cluster metav1.Object) bool {
 	reported := slices.ContainsFunc(g.Status.Problems, func(p v1alpha1.NodeGateProblem) bool { return p.Cluster == cluster.GetName() })
-	return g.Namespace == cluster.GetNamespace() && (reported || selects(&g.Spec.ClusterSelector, cluster))
-}
-
-func selects(selector *metav1.LabelSelector, o metav1.Object) bool {
-	parsed, err := metav1.LabelSelectorAsSelector(selector)
-	return err == nil && parsed.Matches(labels.Set(o.GetLabels()))
+	return g.Namespace == cluster.GetNamespace() && (reported || object.Selects(&g.Spec.ClusterSelector, cluster))
 }
 
 // runsOn reports whether the DaemonSet controller would run a Pod on the Node if it had the given taints.

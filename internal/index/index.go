@@ -36,6 +36,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -108,7 +109,7 @@ func FormerOwnersOf(ctx context.Context, c client.Reader, cluster client.ObjectK
 			ctrl.LoggerFrom(ctx).Error(err, "Failed to look up the ScheduledMachine of a Node", "Cluster", cluster, "Node", node.Name)
 			return nil
 		}
-		requests = append(requests, Requests(list.Items, nil)...)
+		requests = append(requests, object.RequestsForItems(list.Items, nil)...)
 	}
 	return requests
 }
@@ -140,7 +141,7 @@ func requestsInCluster(ctx context.Context, c client.Reader, cluster client.Obje
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the ScheduledMachines of a Cluster", "Cluster", cluster)
 		return nil
 	}
-	return Requests(list.Items, matches)
+	return object.RequestsForItems(list.Items, matches)
 }
 
 // TakingFrom lists the objects whose schedule refers to the given SharedSchedule. The items are shared with
@@ -171,23 +172,8 @@ func MayHaveTopology(ctx context.Context, c client.Reader, namespace, name strin
 	return client.IgnoreNotFound(err) != nil || cluster.Spec.Topology.IsDefined()
 }
 
-type pointerTo[T any] interface {
-	*T
-	client.Object
-}
-
-// Requests returns a request for each item of a list that matches. If matches is nil, all items do.
-func Requests[T any, P pointerTo[T]](items []T, matches func(*T) bool) (requests []reconcile.Request) {
-	for i := range items {
-		if matches == nil || matches(&items[i]) {
-			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(P(&items[i]))})
-		}
-	}
-	return requests
-}
-
 // ByKey indexes the items of a list by their namespace and name.
-func ByKey[T any, P pointerTo[T]](items []T) map[client.ObjectKey]*T {
+func ByKey[T any, P object.PointerTo[T]](items []T) map[client.ObjectKey]*T {
 	found := make(map[client.ObjectKey]*T, len(items))
 	for i := range items {
 		found[client.ObjectKeyFromObject(P(&items[i]))] = &items[i]

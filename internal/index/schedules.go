@@ -20,8 +20,6 @@ import (
 	"context"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/runtime"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
@@ -29,6 +27,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 )
 
@@ -53,28 +52,19 @@ func ScheduleUsers(ctx context.Context, c client.Reader, changed client.Object, 
 // referringTo returns the objects that refer directly to a SharedSchedule. It only logs errors. They are
 // unexpected, because the cache is indexed and synced before a controller starts.
 func referringTo(ctx context.Context, c client.Reader, shared client.ObjectKey, emptyList client.ObjectList) []client.Object {
-	var objects []client.Object
 	list := emptyList.DeepCopyObject().(client.ObjectList)
 	err := TakingFrom(ctx, c, shared, list)
-	if err == nil {
-		err = meta.EachListItem(list, func(o runtime.Object) error {
-			objects = append(objects, o.(client.Object))
-			return nil
-		})
-	}
 	if availability.Ignore(err) != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the users of a SharedSchedule")
 	}
-	return objects
+	return object.ItemsOf(list)
 }
 
 // ScheduledPoolsUsing maps a SharedSchedule or a ScheduleOverride to the ScheduledPools that it affects.
 func ScheduledPoolsUsing(c client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		requests := overrides.MapToTarget(v1alpha1.ScheduledPoolOverrideSuffix)(ctx, o)
-		for _, user := range ScheduleUsers(ctx, c, o, &v1alpha1.ScheduledPoolList{}) {
-			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(user)})
-		}
-		return requests
+		users := ScheduleUsers(ctx, c, o, &v1alpha1.ScheduledPoolList{})
+		return append(requests, object.Requests(users)...)
 	}
 }

@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
@@ -80,12 +81,11 @@ func (d *Declaration) isOlderThanMachine(node *corev1.Node) bool {
 func (k *Keeper) findByName(ctx context.Context, d *Declaration, matches func(*corev1.Node) bool) (name string, known bool) {
 	known = k.Search(ctx, d.clusterKey(), func(ctx context.Context, cached client.Reader) error {
 		for _, candidate := range d.LikelyNodeNames() {
-			node := &corev1.Node{}
-			switch err := cached.Get(ctx, client.ObjectKey{Name: candidate}, node); {
-			case apierrors.IsNotFound(err):
+			node, err := object.Find[corev1.Node](ctx, cached, client.ObjectKey{Name: candidate})
+			switch {
 			case err != nil:
 				return err
-			case node.Spec.ProviderID == "" && matches(node):
+			case node != nil && node.Spec.ProviderID == "" && matches(node):
 				name = candidate
 				return nil
 			}

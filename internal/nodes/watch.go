@@ -36,6 +36,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
@@ -71,11 +72,7 @@ func MachinesOf(c client.Reader, wanted func(*clusterv1.Machine) bool) func(clus
 					ctrl.LoggerFrom(ctx).Error(err, "Failed to look up the Machine of a Node", "Cluster", cluster, "Node", o.GetName())
 					return nil
 				}
-				for i := range machines.Items {
-					if wanted(&machines.Items[i]) {
-						requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&machines.Items[i])})
-					}
-				}
+				requests = append(requests, object.RequestsForItems(machines.Items, wanted)...)
 			}
 			return requests
 		}
@@ -103,18 +100,13 @@ func ListMachines(ctx context.Context, c client.Reader, cluster client.ObjectKey
 
 // MachinesOfCluster maps a Cluster to reconcile requests for those of its Machines for which wanted returns true.
 func MachinesOfCluster(c client.Reader, wanted func(machine client.Object) bool) handler.MapFunc {
-	return func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		machines, err := ListMachines(ctx, c, client.ObjectKeyFromObject(o))
 		if err != nil {
 			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the Machines of a Cluster", "Cluster", client.ObjectKeyFromObject(o))
 			return nil
 		}
-		for i := range machines {
-			if wanted(&machines[i]) {
-				requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&machines[i])})
-			}
-		}
-		return requests
+		return object.RequestsForItems(machines, func(m *clusterv1.Machine) bool { return wanted(m) })
 	}
 }
 

@@ -21,6 +21,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
@@ -31,6 +32,15 @@ type Pool struct{ status.Object }
 
 // Of wraps a pointer to a MachineDeployment or MachinePool.
 func Of(o client.Object) Pool { return Pool{o.(status.Object)} }
+
+// OfItems wraps the items of a list of MachineDeployments or MachinePools, without copying them.
+func OfItems[T any, P object.PointerTo[T]](all []T) []Pool {
+	pools := make([]Pool, len(all))
+	for i := range all {
+		pools[i] = Of(P(&all[i]))
+	}
+	return pools
+}
 
 // IsMachinePool reports whether the pool is a MachinePool, whose provider chooses the instances.
 func (p Pool) IsMachinePool() bool {

@@ -21,12 +21,11 @@ import (
 	"fmt"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
 )
 
@@ -54,12 +53,8 @@ func (s typedSource[Object, Cached, List]) List(ctx context.Context) (version st
 		if err != nil {
 			return "", err
 		}
-		err = meta.EachListItem(page, func(item runtime.Object) error {
+		for _, item := range object.ItemsOf(page) {
 			all = append(all, s.trim(any(item).(*Object)))
-			return nil
-		})
-		if err != nil {
-			return "", err
 		}
 		next = page.GetContinue()
 		if next == "" {

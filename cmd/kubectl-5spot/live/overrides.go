@@ -25,13 +25,13 @@ import (
 
 	authenticationv1 "k8s.io/api/authentication/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/retry"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -42,12 +42,9 @@ import (
 // Inputs reads a ScheduledMachine with its Cluster, SharedSchedules and ScheduleOverrides. The result is empty if
 // the ScheduledMachine does not exist.
 func (r Reader) Inputs(ctx context.Context, key client.ObjectKey) (inputs.Objects, error) {
-	sm := &v1alpha1.ScheduledMachine{}
-	err := r.management.Get(ctx, key, sm)
-	if apierrors.IsNotFound(err) {
-		return inputs.Objects{}, nil
-	}
-	if err != nil {
+	sm, err := object.Find[v1alpha1.ScheduledMachine](ctx, r.management, key)
+	if sm == nil {
+		// err is nil if the ScheduledMachine does not exist.
 		return inputs.Objects{}, wrapReadError("ScheduledMachine "+key.Name, err)
 	}
 	objects, err := inputs.Read(ctx, r.management, sm)

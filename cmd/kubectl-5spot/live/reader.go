@@ -50,6 +50,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/prerequisites"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -120,34 +121,28 @@ func (r Reader) ZoneOf(ctx context.Context, o client.Object) *time.Location {
 // not exist are nil in the result.
 func (r Reader) Situation(ctx context.Context, key client.ObjectKey) (explain.Situation, error) {
 	var s explain.Situation
-	sm, machine := &v1alpha1.ScheduledMachine{}, &clusterv1.Machine{}
-	switch err := r.management.Get(ctx, key, sm); {
-	case err == nil:
-		s.ScheduledMachine, s.Timezone = sm, r.sharedTimezone(ctx, sm)
-	case !apierrors.IsNotFound(err):
+	sm, err := object.Find[v1alpha1.ScheduledMachine](ctx, r.management, key)
+	if err != nil {
 		return s, wrapReadError("ScheduledMachine "+key.Name, err)
 	}
-	switch err := r.management.Get(ctx, key, machine); {
-	case err == nil:
-		s.Machine = machine
-	case !apierrors.IsNotFound(err):
+	if sm != nil {
+		s.ScheduledMachine = sm
+		s.Timezone = r.sharedTimezone(ctx, sm)
+	}
+
+	s.Machine, err = object.Find[clusterv1.Machine](ctx, r.management, key)
+	if err != nil {
 		return s, wrapReadError("Machine "+key.Name, err)
 	}
 	if s.NodeName() == "" {
 		return s, nil
 	}
-	workload, err := r.workloadClient(ctx, clusterKey(machine))
+	workload, err := r.workloadClient(ctx, clusterKey(s.Machine))
 	if err != nil {
 		s.NodeProblem = err
 		return s, nil
 	}
-	node := &corev1.Node{}
-	switch err := workload.Get(ctx, client.ObjectKey{Name: s.NodeName()}, node); {
-	case err == nil:
-		s.Node = node
-	case !apierrors.IsNotFound(err):
-		s.NodeProblem = err
-	}
+	s.Node, s.NodeProblem = object.Find[corev1.Node](ctx, workload, client.ObjectKey{Name: s.NodeName()})
 	return s, nil
 }
 

@@ -25,11 +25,11 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -54,8 +54,8 @@ func isSelected(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool
 	case spec.MachineDeployment != "" || spec.MachinePool != "":
 		return true, nil
 	case inputs.IsEmptySelector(spec.ClusterSelector):
-		return selects(spec.Selector, p), nil
-	case spec.PoolSelector != nil && !selects(spec.PoolSelector, p):
+		return object.Selects(spec.Selector, p), nil
+	case spec.PoolSelector != nil && !object.Selects(spec.PoolSelector, p):
 		return false, nil
 	}
 	cluster := &clusterv1.Cluster{}
@@ -66,13 +66,7 @@ func isSelected(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool
 	if err != nil {
 		return false, fmt.Errorf("reading the labels of Cluster %s: %w", p.ClusterName(), err)
 	}
-	return selects(spec.ClusterSelector, cluster), nil
-}
-
-// selects reports whether a selector is set and valid, and matches the labels of an object.
-func selects(selector *metav1.LabelSelector, o metav1.Object) bool {
-	parsed, err := metav1.LabelSelectorAsSelector(selector)
-	return err == nil && parsed.Matches(labels.Set(o.GetLabels()))
+	return object.Selects(spec.ClusterSelector, cluster), nil
 }
 
 // List returns the pools that a ScheduledPool matches, sorted by kind and name.
@@ -146,13 +140,7 @@ func Candidates(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool
 			return nil, fmt.Errorf("listing MachinePools: %w", err)
 		}
 	}
-	var pools []pool.Pool
-	for i := range deployments.Items {
-		pools = append(pools, pool.Of(&deployments.Items[i]))
-	}
-	for i := range machinePools.Items {
-		pools = append(pools, pool.Of(&machinePools.Items[i]))
-	}
+	pools := slices.Concat(pool.OfItems(deployments.Items), pool.OfItems(machinePools.Items))
 	return slices.DeleteFunc(pools, func(p pool.Pool) bool { return !isInScope(sp, p) }), nil
 }
 

@@ -32,6 +32,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/parent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
@@ -77,11 +78,8 @@ func Read(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine) (
 
 // ReadCluster returns the named Cluster, or nil if it does not exist.
 func ReadCluster(ctx context.Context, c client.Reader, namespace, name string) (*clusterv1.Cluster, error) {
-	cluster := &clusterv1.Cluster{}
-	switch err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, cluster); {
-	case apierrors.IsNotFound(err):
-		return nil, nil
-	case err != nil:
+	cluster, err := object.Find[clusterv1.Cluster](ctx, c, client.ObjectKey{Namespace: namespace, Name: name})
+	if err != nil {
 		return nil, fmt.Errorf("reading Cluster %s: %w", name, err)
 	}
 	return cluster, nil

@@ -46,11 +46,9 @@ import (
 func (b *builder) addPools(ctx context.Context) {
 	evaluator := &schedules.Evaluator{Reader: b.reader, Now: b.Now}
 	matched := map[client.ObjectKey]inputs.PoolObjects{}
-	for i := range b.deployments.Items {
-		b.addPool(ctx, evaluator, pool.Of(&b.deployments.Items[i]), matched)
-	}
-	for i := range b.machinePools.Items {
-		b.addPool(ctx, evaluator, pool.Of(&b.machinePools.Items[i]), matched)
+	pools := slices.Concat(pool.OfItems(b.deployments.Items), pool.OfItems(b.machinePools.Items))
+	for _, p := range pools {
+		b.addPool(ctx, evaluator, p, matched)
 	}
 	// The problem of a ScheduledPool can belong to any of its pools, so selecting a pool also selects its schedules.
 	selected := sets.New[string]()

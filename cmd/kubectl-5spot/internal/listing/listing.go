@@ -32,6 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 )
@@ -174,10 +175,5 @@ func Objects(ctx context.Context, c client.Client, kind schema.GroupVersionKind,
 	if err := c.List(ctx, list.(client.ObjectList), options...); err != nil {
 		return nil, err
 	}
-	var objects []client.Object
-	err = meta.EachListItem(list, func(o runtime.Object) error {
-		objects = append(objects, o.(client.Object))
-		return nil
-	})
-	return objects, err
+	return object.ItemsOf(list.(client.ObjectList)), nil
 }

@@ -36,6 +36,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 )
 
@@ -111,9 +112,5 @@ func (r *Reconciler) machinesInNamespace(ctx context.Context, o client.Object) [
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the Machines that a NodeGate can affect", "NodeGate", client.ObjectKeyFromObject(o))
 		return nil
 	}
-	var requests []reconcile.Request
-	for i := range machines.Items {
-		requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&machines.Items[i])})
-	}
-	return requests
+	return object.RequestsForItems(machines.Items, nil)
 }

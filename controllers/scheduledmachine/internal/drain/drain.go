@@ -38,6 +38,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -241,11 +242,7 @@ func (d *Drainer) readNode(ctx context.Context, live client.Client, cluster clie
 	if name == "" {
 		return nil, err
 	}
-	node := &corev1.Node{}
-	if err := live.Get(ctx, client.ObjectKey{Name: name}, node); err != nil {
-		return nil, client.IgnoreNotFound(err)
-	}
-	return node, nil
+	return object.Find[corev1.Node](ctx, live, client.ObjectKey{Name: name})
 }
 
 // FindsNoNode reports whether the Nodes of the Machine's Cluster are known, and none of them belongs to the Machine.

@@ -22,7 +22,6 @@ import (
 	"context"
 	"fmt"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
@@ -38,6 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -88,14 +88,11 @@ func (o *Observer) Machine(ctx context.Context, s state.Snapshot, from state.Fre
 	if from == state.Live {
 		reader = o.Objects.APIReader
 	}
-	machine := &clusterv1.Machine{}
-	err := reader.Get(ctx, client.ObjectKeyFromObject(s.ScheduledMachine), machine)
+	machine, err := object.Find[clusterv1.Machine](ctx, reader, client.ObjectKeyFromObject(s.ScheduledMachine))
 	switch {
-	case apierrors.IsNotFound(err):
-		s.Objects = state.Objects{Freshness: from}
 	case err != nil:
 		return s, fmt.Errorf("reading Machine %s: %w", s.ScheduledMachine.Name, err)
-	case state.OwnsMachine(s.ScheduledMachine, machine):
+	case machine == nil, state.OwnsMachine(s.ScheduledMachine, machine):
 		s.Objects = state.Objects{Freshness: from, Machine: machine}
 	default:
 		s.Objects = state.Objects{Freshness: from, NameConflict: machine}

@@ -29,6 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -46,7 +47,7 @@ func SameHostName(c client.Reader) handler.MapFunc {
 			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the ScheduledMachines of the same name", "ScheduledMachine", client.ObjectKeyFromObject(o))
 			return nil
 		}
-		return index.Requests(list.Items, func(other *v1alpha1.ScheduledMachine) bool {
+		return object.RequestsForItems(list.Items, func(other *v1alpha1.ScheduledMachine) bool {
 			return other.Namespace != o.GetNamespace() && infrastructureKind(ctx, c, other) == kind
 		})
 	}

@@ -46,6 +46,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
@@ -103,7 +104,7 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 }
 
 // poolsOf maps a ScheduledPool or a Cluster to the pools that it can affect.
-func (r *Reconciler) poolsOf(ctx context.Context, o client.Object) (requests []ctrl.Request) {
+func (r *Reconciler) poolsOf(ctx context.Context, o client.Object) []ctrl.Request {
 	sp, ok := o.(*v1alpha1.ScheduledPool)
 	if !ok {
 		sp = &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Namespace: o.GetNamespace()}, Spec: v1alpha1.ScheduledPoolSpec{ClusterName: o.GetName()}}
@@ -112,10 +113,7 @@ func (r *Reconciler) poolsOf(ctx context.Context, o client.Object) (requests []c
 	if availability.Ignore(err) != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the pools of a changed object", "object", client.ObjectKeyFromObject(o))
 	}
-	for _, p := range candidates {
-		requests = append(requests, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(p)})
-	}
-	return requests
+	return object.Requests(candidates)
 }
 
 // Reconcile updates the MachineDeployment and the MachinePool of one name.

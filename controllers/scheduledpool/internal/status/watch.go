@@ -33,6 +33,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/queue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -72,15 +73,12 @@ var machineOfNodeChanged predicate.Predicate = predicate.Funcs{UpdateFunc: func(
 
 // enqueueBatched enqueues the ScheduledPools that a changed object affects, after batchDelay.
 func enqueueBatched(find func(context.Context, client.Object) ([]*v1alpha1.ScheduledPool, error)) handler.EventHandler {
-	return queue.EnqueueAfter(batchDelay, func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+	return queue.EnqueueAfter(batchDelay, func(ctx context.Context, o client.Object) []reconcile.Request {
 		affected, err := find(ctx, o)
 		if availability.Ignore(err) != nil {
 			ctrl.LoggerFrom(ctx).Error(err, "Failed to find the ScheduledPools of a changed object", "object", client.ObjectKeyFromObject(o))
 		}
-		for _, sp := range affected {
-			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(sp)})
-		}
-		return requests
+		return object.Requests(affected)
 	})
 }
 
