@@ -20,7 +20,6 @@ import (
 	"context"
 	"slices"
 
-	"golang.org/x/sync/errgroup"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
@@ -32,6 +31,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/parallel"
 )
 
 // ExplainGates explains each NodeGate that applies to a Node. If cluster has no name, it searches all Clusters
@@ -48,19 +48,12 @@ func (r Reader) ExplainGates(ctx context.Context, cluster client.ObjectKey, node
 		}
 	}
 	answers := make([][]explain.Answer, len(clusters.Items))
-	var group errgroup.Group
-	group.SetLimit(maxConcurrentClusters)
-	for i := range clusters.Items {
-		c := &clusters.Items[i]
-		applying := slices.DeleteFunc(slices.Clone(gates.Items), func(g v1alpha1.NodeGate) bool { return !gate.AffectsCluster(&g, c) })
+	parallel.Each(slices.All(clusters.Items), maxConcurrentClusters, func(i int, c clusterv1.Cluster) {
+		applying := slices.DeleteFunc(slices.Clone(gates.Items), func(g v1alpha1.NodeGate) bool { return !gate.AffectsCluster(&g, &c) })
 		if len(applying) > 0 && (cluster.Name == "" || cluster.Name == c.Name) {
-			group.Go(func() error {
-				answers[i] = r.explainGatesIn(ctx, client.ObjectKeyFromObject(c), node, applying)
-				return nil
-			})
+			answers[i] = r.explainGatesIn(ctx, client.ObjectKeyFromObject(&c), node, applying) // Errors are part of the answers.
 		}
-	}
-	_ = group.Wait() // Errors are part of the answers.
+	})
 	return slices.Concat(answers...), nil
 }
 

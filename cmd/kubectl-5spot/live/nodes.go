@@ -19,9 +19,9 @@ package live
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 
-	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -29,6 +29,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/parallel"
 )
 
 // maxConcurrentClusters limits how many workload clusters are queried in parallel.
@@ -102,21 +103,15 @@ func (r Reader) readNodes(ctx context.Context, situations []explain.Situation) {
 			clusters[clusterKey(s.Machine)] = append(clusters[clusterKey(s.Machine)], s)
 		}
 	}
-	var group errgroup.Group
-	group.SetLimit(maxConcurrentClusters)
-	for cluster, members := range clusters {
-		group.Go(func() error {
-			nodes := &corev1.NodeList{}
-			workload, err := r.workloadClient(ctx, cluster)
-			if err == nil {
-				err = workload.List(ctx, nodes)
-			}
-			byKey := index.ByKey(nodes.Items)
-			for _, s := range members {
-				s.Node, s.NodeProblem = byKey[client.ObjectKey{Name: s.NodeName()}], err
-			}
-			return nil
-		})
-	}
-	_ = group.Wait() // Errors are recorded in the NodeProblem field of each Situation.
+	parallel.Each(maps.All(clusters), maxConcurrentClusters, func(cluster client.ObjectKey, members []*explain.Situation) {
+		nodes := &corev1.NodeList{}
+		workload, err := r.workloadClient(ctx, cluster)
+		if err == nil {
+			err = workload.List(ctx, nodes)
+		}
+		byKey := index.ByKey(nodes.Items)
+		for _, s := range members {
+			s.Node, s.NodeProblem = byKey[client.ObjectKey{Name: s.NodeName()}], err
+		}
+	})
 }

@@ -23,12 +23,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
 	"sync"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
-	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -40,6 +40,8 @@ import (
 	"k8s.io/klog/v2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/parallel"
 )
 
 const (
@@ -173,17 +175,11 @@ func (r *Recorder) drain(history *record.EventCorrelator) {
 			key := corev1.ObjectReference{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}
 			byObject[key] = append(byObject[key], event)
 		}
-		var group errgroup.Group
-		group.SetLimit(writers)
-		for _, ofObject := range byObject {
-			group.Go(func() error {
-				for _, event := range ofObject {
-					r.write(history, event)
-				}
-				return nil
-			})
-		}
-		_ = group.Wait()
+		parallel.Each(maps.All(byObject), writers, func(_ corev1.ObjectReference, ofObject []*corev1.Event) {
+			for _, event := range ofObject {
+				r.write(history, event)
+			}
+		})
 	}
 }
 

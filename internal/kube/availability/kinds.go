@@ -19,6 +19,7 @@ package availability
 import (
 	"context"
 	"reflect"
+	"slices"
 	"sync"
 	"time"
 
@@ -32,6 +33,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/feature"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/parallel"
 )
 
 // need specifies what a reader gets while a kind is unavailable.
@@ -104,11 +106,7 @@ func (all kinds) of(o runtime.Object) *kind {
 }
 
 func (all kinds) inParallel(do func(*kind)) {
-	var running sync.WaitGroup
-	for _, k := range all {
-		running.Go(func() { do(k) })
-	}
-	running.Wait()
+	parallel.Each(slices.All(all), len(all), func(_ int, k *kind) { do(k) })
 }
 
 func (k *kind) gvk() schema.GroupVersionKind {

@@ -22,7 +22,6 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -39,6 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/parallel"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/diagnosis"
 )
 
@@ -119,13 +119,9 @@ func (b *builder) list(ctx context.Context) error {
 		&b.gates, &b.addons, &b.installations,
 	}
 	errs := make([]error, len(lists))
-	var group sync.WaitGroup
-	for i, list := range lists {
-		group.Go(func() {
-			errs[i] = b.reader.List(ctx, list, client.InNamespace(b.Namespace), client.UnsafeDisableDeepCopy)
-		})
-	}
-	group.Wait()
+	parallel.Each(slices.All(lists), len(lists), func(i int, list client.ObjectList) {
+		errs[i] = b.reader.List(ctx, list, client.InNamespace(b.Namespace), client.UnsafeDisableDeepCopy)
+	})
 	for i, err := range errs {
 		switch {
 		case apierrors.IsForbidden(err) && lists[i] == &b.bookings:

@@ -23,7 +23,6 @@ import (
 	"slices"
 	"strings"
 
-	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -32,6 +31,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/parallel"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
@@ -50,20 +50,15 @@ type workloadCluster struct {
 // readWorkloads reads the Nodes of all Clusters that are not skipped. Every Cluster counts, because only its Nodes show
 // whether an earlier schedule or gate has left something there.
 func (c *Command) readWorkloads(ctx context.Context, f *fleet, skipped sets.Set[client.ObjectKey]) (all []*workloadCluster) {
-	var reads errgroup.Group
-	reads.SetLimit(parallelClusters)
 	for _, cluster := range f.sortedClusters() {
-		if skipped.Has(clusterOf(cluster)) {
-			continue
+		if !skipped.Has(clusterOf(cluster)) {
+			all = append(all, &workloadCluster{cluster: cluster})
 		}
-		w := &workloadCluster{cluster: cluster}
-		all = append(all, w)
-		reads.Go(func() error {
-			w.err = c.readNodes(ctx, w)
-			return nil
-		})
 	}
-	_ = reads.Wait() // Each Cluster has its own error.
+
+	parallel.Each(slices.All(all), parallelClusters, func(_ int, w *workloadCluster) {
+		w.err = c.readNodes(ctx, w)
+	})
 	return slices.DeleteFunc(all, func(w *workloadCluster) bool { return w.err != nil && !capi.ShouldAnswer(w.cluster) })
 }
 
