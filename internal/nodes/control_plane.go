@@ -36,11 +36,7 @@ func (d *Declaration) ProtectControlPlane(machineLabels map[string]string) {
 	if len(skipped) == 0 {
 		return
 	}
-	var names []string
-	for _, taint := range skipped {
-		names = append(names, taints.Format(taint))
-	}
-	message := "A control plane Node gets no NoExecute taints, because they would evict its Pods. Skipped: " + strings.Join(names, ", ")
+	message := "A control plane Node gets no NoExecute taints, because they would evict its Pods. Skipped: " + taints.Join(skipped, ", ")
 	d.Taints = allowed
 	d.AppliedMessage = strings.TrimPrefix(d.AppliedMessage+". "+message, ". ")
 }

@@ -40,6 +40,15 @@ func Set(o conditions.Setter, c metav1.Condition) {
 	conditions.Set(o, c)
 }
 
+// SetOrDelete sets a condition like [Set], or deletes that type of condition if c is nil.
+func SetOrDelete(o conditions.Setter, conditionType string, c *metav1.Condition) {
+	if c == nil {
+		conditions.Delete(o, conditionType)
+		return
+	}
+	Set(o, *c)
+}
+
 // Message turns a text that may quote errors into a condition message that is the same for every retry. A
 // message that changed each time would cause a status write, which would trigger the next attempt
 // immediately.

@@ -19,6 +19,7 @@ package taints
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -51,6 +52,15 @@ func Format(t v1alpha1.NodeTaint) string {
 		return t.Key + ":" + string(t.Effect)
 	}
 	return t.Key + "=" + t.Value + ":" + string(t.Effect)
+}
+
+// Join formats each taint with [Format], and puts a separator between them.
+func Join(list []v1alpha1.NodeTaint, separator string) string {
+	formatted := make([]string, len(list))
+	for i, taint := range list {
+		formatted[i] = Format(taint)
+	}
+	return strings.Join(formatted, separator)
 }
 
 // SortAsDeclared sorts list in place into the order of declared. Taints that are not declared come last.

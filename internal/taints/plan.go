@@ -224,11 +224,7 @@ func (p Plan) Summary() string {
 		if len(change.list) == 0 {
 			continue
 		}
-		names := make([]string, 0, len(change.list))
-		for _, taint := range change.list {
-			names = append(names, Format(taint))
-		}
-		parts = append(parts, change.verb+" "+strings.Join(names, ", "))
+		parts = append(parts, change.verb+" "+Join(change.list, ", "))
 	}
 	return strings.Join(parts, "; ")
 }

@@ -18,13 +18,13 @@ package ownership
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
@@ -62,14 +62,12 @@ func CheckSize(ctx context.Context, c client.Writer, p pool.Pool, size sizing.St
 	for key, value := range (sizing.State{Bounds: size.Bounds}).Annotations() {
 		annotations[key] = value
 	}
-	patch, err := json.Marshal(map[string]any{
+	patch := codec.Encode(map[string]any{
 		"metadata": map[string]any{"annotations": annotations},
 		"spec":     map[string]any{"replicas": size.Replicas},
 	})
-	if err != nil {
-		return "", err
-	}
-	_, err = dryRun(ctx, c, p, patch)
+
+	_, err = dryRun(ctx, c, p, []byte(patch))
 	if apierrors.IsInvalid(err) || apierrors.IsForbidden(err) || apierrors.IsBadRequest(err) {
 		return err.Error(), nil
 	}

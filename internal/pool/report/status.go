@@ -65,11 +65,7 @@ func ComputeStatus(seen Observation, now time.Time) ctrl.Result {
 	setRiskCondition(sp, controlled)
 	setLeftBehindCondition(sp, controlled)
 	setPoolsReportedCondition(sp, len(seen.pools))
-	if seen.coverage == nil {
-		conditions.Delete(sp, v1alpha1.ExceptionsCurrentCondition)
-	} else {
-		status.Set(sp, *seen.coverage)
-	}
+	status.SetOrDelete(sp, v1alpha1.ExceptionsCurrentCondition, seen.coverage)
 	if sp.Spec.StartEarly == v1alpha1.StartEarlyAuto {
 		recordStart(before, sp, now)
 		adoptSlowestStarts(sp, seen.pools)

@@ -22,7 +22,6 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 // Target is the combination of a pool's valid and enabled schedules.
@@ -127,12 +126,8 @@ func (t Target) largestSource() Source {
 func (t Target) afterTransition(at time.Time) Target {
 	sources := slices.Clone(t.Sources)
 	for i, s := range sources {
-		switch {
-		case !s.State.Until.Equal(at):
-		case s.IsActive():
-			sources[i].State.Wants = schedule.Off
-		default:
-			sources[i].State.Wants = schedule.On
+		if s.State.Until.Equal(at) {
+			sources[i] = s.withActive(!s.IsActive())
 		}
 	}
 	return combine(sources)

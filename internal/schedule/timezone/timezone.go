@@ -24,7 +24,7 @@ import (
 	"bytes"
 	_ "embed" // for the database
 	"fmt"
-	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -118,12 +118,7 @@ func (db database) load(name string) (*time.Location, error) {
 }
 
 func (db database) loadEmbedded(name string) (*time.Location, error) {
-	file, err := db.files.Open(name)
-	if err != nil {
-		return nil, fmt.Errorf("finding time zone %s: %w", name, err)
-	}
-	defer func() { _ = file.Close() }()
-	data, err := io.ReadAll(file)
+	data, err := fs.ReadFile(db.files, name)
 	if err != nil {
 		return nil, fmt.Errorf("reading time zone %s: %w", name, err)
 	}

@@ -103,7 +103,7 @@ func (c *Cache) keepConnected(ctx context.Context, k *cluster) {
 			close(k.tried)
 			c.notify(k.key)
 		}
-		sleep(ctx, minRetryDelay)
+		watchloop.Sleep(ctx, minRetryDelay)
 		select {
 		case <-ctx.Done():
 		case <-k.changed:
@@ -206,11 +206,4 @@ func (c *Cache) record(ctx context.Context, k *cluster, current *connection, hea
 	}
 	exportMetrics(k.key, current != nil)
 	return previous, true
-}
-
-func sleep(ctx context.Context, duration time.Duration) {
-	select {
-	case <-ctx.Done():
-	case <-time.After(duration):
-	}
 }

@@ -161,7 +161,7 @@ func (w *nodeWatch) Watch(ctx context.Context, after string, onEvent func(versio
 		events, openErr = w.open(ctx, after)
 	}()
 
-	sleep(pending, probeDelay)
+	watchloop.Sleep(pending, probeDelay)
 	if pending.Err() == nil {
 		err = w.probe(pending)
 	}

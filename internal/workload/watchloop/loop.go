@@ -86,12 +86,17 @@ func Loop(ctx context.Context, strategy Strategy) error {
 		if err != nil {
 			return err
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(time.Until(next)):
-		}
+		Sleep(ctx, time.Until(next))
 	}
 	return ctx.Err()
+}
+
+// Sleep waits until the duration has passed or ctx ends.
+func Sleep(ctx context.Context, duration time.Duration) {
+	select {
+	case <-ctx.Done():
+	case <-time.After(duration):
+	}
 }
 
 // Source fills the cache of one kind of object.

@@ -29,6 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -41,6 +42,9 @@ type Target struct {
 	// SharedSchedule. Each may be nil.
 	Override, sharedOverride *v1alpha1.ScheduleOverride
 	Paused                   bool
+	// Shutdown and Notices are the shutdown settings in the spec. A SharedSchedule has none.
+	Shutdown shutdown.Policy
+	Notices  []string
 	// Compile returns the object's schedule as if it had the given overrides.
 	Compile func(own, shared *v1alpha1.ScheduleOverride) *schedule.Plan
 }
@@ -55,7 +59,8 @@ func MachineTarget(objects inputs.Objects) Target {
 	sm := objects.ScheduledMachine
 	return Target{
 		Object: sm, Ref: selection.RefTo(kinds.ScheduledMachine, sm), Override: objects.Override, sharedOverride: objects.SharedOverride,
-		Paused: objects.Cluster != nil && annotations.IsPaused(objects.Cluster, sm),
+		Paused:   objects.Cluster != nil && annotations.IsPaused(objects.Cluster, sm),
+		Shutdown: shutdown.ForMachine(sm.Spec), Notices: sm.Spec.ShutdownNotice,
 		Compile: func(own, shared *v1alpha1.ScheduleOverride) *schedule.Plan {
 			objects.Override, objects.SharedOverride = own, shared
 			plan, _ := objects.Plan()
@@ -69,7 +74,8 @@ func PoolTarget(objects inputs.PoolObjects) Target {
 	pool := objects.ScheduledPool
 	return Target{
 		Object: pool, Ref: selection.RefTo(kinds.ScheduledPool, pool), Override: objects.Override, sharedOverride: objects.SharedOverride,
-		Paused: annotations.HasPaused(pool) || conditions.IsTrue(pool, v1alpha1.PausedCondition),
+		Paused:   annotations.HasPaused(pool) || conditions.IsTrue(pool, v1alpha1.PausedCondition),
+		Shutdown: shutdown.ForPool(pool.Spec), Notices: pool.Spec.ShutdownNotice,
 		Compile: func(own, shared *v1alpha1.ScheduleOverride) *schedule.Plan {
 			objects.Override, objects.SharedOverride = own, shared
 			plan, _ := objects.Plan()

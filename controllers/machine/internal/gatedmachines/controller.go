@@ -26,7 +26,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/annotations"
-	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -97,10 +96,6 @@ func (r *Reconciler) write(ctx context.Context, machine *clusterv1.Machine, next
 		return nil
 	}
 	updated := machine.DeepCopy()
-	if next == nil {
-		conditions.Delete(updated, v1alpha1.NodeGatedCondition)
-	} else {
-		status.Set(updated, *next)
-	}
+	status.SetOrDelete(updated, v1alpha1.NodeGatedCondition, next)
 	return status.Write(ctx, r.Status, ownedStatus, machine, updated)
 }

@@ -102,8 +102,8 @@ func (b *builder) computeStatus() {
 
 	// The check has its own transition time, and users could mistake the condition of an older generation for a result.
 	conditions.Delete(b.updated, v1alpha1.ObjectsValidCondition)
-	b.setOrDelete(v1alpha1.ObjectsValidCondition, b.Findings.ObjectsValid)
-	b.setOrDelete(v1alpha1.DrainBlockedCondition, blockedDrain(b.Snapshot))
+	status.SetOrDelete(b.updated, v1alpha1.ObjectsValidCondition, b.Findings.ObjectsValid)
+	status.SetOrDelete(b.updated, v1alpha1.DrainBlockedCondition, blockedDrain(b.Snapshot))
 	b.setMachineUpToDate()
 	machineReady := b.machineReadyCondition(measured)
 	b.reportRestoredHost(machineReady)
@@ -114,15 +114,6 @@ func (b *builder) computeStatus() {
 	status.Set(b.updated, ready)
 	st.LastStarts = lastStarts(b.Snapshot, ready, st.NodeUsableTime)
 	b.scheduleRefresh(b.Now.Add(status.Stall(b.updated, reconcile.Result{}).RequeueAfter))
-}
-
-// setOrDelete sets a condition in the new status, or deletes that type of condition if c is nil.
-func (b *builder) setOrDelete(conditionType string, c *metav1.Condition) {
-	if c == nil {
-		conditions.Delete(b.updated, conditionType)
-		return
-	}
-	status.Set(b.updated, *c)
 }
 
 func newCondition(conditionType string, conditionStatus metav1.ConditionStatus, reason, message string) metav1.Condition {

@@ -74,7 +74,5 @@ func (b *builder) nextRequeueTime() time.Time {
 // scheduleRefresh requests a reconcile at t, for a status change that no watch event would trigger. It
 // ignores times that are not in the future.
 func (b *builder) scheduleRefresh(t time.Time) {
-	if t.After(b.Now) {
-		b.refreshAt = requeue.Earliest(b.refreshAt, t)
-	}
+	b.refreshAt = requeue.Next(b.Now, b.refreshAt, t)
 }

@@ -61,7 +61,7 @@ func (b *builder) describeSchedule() {
 	if !inEffect {
 		coverage = nil
 	}
-	b.setOrDelete(v1alpha1.ExceptionsCurrentCondition, coverage)
+	status.SetOrDelete(b.updated, v1alpha1.ExceptionsCurrentCondition, coverage)
 	status.Set(b.updated, scheduleValidCondition(b.Snapshot))
 	status.Set(b.updated, scheduleActiveCondition(b.Snapshot))
 }

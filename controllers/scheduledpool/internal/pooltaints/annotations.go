@@ -18,7 +18,6 @@ package pooltaints
 
 import (
 	"maps"
-	"strings"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
@@ -50,19 +49,10 @@ func desiredAnnotations(current map[string]string, declared []v1alpha1.NodeTaint
 		delete(desired, taintsAnnotation)
 		delete(desired, ownershipAnnotation)
 	default:
-		value = formatTaints(declared)
+		value = taints.Join(declared, ",") // The cluster-autoscaler parses this format: "a=1:NoSchedule,b:NoExecute".
 		desired[taintsAnnotation], desired[ownershipAnnotation] = value, value
 	}
 	return desired
-}
-
-// formatTaints formats taints as the cluster-autoscaler parses them, for example "a=1:NoSchedule,b:NoExecute".
-func formatTaints(list []v1alpha1.NodeTaint) string {
-	formatted := make([]string, len(list))
-	for i, taint := range list {
-		formatted[i] = taints.Format(taint)
-	}
-	return strings.Join(formatted, ",")
 }
 
 // withAutoscalerTaints returns the annotations with the taints of the variable and of the ScheduledPools.

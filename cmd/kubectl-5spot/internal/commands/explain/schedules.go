@@ -156,19 +156,11 @@ func explainBooking(ctx context.Context, management live.Reader, ref selection.R
 }
 
 func explainNotice(target scheduled.Target, plan *schedule.Plan) []explain.Answer {
-	var entries []string
-	var policy shutdown.Policy
-	switch o := target.Object.(type) {
-	case *v1alpha1.ScheduledMachine:
-		entries, policy = o.Spec.ShutdownNotice, shutdown.ForMachine(o.Spec)
-	case *v1alpha1.ScheduledPool:
-		entries, policy = o.Spec.ShutdownNotice, shutdown.ForPool(o.Spec)
-	}
-	if len(entries) == 0 {
+	if len(target.Notices) == 0 {
 		return nil
 	}
-	a := explain.Answer{Says: "The schedule has a shutdown notice.", Because: explain.Notices(entries)}
-	if warning := shutdown.ParseNotices(entries).WholeWindowWarning(policy, plan, time.Now()); warning != "" {
+	a := explain.Answer{Says: "The schedule has a shutdown notice.", Because: explain.Notices(target.Notices)}
+	if warning := shutdown.ParseNotices(target.Notices).WholeWindowWarning(target.Shutdown, plan, time.Now()); warning != "" {
 		a.Because = append(a.Because, warning+".")
 	}
 	return []explain.Answer{a}

@@ -149,16 +149,12 @@ func waitsForControlPlane(sm *v1alpha1.ScheduledMachine) bool {
 // keepsRunningWarning returns the warning for a start that no schedule will end. The suggested stop outlasts the
 // grace period, because its expiry would cancel the shutdown.
 func (t overrideTarget) keepsRunningWarning() string {
-	var subject string
-	var gracePeriod time.Duration
-	switch o := t.Object.(type) {
-	case *v1alpha1.ScheduledMachine:
-		subject, gracePeriod = "the Machine keeps running", shutdown.ForMachine(o.Spec).GracePeriod
-	case *v1alpha1.ScheduledPool:
-		subject, gracePeriod = "each pool keeps its size", shutdown.ForPool(o.Spec).GracePeriod
+	subject := "the Machine keeps running"
+	if t.Ref.Kind == kinds.ScheduledPool {
+		subject = "each pool keeps its size"
 	}
 	return fmt.Sprintf("%s after the override expires, as long as the SharedSchedule is missing. To stop it, run `kubectl 5spot stop %s/%s -n %s --for %dh`",
-		subject, kinds.ShortNames[t.Ref.Kind], t.Ref.Name, t.Ref.Namespace, int(gracePeriod.Round(time.Hour).Hours())+1)
+		subject, kinds.ShortNames[t.Ref.Kind], t.Ref.Name, t.Ref.Namespace, int(t.Shutdown.GracePeriod.Round(time.Hour).Hours())+1)
 }
 
 func machineEffect(sm *v1alpha1.ScheduledMachine, on bool, plan *schedule.Plan, now time.Time) []string {
