@@ -29,6 +29,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
@@ -120,11 +121,7 @@ func (o *Observer) isBooting(ctx context.Context, s state.Snapshot) (bool, error
 	if err != nil {
 		return false, err
 	}
-	infrastructure := &unstructured.Unstructured{}
-	infrastructure.SetGroupVersionKind(gvk)
-	infrastructure.SetNamespace(machine.Namespace)
-	infrastructure.SetName(ref.Name)
-	id, err := o.Objects.ProviderID(ctx, infrastructure)
+	id, err := o.Objects.ProviderID(ctx, gvk, client.ObjectKey{Namespace: machine.Namespace, Name: ref.Name})
 	return id != "", err
 }
 
@@ -134,7 +131,7 @@ func (o *Observer) findRestoredHost(ctx context.Context, s state.Snapshot) (*sta
 		if !s.IsRestored(obj) {
 			continue
 		}
-		id, err := o.Objects.ProviderID(ctx, obj)
+		id, err := o.Objects.ProviderID(ctx, obj.GroupVersionKind(), client.ObjectKeyFromObject(obj))
 		if err != nil {
 			return nil, err
 		}

@@ -92,12 +92,12 @@ func (r Client) Get(ctx context.Context, gk schema.GroupKind, sm *v1alpha1.Sched
 
 // ProviderID reads the spec.providerID of an infrastructure object from the API server. The result is empty if the
 // object has no host yet, is being deleted or no longer exists.
-func (r Client) ProviderID(ctx context.Context, infrastructure *unstructured.Unstructured) (string, error) {
+func (r Client) ProviderID(ctx context.Context, gvk schema.GroupVersionKind, key client.ObjectKey) (string, error) {
 	obj := &unstructured.Unstructured{}
-	obj.SetGroupVersionKind(infrastructure.GroupVersionKind())
-	err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(infrastructure), obj)
+	obj.SetGroupVersionKind(gvk)
+	err := r.APIReader.Get(ctx, key, obj)
 	if client.IgnoreNotFound(err) != nil {
-		return "", fmt.Errorf("reading %s %s: %w", infrastructure.GetKind(), infrastructure.GetName(), err)
+		return "", fmt.Errorf("reading %s %s: %w", gvk.Kind, key.Name, err)
 	}
 	if err != nil || obj.GetDeletionTimestamp() != nil {
 		return "", nil
