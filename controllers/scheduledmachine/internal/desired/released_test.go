@@ -104,3 +104,24 @@ func TestFollowerOfAReleaseKeepsItsMachineAndCreatesTheSameOneAgain(t *testing.T
 	g.Expect(next.Spec).To(And(HaveField("FailureDomain", "a"), HaveField("Taints", BeEmpty())))
 	g.Expect(next.Labels).NotTo(HaveKey("node.cluster.x-k8s.io/pool"))
 }
+
+// That release recorded the labels and taints of the Machine template, but not the pool.
+func TestMachineOfAReleaseKeepsWhatItHasCopiedFromItsPool(t *testing.T) {
+	g := NewWithT(t)
+	in := inputs.Objects{ScheduledMachine: &v1alpha1.ScheduledMachine{}, Cluster: &clusterv1.Cluster{}, Machine: &clusterv1.Machine{}}
+	pool := &clusterv1.MachineDeployment{}
+	children := providers.Pair[*unstructured.Unstructured]{Infrastructure: &unstructured.Unstructured{}, Bootstrap: &unstructured.Unstructured{}}
+	for name, into := range map[string]any{
+		"cluster": in.Cluster, "followed-pool": pool, "running-scheduledmachine": in.ScheduledMachine,
+		"running-machine": in.Machine, "running-hostmachine": children.Infrastructure, "running-hostconfig": children.Bootstrap,
+	} {
+		g.Expect(yaml.Unmarshal([]byte(Stored(t, "v0.1.9/"+name+".yaml")[0]), into)).To(Succeed())
+	}
+	s := state.Evaluate(in, Noon).WithPool(templates.Resolve(in.ScheduledMachine, pool))
+	s.Children = children
+
+	g.Expect(templates.RecordedOn(in.Machine)).To(Equal(templates.LabelsAndTaints{Labels: map[string]string{poolLabel: "batch"}, Taints: pool.Spec.Template.Spec.Taints}))
+	g.Expect(desired.IsOutdated(s)).To(BeFalse())
+	g.Expect(desired.UpdatedMachine(s)).To(Equal(in.Machine))
+	g.Expect(templates.RecordedOn(desired.NewMachine(s)).Pool).To(Equal("batch"))
+}
