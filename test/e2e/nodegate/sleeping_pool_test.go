@@ -106,7 +106,7 @@ func addClusterWithHeldWorkers(ctx context.Context, env *environment.Environment
 		c.Spec.Variables = []clusterv1.ClusterClassVariable{{
 			Name: variables.HoldUntilTainted, Required: new(false), Schema: clusterv1.VariableSchema{OpenAPIV3Schema: clusterv1.JSONSchemaProps{Type: "boolean"}},
 		}}
-	})
+	}, environment.WithInlineVariables)
 	Expect(err).NotTo(HaveOccurred())
 	template := metav1.ObjectMeta{Namespace: class.Namespace, Name: class.Name}
 	expectations.Edit(ctx, env.Client, &bootstrapv1.HostConfigTemplate{ObjectMeta: template}, func(t *bootstrapv1.HostConfigTemplate) {

@@ -30,20 +30,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
 
 const poolLabel, roleLabel = "node.cluster.x-k8s.io/pool", "node-role.kubernetes.io/ml"
-
-func follower(cluster, name, pool string, hours v1alpha1.Schedule) *v1alpha1.ScheduledMachine {
-	return &v1alpha1.ScheduledMachine{
-		ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: name},
-		Spec: v1alpha1.ScheduledMachineSpec{
-			ClusterName: cluster, TemplatesFrom: &v1alpha1.PoolReference{MachineDeployment: pool, LabelsAndTaints: true}, Schedule: hours,
-		},
-	}
-}
 
 func nodeNamed(name string) func(Gomega) *corev1.Node {
 	return expectations.Get(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}})
@@ -88,7 +80,7 @@ var _ = Describe("A ScheduledMachine with labelsAndTaints", Ordered, expectation
 	})
 
 	It("gets the labels of the worker class and of the topology, and keeps them if the pool changes", func() {
-		sm := expectations.Create(ctx, env.Client, follower(cluster.Name, "night", "first", environment.AlwaysOpen()))
+		sm := expectations.Create(ctx, env.Client, environment.Follower(cluster.Name, "night", "first", environment.AlwaysOpen()))
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 		hasLabels := HaveField("Labels", And(HaveKey(roleLabel), HaveKeyWithValue(poolLabel, "first"), Not(HaveKey("team"))))
 		Expect(nodeNamed(sm.Name)(Default)).To(hasLabels)
@@ -112,7 +104,7 @@ var _ = Describe("A ScheduledMachine with labelsAndTaints", Ordered, expectation
 		md.Spec.Selector.MatchLabels = map[string]string{poolLabel: "by-label"}
 		md.Spec.Template.Labels = map[string]string{poolLabel: "by-label", roleLabel: ""}
 		expectations.Create(ctx, env.Client, md)
-		sm := expectations.Create(ctx, env.Client, follower(clusterName, "unselected", md.Name, environment.AlwaysOpen()))
+		sm := expectations.Create(ctx, env.Client, environment.Follower(clusterName, "unselected", md.Name, environment.AlwaysOpen()))
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 		Expect(nodeNamed(sm.Name)(Default).Labels).To(HaveKey(roleLabel))
 		Eventually(condition(md, clusterv1.MachineDeploymentMachinesReadyCondition)).Should(Equal("True/" + clusterv1.MachineDeploymentMachinesReadyNoReplicasReason))
@@ -121,7 +113,7 @@ var _ = Describe("A ScheduledMachine with labelsAndTaints", Ordered, expectation
 	It("can get copies of the templates of its pool before a rollback", func() {
 		command := scripts(releasesPage, "v0.1.7")[0]
 		run(strings.NewReplacer("CLUSTER", cluster.Name, "POOL", "first", "COPY", "copy").Replace(command))
-		sm := follower(cluster.Name, "copier", "first", environment.NeverOpen())
+		sm := environment.Follower(cluster.Name, "copier", "first", environment.NeverOpen())
 		sm.Spec.TemplatesFrom = nil
 		sm.Spec.BootstrapRef = &v1alpha1.TemplateReference{APIGroup: "bootstrap.cluster.x-k8s.io", Kind: "HostConfigTemplate", Name: "copy"}
 		sm.Spec.InfrastructureRef = &v1alpha1.TemplateReference{APIGroup: "infrastructure.cluster.x-k8s.io", Kind: "HostMachineTemplate", Name: "copy"}
@@ -130,9 +122,9 @@ var _ = Describe("A ScheduledMachine with labelsAndTaints", Ordered, expectation
 	})
 
 	It("has no Warning while its pool waits for its turn in an upgrade", func() {
-		waits := follower(cluster.Name, "waits", "second", environment.NeverOpen())
+		waits := environment.Follower(cluster.Name, "waits", "second", environment.NeverOpen())
 		waits.Spec.VersionSkewPolicy = v1alpha1.VersionSkewPolicyWait
-		followers := []*v1alpha1.ScheduledMachine{waits, follower(cluster.Name, "warns", "second", environment.NeverOpen())}
+		followers := []*v1alpha1.ScheduledMachine{waits, environment.Follower(cluster.Name, "warns", "second", environment.NeverOpen())}
 		for _, sm := range followers {
 			expectations.Create(ctx, env.Client, sm)
 		}
@@ -159,4 +151,52 @@ var _ = Describe("A ScheduledMachine with labelsAndTaints", Ordered, expectation
 		Eventually(poolNamed("second")).Should(HaveField("Spec.Template.Spec.Version", "v1.37.0"))
 		expectAll(v1alpha1.ObjectsAcceptedReason, "", "OK")
 	})
+})
+
+var _ = It("An upgrade changes no running follower, and the documented rollback evicts no Pod by a taint", func() {
+	const name, ofCluster, ofPool, copied = "night", "general:NoExecute", "batch:NoExecute", "tenant=a:NoSchedule"
+	start(environment.Options{ControllerManager: true, CoreFeatureGates: map[string]bool{"ClusterTopology": true, "MachineTaintPropagation": true}})
+	runManager(earlier)
+	class := must(env.AddClass(ctx, "tainted", environment.WithInlineVariables))
+	cluster := must(env.RegisterTopology(ctx, "from-class", class.Name, workload.Config(),
+		expectations.Variable(variables.NodeTaints, "[{key: general, effect: NoExecute}]"),
+		environment.Workers("batch", 0, expectations.Override(variables.NodeTaints, "[{key: batch, effect: NoExecute}]"), func(p *clusterv1.MachineDeploymentTopology) {
+			p.Metadata.Labels = map[string]string{poolLabel: "batch"}
+			p.Taints = []clusterv1.MachineTaint{{Key: "tenant", Value: "a", Effect: "NoSchedule", Propagation: clusterv1.MachineTaintPropagationAlways}}
+		})))
+	sm := expectations.Create(ctx, env.Client, environment.Follower(cluster.Name, name, "batch", environment.AlwaysOpen()), func(sm *v1alpha1.ScheduledMachine) {
+		sm.Spec.GracefulShutdownTimeout = "0s"
+	})
+	expectTaints := func(want ...string) {
+		GinkgoHelper()
+		Eventually(expectations.NodeTaints(ctx, workload.Client, name)).Should(ConsistOf(want))
+		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
+		Eventually(condition(sm, v1alpha1.MachineUpToDateCondition)).Should(HavePrefix("True/"))
+	}
+	expectTaints(ofCluster, copied)
+	machine := expectations.Get(ctx, env.Client, machineNamed(name))
+	before := machine(Default).DeepCopy()
+	node := nodeNamed(name)(Default)
+
+	By("upgrading")
+	stopManager()
+	clearConditions(sm)
+	runManager(later)
+	expectTaints(ofCluster, copied)
+	Expect(machine(Default)).To(And(HaveField("UID", before.UID), HaveField("Spec", before.Spec), HaveField("Annotations", before.Annotations)))
+	Expect(nodeNamed(name)(Default).Spec).To(Equal(node.Spec))
+
+	By("starting the next Machine")
+	stop := strings.ReplaceAll(scripts(releasesPage, "v0.1.9")[0], "NAME", name)
+	run(stop)
+	run("kubectl 5spot resume " + name)
+	expectTaints(ofPool, copied)
+
+	By("rolling back")
+	run(stop)
+	Expect(nodes()).To(BeEmpty(), "no Pod is left that the Cluster's taint could evict")
+	expectations.Edit(ctx, env.Client, sm, environment.Taints(ofPool))
+	runManager(earlier)
+	run("kubectl 5spot resume " + name)
+	expectTaints(ofCluster, ofPool, copied)
 })

@@ -98,3 +98,13 @@ func Booking(cluster, name string, from, until time.Time) *v1alpha1.Booking {
 		Spec:       v1alpha1.BookingSpec{ClusterName: cluster, From: metav1.NewTime(from), Until: metav1.NewTime(until), By: "anna"},
 	}
 }
+
+// Follower returns a ScheduledMachine that takes its templates, labels and taints from a pool.
+func Follower(cluster, name, pool string, hours v1alpha1.Schedule) *v1alpha1.ScheduledMachine {
+	return &v1alpha1.ScheduledMachine{
+		ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: name},
+		Spec: v1alpha1.ScheduledMachineSpec{
+			ClusterName: cluster, TemplatesFrom: &v1alpha1.PoolReference{MachineDeployment: pool, LabelsAndTaints: true}, Schedule: hours,
+		},
+	}
+}
