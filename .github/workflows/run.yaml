@@ -30,6 +30,7 @@ jobs:
       SERVERS: download
       LINKED: "" # The link cache would take 5 GB.
       GOCACHE: /go/cache
+      ARTIFACTS: /tmp/artifacts # The suites copy their servers' logs here.
       # The checkout belongs to the runner's user, but Git runs as root in the container.
       GIT_CONFIG_COUNT: "1"
       GIT_CONFIG_KEY_0: safe.directory
@@ -43,7 +44,15 @@ jobs:
       with:
         path: /go/cache
         key: go-${{ inputs.name }}-${{ hashFiles('go.sum', 'hack/*/go.sum', 'test/conformance/**/go.sum') }}
+        restore-keys: go-${{ inputs.name }}-
     - uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462 # v2.0.7
       with:
         init-shell: none
     - run: ${{ inputs.command }}
+    - if: failure()
+      uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
+      with:
+        name: logs-${{ inputs.name }}-${{ github.run_attempt }}
+        path: ${{ env.ARTIFACTS }}
+        if-no-files-found: ignore
+        retention-days: 14

@@ -158,7 +158,7 @@ func Sweep() {
 		if err != nil {
 			continue
 		}
-		_ = os.RemoveAll(path)
-		_ = lock.Close()
+		abandoned := &Dir{path: path, lock: lock}
+		_ = abandoned.Close() // This keeps the logs of a suite that has panicked or timed out.
 	}
 }

@@ -102,3 +102,19 @@ func TestCloseKeepsLogs(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(kept).To(HaveExactElements(HaveSuffix("server.log")))
 }
+
+func TestSweepKeepsTheLogsOfAKilledProcess(t *testing.T) {
+	g := NewWithT(t)
+	temp := t.TempDir()
+	artifacts := t.TempDir()
+	t.Setenv("TMPDIR", temp)
+	t.Setenv("ARTIFACTS", artifacts)
+	const name = "5spot-harness-dead-1"
+	g.Expect(os.Mkdir(filepath.Join(temp, name), 0o700)).To(Succeed())
+	g.Expect(os.WriteFile(filepath.Join(temp, name, "server.log"), nil, 0o600)).To(Succeed())
+
+	workdir.Sweep()
+
+	g.Expect(filepath.Join(temp, name)).NotTo(BeADirectory())
+	g.Expect(filepath.Join(artifacts, name, "server.log")).To(BeARegularFile())
+}
