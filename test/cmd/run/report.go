@@ -18,6 +18,7 @@ package main
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -44,9 +45,10 @@ type progress struct {
 	command string
 	// running holds the output of the running packages, by package and test.
 	running map[string]map[string][]string
-	done    int
-	failed  []string
-	quiet   bool
+	// done holds the last event of each finished package.
+	done   []event
+	failed []string
+	quiet  bool
 	// tests counts the top-level Go tests that ran, and specs the Ginkgo specs.
 	tests, specs int
 }
@@ -72,7 +74,7 @@ func report(events io.Reader, out io.Writer, args []string, tick <-chan time.Tim
 		select {
 		case <-tick:
 			if p.quiet {
-				p.printf("%s: %d packages done, running %s", time.Since(p.started).Round(time.Second), p.done, p.names())
+				p.printf("%s: %d packages done, running %s", time.Since(p.started).Round(time.Second), len(p.done), p.names())
 			}
 			p.quiet = true
 		case line, more := <-lines:
@@ -160,7 +162,7 @@ func (p *progress) handleEvent(e event) {
 func (p *progress) finish(e event) {
 	outputs := p.running[e.Package]
 	delete(p.running, e.Package)
-	p.done++
+	p.done = append(p.done, e)
 	if e.Action != "fail" {
 		if own := outputs[""]; len(own) > 0 && !strings.Contains(own[len(own)-1], "no test files") {
 			p.printf("%s", strings.TrimSpace(own[len(own)-1]))
@@ -206,8 +208,18 @@ func excerpt(output string) string {
 	return strings.Join(lines[min(from, to):], "\n")
 }
 
+// printSlowest lists the five packages that took longest.
+func (p *progress) printSlowest() {
+	slices.SortStableFunc(p.done, func(a, b event) int { return cmp.Compare(b.Elapsed, a.Elapsed) })
+	p.printf("slowest packages:")
+	for _, e := range p.done[:min(5, len(p.done))] {
+		p.printf("%5.0f s  %s", e.Elapsed, e.Package)
+	}
+}
+
 func (p *progress) end() error {
 	p.printf("ran %d Go tests and %d Ginkgo specs in %s", p.tests, p.specs, time.Since(p.started).Round(time.Second))
+	p.printSlowest()
 	if len(p.failed) == 0 {
 		return nil
 	}

@@ -17,6 +17,7 @@ limitations under the License.
 package main
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -70,4 +71,22 @@ func TestExcerptKeepsTheStartAndEndOfALongFailure(t *testing.T) {
 			g.Expect(strings.Count(summary, "\n")).To(BeNumerically("<", 40))
 		}
 	}
+}
+
+func TestReportListsTheFiveSlowestPackages(t *testing.T) {
+	g := NewWithT(t)
+	var events, out strings.Builder
+	for _, seconds := range []int{3, 1, 6, 2, 5, 4} {
+		fmt.Fprintf(&events, `{"Action":"pass","Package":"m/p%d","Elapsed":%[1]d}`+"\n", seconds)
+	}
+	g.Expect(report(strings.NewReader(events.String()), &out, nil, nil)).To(Succeed())
+	g.Expect(out.String()).To(HaveSuffix("slowest packages:\n    6 s  m/p6\n    5 s  m/p5\n    4 s  m/p4\n    3 s  m/p3\n    2 s  m/p2\n"))
+}
+
+func TestDebuggingHintsNameTheLogsAndTheCompilerFlags(t *testing.T) {
+	t.Setenv("ARTIFACTS", "/logs")
+	t.Setenv("CGO_ENABLED", "0")
+	t.Setenv("GOFLAGS", "-trimpath")
+	NewWithT(t).Expect(debuggingHints()).To(And(
+		ContainSubstring("logs are in /logs\n"), HaveSuffix(`export CGO_ENABLED=0 GOFLAGS="-trimpath -vet=off"`)))
 }
