@@ -18,6 +18,7 @@ package remover
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"testing"
 	"time"
@@ -113,6 +114,29 @@ func TestReconcileReportsNoRemovalIfTheWriteTimesOut(t *testing.T) {
 	_, err := r.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(node)})
 	g.Expect(err).To(MatchError(context.DeadlineExceeded))
 	g.Expect(events.Events).To(BeEmpty())
+}
+
+// No watch event announces that the socket or the CNI configuration has become ready.
+func TestReconcileRequeuesUntilAllConditionsAreMet(t *testing.T) {
+	g := NewWithT(t)
+	node := &corev1.Node{
+		ObjectMeta: metav1.ObjectMeta{Name: "a"},
+		Spec:       corev1.NodeSpec{Taints: []corev1.Taint{{Key: gate.TaintKey, Effect: gate.TaintEffect}}},
+	}
+	pod := servingPod()
+	c := fake.NewClientBuilder().WithObjects(node, pod).Build()
+	unmet := errors.New("not chained")
+	r := &Reconciler{
+		Node: "a", Pod: pod.Name, Clock: clocktesting.NewFakePassiveClock(time.Now()), Recorder: record.NewFakeRecorder(1), Client: c,
+		Gate: []Condition{{Name: "chained", Met: func(context.Context) error { return unmet }}},
+	}
+	request := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(node)}
+	g.Expect(r.Reconcile(t.Context(), request)).To(Equal(reconcile.Result{RequeueAfter: recheckInterval}))
+
+	unmet = nil
+	g.Expect(r.Reconcile(t.Context(), request)).To(BeZero())
+	g.Expect(c.Get(t.Context(), request.NamespacedName, node)).To(Succeed())
+	g.Expect(node.Spec.Taints).To(BeEmpty())
 }
 
 // servingPod returns a Ready agent Pod.
