@@ -75,7 +75,8 @@ spec:
             path: /healthz
         resources:
           requests:
-            cpu: 10m
+            # The request is also the share on a busy host, where the guard must be faster than the scheduler.
+            cpu: 100m
             memory: 64Mi
           limits:
             memory: 512Mi
