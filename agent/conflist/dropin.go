@@ -22,6 +22,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"syscall"
 
 	"github.com/containernetworking/cni/libcni"
 	"github.com/containernetworking/cni/pkg/utils"
@@ -131,41 +132,39 @@ func addDropIn(path string, getEntry func([]byte) ([]byte, error)) (bool, error)
 	if err != nil {
 		return false, err
 	}
+	err = writeDropIn(dropInDir, entry)
+	return err == nil, err
+}
+
+// writeDropIn writes aether-cni's file to a drop-in directory, and makes containerd load it.
+func writeDropIn(dropInDir string, entry []byte) error {
+	if err := os.MkdirAll(dropInDir, 0o755); err != nil {
+		return fmt.Errorf("creating a drop-in directory: %w", err)
+	}
 	file := filepath.Join(dropInDir, dropInFile)
 	if err := renameio.WriteFile(file, entry, 0o644, renameio.WithTempDir(dropInDir)); err != nil {
-		return false, fmt.Errorf("writing a drop-in file for %s: %w", path, Named(file, err))
+		return fmt.Errorf("writing a drop-in file: %w", Named(file, err))
 	}
-	return true, triggerReload(filepath.Dir(path))
+	return triggerReload(filepath.Dir(dropInDir))
 }
 
-// removeDropIn removes the aether-cni file from the drop-in directory of the configuration list at
-// path, and reports whether the file existed.
-func removeDropIn(path string) (bool, error) {
-	data, err := readList(path)
-	if err != nil {
-		return false, err
-	}
-	dropInDir, _, _ := dropInPlugins(path, data)
-	file := filepath.Join(dropInDir, dropInFile)
-	if dropInDir == "" || Missing(file) {
-		return false, nil
-	}
-	if err := os.Remove(file); err != nil {
-		return false, err
-	}
-	return true, triggerReload(filepath.Dir(path))
-}
+// removeIfEmpty removes an empty directory. Unlike os.Remove, it leaves a symlink alone.
+func removeIfEmpty(dir string) { _ = syscall.Rmdir(dir) }
 
 // UnchainBeside removes the aether-cni file from every drop-in directory under dir, and returns the
-// paths of those files.
-func UnchainBeside(dir string) ([]string, error) {
-	files, err := filepath.Glob(filepath.Join(dir, "*", dropInFile))
+// paths of those files. It also removes the directories that this leaves empty.
+func UnchainBeside(dir string) ([]string, error) { return removeDropIns(dir, "*") }
+
+// removeDropIns is like UnchainBeside for the networks whose names match a pattern.
+func removeDropIns(dir, network string) ([]string, error) {
+	files, err := filepath.Glob(filepath.Join(dir, network, "*"+dropInFile+"*")) // An interrupted write leaves a longer name.
 	if err != nil || len(files) == 0 {
 		return nil, err
 	}
 	var errs []error
 	for _, file := range files {
 		errs = append(errs, os.Remove(file))
+		removeIfEmpty(filepath.Dir(file))
 	}
 	return files, errors.Join(append(errs, triggerReload(dir))...)
 }

@@ -122,6 +122,9 @@ func TestKeeperWithInlineAndDropInPlugins(t *testing.T) {
 		{"containerd is downgraded and ignores drop-ins", &cri.Config{Loaded: []string{"bridge"}}, inline},
 	} {
 		k.runtimeConfig.reported = step.runtime
+		if step.runtime != nil {
+			k.runtimeConfig.dropIns = k.runtimeConfig.dropIns.after(*step.runtime, k.NodeDir)
+		}
 		g.Expect(k.repair()).Error().NotTo(HaveOccurred(), step.name)
 		g.Expect(k.repair()).To(BeEmpty(), step.name)
 		g.Expect(k.Chained()).To(BeTrue(), step.name)

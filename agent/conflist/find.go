@@ -17,7 +17,8 @@ limitations under the License.
 // Package conflist keeps aether-cni in the CNI configuration that the container runtime uses.
 //
 // The installer of the primary CNI owns that file. This package inserts and removes only the
-// aether-cni entry, and preserves every other byte.
+// aether-cni entry, and preserves every other byte. If the runtime loads drop-in files, the entry is in
+// a file of its own, which survives when that installer runs again.
 package conflist
 
 import (

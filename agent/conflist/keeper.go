@@ -41,6 +41,9 @@ const (
 	// times in one minute, the Keeper logs a conflict with another process and logs no more repairs in
 	// that minute. A normal CNI upgrade stays below the limit.
 	repairLogLimit = 4
+	// dropInYield is how long a deleted drop-in is not restored if the inline entry exists. During a rollback, the
+	// earlier agent deletes the drop-in, and would never become Ready if it had to repeat that.
+	dropInYield = 30 * time.Second
 )
 
 // Keeper keeps the aether-cni entry in the active CNI configuration. If the entry is removed, it
@@ -56,6 +59,9 @@ type Keeper struct {
 	Pods func() bool
 	// Attached, if set, reports whether any Pod on the node was set up through aether-cni.
 	Attached func() bool
+	// Serving, if set, reports whether this agent holds the lock of the CNI socket. Only then does the Keeper add a
+	// drop-in beside the inline entry.
+	Serving func() bool
 	// Ask, if set, queries the container runtime for its CNI settings. If the query fails, the Keeper
 	// relies only on the files on disk.
 	Ask func(context.Context) (criconfig.Config, error)
@@ -69,13 +75,16 @@ type Keeper struct {
 	Reasserted func()
 
 	// entry is the JSON object for aether-cni that was last seen in the CNI configuration, or nil. Only
-	// Run accesses this field and the next three, so they need no lock.
+	// Run accesses the fields of this group, so they need no lock.
 	entry []byte
 	// loggedCandidates are the files that were last logged as possibly used by CRI-O.
 	loggedCandidates []string
 	// repairs is the number of times that the CNI configuration was repaired since repairWindowStart.
 	repairs           int
 	repairWindowStart time.Time
+	// dropInKeptAt is when the Keeper last found or tried to write its file in dropInDir.
+	dropInDir    string
+	dropInKeptAt time.Time
 
 	mu            sync.Mutex
 	chainProblem  chainProblem
@@ -96,9 +105,11 @@ func (k *Keeper) Run(ctx context.Context) error {
 		}
 		polling = err != nil
 
-		if k.lastRuntimeConfig().queriedAt.IsZero() {
-			k.queryRuntime(ctx) // The runtime's settings determine which file to repair.
+		// The runtime's settings determine which file to repair, and a loaded drop-in ends a series of repairs.
+		if k.lastRuntimeConfig().queriedAt.IsZero() || k.currentProblem().repairs >= maxConsecutiveRepairs {
+			k.queryRuntime(ctx)
 		}
+		expectedDropIn := k.lastRuntimeConfig().expectsDropIn()
 		repaired, err := k.repair()
 		k.recordResult(repaired, err)
 		var timeout time.Duration
@@ -110,8 +121,10 @@ func (k *Keeper) Run(ctx context.Context) error {
 			timeout = k.queryRuntime(ctx)
 		}
 		// Poll if the problem can be resolved without a watch event. For example, a missing plugin may be
-		// added in a subdirectory, which is not watched.
-		if polling || errors.Is(err, ErrChanged) || errors.Is(err, ErrNoPlugins) {
+		// added in a subdirectory, which is not watched. Nor does an event announce a deleted drop-in, or a
+		// downgraded runtime that ignores it.
+		usesDropIn := expectedDropIn || k.lastRuntimeConfig().expectsDropIn()
+		if polling || usesDropIn || errors.Is(err, ErrChanged) || errors.Is(err, ErrNoPlugins) {
 			timeout = minRepairInterval
 		}
 		watcher.wait(ctx, k.clock(), timeout, debounce)

@@ -46,6 +46,9 @@ type plugins struct {
 	entries []json.RawMessage
 	// end is the byte offset in the file just after the last plugin.
 	end int
+	// network is the name of the list. onlyInline is true if the list forbids drop-ins.
+	network    string
+	onlyInline bool
 }
 
 // parsePlugins returns the elements of the "plugins" array of a .conflist file, or an error if there
@@ -62,6 +65,8 @@ func parsePlugins(data []byte) (plugins, error) {
 	if err != nil {
 		return plugins{}, fmt.Errorf("%w: %w", ErrMalformed, err)
 	}
+	found.network = list.Name
+	found.onlyInline = list.LoadOnlyInlinedPlugins
 	for _, p := range list.Plugins {
 		found.types = append(found.types, p.Network.Type)
 	}

@@ -36,7 +36,7 @@ const (
 )
 
 var (
-	errRepeatedlyRemoved = errors.New("another process keeps removing the aether-cni entry from the CNI configuration; configure that process not to rewrite the file (for Cilium, set cni.exclusive=false)")
+	errRepeatedlyRemoved = errors.New("another process keeps removing the aether-cni entry from the CNI configuration; use containerd 2.1 or later, or configure that process not to rewrite the file (for Cilium, set cni.exclusive=false)")
 	errRecentlyRestored  = errors.New("the aether-cni entry was just restored in the CNI configuration; waiting to confirm that it is not removed again")
 	errNoBinary          = errors.New("the agent restores the aether-cni binary within seconds; if the whole CNI binary directory was deleted, delete the agent's Pod so that the directory is mounted again")
 )
@@ -76,8 +76,10 @@ func (k *Keeper) inspect() (path string, chained bool, err error) {
 	if err != nil {
 		return path, false, fmt.Errorf("%s: %w", path, err)
 	}
-	chained = slices.Contains(types, agent.PluginType) ||
-		HasDropIn(path, data) && needsDropIn(path, data, k.lastRuntimeConfig().reported)
+	runtime := k.lastRuntimeConfig()
+	isIdle := k.Ask != nil && runtime.queriedAt.IsZero() // A Keeper that does not run can only trust the files.
+	loadsDropIn := runtime.dropIns == dropInsLoaded || isIdle || needsDropIn(path, data, runtime.reported)
+	chained = slices.Contains(types, agent.PluginType) || loadsDropIn && HasDropIn(path, data)
 	if err := k.checkBinaries(path, data, chained); err != nil {
 		return path, chained, fmt.Errorf("%s: %w", path, err)
 	}

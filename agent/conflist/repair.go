@@ -17,11 +17,14 @@ limitations under the License.
 package conflist
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
+
+	"github.com/containernetworking/cni/pkg/utils"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
@@ -48,22 +51,87 @@ func (k *Keeper) repair() (repaired string, err error) {
 	if entry, _, _ := Entry(data); validateEntry(entry) == nil {
 		k.entry = entry
 	}
-	ensureEntry := k.ensureInline
-	if needsDropIn(path, data, k.lastRuntimeConfig().reported) {
-		ensureEntry = k.ensureDropIn
-	}
-	changed, err := ensureEntry(path)
+	changed, err := k.ensureEntry(path, data)
 	if !changed {
 		return "", err
 	}
 	return path, err
 }
 
-// ensureInline adds aether-cni to the .conflist file and then deletes aether-cni's separate drop-in
-// file, if any. In the opposite order, a Pod could start without aether-cni between the two steps. It
-// reports whether it changed a file.
+// ensureEntry puts aether-cni where the container runtime loads it, and reports whether that was a repair.
+//
+// A drop-in survives when the primary CNI rewrites its file, so that file needs no repair once the runtime has loaded
+// the drop-in. The inline entry stays until that rewrite. Agents up to v0.1.9 delete the drop-in if they find an inline
+// entry, so removing it during a rollout could leave no entry at all.
+func (k *Keeper) ensureEntry(path string, data []byte) (bool, error) {
+	runtime := k.lastRuntimeConfig()
+	if needsDropIn(path, data, runtime.reported) {
+		return k.ensureDropIn(path)
+	}
+	list, err := parsePlugins(data)
+	if err != nil {
+		return false, fmt.Errorf("%s: %w", path, err)
+	}
+	if utils.ValidateNetworkName(list.network) != nil { // The name is not safe in a path.
+		return k.ensureInline(path)
+	}
+
+	if list.onlyInline || runtime.dropIns == dropInsIgnored {
+		added, err := k.ensureInline(path)
+		if err == nil { // In the opposite order, a Pod could start between the two steps.
+			_, err = removeDropIns(k.Dir, list.network)
+		}
+		return added, err
+	}
+
+	hasInline := slices.Contains(list.types, agent.PluginType)
+	written := k.mayWriteDropIn(path, data) && k.keepDropIn(filepath.Join(k.Dir, list.network), hasInline)
+	awaitsFirstAnswer := k.Ask != nil && runtime.dropIns == dropInsUnknown && runtime.queries < maxUnansweredQueries
+	reliesOnDropIn := runtime.dropIns == dropInsLoaded || awaitsFirstAnswer
+	if !hasInline && reliesOnDropIn && HasDropIn(path, data) {
+		return written, nil
+	}
+	return k.ensureInline(path)
+}
+
+// mayWriteDropIn reports whether the runtime should be able to use a drop-in, and this agent serves the socket. An
+// earlier agent that still serves it would attach each Pod once for each entry.
+func (k *Keeper) mayWriteDropIn(path string, data []byte) bool {
+	runtime := k.lastRuntimeConfig()
+	isServing := k.Serving != nil && k.Serving()
+	return isServing && runtime.expectsDropIn() && k.checkBinaries(path, data, true) == nil
+}
+
+// keepDropIn makes the drop-in match the entry that was last observed, and reports whether it wrote the file. It only
+// logs a failure, because the inline entry still works.
+func (k *Keeper) keepDropIn(dropInDir string, hasInline bool) bool {
+	current, _ := readFile(filepath.Join(dropInDir, dropInFile))
+	if !hasInline && validateEntry(current) == nil {
+		k.entry = current
+	}
+	isRecent := dropInDir == k.dropInDir && k.clock().Since(k.dropInKeptAt) < dropInYield
+	if current == nil && hasInline && isRecent {
+		removeIfEmpty(dropInDir) // After a rollback, nothing else would remove it.
+		return false
+	}
+	k.dropInDir = dropInDir
+	k.dropInKeptAt = k.clock().Now()
+
+	entry, err := k.entryToRestore()
+	if err != nil || bytes.Equal(current, entry) { // ensureInline reports this error.
+		return false
+	}
+	if err := writeDropIn(dropInDir, entry); err != nil {
+		k.Log.Error(err, "Cannot write the drop-in file, so Pods can bypass Aether when the primary CNI rewrites its configuration")
+		return false
+	}
+	k.Log.Info("Wrote the drop-in file of "+agent.PluginType, "directory", dropInDir)
+	return true
+}
+
+// ensureInline adds aether-cni to the .conflist file, and reports whether it changed the file.
 func (k *Keeper) ensureInline(path string) (bool, error) {
-	added, err := Edit(path, func(data []byte) ([]byte, error) {
+	return Edit(path, func(data []byte) ([]byte, error) {
 		list, err := parsePlugins(data)
 		if err != nil {
 			return nil, err
@@ -81,11 +149,6 @@ func (k *Keeper) ensureInline(path string) (bool, error) {
 		}
 		return Chain(data, entry)
 	})
-	if err != nil {
-		return false, err
-	}
-	removed, err := removeDropIn(path)
-	return added || removed, err
 }
 
 // ensureDropIn adds aether-cni as a separate file in the network's drop-in directory, and then removes

@@ -35,6 +35,9 @@ const (
 	queryTimeout = 500 * time.Millisecond
 	// minQueryInterval is the minimum time between two queries to the container runtime.
 	minQueryInterval = 3 * time.Second
+	// maxUnansweredQueries is how often a new agent asks whether an existing drop-in is loaded, before it adds the inline
+	// entry. The runtime can be too busy to answer after a reboot.
+	maxUnansweredQueries = 10
 )
 
 var (
@@ -48,6 +51,35 @@ type runtimeConfig struct {
 	queriedAt time.Time
 	// reported is the runtime's response, or nil if the query failed.
 	reported *criconfig.Config
+	// queries counts all queries so far, and dropIns sums up their responses.
+	queries int
+	dropIns dropInSupport
+}
+
+func (r runtimeConfig) expectsDropIn() bool {
+	return r.dropIns == dropInsExpected || r.dropIns == dropInsLoaded
+}
+
+// dropInSupport describes how the container runtime treats aether-cni's drop-in.
+type dropInSupport int
+
+const (
+	dropInsUnknown  dropInSupport = iota // The runtime has never answered.
+	dropInsIgnored                       // The runtime is too old, uses another directory, or does not report its plugins.
+	dropInsExpected                      // The runtime's version supports drop-ins.
+	dropInsLoaded                        // The runtime has loaded the drop-in at least once.
+)
+
+// after returns the support after a response of the runtime. dir is the agent's configuration directory.
+func (s dropInSupport) after(reported criconfig.Config, dir Folder) dropInSupport {
+	usesDir := dir.matches(reported.ConfDir) || slices.Contains(reported.Loaded, agent.PluginType)
+	switch {
+	case reported.LoadedDropIn, reported.SupportsDropIns && s == dropInsLoaded: // It loads nothing during a rewrite.
+		return dropInsLoaded
+	case reported.SupportsDropIns && usesDir:
+		return dropInsExpected
+	}
+	return dropInsIgnored
 }
 
 // Folder identifies a directory on the host.
@@ -138,12 +170,13 @@ func (k *Keeper) queryRuntime(ctx context.Context) time.Duration {
 	if remaining := minQueryInterval - k.clock().Since(previous.queriedAt); remaining > 0 {
 		return remaining
 	}
-	current := runtimeConfig{queriedAt: k.clock().Now()}
+	current := runtimeConfig{queriedAt: k.clock().Now(), queries: previous.queries + 1, dropIns: previous.dropIns}
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
 	reported, err := k.Ask(ctx)
 	if err == nil {
 		current.reported = &reported
+		current.dropIns = previous.dropIns.after(reported, k.NodeDir)
 	}
 	k.mu.Lock()
 	k.runtimeConfig = current

@@ -21,7 +21,10 @@ import (
 	"encoding/json"
 	"fmt"
 
+	"k8s.io/apimachinery/pkg/util/version"
 	runtimeapi "k8s.io/cri-api/pkg/apis/runtime/v1"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 )
 
 // queryContainerd reads the CNI settings from containerd's verbose CRI status.
@@ -30,7 +33,19 @@ func queryContainerd(ctx context.Context, client runtimeapi.RuntimeServiceClient
 	if err != nil {
 		return Config{}, fmt.Errorf("reading containerd's status: %w", err)
 	}
-	return parseContainerdConfig([]byte(status.GetInfo()["cniconfig"]))
+	about, err := client.Version(ctx, &runtimeapi.VersionRequest{})
+	if err != nil {
+		return Config{}, fmt.Errorf("reading containerd's version: %w", err)
+	}
+
+	config, err := parseContainerdConfig([]byte(status.GetInfo()["cniconfig"]))
+	config.SupportsDropIns = supportsDropIns(about.GetRuntimeVersion())
+	return config, err
+}
+
+func supportsDropIns(containerdVersion string) bool {
+	parsed, err := version.ParseGeneric(containerdVersion)
+	return err == nil && parsed.AtLeast(version.MajorMinor(2, 1))
 }
 
 // parseContainerdConfig parses the "cniconfig" entry of containerd's status, which is a go-cni
@@ -43,6 +58,7 @@ func parseContainerdConfig(cniconfig []byte) (Config, error) {
 			IFName string
 			Config struct {
 				Plugins []struct{ Network struct{ Type string } }
+				Source  string // The text of the .conflist file.
 			}
 		}
 	}
@@ -60,8 +76,14 @@ func parseContainerdConfig(cniconfig []byte) (Config, error) {
 		if network.IFName == "lo" { // Skip containerd's built-in loopback network.
 			continue
 		}
-		for _, plugin := range network.Config.Plugins {
+		var inline struct{ Plugins []json.RawMessage }
+		hasSource := json.Unmarshal([]byte(network.Config.Source), &inline) == nil
+		for i, plugin := range network.Config.Plugins {
 			config.Loaded = append(config.Loaded, plugin.Network.Type)
+			isDropIn := hasSource && i >= len(inline.Plugins)
+			if isDropIn && plugin.Network.Type == agent.PluginType {
+				config.LoadedDropIn = true
+			}
 		}
 		break
 	}

@@ -68,6 +68,10 @@ func (f fake) Status(_ context.Context, r *runtimeapi.StatusRequest) (*runtimeap
 	return response, nil
 }
 
+func (fake) Version(context.Context, *runtimeapi.VersionRequest) (*runtimeapi.VersionResponse, error) {
+	return &runtimeapi.VersionResponse{RuntimeVersion: "1.6.20"}, nil
+}
+
 // serve starts the fake runtime on a socket in runDir.
 func (f fake) serve(t *testing.T, runDir, socket string) {
 	t.Helper()

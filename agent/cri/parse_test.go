@@ -29,7 +29,8 @@ const (
 		`"Source":"{\n\"cniVersion\": \"0.3.1\",\n\"name\": \"cni-loopback\",\n\"plugins\": [{\n  \"type\": \"loopback\"\n}]\n}"},"IFName":"lo"},` +
 		`{"Config":{"Name":"bridge","CNIVersion":"1.0.0","Plugins":[` +
 		`{"Network":{"type":"bridge","ipam":{"type":"host-local"},"dns":{}},"Source":"{\"bridge\":\"cni0\",\"ipam\":{\"type\":\"host-local\"},\"type\":\"bridge\"}"},` +
-		`{"Network":{"type":"aether-cni","ipam":{},"dns":{}},"Source":"{\"type\":\"aether-cni\"}"}],"Source":"{}"},"IFName":"eth0"}]}`
+		`{"Network":{"type":"aether-cni","ipam":{},"dns":{}},"Source":"{\"type\":\"aether-cni\"}"}],` +
+		`"Source":"{\"plugins\":[{\"type\":\"bridge\"},{\"type\":\"aether-cni\"}]}"},"IFName":"eth0"}]}`
 	containerd1Empty = `{"PluginDirs":["/var/lib/rancher/k3s/data/6ab6/bin"],"PluginConfDir":"/var/lib/rancher/k3s/agent/etc/cni/net.d","PluginMaxConfNum":1,"Prefix":"eth","Networks":[` +
 		`{"Config":{"Name":"cni-loopback","CNIVersion":"0.3.1","Plugins":[{"Network":{"type":"loopback","ipam":{},"dns":{}},"Source":"{\"type\":\"loopback\"}"}],"Source":"{}"},"IFName":"lo"}]}`
 	// With use_internal_loopback, the first network is the Pod network.
@@ -37,6 +38,8 @@ const (
 		`{"Config":{"Name":"cbr0","CNIVersion":"1.1.0","Plugins":[{"Network":{"ipam":{},"type":"flannel"},"Source":"{\"type\":\"flannel\"}"},` +
 		`{"Network":{"capabilities":{"portMappings":true},"ipam":{},"type":"portmap"},"Source":"{}"}],"Source":"{}"},"IFName":"eth0"},` +
 		`{"Config":{"Name":"second","CNIVersion":"1.0.0","Plugins":[{"Network":{"ipam":{},"type":"macvlan"},"Source":"{}"}],"Source":"{}"},"IFName":"eth1"}]}`
+	containerd2DropIn = `{"PluginConfDir":"/etc/cni/net.d","Networks":[{"Config":{"Plugins":[{"Network":{"type":"bridge"}},{"Network":{"type":"aether-cni"}}],` +
+		`"Source":"{\"plugins\":[{\"type\":\"bridge\"}]}"},"IFName":"eth0"}]}`
 	containerd2Empty = `{"PluginDirs":["/opt/cni/bin"],"PluginConfDir":"/etc/cni/net.d","PluginMaxConfNum":1,"Prefix":"eth","Networks":null}`
 	crioDefault      = `[crio]
   root = "/var/lib/containers/storage"
@@ -71,6 +74,8 @@ func TestParseRuntimeConfig(t *testing.T) {
 			Config{ConfDir: "/var/lib/rancher/k3s/agent/etc/cni/net.d", PluginDirs: []string{"/var/lib/rancher/k3s/data/6ab6/bin"}, Loaded: []string{}}, ""},
 		{"containerd 2, with two networks", containerd2, parseContainerdConfig,
 			Config{ConfDir: "/etc/cni/net.d", PluginDirs: []string{"/opt/cni/bin", "/opt/local/cni/bin"}, Loaded: []string{"flannel", "portmap"}}, ""},
+		{"containerd 2, with the drop-in", containerd2DropIn, parseContainerdConfig,
+			Config{ConfDir: "/etc/cni/net.d", Loaded: []string{"bridge", "aether-cni"}, LoadedDropIn: true}, ""},
 		{"containerd 2, without a network", containerd2Empty, parseContainerdConfig,
 			Config{ConfDir: "/etc/cni/net.d", PluginDirs: []string{"/opt/cni/bin"}, Loaded: []string{}}, ""},
 		{"containerd without CNI status", "", parseContainerdConfig, Config{}, errNoCNISettings.Error()},
@@ -92,6 +97,14 @@ func TestParseRuntimeConfig(t *testing.T) {
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(got).To(Equal(row.want))
 		})
+	}
+}
+
+func TestSupportsDropInsReadsTheVersionsOfDistributions(t *testing.T) {
+	for version, want := range map[string]bool{
+		"": false, "1.6.20~ds1": false, "v2.0.5-k3s1": false, "v2.1.0-rc.1": true, "v2.1.4-k3s2": true, "2.3.6+unknown": true, "3.0.0~ds1": true,
+	} {
+		NewWithT(t).Expect(supportsDropIns(version)).To(Equal(want), version)
 	}
 }
 

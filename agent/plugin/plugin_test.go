@@ -97,7 +97,7 @@ func TestAddAdmitsCanaryOnlyIfAttached(t *testing.T) {
 
 	// The agent rejects a result without an IP address.
 	g.Expect(os.WriteFile(filepath.Join(r.dir, "base"), fmt.Appendf(nil, base, `{"cniVersion":"1.1.0"}`), 0o700)).To(Succeed())
-	g.Expect(add(agent.CanaryName)).To(haveCode(types.ErrInvalidNetworkConfig))
+	g.Expect(add(agent.CanaryName + "-next")).To(haveCode(types.ErrInvalidNetworkConfig))
 	g.Expect(add(agent.GuardName)).To(Succeed(), "the guard is exempt")
 }
 

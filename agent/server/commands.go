@@ -48,6 +48,11 @@ func (s *Server) dispatch(ctx context.Context, request socket.Request) error {
 // also cleans up unknown attachments.
 func (s *Server) add(ctx context.Context, a socket.Attachment) error {
 	defer s.store.lock(a)()
+	recorded, ok := s.store.get(a)
+	if ok && recorded.Netns == a.Netns {
+		return nil // The runtime has loaded both the inline entry and the drop-in.
+	}
+
 	if err := s.Network.Attach(ctx, a); err != nil {
 		return err
 	}

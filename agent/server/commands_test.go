@@ -19,6 +19,7 @@ package server
 import (
 	"context"
 	"errors"
+	"sync/atomic"
 	"testing"
 
 	"github.com/containernetworking/cni/pkg/types"
@@ -105,4 +106,27 @@ func TestFailedAddIsNotRecordedButDelStillDetaches(t *testing.T) {
 	g.Expect(a.call(socket.Check, pod)).To(haveCode(types.ErrUnknownContainer))
 	g.Expect(a.call(socket.Del, pod)).To(Succeed())
 	g.Expect(network.detached).To(Equal([]string{"a"}))
+}
+
+type countingNetwork struct {
+	Verify
+	attached atomic.Int32
+}
+
+func (c *countingNetwork) Attach(context.Context, socket.Attachment) error {
+	c.attached.Add(1)
+	return nil
+}
+
+func TestServerAttachesOnceIfTheRuntimeHasLoadedTwoEntries(t *testing.T) {
+	g := NewWithT(t)
+	network := &countingNetwork{}
+	a := startServer(t, t.TempDir(), func(s *Server) { s.Network = network })
+	pod := attachment(t, "a")
+	g.Expect(a.call(socket.Add, pod)).To(Succeed())
+	g.Expect(a.call(socket.Add, pod)).To(Succeed())
+	g.Expect(network.attached.Load()).To(BeEquivalentTo(1))
+
+	g.Expect(a.call(socket.Add, attachment(t, "a"))).To(Succeed())
+	g.Expect(network.attached.Load()).To(BeEquivalentTo(2), "the network namespace is new")
 }

@@ -37,8 +37,8 @@ type Network interface {
 	// Check returns an error if the state that Attach set up is no longer intact. In this call,
 	// prevResult is the result of the whole plugin chain.
 	Check(ctx context.Context, a socket.Attachment) error
-	// Detach undoes Attach. It must also succeed if Attach never ran or failed partway, and if the
-	// sandbox no longer exists.
+	// Detach undoes Attach. It must also succeed if Attach never ran or failed partway, if Detach has
+	// already run, and if the sandbox no longer exists.
 	Detach(ctx context.Context, a socket.Attachment) error
 }
 

@@ -29,4 +29,9 @@ type Config struct {
 	Loaded []string
 	// Network is CRI-O's cni_default_network. If it is empty, CRI-O uses the first valid network.
 	Network string
+	// SupportsDropIns is true for containerd 2.1 and later, which also load plugins from a directory that is named
+	// after the network.
+	SupportsDropIns bool
+	// LoadedDropIn is true if the runtime has loaded aether-cni from that directory.
+	LoadedDropIn bool
 }
