@@ -193,7 +193,7 @@ func (s *scope) setBypassed(pods, uncheckedNodes []string) {
 	switch {
 	case len(pods) > 0:
 		s.setCondition(aether.PodsBypassedCondition, metav1.ConditionTrue, aether.PodsBypassedReason, fmt.Sprintf(
-			"%d Pod(s) run without Aether, because they started before it was available: %s. Recreate them. "+
+			"%d Pod(s) run without Aether, because they started before it was available: %s. Recreate them once the agents are Ready. "+
 				"To list all, run `kubectl get events -n default --field-selector %s` in the workload cluster",
 			len(pods), status.JoinTruncated(pods), bypassedEvents.FieldSelector))
 	case len(uncheckedNodes) > 0:

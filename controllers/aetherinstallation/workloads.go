@@ -151,6 +151,9 @@ func (r *Reconciler) agentsProblem(ctx context.Context, s *scope, inv *inventory
 		return v1alpha1.NodesLostAgentReason, "Some Nodes cannot start Pods, because they have Aether's CNI plugin but their taints or labels now exclude the agent. " +
 			"Add their taints to spec.agent.tolerations of the AetherAddon, or revert the change to the Nodes. Nodes: " + status.JoinTruncated(lost)
 	case problem != "":
+		if ds.Status.NumberReady == 0 {
+			s.requeueAfter(nodeRecheckInterval) // No event marks the time at which the verdict becomes a Warning.
+		}
 		return v1alpha1.StartingReason, problem + "; " + r.diagnose(ctx, s, ds)
 	case awaitingCanary:
 		return canaryCondition("it has not been created yet")

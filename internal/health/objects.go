@@ -129,12 +129,28 @@ func judgeBooking(b *v1alpha1.Booking, now time.Time) Finding {
 	return f
 }
 
+const (
+	// firstAgentLimit is how long Aether may have no Ready agent on any Node before that is a Warning.
+	firstAgentLimit = 2 * time.Minute
+	// withdrawHint precedes the cause, which can be longer than a verdict.
+	withdrawHint = "New Nodes can stay gated until an agent is Ready. To withdraw Aether, remove the Cluster's label that the AetherAddon selects, " +
+		"or delete the AetherAddon. Cause: "
+)
+
 func judgeInstallation(i *v1alpha1.AetherInstallation, now time.Time) Finding {
 	ready := readyOf(i)
 	if WaitsToStart(i, ready.Reason) {
 		now = ready.LastTransitionTime.Time // The wait has no limit.
 	}
-	return Judge(i.Status.Conditions, nil, now)
+	f := Judge(i.Status.Conditions, nil, now)
+
+	hasNoAgent := ready.Status == metav1.ConditionFalse && ready.Reason == v1alpha1.StartingReason && ptr.Deref(i.Status.Agents.Ready, 1) == 0
+	isLate := now.Sub(ready.LastTransitionTime.Time) >= firstAgentLimit
+	// Recreating bypassed Pods cannot help without an agent, so the cause replaces that advice.
+	if hasNoAgent && !f.IsPause() && (isLate || f.NeedsAttention()) {
+		return max(f.Health, Warning).Because(ready.Reason, withdrawHint+ready.Message)
+	}
+	return f
 }
 
 // WaitsToStart reports whether an installation that is not Ready for this reason only waits for its turn in a rollout,

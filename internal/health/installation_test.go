@@ -1,0 +1,54 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package health
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+func TestJudgeObjectNamesTheCauseWhileNoAgentIsReady(t *testing.T) {
+	began := metav1.Now()
+	const cause = "the image is missing"
+	for name, row := range map[string]struct {
+		readyAgents int32
+		age         time.Duration
+		fault       string
+		want        Finding
+	}{
+		"a normal start":             {0, time.Minute, "", Progressing.Because("Starting", cause)},
+		"a late start":               {0, firstAgentLimit, "", Warning.Because("Starting", withdrawHint+cause)},
+		"an overdue start":           {0, time.Hour, "", Problem.Because("Starting", withdrawHint+cause)},
+		"one late Node":              {1, firstAgentLimit, "", Progressing.Because("Starting", cause)},
+		"bypassed Pods":              {0, time.Minute, "PodsBypassed", Warning.Because("Starting", withdrawHint+cause)},
+		"bypassed Pods and an agent": {1, time.Minute, "PodsBypassed", Warning.Because("PodsBypassed", "")},
+		"a pause":                    {0, firstAgentLimit, "Paused", Warning.Because("Paused", "")},
+	} {
+		i := &v1alpha1.AetherInstallation{}
+		i.Status.Agents = v1alpha1.AgentCount{Desired: new(int32(2)), Ready: &row.readyAgents}
+		i.Status.Conditions = []metav1.Condition{
+			{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionFalse, Reason: "Starting", Message: cause, LastTransitionTime: began},
+			{Type: row.fault, Status: metav1.ConditionTrue, Reason: row.fault},
+		}
+		NewWithT(t).Expect(JudgeObject(i, began.Add(row.age))).To(Equal(row.want), name)
+	}
+}
