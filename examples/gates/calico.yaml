@@ -1,6 +1,5 @@
 # Keeps Pods off a Node until Calico is ready on it. See docs/api/nodegate.md.
-# If the Tigera operator installed Calico, the namespace is calico-system. If you run Typha, it must tolerate
-# the taint.
+# If the Tigera operator installed Calico, the namespace is calico-system.
 # Compared with the manifests of commit 0291087, but not run.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: NodeGate
