@@ -20,6 +20,8 @@ package aether_test
 
 import (
 	"os"
+	"path/filepath"
+	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -46,6 +48,7 @@ const grace = 30 * time.Second
 const (
 	confDir  = "/etc/cni/net.d/"
 	conflist = confDir + "10-flannel.conflist"
+	dropIn   = confDir + "cbr0/zz-aether-cni.conf"
 	entry    = confDir + agent.EntryFile
 	plugin   = "/opt/cni/bin/" + agent.PluginType
 )
@@ -197,6 +200,21 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		Expect(attached(pod, one)).To(BeTrue())
 	})
 
+	It("lets no Pod restart before a late agent on containerd 2, although flannel rewrites its file", func() {
+		Eventually(two.Path(dropIn)).Should(BeARegularFile())
+		Expect(one.Path(filepath.Dir(dropIn))).NotTo(BeADirectory(), "containerd 1 would ignore it")
+		Expect(aether.CountBypassed(ctx, two, 2, true)).To(BeZero())
+		Expect(os.ReadFile(two.Path(conflist))).NotTo(ContainSubstring(agent.PluginType))
+	})
+
+	It("attaches every Pod on containerd 2 during a rollback and an upgrade", expectations.Periodic, func() {
+		current := agentOn(two).Spec.Containers[0].Image
+		rollOutWhilePodsStart(loadReleasedAgent(), two)
+		rollOutWhilePodsStart(current, two)
+		Eventually(two.Path(dropIn)).Should(BeARegularFile())
+		startAttachedPod(two)
+	})
+
 	It("leaves no files on the nodes after an uninstall, and Pods still start", expectations.Periodic, func() {
 		for _, n := range []*nodes.Node{one, two} {
 			for _, file := range []string{entry, plugin} {
@@ -211,6 +229,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 			for _, file := range []string{entry, plugin} {
 				Expect(n.Path(file)).NotTo(BeAnExistingFile())
 			}
+			Expect(filepath.Glob(n.Path(confDir + "*"))).To(ConsistOf(n.Path(conflist)))
 			data, err := os.ReadFile(n.Path(conflist))
 			Expect(err).NotTo(HaveOccurred())
 			Expect(string(data)).NotTo(ContainSubstring(agent.PluginType))
@@ -225,4 +244,51 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 			Eventually(state(createPod(metav1.NamespaceDefault, n))).Should(Equal(running))
 		}
 	})
+
+	It("becomes Ready on containerd 2 beside a CNI that restores its file, and stops writing", expectations.Periodic, func() {
+		deleteNamespace()
+		DeferCleanup(cluster.KeepRewriting(ctx, two.Path(conflist)))
+		Expect(aether.Apply(ctx, manifests.Base)).To(Succeed())
+		Eventually(rolledOut).Should(Succeed())
+		lastWrite := func() time.Time {
+			info, err := os.Stat(two.Path(conflist))
+			Expect(err).NotTo(HaveOccurred())
+			return info.ModTime()
+		}
+		settled := lastWrite()
+		startAttachedPod(two)
+
+		By("restarting the agent")
+		expectations.Delete(ctx, aether.Client, agentOn(two))
+		startAttachedPod(two)
+		Eventually(rolledOut).Should(Succeed())
+		Consistently(lastWrite).Should(Equal(settled))
+	})
+
+	It("prints a remedy that frees a host that was off during the uninstall", expectations.Periodic, func() {
+		Expect(two.Crash()).To(Succeed())
+		Expect(aether.Client.DeleteAllOf(ctx, &corev1.Pod{}, client.InNamespace(metav1.NamespaceDefault), client.GracePeriodSeconds(0))).To(Succeed())
+		deleteNamespace()
+		Expect(two.Reboot(ctx)).To(Succeed())
+		pod := cluster.PodFor(two.Name())
+		pod.Spec.Tolerations = []corev1.Toleration{{Operator: corev1.TolerationOpExists}}
+		expectations.Create(ctx, aether.Client, pod)
+		var remedies []string
+		Eventually(sandboxErrors(pod)).Should(ContainElement(HaveSuffix("Then delete the file "+plugin), &remedies))
+
+		command := strings.Split(remedies[0], "`")[1]
+		Expect(two.Run(ctx, "sh", "-c", "cd "+confDir+" && "+command+" && rm "+plugin)).To(BeEmpty())
+		Eventually(state(pod)).Should(Equal(running))
+	})
 })
+
+// deleteNamespace deletes Aether's Namespace, without waiting for the kubelets.
+func deleteNamespace() {
+	GinkgoHelper()
+	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: agent.Namespace}}
+	Expect(client.IgnoreNotFound(aether.Client.Delete(ctx, namespace))).To(Succeed())
+	Eventually(func(g Gomega) bool {
+		g.Expect(aether.Client.DeleteAllOf(ctx, &corev1.Pod{}, client.InNamespace(agent.Namespace), client.GracePeriodSeconds(0))).To(Succeed())
+		return expectations.Gone(ctx, aether.Client, namespace)(g)
+	}).Should(BeTrue())
+}

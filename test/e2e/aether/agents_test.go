@@ -19,9 +19,7 @@ limitations under the License.
 package aether_test
 
 import (
-	"encoding/json"
 	"os"
-	"path/filepath"
 	"strings"
 	"sync"
 	"syscall"
@@ -34,7 +32,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/e2e/aether/cluster"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/nodes"
 )
@@ -74,18 +71,9 @@ func blockAgent(n *nodes.Node) (unblock func()) {
 // attached reports whether a node's agent has recorded an attachment for the Pod.
 func attached(pod *corev1.Pod, n *nodes.Node) bool {
 	GinkgoHelper()
-	files, err := filepath.Glob(n.Path(agent.RunDir + "/attachments/*.json"))
+	found, err := cluster.Attached(pod, n)
 	Expect(err).NotTo(HaveOccurred())
-	for _, file := range files {
-		data, err := os.ReadFile(file)
-		Expect(err).NotTo(HaveOccurred())
-		var a socket.Attachment
-		Expect(json.Unmarshal(data, &a)).To(Succeed())
-		if a.Pod.UID == string(pod.UID) {
-			return true
-		}
-	}
-	return false
+	return found
 }
 
 // rolledOut succeeds once all Pods of the DaemonSet are up to date and Ready.

@@ -25,6 +25,7 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
@@ -38,6 +39,15 @@ func createPod(namespace string, on *nodes.Node) *corev1.Pod {
 	pod := cluster.PodFor(on.Name())
 	pod.Namespace = namespace
 	Expect(aether.Client.Create(ctx, pod)).To(Succeed())
+	return pod
+}
+
+// startAttachedPod starts a Pod, and expects that the node's agent has attached it.
+func startAttachedPod(on *nodes.Node) *corev1.Pod {
+	GinkgoHelper()
+	pod := createPod(metav1.NamespaceDefault, on)
+	Eventually(state(pod)).Should(Equal(running))
+	Expect(attached(pod, on)).To(BeTrue())
 	return pod
 }
 

@@ -118,3 +118,6 @@ func (n *Node) Path(name string) string {
 	defer n.mu.Unlock()
 	return filepath.Join("/proc", strconv.Itoa(n.init), "root", name)
 }
+
+// DiskPath is like Path for a node that is off. It finds only the node's own files, such as those in /etc/cni.
+func (n *Node) DiskPath(name string) string { return filepath.Join(n.root, name) }
