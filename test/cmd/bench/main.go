@@ -63,6 +63,7 @@ var benchmarks = []benchmark{
 	{"taints", "Edit taints, compared with Cluster API", 60, "edits of each kind", false, editTaints},
 	{"starts", "Start Pods with and without Aether's CNI plugin", 50, "Pods of each kind", true, startPods},
 	{"reboots", "Reboot Nodes that run Aether", 10, "reboots of each of two Nodes", true, rebootNodes},
+	{"bypassed", "Count the Pods that restart without Aether", 5, "reboots in each of eight setups", true, countBypassedPods},
 	{"gate-reboots", "Reboot a Node that runs flannel", 10, "reboots in each of two setups", true, rebootGatedNode},
 	{"nodes", "Measure Aether's memory in a large cluster", 5000, "Nodes", true, aetherMemory},
 	{"clusters", "Install Aether in many Clusters", 200, "Clusters", false, installInClusters},
