@@ -17,10 +17,10 @@ limitations under the License.
 package main
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"os"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -109,42 +109,34 @@ func (s *scenario) rebootNode(ctx context.Context) error {
 	return s.workload.Client.Delete(ctx, pod)
 }
 
-// stripPlugin removes Aether's entry from a Node's CNI configuration, and waits until the agent restores it.
+// stripPlugin removes Aether's entries from a Node's CNI configuration, and waits until the agent restores one.
 func (s *scenario) stripPlugin(ctx context.Context) error {
 	host, err := s.env.Kubelets.Node(key)
 	if err != nil {
 		return err
 	}
 	file := host.Path(nodes.CNIConfig)
-	if err := removePluginEntry(file); err != nil {
+	if err := cluster.Rewrite(file); err != nil {
 		return fmt.Errorf("editing %s: %w", nodes.CNIConfig, err)
 	}
+	s.printf("removed %s from %s on Node %s, as an upgrade of the CNI would", agent.PluginType, nodes.CNIConfig, name)
+	dropIns, err := conflist.UnchainBeside(filepath.Dir(file))
+	if err != nil {
+		return fmt.Errorf("deleting the drop-in file: %w", err)
+	}
+	if len(dropIns) > 0 {
+		s.printf("also deleted Aether's drop-in file, which this containerd loads and an upgrade of the CNI would leave alone")
+	}
+
 	stripped := time.Now()
-	s.printf("removed %s from %s on Node %s, as an upgrade of the CNI would: new Pods would start without Aether", agent.PluginType, nodes.CNIConfig, name)
 	if err := s.waitFor(ctx, "the agent to restore the entry", func() (bool, error) {
 		data, err := os.ReadFile(file)
-		return strings.Contains(string(data), agent.PluginType), err
+		return strings.Contains(string(data), agent.PluginType) || conflist.HasDropIn(file, data), err
 	}); err != nil {
 		return err
 	}
 	s.printf("the agent restored the entry after %d ms", time.Since(stripped).Milliseconds())
 	return nil
-}
-
-// removePluginEntry rewrites the file in place. conflist.Edit would resolve the path against the host's root.
-func removePluginEntry(file string) error {
-	before, err := os.ReadFile(file)
-	if err != nil {
-		return err
-	}
-	after, err := conflist.Unchain(before)
-	if err != nil {
-		return err
-	}
-	if bytes.Equal(before, after) {
-		return fmt.Errorf("the file has no entry for %s", agent.PluginType)
-	}
-	return os.WriteFile(file, after, 0o600)
 }
 
 // createWaitingPod creates a Pod for the ScheduledMachine's gated Node, and prints why it is not scheduled.
