@@ -149,7 +149,7 @@ func validateAgainstSchema(object *unstructured.Unstructured, schema *spec.Schem
 		case violation.Code() == openapierrors.RequiredFailCode:
 			schemaErrs = append(schemaErrs, field.Required(field.NewPath(path), ""))
 		case violation.Code() != openapierrors.InvalidTypeCode && overflowsInt32(value): // Decoding would give another number.
-			typeErrs = append(typeErrs, field.Invalid(field.NewPath(path), value, detail))
+			typeErrs = append(typeErrs, field.Invalid(field.NewPath(path), field.OmitValueType{}, detail))
 		case violation.Code() != openapierrors.InvalidTypeCode: // Omit the value, which may be very long.
 			schemaErrs = append(schemaErrs, field.Invalid(field.NewPath(path), field.OmitValueType{}, detail))
 		case value != nil: // The API server drops null values, so they are not errors.

@@ -24,12 +24,12 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-func TestDecodeReportsANumberThatOverflowsAsItWasWritten(t *testing.T) {
+func TestDecodeReportsOnlyTheLimitOfANumberThatOverflows(t *testing.T) {
 	g := NewWithT(t)
 	object := &unstructured.Unstructured{}
 	g.Expect(yaml.Unmarshal([]byte(`{apiVersion: 5spot.finos.org/v1alpha1, kind: ScheduledPool, metadata: {namespace: default, name: days},
   spec: {clusterName: dev, machineDeployment: workers, schedule: {onDemand: true}, inside: {min: 1, max: 2147483648}}}`), object)).To(Succeed())
 
 	_, err := decodeScheduledPool(object)
-	g.Expect(err).To(MatchError("spec.inside.max: Invalid value: 2147483648: should be less than or equal to 2147483647"))
+	g.Expect(err).To(MatchError("spec.inside.max: Invalid value: should be less than or equal to 2147483647"))
 }
