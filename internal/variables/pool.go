@@ -68,8 +68,8 @@ func (p Pool) String() string {
 	return p.Kind + " " + p.Name
 }
 
-// IsIn reports whether the Cluster's topology lists the pool. Cluster API deletes a pool only after it has left that list.
-func (p Pool) IsIn(cluster *clusterv1.Cluster) bool {
+// HasPool reports whether the Cluster's topology lists the pool. Cluster API deletes a pool only after it has left that list.
+func HasPool(cluster *clusterv1.Cluster, p Pool) bool {
 	_, found := p.overrides(cluster)
 	return found
 }

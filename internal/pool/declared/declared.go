@@ -95,7 +95,7 @@ func (t *Taints) readVariable(s Sources) {
 	ref, inTopology := variables.PoolOf(s.Member)
 	switch {
 	case !inTopology || !s.Cluster.Spec.Topology.IsDefined():
-	case !ref.IsIn(s.Cluster): // Its override is gone, and the Cluster's taints could evict its Pods.
+	case !variables.HasPool(s.Cluster, ref): // Its override is gone, and the Cluster's taints could evict its Pods.
 		t.Incomplete = "the Machine's pool is missing from the Cluster's topology"
 	case s.IgnoreVariable:
 		t.Ignored, _, _ = Variable(s.Cluster, ref)

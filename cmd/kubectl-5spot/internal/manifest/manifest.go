@@ -116,7 +116,7 @@ func (m *Set) AddsPool(sm *v1alpha1.ScheduledMachine) bool {
 	return m != nil && slices.ContainsFunc(m.all, func(o *unstructured.Unstructured) bool {
 		cluster := &clusterv1.Cluster{}
 		_ = runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, cluster) // Other kinds have no topology.
-		isInTopology := o.GetName() == sm.Spec.ClusterName && variables.Pool{Kind: variables.MachineDeployment, Name: name}.IsIn(cluster)
+		isInTopology := o.GetName() == sm.Spec.ClusterName && variables.HasPool(cluster, variables.Pool{Kind: variables.MachineDeployment, Name: name})
 		isPool := o.GetKind() == variables.MachineDeployment && o.GetName() == name
 		return o.GetNamespace() == sm.Namespace && (isPool || isInTopology)
 	})
