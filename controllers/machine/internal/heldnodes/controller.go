@@ -60,8 +60,10 @@ type Reconciler struct {
 	Client   client.Reader
 	Clusters clustercache.ClusterCache
 	Recorder record.EventRecorder
-	// Peek returns a cached Node or nil, and never connects to a Cluster. It is optional.
-	Peek func(cluster client.ObjectKey, name string) *corev1.Node
+	// Connected returns a cached Node or nil, and never connects to a Cluster. It is optional.
+	Connected interface {
+		Peek(cluster client.ObjectKey, name string) *corev1.Node
+	}
 	// TopologyTaints is the state of the feature gate of that name.
 	TopologyTaints bool
 	// WatchFilterValue limits the controller to Clusters whose cluster.x-k8s.io/watch-filter label has this value.
@@ -93,7 +95,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 	if usesHold {
 		r.warn(cluster, owners, r.listNodes(ctx, req.NamespacedName))
-	} else if r.Peek != nil { // A user can add the taint to any template, but that is no reason to open a connection.
+	} else if r.Connected != nil { // A user can add the taint to any template, but that is no reason to open a connection.
 		r.warn(cluster, owners, r.peekNodes(req.NamespacedName, machines))
 	}
 	return ctrl.Result{RequeueAfter: nodes.HoldWarningAfter}, nil
@@ -141,7 +143,7 @@ func (r *Reconciler) listNodes(ctx context.Context, cluster client.ObjectKey) []
 // peekNodes returns the Nodes of the Machines if their Cluster is connected.
 func (r *Reconciler) peekNodes(cluster client.ObjectKey, machines []clusterv1.Machine) (found []corev1.Node) {
 	for i := range machines {
-		node := r.Peek(cluster, machines[i].Status.NodeRef.Name)
+		node := r.Connected.Peek(cluster, machines[i].Status.NodeRef.Name)
 		if node != nil {
 			found = append(found, *node)
 		}

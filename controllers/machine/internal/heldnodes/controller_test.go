@@ -91,11 +91,11 @@ func TestReconcileWarnsAboutTheHeldNodeOfAnOrdinaryPoolOnlyIfItsClusterIsConnect
 	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
 	o.machine.OwnerReferences = nil
 	o.machine.Status.NodeRef.Name = o.node.Name
-	cached := map[string]*corev1.Node{}
+	cached := cachedNodes{}
 	r := &Reconciler{ // Without Clusters, it cannot open a connection.
-		Client:   fake.NewClientBuilder().WithScheme(scheme).WithObjects(&o.cluster, &o.machine).Build(),
-		Peek:     func(_ client.ObjectKey, name string) *corev1.Node { return cached[name] },
-		Recorder: events,
+		Client:    fake.NewClientBuilder().WithScheme(scheme).WithObjects(&o.cluster, &o.machine).Build(),
+		Connected: cached,
+		Recorder:  events,
 	}
 	request := ctrl.Request{NamespacedName: client.ObjectKeyFromObject(&o.cluster)}
 
@@ -106,3 +106,7 @@ func TestReconcileWarnsAboutTheHeldNodeOfAnOrdinaryPoolOnlyIfItsClusterIsConnect
 	g.Expect(r.Reconcile(t.Context(), request)).Error().NotTo(HaveOccurred())
 	g.Expect(events.Events).To(Receive(HaveSuffix("Remove the taint from the Node and from its bootstrap configuration")))
 }
+
+type cachedNodes map[string]*corev1.Node
+
+func (c cachedNodes) Peek(_ client.ObjectKey, name string) *corev1.Node { return c[name] }
