@@ -78,8 +78,9 @@ type Reconciler struct {
 	// VariableEnabled is true if the ClusterClass variable named schedule also affects the size of pools.
 	VariableEnabled bool
 
-	// whyUnschedulable reads one Node through Nodes.
+	// whyUnschedulable and readNode read one Node through Nodes.
 	whyUnschedulable report.WhyUnschedulableFunc
+	readNode         report.ReadNodeFunc
 	// awaitsNodes reports whether the unread Nodes of a Cluster are about to arrive. It is optional.
 	awaitsNodes func(client.ObjectKey) bool
 	// knownOutage is optional.
@@ -115,7 +116,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 	nodes := &report.NodeReader{Read: r.whyUnschedulable, Awaits: r.awaitsNodes}
 	observer := newObserver(report.Reader{
-		Evaluator: evaluator, VariableEnabled: r.VariableEnabled, WhyUnschedulable: nodes.WhyUnschedulable, KnownOutage: r.knownOutage, Explainer: r.explainer,
+		Evaluator: evaluator, VariableEnabled: r.VariableEnabled, WhyUnschedulable: nodes.WhyUnschedulable, ReadNode: r.readNode,
+		KnownOutage: r.knownOutage, Explainer: r.explainer,
 	})
 	var result ctrl.Result
 	var newStates, newMessages []update

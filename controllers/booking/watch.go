@@ -40,6 +40,7 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 	r.awaitsNodes = r.Nodes.Clusters.AwaitsNodes
 	r.knownOutage = r.Nodes.Clusters.KnownOutage
 	r.whyUnschedulable = r.Nodes.WhyUnschedulable
+	r.readNode = r.Nodes.Cached
 	r.explainer = stuck.NewExplainer(r.Client, mgr.GetAPIReader())
 	r.Nodes.NodeChanged = workload.SchedulabilityChanged()
 	r.Nodes.Requests = func(cluster client.ObjectKey) handler.MapFunc {

@@ -26,6 +26,7 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
@@ -48,6 +49,13 @@ type NodeReader interface {
 	// WhyUnschedulable explains why a Node accepts no Pods. known is false if the Node cannot be read.
 	WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, node string, declared []v1alpha1.NodeTaint) (why string, known bool)
 }
+
+// nodeCache is a [NodeReader] that also returns the Nodes, which tells a cordon from a failure.
+type nodeCache interface {
+	Cached(ctx context.Context, cluster client.ObjectKey, name string) (node *corev1.Node, known bool)
+}
+
+var _ nodeCache = &workload.Nodes{}
 
 // Collector is a Prometheus collector that measures the objects reconciled by the manager.
 type Collector struct {

@@ -327,9 +327,6 @@ func (w *world) faultSteps() map[string]func(*rapid.T) {
 				w.stopSeen = cmp.Or(w.stopSeen, time.Now())
 				w.leavingSeen = cmp.Or(w.leavingSeen, time.Now())
 			}
-			if w.wish() != shouldRun && !w.isPaused() { // It therefore sees the end of the window, which ends any maintenance.
-				w.possibleFailures.usableNode = ""
-			}
 			operator := w.operatorSteps()
 			pick(t, operator["override"], operator["resume"], operator["SharedSchedule"], w.editSteps()["edit schedule"])(t)
 			w.thaw()

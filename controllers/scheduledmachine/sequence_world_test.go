@@ -340,6 +340,7 @@ func (w *world) playClusterAPI() {
 	case w.isNodeUnknown() && !w.disconnected:
 		edit(w.management, func(m *clusterv1.Machine) {
 			m.Spec.ProviderID, m.Status.NodeRef.Name, m.Status.Initialization.InfrastructureProvisioned = "host://1", "node", ptr.To(true)
+			m.Status.LastUpdated = metav1.Now()
 			conditions.Set(m, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionTrue, Reason: "Ready"})
 		})
 	case w.node() != nil && !w.isNodeUnknown():

@@ -23,8 +23,10 @@ import (
 	"slices"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -32,7 +34,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // Progress describes how far Cluster API has brought a pool toward its spec.replicas.
@@ -57,8 +58,10 @@ type Progress struct {
 	LastCreation, LastArrival time.Time
 	// Unschedulable describes the first Node that [Progress.ExcludeUnschedulable] excluded.
 	Unschedulable string
-	// Cordoned is the number of excluded Nodes that are Ready, but cordoned.
+	// Cordoned is the number of excluded Nodes that are Ready, but cordoned. [Progress.FindCordons] sets it.
 	Cordoned int32
+	// CordonedJoins holds the time at which each of these Nodes joined its cluster.
+	CordonedJoins []time.Time
 	// UnreadNodes is true if [Progress.ExcludeUnschedulable] could not read all Nodes.
 	UnreadNodes bool
 	// WithoutMachines is true for a MachinePool that has no Machines. Only its Nodes show whether they are still Ready.
@@ -76,11 +79,12 @@ type Progress struct {
 	suspects suspects
 	// nodeNames holds the names of the Ready Nodes. For a MachinePool without Machines, it holds all Node names.
 	nodeNames []string
+	// excluded holds the names of the Nodes that [Progress.ExcludeUnschedulable] excluded.
+	excluded []string
 }
 
 // ExcludeUnschedulable stops counting the Nodes for which why returns a reason, such as a cordon.
 func (progress *Progress) ExcludeUnschedulable(why func(node string) (reason string, known bool)) {
-	schedulable := int32(len(progress.nodeNames))
 	for _, name := range progress.nodeNames {
 		reason, known := why(name)
 		if !known {
@@ -88,14 +92,24 @@ func (progress *Progress) ExcludeUnschedulable(why func(node string) (reason str
 			continue
 		}
 		if reason != "" {
-			schedulable--
+			progress.excluded = append(progress.excluded, name)
 			progress.Unschedulable = cmp.Or(progress.Unschedulable, reason)
 		}
-		if reason == taints.DescribeCordon(name) {
+	}
+
+	schedulable := int32(len(progress.nodeNames) - len(progress.excluded))
+	progress.ReadyNodes = min(progress.ReadyNodes, schedulable)
+}
+
+// FindCordons reads the Nodes that [Progress.ExcludeUnschedulable] has excluded, and notes those that are Ready, but cordoned.
+func (progress *Progress) FindCordons(read func(name string) (node *corev1.Node, known bool)) {
+	for _, name := range progress.excluded {
+		node, known := read(name)
+		if known && node.Spec.Unschedulable && util.IsNodeReady(node) {
 			progress.Cordoned++
+			progress.CordonedJoins = append(progress.CordonedJoins, node.CreationTimestamp.Time)
 		}
 	}
-	progress.ReadyNodes = min(progress.ReadyNodes, schedulable)
 }
 
 // ReadProgress reads the Machines of the pool and compares them with its spec.replicas.

@@ -54,6 +54,8 @@ type model struct {
 	timers map[string]time.Time
 	// closedAt holds the time at which each Node got the closing taint.
 	closedAt map[string]time.Time
+	// joinedAt holds the time at which each Node was created.
+	joinedAt map[string]time.Time
 	// reported is the version of the store for which status was last computed. Status is not computed while statusLags is
 	// true.
 	reported   int
@@ -85,7 +87,7 @@ func (s *Sequence) Run(t *testing.T) (trace Trace, err error) {
 }
 
 func newModel(s *Sequence) *model {
-	m := &model{store: &store{}, events: record.NewFakeRecorder(100), timers: map[string]time.Time{}, closedAt: map[string]time.Time{}}
+	m := &model{store: &store{}, events: record.NewFakeRecorder(100), timers: map[string]time.Time{}, closedAt: map[string]time.Time{}, joinedAt: map[string]time.Time{}}
 	m.user = User{Client: m.store, Namespace: metav1.NamespaceDefault, Cluster: modelName, Pool: modelName}
 	cluster, md := &clusterv1.Cluster{ObjectMeta: m.user.named(modelName)}, &clusterv1.MachineDeployment{ObjectMeta: m.user.named(modelName)}
 	cluster.Spec.Topology.Workers.MachineDeployments = []clusterv1.MachineDeploymentTopology{{Name: modelName}}
@@ -107,7 +109,7 @@ func (m *model) restartManager() {
 	}
 	m.reporter = &scheduledpool.StatusReconciler{
 		Client: c, Recorder: m.events, Clock: clock.RealClock{}, VariableEnabled: true,
-		WhyUnschedulable: m.whyUnschedulable,
+		WhyUnschedulable: m.whyUnschedulable, ReadNode: m.readNode,
 	}
 }
 

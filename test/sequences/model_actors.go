@@ -34,7 +34,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // inject performs an event that only the model supports. It returns the replicas that the action has set, or the zero
@@ -143,9 +142,18 @@ func (m *model) whyUnschedulable(_ context.Context, _ client.ObjectKey, node str
 	case m.nodeHas(node, gatedAnnotation):
 		return "Node " + node + " is gated", true
 	case m.nodeHas(node, cordonedAnnotation):
-		return taints.DescribeCordon(node), true
+		return "Node " + node + " is cordoned", true
 	}
 	return "", true
+}
+
+// readNode returns the Node of a Ready Machine for the status. As in whyUnschedulable, a gate hides a cordon.
+func (m *model) readNode(_ context.Context, _ client.ObjectKey, name string) (*corev1.Node, bool) {
+	node := &corev1.Node{}
+	node.CreationTimestamp.Time = m.joinedAt[name]
+	node.Spec.Unschedulable = m.nodeHas(name, cordonedAnnotation) && !m.nodeHas(name, gatedAnnotation)
+	node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
+	return node, true
 }
 
 func (m *model) Cached(_ context.Context, _ client.ObjectKey, name string) (*corev1.Node, bool) {

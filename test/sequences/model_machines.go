@@ -133,6 +133,7 @@ func (m *model) advance(o *clusterv1.Machine) {
 		m.drain(o)
 	case !hasNode && o.Spec.ProviderID != "" && m.setup.disconnected:
 	case !hasNode && (o.Spec.ProviderID != "" || !m.setup.noBoots):
+		m.joinedAt[o.Name] = cmp.Or(m.joinedAt[o.Name], m.setup.Now)
 		m.edit(o, func(o *clusterv1.Machine) {
 			o.Spec.ProviderID = "model://" + o.Name
 			o.Status.NodeRef.Name = o.Name

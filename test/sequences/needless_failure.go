@@ -37,10 +37,11 @@ func noNeedlessFailure(trace Trace) error {
 	// causes holds the reasons for which the model has had a loss since the last good start.
 	causes := map[string]bool{}
 	var shortSince time.Time
-	var isMaintenance bool
+	// established holds the Machines whose start has ended. The cordon of their Nodes is maintenance.
+	var established []types.UID
 	for i := 1; i < len(trace); i++ {
 		c := change{trace[i-1], trace[i]}
-		if c.isGoodStart() {
+		if c.isGoodStart(established) {
 			clear(causes)
 		}
 		if c.now.killedPod || c.now.leftPodWithVolume || c.skippedDrain() {
@@ -53,12 +54,12 @@ func noNeedlessFailure(trace Trace) error {
 		if isOverdue && c.mayEndWindow() || c.missedWindow() {
 			causes[v1alpha1.LastWindowFailedReason] = true
 		}
-		isMaintenance = c.isMaintenance(isMaintenance)
 		switch {
-		case c.now.lacksNodes(), c.now.cordonedNodes() > 0 && !isMaintenance:
+		case c.now.lacksNodes(), !c.now.isMaintenance(established):
 			shortSince = cmp.Or(shortSince, c.now.Now)
 		case c.now.isSeen():
 			shortSince = time.Time{}
+			established = c.now.running()
 		}
 		for slot, reason := range c.now.failures {
 			isCurrent := !c.now.ManagerDown && !c.now.statusLags
@@ -73,21 +74,18 @@ func noNeedlessFailure(trace Trace) error {
 
 // isGoodStart reports whether a new Machine brought the pool to all the Ready Nodes that it needs, while the manager
 // was updating the status.
-func (c change) isGoodStart() bool {
+func (c change) isGoodStart(established []types.UID) bool {
 	needed := c.now.neededNodes()
-	completes := c.before.ReadyNodes < needed && c.now.ReadyNodes-c.now.cordonedNodes() >= max(needed, c.now.Replicas)
+	completes := c.before.ReadyNodes < needed && c.now.ReadyNodes >= max(needed, c.now.Replicas) && c.now.isMaintenance(established)
 	hasNewMachine := slices.ContainsFunc(c.now.running(), func(uid types.UID) bool { return !slices.Contains(c.before.running(), uid) })
 	return c.before.isSeen() && c.now.isSeen() && completes && hasNewMachine
 }
 
-// isMaintenance reports whether the manager has seen all cordoned Nodes usable in this window. After another action or
-// a transition, the checks no longer know that.
-func (c change) isMaintenance(wasMaintenance bool) bool {
-	if c.now.event != cordonNode {
-		return wasMaintenance && c.now.Text == "" && c.now.wish() == c.before.wish()
-	}
-	wereUsable := !c.before.lacksNodes() && (wasMaintenance || c.before.cordonedNodes() == 0)
-	return wereUsable && c.before.isSeen() && c.now.wish() == c.before.wish()
+// isMaintenance reports whether each cordoned Node belongs to one of the established Machines.
+func (m Moment) isMaintenance(established []types.UID) bool {
+	return !slices.ContainsFunc(m.machines, func(one machine) bool {
+		return one.cordoned && !one.terminating && !slices.Contains(established, one.uid)
+	})
 }
 
 // isSeen reports whether the status reflects the pool at this moment.

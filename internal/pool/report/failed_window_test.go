@@ -33,7 +33,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 const day = 24 * time.Hour
@@ -43,6 +42,9 @@ func (f *fixture) observeAt(elapsed time.Duration, replicas, ready int32) string
 	f.now = morning.Add(elapsed)
 	f.apply(fmt.Sprint(replicas), replicas)
 	f.setReadyMachines(ready)
+	for _, m := range f.machines {
+		m.Status.NodeRef.Name = m.Name
+	}
 	f.update()
 	return f.verdict()
 }
@@ -90,6 +92,16 @@ func TestVerdictWarnsFromTheEndOfAFailedWindowUntilTheNextOneHasItsNodes(t *test
 	f.disconnected = false
 	f.g.Expect(f.observeAt(day+time.Minute, 2, 2)).To(Equal("OK/AtDesiredSize"))
 	f.g.Expect(f.sp.Status.PoolStatuses[0].LastFailedWindow).To(BeNil())
+}
+
+func TestFailedWindowEndsWithANewNodeBesideAnOldCordon(t *testing.T) {
+	f := newFixture(t)
+	*f.sp.Spec.Outside.Replicas = 1
+	f.missFirstWindow()
+	f.observeAt(10*time.Hour, 1, 1)
+	f.cordon(0, "office-0")
+	f.g.Expect(f.observeAt(day, 2, 1)).To(Equal("Warning/LastWindowFailed"))
+	f.g.Expect(f.observeAt(day+time.Minute, 2, 2)).To(Equal("Progressing/NodeCordoned"))
 }
 
 func TestVerdictKeepsAFailedWindowThroughAPauseAndAnOutage(t *testing.T) {
@@ -192,7 +204,7 @@ func TestStatusRemembersAWindowOnlyIfItEndsWithOverdueNodes(t *testing.T) {
 		"a user cordons the usable Nodes": {func(f *fixture) {
 			f.keptObserver = &Observer{}
 			f.observeAt(0, 2, 2)
-			f.unschedulable = taints.DescribeCordon("")
+			f.cordon(0, "office-0", "office-1")
 			f.observeAt(time.Hour, 2, 2)
 			f.g.Expect(f.observeAt(2*time.Hour, 2, 2)).To(Equal("Progressing/NodeCordoned"))
 			f.g.Expect(conditions.Has(f.sp, v1alpha1.StalledCondition)).To(BeFalse())
@@ -200,7 +212,7 @@ func TestStatusRemembersAWindowOnlyIfItEndsWithOverdueNodes(t *testing.T) {
 		"a Node reboots during a long cordon": {func(f *fixture) {
 			f.keptObserver = &Observer{}
 			f.observeAt(0, 2, 2)
-			f.unschedulable = taints.DescribeCordon("")
+			f.cordon(0, "office-0", "office-1")
 			f.observeAt(time.Hour, 2, 2)
 			f.observeAt(2*time.Hour, 2, 1)
 			f.g.Expect(f.sp.Status.Outcome.MissingNodes.Overdue).To(BeFalse())
@@ -211,15 +223,36 @@ func TestStatusRemembersAWindowOnlyIfItEndsWithOverdueNodes(t *testing.T) {
 		"one Node is cordoned, and the other is lost": {func(f *fixture) {
 			f.keptObserver = &Observer{}
 			f.observeAt(0, 2, 2)
-			f.unschedulable = taints.DescribeCordon("")
+			f.cordon(0, "office-0", "office-1")
 			f.observeAt(time.Hour, 2, 1)
 			f.observeAt(2*time.Hour, 2, 1)
 		}, true},
 		"the Nodes join with a cordon": {func(f *fixture) {
 			f.keptObserver = &Observer{}
-			f.unschedulable = taints.DescribeCordon("")
-			f.observeAt(0, 2, 2)
+			f.observeAt(0, 2, 0)
+			f.cordon(5*time.Minute, "office-0", "office-1")
+			f.observeAt(5*time.Minute, 2, 2)
 			f.observeAt(time.Hour, 2, 2)
+		}, true},
+		"a new schedule finds cordoned Nodes": {func(f *fixture) {
+			f.cordon(0, "office-0", "office-1")
+			f.observeAt(time.Hour, 2, 2)
+			f.g.Expect(f.observeAt(2*time.Hour, 2, 2)).To(Equal("Progressing/NodeCordoned"))
+		}, false},
+		"a slow early start adds a Node to a cordoned one": {func(f *fixture) {
+			f.sp.Spec.StartEarly = "45m"
+			*f.sp.Spec.Outside.Replicas = 1
+			f.cordon(-day, "office-0")
+			f.observeAt(-45*time.Minute, 2, 1)
+			f.g.Expect(f.observeAt(-time.Minute, 2, 1)).To(Equal("Progressing/ScalingUp"))
+			f.g.Expect(f.observeAt(time.Hour, 2, 2)).To(Equal("Progressing/NodeCordoned"))
+		}, false},
+		"a Node joins with a cordon beside an old cordon": {func(f *fixture) {
+			f.cordon(-day, "office-0")
+			f.observeAt(0, 2, 1)
+			f.cordon(5*time.Minute, "office-1")
+			f.observeAt(time.Hour, 2, 2)
+			f.g.Expect(f.sp.Status.Outcome.MissingNodes.Count).To(BeEquivalentTo(1))
 		}, true},
 		"the only Node that arrived is lost": {func(f *fixture) {
 			f.missFirstWindow()

@@ -121,7 +121,22 @@ func (f *fixture) readNode(_ context.Context, _ client.ObjectKey, name string) (
 	return &corev1.Node{}, !f.disconnected
 }
 
-func (f *fixture) whyUnschedulable(context.Context, client.ObjectKey, string, []v1alpha1.NodeTaint) (string, bool) {
+// cordon adds cordoned Nodes that have joined at a time after the first morning.
+func (f *fixture) cordon(joined time.Duration, names ...string) {
+	for _, name := range names {
+		f.nodes = append(f.nodes, corev1.Node{
+			ObjectMeta: metav1.ObjectMeta{Name: name, CreationTimestamp: metav1.NewTime(morning.Add(joined))},
+			Spec:       corev1.NodeSpec{Unschedulable: true},
+			Status:     corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}},
+		})
+	}
+}
+
+func (f *fixture) whyUnschedulable(ctx context.Context, cluster client.ObjectKey, name string, _ []v1alpha1.NodeTaint) (string, bool) {
+	node, known := f.readNode(ctx, cluster, name)
+	if node.Spec.Unschedulable {
+		return name + " accepts no Pods", known
+	}
 	return f.unschedulable, !f.disconnected
 }
 
@@ -156,7 +171,7 @@ func (f *fixture) update() string {
 	f.g.Expect(err).NotTo(HaveOccurred())
 	f.g.Expect(seen.FindNodesWithoutMachine(context.Background(), c, f.indexNodes)).To(Succeed())
 	before := f.sp.DeepCopy()
-	seen.ExcludeUnschedulable(context.Background(), f.whyUnschedulable)
+	seen.ExcludeUnschedulable(context.Background(), f.whyUnschedulable, f.readNode)
 	seen.ConfirmTaints(context.Background(), f.readNode)
 	seen.ExplainMachines(context.Background(), nil)
 	f.requeueAfter = ComputeStatus(seen, f.now).RequeueAfter

@@ -23,6 +23,7 @@ import (
 	"fmt"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -199,6 +200,8 @@ type Reader struct {
 	// VariableEnabled is true if the ClusterClass variable named schedule also affects the size of pools.
 	VariableEnabled  bool
 	WhyUnschedulable WhyUnschedulableFunc
+	// ReadNode is optional. Without it, a cordoned Node counts as missing.
+	ReadNode ReadNodeFunc
 	// KnownOutage is optional.
 	KnownOutage KnownOutageFunc
 	// Explainer is optional. If it is set, Read also returns the time after which its message can change, or zero.
@@ -221,7 +224,7 @@ func (r Reader) Read(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluste
 func (r Reader) measureAlone(ctx context.Context, observed observedPool) (observedPool, v1alpha1.PoolStatus) {
 	observed.unnamed = true
 	seen := Observation{pools: []observedPool{observed}}
-	seen.ExcludeUnschedulable(ctx, r.WhyUnschedulable)
+	seen.ExcludeUnschedulable(ctx, r.WhyUnschedulable, r.ReadNode)
 	seen.ExplainMachines(ctx, r.Explainer)
 	measure(seen.pools, r.Evaluator.Now)
 	return seen.pools[0], seen.pools[0].report(readyCondition(seen))
@@ -269,14 +272,17 @@ func (o *Observation) readLastCluster(ctx context.Context, c client.Reader) erro
 type WhyUnschedulableFunc func(ctx context.Context, cluster client.ObjectKey, node string, declared []v1alpha1.NodeTaint) (reason string, known bool)
 
 // ExcludeUnschedulable stops counting the Nodes that accept no Pods. Nodes that were missing stay
-// missing until they can be read.
-func (o Observation) ExcludeUnschedulable(ctx context.Context, why WhyUnschedulableFunc) {
+// missing until they can be read. If read is nil, a cordoned Node counts as missing.
+func (o Observation) ExcludeUnschedulable(ctx context.Context, why WhyUnschedulableFunc, read ReadNodeFunc) {
 	// This counts the Nodes of each previous outcome that are still missing. Pools without a report share one outcome.
 	explained := map[*v1alpha1.Outcome]int32{}
 	for i := range o.pools {
 		p := &o.pools[i]
 		if !p.withoutConnection {
 			p.ExcludeUnschedulable(func(node string) (string, bool) { return why(ctx, p.ClusterKey(), node, p.taints) })
+		}
+		if read != nil {
+			p.FindCordons(func(node string) (*corev1.Node, bool) { return read(ctx, p.ClusterKey(), node) })
 		}
 		if p.unreachable {
 			p.ReadyNodes = 0

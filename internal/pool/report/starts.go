@@ -83,7 +83,7 @@ func (t *StartTimer) Forget(p pool.Pool) {
 // next returns the state of the measurement after another observation.
 func (s timedStart) next(p *observedPool, active bool, now time.Time) timedStart {
 	timestamp := metav1.NewTime(now.Truncate(time.Second))
-	waiting := p.ReadyNodes < p.decision.WantedNodes()
+	waiting := p.workingNodes() < p.decision.WantedNodes()
 	running := !s.Created.IsZero() && s.Ready.IsZero()
 	switch {
 	case active && s.wasInactive && waiting:

@@ -78,7 +78,7 @@ type Reconciler struct {
 	WhyUnschedulable report.WhyUnschedulableFunc
 	// ListNodes is set in the same way. If it is nil, Nodes without a Machine are not reported.
 	ListNodes ListNodesFunc
-	// ReadNode is set in the same way. Only ScheduledPools with nodeTaints need it.
+	// ReadNode is set in the same way. ScheduledPools with nodeTaints need it. If it is nil, a cordoned Node counts as missing.
 	ReadNode report.ReadNodeFunc
 	// Recorder emits Events on ScheduledPools.
 	Recorder record.EventRecorder
@@ -179,7 +179,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		r.startTimers.Delete(req.NamespacedName)
 		return r.reportPause(ctx, seen, now)
 	}
-	seen.ExcludeUnschedulable(ctx, r.WhyUnschedulable)
+	seen.ExcludeUnschedulable(ctx, r.WhyUnschedulable, r.ReadNode)
 	seen.ConfirmTaints(ctx, r.ReadNode)
 	knownHosts, err := r.findLeftNodes(ctx, seen)
 	if err != nil {

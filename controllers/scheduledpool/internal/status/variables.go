@@ -60,6 +60,7 @@ const variablesControllerName = "poolverdicts"
 type variablesReconciler struct {
 	parent           *Reconciler
 	whyUnschedulable report.WhyUnschedulableFunc
+	readNode         report.ReadNodeFunc
 	// histories maps each Cluster to the history of its pools, because the conditions cannot hold running deadlines.
 	histories sync.Map
 }
@@ -87,7 +88,7 @@ func (r *Reconciler) setupVariables(mgr ctrl.Manager, options controller.Options
 		Watches(&clusterv1.MachineDeployment{}, enqueueClusterOfMember).
 		Watches(&clusterv1.MachinePool{}, enqueueClusterOfMember).
 		Watches(&clusterv1.Machine{}, enqueueClusterOfMember)
-	return nodes.Build(watches, &variablesReconciler{parent: r, whyUnschedulable: nodes.WhyUnschedulable}, itself, options.MaxConcurrentReconciles)
+	return nodes.Build(watches, &variablesReconciler{parent: r, whyUnschedulable: nodes.WhyUnschedulable, readNode: nodes.Cached}, itself, options.MaxConcurrentReconciles)
 }
 
 // enqueueTopologyOfMember enqueues the Cluster of a pool or a Machine after batchDelay, unless it has no topology.
@@ -137,6 +138,7 @@ func (r *variablesReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 		if hasVariables(cluster, p) {
 			nodes := &report.NodeReader{Read: r.whyUnschedulable, Awaits: r.parent.awaitsNodes}
 			reader.WhyUnschedulable = nodes.WhyUnschedulable
+			reader.ReadNode = r.readNode
 			found, err = reader.ReadVariables(ctx, p, cluster, last)
 			if err != nil {
 				errs = append(errs, availability.Ignore(err))
