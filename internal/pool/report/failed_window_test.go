@@ -286,6 +286,29 @@ func TestStatusRemembersAWindowOnlyIfItEndsWithOverdueNodes(t *testing.T) {
 			f.missFirstWindow()
 			*f.sp.Spec.Inside.Replicas = 1
 			f.observeAt(2*time.Hour, 1, 1)
+		}, false},
+		"a user lowers the size to that of the night": {func(f *fixture) {
+			*f.sp.Spec.Outside.Replicas = 1
+			f.missFirstWindow()
+			*f.sp.Spec.Inside.Replicas = 1
+			f.observeAt(2*time.Hour, 1, 1)
+		}, false},
+		"a user lowers the size in two steps": {func(f *fixture) {
+			*f.sp.Spec.Inside.Replicas = 3
+			f.observeAt(0, 3, 1)
+			f.observeAt(time.Hour, 3, 1)
+			*f.sp.Spec.Inside.Replicas = 2
+			f.observeAt(2*time.Hour, 2, 1)
+			f.g.Expect(f.sp.Status.PoolStatuses[0].LastFailedWindow).NotTo(BeNil())
+			*f.sp.Spec.Inside.Replicas = 1
+			f.observeAt(3*time.Hour, 1, 1)
+		}, false},
+		"a user cancels a Booking after an overdue start": {func(f *fixture) {
+			f.sp.Spec.Schedule = v1alpha1.Schedule{OnDemand: true}
+			f.others = append(f.others, &v1alpha1.Booking{ObjectMeta: named("job"), Spec: v1alpha1.BookingSpec{ClusterName: "fleet", Until: metav1.NewTime(evening)}})
+			f.missFirstWindow()
+			f.others = nil
+			f.observeAt(2*time.Hour, 0, 0)
 		}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
