@@ -53,6 +53,8 @@ type Progress struct {
 	NewestReady time.Time
 	// RollingOut is the result of [Pool.IsRollingOut].
 	RollingOut bool
+	// RolloutWait describes a new Machine for which a rollout waits, or is empty.
+	RolloutWait string
 	// LastCreation is the creation time of the newest Machine that is not Ready. LastArrival is the latest time at which a
 	// Machine that is not outdated first became Ready.
 	LastCreation, LastArrival time.Time
@@ -127,6 +129,9 @@ func (p Pool) ProgressOf(ctx context.Context, c client.Reader, machines []cluste
 	progress := Progress{Hosts: int32(len(machines)), Surplus: p.surplus(machines, int32(len(removed))), DeletionTimeout: deletionTimeout}
 	progress.NewestReady = NewestReady(machines)
 	progress.RollingOut = p.IsRollingOut(machines)
+	if progress.RollingOut {
+		progress.RolloutWait = describeRolloutWait(machines)
+	}
 	var deleting, stillClosed string
 	for i := range removed {
 		m := &removed[i]

@@ -112,6 +112,16 @@ func unreadyMachine(machines []clusterv1.Machine) string {
 	return ""
 }
 
+// describeRolloutWait describes the first new Machine that is not Ready, or returns "".
+func describeRolloutWait(machines []clusterv1.Machine) string {
+	isOld := func(m clusterv1.Machine) bool { return IsOutdated(&m) || !m.DeletionTimestamp.IsZero() }
+	waiting := unreadyMachine(slices.DeleteFunc(slices.Clone(machines), isOld))
+	if waiting == "" {
+		return ""
+	}
+	return "a rollout waits for " + waiting
+}
+
 // unreadyMachinePool describes why a MachinePool is not ready. Cluster API reports this only in the v1beta1
 // conditions.
 func unreadyMachinePool(p Pool) string {

@@ -126,3 +126,15 @@ func TestStatusRestartsTheDeadlineWithoutAnOutdatedMachineOnlyIfAnotherOneThenSt
 		f.g.Expect(f.verdict()).To(Equal(want))
 	}
 }
+
+func TestVerdictNamesTheMachineForWhichARolloutWaits(t *testing.T) {
+	f := newFixture(t)
+	f.setReadyMachines(3)
+	for _, old := range f.machines[:2] {
+		setCondition(old, clusterv1.MachineUpToDateCondition, metav1.ConditionFalse, clusterv1.MachineNotUpToDateReason, "")
+	}
+	setCondition(f.machines[2], clusterv1.MachineReadyCondition, metav1.ConditionFalse, "NotReady", "the image does not exist")
+
+	f.g.Expect(f.update()).To(Equal("True/ScalingUp: MachineDeployment office: a rollout waits for Machine office-2: the image does not exist"))
+	f.g.Expect(f.verdict()).To(Equal("Progressing/ScalingUp"))
+}
