@@ -18,6 +18,7 @@ package fleet_test
 
 import (
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 
@@ -135,6 +136,29 @@ func TestCollectorGivesEachClusterOfASelectorItsOwnDeadlineForHosts(t *testing.T
 	o.g.Expect(o.currentProblems()).To(ConsistOf(dev))
 	o.runUntil("22:00")
 	o.g.Expect(o.currentProblems()).To(ConsistOf(dev, prod))
+}
+
+func TestCollectorKeepsALastingProblemWhileATransitionIsDue(t *testing.T) {
+	for problem, fail := range map[string]func(*office){
+		"HostNotDeleted ScheduledPool dev/workers": func(o *office) {
+			o.workers.DrainHangs = true
+			o.runUntil("20:00")
+			o.runUntil("07:40")
+		},
+		"NodeMissing ScheduledPool dev/workers": func(o *office) {
+			o.workers.JoinFails = true
+			o.runUntil("17:55")
+		},
+		"NodeMissing MachineDeployment dev/classy": func(o *office) {
+			o.AddPoolWithVariable(o.cluster, "classy", 3).JoinFails = true
+			o.runUntil("17:55")
+		},
+	} {
+		o := newOffice(t)
+		fail(o)
+		o.Clock.SetTime(o.Clock.Now().Add(5 * time.Minute))
+		o.g.Expect(problemsIn(o.scrape())).To(ContainElements(problem, "EdgeMissed MachineDeployment dev/workers"))
+	}
 }
 
 func TestCollectorKeepsLastingProblemsDuringAPause(t *testing.T) {

@@ -119,10 +119,13 @@ func (e *examiner) checkPool(p pool.Pool, h *Hosts, v *Verdict) {
 	case len(h.Schedules) > 0, e.PausedBy(h.Subject, p) != nil:
 	case IsScalingRefused(p):
 		e.Problems.Insert(Problem{h.Subject, poolScheduleNotApplied, conditions.GetReason(p, pool.ReplicasScheduledCondition)})
-	case h.LateEdge != "": // It has its own alert.
 	case h.DeletionOverdue:
 		e.Problems.Insert(Problem{h.Subject, hostNotDeleted, ""})
 		v.Raise(health.Of(v1alpha1.HostNotDeletedReason, conditions.GetMessage(p, clusterv1.ScalingDownCondition)))
+	case h.LateEdge != "": // It has its own alert, which replaces no earlier one.
+		if conditions.GetReason(p, pool.ScheduleVerdictCondition) == v1alpha1.NodeMissingReason && p.ReadyReplicas() < p.Replicas() {
+			e.Problems.Insert(Problem{h.Subject, nodeMissing, ""})
+		}
 	case h.LacksNodes && !isPlannedShortage(p):
 		e.Problems.Insert(Problem{h.Subject, nodeMissing, ""}) // The alert has the deadline.
 		if e.Now.Sub(h.LastTransition) > outcome.ProgressDeadline {
@@ -290,14 +293,18 @@ func (e *examiner) problemsOfPool(sp *v1alpha1.ScheduledPool, h *Hosts, report v
 	rule := health.RuleOf(report.Reason)
 	notApplied := rule.Stalls && !rule.Remote || IsScalingRefused(h.Object)
 	isCordoned := report.Reason == v1alpha1.NodeCordonedReason // Earlier releases store maintenance as a missing Node.
-	hasStartedNodes := h.Object.(pool.Pool).Replicas() >= report.WantedNodes
+	replicas := h.Object.(pool.Pool).Replicas()
+	hasStartedNodes := replicas >= report.WantedNodes
 	isPaused := e.PausedBy(h.Subject, h.Object, h.Schedules...) != nil
 	for _, f := range outcome.Findings(report.Outcome) {
 		isMissing := f.Reason == v1alpha1.NodeMissingReason
+		precedesTransition := !isMissing || report.ReadyNodes < replicas
 		missed := Problem{SubjectOf(sp, h.ClusterName), f.Reason, ""}
 		switch {
 		case !f.Overdue, isMissing && (notApplied || isCordoned):
 		case isMissing && isPaused && hasStartedNodes && h.LacksNodes: // The pause has not delayed their start.
+			found = append(found, missed)
+		case !isPaused && h.LateEdge != "" && precedesTransition:
 			found = append(found, missed)
 		case !conditions.IsTrue(sp, v1alpha1.PausedCondition):
 			found = append(found, ptr.Deref(e.delayOf(h), missed))
