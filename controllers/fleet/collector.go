@@ -73,7 +73,7 @@ type Collector struct {
 	Nodes NodeReader
 	// Clock provides the time of a sample. It defaults to the real clock.
 	Clock clock.PassiveClock
-	// OmitObjectNames exports machine time and the next size by kind and Cluster, which bounds the number of series.
+	// OmitObjectNames exports machine time, the unusable share and the next size by kind and Cluster, which bounds the number of series.
 	OmitObjectNames bool
 
 	sampling sync.Mutex
@@ -95,7 +95,7 @@ func (c *Collector) Describe(descs chan<- *prometheus.Desc) {
 	for _, desc := range []*prometheus.Desc{
 		scheduledMachines, nextTransition, upcomingTransitions, taintConflicts, longestConflict, longestHold, clusters, installations, longestUnready,
 		expiringSchedules, overdueSeconds, pausedObjects, scheduledPools, poolReplicas, poolExcess,
-		objectMachines, objectSeconds, observedSeconds, objectProblem, objectStalled, objectNextSize, filteredObjects,
+		objectMachines, objectSeconds, observedSeconds, objectProblem, objectUnusable, objectStalled, objectNextSize, filteredObjects,
 	} {
 		descs <- desc
 	}
@@ -161,8 +161,8 @@ func (c *Collector) takeSample(ctx context.Context) *sample {
 	next := &sample{at: s.Now, demands: demands, ledger: previous.ledger.after(elapsed, usages, c.OmitObjectNames), gauges: slices.Concat(
 		scheduledMachineMetrics(s.ScheduledMachines, usages, s.Now), holdMetrics(s.ScheduledMachines, s.Machines, s.Now), outcomeMetrics(scheduled, s.Now),
 		scheduledPoolMetrics(s.ScheduledPools), poolReplicaMetrics(usages), sharedScheduleMetrics(s.SharedSchedules),
-		installationMetrics(s.Installations, s.Now), clusterMetrics(s.clusters), s.filterMetrics(), pausedMetrics(s, usages), problemMetrics(s, usages),
-		nextSizeMetrics(usages, c.OmitObjectNames),
+		installationMetrics(s.Installations, s.Now), clusterMetrics(s.clusters), s.filterMetrics(), pausedMetrics(s, usages),
+		problemMetrics(s, usages, c.OmitObjectNames), nextSizeMetrics(usages, c.OmitObjectNames),
 	)}
 	c.latest.Store(next)
 	return next

@@ -1,6 +1,7 @@
 # Unit tests of templates/alerts/5spot.yaml for `promtool test rules`. Each test checks the complete set of
 # firing alerts, so it also catches unexpected ones.
 rule_files: [../../templates/alerts/5spot.yaml]
+group_eval_order: [5spot, 5spot-problems, 5spot-manager]
 evaluation_interval: 1m
 tests:
 - name: a transition is late, and a manager that was down during another transition restarts

@@ -161,6 +161,7 @@ func TestReleasedAlertsLinkToExistingSections(t *testing.T) {
 		"docs/troubleshooting.md#a-transition-is-late",
 		"docs/troubleshooting.md#an-object-has-no-status",
 		"docs/troubleshooting.md#most-nodes-are-unusable",
+		"docs/troubleshooting.md#most-nodes-are-unusable",
 		"docs/troubleshooting.md#no-machine-is-created",
 	} {
 		expectAddressExists(g, address)

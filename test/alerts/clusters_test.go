@@ -20,14 +20,12 @@ package alerts_test
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
-	"sigs.k8s.io/yaml"
 )
 
 // alertCases gives, for each alert, its metric, healthy and failing values, and the labels that the alert
@@ -54,25 +52,25 @@ var alertCases = map[string]alertCase{
 	"FiveSpotStalled":                problemCase("Stalled", 5, `severity="warning", reason="r"`),
 
 	"FiveSpotDrainTimedOut": {`caap5spot_object_problem{object_namespace="team",problem="NeedsAttention",reason="DrainTimedOut"}`,
-		"_x66 1x70", "_x65 1x70", `severity="none", namespace="team", object_namespace="team"`},
-	"FiveSpotNodesUnusable": {`caap5spot_object_machine_seconds_total{` + emptyPool + `, account="missed"}`,
-		"0+60x70", "0+120x70", `severity="warning", namespace="team", kind="MachineDeployment", object_namespace="team", name="p", cluster_name="w"`},
-	"FiveSpotAllObjectsFiltered":  {`caap5spot_watch_filter_objects{state="excluded"}`, "0x70", "3x70", `severity="warning"`},
-	"FiveSpotEdgeLate":            {`caap5spot_edge_lateness_seconds_count{edge="cleanup"}`, "0x70", "0x60 1x10", `severity="none", edge="cleanup"`},
-	"FiveSpotNodeGated":           {`caap5spot_nodegate_longest_gated_seconds{nodegate="team/g",cluster_name="w"}`, "60x70", "700x70", `severity="warning", nodegate="team/g", namespace="team", object_namespace="team", cluster_name="w"`},
-	"FiveSpotWithoutLeader":       {`leader_election_master_status{name="controller-leader-election-caap5spot"}`, "1x70", "0x70", `severity="critical"`},
-	"AetherNodeGated":             {`aether_guard_longest_gated_seconds{}`, "0x70", "700x70", `severity="warning"`},
-	"AetherNodesHeldOpen":         {`aether_guard_held_open_nodes{reason="MaxClosed"}`, "0x70", "3x70", `severity="critical", reason="MaxClosed"`},
-	"AetherGuardMissing":          {`aether_guard_gated_nodes{}`, "0x70", "0x10 stale", `severity="critical"`},
-	"AetherAgentUnchained":        {`aether_agent_chained{}`, "1x70", "0x70", `severity="warning", instance="node"`},
-	"AetherPluginTakenOut":        {`aether_agent_conflist_reasserts_total{}`, "0x70", "0+1x70", `severity="warning", instance="node"`},
-	"AetherTaintConflict":         {`aether_agent_taints_removed_total{}`, "1x60 3x10", "0+1x70", `severity="warning", instance="node"`},
-	"FiveSpotPoliciesNotRetained": {`caap5spot_unretained_policies{}`, "0x70", "1x70", `severity="warning"`},
+		"_x76 1x80", "_x75 1x80", `severity="none", namespace="team", object_namespace="team"`},
+	"FiveSpotNodesUnusable": {`caap5spot_object_unusable_ratio{` + emptyPool + `}`,
+		"0x3 1x80", "0x2 1x80", `severity="warning", namespace="team", kind="MachineDeployment", object_namespace="team", name="p", cluster_name="w"`},
+	"FiveSpotAllObjectsFiltered":  {`caap5spot_watch_filter_objects{state="excluded"}`, "0x80", "3x80", `severity="warning"`},
+	"FiveSpotEdgeLate":            {`caap5spot_edge_lateness_seconds_count{edge="cleanup"}`, "0x80", "0x70 1x10", `severity="none", edge="cleanup"`},
+	"FiveSpotNodeGated":           {`caap5spot_nodegate_longest_gated_seconds{nodegate="team/g",cluster_name="w"}`, "60x80", "700x80", `severity="warning", nodegate="team/g", namespace="team", object_namespace="team", cluster_name="w"`},
+	"FiveSpotWithoutLeader":       {`leader_election_master_status{name="controller-leader-election-caap5spot"}`, "1x80", "0x80", `severity="critical"`},
+	"AetherNodeGated":             {`aether_guard_longest_gated_seconds{}`, "0x80", "700x80", `severity="warning"`},
+	"AetherNodesHeldOpen":         {`aether_guard_held_open_nodes{reason="MaxClosed"}`, "0x80", "3x80", `severity="critical", reason="MaxClosed"`},
+	"AetherGuardMissing":          {`aether_guard_gated_nodes{}`, "0x80", "0x10 stale", `severity="critical"`},
+	"AetherAgentUnchained":        {`aether_agent_chained{}`, "1x80", "0x80", `severity="warning", instance="node"`},
+	"AetherPluginTakenOut":        {`aether_agent_conflist_reasserts_total{}`, "0x80", "0+1x80", `severity="warning", instance="node"`},
+	"AetherTaintConflict":         {`aether_agent_taints_removed_total{}`, "1x70 3x10", "0+1x80", `severity="warning", instance="node"`},
+	"FiveSpotPoliciesNotRetained": {`caap5spot_unretained_policies{}`, "0x80", "1x80", `severity="warning"`},
 	"FiveSpotClusterSleepsSoon": {`caap5spot_object_next_size_timestamp_seconds{namespace="caap5spot-system",object_namespace="team",cluster_name="w",size="0"}`,
-		"4801x70", "4800x70", `severity="none", namespace="team", object_namespace="team", cluster_name="w"`},
-	"FiveSpotAPIUnavailable": {`caap5spot_api_state{resource="nodegates",state="Forbidden"}`, "1 stale", "1x70",
+		"5401x80", "5400x80", `severity="none", namespace="team", object_namespace="team", cluster_name="w"`},
+	"FiveSpotAPIUnavailable": {`caap5spot_api_state{resource="nodegates",state="Forbidden"}`, "1 stale", "1x80",
 		`severity="warning", resource="nodegates", state="Forbidden"`},
-	"AetherPluginFailing": {`aether_agent_cni_failures_total{command="ADD",cause="Timeout"}`, "0x70", "0+1x70",
+	"AetherPluginFailing": {`aether_agent_cni_failures_total{command="ADD",cause="Timeout"}`, "0x80", "0+1x80",
 		`severity="warning", instance="node", command="ADD", cause="Timeout"`},
 }
 
@@ -81,14 +79,14 @@ const emptyPool = `namespace="caap5spot-system", kind="MachineDeployment", objec
 
 type alertCase struct{ metric, healthy, failing, labels string }
 
-// problemCase returns the case for an alert that fires once a problem has lasted the given minutes. At minute 65, the
+// problemCase returns the case for an alert that fires once a problem has lasted the given minutes. At minute 75, the
 // failing series has lasted exactly that long, and the healthy one a minute less. The series has the manager's
 // namespace, which the alert must replace with the object's namespace.
 func problemCase(problem string, minutes int, labels string) alertCase {
 	const object = `kind="k", object_namespace="team", name="m", cluster_name="w"`
 	return alertCase{
 		fmt.Sprintf(`caap5spot_object_problem{%s, namespace="caap5spot-system", problem=%q, reason="r"}`, object, problem),
-		fmt.Sprintf("_x%d 1x70", 66-minutes), fmt.Sprintf("_x%d 1x70", 65-minutes), object + `, namespace="team", ` + labels,
+		fmt.Sprintf("_x%d 1x80", 76-minutes), fmt.Sprintf("_x%d 1x80", 75-minutes), object + `, namespace="team", ` + labels,
 	}
 }
 
@@ -109,19 +107,13 @@ func TestEachAlertNamesTheRightClusterOnce(t *testing.T) {
 		}
 	}
 	g.Expect(firing).To(HaveLen(len(alertCases)))
-	promtool(g, t, "test", "rules", writeYAML(g, t, map[string]any{"rule_files": files, "evaluation_interval": "1m", "tests": []any{map[string]any{
-		"interval": "1m", "input_series": clusters, "promql_expr_test": []query{{`ALERTS{alertstate="firing"}`, "65m", firing}},
+	promtool(g, t, "test", "rules", writeYAML(g, t, map[string]any{"rule_files": files, "group_eval_order": groupOrder, "evaluation_interval": "1m", "tests": []any{map[string]any{
+		"interval": "1m", "input_series": clusters, "promql_expr_test": []query{{`ALERTS{alertstate="firing"}`, "75m", firing}},
 	}}}))
 }
 
 func alertsIn(g Gomega, path string) (names []string) {
-	data, err := os.ReadFile(path)
-	g.Expect(err).NotTo(HaveOccurred())
-	var given struct {
-		Groups []struct{ Rules []struct{ Alert string } }
-	}
-	g.Expect(yaml.Unmarshal(data, &given)).To(Succeed())
-	for _, group := range given.Groups {
+	for _, group := range readRules(g, path).Groups {
 		for _, rule := range group.Rules {
 			if rule.Alert != "" && !slices.Contains(names, rule.Alert) {
 				names = append(names, rule.Alert)
@@ -134,9 +126,7 @@ func alertsIn(g Gomega, path string) (names []string) {
 // addFailingCluster adds a cluster that is healthy except for the cause of one alert.
 func (f *fleet) addFailingCluster(alert string) {
 	manager := podTargets(alert, "manager", "caap5spot-manager", "capi-providers")
-	f.export(manager, "0x70", `process_start_time_seconds{}`, `caap5spot_edge_lateness_seconds_bucket{edge="cleanup",le="30"}`)
-	f.export(manager, "1x70", `caap5spot_object_machines{`+emptyPool+`, state="wanted"}`)
-	f.export(manager, "0x70", `caap5spot_object_machines{`+emptyPool+`, state="ready"}`)
+	f.export(manager, "0x80", `process_start_time_seconds{}`, `caap5spot_edge_lateness_seconds_bucket{edge="cleanup",le="30"}`)
 	for name, alertCase := range alertCases {
 		values, targets := alertCase.healthy, manager
 		if name == alert {

@@ -104,7 +104,7 @@ func (r *recording) expect(queries ...query) {
 	rules, err := filepath.Abs(r.rules)
 	r.g.Expect(err).NotTo(HaveOccurred())
 	promtool(r.g, r.t, "test", "rules", writeYAML(r.g, r.t, map[string]any{
-		"rule_files": []string{rules, r.writePagerRules()}, "group_eval_order": []string{"5spot", "pager"}, "evaluation_interval": r.interval.String(),
+		"rule_files": []string{rules, r.writePagerRules()}, "group_eval_order": groupOrder, "evaluation_interval": r.interval.String(),
 		"tests": []any{map[string]any{"interval": r.interval.String(), "input_series": input, "promql_expr_test": queries}},
 	}))
 }
@@ -126,32 +126,38 @@ func firedUntil(end string, alerts ...string) query {
 
 // page is an alert that pages someone from one time of a recording until another.
 type page struct {
-	alert, cluster string
-	from, until    time.Duration
+	alert, object string
+	from, until   time.Duration
 }
 
 // pagedOnly returns queries that expect exactly the given pages, each with one start and one end. As for a pager, an alert
-// with other labels is another alert.
-func (r *recording) pagedOnly(pages ...page) []query {
-	var once, starts, ends []sample
-	for _, p := range pages {
-		labels := fmt.Sprintf("{alertname=%q, cluster_name=%q}", "FiveSpot"+p.alert, p.cluster)
-		once = append(once, sample{labels, 1})
-		starts = append(starts, sample{labels, p.from.Minutes()})
-		ends = append(ends, sample{labels, p.until.Minutes()})
-	}
+// with other labels is another alert. A time may be a minute early, because a range excludes its start in Prometheus 3.
+func (r *recording) pagedOnly(pages ...page) (queries []query) {
 	end := (time.Duration(len(r.scrapes)-1) * r.interval).String()
-	over := func(function, changes string, want []sample) query {
-		return query{fmt.Sprintf("sum by (alertname, cluster_name) (%s_over_time(%s[%s]))", function, changes, end), end, want}
+	happensAt := func(change string, want time.Duration) query {
+		actual := fmt.Sprintf("max_over_time(%s[%s])", change, end)
+		return query{fmt.Sprintf("%s < %g or %[1]s > %[3]g", actual, want.Minutes()-1, want.Minutes()), end, nil}
 	}
-	return []query{over("count", "page:start", once), over("count", "page:end", once), over("max", "page:start", starts), over("max", "page:end", ends)}
+
+	var once []sample
+	for _, p := range pages {
+		labels := fmt.Sprintf("{alertname=%q, name=%q}", "FiveSpot"+p.alert, p.object)
+		once = append(once, sample{labels, 1})
+		queries = append(queries, happensAt("page:start"+labels, p.from), happensAt("page:end"+labels, p.until))
+	}
+	for _, change := range []string{"page:start", "page:end"} {
+		queries = append(queries, query{fmt.Sprintf("sum by (alertname, name) (count_over_time(%s[%s]))", change, end), end, once})
+	}
+	return queries
 }
 
-// writePagerRules returns a file whose rules record the minute in which a page starts or ends.
+// writePagerRules returns a file whose rules record the minute in which a page starts or ends. A page stays open while
+// Prometheus is down.
 func (r *recording) writePagerRules() string {
-	earlier := paging + " offset " + r.interval.String()
+	earlier := "page:open offset " + r.interval.String()
 	return writeYAML(r.g, r.t, map[string]any{"groups": []any{map[string]any{"name": "pager", "rules": []map[string]string{
-		{"record": "page:start", "expr": "(" + paging + " unless " + earlier + ") * time() / 60"},
-		{"record": "page:end", "expr": "(" + earlier + " unless " + paging + ") * time() / 60"},
+		{"record": "page:open", "expr": paging + " or " + earlier + " and on (cluster_name) " + prometheusDown},
+		{"record": "page:start", "expr": "(page:open unless " + earlier + ") * time() / 60"},
+		{"record": "page:end", "expr": "(" + earlier + " unless page:open) * time() / 60"},
 	}}}})
 }

@@ -20,6 +20,7 @@ package alerts_test
 
 import (
 	"encoding/json"
+	"slices"
 	"time"
 
 	. "github.com/onsi/gomega"
@@ -58,15 +59,30 @@ func (s *subject) schedule(startEarly string, windows ...v1alpha1.Window) {
 	case s.now() != recordingStart:
 	case s.sm != nil:
 		s.sm.Spec.Schedule.Windows, s.sm.Spec.StartEarly, s.sm.Spec.GracefulShutdownTimeout = windows, startEarly, "0s"
-	case s.cluster.Spec.Topology.IsDefined():
-		value, err := json.Marshal(map[string]any{"windows": windows, "replicas": map[string]int32{"inside": s.size, "outside": 0}})
-		s.g.Expect(err).NotTo(HaveOccurred())
-		s.cluster.Spec.Topology.Variables[0].Value.Raw = value
-		s.Apply(s.cluster)
+	case s.pool.Variable != nil:
+		s.setVariable(windows, s.size, 0)
 	default:
 		spec := &s.pool.Schedule.Spec
 		spec.Schedule.Windows, spec.StartEarly, spec.GracefulShutdownTimeout = windows, startEarly, "0s"
 	}
+}
+
+func (s *subject) setVariable(windows []v1alpha1.Window, inside, outside int32) {
+	value, err := json.Marshal(map[string]any{"windows": windows, "replicas": map[string]int32{"inside": inside, "outside": outside}})
+	s.g.Expect(err).NotTo(HaveOccurred())
+	s.pool.Variable.Value.Raw = value
+	s.Apply(s.cluster)
+}
+
+// resize edits the sizes of a pool that has the default windows.
+func (s *subject) resize(inside, outside int32) {
+	if s.pool.Variable != nil {
+		s.setVariable(fleetmodel.OfficeHours().Windows, inside, outside)
+		return
+	}
+	s.pool.Schedule.Spec.Inside.Replicas = &inside
+	s.pool.Schedule.Spec.Outside.Replicas = &outside
+	s.Apply(s.pool.Schedule)
 }
 
 func window(from, until time.Duration) v1alpha1.Window {
@@ -223,4 +239,52 @@ func deleteFollowedPool(returns time.Duration) func(*subject) {
 
 func pauseUntilTrouble(s *subject) {
 	s.cluster.Spec.Paused = new(s.now() > recordingStart && s.now() < trouble)
+}
+
+// raiseAndRevert asks for one more Node, which the provider rejects.
+func raiseAndRevert(wait time.Duration) func(*subject) {
+	return func(s *subject) {
+		switch s.now() {
+		case trouble:
+			s.resize(s.size+1, 0)
+		case trouble + minute:
+			slices.Reverse(s.Running) // Cluster API deletes a failed Machine first.
+			rejected := s.Running[0]
+			s.NotReady.Insert(rejected.Name)
+			rejected.Status.NodeRef.Name = ""
+			s.g.Expect(json.Unmarshal([]byte(`{"v1beta1": {"failureMessage": "quota exceeded"}}`), &rejected.Status.Deprecated)).To(Succeed())
+		case trouble + wait:
+			s.resize(s.size, 0)
+		}
+	}
+}
+
+// cordonOvernight cordons a Node that the night does not need. The morning needs it, and one more.
+func cordonOvernight(s *subject) {
+	switch s.now() {
+	case recordingStart:
+		s.pool.Schedule.Spec.Inside = &v1alpha1.PoolSize{Min: &s.size, Max: new(s.size + 2)}
+		s.pool.Schedule.Spec.Outside = v1alpha1.PoolSize{Min: new(int32(1)), Max: new(s.size - 1)}
+	case 20 * hour:
+		s.g.Expect(s.Running).To(HaveLen(int(s.size - 1)))
+		s.markOldest(1, s.Cordoned, true)
+	}
+}
+
+func flapAndPause(s *subject) {
+	flap(1)(s)
+	s.cluster.Spec.Paused = new(s.within(20*hour, 3*hour))
+}
+
+// flapConnection lets the Cluster answer for one minute in ten, in which the manager never restarts.
+func flapConnection(s *subject) {
+	mark(s.Unreachable, s.cluster.Name, s.isBroken() && s.now()%(10*minute) != 3*minute)
+}
+
+// flapWithGaps stops Prometheus once in the window, and once at night.
+func flapWithGaps(s *subject) {
+	flap(1)(s)
+	if s.within(13*hour, 6*minute) || s.within(20*hour, 30*minute) {
+		s.loseLastScrape(s.cluster.Name)
+	}
 }

@@ -28,7 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
-// AddPoolWithVariable is like AddPool for the only pool of a Cluster. The ClusterClass variable schedules it, without an
+// AddPoolWithVariable is like AddPool, but an override of the ClusterClass variable schedules the pool, without an
 // early start or a grace period, and its ScheduledPool does not exist.
 func (m *Model) AddPoolWithVariable(cluster *clusterv1.Cluster, name string, inside int32) *Pool {
 	p := m.AddPool(cluster, name, inside)
@@ -38,8 +38,10 @@ func (m *Model) AddPoolWithVariable(cluster *clusterv1.Cluster, name string, ins
 	variable := clusterv1.ClusterVariable{Name: variables.Schedule}
 	variable.Value.Raw = fmt.Appendf(nil, `{"windows": [{"days": ["mon-fri"], "start": "08:00", "end": "18:00"}], "replicas": {"inside": %d, "outside": 0}}`, inside)
 	cluster.Spec.Topology.ClassRef.Name = "class"
-	cluster.Spec.Topology.Variables = []clusterv1.ClusterVariable{variable}
-	cluster.Spec.Topology.Workers.MachineDeployments = []clusterv1.MachineDeploymentTopology{{Name: name}}
+	entry := clusterv1.MachineDeploymentTopology{Name: name}
+	entry.Variables.Overrides = []clusterv1.ClusterVariable{variable}
+	p.Variable = &entry.Variables.Overrides[0]
+	cluster.Spec.Topology.Workers.MachineDeployments = append(cluster.Spec.Topology.Workers.MachineDeployments, entry)
 	m.Apply(cluster)
 
 	var history report.History
