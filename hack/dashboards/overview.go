@@ -17,11 +17,15 @@ limitations under the License.
 package main
 
 import (
+	"github.com/grafana/grafana-foundation-sdk/go/cog"
 	"github.com/grafana/grafana-foundation-sdk/go/dashboard"
 )
 
 // selected matches the series that the variables of the fleet dashboard select.
 const selected = `cluster=~"$cluster", object_namespace=~"$namespace", cluster_name=~"$workload"`
+
+// alertsReference is the page that has the remedy of each problem.
+const alertsReference = "https://github.com/5spot/cluster-api-addon-provider-5spot/blob/main/docs/reference/alerts.md"
 
 // objectLabels identify an object within a management cluster.
 const objectLabels = "object_namespace, cluster_name, kind, name"
@@ -46,7 +50,10 @@ func withOverviewPanels(fleet *dashboard.DashboardBuilder) *dashboard.DashboardB
 	wastedNow := deduplicated(`rate(caap5spot_object_machine_seconds_total{`+selected+`, account="wasted"}[5m])`, "pod", objectLabels)
 	// The manager reports no problem for this alert, which only the rules can find.
 	unusable := `label_replace(ALERTS{` + selected + `, alertname="FiveSpotNodesUnusable"}, "problem", "NodesUnusable", "", "")`
-	problems := `caap5spot_object_problem{` + selected + `} or ` + unusable
+	// A sample during any normal transition can have this problem.
+	late := `caap5spot_object_problem{` + selected + `, problem="EdgeMissed"}`
+	problems := `caap5spot_object_problem{` + selected + `, problem!="EdgeMissed"} or (` + late + ` and ` + late + ` offset 2m) or ` + unusable
+	remedies := dashboard.NewDashboardLinkBuilder("Remedies").Type(dashboard.DashboardLinkTypeLink).Url(alertsReference).TargetBlank(true)
 	// Warnings other than failed windows get a higher value, which sorts them below the failures. They often apply to all
 	// hosts of a fleet.
 	otherWarnings := `2 * caap5spot_object_problem{` + selected + `, problem="NeedsAttention", reason!~"LastWindowFailed|VolumeDetachTimedOut"}`
@@ -65,7 +72,7 @@ func withOverviewPanels(fleet *dashboard.DashboardBuilder) *dashboard.DashboardB
 			machineHours("saved", "")+" * "+enteredPrice, "").NoValue("Enter a price").Decimals(2).Span(sixth)).
 		WithPanel(tablePanel("Problems", "Current problems and failed windows, followed by other Warnings. Each raises an alert if it lasts, except for the reasons Paused and ScaledByOthers.",
 			`sort(`+deduplicated(otherWarnings+` or `+problems, objectLabels, "problem", "reason")+`)`, "", "problem", "kind", "object_namespace", "name", "cluster_name", "reason").
-			NoValue("None reported").Height(tall).Span(full)).
+			Links([]cog.Builder[dashboard.DashboardLink]{remedies}).NoValue("None reported").Height(tall).Span(full)).
 		WithRow(dashboard.NewRowBuilder("Machine time")).
 		WithPanel(statPanel("Machine-hours", "Used: a Machine existed, even if its start failed. Saved: a schedule kept it off. Missed: a wanted Node was not Ready. Wasted: the part of the used hours above the scheduled size.",
 			machineHours(".*", "account"), "{{account}}").Decimals(0).Span(full - quarter)).

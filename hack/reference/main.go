@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command reference generates documentation from the code: the references of conditions, flags, RBAC rules
+// Command reference generates documentation from the code: the references of alerts, conditions, flags, RBAC rules
 // and taint ownership.
 package main
 
@@ -30,6 +30,7 @@ func main() {
 		name   string
 		render func() (string, error)
 	}{
+		{"alerts.md", alertsPage},
 		{"conditions.md", conditionsPage},
 		{"flags.md", flagsPage},
 		{"rbac.md", rbacPage},

@@ -89,7 +89,8 @@ func (f *fleet) managers(cluster string) {
 		`caap5spot_edge_lateness_seconds_bucket{edge="activation",le="1"}`, `caap5spot_edge_lateness_seconds_bucket{edge="activation",le="+Inf"}`,
 		`caap5spot_node_taint_delay_seconds_bucket{le="1"}`, `caap5spot_node_taint_delay_seconds_bucket{le="+Inf"}`)
 	f.export(leader, "1"+always, `caap5spot_paused_objects{kind="ScheduledMachine"}`)
-	f.export(leader, "1"+always, `caap5spot_object_problem{name="m",problem="NodeMissing"}`)
+	f.export(leader, "1"+always, `caap5spot_object_problem{name="m",problem="NodeMissing"}`, `caap5spot_object_problem{name="m",problem="EdgeMissed"}`)
+	f.export(leader, "_x64 1 1 stale", `caap5spot_object_problem{name="in-transition",problem="EdgeMissed"}`)
 	f.export(leader, "4"+always, `caap5spot_object_machines{name="m",state="wanted"}`)
 	f.export(leader, "3"+always, `caap5spot_object_machines{name="m",state="ready"}`)
 	f.export(leader, perSecond, `caap5spot_object_machine_seconds_total{cluster_name="w",account="saved"}`, `caap5spot_object_machine_seconds_total{name="m",account="wasted"}`)

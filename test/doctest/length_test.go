@@ -29,7 +29,7 @@ import (
 
 // listings are the reference pages that are generated from the code, or that a test compares with it.
 var listings = []string{
-	"docs/reference/api.md", "docs/reference/conditions.md", "docs/reference/flags.md",
+	"docs/reference/alerts.md", "docs/reference/api.md", "docs/reference/conditions.md", "docs/reference/flags.md",
 	"docs/reference/metrics.md", "docs/reference/rbac.md", "docs/reference/taint-ownership.md",
 }
 
