@@ -122,6 +122,10 @@ func (w *witness) watch(before, now Moment, slot int, isUndated bool) {
 		w.loss = loss{reason: v1alpha1.VolumeDetachTimedOutReason, text: "a host was deleted with its volume at " + at}
 	case now.killedPod:
 		w.loss = cmp.Or(w.loss, loss{reason: v1alpha1.DrainTimedOutReason, text: "a Pod was stopped without an eviction at " + at})
+	case now.isLoweredToItsNodesSince(before):
+		if w.loss.reason == v1alpha1.LastWindowFailedReason {
+			w.loss = loss{}
+		}
 	case !isOverdue, now.neededNodes() >= before.awaitedNodes(), now.isSuspended():
 	case now.ManagerDown:
 		w.unseenLoss = loss{v1alpha1.LastWindowFailedReason, "the manager missed the end of a window with overdue Nodes at " + at, mayContinue}
@@ -151,6 +155,16 @@ func (w *witness) watchOutage(before, now Moment, isOverdue, isUndated bool) {
 		}
 		*w = witness{loss: w.loss, wasReported: w.wasReported}
 	}
+}
+
+// isLoweredToItsNodesSince reports whether a user has repaired a shortage by editing the schedules. An edit that only
+// closes the last window is no repair.
+func (m Moment) isLoweredToItsNodesSince(before Moment) bool {
+	before.Now = m.Now
+	var none [slots]bool
+	closesLastWindow := before.wish().active != none && m.wish().active == none && !m.nextTransition().Equal(before.nextTransition())
+	isEdit := m.enabled() != before.enabled() && !closesLastWindow
+	return isEdit && before.lacksNodes() && !m.wish().own && m.ReadyNodes >= m.neededNodes()
 }
 
 func (m Moment) awaitsVolume() bool {

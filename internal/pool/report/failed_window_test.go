@@ -303,6 +303,16 @@ func TestStatusRemembersAWindowOnlyIfItEndsWithOverdueNodes(t *testing.T) {
 			*f.sp.Spec.Inside.Replicas = 1
 			f.observeAt(3*time.Hour, 1, 1)
 		}, false},
+		"a user stops the larger of two schedules": {func(f *fixture) {
+			shorter := f.sp.DeepCopy()
+			shorter.Name = "shorter"
+			shorter.Spec.Schedule.HoursOfDay = []string{"8-12"}
+			*shorter.Spec.Inside.Replicas = 1
+			f.others = append(f.others, shorter)
+			f.missFirstWindow()
+			f.stop()
+			f.observeAt(2*time.Hour, 1, 1)
+		}, true},
 		"a user cancels a Booking after an overdue start": {func(f *fixture) {
 			f.sp.Spec.Schedule = v1alpha1.Schedule{OnDemand: true}
 			f.others = append(f.others, &v1alpha1.Booking{ObjectMeta: named("job"), Spec: v1alpha1.BookingSpec{ClusterName: "fleet", Until: metav1.NewTime(evening)}})
