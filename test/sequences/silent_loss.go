@@ -114,7 +114,7 @@ func (w *witness) watch(before, now Moment, slot int, isUndated bool) {
 	isOverdue := !w.shortSince.IsZero() && now.Now.Sub(w.shortSince) >= overdueAfter
 	w.watchOutage(before, now, isOverdue, isUndated)
 	at := now.Now.Format("Mon 15:04:05")
-	mayContinue := now.mayStillNeed(before.neededNodes()) || now.statusLags && !now.ManagerDown
+	mayContinue := now.mayStillNeed(before.awaitedNodes()) || now.statusLags && !now.ManagerDown
 	switch {
 	case now.hasGainedNodeSince(before):
 		*w = witness{isBlind: w.isBlind}

@@ -100,6 +100,13 @@ func TestCordonOrScalingByAUserFailsNoWindow(t *testing.T) {
 	}
 }
 
+func TestMissingNodeOfAScaledDownPoolStaysAProblemIfTheNightNeedsIt(t *testing.T) {
+	s := settled(3, Size{}, spec{hours: byDay, inside: exactly(3), outside: between(0, 2)})
+	s.scale(1)
+	s.onNode(gateNode, 0)
+	expectVerdictAt(t, s, "19:00:00", "Problem/NodeMissing")
+}
+
 func TestRepairOfAScheduleFailsNoWindowIfOnlyAddedNodesWereMissing(t *testing.T) {
 	s := settled(3, Size{}, sized(byDay, exactly(3)))
 	s.scale(5)
