@@ -33,10 +33,10 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/parent"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -127,7 +127,7 @@ func expiryOf(b *v1alpha1.Booking) time.Time {
 	if missed := schedule.MissedBooking(b); missed != nil && missed.LastTransitionTime.After(b.Spec.Until.Time) {
 		return missed.LastTransitionTime.Add(retention)
 	}
-	return requeue.Latest(b.Spec.Until.Time, b.CreationTimestamp.Time).Add(retention)
+	return instants.Latest(b.Spec.Until.Time, b.CreationTimestamp.Time).Add(retention)
 }
 
 // delete deletes a Booking, unless a user has changed it since it was read.

@@ -25,9 +25,9 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
@@ -76,7 +76,7 @@ func newObserver(pools report.Reader) *observer {
 }
 
 func (o *observer) changesAt(t time.Time) {
-	o.nextChange = requeue.Next(o.evaluator.Now, o.nextChange, t)
+	o.nextChange = instants.Next(o.evaluator.Now, o.nextChange, t)
 }
 
 func notReady(reason, message string) metav1.Condition {

@@ -27,7 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
@@ -93,7 +93,7 @@ func (all demands) lookUp(s *snapshot, o client.Object) *demand {
 }
 
 func newDemand(o client.Object, now time.Time, changes ...time.Time) *demand {
-	return &demand{limit: noLimit, version: o.GetResourceVersion(), from: now, until: requeue.Next(now, append(changes, now.Add(maxDemandAge))...)}
+	return &demand{limit: noLimit, version: o.GetResourceVersion(), from: now, until: instants.Next(now, append(changes, now.Add(maxDemandAge))...)}
 }
 
 func machineDemand(ctx context.Context, c client.Reader, s *snapshot, sm *v1alpha1.ScheduledMachine) (*demand, error) {
@@ -137,7 +137,7 @@ func poolDemand(ctx context.Context, evaluator *schedules.Evaluator, s *snapshot
 	}
 	for _, source := range decision.Schedules() {
 		d.sharedMissing = d.sharedMissing || source.State.Missing != ""
-		if d.until = requeue.Next(s.Now, d.until, source.State.Opens); source.Name != "" && !source.IsDisabled() {
+		if d.until = instants.Next(s.Now, d.until, source.State.Opens); source.Name != "" && !source.IsDisabled() {
 			d.schedules = append(d.schedules, source.Name)
 		}
 	}

@@ -28,7 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -71,7 +71,7 @@ func (r *Reconciler) noticeOf(objects inputs.Objects) notice {
 	drain := shutdown.ForMachine(sm.Spec).NextDrain(plan, shutdown.StartOf(sm, objects.Machine).Time, now)
 	if drain.IsZero() && announced.After(now) && isUnknown(plan.At(announced)) {
 		keys, next := notices.At(announced, now)
-		return notice{keys: keys, drain: announced, changes: requeue.Earliest(next, announced)}
+		return notice{keys: keys, drain: announced, changes: instants.Earliest(next, announced)}
 	}
 	keys, next := notices.At(drain, now)
 	return notice{keys: keys, drain: drain, changes: next}

@@ -31,6 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/preflight"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -70,7 +71,7 @@ func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.
 		if quiet > 0 {
 			err = errors.Join(err, r.actor.FollowStatus(ctx, s, updated)) // Its writes must not wait for minutes.
 		}
-		return report.Later(s, requeue.After(s.Now, s.Now.Add(delay), requeue.Next(s.Now, computed.RequeueAt))), err
+		return report.Later(s, requeue.After(s.Now, s.Now.Add(delay), instants.Next(s.Now, computed.RequeueAt))), err
 	}
 	r.progress.Forget(client.ObjectKeyFromObject(updated))
 	computed = report.WithoutStep(in, computed)

@@ -21,7 +21,7 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 )
 
 const (
@@ -212,7 +212,7 @@ func (in Input) graceEnd(s NodeState) time.Time {
 	if in.AgentRemovesTaint || s.removals == 0 {
 		return s.MissingSince.Add(in.GracePeriod)
 	}
-	return requeue.Latest(s.MissingSince, s.removedAt).Add(max(in.GracePeriod, ConflictDelay(in.GracePeriod, s.removals)))
+	return instants.Latest(s.MissingSince, s.removedAt).Add(max(in.GracePeriod, ConflictDelay(in.GracePeriod, s.removals)))
 }
 
 // ConflictDelay returns initial for the first conflict. It doubles with each further conflict, up to

@@ -25,7 +25,7 @@ import (
 	storagev1 "k8s.io/api/storage/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 )
 
 // Input holds everything that [Decide] needs to evaluate one Node.
@@ -171,7 +171,7 @@ func (in Input) collectEvidence(agents []Agent) (d Decision) {
 func (in Input) failedSinceInstallation(down []Agent) bool {
 	for _, agent := range down {
 		// The first Pods of a DaemonSet start as unready.
-		installed := requeue.Latest(in.Since, agent.DaemonSet.CreationTimestamp.Add(startupWindow))
+		installed := instants.Latest(in.Since, agent.DaemonSet.CreationTimestamp.Add(startupWindow))
 		if !slices.ContainsFunc(agent.Pods, func(pod Pod) bool { return pod.since.After(installed) }) {
 			return false
 		}
@@ -209,10 +209,10 @@ func (s Startup) untilCounts(agent Agent, pod Pod, now time.Time) time.Duration 
 	from := now
 	isLeftOver := !pod.since.After(s.staleReadyAt) || pod.since.Before(s.firstHeartbeat)
 	if isLeftOver {
-		from = requeue.Latest(from, s.At.Add(startupWindow))
+		from = instants.Latest(from, s.At.Add(startupWindow))
 	}
 	if agent.MinReady > 0 {
-		from = requeue.Latest(from, pod.since.Add(agent.MinReady))
+		from = instants.Latest(from, pod.since.Add(agent.MinReady))
 	}
 	return from.Sub(now)
 }
@@ -225,7 +225,7 @@ func (in Input) lastStaleReadyTime() (latest time.Time) {
 			// A Pod created after the Node joined was started by the current kubelet, so its status is fresh.
 			fresh := in.State.Startup.Reason == ReasonNewNode && !pod.created.Before(in.Node.CreationTimestamp.Time)
 			if pod.Ready && !fresh {
-				latest = requeue.Latest(latest, pod.since)
+				latest = instants.Latest(latest, pod.since)
 			}
 		}
 	}
@@ -248,7 +248,7 @@ func (in Input) missingSince(down []Agent) time.Time {
 			return in.Now
 		}
 		for _, pod := range agent.Pods {
-			since = requeue.Latest(since, pod.since)
+			since = instants.Latest(since, pod.since)
 		}
 	}
 	if since.After(in.Now) {

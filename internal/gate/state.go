@@ -28,7 +28,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/resourceversion"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 )
 
 // NodeState holds what this replica has observed about a Node and cannot read back from the Node object.
@@ -262,7 +262,7 @@ func (s NodeState) WaitingSince() time.Time {
 	if s.off || s.GatedSince.IsZero() {
 		return time.Time{}
 	}
-	return requeue.Latest(s.GatedSince, s.onSince)
+	return instants.Latest(s.GatedSince, s.onSince)
 }
 
 // GatedFor returns the time that has passed since [NodeState.WaitingSince], or zero.

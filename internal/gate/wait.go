@@ -19,7 +19,7 @@ package gate
 import (
 	"time"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 )
 
 // wait is what a NodeGate tracks about a Node during one boot. The zero value describes a Node that has just started.
@@ -75,7 +75,7 @@ func (in Input) trackWait(s *NodeState, agents []Agent) {
 		w.finished = false // A label that arrives soon after the start is a part of the start.
 	}
 	if unknown && !s.GatedSince.IsZero() {
-		w.since = requeue.Latest(s.Startup.At, s.GatedSince)
+		w.since = instants.Latest(s.Startup.At, s.GatedSince)
 	}
 	dependsOnPeers := in.Timeout == 0
 	if dependsOnPeers && in.PeerReady {

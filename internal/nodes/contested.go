@@ -27,7 +27,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -86,11 +86,11 @@ func (h *restoreHistory) contestOf(node *corev1.Node, declared []v1alpha1.NodeTa
 			continue
 		}
 		c.conflicts = append(c.conflicts, taints.Conflict{Key: taint.Key, Effect: taint.Effect, Reason: taints.RemovedRepeatedly})
-		c.changesAt = requeue.Earliest(c.changesAt, r.forgottenAt())
+		c.changesAt = instants.Earliest(c.changesAt, r.forgottenAt())
 		nextRestore := r.last.Add(gate.ConflictDelay(gate.MinConflictDelay, r.count))
 		if now.Before(nextRestore) {
 			c.delayed = append(c.delayed, taint)
-			c.changesAt = requeue.Earliest(c.changesAt, nextRestore)
+			c.changesAt = instants.Earliest(c.changesAt, nextRestore)
 		}
 	}
 	return c

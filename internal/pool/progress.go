@@ -31,7 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
@@ -149,10 +149,10 @@ func (p Pool) ProgressOf(ctx context.Context, c client.Reader, machines []cluste
 			progress.ReadyNodes++
 			progress.nodeNames = append(progress.nodeNames, m.Status.NodeRef.Name)
 			if !IsOutdated(m) {
-				progress.LastArrival = requeue.Latest(progress.LastArrival, arrivalOf(m))
+				progress.LastArrival = instants.Latest(progress.LastArrival, arrivalOf(m))
 			}
 		default:
-			progress.LastCreation = requeue.Latest(progress.LastCreation, m.CreationTimestamp.Time)
+			progress.LastCreation = instants.Latest(progress.LastCreation, m.CreationTimestamp.Time)
 		}
 	}
 	if mp, ok := p.Object.(*clusterv1.MachinePool); ok && len(machines) == 0 {

@@ -26,8 +26,8 @@ import (
 	"sigs.k8s.io/cluster-api/util/annotations"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
@@ -179,7 +179,7 @@ func settleTaints(stored, declared *Taints, revision string, now time.Time, sett
 	kept.Revision = revision
 	kept.Until = now.Add(settlingTime).UTC()
 	if stored.Revision == revision {
-		kept.Until = requeue.Earliest(kept.Until, stored.Until)
+		kept.Until = instants.Earliest(kept.Until, stored.Until)
 	}
 	if now.Before(kept.Until) {
 		return kept

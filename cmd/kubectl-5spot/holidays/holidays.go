@@ -32,7 +32,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 )
 
 const (
@@ -165,7 +165,7 @@ func (h *Holidays) Summary() []string {
 	}
 	last, weekdaysOff := h.today, map[time.Time]bool{}
 	for _, s := range mergeSpans(h.spans, false) {
-		last = requeue.Latest(last, s.lastDay())
+		last = instants.Latest(last, s.lastDay())
 		for date := s.from.Truncate(day); !date.Add(day).After(s.end); date = date.Add(day) {
 			if !date.Before(s.from) && date.Weekday() != time.Saturday && date.Weekday() != time.Sunday {
 				weekdaysOff[date] = !s.active

@@ -23,7 +23,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 )
 
 const (
@@ -105,7 +105,7 @@ func (im *importer) importEvents(events []*event) {
 			}
 		}
 		s.eachOccurrence(&im.expander, func(e *event, start, end time.Time) {
-			if requeue.Latest(start, end).After(im.today) && start.Before(im.horizon) {
+			if instants.Latest(start, end).After(im.today) && start.Before(im.horizon) {
 				upcoming[e] = im.appendSpans(upcoming[e], span{from: start, end: end, name: e.name})
 			}
 		}, func(e *event, err error) { failures[e] = err })
@@ -117,7 +117,7 @@ func (im *importer) importEvents(events []*event) {
 		isWorkday := err == nil && l.match(makeUpWorkday)
 		if isWorkday {
 			for _, s := range upcoming[e] {
-				im.workdays = append(im.workdays, span{from: s.from.Truncate(day), end: requeue.Latest(s.from.Truncate(day), s.lastDay()).Add(day)})
+				im.workdays = append(im.workdays, span{from: s.from.Truncate(day), end: instants.Latest(s.from.Truncate(day), s.lastDay()).Add(day)})
 			}
 		}
 		switch {
@@ -159,7 +159,7 @@ func (im *importer) addOccurrences(e *event, occurrences []span, mapping *filter
 				return err
 			}
 		}
-		s.from = requeue.Latest(s.from, im.today)
+		s.from = instants.Latest(s.from, im.today)
 		s.end = earlier(s.end, im.horizon)
 		if s.from.Before(s.end) {
 			spans = append(spans, s)
@@ -175,7 +175,7 @@ func (im *importer) addOccurrences(e *event, occurrences []span, mapping *filter
 // appendHours appends one span with the hours of a filter for each upcoming day of an occurrence.
 func (im *importer) appendHours(spans []span, s span, hours *filter) []span {
 	end := earlier(s.end, im.horizon)
-	for date := requeue.Latest(s.from.Truncate(day), im.today); date.Before(end) && !im.exceedsLimits(); date = date.Add(day) {
+	for date := instants.Latest(s.from.Truncate(day), im.today); date.Before(end) && !im.exceedsLimits(); date = date.Add(day) {
 		s.from, s.end = date.Add(hours.start), date.Add(hours.end)
 		spans = im.appendSpans(spans, s)
 	}

@@ -22,7 +22,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 )
 
 // span is a range of local times, [from, end), that becomes one exception.
@@ -69,7 +69,7 @@ func mergeSpans(all []span, keepNames bool) []span {
 			continue
 		}
 		last := &merged[i]
-		last.end = requeue.Latest(last.end, next.end)
+		last.end = instants.Latest(last.end, next.end)
 		if !strings.Contains(", "+last.name+", ", ", "+next.name+", ") {
 			last.name = shorten(last.name+", "+next.name, maxNameLength)
 		}

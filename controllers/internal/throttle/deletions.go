@@ -24,7 +24,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 )
 
 const (
@@ -117,7 +117,7 @@ func (c *clusterSlots) reserve(machine types.UID, probe func() (reachable bool, 
 	case len(c.slots) < maxUnreachableDeletions:
 		slot = now
 	default:
-		slot = requeue.Latest(c.nextSlot, now)
+		slot = instants.Latest(c.nextSlot, now)
 		c.nextSlot = slot.Add(deletionInterval)
 	}
 	c.slots[machine] = slot

@@ -18,33 +18,18 @@ limitations under the License.
 package requeue
 
 import (
-	"slices"
 	"time"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 )
 
 // immediately is the delay for a deadline that has passed. A delay of zero would disable the requeue.
 const immediately = time.Millisecond
 
-// Earliest returns the earliest non-zero time, or the zero time if there is none.
-func Earliest(times ...time.Time) time.Time { return Next(time.Time{}, times...) }
-
-// Latest returns the latest of one or more times.
-func Latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
-
-// Next returns the earliest time that is after now, or the zero time if there is none.
-func Next(now time.Time, times ...time.Time) (next time.Time) {
-	for _, t := range times {
-		if t.After(now) && (next.IsZero() || t.Before(next)) {
-			next = t
-		}
-	}
-	return next
-}
-
 // After returns the RequeueAfter for the earliest non-zero deadline, or zero if there is none. A deadline that
-// has passed causes an immediate requeue. To ignore such deadlines, pass the result of [Next].
+// has passed causes an immediate requeue. To ignore such deadlines, pass the result of [instants.Next].
 func After(now time.Time, deadlines ...time.Time) time.Duration {
-	first := Earliest(deadlines...)
+	first := instants.Earliest(deadlines...)
 	if first.IsZero() {
 		return 0
 	}
@@ -54,7 +39,7 @@ func After(now time.Time, deadlines ...time.Time) time.Duration {
 // AfterReconcile is like [After] for a reconcile that evaluated its object at an earlier time. A deadline that has
 // passed since then is still new, so its requeue does not wait for the backoff after an error.
 func AfterReconcile(evaluated, now time.Time, deadlines ...time.Time) time.Duration {
-	if Earliest(deadlines...).After(evaluated) {
+	if instants.Earliest(deadlines...).After(evaluated) {
 		return max(After(now, deadlines...), 2*immediately)
 	}
 	return After(now, deadlines...)

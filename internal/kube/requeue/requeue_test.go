@@ -26,6 +26,8 @@ import (
 	. "github.com/onsi/gomega"
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 )
 
 func TestAfterReturnsTheDelayUntilTheEarliestDeadline(t *testing.T) {
@@ -34,7 +36,7 @@ func TestAfterReturnsTheDelayUntilTheEarliestDeadline(t *testing.T) {
 	g.Expect(After(now, time.Time{})).To(BeZero())
 	g.Expect(After(now, later, time.Time{}, soon)).To(Equal(time.Minute))
 	g.Expect(After(now, later, past)).To(Equal(immediately))
-	g.Expect(After(now, Next(now, later, past, now))).To(Equal(time.Hour))
+	g.Expect(After(now, instants.Next(now, later, past, now))).To(Equal(time.Hour))
 }
 
 func TestFailedReconcileIsRetriedAtItsDeadlineOrAfterTheBackoff(t *testing.T) {

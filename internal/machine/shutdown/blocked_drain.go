@@ -26,8 +26,8 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 )
 
 // Owner is a ScheduledMachine or a pool.
@@ -42,7 +42,7 @@ func ResumedAt(o Owner, now time.Time) time.Time {
 	if paused.Status == metav1.ConditionTrue {
 		return now
 	}
-	return requeue.Latest(o.GetCreationTimestamp().Time, paused.LastTransitionTime.Time)
+	return instants.Latest(o.GetCreationTimestamp().Time, paused.LastTransitionTime.Time)
 }
 
 // BlockedDrain returns the new DrainBlocked condition, or nil. The condition of an earlier drain is first removed,

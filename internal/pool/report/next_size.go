@@ -23,7 +23,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
@@ -32,7 +32,7 @@ func setNextSize(st *v1alpha1.ScheduledPoolStatus, listed, omitted []v1alpha1.Po
 	all := slices.Concat(listed, omitted)
 	var first time.Time
 	for i := range all {
-		first = requeue.Earliest(first, all[i].NextSizeTime.Time)
+		first = instants.Earliest(first, all[i].NextSizeTime.Time)
 	}
 	if first.IsZero() {
 		return

@@ -28,7 +28,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 )
@@ -85,7 +85,7 @@ func (f *bootingFleet) runUntil(end time.Time) {
 		for _, p := range f.pools {
 			times = append(times, f.scale(p))
 		}
-		f.now = requeue.Next(f.now, append(times, f.now.Add(f.requeueAfter))...)
+		f.now = instants.Next(f.now, append(times, f.now.Add(f.requeueAfter))...)
 	}
 }
 

@@ -28,6 +28,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -95,7 +96,7 @@ func (o Observation) nextChange(now time.Time) time.Time {
 			times = append(times, now.Add(taintsRetry))
 		}
 	}
-	return requeue.Next(now, times...)
+	return instants.Next(now, times...)
 }
 
 // activeOverride returns status.override.

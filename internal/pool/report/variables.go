@@ -29,7 +29,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
@@ -123,6 +123,6 @@ func (r Reader) ReadVariables(ctx context.Context, p pool.Pool, cluster *cluster
 	return VariableReport{
 		Finding:    observed.judge(report, scheduleFacts{}),
 		History:    History{Last: report, cause: observed.nextCause(report)},
-		NextChange: requeue.Next(r.Evaluator.Now, observed.decision.Until(), outcome.NextDeadline(report.Outcome), r.Evaluator.Now.Add(observed.RecheckAfter)),
+		NextChange: instants.Next(r.Evaluator.Now, observed.decision.Until(), outcome.NextDeadline(report.Outcome), r.Evaluator.Now.Add(observed.RecheckAfter)),
 	}, nil
 }

@@ -22,7 +22,7 @@ import (
 	"time"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -83,7 +83,7 @@ func (s Source) lastTransition() time.Time {
 
 // nextTransition returns the next time at which the schedule must be evaluated again, or zero. Unlike State.Until, it
 // includes a regular transition during a Booking.
-func (s Source) nextTransition() time.Time { return requeue.Earliest(s.State.Until, s.regularUntil) }
+func (s Source) nextTransition() time.Time { return instants.Earliest(s.State.Until, s.regularUntil) }
 
 // isBridged reports whether a Booking has kept the schedule active across its previous regular transition.
 func (s Source) isBridged() bool { return s.State.Since.Before(s.lastTransition()) }

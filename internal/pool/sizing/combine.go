@@ -21,7 +21,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 )
 
 // Target is the combination of a pool's valid and enabled schedules.
@@ -94,7 +94,7 @@ func combine(sources []Source) (t Target) {
 func (t Target) with(s Source) Target {
 	t.Sources = append(t.Sources, s)
 	t.Active = t.Active || s.IsActive()
-	t.Until = requeue.Earliest(t.Until, s.State.Until)
+	t.Until = instants.Earliest(t.Until, s.State.Until)
 	t.Size = Largest(t.Size, s.size())
 	t.Outside = Largest(t.Outside, s.Outside)
 	if s.Inside == nil {
@@ -104,7 +104,7 @@ func (t Target) with(s Source) Target {
 	if s.OnlyRaises {
 		t.Raise = Largest(t.Raise, s.size())
 	} else {
-		t.Since = requeue.Latest(t.Since, s.lastTransition())
+		t.Since = instants.Latest(t.Since, s.lastTransition())
 	}
 	return t
 }

@@ -23,7 +23,7 @@ package sizing
 import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 )
 
 // This file decides the size of a pool. Read it from top to bottom:
@@ -160,7 +160,7 @@ func (c situation) onlyAdd(s State) State {
 	}
 	if c.transition {
 		s.seen.Settling.Transition = true
-		s.Applied.Since = requeue.Latest(s.Applied.Since, c.Target.Since)
+		s.Applied.Since = instants.Latest(s.Applied.Since, c.Target.Since)
 	}
 	if c.lostLeadingSchedule(s) {
 		return c.growEarly(s, c.Target.Raise, c.Target.Raise.Min)

@@ -21,7 +21,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 )
 
 // Input holds everything that the size of a pool depends on.
@@ -112,7 +112,7 @@ func (d Decision) Until() time.Time {
 	for _, s := range d.in.Sources {
 		times = append(times, s.nextTransition())
 	}
-	return requeue.Next(d.in.Now, times...)
+	return instants.Next(d.in.Now, times...)
 }
 
 // Result returns the state after the settling time and the grace period, if nothing else happens meanwhile.

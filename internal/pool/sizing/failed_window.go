@@ -20,7 +20,7 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 )
 
 // DemandAt returns the Nodes that the pool's current schedules want at another time, and their next transition.
@@ -42,7 +42,7 @@ func (d Decision) DemandAt(t time.Time) (nodes int32, until time.Time) {
 func UnseenFailure(d Decision, since time.Time, nodesAt func(time.Time) int32) string {
 	stored := d.in.State
 	next := stored.seen.Next
-	announced := outcome.Announcement{Time: next.At.Time, Min: next.Min, Max: next.Max, Since: requeue.Latest(since, stored.Applied.Since)}
+	announced := outcome.Announcement{Time: next.At.Time, Min: next.Min, Max: next.Max, Since: instants.Latest(since, stored.Applied.Since)}
 	hasSettledSchedules := d.isScheduled() && !stored.seen.Settling.inProgress()
 	if !announced.WasMissed(d.in.Now) || !hasSettledSchedules {
 		return ""

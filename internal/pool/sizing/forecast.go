@@ -20,7 +20,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -94,7 +94,7 @@ func hoursWithAtLeast(d Decision, hosts int32, from, to time.Time, load Load) (h
 		if then.Replicas = size.Min; load == AtMaximum {
 			then.Replicas = size.Max
 		}
-		if end := requeue.Earliest(then.Until(), to); end.After(from) {
+		if end := instants.Earliest(then.Until(), to); end.After(from) {
 			hours, from = hours+float64(max(then.Replicas, hosts))*end.Sub(from).Hours(), end
 		}
 	}
@@ -106,7 +106,7 @@ func hoursWithAtLeast(d Decision, hosts int32, from, to time.Time, load Load) (h
 func (d Decision) Edges() (activation, cleanup time.Time) {
 	for _, s := range d.Target.Sources {
 		on, off := s.Plan().Edges(d.Time())
-		activation, cleanup = requeue.Earliest(activation, on), requeue.Earliest(cleanup, off)
+		activation, cleanup = instants.Earliest(activation, on), instants.Earliest(cleanup, off)
 	}
 	return activation, cleanup
 }

@@ -21,7 +21,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
@@ -71,7 +71,7 @@ func planSurplus(running []surplus, replicas, limit int32, now time.Time) (perio
 		remaining := max(period.Remaining, limit)
 		if remaining < replicas {
 			// Setting the clock back must not extend the period.
-			periods = append(periods, surplus{Remaining: remaining, Start: requeue.Earliest(period.Start, now)})
+			periods = append(periods, surplus{Remaining: remaining, Start: instants.Earliest(period.Start, now)})
 			replicas = remaining
 		}
 	}
@@ -91,7 +91,7 @@ func (c situation) lower(s State, replicas int32) State {
 	}
 	limit := s.drainLimitFor(replicas)
 	if c.in.UnknownNodes {
-		wait := nodeLookup{Since: requeue.Earliest(earlier.Since, c.in.Now.UTC().Truncate(time.Second))}
+		wait := nodeLookup{Since: instants.Earliest(earlier.Since, c.in.Now.UTC().Truncate(time.Second))}
 		timeout := shutdown.ShorterTimeout(limit.Timeout.Duration, c.in.OwnDrainTimeout)
 		if timeout > 0 {
 			wait.Until = wait.Since.Add(timeout)
@@ -172,7 +172,7 @@ func (s State) GraceStarts() (starts []string) {
 // GraceEnd returns the next end of a grace period, or zero if there is none.
 func (d Decision) GraceEnd() (end time.Time) {
 	for _, period := range d.surplus() {
-		end = requeue.Next(d.in.Now, end, d.endOf(period))
+		end = instants.Next(d.in.Now, end, d.endOf(period))
 	}
 	return end
 }

@@ -25,7 +25,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 )
 
 // The autoscaler maximum is held down while the cluster-autoscaler would add Nodes that no pending Pod needs or
@@ -144,7 +144,7 @@ func heldWhileOpening(d Decision) State {
 	case d.in.ReadyNodes >= d.Replicas, !d.Target.HasScheduledPool():
 		return d.State
 	case continues:
-		return d.heldAt(0, d.Replicas, requeue.Earliest(until, before.hold.Until.Time), OpeningAnnotation)
+		return d.heldAt(0, d.Replicas, instants.Earliest(until, before.hold.Until.Time), OpeningAnnotation)
 	case before.Replicas == 0:
 		return d.heldAt(0, d.Replicas, until, OpeningAnnotation)
 	default:

@@ -23,7 +23,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
@@ -61,7 +61,7 @@ func withNotices(d Decision) Decision {
 	if d.Size().Bounds {
 		removals, next := findRemovals(d, d.Size().Max)
 		d.removalsAtMaximum = removals
-		d.nextNotice = requeue.Earliest(d.nextNotice, next)
+		d.nextNotice = instants.Earliest(d.nextNotice, next)
 	}
 	return d
 }
@@ -82,7 +82,7 @@ func findRemovals(d Decision, replicas int32) (removals []Removal, nextNotice ti
 		if then.Replicas < replicas {
 			replicas = then.Replicas
 			keys, next := notices.At(in.Now, d.in.Now)
-			nextNotice = requeue.Earliest(nextNotice, next)
+			nextNotice = instants.Earliest(nextNotice, next)
 			if len(keys) > 0 {
 				removals = append(removals, Removal{Drain: in.Now, Remaining: replicas, Notices: keys})
 			}

@@ -22,7 +22,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/lateness"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
@@ -104,7 +104,7 @@ func (d Decision) LastChange() (last time.Time) {
 	}
 	for _, t := range times {
 		if !t.After(d.in.Now) {
-			last = requeue.Latest(last, t)
+			last = instants.Latest(last, t)
 		}
 	}
 	return last

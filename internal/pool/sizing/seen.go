@@ -24,7 +24,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 )
@@ -135,7 +135,7 @@ type nextTransition struct {
 func (t Target) nextTransition() nextTransition {
 	var at time.Time
 	for _, s := range t.Sources {
-		at = requeue.Earliest(at, s.nextTransition())
+		at = instants.Earliest(at, s.nextTransition())
 	}
 	if at.IsZero() {
 		return nextTransition{}

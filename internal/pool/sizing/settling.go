@@ -24,7 +24,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -99,7 +99,7 @@ func hasNewTransition(s State, t Target) bool {
 	var since time.Time
 	for _, source := range t.Sources {
 		if !source.OnlyRaises && !source.isBridged() {
-			since = requeue.Latest(since, source.lastTransition())
+			since = instants.Latest(since, source.lastTransition())
 		}
 	}
 	return since.After(s.Applied.Since) && (!s.seen.exists() || s.seen.Next.hasPassed(since))
@@ -202,7 +202,7 @@ func settlingEnd(s State, t Target, in Input) time.Time {
 		hadStarted := state.Since.Before(s.Applied.Since) && state.Until.Sub(s.Applied.Since) <= inputs.MaxAutoEarlyStart
 		lostEarlyStart := lostLeadTime && hadStarted
 		if lostEarlyStart || source.lostLeadTimeOfBooking(s, in.Now) {
-			end = requeue.Latest(end, state.Until)
+			end = instants.Latest(end, state.Until)
 		}
 	}
 	return end
@@ -262,7 +262,7 @@ func (o overrideChanges) stopPool(s State, t Target) bool {
 
 // settle records the current schedules as the settled ones, and forgets what only earlier ones needed.
 func (c situation) settle(s State) State {
-	s.Applied.Since = requeue.Latest(s.Applied.Since, c.Target.Since) // After a rollback, an earlier release would see a transition.
+	s.Applied.Since = instants.Latest(s.Applied.Since, c.Target.Since) // After a rollback, an earlier release would see a transition.
 	s.seen.Settling = settling{}
 	s.seen.Next = c.Target.nextTransition()
 	s.seen.Precedence = c.Target.precedence

@@ -31,8 +31,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -143,7 +143,7 @@ func effectiveStart(b *v1alpha1.Booking) int64 {
 
 // StartAfter returns the start of a Booking, or now if it has begun.
 func StartAfter(b *v1alpha1.Booking, now time.Time) time.Time {
-	return requeue.Latest(now, b.Spec.From.Time)
+	return instants.Latest(now, b.Spec.From.Time)
 }
 
 // OfMachine returns the accepted Bookings that name a ScheduledMachine and its Cluster.

@@ -25,8 +25,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/fields"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -55,7 +55,7 @@ func (e *examiner) findLag(o status.Object, observedGeneration int64, nextChange
 	case observedGeneration != o.GetGeneration():
 		found = lag{fields.EditedAt(o), "The status describes an earlier spec"}
 	}
-	due := requeue.Earliest(nextChange, outcome.NextDeadline(measured))
+	due := instants.Earliest(nextChange, outcome.NextDeadline(measured))
 	hasPassed := !due.IsZero() && due.Before(e.Now)
 	isEarliest := found.message == "" || due.Before(found.since)
 	if hasPassed && isEarliest {
@@ -94,7 +94,7 @@ func findCountLag(h *Hosts, sp *v1alpha1.ScheduledPool, reported int32) lag {
 	if h.ReadyReplicas == nil || reported <= *h.ReadyReplicas {
 		return lag{}
 	}
-	since := requeue.Latest(fields.WrittenAt(h.Object), fields.WrittenAt(sp))
+	since := instants.Latest(fields.WrittenAt(h.Object), fields.WrittenAt(sp))
 	return lag{since, fmt.Sprintf("ScheduledPool %s reports %d Ready Nodes, but Cluster API reports %d", sp.Name, reported, *h.ReadyReplicas)}
 }
 

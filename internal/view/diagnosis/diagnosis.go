@@ -29,8 +29,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -208,7 +208,7 @@ func (e *examiner) judge(who Subject, o status.Object, observedGeneration int64,
 		nextChange = time.Time{}
 		measured = nil
 	default:
-		nextChange = requeue.Earliest(nextChange, e.endOfProgress(o, v.Finding))
+		nextChange = instants.Earliest(nextChange, e.endOfProgress(o, v.Finding))
 	}
 	pausedBy := e.PausedBy(who, o)
 	e.notePause(pausedBy)

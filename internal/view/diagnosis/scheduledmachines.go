@@ -28,7 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/lateness"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -59,7 +59,7 @@ func (e *examiner) checkScheduledMachine(sm *v1alpha1.ScheduledMachine) {
 		found = append(found, Problem{who, reclaimNotArmed, reclaim})
 	}
 	activation, cleanup := AnnouncedEdges(sm)
-	first := requeue.Earliest(activation, cleanup)
+	first := instants.Earliest(activation, cleanup)
 	switch {
 	case first.IsZero(), first.After(e.Now):
 	case first.Equal(activation):

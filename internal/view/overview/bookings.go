@@ -24,7 +24,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/lateness"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/diagnosis"
@@ -81,7 +81,7 @@ func lastActivation(d sizing.Decision) time.Time {
 	if !d.Target.IsBooked() || len(booked) == 0 {
 		return d.Target.Since
 	}
-	return requeue.Latest(d.Target.Since, booked[0].Spec.From.Time, booked[0].CreationTimestamp.Time)
+	return instants.Latest(d.Target.Since, booked[0].Spec.From.Time, booked[0].CreationTimestamp.Time)
 }
 
 // maxListedBookings keeps the Bookings of CI jobs from filling a row.

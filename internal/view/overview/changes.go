@@ -24,8 +24,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/fields"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -59,7 +59,7 @@ func lastChangeOfMachine(objects inputs.Objects, state schedule.State) time.Time
 	all := changes{state.Since}
 	all.addEdit(objects.ScheduledMachine)
 	all.addInputs(objects.Shared, objects.Bookings, objects.Override, objects.SharedOverride)
-	return requeue.Latest(all...)
+	return instants.Latest(all...)
 }
 
 func (b *builder) lastChangeOfPool(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision, schedules []*v1alpha1.ScheduledPool) time.Time {
@@ -72,5 +72,5 @@ func (b *builder) lastChangeOfPool(ctx context.Context, p pool.Pool, cluster *cl
 		all.addEdit(sp)
 		all.addInputs(objects.Shared, nil, objects.Override, objects.SharedOverride)
 	}
-	return requeue.Latest(all...)
+	return instants.Latest(all...)
 }

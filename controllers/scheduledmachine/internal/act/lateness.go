@@ -20,7 +20,7 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 )
 
 // unhandledWindowEnd returns the end of the last window, if status.nextCleanup predicted it and the grace period has
@@ -31,5 +31,5 @@ func unhandledWindowEnd(s state.Snapshot) time.Time {
 		return time.Time{}
 	}
 	// The announced time is later if an override has expired and was deleted.
-	return requeue.Latest(s.LastTransition, announced.Time)
+	return instants.Latest(s.LastTransition, announced.Time)
 }

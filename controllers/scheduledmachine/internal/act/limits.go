@@ -28,7 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/throttle"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -81,5 +81,5 @@ func postpone(s state.Snapshot, next decide.Step, p *throttle.Postponement) deci
 			"Check the admission webhooks of Cluster API and of the providers of %s and %s", s.Sources.Infrastructure.Kind.Kind, s.Sources.Bootstrap.Kind.Kind)
 	}
 	next.Postponed = p
-	return next.Until(requeue.Earliest(next.RequeueAt, s.Now.Add(p.RetryAfter())))
+	return next.Until(instants.Earliest(next.RequeueAt, s.Now.Add(p.RetryAfter())))
 }

@@ -26,8 +26,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -88,7 +88,7 @@ func deleteAfterNodeLookup(s state.Snapshot) Step {
 	if state.IsDeleting(s.ScheduledMachine) {
 		due = s.ScheduledMachine.DeletionTimestamp.Time
 	}
-	deadline := requeue.Latest(due, s.ResumedAt()).Add(drainTimeout(s))
+	deadline := instants.Latest(due, s.ResumedAt()).Add(drainTimeout(s))
 	if !s.RealNow.Before(deadline) {
 		return deleteBecause(s, s.Message)
 	}

@@ -26,7 +26,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
@@ -129,7 +129,7 @@ func waitForDrain(s state.Snapshot, done Attempts) Step {
 	case done.Drain.Postponed && isSameWait:
 		next.KeepsCondition = true
 	}
-	return next.Until(requeue.Earliest(s.Now.Add(done.Drain.RetryAfter), s.RequeueAt(stage.TimesOut)))
+	return next.Until(instants.Earliest(s.Now.Add(done.Drain.RetryAfter), s.RequeueAt(stage.TimesOut)))
 }
 
 // uncordonTimeout limits how long --cascade=orphan waits for a Node that cannot be uncordoned.

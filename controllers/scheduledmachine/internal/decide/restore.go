@@ -23,7 +23,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 )
 
 // restoreTime is how long a restore may take between a bootstrap or infrastructure object and its Machine.
@@ -36,7 +36,7 @@ func restoreDeadline(s state.Snapshot, objects []*unstructured.Unstructured) (de
 	}
 	for _, obj := range objects {
 		if s.IsRestored(obj) {
-			deadline = requeue.Latest(deadline, obj.GetCreationTimestamp().Add(restoreTime))
+			deadline = instants.Latest(deadline, obj.GetCreationTimestamp().Add(restoreTime))
 		}
 	}
 	return deadline

@@ -24,7 +24,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 )
 
@@ -39,7 +39,7 @@ func (o *Observer) Findings(ctx context.Context, s state.Snapshot, result decide
 	if stays && hasValidSpec {
 		found.Comparison = o.compare(ctx, s)
 		if awaitsHostFromTemplate(s) {
-			found.RecheckAt = requeue.Earliest(found.RecheckAt, s.Now.Add(templatePollInterval))
+			found.RecheckAt = instants.Earliest(found.RecheckAt, s.Now.Add(templatePollInterval))
 		}
 	}
 	found.Explanation = o.Explain(ctx, s)

@@ -26,8 +26,8 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
@@ -86,7 +86,7 @@ func (o *Observer) Shutdown(ctx context.Context, s state.Snapshot) shutdown.Loss
 	if !failed.Time.After(judgedUntil) || failed.Time.Equal(&stored.Time) {
 		return shutdown.Loss{}
 	}
-	o.Losses.judgedUntil.Set(sm.UID, requeue.Latest(s.RealNow, failed.Time.Time), lossTTL)
+	o.Losses.judgedUntil.Set(sm.UID, instants.Latest(s.RealNow, failed.Time.Time), lossTTL)
 
 	hasLeftPods := deletion != nil && deletion.Pods
 	hasHost := hasLeftPods && s.Machine != nil && s.Machine.UID == deletion.Machine.UID

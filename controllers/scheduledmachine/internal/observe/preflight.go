@@ -28,7 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/preflight"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
@@ -72,7 +72,7 @@ func (o *Observer) checkNextMachine(ctx context.Context, s state.Snapshot, resul
 // WithOwnerErrors returns findings whose preflight check has failed, because its templates did not get their owner.
 func (o *Observer) WithOwnerErrors(s state.Snapshot, found state.Findings, errs []error) state.Findings {
 	subject := o.subjectOfCheck(s)
-	found.RecheckAt = requeue.Earliest(found.RecheckAt, o.preflight.AddErrors(subject, errs))
+	found.RecheckAt = instants.Earliest(found.RecheckAt, o.preflight.AddErrors(subject, errs))
 	found.ObjectsValid = preflight.Current(subject.ScheduledMachine)
 	return found
 }

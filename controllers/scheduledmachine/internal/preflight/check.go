@@ -35,7 +35,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -188,14 +188,14 @@ func (r *Checker) Restore(s Subject) { r.restore(s) }
 func (r *Checker) restore(s Subject) *checkResult {
 	if last := r.lastResult(s.ScheduledMachine); last != nil {
 		status.Set(s.ScheduledMachine, last.condition)
-		last.pollAt = requeue.Earliest(last.pollAt, s.nextPoll(last.checked)) // The next window may have moved.
+		last.pollAt = instants.Earliest(last.pollAt, s.nextPoll(last.checked)) // The next window may have moved.
 		return last
 	}
 	mayBeReplaced := s.FromPool.Pool != "" && s.Machine != nil && s.Machine.Spec.ProviderID == ""
 	if c := Current(s.ScheduledMachine); c != nil && c.Reason == v1alpha1.ObjectsAcceptedReason && !mayBeReplaced {
 		restored := r.record(s, nil)
 		restored.checked = time.Time{} // The time of that check is unknown, so the first poll repeats it.
-		restored.pollAt = requeue.Earliest(restored.pollAt, s.Now.Add(restartDelay+s.spreadOver(restartSpread)))
+		restored.pollAt = instants.Earliest(restored.pollAt, s.Now.Add(restartDelay+s.spreadOver(restartSpread)))
 		return restored
 	}
 	return nil

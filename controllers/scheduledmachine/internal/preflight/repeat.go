@@ -22,8 +22,8 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 )
 
 // A successful check is repeated once before each window, and at least once a day. In between, the templates and
@@ -65,7 +65,7 @@ func (s Subject) nextPoll(checked time.Time) time.Time {
 	p := s.polling()
 	inNextPeriod := s.Now.Truncate(p.period).Add(p.period + s.delayOf(p))
 	inLastHour := s.NextWindow.Add(-time.Hour + s.delayOf(lastHourPolling))
-	return requeue.Next(s.Now, inNextPeriod, inLastHour, s.expiryOf(checked))
+	return instants.Next(s.Now, inNextPeriod, inLastHour, s.expiryOf(checked))
 }
 
 // delayOf is at least half of maxDelay, so that a transition at the start of a period goes before the polls.

@@ -24,7 +24,7 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 )
 
 func TestPollsNoticeEachChangeInTimeWithFewReconciles(t *testing.T) {
@@ -40,7 +40,7 @@ func TestPollsNoticeEachChangeInTimeWithFewReconciles(t *testing.T) {
 			changed := s.Now.Add(time.Nanosecond - s.ForStatus().Objects.Freshness.MaxAge)
 			deadline := changed.Add(10 * time.Minute)
 			if changed.Before(lastHour) {
-				deadline = requeue.Earliest(changed.Add(time.Hour), lastHour.Add(10*time.Minute))
+				deadline = instants.Earliest(changed.Add(time.Hour), lastHour.Add(10*time.Minute))
 			}
 			s.Now = s.nextPoll(noon)
 			g.Expect(s.Now).To(BeTemporally("<=", deadline))

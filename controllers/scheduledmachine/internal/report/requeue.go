@@ -26,6 +26,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -60,7 +61,7 @@ func (r Report) Result(began, now time.Time) reconcile.Result {
 func Later(s state.Snapshot, delay time.Duration) reconcile.Result {
 	const imminent = time.Minute
 	priority := Priority(s.ScheduledMachine)
-	transition := requeue.Earliest(s.NextActivation, s.NextCleanup)
+	transition := instants.Earliest(s.NextActivation, s.NextCleanup)
 	if s.Want == schedule.On && (transition.IsZero() || transition.Sub(s.Now) > imminent) {
 		priority = handler.LowPriority
 	}
@@ -68,11 +69,11 @@ func Later(s state.Snapshot, delay time.Duration) reconcile.Result {
 }
 
 func (b *builder) nextRequeueTime() time.Time {
-	return requeue.Earliest(b.NextActivation, b.NextCleanup, b.WindowOpens, b.Result.Step.RequeueAt, b.Findings.RecheckAt, b.refreshAt)
+	return instants.Earliest(b.NextActivation, b.NextCleanup, b.WindowOpens, b.Result.Step.RequeueAt, b.Findings.RecheckAt, b.refreshAt)
 }
 
 // scheduleRefresh requests a reconcile at t, for a status change that no watch event would trigger. It
 // ignores times that are not in the future.
 func (b *builder) scheduleRefresh(t time.Time) {
-	b.refreshAt = requeue.Next(b.Now, b.refreshAt, t)
+	b.refreshAt = instants.Next(b.Now, b.refreshAt, t)
 }

@@ -24,7 +24,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -35,7 +35,7 @@ func (b *builder) describeSchedule() {
 	st.InSchedule = ptr.To(b.Active)
 	st.NextActivation = timeOrNil(b.NextActivation)
 	st.NextCleanup = timeOrNil(b.NextCleanup)
-	st.NextChange = timeOrNil(requeue.Earliest(b.NextActivation, b.NextCleanup))
+	st.NextChange = timeOrNil(instants.Earliest(b.NextActivation, b.NextCleanup))
 	inEffect := schedule.IsScheduleReason(b.Reason)
 	switch {
 	case !inEffect, st.NextChange == nil:

@@ -24,8 +24,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
@@ -68,11 +68,11 @@ func (s Snapshot) CurrentDrain() shutdown.Drain {
 // DrainClock returns the time to store for a step of the drain. It is never before [Snapshot.ResumedAt], which comes
 // from the clock of the API server.
 func (s Snapshot) DrainClock() time.Time {
-	return requeue.Latest(s.RealNow, s.ResumedAt())
+	return instants.Latest(s.RealNow, s.ResumedAt())
 }
 
 // ResumedAt extends [shutdown.ResumedAt] to the Machine and its Cluster, which a restore can create later.
 func (s Snapshot) ResumedAt() time.Time {
 	starts := []time.Time{shutdown.ResumedAt(s.ScheduledMachine, s.RealNow), s.Machine.CreationTimestamp.Time, s.Cluster.CreationTimestamp.Time}
-	return requeue.Latest(starts...)
+	return instants.Latest(starts...)
 }

@@ -22,7 +22,7 @@ import (
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
@@ -50,7 +50,7 @@ func HostDeletionOf(previous, machine *clusterv1.Machine, realNow time.Time) *Ho
 	}
 	waited := DeletionStageOf(previous)
 	if waited.Reason == clusterv1.MachineDeletingDrainingNodeReason { // Cluster API writes the next step before the time at which the drain ended.
-		remains.WaitsEndedAt = requeue.Latest(remains.WaitsEndedAt, waited.TimesOut)
+		remains.WaitsEndedAt = instants.Latest(remains.WaitsEndedAt, waited.TimesOut)
 	}
 	return &HostDeletion{Machine: machine, Remains: remains}
 }

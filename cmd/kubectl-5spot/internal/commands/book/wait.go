@@ -33,7 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/targets"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/diagnosis"
@@ -144,7 +144,7 @@ func (w *bookingWait) staysStopped(ctx context.Context, b *v1alpha1.Booking) boo
 	if err != nil { // The end of the stop is unknown, so waiting may help.
 		return false
 	}
-	last := requeue.Earliest(w.deadline, b.Spec.Until.Add(-time.Second))
+	last := instants.Earliest(w.deadline, b.Spec.Until.Add(-time.Second))
 	return slices.ContainsFunc(found.Targets, func(t *targets.Target) bool {
 		obstacle := t.ObstacleAt(last)
 		return obstacle != nil && slices.Contains(stoppedReasons, obstacle.Reason)

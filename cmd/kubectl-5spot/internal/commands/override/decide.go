@@ -26,7 +26,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
@@ -164,11 +164,11 @@ func (o *overrideOptions) decideStopWithoutEnd(target overrideTarget, now time.T
 	case on && !plan.Active(now):
 		return decideResume(target, now)
 	case !on && !schedule.Overridden(state.Reason) && target.bookedUntil(now).After(now):
-		change := o.replaceOverride(target, now, requeue.Earliest(target.bookedUntil(now), state.Until), longDefaultOverride)
+		change := o.replaceOverride(target, now, instants.Earliest(target.bookedUntil(now), state.Until), longDefaultOverride)
 		change.details = []string{"This skips the rest of the running Bookings, and does not cancel the next window."}
 		return change, nil
 	case !on && target.hasExcess(now):
-		end := requeue.Earliest(now.Add(excessStop), state.Until)
+		end := instants.Earliest(now.Add(excessStop), state.Until)
 		if target.hasOwnOverride(now) {
 			end = target.Override.Spec.Until.Time
 		}

@@ -22,7 +22,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
@@ -37,7 +37,7 @@ func (o *Observed) withNotices(d Step) Step {
 		expired := d.Obstacle != nil && !m.Drain.After(o.Now) // The schedule was not repaired in time.
 		if len(m.Notices) > 0 && !expired {
 			d.Shutdowns[m.Machine.Name] = withNotice(d.Shutdowns[m.Machine.Name], m.Drain, m.Notices)
-			d.NoticeExpiry = requeue.Next(o.Now, d.NoticeExpiry, m.Drain)
+			d.NoticeExpiry = instants.Next(o.Now, d.NoticeExpiry, m.Drain)
 		}
 	}
 	return d
