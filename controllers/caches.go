@@ -49,9 +49,11 @@ func ManagerOptions(name, namespace string, syncPeriod time.Duration) ctrl.Optio
 		ByObject:         map[client.Object]ctrlcache.ByObject{&corev1.Secret{}: {Label: hasClusterName(), Transform: trimSecret}},
 		NewInformer:      capicontroller.NewInformerFunc(scheme, name),
 	}
+
 	if namespace != "" {
 		cache.DefaultNamespaces = map[string]ctrlcache.Config{namespace: {}}
 	}
+
 	// The cache holds only some Secrets, so the client must read them from the API server.
 	reads := &client.CacheOptions{Unstructured: true, DisableFor: []client.Object{&corev1.Secret{}, &corev1.ConfigMap{}}}
 	return ctrl.Options{Scheme: scheme, Cache: cache, NewCache: newCache, NewClient: newClient, Client: client.Options{Cache: reads}}

@@ -47,6 +47,7 @@ func newRecorder(ctx context.Context, mgr ctrl.Manager) (record.EventRecorder, e
 	if err != nil {
 		return nil, fmt.Errorf("creating the client for Events: %w", err)
 	}
+
 	lifetime, stop := context.WithCancel(context.WithoutCancel(ctx))
 	recorder := &events.Recorder{
 		Lifetime:  ctrl.LoggerInto(lifetime, mgr.GetLogger()),

@@ -57,6 +57,7 @@ func Chain(data, entry []byte) ([]byte, error) {
 	if err := validateEntry(entry); err != nil {
 		return nil, err
 	}
+
 	list, err := parsePlugins(data)
 	if err != nil {
 		return nil, err
@@ -64,6 +65,7 @@ func Chain(data, entry []byte) ([]byte, error) {
 	if slices.Contains(list.types, agent.PluginType) {
 		return unchainMultusDelegate(data, list), nil
 	}
+
 	// Indent the aether-cni entry like the plugin before it.
 	last := list.entries[len(list.entries)-1]
 	before := data[:list.end-len(last)]

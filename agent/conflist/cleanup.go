@@ -44,6 +44,7 @@ func Naming(dir string) ([]string, error) {
 	if err != nil {
 		return nil, fmt.Errorf("listing CNI configuration files: %w", err)
 	}
+
 	var files []string
 	for _, entry := range slices.Backward(entries) {
 		path := filepath.Join(dir, entry.Name())
@@ -61,6 +62,7 @@ func mentionsPlugin(path string) bool {
 	if err != nil || !info.Mode().IsRegular() {
 		return err != nil && !errors.Is(err, fs.ErrNotExist) // A dangling symlink yields ErrNotExist.
 	}
+
 	file, err := os.Open(path)
 	if err != nil {
 		return !errors.Is(err, fs.ErrNotExist)

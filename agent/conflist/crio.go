@@ -56,18 +56,20 @@ func crioCandidates(dir, network string, bin binaryLookup) (found []string, unve
 	if err != nil {
 		return nil, "", err
 	}
+
 	for _, path := range files {
 		c, err := readSummary(path)
 		missing := slices.IndexFunc(c.types, bin.missing)
 		switch {
-		case errors.Is(err, ErrMalformed), errors.Is(err, ErrNoPlugins), network != "" && c.name != network,
-			bin.onlyDir && missing >= 0, c.version >= "1" && slices.ContainsFunc(c.types, bin.predatesCNI1):
+		case errors.Is(err, ErrMalformed) || errors.Is(err, ErrNoPlugins) || (network != "" && c.name != network) ||
+			(bin.onlyDir && missing >= 0) || (c.version >= "1" && slices.ContainsFunc(c.types, bin.predatesCNI1)):
 			continue
 		case len(found) == 0 && missing == 0:
 			unverifiedBinary = c.types[0]
 		}
 		found = append(found, path)
 	}
+
 	switch {
 	case len(found) > 0:
 		return found, unverifiedBinary, nil
@@ -98,10 +100,12 @@ func readSummary(path string) (summary, error) {
 		}
 		return summary{conf.Network.Name, conf.Network.CNIVersion, []string{conf.Network.Type}}, checkVersion(conf.Network.CNIVersion)
 	}
+
 	list, err := libcni.NetworkConfFromBytes(data)
 	if err != nil {
 		return summary{}, fmt.Errorf("%w: %w", ErrMalformed, err)
 	}
+
 	types, err := pluginTypes(path, data)
 	return summary{list.Name, list.CNIVersion, types}, err
 }

@@ -57,6 +57,7 @@ func dropInPlugins(path string, data []byte) (dropInDir string, types []string, 
 	if err != nil || list.LoadOnlyInlinedPlugins || utils.ValidateNetworkName(list.Name) != nil {
 		return "", nil, ErrNoPlugins
 	}
+
 	confs, err := libcni.NetworkPluginConfsFromFiles(filepath.Dir(path), list.Name)
 	if err != nil {
 		return "", nil, fmt.Errorf("%w: %w", ErrMalformed, err)
@@ -64,6 +65,7 @@ func dropInPlugins(path string, data []byte) (dropInDir string, types []string, 
 	if len(confs) == 0 {
 		return "", nil, ErrNoPlugins
 	}
+
 	for _, conf := range confs {
 		types = append(types, conf.Network.Type)
 	}
@@ -88,6 +90,7 @@ func needsDropIn(path string, data []byte, runtime *criconfig.Config) bool {
 	if err != nil {
 		return errors.Is(err, ErrNoPlugins)
 	}
+
 	_, types, err := dropInPlugins(path, data)
 	inline, dropIns := withoutAether(list.types), withoutAether(types)
 	if err != nil || len(inline) == 0 || len(dropIns) == 0 {
@@ -121,6 +124,7 @@ func addDropIn(path string, getEntry func([]byte) ([]byte, error)) (bool, error)
 	if err != nil {
 		return false, err
 	}
+
 	dropInDir, types, err := dropInPlugins(path, data)
 	if err != nil {
 		return false, fmt.Errorf("%s: %w", path, err)
@@ -128,10 +132,12 @@ func addDropIn(path string, getEntry func([]byte) ([]byte, error)) (bool, error)
 	if slices.Contains(types, agent.PluginType) {
 		return false, nil
 	}
+
 	entry, err := getEntry(data)
 	if err != nil {
 		return false, err
 	}
+
 	err = writeDropIn(dropInDir, entry)
 	return err == nil, err
 }

@@ -84,6 +84,7 @@ func readFile(path string) ([]byte, error) {
 	if info.Size() > maxSize {
 		return nil, fmt.Errorf("%s: %w", path, ErrTooLarge)
 	}
+
 	data, err := os.ReadFile(path)
 	if err != nil {
 		return nil, fmt.Errorf("reading a CNI configuration: %w", err)

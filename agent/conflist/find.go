@@ -63,6 +63,7 @@ func listConfigFiles(dir string) ([]string, error) {
 	if len(files) == 0 {
 		return nil, fmt.Errorf("%w in %s; install a CNI, or set cniConfDir to the directory that the container runtime uses", ErrNone, dir)
 	}
+
 	slices.Sort(files)
 	return files, nil
 }

@@ -144,8 +144,10 @@ func (k *Keeper) clock() clock.WithTicker {
 // aether-cni.
 func (k *Keeper) reportRepair(file string) {
 	if now := k.clock().Now(); now.Sub(k.repairWindowStart) >= Recheck {
-		k.repairWindowStart, k.repairs = now, 0
+		k.repairWindowStart = now
+		k.repairs = 0
 	}
+
 	k.repairs++
 	switch {
 	case k.repairs < repairLogLimit:

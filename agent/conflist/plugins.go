@@ -61,10 +61,12 @@ func parsePlugins(data []byte) (plugins, error) {
 	if len(found.entries) == 0 {
 		return plugins{}, ErrNoPlugins
 	}
+
 	list, err := libcni.NetworkConfFromBytes(data)
 	if err != nil {
 		return plugins{}, fmt.Errorf("%w: %w", ErrMalformed, err)
 	}
+
 	found.network = list.Name
 	found.onlyInline = list.LoadOnlyInlinedPlugins
 	for _, p := range list.Plugins {
@@ -94,6 +96,7 @@ func scanPlugins(data []byte) (found plugins, err error) {
 	} else if token != json.Delim('{') {
 		return found, errors.New("the top-level JSON value is not an object")
 	}
+
 	for dec.More() {
 		key, err := dec.Token()
 		if err != nil {
@@ -110,6 +113,7 @@ func scanPlugins(data []byte) (found plugins, err error) {
 			found.end = int(dec.InputOffset()) - len(value) + len(inside)
 		}
 	}
+
 	_, err = dec.Token() // Consume the closing brace.
 	return found, err
 }

@@ -67,19 +67,22 @@ func (k *Keeper) inspect() (path string, chained bool, err error) {
 	if err != nil {
 		return "", false, err
 	}
+
 	path = found[0]
 	data, err := readList(path)
 	if err != nil {
 		return path, false, err
 	}
+
 	types, err := pluginTypes(path, data)
 	if err != nil {
 		return path, false, fmt.Errorf("%s: %w", path, err)
 	}
+
 	runtime := k.lastRuntimeConfig()
 	isIdle := k.Ask != nil && runtime.queriedAt.IsZero() // A Keeper that does not run can only trust the files.
 	loadsDropIn := runtime.dropIns == dropInsLoaded || isIdle || needsDropIn(path, data, runtime.reported)
-	chained = slices.Contains(types, agent.PluginType) || loadsDropIn && HasDropIn(path, data)
+	chained = slices.Contains(types, agent.PluginType) || (loadsDropIn && HasDropIn(path, data))
 	if err := k.checkBinaries(path, data, chained); err != nil {
 		return path, chained, fmt.Errorf("%s: %w", path, err)
 	}
@@ -120,6 +123,7 @@ func (k *Keeper) Steady() error {
 	if err != nil {
 		return err
 	}
+
 	switch problem := k.currentProblem(); {
 	case problem.repairs >= maxConsecutiveRepairs:
 		return fmt.Errorf("cannot keep %s in %s: %w", agent.PluginType, path, errRepeatedlyRemoved)
@@ -183,6 +187,7 @@ func (k *Keeper) recordResult(repaired string, err error) {
 	if previous.err == nil {
 		k.chainProblem.since = k.clock().Now()
 	}
+
 	k.chainProblem.err = err
 	if repaired != "" {
 		k.chainProblem.err = errRepeatedlyRemoved

@@ -40,10 +40,12 @@ func (k *Keeper) repair() (repaired string, err error) {
 		k.loggedCandidates = found
 		k.Log.Info("Assuming that CRI-O uses the first of these CNI configuration files. CRI-O skips a file if a plugin binary is missing or does not support the file's cniVersion, which the agent cannot verify", "files", found)
 	}
+
 	path := found[0]
 	if err := k.unchainIfWrongBinDir(path); err != nil {
 		return "", err
 	}
+
 	data, err := readList(path)
 	if err != nil {
 		return "", err
@@ -51,6 +53,7 @@ func (k *Keeper) repair() (repaired string, err error) {
 	if entry, _, _ := Entry(data); validateEntry(entry) == nil {
 		k.entry = entry
 	}
+
 	changed, err := k.ensureEntry(path, data)
 	if !changed {
 		return "", err
@@ -68,6 +71,7 @@ func (k *Keeper) ensureEntry(path string, data []byte) (bool, error) {
 	if needsDropIn(path, data, runtime.reported) {
 		return k.ensureDropIn(path)
 	}
+
 	list, err := parsePlugins(data)
 	if err != nil {
 		return false, fmt.Errorf("%s: %w", path, err)
@@ -109,11 +113,13 @@ func (k *Keeper) keepDropIn(dropInDir string, hasInline bool) bool {
 	if !hasInline && validateEntry(current) == nil {
 		k.entry = current
 	}
+
 	isRecent := dropInDir == k.dropInDir && k.clock().Since(k.dropInKeptAt) < dropInYield
 	if current == nil && hasInline && isRecent {
 		removeIfEmpty(dropInDir) // After a rollback, nothing else would remove it.
 		return false
 	}
+
 	k.dropInDir = dropInDir
 	k.dropInKeptAt = k.clock().Now()
 
@@ -125,6 +131,7 @@ func (k *Keeper) keepDropIn(dropInDir string, hasInline bool) bool {
 		k.Log.Error(err, "Cannot write the drop-in file, so Pods can bypass Aether when the primary CNI rewrites its configuration")
 		return false
 	}
+
 	k.Log.Info("Wrote the drop-in file of "+agent.PluginType, "directory", dropInDir)
 	return true
 }
@@ -163,6 +170,7 @@ func (k *Keeper) ensureDropIn(path string) (bool, error) {
 	if err != nil {
 		return added, err
 	}
+
 	removed, err := Edit(path, Unchain)
 	return added || removed, err
 }
@@ -173,13 +181,15 @@ func (k *Keeper) ensureDropIn(path string) (bool, error) {
 // directory by another path.
 func (k *Keeper) unchainIfWrongBinDir(path string) error {
 	reported := k.lastRuntimeConfig().reported
-	if reported == nil || k.Attached != nil && k.Attached() {
+	if reported == nil || (k.Attached != nil && k.Attached()) {
 		return nil
 	}
+
 	mismatch := checkBinDir(*reported, k.NodeBin)
 	if mismatch == nil {
 		return nil
 	}
+
 	_, inlineErr := Edit(path, Unchain)
 	_, dropInErr := UnchainBeside(k.Dir)
 	return errors.Join(mismatch, inlineErr, dropInErr)
@@ -191,6 +201,7 @@ func (k *Keeper) entryToRestore() ([]byte, error) {
 	if k.entry != nil {
 		return k.entry, nil
 	}
+
 	file := filepath.Join(k.Dir, agent.EntryFile)
 	entry, err := os.ReadFile(file)
 	if err != nil {

@@ -46,6 +46,7 @@ func replace(path string, old, data []byte) (err error) {
 	if err != nil {
 		return err
 	}
+
 	info, err := os.Stat(target)
 	if err != nil {
 		return err
@@ -62,6 +63,7 @@ func replace(path string, old, data []byte) (err error) {
 	if _, err := t.Write(data); err != nil {
 		return err
 	}
+
 	owner := info.Sys().(*syscall.Stat_t)
 	if err := t.Chown(int(owner.Uid), int(owner.Gid)); err != nil {
 		return fmt.Errorf("preserving the file's owner: %w", err)
@@ -75,12 +77,14 @@ func replace(path string, old, data []byte) (err error) {
 	} else if !bytes.Equal(current, old) {
 		return ErrChanged
 	}
+
 	switch err := exchange(t.Name(), target); {
 	case errors.Is(err, syscall.EINVAL): // NFS and older ZFS versions do not support RENAME_EXCHANGE.
 		return t.CloseAtomicallyReplace()
 	case err != nil:
 		return err
 	}
+
 	// Check twice, to catch a process that opened the old file before the swap and writes to it
 	// afterwards.
 	for _, wait := range []time.Duration{0, lateWriteDelay} {

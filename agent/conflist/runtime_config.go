@@ -74,7 +74,7 @@ const (
 func (s dropInSupport) after(reported criconfig.Config, dir Folder) dropInSupport {
 	usesDir := dir.matches(reported.ConfDir) || slices.Contains(reported.Loaded, agent.PluginType)
 	switch {
-	case reported.LoadedDropIn, reported.SupportsDropIns && s == dropInsLoaded: // It loads nothing during a rewrite.
+	case reported.LoadedDropIn || (reported.SupportsDropIns && s == dropInsLoaded): // It loads nothing during a rewrite.
 		return dropInsLoaded
 	case reported.SupportsDropIns && usesDir:
 		return dropInsExpected
@@ -95,7 +95,7 @@ type Folder struct {
 // because the container can neither follow the host's symlinks nor see the host's mount points.
 func (f Folder) matches(path string) bool {
 	path = filepath.Clean(path)
-	return path == filepath.Clean(f.Name) || len(f.Root) > 1 && (strings.HasSuffix(path, f.Root) || strings.HasSuffix(f.Root, path))
+	return path == filepath.Clean(f.Name) || (len(f.Root) > 1 && (strings.HasSuffix(path, f.Root) || strings.HasSuffix(f.Root, path)))
 }
 
 // checkDirs returns an error if the container runtime uses another configuration directory than the
@@ -105,6 +105,7 @@ func (r runtimeConfig) checkDirs(dir, bin Folder, chained bool) error {
 	if r.reported == nil {
 		return nil
 	}
+
 	switch {
 	case chained && slices.Contains(r.reported.Loaded, agent.PluginType): // The runtime has loaded aether-cni, so there is no need to compare directories.
 		return nil
@@ -137,6 +138,7 @@ func (k *Keeper) activeCandidates() ([]string, error) {
 		path, err := InForce(k.Dir)
 		return []string{path}, err
 	}
+
 	found, unverifiedBinary, err := crioCandidates(k.Dir, reported.Network, binaryLookup{
 		missing: func(binary string) bool { // aether-cni never counts as missing, because the agent restores that binary.
 			return binary != agent.PluginType && checkBinDir(*reported, k.NodeBin) == nil && Missing(filepath.Join(k.Bin, binary))
@@ -166,10 +168,12 @@ func (k *Keeper) queryRuntime(ctx context.Context) time.Duration {
 	if k.Ask == nil {
 		return Recheck
 	}
+
 	previous := k.lastRuntimeConfig()
 	if remaining := minQueryInterval - k.clock().Since(previous.queriedAt); remaining > 0 {
 		return remaining
 	}
+
 	current := runtimeConfig{queriedAt: k.clock().Now(), queries: previous.queries + 1, dropIns: previous.dropIns}
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
@@ -178,6 +182,7 @@ func (k *Keeper) queryRuntime(ctx context.Context) time.Duration {
 		current.reported = &reported
 		current.dropIns = previous.dropIns.after(reported, k.NodeDir)
 	}
+
 	k.mu.Lock()
 	k.runtimeConfig = current
 	k.mu.Unlock()
@@ -188,6 +193,7 @@ func (k *Keeper) queryRuntime(ctx context.Context) time.Duration {
 	case err != nil && (hadConfig || previous.queriedAt.IsZero()):
 		k.Log.Info("Cannot read the CNI settings of the container runtime; relying on the files on the node", "reason", err.Error())
 	}
+
 	switch err := k.Steady(); {
 	case err == nil:
 		return Recheck

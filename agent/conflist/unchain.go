@@ -34,6 +34,7 @@ func Unchain(data []byte) ([]byte, error) {
 	if !json.Valid(data) { // Valid also limits the nesting depth, which bounds the recursion.
 		return nil, fmt.Errorf("%w: invalid JSON", ErrMalformed)
 	}
+
 	c := entryFinder{text: data, dec: json.NewDecoder(bytes.NewReader(data))}
 	if c.readValue() == pluginType(agent.PluginType) {
 		return nil, cmp.Or(c.err, ErrOnlyOurs)
@@ -41,6 +42,7 @@ func Unchain(data []byte) ([]byte, error) {
 	if c.err != nil {
 		return nil, c.err
 	}
+
 	slices.SortFunc(c.cuts, func(a, b span) int { return cmp.Compare(a.start, b.start) })
 	var result []byte
 	offset := 0
@@ -117,6 +119,7 @@ func (c *entryFinder) readArray() {
 		}
 		previousEnd = end
 	}
+
 	if leadingStart >= 0 {
 		c.err = cmp.Or(c.err, ErrOnlyOurs)
 	}

@@ -45,7 +45,8 @@ func (w *dirWatcher) watch() error {
 		if err != nil {
 			return err
 		}
-		w.watcher, w.failed = watcher, make(chan struct{}, 1)
+		w.watcher = watcher
+		w.failed = make(chan struct{}, 1)
 		// Drain errors in a separate goroutine to avoid a deadlock: fsnotify holds a lock while it
 		// sends some errors, and Add needs the same lock.
 		go func() {
@@ -74,6 +75,7 @@ func (w *dirWatcher) wait(ctx context.Context, clock clock.Clock, timeout, debou
 	if w.watcher != nil {
 		events = w.watcher.Events
 	}
+
 	deadline := clock.NewTimer(timeout)
 	defer func() { deadline.Stop() }()
 	for debouncing := false; ; {

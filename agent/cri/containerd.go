@@ -33,6 +33,7 @@ func queryContainerd(ctx context.Context, client runtimeapi.RuntimeServiceClient
 	if err != nil {
 		return Config{}, fmt.Errorf("reading containerd's status: %w", err)
 	}
+
 	about, err := client.Version(ctx, &runtimeapi.VersionRequest{})
 	if err != nil {
 		return Config{}, fmt.Errorf("reading containerd's version: %w", err)
@@ -62,6 +63,7 @@ func parseContainerdConfig(cniconfig []byte) (Config, error) {
 			}
 		}
 	}
+
 	if len(cniconfig) == 0 {
 		return Config{}, errNoCNISettings
 	}
@@ -71,6 +73,7 @@ func parseContainerdConfig(cniconfig []byte) (Config, error) {
 	if reported.PluginConfDir == "" {
 		return Config{}, errNoCNISettings
 	}
+
 	config := Config{ConfDir: reported.PluginConfDir, PluginDirs: reported.PluginDirs, Loaded: []string{}}
 	for _, network := range reported.Networks {
 		if network.IFName == "lo" { // Skip containerd's built-in loopback network.

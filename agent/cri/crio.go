@@ -33,6 +33,7 @@ func queryCRIO(ctx context.Context, socket string) (Config, error) {
 	if err != nil {
 		return Config{}, err
 	}
+
 	client := &http.Client{Transport: &http.Transport{
 		DisableKeepAlives: true,
 		DialContext:       func(ctx context.Context, _, _ string) (net.Conn, error) { return dialUnix(ctx, socket) },
@@ -45,6 +46,7 @@ func queryCRIO(ctx context.Context, socket string) (Config, error) {
 	if response.StatusCode != http.StatusOK {
 		return Config{}, fmt.Errorf("requesting CRI-O's configuration: %s", response.Status)
 	}
+
 	body, err := io.ReadAll(io.LimitReader(response.Body, maxResponseBytes))
 	if err != nil {
 		return Config{}, fmt.Errorf("reading CRI-O's configuration: %w", err)
@@ -63,9 +65,11 @@ func parseCRIOConfig(config []byte) (Config, error) {
 			} `toml:"network"`
 		} `toml:"crio"`
 	}
+
 	if err := toml.Unmarshal(config, &reported); err != nil {
 		return Config{}, fmt.Errorf("parsing CRI-O's configuration: %w", err)
 	}
+
 	network := reported.CRIO.Network
 	if network.Dir == "" {
 		return Config{}, errNoCNISettings

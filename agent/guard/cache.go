@@ -58,12 +58,15 @@ func trimNode(in any) (any, error) {
 	if !ok {
 		return in, nil
 	}
+
 	kept := &corev1.Node{
 		ObjectMeta: node.ObjectMeta,
 		Spec:       corev1.NodeSpec{Taints: node.Spec.Taints},
 		Status:     corev1.NodeStatus{NodeInfo: corev1.NodeSystemInfo{BootID: node.Status.NodeInfo.BootID}},
 	}
-	kept.Annotations, kept.ManagedFields = gate.TaintAnnotations(node), nil
+
+	kept.Annotations = gate.TaintAnnotations(node)
+	kept.ManagedFields = nil
 	return kept, nil
 }
 
@@ -74,7 +77,9 @@ func trimPod(in any) (any, error) {
 		return in, nil
 	}
 	kept := &corev1.Pod{ObjectMeta: pod.ObjectMeta, Spec: corev1.PodSpec{NodeName: pod.Spec.NodeName}}
-	kept.Labels, kept.Annotations, kept.ManagedFields = nil, nil, nil
+	kept.Labels = nil
+	kept.Annotations = nil
+	kept.ManagedFields = nil
 	if ready := gate.Readiness(pod); ready.Type != "" {
 		kept.Status.Conditions = []corev1.PodCondition{{Type: ready.Type, Status: ready.Status, LastTransitionTime: ready.LastTransitionTime}}
 	}

@@ -83,6 +83,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := r.initialize(ctx); err != nil {
 		return ctrl.Result{}, err
 	}
+
 	in, d, err := r.evaluate(ctx, req.Name)
 	if err != nil || in == nil {
 		return ctrl.Result{}, err
@@ -95,6 +96,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 			return ctrl.Result{}, client.IgnoreNotFound(err)
 		}
 	}
+
 	emitEvent := d.State.HeldOpenBy != "" && !d.State.EventEmitted && r.isLeader()
 	d.State.EventEmitted = d.State.EventEmitted || emitEvent
 	if r.store.CompareAndSwap(in.Node.Name, in.State, d.State) && emitEvent {
@@ -116,11 +118,13 @@ func (r *Reconciler) initialize(ctx context.Context) error {
 		// are older than the agent DaemonSet.
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to load which Nodes have had a Ready agent; will retry")
 	}
+
 	for _, request := range r.allNodeRequests(ctx) {
 		if _, _, err := r.evaluate(ctx, request.Name); err != nil {
 			return err
 		}
 	}
+
 	r.store.Initialized.Store(true)
 	return nil
 }
@@ -133,19 +137,23 @@ func (r *Reconciler) evaluate(ctx context.Context, name string) (*gate.Input, ga
 	if err := r.readNodeAndPods(ctx, r.client, name, in); err != nil {
 		return nil, gate.Decision{}, client.IgnoreNotFound(err)
 	}
+
 	var observed bool
 	if in.State, observed = r.store.Get(in.Node); !observed {
 		return nil, gate.Decision{}, nil // The Node's pending watch event triggers another reconcile.
 	}
+
 	in.InReadyHistory = r.history.has(in.Node.UID)
 	d := gate.Decide(*in)
 	if d.State.EverReady && in.Predates(in.Agents) {
 		r.history.add(string(in.Node.UID))
 	}
+
 	r.store.CompareAndSwap(name, in.State, d.State)
 	if d.RequeueAfter > 0 {
 		ctrl.LoggerFrom(ctx).V(1).Info("Node has no Ready Aether agent", "since", d.State.MissingSince, "requeueAfter", d.RequeueAfter.String())
 	}
+
 	in.State = d.State
 	return in, d, nil
 }
@@ -164,11 +172,14 @@ func (r *Reconciler) readNodeAndPods(ctx context.Context, reader client.Reader, 
 	if err := reader.Get(ctx, client.ObjectKey{Name: name}, node); err != nil {
 		return fmt.Errorf("reading Node %s: %w", name, err)
 	}
+
 	pods := &corev1.PodList{}
 	if err := reader.List(ctx, pods, client.InNamespace(agent.Namespace), client.MatchingFields{nodeNameField: name}); err != nil {
 		return fmt.Errorf("reading the agent's Pods on Node %s: %w", name, err)
 	}
-	in.Node, in.Agents = node, nil
+
+	in.Node = node
+	in.Agents = nil
 	ds := &appsv1.DaemonSet{}
 	switch err := r.client.Get(ctx, client.ObjectKey{Namespace: agent.Namespace, Name: agent.Name}, ds); {
 	case err == nil:
@@ -187,6 +198,7 @@ func (r *Reconciler) updateTaint(ctx context.Context, in *gate.Input, cause gate
 		r.limitMu.Lock()
 		defer r.limitMu.Unlock()
 	}
+
 	var updated *corev1.Node
 	d := gate.Decision{State: in.State}
 	err := retry.OnConflict(retry.DefaultBackoff, func() (err error) {

@@ -72,6 +72,7 @@ func describeUnreadyPods(agents []gate.Pod) string {
 	if len(agents) == 0 {
 		return "no Pod of the aether-agent DaemonSet is on the Node"
 	}
+
 	var texts []string
 	for _, pod := range agents {
 		if !pod.Terminating {

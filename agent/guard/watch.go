@@ -55,7 +55,9 @@ const (
 
 // SetupWithManager registers the guard with a manager. The manager's cache must use CacheOptions.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) error {
-	r.client, r.live, r.elected = mgr.GetClient(), mgr.GetAPIReader(), mgr.Elected()
+	r.client = mgr.GetClient()
+	r.live = mgr.GetAPIReader()
+	r.elected = mgr.Elected()
 	// Use the core/v1 recorder. The events.k8s.io recorder merges similar Events into a series and keeps
 	// only the first message.
 	r.recorder = mgr.GetEventRecorderFor(agent.GuardName)

@@ -65,17 +65,19 @@ func (o Options) cleanOnce(dir string) (changed []string, failures []error) {
 	if err != nil {
 		failures = append(failures, err)
 	}
+
 	files, err := conflist.Naming(dir)
 	if err != nil {
 		failures = append(failures, err)
 	}
+
 	for _, path := range files {
 		erased, err := conflist.Erase(path)
 		switch {
 		case erased:
 			changed = append(changed, path)
 			o.Log.Info("Removed "+agent.PluginType+" from a CNI configuration file", "file", path)
-		case errors.Is(err, conflist.ErrChanged), errors.Is(err, fs.ErrNotExist):
+		case errors.Is(err, conflist.ErrChanged) || errors.Is(err, fs.ErrNotExist):
 			changed = append(changed, path)
 		case err != nil:
 			failures = append(failures, err)
@@ -93,6 +95,7 @@ func (o Options) cleanPreviousDirs(previous []agent.Folders, binary []byte) {
 	for _, f := range confs {
 		errs = append(errs, removeFile(o, entryFile(f)))
 	}
+
 	for _, f := range previous {
 		switch {
 		case sameDir(f.Bin, o.BinDir) || conflist.Missing(binaryPath(f)):

@@ -47,6 +47,7 @@ func (f file) write() (written bool, err error) {
 			return false, nil
 		}
 	}
+
 	t, err := renameio.NewPendingFile(f.path, renameio.WithTempDir(filepath.Dir(f.path)), renameio.WithStaticPermissions(f.mode))
 	if err != nil {
 		return false, err

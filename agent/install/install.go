@@ -81,15 +81,18 @@ func Install(o Options) error {
 	if err != nil {
 		return err
 	}
+
 	files, err := o.files()
 	if err != nil {
 		return err
 	}
+
 	for _, f := range files {
 		if err := o.write(f); err != nil {
 			return err
 		}
 	}
+
 	path, err := conflist.InForce(o.ConfDir)
 	chained := false
 	if err == nil {
@@ -106,12 +109,14 @@ func Install(o Options) error {
 			chained, err = conflist.ChainBeside(path, []byte(entry))
 		}
 	}
+
 	switch {
 	case err != nil:
 		o.Log.Info("Cannot add "+agent.PluginType+" to the CNI configuration yet; the agent will retry", "reason", err.Error())
 	case chained:
 		o.Log.Info("Added "+agent.PluginType+" to the CNI configuration", "file", path)
 	}
+
 	o.cleanPreviousDirs(previous, files[0].data)
 	return nil
 }

@@ -33,10 +33,12 @@ func (o Options) previousDirs() ([]agent.Folders, error) {
 	if o.Former == "" {
 		return nil, nil
 	}
+
 	var dirs []agent.Folders
 	if err := json.Unmarshal([]byte(o.Former), &dirs); err != nil {
 		return nil, fmt.Errorf(`parsing the previous CNI directories, which must be a JSON array such as [{"conf":"/etc/cni/net.d","bin":"/opt/cni/bin"}]: %w`, err)
 	}
+
 	for i := range dirs {
 		for _, dir := range []*string{&dirs[i].Conf, &dirs[i].Bin} {
 			found, err := resolveInRoot(o.Root, *dir)

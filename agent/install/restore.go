@@ -52,10 +52,12 @@ func (o Options) restore() error {
 	if !conflist.Missing(filepath.Join(o.BinDir, agent.PluginType)) && !conflist.Missing(filepath.Join(o.ConfDir, agent.EntryFile)) {
 		return nil
 	}
+
 	files, err := o.files()
 	if err != nil {
 		return err
 	}
+
 	var errs []error
 	for _, f := range files {
 		if conflist.Missing(f.path) {

@@ -43,6 +43,7 @@ func Uninstall(o Options) error {
 	if err != nil {
 		return err
 	}
+
 	dirs := slices.Concat([]agent.Folders{{Conf: o.ConfDir, Bin: o.BinDir}}, previous)
 	withBinary := slices.DeleteFunc(slices.Clone(dirs), func(f agent.Folders) bool { return conflist.Missing(binaryPath(f)) })
 	// The real plugin rejects new Pods now that the agent has stopped. Replace it with a no-op plugin
@@ -50,11 +51,13 @@ func Uninstall(o Options) error {
 	if err := o.installStandIn(withBinary); err != nil {
 		o.Log.Error(err, "Failed to replace "+agent.PluginType+" with a no-op CNI plugin during uninstall; Pods cannot start until its entry is removed from the CNI configuration")
 	}
+
 	cleanErrs := o.clean(dirs)
 	var errs []error
 	for _, f := range dirs {
 		errs = append(errs, removeFile(o, entryFile(f)))
 	}
+
 	if len(cleanErrs) > 0 {
 		// Some CNI configuration files may still list aether-cni, so Pods need a binary with that name.
 		// Install the no-op plugin in every binary directory, because the container runtime may use any of
@@ -79,10 +82,12 @@ func (o Options) installStandIn(dirs []agent.Folders) error {
 	if o.StandIn == "" || len(dirs) == 0 {
 		return nil
 	}
+
 	binary, err := os.ReadFile(o.StandIn)
 	if err != nil {
 		return fmt.Errorf("reading the no-op CNI plugin that replaces %s during uninstall: %w", agent.PluginType, err)
 	}
+
 	var errs []error
 	for _, f := range dirs {
 		if conflist.Missing(f.Bin) {
@@ -100,6 +105,7 @@ func removeFile(o Options, path string) error {
 	if err := removeTempFiles(path); err != nil {
 		return err
 	}
+
 	err := os.Remove(path)
 	if err != nil && conflist.Missing(path) {
 		return nil // On a read-only filesystem, Remove fails even if the file does not exist.

@@ -33,9 +33,11 @@ func parseAttachment(args *skel.CmdArgs) (socket.Attachment, error) {
 	var conf struct {
 		Name string `json:"name"`
 	}
+
 	if err := decode(args.StdinData, &conf); err != nil {
 		return socket.Attachment{}, err
 	}
+
 	a := socket.Attachment{
 		ContainerID: args.ContainerID,
 		IfName:      args.IfName,
@@ -43,6 +45,7 @@ func parseAttachment(args *skel.CmdArgs) (socket.Attachment, error) {
 		Network:     conf.Name,
 		Config:      args.StdinData,
 	}
+
 	for pair := range strings.SplitSeq(args.Args, ";") {
 		switch name, value, _ := strings.Cut(pair, "="); name {
 		case "K8S_POD_NAMESPACE":

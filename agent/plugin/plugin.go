@@ -100,6 +100,7 @@ func (p plugin) gc(args *skel.CmdArgs) error {
 		Name  string          `json:"name"`
 		Valid json.RawMessage `json:"cni.dev/valid-attachments"`
 	}
+
 	if err := decode(args.StdinData, &conf); err != nil {
 		return err
 	}
@@ -108,6 +109,7 @@ func (p plugin) gc(args *skel.CmdArgs) error {
 	if conf.Valid == nil {
 		return nil
 	}
+
 	request := socket.Request{Command: socket.GC, Attachment: socket.Attachment{Network: conf.Name}}
 	if err := decode(conf.Valid, &request.Valid); err != nil {
 		return err

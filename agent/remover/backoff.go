@@ -89,6 +89,7 @@ func (r *Reconciler) reportConflict(ctx context.Context, node *corev1.Node) {
 	if r.Clock.Since(r.backoff.lastWarning) < agent.EventRepeatInterval {
 		return
 	}
+
 	r.backoff.lastWarning = r.Clock.Now()
 	managers := fields.Managers(node, "spec", "taints").Delete(agent.Name)
 	manager := cmp.Or(strings.Join(sets.List(managers), ", "), "unknown")

@@ -78,15 +78,19 @@ func (t *Teller) Start(ctx context.Context) error {
 func (t *Teller) poll(ctx context.Context, now time.Time) {
 	result := t.Look()
 	if t.lastResult != result {
-		t.lastResult, t.since, t.emittedAt = result, now, time.Time{}
+		t.lastResult = result
+		t.since = now
+		t.emittedAt = time.Time{}
 	}
 	if result == "" || now.Sub(t.since) < minProblemDuration || now.Sub(t.emittedAt) < Reminder {
 		return
 	}
+
 	node := &corev1.Node{}
 	if err := t.Client.Get(ctx, client.ObjectKey{Name: t.Node}, node); err != nil {
 		return // The cache has not synced or the Node does not exist. Retry at the next poll.
 	}
+
 	t.emittedAt = now
 	t.Tell(t.Recorder, node, result)
 }

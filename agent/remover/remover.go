@@ -132,10 +132,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	if r.uid != node.UID {
-		r.uid, r.seenUntainted, r.gated, r.backoff = node.UID, false, nil, conflictBackoff{}
+		r.uid = node.UID
+		r.seenUntainted = false
+		r.gated = nil
+		r.backoff = conflictBackoff{}
 	}
 	if !gate.Tainted(node) {
-		r.seenUntainted, r.gated = true, nil
+		r.seenUntainted = true
+		r.gated = nil
 		return ctrl.Result{}, nil
 	}
 	if r.gated == nil {
@@ -184,6 +188,7 @@ func (r *Reconciler) reportRemoval(ctx context.Context, node *corev1.Node) {
 		log = log.WithValues("gated", waited.String())
 		gatedSeconds.Observe(waited.Seconds())
 	}
+
 	log.Info("Removed the startup taint")
 	taintsRemoved.Inc()
 	// If another controller keeps adding the taint, the Node will soon be tainted again, so an AgentReady
@@ -191,6 +196,8 @@ func (r *Reconciler) reportRemoval(ctx context.Context, node *corev1.Node) {
 	if !r.backoff.active() {
 		r.Recorder.Event(node, corev1.EventTypeNormal, AgentReadyEvent, message)
 	}
+
 	r.backoff.observeRemoval(r.Clock.Now())
-	r.seenUntainted, r.gated = true, nil
+	r.seenUntainted = true
+	r.gated = nil
 }

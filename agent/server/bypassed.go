@@ -38,10 +38,12 @@ func (s *Server) Bypassed(netns string) int {
 	if err != nil {
 		return 0
 	}
+
 	attached := map[string]bool{}
 	for _, a := range (&store{dir: s.Dir, log: s.Log}).all() {
 		attached[filepath.Base(a.Netns)] = true
 	}
+
 	n := 0
 	for _, namespace := range namespaces {
 		if attached[namespace.Name()] || !podNetnsName.MatchString(namespace.Name()) {

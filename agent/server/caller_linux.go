@@ -28,6 +28,7 @@ func callerUID(conn *net.UnixConn) (int, error) {
 	if err != nil {
 		return 0, err
 	}
+
 	var caller *syscall.Ucred
 	var optErr error
 	if err := raw.Control(func(fd uintptr) {

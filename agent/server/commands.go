@@ -59,6 +59,7 @@ func (s *Server) add(ctx context.Context, a socket.Attachment) error {
 	if err := s.store.put(a); err != nil {
 		return types.NewError(types.ErrIOFailure, err.Error(), "")
 	}
+
 	s.Log.Info("Attached a Pod", logValues(a)...)
 	return nil
 }
@@ -95,6 +96,7 @@ func (s *Server) del(ctx context.Context, a socket.Attachment, reason string) er
 	if err := s.store.remove(a); err != nil {
 		return types.NewError(types.ErrIOFailure, err.Error(), "")
 	}
+
 	s.Log.Info("Detached a Pod", append(logValues(a), "reason", reason)...)
 	return nil
 }
@@ -109,6 +111,7 @@ func (s *Server) gc(ctx context.Context, network string, valid []types.GCAttachm
 			errs = append(errs, s.del(ctx, a, "the container runtime's GC request does not list the attachment"))
 		}
 	}
+
 	if err := errors.Join(errs...); err != nil {
 		return types.NewError(types.ErrInternal, err.Error(), "")
 	}

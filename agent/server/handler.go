@@ -49,6 +49,7 @@ func (s *Server) handleConnection(ctx context.Context, conn *net.UnixConn) {
 		defer cancel()
 		err = s.dispatch(ctx, request)
 	}
+
 	failure := toCNIError(err)
 	log := s.Log.WithValues("command", commandLabel(request)).WithValues(logValues(request.Attachment)...)
 	if failure != nil {
@@ -57,6 +58,7 @@ func (s *Server) handleConnection(ctx context.Context, conn *net.UnixConn) {
 	if s.Observe != nil {
 		s.Observe(commandLabel(request), time.Since(start), causeLabel(failure))
 	}
+
 	_ = conn.SetWriteDeadline(start.Add(socket.Timeout))
 	if err := socket.Answer(conn, failure); err != nil {
 		log.Error(err, "Failed to send the response to the CNI plugin")
@@ -74,6 +76,7 @@ func receive(conn *net.UnixConn) (socket.Request, error) {
 	if uid != 0 && uid != os.Getuid() {
 		return socket.Request{}, types.NewError(errForbidden, fmt.Sprintf("user %d may not call the Aether agent; only root is allowed", uid), "")
 	}
+
 	_ = conn.SetReadDeadline(time.Now().Add(requestTimeout))
 	return socket.Receive(conn)
 }

@@ -43,10 +43,12 @@ func lockSocketDir(ctx context.Context, path string, log logr.Logger) (release f
 	if err := os.MkdirAll(socketDir, 0o700); err != nil {
 		return nil, fmt.Errorf("creating the agent's socket directory: %w", err)
 	}
+
 	dir, err := os.Open(socketDir)
 	if err != nil {
 		return nil, fmt.Errorf("opening the agent's socket directory: %w", err)
 	}
+
 	waiting := false
 	err = wait.PollUntilContextCancel(ctx, lockRetryInterval, true, func(context.Context) (bool, error) {
 		err := syscall.Flock(int(dir.Fd()), syscall.LOCK_EX|syscall.LOCK_NB)
@@ -72,11 +74,13 @@ func listen(ctx context.Context, path string) (*net.UnixListener, error) {
 	if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("removing the previous agent's socket: %w", err)
 	}
+
 	config := net.ListenConfig{Control: ownerOnly}
 	listener, err := config.Listen(ctx, "unix", path)
 	if err != nil {
 		return nil, fmt.Errorf("listening for the CNI plugin: %w", err)
 	}
+
 	unix := listener.(*net.UnixListener)
 	unix.SetUnlinkOnClose(false)
 	return unix, nil

@@ -68,6 +68,7 @@ func verify(a socket.Attachment) error {
 	if len(result.IPs) == 0 {
 		return invalidConfigError("the CNI plugins before aether-cni assigned no IP address to the Pod")
 	}
+
 	for _, ip := range result.IPs {
 		if i := ip.Interface; i != nil && (*i < 0 || *i >= len(result.Interfaces)) {
 			return invalidConfigError("prevResult assigns address %s to interface index %d, but lists %d interfaces", ip.Address.String(), *i, len(result.Interfaces))
@@ -88,6 +89,7 @@ func prevResult(config []byte) (*types100.Result, error) {
 	if conf.PrevResult == nil {
 		return nil, invalidConfigError("the network configuration has no prevResult")
 	}
+
 	result, err := types100.GetResult(conf.PrevResult)
 	if err != nil {
 		return nil, types.NewError(types.ErrDecodingFailure, fmt.Sprintf("reading prevResult: %v", err), "")

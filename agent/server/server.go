@@ -69,6 +69,7 @@ func (s *Server) Run(ctx context.Context) error {
 	if s.clock == nil {
 		s.clock = clock.RealClock{}
 	}
+
 	release, err := lockSocketDir(ctx, s.Socket, s.Log)
 	if err != nil {
 		if ctx.Err() != nil {
@@ -82,10 +83,12 @@ func (s *Server) Run(ctx context.Context) error {
 	if s.store, err = openStore(s.Dir, s.Log); err != nil {
 		return err
 	}
+
 	listener, err := listen(ctx, s.Socket)
 	if err != nil {
 		return err
 	}
+
 	s.Log.Info("Serving CNI requests", "socket", s.Socket)
 
 	serving, stop := context.WithCancel(ctx)

@@ -125,6 +125,7 @@ func (s *store) read(file string) (socket.Attachment, bool) {
 		s.log.Error(err, "Failed to read an attachment record")
 		return socket.Attachment{}, false
 	}
+
 	var a socket.Attachment
 	err = json.Unmarshal(data, &a)
 	if err == nil && s.path(a) != file {

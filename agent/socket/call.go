@@ -51,17 +51,19 @@ func Call(ctx context.Context, path string, request Request) error {
 	if len(data) > maxRequestBytes {
 		return fmt.Errorf("the request to the Aether agent is %d bytes long; it must not be more than %d bytes", len(data), maxRequestBytes)
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
 	reply, err := exchange(ctx, path, data)
 	for start := time.Now(); isUndelivered(err) && time.Since(start) < handoverTimeout; {
 		time.Sleep(retryInterval)
 		next, nextErr := exchange(ctx, path, data)
-		if isTimeout(nextErr) || nextErr != nil && ctx.Err() != nil {
+		if isTimeout(nextErr) || (nextErr != nil && ctx.Err() != nil) {
 			break // Report the previous error, which is more specific than a timeout.
 		}
 		reply, err = next, nextErr
 	}
+
 	if err != nil {
 		return fmt.Errorf("%w on %s: %w", ErrNoAnswer, path, describeError(err))
 	}
@@ -112,7 +114,7 @@ func describeError(err error) error {
 		return fmt.Errorf("the agent has exited (%w)", syscall.ECONNREFUSED)
 	case isTimeout(err):
 		return fmt.Errorf("the agent is running but did not respond in time (%w)", context.DeadlineExceeded)
-	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, syscall.ECONNRESET):
+	case errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, syscall.ECONNRESET):
 		return errors.New("the agent exited while handling the request")
 	}
 	return err

@@ -64,10 +64,12 @@ func (r *Reconciler) readFleet(ctx context.Context, addon *v1alpha1.AetherAddon)
 	if addon.DeletionTimestamp.IsZero() { // Validate the patches before any Cluster receives them.
 		_, patchErr = r.renderer().Install(addon.Spec.AetherSpec)
 	}
+
 	f, err := r.buildFleet(ctx, r.Client, addon, patchErr)
 	if err != nil || !f.hasWork() {
 		return f, err
 	}
+
 	live := &v1alpha1.AetherAddon{}
 	if err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(addon), live); err != nil {
 		return nil, client.IgnoreNotFound(err)
@@ -90,6 +92,7 @@ func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon
 			return nil, fmt.Errorf("listing the Clusters, AetherAddons and AetherInstallations in namespace %s: %w", addon.Namespace, err)
 		}
 	}
+
 	// The cache returns objects in random order. Sort them, or the status would change on every reconcile.
 	slices.SortFunc(clusters.Items, func(a, b clusterv1.Cluster) int { return strings.Compare(a.Name, b.Name) })
 	slices.SortFunc(installations.Items, func(a, b v1alpha1.AetherInstallation) int { return strings.Compare(a.Name, b.Name) })
@@ -99,11 +102,13 @@ func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon
 		r.releaseAllClusters(f, claims, installations.Items, index.ByKey(clusters.Items))
 		return f, nil
 	}
+
 	selector, err := metav1.LabelSelectorAsSelector(&addon.Spec.ClusterSelector)
 	if err != nil {
 		f.selectorErr = err
 		return f, nil
 	}
+
 	installed := index.ByKey(installations.Items)
 	for i := range clusters.Items {
 		cluster := &clusters.Items[i]
@@ -192,7 +197,7 @@ func (c claim) keeps(cluster *clusterv1.Cluster) bool { return c.isFrozen() || c
 // being moved, belongs to another manager or has an invalid selector.
 func (c claim) isFrozen() bool {
 	_, moved := c.addon.Annotations[clusterctlv1.DeleteForMoveAnnotation]
-	return c.otherManager || moved || annotations.HasPaused(c.addon) || c.selector == nil && c.addon.DeletionTimestamp.IsZero()
+	return c.otherManager || moved || annotations.HasPaused(c.addon) || (c.selector == nil && c.addon.DeletionTimestamp.IsZero())
 }
 
 // claims lists all AetherAddons in a namespace with their parsed selectors, oldest first.

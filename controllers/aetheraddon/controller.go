@@ -98,6 +98,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if _, moved := addon.Annotations[clusterctlv1.DeleteForMoveAnnotation]; moved {
 		return ctrl.Result{}, nil // clusterctl moved the AetherAddon to another management cluster, so do not uninstall.
 	}
+
 	original := addon.DeepCopy()
 	if paused, err := status.Paused(ctx, r.Client, nil, addon); err != nil || paused {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
@@ -119,6 +120,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		_, err := status.Metadata(ctx, r.Client, addon, func(a *v1alpha1.AetherAddon) { controllerutil.RemoveFinalizer(a, v1alpha1.AetherAddonFinalizer) })
 		return ctrl.Result{}, err
 	}
+
 	writeErr := r.applyChanges(ctx, f)
 	f.setStatus(writeErr)
 	result := ctrl.Result{RequeueAfter: requeue.After(time.Now(), f.handoverDeadline)}
@@ -148,6 +150,7 @@ func (r *Reconciler) applyChanges(ctx context.Context, f *fleet) error {
 			errs = append(errs, err)
 		}
 	}
+
 	for _, action := range []struct{ event, text, suffix string }{
 		{v1alpha1.TakingOverEvent, "Taking over Aether in", ""},
 		{v1alpha1.RemovingEvent, "Removing Aether from", f.pendingRemovalNote()},
@@ -176,6 +179,7 @@ func (r *Reconciler) applyChange(ctx context.Context, addon *v1alpha1.AetherAddo
 	default:
 		err = r.patchSpec(ctx, m, m.desired)
 	}
+
 	if err != nil {
 		return "", fmt.Errorf("%s Cluster %s: %w", operation, m.cluster.Name, err)
 	}
@@ -224,6 +228,7 @@ func (r *Reconciler) createInstallation(ctx context.Context, m *member) error {
 		},
 		Spec: m.desired,
 	}
+
 	if r.WatchFilterValue != "" {
 		installation.Labels[clusterv1.WatchLabel] = r.WatchFilterValue
 	}
@@ -233,6 +238,7 @@ func (r *Reconciler) createInstallation(ctx context.Context, m *member) error {
 	if err := r.Client.Create(ctx, installation, client.FieldOwner(v1alpha1.FieldManager)); err != nil {
 		return err
 	}
+
 	m.installation = installation
 	return nil
 }

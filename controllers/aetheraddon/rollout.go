@@ -70,6 +70,7 @@ func selectBatch(all []*member, maxClusters int) (picked []*member) {
 			free++
 		}
 	}
+
 	for _, state := range []rolloutState{stateSuperseded, stateAwaitingUpdate, stateAwaitingRemoval} {
 		for _, m := range all {
 			if m.state == state && len(picked) < free {
@@ -201,7 +202,8 @@ func (m *member) withSpec(spec v1alpha1.AetherInstallationSpec) *v1alpha1.Aether
 	installation, before := m.installation.DeepCopy(), m.installation.Spec
 	installation.Spec = spec
 	delete(installation.Annotations, v1alpha1.AetherReadyGenerationAnnotation)
-	before.AddonName, before.DeletionPolicy = spec.AddonName, spec.DeletionPolicy
+	before.AddonName = spec.AddonName
+	before.DeletionPolicy = spec.DeletionPolicy
 	if m.becameReady() && equality.Semantic.DeepEqual(before, spec) {
 		metav1.SetMetaDataAnnotation(&installation.ObjectMeta, v1alpha1.AetherReadyGenerationAnnotation, strconv.FormatInt(installation.Generation+1, 10))
 	}
@@ -251,6 +253,7 @@ func (m *member) describeProgress(q *quoter) string {
 	if m.installation == nil {
 		return fmt.Sprintf("%s (the rollout has not reached this Cluster yet)", m.cluster.Name)
 	}
+
 	ready := conditions.Get(m.installation, v1alpha1.ReadyCondition)
 	switch {
 	case ready != nil && ready.ObservedGeneration == m.installation.Generation && ready.Status != metav1.ConditionTrue:

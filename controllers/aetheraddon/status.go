@@ -57,7 +57,8 @@ func (f *fleet) setStatus(writeErr error) {
 	if !addon.DeletionTimestamp.IsZero() {
 		// A deleted AetherAddon selects no Clusters and has no rollout, so clear the status fields for both.
 		addon.Status.Clusters = ptr.To(int32(len(f.leaving) + len(f.handovers)))
-		addon.Status.UpdatedClusters, addon.Status.ReadyClusters = nil, nil
+		addon.Status.UpdatedClusters = nil
+		addon.Status.ReadyClusters = nil
 		conditions.Delete(addon, v1alpha1.ClustersSelectedCondition)
 		conditions.Delete(addon, v1alpha1.RolledOutCondition)
 		conditions.Delete(addon, v1alpha1.ClustersReadyCondition)
@@ -68,6 +69,7 @@ func (f *fleet) setStatus(writeErr error) {
 		f.setCounts(&addon.Status)
 		status.Set(addon, clustersReadyCondition(f))
 	}
+
 	status.Set(addon, clustersSelectedCondition(f))
 	status.Set(addon, rolledOutCondition(f, writeErr))
 	status.Set(addon, readyCondition(f))
@@ -83,8 +85,10 @@ func (f *fleet) setCounts(s *v1alpha1.AetherAddonStatus) {
 			running++
 		}
 	}
+
 	s.Clusters = ptr.To(int32(len(f.members) + len(f.conflicts)))
-	s.UpdatedClusters, s.ReadyClusters = ptr.To(int32(updated)), ptr.To(int32(running))
+	s.UpdatedClusters = ptr.To(int32(updated))
+	s.ReadyClusters = ptr.To(int32(running))
 }
 
 func newCondition(conditionType string, value metav1.ConditionStatus, reason, format string, args ...any) metav1.Condition {
@@ -132,14 +136,17 @@ func rolledOutCondition(f *fleet, writeErr error) metav1.Condition {
 			skipped = append(skipped, fmt.Sprintf("%s (%s)", m.cluster.Name, m.unavailableCause))
 		}
 	}
+
 	parts := []string{fmt.Sprintf("%d of %d Clusters are up to date", updated, len(f.members))}
 	if len(f.leaving) > 0 {
 		parts = append(parts, fmt.Sprintf("deselected Clusters that still have Aether: %d", len(f.leaving)))
 	}
+
 	parts = appendClusterList(parts, "waiting for ", waiting)
 	if len(waiting) > 0 && hasQueued {
 		parts = append(parts, fmt.Sprintf("the remaining Clusters are queued because spec.rollout.maxClusters is %d", f.rolloutLimit()))
 	}
+
 	parts = appendClusterList(parts, "skipped until they become available: ", skipped)
 	message := strings.Join(parts, "; ")
 	switch {
@@ -172,6 +179,7 @@ func clustersReadyCondition(f *fleet) metav1.Condition {
 			broken = append(broken, m.describeProgress(&q))
 		}
 	}
+
 	parts := appendClusterList(nil, "Aether is not Ready in ", broken)
 	parts = appendClusterList(parts, "Aether cannot currently be updated in ", skipped)
 	switch message := strings.Join(parts, "; "); {
@@ -211,6 +219,7 @@ func deletingCondition(f *fleet, writeErr error) metav1.Condition {
 	if len(f.leaving) > 0 {
 		parts = append(parts, "Aether is being removed from "+status.JoinTruncated(f.describeLeaving())+f.pendingRemovalNote())
 	}
+
 	parts = appendClusterList(parts, "Aether stays installed in these Clusters, which another AetherAddon is taking over: ", f.handovers)
 	if slices.ContainsFunc(f.leaving, func(m *member) bool { return m.state == stateUnavailable }) {
 		parts = append(parts, "set spec.deletionPolicy to Orphan to stop waiting for unavailable Clusters and leave Aether installed")
@@ -244,9 +253,11 @@ func (f *fleet) pendingRemovalNote() string {
 			waiting++
 		}
 	}
+
 	if waiting == 0 {
 		return ""
 	}
+
 	delay, cancelIf := fmt.Sprintf("because spec.rollout.maxClusters is %d", f.rolloutLimit()), "they are selected again"
 	if !f.addon.DeletionTimestamp.IsZero() {
 		cancelIf = "another AetherAddon selects them"

@@ -82,6 +82,7 @@ func (r *Reconciler) applyAndPrune(ctx context.Context, s *scope, live client.Cl
 		final.addMember(o)
 		delete(obsolete, memberID(o))
 	}
+
 	for stage := range stageCount {
 		for _, o := range desired {
 			if applyStage(o.GroupVersionKind()) != stage {
@@ -107,9 +108,11 @@ func (r *Reconciler) applyAndPrune(ctx context.Context, s *scope, live client.Cl
 			}
 		}
 	}
+
 	if _, err := removeMembers(ctx, live, obsolete, nil, "pruned"); err != nil {
 		return err
 	}
+
 	for id := range obsolete {
 		delete(inv.members, id)
 	}
@@ -123,21 +126,24 @@ func (r *Reconciler) applyObject(ctx context.Context, s *scope, live client.Clie
 	if err := live.Apply(ctx, client.ApplyConfigurationFromUnstructured(applied), client.FieldOwner(v1alpha1.AetherFieldManager), client.ForceOwnership); err != nil {
 		return fmt.Errorf("applying %s: %w", displayName(desired), err)
 	}
+
 	previous := inv.members[id]
 	inv.members[id] = applied
 	if previous != nil && previous.GetResourceVersion() == applied.GetResourceVersion() {
 		return nil // The object was already correct, but the manager crashed before recording its digest.
 	}
+
 	log := ctrl.LoggerFrom(ctx, "kind", applied.GetKind(), "object", client.ObjectKeyFromObject(applied))
 	untouched := previous != nil && inv.recordedDigest(id) == appliedDigest(previous)
 	// The canary Deployment, which tests new agents, is created only after the agents are rolled out. Creating
 	// it must not be reported as restoring a deleted object.
-	appliedBefore := s.specWasApplied() && id != canaryID || inv.recordedDigest(id) == appliedDigest(applied)
+	appliedBefore := (s.specWasApplied() && id != canaryID) || inv.recordedDigest(id) == appliedDigest(applied)
 	if untouched || !appliedBefore {
 		log.Info("Applied an object to the workload cluster")
 		writesTotal.WithLabelValues("applied").Inc()
 		return nil
 	}
+
 	change := detectDrift(previous, applied)
 	s.state.drift.recordCorrection(previous, applied, change)
 	writesTotal.WithLabelValues("corrected").Inc()

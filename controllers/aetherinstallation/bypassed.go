@@ -105,25 +105,30 @@ func (r *Reconciler) reportBypassedPods(ctx context.Context, s *scope, now time.
 	if s.state.cache == nil || s.state.nodes.resourceVersion == "" {
 		return nil // The cluster is not connected, or its Nodes have not been listed yet.
 	}
+
 	isRecheckDue := now.Sub(b.reportsDue) >= bypassedRecheckInterval
 	if isRecheckDue || b.agentsVersion != s.state.nodes.resourceVersion {
 		b.agentsVersion = s.state.nodes.resourceVersion
 		b.reportsDue = now.Add(bypassedReportDelay)
 	}
+
 	s.requeueAfter(b.reportsDue.Add(bypassedRecheckInterval).Sub(now))
 	needsWatch := func() bool {
 		return now.Before(b.reportsDue) || conditions.Has(s.installation, aether.PodsBypassedCondition)
 	}
+
 	if b.events == nil && needsWatch() {
 		b.events, err = r.startWatches(s.key, s.state.cache.connection, watchcache.Options{Resources: []watchcache.Resource{bypassedEvents}, Decode: decodeEvent})
 	}
 	if b.events == nil || !b.events.HasSynced() {
 		return err
 	}
+
 	complete, err := r.checkReports(ctx, s, b.events.List(bypassedEvents.Kind))
 	if complete && !needsWatch() {
 		b.stopWatch()
 	}
+
 	s.requeueAfter(max(b.reportsDue.Sub(now), 0))
 	return err
 }
@@ -135,6 +140,7 @@ func (r *Reconciler) checkReports(ctx context.Context, s *scope, events []client
 	for _, event := range events {
 		keepLatest(latest, *event.(*corev1.Event))
 	}
+
 	checked := s.state.bypassed.checked
 	maps.DeleteFunc(checked, func(node string, report checkedReport) bool {
 		return report.names != latest[node].Annotations[agent.PodNamesAnnotation]
@@ -161,6 +167,7 @@ func (r *Reconciler) checkReports(ctx context.Context, s *scope, events []client
 		}
 		pods = append(pods, checked[node].unprotected...)
 	}
+
 	s.setBypassed(pods, uncheckedNodes)
 	return true, nil
 }
@@ -174,6 +181,7 @@ func (r *Reconciler) checkReport(ctx context.Context, cluster client.ObjectKey, 
 	if err != nil {
 		return checkedReport{}, fmt.Errorf("listing the Pods of Node %s: %w", node, err)
 	}
+
 	report := checkedReport{names: names}
 	named := strings.Split(names, ",")
 	for _, pod := range pods.Items {

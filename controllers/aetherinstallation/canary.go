@@ -120,6 +120,7 @@ func selectCanaryNodes(agents []corev1.Pod) []string {
 			newest = pod
 		}
 	}
+
 	suitable, unsuitable := sets.New[string](), sets.New[string]()
 	for i := range agents {
 		const revision = appsv1.ControllerRevisionHashLabelKey
@@ -130,6 +131,7 @@ func selectCanaryNodes(agents []corev1.Pod) []string {
 			unsuitable.Insert(pod.Spec.NodeName)
 		}
 	}
+
 	names := sets.List(suitable.Difference(unsuitable))
 	return slices.Clone(names[:min(len(names), maxCanaryNodes)])
 }
@@ -146,6 +148,7 @@ func newCanary(guard *unstructured.Unstructured, serviceAccount, agentsHash stri
 	if err != nil {
 		return nil, err
 	}
+
 	selector := labels.Set{agent.NameLabel: agent.CanaryName}
 	canary.SetName(agent.CanaryName)
 	canary.SetLabels(labels.Merge(canary.GetLabels(), selector))
@@ -153,15 +156,18 @@ func newCanary(guard *unstructured.Unstructured, serviceAccount, agentsHash stri
 	for _, field := range []string{"selector", "strategy", "minReadySeconds"} {
 		unstructured.RemoveNestedField(canary.Object, "spec", field)
 	}
+
 	for _, field := range []string{"hostNetwork", "topologySpreadConstraints", "serviceAccount", "volumes", "initContainers"} {
 		unstructured.RemoveNestedField(canary.Object, podSpecPath(field)...)
 	}
+
 	affinity := requireNodes(termsForNodeNames(nodes))
 	if len(nodes) == 0 {
 		affinity = &corev1.Affinity{PodAffinity: &corev1.PodAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{{
 			LabelSelector: &metav1.LabelSelector{MatchLabels: labels.Set{agent.NameLabel: agent.Name}}, TopologyKey: corev1.LabelHostname,
 		}}}}
 	}
+
 	podLabels := labels.Merge(asTyped[appsv1.Deployment](guard).Spec.Template.Labels, selector)
 	return canary, errors.Join(
 		unstructured.SetNestedField(canary.Object, int64(1), "spec", "replicas"),
@@ -181,6 +187,7 @@ func canaryContainers(guardContainers []map[string]any) []any {
 	if len(guardContainers) == 0 {
 		return nil // A patch broke the guard Deployment. The API server will reject it with a precise error.
 	}
+
 	// If a patch has renamed the guard's container, use the first one.
 	guard := guardContainers[max(slices.IndexFunc(guardContainers, func(c map[string]any) bool { return c["name"] == agent.GuardName }), 0)]
 	container := map[string]any{"env": []any{map[string]any{"name": agent.CanaryEnv, "value": "true"}}}

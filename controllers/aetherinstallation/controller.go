@@ -151,6 +151,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	if r.Renderer == nil {
 		r.Renderer = aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version)
 	}
+
 	filter := predicates.ResourceHasFilterLabel(mgr.GetScheme(), ctrl.LoggerFrom(ctx).WithValues("controller", controllerName), r.WatchFilterValue)
 	r.controller, err = ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
@@ -178,18 +179,22 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if !index.Ours(installation, r.WatchFilterValue) {
 		return ctrl.Result{}, nil
 	}
+
 	cluster, err := util.GetClusterByName(ctx, r.Client, req.Namespace, installation.Spec.ClusterName)
 	if client.IgnoreNotFound(err) != nil {
 		return ctrl.Result{}, err
 	}
+
 	state, _ := r.states.LoadOrStore(req.NamespacedName, newClusterState())
 	s := &scope{
 		key: req.NamespacedName, installation: installation, original: installation.DeepCopy(), cluster: cluster, state: state.(*clusterState),
 		deleting: !installation.DeletionTimestamp.IsZero(), currentRelease: installation.Spec.Release == r.Renderer.Release(),
 	}
+
 	if paused, err := status.Paused(ctx, r.Client, s.cluster, installation); err != nil || paused {
 		return ctrl.Result{}, err
 	}
+
 	workCtx, cancel := reserveStatusWriteBudget(ctx)
 	action, err := r.reconcile(workCtx, s)
 	cancel()
@@ -200,6 +205,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if action == skipStatusUpdate {
 		return result, err
 	}
+
 	s.summarizeStatus()
 	result = status.Stall(installation, result)
 	result, statusErr := status.WriteCombined(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, &r.progress, ownedStatus, s.original, installation, result)
@@ -252,6 +258,7 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, s *scope) (statusActio
 	if !s.currentRelease {
 		return updateStatus, r.observeOtherRelease(ctx, s)
 	}
+
 	rendered, err := r.Renderer.Install(s.installation.Spec.AetherSpec)
 	if err != nil {
 		s.markNotApplied(v1alpha1.InvalidPatchesReason, err.Error())
@@ -265,6 +272,7 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, s *scope) (statusActio
 		})
 		return updateStatus, err
 	}
+
 	result, err := r.syncObjects(ctx, s, rendered)
 	if err != nil {
 		return updateStatus, err
@@ -272,6 +280,7 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, s *scope) (statusActio
 	if result.outcome != syncComplete {
 		return s.reportIncompleteSync(result), nil
 	}
+
 	r.reportWorkloads(ctx, s, result.inventory)
 	repeatedDrift, nextCorrection := s.state.drift.report()
 	s.requeueAfter(nextCorrection)
@@ -317,10 +326,12 @@ func (r *Reconciler) reportOtherRelease(ctx context.Context, s *scope, inv *inve
 	if err := r.pollNodesAndCanary(ctx, s, inv); err != nil {
 		return err
 	}
+
 	applied, format := metav1.ConditionTrue, "Release %s stays installed until AetherAddon %s rolls out the current release, %s, to this Cluster"
 	if inv.parent == nil {
 		applied, format = metav1.ConditionFalse, "Release %s can no longer be installed; waiting for AetherAddon %s to roll out the current release, %s, to this Cluster"
 	}
+
 	spec := s.installation.Spec
 	s.setCondition(v1alpha1.AppliedCondition, applied, v1alpha1.WaitingForRolloutReason, fmt.Sprintf(format, spec.Release, spec.AddonName, r.Renderer.Release()))
 	r.reportWorkloads(ctx, s, inv)

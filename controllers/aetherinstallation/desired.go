@@ -37,6 +37,7 @@ func (s *scope) desiredObjects(inv *inventory, rendered []*unstructured.Unstruct
 	if findAgents(rendered) == nil {
 		return rendered, nil // A patch broke the DaemonSet. The API server will reject it with a precise error.
 	}
+
 	desired = slices.Clone(rendered)
 	agents, guard := indexOf(desired, agentsID), indexOf(desired, guardID)
 	desired[agents] = aether.WithCleanupDirs(desired[agents], inv.cniDirsToClean(rendered, s.deleting))
@@ -52,6 +53,7 @@ func (s *scope) desiredObjects(inv *inventory, rendered []*unstructured.Unstruct
 	if guard < 0 || asTyped[appsv1.Deployment](desired[guard]) == nil {
 		return desired, nil // A user's patch removed or broke the guard Deployment. The status will report it.
 	}
+
 	agentsHash := sourceHash(desired[agents])
 	verifiedHash := s.verifiedAgents(inv, agentsHash)
 	if verifiedHash != agentsHash && inv.canRunCanary(agentsHash) && s.state.nodes.canaryHash == agentsHash {
@@ -61,6 +63,7 @@ func (s *scope) desiredObjects(inv *inventory, rendered []*unstructured.Unstruct
 		}
 		desired = append(desired, canary)
 	}
+
 	desired[guard], err = withAgentsAnnotation(desired[guard], verifiedHash)
 	return desired, err
 }

@@ -92,6 +92,7 @@ func (r *Reconciler) diagnose(ctx context.Context, s *scope, workload client.Obj
 		}
 		last = next
 	}
+
 	s.state.diagnoses[name] = last
 	s.requeueAfter(last.checkedAt.Add(last.interval).Sub(now))
 	return cmp.Or(last.cause, fmt.Sprintf("for details, run `kubectl -n %s get pods -o wide` in workload cluster %s", agent.Namespace, s.key.Name))
@@ -104,20 +105,24 @@ func findCause(ctx context.Context, live client.Reader, workloadName string) (st
 	if err != nil {
 		return "", err
 	}
+
 	pods, err := listWorkloadPods(ctx, live, workloadName)
 	if err != nil {
 		return "", err
 	}
+
 	nodes, err := getNodesOfUnreadyPods(ctx, live, pods)
 	if err != nil {
 		return "", err
 	}
+
 	unreadyNodes := sets.New[string]()
 	for _, node := range nodes {
 		if !util.IsNodeReady(node) {
 			unreadyNodes.Insert(node.Name)
 		}
 	}
+
 	cause, hint := explainPods(workloadName, pods, events, unreadyNodes), ""
 	switch workloadName {
 	case agent.Name:
@@ -125,6 +130,7 @@ func findCause(ctx context.Context, live client.Reader, workloadName string) (st
 	case agent.GuardName:
 		hint, err = guardTolerationsHint(ctx, live, pods)
 	}
+
 	if cause != "" && hint != "" {
 		cause = strings.TrimSuffix(cause, ".") + ". "
 	}
@@ -216,15 +222,18 @@ func explainPods(workloadName string, pods []corev1.Pod, events map[string]corev
 			nodesByCause[cause] = append(nodesByCause[cause], cmp.Or(pod.Spec.NodeName, pod.Name))
 		}
 	}
+
 	for _, name := range slices.Sorted(maps.Keys(events)) {
 		// Ignore a FailedCreate Event if a Pod has been created since.
 		if e := events[name]; e.Reason == failedCreate && strings.HasPrefix(name, workloadName) && !e.LastTimestamp.Before(&newest) {
 			return stableMessage(fmt.Sprintf("%s %s: %s", e.InvolvedObject.Kind, name, e.Message))
 		}
 	}
+
 	if len(nodesByCause) == 0 {
 		return ""
 	}
+
 	cause := slices.MaxFunc(slices.Sorted(maps.Keys(nodesByCause)), func(a, b string) int { return len(nodesByCause[a]) - len(nodesByCause[b]) })
 	first, others := slices.Min(nodesByCause[cause]), ""
 	switch more := len(nodesByCause[cause]) - 1; {
@@ -242,17 +251,20 @@ func explainPod(pod *corev1.Pod, events map[string]corev1.Event, unreadyNodes se
 	if failure := gate.PodFailure(pod); failure != "" {
 		return failure
 	}
+
 	containers := slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
 	involvedObjects := []string{pod.Name, pod.Spec.NodeName}
 	if slices.ContainsFunc(containers, func(c corev1.ContainerStatus) bool { return c.State.Running != nil }) {
 		involvedObjects = involvedObjects[1:] // The Pod has started, so its sandbox and mount errors are resolved.
 	}
+
 	for _, name := range involvedObjects {
 		// An agent emits its warning within seconds of becoming unready. Older Events describe past problems.
 		if e, ok := events[name]; ok && e.LastTimestamp.Add(time.Minute).After(gate.Readiness(pod).LastTransitionTime.Time) {
 			return e.Message
 		}
 	}
+
 	if unreadyNodes.Has(pod.Spec.NodeName) {
 		return "the Node is not Ready"
 	}

@@ -39,6 +39,7 @@ func detectDrift(drifted, corrected client.Object) drift {
 	if drifted == nil {
 		return drift{}
 	}
+
 	lost := fields.Of(appliedEntry(corrected).FieldsV1).Difference(fields.Of(appliedEntry(drifted).FieldsV1)).Leaves()
 	var paths []string
 	managers := sets.New[string]()
@@ -47,9 +48,11 @@ func detectDrift(drifted, corrected client.Object) drift {
 			managers.Insert(entry.Manager)
 		}
 	}
+
 	for path := range lost.All() {
 		paths = append(paths, path.String())
 	}
+
 	const maxPaths = 5
 	if more := len(paths) - maxPaths; more > 0 {
 		paths = append(paths[:maxPaths], fmt.Sprintf("%d more", more))

@@ -73,10 +73,12 @@ func (b *driftBackoff) recordCorrection(drifted, corrected client.Object, d drif
 	if d.fields == "" {
 		return // Deleted objects are recreated without backoff, because Pods cannot start without an agent.
 	}
+
 	next := driftHistory{displayName: displayName(corrected), drift: d, desiredHash: sourceHash(corrected), driftedDigest: appliedDigest(drifted), corrections: 1}
 	if last := b.objects[id]; last != nil && last.desiredHash == next.desiredHash && last.drift.managers == d.managers && now.Before(last.notBefore.Add(backoffReset)) {
 		next.corrections += last.corrections
 	}
+
 	next.notBefore = now.Add(driftDelay(next.corrections))
 	b.objects[id] = &next
 }
@@ -121,6 +123,7 @@ func (b *driftBackoff) report() (message string, nextCorrection time.Duration) {
 				cmp.Or(history.drift.managers, "Another user or controller"), history.drift.fields, history.displayName))
 		}
 	}
+
 	if len(conflicts) == 0 {
 		return "", nextCorrection
 	}

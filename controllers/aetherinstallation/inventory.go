@@ -91,6 +91,7 @@ func readInventory(ctx context.Context, live client.Client, includeObsoleteKinds
 	if inv.parent, err = getParent(ctx, live); err != nil {
 		return nil, err
 	}
+
 	kinds := memberKinds
 	if includeObsoleteKinds {
 		obsolete, err := inv.obsoleteKinds(live.RESTMapper())
@@ -99,6 +100,7 @@ func readInventory(ctx context.Context, live client.Client, includeObsoleteKinds
 		}
 		kinds = slices.Concat(obsolete, memberKinds)
 	}
+
 	for _, kind := range kinds {
 		list := newList(kind)
 		err := live.List(ctx, list, client.MatchingLabels{memberLabel: applySetID})
@@ -135,6 +137,7 @@ func (inv *inventory) obsoleteKinds(mapper meta.RESTMapper) ([]schema.GroupVersi
 	for _, kind := range memberKinds {
 		names.Delete(kind.GroupKind().String())
 	}
+
 	var obsolete []schema.GroupVersionKind
 	for _, name := range sets.List(names) {
 		mapping, err := mapper.RESTMapping(schema.ParseGroupKind(name))
@@ -176,8 +179,8 @@ func (inv *inventory) recordedDigest(id string) string {
 func (inv *inventory) matches(desired *unstructured.Unstructured) bool {
 	id := memberID(desired)
 	current := inv.members[id]
-	return inv.deferred.Has(id) || current != nil && current.GetDeletionTimestamp().IsZero() &&
-		sourceHash(current) == sourceHash(desired) && inv.recordedDigest(id) == appliedDigest(current)
+	return inv.deferred.Has(id) || (current != nil && current.GetDeletionTimestamp().IsZero() &&
+		sourceHash(current) == sourceHash(desired) && inv.recordedDigest(id) == appliedDigest(current))
 }
 
 // matchesAll reports whether the inventory consists of exactly the desired objects, and none needs a write.

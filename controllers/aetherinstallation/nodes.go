@@ -82,7 +82,7 @@ func (r *Reconciler) refreshNodesIfDue(ctx context.Context, s *scope, inv *inven
 	if !s.deleting {
 		last, ds := s.state.nodes, inv.members[agentsID]
 		recheck := len(last.lostAgent) > 0 && time.Since(last.takenAt) >= nodeRecheckInterval
-		if ds == nil || ds.GetResourceVersion() == last.resourceVersion && !recheck {
+		if ds == nil || (ds.GetResourceVersion() == last.resourceVersion && !recheck) {
 			return nil
 		}
 		if !healthy && last.takenAt.IsZero() {
@@ -104,21 +104,25 @@ func (r *Reconciler) refreshNodesIfDue(ctx context.Context, s *scope, inv *inven
 // this reconcile has already listed them for the same version of the agent DaemonSet.
 func (s *scope) refreshNodes(ctx context.Context, live client.Client, inv *inventory) (err error) {
 	ds, summary := inv.agents(), &s.state.nodes
-	if ds == nil && !s.deleting || ds != nil && s.snapshot != nil && ds.ResourceVersion == summary.resourceVersion {
+	if (ds == nil && !s.deleting) || (ds != nil && s.snapshot != nil && ds.ResourceVersion == summary.resourceVersion) {
 		return nil
 	}
 	if s.snapshot, err = takeSnapshot(ctx, live); err != nil || ds == nil {
 		return err
 	}
-	summary.resourceVersion, summary.takenAt = ds.ResourceVersion, time.Now()
+
+	summary.resourceVersion = ds.ResourceVersion
+	summary.takenAt = time.Now()
 	summary.notBefore = summary.takenAt.Add(time.Duration(len(s.snapshot.nodes)/snapshotNodesPerSecond) * time.Second)
 	summary.names = sets.New[string]()
 	for i := range s.snapshot.nodes {
 		summary.names.Insert(s.snapshot.nodes[i].Name)
 	}
+
 	summary.lostAgent = s.snapshot.nodesThatLostAgent(ds)
 	if daemonSetProblem(ds) == "" || fewNodesMissing(ds) {
-		summary.canaryNodes, summary.canaryHash = selectCanaryNodes(s.snapshot.pods), sourceHash(ds)
+		summary.canaryNodes = selectCanaryNodes(s.snapshot.pods)
+		summary.canaryHash = sourceHash(ds)
 	}
 	return nil
 }
@@ -135,31 +139,37 @@ func takeSnapshot(ctx context.Context, live client.Client) (*nodeSnapshot, error
 			snapshot.pods = append(snapshot.pods, pod)
 		}
 	}
+
 	for page, err := range workload.ListPages[corev1.NodeList](ctx, live) {
 		if err != nil {
 			return nil, fmt.Errorf("listing Nodes: %w", err)
 		}
 		for _, node := range page.Items {
-			node.ManagedFields, node.Status = nil, corev1.NodeStatus{}
+			node.ManagedFields = nil
+			node.Status = corev1.NodeStatus{}
 			snapshot.nodes = append(snapshot.nodes, node)
 		}
 	}
+
 	// Read the list of Nodes with the CNI plugin from the API server. Updating a stale cached copy could drop
 	// Nodes from the list.
 	stored, err := getParent(ctx, live)
 	if err != nil {
 		return nil, err
 	}
+
 	recorded := sets.New[string]()
 	if stored != nil {
 		recorded.Insert(splitList(stored.Data[installedNodesKey])...)
 	}
+
 	started := nodesWithPod(snapshot.pods, func(pod *corev1.Pod) bool { return installerStarted(pod) && !isUninstaller(pod) })
 	for i := range snapshot.nodes {
 		if node := &snapshot.nodes[i]; started.Has(node.Name) || recorded.Has(string(node.UID)) {
 			snapshot.installed.Insert(string(node.UID))
 		}
 	}
+
 	if stored != nil && !snapshot.installed.Equal(recorded) {
 		_, err = writeParent(ctx, live, parentData(installedNodesKey, strings.Join(sets.List(snapshot.installed), ",")), installedNodesManager)
 	}
@@ -204,7 +214,7 @@ func nodesWithPod(pods []corev1.Pod, matches func(*corev1.Pod) bool) sets.Set[st
 func installerStarted(pod *corev1.Pod) bool {
 	return pod.Status.Phase == corev1.PodRunning || slices.ContainsFunc(pod.Status.InitContainerStatuses, func(c corev1.ContainerStatus) bool {
 		// When a Pod is deleted, the kubelet reports containers that never started as terminated, without an ID.
-		neverStarted := c.State.Waiting != nil || c.State.Terminated != nil && c.State.Terminated.Reason == "ContainerStatusUnknown"
+		neverStarted := c.State.Waiting != nil || (c.State.Terminated != nil && c.State.Terminated.Reason == "ContainerStatusUnknown")
 		return !neverStarted || c.RestartCount > 0 || c.ContainerID != ""
 	})
 }

@@ -78,7 +78,7 @@ func readAgents(ctx context.Context, live client.Reader) (installedAgents, error
 			switch {
 			case hasAgentName && isOwnAgent(&ds):
 				found.own = &ds
-			case hasAgentName, ds.Spec.Template.Labels[agent.NameLabel] == agent.Name:
+			case hasAgentName || ds.Spec.Template.Labels[agent.NameLabel] == agent.Name:
 				found.foreign = &ds
 			}
 		}
@@ -111,10 +111,12 @@ func (s *scope) findConflict(ctx context.Context, live client.Reader, inv *inven
 	if agents.own != nil || s.hadAgents(inv) {
 		return "", nil // The installation exists, and its objects are adopted or restored.
 	}
+
 	o, err := findForeignObject(ctx, live, inv, desired)
 	if o == nil {
 		return "", err
 	}
+
 	owner, err := describeOwner(ctx, live, o)
 	return fmt.Sprintf("%s already exists and belongs to %s. Nothing is applied, because Aether needs that name. "+
 		"Delete the object, or exclude the Cluster from the AetherAddon's clusterSelector", displayName(o), owner), err
@@ -125,16 +127,17 @@ func (s *scope) findConflict(ctx context.Context, live client.Reader, inv *inven
 func findForeignObject(ctx context.Context, live client.Reader, inv *inventory, desired []*unstructured.Unstructured) (client.Object, error) {
 	if inv.parent == nil {
 		o, err := getMetadata(ctx, live, configMapKind, parentKey)
-		if err != nil || o != nil && !isParent(o) {
+		if err != nil || (o != nil && !isParent(o)) {
 			return o, err
 		}
 	}
+
 	for _, wanted := range desired {
 		if wanted.GroupVersionKind() == namespaceKind {
 			continue
 		}
 		o, err := getMetadata(ctx, live, wanted.GroupVersionKind(), client.ObjectKeyFromObject(wanted))
-		if err != nil || o != nil && !isFromManifests(o) {
+		if err != nil || (o != nil && !isFromManifests(o)) {
 			return o, err
 		}
 	}
@@ -152,6 +155,7 @@ func getMetadata(ctx context.Context, live client.Reader, kind schema.GroupVersi
 	if err != nil {
 		return nil, fmt.Errorf("reading %s %s: %w", kind.Kind, key.Name, err)
 	}
+
 	o.SetGroupVersionKind(kind)
 	return o, nil
 }
@@ -215,6 +219,7 @@ func describeOwner(ctx context.Context, live client.Reader, o client.Object) (st
 	if tool := managingTool(o); tool != "" {
 		return tool, nil
 	}
+
 	owner := "another user or controller"
 	if managers := otherManagers(o); managers.Len() > 0 {
 		owner = "field manager " + strings.Join(sets.List(managers), ", ")
@@ -222,6 +227,7 @@ func describeOwner(ctx context.Context, live client.Reader, o client.Object) (st
 	if o.GetNamespace() == "" {
 		return owner, nil
 	}
+
 	namespace, err := getMetadata(ctx, live, namespaceKind, client.ObjectKey{Name: o.GetNamespace()})
 	if namespace == nil || managingTool(namespace) == "" {
 		return owner, err

@@ -61,6 +61,7 @@ func withUninstallPlacement(ds *unstructured.Unstructured, snapshot *nodeSnapsho
 	if err := tolerateAllTaints(ds); err != nil {
 		return nil, err
 	}
+
 	typed := asTyped[appsv1.DaemonSet](ds)
 	excluded := nodeNames(snapshot.nodes, func(node *corev1.Node) bool { return snapshot.hasPlugin(node) && isExcluded(typed, node) })
 	extendSourceHash(ds, hashNames(excluded))
@@ -76,10 +77,12 @@ func selectionTerms(pod *corev1.PodSpec) []corev1.NodeSelectorTerm {
 	if pod.NodeName != "" {
 		return termsForNodeNames([]string{pod.NodeName})
 	}
+
 	terms := []corev1.NodeSelectorTerm{{}}
 	if a := pod.Affinity; a != nil && a.NodeAffinity != nil && a.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution != nil {
 		terms = a.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution.DeepCopy().NodeSelectorTerms
 	}
+
 	for i := range terms {
 		for _, key := range slices.Sorted(maps.Keys(pod.NodeSelector)) {
 			terms[i].MatchExpressions = append(terms[i].MatchExpressions,

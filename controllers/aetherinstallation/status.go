@@ -100,15 +100,17 @@ func (r *Reconciler) handleError(ctx context.Context, s *scope, err error) (stat
 		// No connection has been attempted yet. Reporting the cluster as unreachable would let the rollout skip it.
 		return skipStatusUpdate, ctrl.Result{RequeueAfter: workload.RetryInterval}, nil
 	}
+
 	message := fmt.Sprintf("Workload cluster %s is unreachable: %s", s.installation.Spec.ClusterName, r.Clusters.WhyFailed(ctx, s.key, err))
 	if s.deleting {
 		message += ". Aether will be uninstalled when the cluster is reachable again. " + skipUninstallHint
 	}
+
 	s.markAllUnknown(v1alpha1.ClusterUnreachableReason, message)
 	switch {
 	case errors.Is(err, clustercache.ErrClusterNotConnected):
 		return updateStatus, ctrl.Result{}, nil // The ClusterCache triggers a reconcile when it connects.
-	case errors.Is(err, errUnreachable), workload.TimedOut(err):
+	case errors.Is(err, errUnreachable) || workload.TimedOut(err):
 		return updateStatus, ctrl.Result{RequeueAfter: workload.RetryInterval}, nil
 	}
 	return updateStatus, ctrl.Result{}, err
@@ -129,6 +131,7 @@ func (s *scope) summarizeStatus() {
 	if applied := conditions.GetReason(i, v1alpha1.AppliedCondition); s.rolloutDone && (applied == v1alpha1.AetherAppliedReason || applied == v1alpha1.RemovingReason) {
 		i.Status.ReadyGeneration = i.Generation
 	}
+
 	for _, t := range summarizedConditions {
 		c := conditions.Get(i, t)
 		switch {

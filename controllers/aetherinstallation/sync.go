@@ -67,6 +67,7 @@ func (s *scope) reportIncompleteSync(result syncResult) statusAction {
 			s.setCondition(conditionType, metav1.ConditionUnknown, result.reason, "See the condition "+v1alpha1.AppliedCondition)
 		}
 	}
+
 	s.markNotApplied(result.reason, result.message)
 	return updateStatus
 }
@@ -83,6 +84,7 @@ func (r *Reconciler) syncObjects(ctx context.Context, s *scope, rendered []*unst
 			return syncResult{outcome: syncThrottled, retryAfter: delay}, nil
 		}
 	}
+
 	inv, cacheErr := r.cachedInventory(ctx, s)
 	if cacheErr == nil {
 		if err := r.pollNodesAndCanary(ctx, s, inv); err != nil {
@@ -98,6 +100,7 @@ func (r *Reconciler) syncObjects(ctx context.Context, s *scope, rendered []*unst
 	if delay := time.Until(s.state.drift.lastCorrection.Add(minDriftDelay)); delay > 0 {
 		return syncResult{outcome: syncThrottled, retryAfter: delay}, nil
 	}
+
 	cacheEmpty := cacheErr == nil && inv.parent == nil && len(inv.members) == 0
 	err = r.Clusters.Do(ctx, s.key, func(live client.Client) (err error) {
 		// The cache may lag behind this controller's writes. Before the first installation, there are none.
@@ -135,20 +138,24 @@ func (r *Reconciler) syncLive(ctx context.Context, s *scope, live client.Client,
 	if err := s.refreshNodes(ctx, live, inv); err != nil {
 		return syncResult{}, err
 	}
+
 	complete := syncResult{outcome: syncComplete, inventory: inv}
 	desired, inSync, err := s.compare(inv, rendered)
-	if err != nil || inSync || s.deleting && !s.hadAgents(inv) {
+	if err != nil || inSync || (s.deleting && !s.hadAgents(inv)) {
 		return complete, err
 	}
+
 	agents, err := readAgents(ctx, live)
 	if err != nil {
 		return syncResult{}, err
 	}
+
 	replaced := agents.foreign != nil && agents.own == nil
 	if s.deleting && replaced {
 		complete.foreignAgent = agents.foreign
 		return complete, nil
 	}
+
 	conflict, err := s.findConflict(ctx, live, inv, agents, desired)
 	if err != nil {
 		return syncResult{}, err
@@ -172,6 +179,7 @@ func (r *Reconciler) syncLive(ctx context.Context, s *scope, live client.Client,
 			}, nil
 		}
 	}
+
 	s.state.cache.written = true
 	return complete, r.applyAndPrune(ctx, s, live, inv, desired)
 }

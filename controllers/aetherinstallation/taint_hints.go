@@ -40,11 +40,13 @@ func blockedPodsHint(ctx context.Context, live client.Reader, nodes []*corev1.No
 	if !slices.ContainsFunc(nodes, gate.Tainted) {
 		return "", nil
 	}
+
 	pods := &corev1.PodList{}
 	unscheduled := client.MatchingFields{"spec.nodeName": "", "spec.hostNetwork": "true", "status.phase": string(corev1.PodPending)}
 	if err := live.List(ctx, pods, unscheduled, client.Limit(workload.PageSize)); err != nil {
 		return "", fmt.Errorf("listing Pending host-network Pods: %w", err)
 	}
+
 	var blocked []string
 	for i := range pods.Items {
 		pod := &pods.Items[i]
@@ -54,6 +56,7 @@ func blockedPodsHint(ctx context.Context, live client.Reader, nodes []*corev1.No
 			blocked = append(blocked, client.ObjectKeyFromObject(pod).String())
 		}
 	}
+
 	if len(blocked) == 0 {
 		return "", nil
 	}
@@ -69,16 +72,19 @@ func guardTolerationsHint(ctx context.Context, live client.Reader, pods []corev1
 	if unscheduled < 0 {
 		return "", nil
 	}
+
 	nodes := &corev1.NodeList{}
 	if err := live.List(ctx, nodes, client.Limit(workload.PageSize)); err != nil {
 		return "", fmt.Errorf("listing Nodes: %w", err)
 	}
+
 	untolerated := sets.New[string]()
 	for i := range nodes.Items {
 		for _, taint := range blockingTaints(&pods[unscheduled], gate.WithoutTemporaryTaints(&nodes.Items[i])) {
 			untolerated.Insert(taint.ToString())
 		}
 	}
+
 	if len(untolerated) == 0 {
 		return "", nil
 	}

@@ -61,6 +61,7 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) (statusActio
 	if _, done := i.Annotations[v1alpha1.AetherUninstalledAnnotation]; !done {
 		return r.uninstallFromNodes(ctx, s)
 	}
+
 	remaining, otherAgent, err := r.deleteRemainingObjects(ctx, s)
 	if err != nil {
 		return updateStatus, err
@@ -69,12 +70,14 @@ func (r *Reconciler) reconcileDelete(ctx context.Context, s *scope) (statusActio
 		s.markAllUnknown(v1alpha1.RemovingReason, "Waiting for "+remaining+" to be deleted. "+skipUninstallHint)
 		return updateStatus, nil // The deletion triggers the next reconcile.
 	}
+
 	message := "Aether was uninstalled from Cluster " + i.Spec.ClusterName
 	if otherAgent != nil {
 		message = fmt.Sprintf("The manager's objects were removed from Cluster %s. %s and its taints were not changed", i.Spec.ClusterName, displayName(otherAgent))
 	} else if err := r.removeStartupTaints(ctx, s); err != nil {
 		return updateStatus, err
 	}
+
 	removed, err := r.removeFinalizer(ctx, s)
 	if removed {
 		r.Recorder.Event(i, corev1.EventTypeNormal, v1alpha1.RemovedEvent, message)
@@ -104,6 +107,7 @@ func (r *Reconciler) uninstallFromNodes(ctx context.Context, s *scope) (statusAc
 			fmt.Sprintf("%v. Aether cannot be uninstalled until you fix the patch in this AetherInstallation or set spec.deletionPolicy to Orphan", err))
 		return updateStatus, nil
 	}
+
 	result, err := r.syncObjects(ctx, s, rendered)
 	if err != nil {
 		return updateStatus, err
@@ -111,6 +115,7 @@ func (r *Reconciler) uninstallFromNodes(ctx context.Context, s *scope) (statusAc
 	if result.outcome != syncComplete {
 		return s.reportIncompleteSync(result), nil
 	}
+
 	inv := result.inventory
 	if ds := inv.agents(); ds != nil && daemonSetProblem(ds) != "" {
 		if pending := nodesAwaitingUninstall(inv, findAgents(rendered), s.snapshot); len(pending) > 0 {
@@ -121,10 +126,12 @@ func (r *Reconciler) uninstallFromNodes(ctx context.Context, s *scope) (statusAc
 			return updateStatus, nil
 		}
 	}
+
 	unpatched, err := r.Renderer.Uninstall(v1alpha1.AetherSpec{})
 	if err != nil {
 		return updateStatus, err
 	}
+
 	done, err := r.patchMetadata(ctx, s, func(i *v1alpha1.AetherInstallation) {
 		metav1.SetMetaDataAnnotation(&i.ObjectMeta, v1alpha1.AetherUninstalledAnnotation, "true")
 	})
@@ -170,7 +177,7 @@ func nodesAwaitingUninstall(inv *inventory, rendered *appsv1.DaemonSet, snapshot
 	cleaned := nodesWithPod(snapshot.pods, func(pod *corev1.Pod) bool { return isUninstaller(pod) && gate.IsAgentReady(pod) })
 	failed := nodesWithPod(snapshot.pods, func(pod *corev1.Pod) bool { return isUninstaller(pod) && gate.PodFailure(pod) != "" })
 	return nodeNames(snapshot.nodes, func(node *corev1.Node) bool {
-		required := snapshot.hasPlugin(node) || !recordComplete && (rendered == nil || !isExcluded(rendered, node))
+		required := snapshot.hasPlugin(node) || (!recordComplete && (rendered == nil || !isExcluded(rendered, node)))
 		needsCleanup := gate.ShouldRunAgent(ds, node) && !cleaned.Has(node.Name)
 		mayStillFinish := !timedOut && !failed.Has(node.Name)
 		isAwaited := required || mayStillFinish
@@ -189,21 +196,24 @@ func nodesAwaitingUninstall(inv *inventory, rendered *appsv1.DaemonSet, snapshot
 func withSafeUninstallRollout(ds *unstructured.Unstructured, current *appsv1.DaemonSet, snapshot *nodeSnapshot, imageTried bool) (*unstructured.Unstructured, error) {
 	next := asTyped[appsv1.DaemonSet](ds)
 	desiredImage := agentImage(&next.Spec.Template.Spec)
-	if current == nil || desiredImage == agentImage(&current.Spec.Template.Spec) && daemonSetProblem(current) == "" {
+	if current == nil || (desiredImage == agentImage(&current.Spec.Template.Spec) && daemonSetProblem(current) == "") {
 		return ds, nil
 	}
+
 	workingImage := ""
 	for i := range snapshot.pods {
 		if pod := &snapshot.pods[i]; gate.IsAgentReady(pod) && workingImage != desiredImage {
 			workingImage = agentImage(&pod.Spec)
 		}
 	}
+
 	ds = ds.DeepCopy()
 	for _, container := range templateContainers(ds) {
 		if imageTried && workingImage != "" && container["image"] == desiredImage {
 			container["image"] = workingImage
 		}
 	}
+
 	// Nodes without a Ready agent count against maxUnavailable. Raise it by their number, so that they do not
 	// block the uninstall on healthy Nodes.
 	st := current.Status
@@ -211,6 +221,7 @@ func withSafeUninstallRollout(ds *unstructured.Unstructured, current *appsv1.Dae
 	isNewlyTargeted := func(node *corev1.Node) bool {
 		return gate.ShouldRunAgent(next, node) && !gate.ShouldRunAgent(current, node)
 	}
+
 	maxUnavailable += int32(len(nodeNames(snapshot.nodes, isNewlyTargeted)))
 	return ds, unstructured.SetNestedField(ds.Object, int64(maxUnavailable), "spec", "updateStrategy", "rollingUpdate", "maxUnavailable")
 }
@@ -284,6 +295,7 @@ func (s *scope) deleteState(ctx context.Context, live client.Client, inv *invent
 	if inv.parent == nil {
 		return nil
 	}
+
 	inv.parent.SetGroupVersionKind(configMapKind)
 	return deleteObject(ctx, live, inv.parent, "removed")
 }

@@ -72,11 +72,13 @@ func (r *Reconciler) ensureWatches(ctx context.Context, cluster client.ObjectKey
 	if state.cache != nil && state.cache.connection == connection {
 		return nil
 	}
+
 	state.stopWatches()
 	started, err := r.startWatches(cluster, connection, watchcache.Options{Resources: watchedResources, Decode: decodeForCache})
 	if err != nil {
 		return err
 	}
+
 	state.cache = &watchCache{Cache: started, connection: connection}
 	return nil
 }
@@ -120,6 +122,7 @@ func decodeForCache(kind schema.GroupVersionKind, data []byte) (client.Object, e
 	if err := utiljson.Unmarshal(data, &complete.Object); err != nil {
 		return nil, err
 	}
+
 	var o client.Object = &metav1.PartialObjectMetadata{}
 	switch kind {
 	case configMapKind:
@@ -129,11 +132,13 @@ func decodeForCache(kind schema.GroupVersionKind, data []byte) (client.Object, e
 	case deploymentKind:
 		o = &appsv1.Deployment{}
 	}
+
 	err := runtime.DefaultUnstructuredConverter.FromUnstructured(complete.Object, o)
 	o.GetObjectKind().SetGroupVersionKind(kind)
 	if kind != configMapKind {
 		o.SetLabels(nil)
 	}
+
 	for i := range o.GetManagedFields() {
 		o.GetManagedFields()[i].FieldsV1 = nil
 	}
@@ -148,6 +153,7 @@ func (c *watchCache) inventory() *inventory {
 			inv.parent = asTyped[corev1.ConfigMap](o)
 		}
 	}
+
 	for _, kind := range memberKinds {
 		for _, o := range c.List(kind) {
 			inv.members[memberID(o)] = o

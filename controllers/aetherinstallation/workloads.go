@@ -111,6 +111,7 @@ func (r *Reconciler) reportWorkloads(ctx context.Context, s *scope, inv *invento
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to find the Pods that run without Aether")
 		s.requeueAfter(nodeRecheckInterval)
 	}
+
 	enough, remaining := enoughAgentsReady(ds, inv.observedAt)
 	s.requeueAfter(remaining)
 	// The agents count as verified once a test Pod has started with this agent version. In a cluster without
@@ -118,7 +119,7 @@ func (r *Reconciler) reportWorkloads(ctx context.Context, s *scope, inv *invento
 	verified := annotatedAgents(inv.guard()) == sourceHash(ds) || ds.Status.DesiredNumberScheduled == 0
 	// During an uninstall, wait only for the DaemonSet, because the guard is deleted and the agents are not
 	// tested.
-	s.rolloutDone = enough && (s.deleting || guardReady && verified)
+	s.rolloutDone = enough && (s.deleting || (guardReady && verified))
 
 	awaitingCanary := !verified && !s.deleting && inv.guard() != nil
 	if !s.currentRelease {
@@ -143,6 +144,7 @@ func (r *Reconciler) agentsProblem(ctx context.Context, s *scope, inv *inventory
 	if canary == nil {
 		delete(s.state.diagnoses, agent.CanaryName)
 	}
+
 	switch {
 	case awaitingCanary && canary != nil:
 		return canaryCondition(r.diagnose(ctx, s, canary))
@@ -171,6 +173,7 @@ func (r *Reconciler) reportGuard(ctx context.Context, s *scope, guard *appsv1.De
 		s.setCondition(v1alpha1.GuardReadyCondition, metav1.ConditionFalse, v1alpha1.StartingReason, problem+"; "+r.diagnose(ctx, s, guard))
 		return false
 	}
+
 	delete(s.state.diagnoses, agent.GuardName)
 	s.setCondition(v1alpha1.GuardReadyCondition, metav1.ConditionTrue, v1alpha1.RunningReason, "")
 	return true

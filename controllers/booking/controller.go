@@ -100,11 +100,13 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+
 	evaluator := &schedules.Evaluator{Reader: pool.Indexed(r.Client), Now: r.Clock.Now()}
 	set, err := evaluator.Bookings(ctx, req.NamespacedName)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+
 	all := slices.Concat(set.Accepted, set.BeyondLimit, set.Invalid)
 	if len(all) == 0 {
 		r.booked.Delete(req.NamespacedName)
@@ -149,6 +151,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 			newStates = append(newStates, update{b, after})
 		}
 	}
+
 	err = r.write(ctx, slices.Concat(newStates, newMessages))
 	next := ctrl.Result{RequeueAfter: requeue.AfterReconcile(evaluator.Now, r.Clock.Now(), observer.nextChange)}
 	return util.LowestNonZeroResult(result, next), err

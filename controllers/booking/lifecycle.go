@@ -95,6 +95,7 @@ func (r *LifecycleReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 	if err := r.Client.Get(ctx, req.NamespacedName, b); err != nil {
 		return ctrl.Result{}, availability.Ignore(client.IgnoreNotFound(err))
 	}
+
 	cluster, err := inputs.ReadCluster(ctx, r.Client, b.Namespace, b.Spec.ClusterName)
 	if err != nil || !isOurs(cluster, r.WatchFilterValue) || !b.DeletionTimestamp.IsZero() {
 		return ctrl.Result{}, err
@@ -102,6 +103,7 @@ func (r *LifecycleReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 	if cluster != nil && ptr.Deref(cluster.Spec.Paused, false) { // A move fails if one of its objects disappears.
 		return ctrl.Result{}, nil
 	}
+
 	collector := parent.Collector{Client: r.Client, APIReader: r.apiReader}
 	isOrphan, err := collector.DeleteIfOrphan(ctx, b, &clusterv1.Cluster{}, b.Spec.ClusterName)
 	if isOrphan || err != nil {

@@ -78,7 +78,7 @@ func (c *Collector) connectionState(ctx context.Context, object *clusterv1.Clust
 		return connectionPending
 	case isSilent:
 		return connectionDown
-	case wasTried, conditions.IsTrue(object, clusterv1.ClusterRemoteConnectionProbeCondition):
+	case wasTried || conditions.IsTrue(object, clusterv1.ClusterRemoteConnectionProbeCondition):
 		return connectionUp
 	case capi.IsUnreachable(object):
 		return connectionDown

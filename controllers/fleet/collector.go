@@ -111,12 +111,14 @@ func (c *Collector) Collect(metrics chan<- prometheus.Metric) {
 	default:
 		return
 	}
+
 	s := c.latest.Load()
 	if s == nil || c.now().Sub(s.at) >= maxGap {
 		if s = c.takeSample(context.Background()); s == nil {
 			return
 		}
 	}
+
 	machineSeconds.Collect(metrics)
 	wantedNodeSeconds.Collect(metrics)
 	s.ledger.collect(metrics)
@@ -149,11 +151,13 @@ func (c *Collector) takeSample(ctx context.Context) *sample {
 		ctrl.Log.WithName("fleet").Error(err, "Failed to sample the fleet")
 		return nil
 	}
+
 	previous := ptr.Deref(c.latest.Load(), sample{})
 	elapsed := s.Now.Sub(previous.at)
 	if elapsed < 0 || elapsed > maxGap || s.incomplete {
 		elapsed = 0
 	}
+
 	usages, demands := c.measure(ctx, s, previous.demands)
 	scheduled := scheduledObjects(s.ScheduledMachines, s.ScheduledPools)
 	addUptime(s.ScheduledMachines, elapsed)

@@ -101,23 +101,30 @@ func machineDemand(ctx context.Context, c client.Reader, s *snapshot, sm *v1alph
 	if err != nil {
 		return nil, err
 	}
+
 	objects.Machine = s.machineByOwner[sm.UID]
 	plan, _ := objects.Plan() // The state reflects an invalid spec.
 	state := plan.At(s.Now)
 	d := newDemand(sm, s.Now, state.Until, state.Opens)
-	d.scheduled, d.baseline, d.suspended, d.sharedMissing = true, 1, state.Wants == schedule.Keep, state.Missing != ""
+	d.scheduled = true
+	d.baseline = 1
+	d.suspended = state.Wants == schedule.Keep
+	d.sharedMissing = state.Missing != ""
 	d.nextSize = nextChangeOfMachine(state)
 	switch state.Wants {
 	case schedule.On, schedule.Keep:
-		if state.Wants == schedule.On || plan.Active(s.Now) && state.Reason != v1alpha1.ClusterNotFoundReason {
+		if state.Wants == schedule.On || (plan.Active(s.Now) && state.Reason != v1alpha1.ClusterNotFoundReason) {
 			d.wanted = 1
 		}
 	case schedule.Off:
-		d.limit, d.stopSince, d.grace = 0, state.Since, shutdown.ForMachine(sm.Spec).GracePeriod
+		d.limit = 0
+		d.stopSince = state.Since
+		d.grace = shutdown.ForMachine(sm.Spec).GracePeriod
 	case schedule.Gone:
 		d.limit = 0
 		d.suspended = true
 	}
+
 	if state.Opens.IsZero() {
 		d.due = d.wanted
 	}
@@ -129,23 +136,32 @@ func poolDemand(ctx context.Context, evaluator *schedules.Evaluator, s *snapshot
 	if err != nil {
 		return nil, err
 	}
+
 	d, owner := newDemand(p, s.Now, decision.Until()), s.clusters[client.ObjectKey{Namespace: p.GetNamespace(), Name: p.ClusterName()}]
 	d.scheduled = len(decision.Schedules()) > 0 || conditions.Has(p, pool.ReplicasScheduledCondition)
-	d.baseline, d.requested, d.suspended = decision.Baseline().Hosts, max(decision.Replicas, p.Replicas()), true
+	d.baseline = decision.Baseline().Hosts
+	d.requested = max(decision.Replicas, p.Replicas())
+	d.suspended = true
 	if owner.object == nil || owner.isDeleting() || !p.GetDeletionTimestamp().IsZero() {
 		return d, nil
 	}
+
 	for _, source := range decision.Schedules() {
 		d.sharedMissing = d.sharedMissing || source.State.Missing != ""
 		if d.until = instants.Next(s.Now, d.until, source.State.Opens); source.Name != "" && !source.IsDisabled() {
 			d.schedules = append(d.schedules, source.Name)
 		}
 	}
+
 	if len(decision.Target.Sources) == 0 {
 		return d, nil
 	}
+
 	d.suspended = decision.Obstacle != nil && decision.Obstacle.Reason != sizing.SchedulePausedReason
-	d.wanted, d.due, d.excess, d.pendingEdge = decision.WantedNodes(), decision.DueNodes(), decision.Excess(), decision.PendingEdge()
+	d.wanted = decision.WantedNodes()
+	d.due = decision.DueNodes()
+	d.excess = decision.Excess()
+	d.pendingEdge = decision.PendingEdge()
 	d.excessMessage = decision.DescribeExcess()
 	d.activation, d.cleanup = decision.Edges()
 	d.nextSize = nextChangeOfPool(decision, p, owner.object)
@@ -155,6 +171,7 @@ func poolDemand(ctx context.Context, evaluator *schedules.Evaluator, s *snapshot
 	if ref, found := variables.PoolOf(p.Object); found {
 		d.taints, _, _ = variables.NodeTaintsOf(owner.object, ref) // The pool's Machines report an invalid variable.
 	}
+
 	stored, _ := p.Taints() // An invalid annotation declares no taints.
 	d.taints = slices.Concat(d.taints, stored.All())
 	return d, nil

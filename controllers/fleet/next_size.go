@@ -43,7 +43,7 @@ type sizeChange struct {
 // nextChangeOfMachine returns nil if no change is in sight.
 func nextChangeOfMachine(state schedule.State) *sizeChange {
 	switch {
-	case !schedule.IsScheduleReason(state.Reason), state.Until.IsZero():
+	case !schedule.IsScheduleReason(state.Reason) || state.Until.IsZero():
 		return nil
 	case state.Wants == schedule.On:
 		return &sizeChange{from: sizing.Exactly(1), to: sizing.Exactly(0), at: state.Until}
@@ -80,6 +80,7 @@ func nextSizeMetrics(all []*usage, omitNames bool) []prometheus.Metric {
 		size      sizing.Size
 		direction string
 	}
+
 	metrics := make([]prometheus.Metric, 0, len(all))
 	earliest := map[labels]*sizeChange{}
 	for _, u := range all {
@@ -97,6 +98,7 @@ func nextSizeMetrics(all []*usage, omitNames bool) []prometheus.Metric {
 			earliest[key] = change
 		}
 	}
+
 	for key, change := range earliest {
 		metrics = append(metrics, change.gauge(key.Subject))
 	}

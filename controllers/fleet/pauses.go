@@ -43,11 +43,13 @@ func pausedMetrics(s *snapshot, usages []*usage) []prometheus.Metric {
 			schedules.Insert(sp.UID)
 		}
 	}
+
 	for i := range s.ScheduledPools {
 		if sp := &s.ScheduledPools[i]; schedules.Has(sp.UID) || conditions.IsTrue(sp, v1alpha1.PausedCondition) {
 			counts[poolKind]++
 		}
 	}
+
 	for i := range s.Gates {
 		if g := &s.Gates[i]; annotations.HasPaused(g) || conditions.GetReason(g, v1alpha1.ReadyCondition) == v1alpha1.GatePausedReason {
 			counts[gateKind]++

@@ -68,11 +68,13 @@ func scheduledMachineMetrics(all []v1alpha1.ScheduledMachine, usages []*usage, n
 		activation, cleanup := diagnosis.AnnouncedEdges(sm)
 		activations, cleanups = append(activations, activation), append(cleanups, cleanup)
 	}
+
 	for _, u := range usages {
 		if u.isPool() && !u.suspended && !u.paused {
 			activations, cleanups = append(activations, u.activation), append(cleanups, u.cleanup)
 		}
 	}
+
 	metrics := append(gaugesByState(scheduledMachines, inPhase, phases), gauge(taintConflicts, float64(conflicts)), gauge(longestConflict, longest.Seconds()))
 	metrics = append(metrics, transitionMetrics(lateness.Activation, activations, now)...)
 	return append(metrics, transitionMetrics(lateness.Cleanup, cleanups, now)...)
@@ -85,6 +87,7 @@ func transitionMetrics(edge string, all []time.Time, now time.Time) []prometheus
 	if len(all) > 0 {
 		metrics = append(metrics, gauge(nextTransition, float64(all[0].Unix()), edge))
 	}
+
 	for _, horizon := range horizons {
 		count, _ := slices.BinarySearchFunc(all, now.Add(horizon.Duration), time.Time.Compare)
 		metrics = append(metrics, gauge(upcomingTransitions, float64(count), edge, horizon.name))

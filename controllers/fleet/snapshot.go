@@ -93,19 +93,22 @@ func (c *Collector) read(ctx context.Context) (*snapshot, error) {
 	if feature.Gates.Enabled(feature.NodeGates) {
 		lists = append(lists, &gates)
 	}
+
 	s := &snapshot{filter: c.WatchFilterValue}
 	for _, list := range lists {
 		err := availability.Reader(c.Reader).List(ctx, list, client.UnsafeDisableDeepCopy)
 		if availability.Ignore(err) != nil && !meta.IsNoMatchError(err) {
 			return nil, fmt.Errorf("reading a %T from the cache: %w", list, err)
 		}
-		s.incomplete = s.incomplete || err != nil && (list == &machines || list == &clusterList)
+		s.incomplete = s.incomplete || (err != nil && (list == &machines || list == &clusterList))
 	}
+
 	s.Now = c.now()
 	s.total = len(scheduled.Items) + len(schedules.Items) + len(shared.Items) + len(gates.Items) + len(addons.Items)
 	s.revision = revisionOf(schedules.Items) + revisionOf(shared.Items) + revisionOf(overrides.Items) + revisionOf(clusterList.Items)
 	s.bookingRevisions = revisionsByCluster(bookingList.Items)
-	s.clusters, s.machineByOwner = c.probe(ctx, clusterList.Items), byOwner(machines.Items)
+	s.clusters = c.probe(ctx, clusterList.Items)
+	s.machineByOwner = byOwner(machines.Items)
 	s.scheduledPoolByName = index.ByKey(schedules.Items)
 	s.reportsOf = readReports(schedules.Items)
 	sharedByName := index.ByKey(shared.Items)
@@ -117,6 +120,7 @@ func (c *Collector) read(ctx context.Context) (*snapshot, error) {
 			s.Unreachable.Insert(key)
 		}
 	}
+
 	s.ScheduledMachines, s.ScheduledPools, s.SharedSchedules = watched(scheduled.Items, s.filter), watched(schedules.Items, s.filter), watched(shared.Items, s.filter)
 	s.Gates, s.Addons, s.Installations = watched(gates.Items, s.filter), watched(addons.Items, s.filter), watched(installed.Items, s.filter)
 	s.Machines = watched(machines.Items, s.filter)

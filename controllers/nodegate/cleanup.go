@@ -43,11 +43,13 @@ func (w *gatedCluster) cleanUp(ctx context.Context, g selection) error {
 		}
 		g.key().RemoveRecord(node)
 	}
+
 	err := w.withClient(ctx, func(live client.Client) error { return nodes.UpdateAll(ctx, live, fieldManager, remove) })
 	w.recordCleanup(g.UID, err)
 	if err != nil {
 		return fmt.Errorf("removing the taint of NodeGate %s: %w", g.Name, err)
 	}
+
 	ctrl.LoggerFrom(ctx).Info("Removed the NodeGate from all Nodes", "NodeGate", g.Name, "taint", g.key())
 	return nil
 }

@@ -45,16 +45,19 @@ func (r *Reconciler) reconcileCluster(ctx context.Context, req ctrl.Request) (ct
 	if err := r.Client.Get(ctx, req.NamespacedName, cluster); client.IgnoreNotFound(err) != nil {
 		return ctrl.Result{}, err
 	}
+
 	gates, err := r.listGatesIn(ctx, req.NamespacedName)
 	if err != nil {
 		return ctrl.Result{}, availability.Ignore(err)
 	}
+
 	owners := keyOwners(gates, cluster)
 	gates = slices.DeleteFunc(gates, func(g selection) bool { return !g.listed.has(cluster.Name) })
 	if len(gates) == 0 || cluster.UID == "" || !cluster.DeletionTimestamp.IsZero() || !index.Ours(cluster, r.WatchFilterValue) {
 		r.stopWorkload(req.NamespacedName)
 		return ctrl.Result{}, nil
 	}
+
 	w := r.ensureWorkload(req.NamespacedName)
 	w.pruneCleanups(gates)
 	var running, leaving []selection
@@ -71,10 +74,12 @@ func (r *Reconciler) reconcileCluster(ctx context.Context, req ctrl.Request) (ct
 			w.recordCleanup(g.UID, nil) // The other gate takes over the taints.
 		}
 	}
+
 	id, reachable := r.Clusters.HealthyConnection(ctx, req.NamespacedName)
 	if !reachable || len(running) == 0 {
 		w.disconnect()
 	}
+
 	w.setGates(cluster, running)
 	if !reachable {
 		return ctrl.Result{RequeueAfter: workload.RetryInterval}, nil
@@ -82,6 +87,7 @@ func (r *Reconciler) reconcileCluster(ctx context.Context, req ctrl.Request) (ct
 	if len(running) > 0 {
 		err = w.ensureConnection(ctx, r.Clusters, id)
 	}
+
 	for _, g := range leaving {
 		err = errors.Join(err, w.cleanUp(ctx, g))
 	}

@@ -63,7 +63,7 @@ func isPastDeadline(in gate.Input) bool {
 // mute or failing, so the Ready agents are read again, or else the DaemonSets that exempt the Node.
 func (w *gatedCluster) confirm(ctx context.Context, c taintChange) error {
 	switch {
-	case !c.decision.Remove, c.decision.Phase == gate.PhaseExpired:
+	case !c.decision.Remove || c.decision.Phase == gate.PhaseExpired:
 		return nil
 	case c.decision.Phase == gate.PhaseAgentReady:
 		return w.withClient(ctx, func(live client.Client) error { return confirmAgents(ctx, live, c) })
@@ -107,6 +107,7 @@ func confirmAgents(ctx context.Context, live client.Reader, c taintChange) error
 		}
 		in.Agents[i] = current
 	}
+
 	if !gate.Decide(in).Remove {
 		return errOutdated
 	}
@@ -123,19 +124,23 @@ func readAgent(ctx context.Context, live client.Reader, node string, ds required
 		}
 		pods = append(pods, list.Items...)
 	}
+
 	agent := gate.NewAgent(ds.DaemonSet, pods)
 	agent.MinReady = ds.minReady
 	if ds.csiDriver == "" {
 		return agent, nil
 	}
+
 	list := &storagev1.CSINodeList{}
 	if err := live.List(ctx, list, named(node)); err != nil {
 		return gate.Agent{}, fmt.Errorf("reading CSINode %s: %w", node, err)
 	}
+
 	var csiNode *storagev1.CSINode
 	if len(list.Items) > 0 {
 		csiNode = &list.Items[0]
 	}
+
 	agent.RequireCSIDriver(ds.csiDriver, csiNode)
 	return agent, nil
 }

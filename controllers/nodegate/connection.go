@@ -66,6 +66,7 @@ func (w *gatedCluster) ensureConnection(ctx context.Context, clusters workload.C
 	if connected {
 		return nil
 	}
+
 	w.disconnect()
 	c := &connection{id: id, pods: map[types.UID]*workload.Informer{}}
 	if c.api, err = id.WatchClient(); err == nil {
@@ -74,16 +75,19 @@ func (w *gatedCluster) ensureConnection(ctx context.Context, clusters workload.C
 			return err
 		})
 	}
+
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.connectErr = err; err != nil {
 		return err
 	}
+
 	c.watches = workload.Watches{Lock: &w.mu, OnSync: w.refresh}
 	c.watches.Lifetime, c.stop = context.WithCancel(w.lifetime)
 	c.nodeEvents = &events.Recorder{
 		Lifetime: c.watches.Lifetime, Sink: &typedcorev1.EventSinkImpl{Interface: c.api.Core.Events("")}, Scheme: clientgoscheme.Scheme, Component: fieldManager,
 	}
+
 	w.conn = c
 	c.nodes = clusters.StartNodeInformer(c.watches, w.cluster, c.api, trimNode, func(before, after *corev1.Node) {
 		if after == nil {
@@ -126,6 +130,7 @@ func (w *gatedCluster) updateWatches() {
 			}
 		}
 	}
+
 	for uid, pods := range c.pods {
 		if !required.Has(uid) {
 			pods.Stop()
@@ -192,6 +197,7 @@ func (c *connection) agentOn(node *corev1.Node, ds requiredDaemonSet) gate.Agent
 			agent.Pods = append(agent.Pods, pod.summary)
 		}
 	}
+
 	if ds.csiDriver != "" {
 		item, _, _ := c.csiNodes.Store.GetByKey(node.Name)
 		csiNode, _ := item.(*storagev1.CSINode)

@@ -51,6 +51,7 @@ func (w *gatedCluster) diagnoseDeadlock(ctx context.Context, c *taintChange) {
 	if !c.decision.Remove || c.decision.Phase != gate.PhaseExpired {
 		return
 	}
+
 	g := c.owner
 	isRecent := func(b blockedPods) bool { return c.in.Now.Sub(b.at) < blockedPodsMaxAge }
 	w.mu.Lock()
@@ -65,12 +66,14 @@ func (w *gatedCluster) diagnoseDeadlock(ctx context.Context, c *taintChange) {
 			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the Pods that the taint blocks", "NodeGate", c.in.Name)
 		}
 	}
+
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	first := !isRecent(g.blocked) // Another worker may have searched at the same time.
 	if first {
 		g.blocked = found
 	}
+
 	c.decision.State.Startup.BlockedPods = g.blocked.names
 	g.store.Update(c.in.Node, func(s *gate.NodeState) { s.Startup.BlockedPods = g.blocked.names })
 	if first {

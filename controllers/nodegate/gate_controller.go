@@ -49,10 +49,12 @@ func (r *Reconciler) reconcileGate(ctx context.Context, req ctrl.Request) (ctrl.
 		r.selections.Delete(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
+
 	clusters := &clusterv1.ClusterList{}
 	if err := r.Client.List(ctx, clusters, client.InNamespace(g.Namespace), client.UnsafeDisableDeepCopy); err != nil {
 		return ctrl.Result{}, err
 	}
+
 	slices.SortFunc(clusters.Items, func(a, b clusterv1.Cluster) int { return cmp.Compare(a.Name, b.Name) })
 	s, desired := newSelection(g), g.DeepCopy()
 	// A listed Cluster may have the taint, so it is reported even if it no longer matches the watch filter.
@@ -71,6 +73,7 @@ func (r *Reconciler) nextClusterList(ctx context.Context, g selection, clusters 
 	if g.DeletionTimestamp.IsZero() && time.Since(g.CreationTimestamp.Time) < restoreWindow {
 		maps.Copy(next, g.listed)
 	}
+
 	for i := range clusters {
 		cluster := &clusters[i]
 		key := client.ObjectKeyFromObject(cluster)

@@ -104,6 +104,7 @@ func (w *gatedCluster) setGates(cluster *clusterv1.Cluster, selections []selecti
 		g.configure(s, cluster, w.nodes, w.clock.Now())
 		gates = append(gates, g)
 	}
+
 	w.gates = gates
 	w.refresh()
 }
@@ -124,18 +125,22 @@ func (w *gatedCluster) refresh() {
 	for _, g := range w.gates {
 		g.synced = false
 	}
+
 	if w.conn == nil || !w.conn.nodes.Synced || !w.conn.daemonSets.Synced {
 		return
 	}
+
 	for name, node := range w.nodes {
 		if _, exists, _ := w.conn.nodes.Store.GetByKey(name); !exists {
 			w.forgetNode(node) // It was deleted between two connections.
 		}
 	}
+
 	daemonSets := w.conn.listDaemonSets()
 	for _, g := range w.gates {
 		g.matchDaemonSets(daemonSets)
 	}
+
 	checkTolerations(withAether(w.gates, daemonSets), w.conn.managerPod)
 	w.updateWatches()
 	for _, g := range w.gates {
@@ -161,6 +166,7 @@ func (w *gatedCluster) observeNode(node *corev1.Node) {
 	if previous != nil && previous.UID != node.UID {
 		w.forgetNode(previous)
 	}
+
 	w.written.Delete(node.Name)
 	w.nodes[node.Name] = node
 	if util.IsNodeReady(node) {
@@ -220,6 +226,7 @@ func (w *gatedCluster) input(g *runningGate, node *corev1.Node) gate.Input {
 		Policy: g.policy, Node: g.view(node), Now: w.clock.Now(), Requirements: g.requirements,
 		DaemonSetMissing: len(g.notFound) > 0, NotTolerated: g.notTolerated != "", ColdStart: w.readyNodes.Len() == 0, Held: taints.IsHeld(node),
 	}
+
 	in.State, _ = g.store.Get(node)
 	in.PeerReady = g.store.HasReadyPeer(in.State)
 	in.PeersUnknown = !g.store.Initialized.Load()

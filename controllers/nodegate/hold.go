@@ -57,6 +57,7 @@ func (w *gatedCluster) needsNoTaint(s selection, node *corev1.Node) bool {
 	if w == nil {
 		return false
 	}
+
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	g, cached := w.gateWithKey(s.key()), w.nodes[node.Name]
@@ -66,6 +67,7 @@ func (w *gatedCluster) needsNoTaint(s selection, node *corev1.Node) bool {
 	if cached == nil || cached.UID != node.UID || gate.IsOlder(cached.ResourceVersion, node.ResourceVersion) {
 		return false
 	}
+
 	d := gate.Decide(w.input(g, cached))
 	return d.AddReason == "" && d.Phase != gate.PhaseColdStart
 }

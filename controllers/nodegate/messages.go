@@ -42,15 +42,19 @@ func waitingFor(in gate.Input, d gate.Decision) (pod, message string) {
 		name, cause := a.Explain()
 		pod, causes = cmp.Or(pod, name), append(causes, cause)
 	}
+
 	if d.Untargeted {
 		causes = append(causes, gate.UntargetedMessage)
 	}
+
 	for _, c := range d.UnmetConditions {
 		causes = append(causes, gate.ExplainCondition(in.Node, c))
 	}
+
 	if len(causes) == 0 {
 		return "", ""
 	}
+
 	message = status.Shorten(strings.Join(causes, "; "), maxCauseBytes)
 	message += explainUntolerated(in.Key.FindUntolerated(in.Agents, in.Node))
 	if blocked := blockedDaemonSets(in); blocked != "" {
@@ -115,6 +119,7 @@ func unprotectedMessage(in gate.Input, d gate.Decision) string {
 	if d.Phase != gate.PhaseExpired {
 		return fmt.Sprintf("The taint was not added because %s. %s", whyNoTaint(in, d), cause)
 	}
+
 	message := fmt.Sprintf("The Node is not gated because %s. %s", whyNoTaint(in, d), cause)
 	switch pods := d.State.Startup.BlockedPods; {
 	case in.PeerReady && in.State.EverReady:
@@ -166,6 +171,7 @@ func notFoundMessage(i int, entry v1alpha1.NodeGateDaemonSet, all []*appsv1.Daem
 	if entry.Selector != nil {
 		message = fmt.Sprintf("No DaemonSet in namespace %s matches the selector %s", entry.Namespace, metav1.FormatLabelSelector(entry.Selector))
 	}
+
 	message += fmt.Sprintf(". Install the DaemonSet, or correct spec.daemonSets[%d]", i)
 	var candidates []string
 	for _, ds := range all {
@@ -173,6 +179,7 @@ func notFoundMessage(i int, entry v1alpha1.NodeGateDaemonSet, all []*appsv1.Daem
 			candidates = append(candidates, ds.Namespace+"/"+ds.Name)
 		}
 	}
+
 	if len(candidates) > 0 {
 		message += ". The Cluster has " + status.JoinTruncated(candidates)
 	}

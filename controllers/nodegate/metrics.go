@@ -77,14 +77,17 @@ func (r *reporter) exportMetrics(g *v1alpha1.NodeGate, reports []*clusterReport)
 		}
 		longestGated.WithLabelValues(name, c.cluster).Set(longest.Seconds())
 	}
+
 	for cluster := range r.clusters.Difference(clusters) {
 		deleteMetrics(prometheus.Labels{gateLabel: name, clusterLabel: cluster})
 	}
+
 	r.clusters = clusters
 	ready := 0.0
 	if conditions.IsTrue(g, v1alpha1.ReadyCondition) {
 		ready = 1
 	}
+
 	gateReady.WithLabelValues(name).Set(ready)
 	for _, reason := range gate.Reasons {
 		taintsAdded.WithLabelValues(name, string(reason)) // Start the series at 0, so that rate() sees the first increment.

@@ -120,9 +120,11 @@ func (w *gatedCluster) reconcileNode(ctx context.Context, name string) (requeueA
 	if len(changes) == 0 {
 		return requeueAfter, unconfirmed
 	}
+
 	for i := range changes {
 		w.diagnoseDeadlock(ctx, &changes[i])
 	}
+
 	var updated *corev1.Node
 	err = w.withClient(ctx, func(live client.Client) (err error) {
 		updated, err = taints.Write(ctx, live, node, fieldManager, func(n *corev1.Node) {
@@ -138,9 +140,11 @@ func (w *gatedCluster) reconcileNode(ctx context.Context, name string) (requeueA
 	if current == nil || current.UID != node.UID {
 		return 0, nil
 	}
+
 	for _, change := range changes {
 		w.recordWrite(ctx, node, change, err)
 	}
+
 	if err == nil && gate.IsOlder(current.ResourceVersion, updated.ResourceVersion) {
 		w.observeNode(trimNode(updated))
 		w.written.Insert(name)
@@ -155,6 +159,7 @@ func (w *gatedCluster) planNode(name string) (node *corev1.Node, changes []taint
 	if node = w.nodes[name]; node == nil {
 		return nil, nil, 0
 	}
+
 	for _, g := range w.gates {
 		if !g.synced {
 			continue
@@ -181,16 +186,18 @@ func (w *gatedCluster) evaluate(g *runningGate, node *corev1.Node) (change *tain
 	d := gate.Decide(in)
 	switch record := in.Record(d); {
 	case g.paused:
-	case d.AddReason != "", d.Remove:
+	case d.AddReason != "" || d.Remove:
 		d.State.Tainting = !d.Remove && !g.object.Spec.DryRun
 		change = &taintChange{owner: g, in: in, decision: d, entries: g.object.Spec.DaemonSets, daemonSets: g.daemonSets, hasFailingWatch: w.watchError(g) != nil}
 	case record != "" && record != node.Annotations[in.Key.Annotation()] && !g.object.Spec.DryRun:
 		change = &taintChange{owner: g, in: in, decision: d, recordOnly: true}
 	}
+
 	if d.State.HeldOpenBy != "" && !d.State.EventEmitted && !g.paused {
 		d.State.EventEmitted = true
 		w.emit(g, node, corev1.EventTypeWarning, v1alpha1.NodeUnprotectedEvent, unprotectedMessage(in, d))
 	}
+
 	g.store.CompareAndSwap(node.Name, in.State, d.State)
 	w.enqueueIfPeersChanged(g)
 	return change, d.RequeueAfter
@@ -231,9 +238,11 @@ func (g *runningGate) checkConflict(node *corev1.Node, change *taintChange, now 
 	case change.decision.AddReason == "":
 		backoff = max(0, writes.removedAt.Add(gate.ConflictDelay(gate.MinConflictDelay, writes.removals)).Sub(now))
 		if writes.removals >= gate.ConflictThreshold {
-			writes.problem, writes.message = v1alpha1.GateTaintConflictReason, conflictMessage(node)
+			writes.problem = v1alpha1.GateTaintConflictReason
+			writes.message = conflictMessage(node)
 		}
 	}
+
 	g.writes[node.UID] = writes
 	return backoff
 }
@@ -245,18 +254,21 @@ func (w *gatedCluster) recordWrite(ctx context.Context, node *corev1.Node, chang
 
 	writes := g.writes[node.UID]
 	switch {
-	case errors.Is(err, taints.ErrStale), errors.Is(err, taints.ErrNodeGone), errors.Is(err, errOutdated), ctx.Err() != nil:
+	case errors.Is(err, taints.ErrStale) || errors.Is(err, taints.ErrNodeGone) || errors.Is(err, errOutdated) || ctx.Err() != nil:
 	case err != nil:
 		log.Error(err, "Failed to update the taint; will retry")
-		writes.problem, writes.message = v1alpha1.PatchFailedReason, fmt.Sprintf("The taint could not be updated: %v", err)
+		writes.problem = v1alpha1.PatchFailedReason
+		writes.message = fmt.Sprintf("The taint could not be updated: %v", err)
 	case change.recordOnly:
 		writes.problem = ""
 	case change.decision.AddReason != "":
 		writes = nodeWrites{}
 		taintsAdded.WithLabelValues(client.ObjectKeyFromObject(g.object).String(), string(change.decision.AddReason)).Inc()
 	default:
-		writes.removals, writes.removedAt = writes.removals+1, w.clock.Now()
+		writes.removals = writes.removals + 1
+		writes.removedAt = w.clock.Now()
 	}
+
 	g.writes[node.UID] = writes
 	if err == nil && !change.recordOnly {
 		log.Info("Updated the taint", "details", change.message())

@@ -62,12 +62,14 @@ func (w *gatedCluster) countNodes(g *runningGate, r *clusterReport) (problems []
 			r.waiting++
 		}
 		if writes := g.writes[node.UID]; writes.problem != "" {
-			p.reason, p.message = writes.problem, writes.message
+			p.reason = writes.problem
+			p.message = writes.message
 		}
 		if p.reason != "" {
 			problems = append(problems, p)
 		}
 	}
+
 	slices.SortFunc(problems, func(a, b nodeProblem) int {
 		return cmp.Or(compareReasons(a.reason, b.reason), compareWaits(a.since, b.since), cmp.Compare(a.node.Name, b.node.Name))
 	})
@@ -102,6 +104,7 @@ func (p nodeProblem) explain() (pod, message string) {
 	if p.in == nil {
 		return "", p.message
 	}
+
 	d := gate.Decide(*p.in)
 	switch pod, cause := waitingFor(*p.in, d); {
 	case p.reason == v1alpha1.GateNodeGatedReason:

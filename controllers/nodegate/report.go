@@ -63,12 +63,14 @@ func (r *Reconciler) reportCluster(ctx context.Context, g selection, all []selec
 			"The Cluster has lost the label %s=%s, so the taint %s is neither added nor removed. Restore the label. %s", clusterv1.WatchLabel, r.WatchFilterValue, g.key(), abandon))
 		return report
 	}
+
 	w := r.workload(key)
 	synced, syncErr := w.report(g, report)
 	unreachable := ""
 	if _, reachable := r.Clusters.HealthyConnection(ctx, key); !reachable && !r.Clusters.Untried(ctx, cluster) {
 		unreachable = "The Cluster is unreachable, so the taint is neither added nor removed: " + r.Clusters.WhyUnreachable(ctx, key)
 	}
+
 	const paused = "The NodeGate or the Cluster is paused, so the taint is neither added nor removed"
 	aetherConflict := r.findAetherConflict(ctx, g, key)
 	switch owner, owned := keyOwners(all, cluster)[g.key()]; {
@@ -123,12 +125,15 @@ func (w *gatedCluster) snapshot(s selection, r *clusterReport) (nodes []nodeProb
 	if g == nil || g.object.UID != s.UID {
 		return nil, false, nil
 	}
+
 	for _, message := range g.notFound {
 		r.addProblem(v1alpha1.GateDaemonSetNotFoundReason, message)
 	}
+
 	if g.notTolerated != "" {
 		r.addProblem(v1alpha1.GateNotToleratedReason, g.notTolerated)
 	}
+
 	nodes = w.countNodes(g, r)
 	if s.Spec.DryRun {
 		w.reportKeptTaints(g, r)

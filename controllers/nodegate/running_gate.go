@@ -81,9 +81,12 @@ func (g *runningGate) configure(s selection, cluster *clusterv1.Cluster, nodes m
 			g.store.Update(node, (*gate.NodeState).ForgetTaint)
 		}
 	}
+
 	policy, invalid := gate.NodeGatePolicy(s.NodeGate)
 	policy.Since = s.listed[cluster.Name]
-	g.object, g.policy, g.paused = s.NodeGate, policy, isPaused(cluster, s) || invalid != nil
+	g.object = s.NodeGate
+	g.policy = policy
+	g.paused = isPaused(cluster, s) || invalid != nil
 	for _, node := range nodes {
 		g.observe(node, now)
 	}
@@ -114,12 +117,14 @@ func (g *runningGate) observe(node *corev1.Node, now time.Time) {
 
 // matchDaemonSets finds the gate's DaemonSets among all DaemonSets of the cluster.
 func (g *runningGate) matchDaemonSets(all []*appsv1.DaemonSet) {
-	g.daemonSets, g.notFound = nil, nil
+	g.daemonSets = nil
+	g.notFound = nil
 	g.clusterDaemonSets = all
 	var required []string
 	for _, c := range g.policy.Conditions {
 		required = append(required, c.Type+"="+string(c.Status))
 	}
+
 	for i, entry := range g.object.Spec.DaemonSets {
 		before := len(g.daemonSets)
 		for _, ds := range all {

@@ -124,6 +124,7 @@ func (r *Reconciler) listGates(ctx context.Context, namespace string) ([]selecti
 	if err := r.list(ctx, namespace, list); err != nil {
 		return nil, err
 	}
+
 	slices.SortFunc(list.Items, func(a, b v1alpha1.NodeGate) int {
 		return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name))
 	})

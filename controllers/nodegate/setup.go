@@ -95,7 +95,8 @@ type Reconciler struct {
 
 // SetupWithManager registers the controllers for NodeGates and for their Clusters.
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
-	r.workloads, r.reporters = map[client.ObjectKey]*gatedCluster{}, map[client.ObjectKey]*reporter{}
+	r.workloads = map[client.ObjectKey]*gatedCluster{}
+	r.reporters = map[client.ObjectKey]*reporter{}
 	r.clusterEvents = make(chan event.GenericEvent)
 	metadataChanged := predicate.Or[client.Object](predicate.LabelChangedPredicate{}, predicate.AnnotationChangedPredicate{})
 	if err := ctrl.NewControllerManagedBy(mgr).
@@ -147,6 +148,7 @@ func (h changedEntries) Update(ctx context.Context, e event.UpdateEvent, queue w
 		h.EventHandler.Update(ctx, e, queue)
 		return
 	}
+
 	enqueueMissing := func(from, in clusterList) {
 		for name, since := range from {
 			if !in.has(name) || !in[name].Equal(since) {
@@ -154,6 +156,7 @@ func (h changedEntries) Update(ctx context.Context, e event.UpdateEvent, queue w
 			}
 		}
 	}
+
 	oldList := listedClusters(before)
 	newList := listedClusters(after)
 	enqueueMissing(oldList, newList)

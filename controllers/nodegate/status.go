@@ -105,21 +105,25 @@ func (r *Reconciler) updateStatus(ctx context.Context, g selection, clusters []c
 	if remaining := last.writtenAt.Add(statusInterval).Sub(now); remaining > 0 && g.Status.ObservedGeneration == g.Generation {
 		return ctrl.Result{RequeueAfter: remaining}, nil
 	}
+
 	all, err := r.listGates(ctx, g.Namespace)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+
 	var reports []*clusterReport
 	for i := range clusters {
 		if cluster := &clusters[i]; g.selects(cluster) || g.listed.has(cluster.Name) {
 			reports = append(reports, r.reportCluster(ctx, g, all, cluster))
 		}
 	}
+
 	updated := g.DeepCopy()
 	setStatus(updated, reports)
 	if last.isSettling(updated, now) {
 		return ctrl.Result{RequeueAfter: settleInterval}, nil
 	}
+
 	result := status.Stall(updated, ctrl.Result{RequeueAfter: statusInterval})
 	last.exportMetrics(updated, reports)
 	if err := status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, ownedStatus(reports), g.NodeGate, updated); err != nil {
@@ -175,6 +179,7 @@ func setStatus(g *v1alpha1.NodeGate, reports []*clusterReport) {
 		nodes, gated, unprotected = nodes+r.nodes(), gated+r.gated, unprotected+r.unprotected
 		problems = append(problems, r.problems...)
 	}
+
 	slices.SortStableFunc(problems, func(a, b v1alpha1.NodeGateProblem) int {
 		// Among problems with the same reason, those of whole Clusters come first.
 		return cmp.Or(compareReasons(a.Reason, b.Reason), compareWaits(a.Since, b.Since), cmp.Compare(a.Node, b.Node))
@@ -183,14 +188,18 @@ func setStatus(g *v1alpha1.NodeGate, reports []*clusterReport) {
 	for i := range problems {
 		problems[i].Message = status.Message(problems[i].Message)
 	}
+
 	g.Status = v1alpha1.NodeGateStatus{
 		Conditions: g.Status.Conditions, ObservedGeneration: g.Generation, Problems: problems, ClusterStatuses: listClusters(reports),
 		Clusters: new(int32(len(reports))), Nodes: &nodes, GatedNodes: &gated, UnprotectedNodes: &unprotected,
 	}
+
 	status.Set(g, readyCondition(g))
 	paused := metav1.Condition{Type: v1alpha1.PausedCondition, Status: metav1.ConditionFalse, Reason: clusterv1.NotPausedReason}
 	if annotations.HasPaused(g) {
-		paused.Status, paused.Reason, paused.Message = metav1.ConditionTrue, clusterv1.PausedReason, "NodeGate has the "+clusterv1.PausedAnnotation+" annotation"
+		paused.Status = metav1.ConditionTrue
+		paused.Reason = clusterv1.PausedReason
+		paused.Message = "NodeGate has the " + clusterv1.PausedAnnotation + " annotation"
 	}
 	status.Set(g, paused)
 }

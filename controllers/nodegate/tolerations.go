@@ -64,6 +64,7 @@ func blockedWorkload(g *runningGate, older []*runningGate, managerPod *corev1.Po
 	if ds := g.daemonSetBlockedBy(g); ds != "" {
 		return ds
 	}
+
 	// Follow the gates whose taints must be removed before this gate's DaemonSets can start.
 	for needed, i := []*runningGate{g}, 0; i < len(needed); i++ {
 		for _, other := range older {

@@ -63,7 +63,9 @@ func trimPod(pod *corev1.Pod) *cachedPod {
 }
 
 func trimMetadata(m metav1.ObjectMeta) metav1.ObjectMeta {
-	m.Annotations, m.ManagedFields, m.OwnerReferences = nil, nil, nil
+	m.Annotations = nil
+	m.ManagedFields = nil
+	m.OwnerReferences = nil
 	return m
 }
 
@@ -76,11 +78,13 @@ func trimNode(node *corev1.Node) *corev1.Node {
 	for i, c := range node.Status.Conditions {
 		kept.Status.Conditions[i] = corev1.NodeCondition{Type: intern(c.Type), Status: intern(c.Status), LastHeartbeatTime: c.LastHeartbeatTime}
 	}
+
 	for name, value := range node.Annotations {
 		if name == v1alpha1.AppliedTaintsAnnotation || name == v1alpha1.SkipGatesAnnotation || strings.HasPrefix(name, v1alpha1.NodeGateRecordAnnotationPrefix) {
 			metav1.SetMetaDataAnnotation(&kept.ObjectMeta, intern(name), value)
 		}
 	}
+
 	if slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool {
 		return strings.HasSuffix(t.Key, gate.KeySuffix) && t.Key != corev1.TaintNodeNotReady && !gate.Key(t.Key).TaintedByGate(node)
 	}) {

@@ -52,11 +52,13 @@ func (r *Reconciler) Judge(ctx context.Context, cluster *clusterv1.Cluster, node
 	if r == nil {
 		return gate.Verdict{}, nil
 	}
+
 	key := client.ObjectKeyFromObject(cluster)
 	gates, err := r.listGatesIn(ctx, key)
 	if err != nil {
 		return gate.Verdict{}, err
 	}
+
 	owners := keyOwners(gates, cluster)
 	gates = slices.DeleteFunc(gates, func(g selection) bool { return g.Spec.DryRun || owners[g.key()].NodeGate != g.NodeGate })
 	if len(gates) == 0 {
@@ -65,6 +67,7 @@ func (r *Reconciler) Judge(ctx context.Context, cluster *clusterv1.Cluster, node
 	if _, reachable := r.Clusters.HealthyConnection(ctx, key); !reachable && !r.Clusters.Untried(ctx, cluster) {
 		return gate.Verdict{Standing: gate.Pending, Message: capi.DescribeOutage(cluster.Name)}, nil
 	}
+
 	var verdict gate.Verdict
 	for _, g := range gates {
 		verdict = verdict.Or(r.workload(key).judge(g, node))
@@ -77,6 +80,7 @@ func (w *gatedCluster) judge(s selection, name string) gate.Verdict {
 	if w == nil {
 		return gate.Verdict{Standing: gate.Connecting}
 	}
+
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	g := w.gateWithKey(s.key())

@@ -102,6 +102,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	if r.Clock == nil {
 		r.Clock = clock.RealClock{}
 	}
+
 	filter := predicates.ResourceHasFilterLabel(mgr.GetScheme(), ctrl.LoggerFrom(ctx).WithValues("controller", controllerName), r.WatchFilterValue)
 	r.Nodes.Requests = r.requestsForNodesOf
 	return r.Nodes.Build(ctrl.NewControllerManagedBy(mgr).
@@ -126,14 +127,16 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		r.progress.Forget(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
+
 	objects, err := r.readObjects(ctx, sm)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
 	// The scheduledmachine controller writes the first status of a new object. Wait for that, to avoid write conflicts.
-	if isFrozenOrDeleting(objects) || objects.Machine == nil && !conditions.Has(sm, v1alpha1.ReadyCondition) {
+	if isFrozenOrDeleting(objects) || (objects.Machine == nil && !conditions.Has(sm, v1alpha1.ReadyCondition)) {
 		return ctrl.Result{}, nil
 	}
+
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues("cluster", sm.Spec.ClusterName))
 	var uncordoned workload.Result
 	cordoned := r.nodeOfCancelledDrain(ctx, objects)
@@ -143,6 +146,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if cordoned != nil && !uncordoned.Failed() {
 		return uncordoned.Requeue() // The cached Node still has the cordon, which is no problem to report.
 	}
+
 	due := r.noticeOf(objects)
 	result, err := r.reconcileTaints(ctx, req, objects, due.keys)
 	return r.requeueAt(result, due.changes), errors.Join(uncordoned.Err, err, r.recordNotice(ctx, objects.Machine, due))
@@ -182,7 +186,9 @@ func (r *Reconciler) statusWriter() status.Writer {
 var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 	Conditions: append([]string{v1alpha1.NodeCordonedCondition, v1alpha1.NodeGatedCondition, v1alpha1.NodeLeftBehindCondition, v1alpha1.IdleCheckFailedCondition}, nodes.Conditions...),
 	Copy: func(from, to *v1alpha1.ScheduledMachine) {
-		to.Status.NodeRef, to.Status.AppliedNodeTaints, to.Status.NodeWork = from.Status.NodeRef, from.Status.AppliedNodeTaints, from.Status.NodeWork
+		to.Status.NodeRef = from.Status.NodeRef
+		to.Status.AppliedNodeTaints = from.Status.AppliedNodeTaints
+		to.Status.NodeWork = from.Status.NodeWork
 		to.Status.LastNodeName = from.Status.LastNodeName
 	},
 	Events: emitWarnings,
@@ -204,6 +210,7 @@ func (r *Reconciler) newDeclaration(ctx context.Context, objects inputs.Objects,
 		InGracePeriod:    stage == inGracePeriod,
 		Closing:          stage == inGracePeriod && sm.Spec.ShutdownWhenIdle,
 	}
+
 	d.BootstrapFromPool = sm.Spec.BootstrapSpec == nil && sm.Spec.BootstrapRef == nil
 
 	followed := templates.RecordedOn(objects.Machine).Pool
@@ -237,6 +244,7 @@ func (r *Reconciler) readObjects(ctx context.Context, sm *v1alpha1.ScheduledMach
 	if err != nil || objects.Cluster == nil {
 		return objects, err
 	}
+
 	machine := &clusterv1.Machine{}
 	switch err := r.Client.Get(ctx, client.ObjectKeyFromObject(sm), machine); {
 	case apierrors.IsNotFound(err):
@@ -253,7 +261,7 @@ func (r *Reconciler) readObjects(ctx context.Context, sm *v1alpha1.ScheduledMach
 func isFrozenOrDeleting(objects inputs.Objects) bool {
 	sm := objects.ScheduledMachine
 	switch {
-	case !sm.DeletionTimestamp.IsZero(), pause.Freezes(objects.Cluster, sm):
+	case !sm.DeletionTimestamp.IsZero() || pause.Freezes(objects.Cluster, sm):
 		return true
 	case objects.Machine == nil: // No pause updates the status that tells a restored host from a leftover Node.
 		return annotations.HasPaused(sm)
@@ -268,13 +276,15 @@ func isFrozenOrDeleting(objects inputs.Objects) bool {
 // restore that taint.
 func (r *Reconciler) isCacheOutdated(ctx context.Context, objects inputs.Objects, stage machineStage) (bool, error) {
 	live := objects
-	live.ScheduledMachine, live.Machine = &v1alpha1.ScheduledMachine{}, &clusterv1.Machine{}
+	live.ScheduledMachine = &v1alpha1.ScheduledMachine{}
+	live.Machine = &clusterv1.Machine{}
 	reads, ctx := errgroup.WithContext(ctx)
 	for _, obj := range []client.Object{live.ScheduledMachine, live.Machine} {
 		reads.Go(func() error {
 			return r.Nodes.APIReader.Get(ctx, client.ObjectKeyFromObject(objects.ScheduledMachine), obj)
 		})
 	}
+
 	if err := reads.Wait(); err != nil {
 		return true, client.IgnoreNotFound(err)
 	}

@@ -79,25 +79,30 @@ func (r *Reconciler) reconcileLeftNodes(ctx context.Context, sm *v1alpha1.Schedu
 		conditions.Delete(sm, v1alpha1.NodeLeftBehindCondition)
 		return ctrl.Result{}, nil
 	}
+
 	cluster := client.ObjectKeyFromObject(d.Cluster)
 	hostNames := d.LikelyNodeNames()
 	linked, known := r.Nodes.Lookup(ctx, cluster, append([]string{sm.Status.LastProviderID, sm.Status.LastNodeName}, hostNames...))
 	if !known {
 		return ctrl.Result{RequeueAfter: leftbehind.RecheckInterval}, nil
 	}
+
 	suspects := leftbehind.OfScheduledMachine(sm, hostNames, linked)
 	if hasNode { // The closing taint of a Ready Node is removed in the request that adds the declared taints.
 		suspects = slices.DeleteFunc(suspects, func(s leftbehind.Suspect) bool { return s.IsReady && s.Name == d.Machine.Status.NodeRef.Name })
 	}
+
 	found, err := leftbehind.Find(ctx, r.Client, cluster, suspects)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+
 	closer := leftbehind.Closer{Nodes: &r.Nodes.Nodes, APIReader: r.Nodes.APIReader, Recorder: r.Nodes.Recorder, Deletions: &r.Nodes.Deletions}
 	confirmed, written := closer.Update(ctx, sm, d.Cluster, found)
 	if written.Outcome == workload.Done || written.Failed() {
 		reportLeftNodes(sm, confirmed)
 	}
+
 	recheck := ctrl.Result{RequeueAfter: leftbehind.RecheckAfter(found)}
 	return util.LowestNonZeroResult(recheck, ctrl.Result{RequeueAfter: written.RetryAfter}), written.Err
 }
@@ -106,7 +111,7 @@ func (r *Reconciler) reconcileLeftNodes(ctx context.Context, sm *v1alpha1.Schedu
 func waitsForOldObjects(sm *v1alpha1.ScheduledMachine) bool {
 	reason := conditions.GetReason(sm, v1alpha1.MachineReadyCondition)
 	keepsRestoredHost := reason == v1alpha1.NodeWithoutMachineReason
-	return keepsRestoredHost || reason == v1alpha1.WaitingForPreviousReason && sm.Status.InfrastructureRef != nil
+	return keepsRestoredHost || (reason == v1alpha1.WaitingForPreviousReason && sm.Status.InfrastructureRef != nil)
 }
 
 func reportLeftNodes(sm *v1alpha1.ScheduledMachine, found []leftbehind.Node) {

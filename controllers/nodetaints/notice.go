@@ -64,6 +64,7 @@ func (r *Reconciler) noticeOf(objects inputs.Objects) notice {
 	if len(sm.Spec.ShutdownNotice) == 0 || objects.Machine == nil || annotations.HasPaused(sm) {
 		return notice{}
 	}
+
 	now := r.Clock.Now()
 	plan, _ := objects.Plan()
 	notices := shutdown.ParseNotices(sm.Spec.ShutdownNotice)
@@ -73,6 +74,7 @@ func (r *Reconciler) noticeOf(objects inputs.Objects) notice {
 		keys, next := notices.At(announced, now)
 		return notice{keys: keys, drain: announced, changes: instants.Earliest(next, announced)}
 	}
+
 	keys, next := notices.At(drain, now)
 	return notice{keys: keys, drain: drain, changes: next}
 }
@@ -87,6 +89,7 @@ func (r *Reconciler) recordNotice(ctx context.Context, machine *clusterv1.Machin
 	if machine == nil || !machine.DeletionTimestamp.IsZero() {
 		return nil
 	}
+
 	updated := machine.DeepCopy()
 	delete(updated.Annotations, announcedDrainAnnotation)
 	if len(n.keys) > 0 {
@@ -95,6 +98,7 @@ func (r *Reconciler) recordNotice(ctx context.Context, machine *clusterv1.Machin
 	if maps.Equal(updated.Annotations, machine.Annotations) {
 		return nil
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, noticeWriteTimeout)
 	defer cancel()
 	err := r.Client.Patch(ctx, updated, client.MergeFromWithOptions(machine, client.MergeFromWithOptimisticLock{}), noticeFieldOwner)

@@ -50,6 +50,7 @@ func (r *Reconciler) addPoolTaints(ctx context.Context, objects inputs.Objects, 
 		sources.IsPoolUnknown = true
 		d.RecheckAfter = time.Minute
 	}
+
 	sources.IgnoreVariable = r.Inherited == nil
 
 	ofPool := declared.TaintsOf(sources)
@@ -73,6 +74,7 @@ func (r *Reconciler) readPool(ctx context.Context, objects inputs.Objects, name 
 	if availability.HasIndex(reader, &v1alpha1.ScheduledPool{}, pool.IndexName) {
 		reader = pool.Indexed(reader)
 	}
+
 	sources.Schedules, err = schedules.Schedules(ctx, reader, sources.Pool)
 	return sources, err
 }

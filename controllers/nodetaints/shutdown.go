@@ -56,8 +56,8 @@ func (r *Reconciler) stageOf(objects inputs.Objects) machineStage {
 	switch {
 	case objects.Machine == nil || !r.isShuttingDown(objects):
 		return running
-	case !objects.Machine.DeletionTimestamp.IsZero(), objects.ScheduledMachine.Spec.KillSwitch,
-		objects.Cluster == nil, !objects.Cluster.DeletionTimestamp.IsZero():
+	case !objects.Machine.DeletionTimestamp.IsZero() || objects.ScheduledMachine.Spec.KillSwitch ||
+		objects.Cluster == nil || !objects.Cluster.DeletionTimestamp.IsZero():
 		return terminating
 	default:
 		return inGracePeriod
@@ -106,6 +106,7 @@ func (r *Reconciler) reconcileShutdown(ctx context.Context, req ctrl.Request, ob
 		conditions.Delete(sm, v1alpha1.NodeHeldCondition) // Do not warn about a startup taint on a Node that will be deleted.
 		return left, errors.Join(leftErr, r.writeStatus(ctx, original, sm))
 	}
+
 	taintResult, taintErr := r.applyInitialTaints(ctx, req, sm, d)
 	idleResult, idleErr := r.reconcileShutdownTaints(ctx, objects, d).Requeue()
 	result := util.LowestNonZeroResult(taintResult, idleResult)
@@ -132,6 +133,7 @@ func (r *Reconciler) reconcileShutdownTaints(ctx context.Context, objects inputs
 		Nodes: &r.Nodes.Nodes, APIReader: r.Nodes.APIReader, Lists: &r.lists, Recorder: r.Nodes.Recorder,
 		Object: sm, Cluster: objects.Cluster, Machine: objects.Machine, Taint: v1alpha1.ClosingTaint, Notices: d.Notices,
 	}
+
 	var work shutdown.Work
 	since := idleShutdownSince(objects, now)
 	switch hasNode := objects.Machine.Status.NodeRef.IsDefined(); {
@@ -144,6 +146,7 @@ func (r *Reconciler) reconcileShutdownTaints(ctx context.Context, objects inputs
 	default:
 		clearIdleCheck(sm)
 	}
+
 	if result.Failed() {
 		sm.Status.NodeWork = nil
 		status.Set(sm, metav1.Condition{Type: v1alpha1.IdleCheckFailedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.IdleCheckFailedReason, Message: result.Message})

@@ -127,6 +127,7 @@ func (r *Reconciler) enqueueOwner() handler.EventHandler {
 		}
 		return ""
 	}
+
 	enqueue := func(name string, o client.Object, q queue) {
 		if name != "" {
 			enqueueAfter(q, types.NamespacedName{Namespace: o.GetNamespace(), Name: name}, handler.LowPriority, 0)
@@ -206,7 +207,8 @@ var ignoreResync = predicate.ResourceVersionChangedPredicate{}
 func metadataChanged() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		before, after := meta.AsPartialObjectMetadata(e.ObjectOld), meta.AsPartialObjectMetadata(e.ObjectNew)
-		after.ResourceVersion, after.ManagedFields = before.ResourceVersion, before.ManagedFields
+		after.ResourceVersion = before.ResourceVersion
+		after.ManagedFields = before.ManagedFields
 		return !reflect.DeepEqual(before, after)
 	}}
 }

@@ -85,6 +85,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	if err != nil {
 		return err
 	}
+
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
 	filter := predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue)
 	// spec.priority is implemented as the priority in the work queue.
@@ -113,9 +114,11 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	if err != nil {
 		return err
 	}
+
 	r.observer.Objects.Watcher.Start = func(kind client.Object) error {
 		return c.Watch(source.Kind(mgr.GetCache(), kind, r.enqueueOwner(), metadataChanged(), predicates.ResourceNotPaused(mgr.GetScheme(), log)))
 	}
+
 	if r.Nodes == nil {
 		return nil
 	}
@@ -128,6 +131,7 @@ func (r *Reconciler) connectParts(apiReader client.Reader) {
 		Objects:          providers.Client{Client: r.Client, APIReader: r.APIReader, Cache: r.Cache, Watcher: &providers.Watcher{}, Shared: &providers.SharedReads{}},
 		WatchFilterValue: r.WatchFilterValue,
 	}
+
 	if r.Nodes != nil {
 		r.observer.Drainer = &drain.Drainer{Nodes: r.Nodes, APIReader: apiReader}
 	}

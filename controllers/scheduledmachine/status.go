@@ -61,6 +61,7 @@ func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.
 	if report.NamesFinalizers(s) {
 		findings.Undeleted = r.observer.Undeleted(ctx, s)
 	}
+
 	in := report.Input{Snapshot: s, Fault: fault, Result: result, Findings: findings, RemovalFailure: r.recallFailure(s)}
 	computed := report.Compute(in)
 	updated := computed.ScheduledMachine
@@ -73,6 +74,7 @@ func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.
 		}
 		return report.Later(s, requeue.After(s.Now, s.Now.Add(delay), instants.Next(s.Now, computed.RequeueAt))), err
 	}
+
 	r.progress.Forget(client.ObjectKeyFromObject(updated))
 	computed = report.WithoutStep(in, computed)
 	updated = computed.ScheduledMachine
@@ -80,6 +82,7 @@ func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.
 	if hasNewMessage && result.Drain != nil && result.Drain.Obstacle != "" {
 		ctrl.LoggerFrom(ctx).Info("The drain is not complete", "Machine", s.Machine.Name, "obstacle", result.Drain.Obstacle)
 	}
+
 	r.expectStatus(s.ScheduledMachine, updated)
 	err := status.Write(ctx, r.statusWriter(), report.OwnedFields, s.ScheduledMachine, updated)
 	err = errors.Join(result.Err, err, r.actor.FollowStatus(ctx, s, updated))

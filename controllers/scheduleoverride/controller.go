@@ -80,16 +80,19 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := r.Client.Get(ctx, req.NamespacedName, override); err != nil || !index.Ours(override, r.WatchFilterValue) {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
+
 	suffix := path.Ext(override.Name)
 	kind, name := targetKinds[suffix], strings.TrimSuffix(override.Name, suffix)
 	// An unknown suffix may belong to a later release. The garbage collector deletes an override with its owner.
 	if kind == "" || slices.ContainsFunc(override.OwnerReferences, func(o metav1.OwnerReference) bool { return o.Kind == kind && o.Name == name }) {
 		return ctrl.Result{}, nil
 	}
+
 	target, err := r.Client.Scheme().New(v1alpha1.GroupVersion.WithKind(kind))
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+
 	result := ctrl.Result{RequeueAfter: recheckInterval}
 	switch err := r.Client.Get(ctx, client.ObjectKey{Namespace: override.Namespace, Name: name}, target.(client.Object)); {
 	case err == nil:
@@ -97,11 +100,13 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	case !apierrors.IsNotFound(err) && !meta.IsNoMatchError(err):
 		return ctrl.Result{}, fmt.Errorf("reading %s %s: %w", kind, name, err)
 	}
+
 	if until := override.Spec.Until; !until.IsZero() {
 		if result.RequeueAfter = min(recheckInterval, until.Sub(r.Clock.Now())); result.RequeueAfter <= 0 {
 			return ctrl.Result{}, overrides.Reconcile(ctx, r.Client, override, target.(client.Object), true)
 		}
 	}
+
 	r.Recorder.Eventf(override, corev1.EventTypeWarning, v1alpha1.TargetNotFoundEvent,
 		"There is no %s %s in namespace %s, so this override has no effect: create the %s, or recreate the override with the name of its target followed by %s",
 		kind, name, override.Namespace, kind, suffix)

@@ -80,6 +80,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	if err != nil {
 		return err
 	}
+
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
 	recount := queue.EnqueueAfter(recountDelay, referencedSchedules)
 	return ctrl.NewControllerManagedBy(mgr).
@@ -109,10 +110,12 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := r.Client.Get(ctx, req.NamespacedName, s); err != nil || !index.Ours(s, r.WatchFilterValue) {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
+
 	objects, err := inputs.ReadSharedSchedule(ctx, r.Client, s)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+
 	before, now := s.DeepCopy(), r.Clock.Now()
 	computeStatus(objects, now)
 	if users, err := r.countUsers(ctx, req.NamespacedName); err != nil {
@@ -121,6 +124,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	} else {
 		s.Status.Users = &users
 	}
+
 	coverageChanges := setCoverage(s, now)
 	result := status.Stall(s, util.LowestNonZeroResult(requeueAt(s.Status.NextTransitionTime.Time, now), requeueAt(coverageChanges, now)))
 	err = status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, ownedStatus, before, s)
@@ -152,15 +156,19 @@ func computeStatus(objects inputs.SharedObjects, now time.Time) {
 		NextActivation: metav1.NewTime(activation), NextCleanup: metav1.NewTime(cleanup), NextTransitionTime: metav1.NewTime(state.Until),
 		ObservedGeneration: s.Generation,
 	}
+
 	if schedule.IsScheduleReason(state.Reason) {
 		s.Status.Active = new(state.Wants == schedule.On)
 	}
+
 	ready := metav1.Condition{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionTrue, Reason: state.Reason, Message: state.Message}
 	if state.Missing != "" && schedule.Overridden(state.Reason) { // An override must not hide the problem.
-		ready.Reason, ready.Message = v1alpha1.ScheduleNotFoundReason, state.Missing
+		ready.Reason = v1alpha1.ScheduleNotFoundReason
+		ready.Message = state.Missing
 	}
 	if len(errs) > 0 { // Report an invalid spec even if the schedule is disabled.
-		ready.Reason, ready.Message = v1alpha1.InvalidSpecReason, errs.ToAggregate().Error()
+		ready.Reason = v1alpha1.InvalidSpecReason
+		ready.Message = errs.ToAggregate().Error()
 	}
 	if status.NeedsUserAction(ready.Reason) {
 		ready.Status = metav1.ConditionFalse
@@ -176,11 +184,13 @@ func setCoverage(s *v1alpha1.SharedSchedule, now time.Time) time.Time {
 		conditions.Delete(s, v1alpha1.ExceptionsCurrentCondition)
 		return time.Time{}
 	}
+
 	reason, message, until := coverage.At(now)
 	current := metav1.Condition{Type: v1alpha1.ExceptionsCurrentCondition, Status: metav1.ConditionFalse, Reason: reason, Message: message}
 	if reason == v1alpha1.ExceptionsCurrentReason {
 		current.Status = metav1.ConditionTrue
 	}
+
 	s.Status.CoversUntil = coverage.LastDay
 	status.Set(s, current)
 	if nextYear := now.AddDate(1, 0, 0); until.After(nextYear) {

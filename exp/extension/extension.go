@@ -73,10 +73,12 @@ func Setup(mgr ctrl.Manager, recorder record.EventRecorder, o Options) error {
 	if !feature.Gates.Enabled(feature.RuntimeExtension) {
 		return mgr.Add(manager.RunnableFunc(r.unregister))
 	}
+
 	s, err := newServer(o)
 	if err != nil {
 		return fmt.Errorf("setting up the runtime extension: %w", err)
 	}
+
 	r.serverStarted = s.StartedChecker()
 	if err := mgr.AddReadyzCheck("runtime-extension", r.serverStarted); err != nil {
 		return err
@@ -95,6 +97,7 @@ func newServer(o Options) (*server.Server, error) {
 	if err := runtimehooksv1.AddToCatalog(catalog); err != nil {
 		return nil, err
 	}
+
 	s, err := server.New(server.Options{
 		Catalog: catalog, Port: o.Port,
 		TLSOpts: append(slices.Clone(o.TLSOptions), func(config *tls.Config) { config.GetCertificate = o.loadCertificate }),
@@ -102,6 +105,7 @@ func newServer(o Options) (*server.Server, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	variables := []clusterv1.ClusterClassVariable{definitions.NodeTaints(), definitions.Schedule()}
 	// GeneratePatches and ValidateTopology do nothing, so Cluster API may ignore their failures and keep
 	// reconciling Clusters while this manager is down. A failure of DiscoverVariables must not be ignored:

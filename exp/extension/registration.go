@@ -208,6 +208,7 @@ func (r *registration) desiredConfig(owner metav1.OwnerReference, caBundle []byt
 		},
 		Spec: runtimev1.ExtensionConfigSpec{ClientConfig: r.ClientConfig},
 	}
+
 	desired.Spec.ClientConfig.CABundle = caBundle
 	if r.ClientConfig.URL == "" {
 		desired.Spec.ClientConfig.Service = runtimev1.ServiceReference{Namespace: namespace, Name: serviceName, Port: ptr.To[int32](443)}
@@ -228,7 +229,7 @@ func (r *registration) unregister(ctx context.Context) error {
 	_ = wait.PollUntilContextCancel(ctx, resyncInterval, true, func(ctx context.Context) (bool, error) {
 		existing := &runtimev1.ExtensionConfig{}
 		err := r.reader.Get(ctx, client.ObjectKey{Name: Name}, existing)
-		if apierrors.IsNotFound(err) || meta.IsNoMatchError(err) || err == nil && existing.Labels[clusterv1.ProviderNameLabel] != config.ProviderName {
+		if apierrors.IsNotFound(err) || meta.IsNoMatchError(err) || (err == nil && existing.Labels[clusterv1.ProviderNameLabel] != config.ProviderName) {
 			return true, nil
 		}
 		if err == nil {

@@ -116,6 +116,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err != nil || isPausedOrDeleting(cluster, machine) {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
+
 	sources.Cluster = cluster
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).WithValues("cluster", cluster.Name))
 
@@ -161,9 +162,11 @@ func (r *Reconciler) reconcileMember(ctx context.Context, req ctrl.Request, mach
 		Object: machine, Cluster: sources.Cluster, Machine: machine, Clashes: ofPool.Clashes, HoldUntilTainted: expectHold, Notices: scaledown.ShutdownOf(machine).Notices,
 		Outdated: func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, sources.Cluster, machine) },
 	}
+
 	if ofPool.Scheduled != nil {
 		d.AppliedMessage = ofPool.Scheduled.Applied()
 	}
+
 	d.AddPoolTaints(ofPool)
 	d.ProtectControlPlane(machine.Labels)
 
@@ -223,10 +226,12 @@ func (r *Reconciler) mirrorConditions(ctx context.Context, cluster *clusterv1.Cl
 		removeConditions(machine)
 		return nil
 	}
+
 	sm := &v1alpha1.ScheduledMachine{}
 	if err := r.Client.Get(ctx, client.ObjectKeyFromObject(machine), sm); err != nil {
 		return client.IgnoreNotFound(err)
 	}
+
 	for _, t := range nodes.Conditions {
 		if c := conditions.Get(sm, t); c != nil {
 			conditions.Set(machine, *c)

@@ -70,11 +70,13 @@ func (w *holdWarnings) emitOnce(recorder record.EventRecorder, p pool.Pool, mach
 	if w.warned == nil {
 		w.warned = lru.New(maxWarnedPools)
 	}
+
 	template := p.MachineSpec().Bootstrap.ConfigRef
 	previous, _ := w.warned.Get(p.GetUID())
 	if previous == template {
 		return
 	}
+
 	w.warned.Add(p.GetUID(), template)
 	recorder.Eventf(p.Object, corev1.EventTypeWarning, v1alpha1.PendingTaintMissingReason,
 		"The Node of Machine %s registered without the taint %s:NoSchedule, so waiting Pods can start on it before it has its nodeTaints and shutdownNotice. "+

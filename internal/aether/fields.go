@@ -77,6 +77,7 @@ func (r *Renderer) agentSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
 	if t := spec.Agent.Tolerations; t != nil {
 		pod["tolerations"] = append([]corev1.Toleration{{Key: names.TaintKey, Operator: corev1.TolerationOpExists}}, t...)
 	}
+
 	var volumes, env []jsonObject
 	// Keep the order fixed. A different order would change the Pod template and restart all agents.
 	for _, v := range []struct{ name, variable, dir string }{
@@ -87,6 +88,7 @@ func (r *Renderer) agentSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
 			env = append(env, jsonObject{"name": v.variable, "value": v.dir}) // Lets the agent show the host's path, not the mount path, in messages.
 		}
 	}
+
 	if volumes != nil {
 		pod["volumes"], installer["env"] = volumes, env
 	}
@@ -123,6 +125,7 @@ func (r *Renderer) guardSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
 	if n := spec.Guard.MaxClosed; n != nil {
 		container["args"] = []string{"--max-closed=" + n.String()}
 	}
+
 	pod := jsonObject{"containers": []jsonObject{container}}
 	if extra := spec.Guard.Tolerations; extra != nil {
 		// A strategic merge patch replaces the whole list, so repeat the tolerations of guard.yaml.
@@ -131,6 +134,7 @@ func (r *Renderer) guardSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
 			{Key: "node-role.kubernetes.io/control-plane", Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoSchedule},
 		}, *extra...)
 	}
+
 	deployment := jsonObject{"template": jsonObject{"spec": pod}}
 	if n := spec.Guard.Replicas; n != nil {
 		deployment["replicas"] = *n

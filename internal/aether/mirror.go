@@ -45,6 +45,7 @@ func DetectRegistry(ctx context.Context, reader client.Reader, managerPod client
 	} else if err != nil {
 		return "", fmt.Errorf("reading the manager's own Pod: %w", err)
 	}
+
 	for _, c := range pod.Spec.Containers {
 		if image, err := container.ImageFromString(c.Image); err == nil && image.Name == imageName {
 			registry = image.Repository

@@ -37,6 +37,7 @@ func WithCleanupDirs(ds *unstructured.Unstructured, previous []names.Folders) *u
 	if len(previous) == 0 {
 		return ds
 	}
+
 	list := codec.Encode(previous)
 	ds = ds.DeepCopy()
 	found, _, _ := unstructured.NestedFieldNoCopy(ds.Object, "spec", "template", "spec")
@@ -44,6 +45,7 @@ func WithCleanupDirs(ds *unstructured.Unstructured, previous []names.Folders) *u
 	if !ok {
 		return ds // A patch broke the Pod template. The API server will reject the object.
 	}
+
 	appendToList(pod, "volumes", jsonObject{"name": rootVolume, "hostPath": jsonObject{"path": "/"}})
 	containers, _ := pod["initContainers"].([]any)
 	for _, c := range containers {
@@ -52,6 +54,7 @@ func WithCleanupDirs(ds *unstructured.Unstructured, previous []names.Folders) *u
 			appendToList(container, "env", jsonObject{"name": names.PreviousDirsVariable, "value": list})
 		}
 	}
+
 	hash := sha256.Sum256([]byte(ds.GetAnnotations()[v1alpha1.SourceHashAnnotation] + list))
 	annotations.AddAnnotations(ds, map[string]string{v1alpha1.SourceHashAnnotation: hex.EncodeToString(hash[:8])})
 	return ds

@@ -122,6 +122,7 @@ func (r *Renderer) renderCached(dir string, spec v1alpha1.AetherSpec) ([]*unstru
 		result := cached.(renderResult)
 		return result.objects, result.err
 	}
+
 	objects, err := r.render(dir, spec)
 	r.cache.Add(key, renderResult{objects, err})
 	return objects, err
@@ -131,10 +132,12 @@ func (r *Renderer) render(dir string, spec v1alpha1.AetherSpec) ([]*unstructured
 	if err := r.validatePatches(spec.Patches); err != nil {
 		return nil, err
 	}
+
 	resources, err := r.build(dir, spec)
 	if err != nil {
 		return nil, r.findFailingPatch(dir, spec, err)
 	}
+
 	var objects []*unstructured.Unstructured
 	for _, resource := range resources.Resources() {
 		text, err := resource.MarshalJSON()
@@ -271,10 +274,12 @@ func (r *Renderer) build(dir string, spec v1alpha1.AetherSpec) (resmap.ResMap, e
 	if err := writeLayer(files, names.BaseDir, fieldsDir, spec.Patches); err != nil {
 		return nil, err
 	}
+
 	resources, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(files, dir)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, id := range requiredObjects {
 		if _, err := resources.GetByCurrentId(id); err != nil {
 			return nil, fmt.Errorf("must not delete, rename or move %s %s, because new Pods cannot start without it", id.Kind, id.Name)

@@ -112,7 +112,7 @@ func toleratesAll(tolerations []corev1.Toleration, taints []corev1.Taint) bool {
 // A taint that only looks like a gate's is kept. It may last forever, and Aether's taint has no deadline.
 func WithoutTemporaryTaints(node *corev1.Node) *corev1.Node {
 	return withoutTaints(node, func(t corev1.Taint) bool {
-		return isTransient(t) || mayBelongToGate(node, t) && (Key(t.Key).addedByGate(t) || node.Annotations[Key(t.Key).Annotation()] != "")
+		return isTransient(t) || (mayBelongToGate(node, t) && (Key(t.Key).addedByGate(t) || node.Annotations[Key(t.Key).Annotation()] != ""))
 	})
 }
 
@@ -133,6 +133,7 @@ func TaintAnnotations(node *corev1.Node) map[string]string {
 	if owned := node.Annotations[v1alpha1.AppliedTaintsAnnotation]; strings.Contains(owned, KeySuffix) {
 		metav1.SetMetaDataAnnotation(&kept, v1alpha1.AppliedTaintsAnnotation, owned)
 	}
+
 	for _, t := range node.Spec.Taints {
 		if name := Key(t.Key).Annotation(); node.Annotations[name] != "" {
 			metav1.SetMetaDataAnnotation(&kept, name, node.Annotations[name])

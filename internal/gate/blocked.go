@@ -38,9 +38,11 @@ func (k Key) ExplainBlocked(all []*appsv1.DaemonSet, nodes ...*corev1.Node) stri
 			blocked = append(blocked, ds.Namespace+"/"+ds.Name)
 		}
 	}
+
 	if len(blocked) == 0 {
 		return ""
 	}
+
 	slices.Sort(blocked)
 	if more := len(blocked) - maxBlockedDaemonSets; more > 0 {
 		blocked = append(blocked[:maxBlockedDaemonSets], fmt.Sprintf("and %d more", more))

@@ -110,6 +110,7 @@ func Decide(in Input) Decision {
 	if !in.AgentRemovesTaint {
 		in.trackWait(&d.State, agents)
 	}
+
 	remaining := in.graceEnd(d.State).Sub(in.Now)
 	switch {
 	case in.NotTolerated:
@@ -119,15 +120,18 @@ func Decide(in Input) Decision {
 	case d.State.AgentReady:
 		d.Phase = PhaseAgentReady
 	case in.ClusterOutage:
-		d.Phase, d.RequeueAfter = PhaseClusterOutage, RecheckInterval
+		d.Phase = PhaseClusterOutage
+		d.RequeueAfter = RecheckInterval
 	case d.State.Startup.expired:
 		d.Phase = PhaseExpired
 	case !in.Held && in.wasInUseBefore(d.State, agents):
 		// The Node was in use before the gate or the agent was installed. Do not taint it until it has had a Ready
 		// agent, so that an installation cannot take a working Node out of service.
-		d.Phase, d.RequeueAfter = PhaseNeverReady, max(remaining, 0)
+		d.Phase = PhaseNeverReady
+		d.RequeueAfter = max(remaining, 0)
 	case in.ColdStart:
-		d.Phase, d.RequeueAfter = PhaseColdStart, RecheckInterval
+		d.Phase = PhaseColdStart
+		d.RequeueAfter = RecheckInterval
 	case in.needsStartupTaint(d):
 		d.Phase, d.AddReason = PhaseStarting, d.State.Startup.Reason
 	case !d.down: // A Ready status predates the last boot, or is too recent.
@@ -135,12 +139,16 @@ func Decide(in Input) Decision {
 	case HasNotReadyTaint(in.Node):
 		d.Phase = PhaseNodeNotReady
 	case remaining > 0:
-		d.Phase, d.RequeueAfter = PhaseMissing, remaining
+		d.Phase = PhaseMissing
+		d.RequeueAfter = remaining
 	case in.Counts.GatedNodes >= in.Limit(in.Counts.Nodes):
-		d.Phase, d.RequeueAfter = PhaseLimitReached, RecheckInterval
+		d.Phase = PhaseLimitReached
+		d.RequeueAfter = RecheckInterval
 	default:
-		d.Phase, d.AddReason = PhaseMissing, ReasonAgentMissing
+		d.Phase = PhaseMissing
+		d.AddReason = ReasonAgentMissing
 	}
+
 	if in.Key.Tainted(in.Node) {
 		d.AddReason = ""
 		d.Remove, d.RequeueAfter = in.decideRemoval(d)
@@ -151,14 +159,17 @@ func Decide(in Input) Decision {
 		d.RequeueAfter = Sooner(d.RequeueAfter, in.untilNextChange(d))
 	}
 	if d.Phase == PhaseExpired && !IsUnreachable(in.Node) {
-		d.State.HeldOpenBy, d.State.EventEmitted = d.Phase, in.State.EventEmitted
+		d.State.HeldOpenBy = d.Phase
+		d.State.EventEmitted = in.State.EventEmitted
 	}
+
 	exempt := slices.Contains([]Phase{PhaseNotTolerated, PhaseClusterOutage, PhaseNeverReady, PhaseLimitReached}, d.Phase)
 	if exempt && !d.State.MissingSince.IsZero() {
 		if remaining > 0 {
 			d.RequeueAfter = Sooner(d.RequeueAfter, remaining)
 		} else {
-			d.State.HeldOpenBy, d.State.EventEmitted = d.Phase, in.State.EventEmitted
+			d.State.HeldOpenBy = d.Phase
+			d.State.EventEmitted = in.State.EventEmitted
 		}
 	}
 	return d
@@ -167,7 +178,7 @@ func Decide(in Input) Decision {
 // wasInUseBefore reports whether the Node ran before the gate or one of its requirements was added, and has not been
 // ready since.
 func (in Input) wasInUseBefore(s NodeState, agents []Agent) bool {
-	return !s.EverReady && in.Predates(agents) || s.Startup.finished && in.hasNewRequirement(s)
+	return (!s.EverReady && in.Predates(agents)) || (s.Startup.finished && in.hasNewRequirement(s))
 }
 
 // needsStartupTaint reports whether the Node must have the taint regardless of the grace period and MaxGated.
@@ -180,7 +191,7 @@ func (in Input) needsStartupTaint(d Decision) bool {
 	default:
 		// A held Node has never been open to Pods. A start that nobody observed may have ended long ago, so a Ready
 		// status of unknown age is no reason to take the Node out of service.
-		return in.Held || !s.Startup.finished && (d.down || !s.Startup.unobserved)
+		return in.Held || (!s.Startup.finished && (d.down || !s.Startup.unobserved))
 	}
 }
 
@@ -199,7 +210,7 @@ func (in Input) decideRemoval(d Decision) (remove bool, requeueAfter time.Durati
 		}
 		remaining := max(d.State.IneligibleSince.Add(delay).Sub(in.Now), 0)
 		return remaining == 0, remaining
-	case d.Phase == PhaseNotTolerated, d.Phase == PhaseAgentReady, d.Phase == PhaseExpired:
+	case d.Phase == PhaseNotTolerated || d.Phase == PhaseAgentReady || d.Phase == PhaseExpired:
 		return true, 0
 	default:
 		return false, Sooner(RecheckInterval, in.untilNextChange(d))

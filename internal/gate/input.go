@@ -125,7 +125,8 @@ func (in Input) eligibleAgents() []Agent {
 // and its eligible agents.
 func (in Input) collectEvidence(agents []Agent) (d Decision) {
 	s := in.State
-	s.HeldOpenBy, s.EventEmitted = "", false
+	s.HeldOpenBy = ""
+	s.EventEmitted = false
 	if s.Eligible = in.Applies(in.Node, agents); s.Eligible {
 		d.UnmetConditions, d.down = in.unmetConditions()
 		d.Untargeted = len(agents) == 0 && !in.ConditionsOnly
@@ -133,8 +134,10 @@ func (in Input) collectEvidence(agents []Agent) (d Decision) {
 		agents = nil
 	}
 	if !s.Startup.evaluated {
-		s.Startup.evaluated, s.Startup.staleReadyAt = true, in.lastStaleReadyTime()
+		s.Startup.evaluated = true
+		s.Startup.staleReadyAt = in.lastStaleReadyTime()
 	}
+
 	var down []Agent
 	for _, agent := range agents {
 		counts := func(pod Pod) bool { return pod.Ready && s.Startup.untilCounts(agent, pod, in.Now) == 0 }
@@ -145,9 +148,10 @@ func (in Input) collectEvidence(agents []Agent) (d Decision) {
 			d.WaitingFor = append(d.WaitingFor, agent)
 		}
 	}
+
 	d.down = d.down || d.Untargeted || len(down) > 0
 	s.AgentReady = s.Eligible && !d.down && len(d.WaitingFor)+len(d.UnmetConditions) == 0
-	s.EverReady = s.EverReady || s.AgentReady || in.InReadyHistory || !s.evaluated && in.failedSinceInstallation(down)
+	s.EverReady = s.EverReady || s.AgentReady || in.InReadyHistory || (!s.evaluated && in.failedSinceInstallation(down))
 	if s.AgentReady {
 		s.removals = 0
 	}
@@ -156,10 +160,12 @@ func (in Input) collectEvidence(agents []Agent) (d Decision) {
 	} else if s.IneligibleSince.IsZero() {
 		s.IneligibleSince = in.Now
 	}
+
 	s.MissingSince = time.Time{}
 	if d.down && !HasNotReadyTaint(in.Node) {
 		s.MissingSince = in.missingSince(down)
 	}
+
 	s.evaluated = true
 	d.State = s
 	return d
@@ -237,9 +243,10 @@ func (in Input) missingSince(down []Agent) time.Time {
 	switch {
 	case !in.State.MissingSince.IsZero():
 		return in.State.MissingSince
-	case in.State.evaluated, len(down) == 0:
+	case in.State.evaluated || len(down) == 0:
 		return in.Now
 	}
+
 	created := in.Node.CreationTimestamp.Time
 	since := created
 	for _, agent := range down {
@@ -251,6 +258,7 @@ func (in Input) missingSince(down []Agent) time.Time {
 			since = instants.Latest(since, pod.since)
 		}
 	}
+
 	if since.After(in.Now) {
 		return in.Now // Clock skew can put the timestamp in the future.
 	}

@@ -49,7 +49,8 @@ func NewPod(pod *corev1.Pod) Pod {
 		created: pod.CreationTimestamp.Time, since: Readiness(pod).LastTransitionTime.Time,
 	}
 	if !p.Ready {
-		p.since, p.Problem = lastPossibleReadyTime(pod), cmp.Or(PodFailure(pod), PastFailure(pod), Readiness(pod).Message)
+		p.since = lastPossibleReadyTime(pod)
+		p.Problem = cmp.Or(PodFailure(pod), PastFailure(pod), Readiness(pod).Message)
 	}
 	return p
 }
@@ -73,6 +74,7 @@ func (a Agent) Explain() (pod, message string) {
 	if len(a.Pods) == 0 {
 		return "", fmt.Sprintf("DaemonSet %s/%s has no Pod on the Node", a.DaemonSet.Namespace, a.DaemonSet.Name)
 	}
+
 	newest := slices.MaxFunc(a.Pods, func(p, q Pod) int { return cmp.Or(p.created.Compare(q.created), cmp.Compare(p.Name, q.Name)) })
 	switch {
 	case newest.Terminating:
@@ -86,6 +88,7 @@ func (a Agent) Explain() (pod, message string) {
 	default:
 		message = "has not become Ready since the Node started"
 	}
+
 	pod = a.DaemonSet.Namespace + "/" + newest.Name
 	return pod, "Pod " + pod + " " + message
 }
@@ -101,6 +104,7 @@ func lastPossibleReadyTime(pod *corev1.Pod) time.Time {
 	if pod.DeletionTimestamp.IsZero() {
 		return until
 	}
+
 	requested := pod.DeletionTimestamp.Time
 	if period := pod.DeletionGracePeriodSeconds; period != nil {
 		requested = requested.Add(-time.Duration(*period) * time.Second)
@@ -118,6 +122,7 @@ func PastFailure(pod *corev1.Pod) string {
 			return terminationMessage(c.Name, terminated)
 		}
 	}
+
 	for _, c := range pod.Status.Conditions {
 		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse {
 			return c.Message

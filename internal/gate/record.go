@@ -72,7 +72,7 @@ func (k Key) WasReady(node *corev1.Node) bool {
 // gets a record only when it has to wait, so neither a new gate nor an upgrade writes healthy Nodes.
 func (in Input) Record(d Decision) string {
 	tainted, s := d.AddReason != "" || in.Key.Tainted(in.Node), d.State.Startup
-	waiting := d.Phase == PhaseColdStart && !s.finished || s.expired && (d.State.EverReady || !in.Predates(in.Agents))
+	waiting := (d.Phase == PhaseColdStart && !s.finished) || (s.expired && (d.State.EverReady || !in.Predates(in.Agents)))
 	if !tainted && !waiting && in.Node.Annotations[in.Key.Annotation()] == "" {
 		return ""
 	}
@@ -83,11 +83,14 @@ func (s NodeState) encode(tainted bool) string {
 	stored, start := func(t time.Time) time.Time { return t.UTC().Truncate(time.Second) }, s.Startup
 	r := record{BootID: s.bootID, ReadyWith: s.readyWith, FirstHeartbeat: stored(start.firstHeartbeat), Expired: start.expired, BlockedPods: start.BlockedPods}
 	if !start.finished {
-		r.StartedAt, r.Rebooted, r.StaleReadyAt = stored(start.At), start.Reason == ReasonReboot, stored(start.staleReadyAt)
+		r.StartedAt = stored(start.At)
+		r.Rebooted = start.Reason == ReasonReboot
+		r.StaleReadyAt = stored(start.staleReadyAt)
 	}
 	// A failure is recorded only with the taint, so that a rolling update writes no Node.
 	if (tainted || !start.finished) && !start.expired {
-		r.WaitingSince, r.PausedAt = stored(start.since), stored(start.pausedAt)
+		r.WaitingSince = stored(start.since)
+		r.PausedAt = stored(start.pausedAt)
 	}
 	return codec.Encode(r)
 }
@@ -98,12 +101,17 @@ func (s *NodeState) restore(text string) {
 	if text == "" || json.Unmarshal([]byte(text), &r) != nil || !r.canBeStored() {
 		return
 	}
-	s.bootID, s.readyWith, s.EverReady = r.BootID, r.ReadyWith, r.ReadyWith != ""
-	s.Startup.evaluated, s.Startup.staleReadyAt = true, r.StaleReadyAt
+
+	s.bootID = r.BootID
+	s.readyWith = r.ReadyWith
+	s.EverReady = r.ReadyWith != ""
+	s.Startup.evaluated = true
+	s.Startup.staleReadyAt = r.StaleReadyAt
 	s.Startup.wait = wait{
 		restored: true, finished: r.StartedAt.IsZero(), expired: r.Expired,
 		since: r.WaitingSince, pausedAt: r.PausedAt, firstHeartbeat: r.FirstHeartbeat, BlockedPods: r.BlockedPods,
 	}
+
 	if !r.StartedAt.IsZero() {
 		s.Startup.At = r.StartedAt
 	}

@@ -148,15 +148,18 @@ func (store *Store) Observe(key Key, node *corev1.Node, now time.Time) {
 		}
 		s.restore(node.Annotations[key.Annotation()])
 	}
+
 	unobserved := !known && (s.Startup.restored || now.Sub(s.Startup.At) > startupWindow)
 	// A Node can be created before its kubelet reports a boot ID. The first boot ID is not a reboot.
 	rebooted := boot != s.bootID && s.bootID != ""
 	if rebooted {
-		s.Startup, s.removals = Startup{At: now, Reason: ReasonReboot}, 0
+		s.Startup = Startup{At: now, Reason: ReasonReboot}
+		s.removals = 0
 		s.Startup.firstHeartbeat = conditionOf(node, corev1.NodeReady).LastHeartbeatTime.Time
 		// Until its next evaluation, the Node would otherwise count as a ready peer, and restart the deadlines of other Nodes.
 		s.AgentReady = false
 	}
+
 	s.bootID, s.Startup.unobserved = boot, s.Startup.unobserved || unobserved
 	outdated := IsOlder(node.ResourceVersion, s.WrittenVersion)
 	if !outdated {
@@ -165,8 +168,10 @@ func (store *Store) Observe(key Key, node *corev1.Node, now time.Time) {
 	if s.off {
 		s.onSince = now
 	}
+
 	s.off = IsUnreachable(node)
-	s.nodeNotReady, s.placement = HasNotReadyTaint(node), placementOf(node)
+	s.nodeNotReady = HasNotReadyTaint(node)
+	s.placement = placementOf(node)
 	switch {
 	case key.Tainted(node):
 		s.Startup.tainted = true
@@ -175,9 +180,11 @@ func (store *Store) Observe(key Key, node *corev1.Node, now time.Time) {
 		}
 	case !outdated && !s.GatedSince.IsZero():
 		if !s.removing && !rebooted {
-			s.removals, s.removedAt = s.removals+1, now
+			s.removals = s.removals + 1
+			s.removedAt = now
 		}
-		s.GatedSince, s.removing = time.Time{}, false
+		s.GatedSince = time.Time{}
+		s.removing = false
 	}
 	store.set(node.Name, s)
 }
@@ -192,7 +199,8 @@ func IsOlder(version, than string) bool {
 // limit immediately, because other Nodes may be tainted before the watch event arrives.
 func (store *Store) RecordTaint(key Key, node *corev1.Node, now time.Time) {
 	store.Update(node, func(s *NodeState) {
-		s.Startup.tainted, s.WrittenVersion = true, node.ResourceVersion
+		s.Startup.tainted = true
+		s.WrittenVersion = node.ResourceVersion
 		if s.GatedSince.IsZero() {
 			s.GatedSince = cmp.Or(key.TaintedSince(node, true, now), now) // Use the same timestamp as the watch handler, which may run first.
 		}
@@ -202,7 +210,8 @@ func (store *Store) RecordTaint(key Key, node *corev1.Node, now time.Time) {
 // set replaces a Node's state and updates the counts. The caller must hold the lock.
 func (store *Store) set(node string, s NodeState) {
 	if store.nodes == nil {
-		store.nodes, store.peers = map[string]NodeState{}, peerCounts{}
+		store.nodes = map[string]NodeState{}
+		store.peers = peerCounts{}
 	}
 	store.counts.add(store.nodes[node], -1)
 	store.counts.add(s, 1)
@@ -233,7 +242,11 @@ func (store *Store) Update(node *corev1.Node, change func(*NodeState)) {
 
 // ForgetTaint discards the history of the Node's taint. Use it when a dry run begins or ends, because the taint
 // then appears or disappears without anyone having changed it.
-func (s *NodeState) ForgetTaint() { s.GatedSince, s.removals, s.removing = time.Time{}, 0, false }
+func (s *NodeState) ForgetTaint() {
+	s.GatedSince = time.Time{}
+	s.removals = 0
+	s.removing = false
+}
 
 // Summarize returns the Node counts. For the guard, it also returns whether the whole cluster has been without a
 // Ready agent for OutageDelay or longer.

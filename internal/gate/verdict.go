@@ -75,7 +75,7 @@ func Judge(in Input, paused bool) Verdict {
 		return Verdict{Gated, fmt.Sprintf("NodeGate %s keeps new Pods off the Node with the taint %s", in.Name, in.Key)}
 	case IsInitializing(in.Node):
 		return Verdict{Pending, "The Node is being initialized"}
-	case satisfied, in.wasInUseBefore(d.State, in.eligibleAgents()):
+	case satisfied || in.wasInUseBefore(d.State, in.eligibleAgents()):
 		return Verdict{Standing: Passed}
 	default:
 		return Verdict{Pending, fmt.Sprintf("The Node does not meet the requirements of NodeGate %s. Check the status of the NodeGate", in.Name)}

@@ -54,19 +54,20 @@ func (w wait) Waited(now time.Time) time.Duration {
 
 // trackWait updates whether the Node is starting, and the progress of its deadline.
 func (in Input) trackWait(s *NodeState, agents []Agent) {
-	if s.AgentReady || s.EverReady && s.readyWith == "" {
+	if s.AgentReady || (s.EverReady && s.readyWith == "") {
 		s.readyWith = in.Requirements
 	}
 	if s.sources = 0; s.Eligible {
 		s.sources = 1 + len(agents)
 	}
+
 	w, recent := &s.Startup.wait, in.Now.Before(s.Startup.At.Add(in.Deadline()))
 	unknown := !in.State.evaluated && !w.restored
 	switch {
 	case s.AgentReady:
 		*w = wait{finished: true}
 		return
-	case !s.Eligible, in.NotTolerated:
+	case !s.Eligible || in.NotTolerated:
 		*w = wait{finished: w.finished || !s.Eligible || !recent, firstHeartbeat: w.firstHeartbeat}
 		return
 	case unknown:
@@ -74,9 +75,11 @@ func (in Input) trackWait(s *NodeState, agents []Agent) {
 	case recent && s.sources > in.State.sources && (in.State.evaluated || !s.EverReady) && !in.hasNewRequirement(*s):
 		w.finished = false // A label that arrives soon after the start is a part of the start.
 	}
+
 	if unknown && !s.GatedSince.IsZero() {
 		w.since = instants.Latest(s.Startup.At, s.GatedSince)
 	}
+
 	dependsOnPeers := in.Timeout == 0
 	if dependsOnPeers && in.PeerReady {
 		// Whatever the agent needs can run on the peer, so there is no deadlock. The clock is reset instead of paused,
@@ -85,10 +88,12 @@ func (in Input) trackWait(s *NodeState, agents []Agent) {
 		w.pausedAt = time.Time{}
 		return
 	}
+
 	w.runClock(in.Now, IsUnreachable(in.Node))
 	if dependsOnPeers && in.PeersUnknown {
 		return
 	}
+
 	overdue := w.pausedAt.IsZero() && w.Waited(in.Now) >= in.Deadline()
 	w.expired = w.expired || overdue
 }
@@ -102,7 +107,8 @@ func (w *wait) runClock(now time.Time, paused bool) {
 	case paused && w.pausedAt.IsZero():
 		w.pausedAt = now
 	case !paused && !w.pausedAt.IsZero():
-		w.since, w.pausedAt = now.Add(-w.Waited(now)), time.Time{}
+		w.since = now.Add(-w.Waited(now))
+		w.pausedAt = time.Time{}
 	}
 }
 

@@ -38,11 +38,13 @@ func GateProblems(g *v1alpha1.NodeGate, entry v1alpha1.NodeGateClusterStatus) (a
 			all = append(all, p)
 		}
 	}
+
 	addIfOmitted := func(reason string, since metav1.Time) {
 		if !slices.ContainsFunc(all, func(p v1alpha1.NodeGateProblem) bool { return p.Reason == reason }) {
 			all = append(all, v1alpha1.NodeGateProblem{Cluster: entry.Name, Reason: reason, Since: since, Message: unlistedProblem})
 		}
 	}
+
 	if entry.Reason != "" && entry.Reason != v1alpha1.GateNodeGatedReason {
 		addIfOmitted(entry.Reason, metav1.Time{})
 	}
@@ -68,6 +70,7 @@ func JudgeGateIn(g *v1alpha1.NodeGate, entry v1alpha1.NodeGateClusterStatus, now
 	case g.Spec.DryRun:
 		f = Of(v1alpha1.GateDryRunReason, "")
 	}
+
 	f.Raise(JudgeFaults(g.Status.Conditions))
 	isPaused := conditions.IsTrue(g, v1alpha1.PausedCondition)
 	nodeWaits := false
@@ -76,6 +79,7 @@ func JudgeGateIn(g *v1alpha1.NodeGate, entry v1alpha1.NodeGateClusterStatus, now
 		isPaused = isPaused || p.Reason == v1alpha1.GatePausedReason
 		nodeWaits = nodeWaits || KeepsNodeWaiting(g, p)
 	}
+
 	if isPaused && nodeWaits {
 		return OfPause("The NodeGate or its Cluster is paused", pause.KeepsNodeGated)
 	}

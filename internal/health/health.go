@@ -119,9 +119,9 @@ func JudgeFaults(all []metav1.Condition) (f Finding) {
 		rule, known := rules[c.Reason]
 		waitsForCluster := rule.Health == Progressing && rule.Elsewhere
 		switch {
-		case c.Status == judged.Fault && known, waitsForCluster:
+		case (c.Status == judged.Fault && known) || waitsForCluster:
 			f.Raise(Finding{rule.Health, c.Reason, c.Message})
-		case c.Status == judged.Fault, rule.Health >= Warning:
+		case c.Status == judged.Fault || rule.Health >= Warning:
 			f.Raise(Finding{Warning, c.Reason, c.Message})
 		}
 	}
@@ -142,10 +142,10 @@ func JudgeReady(ready metav1.Condition, measured *v1alpha1.Outcome, now time.Tim
 	case rule.DespiteReady:
 	case ready.Status == metav1.ConditionTrue:
 		f.Health = min(rule.Health, Warning)
-	case rule.Health == Progressing && inTime && !lostNode, rule.Health == Warning && !lostNode:
+	case (rule.Health == Progressing && inTime && !lostNode) || (rule.Health == Warning && !lostNode):
 	case ready.Reason == v1alpha1.PoolScalingUpReason: // A Node was lost or is late, so nothing may be scaling.
 		return Finding{Problem, v1alpha1.NodeMissingReason, ready.Message}
-	case ready.Status == metav1.ConditionUnknown, rule.Health == Unknown:
+	case ready.Status == metav1.ConditionUnknown || rule.Health == Unknown:
 		f.Health = Unknown
 	default:
 		f.Health = Problem
@@ -156,7 +156,7 @@ func JudgeReady(ready metav1.Condition, measured *v1alpha1.Outcome, now time.Tim
 // State returns the health, and the reason unless it adds nothing.
 func (f Finding) State() string {
 	switch {
-	case f.NeedsAttention(), RuleOf(f.Reason).Suspended:
+	case f.NeedsAttention() || RuleOf(f.Reason).Suspended:
 		return f.Health.String() + ": " + f.Reason
 	case f.Health == Progressing:
 		return f.Reason

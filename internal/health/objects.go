@@ -75,7 +75,7 @@ func judgeScheduledMachine(sm *v1alpha1.ScheduledMachine, now time.Time) Finding
 	switch {
 	case hasOutlivedCluster:
 		f.Health = OK
-	case isLeaving, conditions.IsTrue(sm, v1alpha1.PausedCondition): // NodeTainted is not updated then.
+	case isLeaving || conditions.IsTrue(sm, v1alpha1.PausedCondition): // NodeTainted is not updated then.
 	case tainted.Reason == v1alpha1.ClusterUnreachableReason && !f.SurvivesOutage():
 		return Of(tainted.Reason, tainted.Message)
 	}
@@ -119,11 +119,13 @@ func judgeBooking(b *v1alpha1.Booking, now time.Time) Finding {
 	if missed := schedule.MissedBooking(b); missed != nil {
 		return Of(missed.Reason, missed.Message)
 	}
+
 	ready := readyOf(b)
 	switch ready.Reason {
 	case "", v1alpha1.BookingUpcomingReason, v1alpha1.BookingEndedReason: // Ready is False, but no Node is wanted.
 		return Of(ready.Reason, ready.Message)
 	}
+
 	f := JudgeReady(ready, nil, now)
 	f.Health = min(f.Health, worstOfBooking)
 	return f
@@ -142,6 +144,7 @@ func judgeInstallation(i *v1alpha1.AetherInstallation, now time.Time) Finding {
 	if WaitsToStart(i, ready.Reason) {
 		now = ready.LastTransitionTime.Time // The wait has no limit.
 	}
+
 	f := Judge(i.Status.Conditions, nil, now)
 
 	hasNoAgent := ready.Status == metav1.ConditionFalse && ready.Reason == v1alpha1.StartingReason && ptr.Deref(i.Status.Agents.Ready, 1) == 0
@@ -157,7 +160,7 @@ func judgeInstallation(i *v1alpha1.AetherInstallation, now time.Time) Finding {
 // or for the first Node of a Cluster that is asleep.
 func WaitsToStart(i *v1alpha1.AetherInstallation, reason string) bool {
 	hasNoNode := ptr.Deref(i.Status.Agents.Desired, 1) == 0
-	return reason == v1alpha1.WaitingForRolloutReason || reason == v1alpha1.StartingReason && hasNoNode
+	return reason == v1alpha1.WaitingForRolloutReason || (reason == v1alpha1.StartingReason && hasNoNode)
 }
 
 // UsableNodes returns 1 if the status of a ScheduledMachine reports a wanted Node that accepts Pods, and otherwise 0.

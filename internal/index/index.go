@@ -61,6 +61,7 @@ func Add(ctx context.Context, mgr ctrl.Manager) error {
 	if err != nil {
 		return err
 	}
+
 	for _, index := range []struct {
 		object client.Object
 		name   string

@@ -42,6 +42,7 @@ func ScheduleUsers(ctx context.Context, c client.Reader, changed client.Object, 
 			return nil
 		}
 	}
+
 	users := referringTo(ctx, c, key, emptyList)
 	for _, importer := range referringTo(ctx, c, key, &v1alpha1.SharedScheduleList{}) {
 		users = append(users, referringTo(ctx, c, client.ObjectKeyFromObject(importer), emptyList)...)

@@ -40,13 +40,15 @@ func (d *Declaration) setCondition(conditionType string, conditionStatus metav1.
 // NoNode sets the conditions to report that there is no Node to taint. d.Cluster and d.Machine may be nil.
 func (d *Declaration) NoNode(message string) {
 	d.markNoNode(message)
-	d.Seen, d.held = true, false
+	d.Seen = true
+	d.held = false
 	conditions.Delete(d.Object, v1alpha1.NodeHeldCondition)
 }
 
 // markNoNode sets NodeTainted to NoNodeYet and clears the status fields that describe the Node.
 func (d *Declaration) markNoNode(message string) {
-	d.NodeRef, d.Applied = nil, nil
+	d.NodeRef = nil
+	d.Applied = nil
 	if d.Machine != nil && d.Machine.Status.NodeRef.IsDefined() && d.Machine.DeletionTimestamp.IsZero() {
 		d.NodeRef = nodeReference(d.Machine.Status.NodeRef.Name, "")
 	}
@@ -74,7 +76,7 @@ func (d *Declaration) report(result workload.Result) (ctrl.Result, error) {
 	switch outcome := result.Outcome; {
 	case outcome == workload.Refused:
 		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.PatchFailedReason, result.Message)
-	case outcome == workload.Unreachable, outcome == workload.NotConnected && !conditions.Has(d.Object, v1alpha1.NodeTaintedCondition):
+	case outcome == workload.Unreachable || (outcome == workload.NotConnected && !conditions.Has(d.Object, v1alpha1.NodeTaintedCondition)):
 		d.markUnreachable(result.Message)
 	}
 	return result.Requeue()
@@ -100,7 +102,9 @@ func (d *Declaration) markInvalid() {
 // not set NodeTainted, so it can be used whether or not the planned taint changes were applied.
 func (d *Declaration) observeNode(node *corev1.Node, plan taints.Plan) {
 	d.NodeRef = nodeReference(node.Name, string(node.UID))
-	d.Applied, d.Seen, d.held = recordedTaints(node), true, taints.IsHeld(node)
+	d.Applied = recordedTaints(node)
+	d.Seen = true
+	d.held = taints.IsHeld(node)
 	d.Cordoned, d.StartupTaint = node.Spec.Unschedulable, workload.StartupTaint(node, d.Taints)
 	taints.SortAsDeclared(d.Applied, d.Taints)
 	d.Applied = d.Applied[:min(len(d.Applied), taints.MaxTaints)] // The status holds no more.
@@ -133,6 +137,7 @@ func (d *Declaration) reportNode(node *corev1.Node, plan taints.Plan) {
 		d.NoNode(fmt.Sprintf("Node %s is being deleted", node.Name))
 		return
 	}
+
 	d.observeNode(node, plan)
 	switch {
 	case !util.IsNodeReady(node):

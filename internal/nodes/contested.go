@@ -58,6 +58,7 @@ func (h *restoreHistory) record(node *corev1.Node, plan taints.Plan, now time.Ti
 	if h.entries == nil {
 		h.entries = map[taintOnNode]restores{}
 	}
+
 	maps.DeleteFunc(h.entries, func(_ taintOnNode, r restores) bool { return !now.Before(r.forgottenAt()) })
 	for _, taint := range plan.Added {
 		if slices.Contains(applied, taint) {

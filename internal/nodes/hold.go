@@ -71,7 +71,8 @@ func (k *Keeper) reportNoNode(ctx context.Context, d *Declaration) {
 		return
 	}
 	d.markNoNode(fmt.Sprintf("Node %s has no providerID: check that the cloud controller manager tolerates the taint %s", name, v1alpha1.PendingTaint))
-	d.Seen, d.held = true, true
+	d.Seen = true
+	d.held = true
 }
 
 // isReportedNode reports whether the status already refers to this Node, as opposed to an earlier Node of the same name.
@@ -87,6 +88,7 @@ func (d *Declaration) checkRegistration(node *corev1.Node) {
 	if !d.HoldUntilTainted || d.isReportedNode(node) || !d.NeverHeld {
 		return
 	}
+
 	remedy := "Add that taint to the bootstrap configuration"
 	if d.BootstrapFromPool { // Nothing would remove the taint from the pool's own Nodes.
 		remedy = "Remove spec.holdUntilTainted, or set spec.bootstrapRef to a template of your own that has that taint. Do not add it to the pool's template"
@@ -103,7 +105,7 @@ func (d *Declaration) checkRegistration(node *corev1.Node) {
 // restart does not reset it.
 func (d *Declaration) reportHold(now time.Time) time.Duration {
 	wasHeld := conditions.IsTrue(d.Object, v1alpha1.NodeHeldCondition)
-	held := d.held || wasHeld && !d.Seen // A Node that could not be read is assumed to be unchanged.
+	held := d.held || (wasHeld && !d.Seen) // A Node that could not be read is assumed to be unchanged.
 	if !held {
 		if wasHeld || !d.HoldUntilTainted {
 			conditions.Delete(d.Object, v1alpha1.NodeHeldCondition)
@@ -112,6 +114,7 @@ func (d *Declaration) reportHold(now time.Time) time.Duration {
 		}
 		return 0
 	}
+
 	remaining := HoldWarningAfter
 	if wasHeld {
 		remaining -= now.Sub(conditions.GetLastTransitionTime(d.Object, v1alpha1.NodeHeldCondition).Time)
@@ -121,6 +124,7 @@ func (d *Declaration) reportHold(now time.Time) time.Duration {
 			fmt.Sprintf("The taint %s keeps Pods off the Node until its declared taints are applied. %s", v1alpha1.PendingTaint, d.holdCause()))
 		return remaining
 	}
+
 	d.setCondition(v1alpha1.NodeHeldCondition, metav1.ConditionTrue, v1alpha1.NodeHeldTooLongReason,
 		fmt.Sprintf("The taint %s has kept Pods off the Node for more than %.0f minutes. %s", v1alpha1.PendingTaint, HoldWarningAfter.Minutes(), d.holdCause()))
 	return 0

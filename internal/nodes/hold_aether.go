@@ -64,6 +64,7 @@ func readAetherAgent(ctx context.Context, live client.Reader, node *corev1.Node)
 	if err == nil {
 		err = live.List(ctx, &a.pods, client.InNamespace(a.daemonSet.Namespace), client.MatchingFields{"spec.nodeName": node.Name})
 	}
+
 	switch {
 	case err == nil:
 		return a, nil

@@ -165,6 +165,7 @@ func (k *Keeper) Keep(ctx context.Context, req reconcile.Request, d *Declaration
 	if attempted && len(d.Invalid) > 0 {
 		d.markInvalid()
 	}
+
 	untilWarning := d.reportHold(time.Now())
 	if err == nil && d.waitsForGates() {
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: gateRetry})
@@ -172,6 +173,7 @@ func (k *Keeper) Keep(ctx context.Context, req reconcile.Request, d *Declaration
 	if err == nil {
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: requeue.After(time.Now(), d.contest.changesAt)})
 	}
+
 	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: d.RecheckAfter})
 	if d.awaitsHeldNode() {
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: heldNodeSearchInterval})
@@ -189,22 +191,26 @@ func (k *Keeper) reconcileNode(ctx context.Context, d *Declaration) error {
 		k.reportNoNode(ctx, d)
 		return nil
 	}
+
 	_, d.Closed = taints.Closed(node, v1alpha1.ClosingTaint)
 	d.Notified = slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return taints.IsNotice(t.Key) })
 	d.checkRegistration(node)
 	if err := k.checkGates(ctx, d, node); err != nil {
 		return fmt.Errorf("%w: %w", workload.ErrManagementCluster, err)
 	}
+
 	plan := d.plan(node)
 	d.contest = k.restores.contestOf(node, plan.Owned, time.Now())
 	if d.shouldSkipWrite(node, plan) {
 		d.reportUnwritten(node, plan)
 		return nil
 	}
+
 	err = k.Clusters.Do(ctx, d.clusterKey(), func(live client.Client) error { return k.applyWithRetry(ctx, d, live, node, plan) })
 	if err == nil || errors.Is(err, errOutdated) {
 		return nil
 	}
+
 	d.observeNode(node, plan)
 	if errors.Is(err, taints.ErrNodeGone) {
 		d.NoNode(fmt.Sprintf("Node %s was deleted", node.Name))
@@ -249,6 +255,7 @@ func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client
 	if err := d.readAether(ctx, live, node); err != nil {
 		return err
 	}
+
 	// Check for a stale cached spec only once, not on every attempt. The check queries the management cluster,
 	// which delays the Node write and makes another conflict more likely.
 	switch outdated, err := d.Outdated(ctx); {
@@ -257,6 +264,7 @@ func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client
 	case outdated:
 		return errOutdated
 	}
+
 	for attempt := 1; !d.shouldSkipWrite(node, plan); attempt++ {
 		after, err := taints.Apply(ctx, live, node, d.withAetherTaint(node, plan))
 		if err == nil {
@@ -280,6 +288,7 @@ func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client
 		}
 		plan = d.plan(node)
 	}
+
 	d.reportUnwritten(node, plan)
 	return nil
 }

@@ -90,6 +90,7 @@ func (k *Keeper) Visit(ctx context.Context, req reconcile.Request, d Declaration
 	if attempt.Outcome == workload.Unreachable || attempt.Outcome == workload.NotConnected {
 		unreachable = attempt.Message
 	}
+
 	result, err = attempt.Requeue()
 	return result, unreachable, err
 }

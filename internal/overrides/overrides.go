@@ -65,6 +65,7 @@ func Reconcile(ctx context.Context, c client.Client, override *v1alpha1.Schedule
 		parent.Record(updated, target)
 		err = c.Patch(ctx, updated, client.MergeFromWithOptions(override, client.MergeFromWithOptimisticLock{}))
 	}
+
 	if err != nil && !status.IsStaleWrite(err) {
 		return fmt.Errorf("reconciling ScheduleOverride %s: %w", override.Name, err)
 	}

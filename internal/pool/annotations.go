@@ -81,6 +81,7 @@ func (p Pool) LastStarts() []v1alpha1.MachineStart {
 	if text == "" {
 		return nil
 	}
+
 	var history []v1alpha1.MachineStart
 	for _, start := range codec.DecodeOrZero[[]v1alpha1.MachineStart](text) {
 		if !start.Created.IsZero() && !start.Ready.IsZero() {

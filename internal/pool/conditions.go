@@ -46,6 +46,7 @@ func VerdictCondition(f health.Finding) metav1.Condition {
 	case health.Problem:
 		c.Status = metav1.ConditionFalse
 	}
+
 	c.Message = f.Health.String() + ": " + f.Message
 	return c
 }

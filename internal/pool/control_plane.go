@@ -44,6 +44,7 @@ func controlPlaneLabel(labels map[string]string) string {
 	if found { // Cluster API ignores the value, which is usually empty.
 		return clusterv1.MachineControlPlaneLabel
 	}
+
 	for _, key := range rancherRoleLabels {
 		value, found := labels[key]
 		if found && value != "false" {
@@ -59,6 +60,7 @@ func TaintsAllowedOn(machineLabels map[string]string, declared []v1alpha1.NodeTa
 	if controlPlaneLabel(machineLabels) == "" {
 		return declared, nil
 	}
+
 	for _, taint := range declared {
 		if corev1.TaintEffect(taint.Effect) == corev1.TaintEffectNoExecute {
 			skipped = append(skipped, taint)
@@ -74,10 +76,12 @@ func DescribeControlPlanes(pools ...Pool) string {
 	if len(pools) == 0 {
 		return ""
 	}
+
 	message := fmt.Sprintf("%s is not scheduled, because the label %s of its Machine template marks a control plane", pools[0], pools[0].controlPlaneLabel())
 	if len(pools) == 1 {
 		return message
 	}
+
 	var others []string
 	for _, p := range pools[1:] {
 		others = append(others, p.String())

@@ -51,7 +51,7 @@ func (p Pool) countNodesAt(t time.Time, machines []clusterv1.Machine) (count int
 func unreadySince(m *clusterv1.Machine) time.Time {
 	ready := conditions.Get(m, clusterv1.MachineReadyCondition)
 	switch {
-	case ready == nil, !m.Status.NodeRef.IsDefined():
+	case ready == nil || !m.Status.NodeRef.IsDefined():
 		return m.CreationTimestamp.Time
 	case ready.Status != metav1.ConditionTrue:
 		return ready.LastTransitionTime.Time

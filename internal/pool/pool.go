@@ -93,6 +93,7 @@ func (p Pool) ReadyReplicas() int32 {
 	if !ok {
 		return ptr.Deref(p.Object.(*clusterv1.MachineDeployment).Status.ReadyReplicas, 0)
 	}
+
 	// If the provider creates no Machines, readyReplicas counts instances, even those without a Node. Only the
 	// v1beta1 field then reflects the Ready condition of the Nodes.
 	ready := min(ptr.Deref(mp.Status.ReadyReplicas, 0), int32(len(mp.Status.NodeRefs)))

@@ -132,14 +132,17 @@ func (p Pool) ProgressOf(ctx context.Context, c client.Reader, machines []cluste
 	if progress.RollingOut {
 		progress.RolloutWait = describeRolloutWait(machines)
 	}
+
 	var deleting, stillClosed string
 	for i := range removed {
 		m := &removed[i]
 		if progress.DeletingSince.IsZero() || m.DeletionTimestamp.Time.Before(progress.DeletingSince) {
-			progress.DeletingSince, deleting = m.DeletionTimestamp.Time, describeDeletion(m)
+			progress.DeletingSince = m.DeletionTimestamp.Time
+			deleting = describeDeletion(m)
 			progress.suspects.removed = m
 		}
 	}
+
 	for i := range machines {
 		switch m, closing := &machines[i], scaledown.ShutdownOf(&machines[i]); {
 		case !m.DeletionTimestamp.IsZero():
@@ -155,8 +158,10 @@ func (p Pool) ProgressOf(ctx context.Context, c client.Reader, machines []cluste
 			progress.LastCreation = instants.Latest(progress.LastCreation, m.CreationTimestamp.Time)
 		}
 	}
+
 	if mp, ok := p.Object.(*clusterv1.MachinePool); ok && len(machines) == 0 {
-		progress.ReadyNodes, progress.WithoutMachines = p.ReadyReplicas(), true
+		progress.ReadyNodes = p.ReadyReplicas()
+		progress.WithoutMachines = true
 		progress.Hosts = ptr.Deref(mp.Status.Replicas, 0)
 		for _, node := range mp.Status.NodeRefs {
 			progress.nodeNames = append(progress.nodeNames, node.Name)
@@ -180,6 +185,7 @@ func (p Pool) removedMachines(machines []clusterv1.Machine) (removed []clusterv1
 	if scaledown.CountRemaining(machines) == int32(len(machines)) {
 		return nil, 0
 	}
+
 	state := p.State()
 	scaledAway := state.ScaledAway(machines)
 	wantsNone := state.Replicas == 0 && state.Applied.Mode == sizing.Sized && state.Applied.Size.Max == 0

@@ -40,6 +40,7 @@ func (progress *Progress) findShortfall(ctx context.Context, c client.Reader, p 
 	if p.ReadyReplicas() >= p.Replicas() {
 		return nil
 	}
+
 	obstacle, err := blockedScaleUp(ctx, c, p)
 	if err != nil {
 		return err
@@ -52,6 +53,7 @@ func (progress *Progress) findShortfall(ctx context.Context, c client.Reader, p 
 		progress.suspects.occupant = oldestOccupant(p, machines)
 		progress.suspects.isDraining = slices.ContainsFunc(machines, isDraining)
 	}
+
 	progress.suspects.starting = oldestWithoutHost(p, machines)
 	progress.suspects.count = fmt.Sprintf("%d of %d Nodes are Ready", p.ReadyReplicas(), p.Replicas())
 	progress.suspects.cause = cmp.Or(obstacle, unreadyMachine(machines), unreadyMachinePool(p))
@@ -67,18 +69,22 @@ func blockedScaleUp(ctx context.Context, c client.Reader, p Pool) (string, error
 	if p.IsMachinePool() {
 		return "", nil
 	}
+
 	sets, err := p.MachineSets(ctx, c)
 	if err != nil {
 		return "", err
 	}
+
 	messages := []string{conditions.GetMessage(p, clusterv1.ScalingUpCondition)}
 	for i := range sets {
 		messages = append(messages, conditions.GetMessage(&sets[i], clusterv1.ScalingUpCondition))
 	}
+
 	messages = slices.DeleteFunc(messages, func(message string) bool { return !capi.IsScaleUpBlocked(message) })
 	if len(messages) == 0 {
 		return "", nil
 	}
+
 	message := singleLine(slices.Min(messages)) // The order of the list is random.
 	if capi.HasFailedPreflightCheck(message) && !capi.AwaitsNewControlPlane(message) {
 		message += ". Fix the cause, or list the check in the pool's annotation " + clusterv1.MachineSetSkipPreflightChecksAnnotation

@@ -105,6 +105,7 @@ func (p Pool) DecideTaints(schedules []*v1alpha1.ScheduledPool, now time.Time, s
 	default:
 		d.Taints = settleTaints(stored, declared, taintRevision(valid), now, settlingTime)
 	}
+
 	slices.SortFunc(d.All(), func(a, b v1alpha1.NodeTaint) int { return strings.Compare(taints.Format(a), taints.Format(b)) })
 	return d
 }
@@ -120,7 +121,7 @@ func taintSources(schedules []*v1alpha1.ScheduledPool) (valid []*v1alpha1.Schedu
 		}
 		switch {
 		case pause.Freezes(nil, sp):
-		case inputs.HasInvalidSelector(sp), len(taints.Validate(sp.Spec.NodeTaints, nil)) > 0:
+		case inputs.HasInvalidSelector(sp) || len(taints.Validate(sp.Spec.NodeTaints, nil)) > 0:
 			obstacle = &sizing.Obstacle{Reason: v1alpha1.InvalidTaintsReason, Message: "ScheduledPool " + sp.Name + " is invalid: fix it"}
 		default:
 			valid = append(valid, sp)
@@ -142,6 +143,7 @@ func declaredTaints(schedules []*v1alpha1.ScheduledPool, stored []v1alpha1.NodeT
 	if !slices.ContainsFunc(schedules, managesTaints) {
 		return nil, ""
 	}
+
 	declared = &Taints{}
 	var owners []string
 	for _, sp := range schedules {
@@ -171,11 +173,12 @@ func declaredTaints(schedules []*v1alpha1.ScheduledPool, stored []v1alpha1.NodeT
 func settleTaints(stored, declared *Taints, revision string, now time.Time, settlingTime time.Duration) *Taints {
 	kept := mergeTaints(declared, stored)
 	switch {
-	case declared == nil, len(kept.From) > len(declared.From): // The lost source may have won a conflict.
+	case declared == nil || len(kept.From) > len(declared.From): // The lost source may have won a conflict.
 		kept = mergeTaints(stored, declared)
 	case len(kept.List) == len(declared.List):
 		return declared
 	}
+
 	kept.Revision = revision
 	kept.Until = now.Add(settlingTime).UTC()
 	if stored.Revision == revision {

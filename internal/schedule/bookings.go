@@ -51,6 +51,7 @@ func mergeBookings(all []*v1alpha1.Booking, since time.Time) bookedPeriods {
 			return -forever
 		}
 	}
+
 	sorted := slices.Clone(all)
 	slices.SortStableFunc(sorted, func(a, b *v1alpha1.Booking) int { return cmp.Compare(startOf(a), startOf(b)) })
 
@@ -118,6 +119,7 @@ func (p *Plan) nextWindowTransition(unix int64) int64 {
 	if !p.inWindow(unix) {
 		return min(p.nextTimelineTransition(unix), p.booked[next].from)
 	}
+
 	for unix <= lastUnix {
 		i, isBooked := p.booked.search(unix)
 		switch {
@@ -142,6 +144,7 @@ func (p *Plan) previousWindowTransition(unix int64) int64 {
 		next, _ := p.booked.search(unix)
 		return max(p.previousTimelineTransition(unix), p.booked[next-1].to)
 	}
+
 	for unix >= firstUnix {
 		i, isBooked := p.booked.search(unix)
 		switch {

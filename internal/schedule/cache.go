@@ -45,10 +45,12 @@ func resolveCached(in Inputs, path *field.Path) compiledSchedule {
 	if countRecurringRules(specs) < minRulesToCache {
 		return resolve(in, path)
 	}
+
 	key := sha256.Sum256([]byte(codec.Encode([]any{specs, in.Namespace, path.String()})))
 	if cached, found := compiledSchedules.Get(key); found {
 		return cached.(compiledSchedule)
 	}
+
 	result := resolve(in, path)
 	if result.timeline.calendar != nil {
 		compiledSchedules.Add(key, result)
@@ -63,6 +65,7 @@ func (in Inputs) specs() []*v1alpha1.Schedule {
 	if shared := in.referenced(); shared != nil {
 		keys = append(keys, References(shared.Spec, shared.Namespace)...)
 	}
+
 	specs := make([]*v1alpha1.Schedule, 1+len(keys))
 	specs[0] = &in.Own
 	for i, key := range keys {

@@ -91,6 +91,7 @@ func (c *calendar) computePattern(m month) monthPattern {
 		}
 		wall = weekly.end
 	}
+
 	// protected holds the minutes of windows with onDayOff: Skip, which a day off does not shorten.
 	protected := &minuteSet{month: m}
 	for _, w := range c.rules.windows {
@@ -107,6 +108,7 @@ func (c *calendar) computePattern(m month) monthPattern {
 			}
 		})
 	}
+
 	for i := range c.rules.exceptions {
 		e := &c.rules.exceptions[i]
 		var keep *minuteSet
@@ -143,6 +145,7 @@ func (s *minuteSet) set(from, to int64, value bool, keep *minuteSet) {
 		}
 		s.usedFrom, s.usedTo = min(s.usedFrom, firstWord), max(s.usedTo, lastWord+1)
 	}
+
 	firstMask, lastMask := allBits<<(first%bitsInWord), allBits>>(bitsInWord-1-last%bitsInWord)
 	// Change whole words, and then restore the minutes that the first and the last word have outside the period.
 	oldFirst, oldLast := s.words[firstWord], s.words[lastWord]
@@ -158,6 +161,7 @@ func (s *minuteSet) set(from, to int64, value bool, keep *minuteSet) {
 			words[i] &= kept
 		}
 	}
+
 	s.words[firstWord] = s.words[firstWord]&firstMask | oldFirst&^firstMask
 	s.words[lastWord] = s.words[lastWord]&lastMask | oldLast&^lastMask
 }

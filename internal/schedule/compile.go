@@ -38,6 +38,7 @@ func compile(spec v1alpha1.Schedule, path *field.Path) (*time.Location, rules, f
 		windows:    compileWindows(&errs, path.Child("windows"), spec.Windows),
 		exceptions: compileExceptions(&errs, path.Child("exceptions"), spec.Exceptions),
 	}
+
 	if spec.CoversUntil != "" {
 		parseField(&errs, path.Child("coversUntil"), spec.CoversUntil, parseDate)
 	}

@@ -51,6 +51,7 @@ func CoverageOf(spec v1alpha1.Schedule) *Coverage {
 	if last == "" {
 		return nil
 	}
+
 	midnight, err := parseDate(last)
 	if err != nil {
 		return nil
@@ -93,9 +94,11 @@ func (all Shared) CoverageCondition(t time.Time) (*metav1.Condition, time.Time) 
 			name = key.String()
 		}
 	}
+
 	if first == nil {
 		return nil, time.Time{}
 	}
+
 	reason, message, until := first.At(t)
 	if until.After(t.AddDate(1, 0, 0)) { // The time until 9999-12-31 does not fit in a time.Duration.
 		until = time.Time{}

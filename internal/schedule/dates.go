@@ -39,6 +39,7 @@ func parseDate(s string) (int64, error) {
 	case datePattern.MatchString(s):
 		return 0, errors.New("the month has no such day: use a valid date")
 	}
+
 	for _, layout := range []string{"2006-1-2", time.RFC3339, time.DateTime, "2006/1/2"} {
 		if intended, err := time.Parse(layout, dashesToHyphens.Replace(s)); err == nil {
 			return 0, errors.New("the date must have the format YYYY-MM-DD: " + suggestCorrection(s, intended.Format(time.DateOnly)))
@@ -74,6 +75,7 @@ func parseTimeOfDay(s string) (int, error) {
 	if s == "24:00" {
 		return 0, fmt.Errorf("%w: use 00:00 for midnight", errEndOfDay)
 	}
+
 	for _, suggestion := range []string{"0" + s, s + ":00", "0" + s + ":00"} {
 		if _, ok := parseHHMM(suggestion); ok {
 			return 0, errors.New("the time must have the format HH:MM: use " + suggestion)

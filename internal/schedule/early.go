@@ -64,7 +64,7 @@ func (p *Plan) activeOnTimeline(unix int64) bool { return p.timeline.active(p.wa
 // activeWithEarlyStart reports whether the schedule is active at the given Unix time or becomes active within
 // startEarly.
 func (p *Plan) activeWithEarlyStart(unix int64) bool {
-	return p.inWindow(unix) || p.early > 0 && p.nextWindowTransition(unix)-unix <= p.early
+	return p.inWindow(unix) || (p.early > 0 && p.nextWindowTransition(unix)-unix <= p.early)
 }
 
 // nextTransitionWithEarlyStart returns the first second after the given Unix time at which the result of
@@ -81,6 +81,7 @@ func (p *Plan) nextTransitionWithEarlyStart(unix int64) int64 {
 		}
 		closes = p.nextWindowTransition(opens)
 	}
+
 	for last := min(closes+gapSearchLimit, lastUnix); closes <= last; {
 		opens := p.nextWindowTransition(closes)
 		if opens-closes > p.early {
@@ -105,6 +106,7 @@ func (p *Plan) previousTransitionWithEarlyStart(unix int64) int64 {
 		}
 		opened = opens
 	}
+
 	for first := max(opened-gapSearchLimit, firstUnix); opened >= first; {
 		closed := p.previousWindowTransition(opened - 1)
 		if opened-closed > p.early {

@@ -92,7 +92,8 @@ func overlay(spans []exceptionSpan, span exceptionSpan) []exceptionSpan {
 		return slices.Insert(spans, first, span)
 	}
 	before, after := spans[first], spans[end-1]
-	before.to, after.from = span.from, span.to
+	before.to = span.from
+	after.from = span.to
 	parts := slices.DeleteFunc([]exceptionSpan{before, span, after}, func(s exceptionSpan) bool { return s.from >= s.to })
 	return slices.Replace(spans, first, end, parts...)
 }

@@ -69,6 +69,7 @@ func (p *Plan) instantOn(day string, sinceMidnight time.Duration, now time.Time)
 	if err == nil {
 		return p.nextWallClockTime(date.Add(sinceMidnight), date.AddDate(0, 0, -2))
 	}
+
 	// Start with yesterday, because a DST change can set the clock back across midnight.
 	for offset := -1; offset <= 7; offset++ {
 		date = today.AddDate(0, 0, offset)

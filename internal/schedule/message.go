@@ -105,6 +105,7 @@ func (e *exceptionRule) String() string {
 	default:
 		text = e.repeat.String()
 	}
+
 	if e.zone != nil {
 		text += " in " + e.zone.String()
 	}

@@ -56,7 +56,8 @@ func (r *rules) expand(from, to int64) expansion {
 		if needsDaysOff {
 			m.daysOff = r.daysOff(m.month, m.holidays)
 		}
-		x.months, wall = append(x.months, m), m.end
+		x.months = append(x.months, m)
+		wall = m.end
 	}
 	return x
 }
@@ -104,6 +105,7 @@ func (x *expansion) eachExceptionOccurrence(e *exceptionRule, visit func(from, t
 			visit(from, to)
 		}
 	}
+
 	if e.repeat == nil {
 		visitIfInRange(e.from, e.to)
 		return
@@ -172,16 +174,18 @@ func (r *rules) causeAt(wall int64) (cause *exceptionRule, open int) {
 			switch {
 			case skipped:
 				skippedStart = from
-			case open == noWindow, w.skipsDaysOff() && !ignoreDaysOff:
+			case open == noWindow || (w.skipsDaysOff() && !ignoreDaysOff):
 				open, ignoreDaysOff = i, w.skipsDaysOff()
 			}
 		})
 	}
+
 	for i := len(r.exceptions) - 1; i >= 0; i-- {
 		if e := &r.exceptions[i]; (!ignoreDaysOff || !e.isDayOff()) && x.exceptionOccurs(e) {
 			return e, noWindow
 		}
 	}
+
 	if open == noWindow && skippedStart != forever {
 		return x.wholeDayException(startOfDay(skippedStart)), noWindow
 	}

@@ -44,14 +44,16 @@ func newOverrides(in Inputs, shared string) (overrides []override) {
 	if !in.Since.IsZero() {
 		from = in.Since.Unix()
 	}
+
 	add := func(o *v1alpha1.ScheduleOverride, sharedName string) {
 		if o == nil {
 			return
 		}
-		if state := o.Spec.State; state == v1alpha1.OverrideStarted || state == v1alpha1.OverrideStopped || state == v1alpha1.OverrideReclaimed && o == in.Override {
+		if state := o.Spec.State; state == v1alpha1.OverrideStarted || state == v1alpha1.OverrideStopped || (state == v1alpha1.OverrideReclaimed && o == in.Override) {
 			overrides = append(overrides, override{ScheduleOverrideSpec: o.Spec, from: from, to: overrideEnd(o.Spec), sharedName: sharedName})
 		}
 	}
+
 	add(in.Override, "")
 	add(in.SharedOverride, shared)
 	return overrides

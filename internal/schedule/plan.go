@@ -105,16 +105,22 @@ func NewPlan(in Inputs, path *field.Path) (*Plan, field.ErrorList) {
 		}
 		return plan, resolved.errs
 	}
-	plan.halt, plan.invalidMachine = in.Halt, in.InvalidMachine
-	plan.zone, plan.overrides = cmp.Or(resolved.zone, time.UTC), newOverrides(in, resolved.rules.sharedName)
+
+	plan.halt = in.Halt
+	plan.invalidMachine = in.InvalidMachine
+	plan.zone = cmp.Or(resolved.zone, time.UTC)
+	plan.overrides = newOverrides(in, resolved.rules.sharedName)
 	if resolved.missing != "" {
 		plan.missing = resolved.missing
-		if in.MissingExceptions == IgnoreWindows || in.Own.Ref != nil && in.referenced() == nil {
+		if in.MissingExceptions == IgnoreWindows || (in.Own.Ref != nil && in.referenced() == nil) {
 			return plan, nil
 		}
 		plan.missingExceptions = in.MissingExceptions
 	}
-	plan.timeline, plan.rules, plan.early = resolved.timeline, resolved.rules, int64(in.Early/time.Second)
+
+	plan.timeline = resolved.timeline
+	plan.rules = resolved.rules
+	plan.early = int64(in.Early / time.Second)
 	plan.hasWindows = true
 	plan.unreadableBookings = in.UnreadableBookings
 	plan.booked = mergeBookings(in.Bookings, in.Since)
@@ -189,10 +195,12 @@ func (p *Plan) At(t time.Time) State {
 	if p.halt != nil {
 		return *p.halt
 	}
+
 	state := State{Wants: Off}
 	if p.Active(t) {
 		state.Wants = On
 	}
+
 	state.Since, _ = p.Previous(t)
 	state.Until, _ = p.Next(t)
 	mayBeBooked := p.unreadableBookings != "" && p.overrideAt(t.Unix()) == nil
@@ -203,10 +211,12 @@ func (p *Plan) At(t time.Time) State {
 		return p.stateWhileMissing(t.Unix(), state)
 	}
 	if p.invalidMachine && state.Wants == On {
-		state.Wants, state.Reason = Keep, v1alpha1.InvalidSpecReason
+		state.Wants = Keep
+		state.Reason = v1alpha1.InvalidSpecReason
 		state.Message = "The spec is invalid, so no new Machine is created. An existing Machine is still deleted on schedule"
 		return state
 	}
+
 	state.Reason, state.Message = p.reasonAndMessage(t.Unix(), state)
 	if state.Reason == v1alpha1.StartingEarlyReason {
 		state.Opens, _ = timeInRange(p.nextWindowTransition(t.Unix()))

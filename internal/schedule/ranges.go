@@ -68,6 +68,7 @@ func formatRanges(set []bool, name func(int) string) string {
 			parts = append(parts, name(i)+"-"+name(last))
 		}
 	}
+
 	if len(parts) == 0 && set[0] {
 		return name(0) + "-" + name(n-1)
 	}

@@ -69,6 +69,7 @@ func compileRecurrence(errs *field.ErrorList, path *field.Path, spec *v1alpha1.R
 	if spec == nil {
 		return nil
 	}
+
 	errCount := len(*errs)
 	*errs = append(*errs, validateRecurrenceFields(spec, path)...)
 	r := &recurrence{
@@ -79,6 +80,7 @@ func compileRecurrence(errs *field.ErrorList, path *field.Path, spec *v1alpha1.R
 		businessDays: compilePositions(errs, path.Child("businessDaysOfMonth"), spec.BusinessDaysOfMonth, maxDaysInMonth),
 		everyWeeks:   int64(spec.EveryWeeks), from: from, to: to,
 	}
+
 	if len(spec.Days) == 0 {
 		r.days = r.defaultDays()
 	}
@@ -101,6 +103,7 @@ func validateRecurrenceFields(spec *v1alpha1.Recurrence, path *field.Path) field
 			selectors++
 		}
 	}
+
 	switch {
 	case selectors+len(spec.Days)+len(spec.Months) == 0:
 		return field.ErrorList{field.Required(path, "set at least one of days, months, daysOfMonth and businessDaysOfMonth")}
@@ -140,6 +143,7 @@ func (r *recurrence) dates(m month, holidays dateSet) (dates dateSet) {
 	if r.months != (monthSet{}) && !r.months[m.name-1] {
 		return 0
 	}
+
 	weekdays := m.weekdays(r.days)
 	switch {
 	case len(r.daysOfMonth) > 0:
@@ -165,8 +169,10 @@ func (r *recurrence) dates(m month, holidays dateSet) (dates dateSet) {
 func (r *recurrence) canMatch() bool {
 	probe := *r
 	if r.countsBusinessDays() { // Holidays can move a business day into the range of dates.
-		probe.from, probe.to = -forever, forever
+		probe.from = -forever
+		probe.to = forever
 	}
+
 	m := monthAt(max(probe.from, firstUnix))
 	for range calendarCycleYears * monthsInYear {
 		if probe.dates(m, 0) != 0 {
@@ -187,6 +193,7 @@ func (r *recurrence) String() string {
 	if r.days != r.defaultDays() {
 		onDays = fmt.Sprintf(" (%s)", r.days)
 	}
+
 	switch {
 	case len(r.daysOfMonth) > 0:
 		return fmt.Sprintf("the %s day%s of %s", formatPositions(r.daysOfMonth), onDays, months)

@@ -81,6 +81,7 @@ func (r *rules) buildTimeline() timeline {
 			}
 		}
 	}
+
 	for _, w := range r.windows {
 		for day, dayActive := range w.days {
 			if dayActive && w.isWeekly() {
@@ -88,9 +89,11 @@ func (r *rules) buildTimeline() timeline {
 			}
 		}
 	}
+
 	if r.needsCalendar() {
 		return timeline{calendar: &calendar{rules: new(*r), week: newWeek(active), months: map[int64]monthPattern{}}}
 	}
+
 	l := timeline{week: newWeek(active)}
 	for _, e := range r.exceptions {
 		l.exceptions = overlay(l.exceptions, e.exceptionSpan)

@@ -91,9 +91,11 @@ func (r *resolver) addSchedule(spec v1alpha1.Schedule, namespace, sharedName str
 		const effect = "a hibernated pool wakes, and other pools and ScheduledMachines neither start nor stop Machines"
 		r.disabled = &State{Reason: v1alpha1.DisabledReason, Message: path.Child("enabled").String() + " is false: " + effect}
 	}
+
 	switch {
 	case spec.Ref == nil:
-		r.zone, r.rules = zone, rules{days: own.days, hours: own.hours, windows: own.windows, sharedName: sharedName, zone: zone, onDemand: spec.OnDemand}
+		r.zone = zone
+		r.rules = rules{days: own.days, hours: own.hours, windows: own.windows, sharedName: sharedName, zone: zone, onDemand: spec.OnDemand}
 	case sharedName != "":
 		r.errs = append(r.errs, field.Forbidden(path.Child("ref"), "a SharedSchedule cannot use ref: set daysOfWeek and hoursOfDay, or windows"))
 	default:
@@ -102,11 +104,13 @@ func (r *resolver) addSchedule(spec v1alpha1.Schedule, namespace, sharedName str
 			r.addSchedule(shared.Spec, shared.Namespace, name, sharedSpecPath(name))
 		}
 	}
+
 	for i, ref := range spec.ExceptionsFrom {
 		if shared := r.findShared(ref, namespace, path.Child("exceptionsFrom").Index(i)); shared != nil {
 			r.importExceptions(shared, ref)
 		}
 	}
+
 	r.addExceptions(own.exceptions, sharedName)
 	r.rules.sources = append(r.rules.sources, newSource(spec, sharedName, sharedName != "" || isSharedSpec(path)))
 }
@@ -126,6 +130,7 @@ func (r *resolver) importExceptions(shared *v1alpha1.SharedSchedule, ref v1alpha
 	case ref.KeepTimezone == nil && zoneName != utc: // UTC is the default, so it shows no intent.
 		imported.ignoredZone = zoneName
 	}
+
 	r.addExceptions(exceptions, name)
 	r.rules.sources = append(r.rules.sources, imported)
 }
@@ -138,7 +143,8 @@ func isSharedSpec(path *field.Path) bool { return path.String() == "spec" }
 func (r *resolver) addExceptions(exceptions []exceptionRule, sharedName string) {
 	r.rules.exceptions = slices.Grow(r.rules.exceptions, len(exceptions))
 	for _, e := range exceptions {
-		e.index, e.sharedName = len(r.rules.exceptions), sharedName
+		e.index = len(r.rules.exceptions)
+		e.sharedName = sharedName
 		r.rules.exceptions = append(r.rules.exceptions, e)
 	}
 }
@@ -178,9 +184,11 @@ func validateReferences(spec v1alpha1.Schedule, path *field.Path) field.ErrorLis
 			errs = append(errs, invalidValue(refPath.Child("namespace"), ref.Namespace, errors.New("must be the name of a namespace, such as default")))
 		}
 	}
+
 	if spec.Ref != nil {
 		check(*spec.Ref, path.Child("ref"))
 	}
+
 	for i, ref := range spec.ExceptionsFrom {
 		check(ref, path.Child("exceptionsFrom").Index(i))
 	}

@@ -59,7 +59,7 @@ func (r *resolver) suspendedState(path *field.Path) *State {
 		return cmp.Or(r.Halt, stopped) // Anything that prevents a scheduled shutdown also prevents this one.
 	case r.disabled != nil:
 		return r.disabled
-	case len(r.errs) > 0, r.missing != "" && r.InvalidMachine:
+	case len(r.errs) > 0 || (r.missing != "" && r.InvalidMachine):
 		return Invalid()
 	default:
 		return nil
@@ -88,11 +88,14 @@ func (p *Plan) stateWhileMissing(unix int64, state State) State {
 	state.Missing = p.missing
 	if o := p.overrideAt(unix); o != nil {
 		reason, rule := o.rule(State{Wants: state.Wants}, p.zone)
-		state.Reason, state.Message = reason, fmt.Sprintf("Overridden: %s. %s", rule, p.missing)
+		state.Reason = reason
+		state.Message = fmt.Sprintf("Overridden: %s. %s", rule, p.missing)
 		state.Until, _ = timeInRange(o.to)
 		return state
 	}
-	state.Reason, state.Message = v1alpha1.ScheduleNotFoundReason, p.missing+". No new Machine is created, and an existing one is deleted when its window closes"
+
+	state.Reason = v1alpha1.ScheduleNotFoundReason
+	state.Message = p.missing + ". No new Machine is created, and an existing one is deleted when its window closes"
 	if p.missingExceptions == IgnoreWindows {
 		return State{Reason: state.Reason, Message: p.missing + ". Existing Machines keep running and no new ones are created", Missing: p.missing}
 	}

@@ -43,6 +43,7 @@ func (l *timeline) ruleIntervalAt(wall int64) interval {
 	if covers {
 		return interval{active: l.exceptions[i].active, start: l.exceptions[i].from, end: l.exceptions[i].to}
 	}
+
 	current := l.week.intervalAt(wall)
 	if i > 0 {
 		current.start = max(current.start, l.exceptions[i-1].to)
@@ -84,6 +85,7 @@ func mergeIntervals(intervalAt func(wall int64) interval, wall, earliest, latest
 		}
 		current.start = before.start
 	}
+
 	for current.end < latest {
 		next := intervalAt(current.end)
 		if next.active != current.active {
@@ -91,6 +93,7 @@ func mergeIntervals(intervalAt func(wall int64) interval, wall, earliest, latest
 		}
 		current.end = next.end
 	}
+
 	if current.start <= earliest {
 		current.start = -forever
 	}

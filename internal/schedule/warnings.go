@@ -33,6 +33,7 @@ func (p *Plan) Oddities(t time.Time) []string {
 	if len(spans) == 0 && !p.rules.inactiveByDesign() {
 		return append(warnings, "The schedule is never active in the next 12 months. If that is not intended, set daysOfWeek and hoursOfDay, or windows.")
 	}
+
 	for i := 1; i < len(spans); i++ {
 		if from, to := spans[i-1].To, spans[i].From; to.Sub(from) == time.Minute {
 			warnings = append(warnings, fmt.Sprintf("The schedule is inactive for a single minute, for example at %s, because a window excludes its end time. If that is not intended, set end to %s.",
@@ -40,6 +41,7 @@ func (p *Plan) Oddities(t time.Time) []string {
 			break
 		}
 	}
+
 	for shift, ok := p.NextShift(t); ok && shift.Before(end); shift, ok = p.NextShift(shift) {
 		skipped, affected := p.spansAffectedByShift(shift)
 		for _, span := range affected {

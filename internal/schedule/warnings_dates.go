@@ -48,7 +48,7 @@ func newSource(spec v1alpha1.Schedule, sharedName string, isShared bool) source 
 
 // inactiveByDesign reports whether it is normal for the schedule never to be active.
 func (r *rules) inactiveByDesign() bool {
-	return r.onDemand || len(r.sources) > 0 && r.sources[len(r.sources)-1].daysOffList
+	return r.onDemand || (len(r.sources) > 0 && r.sources[len(r.sources)-1].daysOffList)
 }
 
 // ExceptionWarnings returns warnings about exceptions in the year after t: a list that runs out, times that are read
@@ -96,15 +96,18 @@ func (p *Plan) cutNightWarnings(x *expansion) (warnings []string) {
 				"Set the window's onDayOff to Skip to skip only the nights that start on a day off, or to Trim if this is intended.", date, p.rules.windowLabel(i), suffix))
 		}
 	}
+
 	hours := p.rules.hours
 	if !hours[hoursInDay-1] || !hours[0] || !slices.Contains(hours[:], false) {
 		return warnings
 	}
+
 	// Days and hours match independently, so a night continues past midnight only if both days match.
 	night := window{start: minutesInDay - 1, end: 1}
 	for day, active := range p.rules.days {
 		night.days[day] = active && p.rules.days[(day+1)%daysInWeek]
 	}
+
 	if date := p.firstCut(x, night); date != "" {
 		warnings = append(warnings, fmt.Sprintf("The day off on %s cuts hoursOfDay %s%s at midnight. "+
 			"To skip only the nights that start on a day off, replace daysOfWeek and hoursOfDay with a window that sets onDayOff to Skip.", date, hours, suffix))
@@ -118,6 +121,7 @@ func (p *Plan) firstCut(x *expansion, w window) (date string) {
 	if w.onDayOff != "" {
 		return ""
 	}
+
 	x.eachWindowOccurrence(w, func(from, to int64, _ bool) {
 		midnight := startOfDay(to - 1)
 		if date != "" || midnight <= from || p.timeline.active(midnight-1) == p.timeline.active(midnight) {

@@ -104,6 +104,7 @@ func (w *week) intervalAt(wall int64) interval {
 	if n == 0 {
 		return interval{active: w.activeAtEnd, start: -forever, end: forever}
 	}
+
 	second := secondOfWeek(wall)
 	monday := wall - second
 	passed := sort.Search(n, func(i int) bool { return w.transitions[i] > second })

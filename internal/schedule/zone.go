@@ -160,10 +160,12 @@ func (c *zoneConverter) lookUp(wall int64) int64 {
 	for wall-source[0].offset >= source[0].end {
 		source = source[1:]
 	}
+
 	unix := max(source[0].start, wall-source[0].offset)
 	for unix >= target[0].end {
 		target = target[1:]
 	}
+
 	wall = unix + target[0].offset
 	return wall - floorMod(wall, secondsInMinute)
 }

@@ -38,6 +38,7 @@ func Paused[S any, T object[S]](ctx context.Context, c client.Client, cluster *c
 	if err != nil || written || !isPaused || !conditions.Has(o, v1alpha1.ReadyCondition) {
 		return isPaused || written, err
 	}
+
 	before := o.DeepCopyObject().(T)
 	observed := observedGeneration(o)
 	if *observed != o.GetGeneration() {

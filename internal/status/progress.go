@@ -80,6 +80,7 @@ func (c *Combiner) postpone(key client.ObjectKey, now time.Time, limit time.Dura
 	if c.pending == nil {
 		c.pending = map[client.ObjectKey]pendingStatus{}
 	}
+
 	p, isPending := c.pending[key]
 	others := len(c.pending)
 	if isPending {
@@ -91,6 +92,7 @@ func (c *Combiner) postpone(key client.ObjectKey, now time.Time, limit time.Dura
 	if growsWithLoad {
 		limit = min(limit+time.Duration(others)*delayPerObject, maxProgressDelay)
 	}
+
 	p.due = p.since.Add(limit)
 	c.pending[key] = p
 	return p.due.Sub(now)
@@ -131,9 +133,9 @@ func longestDelay(before, updated Object) time.Duration {
 	reason := conditions.GetReason(updated, v1alpha1.ReadyCondition)
 	sm, isMachine := updated.(*v1alpha1.ScheduledMachine)
 	switch {
-	case changesOnlyPoolMessages(before, updated), isMachine && changesOnlyWhyNodeIsMissing(before.(*v1alpha1.ScheduledMachine), sm):
+	case changesOnlyPoolMessages(before, updated) || (isMachine && changesOnlyWhyNodeIsMissing(before.(*v1alpha1.ScheduledMachine), sm)):
 		return progressDelay
-	case !health.RuleOf(reason).Frequent, !maps.Equal(failuresOfPools(before), failuresOfPools(withoutPrunedFields(updated))):
+	case !health.RuleOf(reason).Frequent || !maps.Equal(failuresOfPools(before), failuresOfPools(withoutPrunedFields(updated))):
 		return 0
 	case slices.EqualFunc(before.GetConditions(), updated.GetConditions(), haveSameResult) &&
 		(!isMachine || sm.Status.Phase == before.(*v1alpha1.ScheduledMachine).Status.Phase):
@@ -150,6 +152,7 @@ func failuresOfPools(o Object) map[string]string {
 	if !isPool {
 		return nil
 	}
+
 	reasons := map[string]string{}
 	for _, p := range sp.Status.PoolStatuses {
 		if p.LastFailedWindow != nil {
@@ -171,6 +174,7 @@ func changesOnlyPoolMessages(before, updated Object) bool {
 		st.KnownHosts = nil
 		return st
 	}
+
 	_, isPool := updated.(*v1alpha1.ScheduledPool)
 	return isPool && equality.Semantic.DeepEqual(withoutMessages(before), withoutMessages(withoutPrunedFields(updated)))
 }
@@ -196,7 +200,7 @@ func haveSameResult(a, b metav1.Condition) bool {
 		isResult := c.Status == metav1.ConditionTrue && c.Type != v1alpha1.MachineReadyCondition
 		return c.Type != v1alpha1.ReadyCondition && !isResult && !NeedsUserAction(c.Reason)
 	}
-	return a.Type == b.Type && a.ObservedGeneration == b.ObservedGeneration && (a.Status == b.Status && a.Reason == b.Reason || isPending(a) && isPending(b)) &&
+	return a.Type == b.Type && a.ObservedGeneration == b.ObservedGeneration && ((a.Status == b.Status && a.Reason == b.Reason) || (isPending(a) && isPending(b))) &&
 		(a.Type != v1alpha1.ScheduleActiveCondition || a.Message == b.Message) // The message has the next transition.
 }
 

@@ -54,11 +54,13 @@ func notePruning(before, sent, written Object) {
 	if isCAPIKind || hasNoLosses {
 		return
 	}
+
 	returned := statusFields(written)
 	isCRDUpgraded := prunedFields(written).Intersection(returned).Len() > 0
 	if isCRDUpgraded {
 		pruned.Remove(written.GetUID())
 	}
+
 	lost := statusFields(sent).Difference(returned)
 	if lost.Len() > 0 {
 		lost = lost.Difference(statusFields(before)) // A patch omits the unchanged fields.
@@ -80,6 +82,7 @@ func withoutPrunedFields(o Object) Object {
 	if lost.Len() == 0 {
 		return o
 	}
+
 	content, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(statusOf(o)) // API types always convert.
 	walkFields(content, "", func(parent map[string]any, name, path string) {
 		if lost.Has(path) {

@@ -46,6 +46,7 @@ func Stall(o Object, result ctrl.Result) ctrl.Result {
 		conditions.Delete(o, v1alpha1.StalledCondition)
 		return result
 	}
+
 	stalled := metav1.ConditionTrue
 	remaining := health.RuleOf(cause.Reason).Delay
 	switch {
@@ -54,10 +55,12 @@ func Stall(o Object, result ctrl.Result) ctrl.Result {
 	case before != nil:
 		remaining -= time.Since(before.LastTransitionTime.Time)
 	}
+
 	if remaining > 0 {
 		stalled = metav1.ConditionFalse
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: remaining})
 	}
+
 	conditions.Set(o, metav1.Condition{Type: v1alpha1.StalledCondition, Status: stalled, Reason: cause.Reason, Message: cause.Message})
 	return result
 }

@@ -112,7 +112,7 @@ func Write[S any, T object[S]](ctx context.Context, w Writer, owned OwnedFields[
 				return nil
 			case IsStaleWrite(err) && (w.Live == nil || apierrors.IsNotFound(err)):
 				return nil
-			case !IsStaleWrite(err), attempt >= maxAttempts:
+			case !IsStaleWrite(err) || attempt >= maxAttempts:
 				return fmt.Errorf("writing the status: %w", err)
 			}
 			before = new(S)
@@ -120,7 +120,7 @@ func Write[S any, T object[S]](ctx context.Context, w Writer, owned OwnedFields[
 				return fmt.Errorf("reading the status: %w", err)
 			}
 		}
-		if before.GetUID() != updated.GetUID() || observedGeneration(updated) != nil && before.GetGeneration() != updated.GetGeneration() {
+		if before.GetUID() != updated.GetUID() || (observedGeneration(updated) != nil && before.GetGeneration() != updated.GetGeneration()) {
 			return nil // The status describes an outdated spec. The spec change triggers another reconcile.
 		}
 	}
@@ -135,7 +135,7 @@ func (owned OwnedFields[T]) mergeInto(read, from, to T) {
 	for _, t := range owned.Conditions {
 		old := conditions.Get(read, t)
 		switch c := conditions.Get(from, t); {
-		case c == nil && old == nil, c != nil && old != nil && isSameCondition(*c, *old):
+		case (c == nil && old == nil) || (c != nil && old != nil && isSameCondition(*c, *old)):
 		case c == nil:
 			conditions.Delete(to, t)
 		default:
@@ -151,6 +151,7 @@ func (owned OwnedFields[T]) emitEvents(recorder record.EventRecorder, before, up
 	if stallsForPool(updated) && !stallsForPool(before) {
 		recorder.Event(updated, corev1.EventTypeWarning, v1alpha1.PoolNotFoundReason, conditions.GetMessage(updated, v1alpha1.StalledCondition))
 	}
+
 	emitted := map[string]bool{} // Two conditions can report the same problem.
 	owned.Events(before, updated, func(eventType, reason, message string) {
 		if reason == v1alpha1.PoolNotFoundReason { // This Warning waits for Stalled.
@@ -179,6 +180,7 @@ func Metadata[S any, T object[S]](ctx context.Context, c client.Client, o T, cha
 	case err != nil:
 		return false, err
 	}
+
 	*o = *changed
 	return true, nil
 }

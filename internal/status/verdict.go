@@ -49,6 +49,7 @@ func Publish(o Object, now time.Time) {
 	if stored == nil || !conditions.Has(o, v1alpha1.ReadyCondition) {
 		return
 	}
+
 	// The other writers of the status cannot see a pruned field, and would revert a verdict that depends on it in an endless loop.
 	f := health.JudgeObject(withoutPrunedFields(o), now)
 	switch o := o.(type) {
@@ -66,6 +67,7 @@ func Publish(o Object, now time.Time) {
 			f = paused
 		}
 	}
+
 	*stored = VerdictOf(f)
 	stored.Basis = health.Basis(o.GetConditions())
 }
@@ -87,12 +89,15 @@ func summarizePools(sp *v1alpha1.ScheduledPool, fromConditions health.Finding) h
 		}
 		worst = f
 	}
+
 	for _, p := range sp.Status.PoolStatuses {
 		raise(p.Verdict, p.Kind, p.Name, p.Message)
 	}
+
 	for _, group := range sp.Status.OmittedPoolGroups {
 		raise(group.Verdict, group.Kind, JoinTruncated(group.Names), "")
 	}
+
 	isSame := worst.Health == fromConditions.Health && worst.Reason == fromConditions.Reason
 	if worst.Reason == "" || isSame {
 		return fromConditions

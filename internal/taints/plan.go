@@ -98,8 +98,9 @@ func ForWithOptions(node *corev1.Node, desired []v1alpha1.NodeTaint, options Opt
 	keepPending := options.KeepPending || len(p.Refused) > 0 ||
 		slices.ContainsFunc(declared, func(t v1alpha1.NodeTaint) bool { return index.lookup(t).matchRule().Conflict != "" })
 	for _, f := range index {
-		f.StillNeeded = f.Pending && keepPending || f.Closing && options.KeepClosing
+		f.StillNeeded = (f.Pending && keepPending) || (f.Closing && options.KeepClosing)
 	}
+
 	p.planRecorded(index, record)
 	p.planPresent(index, node.Spec.Taints)
 	p.planMissing(index, declared)

@@ -55,6 +55,7 @@ func decodeRecord(text string) (record []v1alpha1.NodeTaint, valueless sets.Set[
 	if text == "" {
 		return nil, nil, nil
 	}
+
 	var entries []recordEntry
 	if err := json.Unmarshal([]byte(text), &entries); err != nil {
 		return nil, nil, fmt.Errorf("reading annotation %s as a JSON array of taints: %w", v1alpha1.AppliedTaintsAnnotation, err)

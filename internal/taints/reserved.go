@@ -33,6 +33,7 @@ func reservedOwner(key string) Owner {
 	if IsNotice(key) {
 		return Ours
 	}
+
 	switch prefix {
 	case "5spot.finos.org":
 		return Ours
@@ -43,6 +44,7 @@ func reservedOwner(key string) Owner {
 	case "kubernetes.io", "k8s.io":
 		return System
 	}
+
 	// Kubernetes reserves these two domains with all their subdomains:
 	// https://kubernetes.io/docs/reference/labels-annotations-taints/
 	if strings.HasSuffix(prefix, ".kubernetes.io") || strings.HasSuffix(prefix, ".k8s.io") {

@@ -168,11 +168,14 @@ func collectFacts(node *corev1.Node) (index factIndex, record []v1alpha1.NodeTai
 	index = factIndex{}
 	for _, taint := range record {
 		facts := index.lookup(taint)
-		facts.Applied, facts.AppliedUnknown = &taint.Value, valueless.Has(identityOf(taint))
+		facts.Applied = &taint.Value
+		facts.AppliedUnknown = valueless.Has(identityOf(taint))
 	}
+
 	for _, taint := range node.Spec.Taints {
 		index.lookup(toNodeTaint(taint)).Present = &taint.Value
 	}
+
 	for entry := range strings.SplitSeq(node.Annotations[MachineTaintsAnnotation], ",") {
 		if key, effect, found := strings.Cut(entry, ":"); found {
 			index.lookup(v1alpha1.NodeTaint{Key: key, Effect: v1alpha1.TaintEffect(effect)}).Claimed = true

@@ -117,6 +117,7 @@ func Write(ctx context.Context, c client.Client, node *corev1.Node, owner string
 	if change(changed); equality.Semantic.DeepEqual(node, changed) {
 		return node, nil
 	}
+
 	base.UID = "" // Clearing the UID in the base makes the patch include it as a precondition.
 	patch := client.MergeFromWithOptions(&base, client.MergeFromWithOptimisticLock{})
 	if len(changed.Annotations) == 0 && len(base.Annotations) > 0 {
@@ -140,14 +141,17 @@ func (p keepOtherAnnotations) Data(o client.Object) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var patch map[string]map[string]any
 	if err := json.Unmarshal(data, &patch); err != nil {
 		return nil, err
 	}
+
 	nulls := map[string]any{}
 	for name := range p.deleted {
 		nulls[name] = nil
 	}
+
 	patch["metadata"]["annotations"] = nulls
 	return json.Marshal(patch)
 }
@@ -164,7 +168,7 @@ func (p keepOtherAnnotations) Data(o client.Object) ([]byte, error) {
 func classifyWriteError(err error) error {
 	invalid, _ := apierrors.StatusCause(err, metav1.CauseTypeFieldValueInvalid)
 	switch {
-	case apierrors.IsNotFound(err), invalid.Field == "metadata.uid", apierrors.IsConflict(err) && strings.Contains(err.Error(), "uid mismatch"):
+	case apierrors.IsNotFound(err) || invalid.Field == "metadata.uid" || (apierrors.IsConflict(err) && strings.Contains(err.Error(), "uid mismatch")):
 		return fmt.Errorf("%w: %w", ErrNodeGone, err)
 	case apierrors.IsConflict(err):
 		return fmt.Errorf("%w: %w", ErrStale, err)

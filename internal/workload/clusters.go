@@ -115,6 +115,7 @@ func (c Clusters) LoadKubeconfig(ctx context.Context, cluster client.ObjectKey) 
 	if err != nil {
 		return nil, fmt.Errorf("%w: reading Secret %s: %w", ErrKubeconfig, SecretName(cluster), err)
 	}
+
 	loaded, err := clientcmd.Load(data)
 	if err != nil || len(loaded.Contexts) == 0 {
 		return nil, fmt.Errorf("%w: the value in Secret %s is not a kubeconfig", ErrKubeconfig, SecretName(cluster))
@@ -123,6 +124,7 @@ func (c Clusters) LoadKubeconfig(ctx context.Context, cluster client.ObjectKey) 
 		return nil, fmt.Errorf("%w: the kubeconfig in Secret %s has an unknown current-context %q: set it to one of %q",
 			ErrKubeconfig, SecretName(cluster), loaded.CurrentContext, slices.Sorted(maps.Keys(loaded.Contexts)))
 	}
+
 	cfg, err := clientcmd.NewDefaultClientConfig(*loaded, nil).ClientConfig()
 	if err != nil {
 		return nil, fmt.Errorf("%w: the kubeconfig in Secret %s is incomplete: its current context needs a user and a cluster with a server address", ErrKubeconfig, SecretName(cluster))

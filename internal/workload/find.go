@@ -42,6 +42,7 @@ func (n *Nodes) Find(ctx context.Context, machine *clusterv1.Machine) (*corev1.N
 	if err != nil {
 		return nil, fmt.Errorf("connecting to Cluster %s: %w", cluster.Name, err)
 	}
+
 	cacheCtx, cancel := context.WithTimeout(ctx, cacheSyncTimeout)
 	defer cancel()
 	switch node, err := findNode(cacheCtx, cached, machine); {
@@ -87,12 +88,14 @@ func findNode(ctx context.Context, c client.Reader, m *clusterv1.Machine) (*core
 	if m.Spec.ProviderID == "" {
 		return nil, nil
 	}
+
 	// List all Nodes instead of using a providerID index. An index would make the ClusterCache cache the Nodes of
 	// every cluster, and fail to connect to clusters in which it is not allowed to list Nodes.
 	all := &corev1.NodeList{} // The items share memory with the cache and must not be modified.
 	if err := c.List(ctx, all, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, err
 	}
+
 	matches := slices.DeleteFunc(all.Items, func(n corev1.Node) bool { return n.Spec.ProviderID != m.Spec.ProviderID })
 	if len(matches) != 1 || !IsNodeOf(m, &matches[0]) { // Like Cluster API, ignore a providerID that several Nodes share.
 		return nil, nil

@@ -63,6 +63,7 @@ func StartInformer[Object, Cached any, List client.ObjectList](
 		i.setErr(nil)
 		setSynced()
 	}
+
 	go watchloop.Run(i.lifetime, source, func(err error) {
 		watchloop.LogFailure(i.lifetime, err, reflect.TypeFor[Object]().Name())
 		i.setErr(err)
@@ -80,12 +81,14 @@ func (c Clusters) StartNodeInformer(
 	if !isOwn {
 		return StartInformer(w, api.Core.Nodes(), "", trim, nil, onChange)
 	}
+
 	i := newInformer(w)
 	nodes, err := own.Nodes(cluster)
 	if err != nil {
 		i.Err = err // The connection has just ended, so the caller is about to get an event.
 		return i.Informer
 	}
+
 	i.Store = nodes.Store
 	subscriber := connections.Subscriber{
 		Handler: handlerOf(i, func(before, after *corev1.Node) {
@@ -101,6 +104,7 @@ func (c Clusters) StartNodeInformer(
 			}
 		},
 	}
+
 	go func() { // The callbacks need the lock that the caller holds.
 		context.AfterFunc(i.lifetime, nodes.Subscribe(subscriber))
 	}()

@@ -64,11 +64,13 @@ func refersToFiles(kubeconfig []byte) bool {
 	if err != nil {
 		return false // The caller fails to load it too, and reports that.
 	}
+
 	for _, cluster := range config.Clusters {
 		if cluster.CertificateAuthority != "" {
 			return true
 		}
 	}
+
 	for _, user := range config.AuthInfos {
 		if user.ClientCertificate != "" || user.ClientKey != "" || user.TokenFile != "" {
 			return true

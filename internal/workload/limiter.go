@@ -78,6 +78,7 @@ func (l *clusterLimiter) tryAcquire(cluster client.ObjectKey, req reconcile.Requ
 		l.waiting[cluster].Insert(req)
 		return false
 	}
+
 	l.waiting[cluster].Delete(req)
 	l.active[cluster]++
 	return true

@@ -92,7 +92,7 @@ func (n *Nodes) resultOf(ctx context.Context, cluster client.ObjectKey, err erro
 		return Result{Outcome: NotConnected, Message: unreachableMessage(cluster, err.Error()), RetryAfter: RetryInterval}
 	case errors.Is(err, errNodesForbidden):
 		return Result{Outcome: Unreachable, Message: unreachableMessage(cluster, err.Error()), RetryAfter: RetryInterval}
-	case apierrors.IsUnauthorized(err), errors.Is(err, ErrKubeconfig):
+	case apierrors.IsUnauthorized(err) || errors.Is(err, ErrKubeconfig):
 	case errors.As(err, &apiStatus):
 		return Result{Outcome: Refused, Message: status.Message("The workload cluster rejected the request: " + err.Error()), Err: err}
 	case TimedOut(err):

@@ -83,6 +83,6 @@ func SchedulabilityChanged() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		// The reason may name a declared taint, which hides changes to a real startup taint.
 		before, after := e.ObjectOld.(*corev1.Node), e.ObjectNew.(*corev1.Node)
-		return why(before) != why(after) || why(after) != "" && !equality.Semantic.DeepEqual(before.Spec.Taints, after.Spec.Taints)
+		return why(before) != why(after) || (why(after) != "" && !equality.Semantic.DeepEqual(before.Spec.Taints, after.Spec.Taints))
 	}}
 }

@@ -42,6 +42,7 @@ func (n *Nodes) Search(ctx context.Context, cluster client.ObjectKey, read func(
 	if err != nil || isBackingOff {
 		return false
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
 	defer cancel()
 	if err = read(ctx, cached); err != nil && ctx.Err() != nil {

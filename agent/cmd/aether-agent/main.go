@@ -64,6 +64,7 @@ func main() {
 		fmt.Print(version.Line(agent.Name))
 		return
 	}
+
 	log := logr.FromSlogHandler(slog.NewJSONHandler(os.Stderr, &slog.HandlerOptions{Level: o.logLevel}))
 	ctrl.SetLogger(log)
 	klog.SetLogger(log)
@@ -88,6 +89,7 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 		// probes.
 		HealthAddress: net.JoinHostPort("127.0.0.1", cmp.Or(os.Getenv("HEALTH_PORT"), "9441")), MetricsAddress: o.metricsAddress, Log: log,
 	}
+
 	var err error
 	if a.Node, err = requiredEnv("NODE_NAME"); err != nil {
 		return err
@@ -98,6 +100,7 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 	if a.Config, err = ctrl.GetConfig(); err != nil {
 		return fmt.Errorf("loading the Kubernetes client configuration: %w", err)
 	}
+
 	a.Config.UserAgent = version.UserAgent(agent.Name)
 	return a.Run(ctx)
 }

@@ -63,6 +63,7 @@ func main() {
 		fmt.Print(version.Line(agent.GuardName))
 		return
 	}
+
 	log := logr.FromSlogHandler(slog.NewJSONHandler(os.Stderr, &slog.HandlerOptions{Level: o.logLevel}))
 	ctrl.SetLogger(log)
 	klog.SetLogger(log)
@@ -79,10 +80,12 @@ func run(ctx context.Context, o options) error {
 		<-ctx.Done()
 		return nil
 	}
+
 	cfg, err := ctrl.GetConfig()
 	if err != nil {
 		return fmt.Errorf("loading the Kubernetes client configuration: %w", err)
 	}
+
 	cfg.UserAgent = version.UserAgent(agent.GuardName)
 	mgr, err := ctrl.NewManager(cfg, ctrl.Options{
 		Cache:                   guard.CacheOptions(),
@@ -101,6 +104,7 @@ func run(ctx context.Context, o options) error {
 	if err := mgr.AddHealthzCheck("ping", healthz.Ping); err != nil {
 		return err
 	}
+
 	r := &guard.Reconciler{Clock: clock.RealClock{}, MaxClosed: &o.maxClosed}
 	if err := r.SetupWithManager(ctx, mgr); err != nil {
 		return err

@@ -75,10 +75,12 @@ func start() int {
 		fmt.Fprintf(os.Stderr, "cni-install: locating the cni-install executable: %s\n", err)
 		return 1
 	}
+
 	o := install.Options{
 		Plugin: install.Program, BinDir: install.Dir, ConfDir: conflist.Dir, StandIn: executable,
 		Former: os.Getenv(agent.FormerFolders), Root: agent.NodeRoot,
 	}
+
 	var leftovers strings.Builder
 	code := run(os.Args[1:], o, os.Stdout, os.Stderr, &leftovers)
 	if leftovers.Len() > 0 {
@@ -98,6 +100,7 @@ func run(args []string, o install.Options, stdout, stderr, leftovers io.Writer) 
 	if len(args) > 0 {
 		verb = args[0]
 	}
+
 	var err error
 	switch {
 	case len(args) > 1:
@@ -110,20 +113,23 @@ func run(args []string, o install.Options, stdout, stderr, leftovers io.Writer) 
 	case verb == "--version":
 		fmt.Fprint(stdout, version.Line("cni-install"))
 		return 0
-	case verb == "help", verb == "-h", verb == "-help", verb == "--help":
+	case verb == "help" || verb == "-h" || verb == "-help" || verb == "--help":
 		fmt.Fprint(stdout, usage)
 		return 0
 	default:
 		fmt.Fprintf(stderr, "cni-install: unknown command %q\n\n%s", verb, usage)
 		return 2
 	}
+
 	if err == nil {
 		return 0
 	}
+
 	fmt.Fprintf(stderr, "cni-install: %s: %s\n", verb, withHostPaths(err))
 	if !errors.Is(err, install.ErrNamed) {
 		return 1
 	}
+
 	fmt.Fprint(leftovers, withHostPaths(err))
 	return 0
 }

@@ -61,6 +61,7 @@ func (c *converter) convertCalendar(spec map[string]any) (map[string]any, error)
 	if err := decode(spec, &in); err != nil {
 		return nil, fmt.Errorf("spec: %w", err)
 	}
+
 	exceptions, errs := c.closures(in)
 	out := v1alpha1.Schedule{Timezone: in.Timezone, Exceptions: exceptions, WhenDisabled: v1alpha1.WhenDisabledStop}
 	for i, s := range in.Sessions {
@@ -70,8 +71,10 @@ func (c *converter) convertCalendar(spec map[string]any) (map[string]any, error)
 			continue
 		}
 		windows, invalid := s.windows(path)
-		out.Windows, errs = append(out.Windows, windows...), append(errs, invalid...)
+		out.Windows = append(out.Windows, windows...)
+		errs = append(errs, invalid...)
 	}
+
 	switch {
 	case len(errs) > 0:
 		return nil, errs.ToAggregate()
@@ -92,6 +95,7 @@ func (s session) windows(path *field.Path) ([]v1alpha1.Window, field.ErrorList) 
 			list[i] = removeSpaces(list[i])
 		}
 	}
+
 	plan, errs := schedule.NewPlan(schedule.Inputs{Own: v1alpha1.Schedule{DaysOfWeek: s.DaysOfWeek, HoursOfDay: s.HoursOfDay}}, path)
 	// All active days have the same hours, so use the first one in an arbitrary week.
 	var windows []v1alpha1.Window
@@ -112,9 +116,11 @@ func (c *converter) closures(in calendar) (exceptions []v1alpha1.Exception, errs
 		}
 		exceptions = append(exceptions, v1alpha1.Exception{From: date, To: date, Start: start, Active: new(false)})
 	}
+
 	for i, date := range in.Holidays {
 		closeFrom(field.NewPath("spec", "holidays").Index(i), date, "")
 	}
+
 	seen := sets.New(in.Holidays...)
 	for i, early := range in.EarlyCloses {
 		switch path, hour := field.NewPath("spec", "earlyCloses").Index(i), early.CloseHour; {

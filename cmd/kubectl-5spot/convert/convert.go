@@ -110,13 +110,14 @@ func (c *converter) convert() (bool, error) {
 		return false, errors.New("this kind is not supported: remove it from the input; to resize a MachineDeployment on a schedule, use a ScheduledPool")
 	case gvk.Kind == "ScheduledMachine":
 		return false, fmt.Errorf("apiVersion %q is not supported: use the API group %s", gvk.GroupVersion(), v1alpha1.GroupVersion.Group)
-	case gvk.Kind == timeBasedKind, gvk.Kind == capitalMarketsKind:
+	case gvk.Kind == timeBasedKind || gvk.Kind == capitalMarketsKind:
 		return false, fmt.Errorf("apiVersion %q is not supported: use the API group %s", gvk.GroupVersion(), scheduleGroup)
 	case gvk.Kind == "CustomResourceDefinition" && c.object.GetName() == "scheduledmachines."+v1alpha1.GroupVersion.Group:
 		return false, errors.New("applying it would replace this provider's CRD: remove it from the input")
 	default:
 		return false, nil
 	}
+
 	spec, found := c.object.Object["spec"].(map[string]any)
 	switch {
 	case !found:
@@ -124,6 +125,7 @@ func (c *converter) convert() (bool, error) {
 	case c.object.GetDeletionTimestamp() != nil:
 		return false, errors.New("it is being deleted, and applying the result would recreate it: remove it from the input")
 	}
+
 	c.removeServerFields()
 	c.object.SetAPIVersion(v1alpha1.GroupVersion.String())
 	return true, convertSpec(gvk.Version, spec)
@@ -134,11 +136,13 @@ func (c *converter) removeServerFields() {
 	for _, owner := range c.object.GetOwnerReferences() {
 		c.warnf("removed the owner reference to %s %s; if that object generates this one, convert its template too", owner.Kind, owner.Name)
 	}
+
 	for _, finalizer := range c.object.GetFinalizers() {
 		if finalizer != v1alpha1.ScheduledMachineFinalizer {
 			c.warnf("removed the finalizer %s", finalizer)
 		}
 	}
+
 	delete(c.object.Object, "status")
 	metadata, _ := c.object.Object["metadata"].(map[string]any)
 	for _, name := range []string{"uid", "resourceVersion", "generation", "creationTimestamp", "managedFields", "finalizers", "ownerReferences", "selfLink"} {

@@ -36,22 +36,26 @@ func (c *converter) convertMachine(version string, spec map[string]any) error {
 	if version != "v1alpha1" && version != "v1beta1" {
 		return fmt.Errorf("API version %s is not supported: use v1alpha1 or v1beta1", version)
 	}
+
 	errs := []error{c.convertMachineSchedule(spec)}
 	if take(spec, "kata") != nil {
 		errs = append(errs, errors.New("spec.kata is not supported: remove it, and write the containerd drop-in with the files field of the bootstrap configuration"))
 	}
+
 	for _, name := range []string{"bootstrapSpec", "infrastructureSpec"} {
 		embedded, _ := spec[name].(map[string]any)
 		if namespace := take(embedded, "namespace"); namespace != nil && namespace != c.object.GetNamespace() {
 			errs = append(errs, fmt.Errorf("spec.%s.namespace is not supported: remove it, and put the ScheduledMachine in the namespace of its Cluster", name))
 		}
 	}
+
 	if ref := take(spec, "kubeconfigSecretRef"); ref != nil {
 		fields, _ := ref.(map[string]any)
-		if standard := fmt.Sprintf("%v-kubeconfig", spec["clusterName"]); fields["name"] != standard || fields["key"] != nil && fields["key"] != "value" {
+		if standard := fmt.Sprintf("%v-kubeconfig", spec["clusterName"]); fields["name"] != standard || (fields["key"] != nil && fields["key"] != "value") {
 			c.warnf("removed spec.kubeconfigSecretRef; the manager reads the key value of Secret %s, as Cluster API does", standard)
 		}
 	}
+
 	commands, _ := spec["killIfCommands"].([]any)
 	for i, command := range commands {
 		if name, _ := command.(string); len(name) > maxProcessName {
@@ -71,6 +75,7 @@ func (c *converter) convertMachineSchedule(spec map[string]any) (err error) {
 		}
 		spec["schedule"] = ref
 	}
+
 	fields, found := spec["schedule"].(map[string]any)
 	switch {
 	case !found:
@@ -80,13 +85,16 @@ func (c *converter) convertMachineSchedule(spec map[string]any) (err error) {
 	default:
 		err = c.convertDaysAndHours(fields, "spec.schedule")
 	}
+
 	if err != nil {
 		return err
 	}
+
 	own, isSet := fields["enabled"].(bool)
 	if enabled := take(spec, "enabled"); enabled != nil && (own || !isSet) {
 		fields["enabled"] = enabled
 	}
+
 	spec["schedule"] = fields
 	return nil
 }
@@ -98,12 +106,14 @@ func (c *converter) convertReference(fields map[string]any) (map[string]any, err
 		Kind       string `json:"kind"`
 		Name       string `json:"name"`
 	}
+
 	if err := decode(fields, &ref); err != nil {
 		return nil, fmt.Errorf("spec.schedule: %w", err)
 	}
-	if schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).Group != scheduleGroup || ref.Kind != timeBasedKind && ref.Kind != capitalMarketsKind {
+	if schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).Group != scheduleGroup || (ref.Kind != timeBasedKind && ref.Kind != capitalMarketsKind) {
 		return nil, fmt.Errorf("spec.schedule refers to the kind %s of %q, which is not supported: %s", ref.Kind, ref.APIVersion, otherScheduleAdvice)
 	}
+
 	switch kind := c.schedules[types.NamespacedName{Namespace: c.object.GetNamespace(), Name: ref.Name}]; kind {
 	case ref.Kind, sharedKind:
 	case "":

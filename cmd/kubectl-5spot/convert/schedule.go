@@ -59,19 +59,22 @@ func (c *converter) convertDaysAndHours(fields map[string]any, path string) erro
 	if fields["whenDisabled"] == nil {
 		fields["whenDisabled"] = string(v1alpha1.WhenDisabledStop)
 	}
+
 	empty := false
 	for _, name := range []string{"daysOfWeek", "hoursOfDay"} {
 		items, isList := fields[name].([]any)
-		empty = empty || fields[name] == nil || isList && len(items) == 0
+		empty = empty || fields[name] == nil || (isList && len(items) == 0)
 		for i, item := range items {
 			if text, isText := item.(string); isText {
 				items[i] = removeSpaces(text)
 			}
 		}
 	}
+
 	if !empty || slices.ContainsFunc([]string{"ref", "windows", "onDemand", "exceptions", "exceptionsFrom"}, func(name string) bool { return fields[name] != nil }) {
 		return nil
 	}
+
 	// The API rejects days without hours and hours without days, even in a disabled schedule.
 	delete(fields, "daysOfWeek")
 	delete(fields, "hoursOfDay")
@@ -93,6 +96,7 @@ func decode(fields map[string]any, into any) error {
 	if err != nil {
 		return err
 	}
+
 	decoder := json.NewDecoder(bytes.NewReader(data))
 	decoder.DisallowUnknownFields()
 	err = decoder.Decode(into)

@@ -42,6 +42,7 @@ func Machine(s Situation) Answer {
 	if sm != nil && !sm.DeletionTimestamp.IsZero() {
 		a.addReason(fmt.Sprintf("The ScheduledMachine is being deleted (since %s).", sm.DeletionTimestamp.UTC().Format(time.RFC3339)))
 	}
+
 	isPaused := conditions.IsTrue(s.conditionSource(), v1alpha1.PausedCondition)
 	if s.isInPool() {
 		if isPaused {
@@ -49,6 +50,7 @@ func Machine(s Situation) Answer {
 		}
 		return explainPoolMachine(s, a)
 	}
+
 	a.addFact(health.PauseMessage(sm))
 	active := conditions.Get(sm, v1alpha1.ScheduleActiveCondition)
 	if active == nil {
@@ -63,14 +65,16 @@ func Machine(s Situation) Answer {
 	if !isPaused { // A pause freezes the times in this message.
 		a.addReason(scheduleMessage(active))
 	}
+
 	ready := conditions.Get(sm, v1alpha1.MachineReadyCondition)
 	for _, t := range []string{v1alpha1.ScheduleValidCondition, v1alpha1.ObjectsValidCondition, v1alpha1.MachineUpToDateCondition} {
 		if conditions.IsFalse(sm, t) && conditions.GetReason(sm, t) != conditions.GetReason(sm, v1alpha1.MachineReadyCondition) {
 			a.addReason(withPeriod(conditions.GetMessage(sm, t)))
 		}
 	}
+
 	switch owned := s.Machine != nil && !s.Foreign(); {
-	case ready == nil, ready.Reason == v1alpha1.NoMachineReason: // It repeats the state of the schedule.
+	case ready == nil || ready.Reason == v1alpha1.NoMachineReason: // It repeats the state of the schedule.
 	case ready.Status == metav1.ConditionTrue:
 		a.addReason(s.readyMessage())
 	case isPaused:
@@ -82,6 +86,7 @@ func Machine(s Situation) Answer {
 	default: // Includes expected states, such as the grace period, in which the ScheduledMachine is still Ready.
 		a.addFact(ready.Message)
 	}
+
 	if !isPaused {
 		a.Because = append(a.Because, describeOutcome(sm.Status.Outcome)...)
 	}
@@ -92,6 +97,7 @@ func Machine(s Situation) Answer {
 	if conditions.GetReason(sm, v1alpha1.ObjectsValidCondition) == v1alpha1.ControlPlaneNotStableReason {
 		a.addFact(conditions.GetMessage(sm, v1alpha1.ObjectsValidCondition))
 	}
+
 	a.addFailedWindow(sm.Status.LastFailedWindow)
 	a.addFaults(sm, v1alpha1.PausedCondition)
 	a.addFact(conditions.GetMessage(sm, v1alpha1.NodeGatedCondition))
@@ -156,6 +162,7 @@ func machineSummary(s Situation) string {
 	if s.Machine == nil {
 		return fmt.Sprintf("Machine %s does not exist.", s.ScheduledMachine.Name)
 	}
+
 	name := "Machine " + s.Machine.Name
 	switch {
 	case s.Foreign():

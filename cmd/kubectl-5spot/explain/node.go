@@ -45,6 +45,7 @@ func Node(s Situation) Answer {
 	if held && s.pauseFreezesTaints() {
 		a.addReason("The Node keeps the holdUntilTainted taint, which blocks new Pods, while reconciliation is paused.")
 	}
+
 	// The condition NodeHeld=True is stale if the Node no longer has the holdUntilTainted taint. That happens,
 	// for example, if a user removes the taint while reconciliation is paused.
 	released := s.Node != nil && !held
@@ -91,6 +92,7 @@ func explainNodeTaints(s Situation) Answer {
 	if s.taintsAreFrozen() {
 		a.addReason("The Machine is shutting down, so the declared taints are no longer updated.")
 	}
+
 	switch {
 	case s.isVariableUnprocessed(tainted, declared):
 		a.addReason(featureGateHint(variables.NodeTaints, feature.TopologyTaints))
@@ -99,9 +101,11 @@ func explainNodeTaints(s Situation) Answer {
 	case tainted != nil && (tainted.Reason == v1alpha1.PatchFailedReason || tainted.Reason == v1alpha1.InvalidTaintsReason):
 		a.addReason(withPeriod(tainted.Message))
 	}
+
 	for _, taint := range describeTaints(s.Node, declared, s.pauseFreezesTaints() || s.taintsAreFrozen()) {
 		a.addReason(taint.Text)
 	}
+
 	for _, taint := range unrelatedTaints(s.Node, declared.Taints) {
 		a.addReason(fmt.Sprintf("%s is also present: %s.", taints.Format(taint.NodeTaint), describeOwner(taint, declared.copied)))
 	}

@@ -60,12 +60,14 @@ func PoolOf(cluster *clusterv1.Cluster, machine *clusterv1.Machine) *Pool {
 	if !found {
 		return nil
 	}
+
 	declared, hasTaints, _ := variables.NodeTaintsOf(cluster, topologyPool)
 	schedule, err := variables.ScheduleOf(cluster, topologyPool)
 	scheduled := topologyPool.Kind == variables.MachineDeployment && (schedule != nil || err != nil)
 	if !hasTaints && !scheduled {
 		return nil
 	}
+
 	allowed, _ := pool.TaintsAllowedOn(machine.Labels, declared) // The Machine's NodeTainted condition names the others.
 	p := &Pool{Pool: topologyPool, Taints: allowed, Scheduled: scheduled}
 	if schedule != nil {
@@ -80,7 +82,7 @@ func (p *Pool) declaration() Declaration {
 	for _, name := range p.TaintedBy {
 		places = append(places, specNodeTaintsPath+" of ScheduledPool "+name)
 	}
-	if len(p.Taints) > 0 || len(places) == 0 && p.Replicas == nil {
+	if len(p.Taints) > 0 || (len(places) == 0 && p.Replicas == nil) {
 		places = append(places, fmt.Sprintf("variable %s of %s", variables.NodeTaints, p))
 	}
 	merged, clashes := taints.Merge(p.ScheduledTaints, p.Taints)
@@ -97,6 +99,7 @@ func explainPoolMachine(s Situation, a Answer) Answer {
 	case s.Pool.Scheduled:
 		a.addReason(featureGateHint(variables.Schedule, feature.ScheduledPools))
 	}
+
 	switch ready := conditions.Get(s.Machine, clusterv1.ReadyCondition); {
 	case conditions.IsTrue(s.Machine, clusterv1.MachineDeletingCondition):
 		a.addReason("Cluster API is deleting the Machine: " + withPeriod(conditions.GetMessage(s.Machine, clusterv1.MachineDeletingCondition)))

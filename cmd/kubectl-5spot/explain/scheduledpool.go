@@ -48,11 +48,13 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 	case ready == nil || active == nil:
 		return explainReady(subject+" has not been reconciled.", nil, false)
 	}
+
 	isAboutPools := hasReportWithReason(sp, ready.Reason)
 	own := *ready
 	if isAboutPools {
 		own.Message = ""
 	}
+
 	summary := fmt.Sprintf("%s matches %s.", subject, count(ptr.Deref(sp.Status.Pools, 0), "pool"))
 	a := explainReady(summary, &own, sp.Status.ObservedGeneration == sp.Generation)
 	if !a.mentions(active.Message) {
@@ -64,6 +66,7 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 		a.addFaults(sp)
 		a.Because = append(a.Because, describeOutcome(sp.Status.Outcome)...)
 	}
+
 	inside := "its previous size"
 	if sp.Spec.Inside != nil {
 		inside = "size " + sizing.SizeOf(*sp.Spec.Inside).String()
@@ -74,12 +77,15 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 		a.addReason(fmt.Sprintf("Each pool should have %s inside the schedule and size %s outside it%s.",
 			inside, sizing.SizeOf(sp.Spec.Outside), sizing.CeilingSuffix(sp.Spec.Inside, sp.Spec.Outside)))
 	}
+
 	for _, taint := range sp.Spec.NodeTaints {
 		a.addReason("Each Node should have the taint " + taints.Format(taint) + ".")
 	}
+
 	if len(sp.Spec.ShutdownNotice) > 0 {
 		a.addReason("After an edit, the taints of shutdownNotice change when the schedules have settled, by default a minute later.")
 	}
+
 	tainted := conditions.Get(sp, v1alpha1.NodeTaintedCondition)
 	if tainted != nil && (tainted.Status == metav1.ConditionTrue || tainted.Reason != ready.Reason) { // Ready can repeat a failure.
 		a.addReason(describeCondition(tainted))
@@ -116,10 +122,12 @@ func ReportedPoolSize(p pool.Pool, progress pool.Progress, earlier Answer, sched
 	if state := p.State(); state.Saved.Replicas != nil && state.InvalidSavedSize() == "" {
 		facts = append(facts, describeSavedSize(p, *state.Saved.Replicas, schedules))
 	}
+
 	known := slices.Clone(earlier.Because)
 	for _, sp := range schedules { // Each schedule has a section with its state.
 		known = append(known, conditions.GetMessage(sp, v1alpha1.ScheduleActiveCondition))
 	}
+
 	for _, fact := range facts {
 		a.addFact(sentences.Without(fact, strings.Join(slices.Concat(known, a.Because), "\n")))
 	}
@@ -186,6 +194,7 @@ func countReadyNodes(p pool.Pool, progress pool.Progress, schedules []*v1alpha1.
 		}
 		return a
 	}
+
 	a := Answer{Says: fmt.Sprintf("%s has %d of %d Nodes Ready, according to Cluster API.", subject, progress.ReadyNodes, p.Replicas())}
 	if progress.ReadyNodes > 0 {
 		a.Says += " " + caveat

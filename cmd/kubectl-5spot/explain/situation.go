@@ -134,10 +134,12 @@ func (s Situation) Declared() Declaration {
 	if s.isInPool() {
 		d := s.Pool.declaration()
 		if s.Machine != nil {
-			d.cluster, d.namespace = s.Machine.Spec.ClusterName, s.Machine.Namespace
+			d.cluster = s.Machine.Spec.ClusterName
+			d.namespace = s.Machine.Namespace
 		}
 		return d
 	}
+
 	sm := s.ScheduledMachine
 	from := ptr.Deref(s.Pool, Pool{})
 	merged, clashes := taints.Merge(sm.Spec.NodeTaints, from.declaration().Taints)

@@ -50,6 +50,7 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 	if plan.RecordError != nil {
 		result = append(result, Taint{Text: fmt.Sprintf("The Node's taint ownership annotation is invalid. 5-Spot owns no taints until you fix the annotation or the next taint change replaces it: %v.", plan.RecordError)})
 	}
+
 	for _, c := range slices.Concat(plan.Conflicts, declared.clashes) {
 		switch {
 		case c.Undeclared():
@@ -60,15 +61,18 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 			result = append(result, Taint{Text: "Conflict: " + c.String() + ". " + conflictRemedy(node.Name, declared, c), Conflict: true})
 		}
 	}
+
 	var when string
 	if !util.IsNodeReady(node) {
 		when = " once the Node is Ready"
 	}
+
 	removed := "is not in " + declared.In + ": 5-Spot removes it" + when
 	added, updated := "will be added by 5-Spot"+when, "will replace the value that 5-Spot applied earlier"+when
 	if frozen {
 		added, updated, removed = "is missing", "differs from the value that 5-Spot applied earlier", "is present, but is not in "+declared.In
 	}
+
 	for _, group := range []struct {
 		list        []v1alpha1.NodeTaint
 		description string
@@ -103,16 +107,19 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 			result = append(result, Taint{Text: text + "."})
 		}
 	}
+
 	for _, taint := range declared.Taints {
 		if taints.IsStartupKey(taint.Key) {
 			result = append(result, Taint{Text: taint.Key + " looks like a startup taint. " + taints.StartupKeyAdvice + "."})
 		}
 	}
+
 	for _, taint := range node.Spec.Taints {
 		if taints.IsNotice(taint.Key) {
 			result = append(result, Taint{Text: taint.ToString() + " announces the drain of the Node (shutdownNotice): 5-Spot removes the taint if the drain is postponed."})
 		}
 	}
+
 	if taints.IsHeld(node) {
 		result = append(result, Taint{Text: fmt.Sprintf(
 			"The Node is held: %s keeps new Pods off it until the Node is Ready and has all declared taints.", v1alpha1.PendingTaint)})
@@ -133,10 +140,12 @@ func conflictRemedy(node string, declared Declaration, c taints.Conflict) string
 	if c.Reason == taints.DeclaredTwice {
 		return "Give both the same value, or remove one of them."
 	}
+
 	declared.In = declared.sourceOf(v1alpha1.NodeTaint{Key: c.Key, Effect: c.Effect})
 	if c.Reason == taints.HeldByMachine || c.Reason == taints.ClaimedByMachine {
 		return fmt.Sprintf("Remove the taint from %s or from the Machine's spec.taints.", declared.In)
 	}
+
 	cluster := cmp.Or(declared.cluster, "CLUSTER")
 	if declared.namespace != "" {
 		cluster += " -n " + declared.namespace

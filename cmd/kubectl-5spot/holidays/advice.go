@@ -48,9 +48,11 @@ func markWarnings(events []upcomingEvent, hasOnly bool) (warnings []string) {
 	} {
 		warnings = append(warnings, m.warnings(events)...)
 	}
+
 	if len(warnings) > 0 || hasOnly {
 		return warnings
 	}
+
 	for _, mark := range []string{appleHoliday, federalHoliday, publicHoliday} {
 		if names := safelySkippedByOnly(events, mark); len(names) > 0 {
 			return []string{fmt.Sprintf("Warning: events that are not marked %q also become days off; to skip them, add %s: %s",
@@ -71,11 +73,13 @@ func (m workdayMark) warnings(events []upcomingEvent) (warnings []string) {
 			others = append(others, e)
 		}
 	}
+
 	patterns := m.chooseFilters(marked, others)
 	var flags, covered, uncovered []string
 	for _, pattern := range patterns {
 		flags = append(flags, suggestFlag(m.flag, pattern+m.hours))
 	}
+
 	for _, e := range marked {
 		if slices.ContainsFunc(patterns, e.labels.match) {
 			covered = append(covered, e.name)
@@ -83,6 +87,7 @@ func (m workdayMark) warnings(events []upcomingEvent) (warnings []string) {
 			uncovered = append(uncovered, e.name)
 		}
 	}
+
 	problem := fmt.Sprintf("Warning: events marked %q become whole days off; to change that, ", m.mark)
 	if len(covered) > 0 {
 		warnings = append(warnings, problem+"add "+strings.Join(flags, " ")+": "+listNames(covered))
@@ -130,18 +135,20 @@ func safelySkippedByOnly(events []upcomingEvent, mark string) (names []string) {
 			holidayMarks.Insert(e.labels.marks()...)
 		}
 	}
+
 	if holidayMarks.Len() == 0 {
 		return nil
 	}
+
 	for _, e := range events {
 		if !e.dayOff || e.labels.match(mark) {
 			continue
 		}
 		otherMarks := strings.Join(slices.DeleteFunc(e.labels.marks(), holidayMarks.Has), ",")
 		switch {
-		case e.labels.isMarkedDayOff(),
-			otherMarks == "" && mark != appleHoliday,                         // Only Apple is known to mark every day off.
-			strings.Contains(otherMarks, "holiday") && mark == publicHoliday: // Such as "statutory holiday".
+		case e.labels.isMarkedDayOff() ||
+			(otherMarks == "" && mark != appleHoliday) || // Only Apple is known to mark every day off.
+			(strings.Contains(otherMarks, "holiday") && mark == publicHoliday): // Such as "statutory holiday".
 			return nil
 		}
 		names = append(names, e.name)

@@ -85,19 +85,22 @@ func (e *event) parseTime(p property) (local time.Time, err error) {
 	if date, err := time.Parse(dateLayout, p.value); err == nil {
 		return date, nil
 	}
+
 	value, isUTC := strings.CutSuffix(strings.ToUpper(p.value), "Z")
 	if local, err = time.Parse(dateTimeLayout, value); err != nil {
 		return local, fmt.Errorf("%.40q is not a valid date: use a format such as 20261225", p.value)
 	}
+
 	source := utc
 	switch {
-	case isUTC && isDate(e.start.value) && isMidnight(local), !isUTC && (p.tzid == "" || p.tzid == e.start.tzid || e.isFloating()):
+	case (isUTC && isDate(e.start.value) && isMidnight(local)) || (!isUTC && (p.tzid == "" || p.tzid == e.start.tzid || e.isFloating())):
 		return local, nil
 	case !isUTC:
 		if source, err = e.zones.lookup(p.tzid); err != nil {
 			return local, err
 		}
 	}
+
 	target, err := e.zone()
 	if err != nil {
 		return local, err
@@ -147,6 +150,7 @@ func (e *event) parseLength(start time.Time, end property, duration string) (len
 	if err != nil {
 		return l, err
 	}
+
 	last := addSeconds(start, l.calendar+l.elapsed)
 	if end.value != "" {
 		if last, err = e.parseTime(end); err != nil {

@@ -56,6 +56,7 @@ func (l labels) match(pattern string) bool {
 	case hasPrefix && field == "category":
 		return slices.Contains(l.categories, text)
 	}
+
 	contains := func(label string) bool { return strings.Contains(label, pattern) }
 	return contains(l.name) || contains(l.description) || slices.ContainsFunc(l.categories, contains)
 }
@@ -114,7 +115,10 @@ func (f *filter) parseHours() error {
 	case end <= start:
 		end += day
 	}
-	f.text, f.start, f.end = text, start, end
+
+	f.text = text
+	f.start = start
+	f.end = end
 	return nil
 }
 
@@ -166,12 +170,14 @@ func (all filters) report(events []upcomingEvent) (notes []string, err error) {
 			notes = append(notes, fmt.Sprintf("%s %q skips %s", f.flag, f.text, listNames(f.matched)))
 		}
 	}
+
 	var skipped []string
 	for _, e := range events {
 		if !e.imported && !slices.ContainsFunc(all, func(f *filter) bool { return f.flag == withoutFlag && e.labels.match(f.pattern) }) {
 			skipped = append(skipped, e.name)
 		}
 	}
+
 	if len(skipped) > 0 {
 		notes = append(notes, onlyFlag+" skips "+listNames(skipped))
 	}

@@ -86,10 +86,12 @@ func Import(data []byte, now time.Time, options Options) (*Holidays, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	events, err := im.readEvents(data)
 	if err != nil {
 		return nil, err
 	}
+
 	im.importEvents(events)
 	im.finishSpans()
 	if im.exceedsLimits() {
@@ -108,6 +110,7 @@ func newImporter(now time.Time, options Options) (im *importer, err error) {
 	if options.Years < 0 || options.Years > maxYears {
 		return nil, fmt.Errorf("--years must be from 0 to %d", maxYears)
 	}
+
 	im = &importer{options: options}
 	// A schedule in any time zone may use these holidays. Therefore treat a day as past only after it has
 	// ended everywhere, which is at midnight in UTC-12.
@@ -119,6 +122,7 @@ func newImporter(now time.Time, options Options) (im *importer, err error) {
 			return nil, fmt.Errorf("--timezone: %w", err)
 		}
 	}
+
 	im.filters, err = parseFilters(options)
 	return im, err
 }
@@ -131,6 +135,7 @@ func (h *Holidays) Manifest(name, namespace string) (string, error) {
 	case n > maxExceptions:
 		return "", fmt.Errorf("there are %d holidays, but a SharedSchedule allows at most %d exceptions: reduce --years, or skip some with --without", n, maxExceptions)
 	}
+
 	header, err := yaml.Marshal(metav1.PartialObjectMetadata{
 		TypeMeta:   metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: "SharedSchedule"},
 		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: namespace},
@@ -138,11 +143,13 @@ func (h *Holidays) Manifest(name, namespace string) (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	manifest := &strings.Builder{}
 	fmt.Fprintf(manifest, "%sspec:\n", header)
 	if h.timezone != "" {
 		fmt.Fprintf(manifest, "  timezone: %q\n", h.timezone)
 	}
+
 	fmt.Fprintln(manifest, "  exceptions:")
 	for _, s := range h.spans {
 		fmt.Fprintf(manifest, "  - {from: %q, to: %q", s.from.Format(time.DateOnly), s.lastDay().Format(time.DateOnly))
@@ -163,6 +170,7 @@ func (h *Holidays) Summary() []string {
 	if len(h.spans) == 0 {
 		return nil
 	}
+
 	last, weekdaysOff := h.today, map[time.Time]bool{}
 	for _, s := range mergeSpans(h.spans, false) {
 		last = instants.Latest(last, s.lastDay())
@@ -172,20 +180,24 @@ func (h *Holidays) Summary() []string {
 			}
 		}
 	}
+
 	perYear := map[int]int{}
 	for date, off := range weekdaysOff {
 		if off {
 			perYear[date.Year()]++
 		}
 	}
+
 	counts := fmt.Sprintf("%d in the rest of %d", perYear[h.today.Year()], h.today.Year())
 	for year := h.today.Year() + 1; year <= last.Year(); year++ {
 		counts += fmt.Sprintf(", %d in %d", perYear[year], year)
 	}
+
 	lines := []string{fmt.Sprintf("Weekdays off: %s. The last date is %s.", counts, last.Format(time.DateOnly))}
 	if requested := h.horizon.Year() - 1; last.Year() < requested {
 		lines = append(lines, fmt.Sprintf("Warning: the calendar ends in %d, but --years asks for dates through %d: import a newer calendar before the last date", last.Year(), requested))
 	}
+
 	switch {
 	case !slices.ContainsFunc(h.spans, func(s span) bool { return !s.isWholeDays() }):
 	case h.timezone == "":

@@ -79,6 +79,7 @@ func (im *importer) readEvents(data []byte) ([]*event, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var events []*event
 	for _, calendar := range calendars {
 		zones := newZoneTable(calendar, im.options.Timezone, &im.expander)
@@ -110,6 +111,7 @@ func (im *importer) importEvents(events []*event) {
 			}
 		}, func(e *event, err error) { failures[e] = err })
 	}
+
 	im.filters.preferNames(events)
 	for _, e := range events {
 		l, err := e.labels(), failures[e]
@@ -121,7 +123,7 @@ func (im *importer) importEvents(events []*event) {
 			}
 		}
 		switch {
-		case !imported, err != nil, len(upcoming[e]) == 0:
+		case !imported || err != nil || len(upcoming[e]) == 0:
 		case isWorkday && mapping == nil:
 			im.ignoredWorkdays = append(im.ignoredWorkdays, e.name)
 		default:
@@ -165,6 +167,7 @@ func (im *importer) addOccurrences(e *event, occurrences []span, mapping *filter
 			spans = append(spans, s)
 		}
 	}
+
 	im.spans = append(im.spans, spans...)
 	if z, err := e.zone(); err == nil && e.start.tzid != "" && z.isRegional() {
 		im.eventZone = cmp.Or(im.eventZone, z)
@@ -176,7 +179,8 @@ func (im *importer) addOccurrences(e *event, occurrences []span, mapping *filter
 func (im *importer) appendHours(spans []span, s span, hours *filter) []span {
 	end := earlier(s.end, im.horizon)
 	for date := instants.Latest(s.from.Truncate(day), im.today); date.Before(end) && !im.exceedsLimits(); date = date.Add(day) {
-		s.from, s.end = date.Add(hours.start), date.Add(hours.end)
+		s.from = date.Add(hours.start)
+		s.end = date.Add(hours.end)
 		spans = im.appendSpans(spans, s)
 	}
 	return spans
@@ -217,10 +221,12 @@ func (im *importer) finishNotes() error {
 	if im.Skipped > maxSkippedNotes {
 		im.Notes = append(im.Notes, fmt.Sprintf("%d more events or lines are skipped", im.Skipped-maxSkippedNotes))
 	}
+
 	filtered, err := im.filters.report(im.upcoming)
 	if err != nil {
 		return err
 	}
+
 	im.Notes = append(im.Notes, filtered...)
 	im.Notes = append(im.Notes, markWarnings(im.upcoming, len(im.options.Only) > 0)...)
 	if len(im.renamed) > 0 {

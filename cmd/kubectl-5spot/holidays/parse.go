@@ -105,14 +105,18 @@ func parseProperty(line []byte) (p property, err error) {
 	if !utf8.Valid(line) {
 		line, _ = charmap.Windows1252.NewDecoder().Bytes(line) // Every byte can be decoded.
 	}
+
 	parsed, err := ics.FallbackParser(ics.LooseParser)(ics.ContentLine(line))
 	if err != nil {
 		return p, err
 	}
-	p.name, p.value = strings.ToUpper(strings.TrimSpace(parsed.IANAToken)), strings.TrimSpace(parsed.Value)
+
+	p.name = strings.ToUpper(strings.TrimSpace(parsed.IANAToken))
+	p.value = strings.TrimSpace(parsed.Value)
 	if p.name == "SUMMARY" || p.name == "DESCRIPTION" || p.name == "CATEGORIES" {
 		p.value = shorten(p.value, maxTextLength)
 	}
+
 	for name, values := range parsed.ICalParameters {
 		switch value := strings.Join(values, ","); strings.ToUpper(name) {
 		case "TZID":
@@ -132,6 +136,7 @@ func parseCalendars(data []byte, skip func(note string)) ([]*component, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var calendars []*component
 	file := &component{}
 	open := []*component{file} // The stack of components that have a BEGIN line but no END line yet.
@@ -153,7 +158,8 @@ func parseCalendars(data []byte, skip func(note string)) ([]*component, error) {
 			case "VEVENT": // Do not lose an event that is wrongly nested in another component.
 				current = calendars[len(calendars)-1]
 			}
-			current.children, open = append(current.children, child), append(open, child)
+			current.children = append(current.children, child)
+			open = append(open, child)
 		case p.name == "END" && (current == file || !strings.EqualFold(p.value, current.kind)):
 			return nil, fmt.Errorf("line %d has an unexpected %.40q: the file is incomplete, so export or download it again", number, "END:"+p.value)
 		case p.name == "END":
@@ -162,6 +168,7 @@ func parseCalendars(data []byte, skip func(note string)) ([]*component, error) {
 			current.properties = append(current.properties, p)
 		}
 	}
+
 	switch {
 	case len(calendars) == 0:
 		return nil, errNotICalendar

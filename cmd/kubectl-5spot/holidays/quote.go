@@ -26,7 +26,7 @@ import (
 // value with control characters, which a terminal interprets, or with a backslash, on which shells disagree.
 func suggestFlag(flag, value string) string {
 	switch {
-	case !utf8.ValidString(value), strings.ContainsFunc(value, unicode.IsControl), strings.Contains(value, `\`):
+	case !utf8.ValidString(value) || strings.ContainsFunc(value, unicode.IsControl) || strings.Contains(value, `\`):
 		return ""
 	case strings.ContainsAny(value, "$`!\""):
 		return flag + " '" + strings.ReplaceAll(value, "'", `'"'"'`) + "'"

@@ -71,19 +71,23 @@ func (x *expander) eachOccurrence(e *event, visit func(start, end time.Time)) er
 	if err != nil {
 		return err
 	}
+
 	excluded, err := x.exclusions(e, first)
 	if err != nil {
 		return err
 	}
+
 	include := func(start time.Time, l length) {
 		if !excluded.get(start) {
 			visit(start, e.endOf(start, l))
 		}
 	}
+
 	rules := e.all("RRULE")
 	if len(rules) == 0 {
 		include(first, usual)
 	}
+
 	for _, rule := range rules {
 		if err := x.expandRule(e, rule, first, func(start time.Time) { include(start, usual) }); err != nil {
 			return err
@@ -148,6 +152,7 @@ func (x *expander) expandRule(e *event, rule property, first time.Time, visit fu
 	if err != nil || first.After(option.Until) {
 		return err
 	}
+
 	remaining, earliest := option.Count, first
 	if remaining <= 0 {
 		remaining = math.MaxInt
@@ -156,10 +161,12 @@ func (x *expander) expandRule(e *event, rule property, first time.Time, visit fu
 		visit(first)
 		remaining, earliest = remaining-1, first.Add(time.Second)
 	}
+
 	next, err := x.iterate(*option)
 	if err != nil {
 		return err
 	}
+
 	for remaining > 0 {
 		if x.work > maxWork {
 			return errTooManyOccurrences
@@ -186,12 +193,15 @@ func (x *expander) iterate(option rrule.ROption) (rrule.Next, error) {
 	if len(option.Byeaster) > 0 { // Easter does not follow that cycle.
 		shift = 0
 	}
-	option.Dtstart, option.Count = option.Dtstart.AddDate(shift, 0, 0), 0
+
+	option.Dtstart = option.Dtstart.AddDate(shift, 0, 0)
+	option.Count = 0
 	option.Until = time.Date(rrule.MAXYEAR, time.December, 31, 0, 0, 0, 0, time.UTC)
 	rule, err := rrule.NewRRule(option)
 	if err != nil {
 		return nil, err
 	}
+
 	next, previous := rule.Iterator(), option.Dtstart
 	return func() (time.Time, bool) {
 		start, found := next()
@@ -220,13 +230,18 @@ func (e *event) parseRule(text string, first, horizon time.Time) (*rrule.ROption
 	if len(text) > maxRuleLength {
 		return nil, fmt.Errorf("the rule is longer than %d characters", maxRuleLength)
 	}
+
 	option, err := rrule.StrToROption(strings.TrimPrefix(neutralPartPattern.ReplaceAllString(";"+text, ""), ";"))
 	if err != nil {
 		return nil, err
 	}
-	option.Dtstart, option.Until, option.Bysecond = first, horizon, nil
+
+	option.Dtstart = first
+	option.Until = horizon
+	option.Bysecond = nil
 	if isDate(e.start.value) {
-		option.Byhour, option.Byminute = nil, nil
+		option.Byhour = nil
+		option.Byminute = nil
 	}
 	if option.Freq > rrule.DAILY || max(1, len(option.Byhour))*max(1, len(option.Byminute)) > maxTimesPerDay {
 		return nil, errors.New("only daily, weekly, monthly and yearly recurrences are supported")
@@ -241,6 +256,7 @@ func (e *event) parseRule(text string, first, horizon time.Time) (*rrule.ROption
 		}
 		option.Until = earlier(until, horizon)
 	}
+
 	avoidLibraryBugs(option)
 	return option, nil
 }
@@ -256,11 +272,13 @@ func avoidLibraryBugs(option *rrule.ROption) {
 	if !slices.ContainsFunc(option.Byweekday, func(w rrule.Weekday) bool { return w.N() != 0 }) {
 		return
 	}
+
 	// With BYDAY=MO,1FR, the library requires a date to match both items. Write MO as 1MO,2MO and so on.
 	weeks := 5
 	if option.Freq == rrule.YEARLY && len(option.Bymonth) == 0 {
 		weeks = 53
 	}
+
 	for _, w := range option.Byweekday {
 		for n := 1; w.N() == 0 && n <= weeks; n++ {
 			option.Byweekday = append(option.Byweekday, w.Nth(n))

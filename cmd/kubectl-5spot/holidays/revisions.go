@@ -56,6 +56,7 @@ func groupSeries(events []*event) []*series {
 			s.superseded = append(s.superseded, e)
 		}
 	}
+
 	for _, s := range all {
 		slices.SortStableFunc(s.overrides, func(a, b *event) int {
 			return cmp.Or(cmp.Compare(a.sequence, b.sequence), cmp.Compare(a.stamp, b.stamp))
@@ -82,6 +83,7 @@ func (s *series) parseRevision(e *event) (r *revision, err error) {
 	if e.name == unnamedEvent {
 		e.name = master.name
 	}
+
 	e.cancelled = e.cancelled || master.cancelled
 	r = &revision{event: e, thisAndFuture: id.thisAndFuture}
 	if r.replaces, err = master.parseOccurrenceKey(id); err == nil && !e.cancelled {
@@ -102,15 +104,18 @@ func (s *series) eachOccurrence(x *expander, visit func(e *event, start, end tim
 			revisions, latest[r.replaces] = append(revisions, r), r
 		}
 	}
+
 	visitRevised := func(r *revision, start time.Time) {
 		if !r.cancelled {
 			visit(r.event, start, r.endOf(start, r.length))
 		}
 	}
+
 	revisions = slices.DeleteFunc(revisions, func(r *revision) bool { return latest[r.replaces] != r })
 	for _, r := range revisions {
 		visitRevised(r, r.movedTo)
 	}
+
 	ranges := slices.DeleteFunc(revisions, func(r *revision) bool { return !r.thisAndFuture })
 	slices.SortFunc(ranges, func(a, b *revision) int { return cmp.Compare(a.replaces.local, b.replaces.local) })
 	for _, master := range s.masters {

@@ -46,6 +46,7 @@ func mergeSpans(all []span, keepNames bool) []span {
 		name              string
 		active, wholeDays bool
 	}
+
 	sorted := slices.SortedStableFunc(slices.Values(all), func(a, b span) int {
 		switch {
 		case a.active == b.active:
@@ -87,6 +88,7 @@ func (s span) subtract(holes []span) (parts []span) {
 		}
 		s.from = holes[i].end
 	}
+
 	if s.from.Before(s.end) {
 		parts = append(parts, s)
 	}

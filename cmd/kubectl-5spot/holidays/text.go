@@ -35,7 +35,7 @@ const (
 func printable(text string) string {
 	return strings.Join(strings.FieldsFunc(text, func(r rune) bool {
 		// Keep zero-width joiners and non-joiners, which are part of the spelling in some languages.
-		return r == ' ' || !unicode.IsPrint(r) && !unicode.Is(unicode.Join_Control, r)
+		return r == ' ' || (!unicode.IsPrint(r) && !unicode.Is(unicode.Join_Control, r))
 	}), " ")
 }
 

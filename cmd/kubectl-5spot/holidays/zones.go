@@ -96,6 +96,7 @@ func newZoneTable(calendar *component, preferred string, x *expander) *zoneTable
 			t.definitions[tzid], candidates = child, append(candidates, tzid)
 		}
 	}
+
 	for i, tzid := range candidates {
 		if tzid == "" {
 			continue
@@ -141,9 +142,11 @@ func defineZone(definition *component, x *expander) (*zone, error) {
 		}
 		changes = append(changes, more...)
 	}
+
 	if len(changes) == 0 {
 		return nil, errors.New("it has no STANDARD or DAYLIGHT component")
 	}
+
 	slices.SortFunc(changes, func(a, b offsetChange) int { return a.at.Compare(b.at) })
 	return &zone{offsetAt: func(instant time.Time) time.Duration {
 		passed := sort.Search(len(changes), func(i int) bool { return changes[i].at.After(instant) })
@@ -161,6 +164,7 @@ func offsetChanges(observance *component, x *expander) ([]offsetChange, error) {
 	if err := errors.Join(fromErr, toErr); err != nil {
 		return nil, err
 	}
+
 	zones := newZoneTable(&component{}, "", x)
 	zones.fallback = &zone{offsetAt: func(time.Time) time.Duration { return from }}
 	var changes []offsetChange

@@ -70,7 +70,7 @@ type replacedBooking struct {
 func (c replacedBooking) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
 	err := c.Reader.List(ctx, list, options...)
 	all, isBookings := list.(*v1alpha1.BookingList)
-	if !isBookings || err != nil && !apierrors.IsForbidden(err) {
+	if !isBookings || (err != nil && !apierrors.IsForbidden(err)) {
 		return err
 	}
 	all.Items = slices.DeleteFunc(all.Items, func(b v1alpha1.Booking) bool { return b.Name == c.name })
@@ -105,6 +105,7 @@ func (r Reader) createOrUpdateBooking(ctx context.Context, desired *v1alpha1.Boo
 		created := desired.DeepCopy()
 		return created, r.wrapWriteError("Booking", desired, r.management.Create(ctx, created))
 	}
+
 	updated, err := bookings.Repeat(existing, desired.Spec, time.Now())
 	if err != nil {
 		return nil, err
@@ -143,6 +144,7 @@ func bookingsOfScheduledPool(ctx context.Context, c client.Reader, sp *v1alpha1.
 	if err != nil {
 		return nil, err
 	}
+
 	evaluator := &schedules.Evaluator{Reader: c, Now: now}
 	var all []*v1alpha1.Booking
 	for _, p := range pools {
@@ -178,9 +180,10 @@ type appliedBookings struct {
 func (c appliedBookings) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
 	err := c.Client.List(ctx, list, options...)
 	all, isBookings := list.(*v1alpha1.BookingList)
-	if !isBookings || err != nil && !meta.IsNoMatchError(err) {
+	if !isBookings || (err != nil && !meta.IsNoMatchError(err)) {
 		return err
 	}
+
 	namespace := (&client.ListOptions{}).ApplyOptions(options).Namespace
 	for _, b := range c.bookings {
 		if namespace != "" && namespace != b.Namespace {

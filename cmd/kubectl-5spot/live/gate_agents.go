@@ -84,6 +84,7 @@ func (r Reader) listDaemonSets(ctx context.Context, c client.Reader, cluster cli
 		}
 		return all, nil
 	}
+
 	if r.snapshot == nil {
 		return read()
 	}

@@ -47,6 +47,7 @@ func (r Reader) ExplainGates(ctx context.Context, cluster client.ObjectKey, node
 			return nil, nil
 		}
 	}
+
 	answers := make([][]explain.Answer, len(clusters.Items))
 	parallel.Each(slices.All(clusters.Items), maxConcurrentClusters, func(i int, c clusterv1.Cluster) {
 		applying := slices.DeleteFunc(slices.Clone(gates.Items), func(g v1alpha1.NodeGate) bool { return !gate.AffectsCluster(&g, &c) })
@@ -66,10 +67,12 @@ func (r Reader) explainGatesIn(ctx context.Context, cluster client.ObjectKey, na
 			return nil
 		}
 	}
+
 	var all []*appsv1.DaemonSet
 	if err == nil {
 		all, err = r.listDaemonSets(ctx, workload, cluster)
 	}
+
 	read := r.agentReader(ctx, workload, cluster, name)
 	for i := range gates {
 		var agents []gate.Agent

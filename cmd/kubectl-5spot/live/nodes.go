@@ -60,6 +60,7 @@ func (r Reader) readMachines(ctx context.Context, namespace string, include func
 	if err != nil {
 		return nil, err
 	}
+
 	pooled, err := r.listPoolMachines(ctx, namespace)
 	if err == nil {
 		pooled, err = r.addScheduledPoolMachines(ctx, namespace, pooled)
@@ -67,6 +68,7 @@ func (r Reader) readMachines(ctx context.Context, namespace string, include func
 	if err != nil {
 		return nil, err
 	}
+
 	situations := slices.DeleteFunc(append(scheduled, pooled...), func(s explain.Situation) bool { return !include(s) })
 	slices.SortFunc(situations, func(a, b explain.Situation) int {
 		return cmp.Or(cmp.Compare(a.Machine.Namespace, b.Machine.Namespace), cmp.Compare(a.Machine.Name, b.Machine.Name))
@@ -84,6 +86,7 @@ func (r Reader) listScheduledMachines(ctx context.Context, namespace string) ([]
 	if err := r.management.List(ctx, machines, client.InNamespace(namespace), client.HasLabels{v1alpha1.ScheduledMachineLabel}); err != nil {
 		return nil, wrapReadError("Machines", err)
 	}
+
 	machinesByKey := index.ByKey(machines.Items)
 	var situations []explain.Situation
 	for i := range sms.Items {
@@ -111,7 +114,8 @@ func (r Reader) readNodes(ctx context.Context, situations []explain.Situation) {
 		}
 		byKey := index.ByKey(nodes.Items)
 		for _, s := range members {
-			s.Node, s.NodeProblem = byKey[client.ObjectKey{Name: s.NodeName()}], err
+			s.Node = byKey[client.ObjectKey{Name: s.NodeName()}]
+			s.NodeProblem = err
 		}
 	})
 }

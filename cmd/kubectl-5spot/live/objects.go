@@ -37,6 +37,7 @@ func (r Reader) Get(ctx context.Context, kind schema.GroupVersionKind, key clien
 	if err != nil {
 		return nil, err
 	}
+
 	o := empty.(client.Object)
 	switch err := r.management.Get(ctx, key, o); {
 	case apierrors.IsNotFound(err):

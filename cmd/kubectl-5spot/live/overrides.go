@@ -71,7 +71,8 @@ func (r Reader) SharedInputs(ctx context.Context, key client.ObjectKey, known sc
 	}
 	if objects.SharedSchedule != nil && !isConnectionError(err) {
 		override, overrideErr := inputs.ReadOverride(ctx, r.management, objects.SharedSchedule)
-		objects.Override, err = override, cmp.Or(err, overrideErr)
+		objects.Override = override
+		err = cmp.Or(err, overrideErr)
 	}
 	return objects, wrapInputsError("SharedSchedule "+key.Name, err)
 }
@@ -157,6 +158,7 @@ func (r Reader) ReplaceOverride(ctx context.Context, target client.Object, seen 
 	if err != nil {
 		return nil, err
 	}
+
 	override := seen.DeepCopy()
 	if seen == nil {
 		override, err = r.unusedOverride(ctx, target)
@@ -167,11 +169,13 @@ func (r Reader) ReplaceOverride(ctx context.Context, target client.Object, seen 
 	if schedule.Reclaimed(override, time.Now()) {
 		return nil, errors.New("the host was just reclaimed: run `kubectl 5spot explain` for details")
 	}
+
 	_, isMachine := target.(*v1alpha1.ScheduledMachine)
 	isRepeated := override.Spec.State == spec.State && override.Spec.Until.Equal(&spec.Until)
 	if isRepeated && !isMachine {
 		metav1.SetMetaDataAnnotation(&override.ObjectMeta, sizing.RequestedAnnotation, time.Now().UTC().Format(time.RFC3339))
 	}
+
 	override.Spec = desired.Spec
 	if err := controllerutil.SetOwnerReference(target, override, r.management.Scheme()); err != nil {
 		return nil, err

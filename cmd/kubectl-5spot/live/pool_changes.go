@@ -55,6 +55,7 @@ func (r Reader) PoolChanges(ctx context.Context, sp *v1alpha1.ScheduledPool, pen
 	if len(controlPlanes) > 0 {
 		r.warn(pool.DescribeControlPlanes(controlPlanes...))
 	}
+
 	evaluator := schedules.Evaluator{Reader: c, Now: now}
 	policy := policyCheck{reader: r, stored: &schedules.Evaluator{Reader: pool.Indexed(stored), Now: now}}
 	changes := make([]preview.PoolChange, len(matching))
@@ -122,6 +123,7 @@ func (c afterApply) List(ctx context.Context, list client.ObjectList, options ..
 	if err := c.Reader.List(ctx, list, options...); err != nil || !ok {
 		return err
 	}
+
 	scope, _ := listing.PoolIndexKey((&client.ListOptions{}).ApplyOptions(options))
 	for _, sp := range c.ScheduledPools {
 		key := client.ObjectKeyFromObject(sp)

@@ -44,15 +44,19 @@ func (r Reader) addScheduledPoolMachines(ctx context.Context, namespace string, 
 	if err != nil && !meta.IsNoMatchError(err) {
 		return nil, wrapReadError("the Machines of ScheduledPools", err)
 	}
+
 	known := map[client.ObjectKey]*explain.Pool{}
 	for _, s := range situations {
 		known[client.ObjectKeyFromObject(s.Machine)] = s.Pool
 	}
+
 	for _, s := range scaled {
 		key := client.ObjectKeyFromObject(s.Machine)
 		if p := known[key]; p != nil { // A ClusterClass variable also applies to the Machine.
 			p.Replicas, p.Timezone = s.Pool.Replicas, cmp.Or(p.Timezone, s.Pool.Timezone)
-			p.ScheduledTaints, p.TaintedBy, p.ScheduledBy = s.Pool.ScheduledTaints, s.Pool.TaintedBy, s.Pool.ScheduledBy
+			p.ScheduledTaints = s.Pool.ScheduledTaints
+			p.TaintedBy = s.Pool.TaintedBy
+			p.ScheduledBy = s.Pool.ScheduledBy
 			continue
 		}
 		situations = append(situations, s)
@@ -66,14 +70,17 @@ func (r Reader) listScheduledPoolMachines(ctx context.Context, namespace string)
 	if err != nil || len(candidates) == 0 {
 		return nil, err
 	}
+
 	pools, err := r.listPools(ctx, namespace)
 	if err != nil {
 		return nil, err
 	}
+
 	machines := &clusterv1.MachineList{}
 	if err := r.management.List(ctx, machines, client.InNamespace(namespace)); err != nil {
 		return nil, err
 	}
+
 	var situations []explain.Situation
 	zoneOf := r.cachedTimezones(ctx)
 	clusters := r.Snapshot(namespace == "").management

@@ -73,6 +73,7 @@ func (r Reader) listPoolMachines(ctx context.Context, namespace string) ([]expla
 	if err := r.management.List(ctx, machines, client.InNamespace(namespace), client.HasLabels{clusterv1.ClusterTopologyOwnedLabel}); err != nil {
 		return nil, wrapReadError("Machines", err)
 	}
+
 	byKey := index.ByKey(clusters.Items)
 	var situations []explain.Situation
 	for i := range machines.Items {
@@ -100,6 +101,7 @@ func (r Reader) ExplainPool(ctx context.Context, sp *v1alpha1.ScheduledPool) ([]
 	case err != nil:
 		return nil, wrapReadError("the pools of ScheduledPool "+sp.Name, err)
 	}
+
 	zone := cmp.Or(r.sharedTimezone(ctx, sp), sp.Spec.Schedule.Timezone)
 	outages := r.ExplainOutages(ctx, sp.Namespace, append(clusters, sp.Spec.ClusterName)...)
 	return explain.InZone(zone, slices.Concat([]explain.Answer{summary}, outages, details)...), nil
@@ -122,9 +124,11 @@ func (r Reader) explainPoolSizes(ctx context.Context, sp *v1alpha1.ScheduledPool
 	if err != nil {
 		return nil, nil, err
 	}
+
 	for _, p := range matching {
 		clusters = append(clusters, p.ClusterName())
 	}
+
 	verdicts := report.VerdictsOf(sp)
 	slices.SortStableFunc(matching, func(a, b pool.Pool) int { return cmp.Compare(verdicts[b.String()].Health, verdicts[a.String()].Health) })
 	for _, p := range matching {
@@ -139,6 +143,7 @@ func (r Reader) explainPoolSizes(ctx context.Context, sp *v1alpha1.ScheduledPool
 		}
 		answers = append(answers, a)
 	}
+
 	if len(controlPlanes) > 0 && len(matching) > 0 { // Otherwise the summary names them.
 		answers = append(answers, explain.Answer{Says: pool.DescribeControlPlanes(controlPlanes...) + "."})
 	}
@@ -152,6 +157,7 @@ func (r Reader) readProgress(ctx context.Context, p pool.Pool, schedules ...*v1a
 	if err != nil {
 		return pool.Progress{}, err
 	}
+
 	progress, err := p.ProgressOf(ctx, r.management, machines)
 	lacksMessage := slices.ContainsFunc(schedules, func(sp *v1alpha1.ScheduledPool) bool {
 		report, _ := report.ReportsOf(sp).Of(p)
@@ -170,18 +176,21 @@ func (r Reader) ExplainSchedulesOf(ctx context.Context, o client.Object) ([]expl
 	if err != nil {
 		return nil, nil, wrapReadError("the schedules of "+p.String(), err)
 	}
+
 	progress, err := r.readProgress(ctx, p, schedules...)
 	if apierrors.IsForbidden(err) {
 		progress = pool.Progress{ReadyNodes: p.ReadyReplicas(), Shortfall: "Its Machines cannot be shown: " + err.Error()}
 	} else if err != nil {
 		return nil, nil, wrapReadError("the Machines of "+p.String(), err)
 	}
+
 	answers := []explain.Answer{explain.ReportedPoolSize(p, progress, explain.Answer{}, schedules...)}
 	answers = append(answers, r.ExplainOutages(ctx, p.GetNamespace(), p.ClusterName())...)
 	zone := ""
 	for _, sp := range schedules {
 		answers, zone = append(answers, explain.ScheduledPool(sp)), cmp.Or(zone, r.sharedTimezone(ctx, sp), sp.Spec.Schedule.Timezone)
 	}
+
 	switch {
 	case p.IsControlPlane():
 		answers = append(answers, explain.Answer{Says: pool.DescribeControlPlanes(p) + "."})

@@ -47,6 +47,7 @@ func (r Reader) missingPrerequisites(ctx context.Context, sm *v1alpha1.Scheduled
 	addMissing := func(format string, args ...any) {
 		missing = append(missing, fmt.Sprintf(format, args...)+": no Machine is created until it exists.")
 	}
+
 	checkExists := func(o client.Object, kind, name string) error {
 		err := r.management.Get(ctx, client.ObjectKey{Namespace: sm.Namespace, Name: name}, o)
 		if apierrors.IsNotFound(err) {
@@ -57,9 +58,11 @@ func (r Reader) missingPrerequisites(ctx context.Context, sm *v1alpha1.Scheduled
 		}
 		return nil
 	}
+
 	if err := checkExists(&clusterv1.Cluster{}, "Cluster", sm.Spec.ClusterName); err != nil {
 		return missing, err
 	}
+
 	for _, source := range []struct {
 		embedded *v1alpha1.EmbeddedObject
 		template *v1alpha1.TemplateReference

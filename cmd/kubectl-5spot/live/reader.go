@@ -137,11 +137,13 @@ func (r Reader) Situation(ctx context.Context, key client.ObjectKey) (explain.Si
 	if s.NodeName() == "" {
 		return s, nil
 	}
+
 	workload, err := r.workloadClient(ctx, clusterKey(s.Machine))
 	if err != nil {
 		s.NodeProblem = err
 		return s, nil
 	}
+
 	s.Node, s.NodeProblem = object.Find[corev1.Node](ctx, workload, client.ObjectKey{Name: s.NodeName()})
 	return s, nil
 }
@@ -194,9 +196,9 @@ func wrapReadError(subject string, err error) error {
 // stored the change, so the error names the command that shows the outcome. It returns nil if err is nil.
 func (r Reader) wrapWriteError(kind string, o client.Object, err error) error {
 	switch {
-	case err == nil, isRejection(err):
+	case err == nil || isRejection(err):
 		return err
-	case meta.IsNoMatchError(err), r.dryRun:
+	case meta.IsNoMatchError(err) || r.dryRun:
 		return wrapReadError(kind+"s", err)
 	}
 	object := strings.TrimSpace(strings.ToLower(kind) + "s " + o.GetName()) // A generated name is not known yet.

@@ -38,7 +38,8 @@ func (r Reader) Snapshot(allNamespaces bool) Reader {
 // Direct returns a Reader that sends every read to the API server, even if r is a snapshot.
 func (r Reader) Direct() Reader {
 	if r.snapshot != nil {
-		r.management, r.snapshot = r.snapshot.direct, nil
+		r.management = r.snapshot.direct
+		r.snapshot = nil
 	}
 	return r
 }

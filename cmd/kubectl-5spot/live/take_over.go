@@ -45,6 +45,7 @@ func (c *policyCheck) obstacle(ctx context.Context, p pool.Pool, cluster *cluste
 	if !d.TakesOver() || ownership.HasExternalAutoscaler(p) {
 		return nil
 	}
+
 	conflict := ownership.PredictConflictWithoutPolicy(p, cluster, d)
 	needsPolicy := conflict != ownership.Conflict{}
 	if !needsPolicy || !c.isMissing(ctx, p) {
@@ -65,12 +66,14 @@ func (c *policyCheck) isMissing(ctx context.Context, p pool.Pool) bool {
 		c.applies, c.err = ownership.PolicyApplies(ctx, c.reader.management, p)
 		c.done = true
 	}
+
 	switch {
 	case c.err == nil:
 		return !c.applies
 	case c.managerHasChecked(ctx, p):
 		return true
 	}
+
 	c.reader.warn("the result assumes that the admission policy for takeOver is in effect, because of an error while " + c.err.Error())
 	return false
 }

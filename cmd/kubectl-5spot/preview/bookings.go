@@ -37,6 +37,7 @@ func (p *Preview) SeeBookings(all []*v1alpha1.Booking, err error) {
 		p.Unseen = cmp.Or(p.Unseen, "Bookings: "+err.Error())
 		return
 	}
+
 	p.Bookings = bookings.Describe(all, p.At.Location())
 	switch {
 	case len(all) == 0:
@@ -63,6 +64,7 @@ func (p *Preview) markBookedHours(all []*v1alpha1.Booking) {
 	for _, b := range all {
 		ofCluster[b.Spec.ClusterName] = append(ofCluster[b.Spec.ClusterName], b)
 	}
+
 	clustersOfDay := make([][]string, len(p.Days))
 	for _, cluster := range slices.Sorted(maps.Keys(ofCluster)) {
 		booked := p.planInputs
@@ -92,6 +94,7 @@ func (d *Day) markAddedHours(booked *schedule.Plan) bool {
 	if totalDuration(on) <= totalDuration(d.On) {
 		return false
 	}
+
 	regular := classifyHours(d.Start, d.End, d.On)
 	for i, hour := range classifyHours(d.Start, d.End, on) {
 		if hour != regular[i] {

@@ -115,6 +115,7 @@ func classifyHours(start, end time.Time, on []Span) (hours [24]Hour) {
 			active[t.Hour()]++
 		}
 	}
+
 	for i := range hours {
 		switch {
 		case total[i] == 0:

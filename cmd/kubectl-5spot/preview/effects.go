@@ -38,6 +38,7 @@ func (p *Preview) effects() (sections []section) {
 			pools = append(pools, c)
 		}
 	}
+
 	if len(pools) > 0 {
 		sections = append(sections, section{"Effect on the pools now", p.describeChanges(pools)})
 	}
@@ -58,6 +59,7 @@ func (p *Preview) describeChanges(changes []PoolChange) (lines []string) {
 			lines = append(lines, c.String())
 		}
 	}
+
 	if unchanged > 0 {
 		lines = append(lines, fmt.Sprintf("Unchanged: %d of %d", unchanged, len(changes)))
 	}

@@ -26,6 +26,7 @@ func (p *Preview) SeePrice(price money.Price) {
 	if price == 0 {
 		return
 	}
+
 	all, _ := distinctHours([]*Preview{p})
 	sizeIsUnknown := p.Pool != nil && p.Pool.basis == nil
 	switch {

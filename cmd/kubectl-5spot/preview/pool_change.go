@@ -71,9 +71,11 @@ func NewPoolChange(p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) P
 	case result.Replicas < current.Replicas && period > 0:
 		message += fmt.Sprintf(", with a grace period of %s", period)
 	}
+
 	if len(d.Target.Sources)+len(d.Target.Superseded) > 1 && d.Obstacle == nil {
 		message += fmt.Sprintf(" (%s sets the size)", d.Target.Deciding)
 	}
+
 	for _, s := range d.Target.Superseded {
 		message += fmt.Sprintf(". %s has no effect while another schedule has both inside and outside", s)
 	}
@@ -119,7 +121,8 @@ func (c PoolChange) KeptOnBy() (names []string) {
 func sizeOf(state sizing.State) v1alpha1.PoolSize {
 	size := v1alpha1.PoolSize{Replicas: &state.Replicas}
 	if bounds, valid := state.Bounds.Size(); valid {
-		size.Min, size.Max = &bounds.Min, &bounds.Max
+		size.Min = &bounds.Min
+		size.Max = &bounds.Max
 	}
 	return size
 }

@@ -93,9 +93,11 @@ func (p *Preview) combineHibernationSavings(pools []PoolChange) {
 	hasSeveral := func(c PoolChange) bool {
 		return len(c.decision.Target.Sources)+len(c.decision.Target.Superseded)+len(c.decision.Bookings()) > 1
 	}
+
 	if p.Pool.Inside != nil || !slices.ContainsFunc(pools, hasSeveral) {
 		return
 	}
+
 	var all []Hours
 	for _, c := range pools {
 		if c.decision.Target.Hibernates {
@@ -131,18 +133,22 @@ func (p *Preview) SeeManifests(objects inputs.PoolObjects, others []*v1alpha1.Sc
 			sources = append(sources, evaluator.Add(objects, plan, errs))
 		}
 	}
+
 	for i, s := range sources {
 		sources[i] = s.WithBookings(objects.ClusterBookings, evaluator.Now)
 	}
+
 	c := PoolChange{decision: sizing.Decide(sizing.Input{Sources: sources, Now: evaluator.Now})}
 	c.decision.Obstacle = nil // Like the calendar, the result shows the schedule as if it were in effect.
 	if sp.Spec.MachinePool != "" {
 		c.Kind = machinePoolKind
 	}
+
 	p.combineHibernationSavings([]PoolChange{c})
 	if t := c.decision.Target; t.Own || t.Hibernates {
 		return
 	}
+
 	c.Hours = p.hoursOf(c)
 	p.Pool.setHours([]PoolChange{c})
 }
@@ -165,9 +171,12 @@ func (s *PoolSizes) setHours(pools []PoolChange) {
 	basis := &hoursBasis{pools: pools}
 	s.basis = basis
 	if len(pools) == 0 {
-		s.MachineHours, s.UnscheduledMachineHours, s.SavedMachineHours = nil, nil, nil
+		s.MachineHours = nil
+		s.UnscheduledMachineHours = nil
+		s.SavedMachineHours = nil
 		return
 	}
+
 	var all []Hours
 	for _, c := range pools {
 		all = append(all, c.Hours)
@@ -175,8 +184,11 @@ func (s *PoolSizes) setHours(pools []PoolChange) {
 			basis.schedules = append(basis.schedules, source.String())
 		}
 	}
+
 	average := sumHours(all, float64(len(all)))
-	s.MachineHours, s.UnscheduledMachineHours, s.SavedMachineHours = &average.Used, &average.AlwaysOn, &average.Saved
+	s.MachineHours = &average.Used
+	s.UnscheduledMachineHours = &average.AlwaysOn
+	s.SavedMachineHours = &average.Saved
 	basis.schedules = slices.Compact(slices.Sorted(slices.Values(basis.schedules)))
 }
 
@@ -187,6 +199,7 @@ func Total(previews []*Preview) string {
 	if results < 2 {
 		return ""
 	}
+
 	total := sumHours(all, 1)
 	text := fmt.Sprintf("Total machine-hours: %s, compared with %s if always on. Saved: %s", total.Used, total.AlwaysOn, total.Saved)
 	priced := slices.IndexFunc(previews, func(p *Preview) bool { return p.Money != nil })
@@ -208,9 +221,11 @@ func describePinned(previews []*Preview) string {
 			}
 		}
 	}
+
 	if pinned.Len() == 0 {
 		return ""
 	}
+
 	remedy := "The line of each pool has the remedy."
 	if lacksTakeOver {
 		remedy = "If that tool is Helm, a GitOps tool or a ClusterClass, set takeOver: true in the ScheduledPool."

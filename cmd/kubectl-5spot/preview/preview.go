@@ -158,10 +158,12 @@ func With(objects inputs.Objects, readErr error, now time.Time, at string, weeks
 	if len(errs) > 0 {
 		return nil, fmt.Errorf("ScheduledMachine %s: %w", sm.Name, errs.ToAggregate())
 	}
+
 	p := &Preview{
 		Kind: "ScheduledMachine", Name: sm.Name, Cluster: sm.Spec.ClusterName, Creates: createdObjects(sm), startEarly: sm.Spec.StartEarly,
 		Grace: cmp.Or(sm.Spec.GracefulShutdownTimeout, fmt.Sprintf("%.0fm", shutdown.DefaultTimeout.Minutes())), gracePeriod: shutdown.ForMachine(sm.Spec).GracePeriod, WhenIdle: sm.Spec.ShutdownWhenIdle,
 	}
+
 	err := p.addCalendar(schedule.Inputs{
 		Own: sm.Spec.Schedule, Shared: objects.Shared, Namespace: sm.Namespace, Early: inputs.EarlyStart(sm.Spec.StartEarly, sm.Status.LastStarts),
 	}, actualPlan, readErr, now, at, weeks)
@@ -171,6 +173,7 @@ func With(objects inputs.Objects, readErr error, now time.Time, at string, weeks
 	if len(invalid) > 0 {
 		p.Notes = append(p.Notes, fmt.Sprintf("No taints are applied until you fix Cluster %s: %v.", p.Cluster, invalid.ToAggregate()))
 	}
+
 	p.declared = explain.Situation{ScheduledMachine: sm, Pool: &explain.Pool{Taints: inherited}}
 	p.listTaintsOfNewNode()
 	p.addNotice(sm.Spec.ShutdownNotice, shutdown.ForMachine(sm.Spec))
@@ -208,16 +211,19 @@ func (p *Preview) addCalendar(planInputs schedule.Inputs, actualPlan *schedule.P
 	if weeks < 1 || weeks > MaxWeeks {
 		return fmt.Errorf("the calendar must have 1 to %d weeks, not %d", MaxWeeks, weeks)
 	}
+
 	planInputs.Since = now
 	planInputs, missing := previewableInputs(planInputs)
 	path := field.NewPath("spec")
 	if p.Kind != sharedScheduleKind {
 		path = path.Child("schedule")
 	}
+
 	plan, errs := schedule.NewPlan(planInputs, path)
 	if len(errs) > 0 {
 		return errs.ToAggregate()
 	}
+
 	switch state := plan.At(now); {
 	case state.Missing == "":
 	case readErr != nil:
@@ -226,6 +232,7 @@ func (p *Preview) addCalendar(planInputs schedule.Inputs, actualPlan *schedule.P
 	default:
 		return errors.New(state.Missing)
 	}
+
 	now = now.In(plan.Zone())
 	if at != "" {
 		var err error
@@ -234,17 +241,23 @@ func (p *Preview) addCalendar(planInputs schedule.Inputs, actualPlan *schedule.P
 		}
 	}
 
-	p.Namespace, p.Timezone, p.Rules, p.At, p.planInputs = planInputs.Namespace, plan.Zone().String(), timezone.Version(), now, planInputs
+	p.Namespace = planInputs.Namespace
+	p.Timezone = plan.Zone().String()
+	p.Rules = timezone.Version()
+	p.At = now
+	p.planInputs = planInputs
 	if readErr != nil {
 		p.Unseen = readErr.Error()
 	}
+
 	switch state := actualPlan.At(now); {
 	case state.Missing != "" && readErr != nil:
 		p.Notes = []string{fmt.Sprintf("The calendar omits the exceptions of SharedSchedule %s, which could not be read from the cluster. To include the exceptions, pass the SharedSchedule's manifest with -f.",
 			strings.Join(missing, ", "))}
-	case !schedule.IsScheduleReason(state.Reason), state.Missing != "":
+	case !schedule.IsScheduleReason(state.Reason) || state.Missing != "":
 		p.Notes = []string{state.Message + ". The calendar shows when the Machine would run if the schedule were in effect."}
 	}
+
 	p.Notes = slices.Concat(p.Notes, plan.Oddities(now), p.gracePeriodWarnings(plan))
 	p.fillCalendar(plan, 7*weeks)
 	return nil
@@ -253,7 +266,8 @@ func (p *Preview) addCalendar(planInputs schedule.Inputs, actualPlan *schedule.P
 // fillCalendar computes the current state and the calendar days of the preview from plan.
 func (p *Preview) fillCalendar(plan *schedule.Plan, dayCount int) {
 	state := plan.At(p.At)
-	p.Active, p.State = state.Wants == schedule.On, state.Message
+	p.Active = state.Wants == schedule.On
+	p.State = state.Message
 	p.Days = buildDays(plan, p.At, dayCount)
 	p.From, p.To = p.Days[0].Start, p.Days[dayCount-1].End
 	p.On, p.Exceptions = activeSpans(plan, p.From, p.To), plan.Exceptions(p.From, p.To)
@@ -261,6 +275,7 @@ func (p *Preview) fillCalendar(plan *schedule.Plan, dayCount int) {
 		p.StartsEarly = duration.HumanDuration(p.planInputs.Early)
 		p.markEarlyHours()
 	}
+
 	p.addGracePeriods(plan)
 	p.addTotals()
 	p.ClockChanges = nil
@@ -282,6 +297,7 @@ func createdObjects(sm *v1alpha1.ScheduledMachine) []Object {
 		}
 		return Object{Kind: strings.TrimSuffix(template.Kind, clusterv1.TemplateSuffix), Name: sm.Name, Detail: "from " + template.Kind + " " + template.Name}
 	}
+
 	machine := Object{Kind: "Machine", Name: sm.Name}
 	if sm.Spec.Version != "" {
 		machine.Detail = "Kubernetes " + sm.Spec.Version
@@ -301,11 +317,14 @@ func (p *Preview) See(s explain.Situation, missing []string) {
 	if s.ScheduledMachine != nil { // Past startup times are in the status of the live object, not in the manifest.
 		p.planInputs.Early = inputs.EarlyStart(p.startEarly, s.ScheduledMachine.Status.LastStarts)
 	}
-	p.planInputs.Override, p.planInputs.SharedOverride = s.Override, s.SharedOverride
+
+	p.planInputs.Override = s.Override
+	p.planInputs.SharedOverride = s.SharedOverride
 	if schedule.Reclaimed(s.Override, p.At) {
 		p.planInputs.Override = nil
 		p.Notes = append(p.Notes, "The host was reclaimed. The calendar shows when the Machine would run after `kubectl 5spot resume`.")
 	}
+
 	plan, _ := schedule.NewPlan(p.planInputs, nil) // The schedule has already been validated.
 	p.fillCalendar(plan, len(p.Days))
 	if s.ScheduledMachine != nil && health.PauseMessage(s.ScheduledMachine) != "" {

@@ -36,6 +36,7 @@ func Shared(objects inputs.SharedObjects, readErr error, now time.Time, at strin
 	if len(errs) > 0 {
 		return nil, fmt.Errorf("SharedSchedule %s: %w", shared.Name, errs.ToAggregate())
 	}
+
 	p := &Preview{Kind: sharedScheduleKind, Name: shared.Name}
 	planInputs := schedule.Inputs{Own: shared.Spec, Override: objects.Override, Shared: objects.Others, Namespace: shared.Namespace}
 	if err := p.addCalendar(planInputs, actualPlan, readErr, now, at, weeks); err != nil {
@@ -60,12 +61,14 @@ func previewableInputs(in schedule.Inputs) (adjusted schedule.Inputs, missing []
 		known[key].Spec.Enabled = nil
 		exceptionSources = append(exceptionSources, schedule.References(known[key].Spec, key.Namespace)...)
 	}
+
 	for _, key := range exceptionSources {
 		if known[key] = cmp.Or(known[key], in.Shared[key]); known[key] == nil {
 			known[key] = &v1alpha1.SharedSchedule{}
 			missing = append(missing, key.String())
 		}
 	}
+
 	in.Shared = known
 	return in, missing
 }

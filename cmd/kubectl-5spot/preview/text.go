@@ -90,6 +90,7 @@ func (p *Preview) writeCalendar(w io.Writer, color bool) {
 		}
 		return fmt.Sprintf("%-*s  %s", width, local, utc)
 	}
+
 	fmt.Fprintf(w, "\n%-14s  0     6     12    18      %s\n", "", times(p.Timezone, "UTC"))
 	for i, week := range p.Weeks() {
 		if i > 0 {
@@ -113,6 +114,7 @@ func (p *Preview) writeCalendar(w io.Writer, color bool) {
 			}
 		}
 	}
+
 	fmt.Fprintf(w, "\n%s on  %s on for part of the hour  %s off",
 		colorize(color, glyphs[On], hourColors[On]), colorize(color, glyphs[Part], hourColors[Part]), colorize(color, glyphs[Off], hourColors[Off]))
 	if p.StartsEarly != "" {
@@ -124,6 +126,7 @@ func (p *Preview) writeCalendar(w io.Writer, color bool) {
 	if p.showsBookedHours() {
 		fmt.Fprintf(w, "  %s booked for some Clusters", colorize(color, glyphs[bookedHour], hourColors[bookedHour]))
 	}
+
 	fmt.Fprintln(w)
 
 	writeSection(w, "Exceptions", p.Exceptions...)
@@ -134,9 +137,11 @@ func (p *Preview) writeDetails(w io.Writer, color bool) {
 	if p.Pool != nil {
 		writeSection(w, "Size of "+p.Pool.Target, p.Pool.Lines()...)
 	}
+
 	for _, s := range p.effects() {
 		writeSection(w, s.Title, s.Lines...)
 	}
+
 	if len(p.Creates) > 0 {
 		fmt.Fprintln(w, "\nObjects created for each window")
 		for _, o := range p.Creates {
@@ -147,6 +152,7 @@ func (p *Preview) writeDetails(w io.Writer, color bool) {
 	if len(p.Taints) > 0 {
 		fmt.Fprintf(w, "\n%s\n", p.TaintsTitle())
 	}
+
 	for _, taint := range p.Taints {
 		code := ""
 		if taint.Conflict {
@@ -154,10 +160,12 @@ func (p *Preview) writeDetails(w io.Writer, color bool) {
 		}
 		fmt.Fprintf(w, "  %s\n", colorize(color, taint.Text, code))
 	}
+
 	writeSection(w, "Shutdown notice", p.Notices...)
 	if p.Unseen != "" {
 		writeSection(w, "Not checked", p.Unseen)
 	}
+
 	fmt.Fprintf(w, "\nTime zone database: %s\n%s\n", p.Rules, p.Sum())
 	if p.Money != nil {
 		fmt.Fprintln(w, p.Money)

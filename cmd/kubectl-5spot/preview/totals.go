@@ -85,6 +85,7 @@ func (p *Preview) gracePeriodWarnings(plan *schedule.Plan) []string {
 	if p.WhenIdle {
 		return nil
 	}
+
 	end := p.At.AddDate(1, 0, 0)
 	spans := plan.Spans(p.At, end)
 	var covered []time.Time
@@ -93,9 +94,11 @@ func (p *Preview) gracePeriodWarnings(plan *schedule.Plan) []string {
 			covered = append(covered, spans[i-1].To)
 		}
 	}
+
 	if len(covered) == 0 {
 		return nil
 	}
+
 	problem := fmt.Sprintf("The grace period of %s covers some gaps between windows, for example from %s, so no Machine is deleted then.", p.Grace, timezone.Format(covered[0]))
 	if len(covered) == len(spans)-1 && end.Sub(spans[len(spans)-1].To) <= p.gracePeriod {
 		problem = fmt.Sprintf("The grace period of %s covers every gap between windows, so no Machine is ever deleted.", p.Grace)

@@ -114,6 +114,7 @@ func (r *Recorder) AnnotatedEventf(object runtime.Object, annotations map[string
 		Type: eventType, Reason: reason, Message: fmt.Sprintf(format, args...), FirstTimestamp: now, LastTimestamp: now, Count: 1,
 		Source: corev1.EventSource{Component: r.Component}, ReportingController: r.Component,
 	}
+
 	involved, err := reference.GetReference(r.Scheme, object)
 	if err != nil {
 		r.drop(event, writeFailed, err)
@@ -122,6 +123,7 @@ func (r *Recorder) AnnotatedEventf(object runtime.Object, annotations map[string
 	if eventType == corev1.EventTypeWarning {
 		ctrl.LoggerFrom(r.Lifetime).Info("Warning: "+event.Message, "kind", involved.Kind, "namespace", involved.Namespace, "name", involved.Name, "reason", reason)
 	}
+
 	event.InvolvedObject = *involved
 	event.Name = recordutil.GenerateEventName(involved.Name, now.UnixNano())
 	event.Namespace = cmp.Or(involved.Namespace, metav1.NamespaceDefault)
@@ -151,17 +153,20 @@ func (r *Recorder) enqueue(event *corev1.Event) (accepted bool) {
 	if r.unwritten >= maxQueued {
 		return false
 	}
+
 	r.waiting = append(r.waiting, event)
 	r.unwritten++
 	if r.drained != nil {
 		return true
 	}
+
 	r.drained = make(chan struct{})
 	if r.history == nil {
 		r.history = record.NewEventCorrelatorWithOptions(r.Limits)
 	} else {
 		r.forget.Stop()
 	}
+
 	go r.drain(r.history)
 	return true
 }
@@ -216,6 +221,7 @@ func (r *Recorder) write(history *record.EventCorrelator, event *corev1.Event) {
 		r.drop(event, rateLimited, nil)
 		return
 	}
+
 	backoff := wait.Backoff{Duration: retryInterval, Jitter: 0.5, Steps: maxAttempts}
 	ended := wait.ExponentialBackoffWithContext(r.Lifetime, backoff, func(context.Context) (bool, error) {
 		err = r.send(history, correlated)

@@ -72,6 +72,7 @@ func (t *Deletions) forCluster(cluster client.ObjectKey) *clusterSlots {
 	if t.clusters[cluster] == nil {
 		t.clusters[cluster] = &clusterSlots{slots: map[types.UID]time.Time{}}
 	}
+
 	t.clusters[cluster].lastUsed = now
 	return t.clusters[cluster]
 }
@@ -108,6 +109,7 @@ func (c *clusterSlots) reserve(machine types.UID, probe func() (reachable bool, 
 			c.nextSlot = lastReached.Add(disconnectAfter)
 		}
 	}
+
 	slot, reserved := c.slots[machine]
 	switch {
 	case c.reachable:
@@ -120,6 +122,7 @@ func (c *clusterSlots) reserve(machine types.UID, probe func() (reachable bool, 
 		slot = instants.Latest(c.nextSlot, now)
 		c.nextSlot = slot.Add(deletionInterval)
 	}
+
 	c.slots[machine] = slot
 	return slot
 }

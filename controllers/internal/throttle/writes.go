@@ -86,6 +86,7 @@ func (l *Writes) Run(key client.ObjectKey, class Class, write func() error) (_ *
 	if postponed != nil {
 		return postponed, nil
 	}
+
 	started := time.Now()
 	defer func() { // Also release the worker's share after a panic, from which controller-runtime recovers.
 		l.mu.Lock()
@@ -106,8 +107,10 @@ func (l *Writes) acquire(key client.ObjectKey, class Class) (Class, *Postponemen
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.classes == nil {
-		l.classes, l.hung = map[Class]*classState{}, map[client.ObjectKey]hungRequest{}
+		l.classes = map[Class]*classState{}
+		l.hung = map[client.ObjectKey]hungRequest{}
 	}
+
 	percent := 75
 	var lastErr error
 	if last, found := l.hung[key]; found && last.class == class {

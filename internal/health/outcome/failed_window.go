@@ -70,12 +70,14 @@ func (a Announcement) MissedWindow(started int32, demand Demand, now time.Time) 
 	if !a.WasMissed(now) {
 		return time.Time{}
 	}
+
 	start := a.Time
 	wanted, until := demand(start)
 	isNewWindow := wanted > a.Max && a.Min <= started
 	if wanted < a.Min || isNewWindow { // A user has edited or overridden the schedule, so its past is unknown.
 		return time.Time{}
 	}
+
 	for !until.IsZero() && !until.After(now) {
 		next, nextUntil := demand(until)
 		if wanted > max(next, started) {

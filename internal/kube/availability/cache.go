@@ -84,9 +84,11 @@ func (i guardedInformer) AddEventHandlerWithOptions(h toolscache.ResourceEventHa
 		}
 		return err
 	}
+
 	if i.kind.postpone(add) {
 		return postponedRegistration{}, nil
 	}
+
 	err := add(context.Background()) // The call does not block.
 	return registration, err
 }

@@ -56,7 +56,7 @@ func (e *Error) Error() string {
 
 // readsAsEmpty reports whether readers get no objects instead of this error.
 func (e *Error) readsAsEmpty() bool {
-	return e.kind.need == ignorable || e.kind.need == optional && e.state == notInstalled
+	return e.kind.need == ignorable || (e.kind.need == optional && e.state == notInstalled)
 }
 
 func stateOf(problem *Error) string {

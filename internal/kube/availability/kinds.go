@@ -89,6 +89,7 @@ func newKinds() kinds {
 		{version: own, object: &v1alpha1.AetherAddon{}, list: &v1alpha1.AetherAddonList{}, need: optional},
 		{version: own, object: &v1alpha1.AetherInstallation{}, list: &v1alpha1.AetherInstallationList{}, need: optional},
 	}
+
 	if feature.Gates.Enabled(feature.NodeGates) {
 		all = append(all, &kind{version: own, object: &v1alpha1.NodeGate{}, list: &v1alpha1.NodeGateList{}, need: optional})
 	}

@@ -74,6 +74,7 @@ func For(ctx context.Context, mgr manager.Manager, clients ...*client.Client) (*
 		}
 		known, _ = managers.LoadOrStore(mgr.Elected(), m)
 	}
+
 	m := known.(*Manager)
 	for _, c := range clients {
 		if _, guarded := (*c).(guardedClient); !guarded {
@@ -116,6 +117,7 @@ func (m *Manager) Ready(*http.Request) error {
 			return problem
 		}
 	}
+
 	if mayWait && !m.HasSynced() {
 		return errors.New("the cache has not synced")
 	}

@@ -92,6 +92,7 @@ func (k *kind) nextStandbyCheck(elected <-chan struct{}) <-chan time.Time {
 	for range k.indexes.Range {
 		hasIndex = true
 	}
+
 	if hasIndex {
 		return nil
 	}
@@ -112,6 +113,7 @@ func (m *Manager) check(ctx context.Context, k *kind, now time.Time) {
 	if stateOf(problem) == before {
 		return
 	}
+
 	apiState.DeleteLabelValues(resource, before)
 	log := m.GetLogger().WithValues("resource", resource)
 	if problem != nil {
@@ -144,6 +146,7 @@ func (k *kind) update(ctx context.Context, found *Error, now time.Time) {
 			return
 		}
 	}
+
 	for ; found == nil && len(k.postponed) > 0; k.postponed = k.postponed[1:] {
 		if err := k.postponed[0](ctx); err != nil {
 			k.problem = &Error{k, failing, err}
@@ -161,6 +164,7 @@ func (k *kind) replay(ctx context.Context, c client.Reader) error {
 	if len(handlers) == 0 {
 		return nil
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, recheckInterval)
 	defer cancel()
 	list := k.list.DeepCopyObject().(client.ObjectList)

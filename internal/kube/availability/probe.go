@@ -55,10 +55,12 @@ func NewCache(cfg *rest.Config, options cache.Options) (_ cache.Cache, err error
 	if len(c.namespaces) == 0 {
 		c.namespaces = []string{metav1.NamespaceAll}
 	}
+
 	handle := options.DefaultWatchErrorHandler
 	if handle == nil {
 		handle = toolscache.DefaultWatchErrorHandler
 	}
+
 	options.DefaultWatchErrorHandler = func(ctx context.Context, r *toolscache.Reflector, err error) {
 		handle(ctx, r, err)
 		select {
@@ -66,6 +68,7 @@ func NewCache(cfg *rest.Config, options cache.Options) (_ cache.Cache, err error
 		default: // A check is already due.
 		}
 	}
+
 	c.Cache, err = cache.New(cfg, options)
 	return c, err
 }
@@ -132,6 +135,7 @@ func (p prober) read(ctx context.Context, resource schema.GroupVersionResource) 
 		}
 		return err
 	}
+
 	for _, namespace := range p.namespaces {
 		if err := p.readIn(ctx, namespace, resource); err != nil {
 			return err

@@ -47,6 +47,7 @@ func IsReadyExceptForNode(machine *clusterv1.Machine) bool {
 		}
 		return !conditions.IsTrue(machine, gate.ConditionType)
 	}
+
 	ready := conditions.Get(machine, clusterv1.MachineReadyCondition)
 	return ready != nil && ready.Status == metav1.ConditionUnknown &&
 		conditions.IsTrue(machine, clusterv1.MachineBootstrapConfigReadyCondition) &&

@@ -47,6 +47,7 @@ func ViolatedSkewRules(machineVersion, controlPlaneVersion string, bootstrap sch
 	if kubelet == nil || server == nil {
 		return nil
 	}
+
 	const kubernetes = clusterv1.MachineSetPreflightCheckKubernetesVersionSkew
 	var rules []SkewRule
 	switch {
@@ -57,6 +58,7 @@ func ViolatedSkewRules(machineVersion, controlPlaneVersion string, bootstrap sch
 	case kubelet.Minor()+maxKubeletSkew < server.Minor():
 		rules = append(rules, SkewRule{kubernetes, fmt.Sprintf("a kubelet can be at most %d minor versions older than the API server", maxKubeletSkew)})
 	}
+
 	if isKubeadm(bootstrap) && kubelet.Minor() != server.Minor() {
 		rules = append(rules, SkewRule{clusterv1.MachineSetPreflightCheckKubeadmVersionSkew, "kubeadm can only join a control plane of the same minor version"})
 	}

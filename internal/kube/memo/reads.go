@@ -77,6 +77,7 @@ func (r *Reads[K, V]) Get(ctx context.Context, key K, fresh Freshness, read func
 	if startedSinceCall || isRecent {
 		return e.value, e.err
 	}
+
 	started := r.calls.Add(1)
 	e.value, e.err = read()
 	e.call = started
@@ -103,6 +104,7 @@ func (r *Reads[K, V]) acquire(key K, fresh Freshness) *entry[V] {
 	if r.entries[key] == nil {
 		r.entries[key] = &entry[V]{turn: make(chan struct{}, 1)}
 	}
+
 	r.entries[key].users++
 	return r.entries[key]
 }

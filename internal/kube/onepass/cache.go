@@ -34,12 +34,14 @@ func For(options cache.Options, kinds ...Kind) cache.Options {
 	if options.HTTPClient == nil || options.Scheme == nil {
 		return options
 	}
+
 	options.HTTPClient = withTransport(options.HTTPClient)
 
 	newInformer := options.NewInformer
 	if newInformer == nil {
 		newInformer = toolscache.NewSharedIndexInformer
 	}
+
 	options.NewInformer = func(source toolscache.ListerWatcher, example runtime.Object, resync time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
 		kind, gvk, found := find(kinds, example, options.Scheme)
 		if found {

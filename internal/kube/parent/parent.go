@@ -94,6 +94,7 @@ func (c Collector) DeleteIfOrphan(ctx context.Context, o, kind client.Object, na
 	if recordedUID(o) == "" {
 		return false, nil
 	}
+
 	for _, reader := range []client.Reader{c.Client, c.APIReader} {
 		current := kind.DeepCopyObject().(client.Object)
 		err := reader.Get(ctx, client.ObjectKey{Namespace: o.GetNamespace(), Name: name}, current)
@@ -107,6 +108,7 @@ func (c Collector) DeleteIfOrphan(ctx context.Context, o, kind client.Object, na
 			return false, nil
 		}
 	}
+
 	err := c.Client.Delete(ctx, o, client.Preconditions{UID: new(o.GetUID()), ResourceVersion: new(o.GetResourceVersion())})
 	if client.IgnoreNotFound(err) != nil && !apierrors.IsConflict(err) {
 		return true, fmt.Errorf("deleting %s after the deletion of %s: %w", o.GetName(), name, err)

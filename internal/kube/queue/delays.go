@@ -73,6 +73,7 @@ func (d *delays) add(r request, due time.Time) {
 	if known, ok := d.byRequest[r]; ok && !added.due.Before(known.due) {
 		return
 	}
+
 	d.remove(r)
 	d.byRequest[r] = added
 	d.order.ReplaceOrInsert(added)
@@ -196,6 +197,7 @@ func (q *delayingQueue) AddWithOpts(o priorityqueue.AddOpts, requests ...request
 	if q.ShuttingDown() {
 		return
 	}
+
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	// Read the clock once. A second reading could follow a jump that the check has missed, and add the jump to the delay.

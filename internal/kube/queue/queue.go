@@ -113,6 +113,7 @@ func (q *queue) GetWithPriority() (_ request, priority int, shutdown bool) {
 	if q.ShuttingDown() {
 		return request{}, 0, true
 	}
+
 	select {
 	case q.workerReady <- struct{}{}:
 	case <-q.running.Done():

@@ -62,10 +62,12 @@ func (c Closer) Update(ctx context.Context, owner client.Object, cluster *cluste
 	for i := range found {
 		found[i].machineEnd = c.Deletions.EndOf(key, found[i].machine)
 	}
+
 	hasMachine := func(n Node) bool { return !n.IsLeftBehind() }
 	if !slices.ContainsFunc(found, Node.needsWrite) && !slices.ContainsFunc(found, Node.needsDeletion) {
 		return slices.DeleteFunc(found, hasMachine), workload.Result{Outcome: workload.Done}
 	}
+
 	machines := &clusterMachines{reader: c.APIReader, cluster: key}
 	result := c.Nodes.Do(ctx, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(owner)}, cluster, func(ctx context.Context) error {
 		return c.Nodes.Clusters.Do(ctx, key, func(live client.Client) (err error) {
@@ -103,11 +105,13 @@ func (c Closer) Release(ctx context.Context, sm *v1alpha1.ScheduledMachine, clus
 	if !known && conditions.Has(sm, v1alpha1.NodeLeftBehindCondition) {
 		return workload.Result{Outcome: workload.Unreachable, Message: capi.DescribeOutage(cluster.Name)}
 	}
+
 	var released []Node
 	for _, suspect := range OfScheduledMachine(sm, nil, linked) {
 		suspect.minClaim = adopted
 		released = append(released, Node{Suspect: suspect, claim: adopted})
 	}
+
 	_, result := c.Update(ctx, sm, cluster, released)
 	return result
 }
@@ -124,6 +128,7 @@ func confirm(ctx context.Context, live client.Client, machines *clusterMachines,
 	case node.UID != cached.uid || node.Spec.ProviderID != cached.ProviderID:
 		return gone, node, nil
 	}
+
 	current, err := machines.judge(ctx, cached.withStateOf(node))
 	if err != nil {
 		return cached, node, fmt.Errorf("%w: %w", workload.ErrManagementCluster, err)
@@ -140,6 +145,7 @@ func (c Closer) update(ctx context.Context, live client.Client, owner client.Obj
 	if err != nil {
 		return current, err
 	}
+
 	plan := taints.Plan{Taints: node.Spec.Taints}
 	switch {
 	case current.needsClosing():
@@ -147,9 +153,11 @@ func (c Closer) update(ctx context.Context, live client.Client, owner client.Obj
 	case current.needsReopening():
 		plan.Include(taints.Reopen(v1alpha1.ClosingTaint))
 	}
+
 	if plan.Empty() {
 		return current, nil
 	}
+
 	_, err = taints.Write(ctx, live, node, v1alpha1.NodeFieldManager, func(node *corev1.Node) { node.Spec.Taints = plan.Taints })
 	switch {
 	case errors.Is(err, taints.ErrNodeGone):
@@ -157,6 +165,7 @@ func (c Closer) update(ctx context.Context, live client.Client, owner client.Obj
 	case err != nil:
 		return current, err
 	}
+
 	ctrl.LoggerFrom(ctx).Info("Changed the taint that keeps new Pods off a Node without a Machine", "Node", node.Name, "change", plan.Summary())
 	workload.NodeWrites.WithLabelValues(plan.WriteReason()).Inc()
 	c.Recorder.Eventf(owner, corev1.EventTypeNormal, v1alpha1.NodeTaintsAppliedEvent, "Node %s: %s", node.Name, plan.Summary())

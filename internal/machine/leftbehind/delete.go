@@ -67,6 +67,7 @@ func (c Closer) deleteNode(ctx context.Context, live client.Client, owner client
 	if err != nil || !current.needsDeletion() {
 		return current, err
 	}
+
 	// A kubelet that starts again keeps the UID of its Node, and changes only the resourceVersion.
 	err = live.Delete(ctx, node, client.Preconditions{UID: &node.UID, ResourceVersion: &node.ResourceVersion})
 	var rejection apierrors.APIStatus

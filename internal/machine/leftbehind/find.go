@@ -69,13 +69,13 @@ type Node struct {
 
 // IsLeftBehind reports whether the Node belongs in a status. A closed Node does until a Machine refers to it.
 func (n Node) IsLeftBehind() bool {
-	return n.claim < awaited || n.isClosed && n.claim != adopted
+	return n.claim < awaited || (n.isClosed && n.claim != adopted)
 }
 
 // IsStopped reports whether the kubelet of the Node has stopped. Without a provider ID, it may never have reported.
 func (n Node) IsStopped() bool {
 	wasNeverAdopted := n.ProviderID == "" && n.annotated == ""
-	return n.isDead || !n.isRunning && (wasNeverAdopted || n.isClosed)
+	return n.isDead || (!n.isRunning && (wasNeverAdopted || n.isClosed))
 }
 
 func (n Node) needsClosing() bool {
@@ -126,6 +126,7 @@ func Find(ctx context.Context, c client.Reader, cluster client.ObjectKey, suspec
 		}
 		found = append(found, node)
 	}
+
 	slices.SortFunc(found, func(a, b Node) int { return strings.Compare(a.Name, b.Name) })
 	return found, nil
 }
@@ -172,10 +173,11 @@ func (m *clusterMachines) judge(ctx context.Context, suspect Suspect) (Node, err
 			node.claim = max(node.claim, claimOf(expected, suspect))
 		}
 		node.awaitsOwnMachine = node.claim == awaited
-		if node.claim == adopted || node.awaitsOwnMachine && !suspect.isClosed {
+		if node.claim == adopted || (node.awaitsOwnMachine && !suspect.isClosed) {
 			return node, nil
 		}
 	}
+
 	machines, err := m.list(ctx)
 	for i := range machines {
 		node.claim = max(node.claim, claimOf(&machines[i], suspect))
@@ -190,7 +192,7 @@ func claimOf(machine *clusterv1.Machine, suspect Suspect) claim {
 	switch {
 	case machine.Status.NodeRef.Name == suspect.Name:
 		return adopted
-	case machine.Status.NodeRef.IsDefined(), differ(machine.Spec.ProviderID, suspect.ProviderID):
+	case machine.Status.NodeRef.IsDefined() || differ(machine.Spec.ProviderID, suspect.ProviderID):
 		return unclaimed
 	case suspect.ProviderID != "" && machine.Spec.ProviderID == suspect.ProviderID:
 		return awaited
@@ -198,7 +200,7 @@ func claimOf(machine *clusterv1.Machine, suspect Suspect) claim {
 		return contested
 	case isNamed:
 		return awaited
-	case !suspect.mayBeReused, isNewer:
+	case !suspect.mayBeReused || isNewer:
 		return unclaimed
 	case suspect.isRunning: // A reused host can register before its next Machine shows the provider ID.
 		return awaited
@@ -256,9 +258,11 @@ func DescribeStopped(cluster string, found []Node) string {
 			failure = cmp.Or(failure, node.deletionFailure)
 		}
 	}
+
 	if len(names) == 0 {
 		return ""
 	}
+
 	message := fmt.Sprintf("Cluster %s has stopped Nodes that Cluster API did not delete with their Machines, usually because they have no provider ID: %s. "+
 		"If their hosts were reset or deleted, run `kubectl delete node NODE`. "+howToKeep, cluster, status.JoinTruncated(names))
 	if failure != "" {

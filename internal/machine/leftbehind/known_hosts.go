@@ -99,6 +99,7 @@ func (m *HostMemory) Record(stored []v1alpha1.KnownHost, pools []Pool) []v1alpha
 			listed.Insert(keyOf(entry))
 		}
 	}
+
 	hasNode := sets.New[entryKey]()
 	for _, p := range pools {
 		for _, suspect := range p.Suspects {
@@ -113,9 +114,11 @@ func (m *HostMemory) Record(stored []v1alpha1.KnownHost, pools []Pool) []v1alpha
 			}
 		}
 	}
+
 	if len(added) == 0 {
 		return withinLimits(kept)
 	}
+
 	slices.SortFunc(added, func(a, b v1alpha1.KnownHost) int {
 		return strings.Compare(a.Pool+"/"+a.NodeName, b.Pool+"/"+b.NodeName)
 	})

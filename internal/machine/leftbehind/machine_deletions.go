@@ -56,6 +56,7 @@ func (d *MachineDeletions) Watch() predicate.Predicate {
 		}
 		return true
 	}
+
 	events := predicate.NewPredicateFuncs(record)
 	// A deletion that the watch has missed can be much older than its event.
 	events.DeleteFunc = func(e event.DeleteEvent) bool { return e.DeleteStateUnknown || record(e.Object) }

@@ -44,7 +44,7 @@ func IndexByPool(nodes []corev1.Node, hosts Hosts) PoolIndex {
 		}
 		machine := node.Annotations[clusterv1.MachineAnnotation]
 		switch {
-		case taints.IsLeftBehind(node), machine == "" && node.Annotations[clusterv1.OwnerKindAnnotation] == "":
+		case taints.IsLeftBehind(node) || (machine == "" && node.Annotations[clusterv1.OwnerKindAnnotation] == ""):
 			index.addByName(node, hosts)
 		case machine != "":
 			index.addByAnnotation(node, machine)

@@ -91,6 +91,7 @@ func (s Suspect) withStateOf(node *corev1.Node) Suspect {
 			s.readinessChanged = c.LastTransitionTime.Time
 		}
 	}
+
 	hasRole := func(role string) bool { return metav1.HasLabel(node.ObjectMeta, "node-role.kubernetes.io/"+role) }
 	if slices.ContainsFunc(controlPlaneRoles, hasRole) {
 		s.minClaim = max(s.minClaim, contested)
@@ -122,7 +123,7 @@ func wasNeverAdopted(node *corev1.Node) bool {
 // than a taint that is added only then. The Ready condition of a host that is off is Unknown.
 func isRunning(node *corev1.Node) bool {
 	isStarting := workload.Readiness(node) == corev1.ConditionFalse
-	return util.IsNodeReady(node) || isStarting && node.Annotations[clusterv1.MachineAnnotation] == ""
+	return util.IsNodeReady(node) || (isStarting && node.Annotations[clusterv1.MachineAnnotation] == "")
 }
 
 // OfScheduledMachine returns the Nodes that have the annotation, a name or the provider ID of a ScheduledMachine's last
@@ -165,7 +166,7 @@ func isForeign(node *corev1.Node, namespace string) bool {
 // hasNameOf reports whether the name of a Node links it to a ScheduledMachine. An unrelated Node can have the same name.
 func hasNameOf(node *corev1.Node, sm *v1alpha1.ScheduledMachine, hostNames []string) bool {
 	hadMachine := sm.Status.LastScheduledTime != nil || taints.IsLeftBehind(node)
-	isNamed := node.Name == sm.Name || node.Spec.ProviderID == "" && slices.Contains(hostNames, node.Name)
+	isNamed := node.Name == sm.Name || (node.Spec.ProviderID == "" && slices.Contains(hostNames, node.Name))
 	hasLastName := node.Name == sm.Status.LastNodeName && !awaitsCloud(node)
 	return (isNamed || hasLastName) && hadMachine && !isOtherHost(node, sm.Status.LastProviderID)
 }

@@ -52,7 +52,7 @@ func BlockedDrain(o Owner, machines []*clusterv1.Machine) *metav1.Condition {
 	for _, m := range machines {
 		hasTimeout := ptr.Deref(m.Spec.Deletion.NodeDrainTimeoutSeconds, 0) > 1
 		switch {
-		case m.Status.Deletion == nil, !hasTimeout, !capi.IsDrainBlocked(m):
+		case m.Status.Deletion == nil || !hasTimeout || !capi.IsDrainBlocked(m):
 		case stored == nil:
 			return &metav1.Condition{
 				Type: v1alpha1.DrainBlockedCondition, Status: metav1.ConditionTrue, LastTransitionTime: m.Status.Deletion.NodeDrainStartTime,
@@ -76,10 +76,12 @@ func UnseenTimeout(o Owner, machines []*clusterv1.Machine, timeout time.Duration
 	if blocked == nil || timeout <= time.Second || ResumedAt(o, now).After(blocked.LastTransitionTime.Time) {
 		return time.Time{}, ""
 	}
+
 	deadline := blocked.LastTransitionTime.Add(timeout)
 	showsNoTimeout := func(m *clusterv1.Machine) bool { // The wait for volumes has no start while the drain continues.
 		return describesDrainOf(blocked, m) && m.Status.Deletion.WaitForNodeVolumeDetachStartTime.Time.Before(deadline)
 	}
+
 	if now.Before(deadline) || slices.ContainsFunc(machines, showsNoTimeout) {
 		return time.Time{}, ""
 	}

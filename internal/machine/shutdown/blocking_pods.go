@@ -49,6 +49,7 @@ func (n Node) BlockingPods(ctx context.Context, now time.Time) ([]string, error)
 	if err != nil || len(pods) == 0 {
 		return nil, err
 	}
+
 	rules := n.readDrainRules(ctx, now)
 	var namespaces map[string]labels.Set
 	if rules.selectNamespaces() {
@@ -56,10 +57,11 @@ func (n Node) BlockingPods(ctx context.Context, now time.Time) ([]string, error)
 			return nil, fmt.Errorf("listing Namespaces to evaluate MachineDrainRules: %w", err)
 		}
 	}
+
 	var names []string
 	for _, pod := range pods {
 		// A Pod in a Namespace that is newer than the list counts until the next check.
-		if namespace, known := namespaces[pod.Namespace]; namespaces != nil && !known || !rules.skip(pod.Labels, namespace) {
+		if namespace, known := namespaces[pod.Namespace]; (namespaces != nil && !known) || !rules.skip(pod.Labels, namespace) {
 			names = append(names, pod.Namespace+"/"+pod.Name)
 		}
 	}
@@ -116,6 +118,7 @@ func (n Node) readDrainRules(ctx context.Context, now time.Time) drainRules {
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list MachineDrainRules, so the Pods that they skip keep the Node from being idle")
 		return nil
 	}
+
 	rules := slices.DeleteFunc(slices.Clone(all), func(rule clusterv1.MachineDrainRule) bool {
 		return len(rule.Spec.Machines) > 0 && !slices.ContainsFunc(rule.Spec.Machines, func(s clusterv1.MachineDrainRuleMachineSelector) bool {
 			return selects(s.Selector, n.Machine.Labels) && selects(s.ClusterSelector, n.Cluster.Labels)
@@ -147,5 +150,5 @@ func (rules drainRules) skip(pod, namespace labels.Set) bool {
 // selects reports whether a selector of a MachineDrainRule matches. An omitted selector matches everything.
 func selects(selector *metav1.LabelSelector, set labels.Set) bool {
 	parsed, err := metav1.LabelSelectorAsSelector(selector)
-	return selector == nil || err == nil && parsed.Matches(set)
+	return selector == nil || (err == nil && parsed.Matches(set))
 }

@@ -75,6 +75,7 @@ func (d Drain) Cordon(ctx context.Context, workload client.Client, node *corev1.
 	if node.Spec.Unschedulable && !HasDrainCordon(node) {
 		return nil
 	}
+
 	_, err := taints.Write(ctx, workload, node, v1alpha1.NodeFieldManager, func(node *corev1.Node) {
 		node.Spec.Unschedulable = true
 		setTime(&node.ObjectMeta, cordonAnnotation, d.Started)

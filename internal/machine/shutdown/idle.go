@@ -88,7 +88,7 @@ func (n Node) Close(ctx context.Context, now time.Time) (work Work, result workl
 		}
 		added, closed := taints.Closed(node, n.Taint)
 		switch err = n.writeTaints(ctx, node, taints.Close(n.Taint, now)); {
-		case !closed, err != nil:
+		case !closed || err != nil:
 		case now.Sub(added) < idlePollInterval:
 			return idlePollInterval - now.Sub(added), nil
 		default:
@@ -183,6 +183,7 @@ func (n Node) writeTaints(ctx context.Context, node *corev1.Node, change func(*c
 	if plan.Empty() {
 		return nil
 	}
+
 	err := n.withClient(ctx, func(live client.Client) error {
 		_, err := taints.Write(ctx, live, node, v1alpha1.NodeFieldManager, func(node *corev1.Node) { node.Spec.Taints = plan.Taints })
 		return err
@@ -193,6 +194,7 @@ func (n Node) writeTaints(ctx context.Context, node *corev1.Node, change func(*c
 	case err != nil:
 		return err
 	}
+
 	ctrl.LoggerFrom(ctx).Info("Changed the taints that keep new Pods off a Node during its shutdown", "Node", node.Name, "change", plan.Summary())
 	workload.NodeWrites.WithLabelValues(plan.WriteReason()).Inc()
 	n.Recorder.Eventf(n.Object, corev1.EventTypeNormal, v1alpha1.NodeTaintsAppliedEvent, "Node %s: %s", node.Name, plan.Summary())

@@ -99,11 +99,13 @@ func (all Notices) WholeWindowWarning(p Policy, plan *schedule.Plan, now time.Ti
 	if len(all) == 0 {
 		return ""
 	}
+
 	plan = plan.WithBookings(nil) // A short Booking is no mistake in the schedule.
 	opens, found := plan.Next(now)
 	if plan.Active(now) {
 		opens, found = plan.Previous(now)
 	}
+
 	for i := 0; i < MaxTransitions && found && opens.Before(now.AddDate(0, 0, 7)); i++ {
 		drain := p.NextDrain(plan, time.Time{}, opens)
 		if drain.IsZero() {

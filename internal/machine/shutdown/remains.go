@@ -78,6 +78,7 @@ func (p Policy) Judge(m *clusterv1.Machine, r Remains) Loss {
 	if r.WaitsEndedAt.IsZero() {
 		return Loss{}
 	}
+
 	var reasons, sentences []string
 	if r.Volumes && !skipsWait(p.VolumeTimeout(m)) {
 		reasons = append(reasons, v1alpha1.VolumeDetachTimedOutReason)
@@ -118,12 +119,14 @@ func (p Policy) RemainsOf(m *clusterv1.Machine, now time.Time) Remains {
 	if stage != Terminating {
 		r.Report = conditions.GetMessage(m, clusterv1.MachineDeletingCondition)
 	}
+
 	switch {
 	case r.Volumes:
 		r.WaitsEndedAt = volumeDeadline
 	case stage == Terminating && !steps.NodeDrainStartTime.IsZero(): // The Machine does not record when its volumes detached.
 		r.WaitsEndedAt = cmp.Or(drainEnd, steps.NodeDrainStartTime.Time)
 	}
+
 	r.ReleasedAt = r.WaitsEndedAt
 	return r
 }

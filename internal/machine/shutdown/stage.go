@@ -99,6 +99,7 @@ func (p Policy) deletionAt(machine *clusterv1.Machine, now time.Time) (Stage, ti
 			return overdue, time.Time{}
 		}
 	}
+
 	deletion := ptr.Deref(machine.Status.Deletion, clusterv1.MachineDeletionStatus{})
 	switch conditions.GetReason(machine, clusterv1.MachineDeletingCondition) {
 	case clusterv1.MachineDeletingDrainingNodeReason:

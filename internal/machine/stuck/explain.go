@@ -88,12 +88,14 @@ func (e *Explainer) explain(ctx context.Context, machine *clusterv1.Machine, fir
 	if machine == nil {
 		return Explanation{}
 	}
+
 	explanation := Explanation{Cause: TerminalFailure(machine)}
 	explanation.IsError = explanation.Cause != ""
 	isDeleting := !machine.DeletionTimestamp.IsZero()
-	if e == nil || !isDeleting && !WaitsForHost(machine) {
+	if e == nil || (!isDeleting && !WaitsForHost(machine)) {
 		return explanation
 	}
+
 	now := e.clock.Now()
 	due := machine.CreationTimestamp.Add(firstRead)
 	if isDeleting {
@@ -103,6 +105,7 @@ func (e *Explainer) explain(ctx context.Context, machine *clusterv1.Machine, fir
 		explanation.RecheckAfter = due.Sub(now)
 		return explanation
 	}
+
 	slowAt := SlowAt(machine)
 	explanation.IsSlowDeletion = !slowAt.IsZero() && !now.Before(slowAt)
 	if isDeleting && !waitsForHostDeletion(machine) {
@@ -117,6 +120,7 @@ func (e *Explainer) explain(ctx context.Context, machine *clusterv1.Machine, fir
 	if seen.quote != "" {
 		explanation.Cause = join(". ", explanation.Cause, fmt.Sprintf("%s %s reports %s", ref.Kind, ref.Name, seen.quote))
 	}
+
 	switch {
 	case isDeleting && !seen.isGone && isHopeless(machine, seen, now):
 		object := &metav1.ObjectMeta{Namespace: machine.Namespace, Name: ref.Name, Finalizers: seen.finalizers}

@@ -69,6 +69,7 @@ func quote(obj *unstructured.Unstructured) (quoted string, isError bool) {
 			}
 		}
 	}
+
 	isError = isError || cmp.Or(failures...) != ""
 	details := join("; ", slices.Concat(failures, messages, reasons)...)
 	if details == "" && obj.GetDeletionTimestamp() != nil {

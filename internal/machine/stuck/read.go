@@ -66,6 +66,7 @@ func (e *Explainer) read(ctx context.Context, machine *clusterv1.Machine, now ti
 	if !isDue {
 		return last
 	}
+
 	limited, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
 	obj, err := external.GetObjectFromContractVersionedRef(limited, e.reader, ref, machine.Namespace)
@@ -83,9 +84,11 @@ func (e *Explainer) read(ctx context.Context, machine *clusterv1.Machine, now ti
 		current.finalizers = obj.GetFinalizers()
 		current.deleted = obj.GetDeletionTimestamp()
 	}
+
 	if requestID.ReplaceAllString(current.quote, "") == requestID.ReplaceAllString(last.quote, "") {
 		current.quote = last.quote // Another attempt with the same error must not cause a status write.
 	}
+
 	e.memory.store(machine.UID, current)
 	return current
 }
@@ -126,6 +129,7 @@ func (m *memory) recall(machine types.UID, kind schema.GroupKind, now time.Time)
 	if m.machines[machine] == nil {
 		m.machines[machine] = &entry{}
 	}
+
 	known := m.machines[machine]
 	known.askedAt = now
 	last = known.reading
@@ -135,10 +139,12 @@ func (m *memory) recall(machine types.UID, kind schema.GroupKind, now time.Time)
 		last.isForbidden = failed.isForbidden
 		return last, false
 	}
+
 	turns := (len(m.machines) + readsPerInterval - 1) / readsPerInterval
 	if now.Sub(known.readAt) < time.Duration(turns)*interval || m.reads >= readsPerInterval {
 		return last, false
 	}
+
 	m.reads++
 	known.readAt = now
 	return last, true

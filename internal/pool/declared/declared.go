@@ -110,9 +110,11 @@ func (t *Taints) readScheduledPools(s Sources) {
 	if err != nil {
 		t.Invalid = append(t.Invalid, field.Invalid(path, field.OmitValueType{}, err.Error()))
 	}
+
 	for _, taint := range stored.All() { // The merged list may be longer than the limit for one object.
 		t.Invalid = append(t.Invalid, taints.Validate([]v1alpha1.NodeTaint{taint}, path)...)
 	}
+
 	t.Scheduled = stored
 
 	for _, sp := range s.Schedules {

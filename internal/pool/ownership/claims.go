@@ -65,6 +65,7 @@ func (c Claims) Explain(pin *Pin, caution string) string {
 	if pin.Remedy == "" {
 		return problem
 	}
+
 	remedy := pin.Remedy + caution
 	if pin.Temporary || HasExternalAutoscaler(c.Pool) {
 		return problem + ": " + remedy
@@ -107,10 +108,12 @@ func (c Claims) BoundsPin() *Pin {
 	if c.TakenOver {
 		return nil
 	}
+
 	owners, entry := c.Owners.OfAnnotations(sizing.BoundKeys...), c.Topology
 	if entry == nil || !owners.Has(TopologyManager) {
 		return c.applierPin(owners)
 	}
+
 	const cause = "because the topology sets the autoscaler bounds"
 	if entry.annotations[minSizeKey] != "" || entry.annotations[maxSizeKey] != "" {
 		return &Pin{Cause: cause, Remedy: fmt.Sprintf("remove %s from %s.metadata of Cluster %s",
@@ -131,6 +134,7 @@ func (c Claims) applierPin(ofField Owners) *Pin {
 	if len(tools) == 0 || c.IsHandedOver() {
 		return nil
 	}
+
 	hasReplicas := len(c.toolsOf(c.Owners.OfReplicas())) > 0
 	hasBounds := c.Target.HasScheduledPool() && len(c.toolsOf(c.Owners.OfAnnotations(sizing.BoundKeys...))) > 0
 	return &Pin{
@@ -157,6 +161,7 @@ func (c Claims) DescribeRevert(scheduled sizing.Decision, current sizing.State) 
 	if scheduled.IsAwake || c.TakenOver {
 		return ""
 	}
+
 	var tools Owners
 	reverted := func(ofField Owners, differs bool) bool {
 		if !differs || len(ofField) != 1 || !ofField[0].isTool() {
@@ -165,9 +170,11 @@ func (c Claims) DescribeRevert(scheduled sizing.Decision, current sizing.State) 
 		tools = append(tools, ofField[0])
 		return true
 	}
+
 	revertedBound := func(key string, bound int32) bool {
 		return c.Target.HasScheduledPool() && reverted(c.Owners.OfAnnotations(key), c.Pool.GetAnnotations()[key] != fmt.Sprint(bound))
 	}
+
 	size := scheduled.Wanted
 	lines := describeFields(reverted(c.Owners.OfReplicas(), size.Clamp(current.Replicas) != current.Replicas),
 		revertedBound(minSizeKey, size.Min) || revertedBound(maxSizeKey, size.Max))
@@ -185,13 +192,16 @@ func (c Claims) ClientSideApplyRisk() string {
 	if c.TakenOver {
 		return ""
 	}
+
 	var applied struct {
 		Metadata struct{ Annotations map[string]string }
 		Spec     struct{ Replicas *int32 }
 	}
+
 	if json.Unmarshal([]byte(c.Pool.GetAnnotations()[corev1.LastAppliedConfigAnnotation]), &applied) != nil || c.IsHandedOver() {
 		return ""
 	}
+
 	_, hasBounds := sizing.BoundsOf(applied.Metadata.Annotations).Size()
 	lines := describeFields(applied.Spec.Replicas != nil, hasBounds && c.Target.HasScheduledPool())
 	if lines == "" {

@@ -62,6 +62,7 @@ func CheckSize(ctx context.Context, c client.Writer, p pool.Pool, size sizing.St
 	for key, value := range (sizing.State{Bounds: size.Bounds}).Annotations() {
 		annotations[key] = value
 	}
+
 	patch := codec.Encode(map[string]any{
 		"metadata": map[string]any{"annotations": annotations},
 		"spec":     map[string]any{"replicas": size.Replicas},

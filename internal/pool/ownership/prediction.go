@@ -61,15 +61,18 @@ func (c Claims) conflict() Conflict {
 	if !c.Target.HasScheduledPool() {
 		return Conflict{}
 	}
+
 	var order string
 	if !c.Pool.WasScheduled() {
 		order = handoverOrder
 	}
+
 	for _, pin := range []*Pin{c.ReplicasPin(), c.BoundsPin()} {
 		if pin != nil && !pin.Temporary {
 			return Conflict{Obstacle: &sizing.Obstacle{Reason: sizing.ReplicasPinnedReason, Message: c.Explain(pin, order)}}
 		}
 	}
+
 	risk := c.ClientSideApplyRisk()
 	if risk == "" {
 		return Conflict{}

@@ -31,6 +31,7 @@ func DescribeManualScaling(p pool.Pool) string {
 	if state.Applied.Mode != sizing.Sized || !deviates {
 		return ""
 	}
+
 	others := Of(p).OfReplicas().where(func(o Owner) bool {
 		if state.TakenOver { // A tool stays an owner although the policy replaces its value.
 			return o.Subresource == "scale"

@@ -51,6 +51,7 @@ func TopologyOf(cluster *clusterv1.Cluster, p pool.Pool) *TopologyEntry {
 			return &TopologyEntry{"machineDeployments", name, md.Class, md.Replicas, md.Metadata.Annotations}
 		}
 	}
+
 	for _, mp := range workers.MachinePools {
 		if mp.Name == name && p.IsMachinePool() {
 			return &TopologyEntry{"machinePools", name, mp.Class, mp.Replicas, mp.Metadata.Annotations}

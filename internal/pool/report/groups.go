@@ -76,6 +76,7 @@ func sharedState(p v1alpha1.PoolStatus) v1alpha1.PoolStatus {
 	if !hasDeadline {
 		p.Outcome = nil
 	}
+
 	p.Verdict.Message = ""
 	if health.FindingOf(p.Verdict).NeedsAttention() {
 		p.Verdict.Message = GroupMessage

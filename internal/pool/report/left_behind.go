@@ -84,6 +84,7 @@ func (o Observation) LeftBehind() map[client.ObjectKey][]leftbehind.Node {
 	if o.state.Reason == v1alpha1.DisabledReason {
 		return nil
 	}
+
 	byCluster := map[client.ObjectKey][]leftbehind.Node{}
 	for i := range o.pools {
 		p := &o.pools[i]

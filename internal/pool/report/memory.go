@@ -51,6 +51,7 @@ func (m *memory) decide(p pool.Pool, sources []sizing.Source, now time.Time) *de
 	if m == nil {
 		return &decided{decision: sizing.Decide(p.Input(sources, now))}
 	}
+
 	known := m.previous[p.GetUID()]
 	if known != nil && known.resourceVersion == p.GetResourceVersion() {
 		decision, holds := known.decision.Reuse(sources, now)
@@ -60,6 +61,7 @@ func (m *memory) decide(p pool.Pool, sources []sizing.Source, now time.Time) *de
 			return known
 		}
 	}
+
 	fresh := &decided{resourceVersion: p.GetResourceVersion(), decision: sizing.Decide(p.Input(sources, now))}
 	if p.GetUID() != "" && p.Has(fresh.decision.State) {
 		m.current[p.GetUID()] = fresh

@@ -34,9 +34,11 @@ func setNextSize(st *v1alpha1.ScheduledPoolStatus, listed, omitted []v1alpha1.Po
 	for i := range all {
 		first = instants.Earliest(first, all[i].NextSizeTime.Time)
 	}
+
 	if first.IsZero() {
 		return
 	}
+
 	var total sizing.Size
 	for i := range all {
 		text := all[i].Size
@@ -46,6 +48,7 @@ func setNextSize(st *v1alpha1.ScheduledPoolStatus, listed, omitted []v1alpha1.Po
 		size, _ := sizing.ParseSize(text) // The text comes from sizing.Size.String.
 		total = sizing.Sum(total, size)
 	}
+
 	st.NextSizeTime = metav1.NewTime(first)
 	st.NextSize = total.String()
 }

@@ -139,6 +139,7 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 	if o.causes == nil {
 		o.causes = map[string]cause{}
 	}
+
 	seen.waits = &o.waits
 	seen.causes = o.causes
 	seen.stopping = &o.stopping
@@ -153,10 +154,12 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 			return seen, err
 		}
 	}
+
 	matching, controlPlanes, err := schedules.Selected(ctx, c, sp)
 	if err != nil {
 		return seen, err
 	}
+
 	seen.controlPlanes = pool.DescribeControlPlanes(controlPlanes...)
 	o.memory.nextStatus()
 	reader := Reader{Evaluator: &evaluator, VariableEnabled: o.VariableEnabled, KnownOutage: o.KnownOutage, memory: &o.memory}
@@ -189,6 +192,7 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 		observed.cause = o.causes[p.String()]
 		seen.pools = append(seen.pools, observed)
 	}
+
 	err = seen.readLastCluster(ctx, c)
 	return seen, err
 }
@@ -236,6 +240,7 @@ func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Clu
 	if err := observed.observeTaintVariable(ctx, r.Evaluator.Reader, cluster); err != nil {
 		return observed, err
 	}
+
 	sources, err := r.Evaluator.Sources(ctx, p)
 	if err != nil {
 		return observed, err
@@ -245,12 +250,14 @@ func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Clu
 	} else {
 		observed.ignoredVariable = warnAboutIgnoredVariable(r.Evaluator, cluster, p)
 	}
+
 	observed.decided = r.memory.decide(p, sources, r.Evaluator.Now)
 	obstacle := p.ObstacleTo(observed.decision, cluster)
 	observed.keepsSize = obstacle.KeepsSize()
 	if observed.isPaused() {
 		observed.pause = obstacle.Message
 	}
+
 	observed.Progress, err = p.ReadProgress(ctx, r.Evaluator.Reader)
 	return observed, err
 }
@@ -262,7 +269,8 @@ func (o *Observation) readLastCluster(ctx context.Context, c client.Reader) erro
 		o.lastCluster = o.pools[0].ClusterName()
 	case last != "" && (last == sp.Spec.ClusterName || sp.Status.ObservedGeneration == sp.Generation):
 		cluster, err := inputs.ReadCluster(ctx, c, sp.Namespace, last)
-		o.lastCluster, o.clustersDeleted = last, cluster == nil || !cluster.DeletionTimestamp.IsZero()
+		o.lastCluster = last
+		o.clustersDeleted = cluster == nil || !cluster.DeletionTimestamp.IsZero()
 		return err
 	}
 	return nil

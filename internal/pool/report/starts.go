@@ -88,12 +88,13 @@ func (s timedStart) next(p *observedPool, active bool, now time.Time) timedStart
 	switch {
 	case active && s.wasInactive && waiting:
 		s.MachineStart = v1alpha1.MachineStart{Created: timestamp}
-	case !running, active && waiting:
+	case !running || (active && waiting):
 	case active && p.ReadyNodes > s.readyNodes:
 		s.Ready = timestamp
 	default: // The wait ended without a new Node.
 		s.MachineStart = v1alpha1.MachineStart{}
 	}
+
 	s.wasInactive = !active
 	s.readyNodes = p.ReadyNodes
 	return s
@@ -119,6 +120,7 @@ func adoptSlowestStarts(sp *v1alpha1.ScheduledPool, all []observedPool) {
 	if ptr.Deref(sp.Status.InSchedule, true) || slices.ContainsFunc(all, startsEarly) {
 		return
 	}
+
 	var longest time.Duration
 	for i := range all {
 		history := all[i].LastStarts()

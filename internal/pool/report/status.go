@@ -46,6 +46,7 @@ func ComputeStatus(seen Observation, now time.Time) ctrl.Result {
 		state.Message = "The schedule is disabled, so this ScheduledPool does not control the size of any pool"
 		controlled = nil
 	}
+
 	seen.stopping.withhold(seen.pools, now)
 	measure(controlled, now)
 	desired, ready, measured := totals(seen.pools)
@@ -55,11 +56,13 @@ func ComputeStatus(seen Observation, now time.Time) ctrl.Result {
 		Pools: new(int32(len(seen.pools))), PoolStatuses: listed, OmittedPools: int32(len(omitted)), OmittedPoolGroups: groupPools(omitted),
 		DesiredReplicas: &desired, ReadyNodes: &ready, Outcome: measured, LastMatchedCluster: seen.lastCluster, Override: seen.activeOverride(now),
 	}
+
 	sp.Status.KnownHosts = hostsThatFit(before.KnownHosts, sp.Status.OmittedPoolGroups)
 	setScheduleStatus(sp, seen.plan, *state, now)
 	if len(controlled) > 0 {
 		setNextSize(&sp.Status, listed, omitted)
 	}
+
 	tainted := taintedCondition(seen)
 	setTaintConditions(sp, tainted)
 	status.Set(sp, withControlPlanes(withTaints(readyCondition(seen), tainted), seen))
@@ -71,6 +74,7 @@ func ComputeStatus(seen Observation, now time.Time) ctrl.Result {
 		recordStart(before, sp, now)
 		adoptSlowestStarts(sp, seen.pools)
 	}
+
 	result := ctrl.Result{RequeueAfter: requeue.After(now, seen.nextChange(now))}
 	if seen.clustersDeleted && len(seen.errs) == 0 {
 		conditions.Delete(sp, v1alpha1.StalledCondition)
@@ -87,6 +91,7 @@ func (o Observation) nextChange(now time.Time) time.Time {
 			times = append(times, override.Spec.Until.Time)
 		}
 	}
+
 	for i := range o.pools {
 		times = append(times, o.pools[i].decision.Until(), outcome.NextDeadline(o.pools[i].measured))
 		if o.pools[i].unsearched {
@@ -116,7 +121,9 @@ func setScheduleStatus(sp *v1alpha1.ScheduledPool, plan *schedule.Plan, state sc
 	status.Set(sp, active)
 	if st := &sp.Status; state.Wants != schedule.Keep {
 		activation, cleanup := plan.Edges(now)
-		st.NextActivation, st.NextCleanup, st.NextChange = metav1.NewTime(activation), metav1.NewTime(cleanup), metav1.NewTime(state.Until)
+		st.NextActivation = metav1.NewTime(activation)
+		st.NextCleanup = metav1.NewTime(cleanup)
+		st.NextChange = metav1.NewTime(state.Until)
 		st.InSchedule = new(state.Wants == schedule.On)
 	}
 }
@@ -128,10 +135,12 @@ func setRiskCondition(sp *v1alpha1.ScheduledPool, all []observedPool) {
 	for i := range all {
 		worst.Raise(all[i].Risk())
 	}
+
 	if worst.Reason == "" {
 		conditions.Delete(sp, atRisk)
 		return
 	}
+
 	message := describePools(all, func(p observedPool) string {
 		if p.Risk().Health < worst.Health {
 			return ""
@@ -158,7 +167,7 @@ func recordStart(before v1alpha1.ScheduledPoolStatus, sp *v1alpha1.ScheduledPool
 		current = nil
 	case waiting && !ptr.Deref(before.InSchedule, true):
 		current = &v1alpha1.PoolStart{Started: timestamp}
-	case waiting, current == nil, !current.Ready.IsZero():
+	case waiting || current == nil || !current.Ready.IsZero():
 	case outcome.ReadyNodes(st.Outcome) > outcome.ReadyNodes(before.Outcome) && hasMissingNodes(before.Outcome):
 		current.Ready = timestamp
 	default: // The wait ended without a new Node.
@@ -175,6 +184,7 @@ func EmitEvents(before, sp *v1alpha1.ScheduledPool, emit status.EmitFunc) {
 	if active := conditions.Get(sp, v1alpha1.ScheduleActiveCondition); schedule.Overridden(active.Reason) {
 		emit(corev1.EventTypeNormal, v1alpha1.OverriddenEvent, active.Message)
 	}
+
 	ready := conditions.Get(sp, v1alpha1.ReadyCondition)
 	stalls := ready.Reason == conditions.GetReason(sp, v1alpha1.StalledCondition)
 	isProblem := stalls || ready.Reason == v1alpha1.PoolScalingBlockedReason || ready.Reason == pool.NotWatchedReason
@@ -187,12 +197,14 @@ func EmitEvents(before, sp *v1alpha1.ScheduledPool, emit status.EmitFunc) {
 	if tainted := conditions.Get(sp, v1alpha1.NodeTaintedCondition); tainted != nil && tainted.Reason == v1alpha1.PoolSettlingReason {
 		emit(corev1.EventTypeNormal, tainted.Reason, tainted.Message)
 	}
+
 	for _, fault := range []string{pool.ScheduleAtRiskCondition, v1alpha1.NodeLeftBehindCondition, pool.PoolsReportedCondition} {
 		c := conditions.Get(sp, fault)
 		if c != nil && c.Reason != conditions.GetReason(before, fault) {
 			emit(corev1.EventTypeWarning, c.Reason, c.Message)
 		}
 	}
+
 	for _, overdue := range outcome.Warnings(before.Status.Outcome, sp.Status.Outcome) {
 		if overdue.Reason != ready.Reason {
 			emit(corev1.EventTypeWarning, overdue.Reason, overdue.Message)

@@ -46,13 +46,16 @@ func ReportsOf(sp *v1alpha1.ScheduledPool) Reports {
 		status:   sp.Status,
 		ready:    ptr.Deref(conditions.Get(sp, v1alpha1.ReadyCondition), metav1.Condition{}),
 	}
+
 	if !r.listMatchesTotals() {
 		r.status.PoolStatuses = nil
 	}
+
 	r.status.OmittedPoolGroups = withSortedNames(r.status.OmittedPoolGroups)
 	for _, listed := range r.status.PoolStatuses {
 		r.subtractOutcome(listed.Outcome, 1)
 	}
+
 	for _, group := range r.status.OmittedPoolGroups {
 		r.subtractOutcome(group.Outcome, int32(len(group.Names)))
 	}
@@ -85,7 +88,7 @@ func (r Reports) listMatchesTotals() bool {
 		ready += listed.ReadyNodes
 		hasReason = hasReason || listed.Reason == r.ready.Reason
 	}
-	return r.status.OmittedPools > 0 || hasReason && ready == ptr.Deref(r.status.ReadyNodes, 0)
+	return r.status.OmittedPools > 0 || (hasReason && ready == ptr.Deref(r.status.ReadyNodes, 0))
 }
 
 // subtract takes a listed deviation out of a total. The rest gets its times, because the list is sorted by deadline.
@@ -114,12 +117,14 @@ func (r Reports) Of(p pool.Pool) (report v1alpha1.PoolStatus, found bool) {
 			return report, true
 		}
 	}
+
 	for i := range r.status.PoolStatuses {
 		listed := &r.status.PoolStatuses[i]
 		if listed.Name == name && listed.Kind == p.Kind() {
 			return *listed, true
 		}
 	}
+
 	if len(r.status.PoolStatuses) > 0 || ptr.Deref(r.status.Pools, 0) != 1 {
 		return v1alpha1.PoolStatus{Outcome: r.unlisted}, false
 	}
@@ -134,6 +139,7 @@ func (r Reports) outcomeOf(group *v1alpha1.PoolGroup) *v1alpha1.Outcome {
 	if group.Outcome != nil {
 		return group.Outcome.DeepCopy()
 	}
+
 	o := &v1alpha1.Outcome{WantedNodes: group.WantedNodes}
 	if group.Reason == v1alpha1.PoolScalingDownReason || group.Reason == v1alpha1.HostNotDeletedReason {
 		o.UnwantedHosts = r.unlisted.UnwantedHosts.DeepCopy()
@@ -147,6 +153,7 @@ func (r Reports) outcomeOf(group *v1alpha1.PoolGroup) *v1alpha1.Outcome {
 	if r.unlisted.MissingNodes == nil { // A disabled schedule measures nothing.
 		return nil
 	}
+
 	o.MissingNodes = r.unlisted.MissingNodes.DeepCopy()
 	o.MissingNodes.Count = group.WantedNodes - group.ReadyNodes
 	o.NodeLost = group.Reason == v1alpha1.PoolScalingUpReason && group.Verdict.Reason == v1alpha1.NodeMissingReason
@@ -168,6 +175,7 @@ func VerdictsOf(sp *v1alpha1.ScheduledPool) map[string]health.Finding {
 	if !published {
 		return nil
 	}
+
 	all := map[string]health.Finding{}
 	for _, p := range sp.Status.PoolStatuses {
 		f := health.FindingOf(p.Verdict)
@@ -176,6 +184,7 @@ func VerdictsOf(sp *v1alpha1.ScheduledPool) map[string]health.Finding {
 			all[p.Kind+" "+p.Name] = f
 		}
 	}
+
 	for _, group := range sp.Status.OmittedPoolGroups {
 		if group.Verdict.Severity == "" {
 			continue

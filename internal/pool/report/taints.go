@@ -60,13 +60,14 @@ func (p *observedPool) observeTaints(ctx context.Context, c client.Reader, now t
 	if slices.ContainsFunc(d.All(), func(t v1alpha1.NodeTaint) bool { return !slices.Contains(stored.All(), t) }) {
 		note(v1alpha1.TaintsNotObservedReason, "waiting for the manager to store the taints on the pool. If this lasts, check the pool's Events, pause and watch-filter label")
 	}
+
 	for i := range machines {
 		m := &machines[i]
 		switch c := conditions.Get(m, v1alpha1.NodeTaintedCondition); {
-		case !m.DeletionTimestamp.IsZero(), !m.Status.NodeRef.IsDefined():
+		case !m.DeletionTimestamp.IsZero() || !m.Status.NodeRef.IsDefined():
 		case c == nil:
 			note(v1alpha1.TaintsNotObservedReason, waitingForTaints)
-		case c.Reason == v1alpha1.NoNodeYetReason, c.Reason == v1alpha1.NodeNotReadyReason:
+		case c.Reason == v1alpha1.NoNodeYetReason || c.Reason == v1alpha1.NodeNotReadyReason:
 			if conditions.IsTrue(m, clusterv1.MachineNodeReadyCondition) { // A Node that is not Ready is no problem of its taints.
 				note(v1alpha1.TaintsNotObservedReason, "waiting for the manager to taint the Node of Machine "+m.Name)
 			}
@@ -154,6 +155,7 @@ func taintedCondition(seen Observation) *metav1.Condition {
 	default:
 		tainted = newReady(metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, "")
 	}
+
 	tainted.Type = v1alpha1.NodeTaintedCondition
 	return &tainted
 }
@@ -178,10 +180,12 @@ func setTaintConditions(sp *v1alpha1.ScheduledPool, tainted *metav1.Condition) {
 		conditions.Delete(sp, v1alpha1.TaintOwnershipConflictCondition)
 		return
 	}
+
 	conflict := metav1.Condition{Type: v1alpha1.TaintOwnershipConflictCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.NoConflictReason}
 	if tainted.Reason == v1alpha1.TaintOwnershipConflictReason {
 		conflict = metav1.Condition{Type: conflict.Type, Status: metav1.ConditionTrue, Reason: tainted.Reason, Message: tainted.Message}
 	}
+
 	status.Set(sp, *tainted)
 	status.Set(sp, conflict)
 }

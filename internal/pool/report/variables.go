@@ -45,11 +45,13 @@ func (p *observedPool) observeTaintVariable(ctx context.Context, c client.Reader
 	if !inTopology {
 		return nil
 	}
+
 	taints, declared, invalid := variables.NodeTaintsOf(cluster, ref)
 	p.taints = taints
 	if !declared && invalid == nil {
 		return nil
 	}
+
 	machines, err := p.Machines(ctx, c)
 	var first string // The order of the Machines varies, and the message must not.
 	for i := range machines {
@@ -97,6 +99,7 @@ func (r Reader) ReadVariables(ctx context.Context, p pool.Pool, cluster *cluster
 	if err != nil {
 		return VariableReport{}, err
 	}
+
 	schedules := observed.decision.Schedules()
 	hasScheduledPool := slices.ContainsFunc(schedules, func(s sizing.Source) bool { return s.Name != "" && !s.IsDisabled() })
 	hasVariable := slices.ContainsFunc(schedules, func(s sizing.Source) bool { return s.Name == "" })
@@ -116,6 +119,7 @@ func (r Reader) ReadVariables(ctx context.Context, p pool.Pool, cluster *cluster
 		}
 		return VariableReport{Finding: fault, History: kept}, nil
 	}
+
 	observed.previous = previous.Last
 	observed.cause = previous.cause
 	observed, report := r.measureAlone(ctx, observed)

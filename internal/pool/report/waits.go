@@ -53,10 +53,12 @@ func (w *waits) measure(pool string, ready metav1.Condition, isLater bool, now t
 	if !isTimed {
 		return wait{}
 	}
+
 	running := w.previous[pool]
 	if running.reason != ready.Reason {
 		running = wait{reason: ready.Reason, since: now, isLater: isLater}
 	}
+
 	running.elapsed = now.Sub(running.since)
 	w.current[pool] = running
 	return running

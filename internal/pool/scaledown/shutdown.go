@@ -81,6 +81,7 @@ func ShutdownOf(machine metav1.Object) Shutdown {
 	if !found {
 		return s
 	}
+
 	isReadable := codec.Decode(text, &s) == nil && s.Stage != ""
 	isForeignKey := func(key string) bool { return !strings.HasPrefix(key, v1alpha1.NoticeTaintPrefix) }
 	if !isReadable || slices.ContainsFunc(s.Notices, isForeignKey) {

@@ -74,10 +74,12 @@ func (e *Evaluator) evaluateSelecting(ctx context.Context, p pool.Pool) (sources
 	if e.scopes == nil {
 		e.scopes = scopeLists{}
 	}
+
 	matching, err := e.scopes.selecting(ctx, e.Reader, p)
 	if err != nil {
 		return nil, err
 	}
+
 	lastStarts := p.LastStarts()
 	for _, sp := range matching {
 		if !sp.DeletionTimestamp.IsZero() {
@@ -94,6 +96,7 @@ func (e *Evaluator) evaluateSelecting(ctx context.Context, p pool.Pool) (sources
 		}
 		sources = append(sources, s.WithLeadTime(sp, lastStarts, e.Now).WithBookings(booked.Accepted, e.Now))
 	}
+
 	isScheduled := len(sources) > 0 || p.WasScheduled()
 	if booked.unreadable != "" && isScheduled {
 		sources = append(sources, sizing.Source{Problem: booked.unreadable}) // A Booking may be the reason why the pool runs.
@@ -127,6 +130,7 @@ func (e *Evaluator) WithVariable(sources []sizing.Source, cluster *clusterv1.Clu
 	if !p.IsControlPlane() {
 		return append(sources, s)
 	}
+
 	restoring := sizing.RestoreControlPlane(p.State(), []sizing.Source{s})
 	if len(restoring) > 0 {
 		return append(sources, restoring...)
@@ -152,6 +156,7 @@ func (e *Evaluator) evaluateVariable(cluster *clusterv1.Cluster, p pool.Pool) (s
 	if ref.Kind != variables.MachineDeployment {
 		return sizing.Source{}, false
 	}
+
 	spec, err := variables.ScheduleOf(cluster, ref)
 	if err != nil {
 		return sizing.Source{Problem: err.Error()}, true
@@ -159,6 +164,7 @@ func (e *Evaluator) evaluateVariable(cluster *clusterv1.Cluster, p pool.Pool) (s
 	if spec == nil {
 		return sizing.Source{}, false
 	}
+
 	root := field.NewPath("variable " + variables.Schedule + " of " + ref.String())
 	return sizing.SourceOfVariable(spec, root, e.Now).WithBookings(e.booked[p.ClusterKey()].Accepted, e.Now), true
 }
@@ -181,6 +187,7 @@ func (e *Evaluator) readBookings(ctx context.Context, cluster client.ObjectKey) 
 	if found {
 		return booked, nil
 	}
+
 	set, err := bookings.Read(ctx, e.Reader, cluster)
 	unreadable, err := availability.Split(err)
 	if err != nil {
@@ -189,6 +196,7 @@ func (e *Evaluator) readBookings(ctx context.Context, cluster client.ObjectKey) 
 	if e.booked == nil {
 		e.booked = map[client.ObjectKey]clusterBookings{}
 	}
+
 	e.booked[cluster] = clusterBookings{Set: set, unreadable: unreadable}
 	return e.booked[cluster], nil
 }

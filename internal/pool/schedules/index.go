@@ -86,6 +86,7 @@ func IndexKeys(o client.Object) (keys []string) {
 	case *clusterv1.MachineDeployment, *clusterv1.MachinePool:
 		return scopes(pool.Of(o))
 	}
+
 	for _, label := range []string{clusterv1.MachineDeploymentNameLabel, clusterv1.MachinePoolNameLabel} {
 		if name := o.GetLabels()[label]; name != "" {
 			keys = append(keys, name)

@@ -58,6 +58,7 @@ func isSelected(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool
 	case spec.PoolSelector != nil && !object.Selects(spec.PoolSelector, p):
 		return false, nil
 	}
+
 	cluster := &clusterv1.Cluster{}
 	err := c.Get(ctx, p.ClusterKey(), cluster, client.UnsafeDisableDeepCopy)
 	if apierrors.IsNotFound(err) {
@@ -81,6 +82,7 @@ func Selected(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool) 
 	if err != nil {
 		return nil, nil, err
 	}
+
 	for _, p := range candidates {
 		selected, err := isSelected(ctx, c, sp, p)
 		switch {
@@ -92,6 +94,7 @@ func Selected(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool) 
 			workers = append(workers, p)
 		}
 	}
+
 	byName := func(a, b pool.Pool) int { return strings.Compare(a.String(), b.String()) }
 	slices.SortFunc(workers, byName)
 	slices.SortFunc(controlPlanes, byName)
@@ -140,6 +143,7 @@ func Candidates(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool
 			return nil, fmt.Errorf("listing MachinePools: %w", err)
 		}
 	}
+
 	pools := slices.Concat(pool.OfItems(deployments.Items), pool.OfItems(machinePools.Items))
 	return slices.DeleteFunc(pools, func(p pool.Pool) bool { return !isInScope(sp, p) }), nil
 }
@@ -169,10 +173,12 @@ func (known scopeLists) list(ctx context.Context, c client.Reader, namespace, sc
 	if found {
 		return items, nil
 	}
+
 	list := &v1alpha1.ScheduledPoolList{}
 	if err := pool.ListByKey(ctx, c, list, namespace, scope); err != nil {
 		return nil, fmt.Errorf("listing ScheduledPools: %w", err)
 	}
+
 	known[key] = list.Items
 	return list.Items, nil
 }
@@ -182,6 +188,7 @@ func (known scopeLists) selecting(ctx context.Context, c client.Reader, p pool.P
 	if !pool.IsIndexed(c) {
 		scopes = scopes[:1] // Without the index, one list returns the objects of all scopes.
 	}
+
 	var matching, invalid []*v1alpha1.ScheduledPool
 	for _, scope := range scopes {
 		inScope, err := known.list(ctx, c, p.GetNamespace(), scope)
@@ -201,6 +208,7 @@ func (known scopeLists) selecting(ctx context.Context, c client.Reader, p pool.P
 			}
 		}
 	}
+
 	if len(matching) > 0 || !p.WasScheduled() {
 		invalid = slices.DeleteFunc(invalid, func(sp *v1alpha1.ScheduledPool) bool {
 			matchedBefore := p.State().HasSchedule(sp.Name)
@@ -208,6 +216,7 @@ func (known scopeLists) selecting(ctx context.Context, c client.Reader, p pool.P
 			return !matchedBefore && (stored == nil || !slices.Contains(stored.From, sp.Name))
 		})
 	}
+
 	matching = append(matching, invalid...)
 	slices.SortFunc(matching, func(a, b *v1alpha1.ScheduledPool) int { return strings.Compare(a.Name, b.Name) })
 	return matching, nil

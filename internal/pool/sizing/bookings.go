@@ -39,15 +39,18 @@ func (s Source) WithBookings(all []*v1alpha1.Booking, now time.Time) Source {
 	if !s.counts() {
 		return s
 	}
+
 	var windows []*v1alpha1.Booking
 	for _, b := range all {
 		if s.IsBookedBy(b.Spec) {
 			windows = append(windows, b)
 		}
 	}
+
 	if len(windows) == 0 {
 		return s
 	}
+
 	s.regular = s.plan
 	s.plan = s.plan.WithBookings(windows)
 	return s.at(now)
@@ -56,7 +59,7 @@ func (s Source) WithBookings(all []*v1alpha1.Booking, now time.Time) Source {
 // IsBookedBy reports whether a Booking of the pool's Cluster is a window of the schedule.
 func (s Source) IsBookedBy(booking v1alpha1.BookingSpec) bool {
 	switch {
-	case booking.ScheduledMachine != "", s.ShrinksInWindow():
+	case booking.ScheduledMachine != "" || s.ShrinksInWindow():
 		return false
 	case booking.ScheduledPool != "":
 		return booking.ScheduledPool == s.Name
@@ -141,12 +144,13 @@ func (d Decision) RaisedSize(booking v1alpha1.BookingSpec, earlier time.Time) (S
 		regular[i] = s.withActive(isOpen)
 		booked[i] = s.withActive(isOpen || s.IsBookedBy(booking))
 	}
+
 	without := wanted(d.Own, regular)
 	with := wanted(d.Own, booked)
 
 	wakes := with.Target.Own && !without.Target.Own
 	ownSizeIsUnknown := d.seen.LostSize != nil || d.InvalidSavedSize() != ""
-	return with.Wanted, !without.Wanted.Covers(with.Wanted) || wakes && ownSizeIsUnknown
+	return with.Wanted, !without.Wanted.Covers(with.Wanted) || (wakes && ownSizeIsUnknown)
 }
 
 // withActive returns the schedule as if it were active or inactive.

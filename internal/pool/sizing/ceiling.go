@@ -34,6 +34,7 @@ func (t Target) sizeFor(s State) Size {
 	if !t.isCeiling() {
 		return t.Size
 	}
+
 	before := beforeHibernation(s)
 	own := before.Size()
 	lowered := t.Outside

@@ -73,6 +73,7 @@ func combine(sources []Source) (t Target) {
 			t = t.with(s)
 		}
 	}
+
 	switch {
 	case len(t.Sources) == 0:
 		return t
@@ -83,9 +84,11 @@ func combine(sources []Source) (t Target) {
 	default:
 		t.Own = true
 	}
+
 	if t.Own {
 		t.Size = t.Raise
 	}
+
 	t.Deciding = t.largestSource()
 	return t
 }

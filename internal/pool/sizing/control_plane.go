@@ -25,6 +25,7 @@ func RestoreControlPlane(state State, sources []Source) (restoring []Source) {
 	if state.Applied.Mode != Sized {
 		return nil
 	}
+
 	for _, s := range sources {
 		if !s.counts() || s.usesOwnSize() {
 			continue

@@ -46,11 +46,13 @@ func (g Goal) daytimeSize(s State) State {
 	if g.Target.precedence != bothSizes {
 		return day
 	}
+
 	baseline := g.Baseline()
 	day.Replicas = baseline.Hosts
 	if s.TakenOver { // Only a tool would bring the own size back.
 		day.Replicas = max(day.Replicas, g.Own.Replicas)
 	}
+
 	toolSetsBounds := s.TakenOver && g.Own.Bounds.Exist()
 	scheduleSetsBounds := baseline.Size.Bounds || g.writesBounds(s)
 	if scheduleSetsBounds && !toolSetsBounds {

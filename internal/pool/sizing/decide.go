@@ -88,6 +88,7 @@ func decideSize(in Input) Decision {
 	default:
 		d.State = c.settle(c.follow(current))
 	}
+
 	d.Due = goal.isScheduled() && !d.Waiting && (c.due || c.isStartedBelowMinimum(stored))
 	return d
 }
@@ -98,6 +99,7 @@ func wanted(s State, sources []Source) Goal {
 	if goal.Target.isCeiling() && s.wasResizedBelowHeldSize() {
 		goal.Own.Replicas = *s.Saved.Replicas
 	}
+
 	switch {
 	case !goal.needsOwnSize():
 		goal.Wanted = goal.Target.sizeFor(s)
@@ -115,16 +117,19 @@ func (c situation) findObstacle() *Obstacle {
 	if c.in.Paused {
 		return &Obstacle{SchedulePausedReason, "the pool has the annotation " + clusterv1.PausedAnnotation}
 	}
+
 	for _, s := range c.in.Sources {
 		if s.Paused {
 			return &Obstacle{SchedulePausedReason, s.pauseCause}
 		}
 	}
+
 	for _, s := range c.in.Sources {
 		if s.Problem != "" {
 			return &Obstacle{InvalidScheduleReason, s.Problem}
 		}
 	}
+
 	if c.lacksOwnSize() {
 		return &Obstacle{ScaleFailedReason, c.in.State.InvalidSavedSize()}
 	}
@@ -175,10 +180,12 @@ func (c situation) isPureGrowth(s State) bool {
 	if c.lostLeadingSchedule(s) || wouldLower {
 		return false
 	}
+
 	isFirstSize := s.Applied.Mode != Sized
 	if s.GracePeriod != nil { // Its bounds do not count, because they only hold the autoscaler.
 		return isFirstSize || c.asksForMore(s, c.Wanted)
 	}
+
 	result := c.withWantedSize(s)
 	grows := c.asksForMore(s, c.Wanted) && !result.hasSizeOf(s)
 	return result.Size().Covers(s.Size()) && (isFirstSize || grows)
@@ -192,7 +199,7 @@ func (c situation) asksForMore(s State, size Size) bool {
 // lostLeadingSchedule reports whether the schedule that set the size is gone or invalid, and no other one has its form.
 // It may return, so the pool does not go back to its own size yet, unless a user starts it.
 func (c situation) lostLeadingSchedule(s State) bool {
-	return !c.isScheduled() || c.Target.precedence < s.seen.Precedence && !c.started
+	return !c.isScheduled() || (c.Target.precedence < s.seen.Precedence && !c.started)
 }
 
 // growEarly applies the part of a new size that is larger than the pool.
@@ -202,11 +209,13 @@ func (c situation) growEarly(s State, size Size, replicas int32) State {
 	if !isNew || grown.hasSizeOf(s) {
 		return s
 	}
+
 	grown.Applied.Mode = Sized
 	grown.Applied.Size = Largest(s.Applied.Size, size)
 	if c.Target.Raise.Max > s.Replicas { // A peak that only raises the bounds must not claim the replicas that exist.
 		grown.seen.RaisedTo = max(s.seen.RaisedTo, c.Target.Raise.Max)
 	}
+
 	grown.seen.Settling.Due = true
 	if s.Applied.Mode != Sized { // The first scheduled size overrides earlier scaling.
 		grown.seen.Settling.Transition = true
@@ -219,7 +228,7 @@ func (c situation) follow(s State) State {
 	switch {
 	case c.due:
 		s = c.apply(s)
-	case s.GracePeriod != nil, c.in.Reset:
+	case s.GracePeriod != nil || c.in.Reset:
 		s = c.resize(s)
 	}
 	if c.isStartedBelowMinimum(s) {
@@ -243,7 +252,7 @@ func (c situation) apply(s State) State {
 	isBookingOrPeak := c.Target.IsBooked() || c.Target.Raise.Max >= max(c.Wanted.Max, 1)
 	onlyRaises := isBookingOrPeak && c.Wanted.Covers(s.Applied.Size)
 	switch {
-	case !scaledUpByOthers, !wakes && !c.keepsMaximum(s):
+	case !scaledUpByOthers || (!wakes && !c.keepsMaximum(s)):
 		return c.resize(next)
 	case !wakes && onlyRaises: // These lower no bound that a user has raised.
 		return c.raise(next, c.Wanted, c.Wanted.Min)
@@ -275,6 +284,7 @@ func (c situation) recordAsApplied(s State) State {
 	if c.missedWindow { // That window would have cancelled the grace period.
 		s = s.withGracePeriodReset()
 	}
+
 	s.Applied = c.record()
 	s.seen.Own = c.Target.Own
 	s.seen.RaisedTo = max(s.seen.RaisedTo, c.Target.Raise.Max)

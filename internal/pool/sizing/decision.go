@@ -136,11 +136,13 @@ func (d Decision) Announcement() string {
 	if !willSettle || continuesGracePeriod {
 		return ""
 	}
+
 	current := d.withoutHold()
 	result := d.Result()
 	if result.hasSizeOf(current) {
 		return ""
 	}
+
 	when := "at " + d.seen.Settling.Until.UTC().Format(time.RFC3339)
 	period := result.Policy().GracePeriod
 	switch {

@@ -42,12 +42,15 @@ func (d Decision) DueNodes() int32 {
 	sources, early := slices.Clone(d.Target.Sources), false
 	for i := range sources {
 		if state := &sources[i].State; !state.Opens.IsZero() {
-			state.Wants, early = schedule.Off, true
+			state.Wants = schedule.Off
+			early = true
 		}
 	}
+
 	if !early {
 		return d.WantedNodes()
 	}
+
 	t := combine(sources)
 	if t.Own {
 		t.Size = Largest(t.Size, d.Own.Size())

@@ -50,11 +50,13 @@ func UnseenFailure(d Decision, since time.Time, nodesAt func(time.Time) int32) s
 	if next.Own {
 		announced.Max = anyReplicas
 	}
+
 	before := max(stored.appliedSize().Min, 1)
 	after, _ := d.DemandAt(announced.Time)
 	if after < before && nodesAt(announced.Time) < min(before, stored.Replicas) {
 		return outcome.LostNodeMessage
 	}
+
 	opened := announced.MissedWindow(nodesAt(d.in.Now), d.DemandAt, d.in.Now)
 	if opened.IsZero() {
 		return ""

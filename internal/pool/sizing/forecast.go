@@ -83,9 +83,11 @@ func hoursWithAtLeast(d Decision, hosts int32, from, to time.Time, load Load) (h
 	// A grace period can reach into the range. The one that this artificial start causes must not.
 	in := Input{State: d.Own, Sources: slices.Concat(d.Target.Sources, d.Target.Superseded), Now: from.Add(-inputs.MaxTimeout)}
 	for i, s := range in.Sources {
-		s.plan, s.Paused = s.plan.WithOverridesSince(d.in.Now), false
+		s.plan = s.plan.WithOverridesSince(d.in.Now)
+		s.Paused = false
 		in.Sources[i] = s.at(in.Now)
 	}
+
 	for then, more := decideSize(in), true; more && from.Before(to); then, more = then.Next() {
 		if load == Idle && then.Policy().WhenIdle {
 			then.EndGracePeriod()

@@ -46,10 +46,12 @@ func (c situation) resize(s State) State {
 			replicas = min(replicas, period.Remaining)
 		}
 	}
+
 	next := c.lower(s, replicas)
 	if next.Replicas <= c.Remaining() {
 		return c.withWantedSize(next)
 	}
+
 	next.seen.Surplus = planSurplus(periods, next.Replicas, c.Remaining(), c.in.Now)
 	start := periods[len(periods)-1].Start
 	continues := s.GracePeriod != nil && s.GracePeriod.Start.Equal(start)
@@ -57,6 +59,7 @@ func (c situation) resize(s State) State {
 	if continues && keepsSize {
 		return next
 	}
+
 	next.GracePeriod = &GracePeriod{Replicas: next.Replicas, Start: start}
 	if next.Bounds.Exist() { // The autoscaler would otherwise replace the Nodes that accept no new Pods.
 		return next.withBounds(Exactly(next.Replicas))
@@ -75,6 +78,7 @@ func planSurplus(running []surplus, replicas, limit int32, now time.Time) (perio
 			replicas = remaining
 		}
 	}
+
 	if limit < replicas {
 		periods = append(periods, surplus{Remaining: limit, Start: now})
 	}
@@ -89,6 +93,7 @@ func (c situation) lower(s State, replicas int32) State {
 	if replicas >= s.Replicas {
 		return s
 	}
+
 	limit := s.drainLimitFor(replicas)
 	if c.in.UnknownNodes {
 		wait := nodeLookup{Since: instants.Earliest(earlier.Since, c.in.Now.UTC().Truncate(time.Second))}
@@ -101,6 +106,7 @@ func (c situation) lower(s State, replicas int32) State {
 			return s
 		}
 	}
+
 	s.Replicas = replicas
 	s.seen.Drain = &limit
 	return s
@@ -123,10 +129,12 @@ func (s State) surplus() []surplus {
 	if s.GracePeriod == nil || s.GracePeriod.Start.IsZero() {
 		return nil
 	}
+
 	stored := s.seen.Surplus
 	if len(stored) > 0 && stored[len(stored)-1].Start.Equal(s.GracePeriod.Start) {
 		return stored
 	}
+
 	remaining := s.Applied.Size.Max
 	if s.seen.Own {
 		own := s.ownSize()

@@ -81,6 +81,7 @@ func (s State) withoutHold() State {
 			s.Bounds.Min = fmt.Sprint(s.hold.Minimum.Min)
 		}
 	}
+
 	hasOwnBounds := s.Applied.Mode == Awake && s.GracePeriod == nil
 	if !s.hold.Until.IsZero() && hasOwnBounds {
 		if s.TakenOver && wasHeld { // The admission policy saves the bounds that a tool writes during the hold.
@@ -88,6 +89,7 @@ func (s State) withoutHold() State {
 		}
 		s.Saved.Bounds = nil
 	}
+
 	s.hold = hold{}
 	return s
 }
@@ -117,6 +119,7 @@ func (s State) heldAt(lower, upper int32, until time.Time, annotation string) St
 	if !size.Bounds || !narrows {
 		return s
 	}
+
 	s.hold = hold{HeldAt: upper, Max: size.Max, Until: metav1.NewTime(until), annotation: annotation}
 	if held.Min > size.Min {
 		s.hold.Minimum = &heldMinimum{Min: size.Min, Record: s.Applied.String()}
@@ -141,7 +144,7 @@ func heldWhileOpening(d Decision) State {
 	until := d.in.Now.Add(outcome.ProgressDeadline).Truncate(time.Second)
 	continues := before.isOpening() && d.Replicas == before.hold.HeldAt && d.in.Now.Before(before.hold.Until.Time)
 	switch {
-	case d.in.ReadyNodes >= d.Replicas, !d.Target.HasScheduledPool():
+	case d.in.ReadyNodes >= d.Replicas || !d.Target.HasScheduledPool():
 		return d.State
 	case continues:
 		return d.heldAt(0, d.Replicas, instants.Earliest(until, before.hold.Until.Time), OpeningAnnotation)
@@ -171,12 +174,14 @@ func heldDuringNotice(d Decision) State {
 		s.hold.Minimum = nil
 		return s
 	}
+
 	last := slices.MinFunc(removals, func(a, b Removal) int { return cmp.Compare(a.Remaining, b.Remaining) })
 	upper := max(s.Replicas, s.Size().Min, last.Remaining, 1)
 	if wakesFrom(d, last.Remaining) {
 		s.hold = hold{HeldAt: upper, Max: s.Size().Max, Until: metav1.NewTime(last.Drain), Lifted: true, annotation: NoticeAnnotation}
 		return s
 	}
+
 	// A user may have scaled the pool above its scheduled size. A rollback must not apply that size again.
 	withinAppliedSize := s.Replicas <= s.appliedSize().Max && s.GracePeriod == nil
 	if s.Replicas > last.Remaining && withinAppliedSize {
@@ -190,7 +195,7 @@ func heldDuringNotice(d Decision) State {
 func wakesFrom(d Decision, replicas int32) bool {
 	before := d.in.State
 	maximumRises := d.Size().Max > before.withoutHold().Size().Max
-	return before.isOpening() || maximumRises && before.Replicas <= replicas
+	return before.isOpening() || (maximumRises && before.Replicas <= replicas)
 }
 
 // removal returns a removal that continues the hold.

@@ -38,11 +38,13 @@ func (c situation) trackManualSize(s State) manualSize {
 	if isTransition || c.requested {
 		return manualSize{}
 	}
+
 	scaledUpByOthers := s.Applied.Mode == Sized && s.Replicas > s.Applied.Size.Max && s.GracePeriod == nil
 	bookingBegins := c.due && c.Target.IsBooked()
 	if !bookingBegins || !scaledUpByOthers {
 		return s.seen.Manual
 	}
+
 	regular := c.Target.withoutBookings()
 	regularKeepsThem := regular.sizeFor(s).Max >= s.Applied.Size.Max || regular.hasWholeCeiling(s)
 	if s.seen.Own || !regularKeepsThem {

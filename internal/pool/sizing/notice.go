@@ -100,6 +100,7 @@ func (d Decision) DescribeNotice() string {
 		parts = append(parts, fmt.Sprintf("the pool shrinks from %d to %d at %s", replicas, r.Remaining, r.Drain.UTC().Format(time.RFC3339)))
 		replicas = r.Remaining
 	}
+
 	if d.isHeld() && !d.isOpening() {
 		parts = append(parts, fmt.Sprintf("the autoscaler bounds are %s instead of %s", d.Size(), d.withoutHold().Size()))
 	}

@@ -36,6 +36,7 @@ func (s State) ownSize() State {
 	default:
 		own.Replicas = max(s.Replicas, *saved)
 	}
+
 	if s.Saved.Bounds != nil { // The autoscaler does not scale a pool up to its minimum.
 		own.Replicas = max(own.Replicas, own.Size().Min)
 	}
@@ -47,16 +48,19 @@ func (s State) ownBounds() Bounds {
 	if !s.Saved.hasBounds() {
 		return s.Bounds
 	}
+
 	written := s.Applied.Size
 	known := s.Applied.Mode == Sized || s.GracePeriod != nil
 	if s.GracePeriod != nil {
 		written = Largest(written, Exactly(s.GracePeriod.Replicas))
 	}
+
 	current, valid := s.Bounds.Size()
 	wasRaised := valid && !written.Covers(current)
 	if !known || !wasRaised {
 		return *s.Saved.Bounds
 	}
+
 	saved, valid := s.Saved.Bounds.Size()
 	if !valid {
 		return s.Bounds
@@ -92,11 +96,12 @@ func (g Goal) saveOwnSize(s State) State {
 	emptiedBySchedule := s.Applied.Mode == Sized && s.Replicas == 0 && !g.Target.Hibernates
 	switch {
 	case s.Saved.Replicas == invalidReplicas:
-	case g.Target.Own, s.Applied.Mode == Pinned:
+	case g.Target.Own || s.Applied.Mode == Pinned:
 		s.Saved.Replicas = new(g.Own.Replicas)
 	case s.Saved.Replicas == nil && !emptiedBySchedule:
 		s.Saved.Replicas = new(s.Replicas)
 	}
+
 	if s.Saved.hasBounds() && g.Target.Own {
 		s.Saved.Bounds = new(g.Own.Bounds)
 	}

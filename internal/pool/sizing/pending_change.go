@@ -34,10 +34,11 @@ func (d Decision) PendingEdge() string {
 		}
 		d = decideSize(in)
 	}
+
 	switch before, after := d.in.State.withoutHold(), d.withoutHold(); {
-	case after.Replicas < before.Replicas, after.GracePeriod != nil && before.GracePeriod == nil:
+	case after.Replicas < before.Replicas || (after.GracePeriod != nil && before.GracePeriod == nil):
 		return lateness.Cleanup
-	case after.Replicas > before.Replicas, !before.Size().Covers(after.Size()):
+	case after.Replicas > before.Replicas || !before.Size().Covers(after.Size()):
 		return lateness.Activation
 	case !after.Size().Covers(before.Size()):
 		return lateness.Cleanup

@@ -44,9 +44,10 @@ func (s State) TrackScaleDown(replicas int32, machines []clusterv1.Machine, now 
 	switch {
 	case replicas == s.Replicas && !outdated:
 		return s.ScaleDown
-	case len(machines) == 0, replicas >= s.Replicas && len(draining) == 0:
+	case len(machines) == 0 || (replicas >= s.Replicas && len(draining) == 0):
 		return nil
 	}
+
 	newest := slices.MaxFunc(machines, func(a, b clusterv1.Machine) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
 	next := &ScaleDown{Remaining: replicas, CreatedUntil: newest.CreationTimestamp.Time}
 	switch {
@@ -55,6 +56,7 @@ func (s State) TrackScaleDown(replicas int32, machines []clusterv1.Machine, now 
 	case replicas > s.Replicas: // A Machine from the last window is still draining, and takes the place of a new one.
 		next.Remaining = scaledown.CountRemaining(machines)
 	}
+
 	for i := range machines {
 		if m := &machines[i]; !m.DeletionTimestamp.IsZero() && !slices.Contains(draining, m) {
 			next.Excluded = append(next.Excluded, m.Name)
@@ -80,6 +82,7 @@ func (s State) ScaledAway(machines []clusterv1.Machine) []*clusterv1.Machine {
 			}
 		}
 	}
+
 	slices.SortStableFunc(candidates, func(a, b *clusterv1.Machine) int { return a.DeletionTimestamp.Compare(b.DeletionTimestamp.Time) })
 	return append(recorded, candidates[:min(max(unassigned, 0), len(candidates))]...)
 }

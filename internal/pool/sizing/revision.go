@@ -73,6 +73,7 @@ func (s Source) editedSince(revision string) string {
 	if !usesShared {
 		return s.String()
 	}
+
 	for i, current := range s.versions {
 		earlier := slices.Clone(s.versions)
 		for range maxEditsAtOnce {

@@ -89,6 +89,7 @@ func (s seen) withSchedules(t Target, unsettled bool) seen {
 			current[i].Asked = highest
 		}
 	}
+
 	for _, one := range missingFrom(current, s.Schedules) {
 		earlier, _ := findSchedule(s.Gone, one.Name)
 		gone := []seenSchedule{{
@@ -99,6 +100,7 @@ func (s seen) withSchedules(t Target, unsettled bool) seen {
 		}}
 		s.Gone = slices.Concat(missingFrom(gone, s.Gone), gone)
 	}
+
 	s.Schedules = current
 	return s
 }
@@ -247,6 +249,7 @@ func (t Target) schedules() (all []seenSchedule) {
 		}
 		all = append(all, seenSchedule{Name: s.Name, Revision: s.Revision, storedPolicy: storePolicy(s.Policy), Asks: asks})
 	}
+
 	for _, s := range t.Superseded {
 		s.DrainTimeout = nil
 		all = append(all, seenSchedule{Name: s.Name, Revision: s.Revision, storedPolicy: storePolicy(s.Policy), Superseded: true})

@@ -72,6 +72,7 @@ func readNews(stored State, goal Goal, in Input) (State, news) {
 	if known || goal.isDue(stored, n.transition) {
 		edits = findEdits(stored.seen.Schedules, target)
 	}
+
 	s := stored
 	s.seen.Pool = cmp.Or(in.PoolName, s.seen.Pool)
 	s.seen.LostSize = goal.trackLostSize(in)
@@ -84,11 +85,12 @@ func readNews(stored State, goal Goal, in Input) (State, news) {
 	n.requested = len(edits) == 0 && overrides.confirm(s.seen.Settling.Changed, target)
 	if known {
 		settles := s.seen.Settling.inProgress() && !n.unsettled
-		passedTransition := stored.seen.Next.hasPassed(in.Now) || n.unsettled && target.hasJustBridged(in.Now)
+		passedTransition := stored.seen.Next.hasPassed(in.Now) || (n.unsettled && target.hasJustBridged(in.Now))
 		regularMayHaveChanged := passedTransition || overrides.resumed || settles
-		n.started = overrides.started || regularMayHaveChanged && target.hasBegunBooking(in.Now)
+		n.started = overrides.started || (regularMayHaveChanged && target.hasBegunBooking(in.Now))
 		n.transition = n.transition || overrides.stopPool(s, target)
 	}
+
 	n.due = goal.isDue(s, n.transition)
 	return s, n
 }
@@ -109,7 +111,7 @@ func hasNewTransition(s State, t Target) bool {
 func (g Goal) isDue(s State, transition bool) bool {
 	record := g.record()
 	switch {
-	case transition, s.seen.Settling.Transition, s.seen.Settling.Due:
+	case transition || s.seen.Settling.Transition || s.seen.Settling.Due:
 		return true
 	case s.Applied.Mode != record.Mode:
 		return true
@@ -118,6 +120,7 @@ func (g Goal) isDue(s State, transition bool) bool {
 	case g.IsAwake:
 		return false
 	}
+
 	// The same size means something else if it begins or ceases to include the pool's own replicas, or if the first
 	// ScheduledPool joins the variable, which has left the bounds alone.
 	takesOverBounds := s.seen.Settling.inProgress() && g.writesBounds(s) && s.Saved.Bounds == nil
@@ -138,6 +141,7 @@ func findEdits(stored []seenSchedule, t Target) (edits []edit) {
 			}
 		}
 	}
+
 	for _, one := range missingFrom(t.schedules(), stored) {
 		edits = append(edits, edit{one.Name, Source{Name: one.Name}.String() + " no longer applies"})
 	}
@@ -177,6 +181,7 @@ func nextSettling(s State, edits []edit, t Target, in Input) settling {
 			next.Changed = append(slices.Clip(next.Changed), e.name)
 		}
 	}
+
 	if !s.seen.exists() && len(t.Sources) == 0 {
 		next.Until = end
 		next.Cause = "the pool has no enabled schedule"
@@ -195,6 +200,7 @@ func settlingEnd(s State, t Target, in Input) time.Time {
 	if in.SettlingTime == 0 {
 		return in.Now
 	}
+
 	end := in.Now.Add(in.SettlingTime + time.Second - 1).Truncate(time.Second)
 	for _, source := range t.Sources {
 		state := source.State
@@ -231,9 +237,10 @@ func findOverrideChanges(stored []seenOverride, t Target, now time.Time, unsettl
 			}
 		}
 	}
+
 	for _, o := range stored {
 		switch {
-		case slices.Contains(changes.current, o), o.Until <= now.Unix():
+		case slices.Contains(changes.current, o) || o.Until <= now.Unix():
 		case o.Started:
 			changes.resumed = true
 		case unsettled: // The stop of a schedule that is being renamed must not count as new afterwards.
@@ -274,6 +281,7 @@ func (c situation) settle(s State) State {
 	if s.GracePeriod == nil && !c.Target.IsBooked() {
 		s.seen.Manual = manualSize{}
 	}
+
 	replacesOwnSize := c.due || c.Target.Active
 	if replacesOwnSize && !slices.ContainsFunc(c.in.Sources, Source.needsSavedSize) {
 		s.Saved.Replicas = nil // It would become outdated.

@@ -111,6 +111,7 @@ func SourceOf(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorL
 		Policy: shutdown.ForPool(sp.Spec), Notices: shutdown.ParseNotices(sp.Spec.ShutdownNotice),
 		OnlyRaises: sp.Spec.Outside == v1alpha1.PoolSize{}, LearnsLeadTime: sp.Spec.StartEarly == v1alpha1.StartEarlyAuto && len(sp.Status.LastStarts) == 0,
 	}
+
 	s.frozen = pause.Freezes(nil, sp)
 	s.pauseCause = pause.Cause(nil, "ScheduledPool", sp)
 	s.TakeOver = sp.Spec.TakeOver
@@ -121,6 +122,7 @@ func SourceOf(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorL
 	if !s.OnlyRaises {
 		s.Outside = SizeOf(sp.Spec.Outside)
 	}
+
 	for _, o := range []*v1alpha1.ScheduleOverride{objects.Override, objects.SharedOverride} {
 		if o != nil && o.Spec.Until.After(now) {
 			s.overrides = append(s.overrides, seenOverride{
@@ -128,6 +130,7 @@ func SourceOf(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorL
 			})
 		}
 	}
+
 	if s = s.at(now); len(errs) > 0 && !s.IsDisabled() {
 		s.Problem = fmt.Sprintf("%s: %v", s, errs.ToAggregate())
 	}
@@ -156,7 +159,8 @@ func SourceOfVariable(spec *variables.PoolSchedule, root *field.Path, now time.T
 	case len(errs) > 0:
 		s.Problem = errs.ToAggregate().Error()
 	default:
-		s.Inside, s.Outside = ptr.To(Exactly(*spec.Replicas.Inside)), Exactly(*spec.Replicas.Outside)
+		s.Inside = ptr.To(Exactly(*spec.Replicas.Inside))
+		s.Outside = Exactly(*spec.Replicas.Outside)
 	}
 	return s
 }

@@ -132,12 +132,14 @@ func ParseState(name string, replicas int32, all map[string]string) State {
 			s.parse(key, text)
 		}
 	}
+
 	if s.seen.Pool != "" && s.seen.Pool != name {
 		return State{Replicas: s.Replicas, Bounds: s.Bounds}
 	}
+
 	for _, key := range Keys {
 		text, found := all[key]
-		onlyManagerWrites := key == TakeOverAnnotation || key == SchedulesAnnotation && s.seen.exists()
+		onlyManagerWrites := key == TakeOverAnnotation || (key == SchedulesAnnotation && s.seen.exists())
 		if !found || onlyManagerWrites {
 			continue
 		}

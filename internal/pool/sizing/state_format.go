@@ -96,6 +96,7 @@ func (s *State) encode(key string) string {
 			return s.held()
 		}
 	}
+
 	if key == s.hold.annotation && !s.hold.Until.IsZero() {
 		return codec.Encode(s.hold)
 	}
@@ -125,6 +126,7 @@ func parseSeen(s *State, text string) seen {
 	if stored.Settling.inProgress() || s.GracePeriod != nil {
 		stored.Gone = []seenSchedule{{storedPolicy: stored.Removed}}
 	}
+
 	timeout := longestPolicy(stored.Schedules).orLonger(stored.Removed).drainTimeout()
 	stored.Drain = &scaledown.DrainLimit{Timeout: metav1.Duration{Duration: timeout}}
 	return stored.seen
@@ -134,6 +136,7 @@ func encodeSeen(s *State) string {
 	if !s.seen.exists() && s.seen.Pool == "" {
 		return ""
 	}
+
 	stored := storedSeen{seen: s.seen, Removed: longestPolicy(s.seen.Gone)}
 	if s.ScaleDown == nil {
 		stored.Drain = nil
@@ -162,6 +165,7 @@ func parseApplied(text string) Applied {
 		size, _ := ParseSize(replicas)
 		return Applied{Mode: Pinned, Size: size}
 	}
+
 	text, since := cutSince(text)
 	if text == awakeText {
 		return Applied{Mode: Awake, Since: since}

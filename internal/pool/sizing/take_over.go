@@ -35,7 +35,7 @@ const (
 func (s State) held() string {
 	lasting := s.withoutHold()
 	switch {
-	case lasting.Applied.Mode == Sized, lasting.GracePeriod != nil, lasting.Saved.Replicas != nil:
+	case lasting.Applied.Mode == Sized || lasting.GracePeriod != nil || lasting.Saved.Replicas != nil:
 		return HoldsSize
 	case s.Saved.Bounds != nil:
 		return HoldsBounds

@@ -140,10 +140,12 @@ func findMachine(ctx context.Context, evaluator *schedules.Evaluator, cluster *c
 		return mismatch(v1alpha1.BookingNothingMatchesReason,
 			"spec.scheduledMachine: Cluster %s has no ScheduledMachine %s: list them with `kubectl get scheduledmachines`", cluster.Name, name), nil
 	}
+
 	objects, err := inputs.Read(ctx, evaluator.Reader, sm)
 	if err != nil {
 		return Result{}, err
 	}
+
 	plan, _ := objects.Plan() // The state reports an invalid spec.
 	state := plan.At(evaluator.Now)
 
@@ -162,6 +164,7 @@ func findPools(ctx context.Context, evaluator *schedules.Evaluator, cluster *clu
 	if err != nil {
 		return Result{}, err
 	}
+
 	var enabled, disabled []*Target
 	var schedules []sizing.Source
 	for _, p := range pools {
@@ -200,9 +203,11 @@ func poolTarget(p pool.Pool, cluster *clusterv1.Cluster, decision sizing.Decisio
 			target.plans = append(target.plans, s.Plan())
 		}
 	}
+
 	if len(target.plans) > 0 {
 		return target
 	}
+
 	for _, s := range decision.Schedules() {
 		switch {
 		case !s.IsBookedBy(spec):

@@ -32,6 +32,7 @@ func Describe(spec v1alpha1.ScheduledMachineSpec) (sentence string, isWarning bo
 		"spec.infrastructureRef": spec.InfrastructureRef != nil, "spec.infrastructureSpec": spec.InfrastructureSpec != nil,
 		"spec.version": spec.Version != "", "spec.failureDomain": spec.FailureDomain != "",
 	}
+
 	maps.DeleteFunc(isSet, func(_ string, set bool) bool { return !set })
 	own := strings.Join(slices.Sorted(maps.Keys(isSet)), ", ")
 	hasBootstrap := spec.BootstrapRef != nil || spec.BootstrapSpec != nil

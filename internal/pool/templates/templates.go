@@ -109,7 +109,7 @@ func Find(sm *v1alpha1.ScheduledMachine, name string, candidates []pool.Pool) *c
 	for _, p := range candidates {
 		md, isDeployment := p.Object.(*clusterv1.MachineDeployment)
 		switch {
-		case !isDeployment, p.ClusterName() != sm.Spec.ClusterName, p.IsControlPlane(), !md.DeletionTimestamp.IsZero():
+		case !isDeployment || p.ClusterName() != sm.Spec.ClusterName || p.IsControlPlane() || !md.DeletionTimestamp.IsZero():
 		case md.Name == name:
 			return md
 		case p.TopologyName() == name && name != "":
@@ -126,6 +126,7 @@ func Resolve(sm *v1alpha1.ScheduledMachine, md *clusterv1.MachineDeployment) Sup
 		return problem(v1alpha1.PoolNotFoundReason, "Cluster %s has no MachineDeployment of workers named %s; create the pool, or correct the name",
 			spec.ClusterName, spec.TemplatesFrom.MachineDeployment)
 	}
+
 	machine := md.Spec.Template.Spec
 	s := Supplied{Pool: md.Name}
 	if spec.BootstrapSpec == nil && spec.BootstrapRef == nil {
@@ -149,6 +150,7 @@ func Resolve(sm *v1alpha1.ScheduledMachine, md *clusterv1.MachineDeployment) Sup
 		s.Copied = LabelsAndTaintsOf(sm, md)
 		s.Copied.Pool = spec.TemplatesFrom.MachineDeployment
 	}
+
 	// Admission has not seen these references.
 	errs := inputs.ValidateSources(s.Fill(v1alpha1.ScheduledMachineSpec{TemplatesFrom: spec.TemplatesFrom}))
 	if len(errs) > 0 {

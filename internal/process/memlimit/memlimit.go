@@ -44,6 +44,7 @@ func runtimeLimit(ofUser string, root fs.FS) (bytes int64, found bool) {
 	if ofUser != "" {
 		return 0, false
 	}
+
 	for _, name := range limitFiles {
 		text, err := fs.ReadFile(root, name)
 		if err != nil {

@@ -88,6 +88,7 @@ func Authorization() []Pair {
 			bindings[binding.Name] = binding
 		}
 	}
+
 	var pairs []Pair
 	for _, object := range objects {
 		if policy, ok := object.(*admissionregistrationv1.ValidatingAdmissionPolicy); ok && (usesAuthorizer(policy.Spec) || strings.HasSuffix(policy.Name, "-orphaning")) {
@@ -111,6 +112,7 @@ func (p Pair) Copies(owners ...metav1.OwnerReference) []client.Object {
 		Labels:          map[string]string{clusterv1.ProviderNameLabel: config.ProviderName},
 		OwnerReferences: owners,
 	}
+
 	binding := p.binding.Spec
 	binding.PolicyName = metadata.Name
 	return []client.Object{
@@ -168,6 +170,7 @@ func (r Retainer) retainAll(ctx context.Context, pairs []Pair, warn bool) error 
 				"reinstall the provider's policies and RBAC, or apply authorization-policies.yaml before you upgrade. %v", err)
 		}
 	}
+
 	unretained.Set(float64(len(errs)))
 	return errors.Join(errs...)
 }
@@ -188,6 +191,7 @@ func (r Retainer) retain(ctx context.Context, built Pair) error {
 	); err != nil {
 		return fmt.Errorf("reading policy %s, its binding and its CRD: %w", key.Name, err)
 	}
+
 	for _, object := range installed.Copies(metav1.OwnerReference{APIVersion: crd.APIVersion, Kind: crd.Kind, Name: crd.Name, UID: crd.UID}) {
 		if err := r.write(ctx, object); err != nil {
 			return fmt.Errorf("writing %s: %w", object.GetName(), err)

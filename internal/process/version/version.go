@@ -56,7 +56,7 @@ var Get = sync.OnceValue(func() Info {
 
 func resolveInfo(released string, build *debug.BuildInfo) Info {
 	version := cmp.Or(released, moduleVersion(build))
-	if released != "" || semver.IsValid(version) && semver.Build(version) == "" && !module.IsPseudoVersion(version) {
+	if released != "" || (semver.IsValid(version) && semver.Build(version) == "" && !module.IsPseudoVersion(version)) {
 		return Info{Version: version, Tag: version}
 	}
 	return Info{Version: version, Tag: Unreleased}
@@ -67,6 +67,7 @@ func moduleVersion(build *debug.BuildInfo) string {
 	if build == nil {
 		return Unreleased
 	}
+
 	for _, m := range append([]*debug.Module{&build.Main}, build.Deps...) {
 		if m.Path != modulePath {
 			continue
@@ -87,9 +88,11 @@ func commitSuffix(build *debug.BuildInfo) string {
 	for _, s := range build.Settings {
 		settings[s.Key] = s.Value
 	}
+
 	if build.Main.Path != modulePath || settings["vcs.revision"] == "" {
 		return ""
 	}
+
 	text := fmt.Sprintf("-%.12s", settings["vcs.revision"])
 	if settings["vcs.modified"] == "true" {
 		text += "+dirty"

@@ -87,6 +87,7 @@ func Read(ctx context.Context, c client.Reader, cluster client.ObjectKey) (Set, 
 	if err != nil {
 		return Set{}, err
 	}
+
 	slices.SortFunc(all, compareStart)
 	if len(all) > Limit {
 		slices.SortStableFunc(all, func(a, b *v1alpha1.Booking) int { return cmp.Compare(claimOf(a), claimOf(b)) })
@@ -123,9 +124,9 @@ func claimOf(b *v1alpha1.Booking) claim {
 	switch {
 	case ready == nil:
 		return waiting
-	case ready.Reason == v1alpha1.BookingNothingMatchesReason, ready.Reason == v1alpha1.BookingEndedReason:
+	case ready.Reason == v1alpha1.BookingNothingMatchesReason || ready.Reason == v1alpha1.BookingEndedReason:
 		return unmatched
-	case ready.Status == metav1.ConditionTrue, ready.Reason == v1alpha1.BookingStartingReason:
+	case ready.Status == metav1.ConditionTrue || ready.Reason == v1alpha1.BookingStartingReason:
 		return inUse
 	default:
 		return waiting
@@ -166,6 +167,7 @@ func list(ctx context.Context, c client.Reader, namespace, key string) ([]*v1alp
 	if availability.HasIndex(c, &v1alpha1.Booking{}, IndexName) {
 		options = append(options, client.MatchingFields{IndexName: key})
 	}
+
 	all := &v1alpha1.BookingList{}
 	err := c.List(ctx, all, options...)
 	if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {

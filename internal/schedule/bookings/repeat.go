@@ -38,6 +38,7 @@ func Repeat(stored *v1alpha1.Booking, requested v1alpha1.BookingSpec, now time.T
 	if err := checkRepeat(stored, requested, now); err != nil {
 		return nil, err
 	}
+
 	b := stored.DeepCopy()
 	b.Spec = requested
 	b.Spec.Reason = cmp.Or(requested.Reason, stored.Spec.Reason)
@@ -47,6 +48,7 @@ func Repeat(stored *v1alpha1.Booking, requested v1alpha1.BookingSpec, now time.T
 		b.Spec.ScheduledPool = stored.Spec.ScheduledPool
 		b.Spec.ScheduledMachine = stored.Spec.ScheduledMachine
 	}
+
 	hasOtherStart := !requested.From.IsZero() && !requested.From.Equal(&stored.Spec.From)
 	moves := hasOtherStart && !IsRunning(stored, now)
 	if !hasEnded && !moves {
@@ -62,6 +64,7 @@ func Repeat(stored *v1alpha1.Booking, requested v1alpha1.BookingSpec, now time.T
 	if b.Spec.From.IsZero() {
 		start = b.CreationTimestamp.Time
 	}
+
 	earliestStart := b.Spec.Until.Add(-MaxDuration)
 	if earliestStart.After(start) {
 		b.Spec.From = metav1.NewTime(earliestStart)

@@ -45,10 +45,12 @@ func EarlyStart(startEarly string, history []v1alpha1.MachineStart) time.Duratio
 	if len(history) == 0 {
 		return defaultAutoEarlyStart
 	}
+
 	var durations []time.Duration
 	for _, start := range history {
 		durations = append(durations, start.Ready.Sub(start.Created.Time))
 	}
+
 	slices.Sort(durations)
 	estimate := durations[max(len(durations)-2, 0)] + time.Minute - 1
 	return min(max(estimate.Truncate(time.Minute), time.Minute), MaxAutoEarlyStart)

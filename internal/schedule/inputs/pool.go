@@ -65,10 +65,12 @@ func (o PoolObjects) Plan() (*schedule.Plan, field.ErrorList) {
 		Own: sp.Spec.Schedule, Namespace: sp.Namespace, Override: o.Override, Shared: o.Shared, SharedOverride: o.SharedOverride,
 		Early: EarlyStart(sp.Spec.StartEarly, sp.Status.LastStarts), Halt: unreadableState(o.unreadable),
 	}
+
 	specErrs := validatePool(sp.Spec)
 	if len(specErrs) > 0 {
 		in.Halt = schedule.Invalid()
 	}
+
 	plan, errs := schedule.NewPlan(in, field.NewPath("spec", "schedule"))
 	return plan, slices.Concat(errs, specErrs)
 }
@@ -93,16 +95,19 @@ func validatePoolTarget(root *field.Path, spec v1alpha1.ScheduledPoolSpec) field
 	if spec.ClusterSelector != nil {
 		return validateClusterSelection(root, spec)
 	}
+
 	errs := validateSelector(root.Child("selector"), spec.Selector)
 	if spec.PoolSelector != nil {
 		errs = append(errs, field.Forbidden(root.Child("poolSelector"), "requires clusterSelector: without it, use selector"))
 	}
+
 	targets := 0
 	for _, isSet := range []bool{spec.MachineDeployment != "", spec.MachinePool != "", spec.Selector != nil} {
 		if isSet {
 			targets++
 		}
 	}
+
 	if targets != 1 {
 		errs = append(errs, field.Invalid(root.Child("machineDeployment"), spec.MachineDeployment, "set exactly one of machineDeployment, machinePool and selector, or set clusterSelector"))
 	}
@@ -160,7 +165,7 @@ func validateOutside(path *field.Path, spec v1alpha1.ScheduledPoolSpec) field.Er
 func validatePoolSize(path *field.Path, size *v1alpha1.PoolSize) field.ErrorList {
 	switch {
 	case size == nil:
-	case (size.Min == nil) != (size.Max == nil), (size.Replicas == nil) == (size.Min == nil):
+	case (size.Min == nil) != (size.Max == nil) || (size.Replicas == nil) == (size.Min == nil):
 		return field.ErrorList{field.Invalid(path, field.OmitValueType{}, "set either replicas, or both min and max")}
 	case ptr.Deref(size.Replicas, 0) < 0:
 		return field.ErrorList{field.Invalid(path.Child("replicas"), *size.Replicas, "must be 0 or more")}

@@ -67,11 +67,13 @@ func Read(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine) (
 	if o.Cluster, err = ReadCluster(ctx, c, sm.Namespace, sm.Spec.ClusterName); err != nil {
 		return o, err
 	}
+
 	o.Override, o.SharedOverride, err = readSchedule(ctx, c, sm, o.Shared)
 	if err == nil {
 		o.Bookings, err = bookings.OfMachine(ctx, c, sm)
 		o.unreadableBookings, err = availability.Split(err)
 	}
+
 	o.unreadable, err = availability.Split(err)
 	return o, err
 }
@@ -152,7 +154,7 @@ func ReadOverride(ctx context.Context, c client.Reader, target client.Object) (*
 	override := &v1alpha1.ScheduleOverride{}
 	err := c.Get(ctx, OverrideKey(target), override)
 	switch {
-	case apierrors.IsNotFound(err), err == nil && IsLeftOver(override, target):
+	case apierrors.IsNotFound(err) || (err == nil && IsLeftOver(override, target)):
 		return nil, nil
 	case err != nil:
 		return nil, fmt.Errorf("reading ScheduleOverride %s: %w", OverrideKey(target).Name, err)
@@ -178,7 +180,7 @@ func (o Objects) Plan() (*schedule.Plan, field.ErrorList) {
 	// Otherwise the running Machine would not be deleted on time. If the Cluster is missing, the schedule is
 	// suspended anyway, so these errors count too, and the reported reason is InvalidSpec instead of
 	// ClusterNotFound.
-	invalid := len(lifecycleErrs) > 0 || len(machineErrs) > 0 && o.Cluster == nil
+	invalid := len(lifecycleErrs) > 0 || (len(machineErrs) > 0 && o.Cluster == nil)
 	plan, errs := schedule.NewPlan(schedule.Inputs{
 		Own: o.ScheduledMachine.Spec.Schedule, Override: o.Override, Halt: o.haltState(invalid), InvalidMachine: len(machineErrs) > 0,
 		Shared: o.Shared, SharedOverride: o.SharedOverride, Namespace: o.ScheduledMachine.Namespace,

@@ -77,9 +77,11 @@ func ReadShared(ctx context.Context, c client.Reader, spec v1alpha1.Schedule, na
 			return fmt.Errorf("reading SharedSchedule %s: %w", key, err)
 		}
 	}
+
 	if spec.Ref == nil {
 		return nil
 	}
+
 	shared := known[schedule.ReferenceKey(*spec.Ref, namespace)]
 	if shared == nil {
 		return nil

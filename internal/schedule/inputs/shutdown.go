@@ -45,7 +45,7 @@ func (o Objects) ShutdownSince() time.Time {
 func (o Objects) HasLegacyShutdown() bool {
 	sm := o.ScheduledMachine
 	if !metav1.HasAnnotation(sm.ObjectMeta, v1alpha1.ShutdownSinceAnnotation) ||
-		o.Machine != nil && metav1.HasAnnotation(o.Machine.ObjectMeta, v1alpha1.ShutdownSinceAnnotation) {
+		(o.Machine != nil && metav1.HasAnnotation(o.Machine.ObjectMeta, v1alpha1.ShutdownSinceAnnotation)) {
 		return false
 	}
 	switch conditions.GetReason(sm, v1alpha1.MachineReadyCondition) {

@@ -75,6 +75,7 @@ func (o Objects) validateLifecycleFields() field.ErrorList {
 		errs = append(errs, field.Invalid(root.Child("clusterName"), spec.ClusterName,
 			fmt.Sprintf("clusterName was %s and cannot be changed: delete this ScheduledMachine and create another for the other Cluster", o.Machine.Spec.ClusterName)))
 	}
+
 	errs = append(errs, validateDuration(root.Child("gracefulShutdownTimeout"), spec.GracefulShutdownTimeout)...)
 	errs = append(errs, validateDuration(root.Child("nodeDrainTimeout"), spec.NodeDrainTimeout)...)
 	errs = append(errs, validateDuration(root.Child("nodeVolumeDetachTimeout"), spec.NodeVolumeDetachTimeout)...)
@@ -157,6 +158,7 @@ func validateChild(role, otherRole string, embedded *v1alpha1.EmbeddedObject, te
 		}
 		return errs
 	}
+
 	var errs field.ErrorList
 	gv, err := schema.ParseGroupVersion(embedded.APIVersion)
 	if err != nil || gv.Version == "" {
@@ -167,6 +169,7 @@ func validateChild(role, otherRole string, embedded *v1alpha1.EmbeddedObject, te
 	if !kindPattern.MatchString(embedded.Kind) {
 		errs = append(errs, field.Invalid(specPath.Child("kind"), embedded.Kind, "must be a kind in CamelCase, such as KubeadmConfig"))
 	}
+
 	errs = append(errs, validateRole(specPath.Child("kind"), embedded.Kind)...)
 	if raw := embedded.Spec.Raw; len(raw) > 0 {
 		var object map[string]any
@@ -204,9 +207,9 @@ func validateGroup(path *field.Path, group, otherRole string) field.ErrorList {
 // bootstrap object and vice versa.
 func ValidateProviderGroup(group, otherRole string) string {
 	switch {
-	case !strings.Contains(group, "."), group == "k8s.io", strings.HasSuffix(group, ".k8s.io"):
+	case !strings.Contains(group, ".") || group == "k8s.io" || strings.HasSuffix(group, ".k8s.io"):
 		return "built-in Kubernetes kinds are not allowed; use the API group of a Cluster API provider"
-	case group == clusterv1.GroupVersion.Group, group == v1alpha1.GroupVersion.Group:
+	case group == clusterv1.GroupVersion.Group || group == v1alpha1.GroupVersion.Group:
 		return "this API group has no bootstrap or infrastructure kinds; use the API group of a Cluster API provider"
 	case strings.HasPrefix(group, otherRole+"."):
 		return "this API group belongs to " + otherRole + " providers; check that the bootstrap and infrastructure fields are not swapped"
@@ -226,6 +229,7 @@ func validateMetadata(path *field.Path, labels, annotations map[string]string) f
 			}
 		}
 	}
+
 	slices.SortFunc(errs, func(a, b *field.Error) int { return strings.Compare(a.Error(), b.Error()) })
 	return errs
 }

@@ -46,6 +46,7 @@ func Cause(cluster *clusterv1.Cluster, kind string, o metav1.Object) string {
 	if _, isPaused := o.GetAnnotations()[clusterv1.PausedAnnotation]; !isPaused {
 		return Join(causes...)
 	}
+
 	own := kind + " " + o.GetName() + " is paused by the annotation " + clusterv1.PausedAnnotation
 	if record := Of(o); record != nil {
 		own = record.String()

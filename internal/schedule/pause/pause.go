@@ -69,7 +69,7 @@ func Of(o metav1.Object) *Record {
 func Freezes(cluster *clusterv1.Cluster, o metav1.Object) bool {
 	isPaused := annotations.HasPaused(o)
 	isClusterPaused := cluster != nil && ptr.Deref(cluster.Spec.Paused, false)
-	return isClusterPaused || isPaused && Of(o) == nil
+	return isClusterPaused || (isPaused && Of(o) == nil)
 }
 
 // Set pauses an object in memory.

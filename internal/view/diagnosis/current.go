@@ -55,6 +55,7 @@ func (e *examiner) findLag(o status.Object, observedGeneration int64, nextChange
 	case observedGeneration != o.GetGeneration():
 		found = lag{fields.EditedAt(o), "The status describes an earlier spec"}
 	}
+
 	due := instants.Earliest(nextChange, outcome.NextDeadline(measured))
 	hasPassed := !due.IsZero() && due.Before(e.Now)
 	isEarliest := found.message == "" || due.Before(found.since)

@@ -102,10 +102,12 @@ func (r Result) Verdict(who Subject) Verdict {
 	if !r.unreachable.Has(who.ClusterKey()) {
 		return v
 	}
+
 	v.ReadyNodes = new(int32)
 	if v.SurvivesOutage() {
 		return v
 	}
+
 	v.Cause = capi.DescribeOutage(who.ClusterKey().String())
 	if v.Reason != v1alpha1.ClusterUnreachableReason || v.Message == "" { // Only the manager knows the connection's error.
 		v.Finding = health.Of(v1alpha1.ClusterUnreachableReason, v.Cause)
@@ -129,9 +131,11 @@ func Diagnose(f *Fleet, hosts []*Hosts) Result {
 		Result: Result{sets.New[Problem](), map[Subject]string{}, map[Subject]*Verdict{}, f.Unreachable},
 		pauses: sets.New[Subject](),
 	}
+
 	for key := range f.Unreachable {
 		e.Problems.Insert(Problem{clusterSubject(key), clusterUnreachable, ""})
 	}
+
 	each(f.ScheduledMachines, e.checkScheduledMachine)
 	each(f.SharedSchedules, e.checkSharedSchedule)
 	each(f.Gates, e.checkGate)
@@ -157,6 +161,7 @@ func (e *examiner) reportRemaining(hosts []*Hosts) {
 		reported.Insert(p.Subject)
 		inSomeCluster.Insert(p.inAnyCluster())
 	}
+
 	for _, h := range hosts {
 		if len(h.Schedules) > 0 && e.verdict(h.Subject).IsFailedWindow() { // Its series can name the ScheduledPool instead.
 			reported.Insert(h.Subject)
@@ -175,7 +180,7 @@ func (e *examiner) reportRemaining(hosts []*Hosts) {
 		onlyPaused := v.Health == health.Warning && (v.IsPause() || v.Reason == StaleReason)
 		explained := hasProblem || onlyPaused || v.Covered || v.Cause != ""
 		switch {
-		case explained, !v.NeedsAttention():
+		case explained || !v.NeedsAttention():
 		case v.Health == health.Warning:
 			e.Problems.Insert(Problem{who, needsAttention, v.Reason})
 		default:
@@ -210,6 +215,7 @@ func (e *examiner) judge(who Subject, o status.Object, observedGeneration int64,
 	default:
 		nextChange = instants.Earliest(nextChange, e.endOfProgress(o, v.Finding))
 	}
+
 	pausedBy := e.PausedBy(who, o)
 	e.notePause(pausedBy)
 	owed := e.findLag(o, observedGeneration, nextChange, measured)
@@ -220,6 +226,7 @@ func (e *examiner) judge(who Subject, o status.Object, observedGeneration int64,
 	case !v.Stalls(): // The hosts show whether the pause delays anything.
 		v.lagging = health.Warning.Because(StaleReason, owed.message+". Unpause the object or its Cluster")
 	}
+
 	v.allowFor(v.lagging)
 	if e.hasOutlivedCluster(who, o) && v.Reason != v1alpha1.HostNotDeletedReason {
 		v.Health = min(v.Health, health.Progressing)
@@ -240,10 +247,11 @@ func (e *examiner) report(who Subject, o status.Object, observedGeneration int64
 			found = []Problem{{who, stalled, e.Stalls[who]}}
 		}
 	}
+
 	switch {
 	case e.hasOutlivedCluster(who, o):
 		found = slices.DeleteFunc(found, func(p Problem) bool { return p.Alert != hostNotDeleted })
-	case pause != nil, observedGeneration == o.GetGeneration(), !o.GetDeletionTimestamp().IsZero():
+	case pause != nil || observedGeneration == o.GetGeneration() || !o.GetDeletionTimestamp().IsZero():
 	case observedGeneration == 0:
 		found = []Problem{{who, notReconciled, ""}}
 	default:

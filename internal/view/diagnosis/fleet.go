@@ -104,6 +104,7 @@ func (f *Fleet) PausedBy(who Subject, o client.Object, schedules ...*v1alpha1.Sc
 	if annotations.HasPaused(o) {
 		return new(who)
 	}
+
 	for _, sp := range schedules {
 		if annotations.HasPaused(sp) {
 			return new(SubjectOf(sp, sp.Spec.ClusterName))
@@ -118,6 +119,7 @@ func (f *Fleet) hasOutlivedCluster(who Subject, o client.Object) bool {
 	if cluster != nil {
 		return !cluster.DeletionTimestamp.IsZero()
 	}
+
 	switch o := o.(type) {
 	case *v1alpha1.ScheduledMachine:
 		return o.Status.LastScheduledTime != nil

@@ -53,6 +53,7 @@ func (e *examiner) noteFailedWindow(who, owner Subject, failed *v1alpha1.FailedW
 	if failed == nil {
 		return
 	}
+
 	isOpen := outcome.DescribesMissingNodes(failed, measured)
 	isMachine := who.Kind == "ScheduledMachine"
 	hasOwnAlert := isOpen && (isMachine || measured.MissingNodes.Overdue) // A pool that shrinks can fail before the deadline of its Nodes.

@@ -57,6 +57,7 @@ func (e *examiner) checkGate(g *v1alpha1.NodeGate) {
 		v.allowFor(overall.lagging)
 		found = append(found, e.problemsOfGate(g, who, entry)...)
 	}
+
 	if conditions.GetReason(g, v1alpha1.ReadyCondition) == v1alpha1.InvalidSelectorReason {
 		found = []Problem{{whole, nodeGateNotReady, v1alpha1.InvalidSelectorReason}}
 	}
@@ -68,6 +69,7 @@ func (e *examiner) problemsOfGate(g *v1alpha1.NodeGate, who Subject, entry v1alp
 	if pausedBy != nil && *pausedBy != who { // The gate's own pause is noted once for all Clusters.
 		e.notePause(pausedBy)
 	}
+
 	for _, p := range health.GateProblems(g, entry) {
 		// Nodes that stay gated have their own metric and alert.
 		isGated := p.Reason == v1alpha1.GateNodeGatedReason || p.Reason == v1alpha1.GateAllNodesGatedReason

@@ -45,6 +45,7 @@ func (e *examiner) checkHosts(all []*Hosts) {
 			poolsOf[key] = append(poolsOf[key], h)
 		}
 	}
+
 	each(e.ScheduledPools, func(sp *v1alpha1.ScheduledPool) { e.checkScheduledPool(sp, poolsOf[client.ObjectKeyFromObject(sp)]) })
 	for _, h := range all {
 		v := e.verdict(h.Subject)
@@ -107,16 +108,18 @@ func (e *examiner) checkPool(p pool.Pool, h *Hosts, v *Verdict) {
 		e.readPoolVerdict(p, v)
 		e.noteFailedWindow(h.Subject, h.Subject, p.FailureIn(pool.LastWindowFailedCondition), nil)
 	}
+
 	e.noteWarnings(h.Subject, p)
 	e.reportInvalidTaints(h.Subject, h.Schedules)
 	if h.Excess != "" {
 		e.Problems.Insert(Problem{h.Subject, poolLeftOn, ""})
 		v.Raise(health.Of(v1alpha1.PoolAboveSizeReason, h.Excess))
 	}
+
 	v.Raise(health.JudgeFaults(p.GetConditions()))
 	e.Problems.Insert(riskOf(h)...)
 	switch { // The ClusterClass variable has no ScheduledPool that reports these.
-	case len(h.Schedules) > 0, e.PausedBy(h.Subject, p) != nil:
+	case len(h.Schedules) > 0 || e.PausedBy(h.Subject, p) != nil:
 	case IsScalingRefused(p):
 		e.Problems.Insert(Problem{h.Subject, poolScheduleNotApplied, conditions.GetReason(p, pool.ReplicasScheduledCondition)})
 	case h.DeletionOverdue:
@@ -191,6 +194,7 @@ func (e *examiner) checkScheduledPool(sp *v1alpha1.ScheduledPool, pools []*Hosts
 	if IsNotApplied(sp) && !late {
 		found = append(found, e.blameSharedSchedule(faultySchedule(sp, pools), Problem{who, poolScheduleNotApplied, reason}))
 	}
+
 	isStale := whole.Reason == StaleReason
 	reports := report.ReportsOf(sp)
 	verdicts := report.VerdictsOf(sp)
@@ -263,6 +267,7 @@ func estimate(h *Hosts, unlisted v1alpha1.Outcome) v1alpha1.PoolStatus {
 	if !h.HasSurplus {
 		unlisted.UnwantedHosts = nil
 	}
+
 	overdue := outcome.Overdue(&unlisted)
 	if overdue == nil {
 		return v1alpha1.PoolStatus{Ready: metav1.ConditionTrue}
@@ -290,8 +295,9 @@ func (e *examiner) problemsOfPool(sp *v1alpha1.ScheduledPool, h *Hosts, report v
 	if report.NodesWithoutMachine > 0 {
 		found = append(found, Problem{h.Subject, stalled, v1alpha1.NodeWithoutMachineReason})
 	}
+
 	rule := health.RuleOf(report.Reason)
-	notApplied := rule.Stalls && !rule.Remote || IsScalingRefused(h.Object)
+	notApplied := (rule.Stalls && !rule.Remote) || IsScalingRefused(h.Object)
 	isCordoned := report.Reason == v1alpha1.NodeCordonedReason // Earlier releases store maintenance as a missing Node.
 	replicas := h.Object.(pool.Pool).Replicas()
 	hasStartedNodes := replicas >= report.WantedNodes
@@ -301,7 +307,7 @@ func (e *examiner) problemsOfPool(sp *v1alpha1.ScheduledPool, h *Hosts, report v
 		precedesTransition := !isMissing || report.ReadyNodes < replicas
 		missed := Problem{SubjectOf(sp, h.ClusterName), f.Reason, ""}
 		switch {
-		case !f.Overdue, isMissing && (notApplied || isCordoned):
+		case !f.Overdue || (isMissing && (notApplied || isCordoned)):
 		case isMissing && isPaused && hasStartedNodes && h.LacksNodes: // The pause has not delayed their start.
 			found = append(found, missed)
 		case !isPaused && h.LateEdge != "" && precedesTransition:
@@ -320,6 +326,7 @@ func (e *examiner) checkMachines(all []*Hosts) {
 	inConflict := func(sp *v1alpha1.ScheduledPool) bool {
 		return conditions.IsTrue(sp, v1alpha1.TaintOwnershipConflictCondition)
 	}
+
 	reported := slices.DeleteFunc(slices.Clone(all), func(h *Hosts) bool { return !slices.ContainsFunc(h.Schedules, inConflict) })
 	each(e.Machines, func(m *clusterv1.Machine) {
 		owns := func(h *Hosts) bool {

@@ -42,6 +42,7 @@ func (e *examiner) checkScheduledMachine(sm *v1alpha1.ScheduledMachine) {
 		e.noteWarnings(who, sm)
 		e.noteFailedWindow(who, who, st.LastFailedWindow, st.Outcome)
 	}
+
 	isCordoned := conditions.GetReason(sm, v1alpha1.ReadyCondition) == v1alpha1.NodeCordonedReason // Earlier releases store maintenance as a missing Node.
 	lacksNode := outcome.IsOverdue(st.Outcome, v1alpha1.NodeMissingReason) && !isCordoned
 	switch {
@@ -54,14 +55,16 @@ func (e *examiner) checkScheduledMachine(sm *v1alpha1.ScheduledMachine) {
 	case v.Stalls() && conditions.IsFalse(sm, v1alpha1.ObjectsValidCondition):
 		found = append(found, Problem{who, machineMissing, v.Reason})
 	}
+
 	reclaim := conditions.GetReason(sm, v1alpha1.ReclaimArmedCondition)
 	if health.RuleOf(reclaim).Health == health.Problem && !lacksNode {
 		found = append(found, Problem{who, reclaimNotArmed, reclaim})
 	}
+
 	activation, cleanup := AnnouncedEdges(sm)
 	first := instants.Earliest(activation, cleanup)
 	switch {
-	case first.IsZero(), first.After(e.Now):
+	case first.IsZero() || first.After(e.Now):
 	case first.Equal(activation):
 		found = append(found, Problem{who, edgeMissed, lateness.Activation})
 	default:

@@ -71,6 +71,7 @@ func (e *examiner) blameSharedSchedule(o client.Object, own Problem) Problem {
 			indirect = append(indirect, schedule.References(s.Spec, s.Namespace)...)
 		}
 	}
+
 	for _, key := range slices.Concat(indirect, direct) {
 		s := e.SharedSchedule(key)
 		switch {

@@ -67,7 +67,7 @@ func staleBooking(item Item, result diagnosis.Result) health.Finding {
 // allowForHiddenBooking trusts the manager if it reports a reason that only a hidden Booking can explain.
 func (b *builder) allowForHiddenBooking(item *Item, h *diagnosis.Hosts, reason string) {
 	unexpectedStart := reason == v1alpha1.StartingEarlyReason && h.LateEdge == lateness.Cleanup
-	if !b.bookingsHidden || reason != v1alpha1.BookedReason && !unexpectedStart {
+	if !b.bookingsHidden || (reason != v1alpha1.BookedReason && !unexpectedStart) {
 		return
 	}
 	h.LateEdge = ""

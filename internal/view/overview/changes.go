@@ -45,6 +45,7 @@ func (c *changes) addInputs(shared schedule.Shared, bookings []*v1alpha1.Booking
 			c.addEdit(s)
 		}
 	}
+
 	for _, b := range bookings {
 		c.addEdit(b)
 	}

@@ -98,6 +98,7 @@ func (r *Report) HTML(w io.Writer) error {
 		}
 		*group = append(*group, next)
 	}
+
 	out := bufio.NewWriter(w)
 	return cmp.Or(pageTemplate.Execute(out, p), out.Flush())
 }
@@ -130,6 +131,7 @@ func (r *Report) totalSteps() []step {
 			differences, last = append(differences, step{from: s.from, min: s.min - last.min, max: s.max - last.max}), s
 		}
 	}
+
 	slices.SortFunc(differences, func(a, b step) int { return a.from.Compare(b.from) })
 	total := []step{{from: r.At}}
 	for _, d := range differences {
@@ -146,9 +148,12 @@ func (r *Report) chart(item Item) (c chart) {
 	var lower, upper, sizes []string
 	for _, s := range item.week {
 		lower, upper = append(lower, fmt.Sprintf("H%.2fV%d", r.percent(s.from), -s.min)), append(upper, fmt.Sprintf("H%.2fV%d", r.percent(s.from), -s.max))
-		sizes, c.Peak = append(sizes, sizing.Range(s.min, s.max).String()+" from "+r.when(item, s.from)), max(c.Peak, s.max)
+		sizes = append(sizes, sizing.Range(s.min, s.max).String()+" from "+r.when(item, s.from))
+		c.Peak = max(c.Peak, s.max)
 	}
 	path := func(parts []string) string { return "M0 0" + strings.Join(parts, "") + "H100V0Z" }
-	c.Min, c.Max, c.Label = path(lower), path(upper), "Nodes: "+strings.Join(sizes, ", ")
+	c.Min = path(lower)
+	c.Max = path(upper)
+	c.Label = "Nodes: " + strings.Join(sizes, ", ")
 	return c
 }

@@ -56,6 +56,7 @@ func (r *Report) describeManager(ctx context.Context, c client.Reader) string {
 	if err != nil {
 		return ""
 	}
+
 	for _, lease := range leases {
 		renewed := ptr.Deref(lease.Spec.RenewTime, metav1.MicroTime(lease.CreationTimestamp)).Time
 		duration := time.Duration(ptr.Deref(lease.Spec.LeaseDurationSeconds, 0)) * time.Second
@@ -64,6 +65,7 @@ func (r *Report) describeManager(ctx context.Context, c client.Reader) string {
 				stoppedManager, client.ObjectKeyFromObject(&lease), timezone.Format(renewed.In(r.Zone())))
 		}
 	}
+
 	if len(leases) == 0 && r.expectsLease(ctx, c) {
 		return fmt.Sprintf("%sLease %s does not exist. Check the Pods of Deployment %s", stoppedManager, leaseKey, deploymentKey)
 	}

@@ -49,6 +49,7 @@ func (r *Report) pausedItems() (paused []Item) {
 			paused = append(paused, item)
 		}
 	}
+
 	for i := range paused {
 		if len(paused[i].Pauses) > 0 {
 			paused[i].Message += ". To end the pause, use `kubectl 5spot unpause`"

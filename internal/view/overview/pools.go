@@ -50,6 +50,7 @@ func (b *builder) addPools(ctx context.Context) {
 	for _, p := range pools {
 		b.addPool(ctx, evaluator, p, matched)
 	}
+
 	// The problem of a ScheduledPool can belong to any of its pools, so selecting a pool also selects its schedules.
 	selected := sets.New[string]()
 	for _, item := range b.report.Items {
@@ -57,6 +58,7 @@ func (b *builder) addPools(ctx context.Context) {
 			selected.Insert(item.Namespace + "/" + ref)
 		}
 	}
+
 	for i := range b.scheduledPools.Items {
 		sp := &b.scheduledPools.Items[i]
 		item := newItem("ScheduledPool", sp, sp.Spec.ClusterName)
@@ -95,6 +97,7 @@ func (b *builder) addPool(ctx context.Context, evaluator *schedules.Evaluator, p
 		}
 		return
 	}
+
 	item := newItem(p.Kind(), p, p.ClusterName())
 	item.Nodes = &Nodes{Wanted: p.Size().Min, Max: p.Size().Max, Ready: p.ReadyReplicas()}
 	hosts := &diagnosis.Hosts{Subject: diagnosis.SubjectOf(p.Object, p.ClusterName()), Object: p}
@@ -108,6 +111,7 @@ func (b *builder) addPool(ctx context.Context, evaluator *schedules.Evaluator, p
 		item.addBookings(b.Now, d.Bookings())
 		b.forecastPool(&item, d, p.ObstacleTo(d, cluster))
 	}
+
 	staying := cluster != nil && cluster.DeletionTimestamp.IsZero() && p.GetDeletionTimestamp().IsZero()
 	if err == nil && staying && len(d.Target.Sources) > 0 {
 		b.compare(hosts, p, d)
@@ -116,6 +120,7 @@ func (b *builder) addPool(ctx context.Context, evaluator *schedules.Evaluator, p
 		}
 		b.allowForHiddenBooking(&item, hosts, conditions.GetReason(p, pool.ReplicasScheduledCondition))
 	}
+
 	var labelSets []labels.Set
 	for _, sp := range matching {
 		key := client.ObjectKeyFromObject(sp)
@@ -130,6 +135,7 @@ func (b *builder) addPool(ctx context.Context, evaluator *schedules.Evaluator, p
 		item.Schedules = append(item.Schedules, "sp/"+sp.Name)
 		labelSets = append(labelSets, labels.Merge(sp.Labels, p.GetLabels()))
 	}
+
 	if len(matching) == 0 {
 		labelSets = []labels.Set{p.GetLabels()}
 	}
@@ -170,8 +176,10 @@ func (b *builder) forecastPool(item *Item, d sizing.Decision, obstacle *sizing.O
 	current := step{from: b.Now, min: item.Nodes.Wanted, max: item.Nodes.Max}
 	item.Nodes.Baseline = d.Baseline().Hosts
 	if !d.Waiting {
-		item.Nodes.Wanted, item.Nodes.Max = d.Wanted.Min, d.Wanted.Max
+		item.Nodes.Wanted = d.Wanted.Min
+		item.Nodes.Max = d.Wanted.Max
 	}
+
 	onlyGrows := obstacle != nil && obstacle.Reason == sizing.InvalidScheduleReason
 	if obstacle != nil && !onlyGrows {
 		item.addStep(current, false)
@@ -181,6 +189,7 @@ func (b *builder) forecastPool(item *Item, d sizing.Decision, obstacle *sizing.O
 		}
 		return
 	}
+
 	item.limit = new(d.Limit())
 	if d.Announcement() != "" {
 		item.Finding = health.Progressing.Because(v1alpha1.PoolSettlingReason, d.Announcement())
@@ -188,9 +197,10 @@ func (b *builder) forecastPool(item *Item, d sizing.Decision, obstacle *sizing.O
 	if onlyGrows {
 		item.Finding = health.Warning.Because(obstacle.Reason, "The pool does not shrink: "+obstacle.Message)
 	}
+
 	// If nothing changes within the week, a limited search finds a later change.
 	then, waited := d, false
-	for i, more := 0, true; more && (then.Time().Sub(b.Now) < week || item.NextChange == nil && i < shutdown.MaxTransitions); i++ {
+	for i, more := 0, true; more && (then.Time().Sub(b.Now) < week || (item.NextChange == nil && i < shutdown.MaxTransitions)); i++ {
 		size := then.ExpectedSize()
 		next := step{from: then.Time(), min: size.Min, max: size.Max}
 		if !then.Target.Own && !then.IsAwake {

@@ -85,25 +85,32 @@ func Read(ctx context.Context, c client.Reader, options Options) (*Report, error
 	if err := b.list(ctx); err != nil {
 		return nil, err
 	}
+
 	for i := range b.machines.Items {
 		b.addMachine(ctx, &b.machines.Items[i])
 	}
+
 	b.addPools(ctx)
 	for i := range b.shared.Items {
 		b.addSharedSchedule(ctx, &b.shared.Items[i])
 	}
+
 	for i := range b.bookings.Items {
 		b.addBooking(&b.bookings.Items[i])
 	}
+
 	for i := range b.gates.Items {
 		b.addGate(&b.gates.Items[i])
 	}
+
 	for _, o := range b.addons.Items {
 		b.add(newItem("AetherAddon", &o, ""), o.Labels)
 	}
+
 	for _, o := range b.installations.Items {
 		b.add(newItem("AetherInstallation", &o, o.Name), o.Labels)
 	}
+
 	b.diagnose(ctx)
 	b.report.localize()
 	b.report.summarize()
@@ -118,6 +125,7 @@ func (b *builder) list(ctx context.Context) error {
 		&b.machines, clusters, &b.scheduledPools, &b.deployments, &b.machinePools, &b.shared, &v1alpha1.ScheduleOverrideList{}, &b.bookings,
 		&b.gates, &b.addons, &b.installations,
 	}
+
 	errs := make([]error, len(lists))
 	parallel.Each(slices.All(lists), len(lists), func(i int, list client.ObjectList) {
 		errs[i] = b.reader.List(ctx, list, client.InNamespace(b.Namespace), client.UnsafeDisableDeepCopy)
@@ -133,6 +141,7 @@ func (b *builder) list(ctx context.Context) error {
 			return err
 		}
 	}
+
 	b.clusters = index.ByKey(clusters.Items)
 	for key, cluster := range b.clusters {
 		if capi.IsUnreachable(cluster) {
@@ -159,10 +168,12 @@ func (b *builder) selects(item Item, labelSets ...labels.Set) bool {
 	if b.Includes != nil && !b.Includes(item) {
 		return false
 	}
+
 	var inherited labels.Set
 	if cluster := b.clusters[item.clusterKey()]; cluster != nil {
 		inherited = cluster.Labels
 	}
+
 	matches := func(set labels.Set) bool {
 		return b.Selector == nil || b.Selector.Matches(labels.Merge(inherited, set))
 	}
@@ -177,9 +188,11 @@ func (b *builder) addGate(g *v1alpha1.NodeGate) {
 			clusters.Insert(key.Name)
 		}
 	}
+
 	for _, p := range g.Status.Problems {
 		clusters.Insert(p.Cluster)
 	}
+
 	if len(clusters) == 0 {
 		clusters.Insert("")
 	}
@@ -199,7 +212,7 @@ func (b *builder) diagnose(ctx context.Context) {
 	items := b.report.Items[:0]
 	for _, item := range b.report.Items {
 		v := result.Verdict(diagnosis.Subject{Kind: item.Kind, Namespace: item.Namespace, Name: item.Name, ClusterName: item.Cluster})
-		addsNothing := item.hasPoolItems && !v.NeedsAttention() || item.onlyIfStale && v.Reason != diagnosis.StaleReason
+		addsNothing := (item.hasPoolItems && !v.NeedsAttention()) || (item.onlyIfStale && v.Reason != diagnosis.StaleReason)
 		if v.Covered || addsNothing {
 			continue
 		}

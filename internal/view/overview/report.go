@@ -208,6 +208,7 @@ func (r *Report) summarize() {
 		r.Healthy = r.Healthy && item.Health < health.Unknown
 		r.Totals.add(item, r.At.Add(week))
 	}
+
 	r.Totals.MachineHours, r.Totals.SavedMachineHours = math.Round(r.Totals.MachineHours), math.Round(r.Totals.SavedMachineHours)
 	slices.SortFunc(r.Items, func(a, b Item) int {
 		const last = "~" // Sorts after every name.

@@ -38,7 +38,7 @@ func (b *builder) addMachine(ctx context.Context, sm *v1alpha1.ScheduledMachine)
 	wanted := ptr.Deref(st.Outcome, v1alpha1.Outcome{}).WantedNodes
 	item.Nodes = &Nodes{Wanted: wanted, Max: wanted, Ready: health.UsableNodes(sm), Baseline: 1}
 	inGracePeriod := conditions.GetReason(sm, v1alpha1.MachineReadyCondition) == v1alpha1.WaitingForShutdownGraceReason
-	if wanted == 0 && (inGracePeriod && hasReadyNode(sm) || conditions.IsTrue(sm, v1alpha1.MachineReadyCondition)) {
+	if wanted == 0 && ((inGracePeriod && hasReadyNode(sm)) || conditions.IsTrue(sm, v1alpha1.MachineReadyCondition)) {
 		item.Nodes.Ready = 1
 	}
 	if ref := sm.Spec.Schedule.Ref; ref != nil {
@@ -71,9 +71,9 @@ func compareMachine(sm *v1alpha1.ScheduledMachine, state schedule.State, readyNo
 	h := &diagnosis.Hosts{Subject: diagnosis.SubjectOf(sm, sm.Spec.ClusterName), Object: sm}
 	on := state.Wants == schedule.On
 	h.LacksNodes = on && readyNodes == 0
-	h.Behind = h.LacksNodes || state.Wants.Leaving() && sm.Status.MachineRef != nil
+	h.Behind = h.LacksNodes || (state.Wants.Leaving() && sm.Status.MachineRef != nil)
 	switch {
-	case !schedule.IsScheduleReason(state.Reason), ptr.Deref(sm.Status.InSchedule, on) == on:
+	case !schedule.IsScheduleReason(state.Reason) || ptr.Deref(sm.Status.InSchedule, on) == on:
 	case on:
 		h.LateEdge = lateness.Activation
 	default:
@@ -99,6 +99,7 @@ func (b *builder) forecastMachine(item *Item, objects inputs.Objects) schedule.S
 		item.addStep(step{from: b.Now, min: machines, max: machines}, false)
 		return current
 	}
+
 	for at, state := b.Now, current; ; at, state = state.Until, plan.At(state.Until) {
 		machines = machinesIn(state, machines)
 		next := step{from: at, min: machines, max: machines}

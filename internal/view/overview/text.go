@@ -54,6 +54,7 @@ func describe(items ...Item) string {
 		}
 		names = append(names, name)
 	}
+
 	for line := range strings.Lines(cmp.Or(items[0].Message, items[0].Reason)) { // Cluster API's messages are lists.
 		sentences = append(sentences, strings.Trim(line, "*.: \n"))
 	}
@@ -74,6 +75,7 @@ func linesOf(items []Item) (lines []Line) {
 		}
 		groups[key] = append(groups[key], i)
 	}
+
 	for _, key := range order {
 		group := groups[key]
 		text := describe(group...)
@@ -161,24 +163,29 @@ func (r *Report) summarizeSchedules() []string {
 	for _, i := range r.Items {
 		counts[i.Health]++
 	}
+
 	var parts []string
 	for level, n := range slices.Backward(counts[:]) {
 		if n > 0 {
 			parts = append(parts, fmt.Sprint(n, " ", health.Health(level)))
 		}
 	}
+
 	if len(r.Forbidden) > 0 {
 		parts = append(parts, "some not listed")
 	}
+
 	var note string
 	if counts[health.Problem]+counts[health.Unknown] > 0 {
 		note = " Objects with Problem or Unknown save nothing."
 	}
+
 	t := r.Totals
 	lines := []string{
 		fmt.Sprintf("%s: %d of %d wanted Nodes are Ready. Objects: %s.", r.At.In(r.Zone()).Format("Mon 2006-01-02 15:04 MST"), t.ReadyNodes, t.WantedNodes, cmp.Or(strings.Join(parts, ", "), "none")),
 		fmt.Sprintf("Next 7 days: %.0f machine-hours scheduled, %.0f saved compared with always on.%s", t.MachineHours, t.SavedMachineHours, note),
 	}
+
 	if m := r.Money; m != nil {
 		lines = append(lines, fmt.Sprintf("At %s per machine-hour: %s spent, %s saved.", m.Price, m.Spent, m.Saved))
 	}
@@ -210,6 +217,7 @@ func (r *Report) Text(w io.Writer, options TextOptions) error {
 	if isLong {
 		r.writeProblems(out, options)
 	}
+
 	summary := strings.Join(r.Summary(), "\n")
 	switch {
 	case len(r.UnscheduledPools) == 0:
@@ -218,6 +226,7 @@ func (r *Report) Text(w io.Writer, options TextOptions) error {
 	case r.mentionsUnscheduled():
 		summary += " For a list, add -o wide."
 	}
+
 	fmt.Fprintln(out, summary)
 	return out.Flush()
 }
@@ -246,6 +255,7 @@ func (r *Report) itemRows(wide bool) [][]string {
 	if wide {
 		rows[0] = append(rows[0], "SCHEDULES", "MESSAGE")
 	}
+
 	for _, i := range r.Items {
 		var wanted, ready string
 		if i.Nodes != nil {
@@ -280,6 +290,7 @@ func writeTable(out *bufio.Writer, rows [][]string, withNamespace bool) {
 		}
 		fmt.Fprintln(table, strings.Join(cells, "\t"))
 	}
+
 	_ = table.Flush() // The caller gets the error when it flushes out.
 	fmt.Fprintln(out)
 }

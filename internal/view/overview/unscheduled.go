@@ -49,6 +49,7 @@ func (b *builder) addUnscheduledPool(p pool.Pool) {
 	if losesCluster || !p.GetDeletionTimestamp().IsZero() {
 		return
 	}
+
 	item := newItem(p.Kind(), p, p.ClusterName())
 	_, hasVerdict := p.Verdict()
 	if hasVerdict {
@@ -62,6 +63,7 @@ func (b *builder) addUnscheduledPool(p pool.Pool) {
 		}
 		return
 	}
+
 	found := UnscheduledPool{Namespace: p.GetNamespace(), Cluster: p.ClusterName(), Kind: p.Kind(), Name: p.GetName(), Machines: p.Replicas()}
 	if b.selects(found.Item(), labels.Set(p.GetLabels())) {
 		b.report.UnscheduledPools = append(b.report.UnscheduledPools, found)
@@ -90,10 +92,12 @@ func (r *Report) describeUnscheduled() string {
 	if t.UnscheduledMachines == 1 {
 		machines = "1 Machine"
 	}
+
 	subject := fmt.Sprintf("%d pools with %s have", t.UnscheduledPools, machines)
 	if t.UnscheduledPools == 1 {
 		subject = "1 pool with " + machines + " has"
 	}
+
 	var cost string
 	if r.Money != nil {
 		cost = ", which cost " + r.Money.Unscheduled.String()

@@ -50,7 +50,7 @@ func (r *Report) localize() {
 func sharedZone(items []Item) (shared *time.Location) {
 	for _, item := range items {
 		switch {
-		case item.Nodes == nil, item.zone == nil:
+		case item.Nodes == nil || item.zone == nil:
 		case shared == nil:
 			shared = item.zone
 		case shared.String() != item.zone.String():

@@ -45,10 +45,12 @@ func (c cachedClient) Get(ctx context.Context, key client.ObjectKey, o client.Ob
 	if err := c.nodes.problem(); err != nil {
 		return err
 	}
+
 	node := c.nodes.get(key.Name)
 	if node == nil {
 		return apierrors.NewNotFound(corev1.Resource("nodes"), key.Name)
 	}
+
 	*o.(*corev1.Node) = copyOf(node, (&client.GetOptions{}).ApplyOptions(options).UnsafeDisableDeepCopy)
 	return nil
 }
@@ -63,6 +65,7 @@ func (c cachedClient) List(ctx context.Context, list client.ObjectList, options 
 	if err := c.nodes.problem(); err != nil {
 		return err
 	}
+
 	all := c.nodes.Store.List()
 	nodes.Items = make([]corev1.Node, len(all))
 	for i, node := range all {

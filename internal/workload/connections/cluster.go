@@ -131,12 +131,14 @@ func (c *Cache) runConnection(ctx context.Context, k *cluster) (wasReached bool,
 	case <-ctx.Done():
 		return false, ctx.Err()
 	}
+
 	endAttempt := sync.OnceFunc(func() { <-c.connecting })
 	defer endAttempt()
 	opened, err := c.connect(ctx, k.key)
 	if err != nil {
 		return false, err
 	}
+
 	watch := &nodeWatch{connection: opened, onResponse: func(nodesChanged bool) {
 		wasReached = true
 		endAttempt()
@@ -177,6 +179,7 @@ func (c *Cache) recordFailure(ctx context.Context, k *cluster, err error) {
 	if wasConnected {
 		health.ConsecutiveFailures = failuresOfLostConnection
 	}
+
 	_, isRecorded := c.record(ctx, k, nil, health)
 	switch {
 	case !isRecorded:
@@ -196,6 +199,7 @@ func (c *Cache) record(ctx context.Context, k *cluster, current *connection, hea
 	if ctx.Err() != nil {
 		return previous, false
 	}
+
 	k.connection = current
 	k.health = health
 	if previous != nil && previous != current {
@@ -204,6 +208,7 @@ func (c *Cache) record(ctx context.Context, k *cluster, current *connection, hea
 	if !k.wasTried() {
 		close(k.tried)
 	}
+
 	exportMetrics(k.key, current != nil)
 	return previous, true
 }

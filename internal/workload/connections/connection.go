@@ -73,10 +73,12 @@ func (c *Cache) connect(ctx context.Context, key client.ObjectKey) (*connection,
 	if err != nil {
 		return nil, err
 	}
+
 	external, err := c.newConnection(ctx, config, fingerprint)
 	if err != nil {
 		return nil, err
 	}
+
 	pod, err := FindManagerPod(ctx, external.live)
 	if err != nil && !apierrors.IsForbidden(err) {
 		external.close()
@@ -85,14 +87,17 @@ func (c *Cache) connect(ctx context.Context, key client.ObjectKey) (*connection,
 	if pod == nil {
 		return external, nil
 	}
+
 	internal, err := rest.InClusterConfig()
 	if errors.Is(err, rest.ErrNotInCluster) {
 		return external, nil
 	}
+
 	external.close()
 	if err != nil {
 		return nil, fmt.Errorf("reading the address of the Cluster that the manager runs in: %w", err)
 	}
+
 	config.Host = internal.Host
 	config.CAFile = internal.CAFile
 	config.CAData = nil
@@ -114,13 +119,16 @@ func (c *Cache) newConnection(ctx context.Context, config *rest.Config, fingerpr
 	if opened.server, _, err = rest.DefaultServerUrlFor(config); err != nil {
 		return nil, fmt.Errorf("reading the server address of the kubeconfig: %w", err)
 	}
+
 	transport, err := rest.TransportFor(config)
 	if err != nil {
 		return nil, fmt.Errorf("reading the credentials of the kubeconfig: %w", err)
 	}
+
 	opened.config = &rest.Config{
 		Host: opened.server.String(), Transport: transport, UserAgent: config.UserAgent, QPS: config.QPS, Burst: config.Burst, Timeout: RequestTimeout,
 	}
+
 	opened.live, err = client.New(opened.config, client.Options{
 		Scheme:     c.options.Scheme,
 		HTTPClient: &http.Client{Transport: transport, Timeout: RequestTimeout},
@@ -134,6 +142,7 @@ func newDialer(lifetime context.Context, dial connrotation.DialFunc) *connrotati
 	if dial == nil {
 		dial = (&net.Dialer{Timeout: RequestTimeout, KeepAlive: 30 * time.Second}).DialContext
 	}
+
 	dialer := connrotation.NewDialer(func(ctx context.Context, network, address string) (net.Conn, error) {
 		if lifetime.Err() != nil {
 			return nil, clustercache.ErrClusterNotConnected
@@ -151,6 +160,7 @@ func FindManagerPod(ctx context.Context, live client.Reader) (*corev1.Pod, error
 	if key.Namespace == "" || key.Name == "" {
 		return nil, nil
 	}
+
 	pod := &corev1.Pod{}
 	if err := live.Get(ctx, key, pod); client.IgnoreNotFound(err) != nil {
 		return nil, fmt.Errorf("checking whether the manager runs in the Cluster: %w", err)

@@ -78,6 +78,7 @@ func (c *Cache) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, e
 	if err := c.options.Clusters.Get(ctx, req.NamespacedName, object, client.UnsafeDisableDeepCopy); client.IgnoreNotFound(err) != nil {
 		return ctrl.Result{}, err
 	}
+
 	c.mu.Lock()
 	known := c.clusters[req.NamespacedName]
 	wasConnectable := known != nil && known.uid != ""
@@ -85,6 +86,7 @@ func (c *Cache) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, e
 	if isObsolete {
 		c.remove(known)
 	}
+
 	c.mu.Unlock()
 	switch {
 	case isObsolete:

@@ -70,6 +70,7 @@ func (m *mapper) RESTMapping(groupKind schema.GroupKind, versions ...string) (*m
 	if noMatch == nil {
 		return mapping, nil
 	}
+
 	var err error
 	if len(versions) == 0 {
 		versions, err = m.servedVersions(groupKind.Group)
@@ -77,6 +78,7 @@ func (m *mapper) RESTMapping(groupKind schema.GroupKind, versions ...string) (*m
 			return nil, fmt.Errorf("finding the versions of %s: %w", groupKind, err)
 		}
 	}
+
 	for _, version := range versions {
 		mapping, err = m.discover(groupKind.WithVersion(version))
 		if err != nil {
@@ -95,10 +97,12 @@ func (m *mapper) servedVersions(group string) (versions []string, err error) {
 	if err != nil {
 		return nil, err
 	}
+
 	all, err := api.WithLegacy().ServerGroups() // Aggregated discovery would also return all resources.
 	if err != nil {
 		return nil, err
 	}
+
 	for _, served := range all.Groups {
 		if served.Name != group {
 			continue
@@ -115,14 +119,17 @@ func (m *mapper) discover(kind schema.GroupVersionKind) (*meta.RESTMapping, erro
 	if known, found := m.discovered.Load(kind); found {
 		return known.(*meta.RESTMapping), nil
 	}
+
 	api, err := discovery.NewDiscoveryClientForConfig(m.config)
 	if err != nil {
 		return nil, err
 	}
+
 	served, err := api.ServerResourcesForGroupVersion(kind.GroupVersion().String())
 	if err != nil {
 		return nil, client.IgnoreNotFound(err)
 	}
+
 	for _, resource := range served.APIResources {
 		if resource.Kind != kind.Kind || strings.Contains(resource.Name, "/") {
 			continue

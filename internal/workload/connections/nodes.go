@@ -69,9 +69,11 @@ func (n *Nodes) Subscribe(s Subscriber) (unsubscribe func()) {
 	for _, node := range n.Store.List() {
 		s.Handler.OnAdd(node, true)
 	}
+
 	if s.OnProblem != nil {
 		s.OnProblem(n.problem())
 	}
+
 	n.subscribers = append(n.subscribers, &s)
 	return func() {
 		n.mu.Lock()
@@ -91,6 +93,7 @@ func (n *Nodes) setProblem(problem error) {
 	if n.problem() == nil && problem == nil {
 		return
 	}
+
 	n.failure.Store(&problem)
 	for _, s := range n.subscribers {
 		if s.OnProblem != nil {
@@ -125,6 +128,7 @@ func trim(node *corev1.Node) *corev1.Node {
 	for i, c := range node.Status.Conditions {
 		kept.Status.Conditions[i] = corev1.NodeCondition{Type: unique.Make(c.Type).Value(), Status: unique.Make(c.Status).Value(), LastHeartbeatTime: c.LastHeartbeatTime, LastTransitionTime: c.LastTransitionTime}
 	}
+
 	if slices.ContainsFunc(node.Spec.Taints, isStartupTaint) { // A NodeGate names the controller that keeps adding its taint.
 		managers := fields.Managers(node, "spec", "taints")
 		kept.ManagedFields = slices.DeleteFunc(slices.Clone(node.ManagedFields), func(e metav1.ManagedFieldsEntry) bool { return !managers.Has(e.Manager) })

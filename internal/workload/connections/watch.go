@@ -103,6 +103,7 @@ func (w *nodeWatch) Next(_ context.Context, last watchloop.Attempt) (time.Time, 
 			w.sockets.CloseAll() // A firewall or load balancer may have dropped the socket without notice.
 		}
 	}
+
 	next := time.Now().Add(pause)
 	w.patience = min(answerTimeout, w.giveUpAt.Sub(next))
 	return next, nil
@@ -126,6 +127,7 @@ func (w *nodeWatch) List(ctx context.Context) (version string, err error) {
 			return "", err
 		}
 	}
+
 	w.patience = RequestTimeout
 	var all []any
 	for next := ""; ; {
@@ -172,6 +174,7 @@ func (w *nodeWatch) Watch(ctx context.Context, after string, onEvent func(versio
 	if err != nil {
 		return true, errors.Join(err, context.Cause(ctx))
 	}
+
 	silence.Reset(maxWatchAge)
 	w.respond(nil)
 
@@ -179,6 +182,7 @@ func (w *nodeWatch) Watch(ctx context.Context, after string, onEvent func(versio
 	if openErr == nil {
 		canResume = w.follow(events, onEvent)
 	}
+
 	isMute := ctx.Err() != nil
 	if isMute || !canResume { // The watch may have missed changes.
 		w.nodes.setProblem(ErrStale)
@@ -202,11 +206,13 @@ func (w *nodeWatch) open(ctx context.Context, version string) (*restwatch.Decode
 	if err != nil {
 		return nil, err
 	}
+
 	request.Header.Set("Accept", runtime.ContentTypeProtobuf+","+runtime.ContentTypeJSON)
 	response, err := (&http.Client{Transport: w.config.Transport}).Do(request)
 	if err != nil {
 		return nil, fmt.Errorf("watching Nodes: %w", err)
 	}
+
 	events, err := decoderOf(response)
 	if err != nil {
 		_ = response.Body.Close()
@@ -219,10 +225,12 @@ func decoderOf(response *http.Response) (*restwatch.Decoder, error) {
 	if response.StatusCode != http.StatusOK {
 		return nil, apierrors.NewGenericServerResponse(response.StatusCode, "watch", corev1.Resource("nodes"), "", response.Status, 0, false)
 	}
+
 	mediaType, parameters, err := mime.ParseMediaType(response.Header.Get("Content-Type"))
 	if err != nil {
 		return nil, err
 	}
+
 	objects, frames, framer, err := negotiator.StreamDecoder(mediaType, parameters)
 	if err != nil {
 		return nil, err

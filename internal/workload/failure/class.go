@@ -64,7 +64,7 @@ func ClassOf(err error) Class {
 		return Class{kind: unresolved}
 	case isCertificateError(err):
 		return Class{kind: certificate}
-	case IsTimeout(err), errors.Is(err, syscall.EHOSTUNREACH), errors.Is(err, syscall.ENETUNREACH):
+	case IsTimeout(err) || errors.Is(err, syscall.EHOSTUNREACH) || errors.Is(err, syscall.ENETUNREACH):
 		return Class{kind: noAnswer}
 	case isRefusal(err):
 		return Class{kind: refused}
@@ -76,14 +76,14 @@ func ClassOf(err error) Class {
 // IsTimeout reports whether err is a context deadline or a network timeout.
 func IsTimeout(err error) bool {
 	var timeout net.Error
-	return errors.Is(err, context.DeadlineExceeded) || errors.As(err, &timeout) && timeout.Timeout()
+	return errors.Is(err, context.DeadlineExceeded) || (errors.As(err, &timeout) && timeout.Timeout())
 }
 
 // isCertificateError reports whether the client rejected the server's certificate, or the server sent a TLS alert.
 func isCertificateError(err error) bool {
 	var unverified *tls.CertificateVerificationError
 	var operation *net.OpError
-	return errors.As(err, &unverified) || errors.As(err, &operation) && operation.Op == "remote error"
+	return errors.As(err, &unverified) || (errors.As(err, &operation) && operation.Op == "remote error")
 }
 
 // isRefusal includes all the ways in which a load balancer without a backend ends a connection. They alternate, so

@@ -89,10 +89,12 @@ func Start(ctx context.Context, config *rest.Config, options Options) (*Cache, e
 	if err != nil {
 		return nil, fmt.Errorf("creating the watch client: %w", err)
 	}
+
 	c := &Cache{
 		options: options, restClient: restClient,
 		objects: map[schema.GroupVersionKind]map[types.UID]client.Object{},
 	}
+
 	ctx, c.cancel = context.WithCancel(ctx)
 	for i := range options.Resources {
 		resource := &options.Resources[i]
@@ -146,14 +148,17 @@ func (s source) List(ctx context.Context) (version string, err error) {
 		s.Stop()
 		return "", context.Canceled
 	}
+
 	data, err := s.newRequest(s.resource, "PartialObjectMetadataList").Timeout(watchloop.ListTimeout).DoRaw(ctx)
 	if err != nil {
 		return "", err
 	}
+
 	list := &metav1.List{}
 	if err := utiljson.Unmarshal(data, list); err != nil {
 		return "", err
 	}
+
 	objects := map[types.UID]client.Object{}
 	for _, item := range list.Items {
 		o, err := s.options.Decode(s.resource.Kind, item.Raw)
@@ -162,6 +167,7 @@ func (s source) List(ctx context.Context) (version string, err error) {
 		}
 		objects[o.GetUID()] = o
 	}
+
 	s.mu.Lock()
 	s.objects[s.resource.Kind] = objects
 	s.mu.Unlock()
@@ -197,10 +203,12 @@ func (s source) handleNextEvent(lines *bufio.Reader) (version string, err error)
 	if err != nil {
 		return "", err
 	}
+
 	event := &metav1.WatchEvent{}
 	if err := utiljson.Unmarshal(line, event); err != nil {
 		return "", err
 	}
+
 	switch watch.EventType(event.Type) {
 	case watch.Error:
 		failed := &apierrors.StatusError{}
@@ -213,16 +221,19 @@ func (s source) handleNextEvent(lines *bufio.Reader) (version string, err error)
 		err := utiljson.Unmarshal(event.Object.Raw, bookmark)
 		return bookmark.ResourceVersion, err
 	}
+
 	o, err := s.options.Decode(s.resource.Kind, event.Object.Raw)
 	if err != nil {
 		return "", err
 	}
+
 	s.mu.Lock()
 	if event.Type == string(watch.Deleted) {
 		delete(s.objects[s.resource.Kind], o.GetUID())
 	} else {
 		s.objects[s.resource.Kind][o.GetUID()] = o
 	}
+
 	s.mu.Unlock()
 	s.options.OnChange()
 	return o.GetResourceVersion(), nil

@@ -160,6 +160,7 @@ func (l *longWatches) Watch(ctx context.Context, after string, onEvent func(vers
 	if !l.isInDoubt {
 		timeout = wait.Jitter(longTimeout, 1)
 	}
+
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	silence := time.AfterFunc(MaxSilence, cancel)

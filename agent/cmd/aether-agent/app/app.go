@@ -83,9 +83,11 @@ func (a *Agent) Run(ctx context.Context) error {
 		Pods: a.hasPodSandboxes, Attached: cni.Attached, Serving: cni.Serving,
 		NodeDir: hostDir(a.Conflists, a.NodeConflists), NodeBin: hostDir(a.Plugins, a.NodePlugins),
 	}
+
 	if a.Runtimes != "" {
 		keeper.Ask = func(ctx context.Context) (cri.Config, error) { return cri.Ask(ctx, a.Runtimes, a.Pod) }
 	}
+
 	chained := chainedGauge(keeper.Chained)
 	if err := metrics.Registry.Register(chained); err != nil {
 		return fmt.Errorf("registering a metric: %w", err)
@@ -99,14 +101,17 @@ func (a *Agent) Run(ctx context.Context) error {
 		gate = append(gate, remover.Condition{Name: "aether-cni is in the CNI configuration", Met: func(context.Context) error { return steady() }})
 		chain = a.withHostPaths(keeper.Ready)
 	}
+
 	mgr, err := a.newManager(ctx, gate, chain, cni)
 	if err != nil {
 		return err
 	}
+
 	health, err := reusePort.Listen(ctx, "tcp", a.HealthAddress)
 	if err != nil {
 		return fmt.Errorf("listening for the kubelet's probes: %w; if another process on the node uses that port, set healthPort", err)
 	}
+
 	probes := &manager.Server{Name: "probes", Listener: health, Server: &http.Server{
 		Handler: readiness.Handler(cni.Ready, chain), ReadHeaderTimeout: 10 * time.Second,
 	}}
@@ -135,6 +140,7 @@ func (a *Agent) newManager(ctx context.Context, gate []remover.Condition, chain 
 	if err != nil {
 		return nil, fmt.Errorf("creating the manager: %w", err)
 	}
+
 	// Use the core Events API. The events.k8s.io recorder merges a Node's Events into a series and
 	// keeps only the first message.
 	recorder := mgr.GetEventRecorderFor(agent.Name)
@@ -152,6 +158,7 @@ func (a *Agent) newManager(ctx context.Context, gate []remover.Condition, chain 
 			return nil, fmt.Errorf("setting up Node Event reporting: %w", err)
 		}
 	}
+
 	r := &remover.Reconciler{
 		Client:    mgr.GetClient(),
 		APIReader: mgr.GetAPIReader(),

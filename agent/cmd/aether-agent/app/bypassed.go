@@ -55,6 +55,7 @@ func (a *Agent) findBypassedPods(ctx context.Context, cni *server.Server) bypass
 	if unnamed.count == 0 || a.Runtimes == "" {
 		return unnamed
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, bypassRequestTimeout)
 	defer cancel()
 	names, err := cri.UnattachedPods(ctx, a.Runtimes, a.Pod, cni.AttachedSandboxes())
@@ -95,12 +96,13 @@ func (r *bypassReporter) poll(ctx context.Context, now time.Time) error {
 	r.previous = &found
 	isReported := r.reported != nil && *r.reported == found
 	mayExpire := found.count > 0 && now.Sub(r.reportedAt) >= agent.EventRepeatInterval
-	if !isConfirmed || isReported && !mayExpire {
+	if !isConfirmed || (isReported && !mayExpire) {
 		return nil
 	}
 	if err := r.write(ctx, found, now); err != nil {
 		return err
 	}
+
 	r.reported = &found
 	r.reportedAt = now
 	return nil
@@ -115,6 +117,7 @@ func (r *bypassReporter) write(ctx context.Context, found bypassedPods, now time
 	if err := r.client.Get(ctx, client.ObjectKey{Name: r.node}, node); err != nil {
 		return fmt.Errorf("reading Node %s: %w", r.node, err)
 	}
+
 	event := &corev1.Event{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: metav1.NamespaceDefault, Name: node.Name + ".bypassed",
@@ -129,14 +132,17 @@ func (r *bypassReporter) write(ctx context.Context, found bypassedPods, now time
 		LastTimestamp:  metav1.NewTime(now),
 		Count:          1,
 	}
+
 	if found.names != "" {
 		event.Message += " until they are recreated: " + strings.ReplaceAll(found.names, ",", ", ")
 	}
+
 	// While the container runtime is down, the patch leaves the last known names in place.
 	knowsNames := found.names != "" || found.count == 0
 	if knowsNames {
 		event.Annotations[agent.PodNamesAnnotation] = found.names
 	}
+
 	err := r.client.Patch(ctx, event, client.Merge)
 	if apierrors.IsNotFound(err) && found.count > 0 {
 		return r.client.Create(ctx, event)

@@ -53,6 +53,7 @@ func (a *Agent) withHostPaths(check func() error) func() error {
 			names = append(names, dir[0], dir[1])
 		}
 	}
+
 	replacer := strings.NewReplacer(names...)
 	return func() error {
 		if err := check(); err != nil {

@@ -42,11 +42,13 @@ func (a *Agent) metricsAddress(ctx context.Context) string {
 	if a.MetricsAddress == none {
 		return none
 	}
+
 	listener, err := reusePort.Listen(ctx, "tcp", a.MetricsAddress)
 	if err != nil {
 		a.Log.Error(err, "Metrics are disabled because the metrics port is unavailable; if another process on the node uses that port, set metricsPort")
 		return none
 	}
+
 	_ = listener.Close()
 	return a.MetricsAddress
 }

@@ -65,7 +65,8 @@ func (*OutputFlag) Type() string { return "string" }
 
 // Set selects a format, or returns an error if it is not supported.
 func (o *OutputFlag) Set(format string) (err error) {
-	o.Format, o.printer = format, nil
+	o.Format = format
+	o.printer = nil
 	if format == "" || slices.Contains(o.custom, format) {
 		return nil
 	}

@@ -41,6 +41,7 @@ func NewRoot(commands ...func(Factory) *cobra.Command) *cobra.Command {
 		SilenceErrors: true,
 		SilenceUsage:  true,
 	}
+
 	f := NewFactory(root.PersistentFlags())
 	root.PersistentFlags().VisitAll(func(flag *pflag.Flag) {
 		flag.Hidden = !slices.Contains([]string{"context", "kubeconfig", "namespace"}, flag.Name) // `kubectl options` documents the hidden flags.
@@ -54,6 +55,7 @@ func NewRoot(commands ...func(Factory) *cobra.Command) *cobra.Command {
 		recordSelections(cmd.Flags())
 		root.AddCommand(cmd)
 	}
+
 	recordSelections(root.PersistentFlags())
 	f.completeGlobalFlags(root)
 	return root

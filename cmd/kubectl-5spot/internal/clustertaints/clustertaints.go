@@ -49,6 +49,7 @@ func Add(ctx context.Context, management live.Reader, s *explain.Situation) erro
 	if s.ScheduledMachine == nil || s.Node == nil {
 		return nil
 	}
+
 	cluster, err := ReadCluster(ctx, management, s.ScheduledMachine)
 	name := templates.RecordedOn(s.Machine).Pool
 	if name != "" {

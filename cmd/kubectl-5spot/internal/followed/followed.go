@@ -91,6 +91,7 @@ func Compare(sm *v1alpha1.ScheduledMachine, md *clusterv1.MachineDeployment, clu
 	case machine != nil && templates.RecordedOn(machine).Pool == "":
 		warn("These taints of MachineDeployment %s apply only from the next Machine on: %s.", taintsExcept(ofPool.List, sm.Spec.NodeTaints, inherited))
 	}
+
 	warn("The Node cannot get these labels of MachineDeployment %s, because that pool would then select the Machine: %s.",
 		labelsExcept(capilabels.GetManagedLabels(md.Spec.Template.Labels), util.MergeMap(ofTemplate.Labels, ownLabels)))
 

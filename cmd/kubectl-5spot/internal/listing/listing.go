@@ -76,11 +76,13 @@ func (c *listingClient) Get(ctx context.Context, key client.ObjectKey, o client.
 	if _, isSecret := o.(*corev1.Secret); isSecret || err != nil {
 		return c.Client.Get(ctx, key, o, options...)
 	}
+
 	var listed listedObjects
 	isTyped := c.isTyped(kind, o)
 	if isTyped {
 		listed, err = c.listIncluding(ctx, kind, key.Namespace)
 	}
+
 	found := listed.byKey[key]
 	if !isTyped || apierrors.IsForbidden(err) {
 		found, err = c.gets.Get(getKey{kind, key, reflect.TypeOf(o)}, func() (client.Object, error) {
@@ -88,6 +90,7 @@ func (c *listingClient) Get(ctx context.Context, key client.ObjectKey, o client.
 			return single, c.Client.Get(ctx, key, single, options...)
 		})
 	}
+
 	switch {
 	case err != nil:
 		return err
@@ -95,6 +98,7 @@ func (c *listingClient) Get(ctx context.Context, key client.ObjectKey, o client.
 		resource, _ := meta.UnsafeGuessKindToResource(kind)
 		return apierrors.NewNotFound(resource.GroupResource(), key.Name)
 	}
+
 	reflect.ValueOf(o).Elem().Set(reflect.ValueOf(found.DeepCopyObject()).Elem())
 	return nil
 }
@@ -104,22 +108,25 @@ func (c *listingClient) List(ctx context.Context, list client.ObjectList, option
 	want := (&client.ListOptions{}).ApplyOptions(options)
 	key, indexed := PoolIndexKey(want)
 	kind, err := c.GroupVersionKindFor(list)
-	if err != nil || want.FieldSelector != nil && !indexed || !c.isTyped(kind, list) {
+	if err != nil || (want.FieldSelector != nil && !indexed) || !c.isTyped(kind, list) {
 		return c.Client.List(ctx, list, options...)
 	}
+
 	kind.Kind = strings.TrimSuffix(kind.Kind, "List")
 	listed, err := c.listIncluding(ctx, kind, want.Namespace)
 	if err != nil {
 		return err
 	}
+
 	candidates := listed.ordered
 	if indexed {
 		candidates = listed.byPool[key]
 	}
+
 	var items []runtime.Object
 	for _, o := range candidates {
 		switch {
-		case want.Namespace != "" && want.Namespace != o.GetNamespace(), want.LabelSelector != nil && !want.LabelSelector.Matches(labels.Set(o.GetLabels())):
+		case (want.Namespace != "" && want.Namespace != o.GetNamespace()) || (want.LabelSelector != nil && !want.LabelSelector.Matches(labels.Set(o.GetLabels()))):
 		case ptr.Deref(want.UnsafeDisableDeepCopy, false):
 			items = append(items, o)
 		default:

@@ -65,10 +65,12 @@ func openInput(cmd *cobra.Command, name string) (io.ReadCloser, error) {
 	if !isURL(name) {
 		return os.Open(name)
 	}
+
 	request, err := http.NewRequestWithContext(cmd.Context(), http.MethodGet, name, nil)
 	if err != nil {
 		return nil, err
 	}
+
 	response, err := http.DefaultClient.Do(request)
 	if err != nil {
 		return nil, err
@@ -126,6 +128,7 @@ func ReadObjects(cmd *cobra.Command, files []string) ([]*resource.Info, error) {
 			builder.Stream(transform.NewReader(bytes.NewReader(data), unicode.BOMOverride(unicode.UTF8.NewDecoder())), InputName(name))
 		}
 	}
+
 	infos, err := builder.Do().Infos()
 	switch {
 	case err == nil:
@@ -162,6 +165,7 @@ func expandFilename(pattern string) ([]string, error) {
 			return nil, fmt.Errorf("the path %q does not exist", pattern)
 		}
 	}
+
 	var names []string
 	for _, path := range paths {
 		if info, err := os.Stat(path); err != nil || !info.IsDir() {
@@ -178,6 +182,7 @@ func expandFilename(pattern string) ([]string, error) {
 			}
 		}
 	}
+
 	if len(names) == 0 {
 		return nil, fmt.Errorf("%s has no manifests: their names must end in %s", pattern, strings.Join(resource.FileExtensions, ", "))
 	}

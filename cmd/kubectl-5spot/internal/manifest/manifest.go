@@ -66,6 +66,7 @@ func Read(cmd *cobra.Command, files []string, namespace string) (*Set, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	m := &Set{Source: InputName(strings.Join(files, " with ")), Shared: schedule.Shared{}, Namespace: namespace}
 	m.WithoutNamespace = sets.New[*unstructured.Unstructured]()
 	for _, info := range infos {
@@ -143,6 +144,7 @@ func (m *Set) Find(s selection.Selection, enforceNamespace bool) ([]*unstructure
 		}
 		return found, errors.Join(errs...)
 	}
+
 	matches := m.Matching(s)
 	if len(matches) == 0 {
 		return nil, m.notFound(s)
@@ -150,6 +152,7 @@ func (m *Set) Find(s selection.Selection, enforceNamespace bool) ([]*unstructure
 	if s.AllNamespaces {
 		return matches, nil
 	}
+
 	var order []selection.Ref
 	byName := map[selection.Ref][]*unstructured.Unstructured{}
 	for _, object := range matches {
@@ -157,6 +160,7 @@ func (m *Set) Find(s selection.Selection, enforceNamespace bool) ([]*unstructure
 		byName[ref] = append(byName[ref], object)
 		order = append(order, ref)
 	}
+
 	for _, ref := range distinct.Values(order) {
 		objects, n := byName[ref], len(byName[ref])
 		if n > 1 { // The same name can occur in several namespaces.
@@ -187,6 +191,7 @@ func (m *Set) Matching(s selection.Selection) []*unstructured.Unstructured {
 			found = append(found, object)
 		}
 	}
+
 	if len(found) == 0 {
 		return fallback
 	}
@@ -201,6 +206,7 @@ func (m *Set) notFound(s selection.Selection) error {
 	case s.Selector != nil:
 		wanted = "object that matches the type and labels"
 	}
+
 	if m.needsConversion {
 		remedy = convertHint
 	}
@@ -217,6 +223,7 @@ func (m *Set) Decode(object *unstructured.Unstructured) (decoded client.Object, 
 	default:
 		decoded = m.Shared[client.ObjectKeyFromObject(object)]
 	}
+
 	if err != nil {
 		return nil, m.wrapError(object, err)
 	}

@@ -86,10 +86,12 @@ func decodeAndValidate(object *unstructured.Unstructured, into client.Object, va
 		}
 		return err
 	}
+
 	crd := crdSchemas()[object.GetKind()]()
 	if errs := validateLengths(object.Object, crd.openAPI, nil); len(errs) > 0 {
 		return errs.ToAggregate()
 	}
+
 	typeErrs, schemaErrs := validateAgainstSchema(object, crd.openAPI)
 	if len(typeErrs) > 0 {
 		return typeErrs.ToAggregate()
@@ -100,6 +102,7 @@ func decodeAndValidate(object *unstructured.Unstructured, into client.Object, va
 		}
 		return err
 	}
+
 	errs := apivalidation.ValidateObjectMetaAccessor(into, true, apivalidation.NameIsDNSSubdomain, field.NewPath("metadata"))
 	errs = append(errs, validateSpec()...)
 	for _, err := range schemaErrs {
@@ -107,6 +110,7 @@ func decodeAndValidate(object *unstructured.Unstructured, into client.Object, va
 			errs = append(errs, err)
 		}
 	}
+
 	if len(errs) == 0 { // Most CEL rules repeat the checks above.
 		errs = crd.validateRules(object)
 	}
@@ -128,6 +132,7 @@ func validateLengths(value any, schema *spec.Schema, path *field.Path) (errs fie
 			errs = append(errs, validateLengths(item, schema.Items.Schema, path.Index(i))...)
 		}
 	}
+
 	for _, name := range slices.Sorted(maps.Keys(fields)) {
 		errs = append(errs, validateLengths(fields[name], new(schema.Properties[name]), path.Child(name))...)
 	}
@@ -170,6 +175,7 @@ func valueAt(in any, path string) any {
 	if path == "" {
 		return in
 	}
+
 	fields, _ := in.(map[string]any)
 	if list, ok := in.([]any); ok {
 		fields = map[string]any{}
@@ -177,9 +183,10 @@ func valueAt(in any, path string) any {
 			fields[fmt.Sprintf("[%d]", i)] = value
 		}
 	}
+
 	for key, value := range fields {
 		rest, ok := strings.CutPrefix(path, key)
-		if !ok || rest != "" && rest[0] != '.' && rest[0] != '[' {
+		if !ok || (rest != "" && rest[0] != '.' && rest[0] != '[') {
 			continue
 		}
 		if found := valueAt(value, strings.TrimPrefix(rest, ".")); found != nil {
@@ -210,6 +217,7 @@ func typeErrorHint(path string, value any, message string) string {
 	if hint := recurrenceHint(path); hint != "" {
 		return hint
 	}
+
 	expects := func(kind string) bool { return strings.Contains(message, "of type "+kind) }
 	var unquoted any
 	switch value := value.(type) {
@@ -220,6 +228,7 @@ func typeErrorHint(path string, value any, message string) string {
 			return message
 		}
 	}
+
 	number, isInteger := value.(int64)
 	_, isString := unquoted.(string)
 	isTimeOfDay := isInteger && (strings.HasSuffix(path, "].start") || strings.HasSuffix(path, "].end"))

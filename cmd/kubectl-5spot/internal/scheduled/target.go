@@ -62,7 +62,8 @@ func MachineTarget(objects inputs.Objects) Target {
 		Paused:   objects.Cluster != nil && annotations.IsPaused(objects.Cluster, sm),
 		Shutdown: shutdown.ForMachine(sm.Spec), Notices: sm.Spec.ShutdownNotice,
 		Compile: func(own, shared *v1alpha1.ScheduleOverride) *schedule.Plan {
-			objects.Override, objects.SharedOverride = own, shared
+			objects.Override = own
+			objects.SharedOverride = shared
 			plan, _ := objects.Plan()
 			return plan
 		},
@@ -77,7 +78,8 @@ func PoolTarget(objects inputs.PoolObjects) Target {
 		Paused:   annotations.HasPaused(pool) || conditions.IsTrue(pool, v1alpha1.PausedCondition),
 		Shutdown: shutdown.ForPool(pool.Spec), Notices: pool.Spec.ShutdownNotice,
 		Compile: func(own, shared *v1alpha1.ScheduleOverride) *schedule.Plan {
-			objects.Override, objects.SharedOverride = own, shared
+			objects.Override = own
+			objects.SharedOverride = shared
 			plan, _ := objects.Plan()
 			return plan
 		},
@@ -113,6 +115,7 @@ func ReadTarget(ctx context.Context, management live.Reader, ref selection.Ref) 
 		objects, err := management.PoolInputs(ctx, pool.(*v1alpha1.ScheduledPool), schedule.Shared{})
 		return PoolTarget(objects), err
 	}
+
 	objects, err := management.Inputs(ctx, ref.Key())
 	if err != nil || objects.ScheduledMachine == nil {
 		return Target{}, cmp.Or(err, live.NotFound(kinds.ScheduledMachine.Kind, ref.Key()))

@@ -54,6 +54,7 @@ func ReadClusterFlag(ctx context.Context, f cli.Factory) (ClusterFlag, error) {
 	if name == "" {
 		return ClusterFlag{}, nil
 	}
+
 	withoutOverrides := genericclioptions.ConfigFlags{KubeConfig: f.KubeConfig} // The loader of f would remember the flag.
 	kubeconfig, err := withoutOverrides.ToRawKubeConfigLoader().RawConfig()
 	if err != nil {
@@ -63,6 +64,7 @@ func ReadClusterFlag(ctx context.Context, f cli.Factory) (ClusterFlag, error) {
 		*f.ClusterName = ""
 		return ClusterFlag{Name: name}, nil
 	}
+
 	isCluster, err := mayNameCluster(ctx, f, name)
 	switch {
 	case err != nil: // The entry may be that of a workload cluster.
@@ -127,10 +129,12 @@ func (s Selection) confirmOtherClusters(cmd *cobra.Command, flag ClusterFlag, sn
 	if !flag.isEntry {
 		return nil
 	}
+
 	var covered []string
 	for _, ref := range refs {
 		covered = append(covered, s.clustersOf(cmd.Context(), snapshot, ref)...)
 	}
+
 	coversOthers := flag.WarnAboutOthers(cmd, covered)
 	if !coversOthers || s.ReadOnly || s.DryRun {
 		return nil
@@ -159,6 +163,7 @@ func (s Selection) readClustersOf(ctx context.Context, snapshot live.Reader, ref
 	case kinds.Node: // It is not in the management cluster.
 		return nil, nil
 	}
+
 	o, err := snapshot.Get(ctx, cmp.Or(ref.Kind, kinds.ScheduledMachine), ref.Key())
 	switch o := o.(type) {
 	case *v1alpha1.ScheduledMachine:

@@ -68,6 +68,7 @@ func (r *groupResolver) expand(ctx context.Context, s Selection, refs []Ref) ([]
 	if s.Cluster != "" && !s.selectsClusters() {
 		return r.keepCluster(ctx, s.Cluster, refs)
 	}
+
 	var expanded []Ref
 	for _, ref := range refs {
 		if !s.expands(ref.Kind) {
@@ -93,6 +94,7 @@ func (r *groupResolver) keepCluster(ctx context.Context, cluster string, refs []
 	for _, ref := range refs {
 		namespaces.Insert(ref.Namespace)
 	}
+
 	ofCluster := sets.New[Ref]()
 	for _, namespace := range sets.List(namespaces) {
 		schedules, err := r.schedulesOf(ctx, Ref{Kind: kinds.Cluster, Namespace: namespace, Name: cluster})
@@ -110,6 +112,7 @@ func (r *groupResolver) schedulesOf(ctx context.Context, group Ref) ([]Ref, erro
 	if err != nil {
 		return nil, err
 	}
+
 	for _, p := range pools {
 		schedules, err := r.management.SchedulesOf(ctx, p)
 		if err != nil && !meta.IsNoMatchError(err) { // Older provider versions have no ScheduledPool CRD.
@@ -127,9 +130,11 @@ func (r *groupResolver) schedulesOf(ctx context.Context, group Ref) ([]Ref, erro
 			refs = append(refs, ref)
 		}
 	}
+
 	if !r.coversStatus {
 		return refs, nil
 	}
+
 	others, err := r.otherRowsOf(ctx, group)
 	return append(refs, others...), err
 }
@@ -143,6 +148,7 @@ func (r *groupResolver) otherRowsOf(ctx context.Context, cluster Ref) (refs []Re
 	if err != nil {
 		return nil, err
 	}
+
 	for _, item := range report.Items {
 		if !cluster.IncludesItem(item) || len(item.Schedules) > 0 {
 			continue
@@ -165,6 +171,7 @@ func (r *groupResolver) membersOf(ctx context.Context, group Ref) (machines []Re
 		}
 		return nil, []pool.Pool{pool.Of(o)}, nil
 	}
+
 	for _, kind := range []schema.GroupVersionKind{kinds.ScheduledMachine, kinds.MachineDeployment, kinds.MachinePool} {
 		objects, err := r.management.List(ctx, kind, group.Namespace, labels.Everything())
 		if kind == kinds.MachinePool && meta.IsNoMatchError(err) { // Some Cluster API installations omit MachinePools.
@@ -225,5 +232,5 @@ func (r *groupResolver) checkNoOtherPools(ctx context.Context, s Selection, refs
 func HasOwnPause(p pool.Pool, schedules []*v1alpha1.ScheduledPool) bool {
 	hasOnlyVariable := len(schedules) == 0 && p.WasScheduled() && !p.IsControlPlane()
 	isStaying := p.GetDeletionTimestamp().IsZero() // A pause would block the deletion.
-	return hasOnlyVariable && isStaying || pause.Of(p) != nil
+	return (hasOnlyVariable && isStaying) || pause.Of(p) != nil
 }

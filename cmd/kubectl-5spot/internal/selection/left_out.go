@@ -47,12 +47,13 @@ func (s Selection) leftOutByType(ctx context.Context, management live.Reader, na
 	if s.Selector == nil || len(s.Kinds) > 0 {
 		return nil, nil
 	}
+
 	const rule = "without a type, only ScheduledMachines are selected"
 	s.Kinds = []schema.GroupVersionKind{kinds.ScheduledPool}
 	s.ReadOnly = true
 	refs, err := s.targets(ctx, management, namespace, io.Discard)
 	switch {
-	case apierrors.IsForbidden(err), meta.IsNoMatchError(err): // The user could not select ScheduledPools either.
+	case apierrors.IsForbidden(err) || meta.IsNoMatchError(err): // The user could not select ScheduledPools either.
 		return nil, nil
 	case err != nil:
 		return nil, []string{fmt.Sprintf("%s, and ScheduledPools may be left out: %v", rule, err)}
@@ -77,11 +78,13 @@ func (s Selection) compareWithStatus(ctx context.Context, snapshot live.Reader, 
 	if !s.isComparedWithStatus() {
 		return nil
 	}
+
 	scope, _ := s.Scope(namespace)
 	report, err := snapshot.Overview(ctx, overview.Options{Namespace: scope, Cluster: s.Cluster, Selector: s.Selector, Now: time.Now()})
 	if err != nil {
 		return []string{"the selection cannot be compared with that of `kubectl 5spot status`: " + err.Error()}
 	}
+
 	covered := sets.New(slices.Concat(selected, reported)...)
 	hidesSchedules := slices.Contains(report.Forbidden, kinds.ScheduledPool.Kind)
 	shown := sets.New[Ref]()
@@ -92,7 +95,7 @@ func (s Selection) compareWithStatus(ctx context.Context, snapshot live.Reader, 
 		hasOnlyVariable := kinds.IsGroup(row.Kind) && len(item.Schedules) == 0
 		cluster := Ref{Kind: kinds.Cluster, Namespace: item.Namespace, Name: item.Cluster}
 		switch {
-		case len(schedules) == 0, !s.asksFor(row.Kind), covered.HasAny(schedules...), covered.Has(cluster):
+		case len(schedules) == 0 || !s.asksFor(row.Kind) || covered.HasAny(schedules...) || covered.Has(cluster):
 		case s.Books && item.Cluster == "": // Its pools have their own rows.
 		case hasOnlyVariable && hidesSchedules: // The pool may have a ScheduledPool, which the user cannot select.
 		case hasOnlyVariable && !s.Pauses && !s.Books:
@@ -101,6 +104,7 @@ func (s Selection) compareWithStatus(ctx context.Context, snapshot live.Reader, 
 			leftOut = append(leftOut, row)
 		}
 	}
+
 	hidden := slices.DeleteFunc(slices.Clone(selected), func(ref Ref) bool {
 		isSchedule := ref.Kind == kinds.ScheduledMachine || ref.Kind == kinds.ScheduledPool
 		return s.Selector.Empty() || !isSchedule || shown.Has(ref)
@@ -134,9 +138,11 @@ func refsOfRow(item overview.Item) (row Ref, schedules []Ref) {
 	default:
 		return Ref{}, nil
 	}
+
 	if len(item.Schedules) == 0 {
 		return row, []Ref{row}
 	}
+
 	for _, argument := range item.Schedules {
 		schedules = append(schedules, Ref{Kind: kinds.ScheduledPool, Namespace: item.Namespace, Name: path.Base(argument)})
 	}

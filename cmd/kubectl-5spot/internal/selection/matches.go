@@ -50,7 +50,7 @@ func (s Selection) MatchesNode(node explain.Situation) bool {
 	}
 	merged := nodeLabels(node)
 	return s.Matches(kinds.Node, node.NodeName(), merged) || s.Matches(kinds.Machine, node.Machine.Name, merged) ||
-		node.ScheduledMachine != nil && s.Matches(kinds.ScheduledMachine, node.ScheduledMachine.Name, merged)
+		(node.ScheduledMachine != nil && s.Matches(kinds.ScheduledMachine, node.ScheduledMachine.Name, merged))
 }
 
 // nodeLabels merges the labels of a ScheduledMachine, its Machine and its Node. Later objects take precedence.

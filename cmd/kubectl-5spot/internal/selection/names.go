@@ -61,11 +61,13 @@ func (s Selection) hasOtherMeaning(ctx context.Context, management live.Reader, 
 			return true
 		}
 	}
+
 	if !s.NamesMachines {
 		return false
 	}
+
 	found, err := management.Named(ctx, ref.Key())
-	return len(found) > 0 || err != nil && !isOutOfSight(err)
+	return len(found) > 0 || (err != nil && !isOutOfSight(err))
 }
 
 // isOutOfSight reports whether an error means that the object does not exist, as far as the user can tell.
@@ -79,6 +81,7 @@ func visitOrFallBack(ctx context.Context, management live.Reader, ref Ref, visit
 	if !ref.Kind.Empty() || !cli.IsNotFound(err) {
 		return err
 	}
+
 	asPool := ref
 	asPool.Kind = kinds.ScheduledPool
 	_, poolErr := management.Get(ctx, asPool.Kind, asPool.Key())

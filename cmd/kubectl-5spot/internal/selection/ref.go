@@ -81,6 +81,7 @@ func ParseRefs(args []string, accepted ...schema.GroupVersionKind) ([]Ref, error
 			refs = append(refs, Ref{Name: arg})
 		}
 	}
+
 	if len(typed) > 0 {
 		infos, err := resource.NewFakeBuilder(
 			func(schema.GroupVersion) (resource.RESTClient, error) { return nil, nil },

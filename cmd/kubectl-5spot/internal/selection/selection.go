@@ -104,6 +104,7 @@ func (f Flags) Parse(args []string) (s Selection, err error) {
 			return s, fmt.Errorf("%q cannot be combined with -l, --all or -A: specify only a type, such as sm, or remove the flag", strings.Join(args, " "))
 		}
 	}
+
 	s.Selector, err = labels.Parse(*f.LabelSelector)
 	if err != nil {
 		return s, fmt.Errorf("invalid label selector %q: %w", *f.LabelSelector, err)
@@ -169,12 +170,14 @@ func (s Selection) list(ctx context.Context, management live.Reader, namespace s
 		ref.Namespace = namespace
 		refs = append(refs, ref)
 	}
+
 	if s.Selector == nil {
 		return refs, nil
 	}
 	if len(s.Kinds) == 0 {
 		s.Kinds = []schema.GroupVersionKind{kinds.ScheduledMachine}
 	}
+
 	namespace, _ = s.Scope(namespace)
 	for _, kind := range s.Kinds {
 		found, err := listRefs(ctx, management, kind, namespace, s.Selector)
@@ -183,6 +186,7 @@ func (s Selection) list(ctx context.Context, management live.Reader, namespace s
 		}
 		refs = append(refs, found...)
 	}
+
 	isOtherCluster := func(ref Ref) bool { return s.Cluster != "" && ref.Kind == kinds.Cluster && ref.Name != s.Cluster }
 	return slices.DeleteFunc(refs, isOtherCluster), nil
 }
@@ -196,6 +200,7 @@ func listRefs(ctx context.Context, management live.Reader, kind schema.GroupVers
 		}
 		return refs, err
 	}
+
 	found, err := management.Nodes(ctx, namespace)
 	for _, s := range found {
 		ref := RefTo(kind, s.Machine)
@@ -218,6 +223,7 @@ func (s Selection) targets(ctx context.Context, management live.Reader, namespac
 	if s.isComparedWithStatus() { // The comparison names all pools that are left out.
 		warnings = io.Discard
 	}
+
 	groups := newGroupResolver(management.Snapshot(s.AllNamespaces), warnings)
 	groups.pauses = s.Pauses
 	groups.coversStatus = s.CoversStatus && s.Cluster == ""
@@ -246,14 +252,17 @@ func Resolve(f cli.Factory, cmd *cobra.Command, s *Selection) (Resolved, error) 
 	if err != nil {
 		return Resolved{}, err
 	}
+
 	s.Cluster = flag.Limit()
 	if err := s.checkCluster(); err != nil {
 		return Resolved{}, err
 	}
+
 	management, namespace, err := f.ManagementReader()
 	if err != nil {
 		return Resolved{}, err
 	}
+
 	management = management.WithWarnings(cmd.ErrOrStderr())
 	if s.ReadOnly && s.Selector != nil {
 		management = management.Snapshot(s.AllNamespaces)
@@ -264,10 +273,12 @@ func Resolve(f cli.Factory, cmd *cobra.Command, s *Selection) (Resolved, error) 
 			return Resolved{}, err
 		}
 	}
+
 	refs, err := s.targets(ctx, management, namespace, cmd.ErrOrStderr())
 	if err != nil {
 		return Resolved{}, err
 	}
+
 	snapshot := management.Snapshot(s.AllNamespaces)
 	leftOut, warnings := s.leftOutByType(ctx, snapshot, namespace)
 	found := Resolved{Management: management, Namespace: namespace, Refs: refs, leavesOutPools: len(warnings) > 0}
@@ -285,15 +296,17 @@ func ForEach(f cli.Factory, cmd *cobra.Command, s *Selection, visit func(live.Re
 	if err != nil {
 		return err
 	}
+
 	refs := found.Refs
 	_, scope := s.Scope(found.Namespace)
 	switch {
-	case len(refs) > 0, found.leavesOutPools:
+	case len(refs) > 0 || found.leavesOutPools:
 	case s.Cluster != "":
 		return fmt.Errorf("--cluster: no selected object%s belongs to Cluster %s: check the name with `kubectl 5spot status -A`", scope, s.Cluster)
 	default:
 		fmt.Fprintf(cmd.ErrOrStderr(), "No resources found%s.\n", scope)
 	}
+
 	var errs []error
 	for i, ref := range refs {
 		err := visitOrFallBack(cmd.Context(), found.Management, ref, visit)

@@ -34,9 +34,11 @@ func Without(message, known string) string {
 			repeated = append(repeated, formsOf(sentence)...)
 		}
 	}
+
 	isRepeated := func(sentence string) bool {
 		return slices.ContainsFunc(formsOf(sentence), func(form string) bool { return slices.Contains(repeated, form) })
 	}
+
 	var lines []string
 	for line := range strings.Lines(message) {
 		kept := slices.DeleteFunc(split(line), isRepeated)

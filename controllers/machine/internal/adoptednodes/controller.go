@@ -67,6 +67,7 @@ func (r *Reconciler) closedNodeOf(machine *clusterv1.Machine) *corev1.Node {
 	if !machine.Status.NodeRef.IsDefined() || !machine.DeletionTimestamp.IsZero() {
 		return nil
 	}
+
 	node := r.Peek(client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}, machine.Status.NodeRef.Name)
 	if node == nil || !taints.IsLeftBehind(node) {
 		return nil
@@ -81,7 +82,7 @@ func (r *Reconciler) closedNodeOf(machine *clusterv1.Machine) *corev1.Node {
 
 func awaitsTaints(machine *clusterv1.Machine) bool {
 	tainted := conditions.Get(machine, v1alpha1.NodeTaintedCondition)
-	return nodes.OfScheduledMachine(machine) || tainted != nil && tainted.Status != metav1.ConditionTrue
+	return nodes.OfScheduledMachine(machine) || (tainted != nil && tainted.Status != metav1.ConditionTrue)
 }
 
 // Reconcile reopens the Node of one Machine.
@@ -90,10 +91,12 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := r.Client.Get(ctx, req.NamespacedName, machine); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
+
 	node := r.closedNodeOf(machine)
 	if node == nil {
 		return ctrl.Result{}, nil
 	}
+
 	cluster := &clusterv1.Cluster{}
 	if err := r.Client.Get(ctx, client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}, cluster); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)

@@ -36,6 +36,7 @@ func (r *Reconciler) judgeAether(ctx context.Context, cluster *clusterv1.Cluster
 	if err := r.Client.Get(ctx, key, &v1alpha1.AetherInstallation{}); err != nil {
 		return gate.Verdict{}, client.IgnoreNotFound(err)
 	}
+
 	var verdict gate.Verdict
 	req := ctrl.Request{NamespacedName: client.ObjectKeyFromObject(machine)}
 	result := r.Nodes.Do(ctx, req, cluster, func(ctx context.Context) error {
@@ -72,6 +73,7 @@ func aetherVerdict(ctx context.Context, live client.Reader, machine *clusterv1.M
 	case gate.IsInitializing(node):
 		return gate.Verdict{Standing: gate.Pending, Message: "The Node is being initialized"}, nil
 	}
+
 	if waiting, err := nodes.AwaitsAether(ctx, live, node); waiting || err != nil {
 		return pending, err
 	}

@@ -35,11 +35,11 @@ func conditionFor(machine *clusterv1.Machine, verdict gate.Verdict) *metav1.Cond
 	switch standing := verdict.Standing; {
 	case standing == gate.NoGate && !hasReadinessGate(machine):
 		return nil
-	case standing == gate.NoGate, standing == gate.Passed:
+	case standing == gate.NoGate || standing == gate.Passed:
 		return newCondition(metav1.ConditionFalse, v1alpha1.NodeNotGatedReason, "")
 	case standing == gate.Gated:
 		return newCondition(metav1.ConditionTrue, v1alpha1.NodeHasStartupTaintReason, verdict.Message)
-	case standing == gate.Connecting, standing == gate.Pending && hasPassed(machine):
+	case standing == gate.Connecting || (standing == gate.Pending && hasPassed(machine)):
 		return conditionOf(machine)
 	default:
 		return newCondition(metav1.ConditionUnknown, v1alpha1.GatesPendingReason, verdict.Message)

@@ -65,6 +65,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := r.Client.Get(ctx, req.NamespacedName, machine); err != nil || !hasRunningNode(machine) {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
+
 	cluster, err := util.GetClusterByName(ctx, r.Client, machine.Namespace, machine.Spec.ClusterName)
 	if err != nil || !index.Ours(cluster, r.WatchFilterValue) || !cluster.DeletionTimestamp.IsZero() {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
@@ -72,6 +73,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if annotations.IsPaused(cluster, machine) {
 		return ctrl.Result{}, r.write(ctx, machine, conditionWhilePaused(machine))
 	}
+
 	ofGates, gatesErr := r.Gates.Judge(ctx, cluster, machine.Status.NodeRef.Name)
 	ofAether, aetherErr := r.judgeAether(ctx, cluster, machine)
 	verdict := ofGates.Or(ofAether)
@@ -82,6 +84,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if unreadable != "" && (verdict.Standing != gate.NoGate || hasReadinessGate(machine)) {
 		verdict = verdict.Or(gate.Verdict{Standing: gate.Pending, Message: unreadable})
 	}
+
 	var result ctrl.Result
 	if verdict.Standing > gate.Passed {
 		// No event reports that a Cluster has recovered, or that Aether's agent is Ready on an untainted Node.

@@ -73,12 +73,14 @@ func (r *Reconciler) mayNeedCondition(ctx context.Context, machine *clusterv1.Ma
 	if conditionOf(machine) != nil || hasReadinessGate(machine) {
 		return true
 	}
+
 	cluster := client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}
 	err := r.Client.Get(ctx, cluster, &v1alpha1.AetherInstallation{}, client.UnsafeDisableDeepCopy)
 	mayHaveAether := !apierrors.IsNotFound(err)
 	if mayHaveAether || r.Gates == nil {
 		return mayHaveAether
 	}
+
 	gates := &v1alpha1.NodeGateList{}
 	err = r.Client.List(ctx, gates, client.InNamespace(machine.Namespace), client.UnsafeDisableDeepCopy)
 	return err != nil || len(gates.Items) > 0

@@ -88,6 +88,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err != nil {
 		return ctrl.Result{}, fmt.Errorf("listing Machines: %w", err)
 	}
+
 	owners, usesHold, err := r.readOwners(ctx, cluster, machines)
 	if err != nil {
 		return ctrl.Result{}, err
@@ -161,6 +162,7 @@ func (r *Reconciler) warn(cluster *clusterv1.Cluster, owners map[string]status.O
 			}
 		}
 	}
+
 	var parts []string
 	for remedy, names := range byRemedy {
 		slices.Sort(names)

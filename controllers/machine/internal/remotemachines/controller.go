@@ -99,6 +99,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := r.Client.Get(ctx, req.NamespacedName, machine); err != nil || !terminatesWithoutHost(machine) {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
+
 	wait, err := r.release(ctx, machine)
 	switch {
 	case apierrors.IsForbidden(err): // Status then gives the command.
@@ -118,14 +119,17 @@ func (r *Reconciler) release(ctx context.Context, machine *clusterv1.Machine) (t
 	if err != nil {
 		return 0, err
 	}
+
 	owner, err := r.scheduledOwner(ctx, machine)
 	if err != nil {
 		return 0, err
 	}
+
 	isOurs := owner != nil && index.Ours(cluster, r.WatchFilterValue)
 	if !isOurs || annotations.IsPaused(cluster, machine) || pause.Freezes(cluster, owner) {
 		return pollInterval, nil
 	}
+
 	remote, err := external.GetObjectFromContractVersionedRef(ctx, r.APIReader, machine.Spec.InfrastructureRef, machine.Namespace)
 	if err != nil {
 		return 0, err
@@ -133,14 +137,17 @@ func (r *Reconciler) release(ctx context.Context, machine *clusterv1.Machine) (t
 	if remote.GetDeletionTimestamp() == nil {
 		return quietTime, nil
 	}
+
 	isBlocked := k0smotron.WaitsForPool(remote) && controllerutil.ContainsFinalizer(remote, k0smotron.Finalizer)
 	if !isBlocked || annotations.HasPaused(remote) {
 		return pollInterval, nil
 	}
+
 	remaining := quietTime - time.Since(remote.GetDeletionTimestamp().Time)
 	if remaining > 0 {
 		return remaining, nil
 	}
+
 	isReserved, err := k0smotron.HasReservedHost(ctx, r.APIReader, remote)
 	if err != nil {
 		return 0, err

@@ -107,11 +107,13 @@ func (a *Actor) attempt(ctx context.Context, s state.Snapshot, next decide.Step,
 		}
 		return after, nil, err
 	}
+
 	done.Tried[next.Action] = next.Action != decide.Create             // Create may repeat, because it creates a different object each time.
 	if next.Action == decide.Drain || next.Action == decide.Uncordon { // The limit of the workload cluster applies instead.
 		after, err = a.perform(ctx, s, next, done)
 		return after, nil, err
 	}
+
 	postponed, err := a.Writes.Run(client.ObjectKeyFromObject(s.ScheduledMachine), writeClassOf(s, next.Action), func() (err error) {
 		after, err = a.perform(ctx, s, next, done)
 		return err

@@ -93,7 +93,7 @@ func (a *Actor) createNext(ctx context.Context, s state.Snapshot) (state.Snapsho
 // successful preflight check, unless the provider is known to depend on the Machine for deletion.
 func (a *Actor) checkMachineAccepted(ctx context.Context, s state.Snapshot) error {
 	valid := preflight.Current(s.ScheduledMachine)
-	if s.Machine != nil || valid != nil && valid.Status == metav1.ConditionTrue && !providers.NeedsMachineForDeletion(s.Sources.Infrastructure.Kind) {
+	if s.Machine != nil || (valid != nil && valid.Status == metav1.ConditionTrue && !providers.NeedsMachineForDeletion(s.Sources.Infrastructure.Kind)) {
 		return nil
 	}
 	err := a.Observer.Objects.Create(ctx, desired.NewMachine(s), client.DryRunAll)
@@ -108,6 +108,7 @@ func (a *Actor) createChild(ctx context.Context, s state.Snapshot, c providers.S
 	if err := objects.CheckContract(ctx, c); err != nil {
 		return s, err
 	}
+
 	obj, template, err := a.Observer.NextMachine(s).Child(ctx, objects, c)
 	if err != nil {
 		return s, err
@@ -120,6 +121,7 @@ func (a *Actor) createChild(ctx context.Context, s state.Snapshot, c providers.S
 			return s, err
 		}
 	}
+
 	err = objects.Create(ctx, obj)
 	switch {
 	case err == nil:
@@ -135,6 +137,7 @@ func (a *Actor) createChild(ctx context.Context, s state.Snapshot, c providers.S
 	default:
 		err = c.WrapCreateError(obj, err)
 	}
+
 	if err != nil {
 		return s, err
 	}
@@ -159,6 +162,7 @@ func (a *Actor) createMachine(ctx context.Context, s state.Snapshot, machine *cl
 	case err != nil:
 		return s, fmt.Errorf("creating Machine %s: %w", machine.Name, err)
 	}
+
 	s.Machine = machine
 	lateness.Observe(lateness.Activation, s.ActivationDue(), a.Clock.Now())
 	cause := causeFor(s, why)

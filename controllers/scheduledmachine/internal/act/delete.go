@@ -48,6 +48,7 @@ func (a *Actor) deleteMachine(ctx context.Context, s state.Snapshot, why string,
 	if !metav1.IsControlledBy(machine, s.ScheduledMachine) {
 		preconditions.ResourceVersion = ptr.To(machine.ResourceVersion)
 	}
+
 	err := a.Observer.Expectations.Delete(machine, func() error { return a.Client.Delete(ctx, machine, preconditions) })
 	if err != nil && !status.IsStaleWrite(err) {
 		return s, fmt.Errorf("deleting Machine %s: %w", machine.Name, err)
@@ -61,6 +62,7 @@ func (a *Actor) deleteMachine(ctx context.Context, s state.Snapshot, why string,
 		loss.Emit(a.Recorder, s.ScheduledMachine)
 		logCause(ctx, "Deleting Machine", machine.Name, cause)
 	}
+
 	// Treat the Machine as terminating. If it has already been removed, a watch event triggers another
 	// reconcile.
 	machine.DeletionTimestamp = ptr.To(metav1.Now())

@@ -52,13 +52,14 @@ func (a *Actor) EnsureMetadata(ctx context.Context, s state.Snapshot) (written b
 	clusterRecorded := state.HadCluster(sm) // Keep the Cluster as an owner until status.clusterRef records the Cluster.
 	isLegacyOwner := func(owner metav1.OwnerReference) bool { return clusterRecorded && owner.UID == s.Cluster.UID }
 	switch {
-	case state.IsDeleting(sm), s.Cluster == nil && !clusterRecorded:
+	case state.IsDeleting(sm) || (s.Cluster == nil && !clusterRecorded):
 		return false, nil
 	case s.Cluster == nil:
 		return a.deleteIfClusterGone(ctx, sm)
 	case controllerutil.ContainsFinalizer(sm, v1alpha1.ScheduledMachineFinalizer) && !slices.ContainsFunc(sm.OwnerReferences, isLegacyOwner):
 		return false, nil
 	}
+
 	if _, err = status.Metadata(ctx, a.Client, sm.DeepCopy(), func(sm *v1alpha1.ScheduledMachine) {
 		controllerutil.AddFinalizer(sm, v1alpha1.ScheduledMachineFinalizer)
 		sm.OwnerReferences = slices.DeleteFunc(sm.OwnerReferences, isLegacyOwner)
@@ -77,6 +78,7 @@ func (a *Actor) deleteIfClusterGone(ctx context.Context, sm *v1alpha1.ScheduledM
 	if !apierrors.IsNotFound(err) {
 		return err == nil, err
 	}
+
 	ctrl.LoggerFrom(ctx).Info("Deleting the ScheduledMachine because its Cluster was deleted")
 	err = a.Client.Delete(ctx, sm, client.Preconditions{UID: &sm.UID, ResourceVersion: &sm.ResourceVersion})
 	if err == nil || status.IsStaleWrite(err) {
@@ -93,6 +95,7 @@ func (a *Actor) removeFinalizer(ctx context.Context, s state.Snapshot) (state.Sn
 	if err := a.releaseLeftNodes(ctx, s); err != nil {
 		return s, err
 	}
+
 	s.ScheduledMachine = new(*s.ScheduledMachine)
 	if _, err := status.Metadata(ctx, a.Client, s.ScheduledMachine, func(sm *v1alpha1.ScheduledMachine) {
 		controllerutil.RemoveFinalizer(sm, v1alpha1.ScheduledMachineFinalizer)
@@ -118,15 +121,17 @@ func (a *Actor) releaseLeftNodes(ctx context.Context, s state.Snapshot) error {
 	if a.Nodes == nil || !s.ClusterStays() {
 		return nil
 	}
+
 	closer := leftbehind.Closer{Nodes: a.Nodes, APIReader: a.Observer.Objects.APIReader, Recorder: a.Recorder}
 	result := closer.Release(ctx, s.ScheduledMachine, s.Cluster)
 	deadline := s.ScheduledMachine.DeletionTimestamp.Add(*shutdown.ForMachine(s.ScheduledMachine.Spec).DrainTimeout)
 	switch {
 	case result.Outcome == workload.Done:
 		return nil
-	case !result.Failed(), s.RealNow.Before(deadline):
+	case !result.Failed() || s.RealNow.Before(deadline):
 		return fmt.Errorf("removing the taint %s from the Nodes without a Machine: %s", v1alpha1.ClosingTaint, cmp.Or(result.Message, "the request will be repeated"))
 	}
+
 	a.Recorder.Eventf(s.ScheduledMachine, corev1.EventTypeWarning, v1alpha1.NodeWithoutMachineReason,
 		"A Node without a Machine may still be tainted: run `kubectl taint node NODE %s-` in the workload cluster. %s", v1alpha1.ClosingTaint, result.Message)
 	return nil

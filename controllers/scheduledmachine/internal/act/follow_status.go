@@ -66,6 +66,7 @@ func (a *Actor) writeUpToDateCondition(ctx context.Context, s state.Snapshot) er
 	if own == nil || s.Machine == nil || !conditions.Has(s.Machine, clusterv1.MachineReadyCondition) {
 		return nil
 	}
+
 	// observedGeneration is left out, because Cluster API changes the spec of every Machine during provisioning.
 	upToDate := metav1.Condition{Type: clusterv1.MachineUpToDateCondition, Status: own.Status, Reason: own.Reason, Message: own.Message, LastTransitionTime: own.LastTransitionTime}
 	if own.Status == metav1.ConditionFalse {
@@ -74,6 +75,7 @@ func (a *Actor) writeUpToDateCondition(ctx context.Context, s state.Snapshot) er
 	if a.hasCondition(s.Machine, upToDate) {
 		return nil
 	}
+
 	// Server-side apply changes one condition without a lock, so it does not conflict with Cluster API's frequent writes.
 	body := codec.Encode(map[string]any{
 		"apiVersion": clusterv1.GroupVersion.String(), "kind": "Machine",
@@ -106,5 +108,5 @@ func (a *Actor) hasCondition(cached *clusterv1.Machine, wanted metav1.Condition)
 	last, found := a.upToDateWrites.Get(cached.UID)
 	order, err := resourceversion.CompareResourceVersion(cached.ResourceVersion, last.resourceVersion)
 	isOlder := found && err == nil && order < 0
-	return isWanted(conditions.Get(cached, wanted.Type)) || isOlder && isWanted(&last.Condition)
+	return isWanted(conditions.Get(cached, wanted.Type)) || (isOlder && isWanted(&last.Condition))
 }

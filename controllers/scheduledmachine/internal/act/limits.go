@@ -76,10 +76,11 @@ func postpone(s state.Snapshot, next decide.Step, p *throttle.Postponement) deci
 	case next.Action == decide.RecordShutdown:
 		next.Problem = status.NewProblem(next.FailureReason(s.Want), fmt.Sprintf(
 			"The annotation %s cannot be updated, because updates of other Machines are hanging; check the admission webhooks for Machines", v1alpha1.ShutdownSinceAnnotation))
-	case next.Action != decide.UpdateMachine, next.DeletionCause != "": // An update alone does not change the state of the Machine.
+	case next.Action != decide.UpdateMachine || next.DeletionCause != "": // An update alone does not change the state of the Machine.
 		next = decide.WaitFor(v1alpha1.RequestsBlockedReason, "Waiting because similar requests for other ScheduledMachines are hanging. "+
 			"Check the admission webhooks of Cluster API and of the providers of %s and %s", s.Sources.Infrastructure.Kind.Kind, s.Sources.Bootstrap.Kind.Kind)
 	}
+
 	next.Postponed = p
 	return next.Until(instants.Earliest(next.RequeueAt, s.Now.Add(p.RetryAfter())))
 }

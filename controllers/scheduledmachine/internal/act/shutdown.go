@@ -66,6 +66,7 @@ func (a *Actor) recordShutdown(ctx context.Context, before state.Snapshot, next 
 	if !shutdown.StartOf(before.ScheduledMachine, before.Machine).Legacy {
 		return s, nil
 	}
+
 	// Remove the annotation of an earlier release once. One that a GitOps tool restores is ignored and left in place.
 	s.ScheduledMachine = new(*s.ScheduledMachine)
 	removed, err := status.Metadata(ctx, a.Client, s.ScheduledMachine, func(sm *v1alpha1.ScheduledMachine) { shutdown.Start{}.SetOn(&sm.ObjectMeta) })
@@ -98,6 +99,7 @@ func (a *Actor) storeDrain(ctx context.Context, s state.Snapshot, next decide.St
 	if s.Want == schedule.Off {
 		lateness.Observe(lateness.Cleanup, s.DeletionDue(), a.Clock.Now())
 	}
+
 	logCause(ctx, "Draining the Node, because Cluster API may skip the drain in this Cluster", s.Machine.Name, causeFor(s, next.DeletionCause))
 	return s, nil
 }

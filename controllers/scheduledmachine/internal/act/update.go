@@ -43,6 +43,7 @@ func (a *Actor) updateMachine(ctx context.Context, s state.Snapshot, done *decid
 		// cannot remove an owner that is not in the cache yet.
 		patch = client.MergeFromWithOptions(s.Machine, client.MergeFromWithOptimisticLock{})
 	}
+
 	switch err := a.Client.Patch(ctx, updated, patch, client.FieldOwner(v1alpha1.FieldManager)); {
 	case status.IsStaleWrite(err):
 		done.Failed[decide.UpdateMachine] = true
@@ -50,11 +51,13 @@ func (a *Actor) updateMachine(ctx context.Context, s state.Snapshot, done *decid
 	case err != nil:
 		return s, fmt.Errorf("updating Machine %s in place: %w", updated.Name, err)
 	}
+
 	ctrl.LoggerFrom(ctx).Info("Updated Machine in place", "Machine", updated.Name)
 	if adopted {
 		a.Recorder.Eventf(s.ScheduledMachine, corev1.EventTypeNormal, v1alpha1.MachineTakenBackEvent,
 			"Adopted Machine %s, which had lost its owner reference, for example during a restore from backup", updated.Name)
 	}
+
 	s.Machine = updated
 	return s, nil
 }

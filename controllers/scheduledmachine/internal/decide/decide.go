@@ -75,6 +75,7 @@ func forMachine(s state.Snapshot, done Attempts) Step {
 	default:
 		next = forRunning(s, done)
 	}
+
 	if next.Action == DeleteMachine && needsUpdateBeforeDeletion(s, done) {
 		next.Action = UpdateMachine
 		return next
@@ -82,6 +83,7 @@ func forMachine(s state.Snapshot, done Attempts) Step {
 	if next.Action == DeleteMachine && s.Node.NeedsDrain {
 		next = drainFirst(s, done, next)
 	}
+
 	stays := next.Action == None || done.Failed[DeleteMachine]
 	if stays && needsUpdate(s) {
 		next.Action = UpdateMachine
@@ -126,6 +128,7 @@ func forRunning(s state.Snapshot, done Attempts) Step {
 	case schedule.Off:
 		return forClosedWindow(s)
 	}
+
 	terminating := slices.IndexFunc(s.Children.All(), func(obj *unstructured.Unstructured) bool { return obj != nil && state.IsDeleting(obj) })
 	switch {
 	case collections.IsUnhealthyAndOwnerRemediated(s.Machine):

@@ -40,6 +40,7 @@ func forDeleting(s state.Snapshot) Step {
 	if s.Want == schedule.On {
 		next = WaitFor(v1alpha1.MachineDeletingReason, "Waiting for the previous Machine %s to be deleted", s.Machine.Name)
 	}
+
 	stage := state.DeletionStageOf(s.Machine)
 	for _, detail := range []string{stage.String(), conditions.GetMessage(s.Machine, clusterv1.MachineDeletingCondition)} {
 		if detail != "" {
@@ -60,6 +61,7 @@ func deleteBecause(s state.Snapshot, cause string) Step {
 	case mayDefer && s.Host.Obstacle != nil:
 		return deferDeletion(s, s.Host.Obstacle)
 	}
+
 	deletion := forDeleting(s)
 	deletion.Action = DeleteMachine
 	deletion.DeletionCause = cause
@@ -84,10 +86,12 @@ func deleteAfterNodeLookup(s state.Snapshot) Step {
 	if !needsNodeLookup(s) {
 		return deleteBecause(s, s.Message)
 	}
+
 	due := s.ToRealTime(s.GracePeriodEnd())
 	if state.IsDeleting(s.ScheduledMachine) {
 		due = s.ScheduledMachine.DeletionTimestamp.Time
 	}
+
 	deadline := instants.Latest(due, s.ResumedAt()).Add(drainTimeout(s))
 	if !s.RealNow.Before(deadline) {
 		return deleteBecause(s, s.Message)
@@ -102,6 +106,6 @@ func deleteAfterNodeLookup(s state.Snapshot) Step {
 // finds the Node itself.
 func needsNodeLookup(s state.Snapshot) bool {
 	isUrgent := s.ScheduledMachine.Spec.KillSwitch || s.IsReclaimed()
-	mayWait := s.Want == schedule.Off || state.IsDeleting(s.ScheduledMachine) && s.ClusterStays() && !isUrgent
+	mayWait := s.Want == schedule.Off || (state.IsDeleting(s.ScheduledMachine) && s.ClusterStays() && !isUrgent)
 	return mayWait && !capi.HasNoControlPlane(s.Cluster) && capi.IsNodeUnknown(s.Machine)
 }

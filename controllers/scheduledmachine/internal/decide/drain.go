@@ -92,6 +92,7 @@ func drainStage(s state.Snapshot, attempt *drain.Report) state.DeletionStage {
 	if annotations.HasPaused(s.Machine) {
 		return state.DeletionStageOf(s.Machine)
 	}
+
 	progress := s.CurrentDrain()
 	stage := state.DeletionStage{Description: "the manager is draining the Node", Started: progress.Started, TimesOut: progress.Started.Add(drainTimeout(s))}
 	needsMoreTime := attempt == nil || attempt.NeedsMoreTime()
@@ -118,10 +119,12 @@ func waitForDrain(s state.Snapshot, done Attempts) Step {
 	if s.Want == schedule.Off {
 		reason = v1alpha1.WaitingForShutdownGraceReason // A window that opens still keeps the Machine.
 	}
+
 	next := WaitFor(reason, "Waiting to delete Machine %s: %s", s.Machine.Name, stage)
 	if done.Drain == nil {
 		return next.Until(s.Now.Add(drain.PollInterval))
 	}
+
 	isSameWait := !done.Tried[StartDrain] && conditions.GetReason(s.ScheduledMachine, v1alpha1.MachineReadyCondition) == reason
 	switch {
 	case done.Drain.Obstacle != "":
@@ -146,11 +149,12 @@ func uncordonStage(s state.Snapshot) state.DeletionStage {
 func forOrphaning(s state.Snapshot, attempt *drain.Report) Step {
 	stage := uncordonStage(s)
 	switch {
-	case !s.Node.NeedsDrain, hasEnded(s, stage, attempt):
+	case !s.Node.NeedsDrain || hasEnded(s, stage, attempt):
 		return Step{Action: RemoveFinalizer}
 	case attempt == nil:
 		return Step{Action: Uncordon}
 	}
+
 	next := WaitFor(v1alpha1.MachineDeletingReason, "Waiting to orphan Machine %s: %s", s.Machine.Name, stage)
 	if attempt.Obstacle != "" {
 		next.Message += ": " + attempt.Obstacle

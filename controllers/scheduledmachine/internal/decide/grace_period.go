@@ -43,7 +43,7 @@ func forClosedWindow(s state.Snapshot) Step {
 	since, _ := s.ShutdownSince()
 	work := currentNodeWork(s)
 	noNode := s.HasNoNode() || s.Node.IsMissing
-	isIdle := noNode || work != nil && ptr.Deref(work.Pods, 1) == 0
+	isIdle := noNode || (work != nil && ptr.Deref(work.Pods, 1) == 0)
 	stage, deadline := shutdown.ForMachine(s.ScheduledMachine.Spec).At(shutdown.Progress{Since: since, Idle: isIdle}, s.Now)
 	switch {
 	case stage == shutdown.Expired:
@@ -78,6 +78,7 @@ func describeGracePeriod(s state.Snapshot, since time.Time, work *v1alpha1.NodeW
 	if !s.ScheduledMachine.Spec.ShutdownWhenIdle {
 		return fmt.Sprintf("at %s unless the window opens again", deadline)
 	}
+
 	waitingFor := "for the Pods on the Node to be counted"
 	switch failure := conditions.GetMessage(s.ScheduledMachine, v1alpha1.IdleCheckFailedCondition); {
 	case annotations.HasPaused(s.Machine):

@@ -57,6 +57,7 @@ func LossOfShutdown(s state.Snapshot, deletion *state.HostDeletion) shutdown.Los
 		}
 		return shutdown.Policy{}.Judge(deletion.Machine, remains)
 	}
+
 	wasDeleting := sm.Status.Outcome != nil && sm.Status.Outcome.UnwantedHosts != nil // An earlier release does not remove the condition.
 	isGone := s.Machine == nil || !state.IsDeleting(s.Machine)
 	at, message := shutdown.UnseenTimeout(sm, nil, drainTimeout(s), s.RealNow)

@@ -66,9 +66,10 @@ func UpdatedMachine(s state.Snapshot) *clusterv1.Machine {
 	if due := s.Want == schedule.Off && !s.Now.Before(s.GracePeriodEnd()); !due && !state.IsForegroundDeletion(s.Cluster) {
 		m.OwnerReferences = util.EnsureOwnerRef(m.OwnerReferences, providers.ClusterOwner(s.Cluster))
 	}
-	if s.Want != schedule.On && s.Want != schedule.Off || len(s.SpecErrors) > 0 {
+	if (s.Want != schedule.On && s.Want != schedule.Off) || len(s.SpecErrors) > 0 {
 		return m
 	}
+
 	copied := templates.RecordedOn(m) // A change in the pool applies to the next Machine.
 	m.Labels = mergeOwned(m.Labels, util.MergeMap(Labels(sm, nil), copied.Labels), keysUnder(owned, "metadata", "labels"))
 	m.Spec.Taints = copied.WithValues(m.Spec.Taints, sm.Spec.NodeTaints)
@@ -112,7 +113,7 @@ func ShutdownAnnotations(s state.Snapshot) map[string]string {
 		if s.AwaitsShutdownRecord() {
 			shutdown.Drain{}.SetOn(updated) // The drain of an earlier shutdown must not count for this one.
 		}
-	case s.IsScheduledToRun(), s.Reason == v1alpha1.DisabledReason:
+	case s.IsScheduledToRun() || s.Reason == v1alpha1.DisabledReason:
 		shutdown.Start{}.SetOn(updated) // The next shutdown starts a new grace period.
 	case s.Want == schedule.Keep && s.ScheduledMachine.Spec.ShutdownWhenIdle:
 		shutdown.Start{}.SetOn(updated) // No deletion is planned, so the Node must accept Pods again.

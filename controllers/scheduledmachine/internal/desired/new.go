@@ -39,6 +39,7 @@ func NewMachine(s state.Snapshot) *clusterv1.Machine {
 	reference := func(c providers.Source) clusterv1.ContractVersionedObjectReference {
 		return clusterv1.ContractVersionedObjectReference{APIGroup: c.Kind.Group, Kind: c.Kind.Kind, Name: sm.Name}
 	}
+
 	machine := &clusterv1.Machine{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace:   sm.Namespace,
@@ -64,6 +65,7 @@ func NewMachine(s state.Snapshot) *clusterv1.Machine {
 			Deletion:          shutdown.WithTimeouts(clusterv1.MachineDeletionSpec{}, sm.Spec),
 		},
 	}
+
 	inputs.RecordEarlyStart(&machine.ObjectMeta, sm)
 	copied.RecordOn(&machine.ObjectMeta)
 	return machine

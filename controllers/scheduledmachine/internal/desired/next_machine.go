@@ -44,12 +44,14 @@ func ChangedFields(s state.Snapshot) []string {
 			changed = append(changed, s.FromPool.FailureDomainField())
 		}
 	}
+
 	isAdopted := !providers.HashOf(s.Machine).IsKnown()
 	recorded := templates.RecordedOn(s.Machine)
 	recorded.Pool = cmp.Or(recorded.Pool, s.FromPool.Copied.Pool) // An upgrade from v0.1.9 makes no Machine outdated.
 	if !isAdopted && !equality.Semantic.DeepEqual(recorded, s.FromPool.Copied) {
 		changed = append(changed, "the labels and taints from spec.templatesFrom")
 	}
+
 	for _, c := range s.Sources.All() {
 		if !s.MachineUses(c) { // The spec now specifies a different kind.
 			changed = append(changed, sourceField(s, c))
@@ -88,5 +90,5 @@ func IsBehindControlPlane(s state.Snapshot, nextVersion string) bool {
 // a version or failure domain that was removed from the spec.
 func IsOutdated(s state.Snapshot) bool {
 	hash := providers.HashOf(s.Machine)
-	return hash.IsKnown() && hash != providers.MachineHash(s.FilledSpec()) || len(ChangedFields(s)) > 0
+	return (hash.IsKnown() && hash != providers.MachineHash(s.FilledSpec())) || len(ChangedFields(s)) > 0
 }

@@ -123,10 +123,12 @@ func (v visit) evictPods(ctx context.Context, report *Report) error {
 	if err := progress.Cordon(ctx, v.remote, v.node); err != nil {
 		return err
 	}
+
 	pods, err := v.listPods(ctx)
 	if err != nil {
 		return err
 	}
+
 	evictions := v.helper.EvictPods(ctx, pods)
 	report.PodsAreGone = evictions.DrainCompleted()
 	report.IsEvicting = slices.ContainsFunc(evictions.PodsDeletionTimestampSet, isInGracePeriod)
@@ -135,6 +137,7 @@ func (v visit) evictPods(ctx context.Context, report *Report) error {
 			report.IsEvicting = true
 		}
 	}
+
 	report.addObstacle(evictions.ConditionMessage(metav1.NewTime(progress.Started)))
 	return nil
 }
@@ -177,6 +180,7 @@ func (d *Drainer) attempt(ctx context.Context, cluster *clusterv1.Cluster, machi
 	if err != nil {
 		return workload.Result{Outcome: workload.Waiting, Err: err}
 	}
+
 	key := client.ObjectKeyFromObject(cluster)
 	return d.Nodes.Do(ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(machine)}, cluster, func(ctx context.Context) error {
 		return d.Nodes.Clusters.Do(ctx, key, func(live client.Client) error {
@@ -205,6 +209,7 @@ func (r Report) after(result workload.Result) Report {
 	default:
 		return Report{Postponed: true, RetryAfter: result.RetryAfter}
 	}
+
 	r.RetryAfter = PollInterval
 	return r
 }
@@ -257,17 +262,20 @@ func (d *Drainer) nodeName(ctx context.Context, cluster client.ObjectKey, machin
 	if machine.Status.NodeRef.IsDefined() || machine.Spec.ProviderID == "" {
 		return machine.Status.NodeRef.Name, nil
 	}
+
 	candidates, known := d.Nodes.Lookup(ctx, cluster, []string{machine.Spec.ProviderID})
 	if !known {
 		return "", fmt.Errorf("the Nodes of Cluster %s cannot be read", cluster.Name)
 	}
+
 	candidates = slices.DeleteFunc(candidates, func(node corev1.Node) bool {
 		owner := node.Annotations[clusterv1.MachineAnnotation]
-		return node.Spec.ProviderID != machine.Spec.ProviderID || owner != "" && owner != machine.Name
+		return node.Spec.ProviderID != machine.Spec.ProviderID || (owner != "" && owner != machine.Name)
 	})
 	if len(candidates) == 0 {
 		return "", nil
 	}
+
 	newest := slices.MaxFunc(candidates, func(a, b corev1.Node) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
 	return newest.Name, nil
 }

@@ -37,10 +37,12 @@ func (v visit) describeAttachedVolumes(ctx context.Context) (string, error) {
 	if noderefutil.IsNodeUnreachable(v.node) {
 		return "", nil
 	}
+
 	attached, err := v.attachedVolumes(ctx)
 	if err != nil || len(attached) == 0 {
 		return "", err
 	}
+
 	kept, err := v.volumesOfSkippedPods(ctx)
 	remaining := sets.List(attached.Difference(kept))
 	if err != nil || len(remaining) == 0 {
@@ -56,6 +58,7 @@ func (v visit) attachedVolumes(ctx context.Context) (sets.Set[string], error) {
 	if err := v.remote.List(ctx, attachments); err != nil {
 		return nil, fmt.Errorf("listing VolumeAttachments: %w", err)
 	}
+
 	names := sets.New[string]()
 	for _, attachment := range attachments.Items {
 		volume := attachment.Spec.Source.PersistentVolumeName
@@ -63,6 +66,7 @@ func (v visit) attachedVolumes(ctx context.Context) (sets.Set[string], error) {
 			names.Insert(*volume)
 		}
 	}
+
 	for _, volume := range v.node.Status.VolumesAttached {
 		names.Insert(string(volume.Name))
 	}
@@ -75,6 +79,7 @@ func (v visit) volumesOfSkippedPods(ctx context.Context) (sets.Set[string], erro
 	if err != nil {
 		return nil, err
 	}
+
 	names := sets.New[string]()
 	for _, pod := range pods.SkippedPods() {
 		for _, volume := range pod.Spec.Volumes {
@@ -96,10 +101,12 @@ func (v visit) namesOfBoundVolume(ctx context.Context, claimKey client.ObjectKey
 	if err := v.remote.Get(ctx, claimKey, claim); err != nil || claim.Spec.VolumeName == "" {
 		return nil, err
 	}
+
 	volume := &corev1.PersistentVolume{}
 	if err := v.remote.Get(ctx, client.ObjectKey{Name: claim.Spec.VolumeName}, volume); err != nil {
 		return nil, err
 	}
+
 	csi := volume.Spec.CSI
 	if csi == nil {
 		return []string{volume.Name}, nil

@@ -68,6 +68,7 @@ func childKinds(s state.Snapshot) []schema.GroupKind {
 			kinds.Insert(c.Kind)
 		}
 	}
+
 	for _, ref := range []*v1alpha1.ObjectReference{s.ScheduledMachine.Status.BootstrapRef, s.ScheduledMachine.Status.InfrastructureRef} {
 		if ref != nil && s.Machine == nil {
 			kinds.Insert(schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind())
@@ -85,14 +86,17 @@ func (o *Observer) findLeftover(ctx context.Context, s state.Snapshot) (string, 
 	if ref := sm.Status.NodeRef; ref != nil && ref.UID != "" {
 		return "Node " + ref.Name, nil
 	}
+
 	secret := providers.BootstrapSecretName(sm, s.Sources.Bootstrap.Kind)
 	if orphaned, err := o.checkSecretName(ctx, s, secret); err != nil || orphaned {
 		return "Secret " + secret, err
 	}
+
 	claim, hasClaim := providers.ClaimKind(s.Sources.Infrastructure.Kind)
 	if !hasClaim || s.Children.Infrastructure != nil {
 		return "", nil
 	}
+
 	switch obj, err := o.Objects.Get(ctx, claim, sm, true); {
 	case apierrors.IsForbidden(err): // The role of the first release lacks this permission.
 		ctrl.LoggerFrom(ctx).Error(err, "Not waiting for the claim of the previous Machine: grant the manager get on its kind", "kind", claim.Kind)
@@ -112,6 +116,7 @@ func (o *Observer) isBooting(ctx context.Context, s state.Snapshot) (bool, error
 	if !s.Templates.HasCorrection && o.Explain(ctx, s).IsError {
 		return false, nil
 	}
+
 	machine := s.Machine
 	ref := machine.Spec.InfrastructureRef
 	gvk, err := o.Objects.ServedVersion(ctx, ref.GroupKind())
@@ -121,6 +126,7 @@ func (o *Observer) isBooting(ctx context.Context, s state.Snapshot) (bool, error
 	if err != nil {
 		return false, err
 	}
+
 	id, err := o.Objects.ProviderID(ctx, gvk, client.ObjectKey{Namespace: machine.Namespace, Name: ref.Name})
 	return id != "", err
 }

@@ -31,7 +31,7 @@ import (
 // mustDrain reports whether the deletion of the Machine is due, and the manager has to drain its Node first.
 func (o *Observer) mustDrain(ctx context.Context, s state.Snapshot) bool {
 	skips := s.DrainSkips()
-	needsNoDrain := s.HasNoNode() || skips.Pods && skips.Volumes || s.IsReclaimed()
+	needsNoDrain := s.HasNoNode() || (skips.Pods && skips.Volumes) || s.IsReclaimed()
 	if state.IsDeleting(s.Machine) || needsNoDrain {
 		return false
 	}

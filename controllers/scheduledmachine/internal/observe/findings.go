@@ -34,6 +34,7 @@ func (o *Observer) Findings(ctx context.Context, s state.Snapshot, result decide
 	if s.Machine == nil {
 		return found
 	}
+
 	hasValidSpec := len(s.SpecErrors) == 0 && s.FromPool.Problem == nil
 	stays := !state.IsDeleting(s.Machine) && s.Cluster != nil
 	if stays && hasValidSpec {
@@ -42,6 +43,7 @@ func (o *Observer) Findings(ctx context.Context, s state.Snapshot, result decide
 			found.RecheckAt = instants.Earliest(found.RecheckAt, s.Now.Add(templatePollInterval))
 		}
 	}
+
 	found.Explanation = o.Explain(ctx, s)
 	for _, c := range s.Sources.All() {
 		served, _ := o.Objects.ServedVersion(ctx, providers.KindsOf(s.Machine).Get(c.Role)) // The status keeps its previous reference.
@@ -77,11 +79,13 @@ func (o *Observer) compare(ctx context.Context, s state.Snapshot) *state.Compari
 			s.Children.Set(c.Role, obj)
 		}
 	}
+
 	subject := o.subject(s).ForStatus()
 	edited, err := readEditedTemplates(ctx, subject.Objects, s)
 	if err != nil && providers.IsInconclusive(err) {
 		return nil
 	}
+
 	version, err := o.preflight.MachineVersion(ctx, subject)
 	if err != nil && providers.IsInconclusive(err) {
 		return nil

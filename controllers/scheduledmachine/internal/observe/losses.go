@@ -77,15 +77,18 @@ func (o *Observer) Shutdown(ctx context.Context, s state.Snapshot) shutdown.Loss
 	} else {
 		deletion = state.HostDeletionOf(s.Machine, s.Machine, s.RealNow)
 	}
+
 	failed := decide.LossOfShutdown(s, deletion).Failure
 	if failed == nil {
 		return shutdown.Loss{}
 	}
+
 	judgedUntil, _ := o.Losses.judgedUntil.Get(sm.UID)
 	stored := ptr.Deref(sm.Status.LastFailedWindow, v1alpha1.FailedWindow{})
 	if !failed.Time.After(judgedUntil) || failed.Time.Equal(&stored.Time) {
 		return shutdown.Loss{}
 	}
+
 	o.Losses.judgedUntil.Set(sm.UID, instants.Latest(s.RealNow, failed.Time.Time), lossTTL)
 
 	hasLeftPods := deletion != nil && deletion.Pods

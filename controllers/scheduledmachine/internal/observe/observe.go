@@ -88,11 +88,12 @@ func (o *Observer) Machine(ctx context.Context, s state.Snapshot, from state.Fre
 	if from == state.Live {
 		reader = o.Objects.APIReader
 	}
+
 	machine, err := object.Find[clusterv1.Machine](ctx, reader, client.ObjectKeyFromObject(s.ScheduledMachine))
 	switch {
 	case err != nil:
 		return s, fmt.Errorf("reading Machine %s: %w", s.ScheduledMachine.Name, err)
-	case machine == nil, state.OwnsMachine(s.ScheduledMachine, machine):
+	case machine == nil || state.OwnsMachine(s.ScheduledMachine, machine):
 		s.Objects = state.Objects{Freshness: from, Machine: machine}
 	default:
 		s.Objects = state.Objects{Freshness: from, NameConflict: machine}
@@ -137,17 +138,20 @@ func (o *Observer) readForMachine(ctx context.Context, s state.Snapshot) state.S
 	if awaitsHostFromTemplate(s) {
 		s.Templates = o.findCorrection(ctx, s)
 	}
+
 	switch {
-	case s.Want != schedule.On, s.ReadErr != nil, s.FromPool.Problem != nil:
+	case s.Want != schedule.On || s.ReadErr != nil || s.FromPool.Problem != nil:
 	case state.LacksRequiredVersion(machine):
 		s.Creation.Version, s.ReadErr = o.preflight.MachineVersion(ctx, o.subject(s))
 	case state.NeverHadHost(machine):
 		s.Creation.Version, _ = o.preflight.MachineVersion(ctx, o.subject(s).ForStatus()) // After an error, the Machine is kept.
 	}
+
 	isWanted := s.Want == schedule.On && !state.IsDeleting(machine)
 	if isWanted && s.ReadErr == nil && decide.IsOutdatedAndUnprovisioned(s) {
 		s.Host.IsBooting, s.ReadErr = o.isBooting(ctx, s)
 	}
+
 	s.Node.IsMissing = o.Drainer != nil && s.SearchesForNode() && o.Drainer.FindsNoNode(ctx, machine)
 	s.Node.NeedsDrain = o.mustDrain(ctx, s)
 	return s
@@ -188,13 +192,15 @@ func (o *Observer) Confirm(ctx context.Context, cached state.Snapshot) (state.Sn
 	if sm.UID != cached.ScheduledMachine.UID || sm.Generation != cached.ScheduledMachine.Generation || !index.Ours(sm, o.WatchFilterValue) {
 		return outdated, nil
 	}
+
 	in, err := inputs.Read(ctx, inputs.Live(o.Objects.Client, o.confirmations.Reader(o.Objects.APIReader)), sm)
 	if err != nil {
 		return cached, err
 	}
-	if annotations.HasPaused(sm) || in.Cluster != nil && annotations.IsPaused(in.Cluster, sm) {
+	if annotations.HasPaused(sm) || (in.Cluster != nil && annotations.IsPaused(in.Cluster, sm)) {
 		return outdated, nil
 	}
+
 	current, err := o.All(ctx, state.Evaluate(in, cached.Now).WithPool(cached.FromPool), state.Live)
 	if err == nil && current.Want != cached.Want {
 		return outdated, nil

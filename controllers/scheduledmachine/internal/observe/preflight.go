@@ -58,13 +58,14 @@ func (o *Observer) checkNextMachine(ctx context.Context, s state.Snapshot, resul
 	switch {
 	case result.Err != nil && result.Step.Action == decide.Create:
 		o.preflight.ReportFailedCreation(subject, result.Err)
-	case result.Err != nil, hasOtherProblem, len(s.SpecErrors) > 0, // Another problem must be fixed first.
-		!s.ClusterStays(), state.IsDeleting(s.ScheduledMachine): // There will be no next Machine.
+	case result.Err != nil || hasOtherProblem || len(s.SpecErrors) > 0 || // Another problem must be fixed first.
+		!s.ClusterStays() || state.IsDeleting(s.ScheduledMachine): // There will be no next Machine.
 		o.preflight.Restore(subject)
 	default:
 		subject.NoticeWarning = noticeWarning(s)
 		found.RecheckAt, found.UnownedTemplates = o.preflight.Run(ctx, subject, o.NextMachine(s))
 	}
+
 	found.ObjectsValid = preflight.Current(subject.ScheduledMachine)
 	return found
 }

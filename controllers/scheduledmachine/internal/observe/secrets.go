@@ -48,6 +48,7 @@ func (o *Observer) checkSecretName(ctx context.Context, s state.Snapshot, name s
 		secret.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
 		return false, state.NameTaken(secret)
 	}
+
 	bootstrap := s.Children.Bootstrap
 	isCurrentOwner := func(ref metav1.OwnerReference) bool { return bootstrap != nil && ref.UID == bootstrap.GetUID() }
 	return len(secret.OwnerReferences) > 0 && !slices.ContainsFunc(secret.OwnerReferences, isCurrentOwner), nil

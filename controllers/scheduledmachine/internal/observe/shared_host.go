@@ -54,6 +54,7 @@ func (o *Observer) describeHostUser(ctx context.Context, s state.Snapshot, host 
 	if err != nil {
 		return "", err
 	}
+
 	for _, user := range users {
 		key := client.ObjectKeyFromObject(user)
 		// Two claims can exist after a restore, or after a request that timed out. The first Machine then decides.
@@ -77,6 +78,7 @@ func (o *Observer) describeHostReclaim(ctx context.Context, s state.Snapshot, ho
 	if err := o.Objects.Client.List(ctx, list, client.UnsafeDisableDeepCopy); availability.Ignore(err) != nil {
 		return "", fmt.Errorf("checking whether host %s was reclaimed: %w", host, err)
 	}
+
 	for i := range list.Items {
 		override, other := &list.Items[i], &v1alpha1.ScheduledMachine{}
 		name, found := strings.CutSuffix(override.Name, v1alpha1.ScheduledMachineOverrideSuffix)

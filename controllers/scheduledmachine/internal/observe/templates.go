@@ -43,6 +43,7 @@ func (o *Observer) findCorrection(ctx context.Context, s state.Snapshot) state.T
 	if s.Freshness != state.Live {
 		objects.Freshness = memo.Freshness{MaxAge: templatePollInterval, Now: s.Now}
 	}
+
 	var err error
 	s.Templates.Edited, err = readEditedTemplates(ctx, objects, s)
 	hasEdits := err == nil && s.Templates.Edited != providers.Pair[string]{}

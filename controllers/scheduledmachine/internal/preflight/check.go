@@ -114,14 +114,17 @@ func (r *Checker) Run(ctx context.Context, s Subject, next Builder) (retryAt tim
 		r.record(s, findings)
 		return time.Time{}, nil // Pools are watched.
 	}
+
 	last := r.restore(s)
 	if last != nil && last.isExpired {
 		last = nil
 	}
+
 	compared := s
 	if last.isSuccess() && !last.hasFindings() { // Otherwise, the user may be waiting for the result of an edit or a repair.
 		compared = s.ForStatus()
 	}
+
 	findings := slices.Concat(hostNameWarnings(ctx, s), r.compareWithCluster(ctx, compared))
 	if s.NoticeWarning != "" {
 		findings = append(findings, warning{status.NewProblem(v1alpha1.MachineNoticeTooLongReason, s.NoticeWarning)})
@@ -139,6 +142,7 @@ func (r *Checker) Run(ctx context.Context, s Subject, next Builder) (retryAt tim
 			retryAt = time.Time{}
 		})
 	}
+
 	c := Current(s.ScheduledMachine)
 	switch {
 	case c != nil && c.Status != metav1.ConditionTrue:
@@ -146,6 +150,7 @@ func (r *Checker) Run(ctx context.Context, s Subject, next Builder) (retryAt tim
 	case retryAt.IsZero():
 		retryAt = last.pollAt
 	}
+
 	if c != nil && c.Reason == v1alpha1.ObjectsAcceptedReason {
 		// Check for outdated API versions on every reconcile, because a provider upgrade can make a version outdated
 		// without a spec change.
@@ -191,6 +196,7 @@ func (r *Checker) restore(s Subject) *checkResult {
 		last.pollAt = instants.Earliest(last.pollAt, s.nextPoll(last.checked)) // The next window may have moved.
 		return last
 	}
+
 	mayBeReplaced := s.FromPool.Pool != "" && s.Machine != nil && s.Machine.Spec.ProviderID == ""
 	if c := Current(s.ScheduledMachine); c != nil && c.Reason == v1alpha1.ObjectsAcceptedReason && !mayBeReplaced {
 		restored := r.record(s, nil)
@@ -223,6 +229,7 @@ func (r *Checker) compareWithCluster(ctx context.Context, s Subject) []error {
 	if err != nil {
 		ctrl.LoggerFrom(ctx).V(2).Info("Checked the version against the Cluster only", "error", err.Error())
 	}
+
 	p := s.versionProblem(ctx, controlPlane)
 	isSkewed := p != nil && p.Reason == v1alpha1.VersionSkewReason
 	coversKubelet := isSkewed && IsSameMinor(KubeletVersion(s.Machine), s.spec().Version)
@@ -230,16 +237,19 @@ func (r *Checker) compareWithCluster(ctx context.Context, s Subject) []error {
 	if kubelet != nil && !coversKubelet {
 		findings = append(findings, warning{kubelet})
 	}
+
 	switch {
 	case isSkewed && s.WaitsForControlPlane():
 		findings = append(findings, p)
 	case p != nil:
 		findings = append(findings, warning{p})
 	}
+
 	domains := make([]string, len(s.Cluster.Status.FailureDomains))
 	for i, domain := range s.Cluster.Status.FailureDomains {
 		domains[i] = domain.Name
 	}
+
 	if name := s.spec().FailureDomain; name != "" && len(domains) > 0 && !slices.Contains(domains, name) {
 		findings = append(findings, warning{status.NewProblem(v1alpha1.UnknownFailureDomainReason, fmt.Sprintf(
 			"%s: Cluster %s has no failure domain %s; use one of %s", s.FromPool.FailureDomainField(), s.Cluster.Name, name, strings.Join(domains, ", ")))})

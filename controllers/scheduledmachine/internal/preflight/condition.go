@@ -69,6 +69,7 @@ func objectsValidCondition(errs []error) metav1.Condition {
 		}
 		messages = append(messages, p.Message)
 	}
+
 	const t = v1alpha1.ObjectsValidCondition
 	switch {
 	case worst > severityWarning:

@@ -117,6 +117,7 @@ func (c *controlPlaneCache) get(ctx context.Context, s Subject, read func() (con
 	if last, found := c.recent(s, fingerprint); found {
 		return last.state, last.err
 	}
+
 	result, err := c.reads.Get(ctx, fingerprint, memo.Freshness{}, func() (controlPlaneRead, error) {
 		if last, found := c.recent(s, fingerprint); found { // Another worker was faster.
 			return last, nil
@@ -137,7 +138,7 @@ func (c *controlPlaneCache) recent(s Subject, fingerprint string) (controlPlaneR
 		return last, false
 	}
 	isAtRest := last.err == nil && !last.state.provisioning && !last.state.isUpgrading()
-	return last, time.Since(last.realTime) < ControlPlaneTTL || isAtRest && s.Objects.Freshness.Accepts(last.readAt)
+	return last, time.Since(last.realTime) < ControlPlaneTTL || (isAtRest && s.Objects.Freshness.Accepts(last.readAt))
 }
 
 // HasExternalControlPlane reports whether the Cluster's control plane is known to report status.externalManagedControlPlane.

@@ -66,6 +66,7 @@ func (d *dryRuns) all(ctx context.Context) []error {
 	if err == nil && nextVersion == "" && s.FollowsControlPlane() {
 		err = warning{s.versionMissing()}
 	}
+
 	errs = append(errs, err)
 	allAccepted := true
 	for _, c := range s.Sources.All() {
@@ -73,6 +74,7 @@ func (d *dryRuns) all(ctx context.Context) []error {
 		allAccepted = allAccepted && accepted
 		errs = append(errs, childErrs...)
 	}
+
 	if allAccepted {
 		errs = append(errs, d.machine(ctx, nextVersion))
 	}
@@ -97,15 +99,18 @@ func (d *dryRuns) child(ctx context.Context, c providers.Source) (bool, []error)
 	if err := s.Objects.CheckContract(ctx, c); err != nil {
 		return false, []error{err}
 	}
+
 	obj, template, err := d.next.Child(ctx, s.Objects, c)
 	if err != nil {
 		return false, []error{err}
 	}
+
 	d.templates.Set(c.Role, providers.TemplateVersion(template))
 	errs := templateWarnings(c, template)
 	for _, p := range providers.HostWarnings(s.spec(), obj) {
 		errs = append(errs, warning{p})
 	}
+
 	needsOwner := template != nil && !c.IsFromPool
 	if needsOwner && !util.HasExactOwnerRef(template.GetOwnerReferences(), providers.ClusterOwner(s.Cluster)) {
 		d.unowned = append(d.unowned, template)
@@ -113,6 +118,7 @@ func (d *dryRuns) child(ctx context.Context, c providers.Source) (bool, []error)
 	if d.isAcceptedForAll(ctx, obj, metav1.FieldValidationStrict) {
 		return true, append(errs, d.next.CheckOwner(ctx, c, false))
 	}
+
 	err = d.checker.dryRun(ctx, s, obj, metav1.FieldValidationStrict)
 	if fields := unknownFields(err); fields != "" {
 		errs = append(errs, status.NewProblem(v1alpha1.UnknownFieldReason, fmt.Sprintf("spec.%s: %s: %s in %s has no such field, so it is dropped when the object is created; correct or remove the field",
@@ -120,6 +126,7 @@ func (d *dryRuns) child(ctx context.Context, c providers.Source) (bool, []error)
 		// Retry without strict validation, because an unknown field hides all other errors.
 		err = d.checker.dryRun(ctx, s, obj, metav1.FieldValidationIgnore)
 	}
+
 	switch {
 	case apierrors.IsAlreadyExists(err):
 		return true, append(errs, d.next.CheckOwner(ctx, c, true))
@@ -135,10 +142,12 @@ func (d *dryRuns) isAcceptedForAll(ctx context.Context, o client.Object, validat
 	if !d.isRepeated {
 		return false
 	}
+
 	encoded, err := json.Marshal(o)
 	if err != nil {
 		return false
 	}
+
 	sm := d.subject.ScheduledMachine
 	anonymous := strings.NewReplacer(`"name":"`+sm.Name+`"`, "", `"`+v1alpha1.ScheduledMachineLabel+`":"`+sm.Name+`"`, "", `"uid":"`+string(sm.UID)+`"`, "")
 	recent := memo.Freshness{MaxAge: sharedDryRunMaxAge, Now: d.subject.Now}
@@ -155,10 +164,12 @@ func (r *Checker) dryRun(ctx context.Context, s Subject, o client.Object, valida
 	if err != nil {
 		return err
 	}
+
 	class := dryRunClass{kind: gvk.GroupKind(), namespace: o.GetNamespace()}
 	if r.isBackingOff(class) {
 		return fmt.Errorf("postponing validation because a recent dry-run request to create the same resource type timed out: %w", context.DeadlineExceeded)
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, dryRunTimeout)
 	defer cancel()
 	err = s.Objects.Create(ctx, o.DeepCopyObject().(client.Object), client.DryRunAll, client.FieldValidation(validation))
@@ -185,15 +196,18 @@ func templateWarnings(c providers.Source, template *unstructured.Unstructured) [
 	if template == nil {
 		return nil
 	}
+
 	var warnings []error
 	warn := func(detail string) {
 		warnings = append(warnings, warning{status.NewProblem(v1alpha1.TemplateWillGoReason, fmt.Sprintf("spec.%s: %s %s %s", c.SpecField(), template.GetKind(), template.GetName(), detail))})
 	}
+
 	_, isGenerated := template.GetLabels()[clusterv1.ClusterTopologyOwnedLabel]
 	if isGenerated && !c.IsFromPool {
 		warn("is labeled as the generated template of a pool, which Cluster API deletes when that pool changes; " +
 			"name that pool in spec.templatesFrom instead. If the template is a copy, remove its label " + clusterv1.ClusterTopologyOwnedLabel)
 	}
+
 	isOfClass := util.HasOwner(template.GetOwnerReferences(), clusterv1.GroupVersion.String(), []string{clusterv1.ClusterClassKind})
 	if isOfClass && !c.IsFromPool {
 		warn("is owned by a ClusterClass, whose patches do not apply to a ScheduledMachine; name a pool of this Cluster in spec.templatesFrom instead")

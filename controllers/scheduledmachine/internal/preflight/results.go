@@ -78,10 +78,10 @@ type checkResult struct {
 // isDue reports whether the check must run again. The receiver is nil if there is no result for the current spec.
 func (r *checkResult) isDue(ctx context.Context, s Subject, findings []error) bool {
 	switch {
-	case r == nil, r.findings != fmt.Sprint(findings), r.poolHash != s.poolHash():
+	case r == nil || r.findings != fmt.Sprint(findings) || r.poolHash != s.poolHash():
 		return true
 	case r.isSuccess():
-		return !r.coversEdits(s) || !s.Now.Before(r.pollAt) && !r.renew(ctx, s)
+		return !r.coversEdits(s) || (!s.Now.Before(r.pollAt) && !r.renew(ctx, s))
 	default:
 		// Do not repeat a dry run that has only just failed. Writing its result to the status triggers another
 		// reconcile, which would otherwise repeat it immediately.

@@ -52,6 +52,7 @@ func (r *Checker) MachineVersion(ctx context.Context, s Subject) (string, error)
 	if c := s.Cluster.Status.ControlPlane; c != nil && len(c.Versions) > 0 {
 		return providers.WorkerVersion(c.Versions[0].Version), nil // This is the lowest version, so no request is needed.
 	}
+
 	controlPlane, err := r.readControlPlane(ctx, s)
 	switch {
 	case err != nil:
@@ -85,6 +86,7 @@ func (s Subject) versionProblem(ctx context.Context, controlPlane controlPlaneSt
 	if s.WaitsForControlPlane() {
 		effect = "No Machine is created in the meantime, because spec.versionSkewPolicy is Wait"
 	}
+
 	requested := s.spec().Version
 	rules := controlPlane.violatedRules(requested, s.Sources.Bootstrap.Kind)
 	remedy := "change spec.version and the machine image together"
@@ -92,6 +94,7 @@ func (s Subject) versionProblem(ctx context.Context, controlPlane controlPlaneSt
 		rules = capi.WithoutSkipped(rules, s.skippedChecks(ctx))
 		remedy = "give that pool the control plane's version"
 	}
+
 	switch {
 	case len(rules) > 0 && slices.Contains(capi.UpgradeSequence(s.Cluster), s.FromPool.TopologyName):
 		return status.NewProblem(v1alpha1.ControlPlaneNotStableReason, fmt.Sprintf("Cluster %s is being upgraded to %s, and MachineDeployment %s is waiting for its turn. %s",
@@ -126,6 +129,7 @@ func (s Subject) kubeletProblem(controlPlane controlPlaneState) *status.Problem 
 		bootstrap = schema.GroupKind{}
 		remedy = "replace the Machine (see docs/api/scheduledmachine.md#replace-a-machine)"
 	}
+
 	rules := controlPlane.violatedRules(kubelet, bootstrap)
 	if len(rules) == 0 {
 		return nil

@@ -64,6 +64,7 @@ func (r Client) Get(ctx context.Context, gk schema.GroupKind, sm *v1alpha1.Sched
 	if err != nil {
 		return nil, err
 	}
+
 	obj := &metav1.PartialObjectMetadata{}
 	obj.SetGroupVersionKind(gvk)
 	reader := r.APIReader
@@ -80,12 +81,14 @@ func (r Client) Get(ctx context.Context, gk schema.GroupKind, sm *v1alpha1.Sched
 			reader = r.Client
 		}
 	}
+
 	switch err := reader.Get(ctx, client.ObjectKeyFromObject(sm), obj); {
 	case apierrors.IsNotFound(err):
 		return nil, nil
 	case err != nil:
 		return nil, fmt.Errorf("reading %s %s: %w", obj.Kind, sm.Name, err)
 	}
+
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(obj)
 	return &unstructured.Unstructured{Object: content}, err
 }
@@ -102,6 +105,7 @@ func (r Client) ProviderID(ctx context.Context, gvk schema.GroupVersionKind, key
 	if err != nil || obj.GetDeletionTimestamp() != nil {
 		return "", nil
 	}
+
 	id, _, err := unstructured.NestedString(obj.Object, "spec", "providerID")
 	return id, err
 }
@@ -116,6 +120,7 @@ func (r Client) ServedVersion(ctx context.Context, gk schema.GroupKind) (schema.
 	if isNamespaced && labelled != "" {
 		return gk.WithVersion(labelled), nil // The RESTMapper is slow, and each reconcile would need it several times.
 	}
+
 	mapping, err := r.Client.RESTMapper().RESTMapping(gk)
 	if err != nil {
 		return schema.GroupVersionKind{}, fmt.Errorf("looking up the API resource for kind %s: %w", gk, err)
@@ -131,6 +136,7 @@ func (r Client) ServedVersion(ctx context.Context, gk schema.GroupKind) (schema.
 	if labelled == "" {
 		return mapping.GroupVersionKind, nil
 	}
+
 	r.shared().namespacedCRDs.Store(namespacedCRD{gk, crd.UID}, true)
 	return gk.WithVersion(labelled), nil
 }
@@ -147,6 +153,7 @@ func (r Client) CRDMetadata(ctx context.Context, gk schema.GroupKind) (*metav1.P
 	if !isKnown {
 		name = contract.CalculateCRDName(gk.Group, gk.Kind)
 	}
+
 	crd.Name = name.(string)
 	if err := r.Client.Get(ctx, client.ObjectKeyFromObject(crd), crd, client.UnsafeDisableDeepCopy); err != nil {
 		return crd, fmt.Errorf("reading CustomResourceDefinition %s: %w", crd.Name, err)
@@ -193,6 +200,7 @@ func (w *Watcher) watch(ctx context.Context, informers cache.Cache, o *metav1.Pa
 		w.versions.Delete(gvk.GroupKind())
 		return fmt.Errorf("watching %s: %w", gvk, err)
 	}
+
 	ctrl.LoggerFrom(ctx).Info("Started watching a bootstrap or infrastructure kind", "kind", gvk.String())
 	return nil
 }

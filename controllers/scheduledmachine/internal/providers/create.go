@@ -47,6 +47,7 @@ func (r Client) CheckContract(ctx context.Context, c Source) error {
 	case err != nil:
 		return err
 	}
+
 	for label := range crd.Labels {
 		if strings.HasPrefix(label, clusterv1.GroupVersion.Group+"/v1beta") {
 			return nil
@@ -72,6 +73,7 @@ func (r Client) Build(ctx context.Context, sm *v1alpha1.ScheduledMachine, c Sour
 			return nil, nil, fmt.Errorf("spec.%s: cannot add the taint for holdUntilTainted to the %s: %w", c.SpecField(), obj.GetKind(), err)
 		}
 	}
+
 	obj.SetName(sm.Name)
 	obj.SetNamespace(sm.Namespace)
 	annotations.AddAnnotations(obj, map[string]string{v1alpha1.SourceHashAnnotation: c.Hash.String()})
@@ -90,6 +92,7 @@ func fromEmbedded(e *v1alpha1.EmbeddedObject) (*unstructured.Unstructured, error
 		}
 		obj.Object["spec"] = spec
 	}
+
 	obj.SetAPIVersion(e.APIVersion)
 	obj.SetKind(e.Kind)
 	if e.Metadata != nil {
@@ -104,7 +107,7 @@ func fromEmbedded(e *v1alpha1.EmbeddedObject) (*unstructured.Unstructured, error
 func (r Client) fromTemplate(ctx context.Context, sm *v1alpha1.ScheduledMachine, c Source) (obj, template *unstructured.Unstructured, err error) {
 	template, err = r.readTemplate(ctx, c.Template, sm.Namespace)
 	switch {
-	case apierrors.IsForbidden(err) || err != nil && IsInconclusive(err):
+	case apierrors.IsForbidden(err) || (err != nil && IsInconclusive(err)):
 		return nil, nil, fmt.Errorf("reading %s %s: %w", c.Template.Kind, c.Template.Name, err)
 	case apierrors.IsNotFound(err):
 		return nil, nil, status.NewProblem(v1alpha1.TemplateNotFoundReason, fmt.Sprintf("spec.%s: %s %s in namespace %s does not exist; create the template or refer to a different one",
@@ -113,6 +116,7 @@ func (r Client) fromTemplate(ctx context.Context, sm *v1alpha1.ScheduledMachine,
 		return nil, nil, status.NewProblem(v1alpha1.TemplateNotFoundReason, fmt.Sprintf("spec.%s: %s %s in namespace %s: %v; create the template or refer to a different one",
 			c.SpecField(), c.Template.Kind, c.Template.Name, sm.Namespace, err))
 	}
+
 	obj, err = external.GenerateTemplate(&external.GenerateTemplateInput{
 		Template:    template,
 		TemplateRef: &corev1.ObjectReference{APIVersion: template.GetAPIVersion(), Kind: template.GetKind(), Name: template.GetName()},
@@ -158,10 +162,12 @@ func (r Client) Create(ctx context.Context, o client.Object, options ...client.C
 			return fmt.Errorf("%w: use apiVersion %s and update the fields to match", err, served.GroupVersionKind.GroupVersion())
 		}
 	}
+
 	child, ok := o.(*unstructured.Unstructured)
 	if !ok || !apierrors.IsInvalid(err) || !strings.Contains(err.Error(), emptySpecError) {
 		return err
 	}
+
 	delete(child.Object, "spec")
 	return r.Client.Create(ctx, child, options...)
 }

@@ -51,10 +51,12 @@ func (r Client) HostOf(ctx context.Context, machine *clusterv1.Machine) (string,
 	if kind.Kind != remoteMachine {
 		return "", nil
 	}
+
 	gvk, err := r.ServedVersion(ctx, kind)
 	if err != nil {
 		return "", err
 	}
+
 	obj.SetGroupVersionKind(gvk)
 	if err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(machine), obj); err != nil {
 		return "", fmt.Errorf("reading %s %s: %w", kind.Kind, machine.Name, err)
@@ -82,6 +84,7 @@ func (r Client) listHostUsers(ctx context.Context, c Source, namespace string, s
 	} else if err != nil {
 		return nil, err
 	}
+
 	host := c.FixedHost()
 	for _, selector := range selectors {
 		list := &unstructured.UnstructuredList{}

@@ -73,7 +73,7 @@ func BootstrapSecretName(sm metav1.Object, bootstrap schema.GroupKind) string {
 func UserDataSecretName(sm metav1.Object, bootstrap schema.GroupKind, infrastructure *unstructured.Unstructured) string {
 	_, externalCluster, _ := unstructured.NestedFieldNoCopy(infrastructure.Object, "spec", "infraClusterSecretRef")
 	namespace, _, _ := unstructured.NestedString(infrastructure.Object, "spec", "virtualMachineTemplate", "metadata", "namespace")
-	if infrastructure.GetKind() != "KubevirtMachine" || externalCluster || namespace != "" && namespace != sm.GetNamespace() {
+	if infrastructure.GetKind() != "KubevirtMachine" || externalCluster || (namespace != "" && namespace != sm.GetNamespace()) {
 		return ""
 	}
 	return BootstrapSecretName(sm, bootstrap) + "-userdata"
@@ -158,6 +158,7 @@ func addPendingTaint(config *unstructured.Unstructured) error {
 	if !ok && registration["taints"] != nil {
 		return errors.New("nodeRegistration.taints must be a list")
 	}
+
 	const effect = string(corev1.TaintEffectNoSchedule)
 	if !slices.ContainsFunc(taints, func(item any) bool {
 		taint, _ := item.(map[string]any)
@@ -175,6 +176,7 @@ func appendPendingTaint(list string) string {
 	if list == "" {
 		return pending
 	}
+
 	for taint := range strings.SplitSeq(list, ",") {
 		keyAndValue, effect, _ := strings.Cut(taint, ":")
 		if key, _, _ := strings.Cut(keyAndValue, "="); key+":"+effect == pending {

@@ -57,6 +57,7 @@ func hostAddress(obj *unstructured.Unstructured) string {
 	if ip := net.ParseIP(address); ip != nil {
 		address = ip.String()
 	}
+
 	port := "22"
 	if value := specField(obj, "port"); value != nil {
 		port = fmt.Sprint(value)
@@ -66,7 +67,7 @@ func hostAddress(obj *unstructured.Unstructured) string {
 
 // picksAnyFreeHost reports whether the provider chooses the host, and offers it again after the Machine's deletion.
 func picksAnyFreeHost(obj *unstructured.Unstructured) bool {
-	return obj.GetKind() == "Metal3Machine" || obj.GetKind() == remoteMachine && specString(obj, "pool") != ""
+	return obj.GetKind() == "Metal3Machine" || (obj.GetKind() == remoteMachine && specString(obj, "pool") != "")
 }
 
 // HostWarnings returns what can go wrong with the host of a new object when its Machine is deleted.
@@ -75,10 +76,12 @@ func HostWarnings(spec v1alpha1.ScheduledMachineSpec, obj *unstructured.Unstruct
 		warnings = append(warnings, status.NewProblem(v1alpha1.ReclaimedHostReusedReason, fmt.Sprintf(
 			"spec.killIfCommands: the host of this %s comes from a pool, so another Machine can take it right after a reclaim; use a RemoteMachine with a fixed address", obj.GetKind())))
 	}
+
 	field := "cleanUpCommands"
 	if obj.GroupVersionKind().Version == "v1beta1" {
 		field = "customCleanUpCommands"
 	}
+
 	commands, _ := specField(obj, field).([]any)
 	if bootstrap := Sources(spec).Bootstrap.Kind.Kind; hostAddress(obj) != "" && bootstrap != k0sWorkerConfig && len(commands) == 0 {
 		warnings = append(warnings, status.NewProblem(v1alpha1.NoHostCleanupReason, fmt.Sprintf(
@@ -103,6 +106,7 @@ func (r Client) missingSSHKey(ctx context.Context, obj *unstructured.Unstructure
 	if !usesSSHKey(obj) || name == "" {
 		return "", nil
 	}
+
 	switch err := r.findSecret(ctx, client.ObjectKey{Namespace: obj.GetNamespace(), Name: name}); {
 	case apierrors.IsNotFound(err):
 		return name, nil
@@ -143,10 +147,12 @@ func (r Client) FindObstacle(ctx context.Context, machine *clusterv1.Machine) (*
 	if !NeedsMachineForDeletion(kind) {
 		return nil, nil
 	}
+
 	gvk, err := r.ServedVersion(ctx, kind)
 	if err != nil {
 		return nil, err
 	}
+
 	obj.SetGroupVersionKind(gvk)
 	subject := kind.Kind + " " + machine.Name
 	switch err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(machine), obj); {
@@ -161,6 +167,7 @@ func (r Client) FindObstacle(ctx context.Context, machine *clusterv1.Machine) (*
 	case usesSSHKey(obj) && specString(obj, "sshKeyRef", "name") == "":
 		return &Obstacle{obj, subject + " has no SSH key", "set spec.sshKeyRef.name in the RemoteMachine", false}, nil
 	}
+
 	name, err := r.missingSSHKey(ctx, obj)
 	if name == "" {
 		return nil, err
@@ -175,6 +182,7 @@ func (r Client) poolObstacle(ctx context.Context, obj *unstructured.Unstructured
 	if !r.RemovesFinalizers {
 		return noHost, nil
 	}
+
 	isReserved, err := k0smotron.HasReservedHost(ctx, r.APIReader, obj)
 	switch {
 	case apierrors.IsForbidden(err):

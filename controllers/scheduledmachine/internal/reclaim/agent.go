@@ -75,13 +75,16 @@ func arm(ctx context.Context, workload client.Client, sm *v1alpha1.ScheduledMach
 	case err != nil:
 		return fmt.Errorf("writing ConfigMap %s in the workload cluster: %w", client.ObjectKeyFromObject(configMapOf(node)), err)
 	}
+
 	if err := setAgentLabel(ctx, workload, node, true); err != nil {
 		return err
 	}
+
 	pods := &corev1.PodList{}
 	if err := workload.List(ctx, pods, client.InNamespace(agentNamespace), client.MatchingLabels{"app": agentName}, client.MatchingFields{"spec.nodeName": node.Name}); err != nil {
 		return fmt.Errorf("listing the reclaim agent Pods of Node %s: %w", node.Name, err)
 	}
+
 	status.Set(sm, agentCondition(node, pods.Items, time.Now()))
 	return nil
 }
@@ -117,6 +120,7 @@ func setAgentLabel(ctx context.Context, workload client.Client, node *corev1.Nod
 	if labeled := node.Labels[agentLabel] == agentEnabled; labeled == enabled {
 		return nil
 	}
+
 	updated := node.DeepCopy()
 	delete(updated.Labels, agentLabel)
 	if enabled {

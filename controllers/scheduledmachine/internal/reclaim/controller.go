@@ -129,10 +129,12 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := r.Client.Get(ctx, req.NamespacedName, sm); err != nil || !index.Ours(sm, r.WatchFilterValue) || !needsReconcile(sm) {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
+
 	objects, err := inputs.Read(ctx, r.Client, sm)
 	if err != nil || objects.Cluster == nil || annotations.IsPaused(objects.Cluster, sm) {
 		return ctrl.Result{}, err
 	}
+
 	objects.Machine = &clusterv1.Machine{}
 	if err := r.Client.Get(ctx, req.NamespacedName, objects.Machine); client.IgnoreNotFound(err) != nil {
 		return ctrl.Result{}, fmt.Errorf("reading Machine %s: %w", sm.Name, err)
@@ -140,6 +142,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if !usesReclaim(sm) {
 		return r.removeLeftCordon(ctx, req, objects).Requeue()
 	}
+
 	before := sm.DeepCopy()
 	result := r.reconcileMachine(ctx, req, objects)
 	switch {
@@ -148,6 +151,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	case result.Err != nil && !status.IsStaleWrite(result.Err):
 		status.Set(sm, armedCondition(metav1.ConditionFalse, v1alpha1.ReclaimFailedReason, result.Err.Error()))
 	}
+
 	result.Err = errors.Join(result.Err, status.Write(ctx, r.Status, ownedStatus, before, sm))
 	if result.RetryAfter == 0 && conditions.Has(sm, v1alpha1.ReclaimArmedCondition) {
 		result.RetryAfter = checkInterval
@@ -162,8 +166,9 @@ func (r *Reconciler) reconcileMachine(ctx context.Context, req ctrl.Request, obj
 	cordon := func(ctx context.Context, live client.Client, node *corev1.Node) error {
 		return setCordon(ctx, live, node, true)
 	}
+
 	switch {
-	case !metav1.IsControlledBy(machine, sm), machine.Spec.ClusterName != sm.Spec.ClusterName, !machine.Status.NodeRef.IsDefined():
+	case !metav1.IsControlledBy(machine, sm) || machine.Spec.ClusterName != sm.Spec.ClusterName || !machine.Status.NodeRef.IsDefined():
 		conditions.Delete(sm, v1alpha1.ReclaimArmedCondition)
 		return workload.Result{}
 	case skipsDrain(machine) && !machine.DeletionTimestamp.IsZero():
@@ -176,6 +181,7 @@ func (r *Reconciler) reconcileMachine(ctx context.Context, req ctrl.Request, obj
 		result.Err = errors.Join(err, result.Err)
 		return result
 	}
+
 	var requester *corev1.Node
 	result := r.onNode(ctx, req, objects, func(ctx context.Context, live client.Client, node *corev1.Node) error {
 		if enabled && node.Annotations[requestedAnnotation] == "true" {

@@ -40,6 +40,7 @@ func setCordon(ctx context.Context, workload client.Client, node *corev1.Node, r
 	default:
 		return nil
 	}
+
 	updated.Spec.Unschedulable = reclaimed
 	if err := workload.Patch(ctx, updated, patchWithUID(node), fieldOwner); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("setting spec.unschedulable of Node %s: %w", node.Name, err)

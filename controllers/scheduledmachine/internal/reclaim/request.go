@@ -56,6 +56,7 @@ func (r *Reconciler) reclaim(ctx context.Context, sm *v1alpha1.ScheduledMachine,
 			return fmt.Errorf("recording the reclaim request of Node %s in a ScheduleOverride: %w", node.Name, err)
 		}
 	}
+
 	r.Status.Recorder.Eventf(sm, corev1.EventTypeWarning, v1alpha1.EmergencyReclaimEvent,
 		"Node %s requested an emergency reclaim (%q). Deleting Machine %s without a drain", node.Name, reason, machine.Name)
 	ctrl.LoggerFrom(ctx).Info("Reclaiming the host", "Node", node.Name, "reason", reason)
@@ -82,6 +83,7 @@ func (r *Reconciler) writeOverride(ctx context.Context, sm *v1alpha1.ScheduledMa
 	if err := r.Client.Create(ctx, review); err != nil {
 		return err
 	}
+
 	key := inputs.OverrideKey(sm)
 	override := &v1alpha1.ScheduleOverride{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
 	_, err := controllerutil.CreateOrPatch(ctx, r.Client, override, func() error {

@@ -52,6 +52,7 @@ func (b *builder) withDiagnostics(message string, measured *v1alpha1.Outcome) st
 	if childDeleted(b.Machine) {
 		message += bullet("The bootstrap or infrastructure object was deleted and cannot be recreated for a provisioned Machine" + b.replacementAdvice())
 	}
+
 	bootstrapOverdue := bootstrapOverdueAt(b.Machine)
 	b.scheduleRefresh(bootstrapOverdue)
 	if b.HasArrived(timeOrNil(bootstrapOverdue)) {
@@ -59,6 +60,7 @@ func (b *builder) withDiagnostics(message string, measured *v1alpha1.Outcome) st
 		message += bullet(fmt.Sprintf("There is no bootstrap data after %.0f minutes: check the status of %s %s, and search the bootstrap provider's logs for its name",
 			bootstrapHintDelay.Minutes(), config.Kind, config.Name))
 	}
+
 	missing := describeMissingNode(b.Snapshot)
 	if outcome.Overdue(measured) != nil && missing != nil {
 		message += bullet(missing.Message)
@@ -90,6 +92,7 @@ func describeMissingNode(s state.Snapshot) *status.Problem {
 	if nodeName == "" && isFound { // Without a control plane, the manager finds the Node long before Cluster API does.
 		nodeName = sm.Status.NodeRef.Name
 	}
+
 	switch {
 	case state.NeverHadHost(s.Machine):
 		return status.NewProblem(v1alpha1.MachineNotReadyReason, "The infrastructure provider has not provisioned a host: check its logs")
@@ -124,7 +127,7 @@ func (in Input) deletionRemedy(measured *v1alpha1.Outcome) string {
 	switch {
 	case in.Machine == nil && isOverdue:
 		return finalizerHints(in.ObsoleteChildren()...)
-	case in.Machine == nil, !state.IsDeleting(in.Machine):
+	case in.Machine == nil || !state.IsDeleting(in.Machine):
 		return ""
 	case in.Host.Obstacle != nil:
 		return obstacleHint(in.Snapshot)

@@ -45,6 +45,7 @@ func (b *builder) machineReadyCondition(measured *v1alpha1.Outcome) metav1.Condi
 	case state.IsDeleting(b.Machine):
 		return newCondition(t, metav1.ConditionFalse, v1alpha1.MachineDeletingReason, "")
 	}
+
 	ready := machineReadiness(b.Snapshot)
 	waiting := fmt.Sprintf("Waiting for Machine %s to become Ready", b.Machine.Name)
 	switch {
@@ -67,6 +68,7 @@ func machineReadiness(s state.Snapshot) *metav1.Condition {
 	if node == nil || !capi.HasNoControlPlane(s.Cluster) || !capi.IsReadyExceptForNode(s.Machine) {
 		return ready
 	}
+
 	byNode := metav1.Condition{Type: ready.Type, Status: metav1.ConditionTrue, Reason: clusterv1.MachineReadyReason, LastTransitionTime: node.LastTransitionTime}
 	switch node.Reason {
 	case v1alpha1.NoNodeYetReason, v1alpha1.NodeNotReadyReason, v1alpha1.ClusterUnreachableReason:

@@ -36,6 +36,7 @@ func QuietTime(in Input, updated *v1alpha1.ScheduledMachine) time.Duration {
 	if left == 0 {
 		return 0
 	}
+
 	isBlocked := in.Host.Obstacle != nil || capi.IsDrainBlocked(in.Machine)
 	storedReason := conditions.GetReason(in.ScheduledMachine, v1alpha1.MachineReadyCondition)
 	isNewDeletion := state.IsDeleting(in.Machine) && storedReason != v1alpha1.MachineDeletingReason

@@ -33,16 +33,20 @@ func (b *builder) setReferences() {
 	if b.Cluster != nil {
 		st.ClusterRef = state.ClusterReference(b.ScheduledMachine)
 	}
+
 	isHostGone := b.Machine == nil || b.Machine.Spec.ProviderID != st.ProviderID
 	if isHostGone && st.ProviderID != "" {
 		st.LastProviderID = st.ProviderID
 	}
-	st.MachineRef, st.ProviderID = nil, ""
+
+	st.MachineRef = nil
+	st.ProviderID = ""
 	if b.Machine != nil {
 		st.MachineRef = b.objectReference(clusterv1.GroupVersion.WithKind("Machine"))
 		st.LastScheduledTime = ptr.To(b.Machine.CreationTimestamp)
 		st.ProviderID = b.Machine.Spec.ProviderID
 	}
+
 	st.InfrastructureRef = b.childReference(b.Children.Infrastructure, b.Findings.Kinds.Infrastructure, st.InfrastructureRef)
 	st.BootstrapRef = b.childReference(b.Children.Bootstrap, b.Findings.Kinds.Bootstrap, st.BootstrapRef)
 }

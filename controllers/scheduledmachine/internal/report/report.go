@@ -121,12 +121,12 @@ func newCondition(conditionType string, conditionStatus metav1.ConditionStatus, 
 }
 
 func (b *builder) phase() v1alpha1.Phase {
-	isInvalid := b.Reason == v1alpha1.InvalidSpecReason || len(b.SpecErrors) > 0 && b.Want == schedule.Off
+	isInvalid := b.Reason == v1alpha1.InvalidSpecReason || (len(b.SpecErrors) > 0 && b.Want == schedule.Off)
 	hasMissingReference := b.Reason == v1alpha1.ClusterNotFoundReason || missingSchedule(b.Snapshot) != ""
 	switch {
-	case b.problem != nil, isInvalid, hasMissingReference:
+	case b.problem != nil || isInvalid || hasMissingReference:
 		return v1alpha1.PhaseError
-	case b.Reason == v1alpha1.KillSwitchReason, b.Reason == v1alpha1.ReclaimedReason:
+	case b.Reason == v1alpha1.KillSwitchReason || b.Reason == v1alpha1.ReclaimedReason:
 		return v1alpha1.PhaseTerminated
 	case b.Want == schedule.Keep:
 		return v1alpha1.PhaseDisabled

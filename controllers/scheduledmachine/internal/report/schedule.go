@@ -38,8 +38,9 @@ func (b *builder) describeSchedule() {
 	st.NextChange = timeOrNil(instants.Earliest(b.NextActivation, b.NextCleanup))
 	inEffect := schedule.IsScheduleReason(b.Reason)
 	switch {
-	case !inEffect, st.NextChange == nil:
-		st.NextSize, st.NextSizeTime = "", metav1.Time{}
+	case !inEffect || st.NextChange == nil:
+		st.NextSize = ""
+		st.NextSizeTime = metav1.Time{}
 	case st.NextChange.Equal(st.NextActivation):
 		st.NextSize, st.NextSizeTime = "1", *st.NextChange
 	default:
@@ -50,6 +51,7 @@ func (b *builder) describeSchedule() {
 	if schedule.Overridden(b.Reason) || b.Reason == v1alpha1.ReclaimedReason {
 		st.Override = schedule.ActiveOverride(b.Now, b.Inputs.Override, b.Inputs.SharedOverride)
 	}
+
 	for _, override := range []*v1alpha1.ScheduleOverride{b.Inputs.Override, b.Inputs.SharedOverride} {
 		if override != nil {
 			b.scheduleRefresh(override.Spec.Until.Time) // The expiry need not be a transition.
@@ -61,6 +63,7 @@ func (b *builder) describeSchedule() {
 	if !inEffect {
 		coverage = nil
 	}
+
 	status.SetOrDelete(b.updated, v1alpha1.ExceptionsCurrentCondition, coverage)
 	status.Set(b.updated, scheduleValidCondition(b.Snapshot))
 	status.Set(b.updated, scheduleActiveCondition(b.Snapshot))

@@ -52,6 +52,7 @@ func lastStarts(s state.Snapshot, ready metav1.Condition, usable *metav1.Time) [
 	if sm.Spec.StartEarly != v1alpha1.StartEarlyAuto || !isOpen || ready.Reason != v1alpha1.MachineReadyReason || !hasUsableNode(s) {
 		return sm.Status.LastStarts
 	}
+
 	start := v1alpha1.MachineStart{Created: s.Machine.CreationTimestamp, Ready: machineReadiness(s).LastTransitionTime}
 	recorded := slices.ContainsFunc(sm.Status.LastStarts, func(other v1alpha1.MachineStart) bool { return other.Created.Equal(&start.Created) })
 	// Do not record a startup time for a Machine that clusterctl moved here while it was already running. Such a
@@ -60,6 +61,7 @@ func lastStarts(s state.Snapshot, ready metav1.Condition, usable *metav1.Time) [
 	if recorded || s.Machine.Generation == 1 {
 		return sm.Status.LastStarts
 	}
+
 	switch tainted := conditions.Get(sm, v1alpha1.NodeTaintedCondition).LastTransitionTime; {
 	case start.Created.Before(usable):
 		start.Ready = *usable

@@ -52,6 +52,7 @@ func (in Input) machineUpToDateCondition(next state.Comparison) metav1.Condition
 			changed = append(changed, "the template in spec."+c.SpecField())
 		}
 	}
+
 	if desired.IsBehindControlPlane(in.Snapshot, next.NextVersion) {
 		changed = append(changed, fmt.Sprintf("the control plane's version (from %s to %s)", in.Machine.Spec.Version, next.NextVersion))
 	}
@@ -60,11 +61,13 @@ func (in Input) machineUpToDateCondition(next state.Comparison) metav1.Condition
 			"These fields changed after Machine %s was created: %s. The changes apply to the next Machine%s",
 			in.Machine.Name, strings.Join(changed, ", "), in.replacementAdvice()))
 	}
+
 	kubelet := preflight.KubeletVersion(in.Machine)
 	if preflight.IsOlder(kubelet, in.Machine.Spec.Version) {
 		return newCondition(t, metav1.ConditionFalse, v1alpha1.NextMachineReason, fmt.Sprintf(
 			"Machine %s has version %s, but its kubelet has %s. Change the version and the machine image together", in.Machine.Name, in.Machine.Spec.Version, kubelet))
 	}
+
 	for _, obj := range in.Children.All() {
 		if obj != nil && !providers.HashOf(obj).IsKnown() {
 			return newCondition(t, metav1.ConditionUnknown, v1alpha1.MachineAdoptedReason, fmt.Sprintf(

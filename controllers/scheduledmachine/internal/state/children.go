@@ -67,6 +67,7 @@ func (s Snapshot) WithChild(gk schema.GroupKind, obj *unstructured.Unstructured)
 		}
 		return s
 	}
+
 	if owned {
 		s.PreviousKindChildren = append(slices.Clone(s.PreviousKindChildren), obj)
 	}

@@ -39,6 +39,7 @@ func HostDeletionOf(previous, machine *clusterv1.Machine, realNow time.Time) *Ho
 	if machine == nil || !IsDeleting(machine) {
 		return nil
 	}
+
 	var ownTimeouts shutdown.Policy
 	earlier := ownTimeouts.RemainsOf(previous, realNow)
 	remains := ownTimeouts.RemainsOf(machine, realNow)
@@ -48,6 +49,7 @@ func HostDeletionOf(previous, machine *clusterv1.Machine, realNow time.Time) *Ho
 	if ownTimeouts.Judge(machine, remains).Failure == nil {
 		return nil
 	}
+
 	waited := DeletionStageOf(previous)
 	if waited.Reason == clusterv1.MachineDeletingDrainingNodeReason { // Cluster API writes the next step before the time at which the drain ended.
 		remains.WaitsEndedAt = instants.Latest(remains.WaitsEndedAt, waited.TimesOut)

@@ -72,6 +72,7 @@ func DeletionStageOf(machine *clusterv1.Machine) DeletionStage {
 	if annotations.HasPaused(machine) {
 		return DeletionStage{Description: "the Machine is paused; remove the annotation " + clusterv1.PausedAnnotation + " to continue"}
 	}
+
 	deletion := ptr.Deref(machine.Status.Deletion, clusterv1.MachineDeletionStatus{})
 	s := DeletionStage{Reason: conditions.GetReason(machine, clusterv1.MachineDeletingCondition)}
 	setTimeout := func(since metav1.Time, seconds *int32) {
@@ -83,9 +84,11 @@ func DeletionStageOf(machine *clusterv1.Machine) DeletionStage {
 			s.WakeAt = s.TimesOut.Add(clockSkewMargin + time.Duration(hash.Sum32())*time.Millisecond%wakeJitter)
 		}
 	}
+
 	switch s.Reason {
 	case clusterv1.MachineDeletingWaitingForPreDrainHookReason:
-		s.Description, s.Started = "waiting for a pre-drain hook", deletion.WaitForPreDrainHookStartTime.Time
+		s.Description = "waiting for a pre-drain hook"
+		s.Started = deletion.WaitForPreDrainHookStartTime.Time
 	case clusterv1.MachineDeletingDrainingNodeReason:
 		s.Description = "draining the Node"
 		setTimeout(deletion.NodeDrainStartTime, machine.Spec.Deletion.NodeDrainTimeoutSeconds)
@@ -93,7 +96,8 @@ func DeletionStageOf(machine *clusterv1.Machine) DeletionStage {
 		s.Description = "waiting for volumes to detach"
 		setTimeout(deletion.WaitForNodeVolumeDetachStartTime, machine.Spec.Deletion.NodeVolumeDetachTimeoutSeconds)
 	case clusterv1.MachineDeletingWaitingForPreTerminateHookReason:
-		s.Description, s.Started = "waiting for a pre-terminate hook", deletion.WaitForPreTerminateHookStartTime.Time
+		s.Description = "waiting for a pre-terminate hook"
+		s.Started = deletion.WaitForPreTerminateHookStartTime.Time
 	case clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason:
 		s.Description = "waiting for the infrastructure provider to delete the host"
 	case clusterv1.MachineDeletingDeletingNodeReason:

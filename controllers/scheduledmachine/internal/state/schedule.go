@@ -92,6 +92,7 @@ func Evaluate(in inputs.Objects, now time.Time) Snapshot {
 		},
 		Objects: Objects{Machine: in.Machine},
 	}
+
 	s.NextActivation, s.NextCleanup = plan.Edges(now)
 	return s
 }
@@ -100,7 +101,7 @@ func Evaluate(in inputs.Objects, now time.Time) Snapshot {
 // be true even if the spec is invalid or a SharedSchedule is missing, so that a reopened window still
 // cancels a shutdown.
 func (s Schedule) IsScheduledToRun() bool {
-	return s.Want == schedule.On || s.Active && (s.Reason == v1alpha1.InvalidSpecReason || s.Reason == v1alpha1.ScheduleNotFoundReason)
+	return s.Want == schedule.On || (s.Active && (s.Reason == v1alpha1.InvalidSpecReason || s.Reason == v1alpha1.ScheduleNotFoundReason))
 }
 
 // IsReclaimed reports whether the owner of the host has reclaimed it.

@@ -106,10 +106,12 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := r.Client.Get(ctx, req.NamespacedName, machine); err != nil || !hasPendingStep(machine) {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
+
 	cluster, err := util.GetClusterByName(ctx, r.Client, machine.Namespace, machine.Spec.ClusterName)
 	if err != nil || !index.Ours(cluster, r.WatchFilterValue) || annotations.IsPaused(cluster, machine) || !cluster.DeletionTimestamp.IsZero() {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
+
 	state, result := r.advance(ctx, cluster, machine)
 	desired := &metav1.ObjectMeta{Annotations: maps.Clone(machine.Annotations)}
 	if state.SetOn(desired); !maps.Equal(desired.Annotations, machine.Annotations) {
@@ -126,6 +128,7 @@ func (r *Reconciler) advance(ctx context.Context, cluster *clusterv1.Cluster, ma
 		Nodes: r.Nodes, APIReader: r.APIReader, Lists: &r.lists, Recorder: r.Recorder,
 		Object: machine, Cluster: cluster, Machine: machine, Taint: v1alpha1.PoolClosingTaint, Notices: state.Notices,
 	}
+
 	var work shutdown.Work
 	switch {
 	case state.Stage == scaledown.Reopening && capi.HasNoNode(machine):
@@ -147,6 +150,7 @@ func (r *Reconciler) advance(ctx context.Context, cluster *clusterv1.Cluster, ma
 			state.Stage = ""
 		}
 	}
+
 	// Waiting must not clear the problem, because that write would trigger a retry without backoff.
 	if result.Outcome == workload.Done || result.Failed() {
 		state.Pods = work.Pods

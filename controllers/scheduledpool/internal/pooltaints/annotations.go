@@ -61,6 +61,7 @@ func (r *Reconciler) withAutoscalerTaints(all map[string]string, cluster *cluste
 	if !inTopology {
 		return desiredAnnotations(all, scheduled)
 	}
+
 	// Cluster API copies annotations from the Cluster's topology and the ClusterClass to both the pool and its
 	// Machine template. If the template has the annotation, the topology controller would revert any change.
 	_, setByTopology := template.Annotations[taintsAnnotation]
@@ -71,6 +72,7 @@ func (r *Reconciler) withAutoscalerTaints(all map[string]string, cluster *cluste
 	if setByTopology || err != nil || len(taints.Validate(declared, nil)) > 0 { // With invalid taints, the Nodes do not change either.
 		return all
 	}
+
 	merged, _ := taints.Merge(scheduled, declared)
 	return desiredAnnotations(all, merged)
 }

@@ -132,10 +132,12 @@ func (r *Reconciler) reconcilePool(ctx context.Context, req ctrl.Request, p pool
 	if err := r.Client.Get(ctx, req.NamespacedName, p.Object); err != nil || !p.GetDeletionTimestamp().IsZero() {
 		return next, availability.Ignore(client.IgnoreNotFound(err))
 	}
+
 	cluster, err := util.GetClusterByName(ctx, r.Client, p.GetNamespace(), p.ClusterName())
 	if err != nil || !index.Ours(cluster, r.WatchFilterValue) || !cluster.DeletionTimestamp.IsZero() || pause.Freezes(cluster, p) {
 		return next, client.IgnoreNotFound(err)
 	}
+
 	stored, _ := p.Taints()
 	scheduled, desired := stored, map[string]string{}
 	maps.Copy(desired, p.GetAnnotations())
@@ -146,12 +148,13 @@ func (r *Reconciler) reconcilePool(ctx context.Context, req ctrl.Request, p pool
 	} else if availability.Ignore(err) != nil {
 		return next, err
 	}
-	if _, inTopology := variables.PoolOf(p.Object); stored != nil || scheduled != nil || inTopology && !r.IgnoreVariable {
+	if _, inTopology := variables.PoolOf(p.Object); stored != nil || scheduled != nil || (inTopology && !r.IgnoreVariable) {
 		desired = r.withAutoscalerTaints(desired, cluster, p, template, scheduled.All())
 	}
 	if maps.Equal(desired, p.GetAnnotations()) {
 		return next, nil
 	}
+
 	// Use an optimistic lock, so that the patch cannot overwrite an annotation that a user has just set.
 	patch := client.MergeFromWithOptions(p.DeepCopyObject().(client.Object), client.MergeFromWithOptimisticLock{})
 	p.SetAnnotations(desired)
@@ -163,6 +166,7 @@ func (r *Reconciler) reconcilePool(ctx context.Context, req ctrl.Request, p pool
 			"Could not update the pool's annotations, so its Nodes and the cluster-autoscaler may use the wrong taints: %v", err)
 		return time.Time{}, fmt.Errorf("storing the taints of %s: %w", p, err)
 	}
+
 	ctrl.LoggerFrom(ctx).Info("Stored the taints of a pool", p.Kind(), p.GetName(), "taints", desired[taintsAnnotation])
 	return next, nil
 }

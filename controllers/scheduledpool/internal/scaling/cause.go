@@ -42,6 +42,7 @@ func causeOf(o *decide.Observed, d decide.Step) schedule.Cause {
 	if strings.Contains(d.Cause, deciding.State.Message) {
 		cause.Request = deciding.Plan().RequestAt(o.Now, deciding.State)
 	}
+
 	for _, s := range o.Target.Sources {
 		isOtherStop := s.Name != deciding.Name && s.State.Reason == v1alpha1.OverriddenOffReason
 		if isOtherStop && d.Replicas <= o.Current.Replicas {
@@ -49,14 +50,17 @@ func causeOf(o *decide.Observed, d decide.Step) schedule.Cause {
 			cause.Request = cmp.Or(cause.Request, s.Plan().RequestAt(o.Now, s.State))
 		}
 	}
+
 	edit := d.LastEdit()
 	if edit != "" {
 		cause = cause.And("Last edit: " + edit)
 	}
+
 	previous := conditions.Get(o.Pool, pool.ReplicasScheduledCondition)
 	if previous == nil {
 		return cause
 	}
+
 	_, state, _ := strings.Cut(previous.Message, ". ") // The first sentence is that of DescribeTarget.
 	return cause.After(previous.Reason, state)
 }
@@ -71,7 +75,7 @@ func logWrite(ctx context.Context, o *decide.Observed, d decide.Step) {
 	case startsGracePeriod(o.Current, d.State):
 		message = "Started the grace period of the pool"
 		values = append(values, causeOf(o, d).LogValues()...)
-	case resizes, d.NewEdit() != "":
+	case resizes || d.NewEdit() != "":
 		values = append(values, causeOf(o, d).LogValues()...)
 	}
 	ctrl.LoggerFrom(ctx).Info(message, append(values, "annotations", d.Annotations())...)

@@ -42,6 +42,7 @@ func (r *Reconciler) confirmInputs(ctx context.Context, o *decide.Observed) erro
 	if r.APIReader == nil {
 		return nil
 	}
+
 	live := inputs.Live(r.Client, r.confirmations.Reader(r.APIReader))
 	cluster, err := inputs.ReadCluster(ctx, live, o.Cluster.Namespace, o.Cluster.Name)
 	if err != nil {
@@ -50,6 +51,7 @@ func (r *Reconciler) confirmInputs(ctx context.Context, o *decide.Observed) erro
 	if cluster == nil || cluster.Generation != o.Cluster.Generation {
 		return errStale
 	}
+
 	sources, err := r.readSources(ctx, live, cluster, o.Pool, o.Now)
 	if err != nil {
 		return err

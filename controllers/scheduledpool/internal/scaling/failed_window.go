@@ -37,6 +37,7 @@ func (r *Reconciler) recordFailure(ctx context.Context, o *decide.Observed, d de
 	if c == stored || isStored {
 		return true
 	}
+
 	version := o.Pool.GetResourceVersion()
 	err := r.recordCondition(ctx, o, pool.WindowFailedCondition, c)
 	if err != nil {

@@ -51,6 +51,7 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *decide.Observed, d d
 	if d.IsFrozen() {
 		return ctrl.Result{}, nil
 	}
+
 	now := time.Now() // Cluster API records the steps of a deletion in real time.
 	var deadlines []time.Time
 	var errs []error
@@ -59,11 +60,13 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *decide.Observed, d d
 		decide.SetShutdown(&desired, d.Shutdowns[m.Machine.Name])
 		errs = append(errs, r.annotate(ctx, m.Machine, desired.Annotations))
 	}
+
 	for _, m := range o.Current.ScaledAway(o.Machines) {
 		deadline, err := r.limitDeletion(ctx, o, d, m, now)
 		deadlines = append(deadlines, deadline)
 		errs = append(errs, err)
 	}
+
 	if slices.ContainsFunc(errs, isStale) {
 		deadlines = append(deadlines, now.Add(staleRetry))
 	}
@@ -78,10 +81,12 @@ func (r *Reconciler) limitDeletion(ctx context.Context, o *decide.Observed, d de
 	if d.IsPaused() { // Ending a drain would delete its remaining Pods.
 		return deadline, nil
 	}
+
 	slowFrom := m.DeletionTimestamp.Add(quickDeletion)
 	if stage == shutdown.Terminating && now.Before(slowFrom) {
 		return slowFrom, nil
 	}
+
 	desired := metav1.ObjectMeta{Annotations: maps.Clone(m.Annotations)}
 	removalOf(m, limit, now).SetOn(&desired)
 
@@ -99,6 +104,7 @@ func (r *Reconciler) limitDeletion(ctx context.Context, o *decide.Observed, d de
 	default:
 		return deadline, r.annotate(ctx, m, desired.Annotations)
 	}
+
 	if maps.Equal(desired.Annotations, m.Annotations) {
 		return time.Time{}, nil
 	}
@@ -108,6 +114,7 @@ func (r *Reconciler) limitDeletion(ctx context.Context, o *decide.Observed, d de
 	if err := r.annotate(ctx, m, desired.Annotations); err != nil {
 		return time.Time{}, err
 	}
+
 	r.Recorder.Event(o.Pool.Object, corev1.EventTypeWarning, reason, message+". "+conditions.GetMessage(m, clusterv1.MachineDeletingCondition))
 	return time.Time{}, nil
 }
@@ -132,6 +139,7 @@ func (r *Reconciler) annotate(ctx context.Context, m *clusterv1.Machine, desired
 	if maps.Equal(desired, m.Annotations) {
 		return nil
 	}
+
 	written, err := status.Metadata(ctx, r.Client, m.DeepCopy(), func(m *clusterv1.Machine) { m.Annotations = desired })
 	if err != nil {
 		return fmt.Errorf("annotating Machine %s: %w", m.Name, err)

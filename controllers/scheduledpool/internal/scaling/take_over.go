@@ -71,10 +71,12 @@ func (r *Reconciler) isPolicyMissing(ctx context.Context, o *decide.Observed) bo
 	if !o.DependsOnPolicy() {
 		return false
 	}
+
 	expected := o.Current.TakenOver || !o.Pool.WasScheduled()
 	if r.lastProbe.confirms(expected, r.Clock.Now()) {
 		return !expected
 	}
+
 	applies, err := r.probePolicy(ctx, o.Pool)
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Info("Could not check the admission policy for takeOver", "error", err.Error())

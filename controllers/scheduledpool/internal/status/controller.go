@@ -120,6 +120,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	if err := r.setupVariables(mgr, options); err != nil {
 		return err
 	}
+
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
 	users := handler.EnqueueRequestsFromMapFunc(index.ScheduledPoolsUsing(r.Client))
 	r.Nodes.Requests = r.requestsForNodesOf
@@ -159,10 +160,12 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		r.startTimers.Delete(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
+
 	rest := r.remainingRest(sp, time.Now())
 	if rest > 0 {
 		return ctrl.Result{RequeueAfter: rest}, nil
 	}
+
 	now := r.Clock.Now()
 	observer, _ := r.observers.LoadOrStore(req.NamespacedName, &report.Observer{
 		VariableEnabled: r.VariableEnabled, WatchFilterValue: r.WatchFilterValue, KnownOutage: r.knownOutage,
@@ -171,6 +174,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+
 	stop, err := status.Paused(ctx, r.Client, seen.Cluster, sp)
 	if err != nil {
 		return ctrl.Result{}, err
@@ -179,12 +183,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		r.startTimers.Delete(req.NamespacedName)
 		return r.reportPause(ctx, seen, now)
 	}
+
 	seen.ExcludeUnschedulable(ctx, r.WhyUnschedulable, r.ReadNode)
 	seen.ConfirmTaints(ctx, r.ReadNode)
 	knownHosts, err := r.findLeftNodes(ctx, seen)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+
 	closed, closeErr := r.closeLeftNodes(ctx, seen)
 	seen.NoMachinePools = availability.Explain(r.Client, &clusterv1.MachinePool{})
 	recheck := ctrl.Result{RequeueAfter: seen.ExplainMachines(ctx, r.explainer)}
@@ -195,6 +201,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if turnsReady && r.awaitsNodes != nil && slices.ContainsFunc(seen.UnreadClusters(), r.awaitsNodes) {
 		return util.LowestNonZeroResult(result, closed), closeErr // The Nodes may be cordoned. Their arrival triggers the next reconcile.
 	}
+
 	result, err = status.WriteCombined(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, &r.progress, ownedStatus, before, sp, result)
 	if o := seen.Override; o != nil {
 		err = errors.Join(err, overrides.Reconcile(ctx, r.Client, o, sp, !o.Spec.Until.After(now)))

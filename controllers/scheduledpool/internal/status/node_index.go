@@ -53,9 +53,11 @@ func (r *Reconciler) findLeftNodes(ctx context.Context, seen report.Observation)
 	if r.ListNodes == nil {
 		return stored, nil
 	}
+
 	for cluster := range r.hosts.Restore(stored, seen.HostPools()) {
 		r.nodeIndexes.Forget(cluster)
 	}
+
 	if err := seen.FindNodesWithoutMachine(ctx, r.Client, r.indexOf); err != nil {
 		return nil, err
 	}
@@ -68,6 +70,7 @@ func (r *Reconciler) closeLeftNodes(ctx context.Context, seen report.Observation
 	if r.closer == nil {
 		return result, nil
 	}
+
 	for key, found := range seen.LeftBehind() {
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: leftbehind.RecheckAfter(found)})
 		cluster, readErr := inputs.ReadCluster(ctx, r.Client, key.Namespace, key.Name)

@@ -45,6 +45,7 @@ func (r *Reconciler) recordStarts(ctx context.Context, seen report.Observation, 
 		r.startTimers.Delete(key)
 		return nil
 	}
+
 	stored, _ := r.startTimers.LoadOrStore(key, &report.StartTimer{})
 	timer := stored.(*report.StartTimer)
 	var errs []error

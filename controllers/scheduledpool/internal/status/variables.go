@@ -76,9 +76,11 @@ func (r *Reconciler) setupVariables(mgr ctrl.Manager, options controller.Options
 			return []reconcile.Request{{NamespacedName: cluster}}
 		}
 	}
+
 	itself := func(_ context.Context, cluster client.Object) []reconcile.Request {
 		return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(cluster)}}
 	}
+
 	enqueueClusterOfMember := enqueueTopologyOfMember(r.Client)
 	watches := ctrl.NewControllerManagedBy(mgr).
 		Named(variablesControllerName).
@@ -113,15 +115,18 @@ func (r *variablesReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 		r.histories.Delete(req.NamespacedName)
 		return ctrl.Result{}, nil
 	}
+
 	pools, err := r.poolsOf(ctx, cluster)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+
 	now := r.parent.Clock.Now()
 	reader := report.Reader{
 		Evaluator: &schedules.Evaluator{Reader: pool.Indexed(c), Now: now}, VariableEnabled: r.parent.VariableEnabled, Explainer: r.parent.explainer,
 		KnownOutage: r.parent.knownOutage,
 	}
+
 	stored, _ := r.histories.Load(req.NamespacedName)
 	previous, _ := stored.(poolHistories)
 	current := poolHistories{}
@@ -152,6 +157,7 @@ func (r *variablesReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: requeue.After(now, found.NextChange)})
 		errs = append(errs, writeVerdict(ctx, status.Writer{Client: c, Recorder: r.parent.Recorder}, p, found))
 	}
+
 	r.histories.Store(req.NamespacedName, current)
 	return result, errors.Join(errs...)
 }
@@ -166,14 +172,17 @@ func (r *variablesReconciler) poolsOf(ctx context.Context, cluster *clusterv1.Cl
 			return nil, err
 		}
 	}
+
 	add := func(o client.Object) {
 		if index.Ours(o, r.parent.WatchFilterValue) && o.GetDeletionTimestamp().IsZero() {
 			all = append(all, pool.Of(o))
 		}
 	}
+
 	for i := range deployments.Items {
 		add(&deployments.Items[i])
 	}
+
 	for i := range machinePools.Items {
 		add(&machinePools.Items[i])
 	}
@@ -197,6 +206,7 @@ func restoreOutcome(p pool.Pool) *v1alpha1.Outcome {
 	if c == nil {
 		return nil
 	}
+
 	overdue := &v1alpha1.Deviation{Count: 1, Since: metav1.NewTime(c.LastTransitionTime.Add(-outcome.ProgressDeadline)), Overdue: true}
 	switch c.Reason {
 	case v1alpha1.NodeMissingReason:
@@ -214,16 +224,19 @@ func writeVerdict(ctx context.Context, writer status.Writer, p pool.Pool, found 
 	if found.Reason == "" && failed == nil && !hasConditions {
 		return nil
 	}
+
 	updated := p.DeepCopyObject().(status.Object)
 	if found.Reason == "" {
 		conditions.Delete(updated, pool.ScheduleVerdictCondition)
 	} else {
 		status.Set(updated, pool.VerdictCondition(found.Finding))
 	}
+
 	mp, isMachinePool := p.Object.(*clusterv1.MachinePool)
 	if isMachinePool {
 		return status.Write(ctx, writer, ownedVerdict[*clusterv1.MachinePool](failed), mp, updated.(*clusterv1.MachinePool))
 	}
+
 	md := p.Object.(*clusterv1.MachineDeployment)
 	return status.Write(ctx, writer, ownedVerdict[*clusterv1.MachineDeployment](failed), md, updated.(*clusterv1.MachineDeployment))
 }

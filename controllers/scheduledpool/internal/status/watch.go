@@ -59,6 +59,7 @@ func (r *Reconciler) remainingRest(sp *v1alpha1.ScheduledPool, now time.Time) ti
 			return remaining
 		}
 	}
+
 	r.measuredAt.Store(key, now)
 	return 0
 }

@@ -71,6 +71,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
   # Keep all pools, running peaks and running ScheduledMachines up during an incident
   kubectl 5spot book --all -A --running-machines --for 1d --name incident`,
 	}
+
 	o := &bookOptions{output: cli.AddOutputFlag(cmd, "name"), selection: selection.AddFlags(f, cmd, kinds.Cluster)}
 	cmd.ValidArgsFunction = completeCluster(f)
 	cmd.Flag("all").Usage = "Book all Clusters in the namespace"
@@ -125,10 +126,12 @@ func (o *bookOptions) newRun(cmd *cobra.Command, args []string) (*bookRun, error
 	if o.runningMachines && o.schedule != "" {
 		return nil, errors.New("--schedule cannot be combined with --running-machines or --only-running: remove one of the flags")
 	}
+
 	spec, err := o.parseSchedule()
 	if err != nil {
 		return nil, err
 	}
+
 	spec.Reason = o.reason
 	clusters.Books = true
 	clusters.DryRun = o.dryRun != cli.DryRunNone
@@ -149,10 +152,12 @@ func (o *bookOptions) parseClusters(args []string) (selection.Selection, error) 
 	case len(args) != 1: // -A alone must not wake everything.
 		return selection.Selection{}, errors.New("specify one Cluster, -l or --all: list them with `kubectl get clusters`")
 	}
+
 	s, err := o.selection.Parse(args)
 	if err != nil {
 		return s, fmt.Errorf("%q is not the name of a Cluster. To book one schedule, use CLUSTER --schedule sp/NAME or sm/NAME", args[0])
 	}
+
 	s.Refs[0].Kind = kinds.Cluster
 	return s, nil
 }
@@ -179,6 +184,7 @@ func (o *bookOptions) parseSchedule() (v1alpha1.BookingSpec, error) {
 	if o.schedule == "" {
 		return v1alpha1.BookingSpec{}, nil
 	}
+
 	refs, err := selection.ParseRefs([]string{o.schedule}, kinds.ScheduledPool, kinds.ScheduledMachine)
 	switch {
 	case err != nil || refs[0].Kind.Empty():

@@ -39,10 +39,12 @@ func describeBookingEffects(b *v1alpha1.Booking, before, after targets.Result, n
 	if after.Mismatch != nil {
 		return nil, []string{after.Mismatch.Message}
 	}
+
 	isSameTarget := func(a, b *targets.Target) bool { return a.String() == b.String() }
 	if !slices.EqualFunc(before.Targets, after.Targets, isSameTarget) { // Another command has changed the Booking's schedule.
 		return nil, nil
 	}
+
 	// The range includes the longest early start and grace period.
 	start := bookings.StartAfter(b, now)
 	from := start.Add(-min(inputs.MaxTimeout, start.Sub(now)))

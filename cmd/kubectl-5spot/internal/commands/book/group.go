@@ -59,6 +59,7 @@ func (r *bookRun) bookGroup(ctx context.Context) error {
 	if len(clusters) == 0 {
 		return fmt.Errorf("no Cluster%s is selected, so nothing was booked: list them with `kubectl get clusters --all-namespaces --show-labels`", scope)
 	}
+
 	r.group = cmp.Or(r.name, "group-"+rand.String(5))
 	if err := r.checkGroupIsOwn(ctx, namespace); err != nil {
 		return err
@@ -81,6 +82,7 @@ func (r *bookRun) bookGroup(ctx context.Context) error {
 			errs = append(errs, fmt.Errorf("  %s: %w", cluster.Describe(namespace), err))
 		}
 	}
+
 	if mayHaveStored && r.dryRun == cli.DryRunNone {
 		r.printUndo()
 	}
@@ -96,26 +98,31 @@ func (r *bookRun) bookCluster(ctx context.Context, cluster client.ObjectKey) err
 	if !r.runningMachines {
 		return r.book(ctx, allPools)
 	}
+
 	machines, machinesErr := r.newMachineBookings(ctx, cluster)
 	schedules, schedulesErr := r.newScheduleBookings(ctx, cluster)
 	if apierrors.IsForbidden(schedulesErr) && !r.onlyRunning { // Booking a Cluster does not require permission to read its pools.
 		fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: the peaks of Cluster %s are not booked: %s\n", cluster.Name, printable.Text(schedulesErr.Error()))
 		schedulesErr = nil
 	}
+
 	leaving := r.leavingMachines(ctx, cluster)
 	if len(leaving) > 0 {
 		fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: these Machines of Cluster %s are already being drained or deleted, so a Booking cannot keep them: %s\n",
 			cluster.Name, status.JoinTruncated(leaving))
 	}
+
 	requests := slices.Concat(machines, schedules)
 	needsAllPools, poolsErr := r.needsBookingOfAllPools(ctx, allPools, len(requests) > 0)
 	if needsAllPools {
 		requests = slices.Insert(requests, 0, allPools)
 	}
+
 	errs := []error{machinesErr, cmp.Or(schedulesErr, poolsErr)}
 	if len(requests) == 0 && errors.Join(errs...) == nil {
 		fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: no schedule of Cluster %s is running, so nothing was booked. To wake its pools, omit --only-running\n", cluster.Name)
 	}
+
 	for _, b := range requests {
 		err := r.book(ctx, b)
 		if err != nil {
@@ -139,6 +146,7 @@ func (r *bookRun) leavingMachines(ctx context.Context, cluster client.ObjectKey)
 			names = append(names, sm.Name)
 		}
 	}
+
 	for _, kind := range []schema.GroupVersionKind{kinds.MachineDeployment, kinds.MachinePool} {
 		pools, _ := r.snapshot.List(ctx, kind, cluster.Namespace, labels.Everything())
 		for _, o := range pools {
@@ -165,11 +173,12 @@ func (r *bookRun) needsBookingOfAllPools(ctx context.Context, b *v1alpha1.Bookin
 	switch {
 	case found.IsUnscheduled(b):
 		return !hasOthers && !r.onlyRunning, nil
-	case !r.onlyRunning, found.Mismatch != nil, r.isInEffect(ctx, b): // Storing the Booking reports any error.
+	case !r.onlyRunning || found.Mismatch != nil || r.isInEffect(ctx, b): // Storing the Booking reports any error.
 		return true, nil
 	case err != nil:
 		return false, err
 	}
+
 	var unnamed, asleep targets.Result
 	for _, t := range found.Targets {
 		if runsBy(t, "") {
@@ -180,6 +189,7 @@ func (r *bookRun) needsBookingOfAllPools(ctx context.Context, b *v1alpha1.Bookin
 			asleep.Targets = append(asleep.Targets, t)
 		}
 	}
+
 	if len(unnamed.Targets) > 0 && len(asleep.Targets) > 0 {
 		return false, fmt.Errorf("cannot book the ClusterClass variable of %s without waking %s: to accept that, use --running-machines instead",
 			unnamed.Names(), asleep.Names())
@@ -192,7 +202,7 @@ func (r *bookRun) needsBookingOfAllPools(ctx context.Context, b *v1alpha1.Bookin
 func runsBy(t *targets.Target, name string) bool {
 	d := t.Decision
 	hasSurplus := t.Pool.State().Replicas > d.Remaining()
-	willShrink := d.GracePeriod != nil || hasSurplus && (d.Due || d.Waiting)
+	willShrink := d.GracePeriod != nil || (hasSurplus && (d.Due || d.Waiting))
 	return d.IsRaisedBy(name) || slices.ContainsFunc(d.Target.Sources, func(s sizing.Source) bool {
 		endedLater := func(other sizing.Source) bool {
 			return other.State.Wants != schedule.On && other.State.Since.After(s.State.Since)
@@ -209,6 +219,7 @@ func (r *bookRun) newMachineBookings(ctx context.Context, cluster client.ObjectK
 	if err != nil {
 		return nil, err
 	}
+
 	var requests []*v1alpha1.Booking
 	for _, o := range machines {
 		sm := o.(*v1alpha1.ScheduledMachine)
@@ -232,6 +243,7 @@ func (r *bookRun) newScheduleBookings(ctx context.Context, cluster client.Object
 	if err != nil {
 		return nil, err
 	}
+
 	var requests []*v1alpha1.Booking
 	for _, o := range schedules {
 		sp := o.(*v1alpha1.ScheduledPool)
@@ -279,6 +291,7 @@ func (r *bookRun) checkGroupIsOwn(ctx context.Context, namespace string) error {
 	if err != nil && !apierrors.IsForbidden(err) {
 		return err
 	}
+
 	for _, o := range members {
 		b := o.(*v1alpha1.Booking)
 		if b.Spec.By != r.spec.By {

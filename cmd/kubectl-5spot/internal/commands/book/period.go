@@ -64,6 +64,7 @@ func (p bookingPeriod) resolve(plan *schedule.Plan, now time.Time) (from, until 
 		flag = "--until"
 		until, err = plan.Instant(p.until, p.untilCountsFrom(start, now))
 	}
+
 	switch {
 	case err != nil:
 		err = fmt.Errorf("%s: %w", flag, err)
@@ -108,6 +109,7 @@ func describeBookedPeriod(b *v1alpha1.Booking, plan *schedule.Plan, now time.Tim
 	if start.After(now) {
 		from = timezone.Format(start.In(plan.Zone()))
 	}
+
 	subject := "booking/" + b.Name
 	if b.Name == "" { // The API server has not generated it.
 		subject = "New Booking"

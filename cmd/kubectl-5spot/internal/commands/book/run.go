@@ -79,6 +79,7 @@ func (r *bookRun) execute(ctx context.Context) (err error) {
 	} else {
 		err = r.book(ctx, r.newBooking(r.Refs[0].Key()))
 	}
+
 	err = r.printBookings(err)
 	if r.wait && r.dryRun == cli.DryRunNone {
 		err = errors.Join(err, r.waitForBookings(ctx))
@@ -92,6 +93,7 @@ func (r *bookRun) book(ctx context.Context, requested *v1alpha1.Booking) error {
 	if err != nil {
 		return err
 	}
+
 	b := request.expected
 	switch r.dryRun {
 	case cli.DryRunServer:
@@ -99,13 +101,16 @@ func (r *bookRun) book(ctx context.Context, requested *v1alpha1.Booking) error {
 	case cli.DryRunNone:
 		b, err = r.Management.Book(ctx, request.requested)
 	}
+
 	if err != nil {
 		return err
 	}
+
 	r.booked = append(r.booked, b)
 	if !request.before.IsUnscheduled(b) {
 		r.awaited = append(r.awaited, b)
 	}
+
 	r.report(ctx, request, b)
 	return nil
 }
@@ -133,11 +138,13 @@ func (r *bookRun) prepare(ctx context.Context, requested *v1alpha1.Booking) (boo
 	if err != nil {
 		return bookingRequest{}, err
 	}
+
 	// The times depend on the time zone of the booked schedule, which can be that of the existing Booking.
 	expected, err := applyRequest(existing, requested, r.now)
 	if err != nil {
 		return bookingRequest{}, err
 	}
+
 	before, unreadable := r.snapshot.TargetsWithout(ctx, expected, r.now)
 	if unreadable != nil && !apierrors.IsForbidden(unreadable) {
 		return bookingRequest{}, unreadable
@@ -151,16 +158,19 @@ func (r *bookRun) prepare(ctx context.Context, requested *v1alpha1.Booking) (boo
 	if existing != nil && existing.Spec.Until.After(r.now) {
 		period.extended = existing
 	}
+
 	from, until, err := period.resolve(plan, r.now)
 	if err != nil {
 		return bookingRequest{}, err
 	}
+
 	requested.Spec.From = metav1.NewTime(from)
 	requested.Spec.Until = metav1.NewTime(until)
 	expected, err = applyRequest(existing, requested, r.now)
 	if err != nil {
 		return bookingRequest{}, err
 	}
+
 	start := expected.Spec.From.Time
 	if r.wait && start.After(r.now.Add(r.timeout)) {
 		return bookingRequest{}, fmt.Errorf("--wait would time out before the Booking starts %s: omit --wait, or increase --timeout", plan.When(start))
@@ -185,6 +195,7 @@ func (r *bookRun) readExisting(ctx context.Context, requested *v1alpha1.Booking)
 	if requested.Name == "" {
 		return nil, nil
 	}
+
 	o, err := r.snapshot.Get(ctx, kinds.Booking, client.ObjectKeyFromObject(requested))
 	switch {
 	case cli.IsNotFound(err):
@@ -215,11 +226,13 @@ func (r *bookRun) report(ctx context.Context, request bookingRequest, b *v1alpha
 	if excludedDay != "" && b.Spec.Until.Equal(&request.requested.Spec.Until) {
 		fmt.Fprintln(r.messages, "  "+excludedDay)
 	}
+
 	r.warn(b, describeKeptPeriod(request.requested, b, r.now)...)
 	if unreadable != nil {
 		r.warn(b, "the booked pools cannot be shown: "+unreadable.Error())
 		return
 	}
+
 	effects, warnings := describeBookingEffects(b, request.before, after, r.now)
 	for _, line := range effects {
 		fmt.Fprintln(r.messages, "  "+line)
@@ -258,6 +271,7 @@ func (r *bookRun) printBookings(commandErr error) error {
 			commandErr = errors.Join(commandErr, (&printers.NamePrinter{}).PrintObj(b, r.cmd.OutOrStdout()))
 		}
 	}
+
 	if r.output.Structured() {
 		return cli.PrintResults(r.output, r.cmd.OutOrStdout(), r.booked, !r.isGroup(r.clusters), commandErr)
 	}

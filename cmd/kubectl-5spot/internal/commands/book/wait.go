@@ -68,6 +68,7 @@ func (r *bookRun) waitForBookings(ctx context.Context) error {
 			errs = append(errs, fmt.Errorf("%s%w", r.prefix(b), err))
 		}
 	}
+
 	if len(errs) == 0 && len(r.awaited) > 0 {
 		// The Nodes are usable, so a status that stays behind does not fail the command.
 		_ = wait.PollUntilContextTimeout(limited, time.Second, diagnosis.Allowance, true, r.hasCurrentStatus)
@@ -113,11 +114,13 @@ func (w *bookingWait) poll(ctx context.Context) (bool, error) {
 	if err != nil {
 		return false, err
 	}
+
 	b := o.(*v1alpha1.Booking)
 	ready := conditions.Get(b, v1alpha1.ReadyCondition)
 	if ready == nil || ready.ObservedGeneration != b.Generation {
 		return false, nil
 	}
+
 	isNews := w.progress != ready.Message // The message of a stop has its end.
 	w.progress = ready.Message
 
@@ -126,9 +129,9 @@ func (w *bookingWait) poll(ctx context.Context) (bool, error) {
 	isStalled := conditions.IsTrue(b, v1alpha1.StalledCondition) && !slices.Contains(overdueReasons, ready.Reason)
 	isStopped := slices.Contains(stoppedReasons, ready.Reason)
 	switch {
-	case ready.Status == metav1.ConditionTrue, isUnscheduled:
+	case ready.Status == metav1.ConditionTrue || isUnscheduled:
 		return true, nil
-	case ready.Reason == v1alpha1.BookingEndedReason, ready.Reason == v1alpha1.PoolScaledByOthersReason, isStalled:
+	case ready.Reason == v1alpha1.BookingEndedReason || ready.Reason == v1alpha1.PoolScaledByOthersReason || isStalled:
 		return false, fmt.Errorf("the Nodes of Booking %s are not usable (%s): %s", b.Name, ready.Reason, ready.Message)
 	case isStopped && isNews && w.staysStopped(ctx, b):
 		return false, fmt.Errorf("the Nodes of Booking %s cannot start before the timeout (%s): %s. "+

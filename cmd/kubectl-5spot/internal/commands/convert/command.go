@@ -55,6 +55,7 @@ func NewCommand(cli.Factory) *cobra.Command {
 			return nil
 		},
 	}
+
 	manifest.AddFilenameFlag(cmd, &files)
 	output := cli.AddOutputFlag(cmd, "yaml")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
@@ -85,10 +86,12 @@ func convertFiles(cmd *cobra.Command, files []string) ([]*unstructured.Unstructu
 	if len(infos) == 0 {
 		return nil, errors.New("the input has no objects: if it comes from kubectl get, check the namespace or add --all-namespaces")
 	}
+
 	objects := make([]*unstructured.Unstructured, len(infos))
 	for i, info := range infos {
 		objects[i] = info.Object.(*unstructured.Unstructured)
 	}
+
 	warnings, err := convert.Objects(objects, validateConverted)
 	for _, warning := range warnings {
 		cmd.PrintErrln("Warning:", printable.Text(warning))

@@ -73,6 +73,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
   # Use a name as printed by kubectl get -o name
   kubectl 5spot explain scheduledmachine.5spot.finos.org/batch-worker`,
 	}
+
 	flags, output := selection.AddFlags(f, cmd, kinds.All...), cli.AddOutputFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		s, err := flags.Parse(args)
@@ -175,6 +176,7 @@ func (r *explainRun) explainObject(ctx context.Context, management live.Reader, 
 	default:
 		return explainMachines(ctx, management, ref)
 	}
+
 	if err != nil {
 		return nil, err
 	}
@@ -186,6 +188,7 @@ func explainMachines(ctx context.Context, management live.Reader, ref selection.
 	if len(situations) == 0 {
 		return explainUnmanagedNode(ctx, management, ref, err)
 	}
+
 	var all []explanation
 	for _, s := range situations {
 		inheritErr := clustertaints.Add(ctx, management, &s)
@@ -220,10 +223,12 @@ func explainLabelsAndTaints(ctx context.Context, management live.Reader, sm *v1a
 	if sm.Spec.TemplatesFrom == nil {
 		return nil
 	}
+
 	md, _ := followed.ReadPool(ctx, management, sm, sm.Spec.TemplatesFrom.MachineDeployment)
 	if md == nil {
 		return nil
 	}
+
 	cluster, _ := clustertaints.ReadCluster(ctx, management, sm)
 	_, warnings := followed.Compare(sm, md, cluster, machine)
 	for _, warning := range warnings {
@@ -270,14 +275,16 @@ func findSituations(ctx context.Context, management live.Reader, ref selection.R
 	if ref.Kind == kinds.ScheduledMachine {
 		return nil, live.NotFound(ref.Kind.Kind, key)
 	}
+
 	found, err := management.Named(ctx, key)
 	found = slices.DeleteFunc(found, func(s explain.Situation) bool {
-		matches := ref.MatchesKind(kinds.Machine) && s.Machine.Name == key.Name || ref.MatchesKind(kinds.Node) && s.NodeName() == key.Name
+		matches := (ref.MatchesKind(kinds.Machine) && s.Machine.Name == key.Name) || (ref.MatchesKind(kinds.Node) && s.NodeName() == key.Name)
 		return !matches
 	})
 	if err != nil || len(found) > 0 {
 		return found, err
 	}
+
 	subject := fmt.Sprintf("%s %s in namespace %s", ref.Kind.Kind, key.Name, namespace)
 	if ref.Kind.Empty() {
 		subject = fmt.Sprintf("ScheduledMachine %s in namespace %s, and no Machine or Node of that name", key.Name, namespace)

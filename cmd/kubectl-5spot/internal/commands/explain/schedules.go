@@ -45,14 +45,17 @@ func explainScheduledPool(ctx context.Context, management live.Reader, ref selec
 	if err != nil {
 		return nil, err
 	}
+
 	pool := o.(*v1alpha1.ScheduledPool)
 	if cluster != "" {
 		limitToCluster(&pool.Spec, cluster)
 	}
+
 	answers, err := management.ExplainPool(ctx, pool)
 	if err != nil {
 		return nil, err
 	}
+
 	answers = append(answers, explainBookingsOf(ctx, management, pool, pool)...)
 	return append(answers, explainNoticeAndExceptions(ctx, management, ref)...), nil
 }
@@ -73,11 +76,13 @@ func explainPool(ctx context.Context, management live.Reader, ref selection.Ref)
 	if err != nil {
 		return nil, err
 	}
+
 	answers, schedules, err := management.ExplainSchedulesOf(ctx, o)
 	withSchedule := o
 	if len(schedules) > 0 {
 		withSchedule = schedules[0]
 	}
+
 	answers = append(answers, explainBookingsOf(ctx, management, o, withSchedule)...)
 	for _, sp := range schedules {
 		for _, a := range explainNoticeAndExceptions(ctx, management, selection.RefTo(kinds.ScheduledPool, sp)) {
@@ -96,6 +101,7 @@ func explainSharedSchedule(ctx context.Context, management live.Reader, ref sele
 	if objects.SharedSchedule == nil || cli.IsUnreachable(readErr) {
 		return nil, readErr
 	}
+
 	plan, errs := objects.Plan()
 	name, state := ref.Describe(ref.Namespace), plan.At(time.Now())
 	summary := map[schedule.Wants]string{schedule.On: " is active.", schedule.Off: " is inactive."}[state.Wants]
@@ -103,6 +109,7 @@ func explainSharedSchedule(ctx context.Context, management live.Reader, ref sele
 	for _, err := range errs {
 		current.Because = append(current.Because, err.Error())
 	}
+
 	if readErr != nil {
 		current = explain.Answer{Says: name + " could not be evaluated.", Because: []string{
 			readErr.Error(), "The controller reports: " + cmp.Or(conditions.GetMessage(objects.SharedSchedule, v1alpha1.ReadyCondition), "no status yet"),
@@ -114,9 +121,11 @@ func explainSharedSchedule(ctx context.Context, management live.Reader, ref sele
 	for _, member := range members {
 		users.Because = append(users.Because, member.Describe(ref.Namespace)+" follows the schedule.")
 	}
+
 	for _, importer := range importers {
 		users.Because = append(users.Because, importer.Describe(ref.Namespace)+" imports the exceptions.")
 	}
+
 	if len(users.Because) == 0 {
 		users.Says = "No object was found that uses it."
 	}

@@ -81,10 +81,12 @@ func (r *explainRun) verdictOn(ctx context.Context, management live.Reader, ref 
 	if isComplete || ref.Kind.Group != v1alpha1.GroupVersion.Group {
 		return row, found
 	}
+
 	o, err := management.Get(ctx, ref.Kind, ref.Key())
 	if err != nil || !conditions.Has(o.(conditions.Getter), v1alpha1.ReadyCondition) {
 		return row, found
 	}
+
 	own, _ := health.Read(o.(conditions.Getter), time.Now())
 	own.Message = timezone.ConvertTimestamps(own.Message, r.zoneOf(ctx, management, ref))
 	row.Raise(own)
@@ -123,6 +125,7 @@ func (r *explainRun) addVerdict(ctx context.Context, management live.Reader, e *
 	if row.Message == poolreport.GroupMessage { // It refers to this command.
 		row.Message = ""
 	}
+
 	row.Message = cmp.Or(row.Message, row.Cause)
 	e.Verdict = &row.Finding
 	e.causes = []string{r.fleet.Manager}
@@ -144,6 +147,7 @@ func (e explanation) sectionsForPeople() []explanationSection {
 	if e.Verdict == nil {
 		return e.Sections
 	}
+
 	causes := e.distinctCauses()
 	known := strings.Join(causes, "\n")
 	first := e.Sections[0].without(known)

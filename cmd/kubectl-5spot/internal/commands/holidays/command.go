@@ -72,6 +72,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 			return o.run(cmd, args[0], *f.Namespace)
 		},
 	}
+
 	flags := cmd.Flags()
 	flags.StringVar(&o.name, "name", "holidays", "Name of the generated SharedSchedule")
 	flags.IntVar(&o.Years, "years", 3, "Number of years to include after the current year, at most 100")
@@ -90,20 +91,25 @@ func (o holidaysOptions) run(cmd *cobra.Command, file, namespace string) error {
 	if problems := apivalidation.NameIsDNSSubdomain(o.name, false); len(problems) > 0 {
 		return fmt.Errorf("--name %q: %s", o.name, problems[0])
 	}
+
 	data, err := manifest.ReadInput(cmd, file)
 	if err != nil {
 		return err
 	}
+
 	found, err := holidays.Import(data, time.Now(), o.Options)
 	if err != nil {
 		return fmt.Errorf("%s: %w", manifest.InputName(file), err)
 	}
+
 	for _, note := range slices.Concat(found.Notes, found.Summary()) {
 		fmt.Fprintln(cmd.ErrOrStderr(), note)
 	}
+
 	if o.strict && found.Skipped > 0 {
 		return fmt.Errorf("%s: some events or lines were skipped: correct them, exclude them with --without, or omit --strict", manifest.InputName(file))
 	}
+
 	document, err := found.Manifest(o.name, namespace)
 	if err != nil {
 		return fmt.Errorf("%s: %w", manifest.InputName(file), err)
@@ -112,6 +118,7 @@ func (o holidaysOptions) run(cmd *cobra.Command, file, namespace string) error {
 		_, err = fmt.Fprint(cmd.OutOrStdout(), document)
 		return err
 	}
+
 	var object map[string]any
 	if err := yaml.Unmarshal([]byte(document), &object); err != nil {
 		return err

@@ -61,6 +61,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
   # Include all namespaces, and show whole taints with their values and effects
   kubectl 5spot nodes --all-namespaces -o wide`,
 	}
+
 	flags, output := selection.AddFlags(f, cmd, kinds.ScheduledMachine, kinds.Machine, kinds.Node, kinds.ScheduledPool, kinds.Cluster, kinds.MachineDeployment, kinds.MachinePool), cli.AddOutputFlag(cmd, "wide")
 	cmd.Flag("all").Hidden = true // It is the default.
 	noHeaders := cmd.Flags().Bool("no-headers", false, "Omit the header of the table")
@@ -175,7 +176,8 @@ func nodeReports(found []explain.Situation) []nodeReport {
 		case s.NodeProblem != nil:
 			report.Error = s.NodeProblem.Error()
 		case s.Node != nil:
-			report.Ready, report.Taints = new(util.IsNodeReady(s.Node)), taintReports(s)
+			report.Ready = new(util.IsNodeReady(s.Node))
+			report.Taints = taintReports(s)
 		}
 		reports = append(reports, report)
 	}
@@ -190,6 +192,7 @@ func taintReports(s explain.Situation) []taintReport {
 		_, clashes := taints.Merge(declared, ptr.Deref(s.Pool, explain.Pool{}).Taints)
 		conflicts = append(conflicts, clashes...)
 	}
+
 	for _, taint := range taints.Owners(s.Node) {
 		conflict := slices.ContainsFunc(conflicts, func(c taints.Conflict) bool {
 			return !c.Undeclared() && c.Key == taint.Key && c.Effect == taint.Effect
@@ -208,9 +211,11 @@ func printNodeTable(w io.Writer, found []explain.Situation, wide, withHeader boo
 	for _, owner := range ownerColumns {
 		header = append(header, strings.ToUpper(string(owner)))
 	}
+
 	if withHeader {
 		fmt.Fprintln(tabs, strings.Join(header, "\t"))
 	}
+
 	for _, r := range nodeReports(found) {
 		row := []string{r.Namespace, r.Name, r.Cluster, cmp.Or(r.Pool, "-"), r.Node}
 		switch {
@@ -241,6 +246,7 @@ func taintCells(reports []taintReport, wide bool) []string {
 		}
 		texts[taint.Owner] = append(texts[taint.Owner], text)
 	}
+
 	row := make([]string, 0, len(ownerColumns))
 	for _, owner := range ownerColumns {
 		listed := distinct.Values(texts[owner]) // List a key only once, even if it has several effects.
@@ -257,6 +263,7 @@ func nodeReadErrors(found []explain.Situation) error {
 			texts = append(texts, fmt.Sprintf("Cluster %s/%s: %v", s.Machine.Namespace, s.Machine.Spec.ClusterName, s.NodeProblem))
 		}
 	}
+
 	var errs []error
 	for _, text := range distinct.Values(texts) {
 		errs = append(errs, errors.New(text))

@@ -34,6 +34,7 @@ func (t *overrideTarget) readBookings(ctx context.Context, management live.Reade
 		t.booked, t.bookedErr = management.BookingsOf(ctx, t.Object, now)
 		return
 	}
+
 	for i := range t.members {
 		member := &t.members[i]
 		if member.hasOwnOverride(now) {

@@ -114,6 +114,7 @@ func (o *overrideOptions) decide(target overrideTarget, now time.Time) (override
 	if !o.hasEnd() {
 		return o.decideStopWithoutEnd(target, now)
 	}
+
 	plan, end := target.PlanWith(nil), now.Add(o.duration)
 	if o.until != "" {
 		var err error
@@ -124,6 +125,7 @@ func (o *overrideOptions) decide(target overrideTarget, now time.Time) (override
 	if !end.After(now) {
 		return overrideChange{}, fmt.Errorf("%s is in the past: specify a future time", plan.When(end))
 	}
+
 	change := o.replaceOverride(target, now, end, longOverride)
 	if old := target.Override; old != nil && old.Spec.State == o.state && old.Spec.Until.After(end) {
 		warning := "this replaces a longer override, which lasted until " + plan.When(old.Spec.Until.Time)
@@ -179,10 +181,11 @@ func (o *overrideOptions) decideStopWithoutEnd(target overrideTarget, now time.T
 	case plan.At(now).Reason == v1alpha1.OverriddenOffReason:
 		plan = target.Compile(nil, nil) // Do not skip the first window after a stop of the SharedSchedule.
 	}
+
 	opens, end := plan.Edges(now)
 	unchanged := overrideChange{override: target.Override, summary: "unchanged, already " + describeState(current, now)}
 	switch {
-	case !on && (state.Until.IsZero() || schedule.Overridden(state.Reason) && !state.Until.Before(end)):
+	case !on && (state.Until.IsZero() || (schedule.Overridden(state.Reason) && !state.Until.Before(end))):
 		return unchanged, nil
 	case !on && target.isShuttingDown(now):
 		if !end.IsZero() {
@@ -192,6 +195,7 @@ func (o *overrideOptions) decideStopWithoutEnd(target overrideTarget, now time.T
 	case end.IsZero():
 		return overrideChange{}, fmt.Errorf("the override has no default end time, because no current or future window of the schedule ends: %w", cli.ErrEndRequired)
 	}
+
 	change := o.replaceOverride(target, now, end, longDefaultOverride)
 	if plan.Active(now) {
 		change.details = []string{fmt.Sprintf("This skips the rest of the current window, which closes %s.", plan.When(end))}

@@ -48,6 +48,7 @@ func (t overrideTarget) effectsOf(change overrideChange, now time.Time) override
 	if t.Ref.Kind != kinds.SharedSchedule {
 		return t.effectsOfPlan(t.PlanWith(change.override), now)
 	}
+
 	var all overrideEffects
 	for _, member := range t.members {
 		name, plan := member.Ref.Describe(t.Ref.Namespace), member.Compile(member.Override, change.override)
@@ -68,9 +69,11 @@ func (t overrideTarget) effectsOf(change overrideChange, now time.Time) override
 			}
 		}
 	}
+
 	for _, importer := range t.importers {
 		all.details = append(all.details, importer.Describe(t.Ref.Namespace)+" is not affected, because it only imports the exceptions.")
 	}
+
 	if t.membersErr != nil {
 		all.details = append(all.details, fmt.Sprintf("Other objects may be affected: %v.", t.membersErr))
 	}
@@ -94,15 +97,19 @@ func (t overrideTarget) effectsOfPlan(plan *schedule.Plan, now time.Time) (e ove
 	if !schedule.IsScheduleReason(state.Reason) {
 		return e
 	}
+
 	on := state.Wants == schedule.On
-	e.goals, e.warnings = []goal{t.goalFor(state)}, t.poolWarnings(plan, now)
+	e.goals = []goal{t.goalFor(state)}
+	e.warnings = t.poolWarnings(plan, now)
 	if on && plan.StopsOnlyByOverride() {
 		e.warnings = append(e.warnings, t.keepsRunningWarning())
 	}
+
 	problem := t.knownProblem(on)
 	if problem != "" {
 		e.warnings = append(e.warnings, problem)
 	}
+
 	switch o := t.Object.(type) {
 	case *v1alpha1.ScheduledMachine:
 		if problem == "" { // Only a start can have one.
@@ -128,10 +135,12 @@ func (t overrideTarget) knownProblem(on bool) string {
 			return "the Machine may not start until this is fixed: " + conditions.GetMessage(sm, v1alpha1.ObjectsValidCondition)
 		}
 	}
+
 	sp, isPool := o.(*v1alpha1.ScheduledPool)
 	if isPool && !diagnosis.IsNotApplied(sp) {
 		return ""
 	}
+
 	// An override applies even if a SharedSchedule is missing.
 	reason := conditions.GetReason(o, v1alpha1.ReadyCondition)
 	if conditions.IsFalse(o, v1alpha1.ReadyCondition) && status.NeedsUserAction(reason) && reason != v1alpha1.ScheduleNotFoundReason {
@@ -174,6 +183,7 @@ func machineEffect(sm *v1alpha1.ScheduledMachine, on bool, plan *schedule.Plan, 
 	case reason == v1alpha1.WaitingForShutdownGraceReason: // The controller's message has the deadline.
 		return []string{explain.LocalTimes(plan.Zone().String(), conditions.GetMessage(sm, v1alpha1.MachineReadyCondition)) + "."}
 	}
+
 	deadline := plan.When(now.Add(shutdown.ForMachine(sm.Spec).GracePeriod))
 	if sm.Spec.ShutdownWhenIdle {
 		return []string{"The Machine is deleted when its Node is idle, at the latest " + deadline + "."}

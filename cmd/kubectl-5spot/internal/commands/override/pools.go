@@ -62,6 +62,7 @@ func (t overrideTarget) goalFor(state schedule.State) goal {
 	if sp, ok := t.Object.(*v1alpha1.ScheduledPool); ok && t.poolsErr != nil {
 		g.replicaLimit = sizing.SizeOf(sp.Spec.Outside).Max * ptr.Deref(sp.Status.Pools, 0)
 	}
+
 	for _, c := range t.pools {
 		if c.Paused {
 			g.hasPausedPools, g.pausedShortfall = true, g.pausedShortfall+c.MissingNodes()
@@ -81,6 +82,7 @@ func (t overrideTarget) describePools(sp *v1alpha1.ScheduledPool, on bool) (deta
 	if t.poolsErr != nil {
 		details = append(details, fmt.Sprintf("Another schedule or a pause may result in another size: %v.", t.poolsErr))
 	}
+
 	for _, c := range t.pools {
 		if !c.Paused {
 			details = append(details, c.String()+".")
@@ -119,6 +121,7 @@ func (t overrideTarget) describeKeepers(c preview.PoolChange, zone *time.Locatio
 			causes = append(causes, schedule.DescribeBooking(b)+" until "+timezone.Format(b.Spec.Until.In(zone)))
 		}
 	}
+
 	isBooked := len(causes) > 0
 	for _, name := range c.KeptOnBy() {
 		if name != t.Ref.Name || !isBooked {

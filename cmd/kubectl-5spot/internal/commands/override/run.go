@@ -85,11 +85,13 @@ func (r *overrideRun) apply(management live.Reader, ref selection.Ref) error {
 	if err != nil {
 		return err
 	}
+
 	key := inputs.OverrideKey(applied.target.Object)
 	r.pending.Overrides[key] = override
 	if applied.change.override == nil {
 		r.pending.Overrides[key] = nil
 	}
+
 	r.unreported = append(r.unreported, applied)
 	if r.unreported[0].target.Ref.Kind == kinds.ScheduledMachine { // The size of a pool can depend on the remaining objects.
 		r.report()
@@ -97,6 +99,7 @@ func (r *overrideRun) apply(management live.Reader, ref selection.Ref) error {
 	if override == nil {
 		return nil
 	}
+
 	override.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("ScheduleOverride"))
 	override.ManagedFields = nil
 	r.overrides = append(r.overrides, override)
@@ -112,6 +115,7 @@ func (r *overrideRun) readAndDecide(management live.Reader, ref selection.Ref) (
 	if err != nil {
 		return appliedChange{}, err
 	}
+
 	target.bySelector = !r.selection.Names(ref)
 	target.isBeingStopped = r.cmd.Name() == "stop"
 	now := time.Now().Truncate(time.Second) // ScheduleOverrides store whole seconds.
@@ -119,6 +123,7 @@ func (r *overrideRun) readAndDecide(management live.Reader, ref selection.Ref) (
 		r.before = new(management.Snapshot(r.selection.AllNamespaces))
 		r.pending.Overrides = map[client.ObjectKey]*v1alpha1.ScheduleOverride{}
 	}
+
 	target.readPools(r.cmd.Context(), *r.before, r.pending, now)
 	target.readBookings(r.cmd.Context(), *r.before, now)
 	change, err := r.decide(target, now)
@@ -165,6 +170,7 @@ func (r *overrideRun) write(management live.Reader, target overrideTarget, chang
 	if r.dryRun == cli.DryRunServer {
 		management = management.DryRun()
 	}
+
 	switch {
 	case change.override == target.Override:
 		return target.Override, nil
@@ -177,6 +183,7 @@ func (r *overrideRun) write(management live.Reader, target overrideTarget, chang
 		}
 		return override, err
 	}
+
 	removed := target.Override.DeepCopy()
 	removed.DeletionTimestamp = new(metav1.Now())
 	if r.dryRun == cli.DryRunClient {

@@ -68,6 +68,7 @@ func (t overrideTarget) isShuttingDown(now time.Time) bool {
 	if t.Paused || t.PlanWith(t.Override).At(now).Wants != schedule.Off {
 		return false
 	}
+
 	switch o := t.Object.(type) {
 	case *v1alpha1.ScheduledMachine:
 		return o.Status.MachineRef != nil
@@ -115,6 +116,7 @@ func (t *overrideTarget) readMembers(ctx context.Context, management live.Reader
 			return errs[i]
 		})
 	}
+
 	t.membersErr = cmp.Or(group.Wait(), t.membersErr)
 	for i := range targets {
 		if errs[i] == nil {

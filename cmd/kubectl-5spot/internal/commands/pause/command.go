@@ -52,6 +52,7 @@ func NewPauseCommand(f cli.Factory) *cobra.Command {
   # Pause the schedules of one Cluster
   kubectl 5spot pause cluster/my-cluster`,
 	}
+
 	reason := cmd.Flags().String("reason", "", "Reason to show to other users")
 	return withPauseFlags(f, cmd, func(r *pauseRun) error { return r.pause(cmd.Context(), *reason) })
 }

@@ -71,6 +71,7 @@ func predictUnpause(ctx context.Context, c client.Reader, ending []pausable, now
 			ownPools = append(ownPools, pool.Of(o))
 		}
 	}
+
 	seen := sets.New[selection.Ref]()
 	for _, p := range slices.Concat(ownPools, matchedPools) {
 		if seen.Has(selection.PoolRef(p)) {
@@ -104,7 +105,7 @@ func readMachine(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMac
 	err := c.Get(ctx, client.ObjectKeyFromObject(sm), machine)
 	runs := err == nil && machine.DeletionTimestamp.IsZero() && (sm.Status.MachineRef != nil || metav1.IsControlledBy(machine, sm))
 	isUnreadable := client.IgnoreNotFound(err) != nil
-	if runs || isUnreadable && sm.Status.MachineRef != nil {
+	if runs || (isUnreadable && sm.Status.MachineRef != nil) {
 		return machine
 	}
 	return nil
@@ -117,7 +118,7 @@ const uncancelledGracePeriod = " (the manager has not cancelled the grace period
 func describeGracePeriod(sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine, wants schedule.Wants) string {
 	period := shutdown.ForMachine(sm.Spec).GracePeriod
 	switch {
-	case wants != schedule.Off, period == 0:
+	case wants != schedule.Off || period == 0:
 		return ", without a grace period"
 	case shutdown.HasBegun(sm, machine):
 		return uncancelledGracePeriod
@@ -153,15 +154,18 @@ func predictPool(ctx context.Context, evaluator *schedules.Evaluator, p pool.Poo
 	if err != nil {
 		return unpauseEffect{}, err
 	}
+
 	cluster, err := inputs.ReadCluster(ctx, evaluator.Reader, p.GetNamespace(), p.ClusterName())
 	if err != nil {
 		return unpauseEffect{}, err
 	}
+
 	d.Obstacle = p.ObstacleTo(d, cluster)
 	change := preview.NewPoolChange(p, cluster, d)
 	if d.Obstacle == nil && equality.Semantic.DeepEqual(change.Current, change.Resulting) {
 		return unpauseEffect{}, nil
 	}
+
 	effect := unpauseEffect{namespace: p.GetNamespace(), message: change.String(), machines: *change.Resulting.Replicas - *change.Current.Replicas}
 	if effect.machines < 0 && len(p.State().GraceStarts()) > 0 {
 		effect.message += uncancelledGracePeriod

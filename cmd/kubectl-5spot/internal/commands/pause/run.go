@@ -75,6 +75,7 @@ func decidePause(o client.Object, record pause.Record) pauseChange {
 	case existing != nil:
 		record.Reason = cmp.Or(record.Reason, existing.Reason)
 	}
+
 	updated := o.DeepCopyObject().(client.Object)
 	pause.Set(updated, record)
 	change := pauseChange{updated: updated, summary: "paused"}
@@ -121,6 +122,7 @@ func (r *pauseRun) unpause(ctx context.Context) error {
 		r.print("Nothing was changed, because none of the selected objects has a pause of its own.")
 		return nil
 	}
+
 	ending := slices.DeleteFunc(slices.Clone(paused), func(p pausable) bool { return pause.Of(p.object) == nil })
 	effects, err := predictUnpause(ctx, listing.NewClient(r.client, r.allNamespaces), ending, time.Now())
 	switch {

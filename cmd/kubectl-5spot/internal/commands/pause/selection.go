@@ -48,6 +48,7 @@ func readPausable(f cli.Factory, cmd *cobra.Command, s selection.Selection) ([]p
 		s.Kinds = []schema.GroupVersionKind{kinds.ScheduledMachine, kinds.ScheduledPool, kinds.MachineDeployment}
 		s.KeepsPools = true
 	}
+
 	c := pausableCollector{seen: sets.New[selection.Ref]()}
 	err := selection.ForEach(f, cmd, &s, func(management live.Reader, ref selection.Ref) error {
 		if c.snapshot == nil {
@@ -71,6 +72,7 @@ func (c *pausableCollector) add(ctx context.Context, ref selection.Ref) error {
 	if err != nil || c.seen.Has(ref) {
 		return err
 	}
+
 	c.seen.Insert(ref)
 	switch ref.Kind {
 	case kinds.SharedSchedule:
@@ -81,6 +83,7 @@ func (c *pausableCollector) add(ctx context.Context, ref selection.Ref) error {
 			return err
 		}
 	}
+
 	c.found = append(c.found, pausable{object: o, ref: ref})
 	return nil
 }

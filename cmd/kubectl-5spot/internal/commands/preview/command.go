@@ -90,6 +90,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
   # Save four weeks around a daylight saving time change as an HTML page
   kubectl 5spot preview batch-worker --at 2026-10-12 --weeks 4 -o html > calendar.html`,
 	}
+
 	flags, output := selection.AddFlags(f, cmd, slices.Concat(kinds.Schedules, kinds.Groups)...), cli.AddOutputFlag(cmd, "html", "text")
 	cmd.Flag("output").Usage += " (default text)"
 	manifest.AddFilenameFlag(cmd, &files)
@@ -143,6 +144,7 @@ func printPreviews(w io.Writer, results []*preview.Preview, html bool) error {
 	case html && len(results) == 1:
 		return results[0].HTML(w)
 	}
+
 	preview.WriteAll(w, results, useColor(w))
 	if total := preview.Total(results); total != "" {
 		fmt.Fprintf(w, "\n%s\n", total)
@@ -157,7 +159,8 @@ func useColor(w io.Writer) bool {
 }
 
 func previewLive(f cli.Factory, cmd *cobra.Command, run *previewRun, s *selection.Selection) error {
-	run.shared, s.ReadOnly = schedule.Shared{}, true
+	run.shared = schedule.Shared{}
+	s.ReadOnly = true
 	return selection.ForEach(f, cmd, s, func(management live.Reader, ref selection.Ref) error {
 		if len(run.results) > 0 { // Further objects share their reads.
 			management = run.management.Snapshot(false)
@@ -166,7 +169,8 @@ func previewLive(f cli.Factory, cmd *cobra.Command, run *previewRun, s *selectio
 		if err != nil {
 			return err
 		}
-		run.management, run.clusterErr = management, nil
+		run.management = management
+		run.clusterErr = nil
 		return run.add(cmd.Context(), object)
 	})
 }
@@ -179,6 +183,7 @@ func previewFiles(f cli.Factory, cmd *cobra.Command, run *previewRun, files []st
 	if err != nil {
 		return err
 	}
+
 	run.files = m
 	run.shared = m.Shared
 	var invalidBookings error
@@ -200,6 +205,7 @@ func previewFiles(f cli.Factory, cmd *cobra.Command, run *previewRun, files []st
 			cmd.PrintErrf("Warning: manifests without a namespace are previewed only in namespace %s: %v\n", m.Namespace, err)
 		}
 	}
+
 	// A ScheduledPool that is not selected still affects the pools. Only a selected one reports its errors.
 	all := m.Matching(selection.Selection{Selector: labels.Everything(), Kinds: []schema.GroupVersionKind{kinds.ScheduledPool}})
 	for _, document := range all {
@@ -207,10 +213,12 @@ func previewFiles(f cli.Factory, cmd *cobra.Command, run *previewRun, files []st
 			run.unapplied = append(run.unapplied, object.(*v1alpha1.ScheduledPool))
 		}
 	}
+
 	found, err := m.Find(s, *f.Namespace != "")
 	if len(found) > 1 || len(run.unapplied) > 1 {
 		run.management = run.management.Snapshot(false)
 	}
+
 	errs := []error{invalidBookings, err}
 	for _, document := range found {
 		object, err := m.Decode(document)
@@ -219,6 +227,7 @@ func previewFiles(f cli.Factory, cmd *cobra.Command, run *previewRun, files []st
 		}
 		errs = append(errs, err)
 	}
+
 	run.warnAboutEditedShared(cmd.Context(), cmd.ErrOrStderr(), m, found)
 	if len(run.results) > 0 && s.Empty() {
 		run.warnAboutUnusedBookings(cmd.ErrOrStderr(), m.Source)
@@ -274,6 +283,7 @@ func (r *previewRun) add(ctx context.Context, object client.Object) (err error) 
 	case *v1alpha1.SharedSchedule:
 		result, err = r.previewShared(ctx, o)
 	}
+
 	if err == nil {
 		r.results = append(r.results, result)
 	}
@@ -297,6 +307,7 @@ func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledM
 	if current.Pool != nil {
 		objects.Cluster = nil // The taints of the pool replace those of the Cluster.
 	}
+
 	filled := sm.DeepCopy()
 	filled.Spec = pool.Fill(filled.Spec)
 	objects.ScheduledMachine = filled
@@ -304,6 +315,7 @@ func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledM
 	if err != nil {
 		return nil, err
 	}
+
 	booked := r.fileBookingsOfMachine(sm, result.From)
 	// A user who may not read Machines can often read the overrides.
 	if r.clusterErr == nil && (currentErr == nil || apierrors.IsForbidden(currentErr)) {
@@ -314,6 +326,7 @@ func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledM
 		result.See(current, notes)
 		booked = r.readBookings(ctx, result, sm, booked)
 	}
+
 	pool.addTo(result)
 	r.showBookings(result, booked)
 	if err := cmp.Or(currentErr, inheritErr, poolErr); err != nil {
@@ -333,10 +346,12 @@ func (r *previewRun) previewPool(ctx context.Context, sp *v1alpha1.ScheduledPool
 			sp.Status = stored.(*v1alpha1.ScheduledPool).Status
 		}
 	}
+
 	result, err := preview.Pool(objects, readErr, time.Now(), r.at, r.weeks)
 	if err != nil {
 		return nil, err
 	}
+
 	var changes []preview.PoolChange
 	readErr = r.read(func() (err error) {
 		changes, err = r.management.PoolChanges(ctx, sp, live.Pending{ScheduledPools: r.unapplied, Shared: r.shared}, time.Now())
@@ -347,11 +362,13 @@ func (r *previewRun) previewPool(ctx context.Context, sp *v1alpha1.ScheduledPool
 		objects.ClusterBookings = r.fileBookingsOfCluster(sp.Namespace, sp.Spec.ClusterName)
 		result.SeeManifests(objects, r.unapplied)
 	}
+
 	result.SeePools(changes, readErr, func() []string { return r.management.PoolNames(ctx, sp.Namespace, sp.Spec.ClusterName) })
 	booked := r.fileBookingsOfPool(objects, result.From)
 	if len(changes) > 0 {
 		booked = r.readBookings(ctx, result, sp, booked)
 	}
+
 	r.showBookings(result, booked)
 	return result, nil
 }

@@ -56,6 +56,7 @@ func (r *previewRun) placeInAllNamespaces(ctx context.Context, m *manifest.Set) 
 			placed = append(placed, m.CopyTo(namespace, document))
 		}
 	}
+
 	m.Objects = placed
 	return nil
 }
@@ -65,19 +66,23 @@ func (r *previewRun) namespacesFor(ctx context.Context, m *manifest.Set, documen
 	if manifest.KindOf(document) != kinds.ScheduledPool || !m.WithoutNamespace.Has(document) {
 		return nil, nil
 	}
+
 	decoded, _ := m.Decode(document) // The preview of the manifest reports the error.
 	sp, valid := decoded.(*v1alpha1.ScheduledPool)
 	if !valid {
 		return nil, nil
 	}
+
 	clusters, err := r.management.List(ctx, kinds.Cluster, metav1.NamespaceAll, labels.Everything())
 	if err != nil {
 		return nil, err
 	}
+
 	namespaces := sets.New[string]()
 	for _, cluster := range clusters {
 		namespaces.Insert(cluster.GetNamespace())
 	}
+
 	for _, namespace := range sets.List(namespaces) {
 		sp.Namespace = namespace
 		pools, err := r.management.PoolsOf(ctx, sp)
@@ -97,10 +102,12 @@ func (r *previewRun) previewUnscheduled(cmd *cobra.Command, m *manifest.Set, fou
 	if len(found) != 1 || manifest.KindOf(found[0]) != kinds.ScheduledPool {
 		return fmt.Errorf("--unscheduled needs exactly one ScheduledPool from %s: specify sp/NAME, or pass a file with only that one", m.Source)
 	}
+
 	document := found[0]
 	if _, err := m.Decode(document); err != nil {
 		return err
 	}
+
 	namespace, scope := selection.Selection{AllNamespaces: allNamespaces && m.WithoutNamespace.Has(document)}.Scope(document.GetNamespace())
 	if err := r.readUnscheduled(cmd.Context(), namespace); err != nil {
 		return fmt.Errorf("--unscheduled cannot find the pools without a schedule: %w", err)
@@ -108,10 +115,12 @@ func (r *previewRun) previewUnscheduled(cmd *cobra.Command, m *manifest.Set, fou
 	if len(r.unscheduled) == 0 {
 		cmd.PrintErrf("No pools without a schedule found%s.\n", scope)
 	}
+
 	namespaces := sets.New[string]()
 	for _, p := range r.unscheduled {
 		namespaces.Insert(p.Namespace)
 	}
+
 	var errs []error
 	for _, namespace := range sets.List(namespaces) {
 		decoded, err := m.Decode(m.CopyTo(namespace, document))
@@ -123,6 +132,7 @@ func (r *previewRun) previewUnscheduled(cmd *cobra.Command, m *manifest.Set, fou
 		r.unapplied = []*v1alpha1.ScheduledPool{sp}
 		errs = append(errs, r.add(cmd.Context(), sp))
 	}
+
 	for _, result := range r.results {
 		result.Pool.Target = "each pool without a schedule"
 	}
@@ -134,14 +144,17 @@ func (r *previewRun) readUnscheduled(ctx context.Context, namespace string) erro
 	if r.clusterErr != nil {
 		return r.clusterErr
 	}
+
 	report, err := r.management.Overview(ctx, overview.Options{Namespace: namespace, Now: time.Now()})
 	if err != nil {
 		return err
 	}
+
 	forbidden := sets.New(report.Forbidden...).Intersection(sets.New(kinds.ScheduledPool.Kind, kinds.Cluster.Kind, kinds.MachineDeployment.Kind, kinds.MachinePool.Kind))
 	if forbidden.Len() > 0 {
 		return fmt.Errorf("you may not list %ss: ask for that RBAC permission, or select a namespace with -n instead of -A", strings.Join(sets.List(forbidden), "s, "))
 	}
+
 	r.unscheduled = report.UnscheduledPools
 	return nil
 }

@@ -56,6 +56,7 @@ func (r *previewRun) previewShared(ctx context.Context, shared *v1alpha1.SharedS
 	if err != nil || r.files == nil {
 		return result, err
 	}
+
 	readErr = r.read(func() (err error) {
 		result.Pools, err = r.effectsOfShared(ctx, key)
 		return err
@@ -63,6 +64,7 @@ func (r *previewRun) previewShared(ctx context.Context, shared *v1alpha1.SharedS
 	if readErr != nil {
 		result.Unseen = cmp.Or(result.Unseen, "The effect on some objects that use it: "+readErr.Error())
 	}
+
 	warning := describeResized(result.Pools)
 	if warning != "" {
 		result.Notes = append(result.Notes, "This manifest "+warning+". They are listed below the calendar.")
@@ -155,6 +157,7 @@ func (r *previewRun) effectsOn(ctx context.Context, management live.Reader, user
 		}
 		return management.PoolChanges(ctx, sp.(*v1alpha1.ScheduledPool), live.Pending{ScheduledPools: r.unapplied, Shared: r.shared}, r.started)
 	}
+
 	objects, err := management.Inputs(ctx, user.Key())
 	if err != nil || objects.ScheduledMachine == nil {
 		return nil, err
@@ -162,6 +165,7 @@ func (r *previewRun) effectsOn(ctx context.Context, management live.Reader, user
 	if err := management.Shared(ctx, objects.ScheduledMachine, r.shared); err != nil {
 		return nil, err
 	}
+
 	objects.Shared = r.shared
 	return []preview.PoolChange{changeOfMachine(objects, r.started)}, nil
 }
@@ -177,6 +181,7 @@ func changeOfMachine(objects inputs.Objects, now time.Time) preview.PoolChange {
 	if exists {
 		change.Current.Replicas = new(int32(1))
 	}
+
 	switch {
 	case !target.Paused && !exists && wants == schedule.On:
 		change.Resulting.Replicas = new(int32(1))

@@ -66,6 +66,7 @@ func (r *previewRun) readPool(ctx context.Context, sm *v1alpha1.ScheduledMachine
 		p.notes = append(p.notes, p.Problem.Message+". Until then, no Machine is created.")
 		return p, nil
 	}
+
 	copied, lacking := followed.Compare(sm, md, cluster, machine)
 	p.copiedText = copied
 	p.notes = append(p.notes, lacking...)

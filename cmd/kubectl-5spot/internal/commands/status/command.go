@@ -61,6 +61,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
   # Save the coming week as an HTML page
   kubectl 5spot status --all-namespaces -o html > fleet.html`,
 	}
+
 	flags, output := selection.AddFlags(f, cmd, statusKinds...), cli.AddOutputFlag(cmd, "html", "wide")
 	cmd.Flag("all").Hidden = true
 	// This flag hides kubectl's --cluster, which selects an entry of the kubeconfig.
@@ -155,17 +156,19 @@ func withClusterRows(ctx context.Context, s selection.Selection, management live
 	if !slices.ContainsFunc(s.Refs, func(ref selection.Ref) bool { return ref.Kind.Empty() }) {
 		return s.Refs, nil
 	}
+
 	report, err := management.Overview(ctx, options)
 	if err != nil {
 		return nil, err
 	}
+
 	shown := shownItems(s, report)
 	refs := slices.Clone(s.Refs)
 	for i, ref := range refs {
 		asCluster := selection.Ref{Kind: kinds.Cluster, Name: ref.Name}
 		isLeftOut := func(item overview.Item) bool { return asCluster.IncludesItem(item) && !ref.IncludesItem(item) }
 		switch {
-		case !ref.Kind.Empty(), !slices.ContainsFunc(shown, isLeftOut):
+		case !ref.Kind.Empty() || !slices.ContainsFunc(shown, isLeftOut):
 		case slices.ContainsFunc(shown, ref.IncludesItem):
 			fmt.Fprintf(warnings, "Warning: %s is also the name of a Cluster. To show all of it, use %s\n", ref.Name, asCluster.Argument())
 		default:

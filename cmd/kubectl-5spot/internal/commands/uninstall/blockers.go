@@ -44,6 +44,7 @@ func (c *Command) findBlockers(ctx context.Context, p *plan) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var tools []string
 	if !c.IgnoreGitOps {
 		tools, err = findTools(ctx, c.Management, p.fleet)
@@ -51,6 +52,7 @@ func (c *Command) findBlockers(ctx context.Context, p *plan) ([]string, error) {
 			return nil, fmt.Errorf("checking whether GitOps tools are paused, which --ignore-gitops skips: %w", err)
 		}
 	}
+
 	all := slices.Concat(permissions, findStoppedManager(ctx, c.Management, p), p.findUnreachable(), p.findPauses(), tools,
 		p.findAether(), p.findVariables(), p.findSettings(), p.findSizeProblems(), p.findNodesWithoutMachine())
 	return distinct.Values(all), nil
@@ -100,6 +102,7 @@ func (p *plan) findPauses() (blockers []string) {
 				"and then unpause the Cluster, "+giveUpHint(key))
 		}
 	}
+
 	for _, machine := range p.deletedMachines() {
 		if annotations.HasPaused(machine) {
 			blockers = append(blockers, fmt.Sprintf("%s is paused, so its deletion would not end: remove its annotation %s", describe(machine), clusterv1.PausedAnnotation))
@@ -168,10 +171,11 @@ func (p *plan) neededPermissions() (needed []authorizationv1.ResourceAttributes)
 		case isCore && slices.Contains([]string{"machines", "machinedeployments", "machinepools"}, resource.Resource):
 			add("patch", "")
 			add("patch", "status")
-		case isCore && slices.Contains([]string{"clusters", "machinesets"}, resource.Resource), isProviderCRD(crd):
+		case (isCore && slices.Contains([]string{"clusters", "machinesets"}, resource.Resource)) || isProviderCRD(crd):
 			add("patch", "")
 		}
 	}
+
 	for _, kind := range takeOverKinds {
 		needed = append(needed, authorizationv1.ResourceAttributes{Verb: "delete", Group: kind.Group, Resource: kind.resource, Name: ownership.PolicyName})
 	}
@@ -189,6 +193,7 @@ func findMissingPermissions(ctx context.Context, c client.Writer, p *plan) ([]st
 			missing = append(missing, strings.TrimSuffix(fmt.Sprintf("%s %s.%s/%s", needed.Verb, needed.Resource, needed.Group, needed.Subresource), "/"))
 		}
 	}
+
 	if len(missing) == 0 {
 		return nil, nil
 	}

@@ -164,6 +164,7 @@ func (p *pass) unmarkObjects(ctx context.Context, givenUp sets.Set[client.Object
 			return err
 		}
 	}
+
 	for _, o := range slices.Concat(p.others, asObjects(p.sortedClusters())) {
 		if err := p.unmark(ctx, o, fieldManager, func() { unmark(o) }, nil); err != nil {
 			return err
@@ -190,6 +191,7 @@ func (p *pass) editNodes(ctx context.Context, w *workloadCluster, change func(*c
 		p.pending = append(p.pending, fmt.Sprintf("%s, which is unreachable: %v", describe(w.cluster), w.err))
 		return nil
 	}
+
 	for _, node := range w.nodes {
 		written, err := edit(ctx, w.client, node, fieldManager, func() { change(node, p.machineOfNode(w.cluster, node)) })
 		if err != nil {

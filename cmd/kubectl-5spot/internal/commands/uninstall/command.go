@@ -54,6 +54,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 	}
+
 	var options Options
 	flags := cmd.Flags()
 	yes := flags.BoolP("yes", "y", false, "Do not ask for confirmation")
@@ -101,7 +102,7 @@ func checkClusterFlag(cmd *cobra.Command, cluster selection.ClusterFlag) error {
 	switch {
 	case cluster.Name == "":
 		return nil
-	case cluster.Limit() != "", cli.CanAsk(cmd.InOrStdin()):
+	case cluster.Limit() != "" || cli.CanAsk(cmd.InOrStdin()):
 		return errors.New(problem)
 	}
 	cmd.PrintErrln("Warning: " + problem)

@@ -98,6 +98,7 @@ func (r *run) deleteAll(ctx context.Context, objects []client.Object, lists ...c
 			return fmt.Errorf("deleting %w", err)
 		}
 	}
+
 	giveUpAt := time.Now().Add(giveUpAfter)
 	return r.waitUntilDone(ctx, func(ctx context.Context) (pending []string, err error) {
 		l := &lister{client: r.Management}

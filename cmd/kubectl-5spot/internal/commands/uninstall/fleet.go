@@ -167,12 +167,14 @@ func readFleet(ctx context.Context, c client.Client) (*fleet, error) {
 		return nil, fmt.Errorf("looking for Cluster API %s or later: select the management cluster with --context or --kubeconfig: %w",
 			prerequisites.MinClusterAPI, err)
 	}
+
 	l := &lister{client: c}
 	f := &fleet{}
 	// The pools come before their schedules. If no schedule is found, none can have written the state that was read.
 	for _, o := range items[client.Object](ctx, l, &clusterv1.MachineDeploymentList{}, &clusterv1.MachinePoolList{}) {
 		f.pools = append(f.pools, pool.Of(o))
 	}
+
 	f.clusters = byKey(items[*clusterv1.Cluster](ctx, l, &clusterv1.ClusterList{}))
 	f.machines = byKey(items[*clusterv1.Machine](ctx, l, &clusterv1.MachineList{}))
 	f.classes = items[*clusterv1.ClusterClass](ctx, l, &clusterv1.ClusterClassList{})

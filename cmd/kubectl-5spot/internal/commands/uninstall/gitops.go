@@ -62,6 +62,7 @@ func writersOf(o client.Object) sets.Set[string] {
 	if release != "" {
 		writers.Insert("Helm release " + o.GetAnnotations()["meta.helm.sh/release-namespace"] + "/" + release)
 	}
+
 	_, isCluster := o.(*clusterv1.Cluster)
 	for _, entry := range o.GetManagedFields() {
 		written := fields.Of(entry.FieldsV1).WithPrefix(fieldpath.PathElement{FieldName: new("spec")})
@@ -102,6 +103,7 @@ func sourceOf(o metav1.Object) (_ source, found bool) {
 			return source{kind, labels[kind.Group+"/namespace"], name}, true
 		}
 	}
+
 	application := applicationOf(o)
 	if application != "" {
 		namespace, name, hasNamespace := strings.Cut(application, "_")
@@ -110,10 +112,12 @@ func sourceOf(o metav1.Object) (_ source, found bool) {
 		}
 		return source{argoApplication, namespace, name}, true
 	}
+
 	owner := metav1.GetControllerOf(o)
 	if owner == nil {
 		return source{}, false
 	}
+
 	kind := schema.FromAPIVersionAndKind(owner.APIVersion, owner.Kind).GroupKind()
 	recreates := kind.Group != v1alpha1.GroupVersion.Group && kind.Group != clusterv1.GroupVersion.Group
 	return source{kind, o.GetNamespace(), owner.Name}, recreates
@@ -156,7 +160,7 @@ func findTools(ctx context.Context, c client.Client, f *fleet) (blockers []strin
 // remedy returns what the user must do about the source, or "" if it is paused. all holds the objects of its kind.
 func (s source) remedy(all []*unstructured.Unstructured) string {
 	matching := slices.DeleteFunc(slices.Clone(all), func(o *unstructured.Unstructured) bool {
-		return o.GetName() != s.name || s.namespace != "" && o.GetNamespace() != s.namespace
+		return o.GetName() != s.name || (s.namespace != "" && o.GetNamespace() != s.namespace)
 	})
 	switch {
 	case len(matching) == 0:

@@ -52,6 +52,7 @@ func describeLastCommands(ctx context.Context, c client.Client, f *fleet) (strin
 	for _, kind := range []schema.GroupKind{turtlesProvider, operatorProvider, clusterctlProvider} { // Each one creates the next.
 		providers = append(providers, items[*unstructured.Unstructured](ctx, l, l.listOfKind(kind)...)...)
 	}
+
 	providers = slices.DeleteFunc(providers, func(o *unstructured.Unstructured) bool { return !isThisProvider(o) })
 	const indent = "\n     "
 	removal := "1. Remove the deleted objects, the variable schedule and the annotation " + v1alpha1.ReplicasOwnerAnnotation + " from your manifests and topologies."
@@ -76,6 +77,7 @@ func describeDeletionOfProvider(providers []*unstructured.Unstructured) string {
 	if len(providers) == 0 {
 		return "Remove it from the manifests of the tool that installed it. If you applied a file, run `kubectl delete -f install.yaml`."
 	}
+
 	provider := providers[0]
 	kind := provider.GroupVersionKind().GroupKind()
 	s, isFromGit := sourceOf(provider)

@@ -115,6 +115,7 @@ func unmarkMachine(machine *clusterv1.Machine) {
 	if machine.Annotations[clusterv1.DeleteMachineAnnotation] == ownership.FieldManager {
 		delete(machine.Annotations, clusterv1.DeleteMachineAnnotation)
 	}
+
 	shutdown.UndoSkips(&machine.ObjectMeta, v1alpha1.EmergencyReclaimEvent)
 	machine.Spec.ReadinessGates = slices.DeleteFunc(machine.Spec.ReadinessGates, func(gate clusterv1.MachineReadinessGate) bool {
 		return slices.Contains(machineConditions, gate.ConditionType)
@@ -157,6 +158,7 @@ func unmarkNode(node *corev1.Node, machine *clusterv1.Machine) {
 	if machine != nil && isTerminating(machine) { // Its Node must get no new Pods.
 		return
 	}
+
 	node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, isOwnTaint)
 	hasOwnCordon := shutdown.HasDrainCordon(node) || metav1.HasAnnotation(node.ObjectMeta, reclaimCordon)
 	if hasOwnCordon && machine != nil {

@@ -53,14 +53,17 @@ func (c *Command) readPlan(ctx context.Context) (*plan, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	p := &plan{fleet: f, keepMachines: c.KeepMachines}
 	if p.givenUp, err = f.findClusters(c.GiveUp); err != nil {
 		return nil, err
 	}
+
 	p.workloads = c.readWorkloads(ctx, f, p.givenUp)
 	if p.sizes, err = planPools(ctx, c.Management, f); err != nil {
 		return nil, err
 	}
+
 	p.unchecked = p.findUnchecked()
 	if p.blockers, err = c.findBlockers(ctx, p); err != nil {
 		return nil, err
@@ -125,6 +128,7 @@ func (p *plan) print(w io.Writer) {
 		{"Writers of these objects. Stop any that applies them automatically, or pools can return to their night size", p.describeWriters()},
 		{"Problems that block the uninstall", p.blockers},
 	}
+
 	fmt.Fprintln(w, "The uninstall removes this provider's objects in all namespaces. Nodes keep the nodeTaints that they have.")
 	for _, section := range sections {
 		if len(section.lines) > 0 {

@@ -56,11 +56,13 @@ func (f *fleet) settings() []setting {
 			"uses the runtime extension, so Cluster API could not reconcile its Clusters: " +
 				"remove that patch, and in the same edit define the variables that its Clusters still set"},
 	}
+
 	for _, condition := range machineConditions {
 		all = append(all, setting{regexp.MustCompile("^" + condition + "$"), "depends on the condition " + condition +
 			", so new Machines would not become Ready or be checked: " +
 			"remove it from readinessGates, or from the unhealthyMachineConditions of a health check"})
 	}
+
 	var keys []string
 	for _, gate := range f.gates {
 		key := gate.Spec.Taint.Key
@@ -79,6 +81,7 @@ func (p *plan) findSettings() (blockers []string) {
 	for _, pool := range p.pools {
 		candidates = append(candidates, pool.Object)
 	}
+
 	settings := p.settings()
 	for _, o := range candidates {
 		if p.givenUp.Has(clusterOf(o)) || isTerminating(o) || !p.affectsNewNodes(o) {
@@ -107,10 +110,12 @@ func (p *plan) affectsNewNodes(o client.Object) bool {
 		isStarting := !machine.Status.NodeRef.IsDefined() || p.hasHeldNode(machine)
 		return isStarting && !isTerminating(machine) && !slices.Contains(p.deletedMachines(), machine)
 	}
+
 	_, isSet := o.(*clusterv1.MachineSet)
 	if isSet {
 		return metav1.GetControllerOf(o) == nil // Otherwise it follows its MachineDeployment.
 	}
+
 	_, isScheduled := o.GetLabels()[v1alpha1.ScheduledMachineLabel]
 	return !isScheduled // Without a Machine, the object is deleted with its ScheduledMachine.
 }

@@ -105,12 +105,14 @@ func planPool(cluster *clusterv1.Cluster, p pool.Pool, sources []sizing.Source) 
 		Cluster: cluster, Pool: p, Target: decision.Target,
 		Topology: ownership.TopologyOf(cluster, p), Owners: ownership.Of(p), TakenOver: in.State.TakenOver,
 	}
+
 	replicasArePinned := isLasting(claims.ReplicasPin())
 	boundsArePinned := isLasting(claims.BoundsPin())
-	isPinned := replicasArePinned || boundsArePinned && decision.Target.HasScheduledPool()
+	isPinned := replicasArePinned || (boundsArePinned && decision.Target.HasScheduledPool())
 	if isPinned { // The manager does not apply these schedules either.
 		in.Sources = nil
 	}
+
 	day := in.Daytime()
 	if replicasArePinned {
 		day.Replicas = p.Replicas()
@@ -156,6 +158,7 @@ func noteOnSize(in sizing.Input, d sizing.Decision, day sizing.State) string {
 	if day.Bounds.Exist() { // Below the maximum, the autoscaler removes a surplus.
 		usual = day.Size().Max
 	}
+
 	keepsSurplus := day.Replicas == in.State.Replicas && day.Replicas > usual
 	switch {
 	case day.Replicas == 0 && day.Size().Max == 0:

@@ -69,6 +69,7 @@ func (c *Command) execute(ctx context.Context, p *plan) error {
 		{"Deleting the policy for takeOver", r.deleteTakeOverPolicy},
 		{"Removing annotations, labels, conditions and temporary taints", r.cleanUp},
 	}
+
 	for i, step := range steps {
 		fmt.Fprintf(c.Out, "[%d/%d] %s\n", i+1, len(steps), step.title)
 		if err := step.do(ctx); err != nil {

@@ -79,6 +79,7 @@ func (c *Command) Run(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("nothing was changed: %w", err)
 	}
+
 	p.print(c.Out)
 	if len(p.blockers) > 0 {
 		return errBlocked
@@ -92,10 +93,12 @@ func (c *Command) Run(ctx context.Context) error {
 			return fmt.Errorf("nothing was changed: %w", err)
 		}
 	}
+
 	err = c.execute(ctx, p)
 	if err != nil {
 		return fmt.Errorf("%w\nThe uninstall is incomplete, so keep the provider installed. Run the same command again to finish it", err)
 	}
+
 	fmt.Fprint(c.Out, "\n"+p.lastCommands)
 	return nil
 }
@@ -105,6 +108,7 @@ func (c *Command) confirm(ctx context.Context, shown *plan) (*plan, error) {
 	if err := c.Confirm(); err != nil {
 		return nil, err
 	}
+
 	current, err := c.readPlan(ctx)
 	if err != nil {
 		return nil, err

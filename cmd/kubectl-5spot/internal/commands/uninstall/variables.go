@@ -56,6 +56,7 @@ func appliesNodeTaints(class *clusterv1.ClusterClass) bool {
 	if class == nil {
 		return false
 	}
+
 	for _, patch := range class.Spec.Patches {
 		content, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&patch) // The patch was decoded from JSON.
 		if slices.ContainsFunc(stringsIn(content["definitions"]), nodeTaintsReference.MatchString) {
@@ -109,10 +110,12 @@ func variableLists(cluster *clusterv1.Cluster) []variableList {
 	addOverrides := func(values []clusterv1.ClusterVariable, owner string) {
 		lists = append(lists, variableList{values, owner + "/variables/overrides", owner + "/variables"})
 	}
+
 	addOverrides(topology.ControlPlane.Variables.Overrides, root+"/controlPlane")
 	for i, md := range topology.Workers.MachineDeployments {
 		addOverrides(md.Variables.Overrides, fmt.Sprintf("%s/workers/machineDeployments/%d", root, i))
 	}
+
 	for i, mp := range topology.Workers.MachinePools {
 		addOverrides(mp.Variables.Overrides, fmt.Sprintf("%s/workers/machinePools/%d", root, i))
 	}

@@ -92,12 +92,14 @@ func (p *plan) findUnchecked() sets.Set[client.ObjectKey] {
 			needed.Insert(clusterOf(machine))
 		}
 	}
+
 	for _, sm := range p.scheduledMachines {
 		isConnected := conditions.IsTrue(p.clusters[clusterOf(sm)], clusterv1.ClusterRemoteConnectionProbeCondition)
 		if !isConnected || reportsOutage(sm) {
 			needed.Insert(clusterOf(sm))
 		}
 	}
+
 	unchecked := sets.New[client.ObjectKey]()
 	for _, w := range p.workloads {
 		if w.err != nil && !needed.Has(clusterOf(w.cluster)) {
@@ -117,6 +119,7 @@ func (c *Command) readNodes(ctx context.Context, w *workloadCluster) (err error)
 	if err != nil {
 		return err
 	}
+
 	for page, err := range workload.ListPages[corev1.NodeList](ctx, w.client) {
 		if err != nil {
 			return err

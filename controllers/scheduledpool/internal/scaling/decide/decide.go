@@ -56,10 +56,12 @@ func Next(o *Observed, realNow time.Time) Step {
 			d.Shutdowns[m.Machine.Name] = m.Shutdown
 		}
 	}
+
 	var boundsPin *ownership.Pin
 	if o.Target.HasScheduledPool() { // The variable never sets bounds.
 		boundsPin = o.Claims().BoundsPin()
 	}
+
 	replicasPin := o.Claims().ReplicasPin()
 	pinned := replicasPin != nil || boundsPin != nil
 	switch {
@@ -79,6 +81,7 @@ func Next(o *Observed, realNow time.Time) Step {
 	default:
 		d = o.followSchedule(d)
 	}
+
 	d.TakenOver = o.isTakenOver()
 	d.ScaleDown = o.Current.TrackScaleDown(d.Replicas, o.Machines, realNow)
 	if d.Replicas < o.Current.Replicas {
@@ -119,6 +122,7 @@ func (o *Observed) unschedule(d Step, replicasPin *ownership.Pin) Step {
 	case len(o.Sources) > 0:
 		d.Condition = notScaling(v1alpha1.DisabledReason, "enabled is false in "+o.Sources[0].String())
 	}
+
 	if replicasPin != nil {
 		d.Replicas = o.Current.Replicas
 	}
@@ -147,6 +151,7 @@ func (o *Observed) leaveToOwner(d Step, replicasPin, boundsPin *ownership.Pin) S
 	if first.NoWrite {
 		return d
 	}
+
 	isOwnedByOthers := func(key string) bool { return o.Owners.OfAnnotations(key).AreOthers() }
 	claimsReplicas := replicasPin != nil && o.Owners.OfReplicas().AreOthers()
 	claimsBounds := boundsPin != nil && slices.ContainsFunc(sizing.BoundKeys, isOwnedByOthers)
@@ -167,6 +172,7 @@ func (o *Observed) followSchedule(d Step) Step {
 	if o.isTakenOver() {
 		d.Claim = o.ownsFields()
 	}
+
 	d.Condition = ReplicasScheduled(metav1.ConditionTrue, o.Target.Deciding.State.Reason, o.DescribeTarget()+". "+d.Cause)
 	announcement := d.Announcement()
 	hold := d.DescribeOpeningHold()
@@ -177,7 +183,7 @@ func (o *Observed) followSchedule(d Step) Step {
 		d.Condition = ReplicasScheduled(metav1.ConditionTrue, sizing.SettlingReason, announcement)
 	case hold != "":
 		d.Condition.Message = o.DescribeTarget() + ". " + hold
-	case d.Waiting, d.Due, d.Replicas < o.Current.Replicas:
+	case d.Waiting || d.Due || d.Replicas < o.Current.Replicas:
 	case d.GracePeriod != nil:
 		return o.continueGracePeriod(d)
 	case revert != "":

@@ -43,18 +43,20 @@ func (o *Observed) Failure(d Step, realNow time.Time) *metav1.Condition {
 	switch {
 	case stored != nil && o.hasEnded(stored):
 		return nil
-	case d.IsFrozen(), stored != nil && stored.Reason != v1alpha1.DrainTimedOutReason:
+	case d.IsFrozen() || (stored != nil && stored.Reason != v1alpha1.DrainTimedOutReason):
 		return stored
 	}
+
 	found := o.findFailure(d, stored, realNow)
 	if found != nil && o.hasEnded(found) {
 		found = nil
 	}
+
 	staysPending := isPending && found != nil && found.Status == stored.Status
 	switch {
 	case staysPending: // The order of the Machines varies, and the message must not.
 		return stored
-	case stored == nil, isPending:
+	case stored == nil || isPending:
 		return found
 	case found != nil && found.Reason != stored.Reason: // An update would keep the time of the stored condition.
 		return nil
@@ -77,10 +79,12 @@ func (o *Observed) findFailure(d Step, stored *metav1.Condition, realNow time.Ti
 	if unseen != "" {
 		return windowFailed(status.NewFailedWindow(realNow, v1alpha1.NodeMissingReason, unseen))
 	}
+
 	skipped := o.DescribeSkippedDrain(d)
 	if skipped != "" {
 		return windowFailed(status.NewFailedWindow(realNow, v1alpha1.DrainTimedOutReason, skipped))
 	}
+
 	removed := o.Current.ScaledAway(o.Machines)
 	c, hasEvidence := o.judgeShutdowns(d, removed, realNow)
 	if hasEvidence {
@@ -89,6 +93,7 @@ func (o *Observed) findFailure(d Step, stored *metav1.Condition, realNow time.Ti
 	if stored != nil { // The Machines are gone, and nothing has shown that their Pods stopped first.
 		return windowFailed(status.NewFailedWindow(stored.LastTransitionTime.Time, stored.Reason, stored.Message))
 	}
+
 	ownTimeout := shutdown.OwnDrainTimeout(o.Pool.MachineSpec())
 	at, message := shutdown.UnseenTimeout(o.Pool, removed, ownTimeout, realNow)
 	if at.IsZero() {
@@ -108,7 +113,7 @@ func (o *Observed) judgeShutdowns(d Step, removed []*clusterv1.Machine, realNow 
 		remains.WaitsEndedAt = cmp.Or(remains.WaitsEndedAt, realNow)
 		failed := windowFailed(limit.Policy().Judge(m, remains).Failure)
 		switch {
-		case failed == nil, o.hasEnded(failed):
+		case failed == nil || o.hasEnded(failed):
 			hasEvidence = hasEvidence || scaledown.ShutdownOf(m).OutlivedItsPods()
 		case waits:
 			failed.Status = metav1.ConditionUnknown
@@ -119,6 +124,7 @@ func (o *Observed) judgeShutdowns(d Step, removed []*clusterv1.Machine, realNow 
 			lostPods = failed
 		}
 	}
+
 	c = cmp.Or(lostPods, pending)
 	return c, hasEvidence || c != nil
 }

@@ -50,12 +50,14 @@ func (o *Observed) continueGracePeriod(d Step) Step {
 	case o.machineWithUnknownNode() != "":
 		obstacle = "Idle Machines are kept until Cluster API has looked up all Nodes"
 	}
+
 	idle := o.planIdleShutdown(d.GraceStarts(), obstacle == "")
 	d.Shutdowns = idle.shutdowns
 	detail := cmp.Or(obstacle, idle.waitingFor)
 	if detail != "" {
 		d.Condition.Message += ". " + detail
 	}
+
 	hasMarkedMachines := !idle.marking && idle.unmarked < d.Replicas
 	if obstacle == "" && hasMarkedMachines {
 		d.Cause = "the surplus Machines are idle. " + d.Cause
@@ -88,7 +90,7 @@ func (o *Observed) describeNodeLookup(end time.Time) string {
 }
 
 func (m Member) isIdle() bool {
-	return capi.HasNoNode(m.Machine) || m.Stage == scaledown.Closing && ptr.Deref(m.Pods, 1) == 0
+	return capi.HasNoNode(m.Machine) || (m.Stage == scaledown.Closing && ptr.Deref(m.Pods, 1) == 0)
 }
 
 // idleShutdown is the next step of shutdownWhenIdle.
@@ -110,6 +112,7 @@ func (o *Observed) planIdleShutdown(starts []string, removeIdle bool) idleShutdo
 	if removeIdle && slices.ContainsFunc(members, Member.isIdle) {
 		why = forRemoval
 	}
+
 	o.sortByRank(members, why)
 	surplus := len(members) - int(o.Scheduled.Remaining())
 	counting := needsCounting(members, surplus)
@@ -125,7 +128,7 @@ func (o *Observed) planIdleShutdown(starts []string, removeIdle bool) idleShutdo
 				plan.waitingFor = cmp.Or(plan.waitingFor, m.describeWait())
 			}
 			continue
-		case m.Stage == scaledown.Removing, removeIdle && m.isIdle(): // The Node keeps its taints until the drain.
+		case m.Stage == scaledown.Removing || (removeIdle && m.isIdle()): // The Node keeps its taints until the drain.
 			next = scaledown.Shutdown{Stage: scaledown.Removing, Since: m.Since, Drain: m.Drain, Notices: m.Notices}
 			plan.unmarked--
 			plan.marking = plan.marking || m.Stage != scaledown.Removing

@@ -41,11 +41,13 @@ func SetShutdown(machine *metav1.ObjectMeta, desired scaledown.Shutdown) {
 	if desired.Stage == "" && current.Stage != "" {
 		desired.Stage = scaledown.Reopening
 	}
+
 	keepsStage := desired.Stage == current.Stage && desired.Since == current.Since
 	keepsNotice := desired.Drain.Equal(current.Drain) && slices.Equal(desired.Notices, current.Notices)
 	if !keepsStage || !keepsNotice {
 		desired.SetOn(machine)
 	}
+
 	markedBy, isMarked := machine.Annotations[clusterv1.DeleteMachineAnnotation]
 	switch {
 	case desired.Stage == scaledown.Removing && !isMarked:

@@ -33,6 +33,7 @@ func (o *Observed) withNotices(d Step) Step {
 		d.Shutdowns = o.chooseNotified(d.Shutdowns, d.Removals)
 		return d
 	}
+
 	for _, m := range o.Members() {
 		expired := d.Obstacle != nil && !m.Drain.After(o.Now) // The schedule was not repaired in time.
 		if len(m.Notices) > 0 && !expired {
@@ -59,6 +60,7 @@ func (o *Observed) chooseNotified(planned map[string]scaledown.Shutdown, removal
 	if len(removals) == 0 {
 		return planned
 	}
+
 	var members []Member
 	for _, m := range o.Members() {
 		m.Stage = planned[m.Machine.Name].Stage
@@ -67,6 +69,7 @@ func (o *Observed) chooseNotified(planned map[string]scaledown.Shutdown, removal
 			members = append(members, m)
 		}
 	}
+
 	o.sortByRank(members, forTaints)
 	surplus := max(len(members)-int(removals[len(removals)-1].Remaining), 0)
 	counting := needsCounting(members, surplus)

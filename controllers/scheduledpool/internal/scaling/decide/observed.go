@@ -107,6 +107,7 @@ func (o *Observed) DescribeTarget() string {
 	case o.Scheduled.IsAwake:
 		text = "The pool keeps its own size"
 	}
+
 	if o.Target.HasScheduledPool() {
 		text += " (" + o.Target.Deciding.String() + ")"
 	}
@@ -120,7 +121,7 @@ func (o *Observed) wantsTakeOver() bool {
 		return false
 	}
 	undecided := o.Scheduled.IsSettling() || o.Scheduled.Obstacle != nil || len(o.Target.Sources) == 0
-	return o.Scheduled.TakesOver() || o.Current.TakenOver && undecided
+	return o.Scheduled.TakesOver() || (o.Current.TakenOver && undecided)
 }
 
 func (o *Observed) isTakenOver() bool { return o.wantsTakeOver() && !o.PolicyMissing }

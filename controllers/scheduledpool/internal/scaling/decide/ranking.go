@@ -172,6 +172,7 @@ func (o *Observed) planMarks(replicas int32) map[string]scaledown.Shutdown {
 	if replicas == 0 || o.Pool.IsMachinePool() {
 		return nil
 	}
+
 	members := o.Members()
 	o.sortByRank(members, forRemoval)
 	shutdowns := map[string]scaledown.Shutdown{}
@@ -191,6 +192,7 @@ func (o *Observed) planMarks(replicas int32) map[string]scaledown.Shutdown {
 		shutdowns[m.Machine.Name] = next
 		complete = complete && next.Stage == m.Stage
 	}
+
 	if complete {
 		return nil
 	}

@@ -52,6 +52,7 @@ func lookUp[T any](ctx context.Context, l *Lookups, subject string, read func() 
 	if l == nil {
 		return result
 	}
+
 	l.results.Expire(time.Now(), LookupInterval)
 	found, _ := l.results.Get(subject, func() (any, error) {
 		value, err := read()
@@ -90,6 +91,7 @@ func (l *Lookups) read(ctx context.Context, key client.ObjectKey, ref clusterv1.
 	if err != nil {
 		return nil, err
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
 	defer cancel()
 	obj := &unstructured.Unstructured{}
@@ -97,6 +99,7 @@ func (l *Lookups) read(ctx context.Context, key client.ObjectKey, ref clusterv1.
 	if err := l.Live.Get(ctx, key, obj); err != nil {
 		return nil, err
 	}
+
 	obj.SetManagedFields(nil)
 	return obj.Object, nil
 }

@@ -32,6 +32,7 @@ func noticeRisk(o *decide.Observed) string {
 	if len(o.Target.Notices()) == 0 {
 		return ""
 	}
+
 	partial := slices.ContainsFunc(o.Scheduled.Removals, func(r sizing.Removal) bool { return r.Remaining > 0 })
 	keepsNodes := partial || !closesCompletely(o)
 	mp, isMachinePool := o.Pool.Object.(*clusterv1.MachinePool)
@@ -44,6 +45,7 @@ func noticeRisk(o *decide.Observed) string {
 	case partial && o.Pool.IsRollingOut(o.Machines):
 		return "During the rollout, Cluster API may remove Nodes that have no shutdown notice: finish the rollout first, or extend the window"
 	}
+
 	for _, m := range o.Members() {
 		isChosen := len(m.Notices) > 0 || m.Stage == scaledown.Counting
 		needsNotice := len(o.Scheduled.Removals) > 0 && isChosen

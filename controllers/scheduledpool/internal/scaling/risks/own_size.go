@@ -103,6 +103,7 @@ func (s *SizeChecks) Rejection(ctx context.Context, o *decide.Observed) string {
 		s.Forget(key)
 		return ""
 	}
+
 	own := o.Scheduled.Own
 	stored, _ := s.latest.Load(key)
 	check, found := stored.(sizeCheck)
@@ -112,6 +113,7 @@ func (s *SizeChecks) Rejection(ctx context.Context, o *decide.Observed) string {
 	if check.repeatAt.IsZero() || o.Now.Before(check.repeatAt) {
 		return check.rejection
 	}
+
 	check = s.repeat(ctx, o, check)
 	s.latest.Store(key, check)
 	return check.rejection
@@ -125,6 +127,7 @@ func (s *SizeChecks) repeat(ctx context.Context, o *decide.Observed, check sizeC
 		ctrl.LoggerFrom(ctx).Info("Could not check the size to which the pool returns", "error", err.Error())
 		return check
 	}
+
 	check.rejection = rejection
 	if rejection == "" {
 		check.repeatAt = time.Time{}

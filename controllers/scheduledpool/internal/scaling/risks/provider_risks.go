@@ -54,6 +54,7 @@ func providerLimitRisk(o *decide.Observed, infrastructure map[string]any) string
 	if mode, _, _ := unstructured.NestedString(infrastructure, "spec", "mode"); mode == "System" && closesCompletely(o) {
 		return fmt.Sprintf("spec.mode of %s %s is System, and such a pool cannot be scaled to 0: exclude it from the schedule, or set outside to at least 1", ref.Kind, ref.Name)
 	}
+
 	for _, field := range []string{"spec.minSize", "spec.maxSize", "spec.scaling.minSize", "spec.scaling.maxSize"} {
 		limit, found, _ := unstructured.NestedInt64(infrastructure, strings.Split(field, ".")...)
 		isMinimum := strings.HasSuffix(field, "minSize")
@@ -75,6 +76,7 @@ func clusterDrainRisk(ctx context.Context, o *decide.Observed, l *Lookups) strin
 		return fmt.Sprintf("Cluster %s has no control plane, so Cluster API removes Machines without a drain, and never reports them as Ready: "+
 			"use ScheduledMachines, which the manager drains itself, or add a control plane that reports status.externalManagedControlPlane", o.Cluster.Name)
 	}
+
 	ref := o.Cluster.Spec.ControlPlaneRef
 	if !ref.IsDefined() || !RunsWithoutControlPlaneMachines(o.Cluster) {
 		return ""
@@ -97,13 +99,14 @@ func providerDrainRisk(o *decide.Observed, infrastructure map[string]any) string
 	if ref.Kind != "AWSMachinePool" {
 		return ""
 	}
+
 	hooks, _, _ := unstructured.NestedSlice(infrastructure, "spec", "lifecycleHooks")
 	hasHook := slices.ContainsFunc(hooks, func(item any) bool {
 		hook, _ := item.(map[string]any)
 		return hook["lifecycleTransition"] == "autoscaling:EC2_INSTANCE_TERMINATING"
 	})
 	// A selector can require nodeDrainTimeout, so the hook must be enough to end that warning.
-	expectsDrain := func(s sizing.Source) bool { return s.WhenIdle || s.DrainTimeout != nil && !hasHook }
+	expectsDrain := func(s sizing.Source) bool { return s.WhenIdle || (s.DrainTimeout != nil && !hasHook) }
 	if !slices.ContainsFunc(o.Target.Sources, expectsDrain) {
 		return ""
 	}

@@ -43,10 +43,12 @@ func Condition(ctx context.Context, o *decide.Observed, l *Lookups, rolloutWarni
 	if len(o.Target.Sources) == 0 {
 		return combineRisks([]risk{{pool.RolloutGatedReason, rolloutWarning}})
 	}
+
 	var infrastructure map[string]any
 	if o.Pool.IsMachinePool() {
 		infrastructure = l.infrastructure(ctx, o.Pool)
 	}
+
 	lastingSkew, passingSkew := versionRisks(ctx, o, l)
 	noCapacity, unknownCapacity := capacityRisks(ctx, o, l)
 	return combineRisks([]risk{
@@ -127,6 +129,7 @@ func managerRisk(ctx context.Context, o *decide.Observed, l *Lookups) string {
 	if !closesCompletely(o) {
 		return ""
 	}
+
 	node := l.managerNode(ctx)
 	found := slices.ContainsFunc(o.Machines, func(m clusterv1.Machine) bool { return m.Status.NodeRef.Name == node })
 	if mp, ok := o.Pool.Object.(*clusterv1.MachinePool); ok {
@@ -179,6 +182,7 @@ func needsCapacity(o *decide.Observed) bool {
 			inside = sizing.Largest(inside, sizing.Largest(*source.Inside, source.Outside))
 		}
 	}
+
 	all := o.Pool.GetAnnotations()
 	opensEmpty := inside.Min == 0 && inside.Max > 0
 	hasCapacity := all[capacityPrefix+"cpu"] != "" && all[capacityPrefix+"memory"] != ""

@@ -54,6 +54,7 @@ func versionSkewRisk(ctx context.Context, o *decide.Observed, l *Lookups) string
 	if !hasVersionChecks(o) {
 		return ""
 	}
+
 	machine := o.Pool.MachineSpec()
 	controlPlane := controlPlaneVersion(ctx, o, l)
 	rules := capi.ViolatedSkewRules(machine.Version, controlPlane, machine.Bootstrap.ConfigRef.GroupKind())
@@ -63,11 +64,13 @@ func versionSkewRisk(ctx context.Context, o *decide.Observed, l *Lookups) string
 	if len(rules) == 0 {
 		return ""
 	}
+
 	skipped := skippedChecks(ctx, o, l)
 	rules = capi.WithoutSkipped(rules, skipped)
 	if len(rules) == 0 {
 		return ""
 	}
+
 	remedy := "set spec.template.spec.version of the pool to " + controlPlane
 	if o.Topology != nil {
 		remedy = "finish the upgrade of the pool"
