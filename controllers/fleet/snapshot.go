@@ -121,8 +121,12 @@ func (c *Collector) read(ctx context.Context) (*snapshot, error) {
 		}
 	}
 
-	s.ScheduledMachines, s.ScheduledPools, s.SharedSchedules = watched(scheduled.Items, s.filter), watched(schedules.Items, s.filter), watched(shared.Items, s.filter)
-	s.Gates, s.Addons, s.Installations = watched(gates.Items, s.filter), watched(addons.Items, s.filter), watched(installed.Items, s.filter)
+	s.ScheduledMachines = watched(scheduled.Items, s.filter)
+	s.ScheduledPools = watched(schedules.Items, s.filter)
+	s.SharedSchedules = watched(shared.Items, s.filter)
+	s.Gates = watched(gates.Items, s.filter)
+	s.Addons = watched(addons.Items, s.filter)
+	s.Installations = watched(installed.Items, s.filter)
 	s.Machines = watched(machines.Items, s.filter)
 	s.Bookings = s.failedBookings(bookingList.Items)
 	s.pools = append(pool.OfItems(watched(deployments.Items, s.filter)), pool.OfItems(watched(machinePools.Items, s.filter))...)

@@ -265,7 +265,7 @@ func (w *gatedCluster) recordWrite(ctx context.Context, node *corev1.Node, chang
 		writes = nodeWrites{}
 		taintsAdded.WithLabelValues(client.ObjectKeyFromObject(g.object).String(), string(change.decision.AddReason)).Inc()
 	default:
-		writes.removals = writes.removals + 1
+		writes.removals++
 		writes.removedAt = w.clock.Now()
 	}
 

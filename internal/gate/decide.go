@@ -133,7 +133,8 @@ func Decide(in Input) Decision {
 		d.Phase = PhaseColdStart
 		d.RequeueAfter = RecheckInterval
 	case in.needsStartupTaint(d):
-		d.Phase, d.AddReason = PhaseStarting, d.State.Startup.Reason
+		d.Phase = PhaseStarting
+		d.AddReason = d.State.Startup.Reason
 	case !d.down: // A Ready status predates the last boot, or is too recent.
 		d.Phase = PhaseStarting
 	case HasNotReadyTaint(in.Node):

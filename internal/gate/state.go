@@ -160,7 +160,8 @@ func (store *Store) Observe(key Key, node *corev1.Node, now time.Time) {
 		s.AgentReady = false
 	}
 
-	s.bootID, s.Startup.unobserved = boot, s.Startup.unobserved || unobserved
+	s.bootID = boot
+	s.Startup.unobserved = s.Startup.unobserved || unobserved
 	outdated := IsOlder(node.ResourceVersion, s.WrittenVersion)
 	if !outdated {
 		s.WrittenVersion = ""
@@ -180,7 +181,7 @@ func (store *Store) Observe(key Key, node *corev1.Node, now time.Time) {
 		}
 	case !outdated && !s.GatedSince.IsZero():
 		if !s.removing && !rebooted {
-			s.removals = s.removals + 1
+			s.removals++
 			s.removedAt = now
 		}
 		s.GatedSince = time.Time{}

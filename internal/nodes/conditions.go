@@ -105,7 +105,8 @@ func (d *Declaration) observeNode(node *corev1.Node, plan taints.Plan) {
 	d.Applied = recordedTaints(node)
 	d.Seen = true
 	d.held = taints.IsHeld(node)
-	d.Cordoned, d.StartupTaint = node.Spec.Unschedulable, workload.StartupTaint(node, d.Taints)
+	d.Cordoned = node.Spec.Unschedulable
+	d.StartupTaint = workload.StartupTaint(node, d.Taints)
 	taints.SortAsDeclared(d.Applied, d.Taints)
 	d.Applied = d.Applied[:min(len(d.Applied), taints.MaxTaints)] // The status holds no more.
 	if conflicts := d.conflicts(plan); len(conflicts) == 0 {

@@ -143,7 +143,8 @@ func (s *minuteSet) set(from, to int64, value bool, keep *minuteSet) {
 		if s.usedTo == 0 {
 			s.usedFrom = firstWord
 		}
-		s.usedFrom, s.usedTo = min(s.usedFrom, firstWord), max(s.usedTo, lastWord+1)
+		s.usedFrom = min(s.usedFrom, firstWord)
+		s.usedTo = max(s.usedTo, lastWord+1)
 	}
 
 	firstMask, lastMask := allBits<<(first%bitsInWord), allBits>>(bitsInWord-1-last%bitsInWord)

@@ -135,7 +135,8 @@ func compileExceptions(errs *field.ErrorList, path *field.Path, specs []v1alpha1
 		case len(*errs) == errCount && last+e.to <= first+e.from:
 			*errs = append(*errs, field.Invalid(fieldPath.Child("end"), spec.End, "the exception ends before it begins: omit 'end' to include the rest of the day, or set 'to' to a later date"))
 		default:
-			e.from, e.to = first+e.from, last+e.to
+			e.from += first
+			e.to += last
 		}
 		if spec.Active == nil {
 			*errs = append(*errs, field.Required(fieldPath.Child("active"),

@@ -117,7 +117,8 @@ type offsetTable []segment
 func newOffsetTable(zone *time.Location, from, to int64) (table offsetTable) {
 	for from <= to {
 		seg := zoneBounds(zone, from)
-		seg.start, from = from, seg.end
+		seg.start = from
+		from = seg.end
 		table = append(table, seg)
 	}
 	return table

@@ -194,9 +194,11 @@ func (im *importer) convertTimes(e *event, s span) (span, error) {
 			return s, err
 		}
 		im.target = cmp.Or(im.target, source)
-		s.from, s.end = im.target.localTime(source.instant(s.from)), im.target.localTime(source.instant(s.end))
+		s.from = im.target.localTime(source.instant(s.from))
+		s.end = im.target.localTime(source.instant(s.end))
 	}
-	s.from, s.end = s.from.Truncate(time.Minute), s.end.Add(time.Minute-time.Second).Truncate(time.Minute)
+	s.from = s.from.Truncate(time.Minute)
+	s.end = s.end.Add(time.Minute - time.Second).Truncate(time.Minute)
 	return s, nil
 }
 

@@ -49,7 +49,8 @@ func groupSeries(events []*event) []*series {
 		case e.first("RECURRENCE-ID").value != "":
 			s.overrides = append(s.overrides, e)
 		case len(s.masters) == 0 || e.sequence > s.masters[0].sequence:
-			s.masters, s.superseded = []*event{e}, append(s.superseded, s.masters...)
+			s.superseded = append(s.superseded, s.masters...)
+			s.masters = []*event{e}
 		case e.sequence == s.masters[0].sequence:
 			s.masters = append(s.masters, e)
 		default:

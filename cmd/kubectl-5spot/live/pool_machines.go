@@ -53,7 +53,8 @@ func (r Reader) addScheduledPoolMachines(ctx context.Context, namespace string, 
 	for _, s := range scaled {
 		key := client.ObjectKeyFromObject(s.Machine)
 		if p := known[key]; p != nil { // A ClusterClass variable also applies to the Machine.
-			p.Replicas, p.Timezone = s.Pool.Replicas, cmp.Or(p.Timezone, s.Pool.Timezone)
+			p.Replicas = s.Pool.Replicas
+			p.Timezone = cmp.Or(p.Timezone, s.Pool.Timezone)
 			p.ScheduledTaints = s.Pool.ScheduledTaints
 			p.TaintedBy = s.Pool.TaintedBy
 			p.ScheduledBy = s.Pool.ScheduledBy

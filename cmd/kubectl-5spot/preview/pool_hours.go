@@ -48,8 +48,10 @@ func newHours(used, alwaysOn HourRange) Hours {
 func sumHours(all []Hours, divisor float64) Hours {
 	var used, alwaysOn HourRange
 	for _, h := range all {
-		used.Min, used.Max = used.Min+h.Used.Min/divisor, used.Max+h.Used.Max/divisor
-		alwaysOn.Min, alwaysOn.Max = alwaysOn.Min+h.AlwaysOn.Min/divisor, alwaysOn.Max+h.AlwaysOn.Max/divisor
+		used.Min += h.Used.Min / divisor
+		used.Max += h.Used.Max / divisor
+		alwaysOn.Min += h.AlwaysOn.Min / divisor
+		alwaysOn.Max += h.AlwaysOn.Max / divisor
 	}
 	return newHours(used, alwaysOn)
 }

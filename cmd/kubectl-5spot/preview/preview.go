@@ -269,8 +269,10 @@ func (p *Preview) fillCalendar(plan *schedule.Plan, dayCount int) {
 	p.Active = state.Wants == schedule.On
 	p.State = state.Message
 	p.Days = buildDays(plan, p.At, dayCount)
-	p.From, p.To = p.Days[0].Start, p.Days[dayCount-1].End
-	p.On, p.Exceptions = activeSpans(plan, p.From, p.To), plan.Exceptions(p.From, p.To)
+	p.From = p.Days[0].Start
+	p.To = p.Days[dayCount-1].End
+	p.On = activeSpans(plan, p.From, p.To)
+	p.Exceptions = plan.Exceptions(p.From, p.To)
 	if p.planInputs.Early > 0 {
 		p.StartsEarly = duration.HumanDuration(p.planInputs.Early)
 		p.markEarlyHours()

@@ -153,7 +153,9 @@ func (k *kind) update(ctx context.Context, found *Error, now time.Time) {
 			return
 		}
 	}
-	k.problem, k.differsSince, k.wasAvailable = found, time.Time{}, k.wasAvailable || found == nil
+	k.problem = found
+	k.differsSince = time.Time{}
+	k.wasAvailable = k.wasAvailable || found == nil
 }
 
 // replay passes all objects of the kind to the controllers that watch it, as a restart would.

@@ -209,7 +209,8 @@ func (r *Report) summarize() {
 		r.Totals.add(item, r.At.Add(week))
 	}
 
-	r.Totals.MachineHours, r.Totals.SavedMachineHours = math.Round(r.Totals.MachineHours), math.Round(r.Totals.SavedMachineHours)
+	r.Totals.MachineHours = math.Round(r.Totals.MachineHours)
+	r.Totals.SavedMachineHours = math.Round(r.Totals.SavedMachineHours)
 	slices.SortFunc(r.Items, func(a, b Item) int {
 		const last = "~" // Sorts after every name.
 		return cmp.Or(cmp.Compare(worst[b.clusterKey()], worst[a.clusterKey()]), cmp.Compare(a.Namespace, b.Namespace),
@@ -219,7 +220,8 @@ func (r *Report) summarize() {
 
 func (t *Totals) add(item Item, end time.Time) {
 	if n := item.Nodes; n != nil {
-		t.WantedNodes, t.ReadyNodes = t.WantedNodes+n.Wanted, t.ReadyNodes+min(n.Ready, n.Wanted)
+		t.WantedNodes += n.Wanted
+		t.ReadyNodes += min(n.Ready, n.Wanted)
 	}
 	for _, s := range slices.Backward(item.week) {
 		hours := end.Sub(s.from).Hours()

@@ -42,9 +42,11 @@ func (b *builder) describeSchedule() {
 		st.NextSize = ""
 		st.NextSizeTime = metav1.Time{}
 	case st.NextChange.Equal(st.NextActivation):
-		st.NextSize, st.NextSizeTime = "1", *st.NextChange
+		st.NextSize = "1"
+		st.NextSizeTime = *st.NextChange
 	default:
-		st.NextSize, st.NextSizeTime = "0", *st.NextChange
+		st.NextSize = "0"
+		st.NextSizeTime = *st.NextChange
 	}
 
 	st.Override = nil

@@ -65,7 +65,8 @@ func (t overrideTarget) goalFor(state schedule.State) goal {
 
 	for _, c := range t.pools {
 		if c.Paused {
-			g.hasPausedPools, g.pausedShortfall = true, g.pausedShortfall+c.MissingNodes()
+			g.hasPausedPools = true
+			g.pausedShortfall += c.MissingNodes()
 			g.replicaLimit += *c.Current.Replicas
 		} else {
 			g.replicaLimit += max(*c.Resulting.Replicas, ptr.Deref(c.Resulting.Max, 0))
