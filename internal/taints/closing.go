@@ -33,7 +33,8 @@ import (
 // Close returns a function for [Write] that adds a closing taint to a Node that lacks it. The taint's timeAdded is set to now.
 func Close(key string, now time.Time) func(*corev1.Node) {
 	return func(node *corev1.Node) {
-		if _, closed := Closed(node, key); closed {
+		_, closed := Closed(node, key)
+		if closed {
 			return
 		}
 		node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{Key: key, Effect: corev1.TaintEffectNoSchedule, TimeAdded: &metav1.Time{Time: now}})
@@ -49,17 +50,26 @@ func Reopen(key string) func(*corev1.Node) {
 // taint has no timeAdded.
 func Closed(node *corev1.Node, key string) (since time.Time, closed bool) {
 	i := slices.IndexFunc(node.Spec.Taints, isClosing(key))
-	if i < 0 || node.Spec.Taints[i].TimeAdded == nil {
-		return time.Time{}, i >= 0
+	if i < 0 {
+		return time.Time{}, false
 	}
-	return node.Spec.Taints[i].TimeAdded.Time, true
+
+	added := node.Spec.Taints[i].TimeAdded
+	if added == nil {
+		return time.Time{}, true
+	}
+	return added.Time, true
 }
 
 // CloseLeftBehind is a function for [Write] that adds v1alpha1.ClosingTaint to a Node without a Machine. The taint's value
 // tells it from the taint of a shutdown, which is left as it is.
 func CloseLeftBehind(node *corev1.Node) {
 	if !slices.ContainsFunc(node.Spec.Taints, isClosing(v1alpha1.ClosingTaint)) {
-		node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{Key: v1alpha1.ClosingTaint, Value: v1alpha1.NodeWithoutMachineReason, Effect: corev1.TaintEffectNoSchedule})
+		node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{
+			Key:    v1alpha1.ClosingTaint,
+			Value:  v1alpha1.NodeWithoutMachineReason,
+			Effect: corev1.TaintEffectNoSchedule,
+		})
 	}
 }
 

@@ -27,11 +27,18 @@ import (
 func Merge(own, inherited []v1alpha1.NodeTaint) (all []v1alpha1.NodeTaint, clashes []Conflict) {
 	all = slices.Clone(own)
 	for _, taint := range inherited {
-		switch i := Index(own, taint); {
+		i := Index(own, taint)
+		switch {
 		case i < 0:
 			all = append(all, taint)
 		case own[i].Value != taint.Value:
-			clashes = append(clashes, Conflict{Key: taint.Key, Effect: taint.Effect, Declared: taint.Value, Present: own[i].Value, Reason: DeclaredTwice})
+			clashes = append(clashes, Conflict{
+				Key:      taint.Key,
+				Effect:   taint.Effect,
+				Declared: taint.Value,
+				Present:  own[i].Value,
+				Reason:   DeclaredTwice,
+			})
 		}
 	}
 	return all, clashes

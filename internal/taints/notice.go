@@ -32,8 +32,10 @@ func IsNotice(key string) bool { return strings.HasPrefix(key, v1alpha1.NoticeTa
 func Notify(keys []string) func(*corev1.Node) {
 	return func(node *corev1.Node) {
 		node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, func(t corev1.Taint) bool {
-			return IsNotice(t.Key) && t.Effect == corev1.TaintEffectNoSchedule && !slices.Contains(keys, t.Key)
+			isNoticeTaint := IsNotice(t.Key) && t.Effect == corev1.TaintEffectNoSchedule
+			return isNoticeTaint && !slices.Contains(keys, t.Key)
 		})
+
 		for _, key := range keys {
 			if !slices.ContainsFunc(node.Spec.Taints, isClosing(key)) {
 				node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{Key: key, Effect: corev1.TaintEffectNoSchedule})
@@ -52,6 +54,7 @@ func (p *Plan) Include(change func(*corev1.Node)) {
 	p.Taints = node.Spec.Taints
 }
 
+// missingFrom returns the wanted taints whose key and effect are not in list.
 func missingFrom(list, wanted []corev1.Taint) (missing []v1alpha1.NodeTaint) {
 	for _, t := range wanted {
 		if !slices.ContainsFunc(list, func(other corev1.Taint) bool { return t.MatchTaint(&other) }) {

@@ -93,12 +93,19 @@ func ForWithOptions(node *corev1.Node, desired []v1alpha1.NodeTaint, options Opt
 	index, record, err := collectFacts(node)
 	p := Plan{RecordError: err}
 	declared := p.addDeclared(index, desired)
+
 	// Keep the holdUntilTainted startup taint if any declared taint cannot be applied. Otherwise, Pods that do
 	// not tolerate the declared taint could be scheduled on the Node.
-	keepPending := options.KeepPending || len(p.Refused) > 0 ||
-		slices.ContainsFunc(declared, func(t v1alpha1.NodeTaint) bool { return index.lookup(t).matchRule().Conflict != "" })
-	for _, f := range index {
-		f.StillNeeded = (f.Pending && keepPending) || (f.Closing && options.KeepClosing)
+	hasConflict := func(t v1alpha1.NodeTaint) bool { return index.lookup(t).matchRule().Conflict != "" }
+	staysIncomplete := len(p.Refused) > 0 || slices.ContainsFunc(declared, hasConflict)
+	keepPending := options.KeepPending || staysIncomplete
+	for _, facts := range index {
+		switch {
+		case facts.Pending:
+			facts.StillNeeded = keepPending
+		case facts.Closing:
+			facts.StillNeeded = options.KeepClosing
+		}
 	}
 
 	p.planRecorded(index, record)
@@ -112,12 +119,12 @@ func ForWithOptions(node *corev1.Node, desired []v1alpha1.NodeTaint, options Opt
 // reserved keys are added to p.Refused instead.
 func (p *Plan) addDeclared(index factIndex, desired []v1alpha1.NodeTaint) (declared []v1alpha1.NodeTaint) {
 	for _, taint := range desired {
-		f := index.lookup(taint)
-		if f.Declared != nil || f.Reserved != "" {
+		facts := index.lookup(taint)
+		if facts.Declared != nil || facts.Reserved != "" {
 			p.Refused = append(p.Refused, taint)
 			continue
 		}
-		f.Declared = &taint.Value
+		facts.Declared = &taint.Value
 		declared = append(declared, taint)
 	}
 	return declared
@@ -128,20 +135,21 @@ func (p *Plan) addDeclared(index factIndex, desired []v1alpha1.NodeTaint) (decla
 // the Node.
 func (p *Plan) planRecorded(index factIndex, record []v1alpha1.NodeTaint) {
 	for _, taint := range record {
-		f := index.lookup(taint)
-		switch r := f.matchRule(); {
-		case r.Record == Keep:
+		facts := index.lookup(taint)
+		rule := facts.matchRule()
+		switch {
+		case rule.Record == Keep:
 			p.Owned = append(p.Owned, taint)
-			if f.AppliedUnknown {
+			if facts.AppliedUnknown {
 				p.valueless = append(p.valueless, identityOf(taint))
 			}
-		case r.Record == Set && r.List == Keep:
-			taint.Value = *f.Declared
+		case rule.Record == Set && rule.List == Keep:
+			taint.Value = *facts.Declared
 			p.Adopted = append(p.Adopted, taint)
 			p.Owned = append(p.Owned, taint)
-		case r.Record == GiveUp:
+		case rule.Record == GiveUp:
 			p.GivenUp = append(p.GivenUp, taint)
-		case r.Record == Remove && f.Present == nil:
+		case rule.Record == Remove && facts.Present == nil:
 			p.Forgotten = append(p.Forgotten, taint)
 		}
 	}
@@ -152,20 +160,21 @@ func (p *Plan) planPresent(index factIndex, taints []corev1.Taint) {
 	for i := range taints {
 		taint := taints[i].DeepCopy()
 		present := toNodeTaint(*taint)
-		f := index.lookup(present)
-		switch r := f.matchRule(); {
-		case r.Conflict != "":
-			p.addConflict(present, f, r.Conflict)
-		case r.List == Remove:
+		facts := index.lookup(present)
+		rule := facts.matchRule()
+		switch {
+		case rule.Conflict != "":
+			p.addConflict(present, facts, rule.Conflict)
+		case rule.List == Remove:
 			p.Removed = append(p.Removed, present)
 			continue
-		case r.List == Set:
-			taint.Value = *f.Declared
+		case rule.List == Set:
+			taint.Value = *facts.Declared
 			p.Updated = append(p.Updated, toNodeTaint(*taint))
 			p.Owned = append(p.Owned, toNodeTaint(*taint))
-		case f.Declared != nil && r.Owner == Ours:
+		case facts.Declared != nil && rule.Owner == Ours:
 			p.Unchanged = append(p.Unchanged, present)
-		case f.Declared != nil:
+		case facts.Declared != nil:
 			p.Satisfied = append(p.Satisfied, present)
 		}
 		p.Taints = append(p.Taints, *taint)
@@ -175,22 +184,34 @@ func (p *Plan) planPresent(index factIndex, taints []corev1.Taint) {
 // planMissing adds the declared taints that are not on the Node, unless Cluster API manages them.
 func (p *Plan) planMissing(index factIndex, declared []v1alpha1.NodeTaint) {
 	for _, taint := range declared {
-		f := index.lookup(taint)
-		switch r := f.matchRule(); {
-		case f.Present != nil:
-		case r.Conflict != "":
-			p.addConflict(taint, f, r.Conflict)
-		default:
-			p.Added = append(p.Added, taint)
-			p.Taints = append(p.Taints, corev1.Taint{Key: taint.Key, Value: taint.Value, Effect: corev1.TaintEffect(taint.Effect)})
-			p.Owned = append(p.Owned, taint)
+		facts := index.lookup(taint)
+		if facts.Present != nil {
+			continue
 		}
+
+		rule := facts.matchRule()
+		if rule.Conflict != "" {
+			p.addConflict(taint, facts, rule.Conflict)
+			continue
+		}
+
+		p.Added = append(p.Added, taint)
+		p.Taints = append(p.Taints, corev1.Taint{Key: taint.Key, Value: taint.Value, Effect: corev1.TaintEffect(taint.Effect)})
+		p.Owned = append(p.Owned, taint)
 	}
 }
 
-func (p *Plan) addConflict(taint v1alpha1.NodeTaint, f *Facts, reason ConflictReason) {
-	c := Conflict{Key: taint.Key, Effect: taint.Effect, Reason: reason, appliedUnknown: f.AppliedUnknown,
-		Declared: ptr.Deref(f.Declared, ""), Present: ptr.Deref(f.Present, ""), Applied: ptr.Deref(f.Applied, "")}
+func (p *Plan) addConflict(taint v1alpha1.NodeTaint, facts *Facts, reason ConflictReason) {
+	c := Conflict{
+		Key:            taint.Key,
+		Effect:         taint.Effect,
+		Reason:         reason,
+		Declared:       ptr.Deref(facts.Declared, ""),
+		Present:        ptr.Deref(facts.Present, ""),
+		Applied:        ptr.Deref(facts.Applied, ""),
+		appliedUnknown: facts.AppliedUnknown,
+	}
+
 	p.Conflicts = append(p.Conflicts, c)
 	if c.Undeclared() {
 		p.GivenUp = append(p.GivenUp, v1alpha1.NodeTaint{Key: c.Key, Value: c.Applied, Effect: c.Effect})
@@ -199,19 +220,21 @@ func (p *Plan) addConflict(taint v1alpha1.NodeTaint, f *Facts, reason ConflictRe
 
 // Empty reports whether the plan changes neither the Node's taints nor its applied-taints annotation.
 func (p Plan) Empty() bool {
-	return len(p.Added) == 0 && len(p.Updated) == 0 && len(p.Removed) == 0 && len(p.Forgotten) == 0 && len(p.GivenUp) == 0 && len(p.Adopted) == 0
+	taintChanges := len(p.Added) + len(p.Updated) + len(p.Removed)
+	recordChanges := len(p.Forgotten) + len(p.GivenUp) + len(p.Adopted)
+	return taintChanges == 0 && recordChanges == 0
 }
 
 // Complete reports whether the Node will have every declared taint, with the declared value, after the plan is
 // applied.
 func (p Plan) Complete() bool {
-	return len(p.Refused) == 0 && !slices.ContainsFunc(p.Conflicts, func(c Conflict) bool { return !c.Undeclared() })
+	blocksDeclaredTaint := func(c Conflict) bool { return !c.Undeclared() }
+	return len(p.Refused) == 0 && !slices.ContainsFunc(p.Conflicts, blocksDeclaredTaint)
 }
 
 // Summary describes the plan's changes for an Event or a log line. It returns "" for an empty plan.
 func (p Plan) Summary() string {
-	var parts []string
-	for _, change := range []struct {
+	changes := []struct {
 		verb string
 		list []v1alpha1.NodeTaint
 	}{
@@ -221,7 +244,10 @@ func (p Plan) Summary() string {
 		{"adopted", p.Adopted},
 		{"stopped tracking", p.Forgotten},
 		{"gave up ownership of", p.GivenUp},
-	} {
+	}
+
+	var parts []string
+	for _, change := range changes {
 		if len(change.list) == 0 {
 			continue
 		}
@@ -233,15 +259,23 @@ func (p Plan) Summary() string {
 // WriteReason returns the reason label of the Node write metric: the kind of taint change, "several" for
 // more than one kind, or "record" if only the applied-taints annotation changed.
 func (p Plan) WriteReason() string {
-	reason := "record"
-	for change, list := range map[string][]v1alpha1.NodeTaint{"added": p.Added, "updated": p.Updated, "removed": p.Removed} {
-		switch {
-		case len(list) == 0:
-		case reason != "record":
-			return "several"
-		default:
-			reason = change
-		}
+	var kinds []string
+	if len(p.Added) > 0 {
+		kinds = append(kinds, "added")
 	}
-	return reason
+	if len(p.Updated) > 0 {
+		kinds = append(kinds, "updated")
+	}
+	if len(p.Removed) > 0 {
+		kinds = append(kinds, "removed")
+	}
+
+	switch len(kinds) {
+	case 0:
+		return "record"
+	case 1:
+		return kinds[0]
+	default:
+		return "several"
+	}
 }

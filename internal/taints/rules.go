@@ -100,51 +100,164 @@ type Rule struct {
 
 // Rules determine who owns a taint and how it is handled. The first matching rule applies.
 var Rules = []Rule{
-	{"ClaimedByMachine", "The taint is declared and Cluster API manages it, but it is not on the Node. Cluster API will add it or stop managing it.", Keep, GiveUp, ClaimedByMachine, ClusterAPI,
-		func(f Facts) bool { return f.Claimed && f.Declared != nil && f.Present == nil }},
-	{"HeldByMachine", "Cluster API manages the taint, and it is declared with a different value.", Keep, GiveUp, HeldByMachine, ClusterAPI,
-		func(f Facts) bool { return f.Claimed && f.Declared != nil && !ptr.Equal(f.Declared, f.Present) }},
-	{"OfMachine", "Cluster API manages the taint.", Keep, GiveUp, "", ClusterAPI,
-		func(f Facts) bool { return f.Claimed }},
-	{"StillNeeded", "The taint still has to keep new Pods off the Node. This applies to the `holdUntilTainted` taint while a declared taint cannot be applied, and to `5spot.finos.org/closing` while the Machine is shutting down.", Keep, GiveUp, "", Ours,
-		func(f Facts) bool { return f.StillNeeded }},
-	{"Released", "The taint is the pending taint of `holdUntilTainted`, and the Node has every declared taint after this write.", Remove, GiveUp, "", Ours,
-		func(f Facts) bool { return f.Pending }},
-	{"Reopened", "The taint is `5spot.finos.org/closing`, and the Machine is not shutting down.", Remove, GiveUp, "", Ours,
-		func(f Facts) bool { return f.Closing }},
+	{
+		Name:     "ClaimedByMachine",
+		When:     "The taint is declared and Cluster API manages it, but it is not on the Node. Cluster API will add it or stop managing it.",
+		List:     Keep,
+		Record:   GiveUp,
+		Conflict: ClaimedByMachine,
+		Owner:    ClusterAPI,
+		Fits:     func(f Facts) bool { return f.Claimed && f.Declared != nil && f.Present == nil },
+	},
+	{
+		Name:     "HeldByMachine",
+		When:     "Cluster API manages the taint, and it is declared with a different value.",
+		List:     Keep,
+		Record:   GiveUp,
+		Conflict: HeldByMachine,
+		Owner:    ClusterAPI,
+		Fits:     func(f Facts) bool { return f.Claimed && f.Declared != nil && !ptr.Equal(f.Declared, f.Present) },
+	},
+	{
+		Name:   "OfMachine",
+		When:   "Cluster API manages the taint.",
+		List:   Keep,
+		Record: GiveUp,
+		Owner:  ClusterAPI,
+		Fits:   func(f Facts) bool { return f.Claimed },
+	},
+	{
+		Name:   "StillNeeded",
+		When:   "The taint still has to keep new Pods off the Node. This applies to the `holdUntilTainted` taint while a declared taint cannot be applied, and to `5spot.finos.org/closing` while the Machine is shutting down.",
+		List:   Keep,
+		Record: GiveUp,
+		Owner:  Ours,
+		Fits:   func(f Facts) bool { return f.StillNeeded },
+	},
+	{
+		Name:   "Released",
+		When:   "The taint is the pending taint of `holdUntilTainted`, and the Node has every declared taint after this write.",
+		List:   Remove,
+		Record: GiveUp,
+		Owner:  Ours,
+		Fits:   func(f Facts) bool { return f.Pending },
+	},
+	{
+		Name:   "Reopened",
+		When:   "The taint is `5spot.finos.org/closing`, and the Machine is not shutting down.",
+		List:   Remove,
+		Record: GiveUp,
+		Owner:  Ours,
+		Fits:   func(f Facts) bool { return f.Closing },
+	},
 	// The NodeRestriction admission plugin lets a kubelet edit its Node's annotations but not its taints. A
 	// forged applied-taints annotation must not make the provider remove a reserved taint on the kubelet's
 	// behalf.
-	{"ReservedKey", "The taint has a reserved key.", Keep, GiveUp, "", "",
-		func(f Facts) bool { return f.Reserved != "" }},
-	{"Missing", "The taint is declared but is not on the Node.", Set, Set, "", Ours,
-		func(f Facts) bool { return f.Declared != nil && f.Present == nil }},
-	{"Adopted", "The Node has the taint with the declared value, and the ownership annotation lists the taint without a value.", Keep, Set, "", Ours,
-		func(f Facts) bool {
+	{
+		Name:   "ReservedKey",
+		When:   "The taint has a reserved key.",
+		List:   Keep,
+		Record: GiveUp,
+		Fits:   func(f Facts) bool { return f.Reserved != "" },
+	},
+	{
+		Name:   "Missing",
+		When:   "The taint is declared but is not on the Node.",
+		List:   Set,
+		Record: Set,
+		Owner:  Ours,
+		Fits:   func(f Facts) bool { return f.Declared != nil && f.Present == nil },
+	},
+	{
+		Name:   "Adopted",
+		When:   "The Node has the taint with the declared value, and the ownership annotation lists the taint without a value.",
+		List:   Keep,
+		Record: Set,
+		Owner:  Ours,
+		Fits: func(f Facts) bool {
 			return f.AppliedUnknown && ptr.Deref(f.Declared, "") != "" && ptr.Equal(f.Declared, f.Present)
-		}},
+		},
+	},
 	// Do not update the value in the applied-taints annotation here. If the spec was changed to match a value
 	// that another user set, recording that value would let the provider remove that user's taint later.
-	{"InPlace", "The Node has the taint with the declared value, and the ownership annotation lists it.", Keep, Keep, "", Ours,
-		func(f Facts) bool { return f.Declared != nil && ptr.Equal(f.Declared, f.Present) && f.Applied != nil }},
-	{"Satisfied", "The Node has the taint with the declared value, but the ownership annotation does not list it.", Keep, Keep, "", Admin,
-		func(f Facts) bool { return f.Declared != nil && ptr.Equal(f.Declared, f.Present) }},
-	{"Outdated", "The declared value has changed, and the Node still has the value that the provider applied.", Set, Set, "", Ours,
-		func(f Facts) bool { return f.Declared != nil && ptr.Equal(f.Applied, f.Present) }},
-	{"ChangedByOther", "The taint is declared, but another user or controller changed its value after the provider applied it.", Keep, Keep, ChangedByOther, Admin,
-		func(f Facts) bool { return f.Declared != nil && f.Applied != nil }},
-	{"HeldByOther", "The taint is declared, but another user or controller had already set it with a different value.", Keep, Keep, HeldByOther, Admin,
-		func(f Facts) bool { return f.Declared != nil }},
-	{"Undeclared", "The taint is no longer declared, and the Node still has the value that the provider applied.", Remove, Remove, "", Ours,
-		func(f Facts) bool { return f.Applied != nil && ptr.Equal(f.Applied, f.Present) }},
-	{"ChangedUndeclared", "The taint is no longer declared, and another user or controller changed its value after the provider applied it.", Keep, Remove, ChangedUndeclared, Admin,
-		func(f Facts) bool { return f.Applied != nil && f.Present != nil }},
-	{"Gone", "The taint is in the ownership annotation, but is neither declared nor on the Node.", Keep, Remove, "", Ours,
-		func(f Facts) bool { return f.Applied != nil }},
-	{"NotOurs", "No other rule matches the taint.", Keep, Keep, "", Admin,
-		func(Facts) bool { return true }},
+	{
+		Name:   "InPlace",
+		When:   "The Node has the taint with the declared value, and the ownership annotation lists it.",
+		List:   Keep,
+		Record: Keep,
+		Owner:  Ours,
+		Fits:   func(f Facts) bool { return f.Declared != nil && ptr.Equal(f.Declared, f.Present) && f.Applied != nil },
+	},
+	{
+		Name:   "Satisfied",
+		When:   "The Node has the taint with the declared value, but the ownership annotation does not list it.",
+		List:   Keep,
+		Record: Keep,
+		Owner:  Admin,
+		Fits:   func(f Facts) bool { return f.Declared != nil && ptr.Equal(f.Declared, f.Present) },
+	},
+	{
+		Name:   "Outdated",
+		When:   "The declared value has changed, and the Node still has the value that the provider applied.",
+		List:   Set,
+		Record: Set,
+		Owner:  Ours,
+		Fits:   func(f Facts) bool { return f.Declared != nil && ptr.Equal(f.Applied, f.Present) },
+	},
+	{
+		Name:     "ChangedByOther",
+		When:     "The taint is declared, but another user or controller changed its value after the provider applied it.",
+		List:     Keep,
+		Record:   Keep,
+		Conflict: ChangedByOther,
+		Owner:    Admin,
+		Fits:     func(f Facts) bool { return f.Declared != nil && f.Applied != nil },
+	},
+	{
+		Name:     "HeldByOther",
+		When:     "The taint is declared, but another user or controller had already set it with a different value.",
+		List:     Keep,
+		Record:   Keep,
+		Conflict: HeldByOther,
+		Owner:    Admin,
+		Fits:     func(f Facts) bool { return f.Declared != nil },
+	},
+	{
+		Name:   "Undeclared",
+		When:   "The taint is no longer declared, and the Node still has the value that the provider applied.",
+		List:   Remove,
+		Record: Remove,
+		Owner:  Ours,
+		Fits:   func(f Facts) bool { return f.Applied != nil && ptr.Equal(f.Applied, f.Present) },
+	},
+	{
+		Name:     "ChangedUndeclared",
+		When:     "The taint is no longer declared, and another user or controller changed its value after the provider applied it.",
+		List:     Keep,
+		Record:   Remove,
+		Conflict: ChangedUndeclared,
+		Owner:    Admin,
+		Fits:     func(f Facts) bool { return f.Applied != nil && f.Present != nil },
+	},
+	{
+		Name:   "Gone",
+		When:   "The taint is in the ownership annotation, but is neither declared nor on the Node.",
+		List:   Keep,
+		Record: Remove,
+		Owner:  Ours,
+		Fits:   func(f Facts) bool { return f.Applied != nil },
+	},
+	{
+		Name:   "NotOurs",
+		When:   "No other rule matches the taint.",
+		List:   Keep,
+		Record: Keep,
+		Owner:  Admin,
+		Fits:   func(Facts) bool { return true },
+	},
 }
 
+// matchRule returns the first rule that fits. The last rule fits every taint.
 func (f *Facts) matchRule() Rule {
 	return Rules[slices.IndexFunc(Rules, func(r Rule) bool { return r.Fits(*f) })]
 }
@@ -152,10 +265,15 @@ func (f *Facts) matchRule() Rule {
 // factIndex maps the key and effect of each taint to its Facts.
 type factIndex map[identity]*Facts
 
+// lookup returns the facts about a taint for reading or changing. It adds a taint that is not in the index yet.
 func (index factIndex) lookup(t v1alpha1.NodeTaint) *Facts {
 	id := identityOf(t)
 	if index[id] == nil {
-		index[id] = &Facts{Reserved: reservedOwner(t.Key), Closing: t.Key == v1alpha1.ClosingTaint, Pending: t.Key == v1alpha1.PendingTaint}
+		index[id] = &Facts{
+			Reserved: reservedOwner(t.Key),
+			Closing:  t.Key == v1alpha1.ClosingTaint,
+			Pending:  t.Key == v1alpha1.PendingTaint,
+		}
 	}
 	return index[id]
 }
@@ -177,7 +295,8 @@ func collectFacts(node *corev1.Node) (index factIndex, record []v1alpha1.NodeTai
 	}
 
 	for entry := range strings.SplitSeq(node.Annotations[MachineTaintsAnnotation], ",") {
-		if key, effect, found := strings.Cut(entry, ":"); found {
+		key, effect, found := strings.Cut(entry, ":")
+		if found {
 			index.lookup(v1alpha1.NodeTaint{Key: key, Effect: v1alpha1.TaintEffect(effect)}).Claimed = true
 		}
 	}

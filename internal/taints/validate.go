@@ -51,7 +51,8 @@ func Validate(list []v1alpha1.NodeTaint, path *field.Path) field.ErrorList {
 	for i, taint := range list {
 		itemPath := path.Index(i)
 		errs = append(errs, validateKey(taint.Key, itemPath.Child("key"))...)
-		if problems := validation.IsValidLabelValue(taint.Value); len(problems) > 0 {
+		problems := validation.IsValidLabelValue(taint.Value)
+		if len(problems) > 0 {
 			errs = append(errs, field.Invalid(itemPath.Child("value"), taint.Value, "must be empty or a valid label value, such as batch: "+
 				strings.Join(problems, "; ")))
 		}
@@ -61,7 +62,8 @@ func Validate(list []v1alpha1.NodeTaint, path *field.Path) field.ErrorList {
 			errs = append(errs, field.NotSupported(itemPath.Child("effect"), taint.Effect, validEffects))
 		}
 
-		if j := Index(list[:i], taint); j >= 0 {
+		j := Index(list[:i], taint)
+		if j >= 0 {
 			duplicate := field.Duplicate(itemPath, Format(taint))
 			duplicate.Detail = fmt.Sprintf("a Node has at most one taint for each key and effect, and %s has the same key and effect: "+
 				"remove the duplicate entry or change its effect", path.Index(j))
@@ -75,7 +77,8 @@ func validateKey(key string, path *field.Path) field.ErrorList {
 	if key == "" {
 		return field.ErrorList{field.Required(path, "must be a taint key, such as workload or example.com/workload")}
 	}
-	if problems := validation.IsQualifiedName(key); len(problems) > 0 {
+	problems := validation.IsQualifiedName(key)
+	if len(problems) > 0 {
 		return field.ErrorList{field.Invalid(path, key, "must be a qualified name, such as workload or example.com/workload: "+
 			strings.Join(problems, "; "))}
 	}

@@ -87,10 +87,14 @@ func Apply(ctx context.Context, c client.Client, node *corev1.Node, p Plan) (*co
 // owned. If a user had edited the annotation, omitting it would leave the old value in place and cause
 // endless retries.
 func applyConfiguration(node *corev1.Node, p Plan) *unstructured.Unstructured {
-	spec, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&struct {
+	typedSpec := struct {
 		Taints []corev1.Taint `json:"taints"`
-	}{append([]corev1.Taint{}, p.Taints...)}) // Encode an empty list as [] instead of null.
+	}{
+		Taints: append([]corev1.Taint{}, p.Taints...), // Encode an empty list as [] instead of null.
+	}
+	spec, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&typedSpec)
 	utilruntime.Must(err) // Taints can always be converted.
+
 	return &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "v1",
 		"kind":       "Node",
@@ -113,16 +117,20 @@ func applyConfiguration(node *corev1.Node, p Plan) *unstructured.Unstructured {
 // It has the same preconditions and errors as [Apply], but sends a merge patch. Server-side apply would also
 // change managedFields in a way that the admission policies for Aether's components reject.
 func Write(ctx context.Context, c client.Client, node *corev1.Node, owner string, change func(*corev1.Node)) (*corev1.Node, error) {
-	base, changed := *node, node.DeepCopy()
-	if change(changed); equality.Semantic.DeepEqual(node, changed) {
+	base := *node
+	changed := node.DeepCopy()
+	change(changed)
+	if equality.Semantic.DeepEqual(node, changed) {
 		return node, nil
 	}
 
 	base.UID = "" // Clearing the UID in the base makes the patch include it as a precondition.
 	patch := client.MergeFromWithOptions(&base, client.MergeFromWithOptimisticLock{})
-	if len(changed.Annotations) == 0 && len(base.Annotations) > 0 {
-		patch = keepOtherAnnotations{patch, base.Annotations}
+	removesAllAnnotations := len(changed.Annotations) == 0 && len(base.Annotations) > 0
+	if removesAllAnnotations {
+		patch = keepOtherAnnotations{Patch: patch, deleted: base.Annotations}
 	}
+
 	if err := c.Patch(ctx, changed, patch, client.FieldOwner(owner)); err != nil {
 		return nil, fmt.Errorf("writing the taints of Node %s: %w", node.Name, classifyWriteError(err))
 	}
@@ -167,8 +175,12 @@ func (p keepOtherAnnotations) Data(o client.Object) ([]byte, error) {
 //     Node normally has a new resourceVersion, which is the first case.
 func classifyWriteError(err error) error {
 	invalid, _ := apierrors.StatusCause(err, metav1.CauseTypeFieldValueInvalid)
+	wasReplaced := invalid.Field == "metadata.uid"
+	isUIDMismatch := apierrors.IsConflict(err) && strings.Contains(err.Error(), "uid mismatch")
+	wasDeleted := apierrors.IsNotFound(err) || isUIDMismatch
+
 	switch {
-	case apierrors.IsNotFound(err) || invalid.Field == "metadata.uid" || (apierrors.IsConflict(err) && strings.Contains(err.Error(), "uid mismatch")):
+	case wasDeleted || wasReplaced:
 		return fmt.Errorf("%w: %w", ErrNodeGone, err)
 	case apierrors.IsConflict(err):
 		return fmt.Errorf("%w: %w", ErrStale, err)
