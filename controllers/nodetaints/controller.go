@@ -105,7 +105,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 
 	filter := predicates.ResourceHasFilterLabel(mgr.GetScheme(), ctrl.LoggerFrom(ctx).WithValues("controller", controllerName), r.WatchFilterValue)
 	r.Nodes.Requests = r.requestsForNodesOf
-	return r.Nodes.Build(ctrl.NewControllerManagedBy(mgr).
+
+	b := ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(options).
 		For(&v1alpha1.ScheduledMachine{}, builder.WithPredicates(filter, predicate.Funcs{UpdateFunc: nodes.ScheduledMachineChanged})).
@@ -115,15 +116,16 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Watches(&clusterv1.MachineDeployment{}, handler.EnqueueRequestsFromMapFunc(r.requestsForPool), builder.WithPredicates(declared.PoolChanged)).
 		Watches(&v1alpha1.Booking{}, bookings.EnqueueMachine()).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(index.ScheduledMachinesOf(r.Client)),
-			builder.WithPredicates(filter, predicate.GenerationChangedPredicate{})),
-		r, index.ScheduledMachinesOf(r.Client), options.MaxConcurrentReconciles)
+			builder.WithPredicates(filter, predicate.GenerationChangedPredicate{}))
+	return r.Nodes.Build(b, r, index.ScheduledMachinesOf(r.Client), options.MaxConcurrentReconciles)
 }
 
 // Reconcile updates the taints of one ScheduledMachine's Node to match the spec, and reports the result in the
 // status.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	sm := &v1alpha1.ScheduledMachine{}
-	if err := r.Client.Get(ctx, req.NamespacedName, sm); err != nil || !index.Ours(sm, r.WatchFilterValue) {
+	err := r.Client.Get(ctx, req.NamespacedName, sm)
+	if err != nil || !index.Ours(sm, r.WatchFilterValue) {
 		r.progress.Forget(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
@@ -132,8 +134,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+
 	// The scheduledmachine controller writes the first status of a new object. Wait for that, to avoid write conflicts.
-	if isFrozenOrDeleting(objects) || (objects.Machine == nil && !conditions.Has(sm, v1alpha1.ReadyCondition)) {
+	awaitsFirstStatus := objects.Machine == nil && !conditions.Has(sm, v1alpha1.ReadyCondition)
+	if isFrozenOrDeleting(objects) || awaitsFirstStatus {
 		return ctrl.Result{}, nil
 	}
 
@@ -142,14 +146,16 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	cordoned := r.nodeOfCancelledDrain(ctx, objects)
 	if cordoned != nil {
 		uncordoned = r.uncordon(ctx, req, objects, cordoned)
-	}
-	if cordoned != nil && !uncordoned.Failed() {
-		return uncordoned.Requeue() // The cached Node still has the cordon, which is no problem to report.
+		if !uncordoned.Failed() {
+			return uncordoned.Requeue() // The cached Node still has the cordon, which is no problem to report.
+		}
 	}
 
 	due := r.noticeOf(objects)
 	result, err := r.reconcileTaints(ctx, req, objects, due.keys)
-	return r.requeueAt(result, due.changes), errors.Join(uncordoned.Err, err, r.recordNotice(ctx, objects.Machine, due))
+	result = r.requeueAt(result, due.changes)
+	noticeErr := r.recordNotice(ctx, objects.Machine, due)
+	return result, errors.Join(uncordoned.Err, err, noticeErr)
 }
 
 // reconcileTaints gives the Node the taints for the stage of its Machine, and writes the status.
@@ -167,8 +173,10 @@ func (r *Reconciler) reconcileTaints(ctx context.Context, req ctrl.Request, obje
 	clearIdleCheck(sm)
 	reportCordon(sm, d)
 	reportGate(sm, d)
+
 	left, leftErr := r.reconcileLeftNodes(ctx, sm, d)
 	result = util.LowestNonZeroResult(result, left)
+
 	result, statusErr := status.WriteCombined(ctx, r.statusWriter(), &r.progress, ownedStatus, original, sm, result)
 	return result, errors.Join(err, leftErr, statusErr)
 }
@@ -199,10 +207,14 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 func (r *Reconciler) newDeclaration(ctx context.Context, objects inputs.Objects, stage machineStage, notices []string) *nodes.Declaration {
 	sm := objects.ScheduledMachine
 	d := &nodes.Declaration{
-		Object: sm, Cluster: objects.Cluster, Machine: objects.Machine, Taints: sm.Spec.NodeTaints,
+		Object:   sm,
+		Cluster:  objects.Cluster,
+		Machine:  objects.Machine,
+		Taints:   sm.Spec.NodeTaints,
 		Invalid:  taints.Validate(sm.Spec.NodeTaints, field.NewPath("spec", "nodeTaints")),
 		Outdated: func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, objects, stage) },
-		NodeRef:  sm.Status.NodeRef, Applied: sm.Status.AppliedNodeTaints,
+		NodeRef:  sm.Status.NodeRef,
+		Applied:  sm.Status.AppliedNodeTaints,
 
 		Copied:           templates.CopiedTaints(sm, objects.Machine),
 		Notices:          notices,
@@ -246,8 +258,10 @@ func (r *Reconciler) readObjects(ctx context.Context, sm *v1alpha1.ScheduledMach
 	}
 
 	machine := &clusterv1.Machine{}
-	switch err := r.Client.Get(ctx, client.ObjectKeyFromObject(sm), machine); {
+	err = r.Client.Get(ctx, client.ObjectKeyFromObject(sm), machine)
+	switch {
 	case apierrors.IsNotFound(err):
+		return objects, nil
 	case err != nil:
 		return objects, fmt.Errorf("reading Machine %s: %w", sm.Name, err)
 	case metav1.IsControlledBy(machine, sm) && machine.Spec.ClusterName == objects.Cluster.Name:
@@ -288,6 +302,12 @@ func (r *Reconciler) isCacheOutdated(ctx context.Context, objects inputs.Objects
 	if err := reads.Wait(); err != nil {
 		return true, client.IgnoreNotFound(err)
 	}
-	return live.ScheduledMachine.UID != objects.ScheduledMachine.UID || live.ScheduledMachine.Generation != objects.ScheduledMachine.Generation ||
-		live.Machine.UID != objects.Machine.UID || isFrozenOrDeleting(live) || r.stageOf(live) != stage, nil
+
+	wasRecreated := live.ScheduledMachine.UID != objects.ScheduledMachine.UID
+	wasEdited := live.ScheduledMachine.Generation != objects.ScheduledMachine.Generation
+	hasOtherMachine := live.Machine.UID != objects.Machine.UID
+	if wasRecreated || wasEdited || hasOtherMachine {
+		return true, nil
+	}
+	return isFrozenOrDeleting(live) || r.stageOf(live) != stage, nil
 }

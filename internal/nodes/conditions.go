@@ -49,7 +49,8 @@ func (d *Declaration) NoNode(message string) {
 func (d *Declaration) markNoNode(message string) {
 	d.NodeRef = nil
 	d.Applied = nil
-	if d.Machine != nil && d.Machine.Status.NodeRef.IsDefined() && d.Machine.DeletionTimestamp.IsZero() {
+	hasRunningMachine := d.Machine != nil && d.Machine.DeletionTimestamp.IsZero()
+	if hasRunningMachine && d.Machine.Status.NodeRef.IsDefined() {
 		d.NodeRef = nodeReference(d.Machine.Status.NodeRef.Name, "")
 	}
 	d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionUnknown, v1alpha1.NoNodeYetReason, message)
@@ -73,11 +74,15 @@ func (d *Declaration) whyNoNode() string {
 
 // report sets NodeTainted if an operation on the workload cluster failed, and returns when to retry.
 func (d *Declaration) report(result workload.Result) (ctrl.Result, error) {
-	switch outcome := result.Outcome; {
-	case outcome == workload.Refused:
+	switch result.Outcome {
+	case workload.Refused:
 		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.PatchFailedReason, result.Message)
-	case outcome == workload.Unreachable || (outcome == workload.NotConnected && !conditions.Has(d.Object, v1alpha1.NodeTaintedCondition)):
+	case workload.Unreachable:
 		d.markUnreachable(result.Message)
+	case workload.NotConnected: // The connection has not been tried yet, so an earlier result stays.
+		if !conditions.Has(d.Object, v1alpha1.NodeTaintedCondition) {
+			d.markUnreachable(result.Message)
+		}
 	}
 	return result.Requeue()
 }
@@ -102,20 +107,24 @@ func (d *Declaration) markInvalid() {
 // not set NodeTainted, so it can be used whether or not the planned taint changes were applied.
 func (d *Declaration) observeNode(node *corev1.Node, plan taints.Plan) {
 	d.NodeRef = nodeReference(node.Name, string(node.UID))
-	d.Applied = recordedTaints(node)
 	d.Seen = true
 	d.held = taints.IsHeld(node)
 	d.Cordoned = node.Spec.Unschedulable
 	d.StartupTaint = workload.StartupTaint(node, d.Taints)
+
+	d.Applied = recordedTaints(node)
 	taints.SortAsDeclared(d.Applied, d.Taints)
 	d.Applied = d.Applied[:min(len(d.Applied), taints.MaxTaints)] // The status holds no more.
-	if conflicts := d.conflicts(plan); len(conflicts) == 0 {
+
+	conflicts := d.conflicts(plan)
+	if len(conflicts) == 0 {
 		d.setCondition(v1alpha1.TaintOwnershipConflictCondition, metav1.ConditionFalse, v1alpha1.NoConflictReason, "")
 	} else {
 		d.setCondition(v1alpha1.TaintOwnershipConflictCondition, metav1.ConditionTrue, v1alpha1.TaintOwnershipConflictReason, joinConflicts(conflicts))
 	}
 }
 
+// conflicts returns the conflicts to report. It omits those that end once Cluster API has propagated the Machine's taints.
 func (d *Declaration) conflicts(plan taints.Plan) []taints.Conflict {
 	all := slices.Concat(plan.Conflicts, d.Clashes, d.contest.conflicts)
 	return slices.DeleteFunc(all, func(c taints.Conflict) bool { return c.EndsWith(d.Copied) })
@@ -140,12 +149,15 @@ func (d *Declaration) reportNode(node *corev1.Node, plan taints.Plan) {
 	}
 
 	d.observeNode(node, plan)
+
+	isUndisputed := len(d.Clashes) == 0 && len(d.contest.conflicts) == 0
 	switch {
 	case !util.IsNodeReady(node):
 		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.NodeNotReadyReason,
 			fmt.Sprintf("Node %s is not Ready; the declared taints will be applied when it becomes Ready", node.Name))
-	case plan.Complete() && len(d.Clashes) == 0 && len(d.contest.conflicts) == 0:
-		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, strings.Trim(d.AppliedMessage+". "+annotationProblem(node), ". "))
+	case plan.Complete() && isUndisputed:
+		message := strings.Trim(d.AppliedMessage+". "+annotationProblem(node), ". ") // Either part can be empty.
+		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, message)
 	case len(d.conflicts(plan)) == 0:
 		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionUnknown, v1alpha1.TaintsNotObservedReason,
 			fmt.Sprintf("Cluster API has not updated the taints of Node %s from the Machine's spec.taints yet", node.Name))
@@ -154,7 +166,8 @@ func (d *Declaration) reportNode(node *corev1.Node, plan taints.Plan) {
 		if !plan.Complete() {
 			message += fmt.Sprintf(". Change the declared taint, or remove the conflicting taint from Node %s or from the Machine's spec.taints", node.Name)
 		}
-		if problem := annotationProblem(node); problem != "" {
+		problem := annotationProblem(node)
+		if problem != "" {
 			message += ". " + problem
 		}
 		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.TaintOwnershipConflictReason, message)
@@ -190,7 +203,8 @@ func EmitWarnings[T status.Object](_, object T, emit status.EmitFunc) {
 	if conditions.IsTrue(object, v1alpha1.TaintOwnershipConflictCondition) {
 		emit(corev1.EventTypeWarning, v1alpha1.TaintConflictEvent, conditions.GetMessage(object, v1alpha1.TaintOwnershipConflictCondition))
 	}
-	if held := conditions.Get(object, v1alpha1.NodeHeldCondition); held != nil && held.Reason != v1alpha1.WaitingForTaintsReason {
+	held := conditions.Get(object, v1alpha1.NodeHeldCondition)
+	if held != nil && held.Reason != v1alpha1.WaitingForTaintsReason {
 		emit(corev1.EventTypeWarning, held.Reason, held.Message)
 	}
 }

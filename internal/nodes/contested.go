@@ -78,16 +78,20 @@ type contest struct {
 	changesAt time.Time
 }
 
+// contestOf returns the declared taints that were recently restored often enough to count as a conflict, with their backoff.
 func (h *restoreHistory) contestOf(node *corev1.Node, declared []v1alpha1.NodeTaint, now time.Time) (c contest) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for _, taint := range declared {
 		r := h.entries[taintOnNode{node.UID, taint}]
-		if r.count < gate.ConflictThreshold || !now.Before(r.forgottenAt()) {
+		isForgotten := !now.Before(r.forgottenAt())
+		if r.count < gate.ConflictThreshold || isForgotten {
 			continue
 		}
+
 		c.conflicts = append(c.conflicts, taints.Conflict{Key: taint.Key, Effect: taint.Effect, Reason: taints.RemovedRepeatedly})
 		c.changesAt = instants.Earliest(c.changesAt, r.forgottenAt())
+
 		nextRestore := r.last.Add(gate.ConflictDelay(gate.MinConflictDelay, r.count))
 		if now.Before(nextRestore) {
 			c.delayed = append(c.delayed, taint)
@@ -99,6 +103,7 @@ func (h *restoreHistory) contestOf(node *corev1.Node, declared []v1alpha1.NodeTa
 
 // needsWrite reports whether a plan does more than restore delayed taints. Other changes never wait for a backoff.
 func (c contest) needsWrite(plan taints.Plan) bool {
-	plan.Added = slices.DeleteFunc(slices.Clone(plan.Added), func(t v1alpha1.NodeTaint) bool { return slices.Contains(c.delayed, t) })
+	isDelayed := func(t v1alpha1.NodeTaint) bool { return slices.Contains(c.delayed, t) }
+	plan.Added = slices.DeleteFunc(slices.Clone(plan.Added), isDelayed)
 	return !plan.Empty()
 }

@@ -29,14 +29,17 @@ import (
 // except for conflicting ones, and does not have the holdUntilTainted startup taint.
 func ReportsTainted(object conditions.Getter) bool {
 	reason := conditions.GetReason(object, v1alpha1.NodeTaintedCondition)
-	return (reason == v1alpha1.TaintsAppliedReason || reason == v1alpha1.TaintOwnershipConflictReason) &&
-		!conditions.IsTrue(object, v1alpha1.NodeHeldCondition)
+	hasReceivedTaints := reason == v1alpha1.TaintsAppliedReason || reason == v1alpha1.TaintOwnershipConflictReason
+	return hasReceivedTaints && !conditions.IsTrue(object, v1alpha1.NodeHeldCondition)
 }
 
 // isFrozen reports whether the Node's taints must stay unchanged because the Machine is in its grace period. A Node
 // that was never tainted is not frozen: it would otherwise accept any Pod for the whole grace period.
 func (d *Declaration) isFrozen(node *corev1.Node) bool {
-	return d.InGracePeriod && !taints.IsHeld(node) && (taints.WasApplied(node) || d.isReportedTainted(node))
+	if !d.InGracePeriod || taints.IsHeld(node) {
+		return false
+	}
+	return taints.WasApplied(node) || d.isReportedTainted(node)
 }
 
 func (d *Declaration) isReportedTainted(node *corev1.Node) bool {
@@ -45,7 +48,8 @@ func (d *Declaration) isReportedTainted(node *corev1.Node) bool {
 
 // reportUnwritten sets the status for a Node whose taints this reconcile leaves unchanged.
 func (d *Declaration) reportUnwritten(node *corev1.Node, plan taints.Plan) {
-	switch frozen := d.isFrozen(node); {
+	frozen := d.isFrozen(node)
+	switch {
 	case !util.IsNodeReady(node):
 		d.reportNode(node, plan)
 	case frozen && d.isReportedTainted(node):

@@ -43,10 +43,13 @@ const gateRetry = time.Second
 
 // checkGates records which NodeGates must act on a held Node before the holdUntilTainted startup taint is removed.
 func (k *Keeper) checkGates(ctx context.Context, d *Declaration, node *corev1.Node) (err error) {
-	if k.PendingGates != nil && taints.IsHeld(node) && util.IsNodeReady(node) {
-		d.pendingGates, err = k.PendingGates(ctx, d.Cluster, node)
-		d.gatesProblem, err = availability.Split(err)
+	mayBeReleased := taints.IsHeld(node) && util.IsNodeReady(node)
+	if k.PendingGates == nil || !mayBeReleased {
+		return nil
 	}
+
+	d.pendingGates, err = k.PendingGates(ctx, d.Cluster, node)
+	d.gatesProblem, err = availability.Split(err)
 	return err
 }
 
@@ -55,8 +58,12 @@ func (d *Declaration) waitsForGates() bool { return len(d.pendingGates) > 0 || d
 // heldNodeSearchInterval is needed because the events of a Node without a providerID reach no Machine.
 const heldNodeSearchInterval = time.Minute
 
+// awaitsHeldNode reports whether a held Node is expected, and neither this controller nor Cluster API has found it.
 func (d *Declaration) awaitsHeldNode() bool {
-	return d.HoldUntilTainted && d.NodeRef == nil && !d.Machine.Status.NodeRef.IsDefined()
+	if !d.HoldUntilTainted {
+		return false
+	}
+	return d.NodeRef == nil && !d.Machine.Status.NodeRef.IsDefined()
 }
 
 // reportNoNode reports that the Machine has no Node. A held Node with the name of its host counts as its own, because
@@ -64,7 +71,8 @@ func (d *Declaration) awaitsHeldNode() bool {
 func (k *Keeper) reportNoNode(ctx context.Context, d *Declaration) {
 	var name string
 	if d.awaitsHeldNode() {
-		name, _ = k.findByName(ctx, d, func(node *corev1.Node) bool { return taints.IsHeld(node) && !d.isOlderThanMachine(node) })
+		isNewAndHeld := func(node *corev1.Node) bool { return taints.IsHeld(node) && !d.isOlderThanMachine(node) }
+		name, _ = k.findByName(ctx, d, isNewAndHeld)
 	}
 	if name == "" {
 		d.NoNode(d.whyNoNode())
@@ -85,7 +93,8 @@ func (d *Declaration) isReportedNode(node *corev1.Node) bool {
 // the startup taint.
 func (d *Declaration) checkRegistration(node *corev1.Node) {
 	d.NeverHeld = !taints.IsHeld(node) && !taints.WasApplied(node)
-	if !d.HoldUntilTainted || d.isReportedNode(node) || !d.NeverHeld {
+	missedHold := d.HoldUntilTainted && d.NeverHeld
+	if !missedHold || d.isReportedNode(node) {
 		return
 	}
 
@@ -105,11 +114,16 @@ func (d *Declaration) checkRegistration(node *corev1.Node) {
 // restart does not reset it.
 func (d *Declaration) reportHold(now time.Time) time.Duration {
 	wasHeld := conditions.IsTrue(d.Object, v1alpha1.NodeHeldCondition)
-	held := d.held || (wasHeld && !d.Seen) // A Node that could not be read is assumed to be unchanged.
-	if !held {
+	isAssumedHeld := wasHeld && !d.Seen // A Node that could not be read is assumed to be unchanged.
+	isHeld := d.held || isAssumedHeld
+	if !isHeld {
 		if wasHeld || !d.HoldUntilTainted {
 			conditions.Delete(d.Object, v1alpha1.NodeHeldCondition)
-		} else if missing := conditions.Get(d.Object, v1alpha1.NodeHeldCondition); missing != nil && d.Seen {
+			return 0
+		}
+
+		missing := conditions.Get(d.Object, v1alpha1.NodeHeldCondition)
+		if missing != nil && d.Seen {
 			conditions.Set(d.Object, *missing) // PendingTaintMissing still applies, so update its observedGeneration.
 		}
 		return 0

@@ -48,39 +48,45 @@ func (d *Declaration) readAether(ctx context.Context, live client.Reader, node *
 
 // AwaitsAether reports whether a Node has joined since Aether was installed, and lacks a Ready agent that it should run.
 func AwaitsAether(ctx context.Context, live client.Reader, node *corev1.Node) (bool, error) {
-	a, err := readAetherAgent(ctx, live, node)
-	if a == nil {
+	agent, err := readAetherAgent(ctx, live, node)
+	if agent == nil {
 		return false, err
 	}
-	joinedEarlier := node.CreationTimestamp.Before(&a.daemonSet.CreationTimestamp)
-	return !joinedEarlier && gate.NeedsAetherTaint(&a.daemonSet, a.pods.Items, node), nil
+	joinedEarlier := node.CreationTimestamp.Before(&agent.daemonSet.CreationTimestamp)
+	return !joinedEarlier && gate.NeedsAetherTaint(&agent.daemonSet, agent.pods.Items, node), nil
 }
 
 // readAetherAgent returns nil if Aether is not installed. A kubeconfig that may not read the DaemonSet cannot have
 // installed it.
 func readAetherAgent(ctx context.Context, live client.Reader, node *corev1.Node) (*aetherAgent, error) {
-	a := &aetherAgent{}
-	err := live.Get(ctx, gate.AetherDaemonSet, &a.daemonSet)
+	agent := &aetherAgent{}
+	err := live.Get(ctx, gate.AetherDaemonSet, &agent.daemonSet)
 	if err == nil {
-		err = live.List(ctx, &a.pods, client.InNamespace(a.daemonSet.Namespace), client.MatchingFields{"spec.nodeName": node.Name})
+		err = live.List(ctx, &agent.pods, client.InNamespace(agent.daemonSet.Namespace), client.MatchingFields{"spec.nodeName": node.Name})
 	}
 
-	switch {
-	case err == nil:
-		return a, nil
-	case !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err):
+	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {
+		return nil, nil
+	}
+	if err != nil {
 		return nil, fmt.Errorf("checking whether Node %s must wait for Aether: %w", node.Name, err)
 	}
-	return nil, nil
+	return agent, nil
 }
 
 // withAetherTaint adds Aether's startup taint to a plan that ends the hold before the agent is Ready. The guard
 // cannot do that on a cluster's first Node, because it does not run until the hold has ended.
 func (d *Declaration) withAetherTaint(node *corev1.Node, plan taints.Plan) taints.Plan {
+	if d.aether == nil {
+		return plan
+	}
+
 	after := *node
 	after.Spec.Taints = slices.Clone(plan.Taints)
 	after.Annotations = map[string]string{v1alpha1.AppliedTaintsAnnotation: taints.EncodeRecord(plan.Owned)}
-	if d.aether != nil && !taints.IsHeld(&after) && gate.NeedsAetherTaint(&d.aether.daemonSet, d.aether.pods.Items, &after) {
+
+	endsHold := !taints.IsHeld(&after)
+	if endsHold && gate.NeedsAetherTaint(&d.aether.daemonSet, d.aether.pods.Items, &after) {
 		gate.Aether.AddTaint(time.Now())(&after)
 		plan.Taints = after.Spec.Taints
 	}

@@ -75,21 +75,24 @@ func (k *Keeper) deleteOrphan(ctx context.Context, cluster client.ObjectKey, own
 		if mayHaveOutlived(node, k.Deletions.EndOf(cluster, machine)) {
 			return nil // The package leftbehind reports the Node.
 		}
+
 		// Confirm that the Machine was deleted. It may only have lost its owner reference.
-		switch err := k.APIReader.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: machine}, &clusterv1.Machine{}); {
-		case err == nil:
+		err := k.APIReader.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: machine}, &clusterv1.Machine{})
+		if err == nil {
 			return nil
-		case !apierrors.IsNotFound(err):
+		}
+		if !apierrors.IsNotFound(err) {
 			return fmt.Errorf("%w: %w", workload.ErrManagementCluster, err)
 		}
 		if err := k.confirmNoMove(ctx, cluster); err != nil {
 			return fmt.Errorf("%w: %w", workload.ErrManagementCluster, err)
 		}
-		err := live.Delete(ctx, node, client.Preconditions{UID: &node.UID})
-		if err == nil {
-			leftbehind.ReportDeletion(ctx, k.Recorder, owner, node.Name, machine)
+
+		if err := live.Delete(ctx, node, client.Preconditions{UID: &node.UID}); err != nil {
+			return err
 		}
-		return err
+		leftbehind.ReportDeletion(ctx, k.Recorder, owner, node.Name, machine)
+		return nil
 	})
 	if apierrors.IsConflict(err) {
 		return nil // The Node was recreated.

@@ -158,27 +158,34 @@ func (d *Declaration) clusterKey() client.ObjectKey { return client.ObjectKeyFro
 // is the request that the controller is reconciling.
 func (k *Keeper) Keep(ctx context.Context, req reconcile.Request, d *Declaration) (ctrl.Result, error) {
 	attempted := false
-	result, err := d.report(k.Do(ctx, req, d.Cluster, func(ctx context.Context) error {
+	outcome := k.Do(ctx, req, d.Cluster, func(ctx context.Context) error {
 		attempted = true
 		return k.reconcileNode(ctx, d)
-	}))
+	})
+
+	result, err := d.report(outcome)
 	if attempted && len(d.Invalid) > 0 {
 		d.markInvalid()
 	}
 
 	untilWarning := d.reportHold(time.Now())
-	if err == nil && d.waitsForGates() {
-		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: gateRetry})
+
+	// The shortest delay that is not zero wins.
+	requeueWithin := func(delay time.Duration) {
+		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: delay})
 	}
 	if err == nil {
-		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: requeue.After(time.Now(), d.contest.changesAt)})
+		if d.waitsForGates() {
+			requeueWithin(gateRetry)
+		}
+		requeueWithin(requeue.After(time.Now(), d.contest.changesAt))
 	}
-
-	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: d.RecheckAfter})
+	requeueWithin(d.RecheckAfter)
 	if d.awaitsHeldNode() {
-		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: heldNodeSearchInterval})
+		requeueWithin(heldNodeSearchInterval)
 	}
-	return util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: untilWarning}), err
+	requeueWithin(untilWarning)
+	return result, err
 }
 
 // reconcileNode plans the taint changes from the cached Node and applies them.
@@ -223,14 +230,21 @@ func (k *Keeper) reconcileNode(ctx context.Context, d *Declaration) error {
 // previously applied taints and the holdUntilTainted startup taint, but still removes the shutdownWhenIdle
 // taint after a cancelled shutdown.
 func (d *Declaration) plan(node *corev1.Node) taints.Plan {
-	desired, invalid := d.Taints, len(d.Invalid) > 0
+	desired := d.Taints
+	invalid := len(d.Invalid) > 0
 	switch {
 	case invalid:
 		desired = recordedTaints(node)
 	case d.OnlyAdd:
 		desired, _ = taints.Merge(recordedTaints(node), desired)
 	case len(d.Retained) > 0:
-		desired, _ = taints.Merge(desired, slices.DeleteFunc(recordedTaints(node), func(t v1alpha1.NodeTaint) bool { return taints.Index(d.Retained, t) < 0 }))
+		var retained []v1alpha1.NodeTaint
+		for _, taint := range recordedTaints(node) {
+			if taints.Index(d.Retained, taint) >= 0 {
+				retained = append(retained, taint)
+			}
+		}
+		desired, _ = taints.Merge(desired, retained)
 	}
 
 	_, closed := taints.Closed(node, v1alpha1.ClosingTaint)
@@ -246,7 +260,10 @@ func (d *Declaration) plan(node *corev1.Node) taints.Plan {
 // shouldSkipWrite reports whether the Node must not, or need not, be written. A Node is not tainted before it is
 // Ready, because the Pods that make it Ready may not tolerate the declared taints.
 func (d *Declaration) shouldSkipWrite(node *corev1.Node, plan taints.Plan) bool {
-	return !util.IsNodeReady(node) || !node.DeletionTimestamp.IsZero() || !d.contest.needsWrite(plan) || d.isFrozen(node)
+	if !util.IsNodeReady(node) || !node.DeletionTimestamp.IsZero() {
+		return true
+	}
+	return !d.contest.needsWrite(plan) || d.isFrozen(node)
 }
 
 // applyWithRetry applies a plan to the Node. After a conflict, it reads the Node from the API server and plans
@@ -258,10 +275,11 @@ func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client
 
 	// Check for a stale cached spec only once, not on every attempt. The check queries the management cluster,
 	// which delays the Node write and makes another conflict more likely.
-	switch outdated, err := d.Outdated(ctx); {
-	case err != nil:
+	outdated, err := d.Outdated(ctx)
+	if err != nil {
 		return fmt.Errorf("%w: %w", workload.ErrManagementCluster, err)
-	case outdated:
+	}
+	if outdated {
 		return errOutdated
 	}
 
@@ -276,9 +294,11 @@ func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client
 		if !errors.Is(err, taints.ErrStale) || attempt == maxWriteAttempts {
 			return err
 		}
+
 		key := client.ObjectKeyFromObject(node)
 		node = &corev1.Node{}
-		switch err := live.Get(ctx, key, node); {
+		err = live.Get(ctx, key, node)
+		switch {
 		case apierrors.IsNotFound(err):
 			return fmt.Errorf("%w: %w", taints.ErrNodeGone, err)
 		case err != nil:
@@ -298,7 +318,9 @@ func (k *Keeper) recordWrite(ctx context.Context, d *Declaration, node *corev1.N
 	ctrl.LoggerFrom(ctx).Info("Applied taints", "Node", node.Name, "change", plan.Summary())
 	workload.NodeWrites.WithLabelValues(plan.WriteReason()).Inc()
 	observeDelay(conditions.GetReason(d.Object, v1alpha1.NodeTaintedCondition), node, time.Now())
-	if len(plan.Added)+len(plan.Updated)+len(plan.Removed) > 0 {
+
+	changesTaints := len(plan.Added)+len(plan.Updated)+len(plan.Removed) > 0
+	if changesTaints {
 		k.Recorder.Eventf(d.Object, corev1.EventTypeNormal, v1alpha1.NodeTaintsAppliedEvent, "Node %s: %s", node.Name, plan.Summary())
 	}
 	if plan.RecordError != nil {

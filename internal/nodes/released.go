@@ -67,8 +67,15 @@ func (k *Keeper) Close(ctx context.Context, _ reconcile.Request, d *Declaration,
 
 func (k *Keeper) shutdownOf(d *Declaration) shutdown.Node {
 	return shutdown.Node{
-		Nodes: &k.Nodes, APIReader: k.APIReader, Lists: &shutdown.Lists{}, Recorder: k.Recorder,
-		Object: d.Object, Cluster: d.Cluster, Machine: d.Machine, Taint: v1alpha1.ClosingTaint, Notices: d.Notices,
+		Nodes:     &k.Nodes,
+		APIReader: k.APIReader,
+		Lists:     &shutdown.Lists{},
+		Recorder:  k.Recorder,
+		Object:    d.Object,
+		Cluster:   d.Cluster,
+		Machine:   d.Machine,
+		Taint:     v1alpha1.ClosingTaint,
+		Notices:   d.Notices,
 	}
 }
 

@@ -46,15 +46,18 @@ func (k *Keeper) DeletePredecessorNodes(ctx context.Context, sm *v1alpha1.Schedu
 	k.Search(ctx, cluster, func(ctx context.Context, cached client.Reader) error {
 		return cached.List(ctx, all, client.UnsafeDisableDeepCopy)
 	})
+
 	ctx, cancel := context.WithTimeout(ctx, workload.RequestTimeout)
 	defer cancel()
+
 	for i := range all.Items {
 		node := &all.Items[i]
 		if !isPredecessorNode(node, sm) {
 			continue
 		}
 		// A missing permission to delete Nodes must not block the Machine. A cordon is reported later.
-		if err := k.deleteOrphan(ctx, cluster, sm, nodeReference(node.Name, string(node.UID))); err != nil && !apierrors.IsForbidden(err) {
+		err := k.deleteOrphan(ctx, cluster, sm, nodeReference(node.Name, string(node.UID)))
+		if err != nil && !apierrors.IsForbidden(err) {
 			return fmt.Errorf("deleting orphaned Node %s of an earlier ScheduledMachine with this name: %w", node.Name, err)
 		}
 	}
@@ -65,12 +68,18 @@ func (k *Keeper) DeletePredecessorNodes(ctx context.Context, sm *v1alpha1.Schedu
 // service. A working Node is never deleted, because its Machine may be about to be restored from a backup. The
 // exception is the last Node of a terminating ScheduledMachine, whose host may have stopped only seconds ago.
 func isPredecessorNode(node *corev1.Node, sm *v1alpha1.ScheduledMachine) bool {
-	isLastNode := !sm.DeletionTimestamp.IsZero() && sm.Status.NodeRef != nil && sm.Status.NodeRef.UID == string(node.UID)
-	hasStopped := !util.IsNodeReady(node) && !taints.IsLeftBehind(node) // That taint shows that the Node has outlived its Machine.
-	return node.Annotations[clusterv1.MachineAnnotation] == sm.Name &&
+	hadSameOwner := node.Annotations[clusterv1.MachineAnnotation] == sm.Name &&
 		node.Annotations[clusterv1.ClusterNamespaceAnnotation] == sm.Namespace &&
-		node.Annotations[clusterv1.OwnerKindAnnotation] == "ScheduledMachine" &&
-		(isLastNode || node.Spec.Unschedulable || hasStopped)
+		node.Annotations[clusterv1.OwnerKindAnnotation] == "ScheduledMachine"
+	if !hadSameOwner {
+		return false
+	}
+
+	isInStatus := sm.Status.NodeRef != nil && sm.Status.NodeRef.UID == string(node.UID)
+	isLastNode := isInStatus && !sm.DeletionTimestamp.IsZero()
+	hasStopped := !util.IsNodeReady(node) && !taints.IsLeftBehind(node) // That taint shows that the Node has outlived its Machine.
+	isOutOfService := node.Spec.Unschedulable || hasStopped
+	return isLastNode || isOutOfService
 }
 
 func (d *Declaration) isOlderThanMachine(node *corev1.Node) bool {
@@ -78,14 +87,17 @@ func (d *Declaration) isOlderThanMachine(node *corev1.Node) bool {
 }
 
 // findByName returns a matching Node without a providerID that has the name of the Machine or its host.
+// known is false if the workload cluster could not be read.
 func (k *Keeper) findByName(ctx context.Context, d *Declaration, matches func(*corev1.Node) bool) (name string, known bool) {
 	known = k.Search(ctx, d.clusterKey(), func(ctx context.Context, cached client.Reader) error {
 		for _, candidate := range d.LikelyNodeNames() {
 			node, err := object.Find[corev1.Node](ctx, cached, client.ObjectKey{Name: candidate})
-			switch {
-			case err != nil:
+			if err != nil {
 				return err
-			case node != nil && node.Spec.ProviderID == "" && matches(node):
+			}
+
+			lacksProviderID := node != nil && node.Spec.ProviderID == ""
+			if lacksProviderID && matches(node) {
 				name = candidate
 				return nil
 			}

@@ -17,7 +17,6 @@ limitations under the License.
 package nodes
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -39,13 +38,18 @@ func UpdateAll(ctx context.Context, live client.Client, fieldManager string, cha
 			return fmt.Errorf("listing Nodes: %w", err)
 		}
 		for i := range page.Items {
+			_, err := taints.Write(ctx, live, &page.Items[i], fieldManager, change)
+			if err == nil || apierrors.IsNotFound(err) {
+				continue
+			}
+
 			var apiStatus apierrors.APIStatus
-			switch _, err := taints.Write(ctx, live, &page.Items[i], fieldManager, change); {
-			case client.IgnoreNotFound(err) == nil:
-			case errors.As(err, &apiStatus):
-				rejected = cmp.Or(rejected, err)
-			default:
+			isRejection := errors.As(err, &apiStatus)
+			if !isRejection {
 				return err
+			}
+			if rejected == nil {
+				rejected = err
 			}
 		}
 	}

@@ -65,10 +65,12 @@ func ByNode(o client.Object) []string {
 func MachinesOf(c client.Reader, wanted func(*clusterv1.Machine) bool) func(cluster client.ObjectKey) handler.MapFunc {
 	return func(cluster client.ObjectKey) handler.MapFunc {
 		return func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
-			for _, node := range []string{o.GetName(), o.(*corev1.Node).Spec.ProviderID} {
+			// A Machine is indexed by either of these, see nodeIdentifier.
+			identifiers := []string{o.GetName(), o.(*corev1.Node).Spec.ProviderID}
+			for _, identifier := range identifiers {
 				machines := &clusterv1.MachineList{}
-				if err := c.List(ctx, machines, client.InNamespace(cluster.Namespace),
-					client.MatchingFields{Index: nodeIndexValue(cluster.Name, node)}); err != nil {
+				ofNode := client.MatchingFields{Index: nodeIndexValue(cluster.Name, identifier)}
+				if err := c.List(ctx, machines, client.InNamespace(cluster.Namespace), ofNode); err != nil {
 					ctrl.LoggerFrom(ctx).Error(err, "Failed to look up the Machine of a Node", "Cluster", cluster, "Node", o.GetName())
 					return nil
 				}
@@ -120,21 +122,25 @@ func OfScheduledMachine(machine *clusterv1.Machine) bool {
 // MachineChanged accepts the Machine events that affect which Node is tainted, or whether it may be tainted. It
 // ignores the creation of a Machine that has neither a Node nor a providerID.
 func MachineChanged() predicate.Predicate {
-	return predicate.Funcs{CreateFunc: func(e event.CreateEvent) bool {
-		return nodeIdentifier(e.Object.(*clusterv1.Machine)) != ""
-	}, UpdateFunc: func(e event.UpdateEvent) bool {
-		before, after := e.ObjectOld.(*clusterv1.Machine), e.ObjectNew.(*clusterv1.Machine)
-		return before.UID != after.UID ||
-			isAdoptedOrReleased(before, after) ||
-			nodeIdentifier(before) != nodeIdentifier(after) ||
-			// Reconcile when the NodeHeld condition reaches the cache. An earlier reconcile could not see the condition,
-			// so it may have failed to remove it.
-			conditions.Has(before, v1alpha1.NodeHeldCondition) != conditions.Has(after, v1alpha1.NodeHeldCondition) ||
-			before.Annotations[v1alpha1.ShutdownSinceAnnotation] != after.Annotations[v1alpha1.ShutdownSinceAnnotation] ||
-			before.Annotations[shutdown.DrainStartAnnotation] != after.Annotations[shutdown.DrainStartAnnotation] ||
-			annotations.HasPaused(before) != annotations.HasPaused(after) ||
-			before.DeletionTimestamp.IsZero() != after.DeletionTimestamp.IsZero()
-	}}
+	return predicate.Funcs{
+		CreateFunc: func(e event.CreateEvent) bool {
+			return nodeIdentifier(e.Object.(*clusterv1.Machine)) != ""
+		},
+		UpdateFunc: func(e event.UpdateEvent) bool {
+			before := e.ObjectOld.(*clusterv1.Machine)
+			after := e.ObjectNew.(*clusterv1.Machine)
+			return before.UID != after.UID ||
+				isAdoptedOrReleased(before, after) ||
+				nodeIdentifier(before) != nodeIdentifier(after) ||
+				// Reconcile when the NodeHeld condition reaches the cache. An earlier reconcile could not see the condition,
+				// so it may have failed to remove it.
+				conditions.Has(before, v1alpha1.NodeHeldCondition) != conditions.Has(after, v1alpha1.NodeHeldCondition) ||
+				before.Annotations[v1alpha1.ShutdownSinceAnnotation] != after.Annotations[v1alpha1.ShutdownSinceAnnotation] ||
+				before.Annotations[shutdown.DrainStartAnnotation] != after.Annotations[shutdown.DrainStartAnnotation] ||
+				annotations.HasPaused(before) != annotations.HasPaused(after) ||
+				before.DeletionTimestamp.IsZero() != after.DeletionTimestamp.IsZero()
+		},
+	}
 }
 
 // isAdoptedOrReleased reports whether a Machine may have joined or left a ScheduledMachine, a pool or a watch filter.

@@ -46,10 +46,12 @@ func withoutUnreadFields(sm *v1alpha1.ScheduledMachine) *v1alpha1.ScheduledMachi
 	read.Status.Verdict = v1alpha1.Verdict{}
 	read.Status.Outcome = nil
 	read.Status.NodeUsableTime = nil
+
 	read.Status.Conditions = make([]metav1.Condition, 0, len(sm.Status.Conditions))
 	for _, c := range sm.Status.Conditions {
+		repeatsReadiness := c.Type == v1alpha1.MachineReadyCondition && isReadiness(c.Reason)
 		switch {
-		case c.Type == v1alpha1.ReadyCondition || (c.Type == v1alpha1.MachineReadyCondition && isReadiness(c.Reason)):
+		case c.Type == v1alpha1.ReadyCondition || repeatsReadiness:
 			c = metav1.Condition{Type: c.Type}
 		case c.Type == v1alpha1.MachineReadyCondition:
 			c = metav1.Condition{Type: c.Type, Reason: c.Reason}

@@ -72,10 +72,11 @@ type Nodes struct {
 // Build adds watches for kubeconfig Secrets and workload cluster connections to b, and calls [requeue.Build].
 // ofCluster maps a Cluster to reconcile requests. workers is the maximum number of concurrent reconciles.
 func (n *Nodes) Build(b *builder.Builder, r reconcile.Reconciler, ofCluster handler.MapFunc, workers int) (err error) {
-	n.controller, err = requeue.Build(b.
+	b = b.
 		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(OfKubeconfig(ofCluster)), builder.WithPredicates(KubeconfigChanged())).
 		WatchesRawSource(n.Clusters.Source(ofCluster)).
-		WatchesRawSource(n.Source(workers)), r)
+		WatchesRawSource(n.Source(workers))
+	n.controller, err = requeue.Build(b, r)
 	return err
 }
 
@@ -100,12 +101,14 @@ func (n *Nodes) Source(workers int) source.Source {
 func (n *Nodes) Do(ctx context.Context, req reconcile.Request, cluster *clusterv1.Cluster, operation func(context.Context) error) Result {
 	key := client.ObjectKeyFromObject(cluster)
 	// A watch ends when its cluster disconnects, so every operation makes sure that the Node watch exists.
-	switch err := n.watchNodes(ctx, key); {
-	case errors.Is(err, clustercache.ErrClusterNotConnected) && n.Clusters.AwaitsNodes(key):
+	err := n.watchNodes(ctx, key)
+	isDisconnected := errors.Is(err, clustercache.ErrClusterNotConnected)
+	switch {
+	case isDisconnected && n.Clusters.AwaitsNodes(key):
 		return Result{Outcome: Waiting, RetryAfter: RetryInterval}
-	case errors.Is(err, clustercache.ErrClusterNotConnected) && n.Clusters.Untried(ctx, cluster):
+	case isDisconnected && n.Clusters.Untried(ctx, cluster):
 		return Result{Outcome: NotConnected, Message: n.explain(ctx, key, nil), RetryAfter: RetryInterval}
-	case errors.Is(err, clustercache.ErrClusterNotConnected):
+	case isDisconnected:
 		return Result{Outcome: Unreachable, Message: n.explain(ctx, key, nil)} // The ClusterCache triggers a reconcile when it connects.
 	case n.Clusters.Silent(ctx, key, time.Now()):
 		return Result{Outcome: Unreachable, Message: n.explain(ctx, key, nil), RetryAfter: RetryInterval}
@@ -113,10 +116,14 @@ func (n *Nodes) Do(ctx context.Context, req reconcile.Request, cluster *clusterv
 		return Result{Outcome: Unreachable, Message: n.explain(ctx, key, context.DeadlineExceeded), RetryAfter: RetryInterval}
 	case err != nil:
 		return Result{Outcome: Waiting, Err: fmt.Errorf("watching the Nodes of Cluster %s: %w", key.Name, err)}
-	case !n.limiter.tryAcquire(key, req):
+	}
+
+	acquired := n.limiter.tryAcquire(key, req)
+	if !acquired {
 		return Result{Outcome: Waiting, RetryAfter: limiterRetry}
 	}
 	defer n.limiter.release(key)
+
 	limited, cancel := context.WithTimeout(ctx, RequestTimeout)
 	defer cancel()
 	return n.resultOf(ctx, key, operation(limited))
@@ -149,7 +156,8 @@ func Readiness(node *corev1.Node) corev1.ConditionStatus {
 // ownership annotations. It filters out kubelet heartbeats.
 func nodeChanged() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-		before, after := e.ObjectOld.(*corev1.Node), e.ObjectNew.(*corev1.Node)
+		before := e.ObjectOld.(*corev1.Node)
+		after := e.ObjectNew.(*corev1.Node)
 		return before.UID != after.UID ||
 			before.Spec.ProviderID != after.Spec.ProviderID ||
 			before.Spec.Unschedulable != after.Spec.Unschedulable ||

@@ -130,7 +130,8 @@ func (w *nodeWatch) List(ctx context.Context) (version string, err error) {
 
 	w.patience = RequestTimeout
 	var all []any
-	for next := ""; ; {
+	next := ""
+	for {
 		page := &corev1.NodeList{}
 		if err := w.live.List(ctx, page, client.Limit(pageSize), client.Continue(next)); err != nil {
 			return "", fmt.Errorf("listing Nodes: %w", err)
@@ -153,6 +154,8 @@ func (w *nodeWatch) Watch(ctx context.Context, after string, onEvent func(versio
 	defer cancel(nil)
 	silence := time.AfterFunc(w.patience, func() { cancel(errNoAnswer) })
 	defer silence.Stop()
+
+	// Open the watch in the background. pending ends when that has succeeded or failed, or when ctx ends.
 	pending, endPending := context.WithCancel(ctx)
 	var events *restwatch.Decoder
 	var openErr error
@@ -163,6 +166,7 @@ func (w *nodeWatch) Watch(ctx context.Context, after string, onEvent func(versio
 		events, openErr = w.open(ctx, after)
 	}()
 
+	// Send a probe if the watch is slow to open. If pending ends before the probe does, the result of the watch counts.
 	watchloop.Sleep(pending, probeDelay)
 	if pending.Err() == nil {
 		err = w.probe(pending)
@@ -175,6 +179,7 @@ func (w *nodeWatch) Watch(ctx context.Context, after string, onEvent func(versio
 		return true, errors.Join(err, context.Cause(ctx))
 	}
 
+	// The API server has answered. Follow the watch until it ends, or until its end is overdue.
 	silence.Reset(maxWatchAge)
 	w.respond(nil)
 
