@@ -69,13 +69,23 @@ type Node struct {
 
 // IsLeftBehind reports whether the Node belongs in a status. A closed Node does until a Machine refers to it.
 func (n Node) IsLeftBehind() bool {
-	return n.claim < awaited || (n.isClosed && n.claim != adopted)
+	if n.isClosed {
+		return n.claim != adopted
+	}
+	return n.claim == unclaimed || n.claim == contested
 }
 
 // IsStopped reports whether the kubelet of the Node has stopped. Without a provider ID, it may never have reported.
 func (n Node) IsStopped() bool {
+	if n.isDead {
+		return true
+	}
+	if n.isRunning {
+		return false
+	}
+
 	wasNeverAdopted := n.ProviderID == "" && n.annotated == ""
-	return n.isDead || (!n.isRunning && (wasNeverAdopted || n.isClosed))
+	return wasNeverAdopted || n.isClosed
 }
 
 func (n Node) needsClosing() bool {
@@ -84,15 +94,23 @@ func (n Node) needsClosing() bool {
 }
 
 func (n Node) needsDeletion() bool {
-	return n.stoppedWithMachine() && n.hasMachineName && n.machineIsGone && n.claim == unclaimed
+	isOfDeletedMachine := n.hasMachineName && n.machineIsGone
+	isAbandoned := isOfDeletedMachine && n.claim == unclaimed
+	return isAbandoned && n.stoppedWithMachine()
 }
 
 func (n Node) needsReopening() bool { return n.isClosed && n.claim == adopted }
 
+// isInDoubt reports whether the Node stays open because it may belong to a starting Machine of another owner.
+func (n Node) isInDoubt() bool {
+	awaitsOtherMachine := n.claim == awaited && !n.awaitsOwnMachine
+	return awaitsOtherMachine && !n.isClosed
+}
+
 // RecheckAfter returns the time after which the search that found the Nodes should be repeated, or zero.
 func RecheckAfter(found []Node) time.Duration {
 	switch {
-	case slices.ContainsFunc(found, func(n Node) bool { return n.claim == awaited && !n.isClosed && !n.awaitsOwnMachine }):
+	case slices.ContainsFunc(found, Node.isInDoubt):
 		return doubtInterval
 	case len(found) > 0:
 		return RecheckInterval
@@ -112,6 +130,9 @@ func Find(ctx context.Context, c client.Reader, cluster client.ObjectKey, suspec
 		if node.claim == adopted && !node.isClosed {
 			continue
 		}
+
+		// A Node that points to a MachineSet counts only if that MachineSet exists, or if there is other evidence.
+		// It may be deleted only if the MachineSet is an active one of its pool.
 		if suspect.machineSet != "" {
 			set := &clusterv1.MachineSet{}
 			err := c.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: suspect.machineSet}, set)
@@ -172,23 +193,28 @@ func (m *clusterMachines) judge(ctx context.Context, suspect Suspect) (Node, err
 		default:
 			node.claim = max(node.claim, claimOf(expected, suspect))
 		}
+
 		node.awaitsOwnMachine = node.claim == awaited
-		if node.claim == adopted || (node.awaitsOwnMachine && !suspect.isClosed) {
+		staysOpenForOwnMachine := node.awaitsOwnMachine && !suspect.isClosed
+		if node.claim == adopted || staysOpenForOwnMachine {
 			return node, nil
 		}
 	}
 
 	machines, err := m.list(ctx)
+	if err != nil {
+		return node, err
+	}
+
 	for i := range machines {
 		node.claim = max(node.claim, claimOf(&machines[i], suspect))
 	}
-	return node, err
+	return node, nil
 }
 
+// claimOf returns how strongly one Machine is linked to a Node. It tries the most reliable evidence first.
 func claimOf(machine *clusterv1.Machine, suspect Suspect) claim {
-	hasHostName := slices.ContainsFunc(machine.Status.Addresses, func(a clusterv1.MachineAddress) bool { return a.Address == suspect.Name })
-	isNamed := machine.Name == suspect.machine || isNamedAfter(suspect.Name, machine.Name) || hasHostName
-	isNewer := suspect.created.Before(&machine.CreationTimestamp)
+	// A nodeRef or a provider ID shows which Node the Machine has.
 	switch {
 	case machine.Status.NodeRef.Name == suspect.Name:
 		return adopted
@@ -196,11 +222,22 @@ func claimOf(machine *clusterv1.Machine, suspect Suspect) claim {
 		return unclaimed
 	case suspect.ProviderID != "" && machine.Spec.ProviderID == suspect.ProviderID:
 		return awaited
-	case isNamed && isNewer:
-		return contested
-	case isNamed:
+	}
+
+	// A matching name suggests it. An older Node was not registered by this Machine, which may still take it over.
+	matchesHostName := slices.ContainsFunc(machine.Status.Addresses, func(a clusterv1.MachineAddress) bool { return a.Address == suspect.Name })
+	matchesMachineName := machine.Name == suspect.machine || isNamedAfter(suspect.Name, machine.Name)
+	nodeIsOlder := suspect.created.Before(&machine.CreationTimestamp)
+	if matchesMachineName || matchesHostName {
+		if nodeIsOlder {
+			return contested
+		}
 		return awaited
-	case !suspect.mayBeReused || isNewer:
+	}
+
+	// Otherwise the only possible link is that the Machine reuses the Node's host.
+	switch {
+	case !suspect.mayBeReused || nodeIsOlder:
 		return unclaimed
 	case suspect.isRunning: // A reused host can register before its next Machine shows the provider ID.
 		return awaited
