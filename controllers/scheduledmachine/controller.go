@@ -81,7 +81,8 @@ type Reconciler struct {
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	r.computed.Delete(req.NamespacedName) // If the cache lacks that status, its event must repeat this reconcile.
 	sm := &v1alpha1.ScheduledMachine{}
-	if err := r.Client.Get(ctx, req.NamespacedName, sm); err != nil || !index.Ours(sm, r.WatchFilterValue) {
+	err := r.Client.Get(ctx, req.NamespacedName, sm)
+	if err != nil || !index.Ours(sm, r.WatchFilterValue) {
 		r.forget(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
@@ -91,7 +92,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	before, isPaused, err := r.observe(ctx, sm)
 	switch {
 	case err != nil:
-		return ctrl.Result{Priority: new(report.Priority(sm)), RequeueAfter: requeue.AfterReconcile(before.Now, r.Clock.Now(), before.NextActivation, before.NextCleanup)}, err
+		untilTransition := requeue.AfterReconcile(before.Now, r.Clock.Now(), before.NextActivation, before.NextCleanup)
+		return ctrl.Result{Priority: new(report.Priority(sm)), RequeueAfter: untilTransition}, err
 	case isPaused:
 		return r.reconcilePaused(ctx, before)
 	case before.Freshness == state.Outdated:
@@ -106,9 +108,11 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return r.report(ctx, before, report.Fault{}, decide.Result{Err: err})
 	}
 
+	// Record what has gone wrong so far, because the steps may delete the Machine that shows it.
 	fault := report.FindFault(before, r.observer.Explain(ctx, before))
 	before = r.storeFailure(ctx, before, report.UnseenLoss(before, fault))
 	before = r.reportShutdown(ctx, before)
+
 	after, result := r.actor.Run(ctx, before)
 	result.Err = errors.Join(err, result.Err)
 	return r.report(ctx, after, fault, result)
@@ -117,12 +121,16 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 // observe takes the snapshot, and updates the Paused condition. During a pause, the snapshot has only the schedule. After
 // an error it has what was read until then, so that Reconcile can still requeue at the next schedule transition.
 func (r *Reconciler) observe(ctx context.Context, sm *v1alpha1.ScheduledMachine) (s state.Snapshot, isPaused bool, err error) {
-	if s, err = r.observer.Schedule(ctx, sm, r.Clock); err != nil {
+	s, err = r.observer.Schedule(ctx, sm, r.Clock)
+	if err != nil {
 		return s, false, err
 	}
-	if isPaused, err = status.Paused(ctx, r.Client, s.Cluster, sm); err != nil || isPaused {
+
+	isPaused, err = status.Paused(ctx, r.Client, s.Cluster, sm)
+	if err != nil || isPaused {
 		return s, isPaused, err
 	}
+
 	s, err = r.observer.All(ctx, s, state.Cached)
 	return s, false, err
 }

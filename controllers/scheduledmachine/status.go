@@ -55,7 +55,8 @@ func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.
 	}
 
 	findings := r.observer.Findings(ctx, s, result)
-	if errs := r.actor.OwnTemplates(ctx, s, findings.UnownedTemplates); len(errs) > 0 {
+	errs := r.actor.OwnTemplates(ctx, s, findings.UnownedTemplates)
+	if len(errs) > 0 {
 		findings = r.observer.WithOwnerErrors(s, findings, errs)
 	}
 	if report.NamesFinalizers(s) {
@@ -65,6 +66,8 @@ func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.
 	in := report.Input{Snapshot: s, Fault: fault, Result: result, Findings: findings, RemovalFailure: r.recallFailure(s)}
 	computed := report.Compute(in)
 	updated := computed.ScheduledMachine
+
+	// A status that only shows progress is held back, so that it is written together with the next change.
 	quiet := report.QuietTime(in, updated)
 	delay := r.progress.Hold(s.ScheduledMachine, updated, s.RealNow, quiet)
 	if delay > 0 && !findings.Explanation.IsError {
@@ -72,21 +75,24 @@ func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.
 		if quiet > 0 {
 			err = errors.Join(err, r.actor.FollowStatus(ctx, s, updated)) // Its writes must not wait for minutes.
 		}
-		return report.Later(s, requeue.After(s.Now, s.Now.Add(delay), instants.Next(s.Now, computed.RequeueAt))), err
+		untilNextCheck := requeue.After(s.Now, s.Now.Add(delay), instants.Next(s.Now, computed.RequeueAt))
+		return report.Later(s, untilNextCheck), err
 	}
 
 	r.progress.Forget(client.ObjectKeyFromObject(updated))
 	computed = report.WithoutStep(in, computed)
 	updated = computed.ScheduledMachine
+
+	isDrainBlocked := result.Drain != nil && result.Drain.Obstacle != ""
 	hasNewMessage := conditions.GetMessage(s.ScheduledMachine, v1alpha1.MachineReadyCondition) != conditions.GetMessage(updated, v1alpha1.MachineReadyCondition)
-	if hasNewMessage && result.Drain != nil && result.Drain.Obstacle != "" {
+	if isDrainBlocked && hasNewMessage {
 		ctrl.LoggerFrom(ctx).Info("The drain is not complete", "Machine", s.Machine.Name, "obstacle", result.Drain.Obstacle)
 	}
 
 	r.expectStatus(s.ScheduledMachine, updated)
-	err := status.Write(ctx, r.statusWriter(), report.OwnedFields, s.ScheduledMachine, updated)
-	err = errors.Join(result.Err, err, r.actor.FollowStatus(ctx, s, updated))
-	return computed.Result(s.Now, r.Clock.Now()), err
+	writeErr := status.Write(ctx, r.statusWriter(), report.OwnedFields, s.ScheduledMachine, updated)
+	followErr := r.actor.FollowStatus(ctx, s, updated)
+	return computed.Result(s.Now, r.Clock.Now()), errors.Join(result.Err, writeErr, followErr)
 }
 
 // expectStatus remembers a status that is about to be written, so that its watch event causes no reconcile. It skips a

@@ -99,7 +99,9 @@ func NewPlan(in Inputs, path *field.Path) (*Plan, field.ErrorList) {
 	if in.Override != nil && in.Override.Spec.State == v1alpha1.OverrideReclaimed {
 		plan.reclaim = in.Override
 	}
-	if plan.halt = resolved.suspendedState(path); plan.halt != nil {
+
+	plan.halt = resolved.suspendedState(path)
+	if plan.halt != nil {
 		if in.Halt != nil && in.Halt.Wants.Leaving() {
 			plan.halt = in.Halt
 		}
@@ -112,7 +114,8 @@ func NewPlan(in Inputs, path *field.Path) (*Plan, field.ErrorList) {
 	plan.overrides = newOverrides(in, resolved.rules.sharedName)
 	if resolved.missing != "" {
 		plan.missing = resolved.missing
-		if in.MissingExceptions == IgnoreWindows || (in.Own.Ref != nil && in.referenced() == nil) {
+		isRefMissing := in.Own.Ref != nil && in.referenced() == nil
+		if in.MissingExceptions == IgnoreWindows || isRefMissing {
 			return plan, nil
 		}
 		plan.missingExceptions = in.MissingExceptions
@@ -189,7 +192,8 @@ func Overridden(reason string) bool {
 
 // At returns the desired state at t.
 func (p *Plan) At(t time.Time) State {
-	if Reclaimed(p.reclaim, t) && (p.halt == nil || p.halt.Wants != Gone) {
+	haltDeletesAtOnce := p.halt != nil && p.halt.Wants == Gone
+	if Reclaimed(p.reclaim, t) && !haltDeletesAtOnce {
 		return p.reclaimedState()
 	}
 	if p.halt != nil {
@@ -203,6 +207,7 @@ func (p *Plan) At(t time.Time) State {
 
 	state.Since, _ = p.Previous(t)
 	state.Until, _ = p.Next(t)
+
 	mayBeBooked := p.unreadableBookings != "" && p.overrideAt(t.Unix()) == nil
 	if mayBeBooked && state.Wants == Off {
 		return p.stateWhileBookingsAreUnreadable(state)
@@ -250,16 +255,19 @@ type Span struct{ From, To time.Time }
 // Transition times are in the time zone of the schedule.
 func (p *Plan) Spans(from, to time.Time) []Span {
 	var spans []Span
-	for on := p.Active(from); from.Before(to); on = !on {
+	isActive := p.Active(from)
+	for from.Before(to) {
 		next, ok := p.Next(from)
 		if !ok || next.After(to) {
 			next = to
 		}
 		next = next.In(p.zone)
-		if on {
+
+		if isActive {
 			spans = append(spans, Span{From: from, To: next})
 		}
 		from = next
+		isActive = !isActive
 	}
 	return spans
 }

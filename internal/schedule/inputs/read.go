@@ -64,10 +64,12 @@ type Objects struct {
 func Read(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine) (Objects, error) {
 	o := Objects{ScheduledMachine: sm, Shared: schedule.Shared{}}
 	var err error
-	if o.Cluster, err = ReadCluster(ctx, c, sm.Namespace, sm.Spec.ClusterName); err != nil {
+	o.Cluster, err = ReadCluster(ctx, c, sm.Namespace, sm.Spec.ClusterName)
+	if err != nil {
 		return o, err
 	}
 
+	// A kind that is unavailable is no error. Split turns it into a message, which the plan takes into account.
 	o.Override, o.SharedOverride, err = readSchedule(ctx, c, sm, o.Shared)
 	if err == nil {
 		o.Bookings, err = bookings.OfMachine(ctx, c, sm)
@@ -104,7 +106,8 @@ func ScheduleOf(o client.Object) v1alpha1.Schedule {
 // readSchedule adds the SharedSchedules that the target references to known. It returns the target's own
 // ScheduleOverride and the one that it inherits from a SharedSchedule.
 func readSchedule(ctx context.Context, c client.Reader, target client.Object, known schedule.Shared) (own, inherited *v1alpha1.ScheduleOverride, err error) {
-	if own, err = ReadOverride(ctx, c, target); err != nil {
+	own, err = ReadOverride(ctx, c, target)
+	if err != nil {
 		return nil, nil, err
 	}
 	if err = ReadShared(ctx, c, ScheduleOf(target), target.GetNamespace(), known); err != nil {
@@ -118,10 +121,15 @@ func readSchedule(ctx context.Context, c client.Reader, target client.Object, kn
 // none.
 func ReadSharedOverride(ctx context.Context, c client.Reader, target client.Object, known schedule.Shared) (*v1alpha1.ScheduleOverride, error) {
 	ref := ScheduleOf(target).Ref
-	if ref == nil || known[schedule.ReferenceKey(*ref, target.GetNamespace())] == nil {
+	if ref == nil {
 		return nil, nil
 	}
-	return ReadOverride(ctx, c, known[schedule.ReferenceKey(*ref, target.GetNamespace())])
+
+	shared := known[schedule.ReferenceKey(*ref, target.GetNamespace())]
+	if shared == nil {
+		return nil, nil
+	}
+	return ReadOverride(ctx, c, shared)
 }
 
 // kindAndOverrideSuffix returns the kind of an object that has a schedule, and the name suffix of
@@ -154,10 +162,12 @@ func ReadOverride(ctx context.Context, c client.Reader, target client.Object) (*
 	override := &v1alpha1.ScheduleOverride{}
 	err := c.Get(ctx, OverrideKey(target), override)
 	switch {
-	case apierrors.IsNotFound(err) || (err == nil && IsLeftOver(override, target)):
+	case apierrors.IsNotFound(err):
 		return nil, nil
 	case err != nil:
 		return nil, fmt.Errorf("reading ScheduleOverride %s: %w", OverrideKey(target).Name, err)
+	case IsLeftOver(override, target):
+		return nil, nil
 	}
 	return override, nil
 }
@@ -175,17 +185,28 @@ func IsLeftOver(override *v1alpha1.ScheduleOverride, target client.Object) bool 
 // Plan compiles the objects into a [schedule.Plan], which computes when the Machine should exist. It also
 // returns all validation errors in the ScheduledMachine's spec.
 func (o Objects) Plan() (*schedule.Plan, field.ErrorList) {
-	lifecycleErrs, machineErrs := o.validateLifecycleFields(), o.validateMachineFields()
+	lifecycleErrs := o.validateLifecycleFields()
+	machineErrs := o.validateMachineFields()
+
 	// Invalid fields that only describe a new Machine, such as spec.version, do not suspend the schedule.
 	// Otherwise the running Machine would not be deleted on time. If the Cluster is missing, the schedule is
 	// suspended anyway, so these errors count too, and the reported reason is InvalidSpec instead of
 	// ClusterNotFound.
-	invalid := len(lifecycleErrs) > 0 || (len(machineErrs) > 0 && o.Cluster == nil)
+	isInvalidWithoutCluster := len(machineErrs) > 0 && o.Cluster == nil
+	invalid := len(lifecycleErrs) > 0 || isInvalidWithoutCluster
+
 	plan, errs := schedule.NewPlan(schedule.Inputs{
-		Own: o.ScheduledMachine.Spec.Schedule, Override: o.Override, Halt: o.haltState(invalid), InvalidMachine: len(machineErrs) > 0,
-		Shared: o.Shared, SharedOverride: o.SharedOverride, Namespace: o.ScheduledMachine.Namespace,
-		Bookings: o.Bookings, UnreadableBookings: o.unreadableBookings,
-		Early: o.earlyStart(), MissingExceptions: missingExceptionsPolicy(o.ScheduledMachine),
+		Own:                o.ScheduledMachine.Spec.Schedule,
+		Override:           o.Override,
+		Halt:               o.haltState(invalid),
+		InvalidMachine:     len(machineErrs) > 0,
+		Shared:             o.Shared,
+		SharedOverride:     o.SharedOverride,
+		Namespace:          o.ScheduledMachine.Namespace,
+		Bookings:           o.Bookings,
+		UnreadableBookings: o.unreadableBookings,
+		Early:              o.earlyStart(),
+		MissingExceptions:  missingExceptionsPolicy(o.ScheduledMachine),
 	}, field.NewPath("spec", "schedule"))
 	return plan, slices.Concat(errs, lifecycleErrs, machineErrs)
 }
@@ -198,9 +219,17 @@ func (o Objects) haltState(invalid bool) *schedule.State {
 	case !o.ScheduledMachine.DeletionTimestamp.IsZero():
 		return &schedule.State{Wants: schedule.Gone, Reason: v1alpha1.DeletingReason, Message: "The ScheduledMachine is being deleted"}
 	case spec.KillSwitch:
-		return &schedule.State{Wants: schedule.Gone, Reason: v1alpha1.KillSwitchReason, Message: "spec.killSwitch is true; set it to false to resume the schedule"}
+		return &schedule.State{
+			Wants:   schedule.Gone,
+			Reason:  v1alpha1.KillSwitchReason,
+			Message: "spec.killSwitch is true; set it to false to resume the schedule",
+		}
 	case o.Cluster != nil && !o.Cluster.DeletionTimestamp.IsZero():
-		return &schedule.State{Wants: schedule.WithCluster, Reason: v1alpha1.ClusterDeletingReason, Message: fmt.Sprintf("Cluster %s is being deleted", spec.ClusterName)}
+		return &schedule.State{
+			Wants:   schedule.WithCluster,
+			Reason:  v1alpha1.ClusterDeletingReason,
+			Message: fmt.Sprintf("Cluster %s is being deleted", spec.ClusterName),
+		}
 	case invalid:
 		return schedule.Invalid()
 	case o.Cluster == nil:

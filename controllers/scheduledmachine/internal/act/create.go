@@ -50,13 +50,17 @@ var hostLocks = keymutex.NewHashed(256)
 // The infrastructure object is the claim on the host, so a claim survives a restart. Claims are read and created under
 // one lock.
 func (a *Actor) create(ctx context.Context, s state.Snapshot, done *decide.Attempts) (_ state.Snapshot, err error) {
-	isFirstMachine := s.Machine == nil && s.ScheduledMachine.Status.LastScheduledTime == nil && !s.AdoptsRestoredHost()
-	if a.DeletePredecessorNodes != nil && isFirstMachine && s.Children.Bootstrap == nil {
+	neverHadMachine := s.Machine == nil && s.ScheduledMachine.Status.LastScheduledTime == nil
+	isFirstMachine := neverHadMachine && !s.AdoptsRestoredHost()
+	isFirstObject := isFirstMachine && s.Children.Bootstrap == nil
+	if isFirstObject && a.DeletePredecessorNodes != nil {
 		if err := a.DeletePredecessorNodes(ctx, s.ScheduledMachine); err != nil {
 			return s, err
 		}
 	}
-	if host := s.Sources.Infrastructure.FixedHost(); host != "" {
+
+	host := s.Sources.Infrastructure.FixedHost()
+	if host != "" {
 		hostLocks.LockKey(host)
 		defer func() { _ = hostLocks.UnlockKey(host) }() // Unlocking never fails.
 		done.BusyHost, err = a.Observer.DescribeBusyHost(ctx, s, host)
@@ -92,10 +96,16 @@ func (a *Actor) createNext(ctx context.Context, s state.Snapshot) (state.Snapsho
 // checkMachineAccepted creates the Machine in a dry run. To save a request while many windows open, it relies on a
 // successful preflight check, unless the provider is known to depend on the Machine for deletion.
 func (a *Actor) checkMachineAccepted(ctx context.Context, s state.Snapshot) error {
-	valid := preflight.Current(s.ScheduledMachine)
-	if s.Machine != nil || (valid != nil && valid.Status == metav1.ConditionTrue && !providers.NeedsMachineForDeletion(s.Sources.Infrastructure.Kind)) {
+	if s.Machine != nil {
 		return nil
 	}
+
+	valid := preflight.Current(s.ScheduledMachine)
+	passedPreflight := valid != nil && valid.Status == metav1.ConditionTrue
+	if passedPreflight && !providers.NeedsMachineForDeletion(s.Sources.Infrastructure.Kind) {
+		return nil
+	}
+
 	err := a.Observer.Objects.Create(ctx, desired.NewMachine(s), client.DryRunAll)
 	if client.IgnoreAlreadyExists(err) == nil || strings.Contains(err.Error(), providers.DryRunUnsupported) {
 		return nil
@@ -103,20 +113,21 @@ func (a *Actor) checkMachineAccepted(ctx context.Context, s state.Snapshot) erro
 	return fmt.Errorf("creating Machine %s: %w", s.ScheduledMachine.Name, err)
 }
 
-func (a *Actor) createChild(ctx context.Context, s state.Snapshot, c providers.Source) (state.Snapshot, error) {
+// createChild creates the bootstrap or infrastructure object, or reads it if it exists, and adds it to the snapshot.
+func (a *Actor) createChild(ctx context.Context, s state.Snapshot, source providers.Source) (state.Snapshot, error) {
 	objects := a.Observer.Objects
-	if err := objects.CheckContract(ctx, c); err != nil {
+	if err := objects.CheckContract(ctx, source); err != nil {
 		return s, err
 	}
 
-	obj, template, err := a.Observer.NextMachine(s).Child(ctx, objects, c)
+	obj, template, err := a.Observer.NextMachine(s).Child(ctx, objects, source)
 	if err != nil {
 		return s, err
 	}
 	if template != nil {
 		providers.RecordTemplate(s.ScheduledMachine, obj, template)
 	}
-	if template != nil && !c.IsFromPool {
+	if template != nil && !source.IsFromPool {
 		if err := objects.EnsureTemplateOwner(ctx, s.Cluster, template); err != nil {
 			return s, err
 		}
@@ -127,21 +138,21 @@ func (a *Actor) createChild(ctx context.Context, s state.Snapshot, c providers.S
 	case err == nil:
 		ctrl.LoggerFrom(ctx).Info("Created bootstrap or infrastructure object", "kind", obj.GetKind(), "name", obj.GetName())
 	case apierrors.IsAlreadyExists(err): // The cache is stale. Read the existing object to find out who owns it.
-		obj, err = objects.Get(ctx, c.Kind, s.ScheduledMachine, true)
+		obj, err = objects.Get(ctx, source.Kind, s.ScheduledMachine, true)
 		// The object was deleted in the meantime, or its API version is not served yet. Return a Conflict error, so
 		// that the reconcile is retried without reporting a failure.
 		if err == nil && obj == nil {
-			err = apierrors.NewConflict(schema.GroupResource{Group: c.Kind.Group, Resource: c.Kind.Kind}, s.ScheduledMachine.Name,
+			err = apierrors.NewConflict(schema.GroupResource{Group: source.Kind.Group, Resource: source.Kind.Kind}, s.ScheduledMachine.Name,
 				errors.New("the API server reported that the object already exists, but reading it returned NotFound"))
 		}
 	default:
-		err = c.WrapCreateError(obj, err)
+		err = source.WrapCreateError(obj, err)
 	}
 
 	if err != nil {
 		return s, err
 	}
-	return s.WithChild(c.Kind, obj), nil
+	return s.WithChild(source.Kind, obj), nil
 }
 
 // adoptRestoredHost creates a Machine for a restored host. The provider ID lets Cluster API find the Node before the

@@ -40,7 +40,8 @@ func Next(s state.Snapshot, done Attempts) Step {
 	next := forMachine(s, done)
 	// The shutdown is recorded last, and even if another action has failed. Otherwise each retry of that action
 	// would restart the grace period.
-	if (next.Action == None || done.Tried[next.Action]) && hasUnrecordedShutdown(s) {
+	hasNothingLeftToTry := next.Action == None || done.Tried[next.Action]
+	if hasNothingLeftToTry && hasUnrecordedShutdown(s) {
 		next.Action = RecordShutdown
 	}
 	return next
@@ -50,10 +51,16 @@ func Next(s state.Snapshot, done Attempts) Step {
 func IsDeletionDue(s state.Snapshot) bool { return forRunning(s, Attempts{}).Action == DeleteMachine }
 
 func hasUnrecordedShutdown(s state.Snapshot) bool {
+	if state.IsDeleting(s.ScheduledMachine) {
+		return false
+	}
+
 	isOnlyOnScheduledMachine := shutdown.StartOf(s.ScheduledMachine, s.Machine).Legacy
-	return !state.IsDeleting(s.ScheduledMachine) && (isOnlyOnScheduledMachine || desired.ChangesShutdownAnnotations(s))
+	return isOnlyOnScheduledMachine || desired.ChangesShutdownAnnotations(s)
 }
 
+// forMachine returns the next step for the state of the Machine. A deletion first waits for the update and the drain
+// that it needs, and a Machine that stays is kept up to date.
 func forMachine(s state.Snapshot, done Attempts) Step {
 	sm := s.ScheduledMachine
 	var next Step
@@ -102,9 +109,11 @@ func needsUpdate(s state.Snapshot) bool {
 // needsUpdateBeforeDeletion reports whether the Machine still lacks hooks or timeouts that protect its Pods. If the
 // update fails, only a scheduled shutdown waits for it.
 func needsUpdateBeforeDeletion(s state.Snapshot, done Attempts) bool {
-	if done.Tried[UpdateMachine] && (s.Want != schedule.Off || !done.Failed[UpdateMachine]) {
+	waitsForFailedUpdate := s.Want == schedule.Off && done.Failed[UpdateMachine]
+	if done.Tried[UpdateMachine] && !waitsForFailedUpdate {
 		return false
 	}
+
 	updated := desired.UpdatedMachine(s)
 	return !maps.Equal(updated.Annotations, s.Machine.Annotations) || !equality.Semantic.DeepEqual(updated.Spec.Deletion, s.Machine.Spec.Deletion)
 }
@@ -129,6 +138,7 @@ func forRunning(s state.Snapshot, done Attempts) Step {
 		return forClosedWindow(s)
 	}
 
+	// The Machine is wanted. Replace it if it cannot work, and otherwise complete its bootstrap and infrastructure objects.
 	terminating := slices.IndexFunc(s.Children.All(), func(obj *unstructured.Unstructured) bool { return obj != nil && state.IsDeleting(obj) })
 	switch {
 	case collections.IsUnhealthyAndOwnerRemediated(s.Machine):

@@ -33,7 +33,12 @@ import (
 func LossOfDeletion(s state.Snapshot, attempt *drain.Report) shutdown.Loss {
 	switch {
 	case attempt != nil:
-		remains := shutdown.Remains{Pods: !attempt.PodsAreGone, Volumes: attempt.HasVolumes, Report: attempt.Obstacle, WaitsEndedAt: s.RealNow}
+		remains := shutdown.Remains{
+			Pods:         !attempt.PodsAreGone,
+			Volumes:      attempt.HasVolumes,
+			Report:       attempt.Obstacle,
+			WaitsEndedAt: s.RealNow,
+		}
 		return shutdown.ForMachine(s.ScheduledMachine.Spec).Judge(s.Machine, remains)
 	case needsNodeLookup(s) && !s.Node.NeedsDrain:
 		return shutdown.NewLoss(s.RealNow, "Cluster API did not find the Node of Machine "+s.Machine.Name+
@@ -45,24 +50,34 @@ func LossOfDeletion(s state.Snapshot, attempt *drain.Report) shutdown.Loss {
 // LossOfShutdown returns the loss of a shutdown that Cluster API has performed. If deletion is nil, only the
 // DrainBlocked condition can show a loss, for a Machine that disappeared while the manager was down.
 func LossOfShutdown(s state.Snapshot, deletion *state.HostDeletion) shutdown.Loss {
-	sm := s.ScheduledMachine
-	if deletion != nil {
-		remains := deletion.Remains
-		pods := conditions.GetMessage(sm, v1alpha1.DrainBlockedCondition)
-		switch {
-		case !remains.Volumes: // The last report can be about volumes that have detached since.
-			remains.Report = cmp.Or(pods, remains.Report)
-		case remains.Pods:
-			remains.Report = strings.TrimSpace(pods + "\n" + remains.Report)
-		}
-		return shutdown.Policy{}.Judge(deletion.Machine, remains)
+	if deletion == nil {
+		return lossOfUnseenShutdown(s)
 	}
 
+	remains := deletion.Remains
+	blockingPods := conditions.GetMessage(s.ScheduledMachine, v1alpha1.DrainBlockedCondition)
+	switch {
+	case !remains.Volumes: // The last report can be about volumes that have detached since.
+		remains.Report = cmp.Or(blockingPods, remains.Report)
+	case remains.Pods: // Both Pods and volumes remain.
+		remains.Report = strings.TrimSpace(blockingPods + "\n" + remains.Report)
+	}
+	return shutdown.Policy{}.Judge(deletion.Machine, remains)
+}
+
+// lossOfUnseenShutdown returns a loss if the status shows a blocked drain whose Machine has since disappeared or been
+// replaced, and whose timeout has passed.
+func lossOfUnseenShutdown(s state.Snapshot) shutdown.Loss {
+	sm := s.ScheduledMachine
 	wasDeleting := sm.Status.Outcome != nil && sm.Status.Outcome.UnwantedHosts != nil // An earlier release does not remove the condition.
 	isGone := s.Machine == nil || !state.IsDeleting(s.Machine)
-	at, message := shutdown.UnseenTimeout(sm, nil, drainTimeout(s), s.RealNow)
-	if !wasDeleting || !isGone || at.IsZero() {
+	if !wasDeleting || !isGone {
 		return shutdown.Loss{}
 	}
-	return shutdown.NewLoss(at, message, v1alpha1.DrainTimedOutReason)
+
+	timedOutAt, message := shutdown.UnseenTimeout(sm, nil, drainTimeout(s), s.RealNow)
+	if timedOutAt.IsZero() {
+		return shutdown.Loss{}
+	}
+	return shutdown.NewLoss(timedOutAt, message, v1alpha1.DrainTimedOutReason)
 }

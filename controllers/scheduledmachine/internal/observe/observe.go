@@ -104,12 +104,15 @@ func (o *Observer) Machine(ctx context.Context, s state.Snapshot, from state.Fre
 // All is like [Observer.Machine], and also reads the related objects that the next decision depends on.
 func (o *Observer) All(ctx context.Context, s state.Snapshot, from state.Freshness) (state.Snapshot, error) {
 	s, err := o.Machine(ctx, s, from)
-	switch {
-	case err != nil:
+	if err != nil {
 		return s, err
-	case s.Machine != nil:
+	}
+	if s.Machine != nil {
 		return o.readForMachine(ctx, s), nil
-	case from == state.Cached && s.NameConflict == nil && o.Expectations.isPending(s.ScheduledMachine.UID):
+	}
+
+	isAbsentFromCache := from == state.Cached && s.NameConflict == nil
+	if isAbsentFromCache && o.Expectations.isPending(s.ScheduledMachine.UID) { // The Machine has just been created.
 		s.Freshness = state.Outdated
 		return s, nil
 	}
@@ -120,15 +123,18 @@ func (o *Observer) All(ctx context.Context, s state.Snapshot, from state.Freshne
 func (o *Observer) readForMachine(ctx context.Context, s state.Snapshot) state.Snapshot {
 	machine := s.Machine
 	if !state.IsDeleting(machine) && o.Expectations.isPending(machine.UID) {
-		machine.DeletionTimestamp = ptr.To(metav1.Now())
+		machine.DeletionTimestamp = ptr.To(metav1.Now()) // The cache does not show this controller's deletion yet.
 	}
+
 	// spec.clusterName can change if its immutability is not enforced at admission. In that case, validate the
 	// spec against the existing Machine, so that the status reports the mismatch. The Machine can also hold the
 	// lead time of startEarly.
-	if machine.Spec.ClusterName != s.ScheduledMachine.Spec.ClusterName || metav1.HasAnnotation(machine.ObjectMeta, inputs.EarlyStartAnnotation) {
+	isOfOtherCluster := machine.Spec.ClusterName != s.ScheduledMachine.Spec.ClusterName
+	if isOfOtherCluster || metav1.HasAnnotation(machine.ObjectMeta, inputs.EarlyStartAnnotation) {
 		s.Inputs.Machine = machine
 		s.Schedule = state.Evaluate(s.Inputs, s.Now).Schedule
 	}
+
 	if state.NeverHadHost(machine) || state.IsDeleting(machine) {
 		s.Host.Obstacle, s.Host.ObstacleErr = o.Objects.FindObstacle(ctx, machine)
 	}
@@ -139,20 +145,25 @@ func (o *Observer) readForMachine(ctx context.Context, s state.Snapshot) state.S
 		s.Templates = o.findCorrection(ctx, s)
 	}
 
-	switch {
-	case s.Want != schedule.On || s.ReadErr != nil || s.FromPool.Problem != nil:
-	case state.LacksRequiredVersion(machine):
-		s.Creation.Version, s.ReadErr = o.preflight.MachineVersion(ctx, o.subject(s))
-	case state.NeverHadHost(machine):
-		s.Creation.Version, _ = o.preflight.MachineVersion(ctx, o.subject(s).ForStatus()) // After an error, the Machine is kept.
+	// Find the version that a new Machine would get, if this one may have to be updated or replaced.
+	isDue := s.Want == schedule.On && s.FromPool.Problem == nil
+	if isDue && s.ReadErr == nil {
+		switch {
+		case state.LacksRequiredVersion(machine):
+			s.Creation.Version, s.ReadErr = o.preflight.MachineVersion(ctx, o.subject(s))
+		case state.NeverHadHost(machine):
+			s.Creation.Version, _ = o.preflight.MachineVersion(ctx, o.subject(s).ForStatus()) // After an error, the Machine is kept.
+		}
 	}
 
 	isWanted := s.Want == schedule.On && !state.IsDeleting(machine)
-	if isWanted && s.ReadErr == nil && decide.IsOutdatedAndUnprovisioned(s) {
+	mayBeReplaced := isWanted && s.ReadErr == nil
+	if mayBeReplaced && decide.IsOutdatedAndUnprovisioned(s) {
 		s.Host.IsBooting, s.ReadErr = o.isBooting(ctx, s)
 	}
 
-	s.Node.IsMissing = o.Drainer != nil && s.SearchesForNode() && o.Drainer.FindsNoNode(ctx, machine)
+	searchesForNode := o.Drainer != nil && s.SearchesForNode()
+	s.Node.IsMissing = searchesForNode && o.Drainer.FindsNoNode(ctx, machine)
 	s.Node.NeedsDrain = o.mustDrain(ctx, s)
 	return s
 }
@@ -169,10 +180,12 @@ func (o *Observer) readWithoutMachine(ctx context.Context, s state.Snapshot) sta
 	if s.ReadErr == nil {
 		s.Host.Restored, s.ReadErr = o.findRestoredHost(ctx, s)
 	}
-	if isDue && s.ReadErr == nil {
-		s.Creation.Version, s.ReadErr = o.preflight.MachineVersion(ctx, o.subject(s))
+	if !isDue || s.ReadErr != nil {
+		return s
 	}
-	if isDue && s.ReadErr == nil && o.subject(s).WaitsForControlPlane() {
+
+	s.Creation.Version, s.ReadErr = o.preflight.MachineVersion(ctx, o.subject(s))
+	if s.ReadErr == nil && o.subject(s).WaitsForControlPlane() {
 		s.Creation.VersionBlocker, s.ReadErr = o.preflight.VersionProblem(ctx, o.subject(s))
 	}
 	return s
@@ -189,15 +202,21 @@ func (o *Observer) Confirm(ctx context.Context, cached state.Snapshot) (state.Sn
 	if err := o.Objects.APIReader.Get(ctx, client.ObjectKeyFromObject(cached.ScheduledMachine), sm); client.IgnoreNotFound(err) != nil {
 		return cached, fmt.Errorf("reading ScheduledMachine %s: %w", cached.ScheduledMachine.Name, err)
 	}
-	if sm.UID != cached.ScheduledMachine.UID || sm.Generation != cached.ScheduledMachine.Generation || !index.Ours(sm, o.WatchFilterValue) {
+
+	// A ScheduledMachine that was not found has no UID.
+	hasSameSpec := sm.UID == cached.ScheduledMachine.UID && sm.Generation == cached.ScheduledMachine.Generation
+	if !hasSameSpec || !index.Ours(sm, o.WatchFilterValue) {
 		return outdated, nil
 	}
 
-	in, err := inputs.Read(ctx, inputs.Live(o.Objects.Client, o.confirmations.Reader(o.Objects.APIReader)), sm)
+	live := inputs.Live(o.Objects.Client, o.confirmations.Reader(o.Objects.APIReader))
+	in, err := inputs.Read(ctx, live, sm)
 	if err != nil {
 		return cached, err
 	}
-	if annotations.HasPaused(sm) || (in.Cluster != nil && annotations.IsPaused(in.Cluster, sm)) {
+
+	isPausedWithCluster := in.Cluster != nil && annotations.IsPaused(in.Cluster, sm)
+	if annotations.HasPaused(sm) || isPausedWithCluster {
 		return outdated, nil
 	}
 

@@ -72,8 +72,11 @@ type builder struct {
 
 func newBuilder(in Input) *builder {
 	b := &builder{Input: in, updated: in.ScheduledMachine.DeepCopy(), problem: in.Result.Step.Problem}
+
 	// Conflicts are retried immediately and are not reported in status.
-	if err := in.Result.Err; b.problem == nil && err != nil && !apierrors.IsConflict(err) {
+	err := in.Result.Err
+	hasFailed := err != nil && !apierrors.IsConflict(err)
+	if b.problem == nil && hasFailed {
 		b.problem = status.AsProblem(in.Result.Step.FailureReason(in.Want), err)
 	}
 	return b
@@ -121,7 +124,9 @@ func newCondition(conditionType string, conditionStatus metav1.ConditionStatus, 
 }
 
 func (b *builder) phase() v1alpha1.Phase {
-	isInvalid := b.Reason == v1alpha1.InvalidSpecReason || (len(b.SpecErrors) > 0 && b.Want == schedule.Off)
+	hasRunningMachine := b.Machine != nil && !state.IsDeleting(b.Machine)
+	isOffWithSpecErrors := b.Want == schedule.Off && len(b.SpecErrors) > 0
+	isInvalid := b.Reason == v1alpha1.InvalidSpecReason || isOffWithSpecErrors
 	hasMissingReference := b.Reason == v1alpha1.ClusterNotFoundReason || missingSchedule(b.Snapshot) != ""
 	switch {
 	case b.problem != nil || isInvalid || hasMissingReference:
@@ -130,7 +135,7 @@ func (b *builder) phase() v1alpha1.Phase {
 		return v1alpha1.PhaseTerminated
 	case b.Want == schedule.Keep:
 		return v1alpha1.PhaseDisabled
-	case b.Want == schedule.On && b.Machine != nil && !state.IsDeleting(b.Machine):
+	case b.Want == schedule.On && hasRunningMachine:
 		return v1alpha1.PhaseActive
 	case b.Want == schedule.On:
 		return v1alpha1.PhasePending
