@@ -17,7 +17,6 @@ limitations under the License.
 package sizing
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -56,6 +55,9 @@ func (s Source) WithBookings(all []*v1alpha1.Booking, now time.Time) Source {
 	return s.at(now)
 }
 
+// hasBookings reports whether [Source.WithBookings] has added a window to the schedule.
+func (s Source) hasBookings() bool { return s.regular != nil }
+
 // IsBookedBy reports whether a Booking of the pool's Cluster is a window of the schedule.
 func (s Source) IsBookedBy(booking v1alpha1.BookingSpec) bool {
 	switch {
@@ -63,7 +65,7 @@ func (s Source) IsBookedBy(booking v1alpha1.BookingSpec) bool {
 		return false
 	case booking.ScheduledPool != "":
 		return booking.ScheduledPool == s.Name
-	default:
+	default: // A Booking of the whole Cluster starts no peak.
 		return !s.OnlyRaises
 	}
 }
@@ -78,7 +80,7 @@ func (s Source) Plan() *schedule.Plan { return s.plan }
 // lastTransition returns the previous transition that overrides manual scaling, or zero. The start and the end of a
 // Booking do not count, so a Booking that does not change the scheduled size leaves the pool alone.
 func (s Source) lastTransition() time.Time {
-	if s.regular == nil {
+	if !s.hasBookings() {
 		return s.State.Since
 	}
 	return s.regularSince
@@ -93,12 +95,17 @@ func (s Source) isBridged() bool { return s.State.Since.Before(s.lastTransition(
 
 // hasJustBridged reports whether such a transition was less than a minute ago. Those of unsettled schedules are not stored.
 func (t Target) hasJustBridged(now time.Time) bool {
-	return slices.ContainsFunc(t.Sources, func(s Source) bool { return s.isBridged() && now.Sub(s.lastTransition()) < time.Minute })
+	return slices.ContainsFunc(t.Sources, func(s Source) bool {
+		return s.isBridged() && now.Sub(s.lastTransition()) < time.Minute
+	})
 }
 
 // hasBegunBooking reports whether an active schedule of the pool has a Booking that is running or has just ended.
 func (t Target) hasBegunBooking(now time.Time) bool {
-	return slices.ContainsFunc(t.Sources, func(s Source) bool { return s.regular != nil && s.IsActive() && s.plan.IsBookedBefore(now) })
+	return slices.ContainsFunc(t.Sources, func(s Source) bool {
+		isActiveWithBookings := s.IsActive() && s.hasBookings()
+		return isActiveWithBookings && s.plan.IsBookedBefore(now)
+	})
 }
 
 // Bookings returns the running and upcoming Bookings of the pool, sorted by their start.
@@ -112,7 +119,7 @@ func (d Decision) Bookings() []*v1alpha1.Booking {
 
 // Bookings returns the Bookings that are windows of the schedule.
 func (s Source) Bookings() []*v1alpha1.Booking {
-	if s.regular == nil {
+	if !s.hasBookings() {
 		return nil
 	}
 	return s.plan.Bookings()
@@ -128,8 +135,13 @@ func (t Target) IsBooked() bool {
 func (d Decision) IsRaisedBy(name string) bool {
 	raisedTo := d.in.State.seen.RaisedTo
 	return slices.ContainsFunc(d.Target.Sources, func(s Source) bool {
-		isEnding := raisedTo > d.Target.Raise.Max && raisedTo == s.withActive(true).size().Max
-		return s.Name == name && s.OnlyRaises && (s.IsActive() || isEnding)
+		if s.Name != name || !s.OnlyRaises {
+			return false
+		}
+
+		peakSize := s.withActive(true).size().Max
+		isEnding := raisedTo > d.Target.Raise.Max && raisedTo == peakSize
+		return s.IsActive() || isEnding
 	})
 }
 
@@ -139,18 +151,26 @@ func (d Decision) RaisedSize(booking v1alpha1.BookingSpec, earlier time.Time) (S
 	regular := slices.Clone(d.Target.Sources)
 	booked := slices.Clone(d.Target.Sources)
 	for i, s := range d.Target.Sources {
-		plan := cmp.Or(s.regular, s.plan)
-		isOpen := plan.IsOpen(earlier) && plan.IsOpen(d.in.Now)
+		regularPlan := s.plan
+		if s.hasBookings() {
+			regularPlan = s.regular
+		}
+
+		isOpen := regularPlan.IsOpen(earlier) && regularPlan.IsOpen(d.in.Now)
 		regular[i] = s.withActive(isOpen)
 		booked[i] = s.withActive(isOpen || s.IsBookedBy(booking))
 	}
 
-	without := wanted(d.Own, regular)
-	with := wanted(d.Own, booked)
+	withoutBooking := wanted(d.Own, regular)
+	withBooking := wanted(d.Own, booked)
+	if !withoutBooking.Wanted.Covers(withBooking.Wanted) {
+		return withBooking.Wanted, true
+	}
 
-	wakes := with.Target.Own && !without.Target.Own
+	// A Booking that wakes the pool also counts if there is no own size to compare.
+	wakes := withBooking.Target.Own && !withoutBooking.Target.Own
 	ownSizeIsUnknown := d.seen.LostSize != nil || d.InvalidSavedSize() != ""
-	return with.Wanted, !without.Wanted.Covers(with.Wanted) || (wakes && ownSizeIsUnknown)
+	return withBooking.Wanted, wakes && ownSizeIsUnknown
 }
 
 // withActive returns the schedule as if it were active or inactive.
@@ -165,13 +185,23 @@ func (s Source) withActive(active bool) Source {
 // lostLeadTimeOfBooking reports whether a longer lead time, which the schedule has lost, had already started the pool
 // for a Booking. The stored next transition is then not the start of that Booking, but a later one or one that adds nothing.
 func (s Source) lostLeadTimeOfBooking(stored State, now time.Time) bool {
-	awaitsBooking := s.regular != nil && !s.IsActive() && !schedule.Overridden(s.State.Reason)
-	if !awaitsBooking || !s.LearnsLeadTime {
+	if !s.hasBookings() || !s.LearnsLeadTime {
 		return false
 	}
-	starts := s.State.Until
-	next := stored.seen.Next
-	addsNothing := next.At.After(now) && next.Own == stored.seen.Own && stored.appliedSize().Covers(next.size())
-	hadStarted := next.At.After(starts) || addsNothing
-	return starts.Sub(now) <= inputs.MaxAutoEarlyStart && hadStarted
+	if s.IsActive() || schedule.Overridden(s.State.Reason) {
+		return false
+	}
+
+	nextStart := s.State.Until
+	if nextStart.Sub(now) > inputs.MaxAutoEarlyStart { // No lead time is that long.
+		return false
+	}
+
+	storedNext := stored.seen.Next
+	if storedNext.At.After(nextStart) { // The manager had already passed this start.
+		return true
+	}
+
+	addsNothing := storedNext.Own == stored.seen.Own && stored.appliedSize().Covers(storedNext.size())
+	return storedNext.At.After(now) && addsNothing
 }

@@ -14,10 +14,6 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package sizing decides the size of a pool from its schedules, its stored state and the time. It has no client, and
-// keeps nothing in memory.
-//
-// The examples for its decisions are tests in test/sequences, starting with examples_test.go. Run them after a change.
 package sizing
 
 import (
@@ -70,26 +66,28 @@ func decideSize(in Input) Decision {
 
 	d := Decision{Goal: c.Goal, Obstacle: c.findObstacle(), in: in}
 	switch {
-	case d.IsFrozen():
+	case d.IsFrozen(): // A move or a restore needs the pool exactly as it is.
 		d.State = in.State
 	case d.IsPaused(): // The Nodes accept Pods again, so they need a new grace period afterwards.
 		d.State = in.withMaximumRestored().withGracePeriodReset().withBoundsRestored()
 	case d.Obstacle != nil: // Edits are not recorded, so they settle when the obstacle has ended.
 		d.State = suspended(c.onlyAdd(stored), in)
-	case !c.mayRemove():
+	case !c.mayRemove(): // An edit must settle first.
 		d.State = c.onlyAdd(current)
 		d.Waiting = !c.isPureGrowth(current)
-	case !goal.isScheduled():
+	case !goal.isScheduled(): // The last schedule was deleted or disabled.
 		d.State = goal.unscheduled(current)
 		d.Unscheduled = true
 		d.Released = true
-	case c.unsettled:
+	case c.unsettled: // An edit is settling, but the size need not wait for it.
 		d.State = c.follow(current)
 	default:
 		d.State = c.settle(c.follow(current))
 	}
 
-	d.Due = goal.isScheduled() && !d.Waiting && (c.due || c.isStartedBelowMinimum(stored))
+	needsNewSize := c.due || c.isStartedBelowMinimum(stored)
+	mayApply := goal.isScheduled() && !d.Waiting
+	d.Due = needsNewSize && mayApply
 	return d
 }
 
@@ -136,6 +134,7 @@ func (c situation) findObstacle() *Obstacle {
 	return nil
 }
 
+// lacksOwnSize reports whether the pool should return to a saved size that cannot be read.
 func (c situation) lacksOwnSize() bool {
 	return c.needsOwnSize() && c.in.State.InvalidSavedSize() != ""
 }
@@ -163,10 +162,12 @@ func (c situation) onlyAdd(s State) State {
 	if c.isPureGrowth(s) {
 		return c.follow(s)
 	}
+
 	if c.transition {
 		s.seen.Settling.Transition = true
 		s.Applied.Since = instants.Latest(s.Applied.Since, c.Target.Since)
 	}
+
 	if c.lostLeadingSchedule(s) {
 		return c.growEarly(s, c.Target.Raise, c.Target.Raise.Min)
 	}
@@ -188,7 +189,8 @@ func (c situation) isPureGrowth(s State) bool {
 
 	result := c.withWantedSize(s)
 	grows := c.asksForMore(s, c.Wanted) && !result.hasSizeOf(s)
-	return result.Size().Covers(s.Size()) && (isFirstSize || grows)
+	lowersNothing := result.Size().Covers(s.Size())
+	return lowersNothing && (isFirstSize || grows)
 }
 
 // asksForMore reports whether a size exceeds the applied one, or a user has asked for it again.
@@ -199,7 +201,10 @@ func (c situation) asksForMore(s State, size Size) bool {
 // lostLeadingSchedule reports whether the schedule that set the size is gone or invalid, and no other one has its form.
 // It may return, so the pool does not go back to its own size yet, unless a user starts it.
 func (c situation) lostLeadingSchedule(s State) bool {
-	return !c.isScheduled() || (c.Target.precedence < s.seen.Precedence && !c.started)
+	if !c.isScheduled() {
+		return true
+	}
+	return c.Target.precedence < s.seen.Precedence && !c.started
 }
 
 // growEarly applies the part of a new size that is larger than the pool.
@@ -231,6 +236,7 @@ func (c situation) follow(s State) State {
 	case s.GracePeriod != nil || c.in.Reset:
 		s = c.resize(s)
 	}
+
 	if c.isStartedBelowMinimum(s) {
 		s.Replicas = c.startedReplicas()
 	}
@@ -247,28 +253,42 @@ func (c situation) startedReplicas() int32 { return max(c.Wanted.Min, c.fewestRe
 // apply starts to give the pool a new size. That overrides manual scaling, unless the pool wakes or its size is raised.
 func (c situation) apply(s State) State {
 	next := c.recordAsApplied(c.saveOwnSize(s))
+
 	scaledUpByOthers := s.Replicas > c.Limit() && s.GracePeriod == nil
-	wakes := c.Target.Own && !c.raiseEnds(s)
-	isBookingOrPeak := c.Target.IsBooked() || c.Target.Raise.Max >= max(c.Wanted.Max, 1)
-	onlyRaises := isBookingOrPeak && c.Wanted.Covers(s.Applied.Size)
-	switch {
-	case !scaledUpByOthers || (!wakes && !c.keepsMaximum(s)):
+	if !scaledUpByOthers {
 		return c.resize(next)
-	case !wakes && onlyRaises: // These lower no bound that a user has raised.
-		return c.raise(next, c.Wanted, c.Wanted.Min)
-	default:
+	}
+
+	// Of the results below, only resize removes the replicas that others have added.
+	wakes := c.Target.Own && !c.raiseEnds(s)
+	if wakes {
 		return c.withWantedSize(next)
 	}
+	if !c.keepsMaximum(s) {
+		return c.resize(next)
+	}
+
+	isBookingOrPeak := c.Target.IsBooked() || c.Target.Raise.Max >= max(c.Wanted.Max, 1)
+	onlyRaises := isBookingOrPeak && c.Wanted.Covers(s.Applied.Size)
+	if onlyRaises { // These lower no bound that a user has raised.
+		return c.raise(next, c.Wanted, c.Wanted.Min)
+	}
+	return c.withWantedSize(next)
 }
 
 // keepsMaximum reports whether one scheduled size replaces another between two transitions, and allows at least as many
 // replicas. The cause can be an edit, a Booking, a peak, or a tool that changes the own size of a hibernating pool.
 func (c situation) keepsMaximum(s State) bool {
 	isTransition := c.transition || s.seen.Settling.Transition
-	staysScheduled := s.Applied.Mode == Sized && !s.seen.Own && !c.Target.Own
-	if isTransition || !staysScheduled || s.wasResizedBelowHeldSize() {
+	if isTransition || s.wasResizedBelowHeldSize() {
 		return false
 	}
+
+	hadScheduledSize := s.Applied.Mode == Sized && !s.seen.Own
+	if !hadScheduledSize || c.Target.Own {
+		return false
+	}
+
 	if c.raiseEnds(s) {
 		return c.Wanted.Covers(s.Applied.Size)
 	}

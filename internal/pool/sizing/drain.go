@@ -33,6 +33,7 @@ func (s State) drainLimitFor(remaining int32) scaledown.DrainLimit {
 	all := schedulesWith(slices.Concat(s.seen.Schedules, s.seen.Gone), func(one seenSchedule) bool { return !one.Superseded })
 	hasTimeout := func(one seenSchedule) bool { return one.DrainTimeout != nil }
 	hadAsked := func(one seenSchedule) bool { return one.Asked > remaining }
+
 	switch {
 	case remaining == 0 && slices.ContainsFunc(all, hasTimeout):
 		return longestDrain(schedulesWith(all, hasTimeout))
@@ -43,9 +44,10 @@ func (s State) drainLimitFor(remaining int32) scaledown.DrainLimit {
 	}
 }
 
+// longestDrain returns a limit that names the schedules, with the longest of their timeouts.
 func longestDrain(schedules []seenSchedule) (limit scaledown.DrainLimit) {
 	for i, one := range schedules {
-		if i == 0 {
+		if i == 0 { // The initial zero would mean no limit, and outlast every timeout.
 			limit.Timeout.Duration = one.drainTimeout()
 		}
 		limit.Timeout.Duration = longerTimeout(limit.Timeout.Duration, one.drainTimeout())
@@ -65,6 +67,7 @@ func (s State) DrainLimit(recorded *scaledown.DrainLimit) scaledown.DrainLimit {
 	if recorded == nil {
 		return s.latestDrainLimit()
 	}
+
 	limit := s.withEditedTimeout(*recorded)
 	if limit.Timeout.Duration == 0 && s.IsScaledToZero() {
 		return s.latestDrainLimit()
@@ -85,9 +88,10 @@ func (s State) withEditedTimeout(limit scaledown.DrainLimit) scaledown.DrainLimi
 	current := longestDrain(schedulesWith(s.seen.Schedules, func(one seenSchedule) bool {
 		return !one.Superseded && slices.Contains(limit.Schedules, one.Name)
 	}))
+
 	switch {
-	case len(current.Schedules) == 0:
-	case len(current.Schedules) < len(limit.Schedules):
+	case len(current.Schedules) == 0: // All are gone, so the recorded timeout stays.
+	case len(current.Schedules) < len(limit.Schedules): // The recorded timeout may be that of a schedule that is gone.
 		limit.Timeout.Duration = longerTimeout(limit.Timeout.Duration, current.Timeout.Duration)
 	default:
 		limit.Timeout = current.Timeout
@@ -105,5 +109,6 @@ func longerTimeout(a, b time.Duration) time.Duration {
 
 // IsScaledToZero reports whether the pool is empty after a scheduled scale-down to zero.
 func (s State) IsScaledToZero() bool {
-	return s.ScaleDown != nil && s.ScaleDown.Remaining == 0 && s.Replicas == 0
+	removesAll := s.ScaleDown != nil && s.ScaleDown.Remaining == 0
+	return removesAll && s.Replicas == 0
 }

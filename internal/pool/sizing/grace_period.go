@@ -42,7 +42,8 @@ func (c situation) resize(s State) State {
 	periods := planSurplus(s.surplus(), s.Replicas, c.Remaining(), c.in.Now)
 	replicas := s.Replicas - c.in.idleReplicas
 	for _, period := range periods {
-		if !c.in.Now.Before(s.endOf(period)) {
+		hasEnded := !c.in.Now.Before(s.endOf(period))
+		if hasEnded {
 			replicas = min(replicas, period.Remaining)
 		}
 	}
@@ -52,6 +53,7 @@ func (c situation) resize(s State) State {
 		return c.withWantedSize(next)
 	}
 
+	// Some surplus replicas must still wait.
 	next.seen.Surplus = planSurplus(periods, next.Replicas, c.Remaining(), c.in.Now)
 	start := periods[len(periods)-1].Start
 	continues := s.GracePeriod != nil && s.GracePeriod.Start.Equal(start)
@@ -96,11 +98,13 @@ func (c situation) lower(s State, replicas int32) State {
 
 	limit := s.drainLimitFor(replicas)
 	if c.in.UnknownNodes {
-		wait := nodeLookup{Since: instants.Earliest(earlier.Since, c.in.Now.UTC().Truncate(time.Second))}
+		now := c.in.Now.UTC().Truncate(time.Second)
+		wait := nodeLookup{Since: instants.Earliest(earlier.Since, now)}
 		timeout := shutdown.ShorterTimeout(limit.Timeout.Duration, c.in.OwnDrainTimeout)
 		if timeout > 0 {
 			wait.Until = wait.Since.Add(timeout)
 		}
+
 		if timeout == 0 || c.in.Now.Before(wait.Until) {
 			s.seen.NodeLookup = wait
 			return s
@@ -135,6 +139,7 @@ func (s State) surplus() []surplus {
 		return stored
 	}
 
+	// An earlier release started the period, so it leads to the applied size.
 	remaining := s.Applied.Size.Max
 	if s.seen.Own {
 		own := s.ownSize()

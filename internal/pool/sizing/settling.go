@@ -60,8 +60,8 @@ type news struct {
 // readNews compares the schedules with the stored ones. It returns the state with the current ones recorded.
 func readNews(stored State, goal Goal, in Input) (State, news) {
 	target := goal.Target
-	known := stored.seen.exists()
-	n := news{
+	hasStoredSchedules := stored.seen.exists()
+	happened := news{
 		transition:   hasNewTransition(stored, target),
 		expected:     stored.seen.Next.isNow(in.Now) && stored.seen.Next.allows(target),
 		missedWindow: stored.seen.Next.hasPassed(in.Now) && !stored.seen.Next.isLatest(target),
@@ -69,30 +69,34 @@ func readNews(stored State, goal Goal, in Input) (State, news) {
 
 	// A pool that already has its size from a release without settling has nothing to settle.
 	var edits []edit
-	if known || goal.isDue(stored, n.transition) {
+	if hasStoredSchedules || goal.isDue(stored, happened.transition) {
 		edits = findEdits(stored.seen.Schedules, target)
 	}
 
-	s := stored
-	s.seen.Pool = cmp.Or(in.PoolName, s.seen.Pool)
-	s.seen.LostSize = goal.trackLostSize(in)
-	s.seen.Settling = nextSettling(stored, edits, target, in)
-	n.unsettled = in.Now.Before(s.seen.Settling.Until.Time)
-	s.seen = s.seen.withSchedules(target, n.unsettled)
+	current := stored
+	current.seen.Pool = cmp.Or(in.PoolName, current.seen.Pool)
+	current.seen.LostSize = goal.trackLostSize(in)
+	current.seen.Settling = nextSettling(stored, edits, target, in)
+	happened.unsettled = in.Now.Before(current.seen.Settling.Until.Time)
+	current.seen = current.seen.withSchedules(target, happened.unsettled)
 
-	overrides := findOverrideChanges(stored.seen.Overrides, target, in.Now, n.unsettled)
-	s.seen.Overrides = overrides.current
-	n.requested = len(edits) == 0 && overrides.confirm(s.seen.Settling.Changed, target)
-	if known {
-		settles := s.seen.Settling.inProgress() && !n.unsettled
-		passedTransition := stored.seen.Next.hasPassed(in.Now) || (n.unsettled && target.hasJustBridged(in.Now))
+	overrides := findOverrideChanges(stored.seen.Overrides, target, in.Now, happened.unsettled)
+	current.seen.Overrides = overrides.current
+	happened.requested = len(edits) == 0 && overrides.confirm(current.seen.Settling.Changed, target)
+
+	if hasStoredSchedules {
+		settles := current.seen.Settling.inProgress() && !happened.unsettled
+		passedUnstoredTransition := happened.unsettled && target.hasJustBridged(in.Now)
+		passedTransition := stored.seen.Next.hasPassed(in.Now) || passedUnstoredTransition
 		regularMayHaveChanged := passedTransition || overrides.resumed || settles
-		n.started = overrides.started || (regularMayHaveChanged && target.hasBegunBooking(in.Now))
-		n.transition = n.transition || overrides.stopPool(s, target)
+		changedDuringBooking := regularMayHaveChanged && target.hasBegunBooking(in.Now)
+
+		happened.started = overrides.started || changedDuringBooking
+		happened.transition = happened.transition || overrides.stopPool(current, target)
 	}
 
-	n.due = goal.isDue(s, n.transition)
-	return s, n
+	happened.due = goal.isDue(current, happened.transition)
+	return current, happened
 }
 
 // hasNewTransition reports whether the clock has passed a transition. An edit can move the previous transition, which
@@ -104,14 +108,19 @@ func hasNewTransition(s State, t Target) bool {
 			since = instants.Latest(since, source.lastTransition())
 		}
 	}
-	return since.After(s.Applied.Since) && (!s.seen.exists() || s.seen.Next.hasPassed(since))
+
+	if !since.After(s.Applied.Since) {
+		return false
+	}
+	return !s.seen.exists() || s.seen.Next.hasPassed(since)
 }
 
 // isDue reports whether the wanted size has yet to be applied.
 func (g Goal) isDue(s State, transition bool) bool {
 	record := g.record()
+	wasPostponed := s.seen.Settling.Transition || s.seen.Settling.Due
 	switch {
-	case transition || s.seen.Settling.Transition || s.seen.Settling.Due:
+	case transition || wasPostponed:
 		return true
 	case s.Applied.Mode != record.Mode:
 		return true
@@ -123,13 +132,15 @@ func (g Goal) isDue(s State, transition bool) bool {
 
 	// The same size means something else if it begins or ceases to include the pool's own replicas, or if the first
 	// ScheduledPool joins the variable, which has left the bounds alone.
-	takesOverBounds := s.seen.Settling.inProgress() && g.writesBounds(s) && s.Saved.Bounds == nil
+	writesFirstBounds := g.writesBounds(s) && s.Saved.Bounds == nil
+	takesOverBounds := s.seen.Settling.inProgress() && writesFirstBounds
 	return g.Target.Own != s.seen.Own || takesOverBounds
 }
 
 // edit is a change to the schedule of a name. Its description names the object that a user has changed.
 type edit struct{ name, description string }
 
+// findEdits returns the schedules that were added, changed or removed, compared with the stored ones.
 func findEdits(stored []seenSchedule, t Target) (edits []edit) {
 	for _, sources := range [][]Source{t.Sources, t.Superseded} {
 		for _, s := range sources {
@@ -155,6 +166,7 @@ func (d Decision) NewEdit() string {
 	if d.Obstacle != nil || !stored.exists() {
 		return ""
 	}
+
 	edits := findEdits(stored.Schedules, d.Target)
 	if len(edits) == 0 {
 		return ""
@@ -201,7 +213,7 @@ func settlingEnd(s State, t Target, in Input) time.Time {
 		return in.Now
 	}
 
-	end := in.Now.Add(in.SettlingTime + time.Second - 1).Truncate(time.Second)
+	end := in.Now.Add(in.SettlingTime + time.Second - 1).Truncate(time.Second) // Round up, because only seconds are stored.
 	for _, source := range t.Sources {
 		state := source.State
 		lostLeadTime := source.LearnsLeadTime && state.Reason == v1alpha1.OutOfWindowReason
@@ -222,14 +234,18 @@ type overrideChanges struct {
 	stopped []string
 }
 
+// findOverrideChanges compares the overrides of the schedules with the stored ones.
 func findOverrideChanges(stored []seenOverride, t Target, now time.Time, unsettled bool) (changes overrideChanges) {
 	for _, s := range t.Sources {
 		for _, o := range s.overrides {
 			if !slices.Contains(changes.current, o) {
 				changes.current = append(changes.current, o)
 			}
+			if slices.Contains(stored, o) {
+				continue
+			}
+
 			switch {
-			case slices.Contains(stored, o):
 			case o.Started:
 				changes.started = changes.started || s.IsActive()
 			case !s.IsActive():
@@ -239,8 +255,12 @@ func findOverrideChanges(stored []seenOverride, t Target, now time.Time, unsettl
 	}
 
 	for _, o := range stored {
+		removedByUser := !slices.Contains(changes.current, o) && o.Until > now.Unix()
+		if !removedByUser {
+			continue
+		}
+
 		switch {
-		case slices.Contains(changes.current, o) || o.Until <= now.Unix():
 		case o.Started:
 			changes.resumed = true
 		case unsettled: // The stop of a schedule that is being renamed must not count as new afterwards.
@@ -264,7 +284,8 @@ func (o overrideChanges) confirm(edited []string, t Target) bool {
 
 // stopPool reports whether a new stop leaves no schedule active, in a pool that is not shrinking yet.
 func (o overrideChanges) stopPool(s State, t Target) bool {
-	return len(o.stopped) > 0 && !t.Active && s.GracePeriod == nil
+	stopsLastSchedule := len(o.stopped) > 0 && !t.Active
+	return stopsLastSchedule && s.GracePeriod == nil
 }
 
 // settle records the current schedules as the settled ones, and forgets what only earlier ones needed.
@@ -273,6 +294,7 @@ func (c situation) settle(s State) State {
 	s.seen.Settling = settling{}
 	s.seen.Next = c.Target.nextTransition()
 	s.seen.Precedence = c.Target.precedence
+
 	if s.GracePeriod == nil {
 		s.seen.Schedules = c.Target.schedules()
 		s.seen.Gone = nil
@@ -296,10 +318,11 @@ func suspended(s State, in Input) State {
 	if !s.hasSizeOf(in.State) {
 		s.seen.Pool = in.PoolName
 	}
+
 	if s.seen.Settling.inProgress() {
 		s.seen.Schedules = slices.Clone(s.seen.Schedules)
 		for i := range s.seen.Schedules {
-			s.seen.Schedules[i].Revision = ""
+			s.seen.Schedules[i].Revision = "" // The schedule then counts as edited again.
 		}
 	}
 	return s.withGracePeriodReset()
