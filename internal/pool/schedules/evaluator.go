@@ -66,6 +66,7 @@ func (e *Evaluator) Sources(ctx context.Context, p pool.Pool) ([]sizing.Source, 
 	return sources, err
 }
 
+// evaluateSelecting is [Evaluator.Sources] without the rule for control planes.
 func (e *Evaluator) evaluateSelecting(ctx context.Context, p pool.Pool) (sources []sizing.Source, err error) {
 	booked, err := e.readBookings(ctx, p.ClusterKey())
 	if err != nil {
@@ -85,16 +86,15 @@ func (e *Evaluator) evaluateSelecting(ctx context.Context, p pool.Pool) (sources
 		if !sp.DeletionTimestamp.IsZero() {
 			continue
 		}
-		s, found := e.known[client.ObjectKeyFromObject(sp)]
-		if !found {
-			objects, err := inputs.ReadPool(ctx, e.Reader, sp)
-			if err != nil {
-				return nil, err
-			}
-			plan, errs := objects.Plan()
-			s = e.Add(objects, plan, errs)
+
+		source, err := e.evaluateOnce(ctx, sp)
+		if err != nil {
+			return nil, err
 		}
-		sources = append(sources, s.WithLeadTime(sp, lastStarts, e.Now).WithBookings(booked.Accepted, e.Now))
+
+		source = source.WithLeadTime(sp, lastStarts, e.Now)
+		source = source.WithBookings(booked.Accepted, e.Now)
+		sources = append(sources, source)
 	}
 
 	isScheduled := len(sources) > 0 || p.WasScheduled()
@@ -104,17 +104,35 @@ func (e *Evaluator) evaluateSelecting(ctx context.Context, p pool.Pool) (sources
 	return sources, nil
 }
 
+// evaluateOnce reads and evaluates a ScheduledPool, unless the result is already known.
+func (e *Evaluator) evaluateOnce(ctx context.Context, sp *v1alpha1.ScheduledPool) (sizing.Source, error) {
+	source, found := e.known[client.ObjectKeyFromObject(sp)]
+	if found {
+		return source, nil
+	}
+
+	objects, err := inputs.ReadPool(ctx, e.Reader, sp)
+	if err != nil {
+		return sizing.Source{}, err
+	}
+
+	plan, errs := objects.Plan()
+	return e.Add(objects, plan, errs), nil
+}
+
 // Decide returns the decision for a pool, for callers that do not know the manager's feature gates. The variable
 // counts if the manager has recorded it on the pool.
 func (e *Evaluator) Decide(ctx context.Context, p pool.Pool) (sizing.Decision, error) {
 	sources, err := e.Sources(ctx, p)
 	in := p.Input(sources, e.Now)
-	if err == nil && in.State.HasSchedule("") {
-		var cluster *clusterv1.Cluster
-		cluster, err = inputs.ReadCluster(ctx, e.Reader, p.GetNamespace(), p.ClusterName())
-		if cluster != nil {
-			in.Sources = e.WithVariable(sources, cluster, p)
-		}
+	followsVariable := in.State.HasSchedule("")
+	if err != nil || !followsVariable {
+		return sizing.Decide(in), err
+	}
+
+	cluster, err := inputs.ReadCluster(ctx, e.Reader, p.GetNamespace(), p.ClusterName())
+	if cluster != nil {
+		in.Sources = e.WithVariable(sources, cluster, p)
 	}
 	return sizing.Decide(in), err
 }
@@ -151,6 +169,7 @@ func (e *Evaluator) DescribeIgnoredVariable(cluster *clusterv1.Cluster, p pool.P
 		s, feature.ScheduledPools)
 }
 
+// evaluateVariable returns false if the variable is not set for the pool. An invalid one is a source with a problem.
 func (e *Evaluator) evaluateVariable(cluster *clusterv1.Cluster, p pool.Pool) (sizing.Source, bool) {
 	ref, _ := variables.PoolOf(p.Object)
 	if ref.Kind != variables.MachineDeployment {
@@ -166,7 +185,8 @@ func (e *Evaluator) evaluateVariable(cluster *clusterv1.Cluster, p pool.Pool) (s
 	}
 
 	root := field.NewPath("variable " + variables.Schedule + " of " + ref.String())
-	return sizing.SourceOfVariable(spec, root, e.Now).WithBookings(e.booked[p.ClusterKey()].Accepted, e.Now), true
+	source := sizing.SourceOfVariable(spec, root, e.Now)
+	return source.WithBookings(e.booked[p.ClusterKey()].Accepted, e.Now), true
 }
 
 // clusterBookings is the result of reading the Bookings of a Cluster.
@@ -182,6 +202,7 @@ func (e *Evaluator) Bookings(ctx context.Context, cluster client.ObjectKey) (boo
 	return booked.Set, err
 }
 
+// readBookings reads the Bookings of each Cluster only once.
 func (e *Evaluator) readBookings(ctx context.Context, cluster client.ObjectKey) (clusterBookings, error) {
 	booked, found := e.booked[cluster]
 	if found {

@@ -63,5 +63,7 @@ func (r *Reconciler) confirmInputs(ctx context.Context, o *decide.Observed) erro
 }
 
 func isSameSource(a, b sizing.Source) bool {
-	return a.Revision == b.Revision && a.Paused == b.Paused && a.State.Wants == b.State.Wants
+	return a.Revision == b.Revision &&
+		a.Paused == b.Paused &&
+		a.State.Wants == b.State.Wants
 }

@@ -67,10 +67,12 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *decide.Observed, d d
 		errs = append(errs, err)
 	}
 
+	// A stale cache is a reason to try again soon, and no failure.
 	if slices.ContainsFunc(errs, isStale) {
 		deadlines = append(deadlines, now.Add(staleRetry))
 	}
-	return ctrl.Result{RequeueAfter: requeue.After(now, deadlines...)}, errors.Join(slices.DeleteFunc(errs, isStale)...)
+	failures := slices.DeleteFunc(errs, isStale)
+	return ctrl.Result{RequeueAfter: requeue.After(now, deadlines...)}, errors.Join(failures...)
 }
 
 // limitDeletion records the drain limit on a Machine that the schedule removed, and ends an overdue step of its
@@ -101,11 +103,11 @@ func (r *Reconciler) limitDeletion(ctx context.Context, o *decide.Observed, d de
 		reason = pool.VolumeDetachTimedOutEvent
 		message = fmt.Sprintf("Machine %s is deleted although its volumes did not detach within %s. To wait longer, set deletion.nodeVolumeDetachTimeoutSeconds for the pool",
 			m.Name, limit.Policy().VolumeTimeout(m))
-	default:
+	default: // Nothing is overdue, so only the limit is recorded.
 		return deadline, r.annotate(ctx, m, desired.Annotations)
 	}
 
-	if maps.Equal(desired.Annotations, m.Annotations) {
+	if maps.Equal(desired.Annotations, m.Annotations) { // An earlier reconcile has ended the step.
 		return time.Time{}, nil
 	}
 	if err := r.confirmInputs(ctx, o); err != nil {
@@ -130,6 +132,7 @@ func removalOf(m *clusterv1.Machine, limit scaledown.DrainLimit, now time.Time) 
 			removal.TimedOut = cmp.Or(status.Message(remains.Report), "none")
 		}
 	}
+
 	removal.DrainLimit = &limit
 	return removal
 }

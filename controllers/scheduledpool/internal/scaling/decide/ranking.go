@@ -48,6 +48,7 @@ func (o *Observed) Members() (members []Member) {
 		if !m.DeletionTimestamp.IsZero() {
 			continue
 		}
+
 		state := scaledown.ShutdownOf(m)
 		if annotations.HasPaused(m) {
 			state.Pods = nil
@@ -120,12 +121,13 @@ func (o *Observed) sortByRank(members []Member, why purpose) {
 	for i := range members {
 		members[i].isCordoned = o.hasUnprotectedCordon(members[i].Machine)
 	}
+
 	slices.SortStableFunc(members, func(a, b Member) int {
 		return cmp.Or(
 			cmp.Compare(a.rank(why), b.rank(why)),
 			cmp.Compare(a.rank(forTaints), b.rank(forTaints)),
 			cmp.Compare(a.Since, b.Since),
-			cmp.Compare(len(b.Notices), len(a.Notices)),
+			cmp.Compare(len(b.Notices), len(a.Notices)), // More notices come first.
 			a.Drain.Compare(b.Drain),
 			cmp.Compare(a.worth(), b.worth()),
 		)
@@ -138,7 +140,10 @@ func (o *Observed) hasUnprotectedCordon(m *clusterv1.Machine) bool {
 		return false
 	}
 	node, known := o.CachedNode(m.Status.NodeRef.Name)
-	return known && node.Spec.Unschedulable && !shutdown.IsProtected(node)
+	if !known {
+		return false
+	}
+	return node.Spec.Unschedulable && !shutdown.IsProtected(node)
 }
 
 // worth orders the Nodes of one rank by their Pods. A cordoned Node is worth less than an empty one.
@@ -159,6 +164,7 @@ func needsCounting(members []Member, surplus int) bool {
 	if !keepsSome || !members[surplus-1].ranksByPods() {
 		return false
 	}
+
 	isKnown := func(m Member) bool { return m.rank(forTaints) != uncounted }
 	isPending := func(m Member) bool { return !isKnown(m) && m.Problem == "" }
 	return !slices.ContainsFunc(members, isKnown) || slices.ContainsFunc(members, isPending)
@@ -175,25 +181,31 @@ func (o *Observed) planMarks(replicas int32) map[string]scaledown.Shutdown {
 
 	members := o.Members()
 	o.sortByRank(members, forRemoval)
+
 	shutdowns := map[string]scaledown.Shutdown{}
-	complete := true
+	surplus := len(members) - int(replicas)
+	needsWrite := false
 	for i, m := range members {
-		isSurplus := i < len(members)-int(replicas)
+		isSurplus := i < surplus
 		isChosen := m.Stage != "" && m.Stage != scaledown.Reopening
 		acceptsPods := !m.isCordoned && !isUnusable(m.Machine)
 		goesFirst := isChosen || !acceptsPods
+
 		next := m.Shutdown
 		switch {
 		case isSurplus && goesFirst:
 			next.Stage = scaledown.Removing
-		case m.Stage == scaledown.Removing:
+		case m.Stage == scaledown.Removing: // The Machine is no longer surplus.
 			next = scaledown.Shutdown{}
 		}
+
 		shutdowns[m.Machine.Name] = next
-		complete = complete && next.Stage == m.Stage
+		if next.Stage != m.Stage {
+			needsWrite = true
+		}
 	}
 
-	if complete {
+	if !needsWrite {
 		return nil
 	}
 	return shutdowns
@@ -203,10 +215,12 @@ func (o *Observed) planMarks(replicas int32) map[string]scaledown.Shutdown {
 // already lowered. They must keep their marks and taints until then.
 func (o *Observed) pendingRemovals() map[string]scaledown.Shutdown {
 	members := o.Members()
+	surplus := len(members) - int(o.Current.Replicas)
+
 	shutdowns := map[string]scaledown.Shutdown{}
 	for _, m := range members {
 		isLeaving := m.Stage == scaledown.Removing || o.Current.Replicas == 0
-		if isLeaving && len(shutdowns) < len(members)-int(o.Current.Replicas) {
+		if isLeaving && len(shutdowns) < surplus {
 			shutdowns[m.Machine.Name] = m.Shutdown
 		}
 	}
