@@ -133,7 +133,8 @@ type Observer struct {
 
 // Observe reads a ScheduledPool's schedule and pools from the management cluster.
 func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledPool, now time.Time) (seen Observation, err error) {
-	if seen.PoolObjects, err = inputs.ReadPool(ctx, c, sp); err != nil {
+	seen.PoolObjects, err = inputs.ReadPool(ctx, c, sp)
+	if err != nil {
 		return seen, err
 	}
 	if o.causes == nil {
@@ -143,14 +144,17 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 	seen.waits = &o.waits
 	seen.causes = o.causes
 	seen.stopping = &o.stopping
+
 	evaluator := schedules.Evaluator{Reader: c, Now: now}
 	seen.plan, seen.errs = seen.Plan()
 	seen.state = evaluator.Add(seen.PoolObjects, seen.plan, seen.errs).State
 	if seen.state.Wants != schedule.Keep {
 		seen.coverage, seen.coverageChanges = seen.Shared.CoverageCondition(now)
 	}
+
 	if sp.Spec.ClusterName != "" {
-		if seen.Cluster, err = inputs.ReadCluster(ctx, c, sp.Namespace, sp.Spec.ClusterName); err != nil {
+		seen.Cluster, err = inputs.ReadCluster(ctx, c, sp.Namespace, sp.Spec.ClusterName)
+		if err != nil {
 			return seen, err
 		}
 	}
@@ -161,22 +165,33 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 	}
 
 	seen.controlPlanes = pool.DescribeControlPlanes(controlPlanes...)
+
 	o.memory.nextStatus()
-	reader := Reader{Evaluator: &evaluator, VariableEnabled: o.VariableEnabled, KnownOutage: o.KnownOutage, memory: &o.memory}
+	reader := Reader{
+		Evaluator:       &evaluator,
+		VariableEnabled: o.VariableEnabled,
+		KnownOutage:     o.KnownOutage,
+		memory:          &o.memory,
+	}
+
 	reports := ReportsOf(sp)
 	clusters := map[string]*clusterv1.Cluster{sp.Spec.ClusterName: seen.Cluster}
 	seen.pools = make([]observedPool, 0, len(matching))
 	for _, p := range matching {
 		cluster, known := clusters[p.ClusterName()]
 		if !known {
-			if cluster, err = inputs.ReadCluster(ctx, c, sp.Namespace, p.ClusterName()); err != nil {
+			cluster, err = inputs.ReadCluster(ctx, c, sp.Namespace, p.ClusterName())
+			if err != nil {
 				return seen, err
 			}
 			clusters[p.ClusterName()] = cluster
 		}
-		if cluster == nil || !cluster.DeletionTimestamp.IsZero() || !p.GetDeletionTimestamp().IsZero() {
+
+		clusterIsDeleted := cluster == nil || !cluster.DeletionTimestamp.IsZero()
+		if clusterIsDeleted || !p.GetDeletionTimestamp().IsZero() {
 			continue
 		}
+
 		observed, err := reader.observe(ctx, p, cluster)
 		if err != nil {
 			return seen, err
@@ -186,6 +201,7 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 				return seen, err
 			}
 		}
+
 		observed.hasNoControlPlane = capi.HasNoControlPlane(cluster)
 		observed.observeShard(cluster, o.WatchFilterValue)
 		observed.previous, _ = reports.Of(p)
@@ -219,6 +235,7 @@ func (r Reader) Read(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluste
 	if err != nil {
 		return v1alpha1.PoolStatus{}, 0, err
 	}
+
 	observed.previous.Outcome = previous
 	observed, report := r.measureAlone(ctx, observed)
 	return report, observed.RecheckAfter, nil
@@ -234,8 +251,13 @@ func (r Reader) measureAlone(ctx context.Context, observed observedPool) (observ
 	return seen.pools[0], seen.pools[0].report(readyCondition(seen))
 }
 
+// observe decides the size of a pool from all its schedules, and reads the progress of its Machines.
 func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluster) (observedPool, error) {
-	observed := observedPool{Pool: p, paused: annotations.IsPaused(cluster, p), unreachable: capi.IsUnreachable(cluster)}
+	observed := observedPool{
+		Pool:        p,
+		paused:      annotations.IsPaused(cluster, p),
+		unreachable: capi.IsUnreachable(cluster),
+	}
 	observed.connectionFailure = r.KnownOutage.describe(ctx, cluster)
 	if err := observed.observeTaintVariable(ctx, r.Evaluator.Reader, cluster); err != nil {
 		return observed, err
@@ -264,16 +286,23 @@ func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Clu
 
 // readLastCluster tells a ScheduledPool that has outlived its Clusters from one that matches nothing by mistake.
 func (o *Observation) readLastCluster(ctx context.Context, c client.Reader) error {
-	switch sp, last := o.ScheduledPool, o.ScheduledPool.Status.LastMatchedCluster; {
-	case len(o.pools) > 0:
+	if len(o.pools) > 0 {
 		o.lastCluster = o.pools[0].ClusterName()
-	case last != "" && (last == sp.Spec.ClusterName || sp.Status.ObservedGeneration == sp.Generation):
-		cluster, err := inputs.ReadCluster(ctx, c, sp.Namespace, last)
-		o.lastCluster = last
-		o.clustersDeleted = cluster == nil || !cluster.DeletionTimestamp.IsZero()
-		return err
+		return nil
 	}
-	return nil
+
+	// After an edit, the stored Cluster counts only if the spec names it.
+	sp := o.ScheduledPool
+	last := sp.Status.LastMatchedCluster
+	stillApplies := last == sp.Spec.ClusterName || sp.Status.ObservedGeneration == sp.Generation
+	if last == "" || !stillApplies {
+		return nil
+	}
+
+	cluster, err := inputs.ReadCluster(ctx, c, sp.Namespace, last)
+	o.lastCluster = last
+	o.clustersDeleted = cluster == nil || !cluster.DeletionTimestamp.IsZero()
+	return err
 }
 
 // WhyUnschedulableFunc explains why a Node accepts no Pods. known is false if the Node cannot be read.
@@ -292,20 +321,30 @@ func (o Observation) ExcludeUnschedulable(ctx context.Context, why WhyUnschedula
 		if read != nil {
 			p.FindCordons(func(node string) (*corev1.Node, bool) { return read(ctx, p.ClusterKey(), node) })
 		}
+
 		if p.unreachable {
 			p.ReadyNodes = 0
 		}
 		if p.Unschedulable != "" {
 			p.Unschedulable = fmt.Sprintf("%d of %d Nodes are Ready and schedulable: %s", p.ReadyNodes, p.Replicas(), p.Unschedulable)
 		}
+
 		explained[p.previous.Outcome] += max(p.decision.WantedNodes()-p.ReadyNodes, 0)
 	}
+
+	o.keepUnreadNodesMissing(explained)
+}
+
+// keepUnreadNodesMissing lowers the Ready Nodes of the pools whose Nodes cannot be read, until as many are missing as in
+// the previous outcome. explained counts those of each outcome that are already known to be missing.
+func (o Observation) keepUnreadNodesMissing(explained map[*v1alpha1.Outcome]int32) {
 	for i := range o.pools {
 		p := &o.pools[i]
 		previous := p.previous.Outcome
 		if !p.UnreadNodes || !hasMissingNodes(previous) {
 			continue
 		}
+
 		counted := min(p.ReadyNodes, p.decision.WantedNodes())
 		doubtful := min(counted, previous.MissingNodes.Count-explained[previous])
 		if doubtful > 0 {
@@ -319,7 +358,8 @@ func (o Observation) ExcludeUnschedulable(ctx context.Context, why WhyUnschedula
 // UnreadClusters returns the Clusters whose Nodes [Observation.ExcludeUnschedulable] could not read.
 func (o Observation) UnreadClusters() (unread []client.ObjectKey) {
 	for i := range o.pools {
-		if p := &o.pools[i]; p.UnreadNodes {
+		p := &o.pools[i]
+		if p.UnreadNodes {
 			unread = append(unread, p.ClusterKey())
 		}
 	}
@@ -328,8 +368,9 @@ func (o Observation) UnreadClusters() (unread []client.ObjectKey) {
 
 // obstacle returns the message of the obstacle that keeps the pool from being scaled, if it has the given reason.
 func (p observedPool) obstacle(reason string) string {
-	if o := p.decision.Obstacle; o != nil && o.Reason == reason {
-		return o.Message
+	obstacle := p.decision.Obstacle
+	if obstacle != nil && obstacle.Reason == reason {
+		return obstacle.Message
 	}
 	return ""
 }
