@@ -40,11 +40,13 @@ func (w *gatedCluster) dropUnconfirmed(ctx context.Context, node *corev1.Node, c
 	for _, change := range changes {
 		err := w.confirm(ctx, change)
 		awaitsWatch := errors.Is(err, errOutdated) && !change.hasFailingWatch // A watch that is only mute catches up soon.
-		change.isUnconfirmed = err != nil && !awaitsWatch && isPastDeadline(change.in)
+		cannotConfirm := err != nil && !awaitsWatch
+		change.isUnconfirmed = cannotConfirm && isPastDeadline(change.in)
 		if err == nil || change.isUnconfirmed {
 			confirmed = append(confirmed, change)
 			continue
 		}
+
 		reasons = errors.Join(reasons, err)
 		w.mu.Lock()
 		w.recordWrite(ctx, node, change, err)
@@ -56,7 +58,9 @@ func (w *gatedCluster) dropUnconfirmed(ctx context.Context, node *corev1.Node, c
 // isPastDeadline reports whether the Node has been gated for its whole deadline in this boot. The decision cannot tell,
 // because it stops the deadline as soon as the cached objects allow a release.
 func isPastDeadline(in gate.Input) bool {
-	return min(in.State.GatedFor(in.Now), in.Now.Sub(in.State.Startup.At)) >= in.Deadline()
+	sinceBoot := in.Now.Sub(in.State.Startup.At)
+	gatedInThisBoot := min(in.State.GatedFor(in.Now), sinceBoot)
+	return gatedInThisBoot >= in.Deadline()
 }
 
 // confirm returns an error if a change releases a Node because of cached objects that may be outdated. A watch can be

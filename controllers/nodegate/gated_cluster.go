@@ -17,7 +17,6 @@ limitations under the License.
 package nodegate
 
 import (
-	"cmp"
 	"context"
 	"sync"
 	"time"
@@ -82,11 +81,19 @@ type gatedCluster struct {
 
 func newGatedCluster(ctx context.Context, cluster client.ObjectKey, c clock.PassiveClock, gateEvents record.EventRecorder, withClient clientFunc) *gatedCluster {
 	w := &gatedCluster{
-		cluster: cluster, clock: c, withClient: withClient, gateEvents: gateEvents,
-		queue: queue.Small(c, workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay)),
-		nodes: map[string]*corev1.Node{}, written: sets.New[string](), readyNodes: sets.New[string](), cleanups: map[types.UID]error{},
+		cluster:    cluster,
+		clock:      c,
+		withClient: withClient,
+		gateEvents: gateEvents,
+		queue:      queue.Small(c, workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay)),
+		nodes:      map[string]*corev1.Node{},
+		written:    sets.New[string](),
+		readyNodes: sets.New[string](),
+		cleanups:   map[types.UID]error{},
 	}
-	w.lifetime, w.stop = context.WithCancel(ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx, "controller", ControllerName, "Cluster", cluster)))
+
+	log := ctrl.LoggerFrom(ctx, "controller", ControllerName, "Cluster", cluster)
+	w.lifetime, w.stop = context.WithCancel(ctrl.LoggerInto(ctx, log))
 	context.AfterFunc(w.lifetime, w.queue.ShutDown)
 	return w
 }
@@ -98,9 +105,13 @@ func (w *gatedCluster) setGates(cluster *clusterv1.Cluster, selections []selecti
 	defer w.writing.Unlock()
 	w.mu.Lock()
 	defer w.mu.Unlock()
+
 	var gates []*runningGate
 	for _, s := range selections {
-		g := cmp.Or(w.gateWithKey(s.key()), &runningGate{writes: map[types.UID]nodeWrites{}})
+		g := w.gateWithKey(s.key())
+		if g == nil {
+			g = &runningGate{writes: map[types.UID]nodeWrites{}}
+		}
 		g.configure(s, cluster, w.nodes, w.clock.Now())
 		gates = append(gates, g)
 	}
@@ -126,12 +137,16 @@ func (w *gatedCluster) refresh() {
 		g.synced = false
 	}
 
-	if w.conn == nil || !w.conn.nodes.Synced || !w.conn.daemonSets.Synced {
+	if w.conn == nil {
+		return
+	}
+	if !w.conn.nodes.Synced || !w.conn.daemonSets.Synced {
 		return
 	}
 
 	for name, node := range w.nodes {
-		if _, exists, _ := w.conn.nodes.Store.GetByKey(name); !exists {
+		_, exists, _ := w.conn.nodes.Store.GetByKey(name)
+		if !exists {
 			w.forgetNode(node) // It was deleted between two connections.
 		}
 	}
@@ -144,7 +159,8 @@ func (w *gatedCluster) refresh() {
 	checkTolerations(withAether(w.gates, daemonSets), w.conn.managerPod)
 	w.updateWatches()
 	for _, g := range w.gates {
-		if g.synced = w.conn.hasSynced(g); g.synced && !g.store.Initialized.Load() {
+		g.synced = w.conn.hasSynced(g)
+		if g.synced && !g.store.Initialized.Load() {
 			// maxGated and the deadline depend on the state of all Nodes, so evaluate them before the first write.
 			for _, node := range w.nodes {
 				in := w.input(g, node)
@@ -161,7 +177,7 @@ func (w *gatedCluster) refresh() {
 func (w *gatedCluster) observeNode(node *corev1.Node) {
 	previous := w.nodes[node.Name]
 	if w.written.Has(node.Name) && gate.IsOlder(node.ResourceVersion, previous.ResourceVersion) {
-		return
+		return // The watch has not caught up with this controller's own write.
 	}
 	if previous != nil && previous.UID != node.UID {
 		w.forgetNode(previous)
@@ -169,6 +185,7 @@ func (w *gatedCluster) observeNode(node *corev1.Node) {
 
 	w.written.Delete(node.Name)
 	w.nodes[node.Name] = node
+
 	if util.IsNodeReady(node) {
 		if w.readyNodes.Len() == 0 {
 			w.enqueueAll() // The cold start is over.
@@ -177,6 +194,7 @@ func (w *gatedCluster) observeNode(node *corev1.Node) {
 	} else {
 		w.readyNodes.Delete(node.Name)
 	}
+
 	for _, g := range w.gates {
 		if previous == nil || g.policy.NodeChanged(previous, node) {
 			g.observe(node, w.clock.Now())
@@ -214,7 +232,8 @@ func (w *gatedCluster) enqueueIfPeersChanged(g *runningGate) {
 		return
 	}
 	for name, node := range w.nodes {
-		if state, _ := g.store.Get(node); state.Eligible && !state.AgentReady {
+		state, _ := g.store.Get(node)
+		if state.Eligible && !state.AgentReady {
 			w.enqueue(name)
 		}
 	}
@@ -223,8 +242,14 @@ func (w *gatedCluster) enqueueIfPeersChanged(g *runningGate) {
 // input collects the facts for the decision of a synced gate about a Node. The caller must hold the lock.
 func (w *gatedCluster) input(g *runningGate, node *corev1.Node) gate.Input {
 	in := gate.Input{
-		Policy: g.policy, Node: g.view(node), Now: w.clock.Now(), Requirements: g.requirements,
-		DaemonSetMissing: len(g.notFound) > 0, NotTolerated: g.notTolerated != "", ColdStart: w.readyNodes.Len() == 0, Held: taints.IsHeld(node),
+		Policy:           g.policy,
+		Node:             g.view(node),
+		Now:              w.clock.Now(),
+		Requirements:     g.requirements,
+		DaemonSetMissing: len(g.notFound) > 0,
+		NotTolerated:     g.notTolerated != "",
+		ColdStart:        w.readyNodes.Len() == 0,
+		Held:             taints.IsHeld(node),
 	}
 
 	in.State, _ = g.store.Get(node)

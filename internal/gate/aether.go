@@ -35,9 +35,19 @@ var AetherDaemonSet = types.NamespacedName{Namespace: names.Namespace, Name: nam
 // Every taint that may be a gate's is ignored, because a gate may not have written its record yet. If such a taint
 // lasts, the guard removes Aether's taint again.
 func NeedsAetherTaint(ds *appsv1.DaemonSet, pods []corev1.Pod, node *corev1.Node) bool {
-	ready := slices.ContainsFunc(NewAgent(ds, pods).Pods, func(p Pod) bool { return p.Ready && !p.created.Before(node.CreationTimestamp.Time) })
+	if !ds.DeletionTimestamp.IsZero() || UninstallsAether(&ds.Spec.Template.Spec) {
+		return false
+	}
+
+	for _, pod := range NewAgent(ds, pods).Pods {
+		predatesNode := pod.created.Before(node.CreationTimestamp.Time)
+		if pod.Ready && !predatesNode {
+			return false
+		}
+	}
+
 	lasting := withoutTaints(node, func(t corev1.Taint) bool { return isTemporary(node, t) })
-	return !ready && ds.DeletionTimestamp.IsZero() && !UninstallsAether(&ds.Spec.Template.Spec) && ShouldRunAgent(ds, lasting)
+	return ShouldRunAgent(ds, lasting)
 }
 
 // UninstallsAether reports whether a Pod of Aether's DaemonSet runs the uninstaller instead of the agent.

@@ -45,9 +45,15 @@ func (k Key) WaitsFor(a Agent, node *corev1.Node) bool {
 	if slices.ContainsFunc(a.Pods, func(p Pod) bool { return p.bound && !p.Terminating }) {
 		return true
 	}
-	return runsOn(a.DaemonSet, node, slices.DeleteFunc(slices.Clone(node.Spec.Taints), func(t corev1.Taint) bool {
-		return t.Key != string(k) && (isTemporary(node, t) || t.Key == TaintKey)
-	}))
+
+	onlyDelaysPod := func(t corev1.Taint) bool {
+		if t.Key == string(k) {
+			return false // A Pod that this gate's own taint blocks would never start.
+		}
+		return isTemporary(node, t) || t.Key == TaintKey
+	}
+	obstacles := slices.DeleteFunc(slices.Clone(node.Spec.Taints), onlyDelaysPod)
+	return runsOn(a.DaemonSet, node, obstacles)
 }
 
 // KeySuffix is the end of the taint key of every gate.
@@ -61,27 +67,42 @@ func (k Key) ToleratedBy(pod *corev1.PodSpec) bool {
 // Blocks reports whether the taint keeps a Pod off a Node whose labels and lasting taints would allow the Pod.
 func (k Key) Blocks(pod *corev1.Pod, node *corev1.Node) bool {
 	fits, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(node)
-	return fits && !k.ToleratedBy(&pod.Spec) && toleratesAll(pod.Spec.Tolerations, lastingTaints(node))
+	if !fits || k.ToleratedBy(&pod.Spec) {
+		return false
+	}
+	return toleratesAll(pod.Spec.Tolerations, lastingTaints(node))
 }
 
 // lastingTaints returns the taints that reserve a Node for certain Pods.
 func lastingTaints(node *corev1.Node) []corev1.Taint {
-	return slices.DeleteFunc(slices.Clone(node.Spec.Taints), func(t corev1.Taint) bool {
-		return isTemporary(node, t) || t.Key == TaintKey || !blocksScheduling(&t)
-	})
+	var lasting []corev1.Taint
+	for _, t := range node.Spec.Taints {
+		goesAway := isTemporary(node, t) || t.Key == TaintKey
+		if !goesAway && blocksScheduling(&t) {
+			lasting = append(lasting, t)
+		}
+	}
+	return lasting
 }
 
 // MatchesDaemonSet reports whether an entry of a NodeGate's spec.daemonSets selects the DaemonSet. An invalid
 // selector matches nothing.
 func MatchesDaemonSet(entry v1alpha1.NodeGateDaemonSet, ds *appsv1.DaemonSet) bool {
-	return entry.Namespace == ds.Namespace && (entry.Name == ds.Name || object.Selects(entry.Selector, ds))
+	if entry.Namespace != ds.Namespace {
+		return false
+	}
+	return entry.Name == ds.Name || object.Selects(entry.Selector, ds)
 }
 
 // AffectsCluster reports whether a NodeGate selects the Cluster or reports a problem in it. A Cluster that is not
 // selected can still have the taint, for example while it is paused or while the selector is invalid.
 func AffectsCluster(g *v1alpha1.NodeGate, cluster metav1.Object) bool {
+	if g.Namespace != cluster.GetNamespace() {
+		return false
+	}
+
 	reported := slices.ContainsFunc(g.Status.Problems, func(p v1alpha1.NodeGateProblem) bool { return p.Cluster == cluster.GetName() })
-	return g.Namespace == cluster.GetNamespace() && (reported || object.Selects(&g.Spec.ClusterSelector, cluster))
+	return reported || object.Selects(&g.Spec.ClusterSelector, cluster)
 }
 
 // runsOn reports whether the DaemonSet controller would run a Pod on the Node if it had the given taints.
@@ -91,7 +112,8 @@ func runsOn(ds *appsv1.DaemonSet, node *corev1.Node, taints []corev1.Taint) bool
 		return false
 	}
 	// As in the DaemonSet controller, an invalid affinity term matches no Node and is not an error.
-	if fits, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(node); !fits {
+	fits, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(node)
+	if !fits {
 		return false
 	}
 	return len(taints) == 0 || toleratesAll(daemonPodTolerations(&pod.Spec), taints)
@@ -112,7 +134,15 @@ func toleratesAll(tolerations []corev1.Toleration, taints []corev1.Taint) bool {
 // A taint that only looks like a gate's is kept. It may last forever, and Aether's taint has no deadline.
 func WithoutTemporaryTaints(node *corev1.Node) *corev1.Node {
 	return withoutTaints(node, func(t corev1.Taint) bool {
-		return isTransient(t) || (mayBelongToGate(node, t) && (Key(t.Key).addedByGate(t) || node.Annotations[Key(t.Key).Annotation()] != ""))
+		if isTransient(t) {
+			return true
+		}
+		if !mayBelongToGate(node, t) {
+			return false
+		}
+
+		key := Key(t.Key)
+		return key.addedByGate(t) || key.hasRecord(node)
 	})
 }
 
@@ -130,12 +160,14 @@ func withoutTaints(node *corev1.Node, temporary func(corev1.Taint) bool) *corev1
 func TaintAnnotations(node *corev1.Node) map[string]string {
 	var kept metav1.ObjectMeta
 	// This annotation tells a Node's declared taints from those of gates.
-	if owned := node.Annotations[v1alpha1.AppliedTaintsAnnotation]; strings.Contains(owned, KeySuffix) {
+	owned := node.Annotations[v1alpha1.AppliedTaintsAnnotation]
+	if strings.Contains(owned, KeySuffix) {
 		metav1.SetMetaDataAnnotation(&kept, v1alpha1.AppliedTaintsAnnotation, owned)
 	}
 
 	for _, t := range node.Spec.Taints {
-		if name := Key(t.Key).Annotation(); node.Annotations[name] != "" {
+		name := Key(t.Key).Annotation()
+		if node.Annotations[name] != "" {
 			metav1.SetMetaDataAnnotation(&kept, name, node.Annotations[name])
 		}
 	}
@@ -158,13 +190,20 @@ func isTemporary(node *corev1.Node, t corev1.Taint) bool {
 
 // mayBelongToGate reports whether a NodeGate can have the key of the taint. Callers handle Aether's key themselves.
 func mayBelongToGate(node *corev1.Node, t corev1.Taint) bool {
-	return t.Key != TaintKey && strings.HasSuffix(t.Key, KeySuffix) && !isDeclared(node, t.Key)
+	looksLikeGate := t.Key != TaintKey && strings.HasSuffix(t.Key, KeySuffix)
+	return looksLikeGate && !isDeclared(node, t.Key)
 }
 
 // isTransient reports whether the taint reflects a Node condition, or a stage of the Node's start or shutdown.
 func isTransient(t corev1.Taint) bool {
-	return strings.HasPrefix(t.Key, "node.kubernetes.io/") || isUninitialized(t) ||
-		t.Key == v1alpha1.PendingTaint || t.Key == v1alpha1.ClosingTaint || t.Key == v1alpha1.PoolClosingTaint || taints.IsNotice(t.Key)
+	reflectsCondition := strings.HasPrefix(t.Key, "node.kubernetes.io/")
+	isStarting := isUninitialized(t) || t.Key == v1alpha1.PendingTaint
+	if reflectsCondition || isStarting {
+		return true
+	}
+
+	isClosing := t.Key == v1alpha1.ClosingTaint || t.Key == v1alpha1.PoolClosingTaint
+	return isClosing || taints.IsNotice(t.Key)
 }
 
 func isUninitialized(t corev1.Taint) bool {

@@ -44,7 +44,8 @@ func (k Key) ExplainBlocked(all []*appsv1.DaemonSet, nodes ...*corev1.Node) stri
 	}
 
 	slices.Sort(blocked)
-	if more := len(blocked) - maxBlockedDaemonSets; more > 0 {
+	more := len(blocked) - maxBlockedDaemonSets
+	if more > 0 {
 		blocked = append(blocked[:maxBlockedDaemonSets], fmt.Sprintf("and %d more", more))
 	}
 	return fmt.Sprintf("These DaemonSets get no Pod on a gated Node: %s. %s", strings.Join(blocked, ", "), k.TolerationAdvice())

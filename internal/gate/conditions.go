@@ -49,9 +49,16 @@ func HasCondition(node *corev1.Node, required v1alpha1.NodeGateCondition) bool {
 // unmetConditions returns the required conditions that do not count, and whether one of them has the wrong status.
 func (in Input) unmetConditions() (unmet []v1alpha1.NodeGateCondition, mismatch bool) {
 	for _, required := range in.Conditions {
-		matches := HasCondition(in.Node, required)
-		if !matches || conditionOf(in.Node, required.Type).LastHeartbeatTime.Time.Before(in.State.Startup.firstHeartbeat) {
-			unmet, mismatch = append(unmet, required), mismatch || !matches
+		if !HasCondition(in.Node, required) {
+			unmet = append(unmet, required)
+			mismatch = true
+			continue
+		}
+
+		heartbeat := conditionOf(in.Node, required.Type).LastHeartbeatTime.Time
+		isFromEarlierBoot := heartbeat.Before(in.State.Startup.firstHeartbeat)
+		if isFromEarlierBoot {
+			unmet = append(unmet, required)
 		}
 	}
 	return unmet, mismatch
@@ -59,7 +66,8 @@ func (in Input) unmetConditions() (unmet []v1alpha1.NodeGateCondition, mismatch 
 
 // ExplainCondition describes why a required condition does not count.
 func ExplainCondition(node *corev1.Node, required v1alpha1.NodeGateCondition) string {
-	switch status := conditionOf(node, required.Type).Status; {
+	status := conditionOf(node, required.Type).Status
+	switch {
 	case status == "":
 		return "The Node has no condition " + required.Type
 	case HasCondition(node, required):

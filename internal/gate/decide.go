@@ -156,6 +156,7 @@ func Decide(in Input) Decision {
 		d.State.removing = d.Remove
 		return d
 	}
+
 	if d.AddReason == "" {
 		d.RequeueAfter = Sooner(d.RequeueAfter, in.untilNextChange(d))
 	}
@@ -164,6 +165,7 @@ func Decide(in Input) Decision {
 		d.State.EventEmitted = in.State.EventEmitted
 	}
 
+	// In these phases, a Node whose agent is missing stays untainted. It counts as held open after its grace period.
 	exempt := slices.Contains([]Phase{PhaseNotTolerated, PhaseClusterOutage, PhaseNeverReady, PhaseLimitReached}, d.Phase)
 	if exempt && !d.State.MissingSince.IsZero() {
 		if remaining > 0 {
@@ -179,39 +181,51 @@ func Decide(in Input) Decision {
 // wasInUseBefore reports whether the Node ran before the gate or one of its requirements was added, and has not been
 // ready since.
 func (in Input) wasInUseBefore(s NodeState, agents []Agent) bool {
-	return (!s.EverReady && in.Predates(agents)) || (s.Startup.finished && in.hasNewRequirement(s))
+	if !s.EverReady && in.Predates(agents) {
+		return true
+	}
+	return s.Startup.finished && in.hasNewRequirement(s)
 }
 
 // needsStartupTaint reports whether the Node must have the taint regardless of the grace period and MaxGated.
 func (in Input) needsStartupTaint(d Decision) bool {
-	switch s := d.State; {
+	startup := d.State.Startup
+	switch {
 	case in.AgentRemovesTaint:
-		return s.Startup.NeedsTaint(in.Now)
-	case s.removals > 0:
+		return startup.NeedsTaint(in.Now)
+	case d.State.removals > 0:
+		return false // Someone else has removed the taint, so the grace period applies.
+	case in.Held:
+		return true // A held Node has never been open to Pods.
+	case startup.finished:
 		return false
 	default:
-		// A held Node has never been open to Pods. A start that nobody observed may have ended long ago, so a Ready
-		// status of unknown age is no reason to take the Node out of service.
-		return in.Held || (!s.Startup.finished && (d.down || !s.Startup.unobserved))
+		// A start that nobody observed may have ended long ago, so a Ready status of unknown age is no reason to take
+		// the Node out of service.
+		return d.down || !startup.unobserved
 	}
 }
 
 // decideRemoval determines whether to remove the taint from a gated Node, or when to evaluate it again.
 func (in Input) decideRemoval(d Decision) (remove bool, requeueAfter time.Duration) {
-	own := in.Key.TaintedByGate(in.Node)
-	switch {
-	case in.AgentRemovesTaint && (d.Phase != PhaseNotEligible || !own):
+	addedByGate := in.Key.TaintedByGate(in.Node)
+	guardMayRemove := addedByGate && d.Phase == PhaseNotEligible
+	if in.AgentRemovesTaint && !guardMayRemove {
 		// The guard removes only its own taint, and only if no agent will. If another controller added the taint,
 		// that controller would probably add it back.
 		return false, 0
-	case d.Phase == PhaseNotEligible:
+	}
+
+	switch d.Phase {
+	case PhaseNotEligible:
 		delay := ineligibleDelay
-		if !own && in.DaemonSetMissing && in.Exclusion(in.Node) == "" {
+		awaitsInstallation := !addedByGate && in.DaemonSetMissing
+		if awaitsInstallation && in.Exclusion(in.Node) == "" {
 			delay = missingDaemonSetDelay
 		}
 		remaining := max(d.State.IneligibleSince.Add(delay).Sub(in.Now), 0)
 		return remaining == 0, remaining
-	case d.Phase == PhaseNotTolerated || d.Phase == PhaseAgentReady || d.Phase == PhaseExpired:
+	case PhaseNotTolerated, PhaseAgentReady, PhaseExpired:
 		return true, 0
 	default:
 		return false, Sooner(RecheckInterval, in.untilNextChange(d))
@@ -224,16 +238,20 @@ func (in Input) graceEnd(s NodeState) time.Time {
 	if in.AgentRemovesTaint || s.removals == 0 {
 		return s.MissingSince.Add(in.GracePeriod)
 	}
-	return instants.Latest(s.MissingSince, s.removedAt).Add(max(in.GracePeriod, ConflictDelay(in.GracePeriod, s.removals)))
+
+	start := instants.Latest(s.MissingSince, s.removedAt)
+	period := max(in.GracePeriod, ConflictDelay(in.GracePeriod, s.removals))
+	return start.Add(period)
 }
 
 // ConflictDelay returns initial for the first conflict. It doubles with each further conflict, up to
 // MaxConflictDelay.
 func ConflictDelay(initial time.Duration, conflicts int) time.Duration {
-	for ; conflicts > 1 && initial < MaxConflictDelay; conflicts-- {
-		initial *= 2
+	delay := initial
+	for n := 1; n < conflicts && delay < MaxConflictDelay; n++ {
+		delay *= 2
 	}
-	return min(initial, MaxConflictDelay)
+	return min(delay, MaxConflictDelay)
 }
 
 // untilNextChange returns the time until the deadline passes or a Ready Pod starts to count, or zero if neither
@@ -252,8 +270,11 @@ func (in Input) untilNextChange(d Decision) (delay time.Duration) {
 
 // Sooner returns the shorter of two requeue delays, where zero means no requeue.
 func Sooner(a, b time.Duration) time.Duration {
-	if a == 0 || b == 0 {
-		return a + b
+	if a == 0 {
+		return b
+	}
+	if b == 0 {
+		return a
 	}
 	return min(a, b)
 }

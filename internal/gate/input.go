@@ -102,23 +102,35 @@ func (a Agent) IsDown() bool {
 
 // Predates reports whether the Node was created before the gate, or before the DaemonSet of one of the agents.
 func (in Input) Predates(agents []Agent) bool {
-	return in.Node.CreationTimestamp.Time.Before(in.Since) || slices.ContainsFunc(agents, func(a Agent) bool {
+	if in.Node.CreationTimestamp.Time.Before(in.Since) {
+		return true
+	}
+	return slices.ContainsFunc(agents, func(a Agent) bool {
 		return in.Node.CreationTimestamp.Before(&a.DaemonSet.CreationTimestamp)
 	})
 }
 
 // eligibleAgents returns the agents that should run on the Node.
 func (in Input) eligibleAgents() []Agent {
-	return slices.DeleteFunc(slices.Clone(in.Agents), func(a Agent) bool {
-		switch {
-		case !a.DaemonSet.DeletionTimestamp.IsZero():
-			return true
-		case in.AgentRemovesTaint:
-			return !ShouldRunAgent(a.DaemonSet, WithoutTemporaryTaints(in.Node))
-		default:
-			return !in.Key.WaitsFor(a, in.Node)
+	var eligible []Agent
+	for _, agent := range in.Agents {
+		if in.shouldRun(agent) {
+			eligible = append(eligible, agent)
 		}
-	})
+	}
+	return eligible
+}
+
+// shouldRun reports whether an agent should run on the Node.
+func (in Input) shouldRun(agent Agent) bool {
+	switch {
+	case !agent.DaemonSet.DeletionTimestamp.IsZero():
+		return false
+	case in.AgentRemovesTaint:
+		return ShouldRunAgent(agent.DaemonSet, WithoutTemporaryTaints(in.Node))
+	default:
+		return in.Key.WaitsFor(agent, in.Node)
+	}
 }
 
 // collectEvidence returns a Decision that lists what the Node waits for. Its state is updated from the current Node
@@ -127,12 +139,15 @@ func (in Input) collectEvidence(agents []Agent) (d Decision) {
 	s := in.State
 	s.HeldOpenBy = ""
 	s.EventEmitted = false
-	if s.Eligible = in.Applies(in.Node, agents); s.Eligible {
+
+	s.Eligible = in.Applies(in.Node, agents)
+	if s.Eligible {
 		d.UnmetConditions, d.down = in.unmetConditions()
 		d.Untargeted = len(agents) == 0 && !in.ConditionsOnly
 	} else {
 		agents = nil
 	}
+
 	if !s.Startup.evaluated {
 		s.Startup.evaluated = true
 		s.Startup.staleReadyAt = in.lastStaleReadyTime()
@@ -149,12 +164,21 @@ func (in Input) collectEvidence(agents []Agent) (d Decision) {
 		}
 	}
 
-	d.down = d.down || d.Untargeted || len(down) > 0
-	s.AgentReady = s.Eligible && !d.down && len(d.WaitingFor)+len(d.UnmetConditions) == 0
-	s.EverReady = s.EverReady || s.AgentReady || in.InReadyHistory || (!s.evaluated && in.failedSinceInstallation(down))
+	lacksAgent := d.Untargeted || len(down) > 0
+	d.down = d.down || lacksAgent
+	everythingCounts := len(d.WaitingFor) == 0 && len(d.UnmetConditions) == 0
+	meetsRequirements := !d.down && everythingCounts
+	s.AgentReady = s.Eligible && meetsRequirements
 	if s.AgentReady {
+		s.EverReady = true
 		s.removals = 0
 	}
+
+	wasReadyUnobserved := !s.evaluated && in.failedSinceInstallation(down)
+	if in.InReadyHistory || wasReadyUnobserved {
+		s.EverReady = true
+	}
+
 	if s.Eligible {
 		s.IneligibleSince = time.Time{}
 	} else if s.IneligibleSince.IsZero() {
@@ -247,10 +271,12 @@ func (in Input) missingSince(down []Agent) time.Time {
 		return in.Now
 	}
 
+	// This is the Node's first evaluation, so only the Pods can tell when the agents went down.
 	created := in.Node.CreationTimestamp.Time
 	since := created
 	for _, agent := range down {
-		if (len(agent.Pods) == 0 || agent.MissingCSIDriver != "") && in.Now.Sub(created) > in.GracePeriod {
+		hasNoTimestamp := len(agent.Pods) == 0 || agent.MissingCSIDriver != ""
+		if hasNoTimestamp && in.Now.Sub(created) > in.GracePeriod {
 			// The Pod or the driver may have been removed a moment ago, so allow a full grace period.
 			return in.Now
 		}

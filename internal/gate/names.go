@@ -33,6 +33,12 @@ func (n Names) isSubsetOf(other Names) bool {
 	if n == "" || n == other {
 		return true
 	}
+
 	all := strings.Split(string(other), ",")
-	return !slices.ContainsFunc(strings.Split(string(n), ","), func(name string) bool { return !slices.Contains(all, name) })
+	for name := range strings.SplitSeq(string(n), ",") {
+		if !slices.Contains(all, name) {
+			return false
+		}
+	}
+	return true
 }

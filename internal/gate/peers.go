@@ -37,8 +37,13 @@ func placementOf(node *corev1.Node) placement {
 	for _, t := range lastingTaints(node) {
 		names = append(names, t.ToString())
 	}
+
 	closing := slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == v1alpha1.ClosingTaint || t.Key == v1alpha1.PoolClosingTaint })
-	return placement{closed: closing || node.Spec.Unschedulable || IsUnreachable(node), lastingTaints: NewNames(names...)}
+	refusesPods := closing || node.Spec.Unschedulable
+	return placement{
+		closed:        refusesPods || IsUnreachable(node),
+		lastingTaints: NewNames(names...),
+	}
 }
 
 // peerCounts counts the ready Nodes that accept Pods, by their lasting taints.
@@ -46,10 +51,13 @@ type peerCounts map[Names]int
 
 // add includes a Node in the counts if delta is 1, and removes it if delta is -1.
 func (c peerCounts) add(s NodeState, delta int) {
-	if !s.AgentReady || s.nodeNotReady || s.closed {
+	acceptsPods := !s.nodeNotReady && !s.closed
+	if !s.AgentReady || !acceptsPods {
 		return
 	}
-	if c[s.lastingTaints] += delta; c[s.lastingTaints] == 0 {
+
+	c[s.lastingTaints] += delta
+	if c[s.lastingTaints] == 0 {
 		delete(c, s.lastingTaints)
 	}
 }
@@ -59,6 +67,7 @@ func (c peerCounts) add(s NodeState, delta int) {
 func (store *Store) HasReadyPeer(s NodeState) bool {
 	store.mu.Lock()
 	defer store.mu.Unlock()
+
 	for taints := range store.peers {
 		if taints.isSubsetOf(s.lastingTaints) {
 			return true
@@ -71,6 +80,7 @@ func (store *Store) HasReadyPeer(s NodeState) bool {
 func (store *Store) PeersChanged() bool {
 	store.mu.Lock()
 	defer store.mu.Unlock()
+
 	ignoreCounts := func(int, int) bool { return true }
 	if maps.EqualFunc(store.peers, store.reportedPeers, ignoreCounts) {
 		return false

@@ -45,8 +45,12 @@ type Pod struct {
 // NewPod summarizes a Pod.
 func NewPod(pod *corev1.Pod) Pod {
 	p := Pod{
-		Name: pod.Name, Ready: IsAgentReady(pod), Terminating: !pod.DeletionTimestamp.IsZero(), bound: pod.Spec.NodeName != "",
-		created: pod.CreationTimestamp.Time, since: Readiness(pod).LastTransitionTime.Time,
+		Name:        pod.Name,
+		Ready:       IsAgentReady(pod),
+		Terminating: !pod.DeletionTimestamp.IsZero(),
+		bound:       pod.Spec.NodeName != "",
+		created:     pod.CreationTimestamp.Time,
+		since:       Readiness(pod).LastTransitionTime.Time,
 	}
 	if !p.Ready {
 		p.since = lastPossibleReadyTime(pod)
@@ -58,14 +62,22 @@ func NewPod(pod *corev1.Pod) Pod {
 // NodeOf returns the name of the Node that a DaemonSet's Pod is for, even if the Pod has not been scheduled. The
 // DaemonSet controller specifies that Node in the Pod's affinity.
 func NodeOf(pod *corev1.Pod) string {
-	if affinity := pod.Spec.Affinity; pod.Spec.NodeName == "" && affinity != nil && affinity.NodeAffinity != nil {
-		for _, term := range ptr.Deref(affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution, corev1.NodeSelector{}).NodeSelectorTerms {
-			if len(term.MatchFields) == 1 && len(term.MatchFields[0].Values) == 1 {
-				return term.MatchFields[0].Values[0]
-			}
+	if pod.Spec.NodeName != "" {
+		return pod.Spec.NodeName
+	}
+
+	affinity := pod.Spec.Affinity
+	if affinity == nil || affinity.NodeAffinity == nil {
+		return ""
+	}
+
+	required := ptr.Deref(affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution, corev1.NodeSelector{})
+	for _, term := range required.NodeSelectorTerms {
+		if len(term.MatchFields) == 1 && len(term.MatchFields[0].Values) == 1 {
+			return term.MatchFields[0].Values[0]
 		}
 	}
-	return pod.Spec.NodeName
+	return ""
 }
 
 // Explain describes why an agent does not count as Ready. It also returns the Pod that the Node waits for, as
@@ -105,8 +117,10 @@ func lastPossibleReadyTime(pod *corev1.Pod) time.Time {
 		return until
 	}
 
+	// The deletionTimestamp is the end of the grace period. The Pod stopped counting when its deletion was requested.
 	requested := pod.DeletionTimestamp.Time
-	if period := pod.DeletionGracePeriodSeconds; period != nil {
+	period := pod.DeletionGracePeriodSeconds
+	if period != nil {
 		requested = requested.Add(-time.Duration(*period) * time.Second)
 	}
 	if ready.Status == corev1.ConditionTrue || requested.Before(until) {
@@ -118,7 +132,8 @@ func lastPossibleReadyTime(pod *corev1.Pod) time.Time {
 // PastFailure returns how an unready container last exited, or why the Pod could not be scheduled, or "".
 func PastFailure(pod *corev1.Pod) string {
 	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
-		if terminated := c.LastTerminationState.Terminated; !c.Ready && terminated != nil {
+		terminated := c.LastTerminationState.Terminated
+		if !c.Ready && terminated != nil {
 			return terminationMessage(c.Name, terminated)
 		}
 	}
@@ -134,7 +149,8 @@ func PastFailure(pod *corev1.Pod) string {
 // PodFailure returns the error of the first container of a Pod that cannot run, or "".
 func PodFailure(pod *corev1.Pod) string {
 	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
-		if failure := containerFailure(&c); failure != "" {
+		failure := containerFailure(&c)
+		if failure != "" {
 			return failure
 		}
 	}
@@ -143,17 +159,20 @@ func PodFailure(pod *corev1.Pod) string {
 
 // containerFailure returns the error that currently keeps a container from running, or "".
 func containerFailure(c *corev1.ContainerStatus) string {
-	waiting, terminated := c.State.Waiting, cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated)
-	switch {
-	case c.Ready || c.State.Running != nil:
+	if c.Ready || c.State.Running != nil {
 		return ""
-	case waiting != nil && waiting.Reason == "ErrImagePull":
+	}
+
+	waiting := ptr.Deref(c.State.Waiting, corev1.ContainerStateWaiting{})
+	terminated := cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated)
+	switch {
+	case waiting.Reason == "ErrImagePull":
 		return fmt.Sprintf("image %s cannot be pulled: %s", c.Image, waiting.Message)
-	case waiting != nil && waiting.Reason == "ImagePullBackOff":
+	case waiting.Reason == "ImagePullBackOff":
 		// The kubelet alternates between ErrImagePull and ImagePullBackOff. Report both with the same text.
 		_, cause, _ := strings.Cut(waiting.Message, "ErrImagePull: ")
 		return fmt.Sprintf("image %s cannot be pulled: %s", c.Image, cmp.Or(cause, waiting.Message))
-	case waiting != nil && waiting.Message != "" && waiting.Reason != "CrashLoopBackOff":
+	case waiting.Message != "" && waiting.Reason != "CrashLoopBackOff":
 		return fmt.Sprintf("container %s: %s: %s", c.Name, waiting.Reason, waiting.Message)
 	case terminated != nil && terminated.ExitCode != 0:
 		return terminationMessage(c.Name, terminated)
@@ -165,8 +184,10 @@ func containerFailure(c *corev1.ContainerStatus) string {
 func terminationMessage(container string, terminated *corev1.ContainerStateTerminated) string {
 	text := strings.TrimSpace(terminated.Message)
 	text = text[strings.LastIndex(text, "\n")+1:]
+
+	// Of a JSON log line, keep only the message and the error.
 	var logged struct{ Msg, Err string }
-	if json.Unmarshal([]byte(text), &logged) == nil {
+	if err := json.Unmarshal([]byte(text), &logged); err == nil {
 		text = logged.Msg + ": " + logged.Err
 	}
 	return fmt.Sprintf("container %s exited with code %d, %s: %s", container, terminated.ExitCode, terminated.Reason, text)

@@ -70,9 +70,13 @@ func (p Policy) Limit(nodes int) int {
 // is invalid, it returns an error and a Policy without the selector.
 func NodeGatePolicy(g *v1alpha1.NodeGate) (p Policy, err error) {
 	p = Policy{
-		Name: g.Name, Key: Key(g.Spec.Taint.Key), MaxGated: ptr.Deref(g.Spec.MaxGated, intstr.IntOrString{}),
-		GracePeriod: ptr.Deref(g.Spec.GracePeriod, metav1.Duration{}).Duration, Timeout: ptr.Deref(g.Spec.Timeout, metav1.Duration{}).Duration,
-		Conditions: g.Spec.NodeConditions, ConditionsOnly: len(g.Spec.DaemonSets) == 0 && len(g.Spec.NodeConditions) > 0,
+		Name:           g.Name,
+		Key:            Key(g.Spec.Taint.Key),
+		MaxGated:       ptr.Deref(g.Spec.MaxGated, intstr.IntOrString{}),
+		GracePeriod:    ptr.Deref(g.Spec.GracePeriod, metav1.Duration{}).Duration,
+		Timeout:        ptr.Deref(g.Spec.Timeout, metav1.Duration{}).Duration,
+		Conditions:     g.Spec.NodeConditions,
+		ConditionsOnly: len(g.Spec.DaemonSets) == 0 && len(g.Spec.NodeConditions) > 0,
 	}
 	if g.Spec.NodeSelector != nil {
 		p.NodeSelector, err = metav1.LabelSelectorAsSelector(g.Spec.NodeSelector)
@@ -85,9 +89,13 @@ func (p Policy) Deadline() time.Duration { return cmp.Or(p.Timeout, OutageDelay)
 
 // Exclusion explains why the user has excluded a Node from a NodeGate, or returns "".
 func (p Policy) Exclusion(node *corev1.Node) string {
+	if p.AgentRemovesTaint {
+		return "" // Aether's guard has no exclusions.
+	}
+
+	skipped := node.Annotations[v1alpha1.SkipGatesAnnotation]
 	isThisGate := func(name string) bool { return strings.TrimSpace(name) == p.Name }
-	switch skipped := node.Annotations[v1alpha1.SkipGatesAnnotation]; {
-	case p.AgentRemovesTaint:
+	switch {
 	case skipped != "" && slices.ContainsFunc(strings.Split(skipped, ","), isThisGate):
 		return "the Node's annotation " + v1alpha1.SkipGatesAnnotation + " names the NodeGate"
 	case p.NodeSelector != nil && !p.NodeSelector.Matches(labels.Set(node.Labels)):
@@ -98,14 +106,24 @@ func (p Policy) Exclusion(node *corev1.Node) string {
 
 // Applies reports whether the gate applies to a Node on which the given agents should run.
 func (p Policy) Applies(node *corev1.Node, agents []Agent) bool {
-	return (len(agents) > 0 || p.NodeSelector != nil || p.ConditionsOnly) && p.Exclusion(node) == ""
+	appliesWithoutAgents := p.NodeSelector != nil || p.ConditionsOnly
+	isCandidate := len(agents) > 0 || appliesWithoutAgents
+	return isCandidate && p.Exclusion(node) == ""
 }
 
 // NodeChanged is like the function [NodeChanged], but also considers the fields that only a NodeGate reads.
 func (p Policy) NodeChanged(before, after *corev1.Node) bool {
-	return NodeChanged(before, after) || IsUnreachable(before) != IsUnreachable(after) || before.Spec.Unschedulable != after.Spec.Unschedulable ||
-		before.Annotations[v1alpha1.SkipGatesAnnotation] != after.Annotations[v1alpha1.SkipGatesAnnotation] ||
-		slices.ContainsFunc(p.Conditions, func(c v1alpha1.NodeGateCondition) bool {
-			return conditionOf(before, c.Type) != conditionOf(after, c.Type)
-		})
+	if NodeChanged(before, after) {
+		return true
+	}
+
+	availabilityChanged := IsUnreachable(before) != IsUnreachable(after) || before.Spec.Unschedulable != after.Spec.Unschedulable
+	skippedGatesChanged := before.Annotations[v1alpha1.SkipGatesAnnotation] != after.Annotations[v1alpha1.SkipGatesAnnotation]
+	if availabilityChanged || skippedGatesChanged {
+		return true
+	}
+
+	return slices.ContainsFunc(p.Conditions, func(c v1alpha1.NodeGateCondition) bool {
+		return conditionOf(before, c.Type) != conditionOf(after, c.Type)
+	})
 }

@@ -58,6 +58,9 @@ func (k Key) Annotation() string {
 	return v1alpha1.NodeGateRecordAnnotationPrefix + hex.EncodeToString(sum[:5])
 }
 
+// hasRecord reports whether the Node has the record of a NodeGate with this key.
+func (k Key) hasRecord(node *corev1.Node) bool { return node.Annotations[k.Annotation()] != "" }
+
 // RemoveRecord removes the record of a NodeGate with this key from the Node.
 func (k Key) RemoveRecord(node *corev1.Node) { delete(node.Annotations, k.Annotation()) }
 
@@ -71,24 +74,47 @@ func (k Key) WasReady(node *corev1.Node) bool {
 // Record returns the record that the Node should have after a NodeGate's decision, or "" if it needs none. A Node
 // gets a record only when it has to wait, so neither a new gate nor an upgrade writes healthy Nodes.
 func (in Input) Record(d Decision) string {
-	tainted, s := d.AddReason != "" || in.Key.Tainted(in.Node), d.State.Startup
-	waiting := (d.Phase == PhaseColdStart && !s.finished) || (s.expired && (d.State.EverReady || !in.Predates(in.Agents)))
-	if !tainted && !waiting && in.Node.Annotations[in.Key.Annotation()] == "" {
+	tainted := d.AddReason != "" || in.Key.Tainted(in.Node)
+	hasToWait := tainted || in.waitsWithoutTaint(d)
+	if !hasToWait && !in.Key.hasRecord(in.Node) {
 		return ""
 	}
 	return d.State.encode(tainted && !d.Remove)
 }
 
+// waitsWithoutTaint reports whether a Node has a wait to remember even if it has no taint: it is starting during a cold
+// start, or its deadline has passed. The deadline of a Node that predates the gate and has never been ready does not count.
+func (in Input) waitsWithoutTaint(d Decision) bool {
+	if d.Phase == PhaseColdStart && !d.State.Startup.finished {
+		return true
+	}
+	if !d.State.Startup.expired {
+		return false
+	}
+	return d.State.EverReady || !in.Predates(in.Agents)
+}
+
+// encode returns the record for this state. tainted is whether the Node has the taint after the decision.
 func (s NodeState) encode(tainted bool) string {
-	stored, start := func(t time.Time) time.Time { return t.UTC().Truncate(time.Second) }, s.Startup
-	r := record{BootID: s.bootID, ReadyWith: s.readyWith, FirstHeartbeat: stored(start.firstHeartbeat), Expired: start.expired, BlockedPods: start.BlockedPods}
+	stored := func(t time.Time) time.Time { return t.UTC().Truncate(time.Second) }
+	start := s.Startup
+
+	r := record{
+		BootID:         s.bootID,
+		ReadyWith:      s.readyWith,
+		FirstHeartbeat: stored(start.firstHeartbeat),
+		Expired:        start.expired,
+		BlockedPods:    start.BlockedPods,
+	}
 	if !start.finished {
 		r.StartedAt = stored(start.At)
 		r.Rebooted = start.Reason == ReasonReboot
 		r.StaleReadyAt = stored(start.staleReadyAt)
 	}
+
 	// A failure is recorded only with the taint, so that a rolling update writes no Node.
-	if (tainted || !start.finished) && !start.expired {
+	isWaiting := tainted || !start.finished
+	if isWaiting && !start.expired {
 		r.WaitingSince = stored(start.since)
 		r.PausedAt = stored(start.pausedAt)
 	}
@@ -97,8 +123,13 @@ func (s NodeState) encode(tainted bool) string {
 
 // restore sets the state of a newly observed Node from its record. It ignores a missing or invalid record.
 func (s *NodeState) restore(text string) {
+	if text == "" {
+		return
+	}
+
 	var r record
-	if text == "" || json.Unmarshal([]byte(text), &r) != nil || !r.canBeStored() {
+	err := json.Unmarshal([]byte(text), &r)
+	if err != nil || !r.canBeStored() {
 		return
 	}
 
@@ -108,8 +139,13 @@ func (s *NodeState) restore(text string) {
 	s.Startup.evaluated = true
 	s.Startup.staleReadyAt = r.StaleReadyAt
 	s.Startup.wait = wait{
-		restored: true, finished: r.StartedAt.IsZero(), expired: r.Expired,
-		since: r.WaitingSince, pausedAt: r.PausedAt, firstHeartbeat: r.FirstHeartbeat, BlockedPods: r.BlockedPods,
+		restored:       true,
+		finished:       r.StartedAt.IsZero(),
+		expired:        r.Expired,
+		since:          r.WaitingSince,
+		pausedAt:       r.PausedAt,
+		firstHeartbeat: r.FirstHeartbeat,
+		BlockedPods:    r.BlockedPods,
 	}
 
 	if !r.StartedAt.IsZero() {

@@ -138,18 +138,25 @@ type Store struct {
 func (store *Store) Observe(key Key, node *corev1.Node, now time.Time) {
 	store.mu.Lock()
 	defer store.mu.Unlock()
+
 	s := store.nodes[node.Name]
 	known := s.UID == node.UID
 	boot := node.Status.NodeInfo.BootID
 	if !known {
-		s = NodeState{UID: node.UID, bootID: boot, Startup: Startup{At: node.CreationTimestamp.Time, Reason: ReasonNewNode}}
+		s = NodeState{
+			UID:     node.UID,
+			bootID:  boot,
+			Startup: Startup{At: node.CreationTimestamp.Time, Reason: ReasonNewNode},
+		}
 		if store.Initialized.Load() {
 			s.Startup.At = now
 		}
 		s.restore(node.Annotations[key.Annotation()])
 	}
 
-	unobserved := !known && (s.Startup.restored || now.Sub(s.Startup.At) > startupWindow)
+	startedEarlier := s.Startup.restored || now.Sub(s.Startup.At) > startupWindow
+	unobserved := !known && startedEarlier
+
 	// A Node can be created before its kubelet reports a boot ID. The first boot ID is not a reboot.
 	rebooted := boot != s.bootID && s.bootID != ""
 	if rebooted {
@@ -162,10 +169,13 @@ func (store *Store) Observe(key Key, node *corev1.Node, now time.Time) {
 
 	s.bootID = boot
 	s.Startup.unobserved = s.Startup.unobserved || unobserved
+
+	// A version from before this replica's own write lacks the taint, although nobody has removed it.
 	outdated := IsOlder(node.ResourceVersion, s.WrittenVersion)
 	if !outdated {
 		s.WrittenVersion = ""
 	}
+
 	if s.off {
 		s.onSince = now
 	}
@@ -173,6 +183,7 @@ func (store *Store) Observe(key Key, node *corev1.Node, now time.Time) {
 	s.off = IsUnreachable(node)
 	s.nodeNotReady = HasNotReadyTaint(node)
 	s.placement = placementOf(node)
+
 	switch {
 	case key.Tainted(node):
 		s.Startup.tainted = true
@@ -180,7 +191,8 @@ func (store *Store) Observe(key Key, node *corev1.Node, now time.Time) {
 			s.GatedSince = cmp.Or(key.TaintedSince(node, known, now), now)
 		}
 	case !outdated && !s.GatedSince.IsZero():
-		if !s.removing && !rebooted {
+		removedByOthers := !s.removing && !rebooted
+		if removedByOthers {
 			s.removals++
 			s.removedAt = now
 		}
@@ -225,7 +237,9 @@ func (store *Store) set(node string, s NodeState) {
 func (store *Store) Forget(node *corev1.Node) {
 	store.mu.Lock()
 	defer store.mu.Unlock()
-	if s := store.nodes[node.Name]; s.UID == node.UID {
+
+	s := store.nodes[node.Name]
+	if s.UID == node.UID {
 		store.set(node.Name, NodeState{})
 		delete(store.nodes, node.Name)
 	}
@@ -235,7 +249,9 @@ func (store *Store) Forget(node *corev1.Node) {
 func (store *Store) Update(node *corev1.Node, change func(*NodeState)) {
 	store.mu.Lock()
 	defer store.mu.Unlock()
-	if s, found := store.nodes[node.Name]; found && s.UID == node.UID {
+
+	s, found := store.nodes[node.Name]
+	if found && s.UID == node.UID {
 		change(&s)
 		store.set(node.Name, s)
 	}
@@ -254,18 +270,24 @@ func (s *NodeState) ForgetTaint() {
 func (store *Store) Summarize(policy Policy, now time.Time) (_ Counts, clusterOutage bool) {
 	store.mu.Lock()
 	defer store.mu.Unlock()
-	if !policy.AgentRemovesTaint || store.counts.Nodes < outageMinNodes || store.counts.ReadyNodes > 0 {
+
+	allAgentsDown := store.counts.Nodes >= outageMinNodes && store.counts.ReadyNodes <= 0
+	if !policy.AgentRemovesTaint || !allAgentsDown {
 		store.noAgentSince = time.Time{}
-	} else if store.noAgentSince.IsZero() {
+		return store.counts, false
+	}
+
+	if store.noAgentSince.IsZero() {
 		store.noAgentSince = now
 	}
-	return store.counts, !store.noAgentSince.IsZero() && now.Sub(store.noAgentSince) >= OutageDelay
+	return store.counts, now.Sub(store.noAgentSince) >= OutageDelay
 }
 
 // Get returns a Node's state. It returns false if no Node with this name and UID has been observed.
 func (store *Store) Get(node *corev1.Node) (NodeState, bool) {
 	store.mu.Lock()
 	defer store.mu.Unlock()
+
 	s, found := store.nodes[node.Name]
 	return s, found && s.UID == node.UID
 }
@@ -281,7 +303,11 @@ func (s NodeState) WaitingSince() time.Time {
 
 // GatedFor returns the time that has passed since [NodeState.WaitingSince], or zero.
 func (s NodeState) GatedFor(now time.Time) time.Duration {
-	return max(now.Sub(cmp.Or(s.WaitingSince(), now)), 0) // Clock skew can put the taint's timestamp in the future.
+	since := s.WaitingSince()
+	if since.IsZero() {
+		return 0
+	}
+	return max(now.Sub(since), 0) // Clock skew can put the taint's timestamp in the future.
 }
 
 // GatedStats returns the number of Nodes with the startup taint and their longest [NodeState.GatedFor]. The
@@ -289,13 +315,15 @@ func (s NodeState) GatedFor(now time.Time) time.Duration {
 func (store *Store) GatedStats(now time.Time) (nodes int, longest time.Duration, held map[Phase]int) {
 	store.mu.Lock()
 	defer store.mu.Unlock()
+
 	held = map[Phase]int{}
 	for _, s := range store.nodes {
 		if s.GatedSince.IsZero() {
 			held[s.HeldOpenBy]++
 			continue
 		}
-		nodes, longest = nodes+1, max(longest, s.GatedFor(now))
+		nodes++
+		longest = max(longest, s.GatedFor(now))
 	}
 	return nodes, longest, held
 }
@@ -305,6 +333,7 @@ func (store *Store) GatedStats(now time.Time) (nodes int, longest time.Duration,
 func (store *Store) CompareAndSwap(node string, before, after NodeState) (swapped bool) {
 	store.mu.Lock()
 	defer store.mu.Unlock()
+
 	if store.nodes[node] != before {
 		return false
 	}

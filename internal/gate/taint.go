@@ -68,12 +68,15 @@ func (k Key) TaintedByGate(node *corev1.Node) bool {
 // TaintedByNodeGate reports whether the Node has a startup taint that a NodeGate added. With Aether's key, only the
 // NodeGate's record tells that taint from the guard's.
 func (k Key) TaintedByNodeGate(node *corev1.Node) bool {
-	hasRecord := node.Annotations[k.Annotation()] != ""
-	return k.TaintedByGate(node) && (k != Aether || hasRecord)
+	if k == Aether && !k.hasRecord(node) {
+		return false
+	}
+	return k.TaintedByGate(node)
 }
 
 func (k Key) addedByGate(t corev1.Taint) bool {
-	return k.Matches(t) && t.Effect == TaintEffect && t.TimeAdded != nil
+	hasFormOfGate := t.Effect == TaintEffect && t.TimeAdded != nil
+	return k.Matches(t) && hasFormOfGate
 }
 
 // AddTaint returns a function that adds the startup taint to a Node, unless the Node already has it.

@@ -67,9 +67,11 @@ func IsInitializing(node *corev1.Node) bool {
 func Judge(in Input, paused bool) Verdict {
 	d := Decide(in)
 	tainted := in.Key.Tainted(in.Node)
-	satisfied := d.Phase == PhaseAgentReady || d.Phase == PhaseNotEligible || d.Phase == PhaseNotTolerated
+	satisfied := slices.Contains([]Phase{PhaseAgentReady, PhaseNotEligible, PhaseNotTolerated}, d.Phase)
+	awaitsAgent := !paused && !satisfied
+
 	switch {
-	case tainted && (paused || satisfied):
+	case tainted && !awaitsAgent:
 		return Verdict{Lingering, fmt.Sprintf("NodeGate %s has not removed the taint %s. Check the status of the NodeGate", in.Name, in.Key)}
 	case tainted:
 		return Verdict{Gated, fmt.Sprintf("NodeGate %s keeps new Pods off the Node with the taint %s", in.Name, in.Key)}

@@ -54,29 +54,39 @@ func (w wait) Waited(now time.Time) time.Duration {
 
 // trackWait updates whether the Node is starting, and the progress of its deadline.
 func (in Input) trackWait(s *NodeState, agents []Agent) {
-	if s.AgentReady || (s.EverReady && s.readyWith == "") {
+	lacksReadyWith := s.EverReady && s.readyWith == ""
+	if s.AgentReady || lacksReadyWith {
 		s.readyWith = in.Requirements
 	}
-	if s.sources = 0; s.Eligible {
+
+	s.sources = 0
+	if s.Eligible {
 		s.sources = 1 + len(agents)
 	}
 
-	w, recent := &s.Startup.wait, in.Now.Before(s.Startup.At.Add(in.Deadline()))
-	unknown := !in.State.evaluated && !w.restored
-	switch {
-	case s.AgentReady:
+	w := &s.Startup.wait
+	if s.AgentReady {
 		*w = wait{finished: true}
 		return
-	case !s.Eligible || in.NotTolerated:
-		*w = wait{finished: w.finished || !s.Eligible || !recent, firstHeartbeat: w.firstHeartbeat}
+	}
+
+	startedRecently := in.Now.Before(s.Startup.At.Add(in.Deadline()))
+	if !s.Eligible || in.NotTolerated {
+		// The gate does not hold this Node, so its deadline is discarded.
+		mayStillBeStarting := s.Eligible && startedRecently
+		*w = wait{finished: w.finished || !mayStillBeStarting, firstHeartbeat: w.firstHeartbeat}
 		return
-	case unknown:
-		w.finished = !recent
-	case recent && s.sources > in.State.sources && (in.State.evaluated || !s.EverReady) && !in.hasNewRequirement(*s):
+	}
+
+	hasNoHistory := !in.State.evaluated && !w.restored
+	switch {
+	case hasNoHistory:
+		w.finished = !startedRecently
+	case startedRecently && in.hasBecomeTargeted(*s):
 		w.finished = false // A label that arrives soon after the start is a part of the start.
 	}
 
-	if unknown && !s.GatedSince.IsZero() {
+	if hasNoHistory && !s.GatedSince.IsZero() {
 		w.since = instants.Latest(s.Startup.At, s.GatedSince)
 	}
 
@@ -98,6 +108,15 @@ func (in Input) trackWait(s *NodeState, agents []Agent) {
 	w.expired = w.expired || overdue
 }
 
+// hasBecomeTargeted reports whether the gate, or one more of its DaemonSets, has begun to apply to the Node since the
+// previous evaluation. A requirement that the gate itself has gained does not count.
+func (in Input) hasBecomeTargeted(s NodeState) bool {
+	if !in.State.evaluated && s.EverReady {
+		return false // The Node's record does not say what applied to it when it was ready.
+	}
+	return s.sources > in.State.sources && !in.hasNewRequirement(s)
+}
+
 // runClock starts, pauses or resumes the deadline.
 func (w *wait) runClock(now time.Time, paused bool) {
 	if w.since.IsZero() || w.since.After(now) {
@@ -114,7 +133,8 @@ func (w *wait) runClock(now time.Time, paused bool) {
 
 // untilDeadline returns when to check a Node's deadline again, or zero if it is not running.
 func (in Input) untilDeadline(s Startup) time.Duration {
-	if s.since.IsZero() || !s.pausedAt.IsZero() || s.expired {
+	clockRuns := !s.since.IsZero() && s.pausedAt.IsZero()
+	if !clockRuns || s.expired {
 		return 0
 	}
 	return max(in.Deadline()-s.Waited(in.Now), 0)
