@@ -76,11 +76,14 @@ func trimPod(in any) (any, error) {
 	if !ok {
 		return in, nil
 	}
+
 	kept := &corev1.Pod{ObjectMeta: pod.ObjectMeta, Spec: corev1.PodSpec{NodeName: pod.Spec.NodeName}}
 	kept.Labels = nil
 	kept.Annotations = nil
 	kept.ManagedFields = nil
-	if ready := gate.Readiness(pod); ready.Type != "" {
+
+	ready := gate.Readiness(pod)
+	if ready.Type != "" {
 		kept.Status.Conditions = []corev1.PodCondition{{Type: ready.Type, Status: ready.Status, LastTransitionTime: ready.LastTransitionTime}}
 	}
 	return kept, nil

@@ -88,18 +88,27 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err != nil || in == nil {
 		return ctrl.Result{}, err
 	}
+
 	if d.AddReason != "" || d.Remove {
-		if remaining := standbyWait(d, in.Now); remaining > 0 && !r.isLeader() {
+		remaining := standbyWait(d, in.Now)
+		if remaining > 0 && !r.isLeader() {
 			return ctrl.Result{RequeueAfter: remaining}, nil
 		}
-		if d, err = r.updateTaint(ctx, in, d.AddReason); err != nil {
+		d, err = r.updateTaint(ctx, in, d.AddReason)
+		if err != nil {
 			return ctrl.Result{}, client.IgnoreNotFound(err)
 		}
 	}
 
-	emitEvent := d.State.HeldOpenBy != "" && !d.State.EventEmitted && r.isLeader()
-	d.State.EventEmitted = d.State.EventEmitted || emitEvent
-	if r.store.CompareAndSwap(in.Node.Name, in.State, d.State) && emitEvent {
+	// The leader reports once that a Node is held open. If the state cannot be stored, the next reconcile reports it.
+	isUnreported := d.State.HeldOpenBy != "" && !d.State.EventEmitted
+	emitEvent := isUnreported && r.isLeader()
+	if emitEvent {
+		d.State.EventEmitted = true
+	}
+
+	stored := r.store.CompareAndSwap(in.Node.Name, in.State, d.State)
+	if stored && emitEvent {
 		r.recorder.Event(in.Node, corev1.EventTypeWarning, HeldOpenEvent, explain(*in, d))
 	}
 	return ctrl.Result{RequeueAfter: d.RequeueAfter}, nil
@@ -110,6 +119,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 func (r *Reconciler) initialize(ctx context.Context) error {
 	r.initMu.Lock()
 	defer r.initMu.Unlock()
+
 	if r.store.Initialized.Load() {
 		return nil
 	}
@@ -138,11 +148,12 @@ func (r *Reconciler) evaluate(ctx context.Context, name string) (*gate.Input, ga
 		return nil, gate.Decision{}, client.IgnoreNotFound(err)
 	}
 
-	var observed bool
-	if in.State, observed = r.store.Get(in.Node); !observed {
+	state, observed := r.store.Get(in.Node)
+	if !observed {
 		return nil, gate.Decision{}, nil // The Node's pending watch event triggers another reconcile.
 	}
 
+	in.State = state
 	in.InReadyHistory = r.history.has(in.Node.UID)
 	d := gate.Decide(*in)
 	if d.State.EverReady && in.Predates(in.Agents) {
@@ -180,8 +191,10 @@ func (r *Reconciler) readNodeAndPods(ctx context.Context, reader client.Reader, 
 
 	in.Node = node
 	in.Agents = nil
+
 	ds := &appsv1.DaemonSet{}
-	switch err := r.client.Get(ctx, client.ObjectKey{Namespace: agent.Namespace, Name: agent.Name}, ds); {
+	err := r.client.Get(ctx, client.ObjectKey{Namespace: agent.Namespace, Name: agent.Name}, ds)
+	switch {
 	case err == nil:
 		in.Agents = []gate.Agent{gate.NewAgent(ds, pods.Items)}
 	case !apierrors.IsNotFound(err):
@@ -209,8 +222,10 @@ func (r *Reconciler) updateTaint(ctx context.Context, in *gate.Input, cause gate
 			d = gate.Decision{State: in.State}
 			return nil // The Node was recreated. Its own watch events trigger a reconcile.
 		}
+
 		r.loadCounts(in)
-		switch d = gate.Decide(*in); {
+		d = gate.Decide(*in)
+		switch {
 		case d.Remove:
 			updated, err = taints.Write(ctx, r.client, in.Node, agent.GuardName, gate.Aether.RemoveOwnTaint)
 		case d.AddReason != "":
@@ -218,8 +233,11 @@ func (r *Reconciler) updateTaint(ctx context.Context, in *gate.Input, cause gate
 		}
 		return err
 	})
+	if err != nil {
+		return d, err
+	}
+
 	switch {
-	case err != nil:
 	case d.Remove:
 		r.recorder.Event(in.Node, corev1.EventTypeNormal, AgentNotMeantEvent, explain(*in, d))
 		ctrl.LoggerFrom(ctx).Info("Removed the startup taint", "details", explain(*in, d))
@@ -229,7 +247,7 @@ func (r *Reconciler) updateTaint(ctx context.Context, in *gate.Input, cause gate
 		r.recorder.Event(in.Node, corev1.EventTypeWarning, AgentNotReadyEvent, explain(*in, d))
 		ctrl.LoggerFrom(ctx).Info("Added the startup taint", "reason", d.AddReason, "details", explain(*in, d))
 	}
-	return d, err
+	return d, nil
 }
 
 // Ready is a readiness check that passes once the guard has evaluated all Nodes. It keeps a rolling

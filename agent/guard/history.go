@@ -100,20 +100,25 @@ func (r *Reconciler) syncHistory(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+
 		nodes := &corev1.NodeList{}
 		if err := r.client.List(ctx, nodes); err != nil {
 			return fmt.Errorf("listing Nodes: %w", err)
 		}
+
 		uids := sets.New[string]()
 		for i := range nodes.Items {
-			if uid := nodes.Items[i].UID; r.history.has(uid) {
+			uid := nodes.Items[i].UID
+			if r.history.has(uid) {
 				uids.Insert(string(uid))
 			}
 		}
+
 		data := strings.Join(sets.List(uids), "\n")
 		if data == stored.Data[historyDataKey] {
 			return nil
 		}
+
 		// Use server-side apply, so that RBAC can limit the guard to this one ConfigMap. resourceNames cannot
 		// restrict a plain create request.
 		desired := corev1ac.ConfigMap(historyConfigMap.Name, historyConfigMap.Namespace).
@@ -131,7 +136,8 @@ func (r *Reconciler) syncHistory(ctx context.Context) error {
 // Node.
 func (r *Reconciler) runHistorySync(ctx context.Context, q queue) {
 	const notSynced = -1
-	syncedSize, elected := notSynced, r.elected
+	syncedSize := notSynced
+	elected := r.elected
 	ticker := r.Clock.NewTicker(historySyncInterval)
 	defer ticker.Stop()
 	for {
@@ -140,9 +146,11 @@ func (r *Reconciler) runHistorySync(ctx context.Context, q queue) {
 			return
 		case <-elected:
 			// The previous leader may have stored more Nodes after this replica read the ConfigMap.
-			syncedSize, elected = notSynced, nil
-		case <-ticker.C():
+			syncedSize = notSynced
+			elected = nil // The channel stays closed, so stop selecting it.
+		case <-ticker.C(): // Check whether the list has grown.
 		}
+
 		size := r.history.size()
 		if size == syncedSize {
 			continue
@@ -152,6 +160,7 @@ func (r *Reconciler) runHistorySync(ctx context.Context, q queue) {
 		} else {
 			syncedSize = size
 		}
+
 		if r.history.size() > size {
 			// The ConfigMap listed more Nodes that once had a Ready agent. Re-evaluate, because those Nodes must be
 			// tainted if their agent is now missing.

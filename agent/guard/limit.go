@@ -38,7 +38,8 @@ func (s Share) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 // UnmarshalText parses a non-negative number or a percentage.
 func (s *Share) UnmarshalText(text []byte) error {
 	parsed := Share{intstr.Parse(string(text))}
-	if n, err := intstr.GetScaledValueFromIntOrPercent(&parsed.IntOrString, 100, true); err != nil || n < 0 {
+	n, err := intstr.GetScaledValueFromIntOrPercent(&parsed.IntOrString, 100, true)
+	if err != nil || n < 0 {
 		return fmt.Errorf("must be a number of Nodes, such as 2, or a percentage, such as 20%%")
 	}
 	*s = parsed

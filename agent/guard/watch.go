@@ -61,11 +61,12 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 	// Use the core/v1 recorder. The events.k8s.io recorder merges similar Events into a series and keeps
 	// only the first message.
 	r.recorder = mgr.GetEventRecorderFor(agent.GuardName)
-	if err := mgr.GetFieldIndexer().IndexField(ctx, &corev1.Pod{}, nodeNameField, func(o client.Object) []string {
-		return []string{o.(*corev1.Pod).Spec.NodeName}
-	}); err != nil {
+
+	nodeNameOf := func(o client.Object) []string { return []string{o.(*corev1.Pod).Spec.NodeName} }
+	if err := mgr.GetFieldIndexer().IndexField(ctx, &corev1.Pod{}, nodeNameField, nodeNameOf); err != nil {
 		return fmt.Errorf("indexing Pods by Node: %w", err)
 	}
+
 	return ctrl.NewControllerManagedBy(mgr).
 		Named("guard").
 		WithOptions(controller.Options{
@@ -109,17 +110,20 @@ func (r *Reconciler) nodeSource(c cache.Cache) source.Source {
 		r.store.Observe(gate.Aether, node, r.Clock.Now())
 		q.Add(requestFor(node.Name))
 	}
-	return source.Kind(c, &corev1.Node{}, handler.TypedFuncs[*corev1.Node, reconcile.Request]{
+	handlers := handler.TypedFuncs[*corev1.Node, reconcile.Request]{
 		CreateFunc: func(_ context.Context, e event.TypedCreateEvent[*corev1.Node], q queue) { observe(e.Object, q) },
 		UpdateFunc: func(_ context.Context, e event.TypedUpdateEvent[*corev1.Node], q queue) { observe(e.ObjectNew, q) },
 		DeleteFunc: func(_ context.Context, e event.TypedDeleteEvent[*corev1.Node], _ queue) { r.store.Forget(e.Object) },
-	}, predicate.TypedFuncs[*corev1.Node]{UpdateFunc: func(e event.TypedUpdateEvent[*corev1.Node]) bool {
+	}
+
+	isRelevant := func(e event.TypedUpdateEvent[*corev1.Node]) bool {
 		// After the guard taints a Node, accept every update until the watch has caught up with that write. An
 		// interrupted watch can miss both the addition and the removal of the taint, and the guard would otherwise
 		// keep counting the Node as tainted.
 		known, _ := r.store.Get(e.ObjectNew)
 		return nodeChanged(e.ObjectOld, e.ObjectNew) || known.WrittenVersion != ""
-	}})
+	}
+	return source.Kind(c, &corev1.Node{}, handlers, predicate.TypedFuncs[*corev1.Node]{UpdateFunc: isRelevant})
 }
 
 // nodeChanged reports whether an update of a cached Node can change a decision. The cache keeps only the annotations
@@ -141,12 +145,15 @@ func (r *Reconciler) podSource(c cache.Cache) source.Source {
 
 // daemonSetSource enqueues all Nodes when the agent DaemonSet is created or deleted, or its spec changes.
 func (r *Reconciler) daemonSetSource(c cache.Cache) source.Source {
-	return source.Kind(c, &appsv1.DaemonSet{}, handler.TypedEnqueueRequestsFromMapFunc(
-		func(ctx context.Context, _ *appsv1.DaemonSet) []reconcile.Request { return r.allNodeRequests(ctx) },
-	), predicate.TypedFuncs[*appsv1.DaemonSet]{UpdateFunc: func(e event.TypedUpdateEvent[*appsv1.DaemonSet]) bool {
+	enqueueAll := handler.TypedEnqueueRequestsFromMapFunc(func(ctx context.Context, _ *appsv1.DaemonSet) []reconcile.Request {
+		return r.allNodeRequests(ctx)
+	})
+
+	specChanged := func(e event.TypedUpdateEvent[*appsv1.DaemonSet]) bool {
 		// Setting deletionTimestamp also increments the generation.
 		return e.ObjectOld.UID != e.ObjectNew.UID || e.ObjectOld.Generation != e.ObjectNew.Generation
-	}})
+	}
+	return source.Kind(c, &appsv1.DaemonSet{}, enqueueAll, predicate.TypedFuncs[*appsv1.DaemonSet]{UpdateFunc: specChanged})
 }
 
 // enqueueAllWhenElected enqueues all Nodes when this replica becomes the leader, so that it performs

@@ -82,7 +82,10 @@ func (t *Teller) poll(ctx context.Context, now time.Time) {
 		t.since = now
 		t.emittedAt = time.Time{}
 	}
-	if result == "" || now.Sub(t.since) < minProblemDuration || now.Sub(t.emittedAt) < Reminder {
+
+	problemPersists := result != "" && now.Sub(t.since) >= minProblemDuration
+	reportedRecently := now.Sub(t.emittedAt) < Reminder
+	if !problemPersists || reportedRecently {
 		return
 	}
 

@@ -81,5 +81,10 @@ func (r *Reconciler) podReady(ctx context.Context) error {
 // changes.
 func isReadyAgent(pod *corev1.Pod) bool {
 	owner := metav1.GetControllerOf(pod)
-	return owner != nil && owner.Kind == "DaemonSet" && owner.Name == agent.Name && gate.IsAgentReady(pod)
+	if owner == nil {
+		return false
+	}
+
+	isAgent := owner.Kind == "DaemonSet" && owner.Name == agent.Name
+	return isAgent && gate.IsAgentReady(pod)
 }

@@ -131,12 +131,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := r.Client.Get(ctx, req.NamespacedName, node); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
+
 	if r.uid != node.UID {
 		r.uid = node.UID
 		r.seenUntainted = false
 		r.gated = nil
 		r.backoff = conflictBackoff{}
 	}
+
 	if !gate.Tainted(node) {
 		r.seenUntainted = true
 		r.gated = nil
@@ -146,10 +148,13 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		r.gated = &gatedState{since: gate.Aether.TaintedSince(node, r.seenUntainted, r.Clock.Now())}
 		r.backoff.observeTaint(node, r.Clock.Now())
 	}
+
 	if !r.conditionsMet(ctx) {
 		return ctrl.Result{RequeueAfter: recheckInterval}, nil
 	}
-	if delay := r.backoff.remaining(r.Clock.Now()); delay > 0 {
+
+	delay := r.backoff.remaining(r.Clock.Now())
+	if delay > 0 {
 		r.reportConflict(ctx, node)
 		return ctrl.Result{RequeueAfter: delay}, nil
 	}
@@ -162,6 +167,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 func (r *Reconciler) removeTaint(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
+
 	var node *corev1.Node
 	var reader client.Reader = r.Client
 	err := retry.OnConflict(retry.DefaultRetry, func() error {
@@ -181,8 +187,10 @@ func (r *Reconciler) removeTaint(ctx context.Context) error {
 
 // reportRemoval records the removal of the taint in the log, the metrics and an Event.
 func (r *Reconciler) reportRemoval(ctx context.Context, node *corev1.Node) {
-	message, log := "Removed the startup taint from the Node", ctrl.LoggerFrom(ctx)
-	if since := r.gated.since; !since.IsZero() {
+	message := "Removed the startup taint from the Node"
+	log := ctrl.LoggerFrom(ctx)
+	since := r.gated.since
+	if !since.IsZero() {
 		waited := max(0, r.Clock.Since(since)).Round(time.Second)
 		message += fmt.Sprintf(" after %s", waited)
 		log = log.WithValues("gated", waited.String())
