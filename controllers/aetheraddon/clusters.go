@@ -74,12 +74,16 @@ func (r *Reconciler) readFleet(ctx context.Context, addon *v1alpha1.AetherAddon)
 	if err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(addon), live); err != nil {
 		return nil, client.IgnoreNotFound(err)
 	}
-	if live.UID != addon.UID || live.Generation != addon.Generation || annotations.HasPaused(live) {
+
+	isOutdated := live.UID != addon.UID || live.Generation != addon.Generation
+	if isOutdated || annotations.HasPaused(live) {
 		return nil, nil
 	}
 	return r.buildFleet(ctx, r.APIReader, addon, patchErr)
 }
 
+// buildFleet sorts the Clusters of the AetherAddon's namespace into those that it manages, those that it selects but
+// another AetherAddon manages, and those that it has to release.
 func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon *v1alpha1.AetherAddon, patchErr error) (*fleet, error) {
 	var (
 		installations v1alpha1.AetherInstallationList
@@ -96,7 +100,9 @@ func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon
 	// The cache returns objects in random order. Sort them, or the status would change on every reconcile.
 	slices.SortFunc(clusters.Items, func(a, b clusterv1.Cluster) int { return strings.Compare(a.Name, b.Name) })
 	slices.SortFunc(installations.Items, func(a, b v1alpha1.AetherInstallation) int { return strings.Compare(a.Name, b.Name) })
-	f, claims := &fleet{addon: addon, patchErr: patchErr}, r.buildClaims(addons.Items)
+
+	f := &fleet{addon: addon, patchErr: patchErr}
+	claims := r.buildClaims(addons.Items)
 	if !addon.DeletionTimestamp.IsZero() {
 		f.handoverDeadline = r.handoverDeadline(addon)
 		r.releaseAllClusters(f, claims, installations.Items, index.ByKey(clusters.Items))
@@ -115,13 +121,17 @@ func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon
 		if !cluster.DeletionTimestamp.IsZero() || !index.Ours(cluster, r.WatchFilterValue) {
 			continue // A deleted Cluster's AetherInstallation is garbage collected.
 		}
+
 		installation := installed[client.ObjectKeyFromObject(cluster)]
 		owner := claims.owner(cluster, installation)
 		selected := selector.Matches(labels.Set(cluster.Labels))
 		switch {
 		case selected && owner == addon.Name:
 			m := newMember(cluster, installation, v1alpha1.AetherInstallationSpec{
-				ClusterName: cluster.Name, AddonName: addon.Name, Release: r.Release, AetherSpec: *addon.Spec.AetherSpec.DeepCopy(),
+				ClusterName: cluster.Name,
+				AddonName:   addon.Name,
+				Release:     r.Release,
+				AetherSpec:  *addon.Spec.AetherSpec.DeepCopy(),
 			})
 			if f.patchErr != nil {
 				m.suspendUpdates()
@@ -145,7 +155,9 @@ func (r *Reconciler) releaseAllClusters(f *fleet, claims claims, installations [
 		if installation.Spec.AddonName != f.addon.Name {
 			continue
 		}
-		cluster, owner := clusters[client.ObjectKeyFromObject(installation)], f.addon.Name
+
+		cluster := clusters[client.ObjectKeyFromObject(installation)]
+		owner := f.addon.Name
 		switch {
 		case cluster == nil: // The Cluster was deleted, and its AetherInstallation will be garbage collected.
 			cluster = &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: installation.Name, DeletionTimestamp: f.addon.DeletionTimestamp}}
@@ -186,7 +198,10 @@ type claim struct {
 
 // selects reports whether the AetherAddon would manage the Cluster if no other AetherAddon did.
 func (c claim) selects(cluster *clusterv1.Cluster) bool {
-	return !c.otherManager && c.addon.DeletionTimestamp.IsZero() && c.selector != nil && c.selector.Matches(labels.Set(cluster.Labels))
+	if c.otherManager || !c.addon.DeletionTimestamp.IsZero() {
+		return false
+	}
+	return c.selector != nil && c.selector.Matches(labels.Set(cluster.Labels))
 }
 
 // keeps reports whether the AetherAddon continues to manage one of its current Clusters. It does if it
@@ -196,8 +211,14 @@ func (c claim) keeps(cluster *clusterv1.Cluster) bool { return c.isFrozen() || c
 // isFrozen reports whether the AetherAddon's Clusters must be left unchanged, because it is paused, is
 // being moved, belongs to another manager or has an invalid selector.
 func (c claim) isFrozen() bool {
+	if c.otherManager || annotations.HasPaused(c.addon) {
+		return true
+	}
+
 	_, moved := c.addon.Annotations[clusterctlv1.DeleteForMoveAnnotation]
-	return c.otherManager || moved || annotations.HasPaused(c.addon) || (c.selector == nil && c.addon.DeletionTimestamp.IsZero())
+	// A deleted AetherAddon releases all its Clusters, for which it needs no selector.
+	needsValidSelector := c.selector == nil && c.addon.DeletionTimestamp.IsZero()
+	return moved || needsValidSelector
 }
 
 // claims lists all AetherAddons in a namespace with their parsed selectors, oldest first.
@@ -207,7 +228,11 @@ func (r *Reconciler) buildClaims(addons []v1alpha1.AetherAddon) claims {
 	all := make(claims, len(addons))
 	for i := range addons {
 		selector, _ := metav1.LabelSelectorAsSelector(&addons[i].Spec.ClusterSelector)
-		all[i] = claim{addon: &addons[i], selector: selector, otherManager: !index.Ours(&addons[i], r.WatchFilterValue)}
+		all[i] = claim{
+			addon:        &addons[i],
+			selector:     selector,
+			otherManager: !index.Ours(&addons[i], r.WatchFilterValue),
+		}
 	}
 	slices.SortFunc(all, func(a, b claim) int {
 		return cmp.Or(a.addon.CreationTimestamp.Compare(b.addon.CreationTimestamp.Time), strings.Compare(a.addon.Name, b.addon.Name))
@@ -223,11 +248,16 @@ func (all claims) owner(cluster *clusterv1.Cluster, installation *v1alpha1.Aethe
 	if installation != nil {
 		current = installation.Spec.AddonName
 	}
-	if slices.ContainsFunc(all, func(c claim) bool { return c.addon.Name == current && c.keeps(cluster) }) {
+
+	isKept := slices.ContainsFunc(all, func(c claim) bool { return c.addon.Name == current && c.keeps(cluster) })
+	if isKept {
 		return current
 	}
-	if successor := slices.IndexFunc(all, func(c claim) bool { return c.selects(cluster) }); successor >= 0 {
-		return all[successor].addon.Name
+
+	for _, successor := range all {
+		if successor.selects(cluster) {
+			return successor.addon.Name
+		}
 	}
 	return current
 }
@@ -244,7 +274,8 @@ func (all claims) hasSameSpec(name string, other *v1alpha1.AetherAddon) bool {
 
 // conflictMessage reports which other AetherAddon manages a selected Cluster, and how to resolve the conflict.
 func (all claims) conflictMessage(cluster *clusterv1.Cluster, owner string) string {
-	if slices.ContainsFunc(all, func(c claim) bool { return c.addon.Name == owner && c.selects(cluster) }) {
+	ownerSelects := slices.ContainsFunc(all, func(c claim) bool { return c.addon.Name == owner && c.selects(cluster) })
+	if ownerSelects {
 		return fmt.Sprintf("Cluster %s is already managed by AetherAddon %s; change one of the two clusterSelectors", cluster.Name, owner)
 	}
 	return fmt.Sprintf("Cluster %s is still managed by AetherAddon %s, which cannot release it while paused or while its clusterSelector is invalid", cluster.Name, owner)

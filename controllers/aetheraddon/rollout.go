@@ -67,14 +67,14 @@ func selectBatch(all []*member, maxClusters int) (picked []*member) {
 			free--
 		case stateAwaitingTakeover:
 			picked = append(picked, m)
-			free++
 		}
 	}
 
 	for _, state := range []rolloutState{stateSuperseded, stateAwaitingUpdate, stateAwaitingRemoval} {
 		for _, m := range all {
-			if m.state == state && len(picked) < free {
+			if m.state == state && free > 0 {
 				picked = append(picked, m)
+				free--
 			}
 		}
 	}
@@ -86,7 +86,8 @@ func (f *fleet) hasWork() bool { return f.canFinalize() || len(f.nextBatch()) > 
 
 // canFinalize reports whether the AetherAddon is being deleted and no longer manages any Cluster.
 func (f *fleet) canFinalize() bool {
-	return !f.addon.DeletionTimestamp.IsZero() && len(f.leaving) == 0 && len(f.handovers) == 0
+	managesClusters := len(f.leaving) > 0 || len(f.handovers) > 0
+	return !f.addon.DeletionTimestamp.IsZero() && !managesClusters
 }
 
 // allMembers returns every Cluster that this AetherAddon manages. Clusters that are no longer selected
@@ -122,6 +123,7 @@ type member struct {
 	unavailableCause string
 }
 
+// newMember returns the member for a selected Cluster. installation may be nil.
 func newMember(cluster *clusterv1.Cluster, installation *v1alpha1.AetherInstallation, desired v1alpha1.AetherInstallationSpec) *member {
 	m := &member{cluster: cluster, installation: installation, desired: desired}
 	m.unavailableCause = m.findUnavailableCause(true)
@@ -146,10 +148,13 @@ func newMember(cluster *clusterv1.Cluster, installation *v1alpha1.AetherInstalla
 func newLeavingMember(cluster *clusterv1.Cluster, installation *v1alpha1.AetherInstallation, addon *v1alpha1.AetherAddon) *member {
 	const orphan = v1alpha1.DeletionPolicyOrphan
 	m := &member{cluster: cluster, installation: installation, leaving: true}
+
 	// No connection to the workload cluster is needed if deletionPolicy is Orphan, Aether was never installed,
 	// or the Cluster itself is being deleted.
-	m.unavailableCause = m.findUnavailableCause(addon.Spec.DeletionPolicy != orphan && cluster.DeletionTimestamp.IsZero() &&
-		controllerutil.ContainsFinalizer(installation, v1alpha1.AetherInstallationFinalizer))
+	wantsUninstall := addon.Spec.DeletionPolicy != orphan && cluster.DeletionTimestamp.IsZero()
+	needsConnection := wantsUninstall && controllerutil.ContainsFinalizer(installation, v1alpha1.AetherInstallationFinalizer)
+	m.unavailableCause = m.findUnavailableCause(needsConnection)
+
 	// If the AetherAddon's deletionPolicy is Orphan, copy it even to a terminating AetherInstallation, so that
 	// users can give up on uninstalling from unreachable Clusters. The Delete policy is not copied, because it
 	// would overwrite an Orphan policy that a user set on that one AetherInstallation.
@@ -185,26 +190,35 @@ func (m *member) isRemoving() bool {
 
 // hasDesiredSpec reports whether the Cluster's AetherInstallation matches the AetherAddon's current spec.
 func (m *member) hasDesiredSpec() bool {
-	return m.installation != nil && !m.isRemoving() && equality.Semantic.DeepEqual(m.installation.Spec, m.desired)
+	if m.installation == nil || m.isRemoving() {
+		return false
+	}
+	return equality.Semantic.DeepEqual(m.installation.Spec, m.desired)
 }
 
 // becameReady reports whether Aether has been Ready at some point with the AetherInstallation's current
 // spec. Later failures do not block the rollout, because in a large fleet some node is always down.
 func (m *member) becameReady() bool {
-	i := m.installation
-	return i.Status.ReadyGeneration == i.Generation || i.Annotations[v1alpha1.AetherReadyGenerationAnnotation] == strconv.FormatInt(i.Generation, 10)
+	generation := m.installation.Generation
+	if m.installation.Status.ReadyGeneration == generation {
+		return true
+	}
+	return m.installation.Annotations[v1alpha1.AetherReadyGenerationAnnotation] == strconv.FormatInt(generation, 10)
 }
 
 // withSpec returns a copy of the AetherInstallation with the given spec. Changing only addonName or
 // deletionPolicy does not affect the workload cluster. In that case, if the old generation became Ready,
 // an annotation marks the new generation as Ready too, so that the rollout does not wait for it.
 func (m *member) withSpec(spec v1alpha1.AetherInstallationSpec) *v1alpha1.AetherInstallation {
-	installation, before := m.installation.DeepCopy(), m.installation.Spec
+	installation := m.installation.DeepCopy()
 	installation.Spec = spec
 	delete(installation.Annotations, v1alpha1.AetherReadyGenerationAnnotation)
+
+	before := m.installation.Spec
 	before.AddonName = spec.AddonName
 	before.DeletionPolicy = spec.DeletionPolicy
-	if m.becameReady() && equality.Semantic.DeepEqual(before, spec) {
+	sameInWorkloadCluster := equality.Semantic.DeepEqual(before, spec)
+	if m.becameReady() && sameInWorkloadCluster {
 		metav1.SetMetaDataAnnotation(&installation.ObjectMeta, v1alpha1.AetherReadyGenerationAnnotation, strconv.FormatInt(installation.Generation+1, 10))
 	}
 	return installation
@@ -218,23 +232,32 @@ func (m *member) isReady() bool {
 // findUnavailableCause returns why the Cluster cannot be changed now, or "" if it can. The state of the
 // workload cluster is checked only if needsConnection is true.
 func (m *member) findUnavailableCause(needsConnection bool) string {
-	i := m.installation
 	switch {
 	case ptr.Deref(m.cluster.Spec.Paused, false):
 		return "the Cluster is paused"
-	case i != nil && annotations.HasPaused(i):
+	case m.installation != nil && annotations.HasPaused(m.installation):
 		return "its AetherInstallation is paused"
 	case !needsConnection:
 		return ""
-	case i != nil && conditions.GetReason(i, v1alpha1.AppliedCondition) == v1alpha1.ClusterUnreachableReason:
+	}
+
+	appliedReason := ""
+	hasNoAgentNodes := false
+	if m.installation != nil {
+		appliedReason = conditions.GetReason(m.installation, v1alpha1.AppliedCondition)
+		hasNoAgentNodes = !m.isReady() && ptr.Deref(m.installation.Status.Agents.Desired, 1) == 0
+	}
+
+	switch {
+	case appliedReason == v1alpha1.ClusterUnreachableReason:
 		return "the workload cluster is unreachable"
-	case !m.leaving && i != nil && conditions.GetReason(i, v1alpha1.AppliedCondition) == v1alpha1.UnsupportedClusterReason:
+	case !m.leaving && appliedReason == v1alpha1.UnsupportedClusterReason:
 		return "Aether needs Kubernetes 1.30 or later"
 	case !isConnected(m.cluster):
 		return "Cluster API has no connection to the workload cluster"
 	case m.isRemoving() && m.becameReady(): // The uninstall is stuck on a few nodes and must not block other Clusters.
 		return "the uninstall of Aether is still waiting for a few nodes"
-	case !m.leaving && i != nil && !m.isReady() && ptr.Deref(i.Status.Agents.Desired, 1) == 0:
+	case !m.leaving && hasNoAgentNodes:
 		// A Cluster may have no Nodes because all its Machines are outside their schedule. Skip the Cluster,
 		// because the rollout cannot verify a change without a running agent.
 		return "the Cluster has no Node that can run an agent"
@@ -255,8 +278,9 @@ func (m *member) describeProgress(q *quoter) string {
 	}
 
 	ready := conditions.Get(m.installation, v1alpha1.ReadyCondition)
+	isCurrent := ready != nil && ready.ObservedGeneration == m.installation.Generation
 	switch {
-	case ready != nil && ready.ObservedGeneration == m.installation.Generation && ready.Status != metav1.ConditionTrue:
+	case isCurrent && ready.Status != metav1.ConditionTrue:
 		return fmt.Sprintf("%s (not Ready since %s: %s)", m.cluster.Name, ready.LastTransitionTime.UTC().Format(time.RFC3339), q.quote(ready.Message))
 	case m.leaving || m.isRemoving():
 		return fmt.Sprintf("%s (Aether is being removed)", m.cluster.Name)

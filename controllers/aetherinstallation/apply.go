@@ -66,16 +66,20 @@ func applyStage(kind schema.GroupVersionKind) int {
 func (r *Reconciler) applyAndPrune(ctx context.Context, s *scope, live client.Client, inv *inventory, desired []*unstructured.Unstructured) (err error) {
 	// The ApplySet parent ConfigMap must list both the old and the new objects until pruning is done.
 	// Otherwise, a crash in between could leave old objects that are never pruned.
-	interim, final := parseParent(inv.parent), newParent()
+	interim := parseParent(inv.parent)
+	final := newParent()
 	interim.nodeRecordComplete = interim.nodeRecordComplete || !s.hadAgents(inv)
 	final.nodeRecordComplete = interim.nodeRecordComplete
+
 	defer func() {
 		// Save the progress for the next reconcile. On a slow cluster, one reconcile cannot apply everything.
-		if err != nil && inv.parent != nil && !errors.Is(ctx.Err(), context.Canceled) {
+		canSaveProgress := inv.parent != nil && !errors.Is(ctx.Err(), context.Canceled)
+		if err != nil && canSaveProgress {
 			maps.Copy(interim.digests, final.digests)
 			err = errors.Join(err, inv.applyParent(context.WithoutCancel(ctx), live, interim))
 		}
 	}()
+
 	obsolete := maps.Clone(inv.members)
 	for _, o := range desired {
 		interim.addMember(o)
@@ -93,12 +97,14 @@ func (r *Reconciler) applyAndPrune(ctx context.Context, s *scope, live client.Cl
 					return err
 				}
 			}
+
 			id := memberID(o)
 			final.digests[id] = appliedDigest(inv.members[id])
 			if inv.deferred.Has(id) {
 				final.digests[id] = inv.recordedDigest(id)
 			}
 		}
+
 		if stage == stageNamespace { // Write the ApplySet parent ConfigMap as soon as its Namespace exists.
 			if err := inv.applyParent(ctx, live, interim); err != nil {
 				return err
@@ -121,7 +127,8 @@ func (r *Reconciler) applyAndPrune(ctx context.Context, s *scope, live client.Cl
 
 // applyObject applies one object, and reports the write either as a normal update or as a drift correction.
 func (r *Reconciler) applyObject(ctx context.Context, s *scope, live client.Client, inv *inventory, desired *unstructured.Unstructured) error {
-	applied, id := desired.DeepCopy(), memberID(desired)
+	applied := desired.DeepCopy()
+	id := memberID(desired)
 	applied.SetLabels(labels.Merge(applied.GetLabels(), labels.Set{memberLabel: applySetID}))
 	if err := live.Apply(ctx, client.ApplyConfigurationFromUnstructured(applied), client.FieldOwner(v1alpha1.AetherFieldManager), client.ForceOwnership); err != nil {
 		return fmt.Errorf("applying %s: %w", displayName(desired), err)
@@ -137,7 +144,8 @@ func (r *Reconciler) applyObject(ctx context.Context, s *scope, live client.Clie
 	untouched := previous != nil && inv.recordedDigest(id) == appliedDigest(previous)
 	// The canary Deployment, which tests new agents, is created only after the agents are rolled out. Creating
 	// it must not be reported as restoring a deleted object.
-	appliedBefore := (s.specWasApplied() && id != canaryID) || inv.recordedDigest(id) == appliedDigest(applied)
+	shouldHaveExisted := s.specWasApplied() && id != canaryID
+	appliedBefore := shouldHaveExisted || inv.recordedDigest(id) == appliedDigest(applied)
 	if untouched || !appliedBefore {
 		log.Info("Applied an object to the workload cluster")
 		writesTotal.WithLabelValues("applied").Inc()
@@ -155,7 +163,10 @@ func (r *Reconciler) applyObject(ctx context.Context, s *scope, live client.Clie
 // specWasApplied reports whether the stored status shows the current generation as applied.
 func (s *scope) specWasApplied() bool {
 	applied := conditions.Get(s.original, v1alpha1.AppliedCondition)
-	return !s.deleting && applied != nil && applied.ObservedGeneration == s.installation.Generation && applied.Reason == v1alpha1.AetherAppliedReason
+	if s.deleting || applied == nil {
+		return false
+	}
+	return applied.ObservedGeneration == s.installation.Generation && applied.Reason == v1alpha1.AetherAppliedReason
 }
 
 // removeMembers deletes members of the ApplySet in reverse stage order, and returns the display name of the last one.
@@ -165,18 +176,21 @@ func (s *scope) specWasApplied() bool {
 func removeMembers(ctx context.Context, live client.Client, objects map[string]client.Object, foreignAgent *appsv1.DaemonSet, reason string) (last string, err error) {
 	stage := func(id string) int { return applyStage(objects[id].GetObjectKind().GroupVersionKind()) }
 	order := func(a, b string) int { return cmp.Or(stage(b)-stage(a), strings.Compare(a, b)) }
+
 	for _, id := range slices.SortedFunc(maps.Keys(objects), order) {
 		o := objects[id]
 		keep := mustKeep(o, foreignAgent)
 		if cached, ok := o.(cachedObject); ok {
 			o = cached.DeepCopyObject().(client.Object)
 		}
+
 		if keep {
 			if err := releaseMember(ctx, live, o); err != nil {
 				return "", err
 			}
 			continue
 		}
+
 		last = displayName(o)
 		if !o.GetDeletionTimestamp().IsZero() {
 			continue

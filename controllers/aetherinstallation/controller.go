@@ -170,7 +170,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	installation := &v1alpha1.AetherInstallation{}
 	if err := r.Client.Get(ctx, req.NamespacedName, installation); err != nil {
 		r.progress.Forget(req.NamespacedName)
-		if state, ok := r.states.LoadAndDelete(req.NamespacedName); ok {
+		state, ok := r.states.LoadAndDelete(req.NamespacedName)
+		if ok {
 			state.(*clusterState).stopWatches()
 			state.(*clusterState).bypassed.setCount(0)
 		}
@@ -187,17 +188,24 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 	state, _ := r.states.LoadOrStore(req.NamespacedName, newClusterState())
 	s := &scope{
-		key: req.NamespacedName, installation: installation, original: installation.DeepCopy(), cluster: cluster, state: state.(*clusterState),
-		deleting: !installation.DeletionTimestamp.IsZero(), currentRelease: installation.Spec.Release == r.Renderer.Release(),
+		key:            req.NamespacedName,
+		installation:   installation,
+		original:       installation.DeepCopy(),
+		cluster:        cluster,
+		state:          state.(*clusterState),
+		deleting:       !installation.DeletionTimestamp.IsZero(),
+		currentRelease: installation.Spec.Release == r.Renderer.Release(),
 	}
 
-	if paused, err := status.Paused(ctx, r.Client, s.cluster, installation); err != nil || paused {
+	paused, err := status.Paused(ctx, r.Client, s.cluster, installation)
+	if err != nil || paused {
 		return ctrl.Result{}, err
 	}
 
 	workCtx, cancel := reserveStatusWriteBudget(ctx)
 	action, err := r.reconcile(workCtx, s)
 	cancel()
+
 	result := s.result
 	if err != nil {
 		action, result, err = r.handleError(ctx, s, err)
@@ -242,13 +250,19 @@ func (r *Reconciler) reconcile(ctx context.Context, s *scope) (statusAction, err
 // reconcileNormal applies the spec to the workload cluster and sets the conditions.
 func (r *Reconciler) reconcileNormal(ctx context.Context, s *scope) (statusAction, error) {
 	// `clusterctl move` only moves the AetherInstallation if the Cluster owns it.
-	owner := metav1.OwnerReference{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: s.cluster.Name, UID: s.cluster.UID}
+	owner := metav1.OwnerReference{
+		APIVersion: clusterv1.GroupVersion.String(),
+		Kind:       "Cluster",
+		Name:       s.cluster.Name,
+		UID:        s.cluster.UID,
+	}
 	if !util.HasExactOwnerRef(s.installation.OwnerReferences, owner) {
 		_, err := r.patchMetadata(ctx, s, func(i *v1alpha1.AetherInstallation) {
 			i.OwnerReferences = util.EnsureOwnerRef(i.OwnerReferences, owner)
 		})
 		return updateStatus, err
 	}
+
 	if err := r.checkPolicyAPI(ctx, s); err != nil {
 		return updateStatus, err
 	}
@@ -264,6 +278,7 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, s *scope) (statusActio
 		s.markNotApplied(v1alpha1.InvalidPatchesReason, err.Error())
 		return updateStatus, nil
 	}
+
 	// Add the finalizer just before the first write to the workload cluster. A cluster that was never
 	// reachable needs no cleanup and must not block deletion.
 	if !controllerutil.ContainsFinalizer(s.installation, v1alpha1.AetherInstallationFinalizer) {
@@ -327,9 +342,11 @@ func (r *Reconciler) reportOtherRelease(ctx context.Context, s *scope, inv *inve
 		return err
 	}
 
-	applied, format := metav1.ConditionTrue, "Release %s stays installed until AetherAddon %s rolls out the current release, %s, to this Cluster"
+	applied := metav1.ConditionTrue
+	format := "Release %s stays installed until AetherAddon %s rolls out the current release, %s, to this Cluster"
 	if inv.parent == nil {
-		applied, format = metav1.ConditionFalse, "Release %s can no longer be installed; waiting for AetherAddon %s to roll out the current release, %s, to this Cluster"
+		applied = metav1.ConditionFalse
+		format = "Release %s can no longer be installed; waiting for AetherAddon %s to roll out the current release, %s, to this Cluster"
 	}
 
 	spec := s.installation.Spec
@@ -340,7 +357,8 @@ func (r *Reconciler) reportOtherRelease(ctx context.Context, s *scope, inv *inve
 
 // patchMetadata patches the metadata of the AetherInstallation, which triggers another reconcile.
 func (r *Reconciler) patchMetadata(ctx context.Context, s *scope, mutate func(*v1alpha1.AetherInstallation)) (written bool, err error) {
-	if written, err = status.Metadata(ctx, r.Client, s.original, mutate); err != nil {
+	written, err = status.Metadata(ctx, r.Client, s.original, mutate)
+	if err != nil {
 		err = fmt.Errorf("%w: patching the metadata of AetherInstallation %s: %w", errManagement, s.installation.Name, err)
 	}
 	return written, err

@@ -39,11 +39,13 @@ func (s *scope) desiredObjects(inv *inventory, rendered []*unstructured.Unstruct
 	}
 
 	desired = slices.Clone(rendered)
-	agents, guard := indexOf(desired, agentsID), indexOf(desired, guardID)
+	agents := indexOf(desired, agentsID)
+	guard := indexOf(desired, guardID)
 	desired[agents] = aether.WithCleanupDirs(desired[agents], inv.cniDirsToClean(rendered, s.deleting))
 
 	if s.deleting {
-		if desired[agents], err = withUninstallPlacement(desired[agents], s.snapshot); err != nil {
+		desired[agents], err = withUninstallPlacement(desired[agents], s.snapshot)
+		if err != nil {
 			return nil, err
 		}
 		desired[agents], err = withSafeUninstallRollout(desired[agents], inv.agents(), s.snapshot, s.currentRelease)
@@ -54,9 +56,12 @@ func (s *scope) desiredObjects(inv *inventory, rendered []*unstructured.Unstruct
 		return desired, nil // A user's patch removed or broke the guard Deployment. The status will report it.
 	}
 
+	// A new version of the agents is tested with a canary Pod. The guard's annotation names the last verified version.
 	agentsHash := sourceHash(desired[agents])
 	verifiedHash := s.verifiedAgents(inv, agentsHash)
-	if verifiedHash != agentsHash && inv.canRunCanary(agentsHash) && s.state.nodes.canaryHash == agentsHash {
+	needsCanary := verifiedHash != agentsHash && inv.canRunCanary(agentsHash)
+	hasCanary := needsCanary && s.state.nodes.canaryHash == agentsHash // Its Nodes must be chosen for this version.
+	if hasCanary {
 		canary, err := newCanary(desired[guard], findAgents(rendered).Spec.Template.Spec.ServiceAccountName, agentsHash, s.state.nodes.canaryNodes)
 		if err != nil {
 			return nil, err

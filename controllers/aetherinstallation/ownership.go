@@ -108,12 +108,13 @@ func (s *scope) findConflict(ctx context.Context, live client.Reader, inv *inven
 		}
 		return fmt.Sprintf("%s is another Aether agent, which belongs to %s. %s", displayName(agents.foreign), owner, problem), err
 	}
+
 	if agents.own != nil || s.hadAgents(inv) {
 		return "", nil // The installation exists, and its objects are adopted or restored.
 	}
 
 	o, err := findForeignObject(ctx, live, inv, desired)
-	if o == nil {
+	if err != nil || o == nil {
 		return "", err
 	}
 
@@ -127,8 +128,11 @@ func (s *scope) findConflict(ctx context.Context, live client.Reader, inv *inven
 func findForeignObject(ctx context.Context, live client.Reader, inv *inventory, desired []*unstructured.Unstructured) (client.Object, error) {
 	if inv.parent == nil {
 		o, err := getMetadata(ctx, live, configMapKind, parentKey)
-		if err != nil || (o != nil && !isParent(o)) {
-			return o, err
+		if err != nil {
+			return nil, err
+		}
+		if o != nil && !isParent(o) {
+			return o, nil
 		}
 	}
 
@@ -137,8 +141,11 @@ func findForeignObject(ctx context.Context, live client.Reader, inv *inventory, 
 			continue
 		}
 		o, err := getMetadata(ctx, live, wanted.GroupVersionKind(), client.ObjectKeyFromObject(wanted))
-		if err != nil || (o != nil && !isFromManifests(o)) {
-			return o, err
+		if err != nil {
+			return nil, err
+		}
+		if o != nil && !isFromManifests(o) {
+			return o, nil
 		}
 	}
 	return nil, nil
@@ -177,7 +184,8 @@ func belongsToChart(o client.Object) bool {
 // mustKeep reports whether a member of the ApplySet must not be deleted, because it is not only Aether's. foreignAgent
 // may be nil.
 func mustKeep(o client.Object, foreignAgent *appsv1.DaemonSet) bool {
-	switch kind := o.GetObjectKind().GroupVersionKind(); {
+	kind := o.GetObjectKind().GroupVersionKind()
+	switch {
 	case kind == namespaceKind:
 		return true // It may hold the objects of others, such as a pull Secret.
 	case isWorkloadKind(kind):
@@ -216,12 +224,14 @@ func isOwnManager(entry metav1.ManagedFieldsEntry) bool {
 // describeOwner names the tool that manages an object. If the object has no label for that, it names the field managers
 // and the tool that manages the object's Namespace.
 func describeOwner(ctx context.Context, live client.Reader, o client.Object) (string, error) {
-	if tool := managingTool(o); tool != "" {
+	tool := managingTool(o)
+	if tool != "" {
 		return tool, nil
 	}
 
 	owner := "another user or controller"
-	if managers := otherManagers(o); managers.Len() > 0 {
+	managers := otherManagers(o)
+	if managers.Len() > 0 {
 		owner = "field manager " + strings.Join(sets.List(managers), ", ")
 	}
 	if o.GetNamespace() == "" {
@@ -229,14 +239,18 @@ func describeOwner(ctx context.Context, live client.Reader, o client.Object) (st
 	}
 
 	namespace, err := getMetadata(ctx, live, namespaceKind, client.ObjectKey{Name: o.GetNamespace()})
-	if namespace == nil || managingTool(namespace) == "" {
+	if err != nil {
 		return owner, err
+	}
+	if namespace == nil || managingTool(namespace) == "" {
+		return owner, nil
 	}
 	return owner + ", in a Namespace of " + managingTool(namespace), nil
 }
 
 func managingTool(o client.Object) string {
-	if release := o.GetAnnotations()[helmReleaseAnnotation]; release != "" {
+	release := o.GetAnnotations()[helmReleaseAnnotation]
+	if release != "" {
 		return "Helm release " + release
 	}
 	return o.GetLabels()[managedByLabel]

@@ -85,7 +85,13 @@ func NewRenderer(files fs.FS, releaseFor func(registry, tag string) string, regi
 
 // NewPinnedRenderer is like [NewRenderer], and adds the digests of [Pins] to the default images.
 func NewPinnedRenderer(files fs.FS, releaseFor func(registry, tag string) string, registry, tag string, digests map[string]string) *Renderer {
-	r := &Renderer{files: files, registry: registry, tag: tag, digests: digests, cache: lru.New(cacheSize)}
+	r := &Renderer{
+		files:    files,
+		registry: registry,
+		tag:      tag,
+		digests:  digests,
+		cache:    lru.New(cacheSize),
+	}
 	// A new digest restarts Aether's Pods as a new registry does, so it must also change the identifier.
 	r.release = releaseFor(registry+digests[names.Agent]+digests[names.Guard], tag)
 	r.unpatched = sync.OnceValues(func() (resmap.ResMap, error) { return r.build(names.BaseDir, v1alpha1.AetherSpec{}) })
@@ -116,9 +122,12 @@ type renderResult struct {
 func (r *Renderer) renderCached(dir string, spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
 	spec.DeletionPolicy = "" // The policy does not affect the manifests, so keep it out of the cache key.
 	key := codec.Encode([]any{dir, spec})
+
 	kustomizeMu.Lock()
 	defer kustomizeMu.Unlock()
-	if cached, ok := r.cache.Get(key); ok {
+
+	cached, ok := r.cache.Get(key)
+	if ok {
 		result := cached.(renderResult)
 		return result.objects, result.err
 	}
@@ -148,10 +157,12 @@ func (r *Renderer) render(dir string, spec v1alpha1.AetherSpec) ([]*unstructured
 		if err := object.UnmarshalJSON(text); err != nil {
 			return nil, err
 		}
+
 		// A patch pasted from `kubectl get -o yaml` may include resourceVersion and uid. The API server
 		// would treat them as preconditions and reject every write.
 		object.SetResourceVersion("")
 		object.SetUID("")
+
 		hash := sha256.Sum256(text)
 		annotations.AddAnnotations(object, map[string]string{v1alpha1.SourceHashAnnotation: hex.EncodeToString(hash[:8])})
 		objects = append(objects, object)
@@ -168,17 +179,24 @@ func (r *Renderer) validatePatches(patches []v1alpha1.Patch) error {
 		if err := rejectAliases(p.Patch); err != nil {
 			return field.Invalid(patchesPath.Index(i).Child("patch"), field.OmitValueType{}, err.Error())
 		}
+
 		target := p.Target
 		if target == nil {
 			continue
 		}
+
 		installed, err := r.unpatched()
 		if err != nil {
 			return err
 		}
 		found, err := installed.Select(types.Selector{
-			ResId:         resid.ResId{Gvk: resid.Gvk{Group: target.Group, Version: target.Version, Kind: target.Kind}, Name: target.Name, Namespace: target.Namespace},
-			LabelSelector: target.LabelSelector, AnnotationSelector: target.AnnotationSelector,
+			ResId: resid.ResId{
+				Gvk:       resid.Gvk{Group: target.Group, Version: target.Version, Kind: target.Kind},
+				Name:      target.Name,
+				Namespace: target.Namespace,
+			},
+			LabelSelector:      target.LabelSelector,
+			AnnotationSelector: target.AnnotationSelector,
 		})
 		if err != nil {
 			return field.Invalid(patchesPath.Index(i).Child("target"), *target, err.Error())
@@ -193,9 +211,11 @@ func (r *Renderer) validatePatches(patches []v1alpha1.Patch) error {
 // rejectAliases returns an error if the patch contains a YAML alias. kustomize expands aliases, so a
 // few nested ones could exhaust the memory of the manager, which all tenants share.
 func rejectAliases(patch string) error {
-	for decoder := yaml.NewDecoder(strings.NewReader(patch)); ; {
+	decoder := yaml.NewDecoder(strings.NewReader(patch))
+	for {
 		var document yaml.Node
-		switch err := decoder.Decode(&document); {
+		err := decoder.Decode(&document)
+		switch {
 		case errors.Is(err, io.EOF):
 			return nil
 		case err != nil:
@@ -228,7 +248,8 @@ func (r *Renderer) findFailingPatch(dir string, spec v1alpha1.AetherSpec, err er
 func stripQuotedInput(err error) string {
 	const quoted = "`: "
 	text := err.Error()
-	if end := strings.LastIndex(text, quoted); end >= 0 {
+	end := strings.LastIndex(text, quoted)
+	if end >= 0 {
 		text = text[end+len(quoted):]
 	}
 	text, _, _ = strings.Cut(text, " from [patch: ")
@@ -253,7 +274,7 @@ const (
 // build runs the equivalent of `kustomize build dir` in memory.
 func (r *Renderer) build(dir string, spec v1alpha1.AetherSpec) (resmap.ResMap, error) {
 	files := filesys.MakeFsInMemory()
-	if err := fs.WalkDir(r.files, ".", func(name string, entry fs.DirEntry, err error) error {
+	copyToMemory := func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
 		}
@@ -265,9 +286,11 @@ func (r *Renderer) build(dir string, spec v1alpha1.AetherSpec) (resmap.ResMap, e
 			name = path.Join(embeddedDir, path.Base(name))
 		}
 		return files.WriteFile(name, data)
-	}); err != nil {
+	}
+	if err := fs.WalkDir(r.files, ".", copyToMemory); err != nil {
 		return nil, err
 	}
+
 	if err := writeLayer(files, fieldsDir, embeddedDir, r.fieldPatches(spec)); err != nil {
 		return nil, err
 	}
