@@ -51,7 +51,9 @@ func (c *converter) convertMachine(version string, spec map[string]any) error {
 
 	if ref := take(spec, "kubeconfigSecretRef"); ref != nil {
 		fields, _ := ref.(map[string]any)
-		if standard := fmt.Sprintf("%v-kubeconfig", spec["clusterName"]); fields["name"] != standard || (fields["key"] != nil && fields["key"] != "value") {
+		standard := fmt.Sprintf("%v-kubeconfig", spec["clusterName"])
+		hasOtherKey := fields["key"] != nil && fields["key"] != "value"
+		if fields["name"] != standard || hasOtherKey {
 			c.warnf("removed spec.kubeconfigSecretRef; the manager reads the key value of Secret %s, as Cluster API does", standard)
 		}
 	}
