@@ -61,6 +61,7 @@ func TestCommandsDoNotAskIfTheyChangeNothingOrIgnoreNothing(t *testing.T) {
 	for line, warns := range map[string]bool{
 		"status --cluster dev --cluster test":        true,
 		"preview sp -l team=dev -l team=test":        true,
+		"pause sp --all -n team -A --dry-run":        true,
 		"pause sp --all --cluster= --dry-run":        true,
 		"pause sp --all --cluster dev --cluster dev": false,
 	} {

@@ -68,6 +68,10 @@ func describeIgnored(flag *pflag.Flag) (sentences []string) {
 func confirmIgnoredSelections(cmd *cobra.Command, _ []string) error {
 	var ignored []string
 	cmd.Flags().Visit(func(flag *pflag.Flag) { ignored = append(ignored, describeIgnored(flag)...) })
+	allNamespaces, _ := cmd.Flags().GetBool("all-namespaces") // Not every command has this flag.
+	if allNamespaces && cmd.Flags().Changed("namespace") {
+		ignored = append(ignored, "--namespace is ignored, because --all-namespaces is set")
+	}
 	for _, sentence := range ignored {
 		cmd.PrintErrln("Warning: " + sentence)
 	}
