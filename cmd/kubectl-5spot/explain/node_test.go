@@ -144,6 +144,9 @@ func TestNodeNamesTheSourceOfEachTaintOfAFollower(t *testing.T) {
 		MatchRegexp("^team:.* It comes from ScheduledPool office"),
 		MatchRegexp("^once:.* Cluster API added it once"))))
 
+	s.Pool.TaintedBy = nil
+	g.Expect(Node(s).Because).To(ContainElement(MatchRegexp("^team:.* stays while the taints of MachineDeployment gpu are unknown")))
+
 	s.Node.Spec.Taints[0].Value = "pool"
 	g.Expect(Node(s).Because).To(And(noFault, ContainElement(`Cluster API will give workload:NoSchedule the value "batch".`)))
 }

@@ -123,7 +123,7 @@ func (d Declaration) sourceOf(taint v1alpha1.NodeTaint) string {
 	case len(d.from.TaintedBy) > 0:
 		return "ScheduledPool " + strings.Join(d.from.TaintedBy, " or ")
 	}
-	return d.from.String()
+	return "an earlier declaration, which stays while the taints of " + d.from.String() + " are unknown"
 }
 
 // specNodeTaintsPath is the field in which a ScheduledMachine declares taints.

@@ -372,7 +372,7 @@ func (p *Preview) InUTC() bool { return p.Timezone == "UTC" }
 // TaintsTitle returns the heading of the taints section, which names the Node if one exists.
 func (p *Preview) TaintsTitle() string {
 	if p.Pool != nil {
-		return "Taints that this ScheduledPool adds to each Node"
+		return "Taints that this ScheduledPool adds to each Node, and to hosts with labelsAndTaints"
 	}
 	if p.Node == "" {
 		return "Taints of each new Node"

@@ -96,7 +96,7 @@ func Compare(sm *v1alpha1.ScheduledMachine, md *clusterv1.MachineDeployment, clu
 		labelsExcept(capilabels.GetManagedLabels(md.Spec.Template.Labels), util.MergeMap(ofTemplate.Labels, ownLabels)))
 
 	if len(copyable) > 0 {
-		copied = fmt.Sprintf("Cluster API adds these labels and taints of MachineDeployment %s: %s.", md.Name, strings.Join(copyable, ", "))
+		copied = fmt.Sprintf("Cluster API gives each new Node these labels and taints of MachineDeployment %s: %s.", md.Name, strings.Join(copyable, ", "))
 	}
 	return copied, warnings
 }

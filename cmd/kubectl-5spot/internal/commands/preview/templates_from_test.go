@@ -73,7 +73,7 @@ func TestPreviewShowsWhatThePoolSuppliesAndWhichOfItsTaintsAreMissing(t *testing
 	file = plugintest.WriteFile(t, strings.Replace(followerManifest, "gpu}", "gpu, labelsAndTaints: true}\n  version: v1.36.1", 1))
 	g.Expect(plugin.Execute(t, "preview", "-f", file)).To(And(
 		ContainSubstring("Machine night, Kubernetes v1.36.1\n"),
-		ContainSubstring("Cluster API adds these labels and taints of MachineDeployment gpu: node.cluster.x-k8s.io/pool=gpu, gpu:NoExecute."),
+		ContainSubstring("Cluster API gives each new Node these labels and taints of MachineDeployment gpu: node.cluster.x-k8s.io/pool=gpu, gpu:NoExecute."),
 		Not(ContainSubstring("The Node does not get"))))
 }
 
