@@ -295,6 +295,7 @@ func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client
 			return err
 		}
 
+		wasHeld := taints.IsHeld(node)
 		key := client.ObjectKeyFromObject(node)
 		node = &corev1.Node{}
 		err = live.Get(ctx, key, node)
@@ -303,6 +304,8 @@ func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client
 			return fmt.Errorf("%w: %w", taints.ErrNodeGone, err)
 		case err != nil:
 			return fmt.Errorf("reading Node %s: %w", key.Name, err)
+		case taints.IsHeld(node) && !wasHeld: // It has registered again, and its gates have not been checked.
+			return errOutdated
 		case !workload.IsNodeOf(d.Machine, node):
 			return errOutdated
 		}

@@ -18,6 +18,7 @@ package nodes
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"testing"
 	"time"
@@ -26,6 +27,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
@@ -114,4 +116,21 @@ func TestKeepDoesNotReportADeclaredTaintAsAStartupTaint(t *testing.T) {
 		keep(t, d, node)
 		NewWithT(t).Expect(d.StartupTaint).To(Equal(want))
 	}
+}
+
+func TestKeepDoesNotReleaseANodeThatBecameHeldDuringAConflict(t *testing.T) {
+	g := NewWithT(t)
+	d, node := newDeclaration(), readyNode("node", "host://1")
+	writes := 0
+	remote := fake.NewClientBuilder().WithObjects(node).WithInterceptorFuncs(interceptor.Funcs{
+		Apply: func(ctx context.Context, c client.WithWatch, _ runtime.ApplyConfiguration, _ ...client.ApplyOption) error {
+			writes++
+			node.Spec.Taints = []corev1.Taint{{Key: v1alpha1.PendingTaint, Effect: corev1.TaintEffectNoSchedule}}
+			g.Expect(c.Update(ctx, node)).To(Succeed())
+			return apierrors.NewConflict(corev1.Resource("nodes"), node.Name, errors.New("the object has been modified"))
+		},
+	}).Build()
+
+	g.Expect(newKeeper(remote, d).Keep(t.Context(), reconcile.Request{}, d)).Error().NotTo(HaveOccurred())
+	g.Expect(writes).To(Equal(1))
 }
