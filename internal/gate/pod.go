@@ -187,7 +187,8 @@ func terminationMessage(container string, terminated *corev1.ContainerStateTermi
 
 	// Of a JSON log line, keep only the message and the error.
 	var logged struct{ Msg, Err string }
-	if err := json.Unmarshal([]byte(text), &logged); err == nil {
+	err := json.Unmarshal([]byte(text), &logged)
+	if err == nil && logged.Msg != "" {
 		text = logged.Msg + ": " + logged.Err
 	}
 	return fmt.Sprintf("container %s exited with code %d, %s: %s", container, terminated.ExitCode, terminated.Reason, text)
