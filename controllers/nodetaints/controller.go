@@ -151,10 +151,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		}
 	}
 
-	due := r.noticeOf(objects)
-	result, err := r.reconcileTaints(ctx, req, objects, due.keys)
-	result = r.requeueAt(result, due.changes)
-	noticeErr := r.recordNotice(ctx, objects.Machine, due)
+	dueNotice := r.noticeOf(objects)
+	result, err := r.reconcileTaints(ctx, req, objects, dueNotice.keys)
+	result = r.requeueAt(result, dueNotice.changes)
+	noticeErr := r.recordNotice(ctx, objects.Machine, dueNotice)
 	return result, errors.Join(uncordoned.Err, err, noticeErr)
 }
 
@@ -174,11 +174,11 @@ func (r *Reconciler) reconcileTaints(ctx context.Context, req ctrl.Request, obje
 	reportCordon(sm, d)
 	reportGate(sm, d)
 
-	left, leftErr := r.reconcileLeftNodes(ctx, sm, d)
-	result = util.LowestNonZeroResult(result, left)
+	leftBehindResult, leftBehindErr := r.reconcileLeftNodes(ctx, sm, d)
+	result = util.LowestNonZeroResult(result, leftBehindResult)
 
 	result, statusErr := status.WriteCombined(ctx, r.statusWriter(), &r.progress, ownedStatus, original, sm, result)
-	return result, errors.Join(err, leftErr, statusErr)
+	return result, errors.Join(err, leftBehindErr, statusErr)
 }
 
 func (r *Reconciler) writeStatus(ctx context.Context, before, after *v1alpha1.ScheduledMachine) error {

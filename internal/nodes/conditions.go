@@ -72,8 +72,8 @@ func (d *Declaration) whyNoNode() string {
 	}
 }
 
-// report sets NodeTainted if an operation on the workload cluster failed, and returns when to retry.
-func (d *Declaration) report(result workload.Result) (ctrl.Result, error) {
+// reportIfFailed sets NodeTainted if an operation on the workload cluster failed, and returns when to retry.
+func (d *Declaration) reportIfFailed(result workload.Result) (ctrl.Result, error) {
 	switch result.Outcome {
 	case workload.Refused:
 		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.PatchFailedReason, result.Message)
@@ -116,7 +116,7 @@ func (d *Declaration) observeNode(node *corev1.Node, plan taints.Plan) {
 	taints.SortAsDeclared(d.Applied, d.Taints)
 	d.Applied = d.Applied[:min(len(d.Applied), taints.MaxTaints)] // The status holds no more.
 
-	conflicts := d.conflicts(plan)
+	conflicts := d.lastingConflicts(plan)
 	if len(conflicts) == 0 {
 		d.setCondition(v1alpha1.TaintOwnershipConflictCondition, metav1.ConditionFalse, v1alpha1.NoConflictReason, "")
 	} else {
@@ -124,8 +124,8 @@ func (d *Declaration) observeNode(node *corev1.Node, plan taints.Plan) {
 	}
 }
 
-// conflicts returns the conflicts to report. It omits those that end once Cluster API has propagated the Machine's taints.
-func (d *Declaration) conflicts(plan taints.Plan) []taints.Conflict {
+// lastingConflicts returns the conflicts to report. It omits those that end once Cluster API has propagated the Machine's taints.
+func (d *Declaration) lastingConflicts(plan taints.Plan) []taints.Conflict {
 	all := slices.Concat(plan.Conflicts, d.Clashes, d.contest.conflicts)
 	return slices.DeleteFunc(all, func(c taints.Conflict) bool { return c.EndsWith(d.Copied) })
 }
@@ -158,11 +158,11 @@ func (d *Declaration) reportNode(node *corev1.Node, plan taints.Plan) {
 	case plan.Complete() && isUndisputed:
 		message := strings.Trim(d.AppliedMessage+". "+annotationProblem(node), ". ") // Either part can be empty.
 		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, message)
-	case len(d.conflicts(plan)) == 0:
+	case len(d.lastingConflicts(plan)) == 0:
 		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionUnknown, v1alpha1.TaintsNotObservedReason,
 			fmt.Sprintf("Cluster API has not updated the taints of Node %s from the Machine's spec.taints yet", node.Name))
 	default:
-		message := joinConflicts(d.conflicts(plan))
+		message := joinConflicts(d.lastingConflicts(plan))
 		if !plan.Complete() {
 			message += fmt.Sprintf(". Change the declared taint, or remove the conflicting taint from Node %s or from the Machine's spec.taints", node.Name)
 		}

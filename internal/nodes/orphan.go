@@ -45,10 +45,10 @@ func (k *Keeper) DeleteLeftNode(ctx context.Context, req reconcile.Request, d *D
 		d.NoNode(NoNodeMessage)
 		return ctrl.Result{}, nil
 	}
-	return d.report(k.Do(ctx, req, d.Cluster, func(ctx context.Context) error { return k.deleteNode(ctx, d) }))
+	return d.reportIfFailed(k.Do(ctx, req, d.Cluster, func(ctx context.Context) error { return k.deleteOrphanAndReport(ctx, d) }))
 }
 
-func (k *Keeper) deleteNode(ctx context.Context, d *Declaration) error {
+func (k *Keeper) deleteOrphanAndReport(ctx context.Context, d *Declaration) error {
 	err := k.deleteOrphan(ctx, d.clusterKey(), d.Object, d.NodeRef)
 	switch {
 	case apierrors.IsForbidden(err): // A missing permission to delete Nodes must not block the next Machine.

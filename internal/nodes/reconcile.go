@@ -163,7 +163,7 @@ func (k *Keeper) Keep(ctx context.Context, req reconcile.Request, d *Declaration
 		return k.reconcileNode(ctx, d)
 	})
 
-	result, err := d.report(outcome)
+	result, err := d.reportIfFailed(outcome)
 	if attempted && len(d.Invalid) > 0 {
 		d.markInvalid()
 	}

@@ -62,7 +62,7 @@ func (k *Keeper) Close(ctx context.Context, _ reconcile.Request, d *Declaration,
 	if work.Pods != nil {
 		d.Work = &v1alpha1.NodeWork{ShutdownSince: metav1.NewTime(since).Rfc3339Copy(), Pods: work.Pods, Example: work.Example}
 	}
-	return d.report(result)
+	return d.reportIfFailed(result)
 }
 
 func (k *Keeper) shutdownOf(d *Declaration) shutdown.Node {

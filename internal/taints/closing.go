@@ -43,13 +43,15 @@ func Close(key string, now time.Time) func(*corev1.Node) {
 
 // Reopen returns a function for [Write] that removes a closing taint from a Node.
 func Reopen(key string) func(*corev1.Node) {
-	return func(node *corev1.Node) { node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, isClosing(key)) }
+	return func(node *corev1.Node) {
+		node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, isNoScheduleWithKey(key))
+	}
 }
 
 // Closed reports whether a Node has a closing taint, and when the taint was added. The time is zero if the
 // taint has no timeAdded.
 func Closed(node *corev1.Node, key string) (since time.Time, closed bool) {
-	i := slices.IndexFunc(node.Spec.Taints, isClosing(key))
+	i := slices.IndexFunc(node.Spec.Taints, isNoScheduleWithKey(key))
 	if i < 0 {
 		return time.Time{}, false
 	}
@@ -64,7 +66,7 @@ func Closed(node *corev1.Node, key string) (since time.Time, closed bool) {
 // CloseLeftBehind is a function for [Write] that adds v1alpha1.ClosingTaint to a Node without a Machine. The taint's value
 // tells it from the taint of a shutdown, which is left as it is.
 func CloseLeftBehind(node *corev1.Node) {
-	if !slices.ContainsFunc(node.Spec.Taints, isClosing(v1alpha1.ClosingTaint)) {
+	if !slices.ContainsFunc(node.Spec.Taints, isNoScheduleWithKey(v1alpha1.ClosingTaint)) {
 		node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{
 			Key:    v1alpha1.ClosingTaint,
 			Value:  v1alpha1.NodeWithoutMachineReason,
@@ -75,10 +77,10 @@ func CloseLeftBehind(node *corev1.Node) {
 
 // IsLeftBehind reports whether a Node has the taint of [CloseLeftBehind].
 func IsLeftBehind(node *corev1.Node) bool {
-	i := slices.IndexFunc(node.Spec.Taints, isClosing(v1alpha1.ClosingTaint))
+	i := slices.IndexFunc(node.Spec.Taints, isNoScheduleWithKey(v1alpha1.ClosingTaint))
 	return i >= 0 && node.Spec.Taints[i].Value == v1alpha1.NodeWithoutMachineReason
 }
 
-func isClosing(key string) func(corev1.Taint) bool {
+func isNoScheduleWithKey(key string) func(corev1.Taint) bool {
 	return func(t corev1.Taint) bool { return t.Key == key && t.Effect == corev1.TaintEffectNoSchedule }
 }

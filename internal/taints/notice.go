@@ -37,7 +37,7 @@ func Notify(keys []string) func(*corev1.Node) {
 		})
 
 		for _, key := range keys {
-			if !slices.ContainsFunc(node.Spec.Taints, isClosing(key)) {
+			if !slices.ContainsFunc(node.Spec.Taints, isNoScheduleWithKey(key)) {
 				node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{Key: key, Effect: corev1.TaintEffectNoSchedule})
 			}
 		}

@@ -90,7 +90,7 @@ func (w *nodeWatch) Next(_ context.Context, last watchloop.Attempt) (time.Time, 
 	case last.Err == nil:
 		w.giveUpAt = time.Now().Add(max(detectionTime-time.Since(w.lastResponse), minPatience))
 	case apierrors.IsForbidden(last.Err): // The cluster is reachable, and other requests may be allowed.
-		w.respond(last.Err)
+		w.recordResponse(last.Err)
 		pause = minPatience
 		w.giveUpAt = time.Now().Add(detectionTime)
 	default:
@@ -109,8 +109,8 @@ func (w *nodeWatch) Next(_ context.Context, last watchloop.Attempt) (time.Time, 
 	return next, nil
 }
 
-// respond records a response of the API server. problem is nil if the cache is current.
-func (w *nodeWatch) respond(problem error) {
+// recordResponse records a response of the API server. problem is nil if the cache is current.
+func (w *nodeWatch) recordResponse(problem error) {
 	w.lastResponse = time.Now()
 	previous := w.nodes.problem()
 	w.nodes.setProblem(problem)
@@ -181,7 +181,7 @@ func (w *nodeWatch) Watch(ctx context.Context, after string, onEvent func(versio
 
 	// The API server has answered. Follow the watch until it ends, or until its end is overdue.
 	silence.Reset(maxWatchAge)
-	w.respond(nil)
+	w.recordResponse(nil)
 
 	<-opened
 	if openErr == nil {
