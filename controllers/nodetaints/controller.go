@@ -95,6 +95,7 @@ type Reconciler struct {
 
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
+	// From here on, mgr and r.Client tolerate kinds that are unavailable.
 	mgr, err := availability.For(ctx, mgr, &r.Client)
 	if err != nil {
 		return err
@@ -151,6 +152,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		}
 	}
 
+	// The taints of spec.shutdownNotice announce a drain. Its time is stored on the Machine, so that the notice stays
+	// if the schedule becomes missing or invalid.
 	dueNotice := r.noticeOf(objects)
 	result, err := r.reconcileTaints(ctx, req, objects, dueNotice.keys)
 	result = r.requeueAt(result, dueNotice.changes)
@@ -159,6 +162,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 }
 
 // reconcileTaints gives the Node the taints for the stage of its Machine, and writes the status.
+// notices holds the keys of the shutdownNotice taints that are due. The stage is also running if there is no Machine.
 func (r *Reconciler) reconcileTaints(ctx context.Context, req ctrl.Request, objects inputs.Objects, notices []string) (ctrl.Result, error) {
 	stage := r.stageOf(objects)
 	if stage != running {
@@ -251,6 +255,7 @@ func (r *Reconciler) reconcileNode(ctx context.Context, req ctrl.Request, object
 	return r.Nodes.Keep(ctx, req, d)
 }
 
+// readObjects reads the inputs of the schedule from the cache, and adds the Machine if the ScheduledMachine controls it.
 func (r *Reconciler) readObjects(ctx context.Context, sm *v1alpha1.ScheduledMachine) (inputs.Objects, error) {
 	objects, err := inputs.Read(ctx, r.Client, sm)
 	if err != nil || objects.Cluster == nil {
@@ -272,12 +277,14 @@ func (r *Reconciler) readObjects(ctx context.Context, sm *v1alpha1.ScheduledMach
 }
 
 // isFrozenOrDeleting reports whether the ScheduledMachine is being deleted, or a pause forbids changes to its Nodes.
+// The pause of `kubectl 5spot pause` does not forbid them while there is a Machine.
 func isFrozenOrDeleting(objects inputs.Objects) bool {
 	sm := objects.ScheduledMachine
 	switch {
 	case !sm.DeletionTimestamp.IsZero() || pause.Freezes(objects.Cluster, sm):
 		return true
-	case objects.Machine == nil: // No pause updates the status that tells a restored host from a leftover Node.
+	case objects.Machine == nil:
+		// Every kind of pause counts here: it stops the updates of the status that tells a restored host from a leftover Node.
 		return annotations.HasPaused(sm)
 	default:
 		return annotations.HasPaused(objects.Machine)

@@ -144,7 +144,9 @@ func (r *Reconciler) reconcilePaused(ctx context.Context, s state.Snapshot) (ctr
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+	// A deletion that began before the pause can still lose Pods or volumes.
 	s = r.reportShutdown(ctx, s)
+	// Only the pause of `kubectl 5spot pause` cancels a grace period or a drain.
 	retryAt, err := r.actor.Hold(ctx, s)
 	err = errors.Join(err, r.reportPause(ctx, s))
 	return ctrl.Result{RequeueAfter: requeue.AfterReconcile(s.Now, r.Clock.Now(), s.NextActivation, s.NextCleanup, retryAt)}, err

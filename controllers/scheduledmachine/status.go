@@ -80,6 +80,7 @@ func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.
 	}
 
 	r.progress.Forget(client.ObjectKeyFromObject(updated))
+	// The stored status names no step of a start while later steps are held back, because it would soon be outdated.
 	computed = report.WithoutStep(in, computed)
 	updated = computed.ScheduledMachine
 

@@ -150,6 +150,7 @@ func (d *Declaration) reportNode(node *corev1.Node, plan taints.Plan) {
 
 	d.observeNode(node, plan)
 
+	// The plan knows neither the taints that are declared with two values, nor those that someone keeps removing.
 	isUndisputed := len(d.Clashes) == 0 && len(d.contest.conflicts) == 0
 	switch {
 	case !util.IsNodeReady(node):
@@ -158,7 +159,7 @@ func (d *Declaration) reportNode(node *corev1.Node, plan taints.Plan) {
 	case plan.Complete() && isUndisputed:
 		message := strings.Trim(d.AppliedMessage+". "+annotationProblem(node), ". ") // Either part can be empty.
 		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, message)
-	case len(d.lastingConflicts(plan)) == 0:
+	case len(d.lastingConflicts(plan)) == 0: // The plan's conflicts end once Cluster API has propagated the Machine's taints.
 		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionUnknown, v1alpha1.TaintsNotObservedReason,
 			fmt.Sprintf("Cluster API has not updated the taints of Node %s from the Machine's spec.taints yet", node.Name))
 	default:

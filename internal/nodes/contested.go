@@ -51,6 +51,7 @@ type restores struct {
 func (r restores) forgottenAt() time.Time { return r.last.Add(gate.ConflictMemory) }
 
 // record counts the taints that a plan has restored. node is the Node before the write.
+// An added taint counts if the applied-taints annotation already lists it, because someone else has then removed it.
 func (h *restoreHistory) record(node *corev1.Node, plan taints.Plan, now time.Time) {
 	applied := recordedTaints(node)
 	h.mu.Lock()

@@ -91,6 +91,7 @@ func (d *Declaration) isReportedNode(node *corev1.Node) bool {
 // checkRegistration sets NodeHeld to False if a new Node should have registered with the holdUntilTainted
 // startup taint but did not. It must run before the declared taints are applied, because that write removes
 // the startup taint.
+// It skips a Node that the status already refers to, which may have joined before holdUntilTainted was set.
 func (d *Declaration) checkRegistration(node *corev1.Node) {
 	d.NeverHeld = !taints.IsHeld(node) && !taints.WasApplied(node)
 	missedHold := d.HoldUntilTainted && d.NeverHeld

@@ -56,8 +56,8 @@ func AwaitsAether(ctx context.Context, live client.Reader, node *corev1.Node) (b
 	return !joinedEarlier && gate.NeedsAetherTaint(&agent.daemonSet, agent.pods.Items, node), nil
 }
 
-// readAetherAgent returns nil if Aether is not installed. A kubeconfig that may not read the DaemonSet cannot have
-// installed it.
+// readAetherAgent reads Aether's DaemonSet and the Pods of its namespace on a Node. It returns nil if Aether is not
+// installed. A kubeconfig that may not read the DaemonSet cannot have installed it.
 func readAetherAgent(ctx context.Context, live client.Reader, node *corev1.Node) (*aetherAgent, error) {
 	agent := &aetherAgent{}
 	err := live.Get(ctx, gate.AetherDaemonSet, &agent.daemonSet)
@@ -81,6 +81,7 @@ func (d *Declaration) withAetherTaint(node *corev1.Node, plan taints.Plan) taint
 		return plan
 	}
 
+	// Judge the Node as the plan leaves it, because its new taints decide whether the agent can run there.
 	after := *node
 	after.Spec.Taints = slices.Clone(plan.Taints)
 	after.Annotations = map[string]string{v1alpha1.AppliedTaintsAnnotation: taints.EncodeRecord(plan.Owned)}

@@ -48,6 +48,8 @@ func (k *Keeper) DeleteLeftNode(ctx context.Context, req reconcile.Request, d *D
 	return d.reportIfFailed(k.Do(ctx, req, d.Cluster, func(ctx context.Context) error { return k.deleteOrphanAndReport(ctx, d) }))
 }
 
+// deleteOrphanAndReport deletes the Node in d.NodeRef if it is an orphan, and then reports that there is no Node.
+// If it returns an error, d.NodeRef stays for the retry.
 func (k *Keeper) deleteOrphanAndReport(ctx context.Context, d *Declaration) error {
 	err := k.deleteOrphan(ctx, d.clusterKey(), d.Object, d.NodeRef)
 	switch {
@@ -62,6 +64,7 @@ func (k *Keeper) deleteOrphanAndReport(ctx context.Context, d *Declaration) erro
 }
 
 // deleteOrphan deletes a Node if it still belongs to owner's Machine and that Machine no longer exists.
+// It keeps a Node whose host may still run, and deletes none during `clusterctl move`.
 func (k *Keeper) deleteOrphan(ctx context.Context, cluster client.ObjectKey, owner client.Object, ref *v1alpha1.NodeReference) error {
 	machine := owner.GetName()
 	err := k.Clusters.Do(ctx, cluster, func(live client.Client) error {

@@ -28,9 +28,10 @@ import (
 func (d *Declaration) AddPoolTaints(t declared.Taints) {
 	d.Taints, _ = taints.Merge(d.Taints, t.List)
 	d.Invalid = append(d.Invalid, t.Invalid...)
+	// These taints stay on a Node that has them, but are not added.
 	d.Retained = slices.Concat(t.Ignored, t.Unstored)
 
-	if len(t.Unstored) > 0 { // The deletion of their ScheduledPool would not change the pool.
+	if len(t.Unstored) > 0 { // The pool does not store them yet, so no event of the pool shows the deletion of their ScheduledPool.
 		d.RecheckAfter = sizing.DefaultSettlingTime
 	}
 	if t.Incomplete != "" {

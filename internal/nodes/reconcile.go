@@ -164,6 +164,7 @@ func (k *Keeper) Keep(ctx context.Context, req reconcile.Request, d *Declaration
 	})
 
 	result, err := d.reportIfFailed(outcome)
+	// Invalid taints replace the result in NodeTainted, unless the operation never ran, as in an unreachable cluster.
 	if attempted && len(d.Invalid) > 0 {
 		d.markInvalid()
 	}
@@ -214,11 +215,12 @@ func (k *Keeper) reconcileNode(ctx context.Context, d *Declaration) error {
 	}
 
 	err = k.Clusters.Do(ctx, d.clusterKey(), func(live client.Client) error { return k.applyWithRetry(ctx, d, live, node, plan) })
+	// A success is already reported. After errOutdated, the update of the cache triggers another reconcile.
 	if err == nil || errors.Is(err, errOutdated) {
 		return nil
 	}
 
-	d.observeNode(node, plan)
+	d.observeNode(node, plan) // The write has failed, so report the Node as it was.
 	if errors.Is(err, taints.ErrNodeGone) {
 		d.NoNode(fmt.Sprintf("Node %s was deleted", node.Name))
 		return nil
@@ -235,9 +237,9 @@ func (d *Declaration) plan(node *corev1.Node) taints.Plan {
 	switch {
 	case invalid:
 		desired = recordedTaints(node)
-	case d.OnlyAdd:
+	case d.OnlyAdd: // The declaration may be incomplete, so all applied taints stay, with their values.
 		desired, _ = taints.Merge(recordedTaints(node), desired)
-	case len(d.Retained) > 0:
+	case len(d.Retained) > 0: // These stay if they were applied earlier, but are not added.
 		var retained []v1alpha1.NodeTaint
 		for _, taint := range recordedTaints(node) {
 			if taints.Index(d.Retained, taint) >= 0 {
@@ -269,6 +271,7 @@ func (d *Declaration) shouldSkipWrite(node *corev1.Node, plan taints.Plan) bool 
 // applyWithRetry applies a plan to the Node. After a conflict, it reads the Node from the API server and plans
 // again, because the cache may not even show the controller's own last write.
 func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client.Client, node *corev1.Node, plan taints.Plan) error {
+	// The write that removes the holdUntilTainted startup taint may have to add Aether's startup taint.
 	if err := d.readAether(ctx, live, node); err != nil {
 		return err
 	}

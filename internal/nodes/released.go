@@ -36,14 +36,16 @@ import (
 // FindNodeWithoutProviderID returns the name of a Node that an earlier Machine appears to have left behind before the
 // Node got a providerID, or "". known is false if the workload cluster could not be read.
 //
-// Deprecated: Use Lookup with [Declaration.LikelyNodeNames].
+// Deprecated: Only Go programs written for an earlier release call it.
+// Use Lookup with [Declaration.LikelyNodeNames].
 func (k *Keeper) FindNodeWithoutProviderID(ctx context.Context, d *Declaration) (name string, known bool) {
 	return k.findByName(ctx, d, d.isOlderThanMachine)
 }
 
 // BlockingPods returns the Pods that keep a Machine's Node from being idle, as namespace/name. The Machine must have a nodeRef.
 //
-// Deprecated: Read status.nodeWork of the ScheduledMachine.
+// Deprecated: Only Go programs written for an earlier release call it.
+// Read status.nodeWork of the ScheduledMachine.
 func (k *Keeper) BlockingPods(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) ([]string, error) {
 	return k.shutdownOf(&Declaration{Cluster: cluster, Machine: machine}).BlockingPods(ctx, time.Now())
 }
@@ -51,7 +53,8 @@ func (k *Keeper) BlockingPods(ctx context.Context, cluster *clusterv1.Cluster, m
 // Close taints the Machine's Node against new Pods, and sets d.Work to the Pods that still run there. since is the start
 // of the shutdown.
 //
-// Deprecated: Set shutdownWhenIdle in the ScheduledMachine.
+// Deprecated: Only Go programs written for an earlier release call it.
+// Set shutdownWhenIdle in the ScheduledMachine.
 func (k *Keeper) Close(ctx context.Context, _ reconcile.Request, d *Declaration, since, now time.Time) (reconcile.Result, error) {
 	if !d.Machine.Status.NodeRef.IsDefined() {
 		return reconcile.Result{}, nil
@@ -82,7 +85,8 @@ func (k *Keeper) shutdownOf(d *Declaration) shutdown.Node {
 // Visit calls visit with an uncached client and the cached Node of d.Machine, which is nil if the Node does not exist. If
 // the workload cluster is unreachable, it returns a message for users.
 //
-// Deprecated: Use Do and Find.
+// Deprecated: Only Go programs written for an earlier release call it.
+// Use Do and Find.
 func (k *Keeper) Visit(ctx context.Context, req reconcile.Request, d Declaration,
 	visit func(context.Context, client.Client, *corev1.Node) error,
 ) (result reconcile.Result, unreachable string, err error) {
@@ -104,7 +108,8 @@ func (k *Keeper) Visit(ctx context.Context, req reconcile.Request, d Declaration
 
 // TellConflict emits an Event if now has a conflict about taints that neither before nor the stored object has.
 //
-// Deprecated: The controllers emit this Event when they write the status.
+// Deprecated: Only Go programs written for an earlier release call it.
+// The controllers emit this Event when they write the status.
 func (k *Keeper) TellConflict(ctx context.Context, before, now status.Object) {
 	const conflict = v1alpha1.TaintOwnershipConflictCondition
 	message := conditions.GetMessage(now, conflict)

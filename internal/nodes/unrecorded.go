@@ -39,6 +39,7 @@ import (
 // DeletePredecessorNodes deletes the Nodes that a deleted ScheduledMachine of the same name left behind, for
 // example because the workload cluster was down. Call it before the first Machine is created, which could
 // otherwise take over a cordoned Node.
+// It keeps the Nodes that are in service, and does nothing if the Nodes cannot be listed.
 func (k *Keeper) DeletePredecessorNodes(ctx context.Context, sm *v1alpha1.ScheduledMachine) error {
 	cluster := client.ObjectKey{Namespace: sm.Namespace, Name: sm.Spec.ClusterName}
 	k.Clusters.AwaitConnection(ctx, cluster) // This can be the first use of the Cluster.

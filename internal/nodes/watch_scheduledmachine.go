@@ -39,6 +39,7 @@ func ScheduledMachineChanged(e event.UpdateEvent) bool {
 
 // withoutUnreadFields returns a shallow copy without the fields that only summarize the status, or describe the progress of
 // the Machine. All other fields stay: the status is how the controller learns about overrides and SharedSchedules.
+// [ScheduledMachineChanged] compares two such copies, to spare the nodetaints controller needless reconciles.
 func withoutUnreadFields(sm *v1alpha1.ScheduledMachine) *v1alpha1.ScheduledMachine {
 	read := new(*sm)
 	read.ResourceVersion = ""

@@ -92,7 +92,8 @@ type Plan struct {
 // detected by the CRD's CEL rules and are only found here.
 //
 // If the schedule is disabled or invalid, the plan is never active and uses UTC. If it references a missing
-// SharedSchedule, only an override starts a Machine.
+// SharedSchedule, only an override starts a Machine, which [Plan.At] enforces. If only exceptionsFrom is affected, the plan
+// can still have windows: [TrackWindows] only reports them, and [CloseWindows] also stops a Machine outside them.
 func NewPlan(in Inputs, path *field.Path) (*Plan, field.ErrorList) {
 	resolved := resolver{Inputs: in, compiledSchedule: resolveCached(in, path)}
 	plan := &Plan{zone: time.UTC}
@@ -100,6 +101,8 @@ func NewPlan(in Inputs, path *field.Path) (*Plan, field.ErrorList) {
 		plan.reclaim = in.Override
 	}
 
+	// A halt is a fixed state that replaces the schedule. One that deletes the Machine, such as the kill switch,
+	// also applies to a disabled or invalid schedule.
 	plan.halt = resolved.suspendedState(path)
 	if plan.halt != nil {
 		if in.Halt != nil && in.Halt.Wants.Leaving() {
@@ -190,7 +193,8 @@ func Overridden(reason string) bool {
 	return reason == v1alpha1.OverriddenOnReason || reason == v1alpha1.OverriddenOffReason
 }
 
-// At returns the desired state at t.
+// At returns the desired state at t. A reclaimed host or a halt replaces the schedule. While Bookings are unreadable,
+// the end of a window keeps the Machine. While a SharedSchedule is missing, no window starts one.
 func (p *Plan) At(t time.Time) State {
 	haltDeletesAtOnce := p.halt != nil && p.halt.Wants == Gone
 	if Reclaimed(p.reclaim, t) && !haltDeletesAtOnce {

@@ -143,6 +143,7 @@ func (p *Plan) planRecorded(index factIndex, record []v1alpha1.NodeTaint) {
 			if facts.AppliedUnknown {
 				p.valueless = append(p.valueless, identityOf(taint))
 			}
+		// The entry lacks a value, and the Node already has the declared one.
 		case rule.Record == Set && rule.List == Keep:
 			taint.Value = *facts.Declared
 			p.Adopted = append(p.Adopted, taint)
@@ -201,6 +202,7 @@ func (p *Plan) planMissing(index factIndex, declared []v1alpha1.NodeTaint) {
 	}
 }
 
+// addConflict notes a taint that must stay unchanged. If it is no longer declared, the provider also gives up owning it.
 func (p *Plan) addConflict(taint v1alpha1.NodeTaint, facts *Facts, reason ConflictReason) {
 	c := Conflict{
 		Key:            taint.Key,

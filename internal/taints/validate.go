@@ -73,6 +73,7 @@ func Validate(list []v1alpha1.NodeTaint, path *field.Path) field.ErrorList {
 	return errs
 }
 
+// validateKey returns the first problem of a taint key, with a remedy.
 func validateKey(key string, path *field.Path) field.ErrorList {
 	if key == "" {
 		return field.ErrorList{field.Required(path, "must be a taint key, such as workload or example.com/workload")}

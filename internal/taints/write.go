@@ -111,7 +111,9 @@ func applyConfiguration(node *corev1.Node, p Plan) *unstructured.Unstructured {
 }
 
 // Write calls change on a copy of the Node, patches the difference, and returns the updated Node. It sends
-// no request if nothing changed. node may come from a cache. Write is used for the shutdownWhenIdle taint
+// no request if nothing changed. owner is the field manager.
+//
+// node may come from a cache. Write is used for the shutdownWhenIdle taint
 // and Aether's startup taint, which are not tracked in the applied-taints annotation.
 //
 // It has the same preconditions and errors as [Apply], but sends a merge patch. Server-side apply would also
@@ -144,6 +146,8 @@ type keepOtherAnnotations struct {
 	deleted map[string]string
 }
 
+// Data returns the wrapped patch with one null for each deleted annotation. A null for the whole map would also delete
+// the annotations that the cached Node omits.
 func (p keepOtherAnnotations) Data(o client.Object) ([]byte, error) {
 	data, err := p.Patch.Data(o)
 	if err != nil {

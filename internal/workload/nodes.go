@@ -104,13 +104,13 @@ func (n *Nodes) Do(ctx context.Context, req reconcile.Request, cluster *clusterv
 	err := n.watchNodes(ctx, key)
 	isDisconnected := errors.Is(err, clustercache.ErrClusterNotConnected)
 	switch {
-	case isDisconnected && n.Clusters.AwaitsNodes(key):
+	case isDisconnected && n.Clusters.AwaitsNodes(key): // The connection is being opened, and has not failed.
 		return Result{Outcome: Waiting, RetryAfter: RetryInterval}
 	case isDisconnected && n.Clusters.Untried(ctx, cluster):
 		return Result{Outcome: NotConnected, Message: n.explain(ctx, key, nil), RetryAfter: RetryInterval}
 	case isDisconnected:
 		return Result{Outcome: Unreachable, Message: n.explain(ctx, key, nil)} // The ClusterCache triggers a reconcile when it connects.
-	case n.Clusters.Silent(ctx, key, time.Now()):
+	case n.Clusters.Silent(ctx, key, time.Now()): // It is connected, but has failed its health probes for too long.
 		return Result{Outcome: Unreachable, Message: n.explain(ctx, key, nil), RetryAfter: RetryInterval}
 	case n.hasJustTimedOut(ctx, key):
 		return Result{Outcome: Unreachable, Message: n.explain(ctx, key, context.DeadlineExceeded), RetryAfter: RetryInterval}

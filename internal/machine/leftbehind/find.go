@@ -84,6 +84,8 @@ func (n Node) IsStopped() bool {
 		return false
 	}
 
+	// The Node is known neither to run nor to be dead. It counts only if Cluster API never linked it to a Machine,
+	// or if it was closed as left behind.
 	wasNeverAdopted := n.ProviderID == "" && n.annotated == ""
 	return wasNeverAdopted || n.isClosed
 }
@@ -120,6 +122,8 @@ func RecheckAfter(found []Node) time.Duration {
 }
 
 // Find returns the suspects that no Machine refers to or that need to be reopened, sorted by name. c reads the management cluster.
+// A suspect is a Node that may have outlived its Machine. It needs to be reopened if it was tainted for that reason,
+// and has been adopted since.
 func Find(ctx context.Context, c client.Reader, cluster client.ObjectKey, suspects []Suspect) (found []Node, err error) {
 	machines := &clusterMachines{reader: c, cluster: cluster}
 	for _, suspect := range suspects {
@@ -213,6 +217,8 @@ func (m *clusterMachines) judge(ctx context.Context, suspect Suspect) (Node, err
 }
 
 // claimOf returns how strongly one Machine is linked to a Node. It tries the most reliable evidence first.
+// In ascending order, the Node is unclaimed, contested (the Machine may take it over), awaited (it may turn out to be
+// the Machine's own) or adopted.
 func claimOf(machine *clusterv1.Machine, suspect Suspect) claim {
 	// A nodeRef or a provider ID shows which Node the Machine has.
 	switch {

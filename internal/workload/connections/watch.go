@@ -78,8 +78,8 @@ type nodeWatch struct {
 	patience time.Duration
 }
 
-// Next gives up when the first attempt fails, the kubeconfig changes or is rejected, or the cluster has been silent for
-// too long.
+// Next returns when to list or watch again. It gives up the connection with an error when the first attempt fails,
+// the kubeconfig changes or is rejected, or the cluster has been silent for too long.
 func (w *nodeWatch) Next(_ context.Context, last watchloop.Attempt) (time.Time, error) {
 	pause := max(minRetryDelay-time.Since(last.Began), 0)
 	wasReached := !w.lastResponse.IsZero()
@@ -119,7 +119,7 @@ func (w *nodeWatch) recordResponse(problem error) {
 	w.onResponse(wasReadable != isReadable || apierrors.IsForbidden(previous) != apierrors.IsForbidden(problem))
 }
 
-// List reads the latest version, so the cache never goes back in time.
+// List replaces the cached Nodes. It reads the latest version, so the cache never goes back in time.
 func (w *nodeWatch) List(ctx context.Context) (version string, err error) {
 	isRenewal := !w.giveUpAt.IsZero()
 	if isRenewal { // A list on a dead socket would leave no time to try a new socket.
@@ -147,7 +147,10 @@ func (w *nodeWatch) List(ctx context.Context) (version string, err error) {
 	}
 }
 
-// Watch returns no error if the API server has accepted the watch, or has answered a probe first. A proxy such as nginx
+// Watch applies the changes after a resourceVersion to the cache, until the watch ends. canResume is false if the Nodes
+// must be listed again.
+//
+// It returns no error if the API server has accepted the watch, or has answered a probe first. A proxy such as nginx
 // holds back the headers of a watch until its first event, so their absence does not show an outage.
 func (w *nodeWatch) Watch(ctx context.Context, after string, onEvent func(version string)) (canResume bool, err error) {
 	ctx, cancel := context.WithCancelCause(ctx)
@@ -226,6 +229,7 @@ func (w *nodeWatch) open(ctx context.Context, version string) (*restwatch.Decode
 	return events, nil
 }
 
+// decoderOf returns a decoder for the events in the response to a watch, or an API error if the watch was rejected.
 func decoderOf(response *http.Response) (*restwatch.Decoder, error) {
 	if response.StatusCode != http.StatusOK {
 		return nil, apierrors.NewGenericServerResponse(response.StatusCode, "watch", corev1.Resource("nodes"), "", response.Status, 0, false)
@@ -244,6 +248,7 @@ func decoderOf(response *http.Response) (*restwatch.Decoder, error) {
 }
 
 // follow applies the events of a watch to the cache until the watch ends.
+// canResume is false if it may have missed a change.
 func (w *nodeWatch) follow(events *restwatch.Decoder, onEvent func(version string)) (canResume bool) {
 	defer events.Close()
 	for {

@@ -50,6 +50,8 @@ var hostLocks = keymutex.NewHashed(256)
 // The infrastructure object is the claim on the host, so a claim survives a restart. Claims are read and created under
 // one lock.
 func (a *Actor) create(ctx context.Context, s state.Snapshot, done *decide.Attempts) (_ state.Snapshot, err error) {
+	// A deleted ScheduledMachine of the same name may have left a cordoned or stopped Node, which the first Machine
+	// would take over. Only such Nodes are deleted, and not those that are in service.
 	neverHadMachine := s.Machine == nil && s.ScheduledMachine.Status.LastScheduledTime == nil
 	isFirstMachine := neverHadMachine && !s.AdoptsRestoredHost()
 	isFirstObject := isFirstMachine && s.Children.Bootstrap == nil
@@ -125,8 +127,10 @@ func (a *Actor) createChild(ctx context.Context, s state.Snapshot, source provid
 		return s, err
 	}
 	if template != nil {
+		// A later edit of the template is detected by comparing it with this record.
 		providers.RecordTemplate(s.ScheduledMachine, obj, template)
 	}
+	// `clusterctl move` skips a template without an owner. Cluster API sets the owner of a pool's template.
 	if template != nil && !source.IsFromPool {
 		if err := objects.EnsureTemplateOwner(ctx, s.Cluster, template); err != nil {
 			return s, err
@@ -165,6 +169,7 @@ func (a *Actor) adoptRestoredHost(ctx context.Context, s state.Snapshot, host *s
 	return a.createMachine(ctx, s, machine, fmt.Sprintf("it adopts %s %s, which was restored without its Machine", host.GetKind(), host.GetName()))
 }
 
+// createMachine creates the Machine, and remembers it until the cache shows it. why is the cause for the Event and the log.
 func (a *Actor) createMachine(ctx context.Context, s state.Snapshot, machine *clusterv1.Machine, why string) (state.Snapshot, error) {
 	err := a.Observer.Expectations.Create(s.ScheduledMachine, func() error { return a.Client.Create(ctx, machine, client.FieldOwner(v1alpha1.FieldManager)) })
 	switch {

@@ -130,6 +130,7 @@ func forRunning(s state.Snapshot, done Attempts) Step {
 		}
 		return deleteAfterNodeLookup(s)
 	case schedule.WithCluster:
+		// A foreground deletion only removes the Cluster from the Machine's two owners, and leaves the Machine.
 		if state.IsForegroundDeletion(s.Cluster) {
 			return deleteBecause(s, s.Message)
 		}
@@ -186,6 +187,7 @@ func missedUpgrade(s state.Snapshot) bool {
 	return desired.IsBehindControlPlane(s, s.Creation.Version) && !preflight.IsSameMinor(s.Machine.Spec.Version, s.Creation.Version)
 }
 
+// describeChange names what has changed for a Machine that [IsOutdatedAndUnprovisioned], to explain its replacement.
 func describeChange(s state.Snapshot) string {
 	switch {
 	case !hasAcceptedChange(s):

@@ -30,6 +30,7 @@ import (
 
 // LossOfDeletion returns the loss of a shutdown if the manager deletes the Machine although Pods or volumes remain, or
 // may remain. attempt is the manager's own attempt to drain the Node, or nil.
+// A loss is the failure to report because Pods or volumes go down with their host. It is zero if there is none.
 func LossOfDeletion(s state.Snapshot, attempt *drain.Report) shutdown.Loss {
 	switch {
 	case attempt != nil:
@@ -40,6 +41,7 @@ func LossOfDeletion(s state.Snapshot, attempt *drain.Report) shutdown.Loss {
 			WaitsEndedAt: s.RealNow,
 		}
 		return shutdown.ForMachine(s.ScheduledMachine.Spec).Judge(s.Machine, remains)
+	// The wait for Cluster API to find the Node has ended, and the manager does not drain it either.
 	case needsNodeLookup(s) && !s.Node.NeedsDrain:
 		return shutdown.NewLoss(s.RealNow, "Cluster API did not find the Node of Machine "+s.Machine.Name+
 			" in time, so its host may be deleted without a drain. To wait longer, increase spec.nodeDrainTimeout", v1alpha1.DrainTimedOutReason)
@@ -62,6 +64,7 @@ func LossOfShutdown(s state.Snapshot, deletion *state.HostDeletion) shutdown.Los
 	case remains.Pods: // Both Pods and volumes remain.
 		remains.Report = strings.TrimSpace(blockingPods + "\n" + remains.Report)
 	}
+	// With an empty policy, the Machine's own timeouts apply.
 	return shutdown.Policy{}.Judge(deletion.Machine, remains)
 }
 

@@ -31,7 +31,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-// NewMachine builds the next Machine.
+// NewMachine builds the next Machine. Its spec.taints has only the taints that are copied from a pool. spec.nodeTaints
+// can override their values but adds none, because the nodetaints controller applies it to the Node.
 func NewMachine(s state.Snapshot) *clusterv1.Machine {
 	sm := s.ScheduledMachine
 	template := machineTemplate(sm)

@@ -83,6 +83,7 @@ func (o *Observer) Schedule(ctx context.Context, sm *v1alpha1.ScheduledMachine, 
 }
 
 // Machine replaces the objects of a snapshot with only the Machine. It reads the cache unless from is [state.Live].
+// A Machine of that name that the ScheduledMachine does not own becomes the NameConflict instead.
 func (o *Observer) Machine(ctx context.Context, s state.Snapshot, from state.Freshness) (state.Snapshot, error) {
 	reader := client.Reader(o.Objects.Client)
 	if from == state.Live {
@@ -119,7 +120,8 @@ func (o *Observer) All(ctx context.Context, s state.Snapshot, from state.Freshne
 	return o.readWithoutMachine(ctx, s), nil
 }
 
-// readForMachine completes a snapshot that has a Machine.
+// readForMachine completes a snapshot that has a Machine. It reads only what the state of that Machine calls for,
+// and returns errors in the snapshot.
 func (o *Observer) readForMachine(ctx context.Context, s state.Snapshot) state.Snapshot {
 	machine := s.Machine
 	if !state.IsDeleting(machine) && o.Expectations.isPending(machine.UID) {
@@ -168,7 +170,8 @@ func (o *Observer) readForMachine(ctx context.Context, s state.Snapshot) state.S
 	return s
 }
 
-// readWithoutMachine completes a snapshot that has no Machine. It stops at the first error.
+// readWithoutMachine completes a snapshot that has no Machine: with the objects that exist without it, and, if one
+// is due, with its version and what blocks its creation. It stops at the first error, which it stores in ReadErr.
 func (o *Observer) readWithoutMachine(ctx context.Context, s state.Snapshot) state.Snapshot {
 	isDue := s.Want == schedule.On && s.FromPool.Problem == nil
 	if s.Want != schedule.Keep || s.Reason == v1alpha1.DisabledReason { // A disabled schedule still reports a restored host.
@@ -191,8 +194,9 @@ func (o *Observer) readWithoutMachine(ctx context.Context, s state.Snapshot) sta
 	return s
 }
 
-// Confirm repeats all reads on the API server. If the user now asks for something else than the cache shows, it returns
-// the cached snapshot as [state.Outdated], and the watch event for that change triggers the next reconcile.
+// Confirm repeats all reads on the API server, so that a stale cache causes no deletion. If the user now asks for
+// something else than the cache shows, it returns the cached snapshot as [state.Outdated],
+// and the watch event for that change triggers the next reconcile.
 // It does not read the pool again, which decides about no Machine that has a host.
 func (o *Observer) Confirm(ctx context.Context, cached state.Snapshot) (state.Snapshot, error) {
 	outdated := cached

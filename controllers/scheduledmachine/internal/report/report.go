@@ -89,6 +89,7 @@ func Compute(in Input) Report {
 	return Report{ScheduledMachine: b.updated, RequeueAt: b.nextRequeueTime()}
 }
 
+// computeStatus fills in the status of b.updated, and notes in b.refreshAt when the passing of time will change it.
 func (b *builder) computeStatus() {
 	measured := measureOutcome(b.Snapshot)
 	b.scheduleRefresh(b.RequeueAt(outcome.NextDeadline(measured)))
@@ -116,6 +117,7 @@ func (b *builder) computeStatus() {
 	ready := b.readyCondition()
 	status.Set(b.updated, ready)
 	st.LastStarts = lastStarts(b.Snapshot, ready, st.NodeUsableTime)
+	// Stall sets the Stalled condition, and returns the delay after which it becomes True.
 	b.scheduleRefresh(b.Now.Add(status.Stall(b.updated, reconcile.Result{}).RequeueAfter))
 }
 
@@ -123,6 +125,7 @@ func newCondition(conditionType string, conditionStatus metav1.ConditionStatus, 
 	return metav1.Condition{Type: conditionType, Status: conditionStatus, Reason: reason, Message: message}
 }
 
+// phase returns status.phase. The cases are in order of precedence, so a problem hides even a running Machine.
 func (b *builder) phase() v1alpha1.Phase {
 	hasRunningMachine := b.Machine != nil && !state.IsDeleting(b.Machine)
 	isOffWithSpecErrors := b.Want == schedule.Off && len(b.SpecErrors) > 0
